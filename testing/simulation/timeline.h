@@ -36,12 +36,12 @@ class Timeline {
       works_[place] = std::move(work);
     }
     waiting_.push_back({now_ns_ + delay_ns, ++last_number_, place});
-    std::ranges::push_heap(waiting_, IsLater);
+    std::ranges::push_heap(waiting_, IsLater());
   }
 
   // Goes to the next event and lets it happen.
   void Step() {
-    std::ranges::pop_heap(waiting_, IsLater);
+    std::ranges::pop_heap(waiting_, IsLater());
     const Event next = waiting_.back();
     waiting_.pop_back();
     now_ns_ = next.at_ns;
@@ -65,9 +65,12 @@ class Timeline {
     std::uint64_t number;
     std::uint32_t place;  // of its work
   };
-  static bool IsLater(const Event& a, const Event& b) {
-    return a.at_ns != b.at_ns ? a.at_ns > b.at_ns : a.number > b.number;
-  }
+  // An object, so that the heap's functions inline it.
+  struct IsLater {
+    bool operator()(const Event& a, const Event& b) const {
+      return a.at_ns != b.at_ns ? a.at_ns > b.at_ns : a.number > b.number;
+    }
+  };
 
   std::mt19937_64 random_;
   std::vector<Event> waiting_;  // a heap
