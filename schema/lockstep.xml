@@ -144,6 +144,7 @@
       <validValue name="LIQUIDATION">14</validValue>
       <validValue name="HOLDING_REDUCED">15</validValue>
       <validValue name="DELISTED">16</validValue>
+      <validValue name="TRIGGERED">17</validValue>
     </enum>
     <enum name="Liquidity" encodingType="uint8">
       <validValue name="NONE">0</validValue>
@@ -406,7 +407,7 @@
     <field name="symbol" id="2" type="uint32"/>
     <field name="reason" id="3" type="EndReason"/>
     <field name="side" id="4" type="Side"/>
-    <field name="reserved16" id="5" type="uint16"/>
+    <field name="reserved16" id="5" type="uint16" description="If the symbol is a perpetual contract: 1 cancels only orders without a trigger, 2 only those with one"/>
   </sbe:message>
   <sbe:message name="CancelAllAfter" id="9" description="Cancels all open orders of the account after countdownMs, unless another one comes before. 0: not any more">
     <field name="header" id="1" type="CommandHeader"/>
@@ -1145,8 +1146,13 @@
     <field name="quantity" id="4" type="int64" description="Below 0: short"/>
     <field name="cost" id="5" type="int64" description="What the quantity was bought for, or sold for (below 0)"/>
     <field name="isolatedMargin" id="6" type="int64"/>
+    <field name="allIsolated" id="18" type="int64" description="The isolated margins of all holdings of the account"/>
     <field name="profit" id="7" type="int64" description="Realised by the change"/>
-    <field name="amount" id="8" type="int64" description="What the change has brought besides: funding, fees, transfers. Below 0: paid"/>
+    <field name="amount" id="8" type="int64" description="What the change has brought besides: fees and transfers. Below 0: paid"/>
+    <field name="funding" id="14" type="int64" description="Funding that was booked with the change. Below 0: paid"/>
+    <field name="closedQuantity" id="15" type="int64" description="Of TAKEOVER, DELEVERAGING and DELISTING; below 0: it was short"/>
+    <field name="closedNotional" id="16" type="int64" description="For which it was closed"/>
+    <field name="tradeId" id="17" type="uint64" description="Of TRADE"/>
     <field name="leverage" id="9" type="int32"/>
     <field name="change" id="10" type="HoldingChange"/>
     <field name="side" id="11" type="HoldingSide"/>
@@ -1160,9 +1166,14 @@
     <field name="fundingRate" id="4" type="int64" description="The last one"/>
     <field name="nextFundingRate" id="5" type="int64" description="What the next one will be if the premium stays as it was on average"/>
     <field name="nextFundingNs" id="6" type="int64"/>
+    <field name="premium" id="11" type="int64" description="The sample of this second, if it has one"/>
+    <field name="openInterest" id="12" type="int64" description="The quantity of all long holdings"/>
+    <field name="fundEquity" id="13" type="int64" description="Of the contract's insurance fund, at the mark"/>
+    <field name="fundQuantity" id="14" type="int64" description="What the fund has taken over and still holds; below 0: short"/>
     <field name="isStale" id="7" type="uint8" description="1: too few feeds live, so nobody is liquidated, and orders may only reduce holdings"/>
-    <field name="reserved8" id="8" type="uint8"/>
-    <field name="reserved16" id="9" type="uint16"/>
+    <field name="isFunded" id="8" type="uint8" description="1: fundingRate was due in this second"/>
+    <field name="hasPremium" id="9" type="uint8"/>
+    <field name="isBehind" id="15" type="uint8" description="1: the liquidations of the second before were not finished in it"/>
     <field name="reserved32" id="10" type="uint32"/>
   </sbe:message>
   <sbe:message name="ContractDefinition" id="60" description="The terms of a perpetual contract, after its SymbolDefinition. Answer to SetContract and DelistContract">
@@ -1204,7 +1215,8 @@
     <field name="leverage" id="16" type="int32"/>
     <field name="side" id="17" type="HoldingSide"/>
     <field name="isIsolated" id="18" type="uint8"/>
-    <field name="reserved16" id="19" type="uint16"/>
+    <field name="deleveragingRank" id="19" type="uint8" description="0 to 4: how near the holding is to those that would be deleveraged first"/>
+    <field name="reserved8" id="20" type="uint8"/>
   </sbe:message>
   <sbe:message name="FuturesWalletRow" id="77" description="Answer to a Query for holdings: the account's futures wallet, in the asset of all contracts">
     <field name="header" id="1" type="EventHeader"/>

@@ -228,6 +228,8 @@ void MatchingEngine::Impl::IndexSymbol(std::uint32_t slot) {
   book_.Open(symbol, slot);
   symbol.rising = {};
   symbol.falling = {.root = 0, .first = 0, .flip = -1};
+  symbol.mark_rising = symbol.rising;
+  symbol.mark_falling = symbol.falling;
   symbol.TrailsOf(kBuy) = {};
   symbol.TrailsOf(kSell) = {.tops = {.root = 0, .first = 0, .flip = -1}, .nearest = 0};
   symbols_index_.Insert(DenseHash(0, symbol.record.id), slot);

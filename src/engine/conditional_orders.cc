@@ -18,8 +18,6 @@ bool MayStart(const Symbol& symbol) {
   return symbol.record.status == kTrading || symbol.IsCollecting();
 }
 
-bool HasLimit(std::uint8_t type) { return type == kStopLossLimit || type == kTakeProfitLimit; }
-
 }  // namespace
 
 std::int64_t MatchingEngine::Impl::ProtectedPrice(const Symbol& symbol, std::uint8_t side,
@@ -114,8 +112,7 @@ RejectReason MatchingEngine::Impl::CheckConditional(const Symbol& symbol, OrderR
 
 RejectReason MatchingEngine::Impl::CheckTrigger(const Symbol& symbol, const OrderRequest& request) {
   const std::int64_t last = symbol.record.last_price_ticks;
-  const bool is_stop = request.type == kStopLoss || request.type == kStopLossLimit;
-  const bool must_rise = is_stop == (request.side == kBuy);
+  const bool must_rise = WaitsForRise(request.type, request.side);
   if (last == 0) {
     return RejectReason::NOT_IN_THIS_PHASE;
   }
@@ -131,6 +128,7 @@ void MatchingEngine::Impl::ReadTerms(const OrderTerms& terms, OrderRequest& requ
   request.display_lots = rules_ >= kRulesOfIcebergs ? terms.display_quantity : 0;
   request.holding_side = static_cast<HoldingSide>(terms.holding_side);
   request.is_reduce_only = terms.reduce_only != 0;
+  request.is_on_mark = terms.on_mark != 0;
   request.peg = rules_ >= kRulesOfPegs ? terms.peg : 0;
 }
 
@@ -217,7 +215,7 @@ void MatchingEngine::Impl::AddTerms(std::uint32_t slot, const TriggerState& stat
                    .child = 0,
                    .delta = static_cast<std::uint16_t>(state.trailing_delta),
                    .peg = state.peg,
-                   .reserved = 0,
+                   .is_on_mark = state.is_on_mark,
                    .named_ticks = state.named_ticks};
   symbol.quiet_prices = {};
   ++trigger_count_;
@@ -233,7 +231,7 @@ void MatchingEngine::Impl::AddTerms(std::uint32_t slot, const TriggerState& stat
   } else if (state.stage == Stage::kWaiting && state.extreme_ticks != 0) {
     trails_.Begin(symbol.TrailsOf(order.side), slot, state.extreme_ticks);
   } else if (state.stage == Stage::kWaiting) {
-    triggers_.Add(symbol.TreeOf(order), slot);
+    triggers_.Add(symbol.TreeOf(order, state.is_on_mark), slot);
   }
   digest_ += TriggerDigest(slot);
   CountTerms(slot, 1);
@@ -269,7 +267,8 @@ MatchingEngine::Impl::TriggerState MatchingEngine::Impl::TriggerOf(std::uint32_t
           .list = triggers_[slot].list,
           .display_lots = triggers_[slot].display_lots,
           .peg = trail.peg,
-          .named_ticks = trail.named_ticks};
+          .named_ticks = trail.named_ticks,
+          .is_on_mark = trail.is_on_mark};
 }
 
 void MatchingEngine::Impl::StopWaiting(Symbol& symbol, std::uint32_t slot) {
@@ -279,7 +278,7 @@ void MatchingEngine::Impl::StopWaiting(Symbol& symbol, std::uint32_t slot) {
       if (trails_[slot].since_ns != 0) {
         trails_.End(symbol.TrailsOf(order.side), slot);
       } else {
-        triggers_.Remove(symbol.TreeOf(order), slot);
+        triggers_.Remove(symbol.TreeOf(order, trails_[slot].is_on_mark), slot);
       }
       break;
     case Stage::kReached:
@@ -357,15 +356,18 @@ Range MatchingEngine::Impl::QuietPrices(const Symbol& symbol) const {
 }
 
 void MatchingEngine::Impl::ReachFixed(Symbol& symbol, std::int64_t price_ticks) {
-  for (TriggerTree* const tree : {&symbol.rising, &symbol.falling}) {
-    while (triggers_.IsReached(*tree, price_ticks)) {
-      const std::uint32_t slot = tree->first;
-      digest_ -= TriggerDigest(slot);
-      triggers_.Remove(*tree, slot);
-      Enqueue(symbol, slot, Stage::kReached);
-      digest_ += TriggerDigest(slot);
-      LeavePair(slot);
-    }
+  ReachIn(symbol, symbol.rising, price_ticks);
+  ReachIn(symbol, symbol.falling, price_ticks);
+}
+
+void MatchingEngine::Impl::ReachIn(Symbol& symbol, TriggerTree& tree, std::int64_t price_ticks) {
+  while (triggers_.IsReached(tree, price_ticks)) {
+    const std::uint32_t slot = tree.first;
+    digest_ -= TriggerDigest(slot);
+    triggers_.Remove(tree, slot);
+    Enqueue(symbol, slot, Stage::kReached);
+    digest_ += TriggerDigest(slot);
+    LeavePair(slot);
   }
 }
 
@@ -385,7 +387,11 @@ void MatchingEngine::Impl::TradeReached(Symbol& symbol) {
   events_.BeginTriggered();
   while (symbol.reached.first != 0 && may_start_ != 0 && MayStart(symbol)) {
     --may_start_;
-    StartReached(symbol, symbol.reached.first);
+    if (symbol.is_contract) {
+      contracts_->StartReached(symbol.reached.first);
+    } else {
+      StartReached(symbol, symbol.reached.first);
+    }
   }
   events_.EndTriggered();
   outcome_ = outcome;

@@ -9,6 +9,7 @@
 #include "engine/perpetual/feed_index.h"
 #include "engine/perpetual/futures_accounts.h"
 #include "engine/perpetual/futures_contracts.h"
+#include "engine/perpetual/futures_funds.h"
 #include "engine/perpetual/futures_margin.h"
 #include "engine/perpetual/futures_terms.h"
 #include "lockstep_sbe/HoldingChange.h"
@@ -19,7 +20,6 @@ namespace {
 constexpr std::uint8_t kActive = 1;  // AccountStatus
 constexpr std::uint8_t kDisabled = 2;
 constexpr std::uint8_t kClosed = 5;  // TradingStatus
-constexpr std::uint8_t kMoneyScale = 8;
 constexpr std::int64_t kDelistingNs = 30 * 60 * kNsPerSecond;
 
 RejectReason WhyRefused(PostError error) {
@@ -144,8 +144,8 @@ RejectReason MatchingEngine::Impl::Contracts::CheckContract(const Symbol& symbol
              .tier_count = 0,
              .smallest_notional = record.filters.min_notional,
              .tiers = {}};
-  const bool is_possible = record.price_scale + record.quantity_scale <= kMoneyScale &&
-                           engine_.assets_[record.quote_asset].scale == kMoneyScale &&
+  const bool is_possible = record.price_scale + record.quantity_scale <= kContractScale &&
+                           engine_.assets_[record.quote_asset].scale == kContractScale &&
                            (asset_ == 0 || asset_ == record.quote_asset) &&
                            record.filters.price_range_ppm == 0 && !symbol.IsCollecting() &&
                            !symbol.has_limits;
@@ -186,8 +186,8 @@ RejectReason MatchingEngine::Impl::Contracts::SetContract(std::span<const std::b
   const Feeds feeds = FeedsOf(terms.feeds);
   if (is_new) {
     const std::uint64_t fund = codec.fundAccount();
-    if (symbol.record.last_order_id != 0 || codec.firstMark() <= 0 ||
-        codec.firstMark() > limits::kMaxAmount || fund == 0) {
+    if (symbol.record.last_order_id != 0 || symbol.record.id > kHighestContractId ||
+        codec.firstMark() <= 0 || codec.firstMark() > limits::kMaxAmount || fund == 0) {
       return RejectReason::INVALID_DEFINITION;
     }
     if (engine_.FindAccount(fund) != 0) {
@@ -313,6 +313,14 @@ RejectReason MatchingEngine::Impl::Contracts::ChangeHolding(std::span<const std:
   if ((what == What::MARGIN_TYPE || what == What::POSITION_MODE) && (value < 0 || value > 1)) {
     return RejectReason::INVALID_DEFINITION;
   }
+  // Orders that need no margin are not known to the rules of accounts.
+  const std::uint32_t stake = is_for_all ? 0 : state_.FindStake(account, slot);
+  const bool is_on = is_for_all ? state_.Account(account).is_hedged
+                                : stake != 0 && state_.StakeAt(stake).is_isolated;
+  if ((what == What::MARGIN_TYPE || what == What::POSITION_MODE) && is_on != (value == 1) &&
+      HasOrders(account, is_for_all ? 0 : slot)) {
+    return RejectReason::HAS_OPEN_ORDERS;
+  }
   RejectReason reason = RejectReason::NONE;
   switch (what) {
     case What::LEVERAGE:
@@ -345,10 +353,27 @@ RejectReason MatchingEngine::Impl::Contracts::ChangeHolding(std::span<const std:
   return reason;
 }
 
+bool MatchingEngine::Impl::Contracts::HasOrders(std::uint32_t account, std::uint32_t only) const {
+  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
+    const std::uint32_t pair = IsContract(slot) && (only == 0 || only == slot)
+                                   ? engine_.FindAccountSymbol(account, slot)
+                                   : 0;
+    if (pair != 0 && engine_.account_symbols_[pair].open_count != 0) {
+      return true;
+    }
+  }
+  return false;
+}
+
 RejectReason MatchingEngine::Impl::Contracts::MoveWallet(std::int64_t amount) {
   const std::uint32_t account = engine_.account_;
   if (amount > 0) {
-    if (engine_.ledger_.Of(account, asset_).free < amount) {
+    const std::int64_t missing = amount - engine_.ledger_.Of(account, asset_).free;
+    if (missing > 0 && engine_.MayTransfer()) {
+      engine_.events_.WriteFundsMissing(engine_.assets_[asset_].id, missing);
+      return RejectReason::FUNDS_MISSING;
+    }
+    if (missing > 0) {
       return RejectReason::INSUFFICIENT_BALANCE;
     }
     lockstep::Deposit(state_, account, amount);
@@ -399,7 +424,8 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::Contracts::QueryHoldings(
                                        .liquidation_price = LiquidationPrice(state_, holding),
                                        .leverage = at.leverage,
                                        .side = state_.SideOf(holding),
-                                       .is_isolated = at.is_isolated});
+                                       .is_isolated = at.is_isolated,
+                                       .deleveraging_rank = DeleveragingRank(state_, holding)});
       ++rows;
     }
   }

@@ -9,15 +9,11 @@
 #include "engine/contracts.h"
 #include "engine/engine_core.h"
 #include "engine/perpetual/futures_accounts.h"
+#include "engine/perpetual/futures_margin.h"
 #include "engine/perpetual/futures_orders.h"
 #include "engine/perpetual/futures_trades.h"
 
 namespace lockstep {
-namespace {
-
-constexpr int kMoneyScale = 8;
-
-}  // namespace
 
 RejectReason MatchingEngine::Impl::Contracts::ReasonOf(FuturesRefusal refusal) {
   switch (refusal) {
@@ -57,9 +53,8 @@ RejectReason MatchingEngine::Impl::Contracts::ReasonOf(FuturesRefusal refusal) {
 
 // ---- checks ----
 
-RejectReason MatchingEngine::Impl::Contracts::CheckForm(const Symbol& symbol,
-                                                        const OrderRequest& request) const {
-  if (request.HasTrigger() || request.display_lots != 0 || request.peg != 0) {
+RejectReason MatchingEngine::Impl::Contracts::CheckTerms(const OrderRequest& request) {
+  if (request.trailing_delta != 0 || request.display_lots != 0 || request.peg != 0) {
     return RejectReason::INVALID_ORDER_TYPE;
   }
   if (request.IsBudget()) {
@@ -72,17 +67,21 @@ RejectReason MatchingEngine::Impl::Contracts::CheckForm(const Symbol& symbol,
   if (side > HoldingSide::kShort || (request.is_reduce_only && side != HoldingSide::kBoth)) {
     return RejectReason::WRONG_HOLDING_SIDE;
   }
+  return RejectReason::NONE;
+}
+
+RejectReason MatchingEngine::Impl::Contracts::CheckForm(const Symbol& symbol,
+                                                        const OrderRequest& request) const {
   const RejectReason reason = engine_.CheckForm(symbol, request);
-  const bool is_reducing = request.is_reduce_only || !MayOpen(side, request.side == kBuy);
   if (reason != RejectReason::NONE &&
-      !(is_reducing && reason == RejectReason::NOTIONAL_TOO_SMALL)) {
+      !(IsReducing(request) && reason == RejectReason::NOTIONAL_TOO_SMALL)) {
     return reason;
   }
   // The band is around the mark. An order without a price trades at the best one first.
   const LevelAt& best = symbol.BestOpposite(request.side);
   const std::int64_t price = request.price_ticks != 0 ? request.price_ticks : best.price_ticks;
-  const std::int64_t mark =
-      state_.Contract(engine_.symbol_).mark / PowerOfTen(kMoneyScale - symbol.record.price_scale);
+  const std::int64_t mark = state_.Contract(engine_.symbol_).mark /
+                            PowerOfTen(kContractScale - symbol.record.price_scale);
   return request.price_ticks == 0 && best.slot == 0
              ? RejectReason::NONE
              : CheckBandAround(symbol, request.side, price, mark);
@@ -119,7 +118,13 @@ RejectReason MatchingEngine::Impl::Contracts::NewOrder(OrderRequest request) {
   const std::uint32_t account = engine_.account_;
   const std::uint32_t slot = engine_.symbol_;
   Symbol& symbol = engine_.symbols_[slot];
-  RejectReason reason = CheckForm(symbol, request);
+  RejectReason reason = CheckTerms(request);
+  if (reason == RejectReason::NONE && request.HasTrigger()) {
+    return NewWithTrigger(request);
+  }
+  if (reason == RejectReason::NONE) {
+    reason = CheckForm(symbol, request);
+  }
   if (reason == RejectReason::NONE && request.is_reduce_only) {
     const std::int64_t most =
         ReducibleLots(state_, account, slot, request.holding_side, request.side == kBuy);
@@ -136,17 +141,29 @@ RejectReason MatchingEngine::Impl::Contracts::NewOrder(OrderRequest request) {
   return RejectReason::NONE;
 }
 
-Taker MatchingEngine::Impl::Contracts::Place(std::uint32_t account, const OrderRequest& request) {
+std::uint32_t MatchingEngine::Impl::Contracts::Take(std::uint32_t account,
+                                                    const OrderRequest& request,
+                                                    std::uint64_t other_id) {
   const std::uint32_t order = engine_.TakeOrder(account, engine_.symbol_, request);
   orders_[order] = {.profit = 0,
+                    .funding = 0,
+                    .other_id = other_id,
                     .side = request.holding_side,
-                    .is_reducing = request.is_reduce_only ||
-                                   !MayOpen(request.holding_side, request.side == kBuy)};
+                    .is_reducing = IsReducing(request),
+                    .is_forced = forced_ != nullptr};
   reducing_[engine_.pair_] += orders_[order].is_reducing ? 1U : 0U;
-  engine_.AddTerms(order, {.stage = Stage::kBook});
+  const bool waits = request.HasTrigger();
+  engine_.AddTerms(order, {.stop_ticks = request.stop_ticks,
+                           .stage = waits ? Stage::kWaiting : Stage::kBook,
+                           .is_on_mark = waits && request.is_on_mark});
   engine_.AttachOrder(order);
   engine_.digest_ += OrderDigest(engine_.book_.orders[order]);
-  return engine_.Work(engine_.symbols_[engine_.symbol_], order);
+  return order;
+}
+
+Taker MatchingEngine::Impl::Contracts::Place(std::uint32_t account, const OrderRequest& request,
+                                             std::uint64_t other_id) {
+  return engine_.Work(engine_.symbols_[engine_.symbol_], Take(account, request, other_id));
 }
 
 // ---- the margin of open orders ----
@@ -163,8 +180,8 @@ FuturesOrder MatchingEngine::Impl::Contracts::WithoutAmounts(std::uint32_t slot)
 }
 
 void MatchingEngine::Impl::Contracts::CountOpen(std::uint32_t slot, std::int64_t lots) {
-  if (!orders_[slot].is_reducing && lots != 0) {
-    const Order& order = engine_.book_.orders[slot];
+  const Order& order = engine_.book_.orders[slot];
+  if (!orders_[slot].is_reducing && !order.HasTrigger() && lots != 0) {
     const FuturesTerms& terms = state_.Contract(order.symbol).terms;
     ChangeOpenOrders(state_, WithoutAmounts(slot), terms.Notional(lots, order.price_ticks));
   }
@@ -180,7 +197,7 @@ RejectReason MatchingEngine::Impl::Contracts::BeginReplacement(std::uint32_t slo
   const Order& order = engine_.book_.orders[slot];
   const Symbol& symbol = engine_.symbols_[order.symbol];
   const std::int64_t mark =
-      state_.Contract(order.symbol).mark / PowerOfTen(kMoneyScale - symbol.record.price_scale);
+      state_.Contract(order.symbol).mark / PowerOfTen(kContractScale - symbol.record.price_scale);
   RejectReason reason = CheckBandAround(symbol, order.side, price_ticks, mark);
   if (reason != RejectReason::NONE) {
     return reason;
@@ -227,6 +244,9 @@ void MatchingEngine::Impl::Contracts::Settle(const Taker& taker, std::uint32_t m
   CountOpen(maker_slot, -s.lots);
   orders_[maker_slot].profit = result.maker.profit;
   orders_[taker.slot].profit = result.taker.profit;
+  orders_[maker_slot].funding = -result.maker.funding;
+  orders_[taker.slot].funding = -result.taker.funding;
+  fees_ = {result.maker.fee, result.taker.fee};
   s.buyer_fee = taker_buys ? result.taker.fee : result.maker.fee;
   s.seller_fee = taker_buys ? result.maker.fee : result.taker.fee;
 }
@@ -236,7 +256,11 @@ void MatchingEngine::Impl::Contracts::EndFill(const Taker& taker, std::uint32_t 
   for (const std::uint32_t slot : {maker_slot, taker.slot}) {
     const Order& order = engine_.book_.orders[slot];
     ReportHolding(order.account, order.symbol, orders_[slot].side,
-                  {.what = sbe::HoldingChange::TRADE, .profit = orders_[slot].profit});
+                  {.what = sbe::HoldingChange::TRADE,
+                   .profit = orders_[slot].profit,
+                   .amount = -fees_[slot == maker_slot ? 0 : 1],
+                   .funding = orders_[slot].funding,
+                   .trade_id = engine_.symbols_[order.symbol].record.last_trade_id});
     orders_[slot].profit = 0;
   }
   const std::uint32_t owner = maker.account;
@@ -264,7 +288,8 @@ void MatchingEngine::Impl::Contracts::CancelLarger(std::uint32_t account, std::u
   for (std::uint32_t slot = engine_.account_symbols_[pair].oldest; slot != 0; slot = next) {
     const Order& order = engine_.book_.orders[slot];
     next = order.newer;
-    if (slot != taker && orders_[slot].is_reducing && order.leaves_lots > Reducible(slot)) {
+    if (slot != taker && orders_[slot].is_reducing && !order.HasTrigger() &&
+        order.leaves_lots > Reducible(slot)) {
       engine_.CancelResting(slot, EndReason::HOLDING_REDUCED, {});
     }
   }
@@ -280,8 +305,13 @@ void MatchingEngine::Impl::Contracts::ReportHolding(std::uint32_t account, std::
       engine_.accounts_[account].id, symbol == 0 ? nullptr : &engine_.symbols_[symbol],
       holding == 0 ? Holding{} : state_.HoldingAt(holding),
       {.wallet = state_.Account(holder).wallet,
+       .all_isolated = IsolatedMargins(state_, holder),
        .profit = change.profit,
        .amount = change.amount,
+       .funding = change.funding,
+       .closed_lots = change.closed_lots,
+       .closed_notional = change.closed_notional,
+       .trade_id = change.trade_id,
        .leverage = symbol == 0 ? 0 : state_.LeverageOf(holder, symbol),
        .change = change.what,
        .side = side,

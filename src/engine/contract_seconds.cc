@@ -14,6 +14,7 @@
 #include "engine/perpetual/futures_funding.h"
 #include "engine/perpetual/futures_funds.h"
 #include "engine/perpetual/futures_looks.h"
+#include "engine/perpetual/futures_margin.h"
 #include "lockstep_sbe/HoldingChange.h"
 
 namespace lockstep {
@@ -22,7 +23,6 @@ namespace {
 constexpr std::uint8_t kTrading = 1;  // TradingStatus
 constexpr std::uint8_t kCancelOnly = 3;
 constexpr std::uint8_t kClosed = 5;
-constexpr int kMoneyScale = 8;
 // Of each contract, in one entry: other commands are answered between them.
 constexpr std::size_t kHoldingsInEntry = 1'000;
 constexpr std::uint32_t kCancelledInEntry = 1'000;
@@ -49,7 +49,7 @@ sbe::HoldingChange::Value NameOf(HoldingChange change) {
 
 ContractBook MatchingEngine::Impl::Contracts::BookOf(const Symbol& symbol,
                                                      const ContractPrices& prices) const {
-  const std::int64_t unit = PowerOfTen(kMoneyScale - symbol.record.price_scale);
+  const std::int64_t unit = PowerOfTen(kContractScale - symbol.record.price_scale);
   const LevelAt& bid = symbol.BestOpposite(kSell);
   const LevelAt& ask = symbol.BestOpposite(kBuy);
   ContractBook book{.top = {.bid = bid.slot == 0 ? 0 : bid.price_ticks * unit,
@@ -79,7 +79,7 @@ void MatchingEngine::Impl::Contracts::OpenEntry(bool is_new_second) {
   if (is_new_second) {
     for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
       if (IsContract(slot)) {
-        PassSecond(slot);
+        PassSecond(slot, awaits_funds_);
       }
     }
     BeginLook(state_);
@@ -101,20 +101,22 @@ void MatchingEngine::Impl::Contracts::OpenEntry(bool is_new_second) {
        ++slot) {
     if (IsContract(slot)) {
       RunFund(state_, *this, slot);
+      ReachByMark(slot);
     }
   }
   awaits_funds_ = awaits_funds_ && !has_looked;
   has_work_ = !is_done || !has_looked;
 }
 
-void MatchingEngine::Impl::Contracts::PassSecond(std::uint32_t slot) {
+void MatchingEngine::Impl::Contracts::PassSecond(std::uint32_t slot, bool is_behind) {
   const Symbol& symbol = engine_.symbols_[slot];
   if (symbol.record.status == kClosed) {
     return;
   }
   ContractPrices& prices = contracts_[slot].prices;
-  const std::optional<DueFunding> funding =
-      prices.PassSecond(engine_.now_ns_, BookOf(symbol, prices));
+  const bool is_sample_due = prices.IsSampleDue(engine_.now_ns_);
+  const ContractBook book = BookOf(symbol, prices);
+  const std::optional<DueFunding> funding = prices.PassSecond(engine_.now_ns_, book);
   if (prices.mark() != 0) {
     SetMark(state_, slot, prices.mark());
   }
@@ -122,12 +124,25 @@ void MatchingEngine::Impl::Contracts::PassSecond(std::uint32_t slot) {
   if (funding.has_value() && funding->rate != 0) {
     BeginFunding(state_, slot, funding->rate);
   }
-  engine_.events_.WriteMarkPrice(symbol, {.mark = state_.Contract(slot).mark,
-                                          .index = prices.index(),
-                                          .funding_rate = prices.last_funding_rate(),
-                                          .next_funding_rate = prices.estimated_funding_rate(),
-                                          .next_funding_ns = prices.next_funding_ns(),
-                                          .is_stale = prices.is_stale()});
+  const std::uint32_t fund = FuturesState::FundOf(slot);
+  const std::uint32_t held = state_.FindHolding(fund, slot, HoldingSide::kBoth);
+  engine_.events_.WriteMarkPrice(
+      symbol,
+      {.mark = state_.Contract(slot).mark,
+       .index = prices.index(),
+       .funding_rate = prices.last_funding_rate(),
+       .next_funding_rate = prices.estimated_funding_rate(),
+       .next_funding_ns = prices.next_funding_ns(),
+       .premium = is_sample_due && !prices.is_stale()
+                      ? std::optional(PremiumOf(prices.index(), book.impact_bid, book.impact_ask))
+                      : std::nullopt,
+       .open_lots = state_.Contract(slot).long_lots,
+       .fund_equity =
+           HealthOf(state_, {.account = fund, .contract = 0, .side = HoldingSide::kBoth}).equity,
+       .fund_lots = held == 0 ? 0 : state_.HoldingAt(held).lots,
+       .is_stale = prices.is_stale(),
+       .is_funded = funding.has_value(),
+       .is_behind = is_behind});
 }
 
 // Orders go first, then all holdings.
@@ -142,11 +157,13 @@ bool MatchingEngine::Impl::Contracts::ContinueClosing(std::uint32_t slot) {
     for (std::uint32_t cancelled = 0; cancelled < kCancelledInEntry; ++cancelled) {
       const LevelAt& bid = symbol.Side(kBuy).best;
       const LevelAt& best = bid.slot != 0 ? bid : symbol.Side(kSell).best;
-      if (best.slot == 0) {
+      const std::uint32_t order =
+          best.slot != 0 ? engine_.book_.Level(best.slot).first : symbol.FirstWaiting();
+      if (order == 0) {
         BeginClosing(state_, slot);
         break;
       }
-      engine_.CancelResting(engine_.book_.Level(best.slot).first, EndReason::DELISTED, {});
+      engine_.CancelResting(order, EndReason::DELISTED, {});
     }
   }
   if (!state_.Contract(slot).is_closing ||
@@ -176,10 +193,13 @@ void MatchingEngine::Impl::Contracts::CancelOrders(const Scope& scope) {
     cancel_in(scope.contract);
     return;
   }
-  for (std::uint32_t stake = state_.Account(scope.account).first_stake; stake != 0;
-       stake = state_.StakeAt(stake).next) {
-    if (!state_.StakeAt(stake).is_isolated) {
-      cancel_in(state_.StakeAt(stake).contract);
+  // An account has no stake in a contract in which it has only orders with a trigger.
+  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
+    if (IsContract(slot)) {
+      const std::uint32_t stake = state_.FindStake(scope.account, slot);
+      if (stake == 0 || !state_.StakeAt(stake).is_isolated) {
+        cancel_in(slot);
+      }
     }
   }
 }
@@ -226,12 +246,15 @@ void MatchingEngine::Impl::Contracts::Report(const HoldingReport& report) {
   if (FuturesState::IsFund(report.account)) {
     return;
   }
-  const bool is_money =
-      report.change == HoldingChange::kLiquidationFee || report.change == HoldingChange::kFunding;
-  ReportHolding(report.account, report.contract, report.side,
-                {.what = NameOf(report.change),
-                 .profit = report.profit,
-                 .amount = is_money ? report.amount : 0});
+  const bool is_closed = report.lots != 0;
+  ReportHolding(
+      report.account, report.contract, report.side,
+      {.what = NameOf(report.change),
+       .profit = report.profit,
+       .amount = report.change == HoldingChange::kLiquidationFee ? report.amount : 0,
+       .funding = report.change == HoldingChange::kFunding ? report.amount : report.funding,
+       .closed_lots = report.was_short ? -report.lots : report.lots,
+       .closed_notional = is_closed ? report.amount : 0});
   CancelLarger(report.account, report.contract, 0);
 }
 

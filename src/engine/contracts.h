@@ -57,6 +57,11 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   // Behind the reports of the match.
   void EndFill(const Taker& taker, std::uint32_t maker);
 
+  // ---- contract_triggers.cc ----
+
+  // The order's trigger was reached: it ends, and a new order without a trigger takes its place.
+  void StartReached(std::uint32_t order);
+
   // ---- contract_seconds.cc ----
 
   // Before the commands of an entry. `is_new_second`: it is the first one of its second.
@@ -103,7 +108,24 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
 
   [[nodiscard]] static RejectReason ReasonOf(FuturesRefusal refusal);
   [[nodiscard]] RejectReason CheckForm(const Symbol& symbol, const OrderRequest& request) const;
-  Taker Place(std::uint32_t account, const OrderRequest& request);
+  [[nodiscard]] static bool IsReducing(const OrderRequest& request) {
+    return request.is_reduce_only || !MayOpen(request.holding_side, request.side == kBuy);
+  }
+  // The checks of all orders that spot does not have.
+  [[nodiscard]] static RejectReason CheckTerms(const OrderRequest& request);
+  // Makes a checked request an order of the current symbol. `other_id`: see ContractOrder.
+  std::uint32_t Take(std::uint32_t account, const OrderRequest& request, std::uint64_t other_id);
+  Taker Place(std::uint32_t account, const OrderRequest& request, std::uint64_t other_id = 0);
+  RejectReason NewWithTrigger(OrderRequest request);
+  [[nodiscard]] RejectReason CheckWithTrigger(const Symbol& symbol,
+                                              const OrderRequest& request) const;
+  // The order that takes the place of one whose trigger was reached, without its client order id.
+  [[nodiscard]] OrderRequest RequestOfReached(std::uint32_t order) const;
+  // The mark in ticks, rounded so that a trigger is reached exactly if the mark has reached it.
+  [[nodiscard]] std::int64_t MarkTicks(std::uint32_t symbol, bool is_rising) const;
+  void ReachByMark(std::uint32_t symbol);
+  // Whether the account has open orders in this contract; 0: in any.
+  [[nodiscard]] bool HasOrders(std::uint32_t account, std::uint32_t symbol) const;
   [[nodiscard]] FuturesOrder WithoutAmounts(std::uint32_t order) const;
   [[nodiscard]] std::int64_t Reducible(std::uint32_t order) const;
   // Cancels the orders of an account that may only reduce a holding and are larger than it.
@@ -112,6 +134,10 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
     sbe::HoldingChange::Value what;
     std::int64_t profit = 0;
     std::int64_t amount = 0;
+    std::int64_t funding = 0;
+    std::int64_t closed_lots = 0;
+    std::int64_t closed_notional = 0;
+    std::uint64_t trade_id = 0;
     bool is_answer = false;
   };
   // The number in perpetual/ of an account: the one that shows a fund's trades stands for the fund.
@@ -122,10 +148,13 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   void ReportHolding(std::uint32_t account, std::uint32_t symbol, HoldingSide side,
                      const Change& change) const;
 
-  void PassSecond(std::uint32_t symbol);
+  // `is_behind`: the looks of the second before are not finished.
+  void PassSecond(std::uint32_t symbol, bool is_behind);
   [[nodiscard]] ContractBook BookOf(const Symbol& symbol, const ContractPrices& prices) const;
   // Returns true when nothing of it is left.
   bool ContinueClosing(std::uint32_t symbol);
+
+  [[nodiscard]] Status ReadOrders(SnapshotReader& reader, std::uint32_t contract);
 
   Impl& engine_;
   Arena arena_;
@@ -134,8 +163,9 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   ContractOrder* orders_;  // by the slot of the order
   std::uint32_t*
       reducing_;  // by account and symbol: how many open orders may only reduce a holding
-  std::uint32_t asset_ = 0;         // slot; 0: there is no contract yet
-  ForcedTrades* forced_ = nullptr;  // of the forced order that trades now
+  std::uint32_t asset_ = 0;             // slot; 0: there is no contract yet
+  ForcedTrades* forced_ = nullptr;      // of the forced order that trades now
+  std::array<std::int64_t, 2> fees_{};  // of the match that is being reported: maker, taker
   bool has_work_ = false;
   bool awaits_funds_ = false;  // the funds have not had their turn in this second
 };

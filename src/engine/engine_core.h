@@ -55,6 +55,7 @@
 #include "lockstep_sbe/RejectReason.h"
 #include "lockstep_sbe/TransferState.h"
 #include "protocol/commands.h"
+#include "protocol/contracts.h"
 #include "protocol/entry.h"
 #include "protocol/order_terms.h"
 #include "protocol/query_kind.h"
@@ -388,6 +389,7 @@ class MatchingEngine::Impl {
     std::int64_t display_lots = 0;
     std::uint8_t peg = 0;
     std::int64_t named_ticks = 0;
+    bool is_on_mark = false;
   };
   // Gives an order its entry in the tables of triggers, and its place if that is not the book. Requires
   // that the other fields of the order are set.
@@ -403,6 +405,7 @@ class MatchingEngine::Impl {
   void Reach(Symbol& symbol, std::int64_t price_ticks);
   // The same if no trigger follows the price.
   void ReachFixed(Symbol& symbol, std::int64_t price_ticks);
+  void ReachIn(Symbol& symbol, TriggerTree& tree, std::int64_t price_ticks);
   [[nodiscard]] Range QuietPrices(const Symbol& symbol) const;
 
   // ---- trailing_orders.cc ----
@@ -573,7 +576,7 @@ class MatchingEngine::Impl {
   RejectReason CancelAll(std::span<const std::byte> command);
   RejectReason CancelAllAfter(std::span<const std::byte> command);
   std::uint64_t CancelOrdersOf(std::uint32_t account, std::uint32_t only, std::uint8_t side,
-                               EndReason reason);
+                               EndReason reason, OrderGroup group);
   void EndCountdowns();
 
   // ---- auctions.cc: §16 of docs/matching.md ----

@@ -39,14 +39,14 @@ namespace lockstep {
 namespace {
 
 // The size of the message header, the fixed block and `data_fields` client order ids. The terms of an
-// order take the space of two.
-static_assert(1 + sizeof(OrderTerms) <= 2 * (1 + limits::kMaxClientOrderIdBytes));
+// order take the space of three.
+static_assert(1 + sizeof(OrderTerms) <= 3 * (1 + limits::kMaxClientOrderIdBytes));
 template <class Codec>
 constexpr std::size_t SpaceFor(int data_fields) {
   return kMessageHeaderBytes + Codec::sbeBlockLength() +
          static_cast<std::size_t>(data_fields) * (1 + limits::kMaxClientOrderIdBytes);
 }
-static_assert(SpaceFor<sbe::ExecutionReport>(4) <= limits::kMaxEventBytes);
+static_assert(SpaceFor<sbe::ExecutionReport>(5) <= limits::kMaxEventBytes);
 
 template <class Codec>
 constexpr int DataFields() {
@@ -54,7 +54,7 @@ constexpr int DataFields() {
 }
 template <>
 constexpr int DataFields<sbe::ExecutionReport>() {
-  return 4;
+  return 5;
 }
 static_assert(sizeof(SymbolLimits) <= limits::kMaxClientOrderIdBytes);
 template <>
@@ -188,7 +188,10 @@ std::size_t EventWriter::PutTerms(char* to, const Symbol& symbol, const Order& o
     terms.holding_side = static_cast<std::uint8_t>(holding.side);
     terms.reduce_only = holding.is_reducing && holding.side == HoldingSide::kBoth ? 1 : 0;
     terms.in_contract = 1;
+    terms.on_mark = trail.is_on_mark ? 1 : 0;
+    terms.is_forced = holding.is_forced ? 1 : 0;
     terms.profit = holding.profit;
+    terms.other_order_id = holding.other_id;
   }
   *to = static_cast<char>(terms.Bytes());
   std::memcpy(to + 1, &terms, terms.Bytes());
@@ -489,9 +492,14 @@ void EventWriter::WriteMarkPrice(const Symbol& symbol, const MarkInfo& info) {
       .fundingRate(info.funding_rate)
       .nextFundingRate(info.next_funding_rate)
       .nextFundingNs(info.next_funding_ns)
+      .premium(info.premium.value_or(0))
+      .openInterest(info.open_lots)
+      .fundEquity(info.fund_equity)
+      .fundQuantity(info.fund_lots)
       .isStale(info.is_stale ? 1 : 0)
-      .reserved8(0)
-      .reserved16(0)
+      .isFunded(info.is_funded ? 1 : 0)
+      .hasPremium(info.premium.has_value() ? 1 : 0)
+      .isBehind(info.is_behind ? 1 : 0)
       .reserved32(0);
   Commit(event);
 }
@@ -512,8 +520,13 @@ void EventWriter::WriteHoldingUpdate(std::uint64_t account, const Symbol* symbol
       .quantity(holding.lots)
       .cost(holding.cost)
       .isolatedMargin(holding.isolated)
+      .allIsolated(info.all_isolated)
       .profit(info.profit)
       .amount(info.amount)
+      .funding(info.funding)
+      .closedQuantity(info.closed_lots)
+      .closedNotional(info.closed_notional)
+      .tradeId(info.trade_id)
       .leverage(info.leverage)
       .change(info.change)
       .side(static_cast<sbe::HoldingSide::Value>(info.side))
@@ -555,7 +568,8 @@ void EventWriter::WriteHoldingRow(std::uint64_t account, const Symbol& symbol,
       .leverage(info.leverage)
       .side(static_cast<sbe::HoldingSide::Value>(info.side))
       .isIsolated(info.is_isolated ? 1 : 0)
-      .reserved16(0);
+      .deleveragingRank(info.deleveraging_rank)
+      .reserved8(0);
   Commit(event);
 }
 

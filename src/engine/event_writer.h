@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <utility>
@@ -87,13 +88,24 @@ struct MarkInfo {
   std::int64_t funding_rate;
   std::int64_t next_funding_rate;
   std::int64_t next_funding_ns;
+  std::optional<std::int64_t> premium;
+  std::int64_t open_lots;
+  std::int64_t fund_equity;
+  std::int64_t fund_lots;
   bool is_stale;
+  bool is_funded;
+  bool is_behind;
 };
 
 struct HoldingInfo {
   std::int64_t wallet;
+  std::int64_t all_isolated;
   std::int64_t profit;
   std::int64_t amount;
+  std::int64_t funding;
+  std::int64_t closed_lots;
+  std::int64_t closed_notional;
+  std::uint64_t trade_id;
   std::int32_t leverage;
   sbe::HoldingChange::Value change;
   HoldingSide side;
@@ -122,6 +134,7 @@ struct HoldingAtMark {
   std::int32_t leverage;
   HoldingSide side;
   bool is_isolated;
+  std::uint8_t deleveraging_rank;
 };
 
 struct TradeInfo {

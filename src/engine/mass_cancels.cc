@@ -13,7 +13,8 @@ constexpr std::uint64_t kCancelledInEntry = 1'000;
 
 // `only`: slot; 0: all symbols that are not closed. `side`: 0: both. Returns how many.
 std::uint64_t MatchingEngine::Impl::CancelOrdersOf(std::uint32_t account, std::uint32_t only,
-                                                   std::uint8_t side, EndReason reason) {
+                                                   std::uint8_t side, EndReason reason,
+                                                   OrderGroup group) {
   std::uint64_t count = 0;
   for (std::uint32_t i = 0; i < symbol_count_; ++i) {
     const std::uint32_t symbol = symbols_by_id_[i];
@@ -30,7 +31,10 @@ std::uint64_t MatchingEngine::Impl::CancelOrdersOf(std::uint32_t account, std::u
       while (list != 0 && next != 0 && ListOf(next) == list) {
         next = book_.orders[next].newer;
       }
-      if (side == 0 || book_.orders[slot].side == side) {
+      const Order& order = book_.orders[slot];
+      if ((side == 0 || order.side == side) &&
+          (group == OrderGroup::kAll ||
+           order.HasTrigger() == (group == OrderGroup::kWithTrigger))) {
         CancelResting(slot, reason, {});
       } else if (list != 0) {
         next = book_.orders[slot].newer;
@@ -57,10 +61,16 @@ RejectReason MatchingEngine::Impl::CancelAll(std::span<const std::byte> command)
   if (refusal == RejectReason::NONE && side > kSell) {
     refusal = RejectReason::INVALID_SIDE;
   }
+  const std::uint16_t group = wanted != 0 && symbols_[symbol_].is_contract ? codec.reserved16() : 0;
+  if (refusal == RejectReason::NONE &&
+      group > static_cast<std::uint16_t>(OrderGroup::kWithTrigger)) {
+    refusal = RejectReason::INVALID_ORDER_TYPE;
+  }
   if (refusal != RejectReason::NONE) {
     return Refuse(refusal, {});
   }
-  const std::uint64_t count = CancelOrdersOf(account_, wanted == 0 ? 0 : symbol_, side, reason);
+  const std::uint64_t count = CancelOrdersOf(account_, wanted == 0 ? 0 : symbol_, side, reason,
+                                             static_cast<OrderGroup>(group));
   outcome_ = MatchOutcome{};
   outcome_.cumulative_lots = static_cast<std::int64_t>(count);
   events_.WriteCancelAllReport(SymbolSequence(), count);
@@ -87,7 +97,7 @@ void MatchingEngine::Impl::EndCountdowns() {
     Countdowns::Countdown ended = countdowns_.First();
     ended.ends_ns = 0;
     countdowns_.Set(ended);
-    cancelled += 1 + CancelOrdersOf(ended.account, 0, 0, EndReason::DISCONNECT);
+    cancelled += 1 + CancelOrdersOf(ended.account, 0, 0, EndReason::DISCONNECT, OrderGroup::kAll);
   }
   events_.AnswerAgain(answered);
 }

@@ -291,7 +291,8 @@ Int128 MatchingEngine::Impl::FundsFor(std::uint32_t account, const Symbol& symbo
 RejectReason MatchingEngine::Impl::CheckFunds(std::uint32_t account, const Symbol& symbol,
                                               const OrderRequest& request) const {
   if (symbol.is_contract) [[unlikely]] {
-    return contracts_->CheckMargin(account, symbol, request);
+    return request.HasTrigger() ? RejectReason::NONE
+                                : contracts_->CheckMargin(account, symbol, request);
   }
   return ledger_.Of(account, symbol.LockedAsset(request.side)).free >=
                  FundsFor(account, symbol, request)

@@ -23,8 +23,9 @@ struct OrderRequest {
   std::int64_t stop_ticks = 0;
   std::uint32_t trailing_delta = 0;
   std::int64_t display_lots = 0;                  // of an iceberg
-  HoldingSide holding_side = HoldingSide::kBoth;  // these two only for a perpetual contract
+  HoldingSide holding_side = HoldingSide::kBoth;  // these three only for a perpetual contract
   bool is_reduce_only = false;
+  bool is_on_mark = false;
   std::uint8_t peg = 0;          // Peg::Byte. Then the checks set the price
   std::int64_t named_ticks = 0;  // of a pegged order: the price that the command has; 0: none
 

@@ -12,7 +12,8 @@ namespace lockstep {
 
 template <class Visitor>
 bool MatchingEngine::Impl::ForEachWaiting(const Symbol& symbol, Visitor&& visitor) const {
-  for (std::uint32_t first : {symbol.rising.first, symbol.falling.first}) {
+  for (std::uint32_t first : {symbol.rising.first, symbol.falling.first, symbol.mark_rising.first,
+                              symbol.mark_falling.first}) {
     for (std::uint32_t slot = first; slot != 0; slot = triggers_.Next(slot)) {
       if (!visitor(slot)) {
         return false;

@@ -32,6 +32,15 @@ inline constexpr std::uint8_t kExpireMaker = 2;
 inline constexpr std::uint8_t kDecrement = 4;
 inline constexpr std::uint8_t kTransfer = 5;
 
+// Whether the price must rise to the trigger: stop losses follow the price, profits are taken against it.
+constexpr bool WaitsForRise(std::uint8_t type, std::uint8_t side) {
+  return (type == kStopLoss || type == kStopLossLimit) == (side == kBuy);
+}
+// Whether an order with a trigger names the worst price at which it trades.
+constexpr bool HasLimit(std::uint8_t type) {
+  return type == kStopLossLimit || type == kTakeProfitLimit;
+}
+
 // Where an open order is. Only those with a trigger, or in a list, are ever anywhere but in the book.
 enum class Stage : std::uint8_t {
   kBook,      // or it is the taker

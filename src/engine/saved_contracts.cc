@@ -1,8 +1,7 @@
 // Perpetual contracts in a snapshot, in the digest, and in the audit.
 //
 // A snapshot has SavedContracts, then a SavedContract for each one, then what
-// perpetual/futures_snapshot.h describes, then a SavedContractOrder for each open order of a contract, in
-// the order in which the snapshot has the orders.
+// perpetual/futures_snapshot.h describes, then a SavedContractOrder for each open order, contract by contract.
 #include <cstdint>
 #include <type_traits>
 
@@ -23,8 +22,10 @@ struct SavedContracts {
 
 struct SavedContractOrder {
   std::uint64_t id;
+  std::uint64_t other_id;
   std::uint32_t side;
-  std::uint32_t is_reducing;
+  std::uint16_t is_reducing;
+  std::uint16_t is_on_mark;
 };
 
 Status Broken(const char* what) {
@@ -69,10 +70,12 @@ bool MatchingEngine::Impl::Contracts::Write(SnapshotWriter& writer) const {
   }
   for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
     const auto write = [&](std::uint32_t order) {
-      return writer.Write(
-          BytesOf(SavedContractOrder{.id = engine_.book_.orders[order].id,
-                                     .side = static_cast<std::uint32_t>(orders_[order].side),
-                                     .is_reducing = orders_[order].is_reducing ? 1U : 0U}));
+      return writer.Write(BytesOf(SavedContractOrder{
+          .id = engine_.book_.orders[order].id,
+          .other_id = orders_[order].other_id,
+          .side = static_cast<std::uint32_t>(orders_[order].side),
+          .is_reducing = static_cast<std::uint16_t>(orders_[order].is_reducing),
+          .is_on_mark = static_cast<std::uint16_t>(engine_.trails_[order].is_on_mark)}));
     };
     if (IsContract(slot) && !engine_.ForEachOpen(engine_.symbols_[slot], write)) {
       return false;
@@ -112,29 +115,50 @@ Status MatchingEngine::Impl::Contracts::Read(SnapshotReader& reader, std::uint32
   if (Status status = ReadFutures(state_, reader); !status.ok()) {
     return status;
   }
-  Status status = Status::Ok();
-  const auto read = [&](std::uint32_t slot) {
-    SavedContractOrder order{};
-    status = ReadRecord(reader, order);
-    const Order& known = engine_.book_.orders[slot];
-    if (status.ok() && (order.id != known.id || order.side > 2 || !known.has_terms)) {
-      status = Corrupt("invalid order of a contract");
-    }
-    orders_[slot] = {.profit = 0,
-                     .side = static_cast<HoldingSide>(order.side),
-                     .is_reducing = order.is_reducing != 0};
-    reducing_[known.account_symbol] += orders_[slot].is_reducing ? 1U : 0U;
-    return status.ok();
-  };
-  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_ && status.ok(); ++slot) {
+  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
     if (IsContract(slot)) {
-      if (!state_.Contract(slot).Exists()) {
-        return Corrupt("a contract without terms");
+      if (Status status = ReadOrders(reader, slot); !status.ok()) {
+        return status;
       }
-      engine_.ForEachOpen(engine_.symbols_[slot], read);
     }
   }
-  return status;
+  return Status::Ok();
+}
+
+// Until now, all triggers seem to wait for a trade. So the orders are not in the order of the records.
+Status MatchingEngine::Impl::Contracts::ReadOrders(SnapshotReader& reader, std::uint32_t contract) {
+  if (!state_.Contract(contract).Exists()) {
+    return Corrupt("a contract without terms");
+  }
+  Symbol& symbol = engine_.symbols_[contract];
+  std::uint32_t count = 0;
+  engine_.ForEachOpen(symbol, [&](std::uint32_t) { return ++count != 0; });
+  for (; count != 0; --count) {
+    SavedContractOrder saved{};
+    if (Status status = ReadRecord(reader, saved); !status.ok()) {
+      return status;
+    }
+    const std::uint32_t slot = engine_.FindOrder(contract, saved.id);
+    const Order& order = engine_.book_.orders[slot];
+    if (slot == 0 || engine_.trails_[slot].is_on_mark || saved.side > 2 || !order.has_terms ||
+        order.HasTrigger() == (order.stage == Stage::kBook) || engine_.trails_[slot].delta != 0 ||
+        (saved.is_on_mark != 0 && !order.HasTrigger())) {
+      return Corrupt("invalid order of a contract");
+    }
+    orders_[slot] = {.profit = 0,
+                     .funding = 0,
+                     .other_id = saved.other_id,
+                     .side = static_cast<HoldingSide>(saved.side),
+                     .is_reducing = saved.is_reducing != 0,
+                     .is_forced = false};
+    reducing_[order.account_symbol] += orders_[slot].is_reducing ? 1U : 0U;
+    engine_.trails_[slot].is_on_mark = saved.is_on_mark != 0;
+    if (saved.is_on_mark != 0 && order.stage == Stage::kWaiting) {
+      engine_.triggers_.Remove(symbol.TreeOf(order), slot);
+      engine_.triggers_.Add(symbol.TreeOf(order, true), slot);
+    }
+  }
+  return Status::Ok();
 }
 
 Status MatchingEngine::Impl::Contracts::Audit() const {
@@ -145,7 +169,7 @@ Status MatchingEngine::Impl::Contracts::Audit() const {
     if (!IsContract(slot)) {
       continue;
     }
-    if (state_.Contract(slot).net_lots != 0) {
+    if (state_.Contract(slot).net_lots != 0 && !state_.Contract(slot).is_closing) {
       return Broken("more was bought than sold");
     }
     Int128 open = 0;  // of all orders, by the holdings that count them

@@ -278,7 +278,8 @@ std::uint64_t MatchingEngine::Impl::TriggerDigest(std::uint32_t slot) const {
          trail.delta * Mix(trigger.order_id, static_cast<std::uint64_t>(trail.since_ns)) +
          static_cast<std::uint64_t>(trigger.display_lots) *
              Mix(trigger.order_id + 1, static_cast<std::uint64_t>(trigger.hidden_lots)) +
-         trail.peg * Mix(trigger.order_id + 2, static_cast<std::uint64_t>(trail.named_ticks));
+         trail.peg * Mix(trigger.order_id + 2, static_cast<std::uint64_t>(trail.named_ticks)) +
+         (trail.is_on_mark ? Mix(trigger.order_id, 3) : 0);
 }
 
 }  // namespace lockstep

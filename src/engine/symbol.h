@@ -130,6 +130,9 @@ struct Symbol {
   // than it could be.
   Range quiet_prices;
   SymbolLimits limits;  // for each account
+  // Of a perpetual contract: the orders that wait for its mark.
+  TriggerTree mark_rising;
+  TriggerTree mark_falling;
 
   // How much the digest changes when the counter increases by one.
   [[nodiscard]] std::uint64_t CounterKey(SymbolCounter counter) const {
@@ -140,10 +143,12 @@ struct Symbol {
     return side == kBuy ? record.quote_asset : record.base_asset;
   }
 
-  // Where an order of this kind waits: stop losses follow the price, profits are taken against it.
-  [[nodiscard]] TriggerTree& TreeOf(const Order& order) {
-    const bool is_stop = order.type == kStopLoss || order.type == kStopLossLimit;
-    return is_stop == (order.side == kBuy) ? rising : falling;
+  // Where an order of this kind waits.
+  [[nodiscard]] TriggerTree& TreeOf(const Order& order, bool is_on_mark = false) {
+    if (WaitsForRise(order.type, order.side)) {
+      return is_on_mark ? mark_rising : rising;
+    }
+    return is_on_mark ? mark_falling : falling;
   }
 
   [[nodiscard]] TrailSide& TrailsOf(std::uint8_t side) { return trails[side & 1U]; }
@@ -152,7 +157,8 @@ struct Symbol {
   // An order that is not in the book; 0: there is none.
   [[nodiscard]] std::uint32_t FirstWaiting() const {
     for (const std::uint32_t first :
-         {rising.first, falling.first, trails[0].nearest, trails[1].nearest, reached.first}) {
+         {rising.first, falling.first, mark_rising.first, mark_falling.first, trails[0].nearest,
+          trails[1].nearest, reached.first}) {
       if (first != 0) {
         return first;
       }

@@ -30,10 +30,10 @@ struct Trail {
   std::int64_t since_ns;    // when it began to follow; 0: not yet, or its trigger was reached
   std::uint32_t farther;    // tops of the neighbouring groups; only at a top
   std::uint32_t nearer;
-  std::uint32_t child;  // in the heap. Its brothers are linked by Trigger::next and previous
-  std::uint16_t delta;  // 0: the trigger does not follow the price
-  std::uint8_t peg;     // Peg::Byte; 0: it is not pegged
-  std::uint8_t reserved;
+  std::uint32_t child;       // in the heap. Its brothers are linked by Trigger::next and previous
+  std::uint16_t delta;       // 0: the trigger does not follow the price
+  std::uint8_t peg;          // Peg::Byte; 0: it is not pegged
+  bool is_on_mark;           // in a perpetual contract: the trigger waits for the mark
   std::int64_t named_ticks;  // of a pegged order: the price in its command; 0: none
 };
 static_assert(sizeof(Trail) == 48);

@@ -8,12 +8,26 @@
 #include <cstring>
 #include <string_view>
 
+#include "base/limits.h"
 #include "lockstep_sbe/DelistContract.h"
 #include "lockstep_sbe/SetContract.h"
 
 namespace lockstep {
 
 inline constexpr std::uint32_t kRulesOfContracts = 6;
+
+// As the quantity of an order with a trigger that may only reduce a holding: all that is held then.
+inline constexpr std::int64_t kWholeHolding = limits::kMaxAmount;
+
+// Decimals of money, marks and rates.
+inline constexpr int kContractScale = 8;
+
+// Clients know an order with a trigger by one number, which has the ids of contract and order and fits
+// into 53 bits.
+inline constexpr std::uint32_t kHighestContractId = 9'000;
+
+// Which of an account's orders in a contract CancelAll means.
+enum class OrderGroup : std::uint8_t { kAll, kInBook, kWithTrigger };
 
 constexpr bool IsContractCommand(std::uint16_t template_id) {
   return template_id >= sbe::SetContract::sbeTemplateId() &&
@@ -46,9 +60,9 @@ using FeedRows = std::array<FeedRow, 9>;
 // A contract's symbol has the name of its pair and this ending, because a spot market may have the same
 // pair. Clients of /fapi do not see the ending.
 inline constexpr std::string_view kPerpetualEnding = ".P";
+constexpr bool IsContractName(std::string_view name) { return name.ends_with(kPerpetualEnding); }
 constexpr std::string_view ShownName(std::string_view name) {
-  return name.ends_with(kPerpetualEnding) ? name.substr(0, name.size() - kPerpetualEnding.size())
-                                          : name;
+  return IsContractName(name) ? name.substr(0, name.size() - kPerpetualEnding.size()) : name;
 }
 
 // Copies a table out of a message.

@@ -77,13 +77,17 @@ struct OrderTerms {
   std::uint8_t holding_side = 0;  // sbe::HoldingSide
   std::uint8_t reduce_only = 0;
   std::uint8_t in_contract = 0;  // 1: it is one. Not in commands
-  std::uint8_t reserved8 = 0;
-  std::uint32_t reserved32 = 0;
+  std::uint8_t on_mark = 0;      // 1: its trigger waits for the mark, not for a trade
+  std::uint8_t is_forced = 0;    // 1: a liquidation or a fund has placed it. Not in commands
+  std::uint8_t reserved24[3] = {};
   std::int64_t profit = 0;  // what the reported trade has realised. Not in commands
+  // Of an order with a trigger: the order that it has become. Of that one: the first. Not in commands
+  std::uint64_t other_order_id = 0;
 
   // How many bytes a report needs for them, and how many a command.
   [[nodiscard]] std::uint8_t Bytes() const {
-    return in_contract != 0        ? 72
+    return other_order_id != 0     ? 80
+           : in_contract != 0      ? 72
            : peg != 0              ? 56
            : display_quantity != 0 ? 48
            : list_id != 0          ? 40
@@ -91,13 +95,13 @@ struct OrderTerms {
                                    : 16;
   }
   [[nodiscard]] std::uint8_t BytesInCommand() const {
-    return (holding_side | reduce_only) != 0 ? 64
-           : display_quantity != 0           ? 48
-           : (trailing_delta | peg) != 0     ? 32
-                                             : 8;
+    return (holding_side | reduce_only | on_mark) != 0 ? 64
+           : display_quantity != 0                     ? 48
+           : (trailing_delta | peg) != 0               ? 32
+                                                       : 8;
   }
 };
-static_assert(sizeof(OrderTerms) == 72);
+static_assert(sizeof(OrderTerms) == 80);
 
 // The terms behind `data_fields` others. Requires a message with the shape of its template.
 inline OrderTerms TermsOf(std::span<const std::byte> message, int data_fields) {

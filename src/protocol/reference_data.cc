@@ -73,6 +73,7 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
                         .funding_interest = definition.fundingInterest(),
                         .liquidation_fee_ppm = definition.liquidationFeePpm(),
                         .closes_ns = definition.closesNs()};
+      contract_money_ = symbol->second.quote.id;
     }
   } else if (template_id == sbe::RulesActivated::sbeTemplateId()) {
     rules_ = Decode<sbe::RulesActivated>(message).rules();

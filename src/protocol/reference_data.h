@@ -93,6 +93,9 @@ class ReferenceData {
   [[nodiscard]] const AssetInfo* FindAsset(AssetId id) const;
   [[nodiscard]] const AssetInfo* FindAsset(std::string_view name) const;
 
+  // The quote asset of all perpetual contracts. Null: there is none.
+  [[nodiscard]] const AssetInfo* FindContractMoney() const { return FindAsset(contract_money_); }
+
   // The rules number of the log (protocol/rules.h).
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
 
@@ -103,6 +106,7 @@ class ReferenceData {
 
  private:
   std::uint32_t rules_ = 0;
+  AssetId contract_money_;
   std::map<AssetId, AssetInfo> assets_;
   std::map<SymbolId, SymbolInfo> symbols_;
   std::map<std::string, SymbolId, std::less<>> symbol_of_name_;

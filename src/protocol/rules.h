@@ -21,6 +21,7 @@
 // | 6 | fees by volume and by account, trade groups, and self-trade prevention by TRANSFER |
 // | 6 | limits for what one account may have open on a symbol |
 // | 6 | pegged orders, and MARKET orders that wait for another one of their list |
+// | 6 | perpetual contracts |
 #pragma once
 
 #include <cstdint>

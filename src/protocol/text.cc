@@ -30,7 +30,7 @@ struct Term {
   std::size_t offset;
   std::size_t bytes;
 };
-constexpr std::array<Term, 11> kTerms = {
+constexpr std::array<Term, 14> kTerms = {
     {{.key = "trigger", .offset = offsetof(OrderTerms, stop_price), .bytes = 8},
      {.key = "working", .offset = offsetof(OrderTerms, working_ns), .bytes = 8},
      {.key = "trailing", .offset = offsetof(OrderTerms, trailing_ns), .bytes = 8},
@@ -41,7 +41,10 @@ constexpr std::array<Term, 11> kTerms = {
      {.key = "named", .offset = offsetof(OrderTerms, named_price), .bytes = 8},
      {.key = "holding", .offset = offsetof(OrderTerms, holding_side), .bytes = 1},
      {.key = "reduce_only", .offset = offsetof(OrderTerms, reduce_only), .bytes = 1},
-     {.key = "profit", .offset = offsetof(OrderTerms, profit), .bytes = 8}}};
+     {.key = "on_mark", .offset = offsetof(OrderTerms, on_mark), .bytes = 1},
+     {.key = "forced", .offset = offsetof(OrderTerms, is_forced), .bytes = 1},
+     {.key = "profit", .offset = offsetof(OrderTerms, profit), .bytes = 8},
+     {.key = "other_order", .offset = offsetof(OrderTerms, other_order_id), .bytes = 8}}};
 
 constexpr std::array<Term, 4> kLimits = {
     {{.key = "max_position", .offset = offsetof(SymbolLimits, max_position), .bytes = 8},

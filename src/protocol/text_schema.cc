@@ -568,6 +568,13 @@ constexpr Field kMarkPrice[] = {
     {"funding", AT(MarkPrice, fundingRate), kInt64},
     {"next_funding", AT(MarkPrice, nextFundingRate), kInt64},
     {"next_time", AT(MarkPrice, nextFundingNs), kInt64},
+    {"funded", AT(MarkPrice, isFunded), kUint8},
+    {"sampled", AT(MarkPrice, hasPremium), kUint8},
+    {"premium", AT(MarkPrice, premium), kInt64},
+    {"open_interest", AT(MarkPrice, openInterest), kInt64},
+    {"fund_equity", AT(MarkPrice, fundEquity), kInt64},
+    {"fund_qty", AT(MarkPrice, fundQuantity), kInt64},
+    {"behind", AT(MarkPrice, isBehind), kUint8},
 };
 constexpr Field kPricePosted[] = {
     kOfAccount,
@@ -583,8 +590,13 @@ constexpr Field kHoldingUpdate[] = {
     {"qty", AT(HoldingUpdate, quantity), kInt64},
     {"cost", AT(HoldingUpdate, cost), kInt64},
     {"isolated", AT(HoldingUpdate, isolatedMargin), kInt64},
+    {"all_isolated", AT(HoldingUpdate, allIsolated), kInt64},
     {"profit", AT(HoldingUpdate, profit), kInt64},
     {"amount", AT(HoldingUpdate, amount), kInt64},
+    {"funding", AT(HoldingUpdate, funding), kInt64},
+    {"closed_qty", AT(HoldingUpdate, closedQuantity), kInt64},
+    {"closed_notional", AT(HoldingUpdate, closedNotional), kInt64},
+    {"trade", AT(HoldingUpdate, tradeId), kUint64},
     {"leverage", AT(HoldingUpdate, leverage), kInt32},
     {"is_isolated", AT(HoldingUpdate, isIsolated), kUint8},
     {"is_hedged", AT(HoldingUpdate, isHedged), kUint8},
@@ -608,6 +620,7 @@ constexpr Field kHoldingRow[] = {
     {"open_sells", AT(HoldingRow, openSells), kInt64},
     {"leverage", AT(HoldingRow, leverage), kInt32},
     {"is_isolated", AT(HoldingRow, isIsolated), kUint8},
+    {"rank", AT(HoldingRow, deleveragingRank), kUint8},
 };
 constexpr Field kFuturesWalletRow[] = {
     kOfAccount,

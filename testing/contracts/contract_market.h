@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/time_units.h"
@@ -58,7 +59,8 @@ class ContractMarket {
 
   Events Apply(const std::vector<Command>& commands) {
     ++position;
-    engine.Apply(position, now_ns, Entry(commands));
+    log.emplace_back(now_ns, Entry(commands));
+    engine.Apply(position, now_ns, log.back().second);
     return sink.Take();
   }
   Events Send(const Command& command) { return Apply(std::vector<Command>{command}); }
@@ -86,6 +88,7 @@ class ContractMarket {
   std::int64_t position = 0;
   std::int64_t now_ns = 1'699'977'600 * kNsPerSecond;  // 16:00 UTC, when a funding is due
   std::uint64_t posted = 0;
+  std::vector<std::pair<std::int64_t, std::vector<std::byte>>> log;  // each entry with its time
 };
 
 }  // namespace lockstep::testing

@@ -1,5 +1,7 @@
 // Perpetual contracts in the engine: orders, prices, time, and snapshots. src/engine/perpetual
 // tests the rules of accounts.
+#include "protocol/contracts.h"
+
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -179,6 +181,45 @@ TEST(ContractsTest, ADelistedContractClosesAllHoldings) {
   ExpectHealthy(market);
 }
 
+NewOrder Stop(std::uint64_t account, std::uint8_t side, std::int64_t usdt, std::int64_t lots) {
+  NewOrder order = Order(account, side, 0, lots);
+  order.type = testing::kStopLoss;
+  order.trigger = usdt * 100;
+  return order;
+}
+
+TEST(ContractsTest, AStopOnTheMarkClosesWhatIsHeldWhenItIsReached) {
+  ContractMarket market(3);
+  NewOrder stop = Stop(2, kSell, 59'000, kWholeHolding);
+  stop.reduce_only = true;
+  stop.on_mark = true;
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(stop))), RejectReason::NONE);  // before anything is held
+  market.Send(Bytes(Order(1, kSell, 60'000, 700)));
+  market.Send(Bytes(Order(2, kBuy, 60'000, 700)));
+  // A trade below the trigger does not count.
+  market.Send(Bytes(Order(3, kBuy, 58'900, 1'000)));
+  market.Send(Bytes(Order(1, kSell, 58'900, 1)));
+  std::vector<std::byte> row;
+  market.PassSecond(59'001 * kUsdt);
+  EXPECT_EQ(HoldingOf(market, 2, row).quantity(), 700);
+  market.PassSecond(58'950 * kUsdt);
+  EXPECT_EQ(HoldingOf(market, 3, row).quantity(), 701);
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(stop))), RejectReason::TRIGGER_REACHED);
+  ExpectHealthy(market);
+}
+
+TEST(ContractsTest, AStopNeedsItsMarginOnlyWhenItIsReached) {
+  ContractMarket market(3, 1'000 * kUsdt);
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(Stop(2, kBuy, 60'100, 5'000)))), RejectReason::NONE);
+  market.Send(Bytes(Order(1, kSell, 60'100, 100)));
+  const std::vector<std::byte> end =
+      LastOf<sbe::ExecutionReport>(market.Send(Bytes(Order(3, kBuy, 60'100, 1))));
+  EXPECT_EQ(Decode<sbe::ExecutionReport>(end).endReason(), sbe::EndReason::REJECTED);
+  std::vector<std::byte> row;
+  EXPECT_EQ(HoldingOf(market, 1, row).quantity(), -1);
+  ExpectHealthy(market);
+}
+
 // Two markets, one of which goes through a snapshot again and again, must agree on each event.
 TEST(ContractsTest, ASnapshotGoesOnAsTheMarketThatWroteIt) {
   ContractMarket market(20, 20'000 * kUsdt);
@@ -203,9 +244,18 @@ TEST(ContractsTest, ASnapshotGoesOnAsTheMarketThatWroteIt) {
       order.price = order.type == testing::kMarket ? 0 : order.price;
       order.reduce_only = draw(5) == 0;
       order.stp = static_cast<std::uint8_t>(draw(5));
+      if (draw(4) == 0) {
+        const bool has_limit = order.type == testing::kLimit;
+        order.type = draw(2) == 0 ? (has_limit ? testing::kStopLossLimit : testing::kStopLoss)
+                                  : (has_limit ? testing::kTakeProfitLimit : testing::kTakeProfit);
+        order.time_in_force = testing::kGtc;
+        order.trigger = (price - 600 + static_cast<std::int64_t>(draw(1'200))) * 100;
+        order.on_mark = draw(2) == 0;
+      }
       commands = {Bytes(order)};
     } else if (what < 80) {
-      commands = {Bytes(testing::CancelAll{.account = account, .symbol = kPerpetual})};
+      commands = {Bytes(testing::CancelAll{
+          .account = account, .symbol = kPerpetual, .group = static_cast<std::uint16_t>(draw(3))})};
     } else if (what < 84) {
       commands = {Bytes(ChangeHolding{.account = account,
                                       .change = testing::kLeverage,

@@ -152,7 +152,9 @@ std::vector<SampleMessage> SampleEvents() {
   samples.push_back(Make<sbe::MarkPrice>("MarkPrice", [](sbe::MarkPrice& m) {
     FillEventHeader(m.header());
     m.mark(6'000'050'000'000).index(6'000'060'000'000).fundingRate(10'000).nextFundingRate(9'500);
-    m.nextFundingNs(1'700'006'400'000'000'000).isStale(0).reserved8(0).reserved16(0).reserved32(0);
+    m.nextFundingNs(1'700'006'400'000'000'000).premium(2'500).openInterest(81'250);
+    m.fundEquity(100'000'000'000'000).fundQuantity(0);
+    m.isStale(0).isFunded(0).hasPremium(1).isBehind(0).reserved32(0);
   }));
   samples.push_back(Make<sbe::PricePosted>("PricePosted", [](sbe::PricePosted& m) {
     FillEventHeader(m.header());
@@ -163,7 +165,8 @@ std::vector<SampleMessage> SampleEvents() {
     FillEventHeader(m.header());
     FillReplyHeader(m.reply());
     m.wallet(99'985'000'000).quantity(-500).cost(-3'000'000'000'000).isolatedMargin(0).profit(0);
-    m.amount(0).leverage(20).change(sbe::HoldingChange::TRADE).side(sbe::HoldingSide::BOTH);
+    m.allIsolated(0).amount(-600'000'000).funding(0).closedQuantity(0).closedNotional(0).tradeId(7);
+    m.leverage(20).change(sbe::HoldingChange::TRADE).side(sbe::HoldingSide::BOTH);
     m.isIsolated(0).isHedged(0);
   }));
   samples.push_back(Make<sbe::HoldingRow>("HoldingRow", [](sbe::HoldingRow& m) {
@@ -173,7 +176,7 @@ std::vector<SampleMessage> SampleEvents() {
     m.mark(6'000'050'000'000).value(3'000'025'000'000).profit(25'000'000);
     m.initialMargin(150'001'250'000).orderMargin(0).maintenanceMargin(12'000'100'000);
     m.liquidationPrice(0).openBuys(0).openSells(0).leverage(20).side(sbe::HoldingSide::BOTH);
-    m.isIsolated(0).reserved16(0);
+    m.isIsolated(0).deleveragingRank(0).reserved8(0);
   }));
   samples.push_back(Make<sbe::FuturesWalletRow>("FuturesWalletRow", [](sbe::FuturesWalletRow& m) {
     FillEventHeader(m.header());

@@ -65,9 +65,10 @@ void PutTerms(Codec& codec, const NewOrder& order) {
                          .display_quantity = order.display,
                          .named_price = 0,
                          .holding_side = order.holding_side,
-                         .reduce_only = order.reduce_only ? std::uint8_t{1} : std::uint8_t{0}};
+                         .reduce_only = order.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
+                         .on_mark = order.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
   if (order.trigger != 0 || order.trailing_delta != 0 || order.display != 0 || order.peg != 0 ||
-      order.holding_side != 0 || order.reduce_only) {
+      order.holding_side != 0 || order.reduce_only || order.on_mark) {
     codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
   }
 }
@@ -145,7 +146,7 @@ Command Bytes(const CancelAll& command) {
   Buffer buffer{};
   auto codec = Begin<sbe::CancelAll>(buffer, command.account, command.origin);
   codec.symbol(command.symbol).reason(Raw<sbe::EndReason>(command.reason));
-  codec.side(Raw<sbe::Side>(command.side));
+  codec.side(Raw<sbe::Side>(command.side)).reserved16(command.group);
   return Finish(buffer, codec);
 }
 

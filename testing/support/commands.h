@@ -60,7 +60,8 @@ struct NewOrder {
   std::int64_t display = 0;
   std::uint8_t peg = 0;
   std::uint8_t holding_side = 0;
-  bool reduce_only = false;  // with all of these 0 the command has no terms
+  bool reduce_only = false;
+  bool on_mark = false;  // with all of these 0 the command has no terms
 };
 
 struct CancelOrder {
@@ -78,6 +79,7 @@ struct CancelAll {
   std::uint8_t reason = 0;
   Origin origin{};
   std::uint8_t side = 0;  // both
+  std::uint16_t group = 0;
 };
 
 struct CancelAllAfter {

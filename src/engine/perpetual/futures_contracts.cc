@@ -43,7 +43,9 @@ void CloseAtMark(FuturesState& state, FuturesHost& host, std::uint32_t holding) 
                .side = side,
                .lots = std::abs(lots),
                .amount = std::abs(value),
-               .profit = closed.profit});
+               .profit = closed.profit,
+               .was_short = lots < 0,
+               .funding = -closed.funding});
 }
 
 }  // namespace

@@ -165,7 +165,9 @@ class Deleveraging {
                  .side = side,
                  .lots = share.lots,
                  .amount = notional,
-                 .profit = given.profit});
+                 .profit = given.profit,
+                 .was_short = is_fund_long_,
+                 .funding = -given.funding});
   }
 
   FuturesState& state_;
@@ -212,6 +214,21 @@ FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract)
   }
   step.kept = std::abs(holding.lots);
   return step;
+}
+
+std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t holding) {
+  constexpr int kRanks = 5;
+  const std::uint32_t contract = state.StakeOf(holding).contract;
+  const std::int64_t lots = state.HoldingAt(holding).lots;
+  const std::uint32_t heap = FuturesState::AverageHeap(contract, lots < 0);
+  const PriceHeaps::Entry* const own = lots == 0 ? nullptr : state.averages.Find(heap, holding);
+  // The keys of short holdings have the opposite sign.
+  const Int128 mark = lots < 0 ? -state.Contract(contract).mark : state.Contract(contract).mark;
+  if (own == nullptr || own->key >= mark) {
+    return 0;
+  }
+  const Int128 rank = kRanks * (mark - own->key) / (mark - state.averages.Top(heap)->key);
+  return static_cast<std::uint8_t>(std::min<Int128>(rank, kRanks - 1));
 }
 
 }  // namespace lockstep

@@ -28,4 +28,8 @@ struct FundStep {
 // Cost: constant if the fund holds nothing; else that of its trades, and of at most 1,024 holdings.
 FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract);
 
+// For display, from 0 to 4: in which fifth of the way from the mark to the best average of its side the
+// holding's average lies. 0 without a profit.
+[[nodiscard]] std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t holding);
+
 }  // namespace lockstep

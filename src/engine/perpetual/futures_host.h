@@ -35,9 +35,11 @@ struct HoldingReport {
   std::uint32_t account;
   std::uint32_t contract;
   HoldingSide side;
-  std::int64_t lots;    // how many were closed
-  std::int64_t amount;  // their notional; or the money that was received, below 0 if it was paid
-  std::int64_t profit;  // realised
+  std::int64_t lots;       // how many were closed
+  std::int64_t amount;     // their notional; or the money that was received, below 0 if it was paid
+  std::int64_t profit;     // realised
+  bool was_short = false;  // the closed lots
+  std::int64_t funding = 0;  // that was booked before they were closed; below 0: paid
 };
 
 class FuturesHost {

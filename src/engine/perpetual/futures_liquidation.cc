@@ -99,7 +99,9 @@ void TakeOver(FuturesState& state, FuturesHost& host, const Scope& scope,
                  .side = side,
                  .lots = std::abs(lots),
                  .amount = worth,
-                 .profit = given.profit});
+                 .profit = given.profit,
+                 .was_short = lots < 0,
+                 .funding = -given.funding});
   }
 }
 

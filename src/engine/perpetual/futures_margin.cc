@@ -151,6 +151,17 @@ std::int64_t OrderMargin(const FuturesState& state, std::uint32_t holding) {
          HoldingMargin(state, holding);
 }
 
+std::int64_t IsolatedMargins(const FuturesState& state, std::uint32_t account) {
+  std::int64_t sum = 0;
+  for (std::uint32_t stake = state.Account(account).first_stake; stake != 0;
+       stake = state.StakeAt(stake).next) {
+    for (const Holding& holding : state.StakeAt(stake).holdings) {
+      sum += holding.isolated;
+    }
+  }
+  return sum;
+}
+
 std::int64_t Available(const FuturesState& state, std::uint32_t account) {
   const CrossMargin margin = CrossMarginOf(state, account);
   return ToAmount(margin.wallet + margin.profit - margin.initial);

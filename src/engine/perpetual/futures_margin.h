@@ -52,6 +52,8 @@ void ForEachHolding(const FuturesState& state, const Scope& scope, Visit&& visit
 // The part of the open orders.
 [[nodiscard]] std::int64_t OrderMargin(const FuturesState& state, std::uint32_t holding);
 
+// Of all holdings of the account, as they are booked.
+[[nodiscard]] std::int64_t IsolatedMargins(const FuturesState& state, std::uint32_t account);
 // What the account may use for new orders; may be below 0.
 [[nodiscard]] std::int64_t Available(const FuturesState& state, std::uint32_t account);
 // What may leave the account. Profit that is not realised stays in it.

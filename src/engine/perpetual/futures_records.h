@@ -66,9 +66,10 @@ static_assert(sizeof(FuturesAccount) == 16);
 struct FuturesContract {
   FuturesTerms terms;  // no tiers: there is no such contract
   std::int64_t mark;
-  std::int64_t pot;       // funding that some have paid and others have not received yet
-  std::int64_t net_lots;  // of all holdings: always 0 between commands
-  std::uint32_t first;    // holdings in the order of opening
+  std::int64_t pot;        // funding that some have paid and others have not received yet
+  std::int64_t net_lots;   // of all holdings: always 0 between commands
+  std::int64_t long_lots;  // of all long holdings: the open interest
+  std::uint32_t first;     // holdings in the order of opening
   std::uint32_t last;
   std::uint32_t next_visit;  // the next holding that funding or a review visits; 0: none
   bool is_stale;             // the index is: nobody is liquidated

@@ -222,6 +222,8 @@ void FuturesState::AddLots(std::uint32_t holding, std::int64_t lots, std::int64_
     one.number = ++opened_;
     AppendOpened(holding);
   }
+  contracts_[stake.contract].long_lots +=
+      std::max<std::int64_t>(0, one.lots + lots) - std::max<std::int64_t>(0, one.lots);
   one.lots += lots;
   one.cost += cost;
   contracts_[stake.contract].net_lots += lots;
