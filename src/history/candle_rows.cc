@@ -56,8 +56,12 @@ CandleInterval BaseIntervalOf(CandleInterval interval) {
                        [&](CandleInterval base) { return base <= interval; });
 }
 
-CandleRows::CandleRows(const HistoryStore& store, SymbolId symbol, CandleInterval base)
-    : symbol_(symbol), base_(base), cursor_(store, HistoryKey::Prefix(symbol, base)) {}
+CandleRows::CandleRows(const HistoryStore& store, SymbolId symbol, CandleInterval base,
+                       PriceSeries series)
+    : symbol_(symbol),
+      base_(base),
+      series_(series),
+      cursor_(store, HistoryKey::Prefix(symbol, base, series)) {}
 
 bool CandleRows::Take(bool found) {
   if (!found) {
@@ -70,10 +74,10 @@ bool CandleRows::Take(bool found) {
 }
 
 bool CandleRows::Seek(std::int64_t open_ns) {
-  return Take(cursor_.Seek(HistoryKey::OfCandle(symbol_, base_, open_ns)));
+  return Take(cursor_.Seek(HistoryKey::OfCandle(symbol_, base_, open_ns, series_)));
 }
 bool CandleRows::SeekForPrev(std::int64_t open_ns) {
-  return Take(cursor_.SeekForPrev(HistoryKey::OfCandle(symbol_, base_, open_ns)));
+  return Take(cursor_.SeekForPrev(HistoryKey::OfCandle(symbol_, base_, open_ns, series_)));
 }
 bool CandleRows::SeekToFirst() { return Take(cursor_.SeekToFirst()); }
 bool CandleRows::SeekToLast() { return Take(cursor_.SeekToLast()); }
@@ -83,8 +87,8 @@ Status CandleRows::status() const { return status_.ok() ? cursor_.status() : sta
 
 Result<std::vector<Candle>> ReadCandles(const HistoryStore& store, SymbolId symbol,
                                         CandleInterval interval, const HistoryRange& range,
-                                        std::int64_t now_ns) {
-  CandleRows rows(store, symbol, BaseIntervalOf(interval));
+                                        std::int64_t now_ns, PriceSeries series) {
+  CandleRows rows(store, symbol, BaseIntervalOf(interval), series);
   std::vector<Candle> candles;
   const bool has_any = rows.SeekToFirst();
   const std::int64_t oldest_ns = rows.candle().open_ns;

@@ -25,7 +25,8 @@ inline constexpr std::array<CandleInterval, 4> kBaseIntervals = {
 // The stored candles of a symbol and base interval, in order of time.
 class CandleRows {
  public:
-  CandleRows(const HistoryStore& store, SymbolId symbol, CandleInterval base);
+  CandleRows(const HistoryStore& store, SymbolId symbol, CandleInterval base,
+             PriceSeries series = PriceSeries::kTrades);
 
   // Moves to the first candle that opens at or after `open_ns`, to the last one that opens at or
   // before it, or to the first or last of all. False: there is none, or it cannot be read (see
@@ -45,6 +46,7 @@ class CandleRows {
 
   SymbolId symbol_;
   CandleInterval base_;
+  PriceSeries series_;
   HistoryCursor cursor_;
   Candle candle_;
   Status status_;
@@ -54,6 +56,7 @@ class CandleRows {
 [[nodiscard]] Result<std::vector<Candle>> ReadCandles(const HistoryStore& store, SymbolId symbol,
                                                       CandleInterval interval,
                                                       const HistoryRange& range,
-                                                      std::int64_t now_ns);
+                                                      std::int64_t now_ns,
+                                                      PriceSeries series = PriceSeries::kTrades);
 
 }  // namespace lockstep

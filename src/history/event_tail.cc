@@ -12,6 +12,8 @@
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/SymbolDefinition.h"
@@ -116,6 +118,8 @@ void EventTail::OnEvent(std::span<const std::byte> event) {
       break;
     case sbe::Trade::sbeTemplateId():
     case sbe::OrderListReport::sbeTemplateId():
+    case sbe::HoldingUpdate::sbeTemplateId():
+    case sbe::MarkPrice::sbeTemplateId():
       break;
     case sbe::TransferReport::sbeTemplateId():
       if (Decode<sbe::TransferReport>(event).sentTimeNs() == 0) {

@@ -63,9 +63,12 @@ struct StoredOrder {
   std::int64_t display_quantity = 0;  // the most that the book shows of an iceberg; 0: it is none
   std::uint8_t peg = 0;               // Peg::Byte; 0: it does not take its price from the book
   std::int64_t named_price = 0;       // of a pegged order: the price in its command; 0: none
-  bool in_contract = false;           // a perpetual one, for which the next two count
+  bool in_contract = false;           // a perpetual one, for which the next five count
   sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
   bool reduce_only = false;
+  bool on_mark = false;    // its trigger waits for the mark
+  bool is_forced = false;  // by a liquidation or a fund
+  OrderId other_order_id;  // with a trigger: the order that it has become. Of that one: the first
   std::int64_t created_ns = 0;  // engine time of its entry
   std::int64_t updated_ns = 0;  // of the order's last event
   bool is_open = false;
@@ -204,6 +207,36 @@ struct StoredTransfer {
   friend bool operator==(const StoredTransfer&, const StoredTransfer&) = default;
 };
 
+// The lists in which an order of a perpetual contract is found. A forced order is also a plain one.
+enum class ContractOrders : std::uint8_t { kPlain = 1, kWithTrigger = 2, kForced = 3 };
+
+enum class IncomeKind : std::uint8_t { kTransfer = 1, kProfit, kFunding, kFee, kInsurance };
+
+// One change of an account's money in perpetual contracts.
+struct StoredIncome {
+  SymbolId symbol;  // none: a transfer
+  IncomeKind kind = IncomeKind::kTransfer;
+  std::int64_t position = 0;  // of the log entry
+  std::int64_t amount = 0;    // in 1e-8; below 0: paid
+  TradeId trade_id;           // none: no trade has brought it
+  std::int64_t time_ns = 0;
+
+  friend bool operator==(const StoredIncome&, const StoredIncome&) = default;
+};
+
+// One funding of a perpetual contract, in 1e-8.
+struct StoredFunding {
+  std::int64_t time_ns = 0;
+  std::int64_t rate = 0;
+  std::int64_t mark = 0;
+
+  friend bool operator==(const StoredFunding&, const StoredFunding&) = default;
+};
+
+// What candles are made of. All but trades are of perpetual contracts, in 1e-8 and without volumes, and
+// have no candles of a second.
+enum class PriceSeries : std::uint8_t { kTrades, kMark, kIndex, kPremium };
+
 // Limits of a question; both ends are included. With a lower limit it returns the oldest `limit`
 // rows from there on, otherwise the newest `limit` rows. Answers are always ascending.
 struct HistoryRange {
@@ -271,6 +304,24 @@ class HistoryView {
   [[nodiscard]] virtual std::vector<Candle> Candles(SymbolId symbol, CandleInterval interval,
                                                     const HistoryRange& range,
                                                     std::int64_t now_ns) const = 0;
+
+  // ---- perpetual contracts ----
+
+  // As Candles.
+  [[nodiscard]] virtual std::vector<Candle> CandlesOf(PriceSeries series, SymbolId symbol,
+                                                      CandleInterval interval,
+                                                      const HistoryRange& range,
+                                                      std::int64_t now_ns) const = 0;
+  // As Orders.
+  [[nodiscard]] virtual std::vector<StoredOrder> OrdersIn(ContractOrders list, AccountId account,
+                                                          SymbolId symbol,
+                                                          const HistoryRange& range) const = 0;
+  // Both are sorted by time, and ignore from_id.
+  [[nodiscard]] virtual std::vector<StoredIncome> Incomes(AccountId account, SymbolId symbol,
+                                                          IncomeKind kind,
+                                                          const HistoryRange& range) const = 0;
+  [[nodiscard]] virtual std::vector<StoredFunding> Fundings(SymbolId symbol,
+                                                            const HistoryRange& range) const = 0;
 };
 
 class History {

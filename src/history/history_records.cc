@@ -53,7 +53,10 @@ OrderTerms TermsOf(const StoredOrder& order) {
           .named_price = order.named_price,
           .holding_side = static_cast<std::uint8_t>(order.holding_side),
           .reduce_only = order.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
-          .in_contract = order.in_contract ? std::uint8_t{1} : std::uint8_t{0}};
+          .in_contract = order.in_contract ? std::uint8_t{1} : std::uint8_t{0},
+          .on_mark = order.on_mark ? std::uint8_t{1} : std::uint8_t{0},
+          .is_forced = order.is_forced ? std::uint8_t{1} : std::uint8_t{0},
+          .other_order_id = order.other_order_id.value()};
 }
 
 struct PreventionRecord {
@@ -126,6 +129,23 @@ struct TransferRecord {
   std::int64_t time_ns;
 };
 static_assert(sizeof(TransferRecord) == 24);
+
+struct IncomeRecord {
+  std::uint8_t version;
+  std::array<std::uint8_t, 7> reserved;
+  std::int64_t amount;
+  std::uint64_t trade_id;
+  std::int64_t time_ns;
+};
+static_assert(sizeof(IncomeRecord) == 32);
+
+struct FundingRecord {
+  std::uint8_t version;
+  std::array<std::uint8_t, 7> reserved;
+  std::int64_t rate;
+  std::int64_t mark;
+};
+static_assert(sizeof(FundingRecord) == 24);
 
 struct TradeRecord {
   std::uint8_t version;
@@ -238,6 +258,23 @@ Status Read(std::string_view bytes, Record& record) {
 
 }  // namespace
 
+void TakeTerms(const OrderTerms& terms, StoredOrder& order) {
+  order.stop_price = terms.stop_price;
+  order.working_ns = terms.working_ns;
+  order.trailing_ns = terms.trailing_ns;
+  order.trailing_delta = terms.trailing_delta;
+  order.list_id = terms.list_id;
+  order.display_quantity = terms.display_quantity;
+  order.peg = terms.peg;
+  order.named_price = terms.named_price;
+  order.in_contract = terms.in_contract != 0;
+  order.holding_side = static_cast<sbe::HoldingSide::Value>(terms.holding_side);
+  order.reduce_only = terms.reduce_only != 0;
+  order.on_mark = terms.on_mark != 0;
+  order.is_forced = terms.is_forced != 0;
+  order.other_order_id = OrderId(terms.other_order_id);
+}
+
 void EncodeOrder(const StoredOrder& order, std::string& out) {
   LOCKSTEP_ASSERT(order.client_order_id.size() <= UINT8_MAX &&
                   order.cancel_client_order_id.size() <= UINT8_MAX);
@@ -286,17 +323,7 @@ Status DecodeOrder(std::string_view bytes, StoredOrder& order) {
   order.cancel_client_order_id = texts.substr(record.client_id_bytes, record.cancel_id_bytes);
   OrderTerms terms{};
   std::memcpy(&terms, texts.data() + ids, std::min<std::size_t>(record.terms_bytes, sizeof(terms)));
-  order.stop_price = terms.stop_price;
-  order.working_ns = terms.working_ns;
-  order.trailing_ns = terms.trailing_ns;
-  order.trailing_delta = terms.trailing_delta;
-  order.list_id = terms.list_id;
-  order.display_quantity = terms.display_quantity;
-  order.in_contract = terms.in_contract != 0;
-  order.holding_side = static_cast<sbe::HoldingSide::Value>(terms.holding_side);
-  order.reduce_only = terms.reduce_only != 0;
-  order.peg = terms.peg;
-  order.named_price = terms.named_price;
+  TakeTerms(terms, order);
   order.side = static_cast<sbe::Side::Value>(record.side);
   order.type = static_cast<sbe::OrderType::Value>(record.type);
   order.time_in_force = static_cast<sbe::TimeInForce::Value>(record.time_in_force);
@@ -558,6 +585,40 @@ Status DecodeAggregateTrade(std::string_view bytes, StoredAggregateTrade& trade)
   trade.time_ns = record.time_ns;
   trade.taker_is_buyer = (record.flags & kBuyer) != 0;
   return Status::Ok();
+}
+
+void EncodeIncome(const StoredIncome& income, std::string& out) {
+  Put(IncomeRecord{.version = kHistoryRecordVersion,
+                   .reserved = {},
+                   .amount = income.amount,
+                   .trade_id = income.trade_id.value(),
+                   .time_ns = income.time_ns},
+      out);
+}
+
+Status DecodeIncome(std::string_view bytes, StoredIncome& income) {
+  IncomeRecord record{};
+  Status status = Read(bytes, record);
+  income.amount = record.amount;
+  income.trade_id = TradeId(record.trade_id);
+  income.time_ns = record.time_ns;
+  return status;
+}
+
+void EncodeFunding(const StoredFunding& funding, std::string& out) {
+  Put(FundingRecord{.version = kHistoryRecordVersion,
+                    .reserved = {},
+                    .rate = funding.rate,
+                    .mark = funding.mark},
+      out);
+}
+
+Status DecodeFunding(std::string_view bytes, StoredFunding& funding) {
+  FundingRecord record{};
+  Status status = Read(bytes, record);
+  funding.rate = record.rate;
+  funding.mark = record.mark;
+  return status;
 }
 
 void EncodeCandle(const Candle& candle, std::string& out) {

@@ -16,6 +16,7 @@
 #include "base/status.h"
 #include "history/history.h"
 #include "protocol/candle.h"
+#include "protocol/order_terms.h"
 
 namespace lockstep {
 
@@ -40,6 +41,8 @@ void EncodeFill(const StoredFill& fill, std::string& out);
 void EncodeTransfer(const StoredTransfer& transfer, std::string& out);
 void EncodeTrade(const StoredTrade& trade, std::string& out);
 void EncodeAggregateTrade(const StoredAggregateTrade& trade, std::string& out);
+void EncodeIncome(const StoredIncome& income, std::string& out);
+void EncodeFunding(const StoredFunding& funding, std::string& out);
 void EncodeCandle(const Candle& candle, std::string& out);
 void EncodeClientId(const StoredClientId& id, std::string& out);
 // One number: a position.
@@ -54,9 +57,14 @@ void EncodeNumber(std::uint64_t number, std::string& out);
 [[nodiscard]] Status DecodeTransfer(std::string_view bytes, StoredTransfer& transfer);
 [[nodiscard]] Status DecodeTrade(std::string_view bytes, StoredTrade& trade);
 [[nodiscard]] Status DecodeAggregateTrade(std::string_view bytes, StoredAggregateTrade& trade);
+[[nodiscard]] Status DecodeIncome(std::string_view bytes, StoredIncome& income);
+[[nodiscard]] Status DecodeFunding(std::string_view bytes, StoredFunding& funding);
 [[nodiscard]] Status DecodeCandle(std::string_view bytes, Candle& candle);
 [[nodiscard]] Status DecodeClientId(std::string_view bytes, StoredClientId& id);
 [[nodiscard]] Status DecodeNumber(std::string_view bytes, std::uint64_t& number);
+
+// Sets what an order has besides the fields of every order.
+void TakeTerms(const OrderTerms& terms, StoredOrder& order);
 
 // Whether an order with this status can still trade.
 [[nodiscard]] constexpr bool IsOpenStatus(sbe::OrderStatus::Value status) {

@@ -13,6 +13,8 @@
 #include "history/store_view.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/SymbolPart.h"
@@ -83,6 +85,7 @@ HistoryWriter::HistoryWriter(HistoryStore& store, Backlog& backlog, std::size_t 
       warn_(std::move(warn)),
       orders_(open_),
       trades_(store),
+      contracts_(store),
       retention_(store, keep_seconds),
       arriving_(store, open_, trades_),
       leaving_(store, open_) {}
@@ -331,7 +334,15 @@ Status HistoryWriter::OnEvent(std::span<const std::byte> event) {
     case sbe::ExecutionReport::sbeTemplateId():
       in_entry_ = true;
       orders_.Apply(event, rows_);
+      contracts_.OnReport(event, rows_);
       return Status::Ok();
+    case sbe::HoldingUpdate::sbeTemplateId():
+      in_entry_ = true;
+      contracts_.OnHoldingUpdate(event, rows_);
+      return Status::Ok();
+    case sbe::MarkPrice::sbeTemplateId():
+      in_entry_ = true;
+      return contracts_.OnMarkPrice(event, rows_);
     case sbe::Trade::sbeTemplateId():
       in_entry_ = true;
       return trades_.Apply(event, rows_);

@@ -37,6 +37,7 @@
 #include "base/waker.h"
 #include "history/arriving_symbols.h"
 #include "history/backlog.h"
+#include "history/contract_fold.h"
 #include "history/history.h"
 #include "history/leaving_symbols.h"
 #include "history/open_order_index.h"
@@ -143,6 +144,7 @@ class HistoryWriter {
   OpenOrderIndex open_;
   OrderFold orders_;
   TradeFold trades_;
+  ContractFold contracts_;
   Retention retention_;
   ArrivingSymbols arriving_;
   LeavingSymbols leaving_;

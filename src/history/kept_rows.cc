@@ -19,7 +19,7 @@ constexpr std::size_t kPrivateSymbol = 1 + 8;
 // The time of a row; an unreadable one never becomes old, so that a question reports it.
 template <class Row, class Decode, class TimeOf>
 std::int64_t TimeIn(std::string_view value, Decode decode, TimeOf time_of) {
-  Row row;
+  Row row{};
   return decode(value, row).ok() ? time_of(row) : INT64_MAX;
 }
 
@@ -52,6 +52,13 @@ std::int64_t TimeOfRow(HistoryTable table, std::string_view value) {
     case HistoryTable::kFillsOfOrders:
       return TimeIn<StoredFill>(value, DecodeFill,
                                 [](const StoredFill& fill) { return fill.time_ns; });
+    case HistoryTable::kIncomes:
+      return TimeIn<StoredIncome>(value, DecodeIncome,
+                                  [](const StoredIncome& income) { return income.time_ns; });
+    case HistoryTable::kContractOrders:
+      return TimeIn<std::uint64_t>(value, DecodeNumber, [](std::uint64_t created_ns) {
+        return static_cast<std::int64_t>(created_ns);
+      });
     case HistoryTable::kTrades:
       return TimeIn<StoredTrade>(value, DecodeTrade,
                                  [](const StoredTrade& trade) { return trade.time_ns; });

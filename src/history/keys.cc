@@ -41,8 +41,10 @@ HistoryKey HistoryKey::Prefix(HistoryTable table, SymbolId symbol) {
   return HistoryKey(table).Put32(symbol.value());
 }
 
-HistoryKey HistoryKey::Prefix(SymbolId symbol, CandleInterval base) {
-  return Prefix(HistoryTable::kCandles, symbol).Put8(static_cast<std::uint8_t>(base));
+HistoryKey HistoryKey::Prefix(SymbolId symbol, CandleInterval base, PriceSeries series) {
+  return Prefix(HistoryTable::kCandles, symbol)
+      .Put8(static_cast<std::uint8_t>(static_cast<int>(series) * kCandleIntervals +
+                                      static_cast<int>(base)));
 }
 
 HistoryKey HistoryKey::OfOrder(HistoryTable table, AccountId account, SymbolId symbol,
@@ -98,8 +100,18 @@ HistoryKey HistoryKey::OfAggregateTrade(SymbolId symbol, std::uint64_t aggregate
   return Prefix(HistoryTable::kAggregateTrades, symbol).Put64(aggregate_trade_id);
 }
 
-HistoryKey HistoryKey::OfCandle(SymbolId symbol, CandleInterval base, std::int64_t open_ns) {
-  return Prefix(symbol, base).Put64(static_cast<std::uint64_t>(open_ns));
+HistoryKey HistoryKey::OfCandle(SymbolId symbol, CandleInterval base, std::int64_t open_ns,
+                                PriceSeries series) {
+  return Prefix(symbol, base, series).Put64(static_cast<std::uint64_t>(open_ns));
+}
+
+HistoryKey HistoryKey::OfIncomes(AccountId account, SymbolId symbol, IncomeKind kind) {
+  return Prefix(HistoryTable::kIncomes, account, symbol).Put8(static_cast<std::uint8_t>(kind));
+}
+
+HistoryKey HistoryKey::OfContractOrders(AccountId account, SymbolId symbol, ContractOrders list) {
+  return Prefix(HistoryTable::kContractOrders, account, symbol)
+      .Put8(static_cast<std::uint8_t>(list));
 }
 
 HistoryKey HistoryKey::OfTransfersTo(AccountId account, std::string_view cluster) {

@@ -13,6 +13,7 @@
 
 #include "base/limits.h"
 #include "base/strong_id.h"
+#include "history/history.h"
 #include "protocol/candle.h"
 #include "protocol/transfers.h"
 
@@ -26,7 +27,9 @@ enum class HistoryTable : char {
   kFills = 'f',                // account, symbol, trade id, order id
   kFillsOfOrders = 'g',        // account, symbol, order id, trade id
   kChanges = 'h',              // account, symbol, position, command index, order id
-  kCandles = 'k',              // symbol, base interval, open time
+  kIncomes = 'i',              // account, symbol, kind, position, number in the entry
+  kContractOrders = 'j',       // account, symbol, list, order id
+  kCandles = 'k',              // symbol, series and base interval, open time
   kLeavingRows = 'l',          // symbol, position, number
   kMeta = 'm',                 // a name; for gaps: name, first position
   kOrders = 'o',               // account, symbol, order id
@@ -35,6 +38,7 @@ enum class HistoryTable : char {
   kOrderLists = 'r',           // account, symbol, list id
   kListClientIds = 's',        // account, symbol, client id of the list
   kTrades = 't',               // symbol, trade id
+  kFundings = 'u',             // symbol, time
   kPreventedMatches = 'v',     // account, symbol, match id, order id
   kPreventionsOfOrders = 'w',  // account, symbol, order id, match id
   kTransfers = 'x',            // account, length and name of the other cluster, number
@@ -75,7 +79,11 @@ class HistoryKey {
                               std::uint16_t command_index);
   static HistoryKey OfTrade(SymbolId symbol, TradeId trade_id);
   static HistoryKey OfAggregateTrade(SymbolId symbol, std::uint64_t aggregate_trade_id);
-  static HistoryKey OfCandle(SymbolId symbol, CandleInterval base, std::int64_t open_ns);
+  static HistoryKey OfCandle(SymbolId symbol, CandleInterval base, std::int64_t open_ns,
+                             PriceSeries series = PriceSeries::kTrades);
+  // The common beginnings of rows in a perpetual contract.
+  static HistoryKey OfIncomes(AccountId account, SymbolId symbol, IncomeKind kind);
+  static HistoryKey OfContractOrders(AccountId account, SymbolId symbol, ContractOrders list);
   // The common beginning of all transfers of an account to another cluster. Requires
   // cluster.size() <= kMaxClusterNameBytes.
   static HistoryKey OfTransfersTo(AccountId account, std::string_view cluster);
@@ -85,7 +93,8 @@ class HistoryKey {
   // The common beginning of all keys of an account and symbol, or of a symbol.
   static HistoryKey Prefix(HistoryTable table, AccountId account, SymbolId symbol);
   static HistoryKey Prefix(HistoryTable table, SymbolId symbol);
-  static HistoryKey Prefix(SymbolId symbol, CandleInterval base);
+  static HistoryKey Prefix(SymbolId symbol, CandleInterval base,
+                           PriceSeries series = PriceSeries::kTrades);
 
  private:
   HistoryKey& PutBigEndian(std::uint64_t value, std::size_t bytes);

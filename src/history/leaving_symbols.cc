@@ -25,7 +25,7 @@ constexpr std::array kTables = {HistoryTable::kAggregateTrades,
                                 HistoryTable::kTrades,
                                 HistoryTable::kPreventedMatches,
                                 HistoryTable::kPreventionsOfOrders};
-constexpr std::size_t kMostParts = 147;  // the last row may need a few more
+constexpr std::size_t kPartsInPage = 147;  // the last row may need a few more
 constexpr std::size_t kSymbolOffset = 1;
 constexpr std::size_t kPositionOffset = kSymbolOffset + 4;
 constexpr std::string_view kMarker = "leaving";
@@ -212,7 +212,7 @@ Status LeavingSymbols::ReadOpenOrders(SymbolId symbol, Leaving& leaving, History
   const OrderId last(page.after.last.empty() ? 0 : KeyNumber64(page.after.last, 0));
   auto next =
       std::ranges::upper_bound(leaving.orders, last, {}, &std::pair<OrderId, AccountId>::first);
-  for (; next != leaving.orders.end() && page.parts.size() < kMostParts; ++next) {
+  for (; next != leaving.orders.end() && page.parts.size() < kPartsInPage; ++next) {
     const auto& [id, account] = *next;
     if (Status status =
             AddOrder(HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, id), page);
@@ -258,13 +258,13 @@ bool LeavingSymbols::IsNew(std::string_view key, const HistoryKey& rows, Leaving
 Status LeavingSymbols::ReadRows(SymbolId symbol, Leaving& leaving, HistoryPage& page) const {
   std::string& last = page.after.last;
   const auto* table = std::ranges::find(kTables, static_cast<HistoryTable>(last.front()));
-  while (table != kTables.end() && page.parts.size() < kMostParts) {
+  while (table != kTables.end() && page.parts.size() < kPartsInPage) {
     HistoryCursor cursor(store_, HistoryKey(*table));
     bool more = cursor.Seek(HistoryKey::FromBytes(last));
     if (more && cursor.key() == last) {
       more = cursor.Next();
     }
-    while (more && FindRow(cursor, *table, symbol) && page.parts.size() < kMostParts) {
+    while (more && FindRow(cursor, *table, symbol) && page.parts.size() < kPartsInPage) {
       const std::uint64_t account = AccountOf(*table, cursor.key());
       if (IsNew(cursor.key(), RowsOf(*table, account, symbol), leaving)) {
         more = !IsPublic(*table) && cursor.Seek(RowsOf(*table, account + 1, symbol));
@@ -277,7 +277,7 @@ Status LeavingSymbols::ReadRows(SymbolId symbol, Leaving& leaving, HistoryPage& 
     if (Status status = cursor.status(); !status.ok()) {
       return status;
     }
-    if (page.parts.size() < kMostParts && ++table != kTables.end()) {
+    if (page.parts.size() < kPartsInPage && ++table != kTables.end()) {
       last = static_cast<char>(*table);
     }
   }
@@ -297,7 +297,7 @@ Status LeavingSymbols::ReadChanges(SymbolId symbol, std::int64_t stored, History
     more = cursor.Next();
   }
   std::string value;
-  for (; more && page.parts.size() < kMostParts; more = cursor.Next()) {
+  for (; more && page.parts.size() < kPartsInPage; more = cursor.Next()) {
     const HistoryKey key = HistoryKey::FromBytes(cursor.value());
     const auto found = store_.Get(key, value);
     if (!found) {

@@ -23,18 +23,7 @@ void ReadState(sbe::ExecutionReport& report, StoredOrder& order) {
   order.cumulative_quantity = report.cumulativeQuantity();
   order.cumulative_quote = report.cumulativeQuote();
   order.prevented_quantity = report.preventedQuantity();
-  const OrderTerms terms = TermsOf(report, 2);
-  order.stop_price = terms.stop_price;
-  order.working_ns = terms.working_ns;
-  order.trailing_ns = terms.trailing_ns;
-  order.trailing_delta = terms.trailing_delta;
-  order.list_id = terms.list_id;
-  order.display_quantity = terms.display_quantity;
-  order.in_contract = terms.in_contract != 0;
-  order.holding_side = static_cast<sbe::HoldingSide::Value>(terms.holding_side);
-  order.reduce_only = terms.reduce_only != 0;
-  order.peg = terms.peg;
-  order.named_price = terms.named_price;
+  TakeTerms(TermsOf(report, 2), order);
   order.created_ns = report.createdNs();
   order.updated_ns = report.header().timestampNs();
 }

@@ -25,6 +25,11 @@ Result<std::vector<Row>> ReadRange(const HistoryStore& store, const HistoryKey& 
   return RowRange<Row, Decode, TimeOf>(store, prefix, decode, time_of).Read(range);
 }
 
+HistoryRange ByTime(HistoryRange range) {
+  range.from_id.reset();
+  return range;
+}
+
 }  // namespace
 
 void StoreView::Note(const Status& status) const {
@@ -271,7 +276,60 @@ std::vector<StoredAggregateTrade> StoreView::AggregateTrades(SymbolId symbol,
 
 std::vector<Candle> StoreView::Candles(SymbolId symbol, CandleInterval interval,
                                        const HistoryRange& range, std::int64_t now_ns) const {
-  return ValueOr(ReadCandles(store_, symbol, interval, range, now_ns));
+  return CandlesOf(PriceSeries::kTrades, symbol, interval, range, now_ns);
+}
+
+std::vector<Candle> StoreView::CandlesOf(PriceSeries series, SymbolId symbol,
+                                         CandleInterval interval, const HistoryRange& range,
+                                         std::int64_t now_ns) const {
+  return ValueOr(ReadCandles(store_, symbol, interval, range, now_ns, series));
+}
+
+std::vector<StoredOrder> StoreView::OrdersIn(ContractOrders list, AccountId account,
+                                             SymbolId symbol, const HistoryRange& range) const {
+  struct Listed {
+    OrderId id;
+    std::uint64_t created_ns = 0;
+  };
+  const HistoryKey prefix = HistoryKey::OfContractOrders(account, symbol, list);
+  const auto decode = [&](std::string_view key, std::string_view value, Listed& row) {
+    row.id = OrderId(KeyNumber64(key, prefix.view().size()));
+    return DecodeNumber(value, row.created_ns);
+  };
+  std::vector<StoredOrder> orders;
+  for (const Listed& listed :
+       ValueOr(ReadRange<Listed>(store_, prefix, range, decode, [](const Listed& row) {
+         return static_cast<std::int64_t>(row.created_ns);
+       }))) {
+    if (auto order = Order(account, symbol, listed.id)) {
+      orders.push_back(std::move(*order));
+    }
+  }
+  return orders;
+}
+
+std::vector<StoredIncome> StoreView::Incomes(AccountId account, SymbolId symbol, IncomeKind kind,
+                                             const HistoryRange& range) const {
+  const HistoryKey prefix = HistoryKey::OfIncomes(account, symbol, kind);
+  const auto decode = [&](std::string_view key, std::string_view value, StoredIncome& income) {
+    income.symbol = symbol;
+    income.kind = kind;
+    income.position = static_cast<std::int64_t>(KeyNumber64(key, prefix.view().size()));
+    return DecodeIncome(value, income);
+  };
+  return ValueOr(
+      ReadRange<StoredIncome>(store_, prefix, ByTime(range), decode,
+                              [](const StoredIncome& income) { return income.time_ns; }));
+}
+
+std::vector<StoredFunding> StoreView::Fundings(SymbolId symbol, const HistoryRange& range) const {
+  const auto decode = [](std::string_view key, std::string_view value, StoredFunding& funding) {
+    funding.time_ns = static_cast<std::int64_t>(KeyNumber64(key, kPublicIds));
+    return DecodeFunding(value, funding);
+  };
+  return ValueOr(ReadRange<StoredFunding>(
+      store_, HistoryKey::Prefix(HistoryTable::kFundings, symbol), ByTime(range), decode,
+      [](const StoredFunding& funding) { return funding.time_ns; }));
 }
 
 }  // namespace lockstep

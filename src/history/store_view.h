@@ -59,6 +59,17 @@ class StoreView final : public HistoryView {
   [[nodiscard]] std::vector<Candle> Candles(SymbolId symbol, CandleInterval interval,
                                             const HistoryRange& range,
                                             std::int64_t now_ns) const override;
+  [[nodiscard]] std::vector<Candle> CandlesOf(PriceSeries series, SymbolId symbol,
+                                              CandleInterval interval, const HistoryRange& range,
+                                              std::int64_t now_ns) const override;
+  [[nodiscard]] std::vector<StoredOrder> OrdersIn(ContractOrders list, AccountId account,
+                                                  SymbolId symbol,
+                                                  const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredIncome> Incomes(AccountId account, SymbolId symbol,
+                                                  IncomeKind kind,
+                                                  const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredFunding> Fundings(SymbolId symbol,
+                                                    const HistoryRange& range) const override;
 
  private:
   template <class Value>

@@ -62,6 +62,20 @@ class MemoryHistory final : public History, private HistoryView {
                                                     const HistoryRange& range) const override;
   std::vector<Candle> Candles(SymbolId symbol, CandleInterval interval, const HistoryRange& range,
                               std::int64_t now_ns) const override;
+  // These tests have no perpetual contracts.
+  std::vector<Candle> CandlesOf(PriceSeries, SymbolId, CandleInterval, const HistoryRange&,
+                                std::int64_t) const override {
+    return {};
+  }
+  std::vector<StoredOrder> OrdersIn(ContractOrders, AccountId, SymbolId,
+                                    const HistoryRange&) const override {
+    return {};
+  }
+  std::vector<StoredIncome> Incomes(AccountId, SymbolId, IncomeKind,
+                                    const HistoryRange&) const override {
+    return {};
+  }
+  std::vector<StoredFunding> Fundings(SymbolId, const HistoryRange&) const override { return {}; }
 
   void OnEvent(std::span<const std::byte> message);
 
