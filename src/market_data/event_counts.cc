@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/Trade.h"
@@ -51,6 +52,17 @@ void EventCounts::Count(std::uint16_t template_id, std::span<const std::byte> me
       Add(Kind::kRejected);
       const std::size_t reason = Decode<sbe::Reject>(message).reasonRaw();
       ++pending_rejects_[std::min(reason, kReasons - 1)];
+      break;
+    }
+    case sbe::HoldingUpdate::sbeTemplateId(): {
+      const std::uint8_t change = Decode<sbe::HoldingUpdate>(message).changeRaw();
+      if (change == sbe::HoldingChange::LIQUIDATION_FEE) {
+        Add(Kind::kLiquidated);
+      } else if (change == sbe::HoldingChange::TAKEOVER) {
+        Add(Kind::kTakenOver);
+      } else if (change == sbe::HoldingChange::DELEVERAGING) {
+        Add(Kind::kDeleveraged);
+      }
       break;
     }
     case sbe::RequestReplayed::sbeTemplateId():

@@ -25,11 +25,14 @@ class EventCounts {
     kPrevented,  // orders changed by self-trade prevention
     kReplayedRequest,
     kRejected,
+    kLiquidated,   // orders of liquidations that have paid their fee
+    kTakenOver,    // holdings
+    kDeleveraged,  // holdings
   };
-  static constexpr std::size_t kKinds = 8;
+  static constexpr std::size_t kKinds = 11;
   // Number of values of RejectReason. Values that this build does not know are counted as the last
   // one.
-  static constexpr std::size_t kReasons = 64;
+  static constexpr std::size_t kReasons = 96;
 
   // Counts one event with its message header; ignores kinds that are not counted.
   void Count(std::uint16_t template_id, std::span<const std::byte> message);

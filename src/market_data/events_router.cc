@@ -9,10 +9,13 @@
 #include "lockstep_sbe/AuctionReport.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/BookUpdate.h"
+#include "lockstep_sbe/ContractDefinition.h"
+#include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/Trade.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/order_terms.h"
 
 namespace lockstep {
 namespace {
@@ -237,6 +240,21 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
     }
     case sbe::AuctionReport::sbeTemplateId():
       Known(SymbolOf(message)).ApplyAuction(message);
+      break;
+    case sbe::MarkPrice::sbeTemplateId():
+      contracts_.Take(SymbolOf(message), MarkOf(message));
+      Known(SymbolOf(message)).ApplyOfContract(message);
+      break;
+    case sbe::ExecutionReport::sbeTemplateId():
+      if (has_contracts_ && TermsOf(message, 2).is_forced != 0) {
+        Known(SymbolOf(message)).ApplyOfContract(message);
+      }
+      break;
+    case sbe::ContractDefinition::sbeTemplateId():
+      has_contracts_ = true;
+      if (observer_ != nullptr) {
+        observer_->OnDefinition(message);
+      }
       break;
     case sbe::AssetDefinition::sbeTemplateId():
     case sbe::SymbolDefinition::sbeTemplateId():

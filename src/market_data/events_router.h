@@ -28,6 +28,7 @@
 #include <vector>
 
 #include "base/event_ring.h"
+#include "market_data/contract_gauges.h"
 #include "market_data/event_counts.h"
 #include "market_data/feed.h"
 #include "market_data/market_observer.h"
@@ -73,6 +74,7 @@ class EventsRouter final : public MarketDataFeed {
   [[nodiscard]] Summary GetSummary() const;
   // Any thread.
   [[nodiscard]] const EventCounts& counts() const { return counts_; }
+  [[nodiscard]] const ContractGauges& contracts() const { return contracts_; }
 
   // The book of a symbol; null: unknown. Call it on the router's thread, or on any thread after
   // Stop.
@@ -131,6 +133,8 @@ class EventsRouter final : public MarketDataFeed {
   bool image_has_books_ = false;  // the current image has already defined its symbols
 
   EventCounts counts_;
+  ContractGauges contracts_;
+  bool has_contracts_ = false;
   std::atomic<std::int64_t> position_{0};
   std::atomic<std::int64_t> timestamp_ns_{0};
   std::atomic<std::uint64_t> events_{0};

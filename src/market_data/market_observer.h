@@ -27,6 +27,9 @@ class SymbolObserver {
   // An AuctionReport event with its message header.
   virtual void OnAuction(std::span<const std::byte> /*message*/) {}
 
+  // Of a perpetual contract: a MarkPrice, or the ExecutionReport of a forced order.
+  virtual void OnContractEvent(std::span<const std::byte> /*message*/) {}
+
   // Whether OnEntry should be called. Asked once for each entry that moved the symbol.
   [[nodiscard]] virtual bool WantsEntries() const = 0;
 
@@ -46,7 +49,7 @@ class MarketObserver {
   // that are now on the ring have been processed.
   virtual void BeginTurn() = 0;
 
-  // AssetDefinition or SymbolDefinition with its message header, also from images.
+  // AssetDefinition, SymbolDefinition or ContractDefinition with its message header, also from images.
   virtual void OnDefinition(std::span<const std::byte> message) = 0;
 
   // A new symbol, after its OnDefinition. `book` and the returned observer live as long as the

@@ -57,6 +57,12 @@ void SymbolFeed::ApplyAuction(std::span<const std::byte> message) {
   }
 }
 
+void SymbolFeed::ApplyOfContract(std::span<const std::byte> message) {
+  if (observer_ != nullptr) {
+    observer_->OnContractEvent(message);
+  }
+}
+
 void SymbolFeed::ApplyDefinition(std::uint64_t symbol_sequence, sbe::TradingStatus::Value status,
                                  bool image) {
   book_.SetStatus(status);

@@ -34,6 +34,8 @@ class SymbolFeed {
   // answer to a query.
   void ApplyDefinition(std::uint64_t symbol_sequence, sbe::TradingStatus::Value status, bool image);
   void ApplyAuction(std::span<const std::byte> message);
+  // See SymbolObserver::OnContractEvent.
+  void ApplyOfContract(std::span<const std::byte> message);
 
   // Changes have been applied and neither published nor discarded. Images never count.
   [[nodiscard]] bool HasUnpublished() const {

@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <span>
 
 namespace lockstep {
 namespace {
@@ -78,10 +79,31 @@ std::string Lower(std::string_view text) {
   return lower;
 }
 
+// The feed knows a contract by the whole name of its symbol.
+std::string NameForContract(std::string_view name) {
+  const std::size_t at = name.find('@');
+  if (at == std::string_view::npos ||
+      (name.starts_with('!') && !name.starts_with("!miniTicker@"))) {
+    return std::string(name);
+  }
+  const std::string_view kind = name.substr(at);
+  const bool has_usual_period = kind.starts_with("@depth") && !kind.ends_with("ms");
+  return std::string(name.substr(0, at))
+      .append(".p")
+      .append(kind)
+      .append(has_usual_period ? "@250ms" : "");
+}
+
 }  // namespace
 
 StreamPath ParseStreamPath(std::string_view path, std::string_view query) {
   StreamPath result;
+  for (const std::string_view root : std::span(kStreamRoots).last<3>()) {
+    if (IsAtOrBelow(path, root)) {
+      path.remove_prefix(root.size());
+      result.of_futures = true;
+    }
+  }
   if (IsAtOrBelow(path, kRawAlias)) {
     AddNames(result.names, path.substr(kRawAlias.size()));
   } else if (IsAtOrBelow(path, kRaw)) {
@@ -98,7 +120,10 @@ StreamPath ParseStreamPath(std::string_view path, std::string_view query) {
   return result;
 }
 
-std::string FeedNameOf(std::string_view name) {
+std::string FeedNameOf(std::string_view name, bool of_futures) {
+  if (of_futures && !name.starts_with('/')) {
+    return NameForContract(name);
+  }
   if (name.starts_with(kTradeTopic)) {
     return Lower(name.substr(kTradeTopic.size())) + "@trade";
   }

@@ -38,7 +38,8 @@ StreamSession::StreamSession(SubscriberId subscriber, const StreamPath& path,
       channel_(channel),
       services_(services),
       combined_(path.combined),
-      any_cluster_(path.any_cluster) {
+      any_cluster_(path.any_cluster),
+      of_futures_(path.of_futures) {
   services_.sessions.emplace(subscriber_.value(), this);
   if (std::string why_not = WhyNot(path.names); !why_not.empty()) {
     SendError({.code = 2, .text = std::move(why_not), .id = "null"});
@@ -110,7 +111,7 @@ std::string StreamSession::WhyNot(const std::vector<std::string>& names) const {
     if (!HasNameCharacters(name)) {
       return "Invalid request: no stream has a name of such characters";
     }
-    std::string feed_name = FeedNameOf(name);
+    std::string feed_name = FeedNameOf(name, of_futures_);
     if (services_.partition != nullptr && !any_cluster_) {
       const auto found = services_.partition->Find(SymbolOfStream(feed_name));
       if (found.place == PartitionView::Place::kElsewhere) {
@@ -133,7 +134,7 @@ std::string StreamSession::WhyNot(const std::vector<std::string>& names) const {
 void StreamSession::Subscribe(const std::vector<std::string>& names) {
   std::set<std::string> asked;
   for (const std::string& name : names) {
-    std::string feed_name = FeedNameOf(name);
+    std::string feed_name = FeedNameOf(name, of_futures_);
     if (!asked.insert(feed_name).second) {
       continue;  // a name given twice would cost the feed twice
     }
@@ -152,7 +153,7 @@ void StreamSession::Subscribe(const std::vector<std::string>& names) {
 
 void StreamSession::Unsubscribe(const std::vector<std::string>& names) {
   for (const std::string& name : names) {
-    std::string feed_name = FeedNameOf(name);
+    std::string feed_name = FeedNameOf(name, of_futures_);
     if (names_.erase(feed_name) == 0) {
       continue;
     }

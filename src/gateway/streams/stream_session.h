@@ -83,6 +83,7 @@ class StreamSession final : public WebSocketSession {
   StreamServices& services_;
   bool combined_;
   bool any_cluster_;
+  bool of_futures_;
   std::map<std::string, std::string, std::less<>>
       names_;  // the feed's name → the name that the client gave
 };

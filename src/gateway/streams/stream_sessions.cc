@@ -19,8 +19,9 @@ std::optional<HttpReply> StreamSessions::Refuse(const HttpRequest& request) {
     return std::nullopt;
   }
   PartitionView::Found owner;
-  for (const std::string& name : ParseStreamPath(request.path(), request.query()).names) {
-    const auto found = services_.partition->Find(SymbolOfStream(FeedNameOf(name)));
+  const StreamPath path = ParseStreamPath(request.path(), request.query());
+  for (const std::string& name : path.names) {
+    const auto found = services_.partition->Find(SymbolOfStream(FeedNameOf(name, path.of_futures)));
     if (found.place != PartitionView::Place::kElsewhere ||
         (owner.cluster != nullptr && owner.cluster->name != found.cluster->name)) {
       return std::nullopt;  // the session will answer with the error

@@ -6,6 +6,7 @@
 
 #include "market_data/depth_fold.h"
 #include "market_data/price_levels.h"
+#include "market_data/streams/diff_depth_streams.h"
 #include "market_data/streams/json_text.h"
 #include "market_data/streams/stream.h"
 #include "market_data/streams/symbol_market.h"
@@ -29,7 +30,15 @@ void BookTickerStream::OnSubscriber() {
 
 void BookTickerStream::Append(std::string& out, const BestPrices& best) const {
   const SymbolText& text = market_.text();
-  out += R"({"u":)";
+  out += '{';
+  if (market_.is_contract()) {
+    out += R"("e":"bookTicker","E":)";
+    AppendMs(out, now().wall_ns);
+    out += R"(,"T":)";
+    AppendMs(out, now().wall_ns);
+    out += ',';
+  }
+  out += R"("u":)";
   AppendInteger(out, market_.book().symbol_sequence());
   out += R"(,"s":)";
   text.AppendName(out);
@@ -64,22 +73,28 @@ void PartialDepthStream::OnTimer() {
     Append(Begin(), levels);
     Send();
     sent_ = std::move(levels);
+    sent_id_ = market_.book().symbol_sequence();
   }
 }
 
 std::string PartialDepthStream::LevelsAsText() const {
   const DepthFold& depth = market_.book().depth();
-  std::string levels = R"(,"bids":)";
+  std::string levels = market_.is_contract() ? R"(,"b":)" : R"(,"bids":)";
   market_.text().AppendBest(levels, depth.levels(BookSide::kBuy), levels_);
-  levels += R"(,"asks":)";
+  levels += market_.is_contract() ? R"(,"a":)" : R"(,"asks":)";
   market_.text().AppendBest(levels, depth.levels(BookSide::kSell), levels_);
   levels += '}';
   return levels;
 }
 
 void PartialDepthStream::Append(std::string& out, const std::string& levels) const {
-  out += R"({"lastUpdateId":)";
-  AppendInteger(out, market_.book().symbol_sequence());
+  const std::uint64_t update_id = market_.book().symbol_sequence();
+  if (market_.is_contract()) {
+    BeginDepthEvent(out, market_, now().wall_ns, sent_id_ + 1, update_id);
+  } else {
+    out += R"({"lastUpdateId":)";
+    AppendInteger(out, update_id);
+  }
   out += levels;
 }
 

@@ -35,7 +35,8 @@ class PartialDepthStream final : public Stream {
         market_(market),
         period_ns_(key.period_ns),
         levels_(key.levels),
-        sent_(LevelsAsText()) {}
+        sent_(LevelsAsText()),
+        sent_id_(market.book().symbol_sequence()) {}
 
   void OnSubscriber() override;
   void OnEntry(const MarketEntry& entry) override;
@@ -51,6 +52,7 @@ class PartialDepthStream final : public Stream {
   std::size_t levels_;
   // The levels in the last message; before the first one: the levels when the stream began.
   std::string sent_;
+  std::uint64_t sent_id_;
 };
 
 }  // namespace lockstep

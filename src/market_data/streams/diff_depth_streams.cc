@@ -12,19 +12,32 @@
 #include "market_data/streams/symbol_market.h"
 
 namespace lockstep {
-namespace {
 
-void AppendDepthEvent(std::string& out, const SymbolText& text, std::int64_t time_ns,
-                      std::uint64_t first_update_id, std::uint64_t last_update_id,
-                      std::span<const DepthFold::Change> changes) {
+void BeginDepthEvent(std::string& out, const SymbolMarket& market, std::int64_t time_ns,
+                     std::uint64_t first_update_id, std::uint64_t last_update_id) {
   out += R"({"e":"depthUpdate","E":)";
   AppendMs(out, time_ns);
   out += R"(,"s":)";
-  text.AppendName(out);
+  market.text().AppendName(out);
   out += R"(,"U":)";
   AppendInteger(out, first_update_id);
   out += R"(,"u":)";
   AppendInteger(out, last_update_id);
+  if (market.is_contract()) {
+    out += R"(,"pu":)";
+    AppendInteger(out, first_update_id - 1);
+    out += R"(,"T":)";
+    AppendMs(out, time_ns);
+  }
+}
+
+namespace {
+
+void AppendDepthEvent(std::string& out, const SymbolMarket& market, std::int64_t time_ns,
+                      std::uint64_t first_update_id, std::uint64_t last_update_id,
+                      std::span<const DepthFold::Change> changes) {
+  const SymbolText& text = market.text();
+  BeginDepthEvent(out, market, time_ns, first_update_id, last_update_id);
   out += R"(,"b":)";
   text.AppendChanges(out, changes, BookSide::kBuy);
   out += R"(,"a":)";
@@ -54,7 +67,7 @@ void DiffDepthStream::OnTimer() {
   }
   const std::uint64_t update_id = market_.book().symbol_sequence();
   const std::uint64_t first_update_id = pending_.Take(market_.book().depth(), update_id, changes_);
-  AppendDepthEvent(Begin(), market_.text(), now().wall_ns, first_update_id, update_id, changes_);
+  AppendDepthEvent(Begin(), market_, now().wall_ns, first_update_id, update_id, changes_);
   Send();
 }
 
@@ -67,7 +80,7 @@ void EntryDepthStream::OnEntry(const MarketEntry& entry) {
     return;
   }
   const std::uint64_t update_id = market_.book().symbol_sequence();
-  AppendDepthEvent(Begin(), market_.text(), entry.timestamp_ns, last_update_id_ + 1, update_id,
+  AppendDepthEvent(Begin(), market_, entry.timestamp_ns, last_update_id_ + 1, update_id,
                    entry.changes);
   Send();
   last_update_id_ = update_id;

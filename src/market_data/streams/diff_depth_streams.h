@@ -9,12 +9,17 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "market_data/streams/depth_accumulator.h"
 #include "market_data/streams/stream.h"
 
 namespace lockstep {
+
+// The members of a depthUpdate before its levels. A perpetual contract also has `pu`, the last `u`.
+void BeginDepthEvent(std::string& out, const SymbolMarket& market, std::int64_t time_ns,
+                     std::uint64_t first_update_id, std::uint64_t last_update_id);
 
 class DiffDepthStream final : public Stream {
  public:

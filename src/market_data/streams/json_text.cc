@@ -31,7 +31,7 @@ void AppendQuotedDecimal(std::string& out, std::int64_t units, int scale) {
   out.push_back('"');
 }
 
-constexpr Int128 PowerOfTen(int exponent) {
+constexpr Int128 WidePowerOfTen(int exponent) {
   Int128 power = 1;
   for (int i = 0; i < exponent; ++i) {
     power *= 10;
@@ -51,11 +51,11 @@ void AppendWideDecimal(std::string& out, Int128 units, int scale) {
     out.push_back('-');
     units = -units;
   }
-  const Int128 unit = PowerOfTen(scale);
+  const Int128 unit = WidePowerOfTen(scale);
   const Int128 whole = units / unit;
   Int128 fraction = units % unit;
-  fraction = scale > kTextDecimals ? fraction / PowerOfTen(scale - kTextDecimals)
-                                   : fraction * PowerOfTen(kTextDecimals - scale);
+  fraction = scale > kTextDecimals ? fraction / WidePowerOfTen(scale - kTextDecimals)
+                                   : fraction * WidePowerOfTen(kTextDecimals - scale);
   // In two halves of 18 digits: numbers of more than 64 bits are rare.
   constexpr std::int64_t kHalf = 1'000'000'000'000'000'000;
   if (whole >= kHalf) {

@@ -49,6 +49,8 @@ class Answer {
     const SymbolBook& book = market_.book();
     out_ += R"({"lastUpdateId":)";
     AppendInteger(out_, book.symbol_sequence());
+    WriteTimeOfContract(R"(,"E":)");
+    WriteTimeOfContract(R"(,"T":)");
     out_ += R"(,"bids":)";
     text_.AppendBest(out_, book.depth().levels(BookSide::kBuy), query_.limit);
     out_ += R"(,"asks":)";
@@ -71,12 +73,14 @@ class Answer {
   void WritePrice() {
     json_.Name();
     json_.Price(R"(,"price":)", market_.last().price_ticks);
+    WriteTimeOfContract(R"(,"time":)");
     out_ += '}';
   }
 
   void WriteBookTicker() {
     json_.Name();
     WriteBest();
+    WriteTimeOfContract(R"(,"time":)");
     out_ += '}';
   }
 
@@ -88,6 +92,12 @@ class Answer {
     AppendWideDecimal(out_, average.price, kTextDecimals);
     json_.Time(R"(,"closeTime":)", average.last_trade_ns);
     out_ += '}';
+  }
+
+  void WriteTimeOfContract(const char* key) {
+    if (market_.is_contract()) {
+      json_.Time(key, wall_ns_);
+    }
   }
 
   void WriteBest() {

@@ -1,10 +1,12 @@
 #include "market_data/streams/stream.h"
 
 #include <memory>
+#include <vector>
 
 #include "base/assert.h"
 #include "market_data/streams/auction_stream.h"
 #include "market_data/streams/book_streams.h"
+#include "market_data/streams/contract_streams.h"
 #include "market_data/streams/diff_depth_streams.h"
 #include "market_data/streams/kline_stream.h"
 #include "market_data/streams/stream_name.h"
@@ -41,11 +43,27 @@ std::unique_ptr<Stream> MakeSymbolStream(const StreamKey& key, SymbolMarket& mar
       return std::make_unique<AveragePriceStream>(market, key.period_ns, topic, context);
     case StreamKind::kAuction:
       return std::make_unique<AuctionStream>(market, topic, context);
+    case StreamKind::kMark:
+      return std::make_unique<MarkStream>(market, key.period_ns, topic, context);
+    case StreamKind::kForcedOrder:
+      return std::make_unique<ForcedOrderStream>(key.period_ns, topic, context);
     case StreamKind::kAllMiniTickers:
       break;
   }
   LOCKSTEP_ASSERT(false && "a stream of all symbols belongs to none");
   return nullptr;
+}
+
+std::unique_ptr<Stream> MakeStreamOfAll(const StreamKey& key,
+                                        const std::vector<SymbolMarket*>& markets,
+                                        const StreamTopic& topic, StreamContext& context) {
+  if (key.kind == StreamKind::kMark) {
+    return std::make_unique<AllMarksStream>(markets, key.period_ns, topic, context);
+  }
+  if (key.kind == StreamKind::kForcedOrder) {
+    return std::make_unique<ForcedOrderStream>(key.period_ns, topic, context);
+  }
+  return std::make_unique<AllMiniTickersStream>(markets, key.period_ns, topic, context);
 }
 
 }  // namespace lockstep

@@ -10,6 +10,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "lockstep_sbe/AuctionState.h"
 #include "market_data/depth_fold.h"
@@ -44,6 +45,17 @@ struct AuctionTick {
   std::int64_t earliest_end_ns;
 };
 
+// An order of a liquidation that has ended, and has traded.
+struct ForcedTick {
+  std::int64_t timestamp_ns;  // engine time
+  bool is_buy;
+  std::int64_t price_ticks;  // its limit
+  std::int64_t quantity_lots;
+  std::int64_t last_lots;
+  std::int64_t filled_lots;
+  std::int64_t filled_quote;  // in 1e-8
+};
+
 class Stream {
  public:
   Stream(const StreamTopic& topic, StreamContext& context) : topic_(topic), context_(context) {}
@@ -59,6 +71,10 @@ class Stream {
 
   // Something has happened in a call, or a second of it has passed.
   virtual void OnAuction(const AuctionTick& /*auction*/) {}
+
+  // Of a perpetual contract: its market has a new mark; a liquidation has traded.
+  virtual void OnMark() {}
+  virtual void OnForced(const SymbolMarket& /*market*/, const ForcedTick& /*order*/) {}
 
   // The next trade, at `time_ns`, is in a later second than the last one; the symbol's candles do
   // not contain it yet.
@@ -92,5 +108,10 @@ class Stream {
 [[nodiscard]] std::unique_ptr<Stream> MakeSymbolStream(const StreamKey& key, SymbolMarket& market,
                                                        const StreamTopic& topic,
                                                        StreamContext& context);
+// The same for a key without a symbol. `markets` must outlive the stream.
+[[nodiscard]] std::unique_ptr<Stream> MakeStreamOfAll(const StreamKey& key,
+                                                      const std::vector<SymbolMarket*>& markets,
+                                                      const StreamTopic& topic,
+                                                      StreamContext& context);
 
 }  // namespace lockstep

@@ -1,9 +1,11 @@
 #include "market_data/streams/stream_name.h"
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,6 +49,43 @@ constexpr std::array kSymbolStreams = {
     NamedKind{"depth20@100ms", StreamKind::kPartialDepth, kFastNs, 20},
 };
 
+constexpr std::int64_t kQuarterNs = 250 * kNsPerMs;
+constexpr std::int64_t kHalfNs = 500 * kNsPerMs;
+constexpr std::int64_t kSlowMarkNs = 3 * kNsPerSecond;
+constexpr std::array kContractStreams = {
+    NamedKind{"depth@250ms", StreamKind::kDiffDepth, kQuarterNs},
+    NamedKind{"depth@500ms", StreamKind::kDiffDepth, kHalfNs},
+    NamedKind{"depth5@250ms", StreamKind::kPartialDepth, kQuarterNs, 5},
+    NamedKind{"depth5@500ms", StreamKind::kPartialDepth, kHalfNs, 5},
+    NamedKind{"depth10@250ms", StreamKind::kPartialDepth, kQuarterNs, 10},
+    NamedKind{"depth10@500ms", StreamKind::kPartialDepth, kHalfNs, 10},
+    NamedKind{"depth20@250ms", StreamKind::kPartialDepth, kQuarterNs, 20},
+    NamedKind{"depth20@500ms", StreamKind::kPartialDepth, kHalfNs, 20},
+    NamedKind{"markPrice", StreamKind::kMark, kSlowMarkNs},
+    NamedKind{"markPrice@1s", StreamKind::kMark, kNsPerSecond},
+    NamedKind{"forceOrder", StreamKind::kForcedOrder, kNsPerSecond},
+};
+// Whole names.
+constexpr std::array kOfAllContracts = {
+    NamedKind{"!markPrice@arr", StreamKind::kMark, kSlowMarkNs},
+    NamedKind{"!markPrice@arr@1s", StreamKind::kMark, kNsPerSecond},
+    NamedKind{"!forceOrder@arr", StreamKind::kForcedOrder, kNsPerSecond},
+    NamedKind{"!miniTicker.p@arr", StreamKind::kAllMiniTickers, kNsPerSecond},
+};
+
+std::optional<StreamKey> FindNamed(std::span<const NamedKind> streams, std::string_view text,
+                                   std::string_view symbol) {
+  const auto named = std::ranges::find(streams, text, &NamedKind::text);
+  if (named == streams.end()) {
+    return std::nullopt;
+  }
+  return StreamKey{.kind = named->kind,
+                   .symbol = std::string(symbol),
+                   .period_ns = named->period_ns,
+                   .levels = named->levels,
+                   .of_contracts = symbol.empty()};
+}
+
 constexpr std::string_view kKlinePrefix = "kline_";
 constexpr std::string_view kTradeTopic = "/topic/market/trade/";
 constexpr std::string_view kDepthTopic = "/topic/market/depth/";
@@ -83,6 +122,9 @@ std::optional<StreamKey> ParseStreamName(std::string_view name) {
   if (name == "!miniTicker@arr" || name == "!miniTicker@arr@1000ms") {
     return StreamKey{.kind = StreamKind::kAllMiniTickers, .symbol = {}, .period_ns = kNsPerSecond};
   }
+  if (auto of_all = FindNamed(kOfAllContracts, name, {})) {
+    return of_all;
+  }
   const std::size_t at = name.find('@');
   if (at == 0 || at == std::string_view::npos) {
     return std::nullopt;
@@ -95,15 +137,8 @@ std::optional<StreamKey> ParseStreamName(std::string_view name) {
   if (rest.starts_with(kKlinePrefix)) {
     return ParseKline(symbol, rest.substr(kKlinePrefix.size()));
   }
-  for (const NamedKind& stream : kSymbolStreams) {
-    if (rest == stream.text) {
-      return StreamKey{.kind = stream.kind,
-                       .symbol = std::string(symbol),
-                       .period_ns = stream.period_ns,
-                       .levels = stream.levels};
-    }
-  }
-  return std::nullopt;
+  const auto key = FindNamed(kSymbolStreams, rest, symbol);
+  return !key && symbol.ends_with(".p") ? FindNamed(kContractStreams, rest, symbol) : key;
 }
 
 }  // namespace lockstep

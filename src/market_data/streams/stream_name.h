@@ -6,6 +6,10 @@
 // - <s>@depth[@100ms|@1000ms], <s>@depth5|10|20[@100ms|@1000ms]
 // - !miniTicker@arr[@1000ms]
 //
+// A perpetual contract has the ending of its symbol there (btcusdt.p), and also:
+// - <s>@depth[5|10|20]@250ms|@500ms, <s>@markPrice[@1s], <s>@forceOrder
+// - !markPrice@arr[@1s], !forceOrder@arr, !miniTicker.p@arr
+//
 // Our own, with the symbol as it is:
 // - /topic/market/trade/SYMBOL
 // - /topic/market/depth/SYMBOL: the depth after every log entry
@@ -33,6 +37,8 @@ enum class StreamKind : std::uint8_t {
   kAllMiniTickers,
   kAveragePrice,
   kAuction,
+  kMark,
+  kForcedOrder,
 };
 
 struct StreamKey {
@@ -41,6 +47,7 @@ struct StreamKey {
   std::int64_t period_ns = 0;                     // at most one message in each period; 0: at once
   std::uint32_t levels = 0;                       // only for kPartialDepth
   CandleInterval interval = CandleInterval::k1s;  // only for kKline
+  bool of_contracts = false;  // a stream of all symbols: of all contracts, not of spot
 
   friend bool operator==(const StreamKey&, const StreamKey&) = default;
 };

@@ -14,6 +14,7 @@
 
 #include "base/letter_case.h"
 #include "base/strong_id.h"
+#include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "market_data/feed.h"
 #include "market_data/market_observer.h"
@@ -22,9 +23,9 @@
 #include "market_data/streams/stream.h"
 #include "market_data/streams/stream_name.h"
 #include "market_data/streams/symbol_market.h"
-#include "market_data/streams/ticker_streams.h"
 #include "market_data/symbol_book.h"
 #include "protocol/commands.h"
+#include "protocol/contracts.h"
 #include "protocol/entry.h"
 #include "protocol/reference_data.h"
 
@@ -194,9 +195,9 @@ void StreamPublisher::Attach(Subscription& subscription) {
     return;
   }
   const StreamKey& key = *subscription.key;
-  if (key.kind == StreamKind::kAllMiniTickers) {
-    subscription.stream = std::make_unique<AllMiniTickersStream>(markets_, key.period_ns,
-                                                                 subscription.topic, context_);
+  if (key.symbol.empty()) {
+    subscription.stream = MakeStreamOfAll(key, key.of_contracts ? contracts_ : markets_,
+                                          subscription.topic, context_);
     for (const auto& [id, symbol] : symbols_) {
       symbol->Add(*subscription.stream);
     }
@@ -256,6 +257,14 @@ void StreamPublisher::Leave(SubscriberId subscriber, const StreamSink& sink,
 
 void StreamPublisher::OnDefinition(std::span<const std::byte> message) {
   reference_.Apply(message);
+  if (ReadMessageHeader(message).template_id == sbe::ContractDefinition::sbeTemplateId()) {
+    auto contract = Decode<sbe::ContractDefinition>(message);
+    const SymbolInfo& info = *reference_.FindSymbol(SymbolId(contract.symbol()));
+    SymbolMarket& market = symbols_.at(info.id)->market();
+    market.SetText(SymbolText(ShownName(info.name), info.price_scale, info.quantity_scale));
+    market.MakeContract(AccountId(contract.fundAccount()));
+    ListMarkets();
+  }
   if (ReadMessageHeader(message).template_id != sbe::SymbolDefinition::sbeTemplateId()) {
     return;
   }
@@ -276,10 +285,7 @@ SymbolObserver& StreamPublisher::OnSymbol(SymbolId symbol, const SymbolBook& boo
 
   SymbolStreams& added = *(symbols_[symbol] = std::move(streams));
   symbol_of_name_[LowerCase(info.name)] = &added;
-  markets_.clear();
-  for (const auto& [id, known] : symbols_) {
-    markets_.push_back(&known->market());
-  }
+  ListMarkets();
   for (const auto& [name, subscription] : subscriptions_) {
     if (subscription->stream == nullptr) {
       Attach(*subscription);
@@ -288,6 +294,14 @@ SymbolObserver& StreamPublisher::OnSymbol(SymbolId symbol, const SymbolBook& boo
     }
   }
   return added;
+}
+
+void StreamPublisher::ListMarkets() {
+  markets_.clear();
+  contracts_.clear();
+  for (const auto& [id, known] : symbols_) {
+    (known->market().is_contract() ? contracts_ : markets_).push_back(&known->market());
+  }
 }
 
 void StreamPublisher::OnEntryEnd(bool replaying) {

@@ -104,6 +104,7 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   // Creates the subscription's stream if its symbol is known.
   void Attach(Subscription& subscription);
   void Leave(SubscriberId subscriber, const StreamSink& sink, const std::string& name);
+  void ListMarkets();
   std::size_t RunTimers();
 
   const Clock& clock_;
@@ -121,7 +122,8 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   StreamContext context_;
   std::map<SymbolId, std::unique_ptr<SymbolStreams>> symbols_;
   std::unordered_map<std::string, SymbolStreams*> symbol_of_name_;                // in lower case
-  std::vector<SymbolMarket*> markets_;                                            // by id
+  std::vector<SymbolMarket*> markets_;                                            // of spot, by id
+  std::vector<SymbolMarket*> contracts_;                                          // by id
   std::unordered_map<std::string, std::unique_ptr<Subscription>> subscriptions_;  // by name
   std::map<Owner, std::vector<std::string>> names_of_;
 };

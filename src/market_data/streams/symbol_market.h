@@ -13,6 +13,7 @@
 #include "market_data/streams/ticker_statistics.h"
 #include "market_data/streams/ticker_window.h"
 #include "market_data/symbol_book.h"
+#include "protocol/contract_mark.h"
 
 namespace lockstep {
 
@@ -47,6 +48,9 @@ class SymbolMarket {
   explicit SymbolMarket(const SymbolBook& book) : book_(book) {}
 
   void SetText(const SymbolText& text) { text_ = text; }
+  // From now on the symbol is a perpetual contract, whose messages have the form of futures.
+  void MakeContract(AccountId fund) { fund_ = fund; }
+  void SetMark(const ContractMark& mark) { mark_ = mark; }
   // Replaces all trades so far.
   void Seed(const SymbolSeed& seed);
 
@@ -58,6 +62,9 @@ class SymbolMarket {
 
   [[nodiscard]] const SymbolBook& book() const { return book_; }
   [[nodiscard]] const SymbolText& text() const { return text_; }
+  [[nodiscard]] bool is_contract() const { return !fund_.IsNone(); }
+  [[nodiscard]] AccountId fund() const { return fund_; }
+  [[nodiscard]] const ContractMark& mark() const { return mark_; }
   [[nodiscard]] const LastTrade& last() const { return last_; }
   [[nodiscard]] Candle PresentCandle(CandleInterval interval) const {
     return candles_.Present(interval);
@@ -69,13 +76,13 @@ class SymbolMarket {
   [[nodiscard]] AveragePrice Average(std::int64_t wall_ns) const;
 
  private:
-  // quote / volume in 10^-8, further places cut off. Requires volume > 0.
-
   const SymbolBook& book_;
   SymbolText text_;
   CandleFold candles_;
   TickerWindow window_;
   LastTrade last_;
+  AccountId fund_;
+  ContractMark mark_;
 };
 
 }  // namespace lockstep

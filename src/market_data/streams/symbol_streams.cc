@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "lockstep_sbe/AuctionReport.h"
+#include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/Trade.h"
 #include "market_data/depth_fold.h"
 #include "market_data/feed_messages.h"
@@ -87,6 +88,34 @@ void SymbolStreams::OnAuction(std::span<const std::byte> message) {
                          .earliest_end_ns = report.earliestEndNs()};
   for (Stream* stream : streams_) {
     stream->OnAuction(tick);
+  }
+}
+
+void SymbolStreams::OnContractEvent(std::span<const std::byte> message) {
+  if (ReadMessageHeader(message).template_id == sbe::MarkPrice::sbeTemplateId()) {
+    market_.SetMark(MarkOf(message));
+    for (Stream* stream : streams_) {
+      stream->OnMark();
+    }
+    return;
+  }
+  auto report = Decode<sbe::ExecutionReport>(message);
+  if (report.execType() == sbe::ExecType::TRADE) {
+    forced_last_lots_ = report.lastQuantity();
+  }
+  if (report.leavesQuantity() != 0 || report.cumulativeQuantity() == 0 ||
+      AccountId(report.header().account()) == market_.fund()) {
+    return;
+  }
+  const ForcedTick tick{.timestamp_ns = report.header().timestampNs(),
+                        .is_buy = report.side() == sbe::Side::BUY,
+                        .price_ticks = report.price(),
+                        .quantity_lots = report.quantity(),
+                        .last_lots = forced_last_lots_,
+                        .filled_lots = report.cumulativeQuantity(),
+                        .filled_quote = report.cumulativeQuote()};
+  for (Stream* stream : streams_) {
+    stream->OnForced(market_, tick);
   }
 }
 

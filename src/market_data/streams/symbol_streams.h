@@ -37,6 +37,7 @@ class SymbolStreams final : public SymbolObserver {
 
   void OnTrade(std::span<const std::byte> message) override;
   void OnAuction(std::span<const std::byte> message) override;
+  void OnContractEvent(std::span<const std::byte> message) override;
   [[nodiscard]] bool WantsEntries() const override { return !streams_.empty(); }
   void OnEntry(const FeedStamp& stamp, std::span<const DepthFold::Change> changes) override;
   void OnDiscard() override { OnImage(market_.book().symbol_sequence()); }
@@ -49,7 +50,8 @@ class SymbolStreams final : public SymbolObserver {
 
   SymbolMarket market_;
   std::int64_t seed_position_ = INT64_MIN;
-  std::int64_t last_position_ = 0;  // of a trade
+  std::int64_t last_position_ = 0;     // of a trade
+  std::int64_t forced_last_lots_ = 0;  // of the last trade of a liquidation
   bool awaits_seed_ = false;
   std::vector<std::pair<std::int64_t, TradeTick>> awaiting_;  // with their positions
   std::vector<Stream*> streams_;
