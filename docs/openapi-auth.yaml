@@ -399,7 +399,7 @@ components:
     Permissions:
       type: array
       minItems: 1
-      items: {type: string, enum: [READ, TRADE, TRANSFER, ADMIN]}
+      items: {type: string, enum: [READ, TRADE, TRANSFER, ADMIN, FEED]}
     Addresses:
       type: array
       maxItems: 50

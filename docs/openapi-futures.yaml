@@ -73,7 +73,7 @@ paths:
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
-          content: {application/json: {schema: {$ref: '#/components/schemas/CancelFuturesOrder'}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PlaceFuturesOrder'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
@@ -104,6 +104,352 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: modifyFuturesOrder
+      tags: [orders]
+      summary: Change price and quantity. The order keeps its place only if it merely shrinks.
+      x-weight: 0
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderId'
+        - $ref: '#/components/parameters/origClientOrderId'
+        - $ref: '#/components/parameters/sideRequired'
+        - $ref: '#/components/parameters/quantityRequired'
+        - $ref: '#/components/parameters/priceRequired'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/PlaceFuturesOrder'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/order/test:
+    post:
+      operationId: testFuturesOrder
+      tags: [orders]
+      summary: Check the form and the filters of an order, which has the parameters of POST order.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/sideRequired'
+        - $ref: '#/components/parameters/typeRequired'
+        - $ref: '#/components/parameters/timeInForce'
+        - $ref: '#/components/parameters/quantityRequired'
+        - $ref: '#/components/parameters/price'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Empty'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/batchOrders:
+    post:
+      operationId: placeFuturesBatch
+      tags: [orders]
+      summary: Place several orders. Each has an answer of its own.
+      x-weight: 5
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/batchOrdersRequired'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/BatchAnswers'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: modifyFuturesBatch
+      tags: [orders]
+      summary: Change several orders.
+      x-weight: 5
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/batchOrdersRequired'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/BatchAnswers'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: cancelFuturesBatch
+      tags: [orders]
+      summary: Cancel several orders.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/orderIdList'
+        - $ref: '#/components/parameters/origClientOrderIdList'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/BatchAnswers'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/countdownCancelAll:
+    post:
+      operationId: futuresCountdown
+      tags: [orders]
+      summary: Cancel all orders of the account on this cluster, unless this is called again in time.
+      x-weight: 10
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/countdownTimeRequired'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Countdown'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/algoOrder:
+    post:
+      operationId: placeAlgoOrder
+      tags: [orders]
+      summary: Place an order that waits for a price.
+      x-weight: 0
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/algoTypeRequired'
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/sideRequired'
+        - $ref: '#/components/parameters/triggeredTypeRequired'
+        - $ref: '#/components/parameters/triggerPriceRequired'
+        - $ref: '#/components/parameters/quantity'
+        - $ref: '#/components/parameters/price'
+        - $ref: '#/components/parameters/timeInForce'
+        - $ref: '#/components/parameters/positionSide'
+        - $ref: '#/components/parameters/reduceOnly'
+        - $ref: '#/components/parameters/watchedPrice'
+        - $ref: '#/components/parameters/closeAll'
+        - $ref: '#/components/parameters/clientAlgoId'
+        - $ref: '#/components/parameters/selfTradePreventionMode'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlgoOrder'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: cancelAlgoOrder
+      tags: [orders]
+      summary: Cancel an order that waits for a price.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/algoId'
+        - $ref: '#/components/parameters/clientAlgoId'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CancelAlgoOrder'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    get:
+      operationId: algoOrder
+      tags: [orders]
+      summary: One order with a trigger. actualOrderId names the order that it has placed.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/algoId'
+        - $ref: '#/components/parameters/clientAlgoId'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlgoOrder'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/openAlgoOrders:
+    get:
+      operationId: openAlgoOrders
+      tags: [orders]
+      summary: The orders that wait for a price.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/algoId'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlgoOrders'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/allAlgoOrders:
+    get:
+      operationId: allAlgoOrders
+      tags: [orders]
+      summary: Orders with a trigger, open or not.
+      x-weight: 5
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/algoId'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AlgoOrders'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/algoOpenOrders:
+    delete:
+      operationId: cancelAlgoOrders
+      tags: [orders]
+      summary: Cancel all orders of a contract that wait for a price.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/CancelFuturesOrders'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/forceOrders:
+    get:
+      operationId: forceOrders
+      tags: [orders]
+      summary: The orders of the liquidations of the account.
+      x-weight: 20
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/autoCloseType'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesOrders'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /fapi/v1/openOrders:
     get:
       operationId: futuresOpenOrders
@@ -122,7 +468,7 @@ paths:
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
-          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesOpenOrders'}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesOrders'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
@@ -132,7 +478,7 @@ paths:
     delete:
       operationId: cancelFuturesOrders
       tags: [orders]
-      summary: Cancel all open orders of a contract.
+      summary: Cancel all orders in the book of a contract.
       x-weight: 1
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -320,7 +666,7 @@ paths:
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
-          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesBalance2'}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesBalance'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
@@ -343,7 +689,7 @@ paths:
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
-          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesBalance3'}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesBalance'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
@@ -516,6 +862,31 @@ paths:
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
         '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/fundPayment:
+    post:
+      operationId: fundPayment
+      tags: [account]
+      summary: Give money of the futures wallet to the insurance fund of a contract, for good. Needs TRANSFER.
+      x-weight: 1
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/amountRequired'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SetMarginType'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
   /fapi/v1/positionMargin:
     post:
       operationId: positionMargin
@@ -538,6 +909,160 @@ paths:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
           content: {application/json: {schema: {$ref: '#/components/schemas/PositionMargin'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/income:
+    get:
+      operationId: income
+      tags: [account]
+      summary: Everything that has changed the futures wallet.
+      x-weight: 30
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/incomeType'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Incomes'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/symbolConfig:
+    get:
+      operationId: symbolConfig
+      tags: [account]
+      summary: Leverage and margin type.
+      x-weight: 5
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/SymbolConfigs'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/accountConfig:
+    get:
+      operationId: accountConfig
+      tags: [account]
+      summary: What the key may do, and the position mode.
+      x-weight: 5
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AccountConfig'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/adlQuantile:
+    get:
+      operationId: adlQuantile
+      tags: [account]
+      summary: How soon each position would be deleveraged, from 0 to 4 (first).
+      x-weight: 5
+      security: [{ApiKey: []}, {Token: []}]
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/recvWindow'
+        - $ref: '#/components/parameters/timestampRequired'
+        - $ref: '#/components/parameters/signatureRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/AdlQuantiles'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/listenKey:
+    post:
+      operationId: openListenKey
+      tags: [account]
+      summary: The name of the user data stream. Needs no signature.
+      x-weight: 1
+      security: [{ApiKey: []}]
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ListenKey'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: keepListenKey
+      tags: [account]
+      summary: The same. A listenKey lives as long as its API key.
+      x-weight: 1
+      security: [{ApiKey: []}]
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/ListenKey'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '401': {$ref: '#/components/responses/Unauthorized'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: closeListenKey
+      tags: [account]
+      summary: Has no effect. To end the stream, close its connection or revoke the key.
+      x-weight: 1
+      security: [{ApiKey: []}]
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Empty'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '401': {$ref: '#/components/responses/Unauthorized'}
         '418': {$ref: '#/components/responses/Banned'}
@@ -611,6 +1136,152 @@ paths:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
           content: {application/json: {schema: {$ref: '#/components/schemas/PremiumIndex'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/fundingRate:
+    get:
+      operationId: fundingRates
+      tags: [market]
+      summary: Past fundings.
+      x-weight: 1
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FundingRates'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/fundingInfo:
+    get:
+      operationId: fundingInfo
+      tags: [market]
+      summary: Caps and intervals of funding.
+      x-weight: 1
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FundingInfos'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/markPriceKlines:
+    get:
+      operationId: markPriceKlines
+      tags: [market]
+      summary: Candles of the mark, from 1m on.
+      x-weight: 2
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/intervalRequired'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesKlines'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/indexPriceKlines:
+    get:
+      operationId: indexPriceKlines
+      tags: [market]
+      summary: Candles of the index, from 1m on.
+      x-weight: 2
+      parameters:
+        - $ref: '#/components/parameters/pairRequired'
+        - $ref: '#/components/parameters/intervalRequired'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesKlines'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/premiumIndexKlines:
+    get:
+      operationId: premiumIndexKlines
+      tags: [market]
+      summary: Candles of the premium, from 1m on.
+      x-weight: 2
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+        - $ref: '#/components/parameters/intervalRequired'
+        - $ref: '#/components/parameters/startTime'
+        - $ref: '#/components/parameters/endTime'
+        - $ref: '#/components/parameters/limit'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesKlines'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/openInterest:
+    get:
+      operationId: openInterest
+      tags: [market]
+      summary: How much is held long.
+      x-weight: 1
+      parameters:
+        - $ref: '#/components/parameters/symbolRequired'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/OpenInterest'}}}
+        '400': {$ref: '#/components/responses/Refused'}
+        '418': {$ref: '#/components/responses/Banned'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+  /fapi/v1/insuranceBalance:
+    get:
+      operationId: insuranceBalance
+      tags: [market]
+      summary: The equity of the insurance funds.
+      x-weight: 1
+      parameters:
+        - $ref: '#/components/parameters/symbol'
+      responses:
+        '200':
+          description: The answer.
+          headers:
+            X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
+            X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
+          content: {application/json: {schema: {$ref: '#/components/schemas/Funds'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
@@ -753,7 +1424,7 @@ paths:
           headers:
             X-MBX-USED-WEIGHT: {$ref: '#/components/headers/UsedWeight'}
             X-MBX-USED-WEIGHT-1M: {$ref: '#/components/headers/UsedWeight'}
-          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesTickerPrice2'}}}
+          content: {application/json: {schema: {$ref: '#/components/schemas/FuturesTickerPrice'}}}
         '400': {$ref: '#/components/responses/Refused'}
         '418': {$ref: '#/components/responses/Banned'}
         '429': {$ref: '#/components/responses/TooMany'}
@@ -893,6 +1564,21 @@ components:
     assetRequired: {name: asset, in: query, required: true, schema: {type: string}}
     number: {name: number, in: query, description: 'Above the last one of this feed; feedTime in nanoseconds if it is not sent.', schema: {type: integer, minimum: 1}}
     feedTime: {name: feedTime, in: query, description: 'Milliseconds; the present time if it is not sent.', schema: {type: integer, minimum: 1}}
+    quantity: {name: quantity, in: query, description: 'Mandatory without closePosition.', schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
+    algoTypeRequired: {name: algoType, in: query, required: true, schema: {type: string, enum: [CONDITIONAL]}}
+    triggeredTypeRequired: {name: type, in: query, required: true, schema: {type: string, enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET]}}
+    triggerPriceRequired: {name: triggerPrice, in: query, required: true, schema: {$ref: './openapi.yaml#/components/schemas/DecimalParameter'}}
+    watchedPrice: {name: workingType, in: query, description: 'The price that triggers; the last trade if it is not sent.', schema: {type: string, enum: [CONTRACT_PRICE, MARK_PRICE]}}
+    closeAll: {name: closePosition, in: query, description: 'For all that is held when the trigger comes. Only with the market types.', schema: {type: boolean}}
+    algoId: {name: algoId, in: query, schema: {type: integer, minimum: 0}}
+    clientAlgoId: {name: clientAlgoId, in: query, schema: {type: string, pattern: '^[\.A-Z\:/a-z0-9_-]{1,36}$'}}
+    batchOrdersRequired: {name: batchOrders, in: query, description: 'A JSON list of objects with the parameters of the single request.', required: true, schema: {type: string}}
+    orderIdList: {name: orderIdList, in: query, description: 'A JSON list.', schema: {type: string}}
+    origClientOrderIdList: {name: origClientOrderIdList, in: query, description: 'A JSON list.', schema: {type: string}}
+    countdownTimeRequired: {name: countdownTime, in: query, description: 'Milliseconds; 0 switches it off.', required: true, schema: {type: integer, minimum: 0}}
+    autoCloseType: {name: autoCloseType, in: query, description: 'Deleveraging places no orders.', schema: {type: string, enum: [LIQUIDATION, ADL]}}
+    incomeType: {name: incomeType, in: query, schema: {type: string, enum: [TRANSFER, REALIZED_PNL, FUNDING_FEE, COMMISSION, INSURANCE_CLEAR]}}
+    pairRequired: {name: pair, in: query, description: 'The symbol.', required: true, schema: {type: string}}
     recvWindow: {name: recvWindow, in: query, description: 'Milliseconds.', schema: {type: integer, minimum: 1, maximum: 60000}}
     timestampRequired: {name: timestamp, in: query, description: 'Milliseconds. Not with a token.', required: true, schema: {type: integer}}
     signatureRequired: {name: signature, in: query, description: 'HMAC-SHA256 in hexadecimal. Not with a token.', required: true, schema: {type: string, pattern: '^[0-9a-fA-F]{64}$'}}
@@ -901,40 +1587,8 @@ components:
       type: object
       additionalProperties: false
       required:
-        [orderId, symbol, status, clientOrderId, price, avgPrice, origQty, executedQty, cumQty, cumQuote, timeInForce, type, 
-         reduceOnly, closePosition, side, positionSide, stopPrice, workingType, priceProtect, origType, priceMatch, 
-         selfTradePreventionMode, goodTillDate, updateTime]
-      properties:
-        orderId: {type: integer}
-        symbol: {type: string}
-        status: {type: string}
-        clientOrderId: {type: string}
-        price: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        avgPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        origQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        executedQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        cumQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        cumQuote: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        timeInForce: {type: string}
-        type: {type: string}
-        reduceOnly: {type: boolean}
-        closePosition: {type: boolean}
-        side: {type: string}
-        positionSide: {type: string}
-        stopPrice: {type: string}
-        workingType: {type: string}
-        priceProtect: {type: boolean}
-        origType: {type: string}
-        priceMatch: {type: string}
-        selfTradePreventionMode: {type: string}
-        goodTillDate: {type: integer}
-        updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
-    CancelFuturesOrder:
-      type: object
-      additionalProperties: false
-      required:
-        [orderId, symbol, status, clientOrderId, price, avgPrice, origQty, executedQty, cumQty, cumQuote, timeInForce, type, 
-         reduceOnly, closePosition, side, positionSide, stopPrice, workingType, priceProtect, origType, priceMatch, 
+        [orderId, symbol, status, clientOrderId, price, avgPrice, origQty, executedQty, cumQty, cumQuote, timeInForce, type,
+         reduceOnly, closePosition, side, positionSide, stopPrice, workingType, priceProtect, origType, priceMatch,
          selfTradePreventionMode, goodTillDate, updateTime]
       properties:
         orderId: {type: integer}
@@ -965,8 +1619,8 @@ components:
       type: object
       additionalProperties: false
       required:
-        [orderId, symbol, status, clientOrderId, price, avgPrice, origQty, executedQty, cumQty, cumQuote, timeInForce, type, 
-         reduceOnly, closePosition, side, positionSide, stopPrice, workingType, priceProtect, origType, priceMatch, 
+        [orderId, symbol, status, clientOrderId, price, avgPrice, origQty, executedQty, cumQty, cumQuote, timeInForce, type,
+         reduceOnly, closePosition, side, positionSide, stopPrice, workingType, priceProtect, origType, priceMatch,
          selfTradePreventionMode, goodTillDate, time, updateTime]
       properties:
         orderId: {type: integer}
@@ -994,41 +1648,6 @@ components:
         goodTillDate: {type: integer}
         time: {$ref: './openapi.yaml#/components/schemas/Time'}
         updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
-    FuturesOpenOrders:
-      type: array
-      items:
-        type: object
-        additionalProperties: false
-        required:
-          [orderId, symbol, status, clientOrderId, price, avgPrice, origQty, executedQty, cumQty, cumQuote, timeInForce, type, 
-           reduceOnly, closePosition, side, positionSide, stopPrice, workingType, priceProtect, origType, priceMatch, 
-           selfTradePreventionMode, goodTillDate, time, updateTime]
-        properties:
-          orderId: {type: integer}
-          symbol: {type: string}
-          status: {type: string}
-          clientOrderId: {type: string}
-          price: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          avgPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          origQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          executedQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          cumQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          cumQuote: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          timeInForce: {type: string}
-          type: {type: string}
-          reduceOnly: {type: boolean}
-          closePosition: {type: boolean}
-          side: {type: string}
-          positionSide: {type: string}
-          stopPrice: {type: string}
-          workingType: {type: string}
-          priceProtect: {type: boolean}
-          origType: {type: string}
-          priceMatch: {type: string}
-          selfTradePreventionMode: {type: string}
-          goodTillDate: {type: integer}
-          time: {$ref: './openapi.yaml#/components/schemas/Time'}
-          updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
     CancelFuturesOrders:
       type: object
       additionalProperties: false
@@ -1038,46 +1657,14 @@ components:
         msg: {type: string}
     FuturesOrders:
       type: array
-      items:
-        type: object
-        additionalProperties: false
-        required:
-          [orderId, symbol, status, clientOrderId, price, avgPrice, origQty, executedQty, cumQty, cumQuote, timeInForce, type, 
-           reduceOnly, closePosition, side, positionSide, stopPrice, workingType, priceProtect, origType, priceMatch, 
-           selfTradePreventionMode, goodTillDate, time, updateTime]
-        properties:
-          orderId: {type: integer}
-          symbol: {type: string}
-          status: {type: string}
-          clientOrderId: {type: string}
-          price: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          avgPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          origQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          executedQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          cumQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          cumQuote: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          timeInForce: {type: string}
-          type: {type: string}
-          reduceOnly: {type: boolean}
-          closePosition: {type: boolean}
-          side: {type: string}
-          positionSide: {type: string}
-          stopPrice: {type: string}
-          workingType: {type: string}
-          priceProtect: {type: boolean}
-          origType: {type: string}
-          priceMatch: {type: string}
-          selfTradePreventionMode: {type: string}
-          goodTillDate: {type: integer}
-          time: {$ref: './openapi.yaml#/components/schemas/Time'}
-          updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
+      items: {$ref: '#/components/schemas/FuturesOrder'}
     FuturesUserTrades:
       type: array
       items:
         type: object
         additionalProperties: false
         required:
-          [symbol, id, orderId, side, price, qty, realizedPnl, quoteQty, commission, commissionAsset, time, positionSide, 
+          [symbol, id, orderId, side, price, qty, realizedPnl, quoteQty, commission, commissionAsset, time, positionSide,
            buyer, maker]
         properties:
           symbol: {type: string}
@@ -1086,7 +1673,7 @@ components:
           side: {type: string}
           price: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           qty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          realizedPnl: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          realizedPnl: {$ref: '#/components/schemas/SignedDecimal'}
           quoteQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           commission: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           commissionAsset: {type: string}
@@ -1100,22 +1687,22 @@ components:
         type: object
         additionalProperties: false
         required:
-          [symbol, positionSide, positionAmt, entryPrice, breakEvenPrice, markPrice, unRealizedProfit, liquidationPrice, 
-           isolatedMargin, isolatedWallet, notional, marginAsset, leverage, marginType, isAutoAddMargin, maxNotionalValue, 
-           initialMargin, maintMargin, positionInitialMargin, openOrderInitialMargin, adl, bidNotional, askNotional, 
+          [symbol, positionSide, positionAmt, entryPrice, breakEvenPrice, markPrice, unRealizedProfit, liquidationPrice,
+           isolatedMargin, isolatedWallet, notional, marginAsset, leverage, marginType, isAutoAddMargin, maxNotionalValue,
+           initialMargin, maintMargin, positionInitialMargin, openOrderInitialMargin, adl, bidNotional, askNotional,
            updateTime]
         properties:
           symbol: {type: string}
           positionSide: {type: string}
-          positionAmt: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          positionAmt: {$ref: '#/components/schemas/SignedDecimal'}
           entryPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           breakEvenPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           markPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          unRealizedProfit: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          unRealizedProfit: {$ref: '#/components/schemas/SignedDecimal'}
           liquidationPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          isolatedMargin: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          isolatedMargin: {$ref: '#/components/schemas/SignedDecimal'}
           isolatedWallet: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          notional: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          notional: {$ref: '#/components/schemas/SignedDecimal'}
           marginAsset: {type: string}
           leverage: {type: string}
           marginType: {type: string}
@@ -1135,21 +1722,21 @@ components:
         type: object
         additionalProperties: false
         required:
-          [symbol, positionSide, positionAmt, entryPrice, breakEvenPrice, markPrice, unRealizedProfit, liquidationPrice, 
-           isolatedMargin, isolatedWallet, notional, marginAsset, initialMargin, maintMargin, positionInitialMargin, 
+          [symbol, positionSide, positionAmt, entryPrice, breakEvenPrice, markPrice, unRealizedProfit, liquidationPrice,
+           isolatedMargin, isolatedWallet, notional, marginAsset, initialMargin, maintMargin, positionInitialMargin,
            openOrderInitialMargin, adl, bidNotional, askNotional, updateTime]
         properties:
           symbol: {type: string}
           positionSide: {type: string}
-          positionAmt: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          positionAmt: {$ref: '#/components/schemas/SignedDecimal'}
           entryPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           breakEvenPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           markPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          unRealizedProfit: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          unRealizedProfit: {$ref: '#/components/schemas/SignedDecimal'}
           liquidationPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          isolatedMargin: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          isolatedMargin: {$ref: '#/components/schemas/SignedDecimal'}
           isolatedWallet: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          notional: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          notional: {$ref: '#/components/schemas/SignedDecimal'}
           marginAsset: {type: string}
           initialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           maintMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
@@ -1163,9 +1750,9 @@ components:
       type: object
       additionalProperties: false
       required:
-        [feeTier, canTrade, canDeposit, canWithdraw, multiAssetsMargin, updateTime, totalInitialMargin, totalMaintMargin, 
-         totalWalletBalance, totalUnrealizedProfit, totalMarginBalance, totalPositionInitialMargin, 
-         totalOpenOrderInitialMargin, totalCrossWalletBalance, totalCrossUnPnl, availableBalance, maxWithdrawAmount, assets, 
+        [feeTier, canTrade, canDeposit, canWithdraw, multiAssetsMargin, updateTime, totalInitialMargin, totalMaintMargin,
+         totalWalletBalance, totalUnrealizedProfit, totalMarginBalance, totalPositionInitialMargin,
+         totalOpenOrderInitialMargin, totalCrossWalletBalance, totalCrossUnPnl, availableBalance, maxWithdrawAmount, assets,
          positions]
       properties:
         feeTier: {type: integer}
@@ -1176,13 +1763,13 @@ components:
         updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
         totalInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         totalMaintMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        totalWalletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-        totalUnrealizedProfit: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-        totalMarginBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+        totalWalletBalance: {$ref: '#/components/schemas/SignedDecimal'}
+        totalUnrealizedProfit: {$ref: '#/components/schemas/SignedDecimal'}
+        totalMarginBalance: {$ref: '#/components/schemas/SignedDecimal'}
         totalPositionInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         totalOpenOrderInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        totalCrossWalletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-        totalCrossUnPnl: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+        totalCrossWalletBalance: {$ref: '#/components/schemas/SignedDecimal'}
+        totalCrossUnPnl: {$ref: '#/components/schemas/SignedDecimal'}
         availableBalance: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         maxWithdrawAmount: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         assets:
@@ -1191,20 +1778,20 @@ components:
             type: object
             additionalProperties: false
             required:
-              [asset, initialMargin, maintMargin, walletBalance, unrealizedProfit, marginBalance, positionInitialMargin, 
-               openOrderInitialMargin, crossWalletBalance, crossUnPnl, availableBalance, maxWithdrawAmount, marginAvailable, 
+              [asset, initialMargin, maintMargin, walletBalance, unrealizedProfit, marginBalance, positionInitialMargin,
+               openOrderInitialMargin, crossWalletBalance, crossUnPnl, availableBalance, maxWithdrawAmount, marginAvailable,
                updateTime]
             properties:
               asset: {type: string}
               initialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               maintMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-              walletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              unrealizedProfit: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              marginBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+              walletBalance: {$ref: '#/components/schemas/SignedDecimal'}
+              unrealizedProfit: {$ref: '#/components/schemas/SignedDecimal'}
+              marginBalance: {$ref: '#/components/schemas/SignedDecimal'}
               positionInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               openOrderInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-              crossWalletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              crossUnPnl: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+              crossWalletBalance: {$ref: '#/components/schemas/SignedDecimal'}
+              crossUnPnl: {$ref: '#/components/schemas/SignedDecimal'}
               availableBalance: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               maxWithdrawAmount: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               marginAvailable: {type: boolean}
@@ -1215,17 +1802,17 @@ components:
             type: object
             additionalProperties: false
             required:
-              [symbol, positionSide, positionAmt, unrealizedProfit, isolatedMargin, isolatedWallet, notional, initialMargin, 
-               maintMargin, positionInitialMargin, openOrderInitialMargin, leverage, isolated, entryPrice, maxNotional, 
+              [symbol, positionSide, positionAmt, unrealizedProfit, isolatedMargin, isolatedWallet, notional, initialMargin,
+               maintMargin, positionInitialMargin, openOrderInitialMargin, leverage, isolated, entryPrice, maxNotional,
                bidNotional, askNotional, updateTime]
             properties:
               symbol: {type: string}
               positionSide: {type: string}
-              positionAmt: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              unrealizedProfit: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              isolatedMargin: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+              positionAmt: {$ref: '#/components/schemas/SignedDecimal'}
+              unrealizedProfit: {$ref: '#/components/schemas/SignedDecimal'}
+              isolatedMargin: {$ref: '#/components/schemas/SignedDecimal'}
               isolatedWallet: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-              notional: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+              notional: {$ref: '#/components/schemas/SignedDecimal'}
               initialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               maintMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               positionInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
@@ -1241,19 +1828,19 @@ components:
       type: object
       additionalProperties: false
       required:
-        [totalInitialMargin, totalMaintMargin, totalWalletBalance, totalUnrealizedProfit, totalMarginBalance, 
-         totalPositionInitialMargin, totalOpenOrderInitialMargin, totalCrossWalletBalance, totalCrossUnPnl, availableBalance, 
+        [totalInitialMargin, totalMaintMargin, totalWalletBalance, totalUnrealizedProfit, totalMarginBalance,
+         totalPositionInitialMargin, totalOpenOrderInitialMargin, totalCrossWalletBalance, totalCrossUnPnl, availableBalance,
          maxWithdrawAmount, assets, positions]
       properties:
         totalInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         totalMaintMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        totalWalletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-        totalUnrealizedProfit: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-        totalMarginBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+        totalWalletBalance: {$ref: '#/components/schemas/SignedDecimal'}
+        totalUnrealizedProfit: {$ref: '#/components/schemas/SignedDecimal'}
+        totalMarginBalance: {$ref: '#/components/schemas/SignedDecimal'}
         totalPositionInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         totalOpenOrderInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        totalCrossWalletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-        totalCrossUnPnl: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+        totalCrossWalletBalance: {$ref: '#/components/schemas/SignedDecimal'}
+        totalCrossUnPnl: {$ref: '#/components/schemas/SignedDecimal'}
         availableBalance: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         maxWithdrawAmount: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         assets:
@@ -1262,20 +1849,20 @@ components:
             type: object
             additionalProperties: false
             required:
-              [asset, initialMargin, maintMargin, walletBalance, unrealizedProfit, marginBalance, positionInitialMargin, 
-               openOrderInitialMargin, crossWalletBalance, crossUnPnl, availableBalance, maxWithdrawAmount, marginAvailable, 
+              [asset, initialMargin, maintMargin, walletBalance, unrealizedProfit, marginBalance, positionInitialMargin,
+               openOrderInitialMargin, crossWalletBalance, crossUnPnl, availableBalance, maxWithdrawAmount, marginAvailable,
                updateTime]
             properties:
               asset: {type: string}
               initialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               maintMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-              walletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              unrealizedProfit: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              marginBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+              walletBalance: {$ref: '#/components/schemas/SignedDecimal'}
+              unrealizedProfit: {$ref: '#/components/schemas/SignedDecimal'}
+              marginBalance: {$ref: '#/components/schemas/SignedDecimal'}
               positionInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               openOrderInitialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-              crossWalletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              crossUnPnl: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+              crossWalletBalance: {$ref: '#/components/schemas/SignedDecimal'}
+              crossUnPnl: {$ref: '#/components/schemas/SignedDecimal'}
               availableBalance: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               maxWithdrawAmount: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               marginAvailable: {type: boolean}
@@ -1286,51 +1873,33 @@ components:
             type: object
             additionalProperties: false
             required:
-              [symbol, positionSide, positionAmt, unrealizedProfit, isolatedMargin, isolatedWallet, notional, initialMargin, 
+              [symbol, positionSide, positionAmt, unrealizedProfit, isolatedMargin, isolatedWallet, notional, initialMargin,
                maintMargin, updateTime]
             properties:
               symbol: {type: string}
               positionSide: {type: string}
-              positionAmt: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              unrealizedProfit: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-              isolatedMargin: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+              positionAmt: {$ref: '#/components/schemas/SignedDecimal'}
+              unrealizedProfit: {$ref: '#/components/schemas/SignedDecimal'}
+              isolatedMargin: {$ref: '#/components/schemas/SignedDecimal'}
               isolatedWallet: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-              notional: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+              notional: {$ref: '#/components/schemas/SignedDecimal'}
               initialMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               maintMargin: {$ref: './openapi.yaml#/components/schemas/Decimal'}
               updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
-    FuturesBalance2:
+    FuturesBalance:
       type: array
       items:
         type: object
         additionalProperties: false
         required:
-          [accountAlias, asset, balance, crossWalletBalance, crossUnPnl, availableBalance, maxWithdrawAmount, marginAvailable, 
+          [accountAlias, asset, balance, crossWalletBalance, crossUnPnl, availableBalance, maxWithdrawAmount, marginAvailable,
            updateTime]
         properties:
           accountAlias: {type: string}
           asset: {type: string}
-          balance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-          crossWalletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-          crossUnPnl: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-          availableBalance: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          maxWithdrawAmount: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-          marginAvailable: {type: boolean}
-          updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
-    FuturesBalance3:
-      type: array
-      items:
-        type: object
-        additionalProperties: false
-        required:
-          [accountAlias, asset, balance, crossWalletBalance, crossUnPnl, availableBalance, maxWithdrawAmount, marginAvailable, 
-           updateTime]
-        properties:
-          accountAlias: {type: string}
-          asset: {type: string}
-          balance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-          crossWalletBalance: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-          crossUnPnl: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+          balance: {$ref: '#/components/schemas/SignedDecimal'}
+          crossWalletBalance: {$ref: '#/components/schemas/SignedDecimal'}
+          crossUnPnl: {$ref: '#/components/schemas/SignedDecimal'}
           availableBalance: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           maxWithdrawAmount: {$ref: './openapi.yaml#/components/schemas/Decimal'}
           marginAvailable: {type: boolean}
@@ -1430,22 +1999,20 @@ components:
         markPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         indexPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         estimatedSettlePrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-        lastFundingRate: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
-        interestRate: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+        lastFundingRate: {$ref: '#/components/schemas/SignedDecimal'}
+        interestRate: {$ref: '#/components/schemas/SignedDecimal'}
         nextFundingTime: {$ref: './openapi.yaml#/components/schemas/Time'}
         time: {$ref: './openapi.yaml#/components/schemas/Time'}
     FuturesDepth:
       type: object
       additionalProperties: false
-      required: [lastUpdateId, bids, asks]
+      required: [lastUpdateId, E, T, bids, asks]
       properties:
         lastUpdateId: {type: integer}
-        bids:
-          type: array
-          maxItems: 0
-        asks:
-          type: array
-          items: {type: array, items: {type: [string, integer]}}
+        E: {$ref: './openapi.yaml#/components/schemas/Time'}
+        T: {$ref: './openapi.yaml#/components/schemas/Time'}
+        bids: {type: array, items: {type: array, items: {$ref: './openapi.yaml#/components/schemas/Decimal'}}}
+        asks: {type: array, items: {type: array, items: {$ref: './openapi.yaml#/components/schemas/Decimal'}}}
     FuturesTrades:
       type: array
       items:
@@ -1484,11 +2051,11 @@ components:
       type: object
       additionalProperties: false
       required:
-        [symbol, priceChange, priceChangePercent, weightedAvgPrice, prevClosePrice, lastPrice, lastQty, bidPrice, bidQty, 
+        [symbol, priceChange, priceChangePercent, weightedAvgPrice, prevClosePrice, lastPrice, lastQty, bidPrice, bidQty,
          askPrice, askQty, openPrice, highPrice, lowPrice, volume, quoteVolume, openTime, closeTime, firstId, lastId, count]
       properties:
         symbol: {type: string}
-        priceChange: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+        priceChange: {$ref: '#/components/schemas/SignedDecimal'}
         priceChangePercent: {type: string}
         weightedAvgPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         prevClosePrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
@@ -1513,31 +2080,24 @@ components:
     FuturesTickerPriceRow:
       type: object
       additionalProperties: false
-      required: [symbol, price]
+      required: [symbol, price, time]
       properties:
         symbol: {type: string}
         price: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-    FuturesTickerPrice2:
-      oneOf: [{$ref: '#/components/schemas/FuturesTickerPrice2Row'}, {type: array, items: {$ref: '#/components/schemas/FuturesTickerPrice2Row'}}]
-    FuturesTickerPrice2Row:
-      type: object
-      additionalProperties: false
-      required: [symbol, price]
-      properties:
-        symbol: {type: string}
-        price: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+        time: {$ref: './openapi.yaml#/components/schemas/Time'}
     FuturesBookTicker:
       oneOf: [{$ref: '#/components/schemas/FuturesBookTickerRow'}, {type: array, items: {$ref: '#/components/schemas/FuturesBookTickerRow'}}]
     FuturesBookTickerRow:
       type: object
       additionalProperties: false
-      required: [symbol, bidPrice, bidQty, askPrice, askQty]
+      required: [symbol, bidPrice, bidQty, askPrice, askQty, time]
       properties:
         symbol: {type: string}
         bidPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         bidQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         askPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
         askQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+        time: {$ref: './openapi.yaml#/components/schemas/Time'}
     FuturesPing:
       type: object
       additionalProperties: false
@@ -1585,9 +2145,9 @@ components:
             type: object
             additionalProperties: false
             required:
-              [symbol, pair, contractType, deliveryDate, onboardDate, status, maintMarginPercent, requiredMarginPercent, 
-               baseAsset, quoteAsset, marginAsset, pricePrecision, quantityPrecision, baseAssetPrecision, quotePrecision, 
-               underlyingType, underlyingSubType, triggerProtect, liquidationFee, marketTakeBound, orderTypes, timeInForce, 
+              [symbol, pair, contractType, deliveryDate, onboardDate, status, maintMarginPercent, requiredMarginPercent,
+               baseAsset, quoteAsset, marginAsset, pricePrecision, quantityPrecision, baseAssetPrecision, quotePrecision,
+               underlyingType, underlyingSubType, triggerProtect, liquidationFee, marketTakeBound, orderTypes, timeInForce,
                filters]
             properties:
               symbol: {type: string}
@@ -1632,4 +2192,173 @@ components:
                     minQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
                     maxQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
                     stepSize: {$ref: './openapi.yaml#/components/schemas/Decimal'}
-                    notional: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+                    notional: {$ref: '#/components/schemas/SignedDecimal'}
+    SignedDecimal: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
+    Empty: {type: object, additionalProperties: false}
+    BatchAnswers:
+      type: array
+      items:
+        oneOf: [{$ref: '#/components/schemas/PlaceFuturesOrder'}, {$ref: './openapi.yaml#/components/schemas/Error'}]
+    Countdown:
+      type: object
+      additionalProperties: false
+      required: [countdownTime]
+      properties:
+        countdownTime: {type: string}
+    AlgoOrder:
+      type: object
+      additionalProperties: false
+      required:
+        [algoId, clientAlgoId, algoType, orderType, symbol, side, positionSide, timeInForce, quantity, algoStatus, actualOrderId,
+         actualPrice, triggerPrice, price, selfTradePreventionMode, workingType, priceMatch, closePosition, priceProtect,
+         reduceOnly, createTime, updateTime, triggerTime, goodTillDate]
+      properties:
+        algoId: {type: integer}
+        clientAlgoId: {type: string}
+        algoType: {type: string}
+        orderType: {type: string}
+        symbol: {type: string}
+        side: {type: string}
+        positionSide: {type: string}
+        timeInForce: {type: string}
+        quantity: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+        algoStatus: {type: string}
+        actualOrderId: {type: string}
+        actualPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+        triggerPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+        price: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+        selfTradePreventionMode: {type: string}
+        workingType: {type: string}
+        priceMatch: {type: string}
+        closePosition: {type: boolean}
+        priceProtect: {type: boolean}
+        reduceOnly: {type: boolean}
+        createTime: {$ref: './openapi.yaml#/components/schemas/Time'}
+        updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
+        triggerTime: {type: integer}
+        goodTillDate: {type: integer}
+    AlgoOrders:
+      type: array
+      items: {$ref: '#/components/schemas/AlgoOrder'}
+    CancelAlgoOrder:
+      type: object
+      additionalProperties: false
+      required: [algoId, clientAlgoId, code, msg]
+      properties:
+        algoId: {type: integer}
+        clientAlgoId: {type: string}
+        code: {type: string}
+        msg: {type: string}
+    Income:
+      type: object
+      additionalProperties: false
+      required: [symbol, incomeType, income, asset, info, time, tranId, tradeId]
+      properties:
+        symbol: {type: string}
+        incomeType: {type: string}
+        income: {$ref: '#/components/schemas/SignedDecimal'}
+        asset: {type: string}
+        info: {type: string}
+        time: {$ref: './openapi.yaml#/components/schemas/Time'}
+        tranId: {type: integer}
+        tradeId: {type: string}
+    Incomes:
+      type: array
+      items: {$ref: '#/components/schemas/Income'}
+    SymbolConfig:
+      type: object
+      additionalProperties: false
+      required: [symbol, marginType, isAutoAddMargin, leverage, maxNotionalValue]
+      properties:
+        symbol: {type: string}
+        marginType: {type: string}
+        isAutoAddMargin: {type: boolean}
+        leverage: {type: integer}
+        maxNotionalValue: {type: string}
+    SymbolConfigs:
+      type: array
+      items: {$ref: '#/components/schemas/SymbolConfig'}
+    AccountConfig:
+      type: object
+      additionalProperties: false
+      required: [canTrade, canDeposit, canWithdraw, dualSidePosition, multiAssetsMargin, updateTime]
+      properties:
+        canTrade: {type: boolean}
+        canDeposit: {type: boolean}
+        canWithdraw: {type: boolean}
+        dualSidePosition: {type: boolean}
+        multiAssetsMargin: {type: boolean}
+        updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
+    RanksOfSides:
+      type: object
+      additionalProperties: false
+      properties:
+        BOTH: {type: integer}
+        LONG: {type: integer}
+        SHORT: {type: integer}
+    AdlQuantile:
+      type: object
+      additionalProperties: false
+      required: [symbol, adlQuantile]
+      properties:
+        symbol: {type: string}
+        adlQuantile: {$ref: '#/components/schemas/RanksOfSides'}
+    AdlQuantiles:
+      type: array
+      items: {$ref: '#/components/schemas/AdlQuantile'}
+    ListenKey:
+      type: object
+      additionalProperties: false
+      required: [listenKey]
+      properties:
+        listenKey: {type: string}
+    FundingRate:
+      type: object
+      additionalProperties: false
+      required: [symbol, fundingRate, fundingTime, markPrice]
+      properties:
+        symbol: {type: string}
+        fundingRate: {$ref: '#/components/schemas/SignedDecimal'}
+        fundingTime: {$ref: './openapi.yaml#/components/schemas/Time'}
+        markPrice: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+    FundingRates:
+      type: array
+      items: {$ref: '#/components/schemas/FundingRate'}
+    FundingInfo:
+      type: object
+      additionalProperties: false
+      required: [symbol, adjustedFundingRateCap, adjustedFundingRateFloor, fundingIntervalHours, disclaimer]
+      properties:
+        symbol: {type: string}
+        adjustedFundingRateCap: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+        adjustedFundingRateFloor: {$ref: '#/components/schemas/SignedDecimal'}
+        fundingIntervalHours: {type: integer}
+        disclaimer: {type: boolean}
+    FundingInfos:
+      type: array
+      items: {$ref: '#/components/schemas/FundingInfo'}
+    OpenInterest:
+      type: object
+      additionalProperties: false
+      required: [openInterest, symbol, time]
+      properties:
+        openInterest: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+        symbol: {type: string}
+        time: {$ref: './openapi.yaml#/components/schemas/Time'}
+    FundAsset:
+      type: object
+      additionalProperties: false
+      required: [asset, marginBalance, updateTime]
+      properties:
+        asset: {type: string}
+        marginBalance: {$ref: '#/components/schemas/SignedDecimal'}
+        updateTime: {$ref: './openapi.yaml#/components/schemas/Time'}
+    Fund:
+      type: object
+      additionalProperties: false
+      required: [symbols, assets]
+      properties:
+        symbols: {type: array, items: {type: string}}
+        assets: {type: array, items: {$ref: '#/components/schemas/FundAsset'}}
+    Funds:
+      oneOf: [{$ref: '#/components/schemas/Fund'}, {type: array, items: {$ref: '#/components/schemas/Fund'}}]

@@ -319,7 +319,7 @@ void AddKeyCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
   create.add_option("user", arguments->user, "The key's owner")->required();
   create.add_option("--label", arguments->label, "A text that describes the key");
   create.add_option("--account", arguments->account, "Default: the user's first account");
-  create.add_option("--permissions", arguments->permissions, "READ, TRADE, TRANSFER, ADMIN")
+  create.add_option("--permissions", arguments->permissions, "READ, TRADE, TRANSFER, ADMIN, FEED")
       ->delimiter(',')
       ->capture_default_str();
   create.add_option("--address", arguments->addresses,

@@ -34,6 +34,7 @@ inline constexpr std::uint32_t kPermissionTrade = 2;     // place, change and ca
 inline constexpr std::uint32_t kPermissionTransfer = 4;  // move own funds between wallets
 // Definitions, statuses, deposits, withdrawals.
 inline constexpr std::uint32_t kPermissionAdmin = 8;
+inline constexpr std::uint32_t kPermissionFeed = 16;  // post prices for the index of contracts
 
 struct KeyRecord {
   static constexpr std::int64_t kNever = INT64_MAX;

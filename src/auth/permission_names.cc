@@ -14,7 +14,8 @@ struct PermissionName {
 };
 constexpr std::array kPermissionNames = {
     PermissionName{"READ", kPermissionRead}, PermissionName{"TRADE", kPermissionTrade},
-    PermissionName{"TRANSFER", kPermissionTransfer}, PermissionName{"ADMIN", kPermissionAdmin}};
+    PermissionName{"TRANSFER", kPermissionTransfer}, PermissionName{"ADMIN", kPermissionAdmin},
+    PermissionName{"FEED", kPermissionFeed}};
 
 }  // namespace
 

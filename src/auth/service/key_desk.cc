@@ -44,7 +44,8 @@ AuthResult<std::uint32_t> PermissionsOf(const std::vector<std::string>& names) {
   for (const std::string& name : names) {
     const std::uint32_t bit = PermissionNamed(name);
     if (bit == 0) {
-      return Refuse(AuthErrorKind::kBadRequest, "Permissions are READ, TRADE, TRANSFER and ADMIN.");
+      return Refuse(AuthErrorKind::kBadRequest,
+                    "Permissions are READ, TRADE, TRANSFER, ADMIN and FEED.");
     }
     permissions |= bit;
   }

@@ -199,7 +199,8 @@ class AdminGateway::Impl final : public HttpHandler {
     if (cluster && (partition_ == nullptr || *cluster != partition_->own())) {
       reader.Fail(ErrorKind::kInvalidParameter, "cluster");
     }
-    if (const auto market = reader.Optional("market"); market && *market != "SPOT") {
+    if (const auto market = reader.Optional("market");
+        market && *market != "SPOT" && *market != kPerpetualMarket) {
       reader.Fail(ErrorKind::kInvalidParameter, "market");
     }
   }

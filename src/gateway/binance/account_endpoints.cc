@@ -125,7 +125,9 @@ void AccountEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) 
   history_.Ask(
       call,
       [account = call.identity.account, of_symbol](const HistoryView& view) {
-        return view.OpenOrders(account, of_symbol);
+        std::vector<StoredOrder> orders = view.OpenOrders(account, of_symbol);
+        std::erase_if(orders, [](const StoredOrder& order) { return order.in_contract; });
+        return orders;
       },
       [this, kept = call](const std::vector<StoredOrder>& orders) {
         SendOrders(kept, state_.reference, orders);

@@ -36,7 +36,8 @@ bool AccountHoldings::Add(std::uint16_t template_id, std::span<const std::byte> 
                   .open_buys = row.openBuys(),
                   .open_sells = row.openSells(),
                   .leverage = row.leverage(),
-                  .is_isolated = row.isIsolated() != 0});
+                  .is_isolated = row.isIsolated() != 0,
+                  .deleveraging_rank = row.deleveragingRank()});
   return true;
 }
 

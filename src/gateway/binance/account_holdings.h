@@ -31,6 +31,7 @@ struct AccountHolding {
   std::int64_t open_sells = 0;
   int leverage = 0;
   bool is_isolated = false;
+  int deleveraging_rank = 0;  // 0 to 4
 
   [[nodiscard]] bool IsUsed() const { return quantity != 0 || open_buys != 0 || open_sells != 0; }
 };

@@ -16,9 +16,10 @@ namespace {
 // or signed.
 constexpr std::array<std::string_view, 5> kMembers = {"/cluster", "/coordinator", "/auth/v1/feed",
                                                       "/admin/v1/moves", "/admin/v1/transfers"};
-constexpr std::array<std::string_view, 5> kCountForThemselves = {"/api", "/sapi", "/fapi", "/dapi",
-                                                                 "/ws-api"};
-constexpr std::array<std::string_view, 4> kWeightless = {"/ws", "/stream", "/sbe", "/metrics"};
+constexpr std::array<std::string_view, 6> kCountForThemselves = {"/api",  "/sapi",   "/fapi",
+                                                                 "/dapi", "/ws-api", "/ws-fapi"};
+constexpr std::array<std::string_view, 7> kWeightless = {
+    "/ws", "/stream", "/fstream", "/public", "/market", "/sbe", "/metrics"};
 
 template <std::size_t kCount>
 bool IsOneOf(const std::array<std::string_view, kCount>& roots, std::string_view path) {

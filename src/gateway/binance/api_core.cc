@@ -1,5 +1,6 @@
 #include "gateway/binance/api_core.h"
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <utility>
@@ -16,7 +17,10 @@ namespace {
 std::uint32_t PermissionFor(Security security) {
   switch (security) {
     case Security::kRead:
+    case Security::kKey:
       return kPermissionRead;
+    case Security::kFeed:
+      return kPermissionFeed;
     case Security::kTrade:
       return kPermissionTrade;
     case Security::kTransfer:
@@ -42,10 +46,6 @@ LeaderGate::Need NeedOf(const Endpoint& endpoint, const Parameters& parameters) 
              : LeaderGate::Need::kLease;
 }
 
-SymbolsOf SymbolsFor(const Endpoint& endpoint) {
-  return IsOfFutures(endpoint) ? SymbolsOf::kFutures : SymbolsOf::kSpot;
-}
-
 // Whether the account's home must handle the request.
 bool NeedsHome(const Endpoint& endpoint) {
   return IsCommand(endpoint.security) || endpoint.id == EndpointId::kOrderRateLimit;
@@ -59,10 +59,13 @@ std::optional<ApiError> ApiCore::Authorize(ApiCall& call, ParameterReader& reade
                       .endpoint = static_cast<std::uint64_t>(call.endpoint->id),
                       .peer = call.peer};
   const bool by_logon = call.logon != nullptr && text.signature.empty() && text.api_key.empty();
-  auto identity = by_logon
-                      ? parts_.authorization.CheckLogon(*call.logon, text.parts[0], call.id, demand,
-                                                        call.received_ns, reader)
-                      : parts_.authorization.Check(text, headers, demand, call.received_ns, reader);
+  auto identity =
+      call.endpoint->security == Security::kKey && !by_logon
+          ? parts_.authorization.CheckKey(text.api_key.empty() ? headers.api_key : text.api_key,
+                                          call.peer, call.received_ns)
+      : by_logon ? parts_.authorization.CheckLogon(*call.logon, text.parts[0], call.id, demand,
+                                                   call.received_ns, reader)
+                 : parts_.authorization.Check(text, headers, demand, call.received_ns, reader);
   if (!identity) {
     if (IsOfSender(identity.error().kind)) {
       // Orders have no weight of their own, but clients that try keys and tokens must reach a
@@ -166,54 +169,22 @@ void ApiCore::MoveWallet(const ApiCall& call, ParameterReader& reader) {
 
 void ApiCore::DispatchFutures(const ApiCall& call, ParameterReader& reader) {
   switch (call.endpoint->id) {
-    case EndpointId::kFuturesInfo:
-      return parts_.futures.ExchangeInfo(call, reader);
-    case EndpointId::kPremiumIndex:
-      return parts_.futures.PremiumIndex(call, reader);
-    case EndpointId::kFuturesPlace:
-      return parts_.futures.Place(call, reader);
-    case EndpointId::kFuturesCancel:
-      return parts_.futures.Cancel(call, reader);
-    case EndpointId::kFuturesCancelAll:
-      return parts_.futures.CancelAll(call, reader);
-    case EndpointId::kFuturesOrder:
-      return parts_.futures.OrderStatus(call, reader);
-    case EndpointId::kFuturesOpenOrders:
-      return parts_.futures.OpenOrders(call, reader);
-    case EndpointId::kFuturesAllOrders:
-      return parts_.futures.AllOrders(call, reader);
-    case EndpointId::kFuturesTrades:
-      return parts_.futures.Trades(call, reader);
-    case EndpointId::kPositions2:
-      return parts_.futures.Positions(call, reader, 2);
-    case EndpointId::kPositions3:
-      return parts_.futures.Positions(call, reader, 3);
-    case EndpointId::kFuturesAccount2:
-      return parts_.futures.Account(call, reader, 2);
-    case EndpointId::kFuturesAccount3:
-      return parts_.futures.Account(call, reader, 3);
-    case EndpointId::kFuturesBalance:
-      return parts_.futures.Balance(call, reader);
-    case EndpointId::kPositionMode:
-      return parts_.futures.PositionMode(call, reader);
-    case EndpointId::kSetPositionMode:
-      return parts_.futures.SetPositionMode(call, reader);
-    case EndpointId::kAssetsMode:
-      return parts_.futures.AssetsMode(call, reader);
-    case EndpointId::kBrackets:
-      return parts_.futures.Brackets(call, reader);
-    case EndpointId::kFuturesCommission:
-      return parts_.futures.Commission(call, reader);
-    case EndpointId::kSetLeverage:
-      return parts_.futures.SetLeverage(call, reader);
-    case EndpointId::kSetMarginType:
-      return parts_.futures.SetMarginType(call, reader);
-    case EndpointId::kPostPrice:
-      return parts_.futures.PostPrice(call, reader);
-    case EndpointId::kMoveMargin:
-      return parts_.futures.MoveMargin(call, reader);
+    case EndpointId::kFuturesPlaceBatch:
+      return parts_.batch.ServeEach(call, reader,
+                                    std::bind_front(&FuturesEndpoints::Place, &parts_.futures));
+    case EndpointId::kFuturesModifyBatch:
+      return parts_.batch.ServeEach(call, reader,
+                                    std::bind_front(&FuturesEndpoints::Modify, &parts_.futures));
+    case EndpointId::kFuturesCancelBatch:
+      return parts_.batch.CancelEach(call, reader,
+                                     std::bind_front(&FuturesEndpoints::Cancel, &parts_.futures));
+    case EndpointId::kFuturesCountdown:
+      static_cast<void>(reader.OptionalSymbol());  // the countdown is for all symbols
+      return parts_.trade.CancelAllAfter(call, reader);
     default:
-      return DispatchSpot(call, reader);  // the same as there
+      if (!parts_.futures.Serve(call, reader)) {
+        DispatchSpot(call, reader);  // the same as there
+      }
   }
 }
 
@@ -241,9 +212,11 @@ void ApiCore::DispatchSpot(const ApiCall& call, ParameterReader& reader) {
     case EndpointId::kCancelAllAfter:
       return parts_.trade.CancelAllAfter(call, reader);
     case EndpointId::kPlaceBatch:
-      return parts_.batch.Place(call, reader);
+      return parts_.batch.ServeEach(call, reader,
+                                    std::bind_front(&TradeEndpoints::Place, &parts_.trade));
     case EndpointId::kCancelBatch:
-      return parts_.batch.Cancel(call, reader);
+      return parts_.batch.CancelEach(call, reader,
+                                     std::bind_front(&TradeEndpoints::Cancel, &parts_.trade));
     case EndpointId::kPlaceOldOco:
       return parts_.lists.Place(call, reader, ListKind::kOldOco);
     case EndpointId::kPlaceOco:

@@ -258,6 +258,24 @@ ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHea
                   .by_ed25519 = found->ed25519 != nullptr};
 }
 
+ApiResult<Identity> Authorization::CheckKey(std::string_view key, std::string_view peer,
+                                            std::int64_t wall_ns) const {
+  // The store also finds the sessions of access tokens by their ids, which are no secrets.
+  constexpr std::size_t kSessionIdBytes = 16;
+  if (!IsApiKeyFormat(key) || key.size() == kSessionIdBytes) {
+    return std::unexpected(MakeError(ErrorKind::kBadApiKeyFormat));
+  }
+  const auto found = keys_.Find(key);
+  if (found == nullptr || !found->IsUsable(wall_ns) ||
+      (found->permissions & kPermissionRead) == 0 || !found->addresses.Admits(peer)) {
+    return std::unexpected(MakeError(ErrorKind::kRejectedApiKey));
+  }
+  return Identity{.account = found->account,
+                  .permissions = found->permissions,
+                  .api_key = std::string(key),
+                  .request_id = {}};
+}
+
 ApiResult<Identity> Authorization::FindBearer(std::string_view token, std::int64_t wall_ns) const {
   auto bearer = FindToken(token, wall_ns);
   if (!bearer) {

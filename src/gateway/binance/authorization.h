@@ -70,6 +70,11 @@ class Authorization {
                                           const Demand& demand, std::int64_t wall_ns,
                                           ParameterReader& reader) const;
 
+  // The identity of a key that may READ from `peer`, for Binance's requests that need no signature. Errors:
+  // -2014, -2015.
+  [[nodiscard]] ApiResult<Identity> CheckKey(std::string_view key, std::string_view peer,
+                                             std::int64_t wall_ns) const;
+
   // The identity that an access token stands for, without a request_id. Error: -1002.
   [[nodiscard]] ApiResult<Identity> FindBearer(std::string_view token, std::int64_t wall_ns) const;
 

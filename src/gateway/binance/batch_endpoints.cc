@@ -3,6 +3,7 @@
 #include <rapidjson/document.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <memory>
 #include <string>
@@ -64,12 +65,12 @@ using Json = rapidjson::Value;
 
 std::string_view TextOf(const Json& value) { return {value.GetString(), value.GetStringLength()}; }
 
-// Numbers stay as they were written.
+// Numbers stay as they were written. The depth of the text costs no stack.
 rapidjson::Document ReadList(ParameterReader& reader, std::string_view name,
                              std::string_view text) {
   rapidjson::Document list;
-  list.Parse<rapidjson::kParseNumbersAsStringsFlag | rapidjson::kParseFullPrecisionFlag>(
-      text.data(), text.size());
+  list.Parse<rapidjson::kParseNumbersAsStringsFlag | rapidjson::kParseIterativeFlag>(text.data(),
+                                                                                     text.size());
   if (list.HasParseError() || !list.IsArray()) {
     reader.Fail(ErrorKind::kInvalidJsonParameter, name);
   } else if (list.Empty() || list.Size() > BatchEndpoints::kMostOrders) {
@@ -97,7 +98,7 @@ bool AddMembers(const Json& order, std::string_view symbol, Parameters& to) {
 
 }  // namespace
 
-void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders, Serve serve) {
+void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders, const Serve& serve) {
   auto batch = std::make_shared<BatchAnswers>();
   batch->call = call;
   batch->parts.resize(orders.size());
@@ -109,45 +110,51 @@ void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders, Se
     part.may_transfer = false;
     part.reply = std::make_shared<PartReply>(batch, place);
     if (!trade_.AnswerKnown(part)) {
-      ParameterReader reader(orders[place], reference_);
-      (trade_.*serve)(part, reader);
+      ParameterReader reader(orders[place], reference_, SymbolsFor(*call.endpoint));
+      serve(part, reader);
     }
   }
 }
 
-void BatchEndpoints::Place(const ApiCall& call, ParameterReader& reader) {
+void BatchEndpoints::ServeEach(const ApiCall& call, ParameterReader& reader, const Serve& serve) {
   constexpr std::string_view kOrders = "batchOrders";
-  const SymbolInfo* const symbol = reader.Symbol();
+  const SymbolInfo* const common = IsOfFutures(*call.endpoint) ? nullptr : reader.Symbol();
+  const std::string_view symbol = common == nullptr ? std::string_view() : common->name;
   const rapidjson::Document list = ReadList(reader, kOrders, reader.Mandatory(kOrders));
   std::vector<Parameters> orders;
   for (std::size_t i = 0; !reader.failed() && i < list.Size(); ++i) {
     Parameters& order = orders.emplace_back();
-    if (!order.AddCopy("symbol", symbol->name) ||
-        !AddMembers(list[static_cast<rapidjson::SizeType>(i)], symbol->name, order)) {
+    if ((common != nullptr && !order.AddCopy("symbol", symbol)) ||
+        !AddMembers(list[static_cast<rapidjson::SizeType>(i)], symbol, order)) {
       reader.Fail(ErrorKind::kInvalidJsonParameter, kOrders);
     }
   }
   if (IsComplete(call, reader)) {
-    Run(call, std::move(orders), &TradeEndpoints::Place);
+    Run(call, std::move(orders), serve);
   }
 }
 
-void BatchEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
+void BatchEndpoints::CancelEach(const ApiCall& call, ParameterReader& reader, const Serve& serve) {
   const SymbolInfo* const symbol = reader.Symbol();
-  const bool by_client_id = reader.Has("origClientOrderIdList");
-  const std::string_view name = by_client_id ? "origClientOrderIdList" : "orderIdList";
+  // ccxt and python-binance write the names of futures in lower case.
+  constexpr std::array<std::string_view, 4> kNames = {
+      "origClientOrderIdList", "origclientorderidlist", "orderidlist", "orderIdList"};
+  const std::string_view name = *std::find_if(
+      kNames.begin(), kNames.end() - 1, [&](std::string_view one) { return reader.Has(one); });
+  const bool by_client_id = name.starts_with("orig");
   const rapidjson::Document list = ReadList(reader, name, reader.Mandatory(name));
   std::vector<Parameters> orders;
   for (std::size_t i = 0; !reader.failed() && i < list.Size(); ++i) {
     const Json& id = list[static_cast<rapidjson::SizeType>(i)];
     Parameters& order = orders.emplace_back();
-    if (!id.IsString() || !order.AddCopy("symbol", symbol->name) ||
+    if (!id.IsString() ||
+        !order.AddCopy("symbol", symbol->perpetual ? ShownName(symbol->name) : symbol->name) ||
         !order.AddCopy(by_client_id ? "origClientOrderId" : "orderId", TextOf(id))) {
       reader.Fail(ErrorKind::kInvalidJsonParameter, name);
     }
   }
   if (IsComplete(call, reader)) {
-    Run(call, std::move(orders), &TradeEndpoints::Cancel);
+    Run(call, std::move(orders), serve);
   }
 }
 

@@ -1,4 +1,4 @@
-// Several orders of one symbol in one request: placed, or cancelled.
+// Several orders in one request: placed, changed, or cancelled.
 //
 // Shape: each order is a request of its own, with an id that follows from that of the whole. So it has the
 // answer that it would have alone, and a repeated request places none twice. One that fails does not stop the
@@ -22,15 +22,16 @@ class BatchEndpoints {
   BatchEndpoints(TradeEndpoints& trade, const ReferenceData& reference)
       : trade_(trade), reference_(reference) {}
 
-  // symbol, batchOrders: a JSON list of objects with the parameters of order.
-  void Place(const ApiCall& call, ParameterReader& reader);
+  // The endpoint of a single order.
+  using Serve = std::function<void(const ApiCall&, ParameterReader&)>;
+  // batchOrders: a JSON list of objects with the parameters of `serve`. In spot also symbol, the same for all.
+  void ServeEach(const ApiCall& call, ParameterReader& reader, const Serve& serve);
   // symbol, and orderIdList or origClientOrderIdList.
-  void Cancel(const ApiCall& call, ParameterReader& reader);
+  void CancelEach(const ApiCall& call, ParameterReader& reader, const Serve& serve);
 
  private:
-  using Serve = void (TradeEndpoints::*)(const ApiCall&, ParameterReader&);
   // Answers `call` with the list of all answers.
-  void Run(const ApiCall& call, std::vector<Parameters> orders, Serve serve);
+  void Run(const ApiCall& call, std::vector<Parameters> orders, const Serve& serve);
 
   TradeEndpoints& trade_;
   const ReferenceData& reference_;

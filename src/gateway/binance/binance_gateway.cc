@@ -33,6 +33,7 @@ class BinanceGateway::Impl {
     config.orders.answer_bytes /= loops.size();
     std::vector<HttpHandler*> rest;
     std::vector<WebSocketHandler*> websocket_api;
+    std::vector<WebSocketHandler*> listeners;
     for (const Loop& loop : loops) {
       const std::uint64_t number = loops_.size();
       loops_.push_back(std::make_unique<GatewayLoop>(
@@ -44,9 +45,11 @@ class BinanceGateway::Impl {
           shared_));
       rest.push_back(&loops_.back()->rest());
       websocket_api.push_back(&loops_.back()->websocket_api());
+      listeners.push_back(&loops_.back()->listeners());
     }
     rest_ = std::make_unique<HttpHandlersByLoop>(std::move(rest));
     websocket_api_ = std::make_unique<WebSocketHandlersByLoop>(std::move(websocket_api));
+    listeners_ = std::make_unique<WebSocketHandlersByLoop>(std::move(listeners));
   }
 
   bool Drain(std::int64_t timeout_ns) {
@@ -70,6 +73,7 @@ class BinanceGateway::Impl {
   std::vector<std::unique_ptr<GatewayLoop>> loops_;
   std::unique_ptr<HttpHandlersByLoop> rest_;
   std::unique_ptr<WebSocketHandlersByLoop> websocket_api_;
+  std::unique_ptr<WebSocketHandlersByLoop> listeners_;
 };
 
 BinanceGateway::BinanceGateway(const BinanceGatewayConfig& config, const Surroundings& surroundings)
@@ -83,6 +87,7 @@ std::optional<HttpReply> BinanceGateway::Refuse(const HttpRequest& request) {
 }
 HttpHandler& BinanceGateway::rest() { return *impl_->rest_; }
 WebSocketHandler& BinanceGateway::websocket_api() { return *impl_->websocket_api_; }
+WebSocketHandler& BinanceGateway::listeners() { return *impl_->listeners_; }
 void BinanceGateway::SetRefusal(TradingRefusal refusal) {
   for (const auto& loop : impl_->loops_) {
     loop->SetRefusal(refusal);

@@ -4,7 +4,7 @@
 // Shape: there are one or more trading loops, each with its own connections and its own reader of
 // the event ring. A reply leaves when the events of its command come, and only committed commands
 // have events. The transport calls rest() and websocket_api() on the loop of the connection (routes
-// /api/, /sapi/, /fapi/, /dapi/ and /ws-api).
+// /api/, /sapi/, /fapi/, /dapi/, /ws-api and /ws-fapi).
 //
 // Lifetime: made before the loops start. Destroyed after they have stopped and after every
 // WebSocketSession that it has opened.
@@ -115,6 +115,8 @@ class BinanceGateway {
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request);
   [[nodiscard]] HttpHandler& rest();
   [[nodiscard]] WebSocketHandler& websocket_api();
+  // The user data streams of perpetual contracts.
+  [[nodiscard]] WebSocketHandler& listeners();
 
   // From now on commands are answered with 503; kNone: they are accepted again. Queries and market
   // data continue. With kStorageFailed, commands in flight are answered as unknown unless their

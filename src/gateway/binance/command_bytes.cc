@@ -28,7 +28,8 @@ void PutTerms(const PlaceRequest& request, Codec& codec) {
                            .display_quantity = request.display_quantity,
                            .named_price = 0,
                            .holding_side = static_cast<std::uint8_t>(request.holding_side),
-                           .reduce_only = request.reduce_only ? std::uint8_t{1} : std::uint8_t{0}};
+                           .reduce_only = request.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
+                           .on_mark = request.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
     codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
   }
 }
@@ -82,10 +83,24 @@ CommandBytes CommandBytes::Cancel(const CancelRequest& request, const RequestId&
   return command;
 }
 
-CommandBytes CommandBytes::CancelAll(SymbolId symbol, sbe::Side::Value side, const RequestId& id) {
+CommandBytes CommandBytes::CancelAll(SymbolId symbol, sbe::Side::Value side, const RequestId& id,
+                                     OrderGroup group) {
   CommandBytes command;
   auto codec = command.Begin<sbe::CancelAll>(id);
   codec.symbol(symbol.value()).reason(sbe::EndReason::CANCEL_ALL).side(side);
+  codec.reserved16(static_cast<std::uint16_t>(group));
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::Replace(const ReplaceRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::ReplaceOrder>(id);
+  codec.orderId(request.order.order_id.value())
+      .newPrice(request.price)
+      .newQuantity(request.quantity);
+  codec.symbol(request.symbol->id.value());
+  codec.putOrigClientOrderId(request.order.client_order_id);
   command.End(codec);
   return command;
 }

@@ -52,6 +52,10 @@ void CommandOutcome::AddReport(sbe::ExecutionReport& report) {
     default:
       break;
   }
+  if (amended && amended->order_id == order.order_id) {
+    amended = std::move(order);  // it has traded at its new price
+    return;
+  }
   // If the order met a maker of the same account, the maker's reports have the same request id.
   if (!placed || placed->order_id != order.order_id) {
     return;

@@ -63,19 +63,19 @@ constexpr auto kEndpoints = std::to_array<Endpoint>({
     {Id::kBookTicker, kGet, "/api/v3/ticker/bookTicker", "ticker.book", kPublic, 2},
     {Id::kWindowTicker, kGet, "/api/v3/ticker", "ticker", kPublic, 4},
     {Id::kDayTicker, kGet, "/api/v3/ticker/tradingDay", "ticker.tradingDay", kPublic, 4},
-    {Id::kFuturesPlace, kPost, "/fapi/v1/order", "", kTrade, 0},
-    {Id::kFuturesCancel, kDelete, "/fapi/v1/order", "", kTrade, 1},
-    {Id::kFuturesOrder, kGet, "/fapi/v1/order", "", kRead, 1},
+    {Id::kFuturesPlace, kPost, "/fapi/v1/order", "order.place", kTrade, 0},
+    {Id::kFuturesCancel, kDelete, "/fapi/v1/order", "order.cancel", kTrade, 1},
+    {Id::kFuturesOrder, kGet, "/fapi/v1/order", "order.status", kRead, 1},
     {Id::kFuturesOpenOrders, kGet, "/fapi/v1/openOrders", "", kRead, 1},
     {Id::kFuturesCancelAll, kDelete, "/fapi/v1/allOpenOrders", "", kTrade, 1},
     {Id::kFuturesAllOrders, kGet, "/fapi/v1/allOrders", "", kRead, 5},
     {Id::kFuturesTrades, kGet, "/fapi/v1/userTrades", "", kRead, 5},
-    {Id::kPositions2, kGet, "/fapi/v2/positionRisk", "", kRead, 5},
-    {Id::kPositions3, kGet, "/fapi/v3/positionRisk", "", kRead, 5},
-    {Id::kFuturesAccount2, kGet, "/fapi/v2/account", "", kRead, 5},
-    {Id::kFuturesAccount3, kGet, "/fapi/v3/account", "", kRead, 5},
-    {Id::kFuturesBalance, kGet, "/fapi/v2/balance", "", kRead, 5},
-    {Id::kFuturesBalance, kGet, "/fapi/v3/balance", "", kRead, 5},
+    {Id::kPositions2, kGet, "/fapi/v2/positionRisk", "account.position", kRead, 5},
+    {Id::kPositions3, kGet, "/fapi/v3/positionRisk", "v2/account.position", kRead, 5},
+    {Id::kFuturesAccount2, kGet, "/fapi/v2/account", "account.status", kRead, 5},
+    {Id::kFuturesAccount3, kGet, "/fapi/v3/account", "v2/account.status", kRead, 5},
+    {Id::kFuturesBalance, kGet, "/fapi/v2/balance", "account.balance", kRead, 5},
+    {Id::kFuturesBalance, kGet, "/fapi/v3/balance", "v2/account.balance", kRead, 5},
     {Id::kPositionMode, kGet, "/fapi/v1/positionSide/dual", "", kRead, 30},
     {Id::kSetPositionMode, kPost, "/fapi/v1/positionSide/dual", "", kTrade, 1},
     {Id::kAssetsMode, kGet, "/fapi/v1/multiAssetsMargin", "", kRead, 30},
@@ -84,17 +84,45 @@ constexpr auto kEndpoints = std::to_array<Endpoint>({
     {Id::kSetLeverage, kPost, "/fapi/v1/leverage", "", kTrade, 1},
     {Id::kSetMarginType, kPost, "/fapi/v1/marginType", "", kTrade, 1},
     {Id::kMoveMargin, kPost, "/fapi/v1/positionMargin", "", kTrade, 1},
-    {Id::kPostPrice, kPost, "/fapi/v1/feedPrice", "", kTrade, 1},
+    {Id::kPayFund, kPost, "/fapi/v1/fundPayment", "", Security::kTransfer, 1},
+    {Id::kPostPrice, kPost, "/fapi/v1/feedPrice", "", Security::kFeed, 1},
+    {Id::kFuturesTest, kPost, "/fapi/v1/order/test", "", kTrade, 1},
+    {Id::kFuturesModify, kPut, "/fapi/v1/order", "order.modify", kTrade, 0},
+    {Id::kFuturesPlaceBatch, kPost, "/fapi/v1/batchOrders", "", kTrade, 5},
+    {Id::kFuturesModifyBatch, kPut, "/fapi/v1/batchOrders", "", kTrade, 5},
+    {Id::kFuturesCancelBatch, kDelete, "/fapi/v1/batchOrders", "", kTrade, 1},
+    {Id::kFuturesCountdown, kPost, "/fapi/v1/countdownCancelAll", "", kTrade, 10},
+    {Id::kForcedOrders, kGet, "/fapi/v1/forceOrders", "", kRead, 20},
+    {Id::kPlaceAlgo, kPost, "/fapi/v1/algoOrder", "algoOrder.place", kTrade, 0},
+    {Id::kCancelAlgo, kDelete, "/fapi/v1/algoOrder", "algoOrder.cancel", kTrade, 1},
+    {Id::kAlgoOrder, kGet, "/fapi/v1/algoOrder", "", kRead, 1},
+    {Id::kOpenAlgoOrders, kGet, "/fapi/v1/openAlgoOrders", "", kRead, 1},
+    {Id::kAllAlgoOrders, kGet, "/fapi/v1/allAlgoOrders", "", kRead, 5},
+    {Id::kCancelAlgoOrders, kDelete, "/fapi/v1/algoOpenOrders", "", kTrade, 1},
+    {Id::kIncome, kGet, "/fapi/v1/income", "", kRead, 30},
+    {Id::kSymbolConfig, kGet, "/fapi/v1/symbolConfig", "", kRead, 5},
+    {Id::kAccountConfig, kGet, "/fapi/v1/accountConfig", "", kRead, 5},
+    {Id::kDeleveragingRanks, kGet, "/fapi/v1/adlQuantile", "", kRead, 5},
+    {Id::kListenKey, kPost, "/fapi/v1/listenKey", "userDataStream.start", Security::kKey, 1},
+    {Id::kListenKey, kPut, "/fapi/v1/listenKey", "userDataStream.ping", Security::kKey, 1},
+    {Id::kCloseListenKey, kDelete, "/fapi/v1/listenKey", "userDataStream.stop", Security::kKey, 1},
+    {Id::kFundingRates, kGet, "/fapi/v1/fundingRate", "", kPublic, 1},
+    {Id::kFundingInfo, kGet, "/fapi/v1/fundingInfo", "", kPublic, 1},
+    {Id::kMarkKlines, kGet, "/fapi/v1/markPriceKlines", "", kPublic, 2},
+    {Id::kIndexKlines, kGet, "/fapi/v1/indexPriceKlines", "", kPublic, 2},
+    {Id::kPremiumKlines, kGet, "/fapi/v1/premiumIndexKlines", "", kPublic, 2},
+    {Id::kOpenInterest, kGet, "/fapi/v1/openInterest", "", kPublic, 1},
+    {Id::kInsuranceFunds, kGet, "/fapi/v1/insuranceBalance", "", kPublic, 1},
     {Id::kFuturesTransfer, kPost, "/sapi/v1/futures/transfer", "", Security::kTransfer, 1},
     {Id::kPremiumIndex, kGet, "/fapi/v1/premiumIndex", "", kPublic, 1},
-    {Id::kDepth, kGet, "/fapi/v1/depth", "", kPublic, 5},
+    {Id::kDepth, kGet, "/fapi/v1/depth", "depth", kPublic, 5},
     {Id::kTrades, kGet, "/fapi/v1/trades", "", kPublic, 5},
     {Id::kAggregateTrades, kGet, "/fapi/v1/aggTrades", "", kPublic, 20},
     {Id::kKlines, kGet, "/fapi/v1/klines", "", kPublic, 2},
     {Id::kTicker24h, kGet, "/fapi/v1/ticker/24hr", "", kPublic, 1},
     {Id::kTickerPrice, kGet, "/fapi/v1/ticker/price", "", kPublic, 1},
-    {Id::kTickerPrice, kGet, "/fapi/v2/ticker/price", "", kPublic, 1},
-    {Id::kBookTicker, kGet, "/fapi/v1/ticker/bookTicker", "", kPublic, 2},
+    {Id::kTickerPrice, kGet, "/fapi/v2/ticker/price", "ticker.price", kPublic, 1},
+    {Id::kBookTicker, kGet, "/fapi/v1/ticker/bookTicker", "ticker.book", kPublic, 2},
     // Clients ask for these by default before they trade, and do not start if one fails.
     {Id::kPing, kGet, "/fapi/v1/ping", "", kPublic, 1},
     {Id::kTime, kGet, "/fapi/v1/time", "", kPublic, 1},
@@ -132,12 +160,14 @@ EndpointMatch FindEndpoint(HttpMethod method, std::string_view path) {
   return match;
 }
 
-const Endpoint* FindEndpoint(std::string_view method_name) {
+const Endpoint* FindEndpoint(std::string_view method_name, bool of_futures) {
   if (method_name.starts_with("v3/")) {
     method_name.remove_prefix(3);
   }
   for (const Endpoint& endpoint : kEndpoints) {
-    if (!endpoint.name.empty() && endpoint.name == method_name) {
+    if (!endpoint.name.empty() && endpoint.name == method_name &&
+        (IsOfFutures(endpoint) == of_futures || endpoint.id == Id::kLogon ||
+         endpoint.id == Id::kSessionStatus || endpoint.id == Id::kLogout)) {
       return &endpoint;
     }
   }

@@ -88,8 +88,35 @@ enum class EndpointId : std::uint8_t {
   kSetLeverage,
   kSetMarginType,
   kMoveMargin,
+  kPayFund,
   kFuturesTransfer,
   kPostPrice,
+  kFuturesTest,
+  kFuturesModify,
+  kFuturesPlaceBatch,
+  kFuturesModifyBatch,
+  kFuturesCancelBatch,
+  kFuturesCountdown,
+  kForcedOrders,
+  kPlaceAlgo,
+  kCancelAlgo,
+  kAlgoOrder,
+  kOpenAlgoOrders,
+  kAllAlgoOrders,
+  kCancelAlgoOrders,
+  kIncome,
+  kSymbolConfig,
+  kAccountConfig,
+  kDeleveragingRanks,
+  kListenKey,
+  kCloseListenKey,
+  kFundingRates,
+  kFundingInfo,
+  kMarkKlines,
+  kIndexKlines,
+  kPremiumKlines,
+  kOpenInterest,
+  kInsuranceFunds,
 };
 static_assert(static_cast<int>(EndpointId::kPlaceOrder) == 12 &&
               static_cast<int>(EndpointId::kCancelOpenOrders) == 19 &&
@@ -101,10 +128,13 @@ enum class Security : std::uint8_t {
   kRead,      // signed, with kPermissionRead
   kTrade,     // signed, with kPermissionTrade
   kTransfer,  // signed, with kPermissionTransfer
+  kFeed,      // signed, with kPermissionFeed
+  kKey,       // not signed; names a key with kPermissionRead
 };
 // Whether a request leads to a command, which is executed once however often the request comes.
 [[nodiscard]] constexpr bool IsCommand(Security security) {
-  return security == Security::kTrade || security == Security::kTransfer;
+  return security == Security::kTrade || security == Security::kTransfer ||
+         security == Security::kFeed;
 }
 
 struct Endpoint {
@@ -130,7 +160,8 @@ struct EndpointMatch {
 };
 [[nodiscard]] EndpointMatch FindEndpoint(HttpMethod method, std::string_view path);
 
-// Null: unknown method. A prefix "v3/" is ignored.
-[[nodiscard]] const Endpoint* FindEndpoint(std::string_view method_name);
+// Null: unknown method. A prefix "v3/" is ignored. `of_futures`: in the WebSocket API for perpetual contracts,
+// which shares only the methods of the session with that for spot.
+[[nodiscard]] const Endpoint* FindEndpoint(std::string_view method_name, bool of_futures = false);
 
 }  // namespace lockstep

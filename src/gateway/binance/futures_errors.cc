@@ -29,10 +29,12 @@ constexpr std::array kRows = std::to_array<Row>({
     {Reason::PRICE_TOO_LOW, -4013, "Price less than min price."},
     {Reason::PRICE_TOO_HIGH, -4002, "Price greater than max price."},
     {Reason::PRICE_NOT_ON_TICK, -4014, "Price not increased by tick size."},
-    {Reason::QUANTITY_TOO_SMALL, -4003, "Quantity less than zero."},
+    {Reason::QUANTITY_TOO_SMALL, -4004, "Quantity less than min quantity."},
+    {Reason::TRIGGER_REACHED, -2021, "Order would immediately trigger."},
+    {Reason::NOTHING_TO_CHANGE, -5027, "No need to modify the order."},
     {Reason::QUANTITY_TOO_LARGE, -4005, "Quantity greater than max quantity."},
     {Reason::QUANTITY_NOT_ON_LOT, -4023, "Qty not increased by step size."},
-    {Reason::PRICE_OUTSIDE_BAND, -4024, "Limit price can't be outside the price band."},
+    {Reason::PRICE_OUTSIDE_BAND, -4024, "Limit price can't be lower than the price band."},
     {Reason::INVALID_LEVERAGE, -4028, "Leverage is not valid"},
     {Reason::HAS_OPEN_ORDERS, -4047, "Margin type cannot be changed if there exists open orders."},
     {Reason::HAS_HOLDING, -4048, "Margin type cannot be changed if there exists position."},
@@ -54,13 +56,16 @@ constexpr std::array kRows = std::to_array<Row>({
 
 }  // namespace
 
+ApiError FuturesError(int code, std::string_view text) {
+  return {.kind = ErrorKind::kNewOrderRejected,
+          .status = 400,
+          .code = code,
+          .message = std::string(text)};
+}
+
 ApiError FuturesError(Reason::Value reason, RefusedAction action) {
   const auto* const row = std::ranges::find(kRows, reason, &Row::reason);
-  return row == kRows.end() ? MakeError(reason, action)
-                            : ApiError{.kind = ErrorKind::kNewOrderRejected,
-                                       .status = 400,
-                                       .code = row->code,
-                                       .message = std::string(row->text)};
+  return row == kRows.end() ? MakeError(reason, action) : FuturesError(row->code, row->text);
 }
 
 }  // namespace lockstep

@@ -8,6 +8,7 @@
 #include "base/int128.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
+#include "gateway/binance/algo_words.h"
 #include "gateway/binance/commission.h"
 #include "gateway/binance/order_words.h"
 #include "protocol/contracts.h"
@@ -15,18 +16,8 @@
 namespace lockstep {
 namespace {
 
-constexpr int kMoney = 8;  // decimals of money, and of marks
 // Binance's date for "never".
 constexpr std::int64_t kNoDeliveryMs = 4'133'404'800'000;
-
-// The average price of what was executed, in 1e-8.
-std::int64_t AverageOf(const StoredOrder& order, const SymbolInfo& symbol) {
-  return order.cumulative_quantity == 0
-             ? 0
-             : static_cast<std::int64_t>(static_cast<Int128>(order.cumulative_quote) *
-                                         PowerOfTen(symbol.quantity_scale) /
-                                         order.cumulative_quantity);
-}
 
 struct Totals {
   std::int64_t initial = 0;
@@ -57,21 +48,23 @@ void WriteTotals(JsonWriter& json, const AccountHoldings& account, const Totals&
     std::string key(prefix);
     key += name;
     key[0] = prefix.empty() ? static_cast<char>(key[0] | 0x20) : key[0];
-    json.DecimalField(key, units, kMoney);
+    json.DecimalField(key, units, kContractScale);
   };
   const std::int64_t wallet = account.wallet + totals.isolated;
   field("InitialMargin", totals.initial + totals.orders);
   field("MaintMargin", totals.maintenance);
   field("WalletBalance", wallet);
   json.DecimalField(prefix.empty() ? "unrealizedProfit" : "totalUnrealizedProfit", totals.profit,
-                    kMoney);
+                    kContractScale);
   field("MarginBalance", wallet + totals.profit);
   field("PositionInitialMargin", totals.initial);
   field("OpenOrderInitialMargin", totals.orders);
   field("CrossWalletBalance", account.wallet);
   field("CrossUnPnl", totals.cross_profit);
-  json.DecimalField("availableBalance", std::max<std::int64_t>(0, account.available), kMoney);
-  json.DecimalField("maxWithdrawAmount", std::max<std::int64_t>(0, account.withdrawable), kMoney);
+  json.DecimalField("availableBalance", std::max<std::int64_t>(0, account.available),
+                    kContractScale);
+  json.DecimalField("maxWithdrawAmount", std::max<std::int64_t>(0, account.withdrawable),
+                    kContractScale);
 }
 
 std::string NameOf(const AccountHoldings& account, const ReferenceData& reference) {
@@ -85,22 +78,23 @@ void WriteAccountPosition(JsonWriter& json, const AccountHolding& holding, const
   json.Field("symbol", ShownName(symbol.name));
   json.Field("positionSide", WordOf(holding.side));
   json.DecimalField("positionAmt", holding.quantity, symbol.quantity_scale);
-  json.DecimalField("unrealizedProfit", holding.profit, kMoney);
+  json.DecimalField("unrealizedProfit", holding.profit, kContractScale);
   json.DecimalField("isolatedMargin",
-                    holding.is_isolated ? holding.isolated_margin + holding.profit : 0, kMoney);
-  json.DecimalField("isolatedWallet", holding.isolated_margin, kMoney);
-  json.DecimalField("notional", holding.value, kMoney);
-  json.DecimalField("initialMargin", holding.initial_margin + holding.order_margin, kMoney);
-  json.DecimalField("maintMargin", holding.maintenance_margin, kMoney);
+                    holding.is_isolated ? holding.isolated_margin + holding.profit : 0,
+                    kContractScale);
+  json.DecimalField("isolatedWallet", holding.isolated_margin, kContractScale);
+  json.DecimalField("notional", holding.value, kContractScale);
+  json.DecimalField("initialMargin", holding.initial_margin + holding.order_margin, kContractScale);
+  json.DecimalField("maintMargin", holding.maintenance_margin, kContractScale);
   if (version == 2) {
-    json.DecimalField("positionInitialMargin", holding.initial_margin, kMoney);
-    json.DecimalField("openOrderInitialMargin", holding.order_margin, kMoney);
+    json.DecimalField("positionInitialMargin", holding.initial_margin, kContractScale);
+    json.DecimalField("openOrderInitialMargin", holding.order_margin, kContractScale);
     json.Field("leverage", std::to_string(holding.leverage));
     json.Field("isolated", holding.is_isolated);
-    json.DecimalField("entryPrice", holding.average_price, kMoney);
+    json.DecimalField("entryPrice", holding.average_price, kContractScale);
     json.Field("maxNotional", LargestNotional(symbol, holding.leverage));
-    json.DecimalField("bidNotional", holding.open_buys, kMoney);
-    json.DecimalField("askNotional", holding.open_sells, kMoney);
+    json.DecimalField("bidNotional", holding.open_buys, kContractScale);
+    json.DecimalField("askNotional", holding.open_sells, kContractScale);
   }
   json.TimeField("updateTime", time_ns);
   json.EndObject();
@@ -119,23 +113,75 @@ void WriteFilter(JsonWriter& json, std::string_view type, std::string_view lowes
 
 }  // namespace
 
+std::int64_t AveragePriceOf(std::int64_t notional, std::int64_t lots, const SymbolInfo& symbol) {
+  return lots == 0 ? 0
+                   : static_cast<std::int64_t>(Int128{notional} *
+                                               PowerOfTen(symbol.quantity_scale) / lots);
+}
+
+// Binance has a time in force where spot has an order type.
+std::string_view FuturesTypeWord(const StoredOrder& order) {
+  return order.type == sbe::OrderType::LIMIT_MAKER ? "LIMIT" : WordOf(order.type);
+}
+std::string_view FuturesTimeWord(const StoredOrder& order) {
+  return order.type == sbe::OrderType::LIMIT_MAKER ? "GTX"
+                                                   : WordOf(order.time_in_force, order.type);
+}
+
+void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrder* placed,
+                    const SymbolInfo& symbol) {
+  const bool closes = order.quantity == kWholeHolding;
+  json.BeginObject();
+  json.Field("algoId", AlgoIdOf(order));
+  json.Field("clientAlgoId", order.client_order_id);
+  json.Field("algoType", "CONDITIONAL");
+  json.Field("orderType", AlgoTypeWord(order.type));
+  json.Field("symbol", ShownName(symbol.name));
+  json.Field("side", WordOf(order.side));
+  json.Field("positionSide", WordOf(order.holding_side));
+  json.Field("timeInForce", FuturesTimeWord(order));
+  json.DecimalField("quantity", closes ? 0 : order.quantity, symbol.quantity_scale);
+  json.Field("algoStatus", AlgoStatusWord(order, placed));
+  json.Field("actualOrderId", order.other_order_id.IsNone()
+                                  ? std::string()
+                                  : std::to_string(order.other_order_id.value()));
+  json.DecimalField("actualPrice",
+                    placed == nullptr ? 0
+                                      : AveragePriceOf(placed->cumulative_quote,
+                                                       placed->cumulative_quantity, symbol),
+                    kContractScale);
+  json.DecimalField("triggerPrice", order.stop_price, symbol.price_scale);
+  json.DecimalField("price", NamesLimit(order.type) ? order.price : 0, symbol.price_scale);
+  json.Field("selfTradePreventionMode", WordOf(order.self_trade_prevention));
+  json.Field("workingType", order.on_mark ? "MARK_PRICE" : "CONTRACT_PRICE");
+  json.Field("priceMatch", "NONE");
+  json.Field("closePosition", closes);
+  json.Field("priceProtect", false);
+  json.Field("reduceOnly", order.reduce_only);
+  json.TimeField("createTime", order.created_ns);
+  json.TimeField("updateTime", order.updated_ns);
+  json.TimeField("triggerTime", order.status == sbe::OrderStatus::EXPIRED ? order.updated_ns : 0);
+  json.Field("goodTillDate", 0);
+  json.EndObject();
+}
+
 void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
                        bool with_time) {
-  // Binance has a time in force where spot has an order type.
-  const bool is_maker = order.type == sbe::OrderType::LIMIT_MAKER;
-  const std::string_view type = is_maker ? "LIMIT" : WordOf(order.type);
+  const std::string_view type = FuturesTypeWord(order);
   json.BeginObject();
   json.Field("orderId", order.order_id.value());
   json.Field("symbol", ShownName(symbol.name));
   json.Field("status", WordOf(order.status));
   json.Field("clientOrderId", order.client_order_id);
   json.DecimalField("price", order.price, symbol.price_scale);
-  json.DecimalField("avgPrice", AverageOf(order, symbol), kMoney);
+  json.DecimalField("avgPrice",
+                    AveragePriceOf(order.cumulative_quote, order.cumulative_quantity, symbol),
+                    kContractScale);
   json.DecimalField("origQty", order.quantity, symbol.quantity_scale);
   json.DecimalField("executedQty", order.cumulative_quantity, symbol.quantity_scale);
   json.DecimalField("cumQty", order.cumulative_quantity, symbol.quantity_scale);
   json.DecimalField("cumQuote", order.cumulative_quote, symbol.quote.scale);
-  json.Field("timeInForce", is_maker ? "GTX" : WordOf(order.time_in_force, order.type));
+  json.Field("timeInForce", FuturesTimeWord(order));
   json.Field("type", type);
   json.Field("reduceOnly", order.reduce_only);
   json.Field("closePosition", false);
@@ -163,7 +209,7 @@ void WriteFuturesTrade(JsonWriter& json, const StoredFill& fill, const SymbolInf
   json.Field("side", fill.is_buyer ? "BUY" : "SELL");
   json.DecimalField("price", fill.price, symbol.price_scale);
   json.DecimalField("qty", fill.quantity, symbol.quantity_scale);
-  json.DecimalField("realizedPnl", fill.profit, kMoney);
+  json.DecimalField("realizedPnl", fill.profit, kContractScale);
   json.DecimalField("quoteQty", fill.quote, symbol.quote.scale);
   json.DecimalField("commission", fill.fee, symbol.quote.scale);
   json.Field("commissionAsset", symbol.quote.name);
@@ -181,18 +227,18 @@ void WritePositionRisk(JsonWriter& json, const AccountHolding& holding, const Sy
   json.Field("symbol", ShownName(symbol.name));
   json.Field("positionSide", WordOf(holding.side));
   json.DecimalField("positionAmt", holding.quantity, symbol.quantity_scale);
-  json.DecimalField("entryPrice", holding.average_price, kMoney);
-  json.DecimalField("breakEvenPrice", holding.average_price, kMoney);
-  json.DecimalField("markPrice", holding.mark, kMoney);
-  json.DecimalField("unRealizedProfit", holding.profit, kMoney);
+  json.DecimalField("entryPrice", holding.average_price, kContractScale);
+  json.DecimalField("breakEvenPrice", holding.average_price, kContractScale);
+  json.DecimalField("markPrice", holding.mark, kContractScale);
+  json.DecimalField("unRealizedProfit", holding.profit, kContractScale);
   if (holding.liquidation_price == 0) {
     json.Field("liquidationPrice", "0");
   } else {
-    json.DecimalField("liquidationPrice", holding.liquidation_price, kMoney);
+    json.DecimalField("liquidationPrice", holding.liquidation_price, kContractScale);
   }
-  json.DecimalField("isolatedMargin", isolated, kMoney);
-  json.DecimalField("isolatedWallet", holding.isolated_margin, kMoney);
-  json.DecimalField("notional", holding.value, kMoney);
+  json.DecimalField("isolatedMargin", isolated, kContractScale);
+  json.DecimalField("isolatedWallet", holding.isolated_margin, kContractScale);
+  json.DecimalField("notional", holding.value, kContractScale);
   json.Field("marginAsset", symbol.quote.name);
   if (version == 2) {
     json.Field("leverage", std::to_string(holding.leverage));
@@ -200,13 +246,13 @@ void WritePositionRisk(JsonWriter& json, const AccountHolding& holding, const Sy
     json.Field("isAutoAddMargin", "false");
     json.Field("maxNotionalValue", LargestNotional(symbol, holding.leverage));
   }
-  json.DecimalField("initialMargin", holding.initial_margin + holding.order_margin, kMoney);
-  json.DecimalField("maintMargin", holding.maintenance_margin, kMoney);
-  json.DecimalField("positionInitialMargin", holding.initial_margin, kMoney);
-  json.DecimalField("openOrderInitialMargin", holding.order_margin, kMoney);
-  json.Field("adl", 0);
-  json.DecimalField("bidNotional", holding.open_buys, kMoney);
-  json.DecimalField("askNotional", holding.open_sells, kMoney);
+  json.DecimalField("initialMargin", holding.initial_margin + holding.order_margin, kContractScale);
+  json.DecimalField("maintMargin", holding.maintenance_margin, kContractScale);
+  json.DecimalField("positionInitialMargin", holding.initial_margin, kContractScale);
+  json.DecimalField("openOrderInitialMargin", holding.order_margin, kContractScale);
+  json.Field("adl", holding.deleveraging_rank);
+  json.DecimalField("bidNotional", holding.open_buys, kContractScale);
+  json.DecimalField("askNotional", holding.open_sells, kContractScale);
   json.TimeField("updateTime", time_ns);
   json.EndObject();
 }
@@ -251,11 +297,13 @@ void WriteFuturesBalance(JsonWriter& json, const AccountHoldings& account,
   json.BeginObject();
   json.Field("accountAlias", "");
   json.Field("asset", NameOf(account, reference));
-  json.DecimalField("balance", account.wallet + totals.isolated, kMoney);
-  json.DecimalField("crossWalletBalance", account.wallet, kMoney);
-  json.DecimalField("crossUnPnl", totals.cross_profit, kMoney);
-  json.DecimalField("availableBalance", std::max<std::int64_t>(0, account.available), kMoney);
-  json.DecimalField("maxWithdrawAmount", std::max<std::int64_t>(0, account.withdrawable), kMoney);
+  json.DecimalField("balance", account.wallet + totals.isolated, kContractScale);
+  json.DecimalField("crossWalletBalance", account.wallet, kContractScale);
+  json.DecimalField("crossUnPnl", totals.cross_profit, kContractScale);
+  json.DecimalField("availableBalance", std::max<std::int64_t>(0, account.available),
+                    kContractScale);
+  json.DecimalField("maxWithdrawAmount", std::max<std::int64_t>(0, account.withdrawable),
+                    kContractScale);
   json.Field("marginAvailable", true);
   json.TimeField("updateTime", time_ns);
   json.EndObject();
@@ -266,7 +314,7 @@ void WriteFuturesBalance(JsonWriter& json, const AccountHoldings& account,
 
 void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol) {
   const TierRows& tiers = symbol.perpetual->tiers;
-  const std::int64_t unit = PowerOfTen(kMoney);
+  const std::int64_t unit = PowerOfTen(kContractScale);
   std::int64_t deduction = 0;
   json.BeginObject();
   json.Field("symbol", ShownName(symbol.name));
@@ -288,7 +336,7 @@ void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol) {
     json.Key("maintMarginRatio");
     json.Raw(DecimalText(tiers[i].maintenance_ppm, kPpmScale));
     json.Key("cum");
-    json.Raw(DecimalText(deduction, kMoney));
+    json.Raw(DecimalText(deduction, kContractScale));
     json.EndObject();
   }
   json.EndArray();
@@ -298,10 +346,10 @@ void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol) {
 std::string LargestNotional(const SymbolInfo& symbol, int leverage) {
   for (const TierRow& tier : symbol.perpetual->tiers) {
     if (tier.highest_leverage != 0 && tier.highest_leverage < leverage) {
-      return std::to_string(tier.floor / PowerOfTen(kMoney));
+      return std::to_string(tier.floor / PowerOfTen(kContractScale));
     }
   }
-  return std::to_string(limits::kMaxAmount / PowerOfTen(kMoney));
+  return std::to_string(limits::kMaxAmount / PowerOfTen(kContractScale));
 }
 
 void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
@@ -324,8 +372,8 @@ void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
   json.Field("marginAsset", symbol.quote.name);
   json.Field("pricePrecision", symbol.price_scale);
   json.Field("quantityPrecision", symbol.quantity_scale);
-  json.Field("baseAssetPrecision", kMoney);
-  json.Field("quotePrecision", kMoney);
+  json.Field("baseAssetPrecision", kContractScale);
+  json.Field("quotePrecision", kContractScale);
   json.Field("underlyingType", "COIN");
   json.Key("underlyingSubType");
   json.BeginArray();
@@ -333,7 +381,9 @@ void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
   json.Field("triggerProtect", "0.0500");
   json.DecimalField("liquidationFee", symbol.perpetual->liquidation_fee_ppm, kPpmScale);
   json.Field("marketTakeBound", "0.05");
-  json.ListField("orderTypes", std::initializer_list<std::string_view>{"LIMIT", "MARKET"});
+  json.ListField("orderTypes",
+                 std::initializer_list<std::string_view>{"LIMIT", "MARKET", "STOP", "STOP_MARKET",
+                                                         "TAKE_PROFIT", "TAKE_PROFIT_MARKET"});
   json.ListField("timeInForce",
                  std::initializer_list<std::string_view>{"GTC", "IOC", "FOK", "GTX"});
   json.Key("filters");

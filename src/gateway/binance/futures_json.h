@@ -3,6 +3,8 @@
 // Units: as in AccountHoldings and in StoredOrder.
 #pragma once
 
+#include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "gateway/binance/account_holdings.h"
@@ -12,6 +14,16 @@
 
 namespace lockstep {
 
+// In 1e-8; 0 without lots.
+[[nodiscard]] std::int64_t AveragePriceOf(std::int64_t notional, std::int64_t lots,
+                                          const SymbolInfo& symbol);
+// Type and time in force of an order without a trigger.
+[[nodiscard]] std::string_view FuturesTypeWord(const StoredOrder& order);
+[[nodiscard]] std::string_view FuturesTimeWord(const StoredOrder& order);
+
+// An order with a trigger. `placed`: the order that it has become; null: none.
+void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrder* placed,
+                    const SymbolInfo& symbol);
 // `with_time`: queries show when the order was placed.
 void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
                        bool with_time);

@@ -74,7 +74,8 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
              .homes = shared.homes,
              .loop = trading_}),
       rest_(core_),
-      websocket_(core_, streams_, in_flight_) {
+      websocket_(core_, streams_, in_flight_),
+      listeners_(authorization_, guard_, streams_) {
   shared.homes.Add({.loop = &trading_, .core = &core_});
   trading_.Watch(
       reader_.waker(), [this] { egress_.Poll(kEventsAtATime); },
@@ -107,15 +108,9 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
     case sbe::ContractDefinition::sbeTemplateId():
       state_.reference.Apply(message);
       break;
-    case sbe::MarkPrice::sbeTemplateId(): {
-      auto mark = Decode<sbe::MarkPrice>(message);
-      state_.marks[SymbolId(mark.header().symbol())] = {.mark = mark.mark(),
-                                                        .index = mark.index(),
-                                                        .funding_rate = mark.fundingRate(),
-                                                        .next_funding_ns = mark.nextFundingNs(),
-                                                        .time_ns = mark.header().timestampNs()};
+    case sbe::MarkPrice::sbeTemplateId():
+      state_.marks[SymbolId(Decode<sbe::MarkPrice>(message).header().symbol())] = MarkOf(message);
       break;
-    }
     case sbe::SymbolDefinition::sbeTemplateId():
       state_.reference.Apply(message);
       // After a loaded snapshot there is no BatchEnd.
@@ -175,6 +170,7 @@ void GatewayLoop::OnTick() {
   gate_.Review();
   desk_.OnTick();
   websocket_.OnTick();
+  listeners_.OnTick();
   if (drained_ != nullptr && desk_.in_flight() == 0 && queries_.in_flight() == 0) {
     std::exchange(drained_, nullptr)->set_value();
   }

@@ -25,6 +25,7 @@
 #include "gateway/binance/history_access.h"
 #include "gateway/binance/leader_gate.h"
 #include "gateway/binance/list_endpoints.h"
+#include "gateway/binance/listen_key_streams.h"
 #include "gateway/binance/market_endpoints.h"
 #include "gateway/binance/order_desk.h"
 #include "gateway/binance/rest_handler.h"
@@ -77,6 +78,7 @@ class GatewayLoop final : public EventObserver {
   [[nodiscard]] AddressGuard& guard() { return guard_; }
   [[nodiscard]] HttpHandler& rest() { return rest_; }
   [[nodiscard]] WebSocketHandler& websocket_api() { return websocket_; }
+  [[nodiscard]] WebSocketHandler& listeners() { return listeners_; }
 
  private:
   void OnLeadership();
@@ -108,6 +110,7 @@ class GatewayLoop final : public EventObserver {
   ApiCore core_;
   RestHandler rest_;
   WebSocketApi websocket_;
+  ListenKeyStreams listeners_;
   std::shared_ptr<std::promise<void>> drained_;  // set while draining
   std::shared_ptr<const void> alive_ = std::make_shared<int>(0);
 };

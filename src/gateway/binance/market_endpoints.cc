@@ -15,7 +15,6 @@
 #include "gateway/binance/window_ticker.h"
 #include "market_data/streams/json_text.h"
 #include "market_data/streams/ticker_json.h"
-#include "protocol/contracts.h"
 #include "protocol/json_writer.h"
 
 namespace lockstep {
@@ -48,14 +47,6 @@ std::optional<std::string_view> ReadSymbolStatus(ParameterReader& reader, const 
   return status;
 }
 
-// The feed knows contracts by the names of their symbols. No other text in its answers has this ending.
-void ShowNames(std::string& json) {
-  const std::string ending = std::string(kPerpetualEnding) + '"';
-  for (std::size_t at = json.find(ending); at != std::string::npos; at = json.find(ending, at)) {
-    json.erase(at, kPerpetualEnding.size());
-  }
-}
-
 // The parameter `type` of tickers.
 bool ReadIsMini(ParameterReader& reader) {
   const std::string_view type = reader.Optional("type").value_or("FULL");
@@ -72,11 +63,7 @@ void MarketEndpoints::AskFeed(const ApiCall& call, ParameterReader& reader, Mark
     return;
   }
   query.microseconds = call.microseconds;
-  feed_.Ask(std::move(query), [&trading = trading_, reply = call.reply,
-                               of_futures = IsOfFutures(*call.endpoint)](std::string json) {
-    if (of_futures) {
-      ShowNames(json);
-    }
+  feed_.Ask(std::move(query), [&trading = trading_, reply = call.reply](std::string json) {
     trading.Post([reply, body = std::move(json)]() mutable {
       reply->Send({.status = 200, .body = std::move(body)});
     });

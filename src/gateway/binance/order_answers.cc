@@ -27,15 +27,6 @@ ApiAnswer Refused(Reason::Value reason, RefusedAction action) {
   return AnswerOf(MakeError(reason, action));
 }
 
-// For an edge, which sends the order again when it has fetched the money.
-ApiAnswer AskingForFunds(const AnswerStyle& style, const MissingFunds& missing) {
-  ApiAnswer answer = AnswerOf(MakeError(ErrorKind::kFundsElsewhere));
-  const AssetInfo* const asset = style.reference.FindAsset(missing.asset);
-  answer.details = R"("missing":{"asset":")" + (asset == nullptr ? std::string() : asset->name) +
-                   R"(","units":)" + std::to_string(missing.units) + "}";
-  return answer;
-}
-
 // For a request that was executed in an earlier life of the process, if too little of its outcome
 // is left.
 ApiAnswer Unexpected() { return AnswerOf(MakeError(ErrorKind::kUnexpectedResponse)); }
@@ -85,6 +76,14 @@ const StoredOrder& NamedBy(const OrderName& name, const std::vector<StoredOrder>
 }
 
 }  // namespace
+
+ApiAnswer AskingForFunds(const AnswerStyle& style, const MissingFunds& missing) {
+  ApiAnswer answer = AnswerOf(MakeError(ErrorKind::kFundsElsewhere));
+  const AssetInfo* const asset = style.reference.FindAsset(missing.asset);
+  answer.details = R"("missing":{"asset":")" + (asset == nullptr ? std::string() : asset->name) +
+                   R"(","units":)" + std::to_string(missing.units) + "}";
+  return answer;
+}
 
 ApiAnswer AnswerPlace(const AnswerStyle& style, const PlaceRequest& request,
                       const CommandOutcome& outcome) {

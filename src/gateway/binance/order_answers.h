@@ -20,6 +20,8 @@ struct AnswerStyle {
   bool microseconds = false;
 };
 
+// For an edge, which sends the request again when it has fetched the money.
+[[nodiscard]] ApiAnswer AskingForFunds(const AnswerStyle& style, const MissingFunds& missing);
 [[nodiscard]] ApiAnswer AnswerPlace(const AnswerStyle& style, const PlaceRequest& request,
                                     const CommandOutcome& outcome);
 [[nodiscard]] ApiAnswer AnswerCancel(const AnswerStyle& style, const CancelRequest& request,

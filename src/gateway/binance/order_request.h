@@ -23,6 +23,7 @@
 #include "lockstep_sbe/SelfTradePrevention.h"
 #include "lockstep_sbe/Side.h"
 #include "lockstep_sbe/TimeInForce.h"
+#include "protocol/contracts.h"
 #include "protocol/query_kind.h"
 
 namespace lockstep {
@@ -43,8 +44,9 @@ struct PlaceRequest {
   std::int64_t display_quantity = 0;  // of an iceberg
   std::uint8_t peg = 0;               // Peg::Byte; 0: it names its price
   sbe::HoldingSide::Value holding_side =
-      sbe::HoldingSide::BOTH;  // these two of a perpetual contract
+      sbe::HoldingSide::BOTH;  // these three of a perpetual contract
   bool reduce_only = false;
+  bool on_mark = false;
   std::string client_order_id;
   ResponseType response = ResponseType::kFull;
 };
@@ -68,6 +70,13 @@ struct AmendRequest {
   OrderName order;
   std::int64_t quantity = 0;
   std::string client_order_id;  // the order's new id
+};
+
+struct ReplaceRequest {
+  const SymbolInfo* symbol = nullptr;
+  OrderName order;
+  std::int64_t price = 0;
+  std::int64_t quantity = 0;  // with what has been executed
 };
 
 struct CancelReplaceRequest {
@@ -130,7 +139,9 @@ class CommandBytes {
   static CommandBytes Place(const PlaceRequest& request, const RequestId& id);
   static CommandBytes Cancel(const CancelRequest& request, const RequestId& id);
   // `side`: only purchases or only sales; NONE: both.
-  static CommandBytes CancelAll(SymbolId symbol, sbe::Side::Value side, const RequestId& id);
+  static CommandBytes CancelAll(SymbolId symbol, sbe::Side::Value side, const RequestId& id,
+                                OrderGroup group = OrderGroup::kAll);
+  static CommandBytes Replace(const ReplaceRequest& request, const RequestId& id);
   static CommandBytes CancelAllAfter(std::uint32_t countdown_ms, const RequestId& id);
   static CommandBytes Amend(const AmendRequest& request, const RequestId& id);
   static CommandBytes CancelReplace(const CancelReplaceRequest& request, const RequestId& id);

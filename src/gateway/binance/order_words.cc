@@ -143,4 +143,6 @@ std::string_view ExpiryReason(sbe::OrderStatus::Value status, sbe::EndReason::Va
   }
 }
 
+std::string_view WordOf(sbe::ExecType::Value type) { return sbe::ExecType::c_str(type); }
+
 }  // namespace lockstep

@@ -6,6 +6,7 @@
 
 #include "lockstep_sbe/ContingencyType.h"
 #include "lockstep_sbe/EndReason.h"
+#include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/HoldingSide.h"
 #include "lockstep_sbe/OrderStatus.h"
 #include "lockstep_sbe/OrderType.h"
@@ -34,6 +35,7 @@ namespace lockstep {
 [[nodiscard]] std::string_view WordOf(sbe::SelfTradePrevention::Value mode);
 [[nodiscard]] std::string_view WordOf(sbe::OrderStatus::Value status);
 [[nodiscard]] std::string_view WordOf(sbe::HoldingSide::Value side);
+[[nodiscard]] std::string_view WordOf(sbe::ExecType::Value type);
 [[nodiscard]] std::string_view WordOf(sbe::ContingencyType::Value type);
 // Of a list of orders.
 [[nodiscard]] constexpr std::string_view ListStatusType(bool is_done) {

@@ -199,8 +199,8 @@ const SymbolInfo* ParameterReader::SymbolNamed(std::string_view name) {
   return symbol;
 }
 
-const SymbolInfo* ParameterReader::Symbol() {
-  const std::string_view name = Mandatory("symbol");
+const SymbolInfo* ParameterReader::Symbol(std::string_view parameter) {
+  const std::string_view name = Mandatory(parameter);
   return failed() ? nullptr : SymbolNamed(name);
 }
 

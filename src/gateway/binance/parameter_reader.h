@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "gateway/binance/api_error.h"
+#include "gateway/binance/endpoint.h"
 #include "gateway/binance/parameters.h"
 #include "protocol/reference_data.h"
 
@@ -18,6 +19,10 @@ namespace lockstep {
 
 // Which symbols a request may name. A perpetual contract is named without the ending of its symbol.
 enum class SymbolsOf : std::uint8_t { kAll, kSpot, kFutures };
+
+[[nodiscard]] constexpr SymbolsOf SymbolsFor(const Endpoint& endpoint) {
+  return IsOfFutures(endpoint) ? SymbolsOf::kFutures : SymbolsOf::kSpot;
+}
 
 class ParameterReader {
  public:
@@ -54,7 +59,7 @@ class ParameterReader {
   [[nodiscard]] std::uint32_t rules() const { return reference_.rules(); }
 
   // Null only after an error: kMandatoryParameter, kIllegalCharacters, kInvalidSymbol.
-  const SymbolInfo* Symbol();
+  const SymbolInfo* Symbol(std::string_view name = "symbol");
   const SymbolInfo* OptionalSymbol();
   // A list ["A","B"] in `symbols`. kInvalidJsonParameter, kInvalidSymbol, kDuplicateSymbols. Empty
   // if it is not sent.

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "gateway/binance/address_guard.h"
+#include "gateway/binance/contract_requests.h"
 #include "gateway/binance/gateway_state.h"
 #include "gateway/binance/parameters.h"
 #include "gateway/binance/request_traces.h"
@@ -125,7 +126,8 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
         partition != nullptr || (core_.gate().is_clustered() && !is_public)) {
       reply->SetTarget(request);
       reply->SetPartition(partition);
-      if (match.endpoint->id == EndpointId::kPlaceOrder) {
+      if (match.endpoint->id == EndpointId::kPlaceOrder ||
+          FillsFuturesWallet(*match.endpoint, parameters)) {
         call.may_transfer = !request.Header(kMayTransferHeader).empty();
         call.fetch = ParseFundsFetch(request.Header(kFetchHeader));
       }

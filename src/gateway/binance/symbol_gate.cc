@@ -5,8 +5,8 @@
 #include <string_view>
 #include <utility>
 
+#include "gateway/binance/contract_requests.h"
 #include "gateway/binance/symbol_list.h"
-#include "protocol/contracts.h"
 
 namespace lockstep {
 namespace {
@@ -27,10 +27,12 @@ bool SymbolGate::AdmitsNamed(const ApiCall& call, const Parameters& parameters) 
     const auto named = std::ranges::find(parameters.all(), name, &Parameter::name);
     return named == parameters.all().end() ? std::string_view() : named->value;
   };
-  if (const std::string_view symbol = value_of("symbol"); !symbol.empty()) {
-    return IsOfFutures(*call.endpoint)
-               ? AdmitsSymbol(call, std::string(symbol).append(kPerpetualEnding))
-               : AdmitsSymbol(call, symbol);
+  const std::string_view symbol = value_of("symbol");
+  if (!symbol.empty() && !IsOfFutures(*call.endpoint)) {
+    return AdmitsSymbol(call, symbol);
+  }
+  if (const auto contract = ContractOf(*call.endpoint, parameters, partition_->state().get())) {
+    return AdmitsSymbol(call, *contract);
   }
   const std::string_view list = value_of("symbols");
   return list.empty() || AdmitsList(call, list);

@@ -15,25 +15,6 @@ namespace {
 
 using Exec = sbe::ExecType;
 
-std::string_view WordOf(Exec::Value type) {
-  switch (type) {
-    case Exec::NEW:
-      return "NEW";
-    case Exec::TRADE:
-      return "TRADE";
-    case Exec::CANCELED:
-      return "CANCELED";
-    case Exec::REPLACED:
-      return "REPLACED";
-    case Exec::EXPIRED:
-      return "EXPIRED";
-    case Exec::TRADE_PREVENTION:
-      return "TRADE_PREVENTION";
-    default:
-      return "NONE";
-  }
-}
-
 struct ClientIds {
   std::string current;   // "c": the id of the request that caused this report
   std::string original;  // "C": the id of the order that it cancelled or amended

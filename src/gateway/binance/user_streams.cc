@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "gateway/binance/futures_event_json.h"
 #include "gateway/binance/user_event_json.h"
 #include "protocol/entry.h"
 #include "protocol/json_writer.h"
@@ -40,24 +41,34 @@ void UserStream::Send(Write&& write) {
   std::string text;
   text.reserve(kUsualEventBytes);
   JsonWriter json(text, target_.microseconds);
-  json.BeginObject();
-  json.Field("subscriptionId", target_.subscription_id);
-  json.Key("event");
-  write(json);
-  json.EndObject();
+  if (target_.of_futures && target_.name.empty()) {
+    write(json);
+  } else {
+    json.BeginObject();
+    target_.of_futures ? json.Field("stream", target_.name)
+                       : json.Field("subscriptionId", target_.subscription_id);
+    json.Key(target_.of_futures ? "data" : "event");
+    write(json);
+    json.EndObject();
+  }
   Count(counters_.private_events_sent);
   target_.channel->SendText(std::move(text));
 }
 
 void UserStream::SendTerminated() {
-  Send([&](JsonWriter& json) { WriteStreamTerminated(json, state_.clock.WallNs()); });
+  Send([&](JsonWriter& json) {
+    target_.of_futures ? WriteListenKeyExpired(json, identity_.api_key, state_.clock.WallNs())
+                       : WriteStreamTerminated(json, state_.clock.WallNs());
+  });
 }
 
 void UserStream::OnPrivateEvent(const PrivateEvent& event) {
   if (event.account != identity_.account) {
     return;
   }
-  if (event.template_id == sbe::ExecutionReport::sbeTemplateId()) {
+  if (target_.of_futures) {
+    OnFuturesEvent(event);
+  } else if (event.template_id == sbe::ExecutionReport::sbeTemplateId()) {
     auto report = Decode<sbe::ExecutionReport>(event.message());
     OnReport(report);
   } else if (event.template_id == sbe::OrderListReport::sbeTemplateId()) {
@@ -76,7 +87,7 @@ void UserStream::OnPrivateEvent(const PrivateEvent& event) {
 
 void UserStream::OnReport(sbe::ExecutionReport& report) {
   const SymbolInfo* const symbol = state_.reference.FindSymbol(SymbolId(report.header().symbol()));
-  if (symbol == nullptr) {
+  if (symbol == nullptr || symbol->perpetual) {
     return;
   }
   changed_[symbol->base.id] = {report.baseFree(), report.baseLocked()};
@@ -85,6 +96,27 @@ void UserStream::OnReport(sbe::ExecutionReport& report) {
   Send([&](JsonWriter& json) {
     WriteExecutionReport(json, report, *symbol, state_.reference, state_.clock.WallNs());
   });
+}
+
+void UserStream::OnFuturesEvent(const PrivateEvent& event) {
+  if (event.template_id == sbe::ExecutionReport::sbeTemplateId()) {
+    auto report = Decode<sbe::ExecutionReport>(event.message());
+    const SymbolInfo* const symbol =
+        state_.reference.FindSymbol(SymbolId(report.header().symbol()));
+    if (symbol != nullptr && symbol->perpetual) {
+      Send([&](JsonWriter& json) {
+        WriteOrderUpdate(json, report, *symbol, state_.clock.WallNs());
+      });
+    }
+  } else if (event.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
+    auto update = Decode<sbe::HoldingUpdate>(event.message());
+    if (update.closedQuantity() != 0) {
+      Send([&](JsonWriter& json) { WriteClosing(json, update, state_); });
+    }
+    if (IsShownToUser(update.change())) {
+      Send([&](JsonWriter& json) { WriteAccountUpdate(json, update, state_); });
+    }
+  }
 }
 
 void UserStream::OnBalanceUpdate(sbe::BalanceUpdate& update) {

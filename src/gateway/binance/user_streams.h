@@ -31,6 +31,8 @@ class UserStream final : public EgressSession {
     WebSocketChannel* channel;  // null once the stream has ended
     std::uint32_t subscription_id;
     bool microseconds;
+    bool of_futures = false;  // the events of perpetual contracts instead of those of spot
+    std::string name = {};    // of futures: of the stream, if messages are wrapped with it
   };
 
   // Registers with the publisher and joins the account: events follow from now on.
@@ -56,6 +58,7 @@ class UserStream final : public EgressSession {
   };
 
   void OnReport(sbe::ExecutionReport& report);
+  void OnFuturesEvent(const PrivateEvent& event);
   void OnBalanceUpdate(sbe::BalanceUpdate& update);
   // Sends the JSON that `write` writes, in the stream's envelope.
   template <class Write>

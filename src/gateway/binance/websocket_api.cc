@@ -10,7 +10,8 @@ namespace lockstep {
 
 std::unique_ptr<WebSocketSession> WebSocketApi::Open(const HttpRequest& request,
                                                      WebSocketChannel& channel) {
-  WebSocketApiSession::Options options{.opened_ns = request.received_ns()};
+  WebSocketApiSession::Options options{.of_futures = request.path().starts_with("/ws-fapi"),
+                                       .opened_ns = request.received_ns()};
   Parameters parameters;
   // If the address is malformed, the connection is accepted without options.
   if (!parameters.AddUrlEncoded(request.query())) {

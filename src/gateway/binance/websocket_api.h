@@ -1,4 +1,4 @@
-// The WebSocket API (/ws-api/v3): requests, answers and user data streams on one socket.
+// The WebSocket API (/ws-api/v3, and /ws-fapi/v1 for perpetual contracts): requests, answers and user data streams on one socket.
 //
 // Threads: the trading loop.
 #pragma once

@@ -73,7 +73,8 @@ void WebSocketApiSession::OnText(std::string_view text, std::int64_t received_ns
   GatewayState& state = core.state();
   WebSocketRequest request;
   const bool is_request = ReadWebSocketRequest(text, request);
-  const Endpoint* const endpoint = is_request ? FindEndpoint(request.method) : nullptr;
+  const Endpoint* const endpoint =
+      is_request ? FindEndpoint(request.method, options_.of_futures) : nullptr;
   const std::uint32_t weight =
       endpoint == nullptr ? 1 : RequestWeight(*endpoint, request.parameters);
   auto over_limit = core.guard().TakeWeight(channel_.peer_address(), weight, received_ns);

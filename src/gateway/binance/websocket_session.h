@@ -23,6 +23,7 @@ class WebSocketApiSession final : public WebSocketSession {
   struct Options {
     bool microseconds = false;
     bool return_rate_limits = true;
+    bool of_futures = false;
     std::int64_t opened_ns = 0;
     std::uint64_t tenure = 0;  // the one in which it was opened; 0 on a node that is alone
     std::optional<Identity> logon = std::nullopt;  // from a token in the handshake

@@ -8,6 +8,7 @@
 #include "gateway/sbe/session.h"
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CommandHeader.h"
+#include "lockstep_sbe/PostPrice.h"
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/Subscribe.h"
@@ -54,11 +55,14 @@ void Session::OnQuery(std::span<std::byte> message) {
 void Session::OnCommand(std::span<std::byte> message) {
   BeginAgain(message);
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
-  const std::uint32_t needed = IsAdminCommand(template_id) ? kPermissionAdmin : kPermissionTrade;
+  const std::uint32_t needed = IsAdminCommand(template_id)                      ? kPermissionAdmin
+                               : template_id == sbe::PostPrice::sbeTemplateId() ? kPermissionFeed
+                                                                                : kPermissionTrade;
   const bool audited = needed == kPermissionAdmin && services_.audited != nullptr;
   if ((permissions_ & needed) == 0) {
-    const std::string_view text =
-        needed == kPermissionAdmin ? "this key is not an ADMIN's" : "this key may not TRADE";
+    const std::string_view text = needed == kPermissionAdmin  ? "this key is not an ADMIN's"
+                                  : needed == kPermissionFeed ? "this key is not a FEED's"
+                                                              : "this key may not TRADE";
     if (audited) {
       services_.audited->NoteRefused(sender(), message, Error::PERMISSION_DENIED, text);
     }
