@@ -39,6 +39,7 @@ struct ExchangeArguments {
   TrustedProxies trusted_proxies;
   std::optional<AllowedOrigins> allowed_origins;
   bool dev = false;
+  bool dev_feeds = false;
   std::string dev_symbols;
   bool auth = false;
   bool closed = false;
@@ -77,6 +78,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
     config.data_directory = arguments.data_directory;
   }
   config.dev = arguments.dev;
+  config.dev_feeds = arguments.dev_feeds;
   config.begin_anew = arguments.begin_anew;
   if (arguments.auth) {
     config.auth.service = AuthConfig::kEmbedded;
@@ -157,6 +159,9 @@ void AddCommonOptions(CLI::App& command, ExchangeArguments& arguments) {
   AddClientOptions(command, arguments.tls, arguments.trusted_proxies, arguments.allowed_origins);
   command.add_option("--dev-symbols", arguments.dev_symbols,
                      "Which of BTCUSDT,ETHUSDT --dev creates; default: both");
+  command.add_flag("--dev-feeds", arguments.dev_feeds,
+                   "--dev also creates the accounts 901, 902 and 903 for price feeds, with keys in "
+                   "feed-901.json …");
   command.add_option(
       "--coordinator", arguments.coordinator,
       "The Coordinator that decides which symbols are served here: address:port, several separated "

@@ -25,6 +25,10 @@ EdgeServer::EdgeServer(const EdgeServerConfig& config)
       feed_(
           connector_, [this] { return view_.state(); }, clock_),
       api_(trading_, connector_, clock_, [this] { return view_.state(); }),
+      contracts_({.trading = trading_,
+                  .upstream = connector_,
+                  .clock = clock_,
+                  .state = [this] { return view_.state(); }}),
       sessions_(stream_, &feed_) {}
 
 Result<std::unique_ptr<EdgeServer>> EdgeServer::Start(const EdgeServerConfig& config) {
@@ -62,7 +66,10 @@ Status EdgeServer::Run() {
   }
   routes.push_back({.path = "/trace", .http = &traces_});
   routes.push_back({.path = "/ws-api", .websocket = &api_});
-  for (const char* path : {"/ws", "/stream"}) {
+  for (const char* path : {"/ws-fapi", "/private", "/fstream/private"}) {
+    routes.push_back({.path = path, .websocket = &contracts_});
+  }
+  for (const char* path : kStreamRoots) {
     routes.push_back({.path = path,
                       .websocket = &sessions_,
                       .websocket_loop = WebLoopName::kStream,

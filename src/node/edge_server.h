@@ -22,6 +22,7 @@
 #include "node/service_setup.h"
 #include "pages/page_handler.h"
 #include "routing/edge/api_relay.h"
+#include "routing/edge/contract_relay.h"
 #include "routing/edge/edge_handler.h"
 #include "routing/edge/order_funding.h"
 #include "routing/edge/upstream_feed.h"
@@ -70,6 +71,7 @@ class EdgeServer {
   Connector connector_{upstream_};
   UpstreamFeed feed_;
   ApiRelay api_;
+  ContractRelay contracts_;
   StreamSessions sessions_;
   PageHandler page_{BuiltPageFiles(), {}};
   std::unique_ptr<PartitionFollower> follower_;

@@ -98,6 +98,7 @@ struct ExchangeConfig {
   std::size_t gateway_loops = GatewayLoopsFor(std::thread::hardware_concurrency());
   bool dev = false;
   std::string dev_symbols = "BTCUSDT,ETHUSDT";  // the symbols that `dev` creates
+  bool dev_feeds = false;  // `dev` also creates three accounts and keys for price feeds
 
   // How long history keeps ended orders, fills and trades; 0: forever.
   std::int64_t history_keep_seconds = 0;

@@ -27,6 +27,7 @@ constexpr std::uint8_t kScale = 8;
 constexpr std::int64_t kUnit = 100'000'000;  // 10^kScale
 constexpr std::uint64_t kMakerAccount = 1;
 constexpr std::uint64_t kTakerAccount = 2;
+constexpr std::array<std::uint64_t, 3> kFeedAccounts = {901, 902, 903};
 constexpr std::uint64_t kVisitorAccount = 999;
 constexpr std::uint64_t kAdminAccount = 1'000;
 constexpr std::uint64_t kSource = 1;  // source of the first deposits
@@ -82,10 +83,29 @@ bool Knows(const EmbeddedKeyStore& store, const KeysFile& keys) {
          store.Find(keys.admin.api_key);
 }
 
+Status EnsureKey(EmbeddedKeyStore& store, const std::string& path, std::uint64_t account,
+                 std::uint32_t permissions) {
+  if (const auto text = ReadTextFile(path)) {
+    const std::size_t begin = text->find(kKeyBegin);
+    const std::size_t end = text->find(kKeyEnd);
+    if (begin == 0 && end != std::string::npos &&
+        store.Find(std::string_view(*text).substr(kKeyBegin.size(), end - kKeyBegin.size()))) {
+      return Status::Ok();
+    }
+  }
+  const auto created = store.Create(AccountId(account), permissions);
+  if (!created) {
+    return created.error();
+  }
+  std::string text(kKeyBegin);
+  text.append(created->api_key).append(kKeyEnd).append(created->api_secret).append("\"}");
+  return WritePrivateFile(path, std::as_bytes(std::span(text)));
+}
+
 }  // namespace
 
 Result<std::size_t> SubmitDevCommands(const std::function<bool(std::span<const std::byte>)>& submit,
-                                      const std::string& symbols) {
+                                      const std::string& symbols, bool with_feeds) {
   // Requests with id 0 are not remembered, so a restart may repeat them.
   CommandBuilder commands = CommandBuilder::WithoutRequestIds();
   Submitter pass(submit);
@@ -110,6 +130,11 @@ Result<std::size_t> SubmitDevCommands(const std::function<bool(std::span<const s
   pass(commands.Deposit(kVisitorAccount, kBtc, kUnit, kVisitorSource, 2));
   pass(commands.Deposit(kVisitorAccount, kEth, 10 * kUnit, kVisitorSource, 3));
   pass(commands.CreateAccount(kAdminAccount));
+  if (with_feeds) {
+    for (const std::uint64_t account : kFeedAccounts) {
+      pass(commands.CreateAccount(account));
+    }
+  }
   if (pass.failed()) {
     return Error(StatusCode::kUnavailable, "the log accepts no commands");
   }
@@ -144,21 +169,17 @@ Status EnsureDevKeys(EmbeddedKeyStore& store, const std::string& path) {
 }
 
 Status EnsureVisitorKey(EmbeddedKeyStore& store, const std::string& path) {
-  if (const auto text = ReadTextFile(path)) {
-    const std::size_t begin = text->find(kKeyBegin);
-    const std::size_t end = text->find(kKeyEnd);
-    if (begin == 0 && end != std::string::npos &&
-        store.Find(std::string_view(*text).substr(kKeyBegin.size(), end - kKeyBegin.size()))) {
-      return Status::Ok();
+  return EnsureKey(store, path, kVisitorAccount, kPermissionRead | kPermissionTrade);
+}
+
+Status EnsureFeedKeys(EmbeddedKeyStore& store, const std::string& directory) {
+  for (const std::uint64_t account : kFeedAccounts) {
+    const std::string path = directory + "/feed-" + std::to_string(account) + ".json";
+    if (Status made = EnsureKey(store, path, account, kPermissionFeed); !made.ok()) {
+      return made;
     }
   }
-  const auto created = store.Create(AccountId(kVisitorAccount), kPermissionRead | kPermissionTrade);
-  if (!created) {
-    return created.error();
-  }
-  std::string text(kKeyBegin);
-  text.append(created->api_key).append(kKeyEnd).append(created->api_secret).append("\"}");
-  return WritePrivateFile(path, std::as_bytes(std::span(text)));
+  return Status::Ok();
 }
 
 }  // namespace lockstep

@@ -18,10 +18,11 @@
 namespace lockstep {
 
 // Passes the commands to `submit` in order. If that returns false, returns kUnavailable, otherwise
-// the number of commands. `symbols`: which of the two symbols to create.
+// the number of commands. `symbols`: which of the two symbols to create. `with_feeds`: also the
+// accounts 901 to 903, which may be the feeds of a perpetual contract.
 [[nodiscard]] Result<std::size_t> SubmitDevCommands(
     const std::function<bool(std::span<const std::byte>)>& submit,
-    const std::string& symbols = "BTCUSDT,ETHUSDT");
+    const std::string& symbols = "BTCUSDT,ETHUSDT", bool with_feeds = false);
 
 // Writes keys for maker, taker and admin to `path`, mode 0600. If the store knows the keys of an
 // existing file, it stays unchanged.
@@ -30,5 +31,8 @@ namespace lockstep {
 // The same for the visitor's key, which the file has as the web page reads it:
 // {"apiKey":…,"secretKey":…}.
 [[nodiscard]] Status EnsureVisitorKey(EmbeddedKeyStore& store, const std::string& path);
+
+// The same for the keys of the feeds, in `directory`/feed-901.json and so on.
+[[nodiscard]] Status EnsureFeedKeys(EmbeddedKeyStore& store, const std::string& directory);
 
 }  // namespace lockstep

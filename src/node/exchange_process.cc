@@ -178,7 +178,7 @@ void ExchangeProcess::SetUpMarketOnce() {
   market_set_up_ =
       SubmitDevCommands(
           [this](std::span<const std::byte> command) { return commands_.TryWrite(command); },
-          config_.dev_symbols)
+          config_.dev_symbols, config_.dev_feeds)
           .has_value();
 }
 

@@ -409,13 +409,20 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
   } else {
     routes.push_back({.path = "/cluster", .http = &lone_status_});
   }
-  routes.push_back(
-      {.path = "/ws-api", .websocket = &binance_->websocket_api(), .on_each_loop = true});
+  for (const char* path : {"/ws-api", "/ws-fapi"}) {
+    routes.push_back({.path = path, .websocket = &binance_->websocket_api(), .on_each_loop = true});
+  }
+  for (const char* path : {"/private", "/fstream/private"}) {
+    routes.push_back({.path = path,
+                      .websocket = &binance_->listeners(),
+                      .max_messages_per_second = kStreamRequestsPerSecond,
+                      .on_each_loop = true});
+  }
   routes.push_back({.path = "/sbe",
                     .websocket = &sbe_web_door_,
                     .max_messages_per_second = GatewayLimits().max_messages_per_second,
                     .takes_bytes = true});
-  for (const char* path : {"/ws", "/stream"}) {
+  for (const char* path : kStreamRoots) {
     routes.push_back({.path = path,
                       .websocket = stream_handler_.get(),
                       .websocket_loop = WebLoopName::kStream,
@@ -456,7 +463,7 @@ Status ExchangeProcess::ApplyDevSetup() {
   const std::uint64_t before = driver_.commands_applied();
   const auto submitted = SubmitDevCommands(
       [this](std::span<const std::byte> command) { return commands_.TryWrite(command); },
-      config_.dev_symbols);
+      config_.dev_symbols, config_.dev_feeds);
   if (!submitted) {
     return submitted.error();
   }

@@ -17,7 +17,7 @@ struct CountedKind {
   const char* help;
 };
 
-constexpr std::array<CountedKind, 7> kCounted = {{
+constexpr std::array<CountedKind, 10> kCounted = {{
     {EventCounts::Kind::kAccepted, "lockstep_orders_accepted_total", "New orders not rejected"},
     {EventCounts::Kind::kTrade, "lockstep_trades_total", "Fills, each counted once"},
     {EventCounts::Kind::kCanceled, "lockstep_orders_canceled_total", "Orders canceled"},
@@ -28,11 +28,33 @@ constexpr std::array<CountedKind, 7> kCounted = {{
      "Orders touched by self-trade prevention"},
     {EventCounts::Kind::kReplayedRequest, "lockstep_requests_replayed_total",
      "Requests answered from memory because their id was known"},
+    {EventCounts::Kind::kLiquidated, "lockstep_liquidations_total",
+     "Steps of liquidations that have sold in the book and paid a fee"},
+    {EventCounts::Kind::kTakenOver, "lockstep_holdings_taken_over_total",
+     "Holdings that an insurance fund has taken over"},
+    {EventCounts::Kind::kDeleveraged, "lockstep_holdings_deleveraged_total",
+     "Holdings that were closed against an insurance fund"},
 }};
+
+void AddContractMetrics(Metrics& metrics, const EventsRouter& router) {
+  const auto read = [&router] { return router.contracts().Read(router.GetSummary().timestamp_ns); };
+  metrics.AddGauge("lockstep_contracts", "Perpetual contracts that are not closed", {},
+                   [read] { return static_cast<double>(read().contracts); });
+  metrics.AddGauge("lockstep_contracts_stale", "Contracts whose index has too few living feeds", {},
+                   [read] { return static_cast<double>(read().stale); });
+  metrics.AddGauge(
+      "lockstep_contracts_behind",
+      "Contracts whose last second began before the liquidations of the one before were finished",
+      {}, [read] { return static_cast<double>(read().behind); });
+  metrics.AddGauge("lockstep_lowest_fund_equity",
+                   "Equity of the poorest insurance fund, in the contracts' money", {},
+                   [read] { return static_cast<double>(read().lowest_fund_equity) / 1e8; });
+}
 
 }  // namespace
 
 void AddMarketMetrics(Metrics& metrics, const EventsRouter& router) {
+  AddContractMetrics(metrics, router);
   const EventCounts& counts = router.counts();
   for (const CountedKind& counted : kCounted) {
     metrics.AddCounter(counted.name, counted.help, {}, [&counts, kind = counted.kind] {
@@ -40,7 +62,7 @@ void AddMarketMetrics(Metrics& metrics, const EventsRouter& router) {
     });
   }
   for (std::size_t reason = sbe::RejectReason::UNKNOWN_ACCOUNT;
-       reason <= sbe::RejectReason::SYMBOL_MOVES; ++reason) {
+       reason <= sbe::RejectReason::OLD_PRICE; ++reason) {
     const auto value = static_cast<sbe::RejectReason::Value>(reason);
     metrics.AddCounter("lockstep_rejects_total", "Commands that the engine rejected, by reason",
                        {{"reason", LowerCase(sbe::RejectReason::c_str(value))}}, [&counts, reason] {

@@ -50,6 +50,10 @@ Result<std::unique_ptr<EmbeddedKeyStore>> OpenLocalKeys(const ExchangeConfig& co
     if (Status made = EnsureVisitorKey(**keys, NodeKeys::VisitorKeyPath(config)); !made.ok()) {
       return std::unexpected(made);
     }
+    if (Status made = config.dev_feeds ? EnsureFeedKeys(**keys, directory) : Status::Ok();
+        !made.ok()) {
+      return std::unexpected(made);
+    }
   }
   return keys;
 }

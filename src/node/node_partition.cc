@@ -72,8 +72,10 @@ void NodePartition::Begin(const PartitionCluster& own,
   std::vector<PlacedSymbol> placed;
   placed.reserve(symbols.size());
   for (const auto& [id, symbol] : symbols) {
-    placed.push_back(
-        {.symbol = symbol.name, .market = "SPOT", .id = id.value(), .cluster = own.name});
+    placed.push_back({.symbol = symbol.name,
+                      .market = std::string(symbol.perpetual ? kPerpetualMarket : "SPOT"),
+                      .id = id.value(),
+                      .cluster = own.name});
   }
   coordinator_->Begin(own, std::move(placed));
 }

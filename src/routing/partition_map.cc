@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "net/address.h"
+#include "protocol/contracts.h"
 #include "protocol/json_reader.h"
 #include "protocol/json_writer.h"
 
@@ -141,10 +142,20 @@ std::string WhatIsWrong(const PartitionMap& map) {
   }
   std::set<std::string_view> names;
   std::set<std::uint32_t> ids;
+  const std::string* of_contracts = nullptr;  // the cluster
   for (const PlacedSymbol& symbol : map.symbols) {
-    if (!IsName(symbol.symbol) || symbol.market != "SPOT") {
-      return "a symbol must have a name of 1 to 32 characters and the market SPOT";
+    const bool is_contract = symbol.market == kPerpetualMarket;
+    if (!IsName(symbol.symbol) || (symbol.market != "SPOT" && !is_contract)) {
+      return "a symbol must have a name of 1 to 32 characters and the market SPOT or PERPETUAL";
     }
+    if (is_contract && !IsContractName(symbol.symbol)) {
+      return "the name of the perpetual contract " + symbol.symbol + " must end in .P";
+    }
+    if (is_contract && of_contracts != nullptr && *of_contracts != symbol.cluster) {
+      return "all perpetual contracts share their margin, so they must be on cluster " +
+             *of_contracts;
+    }
+    of_contracts = is_contract ? &symbol.cluster : of_contracts;
     if (!names.insert(symbol.symbol).second) {
       return "symbol " + symbol.symbol + " appears twice";
     }

@@ -33,9 +33,11 @@ struct PartitionCluster {
   friend bool operator==(const PartitionCluster&, const PartitionCluster&) = default;
 };
 
+inline constexpr std::string_view kPerpetualMarket = "PERPETUAL";
+
 struct PlacedSymbol {
   std::string symbol;    // "BTCUSDT"
-  std::string market;    // "SPOT"
+  std::string market;    // "SPOT", or kPerpetualMarket
   std::uint32_t id = 0;  // SymbolId; unique over all clusters
   std::string cluster;   // the owner
 

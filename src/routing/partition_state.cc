@@ -9,6 +9,7 @@ PartitionState::PartitionState(Parts parts) : parts_(std::move(parts)) {
   for (const PlacedSymbol& symbol : parts_.map.symbols) {
     by_name_.emplace(symbol.symbol, &symbol);
     by_id_.emplace(symbol.id, &symbol);
+    contract_ = symbol.market == kPerpetualMarket ? &symbol : contract_;
   }
 }
 

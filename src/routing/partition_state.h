@@ -32,6 +32,9 @@ class PartitionState {
   [[nodiscard]] const PlacedSymbol* FindSymbol(std::string_view name) const;
   [[nodiscard]] const PlacedSymbol* FindSymbol(std::uint32_t id) const;
 
+  // One of the perpetual contracts, which are all on one cluster. Null: there is none.
+  [[nodiscard]] const PlacedSymbol* AnyContract() const { return contract_; }
+
   // Returns the best node of a cluster to send a request to: the last reported leader, otherwise a
   // node that answers, otherwise any. `turn` selects among equal nodes. Null: the cluster is not in
   // the map.
@@ -51,6 +54,7 @@ class PartitionState {
   const Parts parts_;
   std::unordered_map<std::string_view, const PlacedSymbol*, TextHash, std::equal_to<>> by_name_;
   std::unordered_map<std::uint32_t, const PlacedSymbol*> by_id_;
+  const PlacedSymbol* contract_ = nullptr;
 };
 
 }  // namespace lockstep

@@ -10,6 +10,7 @@
 #include "gateway/admin/audited_acts.h"
 #include "gateway/binance/parameters.h"
 #include "net/http_client.h"
+#include "protocol/contracts.h"
 #include "protocol/json_writer.h"
 #include "routing/coordinator/map_changes.h"
 #include "routing/coordinator/map_keeper.h"
@@ -30,6 +31,7 @@ constexpr std::uint64_t kEndpoint = 2'000;  // part of a request's id
 constexpr unsigned kOk = 200;
 constexpr std::string_view kOwnMarkets = "/coordinator/v1/symbol";
 constexpr std::string_view kNodesMarkets = "/admin/v1/symbol";
+constexpr std::string_view kNodesContracts = "/admin/v1/contract";
 constexpr std::string_view kNodesAudit = "/admin/v1/audit";
 
 std::string EpochMember(std::uint64_t epoch) { return "\"epoch\":" + std::to_string(epoch); }
@@ -48,7 +50,8 @@ PartitionCluster ReadCluster(ParameterReader& reader) {
 PlacedSymbol ReadPlacement(ParameterReader& reader) {
   PlacedSymbol symbol;
   symbol.symbol = reader.Mandatory("symbol");
-  symbol.market = reader.Optional("market").value_or("SPOT");
+  symbol.market =
+      reader.Optional("market").value_or(IsContractName(symbol.symbol) ? kPerpetualMarket : "SPOT");
   static_cast<void>(reader.Mandatory("symbolId"));
   const std::int64_t id = reader.Integer("symbolId").value_or(0);
   if (id < 1 || id > UINT32_MAX) {
@@ -116,8 +119,12 @@ class Coordinator::Impl final : public HttpHandler {
     }
     for (const std::string_view markets : {kOwnMarkets, kNodesMarkets}) {
       if (path.starts_with(markets)) {
-        return HandleMarket(request, path.substr(markets.size()), responder);
+        return HandleMarket(request, std::string(kNodesMarkets).append(path.substr(markets.size())),
+                            responder);
       }
+    }
+    if (path == kNodesContracts) {
+      return HandleMarket(request, std::string(path), responder);
     }
     if (method == HttpMethod::kGet && path == "/coordinator/v1/map") {
       readers_.AnswerMap(request, std::move(responder));
@@ -230,15 +237,15 @@ class Coordinator::Impl final : public HttpHandler {
 
   // ---- markets: the operators' API of the clusters ----
 
-  // `act`: the part of the path after "symbol".
-  void HandleMarket(const HttpRequest& request, std::string_view act,
+  // `path`: that of the same request at a node.
+  void HandleMarket(const HttpRequest& request, const std::string& path,
                     const std::shared_ptr<HttpResponder>& responder) {
     auto relayed = std::make_shared<RelayedRequest>(RelayedOf(request));
-    relayed->target = std::string(kNodesMarkets) + std::string(act);
+    relayed->target = path;
     if (!request.query().empty()) {
       relayed->target.append("?").append(request.query());
     }
-    if (request.method() == HttpMethod::kPost && act.empty()) {
+    if (request.method() == HttpMethod::kPost && path == kNodesMarkets) {
       return acts_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
         const PlacedSymbol symbol = ReadPlacement(reader);
         reader.IgnoreOthers();

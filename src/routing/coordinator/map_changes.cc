@@ -78,6 +78,10 @@ Status BeginMove(PartitionMap& map, std::string_view symbol, std::string_view to
   if (placed == nullptr) {
     return {StatusCode::kNotFound, "no cluster owns a symbol " + std::string(symbol)};
   }
+  if (placed->market == kPerpetualMarket) {
+    return {StatusCode::kInvalidArgument,
+            std::string(symbol) + " cannot move: it shares its margin with the other contracts"};
+  }
   const ListedMove* const last = map.FindMove(symbol);
   if (last != nullptr && last->phase != MovePhase::kSettled) {
     return last->to == to ? Status::Ok()

@@ -10,6 +10,7 @@
 
 #include "client/rest_request.h"
 #include "gateway/binance/address_guard.h"
+#include "gateway/binance/contract_requests.h"
 #include "gateway/binance/parameters.h"
 #include "gateway/binance/request_traces.h"
 #include "gateway/binance/symbol_list.h"
@@ -84,11 +85,16 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
   const bool is_public = match.endpoint == nullptr || match.endpoint->security == Security::kPublic;
   const Whom whom = is_public ? Whom::kAny : Whom::kLeader;
 
-  if (const Parameter* const symbol = parameters.Find("symbol")) {
+  const auto contract = match.endpoint == nullptr
+                            ? std::nullopt
+                            : ContractOf(*match.endpoint, parameters, state.get());
+  if (const Parameter* const symbol = parameters.Find("symbol"); contract || symbol != nullptr) {
     // Any cluster refuses an unknown symbol with the standard text.
-    const PlacedSymbol* const placed = state->FindSymbol(symbol->value);
+    const PlacedSymbol* const placed =
+        state->FindSymbol(contract ? std::string_view(*contract) : symbol->value);
     if (placed != nullptr && funding_ != nullptr && match.endpoint != nullptr &&
-        match.endpoint->id == EndpointId::kPlaceOrder) {
+        (match.endpoint->id == EndpointId::kPlaceOrder ||
+         FillsFuturesWallet(*match.endpoint, parameters))) {
       return funding_->Place(placed->cluster, relayed, [responder](HttpResult answer) {
         responder->Send(ReplyOf(std::move(answer)));
       });

@@ -10,6 +10,7 @@ namespace lockstep {
 namespace {
 
 constexpr std::string_view kFirst = "\"U\":";
+constexpr std::string_view kBefore = "\"pu\":";  // only of perpetual contracts
 constexpr std::string_view kSymbol = "\"s\":\"";
 // Two messages with the same value differ only in these members: their time, and the book's number.
 constexpr std::array<std::string_view, 5> kOfTheTelling = {
@@ -67,7 +68,11 @@ std::string ArrayOf(const std::vector<std::string>& elements) {
 
 TwinStream::TwinStream(std::string_view name) {
   const std::string_view kind = name.substr(name.find('@') + 1);
-  if (name.starts_with('!')) {
+  if (name.contains("forceOrder")) {
+    form_ = Form::kEvents;
+    key_ = "\"E\":";
+    is_exact_ = false;
+  } else if (name.starts_with('!')) {
     form_ = Form::kArray;
   } else if (kind == "trade") {
     form_ = Form::kEvents;
@@ -82,7 +87,7 @@ TwinStream::TwinStream(std::string_view name) {
     form_ = Form::kDiffs;
     key_ = "\"u\":";
   } else if (kind.starts_with("depth")) {
-    key_ = "\"lastUpdateId\":";
+    key_ = name.contains(".p@") ? "\"u\":" : "\"lastUpdateId\":";
   } else {
     key_ = "\"E\":";
     is_exact_ = false;
@@ -110,6 +115,10 @@ std::string TwinStream::Next(std::int64_t number, std::string payload) {
   if (first != 0 && last_ != 0 && first <= last_) {
     const std::size_t at = payload.find(kFirst) + kFirst.size();
     payload.replace(at, std::to_string(first).size(), std::to_string(last_ + 1));
+    if (const std::size_t before = payload.find(kBefore); before != std::string::npos) {
+      payload.replace(before + kBefore.size(), std::to_string(first - 1).size(),
+                      std::to_string(last_));
+    }
   }
   last_ = number;
   return payload;
