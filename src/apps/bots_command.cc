@@ -1,18 +1,16 @@
 #include <CLI/CLI.hpp>
-#include <atomic>
-#include <csignal>
 #include <cstdio>
 #include <memory>
 #include <string>
 
+#include "apps/stop_request.h"
 #include "apps/subcommands.h"
+#include "protocol/contracts.h"
 #include "traffic/bots.h"
+#include "traffic/contract_bots.h"
 
 namespace lockstep {
 namespace {
-
-std::atomic<bool> stop_requested = false;
-static_assert(std::atomic<bool>::is_always_lock_free, "set by a signal handler");
 
 int RunBotsCommand(BotsOptions options, const std::string& keys_path) {
   auto keys = ReadKeysFile(keys_path);
@@ -21,9 +19,8 @@ int RunBotsCommand(BotsOptions options, const std::string& keys_path) {
     return 2;
   }
   options.keys = *keys;
-  std::signal(SIGINT, [](int) { stop_requested = true; });
-  std::signal(SIGTERM, [](int) { stop_requested = true; });
-  const auto summary = RunBots(options, stop_requested);
+  const auto summary =
+      (IsContractName(options.symbol) ? RunContractBots : RunBots)(options, WatchStopSignals());
   if (!summary) {
     std::fprintf(stderr, "bots: %s\n", summary.error().message().c_str());
     return 1;
@@ -41,8 +38,9 @@ void AddBotsCommand(CLI::App& root, int& exit_code) {
   auto keys_path = std::make_shared<std::string>();
   bots.add_option("--http", options->http_address, "REST and WebSocket API")->capture_default_str();
   bots.add_option("--keys", *keys_path, "Keys of maker and taker (dev-keys.json)")->required();
-  bots.add_option("--symbol", options->symbol, "Symbol to trade")->capture_default_str();
-  bots.add_option("--price", options->start_price, "Initial price")
+  bots.add_option("--symbol", options->symbol, "Symbol to trade; BTCUSDT.P is a perpetual contract")
+      ->capture_default_str();
+  bots.add_option("--price", options->start_price, "Initial price of a spot market")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
   bots.add_option("--seconds", options->seconds, "Stop after this time; 0: on SIGINT or SIGTERM");

@@ -39,6 +39,7 @@ int main(int argc, char** argv) {
   lockstep::AddDoctorCommand(root, exit_code);
   lockstep::AddEdgeCommand(root, exit_code);
   lockstep::AddExchangeCommand(root, exit_code);
+  lockstep::AddFeederCommand(root, exit_code);
   lockstep::AddNodeCommand(root, exit_code);
   lockstep::AddBotsCommand(root, exit_code);
   lockstep::AddInspectCommand(root, exit_code);

@@ -32,13 +32,13 @@ ALLOWED = {
     "etcd": {"base", "net", "protocol", "client"},
     "store": {"base", "etcd"},
     "traffic": {"base", "protocol", "auth", "client"},
-    "feeder": {"base", "protocol", "traffic"},
+    "feeder": {"base", "net", "protocol", "client", "traffic"},
     "backup": {"base", "protocol", "client"},
     "planning": {"base", "net/web", "protocol", "engine", "client"},
     "node": {"base", "net", "net/web", "protocol", "engine", "sequencer", "sequencer/members", "audit", "auth", "auth/feed", "auth/service", "market_data",
              "pages", "gateway", "history", "routing", "routing/relay", "routing/edge", "routing/coordinator", "client", "store", "backup"},
     "apps": {"base", "net", "net/web", "protocol", "engine", "sequencer", "sequencer/members", "audit", "auth", "auth/service", "market_data", "routing", "client",
-             "store", "traffic", "backup", "planning", "node", "bench"},
+             "store", "traffic", "feeder", "backup", "planning", "node", "bench"},
 }
 # The generated codecs belong to protocol, and the public SDK headers to client.
 ALIASES = {"lockstep_sbe": "protocol", "lockstep": "client"}

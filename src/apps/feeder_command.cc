@@ -1,0 +1,59 @@
+#include <CLI/CLI.hpp>
+#include <cinttypes>
+#include <cstdio>
+#include <memory>
+#include <string>
+
+#include "apps/exit_codes.h"
+#include "apps/stop_request.h"
+#include "apps/subcommands.h"
+#include "feeder/feeder.h"
+#include "net/address.h"
+
+namespace lockstep {
+namespace {
+
+int RunFeederCommand(FeederOptions options, const std::string& addresses) {
+  const auto parsed = ParseAddressList(addresses);
+  if (!parsed) {
+    std::fprintf(stderr, "feeder: %s\n", parsed.error().message().c_str());
+    return kExitBadInput;
+  }
+  options.addresses = *parsed;
+  options.tell = [](const std::string& line) { std::fprintf(stderr, "%s\n", line.c_str()); };
+  const auto accepted = RunFeeder(options, WatchStopSignals());
+  if (!accepted) {
+    std::fprintf(stderr, "feeder: %s\n", accepted.error().message().c_str());
+    return kExitBadInput;
+  }
+  std::printf("%" PRIu64 " prices were accepted\n", *accepted);
+  return *accepted == 0 ? kExitFailed : 0;
+}
+
+}  // namespace
+
+void AddFeederCommand(CLI::App& root, int& exit_code) {
+  CLI::App& feeder = *root.add_subcommand(
+      "feeder", "Post prices of other venues for the index of a perpetual contract");
+  auto options = std::make_shared<FeederOptions>();
+  auto addresses = std::make_shared<std::string>("127.0.0.1:8080");
+  feeder
+      .add_option("--http", *addresses,
+                  "An edge, or all nodes of the contract's cluster, separated by commas")
+      ->capture_default_str();
+  feeder.add_option("--symbol", options->symbol, "The contract")->required();
+  feeder
+      .add_option("--feed", options->feeds,
+                  "Once for each feed: the file with its key, and its source: binance:BTCUSDT, "
+                  "coinbase:BTC-USDT, kraken:BTC/USDT, bitstamp:btcusdt, okx:BTC-USDT, each with "
+                  "@ADDRESS for another server; or file:prices.csv")
+      ->type_name("KEY SOURCE")
+      ->required();
+  feeder.add_option("--interval-ms", options->interval_ms, "Between two prices of a feed")
+      ->check(CLI::Range(50, 5'000))
+      ->capture_default_str();
+  feeder.callback(
+      [options, addresses, &exit_code] { exit_code = RunFeederCommand(*options, *addresses); });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,156 @@
+#include "feeder/feeder.h"
+
+#include <fmt/format.h>
+#include <rapidjson/document.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <memory>
+#include <string_view>
+#include <thread>
+
+#include "base/clock.h"
+#include "base/plain_text.h"
+#include "base/time_units.h"
+#include "client/credentials.h"
+#include "client/rest_client.h"
+#include "client/rest_request.h"
+#include "feeder/json_fields.h"
+#include "feeder/price_source.h"
+#include "protocol/contracts.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kAnswerWaitMs = 1'000;
+constexpr std::uint32_t kRecvWindowMs = 5'000;
+
+Result<Credentials> ReadFeedKey(const std::string& path) {
+  const auto text = ReadTextFile(path);
+  if (!text) {
+    return std::unexpected(text.error());
+  }
+  rapidjson::Document document;
+  if (ParseJsonObject(*text, document).ok()) {
+    const JsonFields fields(document);
+    const std::string_view key = fields.Find("apiKey");
+    const std::string_view secret =
+        fields.Find(fields.Find("secretKey").empty() ? "apiSecret" : "secretKey");
+    if (!key.empty() && !secret.empty()) {
+      return Credentials{.api_key = std::string(key), .api_secret = std::string(secret)};
+    }
+  }
+  return Error(StatusCode::kInvalidArgument,
+               path + R"( does not hold a key: {"apiKey":"…","secretKey":"…"})");
+}
+
+class Feed {
+ public:
+  Feed(const FeederOptions& options, std::string name, Credentials key,
+       std::unique_ptr<PriceSource> source, const Clock& clock)
+      : options_(options),
+        name_(std::move(name)),
+        key_(std::move(key)),
+        source_(std::move(source)),
+        clock_(clock),
+        rest_(std::make_unique<RestClient>(options.addresses.front())) {}
+
+  void Run(const std::atomic<bool>& stop) {
+    while (!stop.load()) {
+      const auto price =
+          source_->NewestUntil(clock_.MonotonicNs() + options_.interval_ms * kNsPerMs);
+      if (!price) {
+        Tell(price.error().message());
+        if (price.error().code() == StatusCode::kNotFound) {
+          return;
+        }
+      } else if (*price) {
+        Tell(Post(**price));
+      }
+    }
+  }
+
+  [[nodiscard]] std::uint64_t accepted() const { return accepted_; }
+
+ private:
+  // Returns how it went, in words.
+  std::string Post(const VenuePrice& price) {
+    const std::int64_t now_ns = clock_.WallNs();
+    // Numbers must grow, also over restarts.
+    number_ = std::max(number_ + 1, static_cast<std::uint64_t>(now_ns));
+    RestParameters parameters;
+    parameters.Add("symbol", ShownName(options_.symbol)).AddAmount("price", price.price);
+    parameters.Add("number", number_);
+    if (price.time_ns != 0) {
+      parameters.Add("feedTime", static_cast<std::uint64_t>(price.time_ns / kNsPerMs));
+    }
+    const RestRequest request =
+        MakeSignedRequest(RestMethod::kPost, "/fapi/v1/feedPrice", parameters, key_,
+                          now_ns / kNsPerUs, kRecvWindowMs);
+    std::string failure;
+    for (std::size_t tried = 0; tried < options_.addresses.size(); ++tried) {
+      const auto answer = rest_->Send(request, kAnswerWaitMs);
+      if (answer && answer->status == 200) {
+        ++accepted_;
+        return "posts prices";
+      }
+      if (answer && answer->status / 100 == 4 && answer->body.starts_with(R"({"code":)")) {
+        return "the exchange refuses: " + answer->body;
+      }
+      // A follower redirects, and the leader is one of the other addresses.
+      failure = options_.addresses[address_] + ": " +
+                (answer ? fmt::format("HTTP {}", answer->status) : answer.error().message());
+      address_ = (address_ + 1) % options_.addresses.size();
+      rest_ = std::make_unique<RestClient>(options_.addresses[address_]);
+    }
+    return "no address takes the price; " + failure;
+  }
+
+  void Tell(const std::string& state) {
+    if (std::exchange(told_, state) != state) {
+      options_.tell(name_ + ": " + state);
+    }
+  }
+
+  const FeederOptions& options_;
+  std::string name_;
+  Credentials key_;
+  std::unique_ptr<PriceSource> source_;
+  const Clock& clock_;
+  std::unique_ptr<RestClient> rest_;
+  std::size_t address_ = 0;  // of `rest_`
+  std::uint64_t number_ = 0;
+  std::uint64_t accepted_ = 0;
+  std::string told_;
+};
+
+}  // namespace
+
+Result<std::uint64_t> RunFeeder(const FeederOptions& options, const std::atomic<bool>& stop) {
+  const SystemClock clock;
+  std::vector<Feed> feeds;
+  for (const auto& [key_path, name] : options.feeds) {
+    auto key = ReadFeedKey(key_path);
+    if (!key) {
+      return std::unexpected(key.error());
+    }
+    auto source = OpenPriceSource(name, ShownName(options.symbol), clock);
+    if (!source) {
+      return std::unexpected(source.error());
+    }
+    feeds.emplace_back(options, name, std::move(*key), std::move(*source), clock);
+  }
+  std::vector<std::thread> threads;
+  threads.reserve(feeds.size());
+  for (Feed& feed : feeds) {
+    threads.emplace_back([&feed, &stop] { feed.Run(stop); });
+  }
+  std::uint64_t accepted = 0;
+  for (std::size_t i = 0; i < feeds.size(); ++i) {
+    threads[i].join();
+    accepted += feeds[i].accepted();
+  }
+  return accepted;
+}
+
+}  // namespace lockstep
