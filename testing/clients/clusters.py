@@ -91,7 +91,7 @@ class Clusters:
 
     def start(self, node):
         name, member = node
-        self._run(f"{name}{member}", "node" if self.nodes > 1 else "exchange", "--dev", "--dev-symbols", SYMBOLS[name][0],
+        self._run(f"{name}{member}", "node" if self.nodes > 1 else "exchange", "--dev", "--dev-feeds", "--dev-symbols", SYMBOLS[name][0],
                   "--config", str(self.data / f"{name}{member}.toml"), "--data", str(self.data / f"{name}{member}"), *self.options)
 
     def start_coordinator(self):

@@ -8,7 +8,7 @@ import subprocess
 import time
 
 import pytest
-from documents import ASYNCAPI, ROOT, check, endpoint_table, open_objects, resolve, validator
+from documents import ASYNCAPI, ROOT, check, endpoint_table, is_of_futures, open_objects, resolve, validator
 from exchange import LOCKSTEP, Exchange
 from jsonschema import Draft7Validator
 from rest import Rest, now_ms, text_of
@@ -199,7 +199,7 @@ class Api:
         self.rest = rest
         self.events = []
         self.number = 0
-        self.signed_methods = {row.name for row in endpoint_table() if row.name and row.signed}
+        self.signed_methods = {row.name for row in endpoint_table() if row.name and row.signed and not is_of_futures(row.path)}
 
     def signed(self, parameters):
         parameters = {"apiKey": self.rest.key, "timestamp": now_ms()} | parameters
@@ -302,7 +302,7 @@ def test_every_method_answers_as_it_says(api, maker, taker):
         call(method, **parameters)
     message = ASYNCAPI["components"]["messages"]["apiAnswer"]
     assert called == set(message["x-results"])
-    assert called | set(message["x-refused"]) == {row.name for row in endpoint_table() if row.name}
+    assert called | set(message["x-refused"]) == {row.name for row in endpoint_table() if row.name and not is_of_futures(row.path)}
 
 
 def test_refusals_are_as_it_says(api):

@@ -1,12 +1,14 @@
-"""freqtrade, unchanged, in live spot mode: it buys, leaves its stop on the exchange, and the stop sells when the price falls."""
+"""freqtrade, unchanged, in live spot and futures mode: it buys, leaves its stop on the exchange, and the stop sells when the price falls."""
 
 import json
 import subprocess
+import time
 
 import ccxt.pro
 import pytest
 import requests
 from exchange import ROOT, Exchange, replaced, wait_until
+from futures import Market, futures_urls
 from local_processes import free_ports
 
 FREQTRADE = ROOT / "build/freqtrade/bin/freqtrade"
@@ -37,7 +39,7 @@ class Patient(IStrategy):
 class Bot:
     """Buys when its own API asks for it; the rest is its own doing."""
 
-    def __init__(self, exchange, account):
+    def __init__(self, exchange, account, /, **changes):
         port = free_ports(1)
         keys = exchange.keys[account]
         best = {"price_side": "other", "use_order_book": True, "order_book_top": 1}
@@ -48,6 +50,7 @@ class Bot:
             "exchange": {"name": "binance", "key": keys["apiKey"], "secret": keys["apiSecret"], "pair_whitelist": [PAIR],
                          "ccxt_config": {"urls": {"api": replaced(ccxt.pro.binance().urls["api"], exchange.address)}}},
         }
+        config |= changes | {"exchange": config["exchange"] | changes.get("exchange", {})}
         home = exchange.data / "freqtrade"
         (home / "strategies").mkdir(parents=True)
         (home / "strategies/patient.py").write_text(STRATEGY)
@@ -105,3 +108,31 @@ def test_its_stop_on_the_exchange_sells_when_the_price_falls(exchange):
         wait_until(lambda: bot.ask("GET", "trades")["trades_count"] == 1, 30)
         (trade,) = bot.ask("GET", "trades")["trades"]
         assert (trade["is_open"], trade["exit_reason"]) == (False, "stoploss_on_exchange")
+
+
+@pytest.fixture
+def market():
+    running = Market(Exchange("--dev-feeds"))
+    yield running
+    running.stop()
+
+
+@pytest.mark.skipif(not FREQTRADE.exists(), reason="freqtrade is not installed")
+def test_it_holds_a_perpetual_until_its_stop_sells(market):
+    pair = "BTC/USDT:USDT"
+    market.quote("SELL", 60_000)
+    market.quote("BUY", 59_900, 0.01)
+    settings = {"pair_whitelist": [pair], "ccxt_config": {"urls": {"api": futures_urls(market.exchange.address)}}}
+    with Bot(market.exchange, "taker", trading_mode="futures", margin_mode="isolated", exchange=settings) as bot:
+        bot.ask("POST", "forceenter", pair=pair, side="long", leverage=2)
+        wait_until(lambda: time.sleep(0.1) or market.taker.signed("GET", "/fapi/v1/openAlgoOrders"), 30)
+        (stop,) = market.taker.signed("GET", "/fapi/v1/openAlgoOrders")
+        assert (stop["orderType"], stop["side"], stop["reduceOnly"], float(stop["triggerPrice"])) == ("STOP", "SELL", True, 58_500)
+        (position,) = market.taker.signed("GET", "/fapi/v2/positionRisk")
+        assert (position["leverage"], position["marginType"]) == ("2", "isolated")
+
+        market.quote("BUY", 58_500)
+        market.maker.signed("POST", "/fapi/v1/order", symbol=SYMBOL, side="SELL", type="MARKET", quantity=0.02, selfTradePreventionMode="NONE")
+        wait_until(lambda: bot.ask("GET", "trades")["trades_count"] == 1, 30)
+        (trade,) = bot.ask("GET", "trades")["trades"]
+        assert (trade["is_open"], trade["exit_reason"], trade["close_rate"]) == (False, "stoploss_on_exchange", 58_500)

@@ -1,18 +1,21 @@
 """Compares docs/openapi-futures.yaml with the running exchange, as test_openapi.py does for spot."""
 
+import json
+import time
+
 import pytest
-from documents import OPENAPI_FUTURES, endpoint_table, is_of_futures, open_objects, operations, resolve
+from documents import OPENAPI_FUTURES, ROOT, endpoint_table, is_of_futures, open_objects, operations, resolve
 from exchange import Exchange, wait_until
-from futures import Contract
+from futures import Market
 from openapi_spec_validator import validate
-from rest import Rest, now_ms
+from rest import now_ms
 from test_openapi import Caller
 
 SYMBOL = "BTCUSDT"
 
 
 def test_the_document_is_valid_and_strict():
-    validate(OPENAPI_FUTURES)
+    validate(OPENAPI_FUTURES, base_uri=(ROOT / "docs/openapi-futures.yaml").as_uri())
     assert list(open_objects(OPENAPI_FUTURES)) == []
 
 
@@ -26,26 +29,22 @@ def test_it_has_what_the_endpoint_table_has():
 
 
 @pytest.fixture(scope="module")
-def contract():
-    exchange = Exchange()
-    contract = Contract(exchange, 60_000)
-    yield contract
-    contract.stop()
-    assert exchange.stop() == 0
+def market():
+    running = Market(Exchange("--dev-feeds"))
+    yield running
+    running.stop()
 
 
-def callers(contract):
-    return [Caller(Rest(contract.exchange.address, {"apiKey": feed.key, "apiSecret": feed.secret}), OPENAPI_FUTURES, "openapi-futures.yaml")
-            for feed in contract.feeds]
+def caller(rest):
+    return Caller(rest, OPENAPI_FUTURES, "openapi-futures.yaml")
 
 
 def limit(side, price, quantity="0.01", **others):
     return {"symbol": SYMBOL, "side": side, "type": "LIMIT", "timeInForce": "GTC", "quantity": quantity, "price": price} | others
 
 
-def is_accepted(call, order):
-    """A contract takes new orders when its index has lived for 3 s."""
-    return call.rest.call("POST", "/fapi/v1/order", {"timestamp": now_ms()} | order, signed=True).status_code == 200
+def last_hours():
+    return {"startTime": now_ms() - 12 * 3600 * 1000, "endTime": now_ms() + 1000}
 
 
 def walk_orders(call, other):
@@ -63,7 +62,7 @@ def walk_orders(call, other):
     call("placeFuturesOrder", **limit("SELL", "60000", "0.5"))
     bought = other("placeFuturesOrder", symbol=SYMBOL, side="BUY", type="MARKET", quantity="0.3")
     assert (bought["status"], bought["avgPrice"]) == ("FILLED", "60000.00000000")
-    half_a_day = {"startTime": now_ms() - 12 * 3600 * 1000, "endTime": now_ms() + 1000, "recvWindow": 5000}
+    half_a_day = last_hours() | {"recvWindow": 5000}
     assert call("futuresOrders", symbol=SYMBOL, limit=10, **half_a_day)
     assert call("futuresOrders", symbol=SYMBOL, orderId=placed["orderId"])
     assert call("futuresUserTrades", symbol=SYMBOL, limit=10, **half_a_day)
@@ -81,6 +80,10 @@ def walk_account(call):
     call("leverageBrackets", symbol=SYMBOL, recvWindow=5000)
     call("futuresCommission", symbol=SYMBOL, recvWindow=5000)
     assert call("setLeverage", symbol=SYMBOL, leverage=25, recvWindow=5000)["leverage"] == 25
+    assert call("symbolConfig", symbol=SYMBOL, recvWindow=5000)[0]["leverage"] == 25
+    call("accountConfig", recvWindow=5000)
+    assert call("adlQuantile", symbol=SYMBOL, recvWindow=5000)
+    assert call("income", symbol=SYMBOL, incomeType="COMMISSION", limit=5, recvWindow=5000, **last_hours())
     call("futuresTransfer", asset="USDT", amount="10", type=2, recvWindow=5000)
     assert call("setPositionMode", 400, dualSidePosition=True)["code"] == -4067
 
@@ -105,38 +108,85 @@ def walk_market(call):
         assert [row["symbol"] for row in call(operation)] == [SYMBOL]
     wait_until(lambda: call("futuresDepth", symbol=SYMBOL)["asks"])
     call("futuresDepth", symbol=SYMBOL, limit=5)
-    half_a_day = {"startTime": now_ms() - 12 * 3600 * 1000, "endTime": now_ms() + 1000}
+    half_a_day = last_hours()
     assert call("futuresTrades", symbol=SYMBOL, limit=2)
     assert call("futuresAggregateTrades", symbol=SYMBOL, fromId=1, limit=2)
     assert call("futuresAggregateTrades", symbol=SYMBOL, **half_a_day)
     assert call("futuresKlines", symbol=SYMBOL, interval="1m", limit=2, **half_a_day)
+    for operation, name in (("markPriceKlines", "symbol"), ("indexPriceKlines", "pair"), ("premiumIndexKlines", "symbol")):
+        wait_until(lambda operation=operation, name=name: call(operation, interval="1m", limit=2, **{name: SYMBOL}, **last_hours()) or time.sleep(0.2))
+    call("fundingRates", symbol=SYMBOL, limit=2, **half_a_day)
+    assert call("fundingInfo")[0]["fundingIntervalHours"] == 8
+    wait_until(lambda: call("openInterest", symbol=SYMBOL)["openInterest"] == "0.30000000" or time.sleep(0.2))
+    call("fundPayment", symbol=SYMBOL, amount="500", recvWindow=5000)
+    wait_until(lambda: call("insuranceBalance", symbol=SYMBOL)["assets"][0]["marginBalance"] == "500.00000000" or time.sleep(0.2))
+    assert call("insuranceBalance")[0]["symbols"] == [SYMBOL]
 
 
-def walk(contract):
-    call, other, _ = callers(contract)
-    for each in (call, other):
-        each("futuresTransfer", asset="USDT", amount="10000", type=1)
-    wait_until(lambda: is_accepted(call, limit("BUY", "40000")))
+def walk_changes(call):
+    call("testFuturesOrder", recvWindow=5000, **limit("BUY", "50000"))
+    orders = [limit("BUY", "50000", newClientOrderId="one"), limit("BUY", "50001", newClientOrderId="two"), limit("BUY", "0")]
+    one, two, refused = call("placeFuturesBatch", batchOrders=json.dumps(orders), recvWindow=5000)
+    assert refused["code"] < 0
+    for price, name in (("50002", {"orderId": one["orderId"]}), ("50003", {"origClientOrderId": "one"})):
+        changed = call("modifyFuturesOrder", symbol=SYMBOL, side="BUY", quantity="0.02", price=price, recvWindow=5000, **name)
+        assert (changed["orderId"], float(changed["price"])) == (one["orderId"], float(price))
+    change = {"symbol": SYMBOL, "side": "BUY", "orderId": two["orderId"], "quantity": "0.005", "price": "50001"}
+    assert call("modifyFuturesBatch", batchOrders=json.dumps([change]), recvWindow=5000)[0]["origQty"] == "0.00500000"
+    for names in ({"orderIdList": json.dumps([one["orderId"]])}, {"origClientOrderIdList": '["two"]'}):
+        assert call("cancelFuturesBatch", symbol=SYMBOL, recvWindow=5000, **names)[0]["status"] == "CANCELED"
+    call("futuresCountdown", symbol=SYMBOL, countdownTime=0, recvWindow=5000)
+
+
+def walk_triggers(call):
+    stop = {"algoType": "CONDITIONAL", "symbol": SYMBOL, "side": "BUY", "triggerPrice": "70000", "recvWindow": 5000}
+    first = call("placeAlgoOrder", type="STOP", quantity="0.01", price="70100", timeInForce="GTC", positionSide="BOTH", reduceOnly=True,
+                 selfTradePreventionMode="NONE", **stop)
+    second = call("placeAlgoOrder", type="STOP_MARKET", closePosition=True, workingType="MARK_PRICE", clientAlgoId="guard", **stop)
+    third = call("placeAlgoOrder", type="STOP_MARKET", quantity="0.01", **stop)
+    assert call("openAlgoOrders", symbol=SYMBOL, recvWindow=5000) == [first, second, third]
+    assert call("openAlgoOrders", algoId=first["algoId"]) == [first]
+    for name in ({"algoId": first["algoId"]}, {"clientAlgoId": "guard", "symbol": SYMBOL}):
+        call("cancelAlgoOrder", recvWindow=5000, **name)
+        assert call("algoOrder", recvWindow=5000, **name)["algoStatus"] == "CANCELED"
+    call("cancelAlgoOrders", symbol=SYMBOL, recvWindow=5000)
+    assert call("openAlgoOrders") == []
+    assert call("futuresOpenOrders"), "the orders in the book stay"
+    assert len(call("allAlgoOrders", symbol=SYMBOL, limit=10, recvWindow=5000, **last_hours())) == 3
+    assert len(call("allAlgoOrders", symbol=SYMBOL, algoId=second["algoId"])) == 2
+    assert call("placeFuturesOrder", 400, symbol=SYMBOL, side="BUY", type="STOP_MARKET", quantity="0.01")["code"] == -4120
+    assert call("forceOrders", symbol=SYMBOL, autoCloseType="LIQUIDATION", limit=5, recvWindow=5000, **last_hours()) == []
+
+
+def walk_keys(call, feed):
+    for operation_id in ("openListenKey", "keepListenKey", "closeListenKey"):
+        method, path, _ = call.by_id[operation_id]
+        call.checked(operation_id, call.rest.call(method, path, {}), 200)
+    feed("feedPrice", symbol=SYMBOL, price="60000", feedTime=now_ms(), number=now_ms() * 1_000_000 + 10**9, recvWindow=5000)
+    call("feedPrice", 401, symbol=SYMBOL, price="60000")
+    feed("placeFuturesOrder", 401, **limit("BUY", "50000"))
+    feed("futuresBalance3", 401)
+
+
+def test_every_operation_answers_as_it_says(market):
+    call, other, feed = caller(market.maker), caller(market.taker), caller(market.feeds.feeds[0])
+    other.tried = feed.tried = call.tried
     call("placeFuturesOrder", **limit("BUY", "59000"))
     call("placeFuturesOrder", **limit("SELL", "60000", "0.5"))
     walk_settings(other)
     walk_orders(call, other)
+    walk_changes(call)
+    walk_triggers(call)
     walk_account(call)
     walk_market(call)
-    call("feedPrice", symbol=SYMBOL, price="60000", feedTime=now_ms(), number=now_ms() * 1_000_000 + 10**12, recvWindow=5000)
-    call.tried |= {key: call.tried.get(key, set()) | names for key, names in other.tried.items()}
-    return call
-
-
-def test_every_operation_answers_as_it_says(contract):
-    call = walk(contract)
+    walk_keys(call, feed)
     for operation_id, (_, _, operation) in call.by_id.items():
         documented = {resolve(each, OPENAPI_FUTURES)["name"] for each in operation.get("parameters", [])} - {"signature"}
         assert call.tried[operation_id, 200] >= documented, f"{operation_id}: a parameter was never sent"
 
 
-def test_an_unknown_symbol_is_refused(contract):
-    call = call_of(own_exchange, "maker")
+def test_an_unknown_symbol_is_refused(market):
+    call = caller(market.maker)
     for operation_id in ("futuresDepth", "premiumIndex", "futuresKlines"):
         more = {"interval": "1m"} if operation_id == "futuresKlines" else {}
         assert call(operation_id, 400, symbol="NOSUCH", **more)["code"] == -1121

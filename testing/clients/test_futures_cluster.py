@@ -1,0 +1,65 @@
+"""A perpetual contract on a cluster of three nodes, behind an edge: money comes from another cluster, and a stop outlives the leader."""
+
+import asyncio
+import subprocess
+
+import ccxt
+import pytest
+from clusters import Clusters
+from exchange import wait_until
+from futures import Feeds, open_contract, takes_orders, usdm
+from rest import Rest
+
+SYMBOL = "BTC/USDT:USDT"
+
+
+@pytest.fixture
+def clusters():
+    running = Clusters(nodes=3)
+    feeds = None
+    try:
+        open_contract(running.coordinator, running.data / "keys", 60_000, "--id", "3", "--cluster", "B")
+        feeds = Feeds(running.edge, running.data / "keys", 60_000)
+        yield running
+    finally:
+        if feeds:
+            feeds.stop()
+        running.stop()
+
+
+async def test_a_stop_outlives_the_leader(clusters):
+    rest = Rest(clusters.edge, clusters.keys["maker"])
+    wait_until(lambda: rest.call("GET", "/fapi/v1/premiumIndex", {"symbol": "BTCUSDT"}).ok)
+    # Each of the two clusters has 1,000,000 of the account.
+    rest.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=1_500_000, type=1)
+    wait_until(lambda: takes_orders(rest))
+    with pytest.raises(subprocess.CalledProcessError) as refused:
+        clusters.admin("symbol", "move", "BTCUSDT.P", "--to", "A")
+    assert "shares its margin" in refused.value.stderr
+
+    async with usdm(clusters.edge, clusters.keys["maker"]) as maker, usdm(clusters.edge, clusters.keys["taker"]) as taker:
+        assert (await maker.fetch_balance())["USDT"]["total"] == 1_500_000
+        await taker.transfer("USDT", 10_000, "spot", "linear")
+        await maker.create_order(SYMBOL, "limit", "sell", 0.5, 60_000)
+        await maker.create_order(SYMBOL, "limit", "buy", 1, 59_000)
+        await taker.create_order(SYMBOL, "market", "buy", 0.5)
+        stop = await taker.create_order(SYMBOL, "market", "sell", 0.5, None, {"stopLossPrice": 59_000, "reduceOnly": True})
+        assert (await taker.watch_mark_price(SYMBOL))["indexPrice"] == 60_000
+
+        async def watch_for_the_stop():
+            while not any(order["filled"] == 0.4 for order in await taker.watch_orders(SYMBOL)):
+                pass
+
+        told = asyncio.create_task(watch_for_the_stop())
+        await asyncio.sleep(1)  # ccxt does not say when it has connected
+        clusters.kill(f"B{clusters.leader('B')}")
+        await asyncio.to_thread(clusters.await_leader, "B")
+        with pytest.raises(ccxt.NetworkError, match="1012"):
+            await told
+        told = asyncio.create_task(watch_for_the_stop())  # with the same listenKey
+        await asyncio.sleep(1)
+        await taker.create_order_ws(SYMBOL, "limit", "sell", 0.1, 59_000, {"reduceOnly": True})
+        await asyncio.wait_for(told, 20)
+        assert (await taker.fetch_order(stop["id"], SYMBOL, {"trigger": True}))["info"]["algoStatus"] == "FINISHED"
+        assert await taker.fetch_positions([SYMBOL]) == []
+        assert (await taker.watch_mark_price(SYMBOL))["indexPrice"] == 60_000
