@@ -252,3 +252,37 @@ groups:
           summary: "No Coordinator has answered {{ $labels.instance }} for {{ $value | humanizeDuration }}: clients go on with the last map."
           runbook: "Start a Coordinator again. Until then symbols cannot be placed or moved."
           docs: docs/clusters.md#several-coordinators-on-an-etcd
+
+  - name: lockstep-futures
+    rules:
+      - alert: LockstepIndexStale
+        expr: max by (cluster) (lockstep_contracts_stale) > 0
+        for: 15s
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $value }} contracts of cluster {{ $labels.cluster }} have no index: orders may only reduce, and nobody is liquidated."
+          runbook: "The feeders' stderr says which source or key fails. Three feeds with half of all weight must post."
+          docs: docs/futures.md#watch
+      - alert: LockstepFundLow
+        expr: min by (cluster) (lockstep_lowest_fund_equity) < 10000 and max by (cluster) (lockstep_contracts) > 0
+        for: 1m
+        labels: {severity: ticket}
+        annotations:
+          summary: "An insurance fund of cluster {{ $labels.cluster }} has only {{ $value | humanize }}: bankrupt holdings will soon be deleveraged."
+          runbook: "GET /fapi/v1/insuranceBalance names it. Pay into it. Set this limit to a fifth of the largest holding that a fund shall take over."
+          docs: docs/futures.md#watch
+      - alert: LockstepDeleveraging
+        expr: max by (cluster) (increase(lockstep_holdings_deleveraged_total[10m])) > 0
+        labels: {severity: page}
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} has closed holdings of winners, because a fund could not hold what it took over."
+          runbook: "Check that the index is right and that the book has orders. Pay into the fund, or lower the leverage of the tiers."
+          docs: docs/futures.md#watch
+      - alert: LockstepLiquidationsBehind
+        expr: max by (cluster) (lockstep_contracts_behind) > 0
+        for: 15s
+        labels: {severity: page}
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} does not finish the liquidations of one second within it."
+          runbook: "They go on in each entry of the log. If the index is wrong, stop the feeders: without an index nobody is liquidated."
+          docs: docs/futures.md#watch

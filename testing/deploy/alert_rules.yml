@@ -272,3 +272,36 @@ tests:
     promql_expr_test:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepMapOld"}', value: 1}]}
+
+  - name: LockstepIndexStale
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_contracts_stale{instance="a",cluster="C"}', values: '0x10 1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepIndexStale"}', value: 1}]}
+
+  - name: LockstepFundLow
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_lowest_fund_equity{instance="a",cluster="C"}', values: '0x20'}
+      - {series: 'lockstep_contracts{instance="a",cluster="C"}', values: '0x10 1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepFundLow"}', value: 1}]}
+
+  - name: LockstepDeleveraging
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_holdings_deleveraged_total{instance="a",cluster="C"}', values: '0x10 3x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepDeleveraging"}', value: 1}]}
+
+  - name: LockstepLiquidationsBehind
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_contracts_behind{instance="a",cluster="C"}', values: '0x10 1x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepLiquidationsBehind"}', value: 1}]}
