@@ -1,16 +1,19 @@
 #include "testing/simulation/node.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <span>
 
+#include "base/assert.h"
 #include "base/limits.h"
 #include "base/time_units.h"
 
 namespace lockstep::simulation {
 namespace {
 
-constexpr std::size_t kEventRingBytes = std::size_t{1} << 20U;
+// The engine waits while a reader is so far behind. The rest of the ring is for one turn: the end of
+// an auction among icebergs can bring a thousand trades in one entry.
+constexpr std::size_t kLongestLagBytes = std::size_t{1} << 19U;
+constexpr std::size_t kEventRingBytes = std::size_t{1} << 22U;
 constexpr std::size_t kIngressRingBytes = std::size_t{1} << 16U;
 
 EngineLimits LimitsWithSeed(std::uint64_t seed) {
@@ -64,7 +67,8 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
       clock_(setup.machine_clock),
       membership_(leadership_, setup.addresses, setup.member),
       // Its readers are in the same thread, so waiting for them would never end.
-      events_(kEventRingBytes, 0, [] { std::abort(); }),
+      events_(kEventRingBytes, 0,
+              [] { AssertionFailed("one turn fits into the event ring", __FILE__, __LINE__); }),
       gateway_reader_(events_.Attach()),
       router_reader_(events_.Attach()),
       witness_reader_(events_.Attach()),
@@ -209,7 +213,7 @@ std::int64_t SimulatedNode::TakeTurn(Thread thread) {
                                     1'000);
     case kEngine:
       // In the product, the engine waits in the middle of an entry until the ring has room.
-      if (std::max(gateway_reader_.LagBytes(), router_reader_.LagBytes()) < kEventRingBytes / 2) {
+      if (std::max(gateway_reader_.LagBytes(), router_reader_.LagBytes()) < kLongestLagBytes) {
         engine_thread_.DoWork();
       }
       break;

@@ -115,6 +115,11 @@ TEST(Simulation, Worlds) {
   EXPECT_GT(all.answers, 0U);
 }
 
+// The events of that entry are more than half a megabyte.
+TEST(Simulation, AnAuctionEndsWithAThousandTrades) {
+  EXPECT_EQ(RunWorld(WorldOf(1'604'370'338)).fault, "");
+}
+
 TEST(Simulation, ASeedRepeatsExactly) {
   const WorldOptions options = {.seed = 4'711, .duration_ns = 5'000'000'000, .clusters = 2};
   const WorldReport first = RunWorld(options);
