@@ -5,6 +5,7 @@
 #include "bench/auth_bench.h"
 #include "bench/cluster_bench.h"
 #include "bench/cluster_member.h"
+#include "bench/contract_bench.h"
 #include "bench/endurance_bench.h"
 #include "bench/engine_bench.h"
 #include "bench/failover_bench.h"
@@ -31,6 +32,7 @@ void AddBenchCommand(CLI::App& root, int& exit_code) {
   AddEnduranceBench(bench, exit_code);
   AddEngineBench(bench, exit_code);
   AddTriggerBench(bench, exit_code);
+  AddContractBench(bench, exit_code);
   AddFailoverBench(bench, exit_code);
   AddHistoryBench(bench, exit_code);
   AddJournalBench(bench, exit_code);

@@ -4,20 +4,15 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <array>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
-#include <cstring>
 #include <memory>
-#include <vector>
 
-#include "base/assert.h"
-#include "base/event_sink.h"
-#include "base/limits.h"
+#include "bench/engine_alone.h"
 #include "bench/standard_flow.h"
-#include "engine/matching_engine.h"
 #include "lockstep_sbe/NewOrder.h"
-#include "lockstep_sbe/Tick.h"
-#include "protocol/entry.h"
 #include "protocol/order_terms.h"
 
 namespace lockstep {
@@ -34,14 +29,6 @@ struct Arguments {
   std::uint32_t trades = 500'000;
 };
 
-class EventsNobodyReads final : public EventSink {
- private:
-  std::byte* ClaimSlowly(std::size_t /*length*/) override { return block_.data(); }
-  void CommitSlowly(std::size_t /*length*/) override {}
-
-  std::vector<std::byte> block_ = std::vector<std::byte>(limits::kMaxEventBytes);
-};
-
 struct OrderToPlace {
   std::uint32_t account;
   sbe::Side::Value side;
@@ -51,9 +38,9 @@ struct OrderToPlace {
   std::uint32_t trailing_delta = 0;
 };
 
-class Market {
+class Market final : public EngineAlone {
  public:
-  Market() {
+  Market() : EngineAlone({.max_requests = 1U << 16U, .prefault = true}) {
     const EncodedEntries market = EncodeMarket(kAccounts, kRulesOfTrails);
     for (std::size_t i = 0; i < market.commands.size(); ++i) {
       const std::size_t begin = market.offsets[i];
@@ -80,40 +67,10 @@ class Market {
     Place({.account = 1, .side = sbe::Side::SELL, .price = price, .quantity = 1});
     Place({.account = 2, .side = sbe::Side::BUY, .price = price, .quantity = 1});
   }
-  void Tick() {
-    Send<sbe::Tick>([](sbe::Tick&) {});
-  }
-  // Whether orders whose triggers were reached wait for the next entry.
-  [[nodiscard]] bool HasNext() const { return engine_->NextDeadlineNs() <= time_ns_; }
-
- private:
-  template <class Codec, class Fill>
-  void Send(Fill&& fill) {
-    std::byte message[limits::kMaxCommandBytes] = {};
-    auto command = Encode<Codec>(message, sizeof(message));
-    fill(command);
-    EntryBuilder entry(buffer_.data(), buffer_.size());
-    entry.Begin(1, 1, static_cast<std::uint64_t>(position_ + 1));
-    LOCKSTEP_ASSERT(entry.Add({message, kMessageHeaderBytes + command.encodedLength()}));
-    Apply(entry.Finish());
-  }
-  void Apply(std::span<const std::byte> entry) {
-    ++position_;
-    time_ns_ += 1'000;
-    engine_->Apply(position_, time_ns_, entry);
-  }
-
-  EventsNobodyReads events_;
-  std::unique_ptr<MatchingEngine> engine_ = std::make_unique<MatchingEngine>(
-      EngineLimits{.max_requests = 1U << 16U, .prefault = true}, events_);
-  std::vector<std::byte> buffer_ = std::vector<std::byte>(limits::kMaxBatchBytes);
-  std::int64_t position_ = 0;
-  std::int64_t time_ns_ = 0;
 };
 
 // `trails`: the triggers of half of the waiting orders follow the price.
-double NsPerTrade(std::uint32_t waiting, bool trails, std::uint32_t trades) {
-  Market market;
+void PlaceWaiting(Market& market, std::uint32_t waiting, bool trails) {
   market.TradeAt(kPrice);
   for (std::uint32_t i = 0; i < waiting; ++i) {
     // In no order, half of them above the price.
@@ -127,12 +84,32 @@ double NsPerTrade(std::uint32_t waiting, bool trails, std::uint32_t trades) {
                   .trigger = trails && i % 4 < 2 ? 0 : trigger,
                   .trailing_delta = trails && i % 4 < 2 ? 10 + i % 1'990 : 0});
   }
-  const auto begin = Clock::now();
-  for (std::uint32_t i = 0; i < trades; ++i) {
-    market.TradeAt(kPrice + i % 100);
+}
+
+// The markets take turns, so that a change of the machine's speed meets them all. Prints medians.
+void MeasureTrades(std::uint32_t waiting, std::uint32_t trades) {
+  constexpr std::uint32_t kTurns = 51;
+  std::array<Market, 3> markets;
+  for (std::size_t i = 0; i < markets.size(); ++i) {
+    PlaceWaiting(markets[i], i == 0 ? 0 : waiting, i == 2);
   }
-  const std::chrono::duration<double, std::nano> elapsed = Clock::now() - begin;
-  return elapsed.count() / trades;
+  std::array<std::array<double, kTurns>, 3> ns{};
+  const std::uint32_t in_turn = trades / kTurns;
+  for (std::uint32_t turn = 0; turn < kTurns; ++turn) {
+    for (std::size_t i = 0; i < markets.size(); ++i) {
+      const auto begin = Clock::now();
+      for (std::uint32_t trade = 0; trade < in_turn; ++trade) {
+        markets[i].TradeAt(kPrice + trade % 100);
+      }
+      ns[i][turn] =
+          std::chrono::duration<double, std::nano>(Clock::now() - begin).count() / in_turn;
+    }
+  }
+  std::ranges::for_each(ns, std::ranges::sort);
+  fmt::print(
+      "a trade (two orders): {:.0f} ns, with {} waiting orders {:.0f} ns, if half of them trail "
+      "the price {:.0f} ns\n",
+      ns[0][kTurns / 2], waiting, ns[1][kTurns / 2], ns[2][kTurns / 2]);
 }
 
 void MeasureCascade(std::uint32_t reached) {
@@ -178,14 +155,7 @@ void AddTriggerBench(CLI::App& bench, int& exit_code) {
   command.add_option("--trades", arguments->trades, "Trades to measure")
       ->check(CLI::Range(1'000U, 100'000'000U));
   command.callback([arguments, &exit_code] {
-    const double without = NsPerTrade(0, false, arguments->trades);
-    const double with = NsPerTrade(arguments->waiting, false, arguments->trades);
-    const double with_trails = NsPerTrade(arguments->waiting, true, arguments->trades);
-    fmt::print(
-        "a trade (two orders): {:.0f} ns, with {} waiting orders {:.0f} ns, if half of them trail "
-        "the "
-        "price {:.0f} ns\n",
-        without, arguments->waiting, with, with_trails);
+    MeasureTrades(arguments->waiting, arguments->trades);
     MeasureCascade(arguments->reached);
     exit_code = 0;
   });

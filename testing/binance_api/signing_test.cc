@@ -157,7 +157,8 @@ TEST(BinanceSigning, EveryEndpointAsksForItsOwnPermission) {
       refused = world.Signed(endpoint.method, endpoint.path, "", key).body == kBadKey;
     }
     if (!endpoint.name.empty()) {
-      const auto socket = world.Connect("returnRateLimits=false");
+      const auto socket = world.Connect("returnRateLimits=false", {},
+                                        IsOfFutures(endpoint) ? "/ws-fapi/v1" : "/ws-api/v3");
       world.Say(*socket, R"({"id":1,"method":")" + std::string(endpoint.name) + R"(","params":)" +
                              world.SignedParams({}, key) + "}");
       const bool refused_there = socket->Take().contains(R"("code":-2015)");
@@ -169,8 +170,9 @@ TEST(BinanceSigning, EveryEndpointAsksForItsOwnPermission) {
   int asked = 0;
   for (const Endpoint& endpoint : Endpoints()) {
     if (endpoint.security != Security::kPublic) {
-      EXPECT_EQ(is_refused(endpoint, world.reader_only), endpoint.security != Security::kRead)
-          << endpoint.path << endpoint.name;
+      const bool reads =
+          endpoint.security == Security::kRead || endpoint.security == Security::kKey;
+      EXPECT_EQ(is_refused(endpoint, world.reader_only), !reads) << endpoint.path << endpoint.name;
       EXPECT_EQ(is_refused(endpoint, trade_only), endpoint.security != Security::kTrade)
           << endpoint.path << endpoint.name;
       ++asked;

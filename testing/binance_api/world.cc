@@ -401,11 +401,12 @@ Answer World::Send(HttpMethod method, std::string_view path, std::string_view qu
   return *answer;
 }
 
-std::unique_ptr<TestSocket> World::Connect(std::string_view query, std::string_view api_key) {
+std::unique_ptr<TestSocket> World::Connect(std::string_view query, std::string_view api_key,
+                                           std::string_view path) {
   auto socket = std::make_unique<TestSocket>();
   socket->its_loop = NextLoop();
   const TestRequest request({.method = HttpMethod::kGet,
-                             .path = "/ws-api/v3",
+                             .path = path,
                              .query = query,
                              .body = {},
                              .api_key = api_key,

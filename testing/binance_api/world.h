@@ -135,7 +135,8 @@ class World {
   std::string Sign(const std::string& query, const TestKey& key) const;
   static std::string SignAt(std::int64_t timestamp, const std::string& query, const TestKey& key);
 
-  std::unique_ptr<TestSocket> Connect(std::string_view query = {}, std::string_view api_key = {});
+  std::unique_ptr<TestSocket> Connect(std::string_view query = {}, std::string_view api_key = {},
+                                      std::string_view path = "/ws-api/v3");
   // Sends one text and runs the loop.
   void Say(TestSocket& socket, const std::string& text);
   // The params of a signed request: `members` (name, JSON value) with apiKey, timestamp and

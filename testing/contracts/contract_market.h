@@ -37,7 +37,7 @@ class ContractMarket {
   // wallet.
   explicit ContractMarket(std::uint64_t accounts, std::int64_t money = 100'000 * kUsdt,
                           std::int64_t price = 60'000 * kUsdt)
-      : engine(EngineLimits::ForTests(), sink) {
+      : engine(LimitsFor(accounts), sink) {
     Send(Bytes(ActivateRules{.rules = 6, .known_by_all = 6}));
     Apply({Bytes(CreateAsset{.asset = 1, .name = "BTC", .scale = 8}),
            Bytes(CreateAsset{.asset = 2, .name = "USDT", .scale = 8}),
@@ -55,6 +55,13 @@ class ContractMarket {
     for (int second = 0; second < 5; ++second) {
       PassSecond(price);
     }
+  }
+
+  static EngineLimits LimitsFor(std::uint64_t accounts) {
+    EngineLimits limits = EngineLimits::ForTests();
+    limits.max_accounts += static_cast<std::uint32_t>(accounts);
+    limits.max_account_symbols += static_cast<std::uint32_t>(accounts);
+    return limits;
   }
 
   Events Apply(const std::vector<Command>& commands) {

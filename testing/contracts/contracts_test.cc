@@ -210,13 +210,16 @@ TEST(ContractsTest, AStopOnTheMarkClosesWhatIsHeldWhenItIsReached) {
 
 TEST(ContractsTest, AStopNeedsItsMarginOnlyWhenItIsReached) {
   ContractMarket market(3, 1'000 * kUsdt);
+  market.Send(Bytes(Order(1, kSell, 60'000, 1)));
+  market.Send(Bytes(Order(3, kBuy, 60'000, 1)));
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Stop(2, kBuy, 60'100, 5'000)))), RejectReason::NONE);
-  market.Send(Bytes(Order(1, kSell, 60'100, 100)));
+  market.Send(Bytes(ChangeHolding{.account = 1, .change = testing::kLeverage, .value = 100}));
+  market.Send(Bytes(Order(1, kSell, 60'100, 500)));
   const std::vector<std::byte> end =
       LastOf<sbe::ExecutionReport>(market.Send(Bytes(Order(3, kBuy, 60'100, 1))));
   EXPECT_EQ(Decode<sbe::ExecutionReport>(end).endReason(), sbe::EndReason::REJECTED);
   std::vector<std::byte> row;
-  EXPECT_EQ(HoldingOf(market, 1, row).quantity(), -1);
+  EXPECT_EQ(HoldingOf(market, 1, row).quantity(), -2);
   ExpectHealthy(market);
 }
 

@@ -21,6 +21,8 @@ std::string KeyOf(HttpMethod method) {
       return "post";
     case HttpMethod::kPut:
       return "put";
+    case HttpMethod::kDelete:
+      return "delete";
     default:
       return "other";
   }
@@ -29,7 +31,7 @@ std::string KeyOf(HttpMethod method) {
 TEST(AdminEndpoint, IsFoundByMethodAndPath) {
   for (const AdminEndpoint& endpoint : AdminEndpoints()) {
     EXPECT_EQ(FindAdminEndpoint(endpoint.method, endpoint.path).endpoint, &endpoint);
-    const AdminEndpointMatch other = FindAdminEndpoint(HttpMethod::kDelete, endpoint.path);
+    const AdminEndpointMatch other = FindAdminEndpoint(HttpMethod::kOther, endpoint.path);
     EXPECT_EQ(other.endpoint, nullptr);
     EXPECT_TRUE(other.path_known);
   }

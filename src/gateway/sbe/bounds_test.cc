@@ -72,7 +72,7 @@ TEST(Bounds, UnknownTemplateIsRefusedAndTheSessionGoesOn) {
   GatewayWorld world;
   WireClient client = world.LoggedOn(world.trader);
   Bytes unknown = NewOrderMessage(1);
-  for (const int id : {0, 30, 31, 34, 40, 82, 83, 101, 255}) {
+  for (const int id : {0, 30, 31, 39, 40, 82, 83, 101, 255}) {
     unknown[2] = static_cast<std::byte>(id);
     client.SendMessage(unknown);
     ExpectReject(client.Receive(), sbe::SessionError::UNKNOWN_TEMPLATE, false);

@@ -1,0 +1,217 @@
+#include "bench/contract_bench.h"
+
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <vector>
+
+#include "base/time_units.h"
+#include "bench/engine_alone.h"
+#include "lockstep_sbe/ActivateRules.h"
+#include "lockstep_sbe/CancelAll.h"
+#include "lockstep_sbe/ChangeHolding.h"
+#include "lockstep_sbe/CreateAccount.h"
+#include "lockstep_sbe/CreateAsset.h"
+#include "lockstep_sbe/CreateSymbol.h"
+#include "lockstep_sbe/Deposit.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/NewOrder.h"
+#include "lockstep_sbe/PostPrice.h"
+#include "lockstep_sbe/Reject.h"
+#include "protocol/contracts.h"
+
+namespace lockstep {
+namespace {
+
+// BTCUSDT.P with prices in USDT and quantities in 0.001 BTC. Each trader holds 0.1 BTC, long or short,
+// with a leverage of 4 to 50.
+class CrowdedContract final : public EngineAlone {
+ public:
+  static constexpr std::int64_t kFirstPrice = 60'000;
+
+  explicit CrowdedContract(std::uint32_t traders)
+      : EngineAlone({.max_accounts = traders + 16,
+                     .max_orders = 1'024,
+                     .max_account_symbols = traders + 16,
+                     .max_requests = 1'024,
+                     .prefault = true}),
+        maker_(traders + 1),
+        touched_(traders + 2) {
+    OpenContract();
+    OpenAccount(maker_, 1'000'000'000);
+    for (int second = 0; second < 5; ++second) {
+      Post(kFirstPrice);
+      Wait(kNsPerSecond);
+    }
+    for (std::uint32_t account = 1; account <= traders; ++account) {
+      OpenAccount(account, kFirstPrice / 10 / (4 + account / 2 % 47) + 1);
+      Place(account, account % 2 == 0 ? sbe::Side::BUY : sbe::Side::SELL, kFirstPrice, 100);
+      if (account % 10'000 == 0) {
+        Post(kFirstPrice);
+      }
+    }
+  }
+
+  void Post(std::int64_t price) {
+    ++posted_;
+    for (std::uint32_t feed = kFirstFeed; feed < kFirstFeed + 3; ++feed) {
+      Send<sbe::PostPrice>([&](auto& command) {
+        command.header().account(feed);
+        command.symbol(1).number(posted_).feedTimeNs(time_ns()).price(price * kUnit);
+      });
+    }
+  }
+  void Quote(std::int64_t price, std::int64_t lots) {
+    Send<sbe::CancelAll>([&](auto& command) { command.symbol(1).header().account(maker_); });
+    Place(maker_, sbe::Side::BUY, price - 1, lots);
+    Place(maker_, sbe::Side::SELL, price + 1, lots);
+  }
+
+  [[nodiscard]] std::int64_t Liquidated() const { return std::ranges::count(touched_, true); }
+  [[nodiscard]] bool IsSound() const { return rejects_ == 0 && engine().Audit().ok(); }
+
+ private:
+  static constexpr std::int64_t kUnit = 100'000'000;
+  static constexpr std::uint32_t kFirstFeed = 100'000'001;
+
+  void OpenContract() {
+    Send<sbe::ActivateRules>(
+        [](auto& command) { command.rules(kRulesOfContracts).knownByAll(kRulesOfContracts); });
+    for (const std::uint32_t asset : {1U, 2U}) {
+      constexpr char kNames[2][16] = {"BTC", "USDT"};
+      Send<sbe::CreateAsset>(
+          [&](auto& command) { command.asset(asset).scale(8).putName(kNames[asset - 1]); });
+    }
+    Send<sbe::CreateSymbol>([](auto& command) {
+      constexpr char kName[16] = "BTCUSDT.P";
+      command.symbol(1).baseAsset(1).quoteAsset(2).priceScale(0).quantityScale(3).putName(kName);
+      command.status(sbe::TradingStatus::TRADING).filters().tickMultiple(1).lotMultiple(1);
+    });
+    Send<sbe::SetContract>([](auto& command) {
+      const TierRows tiers = {{{.floor = 0, .highest_leverage = 100, .maintenance_ppm = 5'000}}};
+      FeedRows feeds{};
+      for (std::uint32_t i = 0; i < 3; ++i) {
+        feeds[i] = {.account = kFirstFeed + i, .weight = 1, .is_own_market = 0};
+      }
+      command.symbol(1).firstMark(kFirstPrice * kUnit).fundAccount(kFirstFeed - 1);
+      command.fundingInterest(10'000).fundingCap(300'000).fundingHours(8).liquidationFeePpm(5'000);
+      command.putTiers(reinterpret_cast<const char*>(tiers.data()));
+      command.putFeeds(reinterpret_cast<const char*>(feeds.data()));
+    });
+  }
+
+  void OpenAccount(std::uint32_t account, std::int64_t money) {
+    Send<sbe::CreateAccount>([&](auto& command) { command.newAccount(account); });
+    Send<sbe::Deposit>([&](auto& command) {
+      command.targetAccount(account).asset(2).amount(money * kUnit).source(1).number(++deposits_);
+    });
+    for (const auto change : {sbe::HoldingChange::WALLET, sbe::HoldingChange::LEVERAGE}) {
+      Send<sbe::ChangeHolding>([&](auto& command) {
+        command.symbol(1).change(change).header().account(account);
+        command.value(change == sbe::HoldingChange::WALLET ? money * kUnit : 100);
+      });
+    }
+  }
+
+  void Place(std::uint32_t account, sbe::Side::Value side, std::int64_t price, std::int64_t lots) {
+    Send<sbe::NewOrder>([&](auto& command) {
+      command.symbol(1).side(side).price(price).quantity(lots).header().account(account);
+      command.orderType(sbe::OrderType::LIMIT).timeInForce(sbe::TimeInForce::GTC);
+      command.putClientOrderId("", 0);
+    });
+  }
+
+  void OnEvent(std::span<const std::byte> event) override {
+    const std::uint16_t kind = ReadMessageHeader(event).template_id;
+    rejects_ += kind == sbe::Reject::sbeTemplateId() ? 1 : 0;
+    if (kind == sbe::HoldingUpdate::sbeTemplateId()) {
+      auto update = Decode<sbe::HoldingUpdate>(event);
+      if (update.change() == sbe::HoldingChange::TAKEOVER ||
+          update.change() == sbe::HoldingChange::LIQUIDATION_FEE) {
+        touched_[update.header().account()] = true;
+      }
+    }
+  }
+
+  const std::uint32_t maker_;
+  std::vector<bool> touched_;  // by account: a liquidation has
+  std::uint64_t posted_ = 0;
+  std::uint64_t deposits_ = 0;
+  int rejects_ = 0;
+};
+
+double NsOfTick(CrowdedContract& contract) {
+  const auto begin = std::chrono::steady_clock::now();
+  contract.Tick();
+  return std::chrono::duration<double, std::nano>(std::chrono::steady_clock::now() - begin).count();
+}
+
+// Index, mark and liquidations are looked at in the first entry of a second.
+bool MeasureQuietSeconds(std::uint32_t holdings) {
+  CrowdedContract contract(holdings);
+  std::vector<double> ns;
+  for (int second = 0; second < 10'000; ++second) {
+    contract.Post(CrowdedContract::kFirstPrice + second % 200 - 100);
+    contract.Wait(kNsPerSecond);
+    ns.push_back(NsOfTick(contract));
+  }
+  std::ranges::sort(ns);
+  fmt::print("a new mark beside {} holdings: median {:.0f} ns, p99 {:.0f} ns; {} liquidated\n",
+             holdings, ns[ns.size() / 2], ns[ns.size() * 99 / 100], contract.Liquidated());
+  return contract.IsSound();
+}
+
+// `bid_lots`: what the book takes in a second. The rest goes to the fund, and to deleveraging.
+bool MeasureCrash(std::uint32_t traders, std::int64_t bid_lots) {
+  CrowdedContract contract(traders);
+  std::vector<double> ns;
+  for (std::int64_t second = 1; second <= 70; ++second) {
+    const std::int64_t price =
+        CrowdedContract::kFirstPrice - 300 * std::min<std::int64_t>(second, 60);
+    contract.Post(price);
+    contract.Quote(price, bid_lots);
+    contract.Wait(kNsPerSecond);
+    do {
+      ns.push_back(NsOfTick(contract));
+    } while (contract.HasNext());
+  }
+  std::ranges::sort(ns);
+  fmt::print(
+      "a fall of 30 % in a minute, bids for {} BTC a second: {} of {} liquidated in {} entries, "
+      "p99 {:.2f} ms, the longest {:.2f} ms\n",
+      bid_lots / 1'000, contract.Liquidated(), traders, ns.size(), ns[ns.size() * 99 / 100] / 1e6,
+      ns.back() / 1e6);
+  return contract.IsSound();
+}
+
+}  // namespace
+
+void AddContractBench(CLI::App& bench, int& exit_code) {
+  struct Arguments {
+    std::uint32_t holdings = 1'000'000;
+    std::uint32_t traders = 100'000;
+  };
+  auto arguments = std::make_shared<Arguments>();
+  CLI::App& command = *bench.add_subcommand("contracts", "Marks and liquidations of a perpetual");
+  command.add_option("--holdings", arguments->holdings, "While nobody is liquidated")
+      ->check(CLI::Range(2U, 2'000'000U));
+  command.add_option("--traders", arguments->traders, "In the crash")
+      ->check(CLI::Range(2U, 1'000'000U));
+  command.callback([arguments, &exit_code] {
+    const bool is_sound = MeasureQuietSeconds(arguments->holdings) &&
+                          MeasureCrash(arguments->traders, 10'000'000) &&
+                          MeasureCrash(arguments->traders, 1'000);
+    if (!is_sound) {
+      fmt::print("a command was refused, or the audit has failed\n");
+    }
+    exit_code = is_sound ? 0 : 1;
+  });
+}
+
+}  // namespace lockstep

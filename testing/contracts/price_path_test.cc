@@ -1,0 +1,204 @@
+// A crowd with random leverage lives through the prices of January 2022, a minute in each second.
+// LOCKSTEP_CONTRACT_ACCOUNTS sets its size.
+#include <gtest/gtest.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <cstdio>
+#include <cstdlib>
+#include <map>
+#include <memory>
+#include <random>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/int128.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarkPrice.h"
+#include "lockstep_sbe/Reject.h"
+#include "testing/contracts/contract_market.h"
+#include "testing/support/memory_snapshot.h"
+#include "testing/support/shared_file.h"
+#include "traffic/line_reader.h"
+
+namespace lockstep::testing {
+namespace {
+
+// In whole USDT. The file has the columns timestamp, open, high, low, close, volume.
+std::vector<std::int64_t> ReadOpeningPrices(const std::string& path) {
+  std::vector<std::int64_t> prices;
+  const auto lines = LineReader::Open(path);
+  for (std::string_view line; lines && (*lines)->Next(line).value_or(false);) {
+    if (!line.starts_with("timestamp")) {
+      prices.push_back(std::stoll(std::string(line.substr(line.find(',') + 1))));
+    }
+  }
+  return prices;
+}
+
+// Keeps its own books from the events, as a client would, and a replica that is often replaced by a
+// snapshot.
+class LeveragedCrowd {
+ public:
+  LeveragedCrowd(std::uint64_t traders, std::int64_t price)
+      : maker_(traders + 1), market_(traders + 1, kMoney, price * kUsdt), books_(traders + 2) {
+    Send({Bytes(MoveFunds{
+              .target = maker_, .asset = 2, .amount = kMakersMoney, .number = maker_ + 1}),
+          Bytes(ChangeHolding{.account = maker_, .change = kWallet, .value = kMakersMoney})});
+    for (std::uint64_t account = 1; account < maker_; ++account) {
+      Send({Bytes(ChangeHolding{.account = account, .change = kLeverage, .value = 100}),
+            Bytes(ChangeHolding{.account = account, .change = kMarginType, .value = Draw(2)}),
+            Bytes(ChangeHolding{.account = account, .change = kLeverage, .value = 2 + Draw(99)})});
+    }
+  }
+
+  // In every fourth hour, the book is empty.
+  void PassMinute(std::size_t minute, std::size_t minutes, std::int64_t price) {
+    Send({Bytes(CancelAll{.account = maker_, .symbol = kPerpetual})});
+    const bool has_book = minute / 60 % 4 != 3;
+    if (has_book) {
+      Place(maker_, kBuy, price - 1, 10'000'000, kGtc);
+      Place(maker_, kSell, price + 1, 10'000'000, kGtc);
+    }
+    std::vector<Command> posts;
+    for (std::uint64_t feed = kFirstFeed; feed < kFirstFeed + 3; ++feed) {
+      posts.push_back(Bytes(PostPrice{.feed = feed,
+                                      .number = minute + 100,
+                                      .feed_time_ns = market_.now_ns,
+                                      .price = price * kUsdt}));
+    }
+    Send(posts);
+    market_.now_ns += kNsPerSecond;
+    do {
+      Send({Bytes(Tick{})});
+    } while (market_.engine.NextDeadlineNs() <= market_.now_ns);
+    if (minute % 97 == 0) {
+      ExpectNobodyIsOverlooked();
+    }
+    // Half of the traders begin at once, the others one after the other.
+    for (; has_book && entered_ + 1 < maker_ &&
+           entered_ < maker_ * (minutes + minute) / (2 * minutes);
+         ++entered_) {
+      const bool buys = Draw(2) == 0;
+      const std::int64_t lots = 1 + Draw(kMoney / kUsdt * 40 * 1'000 / price);
+      Place(entered_ + 1, buys ? kBuy : kSell, buys ? price + 1 : price - 1, lots, kIoc);
+    }
+  }
+
+  void RestartReplica() {
+    testing_support::MemorySnapshot snapshot;
+    ASSERT_TRUE((replica_ == nullptr ? market_.engine : *replica_).WriteSnapshot(snapshot));
+    replica_ = std::make_unique<MatchingEngine>(ContractMarket::LimitsFor(maker_), replica_sink_);
+    const Status loaded = replica_->LoadSnapshot(snapshot);
+    ASSERT_TRUE(loaded.ok()) << loaded.message();
+    static_cast<void>(replica_sink_.Take());
+    ASSERT_EQ(replica_->Digest(), market_.engine.Digest());
+    const Status audit = market_.engine.Audit();
+    ASSERT_TRUE(audit.ok()) << audit.message();
+  }
+
+  [[nodiscard]] int CountOf(sbe::HoldingChange::Value change) { return changes_[change]; }
+
+ private:
+  static constexpr std::int64_t kMoney = 500 * kUsdt;
+  static constexpr std::int64_t kMakersMoney = 10'000'000'000 * kUsdt;
+
+  struct Book {
+    std::int64_t lots = 0;
+    std::int64_t cost = 0;
+    std::int64_t money = 0;  // of the holding's scope
+  };
+
+  ContractMarket::Events Send(const std::vector<Command>& commands) {
+    ContractMarket::Events events = market_.Apply(commands);
+    if (replica_ != nullptr) {
+      replica_->Apply(market_.position, market_.now_ns, market_.log.back().second);
+      EXPECT_TRUE(replica_sink_.Take() == events) << "at " << market_.position;
+    }
+    market_.log.clear();
+    for (const std::vector<std::byte>& event : events) {
+      const std::uint16_t kind = ReadMessageHeader(event).template_id;
+      if (kind == sbe::MarkPrice::sbeTemplateId()) {
+        mark_ = Decode<sbe::MarkPrice>(event).mark();
+      } else if (kind == sbe::HoldingUpdate::sbeTemplateId()) {
+        auto update = Decode<sbe::HoldingUpdate>(event);
+        ++changes_[update.change()];
+        books_.at(update.header().account()) = {
+            .lots = update.quantity(),
+            .cost = update.cost(),
+            .money = update.isIsolated() != 0 ? update.isolatedMargin() : update.wallet()};
+      }
+    }
+    return events;
+  }
+
+  ContractMarket::Events Place(std::uint64_t account, std::uint8_t side, std::int64_t price,
+                               std::int64_t lots, std::uint8_t time_in_force) {
+    return Send({Bytes(NewOrder{.account = account,
+                                .symbol = kPerpetual,
+                                .side = side,
+                                .time_in_force = time_in_force,
+                                .price = price * 100,
+                                .quantity = lots})});
+  }
+
+  // Whoever has no more than the maintenance margin of 0.5 % is in liquidation.
+  void ExpectNobodyIsOverlooked() {
+    for (std::uint64_t account = 1; account < maker_; ++account) {
+      const Book book = books_[account];
+      const auto value = static_cast<std::int64_t>(Int128{book.lots} * mark_ / 1'000);
+      const std::int64_t equity = book.money + value - book.cost;
+      if (book.lots != 0 && equity <= std::abs(value) / 200) {
+        EXPECT_GT(equity, 0) << "account " << account;
+        const auto answer = Place(account, kBuy, 1'000, 1, kIoc).front();
+        ASSERT_EQ(ReadMessageHeader(answer).template_id, sbe::Reject::sbeTemplateId()) << account;
+        EXPECT_EQ(Decode<sbe::Reject>(answer).reason(), sbe::RejectReason::IN_LIQUIDATION);
+      }
+    }
+  }
+
+  std::int64_t Draw(std::int64_t below) {
+    return static_cast<std::int64_t>(random_() % static_cast<std::uint64_t>(below));
+  }
+
+  const std::uint64_t maker_;
+  ContractMarket market_;
+  RecordingSink replica_sink_;
+  std::unique_ptr<MatchingEngine> replica_;
+  std::vector<Book> books_;  // by account
+  std::map<sbe::HoldingChange::Value, int> changes_;
+  std::int64_t mark_ = 0;
+  std::uint64_t entered_ = 0;
+  std::mt19937_64 random_{2'022};
+};
+
+TEST(PricePathTest, JanuaryLiquidatesAsTheRulesSay) {
+  const std::string path =
+      testing_system::SharedFile("data/klines/ftx_btc-perp_20211231-20220201_1m.csv.gz");
+  if (path.empty()) {
+    GTEST_SKIP() << "../shared/data/klines does not exist";
+  }
+  const std::vector<std::int64_t> prices = ReadOpeningPrices(path);
+  ASSERT_EQ(prices.size(), 45'031U);
+  const char* const accounts = std::getenv("LOCKSTEP_CONTRACT_ACCOUNTS");
+  LeveragedCrowd crowd(accounts == nullptr ? 2'000 : std::stoull(accounts), prices.front());
+  for (std::size_t minute = 0; minute < prices.size() && !HasFailure(); ++minute) {
+    crowd.PassMinute(minute, prices.size(), prices[minute]);
+    if (minute % 1'500 == 0) {
+      crowd.RestartReplica();
+    }
+  }
+  crowd.RestartReplica();
+  using Change = sbe::HoldingChange;
+  std::printf("%d liquidation fees, %d takeovers, %d deleveragings, %d fundings\n",
+              crowd.CountOf(Change::LIQUIDATION_FEE), crowd.CountOf(Change::TAKEOVER),
+              crowd.CountOf(Change::DELEVERAGING), crowd.CountOf(Change::FUNDING));
+  for (const auto change :
+       {Change::LIQUIDATION_FEE, Change::TAKEOVER, Change::DELEVERAGING, Change::FUNDING}) {
+    EXPECT_GT(crowd.CountOf(change), 0) << change;
+  }
+}
+
+}  // namespace
+}  // namespace lockstep::testing
