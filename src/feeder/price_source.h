@@ -42,7 +42,8 @@ class PriceSource {
 // Connects to nobody yet. A file is read as a whole, with its rows of `symbol`; it is played from
 // now on at the pace of its times, and each price holds until the next one.
 // Errors: those of ParseSubscription and of PriceFile; kInvalidArgument if a file has no price, or
-// if its times go back. Lifetime: `clock` outlives the source.
+// if its times go back.
+// Lifetime: `clock` outlives the source.
 [[nodiscard]] Result<std::unique_ptr<PriceSource>> OpenPriceSource(std::string_view source,
                                                                    std::string_view symbol,
                                                                    const Clock& clock);

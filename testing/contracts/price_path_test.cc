@@ -143,7 +143,7 @@ class LeveragedCrowd {
                                 .quantity = lots})});
   }
 
-  // Whoever has no more than the maintenance margin of 0.5 % is in liquidation.
+  // A trader who has no more than the maintenance margin of 0.5 % is in liquidation.
   void ExpectNobodyIsOverlooked() {
     for (std::uint64_t account = 1; account < maker_; ++account) {
       const Book book = books_[account];

@@ -54,7 +54,7 @@ class ContractHistoryTest : public RecordingFixture {
                                          .quantity = 1 + Draw(3'000)}));
   }
 
-  // By account: what the engine has last told of its wallet and isolated margins.
+  // By account: what the engine has last reported as its wallet and isolated margins.
   std::map<std::uint64_t, std::int64_t> Money() {
     std::map<std::uint64_t, std::int64_t> money;
     for (std::uint64_t account = 1; account <= kTraders; ++account) {
