@@ -168,8 +168,9 @@ Status EnsureDevKeys(EmbeddedKeyStore& store, const std::string& path) {
   return WritePrivateFile(path, std::as_bytes(std::span(text)));
 }
 
-Status EnsureVisitorKey(EmbeddedKeyStore& store, const std::string& path) {
-  return EnsureKey(store, path, kVisitorAccount, kPermissionRead | kPermissionTrade);
+Status EnsureVisitorKey(EmbeddedKeyStore& store, const std::string& path, bool may_transfer) {
+  return EnsureKey(store, path, kVisitorAccount,
+                   kPermissionRead | kPermissionTrade | (may_transfer ? kPermissionTransfer : 0U));
 }
 
 Status EnsureFeedKeys(EmbeddedKeyStore& store, const std::string& directory) {

@@ -29,8 +29,9 @@ namespace lockstep {
 [[nodiscard]] Status EnsureDevKeys(EmbeddedKeyStore& store, const std::string& path);
 
 // The same for the visitor's key, which the file has as the web page reads it:
-// {"apiKey":…,"secretKey":…}.
-[[nodiscard]] Status EnsureVisitorKey(EmbeddedKeyStore& store, const std::string& path);
+// {"apiKey":…,"secretKey":…}. `may_transfer`: it needs that to fill its futures wallet.
+[[nodiscard]] Status EnsureVisitorKey(EmbeddedKeyStore& store, const std::string& path,
+                                      bool may_transfer = false);
 
 // The same for the keys of the feeds, in `directory`/feed-901.json and so on.
 [[nodiscard]] Status EnsureFeedKeys(EmbeddedKeyStore& store, const std::string& directory);

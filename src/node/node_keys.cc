@@ -47,7 +47,8 @@ Result<std::unique_ptr<EmbeddedKeyStore>> OpenLocalKeys(const ExchangeConfig& co
     if (Status made = EnsureDevKeys(**keys, directory + "/dev-keys.json"); !made.ok()) {
       return std::unexpected(made);
     }
-    if (Status made = EnsureVisitorKey(**keys, NodeKeys::VisitorKeyPath(config)); !made.ok()) {
+    if (Status made = EnsureVisitorKey(**keys, NodeKeys::VisitorKeyPath(config), config.dev_feeds);
+        !made.ok()) {
       return std::unexpected(made);
     }
     if (Status made = config.dev_feeds ? EnsureFeedKeys(**keys, directory) : Status::Ok();

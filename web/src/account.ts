@@ -82,6 +82,7 @@ class Account {
 
   private link: Link | null = null;
   private sign: ((text: string) => Promise<string>) | null = null;
+  private leader = ""; // where the link goes
   private clockMs = 0; // the exchange's clock minus this computer's
   private waiting = new Set<() => void>();
 
@@ -283,6 +284,29 @@ class Account {
     change("account");
   }
 
+  /** A signed request by REST, for what the WebSocket API lacks. Rejects if there is no answer. */
+  async call(method: string, path: string, parameters: Parameters): Promise<Answer> {
+    if (!this.user || !this.isLive) {
+      throw new Lost();
+    }
+    const query = new URLSearchParams(
+      Object.entries(parameters).map(([name, value]) => [name, String(value)]),
+    );
+    if (this.sign) {
+      query.set("timestamp", String(Math.round(Date.now() + this.clockMs)));
+      query.set("signature", await this.sign(query.toString()));
+    }
+    const answer = await fetch(`${this.leader}${path}?${query}`, {
+      method,
+      headers: this.session
+        ? { Authorization: `Bearer ${await this.session.token()}` }
+        : { "X-MBX-APIKEY": this.user },
+      signal: AbortSignal.timeout(5_000),
+    });
+    const body = await answer.json();
+    return answer.ok ? { id: null, result: body } : { id: null, error: body };
+  }
+
   /** The page's node if it leads or knows the way, as a proxy does; else the node that leads. */
   private async leaderAddress(): Promise<string | null> {
     const here = await fetch(`${market.base}/leaderz`, { signal: AbortSignal.timeout(1_000) }).then(
@@ -290,6 +314,7 @@ class Account {
       () => false,
     );
     const base = here ? market.base : market.leader?.rest;
+    this.leader = base ?? "";
     return base ? `${base.replace(/^http/, "ws")}/ws-api/v3` : null;
   }
 
@@ -326,7 +351,7 @@ class Account {
         go();
       }
       this.waiting.clear();
-      if (market.instrument) {
+      if (market.instrument && !market.instrument.isContract) {
         void this.readSymbol(market.instrument.name);
       }
     } catch (error) {
@@ -364,8 +389,12 @@ class Account {
     return this.link.ask(method, await signed(this.sign, { ...parameters, apiKey: this.user, timestamp }));
   }
 
+  private askOnce(method: string, parameters: Parameters): Promise<Answer> {
+    return this.once(() => this.ask(method, parameters));
+  }
+
   /** Sends the same request, with the same nonce, until there is an answer that says what happened. */
-  private async askOnce(method: string, parameters: Parameters): Promise<Answer> {
+  async once(send: () => Promise<Answer>): Promise<Answer> {
     const began = performance.now();
     let wasSent = false;
     for (;;) {
@@ -380,7 +409,7 @@ class Account {
       }
       try {
         wasSent = true;
-        const answer = await this.ask(method, parameters);
+        const answer = await send();
         if (!answer.error || !TRY_AGAIN.includes(answer.error.code)) {
           return answer;
         }
@@ -446,7 +475,7 @@ class Account {
     change("account");
   }
 
-  private note(receipt: Receipt): void {
+  note(receipt: Receipt): void {
     this.receipts.unshift(receipt);
     this.receipts.length = Math.min(this.receipts.length, KEPT_RECEIPTS);
     change("account");

@@ -8,7 +8,9 @@ import { AppearanceButtons, Brand } from "./head.tsx";
 import { KeysWindow } from "./keys_window.tsx";
 import { LoginWindow } from "./login_window.tsx";
 import { market } from "./market.ts";
+import { clock } from "./order_cells.tsx";
 import { OrdersPanel } from "./orders_panel.tsx";
+import { PositionsPanel } from "./positions_panel.tsx";
 import { ticket } from "./ticket.ts";
 import { TicketPanel } from "./ticket_panel.tsx";
 import { HelpWindow } from "./windows.tsx";
@@ -17,7 +19,7 @@ import { say } from "./words.ts";
 type Window_ = "login" | "keys" | "help" | null;
 
 export function App() {
-  useChanges("settings");
+  useChanges("settings", "market");
   const [open, setOpen] = useState<Window_>(null);
   useKeys(() => setOpen("help"));
   return (
@@ -28,7 +30,7 @@ export function App() {
         <ChartPanel />
         <BookPanel />
         <TicketPanel onLogin={() => setOpen("login")} onHelp={() => setOpen("help")} />
-        <OrdersPanel />
+        {market.instrument?.isContract ? <PositionsPanel /> : <OrdersPanel />}
       </main>
       <Foot />
       {open === "login" && <LoginWindow onClose={() => setOpen(null)} />}
@@ -68,7 +70,7 @@ function useKeys(onHelp: () => void): void {
 
 function Head({ onLogin, onKeys }: { onLogin: () => void; onKeys: () => void }) {
   useChanges("ticker", "trades", "market", "account", "connection");
-  const { instrument, ticker, trades } = market;
+  const { instrument, ticker, trades, mark } = market;
   const last = trades[0]?.price ?? ticker?.last;
   const decimals = instrument?.priceDecimals ?? 2;
   const isUp = trades[0]?.up ?? true;
@@ -89,7 +91,7 @@ function Head({ onLogin, onKeys }: { onLogin: () => void; onKeys: () => void }) 
       >
         {market.instruments.map((one) => (
           <option key={one.name} value={one.name}>
-            {one.base}/{one.quote}
+            {one.base}/{one.quote} {one.isContract && say("perpetual")}
           </option>
         ))}
       </select>
@@ -99,8 +101,22 @@ function Head({ onLogin, onKeys }: { onLogin: () => void; onKeys: () => void }) 
           {ticker ? `${fallen ? "▼" : "▲"} ${Number(ticker.percent.replace("-", "")).toFixed(2)} %` : "–"}
         </b>
       </Statistic>
-      <Statistic title={say("high")}>{price(ticker?.high)}</Statistic>
-      <Statistic title={say("low")}>{price(ticker?.low)}</Statistic>
+      {instrument?.isContract ? (
+        <>
+          <Statistic title={say("mark")}>{price(mark?.price)}</Statistic>
+          <Statistic title={say("funding")}>
+            <b id="funding" title={say("fundingHelp")}>
+              {mark ? `${show(mark.rate * 100n, 4)} % · ${clock(mark.fundingInMs)}` : "–"}
+            </b>
+          </Statistic>
+          <Statistic title={say("index")}>{price(mark?.index)}</Statistic>
+        </>
+      ) : (
+        <>
+          <Statistic title={say("high")}>{price(ticker?.high)}</Statistic>
+          <Statistic title={say("low")}>{price(ticker?.low)}</Statistic>
+        </>
+      )}
       <Statistic title={say("volume")}>
         {ticker ? `${show(ticker.volume, 2)} ${instrument?.base}` : "–"}
       </Statistic>

@@ -3,6 +3,9 @@ import { type Decimal, decimalsOf, parse } from "./decimal.ts";
 
 export interface Instrument {
   name: string;
+  /** In requests and events. A perpetual contract may have that of a spot market. */
+  symbol: string;
+  isContract: boolean;
   base: string;
   quote: string;
   status: string;
@@ -41,6 +44,7 @@ export interface SymbolInfo {
     stepSize?: string;
     minQty?: string;
     minNotional?: string;
+    notional?: string;
     limit?: number;
   }[];
 }
@@ -51,6 +55,8 @@ export function instrumentOf(info: SymbolInfo): Instrument {
   const lot = parse(filter("LOT_SIZE")?.stepSize ?? "0.00000001");
   return {
     name: info.symbol,
+    symbol: info.symbol,
+    isContract: false,
     base: info.baseAsset,
     quote: info.quoteAsset,
     status: info.status,
@@ -67,4 +73,21 @@ export function instrumentOf(info: SymbolInfo): Instrument {
     priceDecimals: decimalsOf(tick),
     amountDecimals: decimalsOf(lot),
   };
+}
+
+export type ContractInfo = Pick<SymbolInfo, "symbol" | "baseAsset" | "quoteAsset" | "status" | "filters">;
+
+/** Its kinds of orders have the names of spot here. */
+export function contractOf(info: ContractInfo): Instrument {
+  const plain = instrumentOf({
+    ...info,
+    orderTypes: ["LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "TAKE_PROFIT"],
+    quoteOrderQtyMarketAllowed: false,
+    allowTrailingStop: false,
+    ocoAllowed: false,
+    opoAllowed: false,
+    icebergAllowed: false,
+  });
+  const least = info.filters.find((one) => one.filterType === "MIN_NOTIONAL")?.notional;
+  return { ...plain, name: `${info.symbol}.P`, isContract: true, minValue: parse(least ?? "0") };
 }

@@ -3,7 +3,13 @@
 import { Book, type DepthChange, type DepthSnapshot } from "./book.ts";
 import { change } from "./changes.ts";
 import { type Decimal, parse } from "./decimal.ts";
-import { type Instrument, instrumentOf, type SymbolInfo } from "./instrument.ts";
+import {
+  type ContractInfo,
+  contractOf,
+  type Instrument,
+  instrumentOf,
+  type SymbolInfo,
+} from "./instrument.ts";
 import { Link } from "./link.ts";
 
 export interface Trade {
@@ -21,6 +27,16 @@ export interface Ticker {
   high: Decimal;
   low: Decimal;
   volume: Decimal;
+}
+
+/** Of a perpetual contract. */
+export interface Mark {
+  price: Decimal;
+  index: Decimal;
+  /** Of the next funding, as a part of 1. Above 0: long pays short. */
+  rate: Decimal;
+  /** From the exchange's time of this mark until then. */
+  fundingInMs: number;
 }
 
 export interface Candle {
@@ -48,6 +64,7 @@ class Market {
   book = new Book();
   trades: Trade[] = [];
   ticker: Ticker | null = null;
+  mark: Mark | null = null;
   interval: Interval = "1m";
   /** Null: not known yet, and the user has not chosen an interval. */
   isYoung: boolean | null = null;
@@ -70,12 +87,17 @@ class Market {
     return this.link?.delayMs ?? 0;
   }
 
+  /** Where REST has the chosen market. */
+  private get api(): string {
+    return this.instrument?.isContract ? "/fapi/v1" : "/api/v3";
+  }
+
   start(wanted: string | null): void {
     this.link = new Link("LIST_SUBSCRIPTIONS", {
       address: async () => {
         await this.findNode();
         await this.readInstruments(wanted);
-        return `${this.base.replace(/^http/, "ws")}/stream`;
+        return `${this.base.replace(/^http/, "ws")}${this.instrument?.isContract ? "/fstream" : ""}/stream`;
       },
       opened: () => {
         this.subscribed = [];
@@ -89,13 +111,19 @@ class Market {
   choose(name: string): void {
     const instrument = this.instruments.find((one) => one.name === name);
     if (instrument && instrument !== this.instrument) {
+      const isOtherKind = instrument.isContract !== this.instrument?.isContract;
       this.instrument = instrument;
+      this.mark = null;
       this.book = new Book();
       this.trades = [];
       this.ticker = null;
       change("market");
       this.setLive(false);
-      this.follow();
+      if (isOtherKind) {
+        this.link?.restart(); // contracts have streams of their own
+      } else {
+        this.follow();
+      }
     }
   }
 
@@ -116,8 +144,8 @@ class Market {
   }
 
   async candles(): Promise<Candle[]> {
-    const symbol = this.instrument?.name ?? "";
-    const rows = await this.get<[number, string, string, string, string, string][]>("/api/v3/klines", {
+    const symbol = this.instrument?.symbol ?? "";
+    const rows = await this.get<[number, string, string, string, string, string][]>(`${this.api}/klines`, {
       symbol,
       interval: this.interval,
       limit: "500",
@@ -143,8 +171,11 @@ class Market {
   }
 
   private async readInstruments(wanted: string | null): Promise<void> {
-    const { symbols } = await this.get<{ symbols: SymbolInfo[] }>("/api/v3/exchangeInfo", {});
-    this.instruments = symbols.map(instrumentOf);
+    const [spot, futures] = await Promise.all([
+      this.get<{ symbols: SymbolInfo[] }>("/api/v3/exchangeInfo", {}),
+      this.get<{ symbols: ContractInfo[] }>("/fapi/v1/exchangeInfo", {}).catch(() => ({ symbols: [] })),
+    ]);
+    this.instruments = [...spot.symbols.map(instrumentOf), ...futures.symbols.map(contractOf)];
     const name = this.instrument?.name ?? wanted;
     this.instrument = this.instruments.find((one) => one.name === name) ?? this.instruments[0] ?? null;
     change("market");
@@ -166,12 +197,13 @@ class Market {
     if (!this.link?.isOpen || !this.instrument) {
       return;
     }
-    const symbol = this.instrument.name.toLowerCase();
+    const symbol = this.instrument.symbol.toLowerCase();
     const wanted = [
       `${symbol}@depth@100ms`,
       `${symbol}@trade`,
       `${symbol}@ticker`,
       `${symbol}@kline_${this.interval}`,
+      ...(this.instrument.isContract ? [`${symbol}@markPrice@1s`] : []),
       "/topic/cluster/leader",
     ];
     const added = wanted.filter((stream) => !this.subscribed.includes(stream));
@@ -199,8 +231,8 @@ class Market {
     book.forgetChanges();
     this.setLive(false);
     try {
-      const symbol = instrument?.name ?? "";
-      const snapshot = await this.get<DepthSnapshot>("/api/v3/depth", { symbol, limit: "1000" });
+      const symbol = instrument?.symbol ?? "";
+      const snapshot = await this.get<DepthSnapshot>(`${this.api}/depth`, { symbol, limit: "1000" });
       if (book !== this.book || !this.link?.isOpen) {
         return;
       }
@@ -216,10 +248,10 @@ class Market {
 
   private async beginTrades(): Promise<void> {
     const { instrument } = this;
-    const symbol = instrument?.name ?? "";
+    const symbol = instrument?.symbol ?? "";
     const rows = await this.get<
       { id: number; price: string; qty: string; time: number; isBuyerMaker: boolean }[]
-    >("/api/v3/trades", { symbol, limit: String(KEPT_TRADES) }).catch(() => []);
+    >(`${this.api}/trades`, { symbol, limit: String(KEPT_TRADES) }).catch(() => []);
     if (instrument === this.instrument) {
       const known = new Set(this.trades.map((trade) => trade.id));
       const older = rows
@@ -245,7 +277,7 @@ class Market {
       this.onLeader();
       return;
     }
-    if (data.s !== this.instrument?.name) {
+    if (data.s !== this.instrument?.symbol) {
       return;
     }
     switch (data.e) {
@@ -276,6 +308,15 @@ class Market {
           high: parse(data.h as string),
           low: parse(data.l as string),
           volume: parse(data.v as string),
+        };
+        change("ticker");
+        break;
+      case "markPriceUpdate":
+        this.mark = {
+          price: parse(data.p as string),
+          index: parse(data.i as string),
+          rate: parse(data.r as string),
+          fundingInMs: (data.T as number) - (data.E as number),
         };
         change("ticker");
         break;

@@ -6,6 +6,7 @@ import { market } from "./market.ts";
 import { OpenOrder } from "./open_order.tsx";
 import { byTime, type Fill, isOpen, keyOf, type Order } from "./order.ts";
 import { clock, KindOf, numbers, Part, SideOf } from "./order_cells.tsx";
+import { Table, TwoClicks } from "./table.tsx";
 import { say, type Word } from "./words.ts";
 
 type Tab = "open" | "myTrades" | "history";
@@ -33,7 +34,9 @@ export function OrdersPanel() {
           </button>
         ))}
         <span class="grow" />
-        {tab === "open" && open.some((order) => order.symbol === symbol) && <CancelAll symbol={symbol} />}
+        {tab === "open" && open.some((order) => order.symbol === symbol) && (
+          <TwoClicks word="cancelAll" sure="cancelAllSure" act={() => account.cancelAll(symbol)} />
+        )}
       </div>
       <div class="scroll">
         {tab === "open" && <OpenOrders orders={open} />}
@@ -41,44 +44,6 @@ export function OrdersPanel() {
         {tab === "history" && <History orders={newest(here(orders).filter((order) => !isOpen(order)))} />}
       </div>
     </section>
-  );
-}
-
-/** Asks once more, in the same place. */
-function CancelAll({ symbol }: { symbol: string }) {
-  const [isSure, setSure] = useState(false);
-  useEffect(() => {
-    const timer = window.setTimeout(() => setSure(false), 4_000);
-    return () => window.clearTimeout(timer);
-  }, [isSure]);
-  const press = () => {
-    if (isSure) {
-      void account.cancelAll(symbol);
-    }
-    setSure(!isSure);
-  };
-  return (
-    <button type="button" class={isSure ? "small sure" : "small"} onClick={press}>
-      {isSure ? say("cancelAllSure") : say("cancelAll")}
-    </button>
-  );
-}
-
-function Table({ heads, empty, children }: { heads: (Word | "")[]; empty: Word; children: preact.VNode[] }) {
-  if (children.length === 0) {
-    return <p class="empty">{account.user ? say(empty) : say("logInToSee")}</p>;
-  }
-  return (
-    <table>
-      <thead>
-        <tr>
-          {heads.map((word) => (
-            <th key={word}>{word && say(word)}</th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>{children}</tbody>
-    </table>
   );
 }
 

@@ -1,7 +1,8 @@
 // The order that the user is writing. The market never changes what was typed.
 import { account } from "./account.ts";
 import { change } from "./changes.ts";
-import { type Decimal, readDistance, readTyped, show } from "./decimal.ts";
+import { contracts } from "./contracts.ts";
+import { type Decimal, readDistance, readTyped, roundDown, show } from "./decimal.ts";
 import type { Instrument } from "./instrument.ts";
 import { market } from "./market.ts";
 import type { Side } from "./order.ts";
@@ -31,6 +32,8 @@ interface Form extends Texts {
   kind: Kind;
   inQuote: boolean;
   postOnly: boolean;
+  /** In a contract: the order may only make the position smaller. */
+  reduces: boolean;
   timeInForce: TimeInForce;
 }
 
@@ -47,6 +50,7 @@ class Ticket {
     stopAt: "",
     inQuote: false,
     postOnly: false,
+    reduces: false,
     timeInForce: "GTC",
   };
   state: "writing" | "warned" | "sent" | "placed" = "writing";
@@ -76,7 +80,16 @@ class Ticket {
 
   setShare(hundredths: bigint): void {
     const around = this.surroundings();
-    if (around) {
+    if (around?.instrument.isContract) {
+      const { instrument } = around;
+      const { side, price } = this.wish();
+      const most = contracts.largest(
+        instrument,
+        side,
+        this.form.reduces ? 0n : (price ?? market.mark?.price ?? 0n),
+      );
+      this.setAmount(roundDown((most * hundredths) / 100n, instrument.lot));
+    } else if (around) {
       this.setAmount(shareOf(hundredths, this.wish(), around));
     }
   }
@@ -164,7 +177,11 @@ class Ticket {
     }
     this.state = "sent";
     change("ticket");
-    const outcome = await account.place(requestOf(this.wish(), around), this.ids);
+    const request = requestOf(this.wish(), around);
+    const { isContract, symbol } = around.instrument;
+    const outcome = await (isContract
+      ? contracts.place({ ...request, symbol, reduceOnly: this.form.reduces }, this.ids)
+      : account.place(request, this.ids));
     if ("refusal" in outcome) {
       this.renew(); // the old nonce would repeat the refusal
     } else {
@@ -196,8 +213,11 @@ class Ticket {
       bids: book.bids,
       asks: book.asks,
       last: market.trades[0]?.price ?? market.ticker?.last ?? 0n,
-      fees: account.fees,
-      free: account.user ? { base: free(instrument.base), quote: free(instrument.quote) } : null,
+      fees: instrument.isContract ? contracts.fees : account.fees,
+      free:
+        account.user && !instrument.isContract
+          ? { base: free(instrument.base), quote: free(instrument.quote) }
+          : null,
     };
   }
 }

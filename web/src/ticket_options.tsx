@@ -56,7 +56,7 @@ export function Options({ instrument, kind }: Props) {
   );
 }
 
-function Duration({ types }: { types: string[] }) {
+export function Duration({ types }: { types: string[] }) {
   const choose = (value: string) =>
     ticket.set(
       value === "POST"

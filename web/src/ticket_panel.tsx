@@ -1,6 +1,7 @@
 import type { TargetedKeyboardEvent } from "preact";
 import { account } from "./account.ts";
 import { useChanges } from "./changes.ts";
+import { ContractOptions, ContractPreview, Wallet } from "./contract_ticket.tsx";
 import { readTyped, show } from "./decimal.ts";
 import type { Instrument } from "./instrument.ts";
 import { market } from "./market.ts";
@@ -54,12 +55,21 @@ export function TicketPanel({ onLogin, onHelp }: Props) {
           ))}
         </div>
         <Fields instrument={instrument} kind={kind} />
-        <Options instrument={instrument} kind={kind} />
-        <Preview instrument={instrument} kind={kind} />
+        {instrument?.isContract ? (
+          <>
+            <ContractOptions instrument={instrument} kind={kind} />
+            <ContractPreview instrument={instrument} />
+          </>
+        ) : (
+          <>
+            <Options instrument={instrument} kind={kind} />
+            <Preview instrument={instrument} kind={kind} />
+          </>
+        )}
         <SendButton instrument={instrument} kind={kind} onLogin={onLogin} />
       </form>
       <Receipts instrument={instrument} />
-      <Balances instrument={instrument} />
+      {instrument?.isContract ? <Wallet instrument={instrument} /> : <Balances instrument={instrument} />}
       <div class="keys">
         <span>
           <kbd>B</kbd> <kbd>S</kbd> {say("keySides")}

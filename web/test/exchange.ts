@@ -93,6 +93,33 @@ export class Exchange {
     this.children.push(spawn(LOCKSTEP, ["bots", ...options], { stdio: "ignore" }));
   }
 
+  /** BTCUSDT.P with an index of 60,000. Requires --dev-feeds. */
+  openContract(): void {
+    const http = ["--http", new URL(this.address).host];
+    for (const command of [
+      "symbol create BTCUSDT.P --base BTC --quote USDT --price-scale 2 --quantity-scale 3 --taker-fee 0.0005",
+      "contract set BTCUSDT.P --feeds 901,902,903 --fund 2000 --mark 60000 --tiers 0:50:0.004",
+    ]) {
+      execFileSync(LOCKSTEP, [
+        "admin",
+        ...http,
+        "--keys",
+        join(this.directory, "dev-keys.json"),
+        ...command.split(" "),
+      ]);
+    }
+    const prices = join(this.directory, "prices.csv");
+    writeFileSync(prices, "time,price\n1777636800,60000\n1777736800,60000\n");
+    const feeds = [901, 902, 903].flatMap((account) => [
+      "--feed",
+      join(this.directory, `feed-${account}.json`),
+      `file:${prices}`,
+    ]);
+    this.children.push(
+      spawn(LOCKSTEP, ["feeder", ...http, "--symbol", "BTCUSDT.P", ...feeds], { stdio: "ignore" }),
+    );
+  }
+
   async stop(): Promise<void> {
     for (const child of this.children.reverse()) {
       await ended(child, "SIGTERM");

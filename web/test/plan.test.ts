@@ -8,6 +8,8 @@ const level = (price: string, amount: string) => ({ price: parse(price), amount:
 const around: Surroundings = {
   instrument: {
     name: "BTCUSDT",
+    symbol: "BTCUSDT",
+    isContract: false,
     base: "BTC",
     quote: "USDT",
     status: "TRADING",
