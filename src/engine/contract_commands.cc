@@ -20,7 +20,7 @@ namespace {
 constexpr std::uint8_t kActive = 1;  // AccountStatus
 constexpr std::uint8_t kDisabled = 2;
 constexpr std::uint8_t kClosed = 5;  // TradingStatus
-constexpr std::int64_t kDelistingNs = 30 * 60 * kNsPerSecond;
+constexpr std::int64_t kDelistingNs = kNsPerSecond * 30 * 60;
 
 RejectReason WhyRefused(PostError error) {
   switch (error) {

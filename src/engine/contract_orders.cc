@@ -4,11 +4,9 @@
 #include <cstdint>
 #include <cstdlib>
 
-#include "base/assert.h"
 #include "base/power_of_ten.h"
 #include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/perpetual/futures_accounts.h"
 #include "engine/perpetual/futures_margin.h"
 #include "engine/perpetual/futures_orders.h"
 #include "engine/perpetual/futures_trades.h"

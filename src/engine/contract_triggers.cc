@@ -7,7 +7,6 @@
 #include "base/power_of_ten.h"
 #include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/perpetual/futures_orders.h"
 
 namespace lockstep {
 namespace {

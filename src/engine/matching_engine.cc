@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstring>
 
-#include "engine/contracts.h"
+#include "engine/contracts.h"  // IWYU pragma: keep
 #include "engine/engine_core.h"
 
 namespace lockstep {

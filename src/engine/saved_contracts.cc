@@ -3,7 +3,6 @@
 // A snapshot has SavedContracts, then a SavedContract for each one, then what
 // perpetual/futures_snapshot.h describes, then a SavedContractOrder for each open order, contract by contract.
 #include <cstdint>
-#include <type_traits>
 
 #include "engine/contracts.h"
 #include "engine/engine_core.h"

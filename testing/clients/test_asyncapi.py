@@ -80,6 +80,7 @@ def test_the_document_is_valid_and_strict():
 
 def test_it_has_every_stream_that_the_exchange_knows():
     names = (ROOT / "src/market_data/streams/stream_name.cc").read_text()
+    names = re.sub(r"constexpr std::array k\w*Contract\w* = \{.*?\n\};", "", names, flags=re.DOTALL)  # docs/futures.md has those
     intervals = re.findall(r'\{"(\d+\w)", ', (ROOT / "src/protocol/candle.cc").read_text())
     of_symbols = re.findall(r'NamedKind\{"([^"]+)"', names)
     assert len(intervals) == 16 and len(of_symbols) == 18

@@ -1,7 +1,6 @@
 // What history keeps of perpetual contracts, compared with the wallets of the engine.
 #include <gtest/gtest.h>
 
-#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <random>
