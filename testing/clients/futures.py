@@ -1,5 +1,6 @@
 """A perpetual contract for tests: BTCUSDT.P, whose index follows the development feeds."""
 
+import asyncio
 import json
 import subprocess
 import threading
@@ -40,6 +41,14 @@ def takes_orders(trader):
     time.sleep(0.1)
     order = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "IOC", "quantity": 0.001, "price": 50_000, "timestamp": now_ms()}
     return trader.call("POST", "/fapi/v1/order", order, signed=True).ok
+
+
+async def await_user_stream(client):
+    """Returns when ccxt's user data stream is open. It does not wait for the answers to its subscriptions, so they get some time."""
+    async with asyncio.timeout(20):
+        while not any("private" in url and socket.connected.done() for url, socket in client.clients.items()):
+            await asyncio.sleep(0.05)
+    await asyncio.sleep(2)
 
 
 class Feeds:

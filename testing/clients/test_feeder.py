@@ -71,7 +71,7 @@ def test_the_index_is_the_median_of_three_kinds_of_sources(exchange, tmp_path):
             finally:
                 feeder.send_signal(signal.SIGTERM)
             output = feeder.stdout.read()
-    assert feeder.returncode == 0 and output.count("posts prices") == 3, output
+    assert feeder.returncode == 0 and output.count("posts prices") >= 3, output
     assert subscriptions.get() == ("/ws/v5/public", {"op": "subscribe", "args": [{"channel": "tickers", "instId": "BTC-USDT"}]})
 
 

@@ -9,7 +9,7 @@ import pytest
 import websockets
 from binance import AsyncClient, BinanceSocketManager
 from exchange import Exchange, wait_until
-from futures import Market, usdm
+from futures import Market, await_user_stream, usdm
 
 SYMBOL = "BTC/USDT:USDT"
 
@@ -86,13 +86,11 @@ async def test_a_stop_closes_a_position_and_the_streams_tell_all(market, taker):
     orders = asyncio.create_task(until(lambda: taker.watch_orders(SYMBOL), lambda orders: any(o["side"] == "sell" and o["status"] == "closed" for o in orders)))
     positions = asyncio.create_task(until(lambda: taker.watch_positions([SYMBOL]), lambda rows: rows and rows[0]["contracts"] == 0.5))
     trades = asyncio.create_task(taker.watch_trades(SYMBOL))
-    while not (orders.done() or any("private" in url and client.connected.done() for url, client in taker.clients.items())):
-        await asyncio.sleep(0.05)
-    await asyncio.sleep(0.5)  # ccxt sends its subscriptions without waiting for the answers
+    await await_user_stream(taker)
 
     assert (await taker.create_order_ws(SYMBOL, "market", "buy", 0.5))["status"] == "closed"
     assert (await positions)[0]["entryPrice"] == 60_000
-    assert (await trades)[0]["price"] == 60_000
+    assert (await asyncio.wait_for(trades, 20))[0]["price"] == 60_000
     far = await taker.create_order(SYMBOL, "limit", "sell", 0.5, 70_000, {"takeProfitPrice": 69_000, "reduceOnly": True})
     stop = await taker.create_order(SYMBOL, "market", "sell", 0.5, None, {"stopLossPrice": 59_000, "reduceOnly": True})
     assert [order["id"] for order in await taker.fetch_open_orders(SYMBOL, params={"trigger": True})] == [far["id"], stop["id"]]

@@ -7,7 +7,7 @@ import ccxt
 import pytest
 from clusters import Clusters
 from exchange import wait_until
-from futures import Feeds, open_contract, takes_orders, usdm
+from futures import Feeds, await_user_stream, open_contract, takes_orders, usdm
 from rest import Rest
 
 SYMBOL = "BTC/USDT:USDT"
@@ -51,13 +51,13 @@ async def test_a_stop_outlives_the_leader(clusters):
                 pass
 
         told = asyncio.create_task(watch_for_the_stop())
-        await asyncio.sleep(1)  # ccxt does not say when it has connected
+        await await_user_stream(taker)
         clusters.kill(f"B{clusters.leader('B')}")
         await asyncio.to_thread(clusters.await_leader, "B")
         with pytest.raises(ccxt.NetworkError, match="1012"):
-            await told
+            await asyncio.wait_for(told, 20)
         told = asyncio.create_task(watch_for_the_stop())  # with the same listenKey
-        await asyncio.sleep(1)
+        await await_user_stream(taker)
         await taker.create_order_ws(SYMBOL, "limit", "sell", 0.1, 59_000, {"reduceOnly": True})
         await asyncio.wait_for(told, 20)
         assert (await taker.fetch_order(stop["id"], SYMBOL, {"trigger": True}))["info"]["algoStatus"] == "FINISHED"
