@@ -145,6 +145,7 @@
       <validValue name="HOLDING_REDUCED">15</validValue>
       <validValue name="DELISTED">16</validValue>
       <validValue name="TRIGGERED">17</validValue>
+      <validValue name="NO_EQUITY">18</validValue>
     </enum>
     <enum name="Liquidity" encodingType="uint8">
       <validValue name="NONE">0</validValue>
@@ -1195,6 +1196,20 @@
     <field name="header" id="1" type="EventHeader"/>
     <field name="reply" id="2" type="ReplyHeader"/>
     <field name="number" id="3" type="uint64"/>
+  </sbe:message>
+  <sbe:message name="MarginCall" id="62" description="Private, not numbered. The equity of a holding's scope has fallen to 5/4 of its maintenance margin. One for each holding of the scope">
+    <field name="header" id="1" type="EventHeader"/>
+    <field name="reply" id="2" type="ReplyHeader"/>
+    <field name="wallet" id="3" type="int64" description="The futures wallet without isolated margins"/>
+    <field name="quantity" id="4" type="int64" description="Below 0: short"/>
+    <field name="isolatedMargin" id="5" type="int64"/>
+    <field name="mark" id="6" type="int64"/>
+    <field name="profit" id="7" type="int64" description="Not realised"/>
+    <field name="maintenanceMargin" id="8" type="int64"/>
+    <field name="side" id="9" type="HoldingSide"/>
+    <field name="isIsolated" id="10" type="uint8"/>
+    <field name="reserved16" id="11" type="uint16"/>
+    <field name="reserved32" id="12" type="uint32"/>
   </sbe:message>
   <sbe:message name="HoldingRow" id="76" description="Answer to a Query for holdings: what the account has of a contract on one side, and what this means at the mark. Amounts and prices in 1e-8 of the quote asset">
     <field name="header" id="1" type="EventHeader"/>

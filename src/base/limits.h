@@ -25,8 +25,8 @@ inline constexpr std::int32_t kMaxFeePpm = 1'000'000;
 inline constexpr std::size_t kMaxClientOrderIdBytes = 36;
 // Largest single command with its message header: PlaceOrderList is 8 + 176 + 4 × (1 + 36) = 332.
 inline constexpr std::size_t kMaxCommandBytes = 384;
-// Largest single event: ExecutionReport with two client order ids and its terms is 8 + 288 + 2 × 37 + 41
-// = 411.
+// Largest single event: ExecutionReport with two client order ids and its terms is 8 + 288 + 2 × 37 + 97
+// = 467.
 inline constexpr std::size_t kMaxEventBytes = 512;
 // One log entry. The smallest limit is what fits unfragmented into Aeron's default MTU of 1,408
 // (1,344 bytes of payload). No command may be larger than it, so every command fits into an entry

@@ -13,6 +13,7 @@
 #include "lockstep_sbe/ReplyHeader.h"
 #include "lockstep_sbe/SessionError.h"
 #include "protocol/entry.h"
+#include "protocol/last_values.h"
 #include "protocol/shape.h"
 
 namespace lockstep {
@@ -60,7 +61,7 @@ inline std::string NameOfError(std::uint16_t raw) {
              : "SessionError " + std::to_string(raw);
 }
 inline std::string NameOfReason(std::uint16_t raw) {
-  return raw <= sbe::RejectReason::NOTHING_TO_PEG_TO
+  return raw <= kLastRejectReason
              ? sbe::RejectReason::c_str(static_cast<sbe::RejectReason::Value>(raw))
              : "RejectReason " + std::to_string(raw);
 }

@@ -1,5 +1,6 @@
 // The rules number of the state, and the command that raises it: ActivateRules in §7 of
 // docs/matching.md. protocol/rules.h lists the numbers.
+#include "engine/contracts.h"
 #include "engine/engine_core.h"
 #include "engine/hash.h"
 
@@ -24,6 +25,9 @@ void MatchingEngine::Impl::TakeNewRules() {
   digest_ -= ActiveRulesDigest(rules_);
   rules_ = new_rules_;
   digest_ += ActiveRulesDigest(rules_);
+  if (contracts_ != nullptr) {
+    contracts_->TakeRulesNumber();
+  }
 }
 
 // 0 for rules 0: older programs do not have the number in their digest.

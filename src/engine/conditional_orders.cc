@@ -484,7 +484,9 @@ Taker MatchingEngine::Impl::Work(Symbol& symbol, std::uint32_t slot) {
                                .time_in_force = order.time_in_force,
                                .self_trade_prevention = order.self_trade_prevention,
                                .client_id = {}};
-    if (Probe(order.account, symbol, request).lots < order.leaves_lots) {
+    if (symbol.is_contract && rules_ >= kRulesOfEquity
+            ? !contracts_->WouldBeFilled(slot)
+            : Probe(order.account, symbol, request).lots < order.leaves_lots) {
       ExpireTaker(taker, EndReason::FILL_OR_KILL);
       return taker;
     }

@@ -1,4 +1,4 @@
-// The commands of perpetual contracts that are no orders: docs/futures.md.
+// The commands of perpetual contracts that are no orders: docs/futures-rules.md.
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -82,21 +82,33 @@ FuturesSizes SizesFor(const EngineLimits& limits) {
 
 }  // namespace
 
+std::size_t MatchingEngine::Impl::Contracts::ArenaBytes(const EngineLimits& limits) {
+  return FuturesState::ArenaBytes(SizesFor(limits)) +
+         Arena::BytesFor<Contract>(limits.max_symbols + 1) +
+         Arena::BytesFor<ContractOrder>(limits.max_orders + 1) +
+         Arena::BytesFor<std::uint32_t>(limits.max_account_symbols + 1) +
+         Arena::BytesFor<Trial>(limits.max_account_symbols + 1);
+}
+
 // The pages are only used as accounts come, even if the engine reserves its own memory at construction:
 // the market is already running.
 MatchingEngine::Impl::Contracts::Contracts(Impl& engine)
     : engine_(engine),
-      arena_(FuturesState::ArenaBytes(SizesFor(engine.limits_)) +
-                 Arena::BytesFor<Contract>(engine.limits_.max_symbols + 1) +
-                 Arena::BytesFor<ContractOrder>(engine.limits_.max_orders + 1) +
-                 Arena::BytesFor<std::uint32_t>(engine.limits_.max_account_symbols + 1),
-             false),
+      arena_(ArenaBytes(engine.limits_), false),
       state_(arena_, SizesFor(engine.limits_)),
       contracts_(arena_.Array<Contract>(engine.limits_.max_symbols + 1)),
       orders_(arena_.Array<ContractOrder>(engine.limits_.max_orders + 1)),
-      reducing_(arena_.Array<std::uint32_t>(engine.limits_.max_account_symbols + 1)) {
+      reducing_(arena_.Array<std::uint32_t>(engine.limits_.max_account_symbols + 1)),
+      trials_(arena_.Array<Trial>(engine.limits_.max_account_symbols + 1)) {
   engine_.events_.SetContractOrders(orders_);
   TakeSizes();
+  TakeRulesNumber();
+}
+
+void MatchingEngine::Impl::Contracts::TakeRulesNumber() {
+  if (engine_.rules() >= kRulesOfOpenNotional) {
+    engine_.events_.ReportOpenNotional(state_);
+  }
 }
 
 void MatchingEngine::Impl::Contracts::TakeSizes() {
@@ -114,6 +126,11 @@ std::uint64_t MatchingEngine::Impl::ContractsDigest() const {
 RejectReason MatchingEngine::Impl::DispatchContract(std::span<const std::byte> command) {
   if (contracts_ == nullptr && context_.template_id == sbe::SetContract::sbeTemplateId()) {
     contracts_ = std::make_unique<Contracts>(*this);
+    const RejectReason reason = contracts_->SetContract(command);
+    if (reason != RejectReason::NONE) {
+      contracts_.reset();  // as on a replica that starts from a snapshot, which has no contracts
+    }
+    return reason;
   }
   if (contracts_ == nullptr) {
     return RejectReason::UNKNOWN_SYMBOL;
@@ -229,7 +246,7 @@ void MatchingEngine::Impl::Contracts::TakeRules(std::uint32_t slot) {
   const SymbolRecord& record = engine_.symbols_[slot].record;
   futures.maker_ppm = record.maker_fee_ppm;
   futures.taker_ppm = record.taker_fee_ppm;
-  futures.smallest_notional = record.filters.min_notional;
+  futures.smallest_notional = std::min(record.filters.min_notional, limits::kMaxAmount);
   ChangeTerms(state_, slot, futures);
   has_work_ = true;
 }

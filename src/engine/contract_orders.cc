@@ -1,4 +1,4 @@
-// Orders of perpetual contracts: docs/futures.md. They lock nothing in the ledger; what they need is
+// Orders of perpetual contracts: docs/futures-rules.md. They lock nothing in the ledger; what they need is
 // margin, which perpetual/ calculates.
 #include <algorithm>
 #include <cstdint>

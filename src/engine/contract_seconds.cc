@@ -23,9 +23,6 @@ namespace {
 constexpr std::uint8_t kTrading = 1;  // TradingStatus
 constexpr std::uint8_t kCancelOnly = 3;
 constexpr std::uint8_t kClosed = 5;
-// Of each contract, in one entry: other commands are answered between them.
-constexpr std::size_t kHoldingsInEntry = 1'000;
-constexpr std::uint32_t kCancelledInEntry = 1'000;
 
 sbe::HoldingChange::Value NameOf(HoldingChange change) {
   switch (change) {
@@ -50,11 +47,13 @@ sbe::HoldingChange::Value NameOf(HoldingChange change) {
 ContractBook MatchingEngine::Impl::Contracts::BookOf(const Symbol& symbol,
                                                      const ContractPrices& prices) const {
   const std::int64_t unit = PowerOfTen(kContractScale - symbol.record.price_scale);
+  // A reducing order needs no margin, so its price may be beyond any amount.
+  const auto cut = [&](std::int64_t ticks) { return std::min(ticks, limits::kMaxAmount / unit); };
   const LevelAt& bid = symbol.BestOpposite(kSell);
   const LevelAt& ask = symbol.BestOpposite(kBuy);
-  ContractBook book{.top = {.bid = bid.slot == 0 ? 0 : bid.price_ticks * unit,
-                            .ask = ask.slot == 0 ? 0 : ask.price_ticks * unit,
-                            .last_trade = symbol.record.last_price_ticks * unit},
+  ContractBook book{.top = {.bid = bid.slot == 0 ? 0 : cut(bid.price_ticks) * unit,
+                            .ask = ask.slot == 0 ? 0 : cut(ask.price_ticks) * unit,
+                            .last_trade = cut(symbol.record.last_price_ticks) * unit},
                     .impact_bid = 0,
                     .impact_ask = 0};
   if (!prices.IsSampleDue(engine_.now_ns_)) {
@@ -65,7 +64,8 @@ ContractBook MatchingEngine::Impl::Contracts::BookOf(const Symbol& symbol,
                        symbol.record.quantity_scale);
     const BookHalf& half = symbol.Side(side);
     LevelAt at = half.best;
-    while (at.slot != 0 && !impact.Add(at.price_ticks, engine_.book_.Level(at.slot).total_lots)) {
+    while (at.slot != 0 &&
+           !impact.Add(cut(at.price_ticks), engine_.book_.Level(at.slot).total_lots)) {
       at = engine_.book_.NextWorse(half, at);
     }
     return impact.price();
@@ -92,11 +92,13 @@ void MatchingEngine::Impl::Contracts::OpenEntry(bool is_new_second) {
   bool is_done = true;
   for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
     if (IsContract(slot)) {
-      is_done = ContinueFunding(state_, *this, slot, kHoldingsInEntry) && is_done;
+      is_done = ContinueFunding(state_, *this, slot, engine_.limits_.holdings_in_entry) && is_done;
       is_done = ContinueClosing(slot) && is_done;
     }
   }
-  const bool has_looked = LookAtScopes(state_, *this);
+  const bool has_looked = LookAtScopes(state_, *this,
+                                       {.most_steps = engine_.limits_.steps_in_entry,
+                                        .calls_margin = engine_.rules() >= kRulesOfMarginCalls});
   for (std::uint32_t slot = 1; has_looked && awaits_funds_ && slot <= engine_.symbol_count_;
        ++slot) {
     if (IsContract(slot)) {
@@ -110,7 +112,8 @@ void MatchingEngine::Impl::Contracts::OpenEntry(bool is_new_second) {
 
 void MatchingEngine::Impl::Contracts::PassSecond(std::uint32_t slot, bool is_behind) {
   const Symbol& symbol = engine_.symbols_[slot];
-  if (symbol.record.status == kClosed) {
+  // All holdings must be closed at one mark and after the same fundings, or the money does not balance.
+  if (state_.Contract(slot).is_closing || symbol.record.status == kClosed) {
     return;
   }
   ContractPrices& prices = contracts_[slot].prices;
@@ -154,7 +157,7 @@ bool MatchingEngine::Impl::Contracts::ContinueClosing(std::uint32_t slot) {
   }
   if (!state_.Contract(slot).is_closing) {
     engine_.SetStatus(symbol, kCancelOnly);
-    for (std::uint32_t cancelled = 0; cancelled < kCancelledInEntry; ++cancelled) {
+    for (std::uint32_t cancelled = 0; cancelled < engine_.limits_.holdings_in_entry; ++cancelled) {
       const LevelAt& bid = symbol.Side(kBuy).best;
       const LevelAt& best = bid.slot != 0 ? bid : symbol.Side(kSell).best;
       const std::uint32_t order =
@@ -167,7 +170,7 @@ bool MatchingEngine::Impl::Contracts::ContinueClosing(std::uint32_t slot) {
     }
   }
   if (!state_.Contract(slot).is_closing ||
-      !lockstep::ContinueClosing(state_, *this, slot, kHoldingsInEntry)) {
+      !lockstep::ContinueClosing(state_, *this, slot, engine_.limits_.holdings_in_entry)) {
     return false;
   }
   engine_.SetStatus(symbol, kClosed);
@@ -240,6 +243,22 @@ void MatchingEngine::Impl::Contracts::Trade(const ForcedOrder& order, ForcedTrad
   if (taker.last_fill_price_ticks != 0) {
     engine_.ReachByTrades(taker);
   }
+}
+
+void MatchingEngine::Impl::Contracts::CallMargin(const Scope& scope) {
+  ForEachHolding(state_, scope, [&](std::uint32_t holding) {
+    const Stake& stake = state_.StakeOf(holding);
+    const Holding& one = state_.HoldingAt(holding);
+    const FuturesContract& contract = state_.Contract(stake.contract);
+    engine_.events_.WriteMarginCall(
+        engine_.accounts_[scope.account].id, engine_.symbols_[stake.contract], one,
+        {.wallet = state_.Account(scope.account).wallet,
+         .mark = contract.mark,
+         .profit = ProfitOf(contract, one),
+         .maintenance = contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark)),
+         .side = state_.SideOf(holding),
+         .is_isolated = stake.is_isolated});
+  });
 }
 
 void MatchingEngine::Impl::Contracts::Report(const HoldingReport& report) {

@@ -1,4 +1,4 @@
-// Orders of perpetual contracts that wait for a price: docs/futures.md. They need no margin while they
+// Orders of perpetual contracts that wait for a price: docs/futures-rules.md. They need no margin while they
 // wait. So, unlike in spot, the trigger places a new order, which may be refused.
 #include <algorithm>
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The perpetual contracts of an engine: docs/futures.md has their rules. The order books belong to the
+// The perpetual contracts of an engine: docs/futures-rules.md has their rules. The order books belong to the
 // engine; perpetual/ has the rules of accounts and prices. This class connects the two.
 //
 // Numbers: in perpetual/, an account has the number of its slot, and a contract that of its symbol.
@@ -16,6 +16,7 @@
 #include "engine/arena.h"
 #include "engine/engine_core.h"
 #include "engine/perpetual/contract_prices.h"
+#include "engine/perpetual/fill_trial.h"
 #include "engine/perpetual/futures_host.h"
 #include "engine/perpetual/futures_orders.h"
 #include "engine/perpetual/futures_state.h"
@@ -26,6 +27,7 @@ namespace lockstep {
 class MatchingEngine::Impl::Contracts final : public FuturesHost {
  public:
   explicit Contracts(Impl& engine);
+  static std::size_t ArenaBytes(const EngineLimits& limits);
 
   // ---- contract_commands.cc ----
   RejectReason SetContract(std::span<const std::byte> command);
@@ -36,6 +38,8 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   void TakeRules(std::uint32_t symbol);
   // The log has named other sizes of pools.
   void TakeSizes();
+  // The log has named another rules number.
+  void TakeRulesNumber();
   void WriteDefinition(std::uint32_t symbol) const;
   [[nodiscard]] Answer QueryHoldings(std::uint32_t account) const;
 
@@ -57,6 +61,15 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   // Behind the reports of the match.
   void EndFill(const Taker& taker, std::uint32_t maker);
 
+  // ---- contract_matches.cc ----
+
+  // Whose equity a match would bring below 0.
+  enum class Ruined : std::uint8_t { kNobody, kMaker, kTaker };
+  // Before a match. Ends the order of the account that cannot bear it.
+  Ruined CheckMatch(Taker& taker, std::uint32_t maker, std::int64_t lots);
+  // Whether all of a new order with a price would trade now. Requires kRulesOfEquity.
+  [[nodiscard]] bool WouldBeFilled(std::uint32_t order);
+
   // ---- contract_triggers.cc ----
 
   // The order's trigger was reached: it ends, and a new order without a trigger takes its place.
@@ -71,6 +84,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
 
   void CancelOrders(const Scope& scope) override;
   void Trade(const ForcedOrder& order, ForcedTrades& trades) override;
+  void CallMargin(const Scope& scope) override;
   void Report(const HoldingReport& report) override;
 
   // ---- saved_contracts.cc ----
@@ -148,6 +162,20 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   void ReportHolding(std::uint32_t account, std::uint32_t symbol, HoldingSide side,
                      const Change& change) const;
 
+  struct Match {
+    std::uint32_t taker;  // orders
+    std::uint32_t maker;
+    std::int64_t lots;
+  };
+  // Both trials may be the same one.
+  [[nodiscard]] Ruined TryMatch(const Match& match, FillTrial& of_maker, FillTrial& of_taker) const;
+  // What WouldBeFilled has done to an account. It is no part of the state.
+  struct Trial {
+    std::uint64_t number;  // of the call
+    FillTrial copy;
+  };
+  FillTrial& TrialOf(const Order& order);
+
   // `is_behind`: the looks of the second before are not finished.
   void PassSecond(std::uint32_t symbol, bool is_behind);
   [[nodiscard]] ContractBook BookOf(const Symbol& symbol, const ContractPrices& prices) const;
@@ -162,7 +190,9 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   Contract* contracts_;    // by symbol
   ContractOrder* orders_;  // by the slot of the order
   std::uint32_t*
-      reducing_;  // by account and symbol: how many open orders may only reduce a holding
+      reducing_;   // by account and symbol: how many open orders may only reduce a holding
+  Trial* trials_;  // by account and symbol
+  std::uint64_t last_trial_ = 0;
   std::uint32_t asset_ = 0;             // slot; 0: there is no contract yet
   ForcedTrades* forced_ = nullptr;      // of the forced order that trades now
   std::array<std::int64_t, 2> fees_{};  // of the match that is being reported: maker, taker

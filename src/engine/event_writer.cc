@@ -2,6 +2,7 @@
 
 #include <cstring>
 
+#include "engine/perpetual/futures_state.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/AssetDefinition.h"
@@ -17,6 +18,7 @@
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
@@ -192,6 +194,14 @@ std::size_t EventWriter::PutTerms(char* to, const Symbol& symbol, const Order& o
     terms.is_forced = holding.is_forced ? 1 : 0;
     terms.profit = holding.profit;
     terms.other_order_id = holding.other_id;
+    const std::uint32_t stake =
+        futures_ == nullptr ? 0 : futures_->FindStake(order.account, order.symbol);
+    if (stake != 0) {
+      for (const Holding& one : futures_->StakeAt(stake).holdings) {
+        terms.open_buys += one.open_buys;
+        terms.open_sells += one.open_sells;
+      }
+    }
   }
   *to = static_cast<char>(terms.Bytes());
   std::memcpy(to + 1, &terms, terms.Bytes());
@@ -532,6 +542,23 @@ void EventWriter::WriteHoldingUpdate(std::uint64_t account, const Symbol* symbol
       .side(static_cast<sbe::HoldingSide::Value>(info.side))
       .isIsolated(info.is_isolated ? 1 : 0)
       .isHedged(info.is_hedged ? 1 : 0);
+  Commit(event);
+}
+
+void EventWriter::WriteMarginCall(std::uint64_t account, const Symbol& symbol,
+                                  const Holding& holding, const CalledHolding& info) {
+  auto event = Begin<sbe::MarginCall>(account, symbol.record.id, symbol.record.sequence);
+  FillReply(event, 0, false);
+  event.wallet(info.wallet)
+      .quantity(holding.lots)
+      .isolatedMargin(holding.isolated)
+      .mark(info.mark)
+      .profit(info.profit)
+      .maintenanceMargin(info.maintenance)
+      .side(static_cast<sbe::HoldingSide::Value>(info.side))
+      .isIsolated(info.is_isolated ? 1 : 0)
+      .reserved16(0)
+      .reserved32(0);
   Commit(event);
 }
 

@@ -73,6 +73,8 @@ struct OrderOwner {
 
 // ---- of perpetual contracts: the fields of the events with these names ----
 
+class FuturesState;
+
 struct ContractInfo {
   std::uint64_t fund;  // account id
   const FundingTerms& funding;
@@ -112,6 +114,15 @@ struct HoldingInfo {
   bool is_isolated;
   bool is_hedged;
   bool is_answer;  // to the current command
+};
+
+struct CalledHolding {
+  std::int64_t wallet;
+  std::int64_t mark;
+  std::int64_t profit;
+  std::int64_t maintenance;
+  HoldingSide side;
+  bool is_isolated;
 };
 
 struct WalletInfo {
@@ -193,7 +204,12 @@ class EventWriter {
   }
 
   // By the slot of the order. Must be called before an order of a contract is reported.
-  void SetContractOrders(const ContractOrder* orders) { contract_orders_ = orders; }
+  void SetContractOrders(const ContractOrder* orders) {
+    contract_orders_ = orders;
+    futures_ = nullptr;
+  }
+  // From now on, such reports name the notional of the account's open orders.
+  void ReportOpenNotional(const FuturesState& futures) { futures_ = &futures; }
   void WriteExecution(const Symbol& symbol, const Order& order, const OrderOwner& owner,
                       const OrderReport& report);
   // Of the report that was written last; 0 changes nothing.
@@ -231,6 +247,8 @@ class EventWriter {
   // `symbol`: null if the change concerns none.
   void WriteHoldingUpdate(std::uint64_t account, const Symbol* symbol, const Holding& holding,
                           const HoldingInfo& info);
+  void WriteMarginCall(std::uint64_t account, const Symbol& symbol, const Holding& holding,
+                       const CalledHolding& info);
   void WriteFuturesWalletRow(std::uint64_t account, const WalletInfo& info);
   void WriteHoldingRow(std::uint64_t account, const Symbol& symbol, const Holding& holding,
                        const HoldingAtMark& info);
@@ -269,6 +287,7 @@ class EventWriter {
   const TrailIndex* trails_;
   const OrderLists* lists_;
   const ContractOrder* contract_orders_ = nullptr;
+  const FuturesState* futures_ = nullptr;
   const CommandContext* context_ = nullptr;  // the caller's; valid until the command ends
   const CommandContext* answered_ = nullptr;
   // As in the EventHeader.

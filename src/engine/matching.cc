@@ -109,7 +109,17 @@ void MatchingEngine::Impl::Match(Taker& taker) {
       }
       continue;
     }
-    Fill(taker, maker, std::min(wanted, book_.orders[maker].leaves_lots), best.price_ticks);
+    const std::int64_t lots = std::min(wanted, book_.orders[maker].leaves_lots);
+    if (taker.symbol->is_contract) [[unlikely]] {
+      const Contracts::Ruined ruined = contracts_->CheckMatch(taker, maker, lots);
+      if (ruined == Contracts::Ruined::kTaker) {
+        return;
+      }
+      if (ruined == Contracts::Ruined::kMaker) {
+        continue;
+      }
+    }
+    Fill(taker, maker, lots, best.price_ticks);
   }
   FinishTaker(taker);
 }

@@ -45,6 +45,10 @@ struct EngineLimits {
   // How many orders whose triggers were reached one entry may start. Only tests set it, because all
   // replicas must agree.
   std::uint32_t starts_in_entry = 64;
+  // The same for steps of liquidations, and for the holdings or orders of a contract that funding and
+  // delisting visit. Other commands are answered between the entries.
+  std::uint32_t steps_in_entry = 64;
+  std::uint32_t holdings_in_entry = 1'000;
 
   static EngineLimits
   ForTests();  // small pools, so that one test can have a thousand engines; all rules numbers

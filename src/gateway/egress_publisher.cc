@@ -18,6 +18,7 @@
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/PricePosted.h"
@@ -39,7 +40,8 @@ namespace {
 // lists and holdings have no number: what they say follows from other events, or from a query.
 bool IsForAccount(std::uint16_t template_id, std::uint64_t private_sequence) {
   return private_sequence != 0 || template_id == sbe::OrderListReport::sbeTemplateId() ||
-         template_id == sbe::HoldingUpdate::sbeTemplateId();
+         template_id == sbe::HoldingUpdate::sbeTemplateId() ||
+         template_id == sbe::MarginCall::sbeTemplateId();
 }
 
 }  // namespace
@@ -116,6 +118,7 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
     case sbe::ContractDefinition::sbeTemplateId():
     case sbe::PricePosted::sbeTemplateId():
     case sbe::HoldingUpdate::sbeTemplateId():
+    case sbe::MarginCall::sbeTemplateId():
     case sbe::HoldingRow::sbeTemplateId():
     case sbe::FuturesWalletRow::sbeTemplateId():
     case sbe::RulesActivated::sbeTemplateId():

@@ -7,6 +7,7 @@
 #include "base/time_units.h"
 #include "engine/pool_sizes.h"
 #include "lockstep_sbe/RejectReason.h"
+#include "protocol/last_values.h"
 
 namespace lockstep {
 namespace {
@@ -61,8 +62,8 @@ void AddMarketMetrics(Metrics& metrics, const EventsRouter& router) {
       return static_cast<double>(counts.Of(kind));
     });
   }
-  for (std::size_t reason = sbe::RejectReason::UNKNOWN_ACCOUNT;
-       reason <= sbe::RejectReason::OLD_PRICE; ++reason) {
+  for (std::size_t reason = sbe::RejectReason::UNKNOWN_ACCOUNT; reason <= kLastRejectReason;
+       ++reason) {
     const auto value = static_cast<sbe::RejectReason::Value>(reason);
     metrics.AddCounter("lockstep_rejects_total", "Commands that the engine rejected, by reason",
                        {{"reason", LowerCase(sbe::RejectReason::c_str(value))}}, [&counts, reason] {

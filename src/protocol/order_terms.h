@@ -83,16 +83,21 @@ struct OrderTerms {
   std::int64_t profit = 0;  // what the reported trade has realised. Not in commands
   // Of an order with a trigger: the order that it has become. Of that one: the first. Not in commands
   std::uint64_t other_order_id = 0;
+  // The notional of the account's orders in the book of this contract that may open a holding. An
+  // order that is coming in does not count yet. Not in commands
+  std::int64_t open_buys = 0;
+  std::int64_t open_sells = 0;
 
   // How many bytes a report needs for them, and how many a command.
   [[nodiscard]] std::uint8_t Bytes() const {
-    return other_order_id != 0     ? 80
-           : in_contract != 0      ? 72
-           : peg != 0              ? 56
-           : display_quantity != 0 ? 48
-           : list_id != 0          ? 40
-           : trailing_delta != 0   ? 32
-                                   : 16;
+    return (open_buys | open_sells) != 0 ? 96
+           : other_order_id != 0         ? 80
+           : in_contract != 0            ? 72
+           : peg != 0                    ? 56
+           : display_quantity != 0       ? 48
+           : list_id != 0                ? 40
+           : trailing_delta != 0         ? 32
+                                         : 16;
   }
   [[nodiscard]] std::uint8_t BytesInCommand() const {
     return (holding_side | reduce_only | on_mark) != 0 ? 64
@@ -101,7 +106,7 @@ struct OrderTerms {
                                                        : 8;
   }
 };
-static_assert(sizeof(OrderTerms) == 80);
+static_assert(sizeof(OrderTerms) == 96);
 
 // The terms behind `data_fields` others. Requires a message with the shape of its template.
 inline OrderTerms TermsOf(std::span<const std::byte> message, int data_fields) {

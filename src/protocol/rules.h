@@ -22,6 +22,7 @@
 // | 6 | limits for what one account may have open on a symbol |
 // | 6 | pegged orders, and MARKET orders that wait for another one of their list |
 // | 6 | perpetual contracts |
+// | 7 | in contracts: no trade leaves equity below 0; margin calls; reports name the notional of open orders |
 #pragma once
 
 #include <cstdint>
@@ -29,6 +30,6 @@
 namespace lockstep {
 
 // The highest number in the table above: the rules that this program knows.
-inline constexpr std::uint32_t kNewestRules = 6;
+inline constexpr std::uint32_t kNewestRules = 7;
 
 }  // namespace lockstep

@@ -20,6 +20,7 @@
 #include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/LeadershipTerm.h"
+#include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/OrderListReport.h"
@@ -37,6 +38,7 @@
 #include "lockstep_sbe/TransferRow.h"
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
+#include "protocol/last_values.h"
 
 namespace lockstep::text {
 namespace {
@@ -61,7 +63,7 @@ constexpr EnumName kTimeInForceName = NameOf<sbe::TimeInForce, sbe::TimeInForce:
 constexpr EnumName kStpName = NameOf<sbe::SelfTradePrevention, sbe::SelfTradePrevention::TRANSFER>;
 constexpr EnumName kStatusName = NameOf<sbe::OrderStatus, sbe::OrderStatus::PENDING_NEW>;
 constexpr EnumName kExecName = NameOf<sbe::ExecType, sbe::ExecType::STATUS>;
-constexpr EnumName kEndName = NameOf<sbe::EndReason, sbe::EndReason::DELISTED>;
+constexpr EnumName kEndName = NameOf<sbe::EndReason, kLastEndReason>;
 constexpr EnumName kLiquidityName = NameOf<sbe::Liquidity, sbe::Liquidity::TAKER>;
 constexpr EnumName kActionName = NameOf<sbe::BookAction, sbe::BookAction::MOVE>;
 constexpr EnumName kTradingName = NameOf<sbe::TradingStatus, sbe::TradingStatus::AUCTION>;
@@ -69,7 +71,7 @@ constexpr EnumName kAccountName = NameOf<sbe::AccountStatus, sbe::AccountStatus:
 constexpr EnumName kTermName = NameOf<sbe::AccountTerm, sbe::AccountTerm::TRADE_GROUP>;
 constexpr EnumName kModeName =
     NameOf<sbe::CancelReplaceMode, sbe::CancelReplaceMode::ALLOW_FAILURE>;
-constexpr EnumName kReasonName = NameOf<sbe::RejectReason, sbe::RejectReason::OLD_PRICE>;
+constexpr EnumName kReasonName = NameOf<sbe::RejectReason, kLastRejectReason>;
 constexpr EnumName kContingencyName = NameOf<sbe::ContingencyType, sbe::ContingencyType::OTO>;
 constexpr EnumName kListStatusName = NameOf<sbe::OrderListStatus, sbe::OrderListStatus::ALL_DONE>;
 constexpr EnumName kRoleName = NameOf<sbe::SymbolRole, sbe::SymbolRole::LEAVING>;
@@ -601,6 +603,18 @@ constexpr Field kHoldingUpdate[] = {
     {"is_isolated", AT(HoldingUpdate, isIsolated), kUint8},
     {"is_hedged", AT(HoldingUpdate, isHedged), kUint8},
 };
+constexpr Field kMarginCall[] = {
+    kOfAccount,
+    kOfSymbol,
+    {"side", AT(MarginCall, side), kUint8, kHoldingSideName, true},
+    {"wallet", AT(MarginCall, wallet), kInt64},
+    {"qty", AT(MarginCall, quantity), kInt64},
+    {"isolated", AT(MarginCall, isolatedMargin), kInt64},
+    {"mark", AT(MarginCall, mark), kInt64},
+    {"profit", AT(MarginCall, profit), kInt64},
+    {"maintenance", AT(MarginCall, maintenanceMargin), kInt64},
+    {"is_isolated", AT(MarginCall, isIsolated), kUint8},
+};
 constexpr Field kHoldingRow[] = {
     kOfAccount,
     kOfSymbol,
@@ -811,6 +825,7 @@ constexpr MessageText kMessages[] = {
     Message<sbe::MarkPrice>("mark_price", kEventHeader, kMarkPrice),
     Message<sbe::PricePosted>("price_posted", kReplyHeader, kPricePosted),
     Message<sbe::HoldingUpdate>("holding", kReplyHeader, kHoldingUpdate),
+    Message<sbe::MarginCall>("margin_call", kReplyHeader, kMarginCall),
     Message<sbe::HoldingRow>("holding_row", kReplyHeader, kHoldingRow),
     Message<sbe::FuturesWalletRow>("futures_wallet_row", kReplyHeader, kFuturesWalletRow),
     Message<sbe::RulesActivated>("rules", kReplyHeader, kRulesActivated),

@@ -36,9 +36,9 @@ class ContractMarket {
   // With an index that lives. Accounts have the ids 1 to `accounts`, each with `money` in its futures
   // wallet.
   explicit ContractMarket(std::uint64_t accounts, std::int64_t money = 100'000 * kUsdt,
-                          std::int64_t price = 60'000 * kUsdt)
+                          std::int64_t price = 60'000 * kUsdt, std::uint32_t rules = kNewestRules)
       : engine(LimitsFor(accounts), sink) {
-    Send(Bytes(ActivateRules{.rules = 6, .known_by_all = 6}));
+    Send(Bytes(ActivateRules{.rules = rules, .known_by_all = rules}));
     Apply({Bytes(CreateAsset{.asset = 1, .name = "BTC", .scale = 8}),
            Bytes(CreateAsset{.asset = 2, .name = "USDT", .scale = 8}),
            Bytes(CreateSymbol{.symbol = kPerpetual,

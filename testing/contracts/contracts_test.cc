@@ -4,6 +4,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <vector>
 
@@ -11,6 +13,7 @@
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/Reject.h"
 #include "testing/contracts/contract_market.h"
@@ -179,6 +182,170 @@ TEST(ContractsTest, ADelistedContractClosesAllHoldings) {
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(2, kBuy, 60'000, 500)))), RejectReason::MARKET_CLOSED);
   ExpectHealthy(market);
 }
+
+// ---- no trade leaves equity below 0 ----
+
+sbe::EndReason::Value EndOf(const Events& events, std::uint64_t account) {
+  sbe::EndReason::Value reason = sbe::EndReason::NONE;
+  for (const std::vector<std::byte>& event : events) {
+    if (ReadMessageHeader(event).template_id == sbe::ExecutionReport::sbeTemplateId() &&
+        Decode<sbe::ExecutionReport>(event).header().account() == account) {
+      reason = Decode<sbe::ExecutionReport>(event).endReason();
+    }
+  }
+  return reason;
+}
+
+NewOrder Reducing(NewOrder order) {
+  order.reduce_only = true;
+  return order;
+}
+
+// Account 2 has bought 0.3 BTC from account 1 with 991 USDT, and both close at 1 USDT.
+Events CloseForNothing(ContractMarket& market, std::uint64_t maker) {
+  market.Send(Bytes(Order(1, kSell, 60'000, 300)));
+  market.Send(Bytes(Order(2, kBuy, 60'000, 300)));
+  const NewOrder sale = Reducing(Order(2, kSell, 1, 300));
+  const NewOrder purchase = Reducing(Order(1, kBuy, 1, 300));
+  market.Send(Bytes(maker == 2 ? sale : purchase));
+  return market.Send(Bytes(maker == 2 ? purchase : sale));
+}
+
+TEST(ContractsTest, TwoAccountsCannotMakeMoneyByClosingFarFromTheMark) {
+  for (const std::uint64_t maker : {1U, 2U}) {
+    ContractMarket market(2, 1'000 * kUsdt);
+    EXPECT_EQ(EndOf(CloseForNothing(market, maker), 2), sbe::EndReason::NO_EQUITY);
+    EXPECT_EQ(WalletOf(market, 2), 991 * kUsdt);
+    EXPECT_EQ(WalletOf(market, 1), 99'640'000'000);
+    ExpectHealthy(market);
+  }
+}
+
+TEST(ContractsTest, ALogWithRules6IsReplayedAsItWasWritten) {
+  ContractMarket market(2, 1'000 * kUsdt, 60'000 * kUsdt, 6);
+  CloseForNothing(market, 1);
+  EXPECT_EQ(WalletOf(market, 2), -1'700'870'015'000);
+}
+
+TEST(ContractsTest, AnIsolatedHoldingCannotOpenWithMoreLossThanItsMargin) {
+  ContractMarket market(2);
+  market.Send(Bytes(ChangeHolding{.account = 2, .change = testing::kMarginType, .value = 1}));
+  market.Send(Bytes(ChangeHolding{.account = 2, .change = testing::kLeverage, .value = 100}));
+  // The wallet could pay the loss of 2,400 USDT, but only 624 become margin. The fund would pay the rest.
+  market.Send(Bytes(Order(1, kSell, 62'400, 1'000)));
+  EXPECT_EQ(EndOf(market.Send(Bytes(Order(2, kBuy, 62'400, 1'000))), 2), sbe::EndReason::NO_EQUITY);
+  EXPECT_EQ(WalletOf(market, 2), 100'000 * kUsdt);
+}
+
+TEST(ContractsTest, FillOrKillDoesNotCountOrdersThatItsOwnTradesCancel) {
+  ContractMarket market(3);
+  market.Send(Bytes(Order(1, kSell, 60'000, 500)));
+  market.Send(Bytes(Order(2, kBuy, 60'000, 500)));
+  market.Send(Bytes(Reducing(Order(2, kSell, 60'001, 500))));
+  market.Send(Bytes(Reducing(Order(2, kSell, 60'002, 500))));
+  NewOrder all = Order(3, kBuy, 60'002, 1'000);
+  all.time_in_force = testing::kFok;
+  EXPECT_EQ(EndOf(market.Send(Bytes(all)), 3), sbe::EndReason::FILL_OR_KILL);
+  std::vector<std::byte> row;
+  EXPECT_EQ(HoldingOf(market, 2, row).quantity(), 500);
+}
+
+// ---- margin calls ----
+
+std::ptrdiff_t CallsIn(const Events& events) {
+  return std::ranges::count_if(events, [](const std::vector<std::byte>& event) {
+    return ReadMessageHeader(event).template_id == sbe::MarginCall::sbeTemplateId();
+  });
+}
+
+TEST(ContractsTest, MarginIsCalledOnceUntilTheHoldingHasRecovered) {
+  ContractMarket market(2, 10'000 * kUsdt);
+  market.Send(Bytes(Order(1, kSell, 60'000, 1'000)));
+  market.Send(Bytes(Order(2, kBuy, 60'000, 1'000)));
+  // With this book the mark is the index.
+  market.Send(Bytes(Order(1, kBuy, 1, 1)));
+  // 9,970 USDT and 1 BTC: the equity is 5/4 of the margin of 0.5 % at 50,344.65.
+  EXPECT_EQ(CallsIn(market.PassSecond(50'345 * kUsdt)), 0);
+  const std::vector<std::byte> call = LastOf<sbe::MarginCall>(market.PassSecond(50'344 * kUsdt));
+  EXPECT_EQ(Decode<sbe::MarginCall>(call).header().account(), 2U);
+  EXPECT_EQ(Decode<sbe::MarginCall>(call).profit(), -9'656 * kUsdt);
+  EXPECT_EQ(Decode<sbe::MarginCall>(call).maintenanceMargin(), 25'172'000'000);
+  for (const std::int64_t usdt : {50'300, 50'400, 50'300, 51'000}) {
+    EXPECT_EQ(CallsIn(market.PassSecond(usdt * kUsdt)), 0) << usdt;
+  }
+  EXPECT_EQ(CallsIn(market.PassSecond(50'300 * kUsdt)), 1);
+}
+
+// ---- states that are rare ----
+
+TEST(ContractsTest, AnotherMarginTypeEndsTheLiquidationOfAHoldingThatIsGone) {
+  ContractMarket market(2);
+  const auto set = [&](std::uint8_t change, std::int64_t value) {
+    return ReasonOf(
+        market.Send(Bytes(ChangeHolding{.account = 2, .change = change, .value = value})));
+  };
+  set(testing::kMarginType, 1);
+  set(testing::kLeverage, 100);
+  market.Send(Bytes(Order(1, kSell, 60'000, 100)));
+  market.Send(Bytes(Order(2, kBuy, 60'000, 100)));
+  market.PassSecond(58'000 * kUsdt);  // the fund takes it over
+  EXPECT_EQ(set(testing::kMarginType, 0), RejectReason::NONE);
+  EXPECT_EQ(set(testing::kMarginType, 1), RejectReason::NONE);
+  market.PassSecond(58'000 * kUsdt);
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(2, kBuy, 58'000, 1)))), RejectReason::NONE);
+}
+
+TEST(ContractsTest, AClosingThatTakesSecondsHasOneMark) {
+  constexpr std::uint64_t kSellers = 2'500;
+  ContractMarket market(kSellers + 1);
+  market.Send(Bytes(Order(1, kBuy, 60'000, kSellers)));
+  for (std::uint64_t account = 2; account <= kSellers + 1; ++account) {
+    market.Send(Bytes(Order(account, kSell, 60'000, 1)));
+  }
+  market.Send(Bytes(testing::DelistContract{.symbol = kPerpetual}));
+  const std::int64_t closes_ns = market.now_ns + 1'800 * kNsPerSecond;
+  while (market.now_ns + kNsPerSecond < closes_ns) {
+    market.PassSecond(60'000 * kUsdt);
+  }
+  // One entry in each second, and so 1,000 holdings. The index would move the mean.
+  market.Post(30'000 * kUsdt);
+  for (int second = 0; second < 4; ++second) {
+    market.now_ns += kNsPerSecond;
+    market.Send(Bytes(testing::Tick{}));
+  }
+  EXPECT_EQ(WalletOf(market, 2), WalletOf(market, kSellers + 1));
+  ExpectHealthy(market);
+}
+
+TEST(ContractsTest, ARefusedContractLeavesNothingThatASnapshotLacks) {
+  testing::RecordingSink sink;
+  MatchingEngine engine(EngineLimits::ForTests(), sink);
+  std::int64_t position = 0;
+  for (const testing::Command& command :
+       {Bytes(testing::ActivateRules{.rules = 7, .known_by_all = 7}),
+        Bytes(testing::CreateAccount{}), Bytes(testing::SetContract{})}) {
+    engine.Apply(++position, 1, testing::Entry({&command, 1}));
+  }
+  static_cast<void>(sink.Take());
+  const testing::Command mode = Bytes(ChangeHolding{.change = testing::kPositionMode, .value = 1});
+  engine.Apply(++position, 1, testing::Entry({&mode, 1}));
+  EXPECT_EQ(ReasonOf(sink.Take()), RejectReason::UNKNOWN_SYMBOL);
+}
+
+TEST(ContractsTest, AnAskBeyondAllAmountsDoesNotMoveThePremium) {
+  ContractMarket market(2);
+  market.Send(Bytes(Order(1, kSell, 60'000, 1)));
+  market.Send(Bytes(Order(2, kBuy, 60'000, 1)));
+  // In 1e-8, this price is 10^19.
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(Reducing(Order(2, kSell, 100'000'000'000, 1))))),
+            RejectReason::NONE);
+  for (int second = 0; second < 5; ++second) {
+    const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(market.PassSecond(60'000 * kUsdt));
+    EXPECT_EQ(Decode<sbe::MarkPrice>(mark).premium(), 0);
+  }
+}
+
+// ---- triggers ----
 
 NewOrder Stop(std::uint64_t account, std::uint8_t side, std::int64_t usdt, std::int64_t lots) {
   NewOrder order = Order(account, side, 0, lots);

@@ -14,6 +14,7 @@
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/PricePosted.h"
@@ -168,6 +169,13 @@ std::vector<SampleMessage> SampleEvents() {
     m.allIsolated(0).amount(-600'000'000).funding(0).closedQuantity(0).closedNotional(0).tradeId(7);
     m.leverage(20).change(sbe::HoldingChange::TRADE).side(sbe::HoldingSide::BOTH);
     m.isIsolated(0).isHedged(0);
+  }));
+  samples.push_back(Make<sbe::MarginCall>("MarginCall", [](sbe::MarginCall& m) {
+    FillEventHeader(m.header());
+    FillReplyHeader(m.reply());
+    m.wallet(99'985'000'000).quantity(-500).isolatedMargin(0).mark(6'170'000'000'000);
+    m.profit(-85'000'000'000).maintenanceMargin(12'340'000'000).side(sbe::HoldingSide::BOTH);
+    m.isIsolated(0).reserved16(0).reserved32(0);
   }));
   samples.push_back(Make<sbe::HoldingRow>("HoldingRow", [](sbe::HoldingRow& m) {
     FillEventHeader(m.header());

@@ -107,6 +107,8 @@ class Player {
         {"requests", &limits_.max_requests},
         {"sources", &limits_.max_sources},
         {"account_symbols", &limits_.max_account_symbols},
+        {"steps_in_entry", &limits_.steps_in_entry},
+        {"holdings_in_entry", &limits_.holdings_in_entry},
     };
     for (std::size_t at = 0; at < argument.size();) {
       const std::size_t end = std::min(argument.find(' ', at), argument.size());

@@ -66,6 +66,7 @@ class FuturesMarket final : public FuturesHost {
     }
   }
 
+  void CallMargin(const Scope& scope) override { called.push_back(scope); }
   void Report(const HoldingReport& report) override { reports.push_back(report); }
 
   // Makes the state empty, as before a snapshot is loaded.
@@ -88,6 +89,7 @@ class FuturesMarket final : public FuturesHost {
   std::map<std::uint32_t, std::vector<RestingOrder>> books;
   std::vector<FuturesOrder> opening;
   std::vector<HoldingReport> reports;
+  std::vector<Scope> called;
 };
 
 // Terms like those of the worked examples: prices in 0.01 USDT, quantities in 0.001.

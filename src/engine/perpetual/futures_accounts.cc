@@ -101,7 +101,7 @@ FuturesRefusal SetMarginType(FuturesState& state, std::uint32_t account, std::ui
     return FuturesRefusal::kTooManyHoldings;
   }
   const std::uint32_t slot = state.OpenStake(account, contract);
-  state.ForgetAlarms(slot);
+  state.ForgetScopes(slot);
   state.StakeAt(slot).is_isolated = is_isolated;
   FreeIfEmpty(state, slot);
   return FuturesRefusal::kNone;

@@ -11,15 +11,23 @@
 #include "engine/perpetual/futures_state.h"
 #include "engine/perpetual/futures_terms.h"
 #include "engine/perpetual/price_heaps.h"
+#include "engine/perpetual/rounding.h"
 
 namespace lockstep {
 namespace {
 
-// Values and margins are cut to whole units, which may hide so much of a loss for each holding.
-constexpr std::int64_t kRoundingPerHolding = 4;
+constexpr std::int64_t kWhole = 4;  // quarters
+constexpr std::int64_t kCalledAt = 5;
+constexpr std::int64_t kRecoveryParts = 100;  // of the mark
 
-std::int64_t SlackOf(const ScopeHealth& health) {
-  return health.equity - health.maintenance - kRoundingPerHolding * health.holdings;
+// How many quarters of the maintenance margin the equity must stay above.
+std::int64_t QuartersOf(Watch watch) { return watch == Watch::kMarginCall ? kCalledAt : kWhole; }
+
+// Values and margins are cut to whole units, which may hide a unit for each quarter and holding.
+Int128 SlackOf(const ScopeHealth& health, Watch watch) {
+  const Int128 quarters = QuartersOf(watch);
+  return health.equity - DivideUp(quarters * health.maintenance, kWhole) -
+         quarters * health.holdings;
 }
 
 // Calls visit(holding) for each place that may have alarms: an isolated holding, or the first
@@ -43,8 +51,13 @@ void ForEachPlace(const FuturesState& state, const Scope& scope, Visit&& visit) 
 
 }  // namespace
 
+bool NeedsMarginCall(const ScopeHealth& health) {
+  return health.holdings != 0 &&
+         kWhole * Int128{health.equity} <= kCalledAt * Int128{health.maintenance};
+}
+
 Alarms AlarmsOf(const FuturesState& state, const Scope& scope, const ScopeHealth& health,
-                std::uint32_t holding) {
+                std::uint32_t holding, Watch watch) {
   const Stake& stake = state.StakeOf(holding);
   const FuturesContract& contract = state.Contract(stake.contract);
   const FuturesTerms& terms = contract.terms;
@@ -59,17 +72,25 @@ Alarms AlarmsOf(const FuturesState& state, const Scope& scope, const ScopeHealth
       own_margin += terms.Maintenance(terms.Value(lots, contract.mark));
     }
   }
-  const Int128 share = SlackOf(health) * own_margin / std::max<std::int64_t>(1, health.maintenance);
+  const Int128 share =
+      SlackOf(health, watch) * own_margin / std::max<std::int64_t>(1, health.maintenance);
   Alarms alarms;
   if (net > 0) {
     alarms.low = static_cast<std::int64_t>(
         std::max<Int128>(Alarms::kNoLow, contract.mark - share * terms.LotsPerUnit() / net));
   }
   // What a higher mark costs: the loss of short holdings, and more maintenance margin for all.
-  const Int128 rise = gross * terms.HighestRatePpm() - net * limits::kPpm;
+  const Int128 rise =
+      gross * terms.HighestRatePpm() * QuartersOf(watch) - net * limits::kPpm * kWhole;
   if (rise > 0) {
     alarms.high = static_cast<std::int64_t>(std::min<Int128>(
-        Alarms::kNoHigh, contract.mark + share * terms.LotsPerUnit() * limits::kPpm / rise));
+        Alarms::kNoHigh,
+        contract.mark + share * terms.LotsPerUnit() * limits::kPpm * kWhole / rise));
+  }
+  if (watch == Watch::kRecovery && gross != 0) {
+    const std::int64_t step = contract.mark / kRecoveryParts;
+    alarms.low = std::max(alarms.low, contract.mark - step);
+    alarms.high = std::min(alarms.high, contract.mark + step);
   }
   return alarms;
 }
@@ -88,12 +109,13 @@ void PlaceAlarms(FuturesState& state, std::uint32_t holding, const Alarms& alarm
   }
 }
 
-bool SetAlarms(FuturesState& state, const Scope& scope, const ScopeHealth& health) {
-  bool is_watched = health.holdings == 0 || SlackOf(health) > 0;
+bool SetAlarms(FuturesState& state, const Scope& scope, const ScopeHealth& health, Watch watch) {
+  bool is_watched = health.holdings == 0 || SlackOf(health, watch) > 0;
   ForEachPlace(state, scope, [&](std::uint32_t place) {
     const std::uint32_t contract = state.StakeOf(place).contract;
-    const Alarms alarms =
-        is_watched && health.holdings != 0 ? AlarmsOf(state, scope, health, place) : Alarms{};
+    const Alarms alarms = is_watched && health.holdings != 0
+                              ? AlarmsOf(state, scope, health, place, watch)
+                              : Alarms{};
     const std::int64_t mark = state.Contract(contract).mark;
     is_watched = is_watched && alarms.low < mark && alarms.high > mark;
     PlaceAlarms(state, place, alarms);

@@ -20,14 +20,24 @@ struct Alarms {
   std::int64_t high = kNoHigh;
 };
 
+// What the alarms of a scope wait for.
+enum class Watch : std::uint8_t {
+  kLiquidation,
+  kMarginCall,  // equity at 5/4 of the maintenance margin
+  kRecovery,    // liquidation, or a mark that has moved by 1 %: the margin call may be over then
+};
+
+// Whether the equity is not above 5/4 of the maintenance margin.
+[[nodiscard]] bool NeedsMarginCall(const ScopeHealth& health);
+
 // Those of the contract of one of the scope's holdings. Requires a scope that is healthy.
 [[nodiscard]] Alarms AlarmsOf(const FuturesState& state, const Scope& scope,
-                              const ScopeHealth& health, std::uint32_t holding);
+                              const ScopeHealth& health, std::uint32_t holding, Watch watch);
 
-// Replaces the alarms of the scope. False: the scope is too close to its liquidation for alarms, and
+// Replaces the alarms of the scope. False: the scope is too close to what is watched for alarms, and
 // has none now. It must be looked at each second.
 // Cost: O(log n) for each of its holdings.
-bool SetAlarms(FuturesState& state, const Scope& scope, const ScopeHealth& health);
+bool SetAlarms(FuturesState& state, const Scope& scope, const ScopeHealth& health, Watch watch);
 // Sets those of one holding, as SetAlarms does.
 void PlaceAlarms(FuturesState& state, std::uint32_t holding, const Alarms& alarms);
 void RemoveAlarms(FuturesState& state, const Scope& scope);

@@ -54,6 +54,8 @@ class FuturesHost {
   virtual void CancelOrders(const Scope& scope) = 0;
   // Matches the order with the book, the best price first, and calls trades.Book for each match.
   virtual void Trade(const ForcedOrder& order, ForcedTrades& trades) = 0;
+  // The scope's equity has fallen to 5/4 of its maintenance margin.
+  virtual void CallMargin(const Scope& scope) = 0;
   // Something has changed that the owner of the account must learn. Reduce-only orders that are now
   // larger than the holding must go.
   virtual void Report(const HoldingReport& report) = 0;

@@ -12,17 +12,11 @@
 namespace lockstep {
 namespace {
 
-void SetLiquidated(FuturesState& state, const Scope& scope, std::uint32_t holding, bool is_so) {
-  if (scope.contract == 0) {
-    state.Account(scope.account).is_liquidated = is_so;
-  } else {
-    state.StakeAt(holding / 2).is_liquidated[holding % 2] = is_so;
-  }
-}
+constexpr std::uint32_t kLooksForStep = 4;
 
-bool IsLiquidated(const FuturesState& state, const Scope& scope, std::uint32_t holding) {
-  return scope.contract == 0 ? state.Account(scope.account).is_liquidated
-                             : state.StakeOf(holding).is_liquidated[holding % 2];
+Standing& StandingOf(FuturesState& state, const Scope& scope, std::uint32_t holding) {
+  return scope.contract == 0 ? state.Account(scope.account).standing
+                             : state.StakeAt(holding / 2).standings[holding % 2];
 }
 
 bool HasStaleIndex(const FuturesState& state, const Scope& scope) {
@@ -44,7 +38,7 @@ void FreeEmptyStakes(FuturesState& state, std::uint32_t account) {
 }
 
 // True: the scope had to be liquidated.
-bool Look(FuturesState& state, FuturesHost& host, const Scope& scope) {
+bool Look(FuturesState& state, FuturesHost& host, const Scope& scope, bool calls_margin) {
   const std::uint32_t holding =
       scope.contract == 0 ? 0 : state.FindHolding(scope.account, scope.contract, scope.side);
   const std::uint32_t number = state.NumberOf(scope, holding);
@@ -55,19 +49,27 @@ bool Look(FuturesState& state, FuturesHost& host, const Scope& scope) {
     return false;
   }
   const ScopeHealth health = HealthOf(state, scope);
+  Standing& standing = StandingOf(state, scope, holding);
   if (health.IsHealthy()) {
-    SetLiquidated(state, scope, holding, false);
+    const bool is_low = calls_margin && NeedsMarginCall(health);
+    if (is_low && standing != Standing::kCalled) {
+      host.CallMargin(scope);
+    }
+    standing = is_low ? Standing::kCalled : Standing::kHealthy;
     if (scope.contract == 0) {
       FreeEmptyStakes(state, scope.account);
     }
-    if (!SetAlarms(state, scope, health)) {
+    const Watch watch = is_low         ? Watch::kRecovery
+                        : calls_margin ? Watch::kMarginCall
+                                       : Watch::kLiquidation;
+    if (!SetAlarms(state, scope, health, watch)) {
       state.looks.Add(number);
     }
     return false;
   }
   RemoveAlarms(state, scope);
-  if (!IsLiquidated(state, scope, holding)) {
-    SetLiquidated(state, scope, holding, true);
+  if (standing != Standing::kLiquidated) {
+    standing = Standing::kLiquidated;
     host.CancelOrders(scope);
   }
   LiquidateScope(state, host, scope);
@@ -98,14 +100,15 @@ void BeginLook(FuturesState& state) {
   state.next_alarms = 1;
 }
 
-bool LookAtScopes(FuturesState& state, FuturesHost& host) {
+bool LookAtScopes(FuturesState& state, FuturesHost& host, const LookRules& rules) {
   std::uint32_t steps = 0;
-  for (std::uint32_t looks = 0; looks < kMaxLooks && steps < kMaxLiquidationSteps; ++looks) {
+  for (std::uint32_t looks = 0;
+       looks < kLooksForStep * rules.most_steps && steps < rules.most_steps; ++looks) {
     Scope scope{};
     if (!FindNext(state, scope)) {
       return true;
     }
-    steps += Look(state, host, scope) ? 1U : 0U;
+    steps += Look(state, host, scope, rules.calls_margin) ? 1U : 0U;
   }
   return false;
 }

@@ -7,6 +7,9 @@
 //
 // A look visits the scopes whose alarms the marks have reached, then those that have changed since
 // the last second. A scope with a holding whose index is stale waits.
+//
+// A look that finds the equity of a healthy scope at or below 5/4 of its maintenance margin calls for
+// margin, unless the look before has found the same.
 #pragma once
 
 #include <cstdint>
@@ -16,14 +19,17 @@
 
 namespace lockstep {
 
-// What one call of LookAtScopes does at most. A look costs less than a microsecond for an account
-// with a few holdings; a step moves orders.
-inline constexpr std::uint32_t kMaxLooks = 256;
-inline constexpr std::uint32_t kMaxLiquidationSteps = 64;
+struct LookRules {
+  // How many steps of liquidations one call of LookAtScopes takes at most. It looks at four times as
+  // many scopes: a look costs less than a microsecond for an account with a few holdings, and a step
+  // moves orders.
+  std::uint32_t most_steps = 64;
+  bool calls_margin = true;
+};
 
 void BeginLook(FuturesState& state);
 // True: nothing is left for this second.
 // Cost: if there is nothing to do, constant for each contract.
-bool LookAtScopes(FuturesState& state, FuturesHost& host);
+bool LookAtScopes(FuturesState& state, FuturesHost& host, const LookRules& rules = {});
 
 }  // namespace lockstep

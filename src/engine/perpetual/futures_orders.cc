@@ -23,9 +23,9 @@ static_assert(kMostNotional < limits::kMaxAmount / 4);
 
 bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::uint32_t holding) {
   if (holding != 0 && state.StakeOf(holding).is_isolated) {
-    return state.StakeOf(holding).is_liquidated[holding % 2];
+    return state.StakeOf(holding).standings[holding % 2] == Standing::kLiquidated;
   }
-  return state.Account(order.account).is_liquidated;
+  return state.Account(order.account).standing == Standing::kLiquidated;
 }
 
 FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,

@@ -27,6 +27,13 @@ struct Scope {
   friend bool operator==(const Scope&, const Scope&) = default;
 };
 
+// What the last look has found. Snapshots contain these numbers.
+enum class Standing : std::uint8_t {
+  kHealthy = 0,
+  kLiquidated = 1,  // its orders are refused
+  kCalled = 2,      // its owner has had a margin call
+};
+
 struct Holding {
   Int128 funding_index;    // of the contract, when funding was last settled
   std::int64_t lots;       // below 0: short
@@ -47,7 +54,7 @@ struct Stake {
   std::uint32_t next;
   std::int32_t leverage;
   bool is_isolated;
-  std::array<bool, 2> is_liquidated;  // by holding, if they are isolated
+  std::array<Standing, 2> standings;  // by holding, if they are isolated
   std::uint8_t reserved;
   std::uint64_t reserved2;
   std::array<Holding, 2> holdings;  // kBoth or kLong, and kShort
@@ -58,8 +65,8 @@ struct FuturesAccount {
   std::int64_t wallet;  // without the isolated margins
   std::uint32_t first_stake;
   std::uint16_t stakes;
-  bool is_hedged;      // the position mode
-  bool is_liquidated;  // its cross holdings
+  bool is_hedged;     // the position mode
+  Standing standing;  // of its cross holdings
 };
 static_assert(sizeof(FuturesAccount) == 16);
 

@@ -140,13 +140,14 @@ class FuturesReader {
   }
 
   Status AddMember(const SavedMember& saved) {
-    if (!IsAccount(saved.account) || saved.account < next_account_ || !IsAmount(saved.wallet)) {
+    if (!IsAccount(saved.account) || saved.account < next_account_ || !IsAmount(saved.wallet) ||
+        saved.standing > Standing::kCalled) {
       return Corrupt("a futures account does not fit");
     }
     next_account_ = saved.account + 1;
     FuturesAccount& member = state_.Account(saved.account);
     member.is_hedged = saved.is_hedged != 0;
-    member.is_liquidated = saved.is_liquidated != 0;
+    member.standing = saved.standing;
     state_.AddWallet(saved.account, saved.wallet);
     for (std::uint32_t i = 0; i < saved.stakes; ++i) {
       SavedStake stake{};
@@ -177,10 +178,10 @@ class FuturesReader {
     stake.is_isolated = saved.is_isolated != 0;
     for (std::uint32_t i = 0; i < 2; ++i) {
       if (saved.open_buys[i] < 0 || saved.open_sells[i] < 0 || saved.lows[i] < Alarms::kNoLow ||
-          saved.highs[i] < 0) {
-        return Corrupt("open orders or alarms below 0");
+          saved.highs[i] < 0 || saved.standings[i] > Standing::kCalled) {
+        return Corrupt("impossible open orders, alarms or standing");
       }
-      stake.is_liquidated[i] = saved.is_liquidated[i] != 0;
+      stake.standings[i] = saved.standings[i];
       stake.holdings[i].open_buys = saved.open_buys[i];
       stake.holdings[i].open_sells = saved.open_sells[i];
       const std::uint32_t holding = 2 * slot + i;

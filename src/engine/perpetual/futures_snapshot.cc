@@ -65,7 +65,7 @@ bool WriteStake(const FuturesState& state, std::uint32_t slot, SnapshotWriter& w
   SavedStake saved{.contract = stake.contract,
                    .leverage = stake.leverage,
                    .is_isolated = stake.is_isolated,
-                   .is_liquidated = {stake.is_liquidated[0], stake.is_liquidated[1]},
+                   .standings = stake.standings,
                    .reserved = {},
                    .open_buys = {},
                    .open_sells = {},
@@ -84,13 +84,14 @@ bool WriteStake(const FuturesState& state, std::uint32_t slot, SnapshotWriter& w
 
 bool WriteMember(const FuturesState& state, std::uint32_t account, SnapshotWriter& writer) {
   const FuturesAccount& member = state.Account(account);
-  if (member.wallet == 0 && member.stakes == 0 && !member.is_hedged && !member.is_liquidated) {
+  if (member.wallet == 0 && member.stakes == 0 && !member.is_hedged &&
+      member.standing == Standing::kHealthy) {
     return true;
   }
   bool is_written = Write(writer, SavedMember{.account = account,
                                               .stakes = member.stakes,
                                               .is_hedged = member.is_hedged,
-                                              .is_liquidated = member.is_liquidated,
+                                              .standing = member.standing,
                                               .wallet = member.wallet});
   std::uint32_t oldest = member.first_stake;
   while (oldest != 0 && state.StakeAt(oldest).next != 0) {

@@ -69,7 +69,7 @@ struct SavedMember {
   std::uint32_t account;
   std::uint16_t stakes;
   std::uint8_t is_hedged;
-  std::uint8_t is_liquidated;
+  Standing standing;
   std::int64_t wallet;
 };
 static_assert(sizeof(SavedMember) == 16);
@@ -78,7 +78,7 @@ struct SavedStake {
   std::uint32_t contract;
   std::int32_t leverage;
   std::uint8_t is_isolated;
-  std::array<std::uint8_t, 2> is_liquidated;
+  std::array<Standing, 2> standings;
   std::array<std::uint8_t, 5> reserved;
   std::array<std::int64_t, 2> open_buys;  // of the first and of the short holding
   std::array<std::int64_t, 2> open_sells;

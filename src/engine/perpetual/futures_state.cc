@@ -150,18 +150,19 @@ bool FuturesState::IsEmpty(std::uint32_t stake) const {
          one.leverage == std::min(kFirstLeverage, contracts_[one.contract].terms.HighestLeverage());
 }
 
-void FuturesState::ForgetAlarms(std::uint32_t stake) {
+void FuturesState::ForgetScopes(std::uint32_t stake) {
   for (std::uint32_t holding = 2 * stake; holding < 2 * stake + 2; ++holding) {
     lows.Remove(stakes_[stake].contract, holding);
     highs.Remove(stakes_[stake].contract, holding);
     looks.Remove(first_isolated_ + holding);
   }
+  stakes_[stake].standings = {};
 }
 
 void FuturesState::FreeStake(std::uint32_t stake) {
   const Stake& one = stakes_[stake];
   FuturesAccount& owner = Account(one.account);
-  ForgetAlarms(stake);
+  ForgetScopes(stake);
   if (one.previous != 0) {
     stakes_[one.previous].next = one.next;
   } else {

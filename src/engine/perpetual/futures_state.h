@@ -100,8 +100,8 @@ class FuturesState {
   [[nodiscard]] bool IsEmpty(std::uint32_t stake) const;
   // Requires IsEmpty.
   void FreeStake(std::uint32_t stake);
-  // Removes the alarms of the stake, and its isolated scopes from `looks`.
-  void ForgetAlarms(std::uint32_t stake);
+  // Removes the alarms of the stake, and its isolated scopes from `looks`. These are healthy again.
+  void ForgetScopes(std::uint32_t stake);
   // The next look visits the scope of this holding.
   void LookAgain(std::uint32_t holding);
 

@@ -1,57 +1,43 @@
 #include "engine/perpetual/futures_trades.h"
 
-#include <algorithm>
 #include <cstdint>
-#include <cstdlib>
 
-#include "base/int128.h"
-#include "base/limits.h"
+#include "engine/perpetual/fill_booking.h"
 #include "engine/perpetual/futures_funding.h"
 #include "engine/perpetual/futures_host.h"
 #include "engine/perpetual/futures_records.h"
 #include "engine/perpetual/futures_state.h"
 #include "engine/perpetual/futures_terms.h"
-#include "engine/perpetual/rounding.h"
 
 namespace lockstep {
 namespace {
 
-// Returns the realised profit.
-std::int64_t Close(FuturesState& state, std::uint32_t holding, std::int64_t lots,
-                   std::int64_t notional, bool keeps_margin) {
-  const Stake& stake = state.StakeOf(holding);
-  const Holding& one = state.HoldingAt(holding);
-  const std::int64_t held = std::abs(one.lots);
-  const std::int64_t sign = one.lots > 0 ? 1 : -1;
-  const auto cost = static_cast<std::int64_t>(static_cast<Int128>(one.cost) * lots / held);
-  const std::int64_t released =
-      keeps_margin && lots < held
-          ? 0
-          : static_cast<std::int64_t>(DivideDown(static_cast<Int128>(one.isolated) * lots, held));
-  const std::int64_t profit = sign * notional - cost;
-  state.AddLots(holding, -sign * lots, -cost);
-  if (stake.is_isolated && one.lots != 0 && (released + profit < 0 || keeps_margin)) {
-    state.AddIsolated(holding, profit);
-    return profit;
-  }
-  if (released != 0) {
-    state.AddIsolated(holding, -released);
-  }
-  state.AddWallet(stake.account, released + profit);
-  return profit;
-}
+// The Books of fill_booking.h.
+class HoldingInState {
+ public:
+  HoldingInState(FuturesState& state, std::uint32_t holding)
+      : state_(state),
+        stake_(state.StakeOf(holding)),
+        one_(state.HoldingAt(holding)),
+        holding_(holding) {}
 
-void Open(FuturesState& state, std::uint32_t holding, std::int64_t lots, std::int64_t notional) {
-  const Stake& stake = state.StakeOf(holding);
-  state.AddLots(holding, lots, lots > 0 ? notional : -notional);
-  if (stake.is_isolated) {
-    const auto margin = static_cast<std::int64_t>(DivideUp(notional, stake.leverage));
-    const std::int64_t moved =
-        std::min(margin, std::max<std::int64_t>(0, state.Account(stake.account).wallet));
-    state.AddWallet(stake.account, -moved);
-    state.AddIsolated(holding, moved);
-  }
-}
+  [[nodiscard]] std::int64_t lots() const { return one_.lots; }
+  [[nodiscard]] std::int64_t cost() const { return one_.cost; }
+  [[nodiscard]] std::int64_t isolated() const { return one_.isolated; }
+  [[nodiscard]] std::int64_t wallet() const { return state_.Account(stake_.account).wallet; }
+  [[nodiscard]] bool is_isolated() const { return stake_.is_isolated; }
+  [[nodiscard]] std::int32_t leverage() const { return stake_.leverage; }
+
+  void AddLots(std::int64_t lots, std::int64_t cost) { state_.AddLots(holding_, lots, cost); }
+  void AddIsolated(std::int64_t amount) { state_.AddIsolated(holding_, amount); }
+  void AddWallet(std::int64_t amount) { state_.AddWallet(stake_.account, amount); }
+
+ private:
+  FuturesState& state_;
+  const Stake& stake_;
+  const Holding& one_;
+  std::uint32_t holding_;
+};
 
 // One side of a trade in the book.
 struct PartySide {
@@ -63,13 +49,12 @@ struct PartySide {
 
 FillResult BookParty(FuturesState& state, std::uint32_t contract, std::int64_t notional,
                      const PartySide& side) {
-  const Int128 fee = static_cast<Int128>(notional) * side.fee_ppm / limits::kPpm;
   return BookFill(state, {.account = side.party.account,
                           .contract = contract,
                           .side = side.party.side,
                           .lots = side.lots,
                           .notional = notional,
-                          .fee = static_cast<std::int64_t>(fee),
+                          .fee = ContractFee(notional, side.fee_ppm),
                           .keeps_margin = side.keeps_margin});
 }
 
@@ -78,29 +63,14 @@ FillResult BookParty(FuturesState& state, std::uint32_t contract, std::int64_t n
 FillResult BookFill(FuturesState& state, const HoldingFill& fill) {
   const std::uint32_t stake_slot = state.OpenStake(fill.account, fill.contract);
   const std::uint32_t holding = 2 * stake_slot + (fill.side == HoldingSide::kShort ? 1 : 0);
-  const Holding& one = state.HoldingAt(holding);
-  FillResult result{.profit = 0, .fee = fill.fee, .funding = SettleFunding(state, holding)};
-  const std::int64_t lots = std::abs(fill.lots);
-  const bool is_closing = (fill.lots > 0) == (one.lots < 0) && one.lots != 0;
-  const std::int64_t closed = is_closing ? std::min(lots, std::abs(one.lots)) : 0;
-  const auto closed_notional =
-      static_cast<std::int64_t>(DivideDown(static_cast<Int128>(fill.notional) * closed, lots));
-  if (closed != 0) {
-    result.profit = Close(state, holding, closed, closed_notional, fill.keeps_margin);
-  }
-  if (closed != lots) {
-    const std::int64_t opened = lots - closed;
-    Open(state, holding, fill.lots > 0 ? opened : -opened, fill.notional - closed_notional);
-  }
-  if (fill.fee != 0) {
-    if (state.StakeAt(stake_slot).is_isolated && one.lots != 0) {
-      state.AddIsolated(holding, -fill.fee);
-    } else {
-      state.AddWallet(fill.account, -fill.fee);
-    }
-    state.AddFees(fill.fee);
-  }
-  return result;
+  const std::int64_t funding = SettleFunding(state, holding);
+  HoldingInState books(state, holding);
+  const std::int64_t profit = BookAmounts(books, {.lots = fill.lots,
+                                                  .notional = fill.notional,
+                                                  .fee = fill.fee,
+                                                  .keeps_margin = fill.keeps_margin});
+  state.AddFees(fill.fee);
+  return {.profit = profit, .fee = fill.fee, .funding = funding};
 }
 
 TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {

@@ -85,8 +85,9 @@ void CheckFormula(const Json& contracts, const Json& example) {
     }
     const Scope scope{.account = 1, .contract = 0, .side = HoldingSide::kBoth};
     for (const auto& [contract, name] : names) {
-      const Alarms alarms = AlarmsOf(market.state, scope, HealthOf(market.state, scope),
-                                     market.state.FindHolding(1, contract, HoldingSide::kBoth));
+      const Alarms alarms =
+          AlarmsOf(market.state, scope, HealthOf(market.state, scope),
+                   market.state.FindHolding(1, contract, HoldingSide::kBoth), Watch::kLiquidation);
       EXPECT_EQ(Money(alarms.low), expect["low"][name.c_str()].GetString());
     }
   } else {

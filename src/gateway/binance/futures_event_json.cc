@@ -10,6 +10,7 @@
 #include "gateway/binance/order_words.h"
 #include "history/report_fields.h"
 #include "protocol/contracts.h"
+#include "protocol/order_terms.h"
 
 namespace lockstep {
 namespace {
@@ -34,6 +35,7 @@ std::string_view ExpiryNumber(const StoredOrder& order) {
     case sbe::EndReason::HOLDING_REDUCED:
       return "4";
     case sbe::EndReason::LIQUIDATION:
+    case sbe::EndReason::NO_EQUITY:
       return "5";
     case sbe::EndReason::DELISTED:
       return "7";
@@ -52,9 +54,35 @@ std::string_view FuturesExecWord(sbe::ExecType::Value type, const StoredOrder& o
   return type == sbe::ExecType::TRADE_PREVENTION ? "EXPIRED" : WordOf(type);
 }
 
+// Of an account's orders in a contract that may open a holding.
+struct OpenNotional {
+  std::int64_t buys = 0;
+  std::int64_t sells = 0;
+};
+
+// Clients expect that the order of the event counts, also while it is coming in.
+OpenNotional OpenNotionalOf(sbe::ExecutionReport& report, const StoredOrder& order,
+                            const SymbolInfo& symbol) {
+  const OrderTerms terms = TermsOf(report, 2);
+  OpenNotional open{.buys = terms.open_buys, .sells = terms.open_sells};
+  const bool is_buy = order.side == sbe::Side::BUY;
+  const bool is_coming_in =
+      report.execType() == sbe::ExecType::NEW || report.liquidity() == sbe::Liquidity::TAKER ||
+      (report.execType() == sbe::ExecType::REPLACED && report.endReason() != sbe::EndReason::AMEND);
+  const bool may_open =
+      !order.reduce_only &&
+      order.holding_side != (is_buy ? sbe::HoldingSide::SHORT : sbe::HoldingSide::LONG);
+  if (is_coming_in && may_open && report.timeInForce() == sbe::TimeInForce::GTC) {
+    (is_buy ? open.buys : open.sells) +=
+        report.leavesQuantity() * order.price *
+        PowerOfTen(kContractScale - symbol.price_scale - symbol.quantity_scale);
+  }
+  return open;
+}
+
 // `fill`: all zeros if the event is no trade.
 void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_view type,
-                       const StoredFill& fill, const SymbolInfo& symbol) {
+                       const StoredFill& fill, const OpenNotional& open, const SymbolInfo& symbol) {
   json.Key("o");
   json.BeginObject();
   json.Field("s", ShownName(symbol.name));
@@ -77,6 +105,8 @@ void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_v
   json.DecimalField("n", fill.fee, kContractScale);
   json.TimeField("T", order.updated_ns);
   json.Field("t", fill.trade_id.value());
+  json.DecimalField("b", open.buys, kContractScale);
+  json.DecimalField("a", open.sells, kContractScale);
   json.Field("m", fill.is_maker);
   json.Field("R", order.reduce_only);
   json.Field("wt", "CONTRACT_PRICE");
@@ -184,7 +214,7 @@ void WriteOrderUpdate(JsonWriter& json, sbe::ExecutionReport& report, const Symb
   } else {
     WriteOrderMembers(json, order, FuturesExecWord(report.execType(), order),
                       report.execType() == sbe::ExecType::TRADE ? FillOf(report) : StoredFill(),
-                      symbol);
+                      OpenNotionalOf(report, order, symbol), symbol);
   }
   json.EndObject();
 }
@@ -208,7 +238,7 @@ void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewaySta
   order.is_forced = update.change() == HoldingChangeKind::TAKEOVER;
   order.updated_ns = update.header().timestampNs();
   BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), order.updated_ns);
-  WriteOrderMembers(json, order, "CALCULATED", fill,
+  WriteOrderMembers(json, order, "CALCULATED", fill, {},
                     *state.reference.FindSymbol(SymbolId(update.header().symbol())));
   json.EndObject();
 }
@@ -243,6 +273,28 @@ void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const Gate
     json.EndArray();
   }
   json.EndObject();
+  json.EndObject();
+}
+
+void WriteMarginCall(JsonWriter& json, sbe::MarginCall& call, const GatewayState& state) {
+  const SymbolInfo& symbol = *state.reference.FindSymbol(SymbolId(call.header().symbol()));
+  json.BeginObject();
+  json.Field("e", "MARGIN_CALL");
+  json.TimeField("E", state.clock.WallNs());
+  json.DecimalField("cw", call.wallet(), kContractScale);
+  json.Key("p");
+  json.BeginArray();
+  json.BeginObject();
+  json.Field("s", ShownName(symbol.name));
+  json.Field("ps", WordOf(call.side()));
+  json.DecimalField("pa", call.quantity(), symbol.quantity_scale);
+  json.Field("mt", call.isIsolated() != 0 ? "ISOLATED" : "CROSSED");
+  json.DecimalField("iw", call.isolatedMargin(), kContractScale);
+  json.DecimalField("mp", call.mark(), kContractScale);
+  json.DecimalField("up", call.profit(), kContractScale);
+  json.DecimalField("mm", call.maintenanceMargin(), kContractScale);
+  json.EndObject();
+  json.EndArray();
   json.EndObject();
 }
 

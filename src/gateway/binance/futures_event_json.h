@@ -7,6 +7,7 @@
 #include "gateway/binance/gateway_state.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarginCall.h"
 #include "protocol/json_writer.h"
 
 namespace lockstep {
@@ -23,6 +24,9 @@ void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewaySta
 }
 // ACCOUNT_UPDATE, or ACCOUNT_CONFIG_UPDATE for a new leverage.
 void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state);
+
+// MARGIN_CALL, with one holding.
+void WriteMarginCall(JsonWriter& json, sbe::MarginCall& call, const GatewayState& state);
 
 void WriteListenKeyExpired(JsonWriter& json, std::string_view key, std::int64_t now_ns);
 

@@ -116,6 +116,9 @@ void UserStream::OnFuturesEvent(const PrivateEvent& event) {
     if (IsShownToUser(update.change())) {
       Send([&](JsonWriter& json) { WriteAccountUpdate(json, update, state_); });
     }
+  } else if (event.template_id == sbe::MarginCall::sbeTemplateId()) {
+    auto call = Decode<sbe::MarginCall>(event.message());
+    Send([&](JsonWriter& json) { WriteMarginCall(json, call, state_); });
   }
 }
 
