@@ -10,7 +10,6 @@
 #include <memory>
 #include <random>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "base/int128.h"
@@ -18,31 +17,32 @@
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/Reject.h"
 #include "testing/contracts/contract_market.h"
+#include "testing/model/model_engine.h"
+#include "testing/support/january_prices.h"
 #include "testing/support/memory_snapshot.h"
-#include "testing/support/shared_file.h"
-#include "traffic/line_reader.h"
 
 namespace lockstep::testing {
 namespace {
 
-// In whole USDT. The file has the columns timestamp, open, high, low, close, volume.
-std::vector<std::int64_t> ReadOpeningPrices(const std::string& path) {
-  std::vector<std::int64_t> prices;
-  const auto lines = LineReader::Open(path);
-  for (std::string_view line; lines && (*lines)->Next(line).value_or(false);) {
-    if (!line.starts_with("timestamp")) {
-      prices.push_back(std::stoll(std::string(line.substr(line.find(',') + 1))));
-    }
-  }
-  return prices;
-}
+#ifdef NDEBUG
+constexpr std::uint64_t kTraders = 2'000;
+#else
+constexpr std::uint64_t kTraders = 200;
+#endif
 
-// Keeps its own books from the events, as a client would, and a replica that is often replaced by a
-// snapshot.
+// Keeps its own books from the events, as a client would. The model of the rules must write the same events,
+// and so must a replica that is often replaced by a snapshot.
 class LeveragedCrowd {
  public:
   LeveragedCrowd(std::uint64_t traders, std::int64_t price)
-      : maker_(traders + 1), market_(traders + 1, kMoney, price * kUsdt), books_(traders + 2) {
+      : maker_(traders + 1),
+        market_(traders + 1, kMoney, price * kUsdt),
+        model_(ContractMarket::LimitsFor(maker_)),
+        books_(traders + 2) {
+    std::int64_t position = 0;
+    for (const auto& [time_ns, entry] : market_.log) {
+      model_.Apply(++position, time_ns, entry);
+    }
     Send({Bytes(MoveFunds{
               .target = maker_, .asset = 2, .amount = kMakersMoney, .number = maker_ + 1}),
           Bytes(ChangeHolding{.account = maker_, .change = kWallet, .value = kMakersMoney})});
@@ -116,6 +116,8 @@ class LeveragedCrowd {
       replica_->Apply(market_.position, market_.now_ns, market_.log.back().second);
       EXPECT_TRUE(replica_sink_.Take() == events) << "at " << market_.position;
     }
+    EXPECT_TRUE(model_.Apply(market_.position, market_.now_ns, market_.log.back().second) == events)
+        << "the model differs at " << market_.position;
     market_.log.clear();
     for (const std::vector<std::byte>& event : events) {
       const std::uint16_t kind = ReadMessageHeader(event).template_id;
@@ -164,6 +166,7 @@ class LeveragedCrowd {
 
   const std::uint64_t maker_;
   ContractMarket market_;
+  model::ModelEngine model_;
   RecordingSink replica_sink_;
   std::unique_ptr<MatchingEngine> replica_;
   std::vector<Book> books_;  // by account
@@ -174,15 +177,13 @@ class LeveragedCrowd {
 };
 
 TEST(PricePathTest, JanuaryLiquidatesAsTheRulesSay) {
-  const std::string path =
-      testing_system::SharedFile("data/klines/ftx_btc-perp_20211231-20220201_1m.csv.gz");
-  if (path.empty()) {
+  const std::vector<std::int64_t> prices = JanuaryPrices();
+  if (prices.empty()) {
     GTEST_SKIP() << "../shared/data/klines does not exist";
   }
-  const std::vector<std::int64_t> prices = ReadOpeningPrices(path);
   ASSERT_EQ(prices.size(), 45'031U);
   const char* const accounts = std::getenv("LOCKSTEP_CONTRACT_ACCOUNTS");
-  LeveragedCrowd crowd(accounts == nullptr ? 2'000 : std::stoull(accounts), prices.front());
+  LeveragedCrowd crowd(accounts == nullptr ? kTraders : std::stoull(accounts), prices.front());
   for (std::size_t minute = 0; minute < prices.size() && !HasFailure(); ++minute) {
     crowd.PassMinute(minute, prices.size(), prices[minute]);
     if (minute % 1'500 == 0) {

@@ -3,19 +3,16 @@
 // the first seed.
 #include <gtest/gtest.h>
 
-#include <algorithm>
-#include <csignal>
-#include <cstdlib>
 #include <iostream>
 #include <map>
 #include <memory>
 #include <string>
-#include <utility>
 
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "protocol/entry.h"
 #include "testing/differential/generator.h"
+#include "testing/differential/random_run.h"
 #include "testing/differential/request_numbers.h"
 #include "testing/differential/run.h"
 
@@ -28,13 +25,6 @@ constexpr std::uint64_t kCommands = 4'000'000;
 constexpr std::uint64_t kCommands = 400'000;
 #endif
 constexpr std::size_t kStepsOfOneSeed = 20'000;
-constexpr std::size_t kStepsBetweenReloads = 500;
-constexpr std::size_t kMostReplays = 3'000;
-
-std::uint64_t FromEnvironment(const char* name, std::uint64_t otherwise) {
-  const char* value = std::getenv(name);
-  return value == nullptr ? otherwise : std::strtoull(value, nullptr, 10);
-}
 
 // How often each reject reason occurred: a run that never meets a rule proves nothing about it.
 using ReasonCounts = std::map<std::uint16_t, std::uint64_t>;
@@ -47,100 +37,27 @@ void Count(const std::vector<Message>& events, ReasonCounts& reasons) {
   }
 }
 
-// The current run, which is printed if an assertion of the engine ends the process.
-struct AtWork {
-  std::uint64_t seed = 0;
-  const Run* run = nullptr;
-};
-AtWork at_work;
-
-void OnAbort(int) {
-  std::cerr << "stopped in seed " << at_work.seed << " at step " << at_work.run->steps.size()
-            << "; the last steps:\n";
-  Run tail{at_work.run->limits, {}};
-  const std::size_t count = std::min<std::size_t>(at_work.run->steps.size(), 12);
-  tail.steps.assign(at_work.run->steps.end() - static_cast<std::ptrdiff_t>(count),
-                    at_work.run->steps.end());
-  std::cerr << Describe(tail, {});
-}
-
-struct Found {
-  Run run;
-  Mismatch mismatch;
-};
-
-// Runs one seed. The left machine is a model, because the generator reads its state; `right` is
-// tested against it.
 std::optional<Found> RunSeed(std::uint64_t seed, std::size_t steps, const MachineFactory& right,
                              ReasonCounts* reasons = nullptr) {
   Generator generator(seed);
   RequestNumbers numbers(seed);
-  Run run{generator.limits(), generator.Opening()};
-  at_work = {seed, &run};
-  ModelMachine model(std::make_unique<model::ModelEngine>(run.limits));
-  const auto other = right(run.limits);
-  SideBySide both(model, *other);
-  OrderNames names;
-  const auto put = [&](std::size_t first) -> std::optional<Found> {
-    std::vector<Message> events;
-    const auto group = std::span(run.steps).subspan(first);
-    for (std::size_t i = first; i < run.steps.size(); ++i) {
-      run.steps[i].serial = i + 1;
-      run.steps[i].names_order_of = names.MakerOf(run.steps[i].message);
-    }
-    auto mismatch = both.Put(group, &events);
-    if (mismatch) {
-      return Found{run, std::move(*mismatch)};
-    }
-    if (group.front().kind == StepKind::kCommand) {
-      names.Learn(group, events);
-    }
-    if (reasons != nullptr) {
-      Count(events, *reasons);
-    }
-    return std::nullopt;
-  };
-
-  const std::vector<Step> opening = std::exchange(run.steps, {});
-  for (const Step& step : opening) {
-    run.steps.push_back(step);
-    if (auto found = put(run.steps.size() - 1)) {
-      return found;
-    }
-  }
-  Step next = numbers.Change(generator.Next(model.engine()));
-  while (run.steps.size() < steps) {
-    const std::size_t first = run.steps.size();
-    if (next.kind == StepKind::kJoined) {
-      next.kind = StepKind::kCommand;
-    }
-    do {
-      run.steps.push_back(std::move(next));
-      next = numbers.Change(generator.Next(model.engine()));
-    } while (run.steps[first].kind == StepKind::kCommand && next.kind == StepKind::kJoined &&
-             run.steps.size() - first < 4);
-    if (auto found = put(first)) {
-      return found;
-    }
-    if (run.steps.size() / kStepsBetweenReloads != first / kStepsBetweenReloads) {
-      run.steps.push_back({StepKind::kReload, 0, {}});
-      if (auto found = put(run.steps.size() - 1)) {
-        return found;
-      }
-    }
-  }
-  return std::nullopt;
-}
-
-std::string Counterexample(const Found& found, const MachineFactory& right) {
-  Run small = Shrink(found.run, MakeModelMachine, right, kMostReplays);
-  const auto mismatch = Replay(small, MakeModelMachine, right);
-  return mismatch ? Describe(small, *mismatch) : Describe(found.run, found.mismatch);
+  return RunRandomly(
+      {.seed = seed,
+       .run = {generator.limits(), generator.Opening()},
+       .steps = steps,
+       .next =
+           [&](const model::ModelEngine& model) { return numbers.Change(generator.Next(model)); },
+       .see =
+           [&](const std::vector<Message>& events) {
+             if (reasons != nullptr) {
+               Count(events, *reasons);
+             }
+           }},
+      right);
 }
 
 TEST(DifferentialTest, EngineAndModelAgreeOnEveryEvent) {
   const std::uint64_t commands = FromEnvironment("LOCKSTEP_DIFFERENTIAL_COMMANDS", kCommands);
-  std::signal(SIGABRT, OnAbort);
   const std::uint64_t first_seed = FromEnvironment("LOCKSTEP_DIFFERENTIAL_SEED", 1);
   ReasonCounts reasons;
   std::uint64_t done = 0;

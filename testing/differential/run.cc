@@ -232,7 +232,9 @@ std::string Describe(const Run& run, const Mismatch& mismatch) {
           " orders=" + std::to_string(limits.max_orders) +
           " account_symbols=" + std::to_string(limits.max_account_symbols) +
           " requests=" + std::to_string(limits.max_requests) +
-          " sources=" + std::to_string(limits.max_sources) + "\n";
+          " sources=" + std::to_string(limits.max_sources) +
+          " steps_in_entry=" + std::to_string(limits.steps_in_entry) +
+          " holdings_in_entry=" + std::to_string(limits.holdings_in_entry) + "\n";
   std::int64_t timestamp_ns = -1;
   for (const Step& step : run.steps) {
     if (step.kind == StepKind::kReload) {

@@ -4,6 +4,7 @@
 
 #include "base/limits.h"
 #include "protocol/commands.h"
+#include "testing/model/contracts.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -128,6 +129,7 @@ void ModelEngine::CreateSymbol(std::span<const std::byte> command) {
   }
   Symbol& symbol = symbols_[codec.symbol()];
   symbol.id = codec.symbol();
+  symbol.number = symbols_.size();
   symbol.name = name;
   symbol.base_asset = codec.baseAsset();
   symbol.quote_asset = codec.quoteAsset();
@@ -156,7 +158,9 @@ void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
   if (symbol == nullptr) {
     return Reject(UNKNOWN_SYMBOL);
   }
-  if (!IsTradingStatus(codec.statusRaw(), rules_)) {
+  if (!IsTradingStatus(codec.statusRaw(), rules_) ||
+      (symbol->is_contract && (codec.statusRaw() >= sbe::TradingStatus::CLOSED ||
+                               symbol->status == sbe::TradingStatus::CLOSED))) {
     return Reject(INVALID_DEFINITION);
   }
   const bool was_collecting = symbol->IsCollecting();
@@ -178,8 +182,12 @@ void ModelEngine::SetSymbolRules(std::span<const std::byte> command) {
     return Reject(UNKNOWN_SYMBOL);
   }
   const Filters filters = ReadFilters(codec.filters(), command, rules_);
-  if (!AreRules(filters, codec.makerFeePpm(), codec.takerFeePpm())) {
+  if (!AreRules(filters, codec.makerFeePpm(), codec.takerFeePpm()) ||
+      (symbol->is_contract && (filters.price_range_ppm != 0 || filters.limits != SymbolLimits{}))) {
     return Reject(INVALID_DEFINITION);
+  }
+  if (symbol->is_contract) {
+    Contracts(*this).BeginReview(symbol->id);
   }
   symbol->filters = filters;
   symbol->maker_fee_ppm = codec.makerFeePpm();
@@ -190,6 +198,12 @@ void ModelEngine::SetSymbolRules(std::span<const std::byte> command) {
     symbol->reference = symbol->last_trade_price;
   }
   AnswerWithSymbol(*symbol);
+}
+
+Account& ModelEngine::AddAccount(std::uint64_t id) {
+  Account& account = accounts_[id];
+  account.number = accounts_.size();
+  return account;
 }
 
 void ModelEngine::CreateAccount(std::span<const std::byte> command) {
@@ -203,7 +217,7 @@ void ModelEngine::CreateAccount(std::span<const std::byte> command) {
   if (accounts_.size() >= limits_.max_accounts) {
     return Reject(EXCHANGE_FULL);
   }
-  accounts_[codec.newAccount()];
+  AddAccount(codec.newAccount());
   events_.AccountDefinition(AnswerPlace(), codec.newAccount(), sbe::AccountStatus::ACTIVE);
 }
 
@@ -215,7 +229,7 @@ void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
     if (accounts_.size() >= limits_.max_accounts) {
       return Reject(EXCHANGE_FULL);
     }
-    accounts_[codec.targetAccount()].status = sbe::AccountStatus::DISABLED;
+    AddAccount(codec.targetAccount()).status = sbe::AccountStatus::DISABLED;
     return events_.AccountDefinition(AnswerPlace(), codec.targetAccount(),
                                      sbe::AccountStatus::DISABLED);
   }
@@ -280,10 +294,6 @@ void ModelEngine::MoveFunds(const Codec& codec, bool deposit) {
 
 void ModelEngine::SetPoolSizes(std::span<const std::byte> command) {
   const auto codec = Decode<sbe::SetPoolSizes>(command);
-  std::size_t open_orders = 0;
-  for (const auto& [id, symbol] : symbols_) {
-    open_orders += symbol.orders.size();
-  }
   EngineLimits limits = next_limits_.value_or(limits_);
   const auto set = [](std::uint32_t& limit, std::uint32_t named, std::size_t held,
                       std::uint32_t largest) {
@@ -293,7 +303,7 @@ void ModelEngine::SetPoolSizes(std::span<const std::byte> command) {
   const bool valid = set(limits.max_accounts, codec.accounts(), accounts_.size(), 16'777'216) &&
                      set(limits.max_assets, codec.assets(), assets_.size(), 4'096) &&
                      set(limits.max_symbols, codec.symbols(), symbols_.size(), 4'096) &&
-                     set(limits.max_orders, codec.orders(), open_orders, 67'108'864) &&
+                     set(limits.max_orders, codec.orders(), AllOpenOrders(), 67'108'864) &&
                      set(limits.max_account_symbols, codec.accountSymbols(),
                          account_symbols_.size(), 67'108'864) &&
                      set(limits.max_requests, codec.requests(), 0, 268'435'456) &&

@@ -13,7 +13,27 @@ inline constexpr Wide kHuge = Wide{1} << 126;
 // Requires a, b >= 0.
 [[nodiscard]] Wide Multiply(Wide a, Wide b);
 
-// 10^exponent, exponent 0 to 16.
+constexpr Wide Absolute(Wide amount) { return amount < 0 ? -amount : amount; }
+// Divisions of an amount of either sign. Require a divisor above 0.
+constexpr Wide RoundDown(Wide amount, Wide divisor) {
+  return (amount >= 0 ? amount : amount - divisor + 1) / divisor;
+}
+constexpr Wide RoundUp(Wide amount, Wide divisor) { return -RoundDown(-amount, divisor); }
+// For an amount that is known to fit.
+constexpr std::int64_t Narrow(Wide amount) { return static_cast<std::int64_t>(amount); }
+
+// Halves the range from `low`, which does not count as passing, to `high`, which does, until they are
+// neighbours. Returns the one that passes.
+template <class Passes>
+std::int64_t FirstByHalving(std::int64_t low, std::int64_t high, Passes&& passes) {
+  while (low + 1 < high) {
+    const std::int64_t middle = (low + high) / 2;
+    (passes(middle) ? high : low) = middle;
+  }
+  return high;
+}
+
+// 10^exponent, exponent 0 to 18.
 [[nodiscard]] Wide PowerOfTen(int exponent);
 
 // exact(price, quantity) of one symbol: price × quantity × numerator / denominator, in units of the

@@ -33,8 +33,6 @@ namespace {
 
 constexpr std::size_t kFlagsOffset = kMessageHeaderBytes + sbe::EventHeader::flagsEncodingOffset();
 
-std::int64_t Narrow(Wide amount) { return static_cast<std::int64_t>(amount); }
-
 }  // namespace
 
 void EventWriter::BeginCommand(const CommandContext& context) {
@@ -53,48 +51,6 @@ void EventWriter::EndCommand() {
 }
 
 std::vector<Message> EventWriter::Take() { return std::exchange(events_, {}); }
-
-template <class Codec>
-void EventWriter::Header(Codec& codec, const EventPlace& place, bool image) {
-  codec.header()
-      .position(context_.position)
-      .timestampNs(context_.now_ns)
-      .account(place.account)
-      .symbolSequence(place.symbol_sequence)
-      .symbol(place.symbol)
-      .eventIndex(next_index_++)
-      .commandIndex(context_.command_index)
-      .flags(image ? kEventImage : std::uint16_t{0})
-      .reserved(0);
-}
-
-// Only events of the account that sent the command, and answers to an administrator, contain the
-// request id.
-template <class Codec>
-void EventWriter::Reply(Codec& codec, const EventPlace& place) {
-  codec.reply().privateSequence(place.private_sequence);
-  if (answers_nobody_) {
-    return;
-  }
-  const bool maker_of_another_account =
-      (Codec::sbeTemplateId() == sbe::ExecutionReport::sbeTemplateId() ||
-       Codec::sbeTemplateId() == sbe::OrderListReport::sbeTemplateId()) &&
-      place.account != context_.account;
-  if (maker_of_another_account) {
-    return;
-  }
-  codec.reply()
-      .originSession(context_.session)
-      .originNode(context_.node)
-      .requestIdHigh(context_.request_high)
-      .requestIdLow(context_.request_low)
-      .receivedNs(context_.received_ns);
-}
-
-template <class Codec>
-void EventWriter::Add(const std::byte* bytes, Codec& codec) {
-  events_.emplace_back(bytes, bytes + kMessageHeaderBytes + codec.encodedLength());
-}
 
 void EventWriter::Report(const EventPlace& place, const Order& order,
                          const ReportDetails& details) {
@@ -134,7 +90,9 @@ void EventWriter::Report(const EventPlace& place, const Order& order,
       .tradeGroup(details.trade_group);
   event.putClientOrderId(std::string_view(order.client_order_id))
       .putRequestClientOrderId(std::string_view(details.request_client_order_id));
-  if (order.HasTerms() || order.list != 0) {
+  if (order.in_contract) {
+    PutContractTerms(event, order, details);
+  } else if (order.HasTerms() || order.list != 0) {
     const std::int64_t terms[] = {order.trigger,
                                   order.working_ns,
                                   order.trailing_ns,

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,8 +12,14 @@
 #include "lockstep_sbe/BookAction.h"
 #include "lockstep_sbe/EndReason.h"
 #include "lockstep_sbe/ExecType.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingChange.h"
 #include "lockstep_sbe/Liquidity.h"
+#include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/TransferState.h"
+#include "protocol/commands.h"
+#include "testing/model/futures_prices.h"
+#include "testing/model/futures_state.h"
 #include "testing/model/state.h"
 
 namespace lockstep::model {
@@ -68,6 +75,8 @@ struct ReportDetails {
   Balance base;
   Balance quote;
   std::string request_client_order_id;
+  Wide open_buys = 0;  // in a contract
+  Wide open_sells = 0;
 };
 
 struct TradeDetails {
@@ -98,6 +107,50 @@ struct BalanceChange {
   std::int64_t change = 0;
   bool already_applied = false;
   Balance after;
+};
+
+// ---- of contracts ----
+
+struct MarkDetails {
+  PassedSecond passed;
+  std::int64_t long_lots = 0;
+  Wide fund_equity = 0;
+  std::int64_t fund_lots = 0;
+  bool is_behind = false;
+};
+
+struct HoldingView {
+  Holding holding{};
+  Wide wallet = 0;
+  Wide all_isolated = 0;
+  std::int64_t mark = 0;
+  Wide profit = 0;  // not realised
+  Wide maintenance = 0;
+  std::int32_t leverage = 0;
+  HoldingSide side = sbe::HoldingSide::BOTH;
+  bool is_isolated = false;
+  bool is_hedged = false;
+};
+
+struct HoldingChange {
+  sbe::HoldingChange::Value what = sbe::HoldingChange::NONE;
+  Wide profit = 0;
+  Wide amount = 0;
+  Wide funding = 0;
+  std::int64_t closed_lots = 0;
+  Wide closed_notional = 0;
+  std::uint64_t trade_id = 0;
+  std::optional<HoldingSide> named_side{};  // by the command that it answers
+};
+
+struct HoldingMargins {
+  Wide average = 0;
+  Wide own_part = 0;
+  Wide orders_part = 0;
+  Wide liquidation_price = 0;
+  Wide open_buys = 0;
+  Wide open_sells = 0;
+  std::uint8_t rank = 0;
 };
 
 class EventWriter {
@@ -140,7 +193,19 @@ class EventWriter {
   void QueryEnd(const EventPlace& place, std::uint8_t kind, std::uint32_t rows, bool more,
                 Reason reason);
 
+  // ---- contract_events.cc ----
+  void ContractDefinition(const EventPlace& place, const Contract& contract, bool image);
+  void PricePosted(const EventPlace& place, std::uint64_t number);
+  void MarkPrice(const EventPlace& place, const Contract& contract, const MarkDetails& details);
+  void HoldingUpdate(const EventPlace& place, const HoldingView& view, const HoldingChange& change);
+  void MarginCall(const EventPlace& place, const HoldingView& view);
+  void HoldingRow(const EventPlace& place, const HoldingView& view, const HoldingMargins& margins);
+  void FuturesWalletRow(const EventPlace& place, const Wallet& wallet, std::uint32_t asset,
+                        Wide available, Wide may_leave);
+
  private:
+  static void PutContractTerms(sbe::ExecutionReport& event, const Order& order,
+                               const ReportDetails& details);
   template <class Codec>
   void Header(Codec& codec, const EventPlace& place, bool image = false);
   template <class Codec>
@@ -153,5 +218,47 @@ class EventWriter {
   std::uint32_t next_index_ = 0;
   std::vector<Message> events_;
 };
+
+template <class Codec>
+void EventWriter::Header(Codec& codec, const EventPlace& place, bool image) {
+  codec.header()
+      .position(context_.position)
+      .timestampNs(context_.now_ns)
+      .account(place.account)
+      .symbolSequence(place.symbol_sequence)
+      .symbol(place.symbol)
+      .eventIndex(next_index_++)
+      .commandIndex(context_.command_index)
+      .flags(image ? kEventImage : std::uint16_t{0})
+      .reserved(0);
+}
+
+// Only events of the account that sent the command, and answers to an administrator, contain the
+// request id.
+template <class Codec>
+void EventWriter::Reply(Codec& codec, const EventPlace& place) {
+  codec.reply().privateSequence(place.private_sequence);
+  if (answers_nobody_) {
+    return;
+  }
+  const bool maker_of_another_account =
+      (Codec::sbeTemplateId() == sbe::ExecutionReport::sbeTemplateId() ||
+       Codec::sbeTemplateId() == sbe::OrderListReport::sbeTemplateId()) &&
+      place.account != context_.account;
+  if (maker_of_another_account) {
+    return;
+  }
+  codec.reply()
+      .originSession(context_.session)
+      .originNode(context_.node)
+      .requestIdHigh(context_.request_high)
+      .requestIdLow(context_.request_low)
+      .receivedNs(context_.received_ns);
+}
+
+template <class Codec>
+void EventWriter::Add(const std::byte* bytes, Codec& codec) {
+  events_.emplace_back(bytes, bytes + kMessageHeaderBytes + codec.encodedLength());
+}
 
 }  // namespace lockstep::model

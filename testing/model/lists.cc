@@ -73,6 +73,9 @@ Reason ModelEngine::CheckList(Symbol& symbol, ListRequest& request) {
   if (request.pays && (orders[0].side != sbe::Side::BUY || orders[1].side != sbe::Side::SELL)) {
     return INVALID_LIST;
   }
+  if (symbol.is_contract) {
+    return INVALID_ORDER_TYPE;
+  }
   for (std::size_t i = 0; i < orders.size(); ++i) {
     const bool pending = request.has_working && i != 0;
     if (const Reason reason = CheckSteps5To21(symbol, orders[i], pending); reason != kPass) {

@@ -5,13 +5,12 @@
 #include <vector>
 
 #include "base/limits.h"
+#include "testing/model/contracts.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
 
 namespace {
-
-std::int64_t Narrow(Wide amount) { return static_cast<std::int64_t>(amount); }
 
 bool LimitAllows(const Order& taker, std::int64_t maker_price) {
   return taker.IsMarket() ||
@@ -148,7 +147,7 @@ Balance& ModelEngine::LockedIn(const Symbol& symbol, const Order& order) {
 }
 
 Wide ModelEngine::LockPerLot(const Symbol& symbol, const Order& order) const {
-  if (order.IsMarket()) {
+  if (order.IsMarket() || symbol.is_contract) {
     return 0;
   }
   return order.IsBuy() ? symbol.notional.Ceil(order.price, 1) : symbol.base_units_per_lot;
@@ -167,10 +166,19 @@ void ModelEngine::Release(const Symbol& symbol, const Order& order, std::int64_t
 
 // ---- reports ----
 
+void ModelEngine::AddOpenNotional(const Order& order, ReportDetails& details) {
+  if (order.in_contract && rules_ >= 7) {
+    const OpenNotional open = Contracts(*this).OpenOfBothSides(order);
+    details.open_buys = open.buys;
+    details.open_sells = open.sells;
+  }
+}
+
 void ModelEngine::Report(Symbol& symbol, const Order& order, ReportDetails details) {
   details.execution_id = ++symbol.last_execution_id;
   details.base = BalanceOf(order.account, symbol.base_asset);
   details.quote = BalanceOf(order.account, symbol.quote_asset);
+  AddOpenNotional(order, details);
   EventPlace place = Place(order.account, symbol.id);
   place.private_sequence = ++accounts_.at(order.account).private_sequence;
   events_.Report(place, order, details);
@@ -211,14 +219,21 @@ void ModelEngine::PlaceOrder(Symbol& symbol, const OrderRequest& request) {
   }
   Order order;
   static_cast<OrderRequest&>(order) = request;
-  order.id = ++symbol.last_order_id;
   order.account = context_.account;
   order.leaves = request.quantity;
   order.budget = request.quote_quantity;
+  ComeIn(symbol, order);
+}
+
+void ModelEngine::ComeIn(Symbol& symbol, Order& order) {
+  first_price_ = 0;
+  order.id = ++symbol.last_order_id;
   order.created_ns = now_ns_;
   order.working_ns = order.HasTerms() ? now_ns_ : 0;
-  const bool killed = order.time_in_force == sbe::TimeInForce::FOK &&
-                      WouldExecute(symbol, order).quantity < order.quantity;
+  const bool killed =
+      order.time_in_force == sbe::TimeInForce::FOK &&
+      (symbol.is_contract && rules_ >= 7 ? !Contracts(*this).WouldBeFilled(symbol, order)
+                                         : WouldExecute(symbol, order).quantity < order.quantity);
   Lock(symbol, order, order.leaves);
   ReportDetails details;
   details.exec_type = sbe::ExecType::NEW;
@@ -273,11 +288,19 @@ void ModelEngine::MatchAndRest(Symbol& symbol, Order& taker) {
       }
       continue;
     }
+    const std::int64_t quantity = Narrow(std::min<Wide>(most, maker->shown));
+    if (symbol.is_contract && rules_ >= 7 &&
+        !Contracts(*this).TryMatch(symbol, *maker, taker, quantity)) {
+      if (taker.status == sbe::OrderStatus::EXPIRED) {
+        return;
+      }
+      continue;
+    }
     if (maker->price != last_price) {
       last_price = maker->price;
       ++symbol.last_aggregate_trade_id;
     }
-    Fill(symbol, *maker, taker, Narrow(std::min<Wide>(most, maker->shown)), maker->price);
+    Fill(symbol, *maker, taker, quantity, maker->price);
     if (taker.status == sbe::OrderStatus::FILLED) {
       break;
     }
@@ -298,8 +321,8 @@ void ModelEngine::MatchAndRest(Symbol& symbol, Order& taker) {
                                   : sbe::EndReason::IMMEDIATE_REMAINDER);
 }
 
-void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t quantity,
-                       std::int64_t price) {
+ModelEngine::FillFees ModelEngine::SettleSpot(Symbol& symbol, Order& maker, Order& taker,
+                                              std::int64_t quantity, std::int64_t price) {
   Order& buyer = taker.IsBuy() ? taker : maker;
   Order& seller = taker.IsBuy() ? maker : taker;
   const Wide pays = BuyerPays(symbol, price, quantity);
@@ -328,6 +351,21 @@ void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t 
 
   KeepForLegs(symbol, maker, &maker == &buyer ? base_units - buyer_fee : gets - seller_fee);
   KeepForLegs(symbol, taker, &taker == &buyer ? base_units - buyer_fee : gets - seller_fee);
+  return {buyer_fee, seller_fee};
+}
+
+void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t quantity,
+                       std::int64_t price) {
+  const Wide pays = BuyerPays(symbol, price, quantity);
+  const Wide gets = symbol.notional.Floor(price, quantity);
+  FillFees fees;
+  if (symbol.is_contract) {
+    Contracts(*this).BookMatch(symbol, maker, taker, quantity);
+    fees = {(taker.IsBuy() ? taker : maker).last_match.fee,
+            (taker.IsBuy() ? maker : taker).last_match.fee};
+  } else {
+    fees = SettleSpot(symbol, maker, taker, quantity, price);
+  }
 
   symbol.last_trade_price = price;
   first_price_ = first_price_ == 0 ? price : first_price_;
@@ -368,10 +406,14 @@ void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t 
     details.last_price = price;
     details.last_quantity = quantity;
     details.last_quote = Narrow(order->IsBuy() ? pays : gets);
-    details.fee = Narrow(order->IsBuy() ? buyer_fee : seller_fee);
-    details.fee_asset = order->IsBuy() ? symbol.base_asset : symbol.quote_asset;
+    details.fee = Narrow(order->IsBuy() ? fees.buyer : fees.seller);
+    details.fee_asset =
+        order->IsBuy() && !symbol.is_contract ? symbol.base_asset : symbol.quote_asset;
     details.liquidity = order == &taker ? sbe::Liquidity::TAKER : sbe::Liquidity::MAKER;
     Report(symbol, *order, details);
+  }
+  if (symbol.is_contract) {
+    Contracts(*this).AfterReports(symbol, maker_after, taker);
   }
   if (const OrderList* list = ListOf(symbol, maker_after);
       list != nullptr && !list->IsWorking(maker_after.id)) {
@@ -477,6 +519,9 @@ void ModelEngine::Rest(Symbol& symbol, Order order) {
   order.shown = order.display == 0 ? order.leaves : std::min(order.display, order.leaves);
   symbol.orders[order.id] = order;
   JoinQueue(symbol.Book(order.IsBuy())[order.price], order.id);
+  if (symbol.is_contract) {
+    Contracts(*this).AfterResting(order);
+  }
   Book(symbol, {sbe::BookAction::ADD, order.id, order.side, order.price, order.shown, 0, 0});
 }
 
@@ -494,6 +539,9 @@ void ModelEngine::RemoveFromBook(Symbol& symbol, const Order& order) {
     book.erase(order.price);
   }
   symbol.orders.erase(order.id);
+  if (symbol.is_contract) {
+    Contracts(*this).AfterLeavingBook(order);
+  }
 }
 
 }  // namespace lockstep::model

@@ -9,6 +9,7 @@
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
 #include "protocol/transfers.h"
+#include "testing/model/contracts.h"
 
 namespace lockstep::model {
 namespace {
@@ -100,6 +101,14 @@ void ReadSymbolAndClientId(std::span<const std::byte> command, CommandContext& c
       return ReadSymbol<sbe::SetSymbolStatus>(command, context);
     case sbe::SetSymbolRules::SBE_TEMPLATE_ID:
       return ReadSymbol<sbe::SetSymbolRules>(command, context);
+    case sbe::SetContract::SBE_TEMPLATE_ID:
+      return ReadSymbol<sbe::SetContract>(command, context);
+    case sbe::PostPrice::SBE_TEMPLATE_ID:
+      return ReadSymbol<sbe::PostPrice>(command, context);
+    case sbe::ChangeHolding::SBE_TEMPLATE_ID:
+      return ReadSymbol<sbe::ChangeHolding>(command, context);
+    case sbe::DelistContract::SBE_TEMPLATE_ID:
+      return ReadSymbol<sbe::DelistContract>(command, context);
     default:
       break;
   }
@@ -139,7 +148,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
     return Reject(UNKNOWN_COMMAND);
   }
   if (IsMoveCommand(context_.template_id) ||  // the model has no §12
-      IsContractCommand(context_.template_id) ||
+      (rules_ < 6 && IsContractCommand(context_.template_id)) ||
       (rules_ < 4 && IsListCommand(context_.template_id)) ||
       (rules_ < 6 && IsTermsCommand(context_.template_id)) ||
       (rules_ < 5 && context_.template_id == sbe::CancelAllAfter::SBE_TEMPLATE_ID)) {
@@ -211,6 +220,9 @@ RememberedRequest ModelEngine::Execute(std::span<const std::byte> command) {
 }
 
 void ModelEngine::Dispatch(std::span<const std::byte> command) {
+  if (IsContractCommand(context_.template_id)) {
+    return Contracts(*this).Dispatch(command);
+  }
   switch (context_.template_id) {
     case sbe::NewOrder::SBE_TEMPLATE_ID:
       return NewOrder(command);

@@ -5,6 +5,7 @@
 // Where to look: requests and dispatch: model_engine.cc and counted_requests.cc. §4:
 // order_checks.cc. §5: matching.cc. §6: order_commands.cc. §7: admin_commands.cc. §9 and §10:
 // queries.cc. §11: transfers.cc. §13: triggers.cc. §14: lists.cc. §16: auctions.cc.
+// Perpetual contracts: contracts.h.
 // A test of the comparison overrides the virtual functions with wrong ones.
 // Threads: one.
 #pragma once
@@ -44,13 +45,14 @@ class ModelEngine {
   // The events that §10 requires after a snapshot was loaded.
   std::vector<Message> Image();
   // Checks conservation of each asset, and compares locks and books with the orders.
-  [[nodiscard]] Status Audit() const;
+  [[nodiscard]] Status Audit();
 
   // For generators of commands that name existing things.
   [[nodiscard]] const std::map<std::uint32_t, Symbol>& symbols() const { return symbols_; }
   [[nodiscard]] const std::map<std::uint64_t, Account>& accounts() const { return accounts_; }
   [[nodiscard]] const std::map<std::uint32_t, Asset>& assets() const { return assets_; }
   [[nodiscard]] const std::vector<OtherCluster>& clusters() const { return clusters_; }
+  [[nodiscard]] const Futures& futures() const { return futures_; }
 
  protected:
   // §2: what the buyer pays for a fill.
@@ -68,6 +70,8 @@ class ModelEngine {
   [[nodiscard]] virtual bool IsPast(std::int64_t second) const;
 
  private:
+  friend class Contracts;
+
   // ---- model_engine.cc ----
   void ApplyCommand(std::span<const std::byte> command);
   void Dispatch(std::span<const std::byte> command);
@@ -109,6 +113,9 @@ class ModelEngine {
   // `purchases`: lots of all open ones, with the new one.
   [[nodiscard]] Reason CheckPosition(const Symbol& symbol, Wide purchases);
   [[nodiscard]] Reason CheckSteps23To26(Symbol& symbol, const OrderRequest& request);
+  [[nodiscard]] Reason CheckSteps23To24(const Symbol& symbol, const OrderRequest& request) const;
+  [[nodiscard]] Reason CheckStep26(const Symbol& symbol) const;
+  [[nodiscard]] std::size_t AllOpenOrders() const;
   [[nodiscard]] Reason CheckPriceFilters(const Symbol& symbol, std::int64_t price) const;
   [[nodiscard]] Reason CheckQuantityFilters(const Symbol& symbol, std::int64_t quantity) const;
   [[nodiscard]] Reason CheckNotional(const Symbol& symbol, const OrderRequest& request) const;
@@ -138,12 +145,20 @@ class ModelEngine {
   // The largest quantity that a budget buys or sells at a price.
   [[nodiscard]] Wide BudgetLots(const Symbol& symbol, const Order& taker, std::int64_t price) const;
   void PlaceOrder(Symbol& symbol, const OrderRequest& request);
+  // Gives a new order its id, and matches it.
+  void ComeIn(Symbol& symbol, Order& order);
   [[nodiscard]] bool IsSelfTradePrevented(const Order& maker, const Order& taker) const;
   // Whether the accounts of two orders that do not trade exchange what both lose.
   [[nodiscard]] static bool DoExchange(const Order& maker, const Order& taker);
   // Matches the taker, then lets the rest of it rest or expire. The taker must not be in the book.
   void MatchAndRest(Symbol& symbol, Order& taker);
   void Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t quantity, std::int64_t price);
+  struct FillFees {
+    Wide buyer = 0;
+    Wide seller = 0;
+  };
+  FillFees SettleSpot(Symbol& symbol, Order& maker, Order& taker, std::int64_t quantity,
+                      std::int64_t price);
   // The taker has met an order of its own account and does not trade with it. True: the taker has
   // ended.
   bool Prevent(Symbol& symbol, Order& maker, Order& taker);
@@ -164,6 +179,7 @@ class ModelEngine {
   void Lock(const Symbol& symbol, const Order& order, std::int64_t lots);
   void Release(const Symbol& symbol, const Order& order, std::int64_t lots);
 
+  void AddOpenNotional(const Order& order, ReportDetails& details);
   void Report(Symbol& symbol, const Order& order, ReportDetails details);
   void Book(Symbol& symbol, const BookChange& change);
   void ReportEnd(Symbol& symbol, Order& order, ExecType exec_type, OrderStatus status,
@@ -255,7 +271,7 @@ class ModelEngine {
   void CancelOrder(std::span<const std::byte> command);
   void CancelAll(std::span<const std::byte> command);
   std::int64_t CancelOrdersOf(std::uint64_t account, const std::vector<Symbol*>& symbols, Side side,
-                              EndReason reason);
+                              EndReason reason, OrderGroup group = OrderGroup::kAll);
   void CancelAllAfter(std::span<const std::byte> command);
   void EndCountdowns();
   void AmendOrder(std::span<const std::byte> command);
@@ -265,8 +281,12 @@ class ModelEngine {
   void CancelReplace(std::span<const std::byte> command);
   void CancelResting(Symbol& symbol, std::uint64_t order_id, EndReason reason,
                      const std::string& request_client_order_id);
+  // Requires that the order belongs to no list. Returns it as it has ended.
+  Order EndResting(Symbol& symbol, std::uint64_t order_id, ExecType exec_type, OrderStatus status,
+                   EndReason reason, const std::string& request_client_order_id);
 
   // ---- admin_commands.cc: §7 ----
+  Account& AddAccount(std::uint64_t id);
   void CreateAsset(std::span<const std::byte> command);
   void CreateSymbol(std::span<const std::byte> command);
   void SetSymbolStatus(std::span<const std::byte> command);
@@ -323,6 +343,7 @@ class ModelEngine {
   std::map<SeriesKey, Series> series_;
   // Pairs that have ever had an order.
   std::set<std::pair<std::uint64_t, std::uint32_t>> account_symbols_;
+  Futures futures_;
   std::int64_t now_ns_ = 0;
   std::int64_t position_ = 0;
 

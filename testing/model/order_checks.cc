@@ -99,6 +99,9 @@ Reason ModelEngine::CheckSteps1To21(OrderRequest& request) {
   if (symbol == nullptr) {
     return UNKNOWN_SYMBOL;
   }
+  if (symbol->is_contract) {
+    return INVALID_ORDER_TYPE;  // only NewOrder places its orders
+  }
   if (!symbol->IsOpenForOrders()) {
     return MARKET_CLOSED;
   }
@@ -304,25 +307,36 @@ Reason ModelEngine::CheckStep22(const Symbol& symbol, const OrderRequest& reques
 }
 
 Reason ModelEngine::CheckSteps23To26(Symbol& symbol, const OrderRequest& request) {
+  if (const Reason reason = CheckSteps23To24(symbol, request); reason != kPass) {
+    return reason;
+  }
+  return FreeFor(symbol, request) < FundsFor(symbol, request) ? INSUFFICIENT_BALANCE
+                                                              : CheckStep26(symbol);
+}
+
+Reason ModelEngine::CheckSteps23To24(const Symbol& symbol, const OrderRequest& request) const {
   if (FindByClientId(symbol, context_.account, request.client_order_id) != nullptr) {
     return DUPLICATE_CLIENT_ORDER_ID;
   }
-  const Order order = AsOrder(request, context_.account);
-  if (order.type == sbe::OrderType::LIMIT_MAKER && symbol.Crosses(order.IsBuy(), order.price)) {
-    return WOULD_TAKE_LIQUIDITY;
+  const bool takes = request.type == sbe::OrderType::LIMIT_MAKER &&
+                     symbol.Crosses(request.side == sbe::Side::BUY, request.price);
+  return takes ? WOULD_TAKE_LIQUIDITY : kPass;
+}
+
+std::size_t ModelEngine::AllOpenOrders() const {
+  std::size_t count = 0;
+  for (const auto& [id, symbol] : symbols_) {
+    count += symbol.orders.size();
   }
-  if (FreeFor(symbol, request) < FundsFor(symbol, request)) {
-    return INSUFFICIENT_BALANCE;
-  }
-  std::size_t open_orders = 0;
-  for (const auto& [id, any_symbol] : symbols_) {
-    open_orders += any_symbol.orders.size();
-  }
+  return count;
+}
+
+Reason ModelEngine::CheckStep26(const Symbol& symbol) const {
   const bool new_pair = !account_symbols_.contains({context_.account, symbol.id});
   const bool counters_end =
       std::max({symbol.last_order_id, symbol.last_trade_id, symbol.last_aggregate_trade_id,
                 symbol.last_execution_id, symbol.sequence}) >= limits::kMaxClientVisibleId;
-  if (open_orders >= limits_.max_orders || counters_end ||
+  if (AllOpenOrders() >= limits_.max_orders || counters_end ||
       (new_pair && account_symbols_.size() >= limits_.max_account_symbols)) {
     return EXCHANGE_FULL;
   }

@@ -4,6 +4,7 @@
 #include "base/limits.h"
 #include "protocol/commands.h"
 #include "protocol/order_terms.h"
+#include "testing/model/contracts.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -35,6 +36,12 @@ void ModelEngine::NewOrder(std::span<const std::byte> command) {
   OrderRequest request = ReadRequest(codec);
   request.client_order_id = codec.getClientOrderIdAsString();
   ReadTerms(TermsOf(command, 1), request);
+  if (futures_.contracts.contains(request.symbol)) {
+    const Reason reason = CheckAccountAndSymbol(false);
+    return reason == kPass || reason == MARKET_CLOSED
+               ? Contracts(*this).NewOrder(*FindSymbol(request.symbol), request)
+               : Reject(reason);
+  }
   if (const Reason reason = CheckSteps1To21(request); reason != kPass) {
     return Reject(reason);
   }
@@ -94,16 +101,23 @@ void ModelEngine::CancelResting(Symbol& symbol, std::uint64_t order_id, EndReaso
     order.status = sbe::OrderStatus::CANCELED;
     return Remember(order);
   }
+  Remember(EndResting(symbol, order_id, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED, reason,
+                      request_client_order_id));
+}
+
+Order ModelEngine::EndResting(Symbol& symbol, std::uint64_t order_id, ExecType exec_type,
+                              OrderStatus status, EndReason reason,
+                              const std::string& request_client_order_id) {
+  Order order = symbol.orders.at(order_id);
   const std::int64_t shown_before = order.shown;
   const bool is_in_book = order.stage == Stage::kBook;
   RemoveFromBook(symbol, order);
-  ReportEnd(symbol, order, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED, reason,
-            request_client_order_id);
+  ReportEnd(symbol, order, exec_type, status, reason, request_client_order_id);
   if (is_in_book) {
     Book(symbol, {sbe::BookAction::REMOVE, order.id, order.side, order.price, 0, order.price,
                   shown_before});
   }
-  Remember(order);
+  return order;
 }
 
 void ModelEngine::CancelOrder(std::span<const std::byte> command) {
@@ -149,19 +163,25 @@ void ModelEngine::CancelAll(std::span<const std::byte> command) {
   if (side > sbe::Side::SELL) {
     return Reject(INVALID_SIDE);
   }
-  const std::int64_t count = CancelOrdersOf(context_.account, chosen, side, reason);
+  const std::uint16_t group = futures_.contracts.contains(codec.symbol()) ? codec.reserved16() : 0;
+  if (group > 2) {
+    return Reject(INVALID_ORDER_TYPE);
+  }
+  const std::int64_t count =
+      CancelOrdersOf(context_.account, chosen, side, reason, static_cast<OrderGroup>(group));
   events_.CancelAllReport(AnswerPlace(), static_cast<std::uint64_t>(count));
   outcome_ = {};
   outcome_.cumulative_quantity = count;
 }
 
 std::int64_t ModelEngine::CancelOrdersOf(std::uint64_t account, const std::vector<Symbol*>& symbols,
-                                         Side side, EndReason reason) {
+                                         Side side, EndReason reason, OrderGroup group) {
   std::int64_t count = 0;
   for (Symbol* symbol : symbols) {
     std::vector<std::uint64_t> mine;
     for (const auto& [id, order] : symbol->orders) {
-      if (order.account == account && (side == sbe::Side::NONE || order.side == side)) {
+      if (order.account == account && (side == sbe::Side::NONE || order.side == side) &&
+          group != (order.HasTrigger() ? OrderGroup::kInBook : OrderGroup::kWithTrigger)) {
         mine.push_back(id);
       }
     }
@@ -340,7 +360,7 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   if (reason == kPass) {
     reason = CheckNotional(symbol, after);
   }
-  if (reason == kPass && new_price) {
+  if (reason == kPass && new_price && !symbol.is_contract) {
     reason = CheckBand(symbol, after.IsBuy(), after.price, symbol.last_trade_price);
   }
   if (reason != kPass) {
@@ -368,6 +388,10 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   if (new_lock > LockedIn(symbol, before).free + old_lock) {
     return Reject(INSUFFICIENT_BALANCE, before.id);
   }
+  reason = symbol.is_contract ? Contracts(*this).CheckReplacement(symbol, before, after) : kPass;
+  if (reason != kPass) {
+    return Reject(reason, before.id);
+  }
 
   RemoveFromBook(symbol, before);
   Release(symbol, before, before.leaves);
@@ -378,7 +402,7 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
   details.status = after.status;
   details.leaves = after.leaves;
   Report(symbol, after, details);
-  if (crosses || after.display != 0) {
+  if (crosses || after.display != 0 || symbol.is_contract) {
     Book(symbol, {sbe::BookAction::REMOVE, before.id, before.side, before.price, 0, before.price,
                   before.shown});
     MatchAndRest(symbol, after);

@@ -3,6 +3,7 @@
 
 #include "lockstep_sbe/Query.h"
 #include "protocol/entry.h"
+#include "testing/model/contracts.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -20,7 +21,8 @@ enum Kind : std::uint8_t {
   kBalances = 3,
   kReference = 4,
   kAccount = 5,
-  kTransfers = 6
+  kTransfers = 6,
+  kHoldings = 10
 };
 
 }  // namespace
@@ -62,6 +64,7 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     details.leaves = order.leaves;
     details.base = BalanceOf(order.account, of.base_asset);
     details.quote = BalanceOf(order.account, of.quote_asset);
+    AddOpenNotional(order, details);
     events_.Report(Place(order.account, of.id), order, details);
     ++rows;
   };
@@ -108,10 +111,13 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
       events_.SymbolDefinition(Place(context_.account, id), any_symbol, false);
       ++rows;
     }
+    rows += Contracts(*this).WriteDefinitions(false);
     for (const auto& [number, tier] : fee_tiers_) {
       events_.FeeTierDefinition(Place(context_.account, 0), fee_asset_, number, tier, false);
       ++rows;
     }
+  } else if (reason == kPass && kind == kHoldings && !futures_.contracts.empty()) {
+    rows = Contracts(*this).AnswerHoldings();
   } else if (reason == kPass && kind == kAccount) {
     events_.AccountDefinition(Place(context_.account, 0), context_.account, account->second.status);
     ++rows;
@@ -145,6 +151,7 @@ std::vector<Message> ModelEngine::Image() {
   for (const auto& [id, symbol] : symbols_) {
     events_.SymbolDefinition(Place(0, id), symbol, true);
   }
+  Contracts(*this).WriteDefinitions(true);
   for (const auto& [number, tier] : fee_tiers_) {
     events_.FeeTierDefinition(Place(0, 0), fee_asset_, number, tier, true);
   }
@@ -161,10 +168,10 @@ std::vector<Message> ModelEngine::Image() {
   return events_.Take();
 }
 
-Status ModelEngine::Audit() const {
+Status ModelEngine::Audit() {
   const auto broken = [](const std::string& what) { return Status(StatusCode::kCorruption, what); };
   for (const auto& [asset_id, asset] : assets_) {
-    Wide held = asset.fee_account;
+    Wide held = asset.fee_account + (asset_id == futures_.asset ? futures_.paid_in : 0);
     for (const auto& [id, account] : accounts_) {
       const auto balance = account.balances.find(asset_id);
       if (balance == account.balances.end()) {
@@ -209,7 +216,7 @@ Status ModelEngine::Audit() const {
       return broken("book of " + symbol.name);
     }
   }
-  return Status::Ok();
+  return Contracts(*this).Audit();
 }
 
 }  // namespace lockstep::model

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "lockstep_sbe/AccountStatus.h"
+#include "lockstep_sbe/HoldingSide.h"
 #include "lockstep_sbe/OrderStatus.h"
 #include "lockstep_sbe/OrderType.h"
 #include "lockstep_sbe/RejectReason.h"
@@ -73,14 +74,29 @@ struct OrderRequest {
   std::uint8_t peg = 0;      // §18
   std::int64_t named = 0;    // the price in the command of a pegged order
   std::string client_order_id;
+  // docs/futures-rules.md §3.
+  bool in_contract = false;
+  sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
+  bool reduce_only = false;
+  bool on_mark = false;
 
+  [[nodiscard]] bool IsReducing() const {
+    return reduce_only || holding_side == (side == sbe::Side::BUY ? sbe::HoldingSide::SHORT
+                                                                  : sbe::HoldingSide::LONG);
+  }
+  [[nodiscard]] bool IsReachedByMark(Wide mark, int price_scale) const {
+    const Wide at = trigger * PowerOfTen(8 - price_scale);
+    return WaitsForRise() ? mark >= at : mark <= at;
+  }
   [[nodiscard]] bool HasTrigger() const { return type > sbe::OrderType::LIMIT_MAKER; }
   // Whether it names the price at which it trades once its trigger is reached.
   [[nodiscard]] bool HasTriggeredLimit() const {
     return type == sbe::OrderType::STOP_LOSS_LIMIT || type == sbe::OrderType::TAKE_PROFIT_LIMIT;
   }
   // Whether its reports have terms.
-  [[nodiscard]] bool HasTerms() const { return HasTrigger() || display != 0 || peg != 0; }
+  [[nodiscard]] bool HasTerms() const {
+    return HasTrigger() || display != 0 || peg != 0 || in_contract;
+  }
   // Whether its price is one that its owner has chosen.
   [[nodiscard]] bool NamesLimit() const {
     return type != sbe::OrderType::STOP_LOSS && type != sbe::OrderType::TAKE_PROFIT &&
@@ -113,6 +129,14 @@ struct Order : OrderRequest {
   std::int64_t trailing_ns = 0;  // since when
   std::uint64_t list = 0;        // id; 0: it belongs to none
   bool has_lock = true;          // false: its list has it
+  // In a contract.
+  bool is_forced = false;
+  std::uint64_t other_id = 0;  // the order that its trigger has placed, or the other way round
+  struct {
+    Wide profit = 0;
+    Wide fee = 0;
+    Wide funding = 0;  // paid
+  } last_match;
 
   [[nodiscard]] bool IsBuy() const { return side == sbe::Side::BUY; }
   // Without a limit. That of a list has one when it comes in.
@@ -160,6 +184,8 @@ struct OrderList {
 
 struct Symbol {
   std::uint32_t id = 0;
+  std::uint64_t number = 0;  // in the order of creation
+  bool is_contract = false;
   std::string name;
   std::uint32_t base_asset = 0;
   std::uint32_t quote_asset = 0;
@@ -238,6 +264,7 @@ struct FeeTier {
 };
 
 struct Account {
+  std::uint64_t number = 0;  // in the order of creation
   AccountStatus status = sbe::AccountStatus::ACTIVE;
   std::uint64_t private_sequence = 0;
   std::map<std::uint32_t, Balance> balances;  // by asset

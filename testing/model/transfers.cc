@@ -155,7 +155,7 @@ void ModelEngine::TransferIn(std::span<const std::byte> command) {
   } else if (const Reason reason = WhyNotCredited(codec); reason == NONE) {
     state = State::CREDITED;
     if (!accounts_.contains(transfer.account)) {
-      accounts_[transfer.account];
+      AddAccount(transfer.account);
       events_.AccountDefinition(AnswerPlace(), transfer.account, sbe::AccountStatus::ACTIVE);
     }
     assets_.at(transfer.asset).deposits_less_withdrawals += transfer.amount;

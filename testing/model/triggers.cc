@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "base/limits.h"
+#include "testing/model/contracts.h"
 #include "testing/model/model_engine.h"
 
 namespace lockstep::model {
@@ -43,6 +44,10 @@ void ModelEngine::ReadTerms(const OrderTerms& terms, OrderRequest& request) cons
   request.delta = request.HasTrigger() && rules_ >= 4 ? terms.trailing_delta : 0;
   request.display = rules_ >= 5 ? terms.display_quantity : 0;
   request.peg = rules_ >= 6 ? terms.peg : 0;
+  request.holding_side = static_cast<HoldingSide>(terms.holding_side);
+  request.reduce_only = terms.reduce_only != 0;
+  request.on_mark =
+      terms.on_mark != 0 && request.HasTrigger() && futures_.contracts.contains(request.symbol);
 }
 
 bool ModelEngine::IsReached(const OrderRequest& order, std::int64_t price) const {
@@ -210,7 +215,7 @@ void ModelEngine::LookAt(Symbol& symbol, std::int64_t price) {
   // Whether the price falls, the trigger in the order in which the price passes it, and the id.
   std::set<std::tuple<bool, std::int64_t, std::uint64_t>> reached;
   for (auto& [id, order] : symbol.orders) {
-    if (order.stage != Stage::kWaiting) {
+    if (order.stage != Stage::kWaiting || order.on_mark) {
       continue;
     }
     const bool is_sale = order.side == sbe::Side::SELL;
@@ -275,6 +280,10 @@ void ModelEngine::TradeNext(Symbol& symbol) {
   while (!symbol.next.empty() && may_trade_ > 0 &&
          (symbol.status == sbe::TradingStatus::TRADING || symbol.IsCollecting())) {
     --may_trade_;
+    if (symbol.is_contract) {
+      Contracts(*this).StartNext(symbol);
+      continue;
+    }
     Order& next = symbol.orders.at(symbol.next.front());
     if (next.stage == Stage::kReleased && next.HasTrigger()) {
       BeginWaiting(symbol, next.id);
@@ -389,6 +398,7 @@ void ModelEngine::BeginEntry(std::int64_t before_ns) {
   context_.now_ns = now_ns_;
   events_.BeginCommand(context_);
   events_.AnswerNobody(true);
+  Contracts(*this).BeginEntry(before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000);
   EndCountdowns();
   events_.AnswerNobody(false);
   if (rules_ >= 5 && before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000) {

@@ -273,6 +273,8 @@ Command Bytes(const SetContract& command) {
   for (std::uint32_t i = 0; i < 3; ++i) {
     feeds[i] = {.account = command.first_feed + i, .weight = 1, .is_own_market = 0};
   }
+  std::ranges::copy(command.tiers, tiers.begin());
+  std::ranges::copy(command.feeds, feeds.begin());
   codec.putTiers(reinterpret_cast<const char*>(tiers.data()));
   codec.putFeeds(reinterpret_cast<const char*>(feeds.data()));
   return Finish(buffer, codec);

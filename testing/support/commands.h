@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "protocol/contracts.h"
 #include "protocol/symbol_limits.h"
 
 namespace lockstep::testing {
@@ -212,6 +213,9 @@ struct SetContract {
   std::int32_t maintenance_ppm = 5'000;
   std::uint32_t first_feed = 1'001;  // and the two accounts after it
   Origin origin{};
+  // Instead of the one tier, and of the three feeds.
+  std::vector<TierRow> tiers{};
+  std::vector<FeedRow> feeds{};
 };
 
 struct PostPrice {

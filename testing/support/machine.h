@@ -28,6 +28,7 @@ class Machine {
                                      std::span<const std::byte> entry) = 0;
   // Returns the answer to one query.
   virtual std::vector<Message> Query(std::span<const std::byte> query) = 0;
+  [[nodiscard]] virtual Status Audit() = 0;
   // Audits the state, loads it through a snapshot into a new engine, and continues with the new
   // one. Returns the messages of the snapshot. kCorruption: the text describes the error.
   virtual Result<std::vector<Message>> Reload() = 0;
@@ -42,6 +43,7 @@ class ModelMachine final : public Machine {
   std::vector<Message> Apply(std::int64_t position, std::int64_t timestamp_ns,
                              std::span<const std::byte> entry) override;
   std::vector<Message> Query(std::span<const std::byte> query) override;
+  [[nodiscard]] Status Audit() override { return engine_->Audit(); }
   Result<std::vector<Message>> Reload() override;
 
   [[nodiscard]] const model::ModelEngine& engine() const { return *engine_; }
@@ -57,6 +59,7 @@ class EngineMachine final : public Machine {
   std::vector<Message> Apply(std::int64_t position, std::int64_t timestamp_ns,
                              std::span<const std::byte> entry) override;
   std::vector<Message> Query(std::span<const std::byte> query) override;
+  [[nodiscard]] Status Audit() override { return engine_->Audit(); }
   // Also checks that the new engine has the same digest and writes the same snapshot.
   Result<std::vector<Message>> Reload() override;
 

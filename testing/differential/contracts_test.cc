@@ -1,0 +1,154 @@
+// Compares the engine with its model in perpetual contracts. After each entry both also audit
+// themselves: the law holds, and each scope that is not healthy is in liquidation or about to be looked at.
+#include <gtest/gtest.h>
+
+#include <iostream>
+#include <map>
+#include <memory>
+#include <string>
+
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarginCall.h"
+#include "lockstep_sbe/MarkPrice.h"
+#include "lockstep_sbe/Reject.h"
+#include "protocol/entry.h"
+#include "testing/differential/contract_generator.h"
+#include "testing/differential/random_run.h"
+
+namespace lockstep::testing {
+namespace {
+
+#ifdef NDEBUG
+constexpr std::uint64_t kContractCommands = 1'000'000;
+#else
+constexpr std::uint64_t kContractCommands = 100'000;
+#endif
+constexpr std::size_t kStepsOfOneMarket = 25'000;
+
+// How often each rule was met, by the name of its reason or change.
+using RuleCounts = std::map<std::string, std::uint64_t>;
+
+void CountRule(const Message& event, RuleCounts& counts) {
+  const std::uint16_t kind = ReadMessageHeader(event).template_id;
+  if (kind == sbe::Reject::sbeTemplateId()) {
+    ++counts[sbe::RejectReason::c_str(Decode<sbe::Reject>(event).reason())];
+  } else if (kind == sbe::HoldingUpdate::sbeTemplateId()) {
+    ++counts[sbe::HoldingChange::c_str(Decode<sbe::HoldingUpdate>(event).change())];
+  } else if (kind == sbe::ExecutionReport::sbeTemplateId()) {
+    ++counts[sbe::EndReason::c_str(Decode<sbe::ExecutionReport>(event).endReason())];
+  } else if (kind == sbe::MarginCall::sbeTemplateId()) {
+    ++counts["MARGIN_CALL"];
+  } else if (kind == sbe::MarkPrice::sbeTemplateId()) {
+    const auto mark = Decode<sbe::MarkPrice>(event);
+    counts["BEHIND"] += mark.isBehind();
+    counts["STALE"] += mark.isStale();
+  }
+}
+
+// A loss that no holding stands for any more: nobody would ever pay it.
+void ExpectNoDebts(const model::Futures& futures) {
+  for (const auto& [holder, wallet] : futures.wallets) {
+    const bool holds = std::ranges::any_of(wallet.stakes, [](const model::Stake& stake) {
+      return !stake.is_isolated && (stake.holdings[0].lots != 0 || stake.holdings[1].lots != 0);
+    });
+    EXPECT_TRUE(holds || holder >= model::kFirstFund || wallet.money >= 0)
+        << "account " << holder << " has " << model::Narrow(wallet.money);
+  }
+}
+
+std::optional<Found> RunMarket(std::uint64_t seed, const MachineFactory& right,
+                               RuleCounts& counts) {
+  ContractGenerator generator(seed);
+  const auto next = [&](const model::ModelEngine& model) {
+    if (generator.has_newest_rules() && !::testing::Test::HasFailure()) {
+      ExpectNoDebts(model.futures());
+    }
+    return generator.Next(model);
+  };
+  const auto see = [&](const std::vector<Message>& events) {
+    for (const Message& event : events) {
+      CountRule(event, counts);
+    }
+  };
+  return RunRandomly({.seed = seed,
+                      .run = {generator.limits(), generator.Opening()},
+                      .steps = kStepsOfOneMarket,
+                      .next = next,
+                      .see = see,
+                      .audits_each_entry = true},
+                     right);
+}
+
+TEST(ContractDifferentialTest, EngineAndModelAgreeOnEveryEvent) {
+  const std::uint64_t commands =
+      FromEnvironment("LOCKSTEP_DIFFERENTIAL_COMMANDS", kContractCommands);
+  const std::uint64_t first_seed = FromEnvironment("LOCKSTEP_DIFFERENTIAL_SEED", 1);
+  RuleCounts counts;
+  std::uint64_t done = 0;
+  for (std::uint64_t seed = first_seed; done < commands; ++seed, done += kStepsOfOneMarket) {
+    const auto found = RunMarket(seed, MakeEngineMachine, counts);
+    ASSERT_FALSE(found.has_value()) << "seed " << seed << "; left: model, right: engine\n"
+                                    << Counterexample(*found, MakeEngineMachine);
+    ASSERT_FALSE(HasFailure()) << "seed " << seed;
+  }
+  std::cout << done << " steps from seed " << first_seed << " on:";
+  for (const auto& [rule, count] : counts) {
+    std::cout << ' ' << rule << '=' << count;
+  }
+  std::cout << '\n';
+  for (const char* rule : {"FUNDING",
+                           "TAKEOVER",
+                           "DELEVERAGING",
+                           "DELISTING",
+                           "LIQUIDATION_FEE",
+                           "LIQUIDATION",
+                           "MARGIN_CALL",
+                           "BEHIND",
+                           "STALE",
+                           "NO_EQUITY",
+                           "HOLDING_REDUCED",
+                           "DELISTED",
+                           "TRIGGERED",
+                           "REJECTED",
+                           "FILL_OR_KILL",
+                           "WRONG_HOLDING_SIDE",
+                           "IN_LIQUIDATION",
+                           "ONLY_REDUCING",
+                           "NOTHING_TO_REDUCE",
+                           "HOLDING_TOO_LARGE",
+                           "MARGIN_INSUFFICIENT",
+                           "MARGIN_FOR_LEVERAGE",
+                           "LOWER_ISOLATED_LEVERAGE",
+                           "HAS_HOLDING",
+                           "MARGIN",
+                           "FUND",
+                           "OLD_PRICE"}) {
+    EXPECT_TRUE(done < 1'000'000 || counts[rule] > 0) << "never met: " << rule;
+  }
+}
+
+class RebateRoundedDown final : public model::ModelEngine {
+ public:
+  using ModelEngine::ModelEngine;
+
+ protected:
+  [[nodiscard]] model::Wide Fee(model::Wide notional, std::int32_t fee_ppm) const override {
+    return model::RoundDown(notional * fee_ppm, 1'000'000);
+  }
+};
+
+TEST(ContractDifferentialTest, FindsARoundingOfOneUnit) {
+  const MachineFactory broken = [](const EngineLimits& limits) {
+    return std::make_unique<ModelMachine>(std::make_unique<RebateRoundedDown>(limits));
+  };
+  RuleCounts counts;
+  std::uint64_t seed = 1;
+  while (seed <= 20 && !RunMarket(seed, broken, counts)) {
+    ++seed;
+  }
+  EXPECT_LE(seed, 20U);
+}
+
+}  // namespace
+}  // namespace lockstep::testing

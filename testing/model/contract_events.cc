@@ -1,0 +1,130 @@
+// Encodes the model's events of perpetual contracts.
+#include "base/limits.h"
+#include "lockstep_sbe/ContractDefinition.h"
+#include "lockstep_sbe/FuturesWalletRow.h"
+#include "lockstep_sbe/HoldingRow.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarginCall.h"
+#include "lockstep_sbe/MarkPrice.h"
+#include "lockstep_sbe/PricePosted.h"
+#include "protocol/order_terms.h"
+#include "testing/model/event_writer.h"
+
+namespace lockstep::model {
+
+void EventWriter::PutContractTerms(sbe::ExecutionReport& event, const Order& order,
+                                   const ReportDetails& details) {
+  OrderTerms terms{};
+  terms.stop_price = order.trigger;
+  terms.working_ns = order.working_ns;
+  terms.holding_side = static_cast<std::uint8_t>(order.holding_side);
+  terms.reduce_only = order.reduce_only ? 1 : 0;
+  terms.in_contract = 1;
+  terms.on_mark = order.on_mark ? 1 : 0;
+  terms.is_forced = order.is_forced ? 1 : 0;
+  terms.profit = details.exec_type == sbe::ExecType::TRADE ? Narrow(order.last_match.profit) : 0;
+  terms.other_order_id = order.other_id;
+  terms.open_buys = Narrow(details.open_buys);
+  terms.open_sells = Narrow(details.open_sells);
+  event.putTerms(reinterpret_cast<const char*>(&terms), terms.Bytes());
+}
+
+void EventWriter::ContractDefinition(const EventPlace& place, const Contract& contract,
+                                     bool image) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::ContractDefinition>(bytes, sizeof(bytes));
+  Header(event, place, image);
+  Reply(event, place);
+  event.fundAccount(contract.fund_account).symbol(place.symbol).closesNs(contract.closes_ns);
+  event.fundingInterest(contract.funding.interest).fundingCap(contract.funding.cap);
+  event.fundingHours(static_cast<std::uint16_t>(contract.funding.hours));
+  event.liquidationFeePpm(contract.liquidation_ppm);
+  event.putTiers(reinterpret_cast<const char*>(contract.tier_rows.data()));
+  event.putFeeds(reinterpret_cast<const char*>(contract.feed_rows.data()));
+  Add(bytes, event);
+}
+
+void EventWriter::PricePosted(const EventPlace& place, std::uint64_t number) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::PricePosted>(bytes, sizeof(bytes));
+  Header(event, place);
+  Reply(event, place);
+  event.number(number);
+  Add(bytes, event);
+}
+
+void EventWriter::MarkPrice(const EventPlace& place, const Contract& contract,
+                            const MarkDetails& details) {
+  const Prices& prices = contract.prices;
+  const PassedSecond& passed = details.passed;
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::MarkPrice>(bytes, sizeof(bytes));
+  Header(event, place);
+  event.mark(contract.mark).index(prices.index).isStale(prices.is_stale ? 1 : 0);
+  event.fundingRate(prices.last_rate).nextFundingRate(passed.estimated_rate);
+  event.nextFundingNs(prices.ends_ns).isFunded(passed.is_funded ? 1 : 0);
+  event.premium(passed.premium.value_or(0)).hasPremium(passed.premium ? 1 : 0);
+  event.openInterest(details.long_lots).isBehind(details.is_behind ? 1 : 0);
+  event.fundEquity(Narrow(details.fund_equity)).fundQuantity(details.fund_lots);
+  Add(bytes, event);
+}
+
+void EventWriter::HoldingUpdate(const EventPlace& place, const HoldingView& view,
+                                const HoldingChange& change) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::HoldingUpdate>(bytes, sizeof(bytes));
+  Header(event, place);
+  if (change.named_side) {
+    Reply(event, place);
+  }
+  event.wallet(Narrow(view.wallet)).allIsolated(Narrow(view.all_isolated));
+  event.quantity(view.holding.lots).cost(Narrow(view.holding.cost));
+  event.isolatedMargin(Narrow(view.holding.isolated)).leverage(view.leverage);
+  event.side(change.named_side.value_or(view.side));
+  event.isIsolated(view.is_isolated ? 1 : 0).isHedged(view.is_hedged ? 1 : 0);
+  event.change(change.what).profit(Narrow(change.profit)).amount(Narrow(change.amount));
+  event.funding(Narrow(change.funding)).tradeId(change.trade_id);
+  event.closedQuantity(change.closed_lots).closedNotional(Narrow(change.closed_notional));
+  Add(bytes, event);
+}
+
+void EventWriter::MarginCall(const EventPlace& place, const HoldingView& view) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::MarginCall>(bytes, sizeof(bytes));
+  Header(event, place);
+  event.wallet(Narrow(view.wallet)).quantity(view.holding.lots).mark(view.mark);
+  event.isolatedMargin(Narrow(view.holding.isolated)).profit(Narrow(view.profit));
+  event.maintenanceMargin(Narrow(view.maintenance)).side(view.side);
+  event.isIsolated(view.is_isolated ? 1 : 0);
+  Add(bytes, event);
+}
+
+void EventWriter::HoldingRow(const EventPlace& place, const HoldingView& view,
+                             const HoldingMargins& margins) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::HoldingRow>(bytes, sizeof(bytes));
+  Header(event, place);
+  Reply(event, place);
+  event.quantity(view.holding.lots).cost(Narrow(view.holding.cost)).mark(view.mark);
+  event.isolatedMargin(Narrow(view.holding.isolated)).averagePrice(Narrow(margins.average));
+  event.value(Narrow(view.holding.cost + view.profit)).profit(Narrow(view.profit));
+  event.initialMargin(Narrow(margins.own_part)).orderMargin(Narrow(margins.orders_part));
+  event.maintenanceMargin(Narrow(view.maintenance));
+  event.liquidationPrice(Narrow(margins.liquidation_price)).deleveragingRank(margins.rank);
+  event.openBuys(Narrow(margins.open_buys)).openSells(Narrow(margins.open_sells));
+  event.leverage(view.leverage).side(view.side).isIsolated(view.is_isolated ? 1 : 0);
+  Add(bytes, event);
+}
+
+void EventWriter::FuturesWalletRow(const EventPlace& place, const Wallet& wallet,
+                                   std::uint32_t asset, Wide available, Wide may_leave) {
+  std::byte bytes[limits::kMaxEventBytes] = {};
+  auto event = Encode<sbe::FuturesWalletRow>(bytes, sizeof(bytes));
+  Header(event, place);
+  Reply(event, place);
+  event.wallet(Narrow(wallet.money)).available(Narrow(available)).withdrawable(Narrow(may_leave));
+  event.asset(asset).isHedged(wallet.is_hedged ? 1 : 0);
+  Add(bytes, event);
+}
+
+}  // namespace lockstep::model

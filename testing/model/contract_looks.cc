@@ -1,0 +1,267 @@
+// docs/futures-rules.md §7.
+#include <algorithm>
+#include <cstdlib>
+#include <optional>
+#include <string>
+#include <tuple>
+
+#include "base/limits.h"
+#include "testing/model/contracts.h"
+
+namespace lockstep::model {
+
+bool Contracts::TakeLooks() {
+  const std::uint32_t most = engine_.limits_.steps_in_entry;
+  std::uint32_t steps = 0;
+  for (std::uint32_t looks = 0; looks < 4 * most && steps < most; ++looks) {
+    const std::optional<Scope> scope = NextLook();
+    if (!scope) {
+      return true;
+    }
+    steps += Look(*scope) ? 1U : 0U;
+  }
+  return false;
+}
+
+std::optional<Scope> Contracts::NextLook() {
+  for (const std::uint32_t id : InOrder()) {
+    const std::uint64_t number = engine_.symbols_.at(id).number;
+    if (number >= futures_.alarms_from) {
+      futures_.alarms_from = number;
+      if (const std::optional<Scope> scope = ReachedAlarm(id)) {
+        return scope;
+      }
+    }
+  }
+  futures_.alarms_from = UINT64_MAX;
+  return futures_.waiting.empty() ? std::nullopt : std::optional(futures_.waiting.front());
+}
+
+std::optional<Scope> Contracts::ReachedAlarm(std::uint32_t id) const {
+  const Wide mark = futures_.contracts.at(id).mark;
+  // Whether it is a high one, its price in the order of the looks, the account's age, and the side.
+  std::map<std::tuple<bool, Wide, std::uint64_t, bool>, HoldingKey> reached;
+  ledger_.ForEachHolding(id, [&](const HoldingKey& key, const Holding& holding) {
+    if (holding.low >= mark) {
+      reached[{false, -holding.low, engine_.accounts_.at(key.holder).number, key.is_short}] = key;
+    }
+    if (holding.high != 0 && holding.high <= mark) {
+      reached[{true, holding.high, engine_.accounts_.at(key.holder).number, key.is_short}] = key;
+    }
+  });
+  return reached.empty() ? std::nullopt : std::optional(ledger_.ScopeOf(reached.begin()->second));
+}
+
+bool Contracts::IsStale(const Scope& scope) const {
+  return std::ranges::any_of(ledger_.HoldingsOf(scope), [&](const HoldingKey& key) {
+    return futures_.contracts.at(key.contract).prices.is_stale;
+  });
+}
+
+bool Contracts::Look(const Scope& scope) {
+  ledger_.Unnote(scope);
+  RemoveAlarms(scope);
+  if (IsStale(scope)) {
+    ledger_.Note(scope);
+    return false;
+  }
+  const Health health = ledger_.HealthOf(scope);
+  Finding& finding = ledger_.FindingOf(scope);
+  if (!health.IsHealthy()) {
+    if (std::exchange(finding, Finding::kInLiquidation) != Finding::kInLiquidation) {
+      CancelOrdersOf(scope);
+    }
+    TakeStep(scope);
+    ledger_.Note(scope);
+    return true;
+  }
+  const bool is_low =
+      engine_.rules_ >= 7 && health.holdings != 0 && 4 * health.equity <= 5 * health.maintenance;
+  if (std::exchange(finding, is_low ? Finding::kLow : Finding::kHealthy) != Finding::kLow &&
+      is_low) {
+    for (const HoldingKey& key : ledger_.HoldingsOf(scope)) {
+      engine_.events_.MarginCall(engine_.Place(key.holder, key.contract), ViewOf(key));
+    }
+  }
+  if (scope.contract == 0) {
+    ForgetEmpty(scope.holder, 0);
+  }
+  if (health.holdings != 0 && !SetAlarms(scope, health, is_low)) {
+    RemoveAlarms(scope);
+    ledger_.Note(scope);
+  }
+  return false;
+}
+
+// The holdings in which the scope has its alarms.
+std::vector<HoldingKey> Contracts::AlarmsOf(const Scope& scope) const {
+  if (scope.contract != 0) {
+    return {scope};
+  }
+  std::vector<HoldingKey> keys;
+  for (const Stake& stake : futures_.wallets[scope.holder].stakes) {
+    if (!stake.is_isolated) {
+      keys.push_back({scope.holder, stake.contract});
+    }
+  }
+  return keys;
+}
+
+void Contracts::RemoveAlarms(const Scope& scope) {
+  for (const HoldingKey& key : AlarmsOf(scope)) {
+    Holding& holding = ledger_.OpenStake(key.holder, key.contract).holdings[key.is_short];
+    holding.low = holding.high = 0;
+  }
+}
+
+bool Contracts::SetAlarms(const Scope& scope, const Health& health, bool is_low) {
+  const Wide quarters = engine_.rules_ >= 7 && !is_low ? 5 : 4;
+  const Wide slack =
+      health.equity - RoundUp(quarters * health.maintenance, 4) - quarters * health.holdings;
+  bool is_watched = slack > 0;
+  for (const HoldingKey& place : AlarmsOf(scope)) {
+    const Contract& contract = futures_.contracts.at(place.contract);
+    Wide net = 0;
+    Wide gross = 0;
+    Wide maintenance = 0;
+    for (const HoldingKey& key : ledger_.HoldingsOf(scope)) {
+      const std::int64_t lots = key.contract == place.contract ? ledger_.HoldingOf(key).lots : 0;
+      net += lots;
+      gross += std::abs(lots);
+      maintenance += ledger_.Maintenance(key.contract, lots);
+    }
+    const Wide part = slack * maintenance / std::max<Wide>(1, health.maintenance) *
+                      ledger_.UnitOf(place.contract);
+    const Wide divisor =
+        quarters * gross * contract.tiers.back().maintenance_ppm - 4 * net * limits::kPpm;
+    Wide below = net > 0 ? part / net : kHuge;
+    Wide above = divisor > 0 ? part * 4 * limits::kPpm / divisor : kHuge;
+    if (is_low && gross != 0) {
+      below = std::min<Wide>(below, contract.mark / 100);
+      above = std::min<Wide>(above, contract.mark / 100);
+    }
+    Holding& holding = ledger_.OpenStake(place.holder, place.contract).holdings[place.is_short];
+    holding.low = std::max<Wide>(0, contract.mark - below);
+    holding.high = above == kHuge ? 0 : contract.mark + above;
+    is_watched = is_watched && below > 0 && above > 0;
+  }
+  return is_watched;
+}
+
+void Contracts::CancelOrdersOf(const Scope& scope) {
+  for (const std::uint32_t id : InOrder()) {
+    Symbol& symbol = engine_.symbols_.at(id);
+    std::vector<std::uint64_t> own;
+    for (const auto& [order_id, order] : symbol.orders) {
+      if (ledger_.ScopeOf(KeyOf(order)) == scope) {
+        own.push_back(order_id);
+      }
+    }
+    for (const std::uint64_t order_id : own) {
+      engine_.CancelResting(symbol, order_id, sbe::EndReason::LIQUIDATION, {});
+    }
+  }
+}
+
+std::int64_t Contracts::LotsOfStep(const HoldingKey& key, const Health& health) const {
+  const std::uint32_t id = key.contract;
+  const Contract& contract = futures_.contracts.at(id);
+  const std::int64_t held = std::abs(ledger_.HoldingOf(key).lots);
+  const auto is_enough = [&](std::int64_t lots) {
+    const Wide fee = ledger_.Value(id, lots) * contract.liquidation_ppm / limits::kPpm;
+    return 4 * (health.equity - fee) >= 5 * (health.maintenance - ledger_.Maintenance(id, held) +
+                                             ledger_.Maintenance(id, held - lots));
+  };
+  std::int64_t before = 0;
+  for (auto tier = contract.tiers.rbegin(); tier != contract.tiers.rend(); ++tier) {
+    const Wide lots = held - RoundUp(tier->floor * ledger_.UnitOf(id), contract.mark);
+    if (lots <= before) {
+      continue;
+    }
+    if (is_enough(Narrow(lots))) {
+      const std::int64_t fewest = FirstByHalving(before, Narrow(lots), is_enough);
+      return ledger_.Value(id, held - fewest) < engine_.symbols_.at(id).filters.min_notional
+                 ? held
+                 : fewest;
+    }
+    before = Narrow(lots);
+  }
+  return held;
+}
+
+void Contracts::TakeStep(const Scope& scope) {
+  const Health health = ledger_.HealthOf(scope);
+  const auto maintenance_of = [&](const HoldingKey& key) {
+    return ledger_.Maintenance(key.contract, ledger_.HoldingOf(key).lots);
+  };
+  const auto share_of = [&](const HoldingKey& key) {
+    return health.equity * maintenance_of(key) / std::max<Wide>(1, health.maintenance);
+  };
+  const auto worth_of = [&](const HoldingKey& key, Wide share) {
+    const std::int64_t lots = ledger_.HoldingOf(key).lots;
+    return Absolute(ledger_.Value(key.contract, lots)) + (lots > 0 ? -share : share);
+  };
+  std::vector<HoldingKey> keys = ledger_.HoldingsOf(scope);
+  std::ranges::sort(keys, {}, [&](const HoldingKey& key) {
+    return std::pair(-maintenance_of(key), ledger_.HoldingOf(key).number);
+  });
+  if (health.equity <= 0) {
+    Wide rest = health.equity;
+    for (const HoldingKey& key : keys) {
+      const Wide share = key == keys.back() ? rest : share_of(key);
+      rest -= share;
+      Hand(key, sbe::HoldingChange::TAKEOVER, std::abs(ledger_.HoldingOf(key).lots),
+           worth_of(key, share));
+    }
+    return;
+  }
+  const HoldingKey key = keys.front();
+  const std::int64_t held = ledger_.HoldingOf(key).lots;
+  const Wide worth = worth_of(key, share_of(key));
+  const Wide at_one_tick = engine_.symbols_.at(key.contract).notional.Floor(1, std::abs(held));
+  const Wide band = BandLimit(key.contract, held);
+  const Wide money_before = futures_.wallets[key.holder].money;
+  const Wide notional = Force(key, LotsOfStep(key, health),
+                              held > 0 ? std::max(band, RoundUp(worth, at_one_tick))
+                                       : std::min(band, RoundDown(worth, at_one_tick)));
+  const Wide left = scope.contract != 0 && ledger_.HoldingOf(key).lots == 0
+                        ? futures_.wallets[key.holder].money - money_before
+                        : ledger_.HealthOf(scope).equity;
+  const Wide fee =
+      std::min(notional * futures_.contracts.at(key.contract).liquidation_ppm / limits::kPpm, left);
+  if (fee > 0) {
+    ledger_.Pay(key, fee);
+    ledger_.AddMoney(FundOf(key.contract), fee);
+    ReportForced(key, {.what = sbe::HoldingChange::LIQUIDATION_FEE, .amount = -fee});
+  }
+}
+
+Status Contracts::Audit() const {
+  for (const auto& [holder, wallet] : futures_.wallets) {
+    for (const Stake& stake : wallet.stakes) {
+      for (const bool is_short : {false, true}) {
+        const Scope scope = ledger_.ScopeOf({holder, stake.contract, is_short});
+        if (holder < kFirstFund && stake.holdings[is_short].lots != 0 &&
+            !ledger_.HealthOf(scope).IsHealthy() && !WillBeLookedAt(scope)) {
+          return {StatusCode::kCorruption, "account " + std::to_string(holder) + " is overlooked"};
+        }
+      }
+    }
+  }
+  return ledger_.CheckLaw();
+}
+
+// A scope that is in liquidation is always noted.
+bool Contracts::WillBeLookedAt(const Scope& scope) const {
+  return ledger_.IsNoted(scope) || std::ranges::any_of(AlarmsOf(scope), [&](const HoldingKey& key) {
+           const Contract& contract = futures_.contracts.at(key.contract);
+           const Holding& holding = ledger_.HoldingOf(key);
+           const bool is_reached =
+               holding.low >= contract.mark || (holding.high != 0 && holding.high <= contract.mark);
+           // A visit, or the closing, books what is owed; a review notes the scope.
+           return contract.next_visit != 0 || contract.is_closing ||
+                  (is_reached && engine_.symbols_.at(key.contract).number >= futures_.alarms_from);
+         });
+}
+
+}  // namespace lockstep::model

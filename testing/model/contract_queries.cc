@@ -1,0 +1,129 @@
+// docs/futures-rules.md §9, and the reports of holdings.
+#include <algorithm>
+#include <cstdlib>
+
+#include "base/limits.h"
+#include "testing/model/contracts.h"
+
+namespace lockstep::model {
+
+// With the contract 0, only the wallet.
+HoldingView Contracts::ViewOf(const HoldingKey& key) const {
+  const Wallet& wallet = futures_.wallets[key.holder];
+  HoldingView view{
+      .wallet = wallet.money, .side = ledger_.SideOf(key), .is_hedged = wallet.is_hedged};
+  for (const Stake& stake : wallet.stakes) {
+    view.all_isolated += stake.holdings[0].isolated + stake.holdings[1].isolated;
+  }
+  if (key.contract != 0) {
+    view.holding = ledger_.HoldingOf(key);
+    view.mark = futures_.contracts.at(key.contract).mark;
+    view.profit = ledger_.Profit(key);
+    view.maintenance = ledger_.Maintenance(key.contract, view.holding.lots);
+    view.leverage = ledger_.LeverageOf(key.holder, key.contract);
+    view.is_isolated = ledger_.IsIsolated(key);
+  }
+  return view;
+}
+
+void Contracts::Report(const HoldingKey& key, const HoldingChange& change) {
+  const std::uint64_t account =
+      key.holder >= kFirstFund ? futures_.contracts.at(key.contract).fund_account : key.holder;
+  engine_.events_.HoldingUpdate(engine_.Place(account, key.contract), ViewOf(key), change);
+}
+
+void Contracts::ReportForced(const HoldingKey& key, const HoldingChange& change) {
+  if (key.holder < kFirstFund) {
+    Report(key, change);
+    CancelLarger(key.holder, engine_.symbols_.at(key.contract));
+  }
+}
+
+// With tiers that are given, E − MM is a straight line in the mark.
+Wide Contracts::LiquidationPrice(const HoldingKey& key) const {
+  const std::uint32_t id = key.contract;
+  const Contract& contract = futures_.contracts.at(id);
+  const Health health = ledger_.HealthOf(ledger_.ScopeOf(key));
+  Wide at_zero = health.equity - health.maintenance;
+  std::vector<std::int64_t> moving;
+  for (const HoldingKey& one : ledger_.HoldingsOf(ledger_.ScopeOf(key))) {
+    if (one.contract == id) {
+      moving.push_back(ledger_.HoldingOf(one).lots);
+      at_zero += ledger_.Maintenance(id, moving.back()) - ledger_.Value(id, moving.back());
+    }
+  }
+  moving.resize(2);
+  Wide nearest = 0;
+  for (const TierRow& first : contract.tiers) {
+    for (const TierRow& second : contract.tiers) {
+      const Wide falls = Wide{std::abs(moving[0])} * first.maintenance_ppm +
+                         Wide{std::abs(moving[1])} * second.maintenance_ppm -
+                         (Wide{moving[0]} + moving[1]) * limits::kPpm;
+      const Wide height =
+          (at_zero + ledger_.DeductionOf(id, first) + ledger_.DeductionOf(id, second)) *
+          ledger_.UnitOf(id) * limits::kPpm;
+      const Wide price = falls == 0 ? 0 : RoundDown(falls > 0 ? height : -height, Absolute(falls));
+      const auto is_in = [&](const TierRow& tier, std::int64_t lots) {
+        return ledger_.TierOf(id, std::abs(lots) * price / ledger_.UnitOf(id)) == tier;
+      };
+      if (price > 0 && price <= INT64_MAX && is_in(first, moving[0]) && is_in(second, moving[1]) &&
+          (nearest == 0 || Absolute(price - contract.mark) < Absolute(nearest - contract.mark))) {
+        nearest = price;
+      }
+    }
+  }
+  return nearest;
+}
+
+std::uint8_t Contracts::RankOf(const HoldingKey& key) const {
+  const std::int64_t lots = ledger_.HoldingOf(key).lots;
+  const auto gain_of = [&](const HoldingKey& one) {
+    return (lots > 0 ? 1 : -1) *
+           (futures_.contracts.at(key.contract).mark - ledger_.AverageOf(one));
+  };
+  if (lots == 0 || gain_of(key) <= 0) {
+    return 0;
+  }
+  Wide largest = 0;
+  for (const HoldingKey& one : ledger_.HoldingsIn(key.contract)) {
+    if (one.holder < kFirstFund && ledger_.Closable(one, lots < 0) != 0) {
+      largest = std::max(largest, gain_of(one));
+    }
+  }
+  return static_cast<std::uint8_t>(std::min<Wide>(4, 5 * gain_of(key) / largest));
+}
+
+std::uint32_t Contracts::AnswerHoldings() {
+  const Holder holder = engine_.context_.account;
+  const Wallet& wallet = futures_.wallets[holder];
+  engine_.events_.FuturesWalletRow(engine_.Place(holder, 0), wallet, futures_.asset,
+                                   ledger_.Available(holder), ledger_.MayLeave(holder));
+  std::uint32_t rows = 1;
+  for (const Stake& stake : wallet.stakes) {
+    for (int side = 0; side < (wallet.is_hedged ? 2 : 1); ++side, ++rows) {
+      const HoldingKey key{holder, stake.contract, side == 1};
+      const OpenNotional open = ledger_.OpenOf(key);
+      const Wide own_part = ledger_.InitialMargin(key, {}, stake.leverage);
+      engine_.events_.HoldingRow(
+          engine_.Place(holder, key.contract), ViewOf(key),
+          {.average = ledger_.AverageOf(key),
+           .own_part = own_part,
+           .orders_part = ledger_.InitialMargin(key, open, stake.leverage) - own_part,
+           .liquidation_price = LiquidationPrice(key),
+           .open_buys = open.buys,
+           .open_sells = open.sells,
+           .rank = RankOf(key)});
+    }
+  }
+  return rows;
+}
+
+std::uint32_t Contracts::WriteDefinitions(bool image) {
+  for (const auto& [id, contract] : futures_.contracts) {
+    engine_.events_.ContractDefinition(engine_.Place(engine_.context_.account, id), contract,
+                                       image);
+  }
+  return static_cast<std::uint32_t>(futures_.contracts.size());
+}
+
+}  // namespace lockstep::model

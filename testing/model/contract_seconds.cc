@@ -1,0 +1,260 @@
+// docs/futures-rules.md §6 and §8.
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+#include <tuple>
+
+#include "testing/model/contracts.h"
+#include "testing/model/futures_prices.h"
+
+namespace lockstep::model {
+
+std::vector<std::uint32_t> Contracts::InOrder() const {
+  std::vector<std::uint32_t> ids;
+  for (const auto& [id, contract] : futures_.contracts) {
+    ids.push_back(id);
+  }
+  std::ranges::sort(ids, {}, [&](std::uint32_t id) { return engine_.symbols_.at(id).number; });
+  return ids;
+}
+
+void Contracts::BeginEntry(bool is_new_second) {
+  if (is_new_second && !futures_.contracts.empty()) {
+    for (const std::uint32_t id : InOrder()) {
+      PassSecond(id);
+    }
+    futures_.waiting.splice(futures_.waiting.end(), futures_.noted);
+    futures_.alarms_from = 0;
+    futures_.funds_wait = true;
+    futures_.has_work = true;
+  }
+  if (!futures_.has_work) {
+    return;
+  }
+  bool is_done = true;
+  for (const std::uint32_t id : InOrder()) {
+    is_done = Visit(id) && is_done;
+    is_done = Close(id) && is_done;
+  }
+  const bool has_looked = TakeLooks();
+  if (has_looked && std::exchange(futures_.funds_wait, false)) {
+    for (const std::uint32_t id : InOrder()) {
+      if (!futures_.contracts.at(id).prices.is_stale) {
+        RunFund(id);
+        ReachByMark(id);
+      }
+    }
+  }
+  futures_.has_work = !is_done || !has_looked;
+}
+
+void Contracts::PassSecond(std::uint32_t id) {
+  Contract& contract = futures_.contracts.at(id);
+  const Symbol& symbol = engine_.symbols_.at(id);
+  if (contract.is_closing || symbol.status == sbe::TradingStatus::CLOSED) {
+    return;
+  }
+  const PassedSecond passed = PassPrices(contract, symbol, engine_.now_ns_);
+  if (passed.is_funded && contract.prices.last_rate != 0) {
+    contract.funding_index += Wide{contract.mark} * contract.prices.last_rate;
+    contract.next_visit = ledger_.OpenedAfter(id, 0);
+  }
+  MarkDetails details{.passed = passed,
+                      .fund_equity = ledger_.HealthOf({FundOf(id)}).equity,
+                      .fund_lots = ledger_.HoldingOf({FundOf(id), id}).lots,
+                      .is_behind = futures_.funds_wait};
+  ledger_.ForEachHolding(id, [&](const HoldingKey&, const Holding& holding) {
+    details.long_lots += std::max<std::int64_t>(0, holding.lots);
+  });
+  engine_.events_.MarkPrice(engine_.Place(0, id), contract, details);
+}
+
+bool Contracts::Visit(std::uint32_t id) {
+  Contract& contract = futures_.contracts.at(id);
+  if (contract.is_closing) {
+    return true;
+  }
+  std::uint32_t left = engine_.limits_.holdings_in_entry;
+  for (const HoldingKey& key :
+       contract.next_visit == 0 ? std::vector<HoldingKey>() : ledger_.HoldingsIn(id)) {
+    if (ledger_.HoldingOf(key).number < contract.next_visit) {
+      continue;
+    }
+    if (left-- == 0) {
+      contract.next_visit = ledger_.HoldingOf(key).number;
+      return false;
+    }
+    const Wide paid = ledger_.BookFunding(key);
+    if (contract.is_reviewed) {
+      ledger_.Note(ledger_.ScopeOf(key));
+    }
+    if (paid != 0) {
+      ReportForced(key, {.what = sbe::HoldingChange::FUNDING, .funding = -paid});
+    }
+  }
+  contract.next_visit = 0;
+  contract.is_reviewed = false;
+  EmptyPot(id);
+  return true;
+}
+
+void Contracts::EmptyPot(std::uint32_t id) {
+  ledger_.AddMoney(FundOf(id), std::exchange(futures_.contracts.at(id).pot, 0));
+}
+
+void Contracts::ReachByMark(std::uint32_t id) {
+  Symbol& symbol = engine_.symbols_.at(id);
+  std::set<std::tuple<bool, std::int64_t, std::uint64_t>> reached;
+  for (const auto& [order_id, order] : symbol.orders) {
+    if (order.stage == Stage::kWaiting && order.on_mark &&
+        order.IsReachedByMark(futures_.contracts.at(id).mark, symbol.price_scale)) {
+      reached.emplace(!order.WaitsForRise(), order.WaitsForRise() ? order.trigger : -order.trigger,
+                      order_id);
+    }
+  }
+  for (const auto& [falls, trigger, order_id] : reached) {
+    symbol.orders.at(order_id).stage = Stage::kNext;
+    symbol.next.push_back(order_id);
+  }
+}
+
+// ---- §8 ----
+
+void Contracts::Hand(const HoldingKey& key, Change change, std::int64_t lots, Wide notional) {
+  const std::int64_t held = ledger_.HoldingOf(key).lots > 0 ? lots : -lots;
+  const Booked booked = ledger_.Book({.key = key, .lots = -held, .notional = notional});
+  if (change != sbe::HoldingChange::DELISTING) {
+    ledger_.Book({.key = {FundOf(key.contract), key.contract}, .lots = held, .notional = notional});
+  }
+  ReportForced(key, {.what = change,
+                     .profit = booked.profit,
+                     .funding = -booked.funding,
+                     .closed_lots = held,
+                     .closed_notional = notional});
+}
+
+void Contracts::RunFund(std::uint32_t id) {
+  const HoldingKey fund{FundOf(id), id};
+  const Holding& holding = ledger_.HoldingOf(fund);
+  if (holding.lots == 0) {
+    return;
+  }
+  Force(fund, std::abs(holding.lots), BandLimit(id, holding.lots));
+  const Wide equity = ledger_.HealthOf({fund.holder}).equity;
+  const Wide kept =
+      5 * std::max<Wide>(0, equity) * ledger_.UnitOf(id) / futures_.contracts.at(id).mark;
+  const Wide share = std::min<Wide>(0, equity);
+  if (std::abs(holding.lots) > kept) {
+    Deleverage(id, Narrow(std::abs(holding.lots) - kept),
+               Absolute(ledger_.Value(id, holding.lots)) + (holding.lots > 0 ? -share : share));
+  }
+}
+
+void Contracts::Deleverage(std::uint32_t id, std::int64_t wanted, Wide worth) {
+  const std::int64_t of_fund = ledger_.HoldingOf({FundOf(id), id}).lots;
+  const auto price_of = [&](std::int64_t lots) {
+    return RoundDown(worth * lots, std::abs(of_fund));
+  };
+  const auto room_of = [&](const HoldingKey& key) {
+    const std::int64_t held = std::abs(ledger_.HoldingOf(key).lots);
+    const Health health = ledger_.HealthOf(ledger_.ScopeOf(key));
+    const auto is_too_much = [&](std::int64_t lots) {
+      const Wide above_mark = price_of(lots) - ledger_.Value(id, lots);
+      return health.equity - (of_fund > 0 ? above_mark : -above_mark) <=
+             health.maintenance - ledger_.Maintenance(id, held) +
+                 ledger_.Maintenance(id, held - lots);
+    };
+    return is_too_much(held) ? FirstByHalving(0, held, is_too_much) - 1 : held;
+  };
+  std::vector<HoldingKey> others = ledger_.HoldingsIn(id);
+  std::erase_if(others,
+                [&](const HoldingKey& key) { return ledger_.Closable(key, of_fund > 0) == 0; });
+  std::ranges::stable_sort(others, {}, [&](const HoldingKey& key) {
+    return of_fund > 0 ? -ledger_.AverageOf(key) : ledger_.AverageOf(key);
+  });
+  others.resize(std::min<std::size_t>(others.size(), 1'024));
+  std::vector<std::int64_t> given(others.size());
+  for (std::size_t first = 0; first < others.size(); first += 64) {
+    const std::size_t end = std::min(first + 64, others.size());
+    Wide room = 0;
+    for (std::size_t i = first; i < end && wanted != 0; ++i) {
+      room += room_of(others[i]);
+    }
+    const Wide of_group = std::min<Wide>(wanted, room);
+    Wide left = of_group;
+    for (std::size_t i = first; i < end && room != 0; ++i) {
+      given[i] = Narrow(of_group * room_of(others[i]) / room);
+      left -= given[i];
+    }
+    for (std::size_t i = first; i < end && left != 0; ++i) {
+      if (given[i] < room_of(others[i])) {
+        ++given[i];
+        --left;
+      }
+    }
+    wanted -= Narrow(of_group);
+  }
+  for (std::size_t i = 0; i < others.size(); ++i) {
+    if (given[i] != 0) {
+      Hand(others[i], sbe::HoldingChange::DELEVERAGING, given[i], price_of(given[i]));
+    }
+  }
+}
+
+std::uint64_t Contracts::FirstToCancel(const Symbol& symbol) {
+  for (const bool bids : {true, false}) {
+    if (const std::vector<std::uint64_t> ids = symbol.InPriority(bids); !ids.empty()) {
+      return ids.front();
+    }
+  }
+  std::set<std::tuple<bool, bool, std::int64_t, std::uint64_t>> waiting;
+  for (const auto& [id, order] : symbol.orders) {
+    if (order.stage == Stage::kWaiting) {
+      waiting.emplace(order.on_mark, !order.WaitsForRise(),
+                      order.WaitsForRise() ? order.trigger : -order.trigger, id);
+    }
+  }
+  return !waiting.empty()      ? std::get<3>(*waiting.begin())
+         : symbol.next.empty() ? 0
+                               : symbol.next.front();
+}
+
+bool Contracts::Close(std::uint32_t id) {
+  Contract& contract = futures_.contracts.at(id);
+  Symbol& symbol = engine_.symbols_.at(id);
+  if (contract.closes_ns == 0 || engine_.now_ns_ < contract.closes_ns ||
+      symbol.status == sbe::TradingStatus::CLOSED) {
+    return true;
+  }
+  const std::uint32_t most = engine_.limits_.holdings_in_entry;
+  for (std::uint32_t i = 0; i < most && !contract.is_closing; ++i) {
+    symbol.status = sbe::TradingStatus::CANCEL_ONLY;
+    const std::uint64_t order = FirstToCancel(symbol);
+    contract.is_closing = order == 0;
+    if (order != 0) {
+      engine_.CancelResting(symbol, order, sbe::EndReason::DELISTED, {});
+    }
+  }
+  for (std::uint32_t i = 0; i < most && contract.is_closing && !ledger_.HoldingsIn(id).empty();
+       ++i) {
+    const HoldingKey key = ledger_.HoldingsIn(id).front();
+    const std::int64_t lots = ledger_.HoldingOf(key).lots;
+    if (key.holder < kFirstFund && ledger_.HealthOf(ledger_.ScopeOf(key)).equity <= 0) {
+      TakeStep(ledger_.ScopeOf(key));
+    } else {
+      const Wide value = RoundDown(Wide{lots} * contract.mark, ledger_.UnitOf(id));
+      contract.pot -= value;
+      Hand(key, sbe::HoldingChange::DELISTING, std::abs(lots), Absolute(value));
+    }
+  }
+  if (!contract.is_closing || !ledger_.HoldingsIn(id).empty()) {
+    return false;
+  }
+  EmptyPot(id);
+  symbol.status = sbe::TradingStatus::CLOSED;
+  ++symbol.sequence;
+  engine_.events_.SymbolDefinition(engine_.Place(0, id), symbol, false);
+  return true;
+}
+
+}  // namespace lockstep::model

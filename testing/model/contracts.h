@@ -1,0 +1,137 @@
+// docs/futures-rules.md as a program: what the model does in a perpetual contract.
+//
+// Where to look: §2: contract_commands.cc. §3 and §4: contract_orders.cc. §6 and §8:
+// contract_seconds.cc. §7: contract_looks.cc. §9: contract_queries.cc.
+// Lifetime: it has no state of its own. The model makes one for each call.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "lockstep_sbe/HoldingChange.h"
+#include "testing/model/futures_ledger.h"
+#include "testing/model/model_engine.h"
+
+namespace lockstep::model {
+
+class Contracts {
+ public:
+  explicit Contracts(ModelEngine& engine)
+      : engine_(engine), futures_(engine.futures_), ledger_(engine.futures_, engine.symbols_) {}
+
+  // ---- contract_commands.cc ----
+  void Dispatch(std::span<const std::byte> command);
+  void BeginReview(std::uint32_t contract);
+
+  // ---- contract_orders.cc ----
+  void NewOrder(Symbol& symbol, const OrderRequest& request);
+  [[nodiscard]] Reason CheckReplacement(Symbol& symbol, const Order& before, const Order& after);
+  // The first order that is next.
+  void StartNext(Symbol& symbol);
+  [[nodiscard]] bool WouldBeFilled(const Symbol& symbol, const Order& taker) const;
+  // False: one of the orders has expired instead.
+  bool TryMatch(Symbol& symbol, Order& maker, Order& taker, std::int64_t lots);
+  // Sets what the reports of the match say, in the orders.
+  void BookMatch(const Symbol& symbol, Order& maker, Order& taker, std::int64_t lots);
+  void AfterReports(Symbol& symbol, const Order& maker, const Order& taker);
+  void AfterResting(const Order& order);
+  void AfterLeavingBook(const Order& order);
+  [[nodiscard]] OpenNotional OpenOfBothSides(const Order& order) const;
+
+  // ---- contract_seconds.cc ----
+  void BeginEntry(bool is_new_second);
+
+  // ---- contract_looks.cc ----
+
+  // The law, and that no scope that is not healthy can escape its look. It goes through all scopes.
+  [[nodiscard]] Status Audit() const;
+
+  // ---- contract_queries.cc ----
+
+  // Both return the number of rows.
+  std::uint32_t AnswerHoldings();
+  std::uint32_t WriteDefinitions(bool image);
+
+ private:
+  using Change = sbe::HoldingChange::Value;
+
+  [[nodiscard]] Reason SetContract(std::span<const std::byte> command);
+  [[nodiscard]] bool IsDefinition(const Symbol& symbol, const Contract& contract) const;
+  [[nodiscard]] Reason PostPrice(std::span<const std::byte> command);
+  [[nodiscard]] Reason Delist();
+  [[nodiscard]] Reason ChangeHolding(std::span<const std::byte> command);
+  [[nodiscard]] Reason SetLeverage(const HoldingKey& key, std::int64_t leverage);
+  [[nodiscard]] Reason SetMarginType(const HoldingKey& key, bool is_isolated);
+  [[nodiscard]] Reason SetPositionMode(Holder holder, bool is_hedged);
+  // `contract`: 0 for all.
+  [[nodiscard]] Reason WhatIsOpen(Holder holder, std::uint32_t contract) const;
+  [[nodiscard]] Reason MoveMargin(const HoldingKey& key, Wide amount);
+  [[nodiscard]] Reason MoveWallet(Holder holder, std::int64_t amount);
+  [[nodiscard]] Reason PayFund(const HoldingKey& key, Wide amount);
+  [[nodiscard]] bool HasRoom(const HoldingKey& key) const;
+  void ForgetEmpty(Holder holder, std::uint32_t contract);
+
+  // The letters are those of §3.
+  [[nodiscard]] Reason CheckAToB(const OrderRequest& request) const;
+  [[nodiscard]] Reason CheckCToD(const Symbol& symbol, OrderRequest request) const;
+  [[nodiscard]] Reason CheckD(const Symbol& symbol, const OrderRequest& request) const;
+  [[nodiscard]] Reason CheckFToL(const Symbol& symbol, const Order& order) const;
+  [[nodiscard]] Reason CheckKToL(const Order& order, Wide lots, Wide notional) const;
+  [[nodiscard]] Reason CheckTriggered(const Symbol& symbol, const Order& order) const;
+  // The fund trades under the id of its account.
+  [[nodiscard]] HoldingKey HeldBy(const Order& order) const;
+  [[nodiscard]] Booking BookingOf(const Symbol& symbol, const Order& order, const Order& maker,
+                                  std::int64_t lots) const;
+  void CancelLarger(std::uint64_t account, Symbol& symbol);
+  // Returns the notional that has traded.
+  Wide Force(const HoldingKey& key, std::int64_t lots, Wide limit_ticks);
+  // 1 % from the mark, for an order that closes these lots.
+  [[nodiscard]] Wide BandLimit(std::uint32_t contract, std::int64_t held) const;
+
+  // In the order in which their symbols were created.
+  [[nodiscard]] std::vector<std::uint32_t> InOrder() const;
+  void PassSecond(std::uint32_t id);
+  // These two return true when nothing is left.
+  bool Visit(std::uint32_t id);
+  bool Close(std::uint32_t id);
+  // 0: there is none.
+  [[nodiscard]] static std::uint64_t FirstToCancel(const Symbol& symbol);
+  void EmptyPot(std::uint32_t id);
+  void RunFund(std::uint32_t id);
+  // `worth`: of all lots of the fund.
+  void Deleverage(std::uint32_t id, std::int64_t wanted, Wide worth);
+  void ReachByMark(std::uint32_t id);
+  // Closes lots of a holding without a trade, and reports it. Unless it is delisted, the fund takes them.
+  void Hand(const HoldingKey& key, Change change, std::int64_t lots, Wide notional);
+
+  // True: no look is left.
+  bool TakeLooks();
+  [[nodiscard]] std::optional<Scope> NextLook();
+  [[nodiscard]] std::optional<Scope> ReachedAlarm(std::uint32_t id) const;
+  // True: it has taken a step of a liquidation.
+  bool Look(const Scope& scope);
+  [[nodiscard]] bool IsStale(const Scope& scope) const;
+  [[nodiscard]] std::vector<HoldingKey> AlarmsOf(const Scope& scope) const;
+  void RemoveAlarms(const Scope& scope);
+  // False: the scope cannot be watched by alarms.
+  bool SetAlarms(const Scope& scope, const Health& health, bool is_low);
+  [[nodiscard]] bool WillBeLookedAt(const Scope& scope) const;
+  void CancelOrdersOf(const Scope& scope);
+  void TakeStep(const Scope& scope);
+  [[nodiscard]] std::int64_t LotsOfStep(const HoldingKey& key, const Health& health) const;
+
+  [[nodiscard]] HoldingView ViewOf(const HoldingKey& key) const;
+  void Report(const HoldingKey& key, const HoldingChange& change);
+  // With the cancels that follow. A fund has no such reports.
+  void ReportForced(const HoldingKey& key, const HoldingChange& change);
+  [[nodiscard]] Wide LiquidationPrice(const HoldingKey& key) const;
+  [[nodiscard]] std::uint8_t RankOf(const HoldingKey& key) const;
+
+  ModelEngine& engine_;
+  Futures& futures_;
+  FuturesLedger ledger_;
+};
+
+}  // namespace lockstep::model

@@ -1,0 +1,120 @@
+// The money of docs/futures-rules.md: the arithmetic of §1, the booking of §4, and the notes of §7.
+// Nothing is kept that can be calculated: each sum goes through all orders or holdings.
+//
+// Lifetime: a view of a state, which must outlive it.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <vector>
+
+#include "base/status.h"
+#include "testing/model/futures_state.h"
+#include "testing/model/state.h"
+
+namespace lockstep::model {
+
+struct Health {
+  Wide equity = 0;
+  Wide maintenance = 0;
+  std::int64_t holdings = 0;
+
+  [[nodiscard]] bool IsHealthy() const { return holdings == 0 || equity > maintenance; }
+};
+
+struct OpenNotional {
+  Wide buys = 0;
+  Wide sells = 0;
+};
+
+// One side of a trade.
+struct Booking {
+  HoldingKey key;
+  std::int64_t lots = 0;  // below 0: sold
+  Wide notional = 0;
+  Wide fee = 0;
+  bool is_liquidation = false;
+};
+
+struct Booked {
+  Wide profit = 0;
+  Wide funding = 0;  // paid
+};
+
+class FuturesLedger {
+ public:
+  FuturesLedger(Futures& futures, const std::map<std::uint32_t, Symbol>& symbols)
+      : futures_(futures), symbols_(symbols) {}
+
+  // ---- stakes ----
+  [[nodiscard]] Stake* FindStake(Holder holder, std::uint32_t contract) const;
+  Stake& OpenStake(Holder holder, std::uint32_t contract);
+  // An empty one if there is no stake.
+  [[nodiscard]] const Holding& HoldingOf(const HoldingKey& key) const;
+  [[nodiscard]] std::int32_t LeverageOf(Holder holder, std::uint32_t contract) const;
+  [[nodiscard]] bool IsIsolated(const HoldingKey& key) const;
+  [[nodiscard]] bool IsEmpty(Holder holder, const Stake& stake) const;
+  [[nodiscard]] Scope ScopeOf(const HoldingKey& key) const;
+  [[nodiscard]] HoldingSide SideOf(const HoldingKey& key) const;
+  [[nodiscard]] Finding& FindingOf(const Scope& scope) const;
+  // Those with lots: of a scope, and of a contract in the order of opening.
+  [[nodiscard]] std::vector<HoldingKey> HoldingsOf(const Scope& scope) const;
+  [[nodiscard]] std::vector<HoldingKey> HoldingsIn(std::uint32_t contract) const;
+  // Calls visit(key, holding) for all holdings of a contract, also the empty ones.
+  template <class Visit>
+  void ForEachHolding(std::uint32_t contract, Visit&& visit) const {
+    for (const auto& [holder, wallet] : futures_.wallets) {
+      for (const Stake& stake : wallet.stakes) {
+        if (stake.contract == contract) {
+          visit(HoldingKey{holder, contract, false}, stake.holdings[0]);
+          visit(HoldingKey{holder, contract, true}, stake.holdings[1]);
+        }
+      }
+    }
+  }
+  // The number of the holding that was opened after this one; 0: none.
+  [[nodiscard]] std::uint64_t OpenedAfter(std::uint32_t contract, std::uint64_t number) const;
+
+  // ---- §1 ----
+  [[nodiscard]] Wide UnitOf(std::uint32_t contract) const;
+  [[nodiscard]] Wide Value(std::uint32_t contract, Wide lots) const;
+  [[nodiscard]] const TierRow& TierOf(std::uint32_t contract, Wide notional) const;
+  [[nodiscard]] Wide DeductionOf(std::uint32_t contract, const TierRow& tier) const;
+  [[nodiscard]] Wide Maintenance(std::uint32_t contract, Wide lots) const;
+  [[nodiscard]] Wide Profit(const HoldingKey& key) const;
+  [[nodiscard]] Wide Owed(const HoldingKey& key) const;
+  [[nodiscard]] Wide AverageOf(const HoldingKey& key) const;
+  [[nodiscard]] OpenNotional OpenOf(const HoldingKey& key) const;
+  [[nodiscard]] Wide InitialMargin(const HoldingKey& key, const OpenNotional& open,
+                                   std::int32_t leverage) const;
+  [[nodiscard]] Health HealthOf(const Scope& scope) const;
+  [[nodiscard]] Wide Available(Holder holder) const;
+  [[nodiscard]] Wide MayLeave(Holder holder) const;
+  // How many lots an order can close.
+  [[nodiscard]] std::int64_t Closable(const HoldingKey& key, bool is_buy) const;
+  [[nodiscard]] Status CheckLaw() const;
+
+  // ---- changes ----
+  void Note(const Scope& scope);
+  void Unnote(const Scope& scope);
+  [[nodiscard]] bool IsNoted(const Scope& scope) const;
+  void AddMoney(Holder holder, Wide amount);
+  void AddIsolated(const HoldingKey& key, Wide amount);
+  // From the isolated margin if lots are held, else from the wallet.
+  void Pay(const HoldingKey& key, Wide amount);
+  // Returns what was paid.
+  Wide BookFunding(const HoldingKey& key);
+  Booked Book(const Booking& booking);
+
+ private:
+  void AddLots(const HoldingKey& key, std::int64_t lots, Wide cost);
+
+  Futures& futures_;
+  const std::map<std::uint32_t, Symbol>& symbols_;
+};
+
+[[nodiscard]] inline HoldingKey KeyOf(const Order& order) {
+  return {order.account, order.symbol, order.holding_side == sbe::HoldingSide::SHORT};
+}
+
+}  // namespace lockstep::model
