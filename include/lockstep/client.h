@@ -21,6 +21,7 @@
 #include <string_view>
 #include <vector>
 
+#include "lockstep/contracts.h"
 #include "lockstep/market_data.h"
 #include "lockstep/orders.h"
 
@@ -86,6 +87,9 @@ struct ClientOptions {
   // Called when the exchange no longer has the events up to this number: query orders and balances
   // instead.
   std::function<void(std::uint64_t last_missed_sequence)> on_missed_executions;
+  // Receives what happens to the account's holdings in perpetual contracts, in order and at most once.
+  // These events are not sent again: after a lost connection, ask for Holdings. Null: no events.
+  std::function<void(const HoldingEvent&)> on_holding;
 };
 
 struct ClientStatistics {
@@ -106,6 +110,7 @@ struct SymbolInfo {
   int price_decimals = 0;
   int quantity_decimals = 0;
   std::string cluster;  // empty: the cluster of ClientOptions::nodes
+  bool is_perpetual = false;
 };
 
 class Client {
@@ -155,6 +160,20 @@ class Client {
   // At most 1,000 orders.
   OrdersAnswer OpenOrders(std::string_view symbol);
   BalancesAnswer Balances();
+
+  // ---- perpetual contracts; only `outcome` and `reason` of an OrderAnswer count ----
+
+  // From the free balance on the contracts' cluster into the futures wallet, or back (below 0).
+  OrderAnswer MoveToFuturesWallet(Decimal amount);
+  OrderAnswer SetLeverage(std::string_view symbol, int leverage);
+  // These two are rejected while there are orders or holdings that they concern.
+  OrderAnswer SetMarginType(std::string_view symbol, MarginType type);
+  OrderAnswer SetPositionMode(PositionMode mode);
+  // From the futures wallet into the margin of an isolated holding, or back (below 0).
+  OrderAnswer MoveMargin(std::string_view symbol, HoldingSide side, Decimal amount);
+  HoldingsAnswer Holdings();
+
+  // ---- market data ----
 
   // Delivers each trade (or each change of the book) from now on, once and in order. Returns 0 if
   // the symbol is unknown. The subscription continues if a node fails or another cluster takes over

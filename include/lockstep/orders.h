@@ -70,6 +70,9 @@ enum class PegPrice : std::uint8_t {
   kOtherSide = 2,  // the best price at which it would trade
 };
 
+// In a perpetual contract: which holding an order belongs to. Hedge mode has kLong and kShort.
+enum class HoldingSide : std::uint8_t { kBoth = 0, kLong = 1, kShort = 2 };
+
 struct NewOrder {
   std::string symbol = {};  // such as "BTCUSDT"
   Side side = Side::kBuy;
@@ -96,6 +99,12 @@ struct NewOrder {
   // Only for types with a limit. `price` is then the worst price; 0: any.
   PegPrice peg = PegPrice::kNone;
   std::uint32_t peg_offset = 0;  // so many price levels behind the best one, up to 100
+  // Only in a perpetual contract.
+  HoldingSide holding_side = HoldingSide::kBoth;
+  bool reduce_only = false;      // it never opens a holding; not in hedge mode
+  bool trigger_on_mark = false;  // the trigger waits for the mark instead of a trade
+  // For a reducing order with a trigger, instead of a quantity: all that is held when it is reached.
+  bool closes_holding = false;
 };
 
 // Orders that are placed together, for one symbol. To cancel one of them cancels all.
@@ -190,6 +199,11 @@ struct Execution {
   // can, there is a second kNew, with false.
   bool is_waiting = false;
   std::uint64_t list_id = 0;  // 0: it belongs to none
+  // Only in a perpetual contract. There, an order whose trigger is reached expires, and a new one with the same
+  // client_order_id takes its place.
+  HoldingSide holding_side = HoldingSide::kBoth;
+  bool is_liquidation = false;  // the exchange has placed the order
+  Decimal profit;               // what a kTrade has realised
 };
 
 struct OpenOrder {
@@ -205,6 +219,8 @@ struct OpenOrder {
   bool is_waiting = false;
   std::uint64_t list_id = 0;  // 0: it belongs to none
   Decimal display_quantity;   // 0: it shows all
+  HoldingSide holding_side = HoldingSide::kBoth;
+  bool reduce_only = false;
 };
 
 struct OrdersAnswer {

@@ -76,7 +76,8 @@ struct ClusterClientHandlers {
   std::function<std::optional<std::uint64_t>()> last_private_sequence;
   // Called for each row of a query, in order, just before its outcome.
   std::function<void(const RequestId& id, std::span<const std::byte> message)> on_row = {};
-  // Called for market data, SubscribeAck, LogonAck and ResendEnd in the order of their arrival.
+  // Called for market data, SubscribeAck, LogonAck, ResendEnd, HoldingUpdate and MarginCall in the
+  // order of their arrival.
   std::function<void(std::size_t node, std::span<const std::byte> message)> on_message = {};
   // Called when another cluster owns the subscribed symbol, so this one sends no market data for
   // it. The client continues to subscribe here until Unsubscribe.

@@ -22,6 +22,9 @@
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/FeeTier.h"
+#include "lockstep_sbe/FuturesWalletRow.h"
+#include "lockstep_sbe/HoldingRow.h"
+#include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/LogonAck.h"
 #include "lockstep_sbe/NewLeaderEvent.h"
 #include "lockstep_sbe/OrderListReport.h"
@@ -111,8 +114,13 @@ void ClusterClient::Take(std::size_t node, std::span<const std::byte> message) {
     case sbe::ContractDefinition::sbeTemplateId():
     case sbe::PricePosted::sbeTemplateId():
     case sbe::BalanceRow::sbeTemplateId():
+    case sbe::HoldingRow::sbeTemplateId():
+    case sbe::FuturesWalletRow::sbeTemplateId():
     case sbe::QueryEnd::sbeTemplateId():
       return TakeReply(node, message);
+    case sbe::HoldingUpdate::sbeTemplateId():
+      TakeReply(node, message);  // only those that answer a ChangeHolding name a request
+      break;
     case sbe::SessionReject::sbeTemplateId():
       return TakeSessionReject(node, message);
     case sbe::Redirect::sbeTemplateId():

@@ -10,6 +10,7 @@
 #include "lockstep_sbe/CancelAll.h"
 #include "lockstep_sbe/CancelAllAfter.h"
 #include "lockstep_sbe/CancelOrder.h"
+#include "lockstep_sbe/ChangeHolding.h"
 #include "lockstep_sbe/CreateAccount.h"
 #include "lockstep_sbe/CreateAsset.h"
 #include "lockstep_sbe/CreateSymbol.h"
@@ -109,17 +110,19 @@ std::span<const std::byte> CommandBuilder::NewOrder(const NewOrderFields& fields
   codec.selfTradePrevention(fields.self_trade_prevention);
   // One byte more than allowed still reaches the exchange, which then says what is wrong.
   codec.putClientOrderId(fields.client_order_id.substr(0, limits::kMaxClientOrderIdBytes + 1));
-  if (fields.stop_price_ticks != 0 || fields.trailing_delta != 0 || fields.display_lots != 0 ||
-      fields.peg != 0) {
-    const OrderTerms terms{.stop_price = fields.stop_price_ticks,
-                           .working_ns = 0,
-                           .trailing_ns = 0,
-                           .trailing_delta = fields.trailing_delta,
-                           .peg = fields.peg,
-                           .reserved = {},
-                           .list_id = 0,
-                           .display_quantity = fields.display_lots,
-                           .named_price = 0};
+  const OrderTerms terms{.stop_price = fields.stop_price_ticks,
+                         .working_ns = 0,
+                         .trailing_ns = 0,
+                         .trailing_delta = fields.trailing_delta,
+                         .peg = fields.peg,
+                         .reserved = {},
+                         .list_id = 0,
+                         .display_quantity = fields.display_lots,
+                         .named_price = 0,
+                         .holding_side = static_cast<std::uint8_t>(fields.holding_side),
+                         .reduce_only = fields.reduce_only,
+                         .on_mark = fields.on_mark};
+  if (terms.stop_price != 0 || terms.BytesInCommand() > sizeof(terms.stop_price)) {
     codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
   }
   return End(codec);
@@ -186,6 +189,15 @@ std::span<const std::byte> CommandBuilder::ReplaceOrder(std::uint32_t symbol, co
       .newQuantity(new_quantity_lots)
       .symbol(symbol);
   codec.putOrigClientOrderId(order.client_order_id);
+  return End(codec);
+}
+
+std::span<const std::byte> CommandBuilder::ChangeHolding(std::uint32_t symbol,
+                                                         sbe::HoldingChange::Value change,
+                                                         std::int64_t value,
+                                                         sbe::HoldingSide::Value side) {
+  auto codec = BeginOrderCommand<sbe::ChangeHolding>();
+  codec.value(value).symbol(symbol).change(change).side(side);
   return End(codec);
 }
 

@@ -18,6 +18,8 @@
 #include "base/limits.h"
 #include "base/strong_id.h"
 #include "client/counted_ids.h"
+#include "lockstep_sbe/HoldingChange.h"
+#include "lockstep_sbe/HoldingSide.h"
 #include "lockstep_sbe/OrderType.h"
 #include "lockstep_sbe/SelfTradePrevention.h"
 #include "lockstep_sbe/Side.h"
@@ -41,6 +43,10 @@ struct NewOrderFields {
   std::uint32_t trailing_delta = 0;   // in basis points; 0: the trigger does not follow the price
   std::int64_t display_lots = 0;      // of an iceberg
   std::uint8_t peg = 0;               // Peg::Byte; 0: it names its price
+  // In a perpetual contract.
+  sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
+  bool reduce_only = false;
+  bool on_mark = false;
 };
 
 // Without a working order, `second` must be there.
@@ -102,6 +108,8 @@ class CommandBuilder {
   std::span<const std::byte> ReplaceOrder(std::uint32_t symbol, const OrderRef& order,
                                           std::int64_t new_price_ticks,
                                           std::int64_t new_quantity_lots);
+  std::span<const std::byte> ChangeHolding(std::uint32_t symbol, sbe::HoldingChange::Value change,
+                                           std::int64_t value, sbe::HoldingSide::Value side);
 
   std::span<const std::byte> CreateAsset(std::uint32_t asset, std::string_view name,
                                          std::uint8_t scale);

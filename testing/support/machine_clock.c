@@ -1,6 +1,7 @@
 // A library that is preloaded into a process and changes its wall clock. The file named by
-// LOCKSTEP_TEST_CLOCK contains the difference to the real time: nanoseconds, 8 bytes. All other
-// clocks stay as they are, as on a machine whose clock is set. See settable_clock.h.
+// LOCKSTEP_TEST_CLOCK has two numbers of nanoseconds, 8 bytes each: how far the clock was set ahead, which
+// changes no other clock, and how long the machine has slept, which the time since boot counts too. See
+// settable_clock.h.
 //
 // libfaketime does the same, but a Java virtual machine hangs with it.
 #define _GNU_SOURCE
@@ -15,15 +16,19 @@
 #include <unistd.h>
 
 static const long long kSecond = 1000000000;
-static const long long kNone = 0;
-static const volatile long long* ahead_ns = &kNone;
+struct Offsets {
+  long long set_ns;
+  long long slept_ns;
+};
+static const struct Offsets kNone = {0, 0};
+static const volatile struct Offsets* offsets = &kNone;
 
 __attribute__((constructor)) static void Map(void) {
   const char* path = getenv("LOCKSTEP_TEST_CLOCK");
   const int file = path == NULL ? -1 : open(path, O_RDONLY | O_CLOEXEC);
-  void* mapped = mmap(NULL, sizeof(*ahead_ns), PROT_READ, MAP_SHARED, file, 0);
+  void* mapped = mmap(NULL, sizeof(*offsets), PROT_READ, MAP_SHARED, file, 0);
   if (mapped != MAP_FAILED) {
-    ahead_ns = mapped;
+    offsets = mapped;
   }
   if (file >= 0) {
     close(file);
@@ -41,7 +46,9 @@ static void Shift(struct timespec* time, long long by_ns) {
 int clock_gettime(clockid_t clock, struct timespec* time) {
   const int result = (int)syscall(SYS_clock_gettime, clock, time);
   if (result == 0 && (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE)) {
-    Shift(time, *ahead_ns);
+    Shift(time, offsets->set_ns + offsets->slept_ns);
+  } else if (result == 0 && clock == CLOCK_BOOTTIME) {
+    Shift(time, offsets->slept_ns);
   }
   return result;
 }
@@ -78,7 +85,7 @@ int pthread_cond_timedwait(pthread_cond_t* condition, pthread_mutex_t* mutex,
   }
   struct timespec shifted = *until;
   if (shifted.tv_sec > 1000000000) {
-    Shift(&shifted, -*ahead_ns);
+    Shift(&shifted, -offsets->set_ns - offsets->slept_ns);
   }
   return real(condition, mutex, &shifted);
 }

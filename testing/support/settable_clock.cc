@@ -18,6 +18,7 @@ std::unique_ptr<SettableClock> SettableClock::Make(const std::string& directory)
   std::unique_ptr<SettableClock> clock(new SettableClock(directory));
   std::ofstream(clock->time_path_).close();
   clock->SetAhead(0);
+  clock->SetSlept(0);
   std::ofstream(clock->executable_)
       << "#!/bin/sh\nexport LD_PRELOAD=" << library << " LOCKSTEP_TEST_CLOCK=" << clock->time_path_
       << "\nexec " << BuildDirectory() << "/lockstep \"$@\"\n";
@@ -25,10 +26,15 @@ std::unique_ptr<SettableClock> SettableClock::Make(const std::string& directory)
   return clock;
 }
 
-void SettableClock::SetAhead(std::int64_t seconds) const {
+void SettableClock::SetAhead(std::int64_t seconds) const { Write(0, seconds); }
+
+void SettableClock::SetSlept(std::int64_t seconds) const { Write(1, seconds); }
+
+void SettableClock::Write(int place, std::int64_t seconds) const {
   // Write all bytes at once: the processes have mapped the file into memory.
   const std::int64_t ahead_ns = seconds * 1'000'000'000;
   std::fstream file(time_path_, std::ios::in | std::ios::out | std::ios::binary);
+  file.seekp(place * std::streamoff{sizeof(ahead_ns)});
   file.write(reinterpret_cast<const char*>(&ahead_ns), sizeof(ahead_ns));
 }
 

@@ -22,8 +22,12 @@ class SettableClock {
 
   // Sets the clock this far ahead of the real time, which it shows at first.
   void SetAhead(std::int64_t seconds) const;
+  // The machine has slept for this long in all. A node follows this at once, unlike a clock that is set.
+  void SetSlept(std::int64_t seconds) const;
 
  private:
+  void Write(int place, std::int64_t seconds) const;
+
   explicit SettableClock(const std::string& directory)
       : time_path_(directory + "/machine-time"), executable_(directory + "/lockstep-with-clock") {}
 

@@ -345,7 +345,8 @@ std::vector<SymbolInfo> Client::Symbols() const {
                      .quote_asset = symbol.quote.name,
                      .price_decimals = symbol.price_scale,
                      .quantity_decimals = symbol.quantity_scale,
-                     .cluster = cluster->name()});
+                     .cluster = cluster->name(),
+                     .is_perpetual = symbol.perpetual.has_value()});
     }
   }
   return all;

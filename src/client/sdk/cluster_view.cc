@@ -65,11 +65,12 @@ class ClusterView::ReferenceQuery final : public Operation {
 ClusterView::ClusterView(std::string name, const std::vector<sdk::NodeAddress>& nodes,
                          const sdk::ClientOptions& options, OnMoved on_moved)
     : name_(std::move(name)),
+      options_(options),
       on_moved_(std::move(on_moved)),
       executions_(name_, options, [this]() -> ClusterSession& { return session_; }),
       market_feed_([this]() -> ClusterSession& { return session_; }),
-      session_(SessionOptions(nodes, options), SessionHandlers(), options.on_execution != nullptr) {
-}
+      session_(SessionOptions(nodes, options), SessionHandlers(),
+               options.on_execution || options.on_holding) {}
 
 ClusterClientOptions ClusterView::SessionOptions(const std::vector<sdk::NodeAddress>& nodes,
                                                  const sdk::ClientOptions& options) {
@@ -91,20 +92,35 @@ ClusterSession::Handlers ClusterView::SessionHandlers() {
   return {.on_event =
               [this](std::size_t node, std::span<const std::byte> message) {
                 executions_.TakeEvent(node, message, *reference());
-                if (executions_.WaitsForReference() && !is_loading_.exchange(true)) {
-                  session_.Tell([this] {
-                    LoadReference([this](const std::string&) { is_loading_.store(false); });
-                  });
-                }
+                LoadIfMissing();
               },
           .on_message =
               [this](std::size_t node, std::span<const std::byte> message) {
                 executions_.TakeMessage(message);
                 market_feed_.TakeMessage(node, message);
+                if (options_.on_holding) {
+                  holdings_.TakeMessage(message);
+                  TellHoldings(*reference());
+                  LoadIfMissing();
+                }
               },
           .last_private_sequence = [this] { return executions_.last_sequence(); },
           .on_moved = [this](std::uint32_t symbol,
                              std::span<const std::byte> redirect) { TakeMoved(symbol, redirect); }};
+}
+
+void ClusterView::TellHoldings(const ReferenceData& reference) {
+  for (sdk::HoldingEvent& event : holdings_.TakeEvents(reference)) {
+    session_.Tell([this, event = std::move(event)] { options_.on_holding(event); });
+  }
+}
+
+void ClusterView::LoadIfMissing() {
+  if ((executions_.WaitsForReference() || holdings_.WaitsForReference()) &&
+      !is_loading_.exchange(true)) {
+    session_.Tell(
+        [this] { LoadReference([this](const std::string&) { is_loading_.store(false); }); });
+  }
 }
 
 void ClusterView::TakeMoved(std::uint32_t symbol, std::span<const std::byte> redirect) {
@@ -140,6 +156,7 @@ void ClusterView::SetReference(std::shared_ptr<const ReferenceData> reference) {
     taken = reference_;
   }
   executions_.TakeReference(*taken);
+  TellHoldings(*taken);
 }
 
 void ClusterView::LoadReference(std::function<void(const std::string& fault)> then) {

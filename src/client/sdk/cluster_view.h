@@ -18,6 +18,7 @@
 #include "client/cluster_client.h"
 #include "client/sdk/cluster_session.h"
 #include "client/sdk/execution_feed.h"
+#include "client/sdk/holding_feed.h"
 #include "client/sdk/market_feed.h"
 #include "client/sdk/symbol_move.h"
 #include "lockstep/client.h"
@@ -69,14 +70,19 @@ class ClusterView {
   [[nodiscard]] ClusterSession::Handlers SessionHandlers();
   void SetReference(std::shared_ptr<const ReferenceData> reference);
 
+  // With the session's lock held.
+  void TellHoldings(const ReferenceData& reference);
+  void LoadIfMissing();
   void TakeMoved(std::uint32_t symbol, std::span<const std::byte> redirect);
 
   const std::string name_;
+  const sdk::ClientOptions& options_;
   const OnMoved on_moved_;
   mutable std::mutex mutex_;
   std::shared_ptr<const ReferenceData> reference_ = std::make_shared<const ReferenceData>();
   std::atomic<bool> is_loading_{false};  // started because an event has an unknown symbol
   ExecutionFeed executions_;
+  HoldingFeed holdings_;
   MarketFeed market_feed_;
   ClusterSession session_;  // Last, because its threads use the other members.
 };

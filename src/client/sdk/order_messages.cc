@@ -21,6 +21,7 @@
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "lockstep_sbe/SessionReject.h"
+#include "protocol/contracts.h"
 #include "protocol/order_terms.h"
 #include "protocol/reference_data.h"
 
@@ -134,6 +135,17 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
     reason = "peg_offset is above 100";
     return std::nullopt;
   }
+  const bool is_for_contract = order.holding_side != sdk::HoldingSide::kBoth || order.reduce_only ||
+                               order.trigger_on_mark || order.closes_holding;
+  if (is_for_contract && !symbol.perpetual) {
+    reason =
+        "holding_side, reduce_only, trigger_on_mark and closes_holding need a perpetual contract";
+    return std::nullopt;
+  }
+  if (order.closes_holding && (*trigger == 0 || *quantity != 0)) {
+    reason = "closes_holding needs a trigger, and no quantity";
+    return std::nullopt;
+  }
   const Peg peg{.is_opposite = order.peg == sdk::PegPrice::kOtherSide,
                 .offset = static_cast<std::uint8_t>(order.peg_offset)};
   const bool is_limit = order.type == sdk::OrderType::kLimit ||
@@ -147,7 +159,7 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
                        : order.type == sdk::OrderType::kMarket ? sbe::TimeInForce::IOC
                                                                : sbe::TimeInForce::GTC,
       .price_ticks = *price,
-      .quantity_lots = *quantity,
+      .quantity_lots = order.closes_holding ? kWholeHolding : *quantity,
       .quote_quantity = *quote,
       .self_trade_prevention =
           static_cast<sbe::SelfTradePrevention::Value>(order.self_trade_prevention),
@@ -155,7 +167,11 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
       .stop_price_ticks = *trigger,
       .trailing_delta = order.trailing_delta,
       .display_lots = *shown,
-      .peg = order.peg == sdk::PegPrice::kNone ? std::uint8_t{0} : peg.Byte()};
+      .peg = order.peg == sdk::PegPrice::kNone ? std::uint8_t{0} : peg.Byte(),
+      .holding_side = static_cast<sbe::HoldingSide::Value>(order.holding_side),
+      .reduce_only = order.reduce_only ||
+                     (order.closes_holding && order.holding_side == sdk::HoldingSide::kBoth),
+      .on_mark = order.trigger_on_mark};
 }
 
 std::optional<OrderListFields> ToFields(const sdk::OrderList& list, const SymbolInfo& symbol,
@@ -247,6 +263,9 @@ sdk::Execution ToExecution(sbe::ExecutionReport& report, const SymbolInfo& symbo
   execution.trigger = {terms.stop_price, price_scale};
   execution.is_waiting = IsWaiting(report, terms);
   execution.list_id = terms.list_id;
+  execution.holding_side = static_cast<sdk::HoldingSide>(terms.holding_side);
+  execution.is_liquidation = terms.is_forced != 0;
+  execution.profit = {terms.profit, symbol.quote.scale};
   execution.client_order_id = report.getClientOrderIdAsString();
   return execution;
 }
@@ -265,6 +284,8 @@ sdk::OpenOrder ToOpenOrder(sbe::ExecutionReport& report, const SymbolInfo& symbo
   order.is_waiting = IsWaiting(report, terms);
   order.list_id = terms.list_id;
   order.display_quantity = {terms.display_quantity, symbol.quantity_scale};
+  order.holding_side = static_cast<sdk::HoldingSide>(terms.holding_side);
+  order.reduce_only = terms.reduce_only != 0;
   order.client_order_id = report.getClientOrderIdAsString();
   return order;
 }
