@@ -13,6 +13,7 @@
 #include "lockstep_sbe/BookUpdate.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
@@ -38,7 +39,8 @@ std::uint32_t SumWithoutStamps(std::span<const std::byte> event) {
 bool HasReply(std::uint16_t template_id) {
   return template_id != sbe::Trade::sbeTemplateId() &&
          template_id != sbe::BookUpdate::sbeTemplateId() &&
-         template_id != sbe::AuctionReport::sbeTemplateId();
+         template_id != sbe::AuctionReport::sbeTemplateId() &&
+         template_id != sbe::MarkPrice::sbeTemplateId();
 }
 
 }  // namespace
@@ -138,6 +140,7 @@ void Chronicle::Take(std::span<const std::byte> event) {
     }
   }
   books_.money.OnEvent(cluster_, event);
+  holdings_.OnEvent(event);
   if (template_id == sbe::Trade::sbeTemplateId()) {
     ++trades_;
     TakeTrade(event);
@@ -159,7 +162,7 @@ void Chronicle::Take(std::span<const std::byte> event) {
     const auto [base, quote] = symbols_.at(header.symbol());
     SetBalance(header.account(), base, report.baseFree() + report.baseLocked());
     SetBalance(header.account(), quote, report.quoteFree() + report.quoteLocked());
-    if (report.fee() != 0) {
+    if (report.fee() != 0 && !holdings_.IsContract(header.symbol())) {
       totals_[report.feeAsset()] += report.fee();
     }
   } else if (template_id == sbe::BalanceUpdate::sbeTemplateId()) {

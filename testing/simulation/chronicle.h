@@ -21,6 +21,7 @@
 #include "base/event_ring.h"
 #include "base/strong_id.h"
 #include "client/cluster_client.h"
+#include "testing/simulation/holding_book.h"
 #include "testing/simulation/money_book.h"
 #include "testing/simulation/move_book.h"
 #include "testing/simulation/request_book.h"
@@ -44,7 +45,7 @@ class Chronicle {
   };
   // `cluster`: its name.
   Chronicle(std::string cluster, Verdict& verdict, const Books& books)
-      : cluster_(std::move(cluster)), verdict_(verdict), books_(books) {}
+      : cluster_(std::move(cluster)), verdict_(verdict), books_(books), holdings_(verdict) {}
 
   // A replica has executed the entry. `events`: what it has written since, except answers to
   // queries.
@@ -75,6 +76,7 @@ class Chronicle {
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
   [[nodiscard]] std::uint64_t commands() const { return commands_; }
   [[nodiscard]] std::uint64_t trades() const { return trades_; }
+  [[nodiscard]] const HoldingBook& holdings() const { return holdings_; }
   // The rules number in force.
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
   // A value that differs if anything in the log or its results does.
@@ -108,6 +110,7 @@ class Chronicle {
   const std::string cluster_;
   Verdict& verdict_;
   const Books books_;
+  HoldingBook holdings_;
   std::vector<Entry> entries_;
   std::unordered_map<std::uint64_t, Account> accounts_;
   std::map<std::uint32_t, std::pair<std::uint32_t, std::uint32_t>> symbols_;  // base, quote

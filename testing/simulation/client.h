@@ -71,6 +71,7 @@ class SimulatedClient {
   void Finish() { is_finishing_ = true; }
   // Every request has its final answer.
   [[nodiscard]] bool IsIdle() const { return requests_.empty() && queries_.empty(); }
+  [[nodiscard]] AccountId account() const { return setup_.account; }
   [[nodiscard]] std::uint64_t answered() const { return answered_; }
   [[nodiscard]] std::uint64_t repeated() const { return repeated_; }
   // Those of the account that it knows: symbol and order id.

@@ -5,6 +5,7 @@
 #include "client/wire.h"
 #include "gateway/event_headers.h"
 #include "lockstep_sbe/BalanceUpdate.h"
+#include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/TransferReport.h"
 
 namespace lockstep::simulation {
@@ -13,6 +14,8 @@ void MoneyBook::OnEvent(const std::string& cluster, std::span<const std::byte> e
   if (auto update = As<sbe::BalanceUpdate>(event)) {
     // Deposits and withdrawals name a source.
     moved_[cluster] = update->source() == 0 ? update->change() : 0;
+  } else if (As<sbe::HoldingUpdate>(event)) {
+    moved_[cluster] = 0;  // it went into the futures wallet
   } else if (As<sbe::TransferReport>(event)) {
     OnReport(cluster, event, std::exchange(moved_[cluster], 0));
   }

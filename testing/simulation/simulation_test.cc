@@ -72,6 +72,11 @@ WorldOptions WorldOf(std::uint64_t seed) {
       world.duration_ns = 900 * kNsPerSecond;
       world.pace = kQuiet;
       break;
+    case 2:
+      // A contract needs some seconds until it has an index.
+      world.duration_ns = 20 * kNsPerSecond;
+      world.has_contract = true;
+      break;
     default:
       break;
   }
@@ -97,6 +102,8 @@ TEST(Simulation, Worlds) {
     all.trades += report.trades;
     all.transfers += report.transfers;
     all.moves += report.moves;
+    all.liquidations += report.liquidations;
+    all.deleveragings += report.deleveragings;
     all.answers += report.answers;
     all.repeated += report.repeated;
     all.sent_again += report.sent_again;
@@ -108,9 +115,10 @@ TEST(Simulation, Worlds) {
   std::printf(
       "seeds %lu to %lu: %.0f simulated seconds in %.1f s, %lu events, %lu commands, %lu trades, "
       "%lu transfers, %lu moves of a symbol, %lu answers, %lu requests sent again, %lu repeated, "
-      "%lu crashes\n",
+      "%lu crashes, %lu liquidations, %lu deleveragings\n",
       first, first + count - 1, virtual_s, real_s, all.events, all.commands, all.trades,
-      all.transfers, all.moves, all.answers, all.sent_again, all.repeated, all.crashes);
+      all.transfers, all.moves, all.answers, all.sent_again, all.repeated, all.crashes,
+      all.liquidations, all.deleveragings);
   EXPECT_GT(all.trades, 10 * count);
   EXPECT_GT(all.answers, 0U);
 }
@@ -118,6 +126,17 @@ TEST(Simulation, Worlds) {
 // The events of that entry are more than half a megabyte.
 TEST(Simulation, AnAuctionEndsWithAThousandTrades) {
   EXPECT_EQ(RunWorld(WorldOf(1'604'370'338)).fault, "");
+}
+
+// Only so long a world has enough samples for a funding.
+TEST(Simulation, AContractLivesThroughItsFundings) {
+  const std::uint64_t seed = NumberFrom("LOCKSTEP_SEED", 1);
+  const WorldReport report = RunWorld(
+      {.seed = seed, .duration_ns = 3'700 * kNsPerSecond, .pace = kQuiet, .has_contract = true});
+  EXPECT_EQ(report.fault, "");
+  EXPECT_GT(report.fundings, 0U);
+  EXPECT_GT(report.liquidations, 0U);
+  EXPECT_GT(report.deleveragings, 0U);
 }
 
 TEST(Simulation, ASeedRepeatsExactly) {

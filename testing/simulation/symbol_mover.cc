@@ -33,16 +33,6 @@ using Step = sbe::MoveStep;
 
 constexpr std::size_t kAtATime = 60;  // commands
 
-template <class Codec, class Fill>
-Command Make(const Fill& fill) {
-  Command command(limits::kMaxCommandBytes);
-  Codec codec = Encode<Codec>(command.data(), command.size());
-  std::memset(command.data() + kMessageHeaderBytes, 0, Codec::sbeBlockLength());
-  fill(codec);
-  command.resize(kMessageHeaderBytes + codec.encodedLength());
-  return command;
-}
-
 Command MakeStep(Step::Value step, std::uint64_t number, const std::string& other,
                  const MoveBook::Said& frozen = {}) {
   return Make<sbe::MoveSymbol>([&](sbe::MoveSymbol& codec) {

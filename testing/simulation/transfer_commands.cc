@@ -3,27 +3,12 @@
 #include <algorithm>
 #include <string_view>
 
-#include "base/limits.h"
 #include "lockstep_sbe/TransferBack.h"
 #include "lockstep_sbe/TransferDone.h"
 #include "lockstep_sbe/TransferIn.h"
 #include "lockstep_sbe/TransferOut.h"
-#include "protocol/entry.h"
 
 namespace lockstep::simulation {
-namespace {
-
-// `fill` writes all fields after the header.
-template <class Codec, class Fill>
-Command Make(const Fill& fill) {
-  Command command(limits::kMaxCommandBytes);
-  Codec codec = Encode<Codec>(command.data(), command.size());
-  fill(codec);
-  command.resize(kMessageHeaderBytes + codec.encodedLength());
-  return command;
-}
-
-}  // namespace
 
 Command MakeTransferOut(std::uint64_t account, std::uint32_t asset, std::int64_t amount,
                         const std::string& target) {

@@ -2,16 +2,13 @@
 #pragma once
 
 #include <array>
-#include <cstddef>
 #include <cstdint>
 #include <string>
-#include <vector>
 
+#include "testing/simulation/made_command.h"
 #include "testing/simulation/money_book.h"
 
 namespace lockstep::simulation {
-
-using Command = std::vector<std::byte>;
 
 struct Asset {
   std::uint32_t id;

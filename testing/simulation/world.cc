@@ -55,6 +55,10 @@ World::World(const WorldOptions& options)
     timeline_.After(timeline_.Between(0, 5'000 * kNsPerMs),
                     [&cluster = *market.cluster] { cluster.ActivateRules(); });
   }
+  if (options.has_contract) {
+    perpetual_ =
+        std::make_unique<PerpetualMarket>(*markets_.back().cluster, timeline_, options.pace);
+  }
   CallSome();
   GroupSome();
   if (markets_.size() > 1) {
@@ -108,6 +112,11 @@ WorldReport World::Run() {
     report.hash ^= chronicle.hash();
     report.commands += chronicle.commands();
     report.trades += chronicle.trades();
+    const HoldingBook& holdings = chronicle.holdings();
+    report.liquidations += holdings.CountOf(sbe::HoldingChange::LIQUIDATION_FEE) +
+                           holdings.CountOf(sbe::HoldingChange::TAKEOVER);
+    report.deleveragings += holdings.CountOf(sbe::HoldingChange::DELEVERAGING);
+    report.fundings += holdings.CountOf(sbe::HoldingChange::FUNDING);
     report.crashes += market.cluster->crashes();
     for (const auto& client : market.clients) {
       report.answers += client->answered();
@@ -235,6 +244,12 @@ std::shared_ptr<const PartitionState> World::MapFor(const std::string& cluster) 
                            .id = symbol,
                            .cluster = symbol == kMovingSymbol ? moves_.listed().owner : cluster});
   }
+  if (options_.has_contract) {
+    map.symbols.push_back({.symbol = kContractSymbolName,
+                           .market = "PERPETUAL",
+                           .id = kContractSymbol,
+                           .cluster = NameOf(options_.clusters - 1)});
+  }
   return std::make_shared<const PartitionState>(
       PartitionState::Parts{.map = std::move(map), .nodes = {}, .info = {}});
 }
@@ -293,6 +308,9 @@ std::span<const std::byte> World::TradersRequest(const Market& market,
                                                  CommandBuilder& commands) {
   if (market.steps < StepsToOpen(market)) {
     return {};
+  }
+  if (market.cluster->chronicle().holdings().has_contract() && timeline_.OneIn(2)) {
+    return perpetual_->Request(client.account().value(), commands);
   }
   const std::uint32_t symbols = markets_.size() > 1 ? kMovingSymbol : kSymbols;
   const auto symbol = static_cast<std::uint32_t>(1 + timeline_.Below(symbols));

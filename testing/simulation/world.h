@@ -21,6 +21,7 @@
 #include "testing/simulation/move_book.h"
 #include "testing/simulation/network.h"
 #include "testing/simulation/pace.h"
+#include "testing/simulation/perpetual_market.h"
 #include "testing/simulation/planted.h"
 #include "testing/simulation/symbol_mover.h"
 #include "testing/simulation/timeline.h"
@@ -34,8 +35,9 @@ struct WorldOptions {
   std::int64_t duration_ns = 20'000'000'000;
   std::int32_t clusters = 1;  // 1 or 2
   Pace pace = {};
-  std::int32_t members = 3;  // of each
-  std::int32_t traders = 4;  // at each; they have the same accounts everywhere
+  std::int32_t members = 3;   // of each
+  std::int32_t traders = 4;   // at each; they have the same accounts everywhere
+  bool has_contract = false;  // a perpetual one, on the last cluster
   Planted planted = Planted::kNothing;
   bool prints_events = false;  // on stderr
 };
@@ -47,7 +49,10 @@ struct WorldReport {
   std::uint64_t commands = 0;
   std::uint64_t trades = 0;
   std::uint64_t transfers = 0;
-  std::uint64_t moves = 0;  // of a symbol
+  std::uint64_t moves = 0;         // of a symbol
+  std::uint64_t liquidations = 0;  // with takeovers
+  std::uint64_t deleveragings = 0;
+  std::uint64_t fundings = 0;  // of a holding
   std::uint64_t answers = 0;
   std::uint64_t repeated = 0;
   std::uint64_t sent_again = 0;
@@ -109,7 +114,8 @@ class World {
   std::vector<Market> markets_;
   std::vector<std::unique_ptr<SimulatedCoordinator>> coordinators_;
   std::vector<std::unique_ptr<SymbolMover>> movers_;
-  std::uint64_t epoch_ = 0;  // of the last map
+  std::unique_ptr<PerpetualMarket> perpetual_;  // null: there is none
+  std::uint64_t epoch_ = 0;                     // of the last map
   bool is_repaired_ = false;
 };
 

@@ -1,0 +1,50 @@
+// The futures wallets and holdings of a simulated cluster with one contract, as its events have them. With
+// each mark it checks the law of docs/futures-rules.md to the last unit. It knows no engine.
+//
+// Threads: one.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <span>
+
+#include "lockstep_sbe/HoldingChange.h"
+#include "testing/simulation/verdict.h"
+
+namespace lockstep::simulation {
+
+class HoldingBook {
+ public:
+  explicit HoldingBook(Verdict& verdict) : verdict_(verdict) {}
+
+  // Any event of the cluster's log, at its first execution.
+  void OnEvent(std::span<const std::byte> event);
+
+  [[nodiscard]] bool has_contract() const { return symbol_ != 0; }
+  [[nodiscard]] bool IsContract(std::uint32_t symbol) const { return symbol == symbol_; }
+  [[nodiscard]] std::int64_t WalletOf(std::uint64_t account) const;
+  // How many holdings have had such a change.
+  [[nodiscard]] std::uint64_t CountOf(sbe::HoldingChange::Value change) const;
+
+ private:
+  // All accounts are in one-way mode.
+  struct Account {
+    std::int64_t wallet = 0;
+    std::int64_t isolated = 0;
+    std::int64_t lots = 0;
+    std::int64_t cost = 0;
+  };
+
+  void OnUpdate(std::span<const std::byte> event);
+  void OnMark(std::span<const std::byte> event);
+
+  Verdict& verdict_;
+  std::uint32_t symbol_ = 0;
+  std::uint64_t fund_ = 0;  // account
+  std::map<std::uint64_t, Account> accounts_;
+  std::int64_t paid_in_ = 0;  // less fees
+  std::map<sbe::HoldingChange::Value, std::uint64_t> counts_;
+};
+
+}  // namespace lockstep::simulation
