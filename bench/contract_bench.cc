@@ -25,6 +25,7 @@
 #include "lockstep_sbe/PostPrice.h"
 #include "lockstep_sbe/Reject.h"
 #include "protocol/contracts.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -56,6 +57,7 @@ class CrowdedContract final : public EngineAlone {
         Post(kFirstPrice);
       }
     }
+    FinishSecond();
   }
 
   void Post(std::int64_t price) {
@@ -73,6 +75,20 @@ class CrowdedContract final : public EngineAlone {
     Place(maker_, sbe::Side::SELL, price + 1, lots);
   }
 
+  // The next second, with all looks at scopes that have changed.
+  void FinishSecond() {
+    Post(kFirstPrice);
+    Wait(kNsPerSecond);
+    do {
+      Tick();
+    } while (HasNext());
+  }
+  // Two orders that trade with each other. Each makes a holding smaller.
+  void Trade(std::uint32_t long_account, std::uint32_t short_account) {
+    Place(long_account, sbe::Side::SELL, kFirstPrice, 1);
+    Place(short_account, sbe::Side::BUY, kFirstPrice, 1);
+  }
+
   [[nodiscard]] std::int64_t Liquidated() const { return std::ranges::count(touched_, true); }
   [[nodiscard]] bool IsSound() const { return rejects_ == 0 && engine().Audit().ok(); }
 
@@ -82,7 +98,7 @@ class CrowdedContract final : public EngineAlone {
 
   void OpenContract() {
     Send<sbe::ActivateRules>(
-        [](auto& command) { command.rules(kRulesOfContracts).knownByAll(kRulesOfContracts); });
+        [](auto& command) { command.rules(kNewestRules).knownByAll(kNewestRules); });
     for (const std::uint32_t asset : {1U, 2U}) {
       constexpr char kNames[2][16] = {"BTC", "USDT"};
       Send<sbe::CreateAsset>(
@@ -167,6 +183,30 @@ bool MeasureQuietSeconds(std::uint32_t holdings) {
   return contract.IsSound();
 }
 
+// With the looks that follow in the next second.
+bool MeasureTrades(std::uint32_t traders) {
+  constexpr std::uint32_t kSeconds = 20;
+  constexpr std::uint32_t kStride = 7'919;  // so that neighbours in time are none in memory
+  const std::uint32_t pairs = traders / 2;
+  CrowdedContract contract(traders);
+  std::vector<double> ns;
+  for (std::uint32_t second = 0; second < kSeconds; ++second) {
+    const auto begin = std::chrono::steady_clock::now();
+    for (std::uint64_t i = 0; i < pairs; ++i) {
+      contract.Trade(static_cast<std::uint32_t>(2 + 2 * (i * kStride % pairs)),
+                     static_cast<std::uint32_t>(1 + 2 * ((i + second) * kStride % pairs)));
+    }
+    contract.FinishSecond();
+    ns.push_back(
+        std::chrono::duration<double, std::nano>(std::chrono::steady_clock::now() - begin).count() /
+        (2 * pairs));
+  }
+  std::ranges::sort(ns);
+  fmt::print("an order that trades, among {} accounts: median {:.0f} ns\n", traders,
+             ns[ns.size() / 2]);
+  return contract.IsSound();
+}
+
 // `bid_lots`: what the book takes in a second. The rest goes to the fund, and to deleveraging.
 bool MeasureCrash(std::uint32_t traders, std::int64_t bid_lots) {
   CrowdedContract contract(traders);
@@ -198,15 +238,16 @@ void AddContractBench(CLI::App& bench, int& exit_code) {
     std::uint32_t traders = 100'000;
   };
   auto arguments = std::make_shared<Arguments>();
-  CLI::App& command = *bench.add_subcommand("contracts", "Marks and liquidations of a perpetual");
+  CLI::App& command =
+      *bench.add_subcommand("contracts", "Marks, trades and liquidations of a perpetual");
   command.add_option("--holdings", arguments->holdings, "While nobody is liquidated")
       ->check(CLI::Range(2U, 2'000'000U));
-  command.add_option("--traders", arguments->traders, "In the crash")
+  command.add_option("--traders", arguments->traders, "In the trades and the crash")
       ->check(CLI::Range(2U, 1'000'000U));
   command.callback([arguments, &exit_code] {
-    const bool is_sound = MeasureQuietSeconds(arguments->holdings) &&
-                          MeasureCrash(arguments->traders, 10'000'000) &&
-                          MeasureCrash(arguments->traders, 1'000);
+    const bool is_sound =
+        MeasureQuietSeconds(arguments->holdings) && MeasureTrades(arguments->traders) &&
+        MeasureCrash(arguments->traders, 10'000'000) && MeasureCrash(arguments->traders, 1'000);
     if (!is_sound) {
       fmt::print("a command was refused, or the audit has failed\n");
     }

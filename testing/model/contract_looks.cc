@@ -1,7 +1,7 @@
 // docs/futures-rules.md §7.
 #include <algorithm>
 #include <cstdlib>
-#include <optional>
+#include <ranges>
 #include <string>
 #include <tuple>
 
@@ -11,45 +11,47 @@
 namespace lockstep::model {
 
 bool Contracts::TakeLooks() {
-  const std::uint32_t most = engine_.limits_.steps_in_entry;
-  std::uint32_t steps = 0;
-  for (std::uint32_t looks = 0; looks < 4 * most && steps < most; ++looks) {
-    const std::optional<Scope> scope = NextLook();
-    if (!scope) {
-      return true;
-    }
-    steps += Look(*scope) ? 1U : 0U;
-  }
-  return false;
-}
-
-std::optional<Scope> Contracts::NextLook() {
+  std::uint32_t steps_left = engine_.limits_.steps_in_entry;
+  std::uint32_t looks_left = 4 * steps_left;
+  // False: the entry takes no more.
+  const auto take = [&](Scope scope) {
+    steps_left -= Look(scope) ? 1U : 0U;
+    return --looks_left != 0 && steps_left != 0;
+  };
   for (const std::uint32_t id : InOrder()) {
-    const std::uint64_t number = engine_.symbols_.at(id).number;
-    if (number >= futures_.alarms_from) {
-      futures_.alarms_from = number;
-      if (const std::optional<Scope> scope = ReachedAlarm(id)) {
-        return scope;
+    if (engine_.symbols_.at(id).number < futures_.alarms_from) {
+      continue;
+    }
+    futures_.alarms_from = engine_.symbols_.at(id).number;
+    for (const HoldingKey& key : ReachedAlarms(id)) {
+      if (!take(ledger_.ScopeOf(key))) {
+        return false;
       }
     }
   }
   futures_.alarms_from = UINT64_MAX;
-  return futures_.waiting.empty() ? std::nullopt : std::optional(futures_.waiting.front());
+  while (!futures_.waiting.empty()) {
+    if (!take(futures_.waiting.front())) {
+      return false;
+    }
+  }
+  return true;
 }
 
-std::optional<Scope> Contracts::ReachedAlarm(std::uint32_t id) const {
+// A look changes only the alarms of its own scope, and sets none that is reached.
+std::vector<HoldingKey> Contracts::ReachedAlarms(std::uint32_t id) const {
   const Wide mark = futures_.contracts.at(id).mark;
   // Whether it is a high one, its price in the order of the looks, the account's age, and the side.
   std::map<std::tuple<bool, Wide, std::uint64_t, bool>, HoldingKey> reached;
   ledger_.ForEachHolding(id, [&](const HoldingKey& key, const Holding& holding) {
     if (holding.low >= mark) {
       reached[{false, -holding.low, engine_.accounts_.at(key.holder).number, key.is_short}] = key;
-    }
-    if (holding.high != 0 && holding.high <= mark) {
+    } else if (holding.high != 0 && holding.high <= mark) {
       reached[{true, holding.high, engine_.accounts_.at(key.holder).number, key.is_short}] = key;
     }
   });
-  return reached.empty() ? std::nullopt : std::optional(ledger_.ScopeOf(reached.begin()->second));
+  const auto keys = std::views::values(reached);
+  return {keys.begin(), keys.end()};
 }
 
 bool Contracts::IsStale(const Scope& scope) const {

@@ -1,6 +1,8 @@
 // docs/futures-rules.md §6 and §8.
 #include <algorithm>
 #include <cstdlib>
+#include <map>
+#include <ranges>
 #include <set>
 #include <tuple>
 
@@ -169,9 +171,11 @@ void Contracts::Deleverage(std::uint32_t id, std::int64_t wanted, Wide worth) {
   std::vector<HoldingKey> others = ledger_.HoldingsIn(id);
   std::erase_if(others,
                 [&](const HoldingKey& key) { return ledger_.Closable(key, of_fund > 0) == 0; });
-  std::ranges::stable_sort(others, {}, [&](const HoldingKey& key) {
-    return of_fund > 0 ? -ledger_.AverageOf(key) : ledger_.AverageOf(key);
-  });
+  std::multimap<Wide, HoldingKey> by_average;
+  for (const HoldingKey& key : others) {
+    by_average.emplace(of_fund > 0 ? -ledger_.AverageOf(key) : ledger_.AverageOf(key), key);
+  }
+  std::ranges::copy(std::views::values(by_average), others.begin());
   others.resize(std::min<std::size_t>(others.size(), 1'024));
   std::vector<std::int64_t> given(others.size());
   for (std::size_t first = 0; first < others.size(); first += 64) {

@@ -6,7 +6,6 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
 #include <span>
 #include <vector>
 
@@ -108,8 +107,7 @@ class Contracts {
 
   // True: no look is left.
   bool TakeLooks();
-  [[nodiscard]] std::optional<Scope> NextLook();
-  [[nodiscard]] std::optional<Scope> ReachedAlarm(std::uint32_t id) const;
+  [[nodiscard]] std::vector<HoldingKey> ReachedAlarms(std::uint32_t id) const;
   // True: it has taken a step of a liquidation.
   bool Look(const Scope& scope);
   [[nodiscard]] bool IsStale(const Scope& scope) const;

@@ -79,7 +79,7 @@ bool Look(FuturesState& state, FuturesHost& host, const Scope& scope, bool calls
 
 // False: nothing is left to look at.
 bool FindNext(FuturesState& state, Scope& scope) {
-  for (; state.next_alarms <= state.sizes().contracts; ++state.next_alarms) {
+  for (; state.next_alarms <= state.last_contract(); ++state.next_alarms) {
     const std::uint32_t reached = FindReachedAlarm(state, state.next_alarms);
     if (reached != 0) {
       scope = state.ScopeOf(reached);

@@ -69,6 +69,7 @@ void FuturesState::Reset() {
   next_alarms = 0;
   stakes_.Reset();
   index_.Reset();
+  last_contract_ = 0;
   fund_stakes_ = 0;
   opened_ = 0;
   sums_ = {};
@@ -137,6 +138,7 @@ std::uint32_t FuturesState::OpenStake(std::uint32_t account, std::uint32_t contr
   owner.first_stake = slot;
   ++owner.stakes;
   fund_stakes_ += IsFund(account) ? 1U : 0U;
+  last_contract_ = std::max(last_contract_, contract);  // each one has the stake of its fund
   index_.Insert(DenseHash(contract, account), slot);
   return slot;
 }

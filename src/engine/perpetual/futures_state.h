@@ -65,6 +65,8 @@ class FuturesState {
     return contracts_[contract];
   }
   [[nodiscard]] FuturesContract& Contract(std::uint32_t contract) { return contracts_[contract]; }
+  // The highest number of a contract that exists.
+  [[nodiscard]] std::uint32_t last_contract() const { return last_contract_; }
   [[nodiscard]] const Stake& StakeAt(std::uint32_t stake) const { return stakes_[stake]; }
   [[nodiscard]] Stake& StakeAt(std::uint32_t stake) { return stakes_[stake]; }
   [[nodiscard]] const Holding& HoldingAt(std::uint32_t holding) const {
@@ -171,6 +173,7 @@ class FuturesState {
   SlotPool<Stake> stakes_;
   HashIndex index_;  // of stakes, by account and contract
   std::uint32_t first_isolated_;
+  std::uint32_t last_contract_ = 0;
   std::size_t fund_stakes_ = 0;
   std::size_t most_stakes_;
   std::uint64_t opened_ = 0;  // how many holdings there were
