@@ -92,13 +92,21 @@ void PrintMachine(const MachineFigures& figures, const WantedLoad& load) {
       Bytes(LogBytesPerSecond(figures, average) * kSecondsPerDay), average);
 }
 
+void PrintSettings(const char* whose, const PoolSizes& pools) {
+  fmt::print("\nSettings of the {}:\n[engine]\n", whose);
+  for (const Pool pool : {Pool::kAccounts, Pool::kAssets, Pool::kSymbols, Pool::kOrders,
+                          Pool::kAccountSymbols, Pool::kRequests}) {
+    fmt::print("max_{} = {}\n", kPoolNames[static_cast<std::size_t>(pool)], SizeOf(pools, pool));
+  }
+}
+
 void PrintPlan(const CapacityPlan& plan) {
   fmt::print("{:.0f} cluster{} of {}\n\n", plan.clusters, plan.clusters == 1 ? "" : "s",
              plan.members);
-  fmt::print("{:<14}{:>7}{:>8}{:>12}{:>12}{:>14}\n", "each", "number", "cores", "memory", "disk",
+  fmt::print("{:<17}{:>7}{:>8}{:>12}{:>12}{:>14}\n", "each", "number", "cores", "memory", "disk",
              "network");
   for (const PlannedPart& part : plan.parts) {
-    fmt::print("{:<14}{:>7.0f}{:>8.0f}{:>12}{:>12}{:>14}\n", part.name, part.count, part.cores,
+    fmt::print("{:<17}{:>7.0f}{:>8.0f}{:>12}{:>12}{:>14}\n", part.name, part.count, part.cores,
                Bytes(part.memory_bytes), part.disk_bytes == 0 ? "-" : Bytes(part.disk_bytes),
                part.network_bits == 0 ? "-" : Bits(part.network_bits));
   }
@@ -109,11 +117,9 @@ void PrintPlan(const CapacityPlan& plan) {
                                  : fmt::format("{:.0f}", limit.growth),
                limit.what, limit.remedy);
   }
-  fmt::print("\nSettings of the nodes:\n[engine]\n");
-  for (const Pool pool : {Pool::kAccounts, Pool::kAssets, Pool::kSymbols, Pool::kOrders,
-                          Pool::kAccountSymbols, Pool::kRequests}) {
-    fmt::print("max_{} = {}\n", kPoolNames[static_cast<std::size_t>(pool)],
-               SizeOf(plan.pools, pool));
+  PrintSettings("nodes", plan.pools);
+  if (plan.contract_pools) {
+    PrintSettings("futures nodes", *plan.contract_pools);
   }
 }
 
@@ -233,6 +239,11 @@ void AddCapacityCommand(CLI::App& root, int& exit_code) {
          100);
   number("--open-orders", load.open_orders, "Open orders; 0: one for each ten accounts", 0, 1e10);
   number("--messages", load.messages_per_second, "Messages a second to each subscriber", 0, 1e6);
+  number("--contracts", load.contracts, "Perpetual contracts, besides the symbols", 0, 1e7);
+  number("--futures", load.contract_percent, "Percent of the orders that are for the contracts",
+         0.001, 99.999);
+  number("--holdings", load.holdings, "Holdings in the contracts; 0: one for each ten accounts", 0,
+         1e10);
   capacity.add_option("--dir", arguments->directory,
                       "Directory on the disk that will have the log; default: the system's for "
                       "temporary files");

@@ -117,6 +117,10 @@ void MatchingEngine::Impl::Contracts::TakeSizes() {
 
 MatchingEngine::Impl::~Impl() = default;
 
+std::size_t MatchingEngine::Impl::ContractsBytes(const EngineLimits& engine_limits) {
+  return Contracts::ArenaBytes(engine_limits);
+}
+
 bool MatchingEngine::Impl::HasContractWork() const { return contracts_->HasWork(); }
 
 std::uint64_t MatchingEngine::Impl::ContractsDigest() const {

@@ -134,6 +134,7 @@ class MatchingEngine::Impl {
   // this object.
   [[nodiscard]] bool is_outgrown() const { return is_outgrown_; }
   static std::size_t ArenaBytes(const EngineLimits& engine_limits);
+  static std::size_t ContractsBytes(const EngineLimits& engine_limits);
 
  private:
   // ---- contracts.h ----

@@ -83,6 +83,8 @@ class MatchingEngine final : public StateMachine {
 
   // How many bytes an engine with these settings uses when every pool is full.
   [[nodiscard]] static std::size_t MemoryWhenFull(const EngineLimits& engine_limits);
+  // How many more if it has perpetual contracts.
+  [[nodiscard]] static std::size_t MemoryOfContracts(const EngineLimits& engine_limits);
 
   // Answers one Query message (with its message header) into the sink, and changes nothing. Does
   // not check permissions: the gateway has checked the account in the command header.

@@ -122,6 +122,10 @@ std::size_t MatchingEngine::MemoryWhenFull(const EngineLimits& engine_limits) {
   return Impl::ArenaBytes(engine_limits);
 }
 
+std::size_t MatchingEngine::MemoryOfContracts(const EngineLimits& engine_limits) {
+  return Impl::ContractsBytes(engine_limits);
+}
+
 void MatchingEngine::ReadPools(PoolFills& pools) const { impl_->ReadPools(pools); }
 
 // Happens only when the log names larger sizes than the settings, for example when it was written

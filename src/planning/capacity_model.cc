@@ -28,6 +28,15 @@ constexpr double kConsensusThreads = 3;
 constexpr double kSnapshotBytesOfOrder = 208;
 constexpr double kSnapshots = 2;
 constexpr double kBytesOfConnection = 1'536;
+// What an order in a perpetual contract costs the engine more, if it trades.
+constexpr double kContractOrderNs = 2'000;
+// Of a holding in a snapshot, with its stake and its wallet (engine/perpetual/futures_snapshot.h).
+constexpr double kSnapshotBytesOfHolding = 152;
+// A crash is planned for: it liquidates half of all holdings within a minute. Each costs as much as an
+// order.
+constexpr double kLiquidatedPerSecond = 0.5 / 60;
+// History has a row for each of them and each holding, which is counted as an order's.
+constexpr double kFundingsPerDay = 3;
 
 // Of a key in a gateway's memory (src/auth/key_table.h).
 constexpr double kBytesOfKey = 200;
@@ -58,12 +67,14 @@ struct BusiestThread {
   double ns;
 };
 
-BusiestThread FindBusiestThread(const MachineFigures& figures, const WantedLoad& load) {
+// `more_engine_ns`: beyond what an order of a spot market costs.
+BusiestThread FindBusiestThread(const MachineFigures& figures, const WantedLoad& load,
+                                double more_engine_ns = 0) {
   const double rest = load.rest_percent / 100;
   const double consensus = load.failures == 0 ? 0 : kConsensusNs / kConsensusThreads;
   const std::vector<BusiestThread> threads = {
       {.name = "the engine's thread",
-       .ns = Mixed(figures, load, &OrderFigures::engine_ns) + consensus},
+       .ns = Mixed(figures, load, &OrderFigures::engine_ns) + consensus + more_engine_ns},
       {.name = "the sequencer's thread",
        .ns = Mixed(figures, load, &OrderFigures::sequencer_ns) + consensus},
       {.name = "the market data's thread", .ns = Mixed(figures, load, &OrderFigures::router_ns)},
@@ -88,7 +99,33 @@ struct ClusterLoad {
   double average_orders_per_second;
   double open_orders;
   double symbols;
+  double holdings = 0;  // 0: it has no perpetual contracts
 };
+
+ClusterLoad ContractLoadOf(const WantedLoad& load, double open_orders) {
+  const double orders = load.orders_per_second * load.contract_percent / 100;
+  const double holdings = load.holdings > 0 ? load.holdings : load.accounts / 10;
+  return {.orders_per_second = orders + holdings * kLiquidatedPerSecond,
+          .average_orders_per_second =
+              orders * load.average_percent / 100 + holdings * kFundingsPerDay / kSecondsPerDay,
+          .open_orders = open_orders,
+          .symbols = load.contracts,
+          .holdings = holdings};
+}
+
+// They share the margin, so one cluster has them all.
+std::vector<PlannedLimit> ContractLimitsOf(const MachineFigures& figures, const WantedLoad& load,
+                                           const ClusterLoad& cluster) {
+  const BusiestThread busiest = FindBusiestThread(figures, load, kContractOrderNs);
+  const std::string remedy = "perpetual contracts cannot be split among clusters: ";
+  return {{.what = fmt::format("{} of the futures cluster, in a crash", busiest.name),
+           .remedy = remedy + "use faster cores, and `threads = \"dedicated\"`",
+           .growth = kPlannedShare * kNsPerSecondOfCore / busiest.ns / cluster.orders_per_second},
+          {.what = "the contracts and holdings of the futures cluster",
+           .remedy = remedy + "run separate exchanges",
+           .growth = std::min(LargestPool(Pool::kSymbols) / cluster.symbols,
+                              LargestPool(Pool::kAccountSymbols) / cluster.holdings)}};
+}
 
 PoolSizes PoolsFor(const WantedLoad& load, const ClusterLoad& cluster) {
   PoolSizes sizes = EngineLimits().Sizes();
@@ -100,18 +137,56 @@ PoolSizes PoolsFor(const WantedLoad& load, const ClusterLoad& cluster) {
   set(Pool::kAssets, cluster.symbols);
   set(Pool::kSymbols, cluster.symbols);
   set(Pool::kOrders, cluster.open_orders);
-  set(Pool::kAccountSymbols, load.accounts * std::min(kSymbolsOfAccount, cluster.symbols));
+  set(Pool::kAccountSymbols,
+      std::max(cluster.holdings, load.accounts * std::min(kSymbolsOfAccount, cluster.symbols)));
   set(Pool::kRequests, cluster.orders_per_second * load.rest_percent / 100 * kRequestSeconds);
   return sizes;
 }
 
-double EngineMemory(PoolSizes sizes, const MachineFigures& figures, const ClusterLoad& cluster) {
-  // Open orders are measured, together with their copy in market data.
-  sizes[static_cast<std::size_t>(Pool::kOrders)] = 1;
+double EngineMemory(const PoolSizes& sizes, const MachineFigures& figures,
+                    const ClusterLoad& cluster) {
   EngineLimits limits;
   limits.SetSizes(sizes);
-  return static_cast<double>(MatchingEngine::MemoryWhenFull(limits)) +
+  const std::size_t of_contracts =
+      cluster.holdings > 0 ? MatchingEngine::MemoryOfContracts(limits) : 0;
+  // Open orders are measured, together with their copy in market data.
+  limits.max_orders = 1;
+  return static_cast<double>(MatchingEngine::MemoryWhenFull(limits) + of_contracts) +
          cluster.open_orders * static_cast<double>(figures.memory_of_open_order);
+}
+
+// Without its name and number. `messages`: a second, to subscribers or edges.
+PlannedPart PlanNode(const MachineFigures& figures, const WantedLoad& load,
+                     const ClusterLoad& cluster, double messages) {
+  const double order_ns = Mixed(figures, load, &OrderFigures::all_ns) +
+                          (load.failures == 0 ? 0 : kConsensusNs) +
+                          (cluster.holdings > 0 ? kContractOrderNs : 0);
+  const double to_members =
+      2 * load.failures * LogBytesPerSecond(figures, cluster.orders_per_second);
+  const double out_bits =
+      8 * (cluster.orders_per_second * Mixed(figures, load, &OrderFigures::sent_bytes) +
+           to_members + messages * static_cast<double>(figures.message_bytes));
+  const double in_bits =
+      8 * cluster.orders_per_second * Mixed(figures, load, &OrderFigures::received_bytes);
+  const double snapshot_bytes = kSnapshotBytesOfOrder * (cluster.open_orders + load.accounts) +
+                                kSnapshotBytesOfHolding * cluster.holdings;
+  return {
+      .name = {},
+      .count = 0,
+      .cores = std::max(2.0, std::ceil((cluster.orders_per_second * order_ns +
+                                        messages * static_cast<double>(figures.message_ns)) /
+                                       kNsPerSecondOfCore / kPlannedShare)),
+      .memory_bytes = kSnapshotMemory * (static_cast<double>(figures.memory_of_process) +
+                                         EngineMemory(PoolsFor(load, cluster), figures, cluster)) +
+                      load.accounts * kBytesOfKey,
+      // A day's log is kept for a member that is away.
+      .disk_bytes =
+          (LogBytesPerSecond(figures, cluster.average_orders_per_second) * kSecondsPerDay +
+           load.days * kSecondsPerDay * cluster.average_orders_per_second *
+               static_cast<double>(figures.history_bytes_of_order) +
+           kSnapshots * snapshot_bytes) /
+          kPlannedShare,
+      .network_bits = std::max(in_bits, out_bits)};
 }
 
 }  // namespace
@@ -133,19 +208,21 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
   CapacityPlan plan;
   const double of_one_cluster = OrdersOfOneCluster(figures, load);
   const double open_orders = load.open_orders > 0 ? load.open_orders : load.accounts / 10;
-  const double busiest = load.orders_per_second * load.busiest_percent / 100;
+  const double contract_share = load.contracts > 0 ? load.contract_percent / 100 : 0;
+  const double spot_orders = load.orders_per_second * (1 - contract_share);
+  const double spot_open_orders = open_orders * (1 - contract_share);
+  const double busiest = spot_orders * load.busiest_percent / 100;
   plan.members = 2 * load.failures + 1;
-  plan.clusters =
-      AtLeastOne(std::max({load.orders_per_second / of_one_cluster,
-                           load.symbols / (kPlannedShare * LargestPool(Pool::kSymbols)),
-                           open_orders / (kPlannedShare * LargestPool(Pool::kOrders))}));
+  const double spot_clusters = AtLeastOne(std::max(
+      {spot_orders / of_one_cluster, load.symbols / (kPlannedShare * LargestPool(Pool::kSymbols)),
+       spot_open_orders / (kPlannedShare * LargestPool(Pool::kOrders))}));
+  plan.clusters = spot_clusters + (load.contracts > 0 ? 1 : 0);
   const double nodes = plan.clusters * plan.members;
   const ClusterLoad cluster = {
-      .orders_per_second = std::max(load.orders_per_second / plan.clusters, busiest),
-      .average_orders_per_second =
-          load.orders_per_second * load.average_percent / 100 / plan.clusters,
-      .open_orders = open_orders / plan.clusters,
-      .symbols = std::ceil(load.symbols / plan.clusters)};
+      .orders_per_second = std::max(spot_orders / spot_clusters, busiest),
+      .average_orders_per_second = spot_orders * load.average_percent / 100 / spot_clusters,
+      .open_orders = spot_open_orders / spot_clusters,
+      .symbols = std::ceil(load.symbols / spot_clusters)};
 
   // ---- edges: only if the nodes cannot serve all subscribers themselves ----
   const auto sockets = static_cast<double>(WebLimits().max_connections) * kPlannedShare;
@@ -159,7 +236,8 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
                                  messages * message_ns / kNsPerSecondOfCore / kPlannedShare,
                                  messages * message_bits / kNetworkBits / kPlannedShare})) +
             load.failures;
-    const double streams = edges * std::min(load.symbols, load.subscribers / edges);
+    const double streams =
+        edges * std::min(load.symbols + load.contracts, load.subscribers / edges);
     node_messages = kReadTwice * streams * load.messages_per_second / nodes;
   }
 
@@ -167,33 +245,23 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
   plan.pools = PoolsFor(load, cluster);
   plan.log_bytes_per_day =
       LogBytesPerSecond(figures, cluster.average_orders_per_second) * kSecondsPerDay;
-  const double order_ns =
-      Mixed(figures, load, &OrderFigures::all_ns) + (load.failures == 0 ? 0 : kConsensusNs);
-  const double to_members =
-      (plan.members - 1) * LogBytesPerSecond(figures, cluster.orders_per_second);
-  const double out_bits =
-      8 * (cluster.orders_per_second * Mixed(figures, load, &OrderFigures::sent_bytes) +
-           to_members) +
-      node_messages * message_bits;
-  const double in_bits =
-      8 * cluster.orders_per_second * Mixed(figures, load, &OrderFigures::received_bytes);
-  const PlannedPart node = {
-      .name = load.failures == 0 ? "exchange" : "node",
-      .count = nodes,
-      .cores = std::max(
-          2.0, std::ceil((cluster.orders_per_second * order_ns + node_messages * message_ns) /
-                         kNsPerSecondOfCore / kPlannedShare)),
-      .memory_bytes = kSnapshotMemory * (static_cast<double>(figures.memory_of_process) +
-                                         EngineMemory(plan.pools, figures, cluster)) +
-                      load.accounts * kBytesOfKey,
-      // A day's log is kept for a member that is away.
-      .disk_bytes = (plan.log_bytes_per_day +
-                     load.days * kSecondsPerDay * cluster.average_orders_per_second *
-                         static_cast<double>(figures.history_bytes_of_order) +
-                     kSnapshots * kSnapshotBytesOfOrder * (cluster.open_orders + load.accounts)) /
-                    kPlannedShare,
-      .network_bits = std::max(in_bits, out_bits)};
+  PlannedPart node = PlanNode(figures, load, cluster, node_messages);
+  node.name = load.failures == 0 ? "exchange" : "node";
+  node.count = spot_clusters * plan.members;
   plan.parts.push_back(node);
+  if (load.contracts > 0) {
+    const ClusterLoad contracts = ContractLoadOf(load, open_orders * contract_share);
+    plan.contract_pools = PoolsFor(load, contracts);
+    PlannedPart other = PlanNode(figures, load, contracts, node_messages);
+    other.name = "futures " + node.name;
+    other.count = plan.members;
+    plan.parts.push_back(other);
+    plan.limits = ContractLimitsOf(figures, load, contracts);
+    // The limits of a machine are those of the larger kind.
+    node.cores = std::max(node.cores, other.cores);
+    node.memory_bytes = std::max(node.memory_bytes, other.memory_bytes);
+    node.network_bits = std::max(node.network_bits, other.network_bits);
+  }
   if (edges > 0) {
     plan.parts.push_back({.name = "edge",
                           .count = edges,
@@ -213,10 +281,10 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
   }
 
   // ---- what gives out first ----
-  plan.limits = {
+  const std::vector<PlannedLimit> limits = {
       {.what = fmt::format("{} of a cluster", FindBusiestThread(figures, load).name),
        .remedy = "add a cluster, and place symbols there",
-       .growth = plan.clusters * of_one_cluster / load.orders_per_second},
+       .growth = spot_clusters * of_one_cluster / spot_orders},
       {.what = "the market with the most orders",
        .remedy = "one market cannot be split: use faster cores, and `threads = \"dedicated\"`",
        .growth = of_one_cluster / busiest},
@@ -234,6 +302,7 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
       {.what = "the network of a node",
        .remedy = "let each edge serve few symbols, so that it reads fewer streams; or add clusters",
        .growth = kPlannedShare * kNetworkBits / node.network_bits}};
+  plan.limits.insert(plan.limits.end(), limits.begin(), limits.end());
   std::ranges::sort(plan.limits, {}, &PlannedLimit::growth);
   return plan;
 }

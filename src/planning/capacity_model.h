@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -25,6 +26,9 @@ struct WantedLoad {
   double average_percent = 20;      // an average day's rate, of the peak
   double open_orders = 0;           // 0: one for each ten accounts
   double messages_per_second = 10;  // to each subscriber
+  double contracts = 0;             // perpetual ones, besides the symbols
+  double contract_percent = 50;     // of the orders, if there are any contracts
+  double holdings = 0;              // in all contracts; 0: one for each ten accounts
 };
 
 // One kind of machine.
@@ -52,6 +56,8 @@ struct CapacityPlan {
   std::vector<PlannedLimit> limits;  // the first to be reached first; never empty
   double log_bytes_per_day = 0;      // written by each node on an average day
   PoolSizes pools{};                 // the sizes for [engine]
+  // Those of the cluster with the perpetual contracts, which `clusters` counts. Nothing: there is none.
+  std::optional<PoolSizes> contract_pools;
 };
 
 // Requires figures and a load above 0.

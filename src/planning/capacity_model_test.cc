@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cmath>
 #include <string>
 
@@ -36,6 +37,30 @@ TEST(CapacityModel, ASmallMarketNeedsOneClusterWithoutEdges) {
   EXPECT_EQ(plan.parts.front().name, "node");
   EXPECT_EQ(plan.parts.front().count, 3);
   EXPECT_GT(plan.limits.front().growth, 1) << plan.limits.front().what;
+}
+
+TEST(CapacityModel, ContractsHaveOneClusterOfTheirOwn) {
+  const CapacityPlan few = MakeCapacityPlan(RoundFigures(), {.contracts = 10});
+  EXPECT_EQ(few.clusters, 2);
+  ASSERT_NE(Find(few, "futures node"), nullptr);
+  EXPECT_EQ(Find(few, "futures node")->count, 3);
+  EXPECT_NE(Find(few, "Coordinator"), nullptr);
+  const CapacityPlan many =
+      MakeCapacityPlan(RoundFigures(), {.accounts = 5e6, .contracts = 10, .holdings = 30e6});
+  EXPECT_EQ(many.clusters, 2);
+  EXPECT_GE(SizeOf(many.contract_pools.value(), Pool::kAccountSymbols), 30'000'000U);
+  // A stake alone has 192 bytes.
+  EXPECT_GT(Find(many, "futures node")->memory_bytes - Find(many, "node")->memory_bytes,
+            30e6 * 192);
+}
+
+// 5,000 orders and 250,000 liquidations a second, of the 140,000 that history takes.
+TEST(CapacityModel, ACrashLimitsTheHoldings) {
+  const CapacityPlan plan = MakeCapacityPlan(RoundFigures(), {.contracts = 10, .holdings = 30e6});
+  const auto crash = std::ranges::find_if(
+      plan.limits, [](const PlannedLimit& limit) { return limit.what.contains("in a crash"); });
+  ASSERT_NE(crash, plan.limits.end());
+  EXPECT_NEAR(crash->growth, 140.0 / 255, 0.001);
 }
 
 TEST(CapacityModel, OneMachineIsEnoughIfNoneMayFail) {
