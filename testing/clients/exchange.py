@@ -33,8 +33,9 @@ def replaced(urls, address):
 class Exchange:
     """Starts on free ports with a temporary directory, and ends the process by its id."""
 
-    def __init__(self, *options):
+    def __init__(self, *options, environment=None):
         self.options = options
+        self.environment = environment
         self.directory = tempfile.TemporaryDirectory(prefix="lockstep-clients-")
         self.data = pathlib.Path(self.directory.name)
         self.process = None
@@ -44,7 +45,7 @@ class Exchange:
     def start(self):
         self.process = subprocess.Popen(
             [LOCKSTEP, "exchange", "--dev", "--data", str(self.data), "--listen", "127.0.0.1:0", "--sbe", "127.0.0.1:0", *self.options],
-            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+            env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
         for line in self.process.stdout:
             if line.startswith("ready"):
                 fields = dict(part.split("=", 1) for part in line.split()[1:])

@@ -14,12 +14,13 @@ TIERS = "0:50:0.01,1000000:20:0.02"
 FEEDS = (901, 902, 903)
 
 
-def open_contract(address, keys, price, *options):
-    """`keys`: the directory with dev-keys.json."""
+def open_contract(address, keys, price, *options, terms=(), environment=None):
+    """`keys`: the directory with dev-keys.json. `options` are those of the symbol, `terms` those of the contract."""
     for command in (["symbol", "create", "BTCUSDT.P", "--base", "BTC", "--quote", "USDT", "--price-scale", "2", "--quantity-scale", "3",
                      "--maker-fee", "0.0002", "--taker-fee", "0.0005", *options],
-                    ["contract", "set", "BTCUSDT.P", "--feeds", ",".join(map(str, FEEDS)), "--fund", "2000", "--mark", str(price), "--tiers", TIERS]):
-        done = subprocess.run([LOCKSTEP, "admin", "--http", address, "--keys", str(keys / "dev-keys.json"), *command], capture_output=True, text=True, timeout=30)
+                    ["contract", "set", "BTCUSDT.P", "--feeds", ",".join(map(str, FEEDS)), "--fund", "2000", "--mark", str(price), "--tiers", TIERS, *terms]):
+        done = subprocess.run([LOCKSTEP, "admin", "--http", address, "--keys", str(keys / "dev-keys.json"), *command],
+                              capture_output=True, text=True, timeout=30, env=environment)
         assert done.returncode == 0, done.stdout + done.stderr
 
 

@@ -1,0 +1,122 @@
+"""Unchanged clients live through a funding and a margin call. The exchange's machine sleeps for an hour, in steps of 5 s."""
+
+import asyncio
+import json
+import mmap
+import os
+import struct
+import subprocess
+import time
+
+import pytest
+import rest
+from binance import BinanceSocketManager
+from documents import ROOT
+from exchange import Exchange
+from futures import FEEDS, await_user_stream, open_contract, usdm
+from rest import Rest
+
+SYMBOL = "BTC/USDT:USDT"
+HOUR_S = 3_600
+
+
+class SleepingMachine:
+    """The clock of testing/support/machine_clock.c. It begins 10 minutes after a full hour."""
+
+    def __init__(self, directory):
+        library, times = directory / "machine_clock.so", directory / "times"
+        subprocess.run(["cc", "-shared", "-fPIC", "-O2", "-o", library, ROOT / "testing/support/machine_clock.c"], check=True)
+        self.set_s = 600 - int(time.time()) % HOUR_S
+        self.slept_s = 0
+        times.write_bytes(struct.pack("qq", self.set_s * 10**9, 0))
+        with times.open("r+b") as file:
+            self.times = memoryview(mmap.mmap(file.fileno(), 0)).cast("q")
+        self.environment = os.environ | {"LD_PRELOAD": str(library), "LOCKSTEP_TEST_CLOCK": str(times)}
+
+    def sleep(self, seconds):
+        self.slept_s += seconds
+        self.times[1] = self.slept_s * 10**9
+
+    def ahead_ms(self):
+        return (self.set_s + self.slept_s) * 1000
+
+
+class FastMarket:
+    """A contract with a funding each hour. The maker has sold 0.5 BTC to the taker, who has 1,000 USDT."""
+
+    def __init__(self, machine):
+        self.machine = machine
+        self.exchange = Exchange("--dev-feeds", environment=machine.environment)
+        address, data = self.exchange.address, self.exchange.data
+        open_contract(address, data, 60_000, terms=["--funding-hours", "1"], environment=machine.environment)
+        files = [json.loads((data / f"feed-{account}.json").read_text()) for account in FEEDS]
+        self.feeds = [Rest(address, {"apiKey": key["apiKey"], "apiSecret": key["secretKey"]}) for key in files]
+        self.maker, self.taker = (Rest(address, self.exchange.keys[account]) for account in ("maker", "taker"))
+        self.pass_time(20, 60_000)
+        for trader, money, side in ((self.maker, 100_000, "SELL"), (self.taker, 1_000, "BUY")):
+            trader.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=money, type=1)
+            trader.signed("POST", "/fapi/v1/leverage", symbol="BTCUSDT", leverage=50)
+            trader.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side=side, type="LIMIT", timeInForce="GTC", quantity=0.5, price=60_000)
+
+    def pass_time(self, seconds, price):
+        for _ in range(seconds // 5):
+            self.machine.sleep(5)
+            for feed in self.feeds:
+                feed.signed("POST", "/fapi/v1/feedPrice", symbol="BTCUSDT", price=price)
+
+
+@pytest.fixture
+def market(tmp_path, monkeypatch):
+    machine = SleepingMachine(tmp_path)
+    monkeypatch.setattr(rest, "now_ms", lambda: int(time.time() * 1000) + machine.ahead_ms())
+    running = FastMarket(machine)
+    yield running
+    assert running.exchange.stop() == 0
+
+
+async def event_named(socket, name):
+    async with asyncio.timeout(20):
+        while (event := await socket.recv())["e"] != name:
+            pass
+    return event
+
+
+async def test_the_long_one_pays_the_short_one_and_gets_a_margin_call(market):
+    address = market.exchange.address
+    market.pass_time(2_940, 60_000)  # until shortly before the funding
+    short = usdm(address, market.exchange.keys["maker"])
+    await short.load_time_difference()
+    long = await market.exchange.async_python_binance("taker")
+    BinanceSocketManager.FSTREAM_URL = f"ws://{address}/fstream/"
+    try:
+        before = (await short.fetch_balance())["USDT"]["total"]
+        watched = asyncio.create_task(short.watch_balance())
+        async with BinanceSocketManager(long).futures_user_socket() as user:
+            await await_user_stream(short)
+            market.pass_time(50, 60_000)
+            # An eighth of 0.01 % of 30,000.
+            paid = (await event_named(user, "ACCOUNT_UPDATE"))["a"]
+            assert (paid["m"], float(paid["B"][0]["bc"])) == ("FUNDING_FEE", -0.375)
+            assert (await asyncio.wait_for(watched, 20))["USDT"]["total"] == pytest.approx(before + 0.375)
+
+            await short.load_time_difference()
+            assert [row["amount"] for row in await short.fetch_funding_history(SYMBOL)] == [0.375]
+            [funding] = await short.fetch_funding_rate_history(SYMBOL)
+            assert (funding["fundingRate"], funding["timestamp"] // 1000 % HOUR_S < 6) == (0.0000125, True)
+
+            # 984.625 USDT are left. They are 5/4 of the maintenance margin of 1 % at 58,765.32. With this bid the mark is the index.
+            market.maker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="BUY", type="LIMIT", timeInForce="GTC", quantity=0.01, price=1_000)
+            market.pass_time(5, 60_000)
+            market.pass_time(10, 58_700)
+            [called] = (await event_named(user, "MARGIN_CALL"))["p"]
+            assert (called["s"], called["mt"], float(called["pa"])) == ("BTCUSDT", "CROSSED", 0.5)
+            assert float(called["mm"]) == pytest.approx(float(called["mp"]) / 200)
+            assert 58_616 < float(called["mp"]) < 58_766
+
+            market.pass_time(10, 60_000)
+            market.taker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="SELL", type="LIMIT", timeInForce="GTC", quantity=0.1, price=61_000)
+            placed = (await event_named(user, "ORDER_TRADE_UPDATE"))["o"]
+            assert (float(placed["b"]), float(placed["a"])) == (0, 6_100)
+    finally:
+        await short.close()
+        await long.close_connection()
