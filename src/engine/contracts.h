@@ -169,7 +169,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   };
   // Both trials may be the same one.
   [[nodiscard]] Ruined TryMatch(const Match& match, FillTrial& of_maker, FillTrial& of_taker) const;
-  // What WouldBeFilled has done to an account. It is no part of the state.
+  // What WouldBeFilled has done to an account. It is not part of the state.
   struct Trial {
     std::uint64_t number;  // of the call
     FillTrial copy;

@@ -215,13 +215,19 @@ bool Contracts::HasRoom(const HoldingKey& key) const {
   if (ledger_.FindStake(key.holder, key.contract) != nullptr) {
     return true;
   }
+  const Wallet& own = futures_.wallets[key.holder];
+  if (own.stakes.size() >= (own.is_hedged ? 64U : 128U)) {
+    return false;
+  }
+  const std::size_t pool = engine_.limits_.max_account_symbols;
+  if (futures_.wallets.size() * futures_.contracts.size() < pool) {
+    return true;  // a large market need not be counted
+  }
   std::size_t all = 0;
   for (const auto& [holder, wallet] : futures_.wallets) {
     all += holder < kFirstFund ? wallet.stakes.size() : 0;
   }
-  const Wallet& wallet = futures_.wallets[key.holder];
-  return wallet.stakes.size() < (wallet.is_hedged ? 64U : 128U) &&
-         all < engine_.limits_.max_account_symbols;
+  return all < pool;
 }
 
 // `contract`: 0 for all.

@@ -12,10 +12,8 @@
 namespace lockstep::model {
 
 std::vector<std::uint32_t> Contracts::InOrder() const {
-  std::vector<std::uint32_t> ids;
-  for (const auto& [id, contract] : futures_.contracts) {
-    ids.push_back(id);
-  }
+  const auto known = std::views::keys(futures_.contracts);
+  std::vector<std::uint32_t> ids(known.begin(), known.end());
   std::ranges::sort(ids, {}, [&](std::uint32_t id) { return engine_.symbols_.at(id).number; });
   return ids;
 }

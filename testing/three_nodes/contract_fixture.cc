@@ -140,7 +140,7 @@ void ContractTest::WriteLog(const std::string& data, const std::vector<CrowdMemb
             Quote(testing::kSell, price, ++last_request_)});
   std::uint64_t account = kFirstMember;
   for (const CrowdMember& member : crowd) {
-    const auto set = [&](What::Value what, std::int64_t value) {
+    const auto set = [&](std::uint8_t what, std::int64_t value) {
       return Bytes(testing::ChangeHolding{
           .account = account, .symbol = kContractId, .change = what, .value = value});
     };

@@ -1,6 +1,7 @@
 #include "client/sdk/holding_feed.h"
 
 #include <optional>
+#include <utility>
 
 #include "base/strong_id.h"
 #include "client/wire.h"
