@@ -2,6 +2,7 @@
 // LOCKSTEP_CONTRACT_ACCOUNTS sets its size.
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
@@ -38,7 +39,7 @@ class LeveragedCrowd {
       : maker_(traders + 1),
         market_(traders + 1, kMoney, price * kUsdt),
         model_(ContractMarket::LimitsFor(maker_)),
-        books_(traders + 2) {
+        books_(std::max(traders, kFund) + 2) {
     std::int64_t position = 0;
     for (const auto& [time_ns, entry] : market_.log) {
       model_.Apply(++position, time_ns, entry);

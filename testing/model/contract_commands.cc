@@ -308,11 +308,12 @@ Reason Contracts::SetPositionMode(Holder holder, bool is_hedged) {
   if (wallet.is_hedged == is_hedged) {
     return NOTHING_TO_CHANGE;
   }
-  if (const Reason reason = WhatIsOpen(holder, 0); reason != NONE) {
-    return reason;
-  }
-  if (is_hedged && wallet.stakes.size() > 64) {
+  const Reason reason = WhatIsOpen(holder, 0);
+  if (reason != HAS_OPEN_ORDERS && is_hedged && wallet.stakes.size() > 64) {
     return TOO_MANY_HOLDINGS;
+  }
+  if (reason != NONE) {
+    return reason;
   }
   wallet.is_hedged = is_hedged;
   return NONE;
