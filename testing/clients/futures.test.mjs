@@ -52,7 +52,7 @@ after(async () => {
   rmSync(data, { recursive: true });
 });
 
-test('a user sets leverage, and reads positions and funding', async () => {
+test('a user sets leverage, reads a position, and places a stop and a batch', async () => {
   const maker = client('maker').restAPI;
   assert.equal((await rest(maker.changeInitialLeverage({ symbol, leverage: 10 }))).leverage, 10);
   const [position] = await rest(maker.positionInformationV3({ symbol }));

@@ -12,12 +12,14 @@ import pytest
 import rest
 from binance import BinanceSocketManager
 from documents import ROOT
-from exchange import Exchange
+from exchange import Exchange, wait_until
+from freqtrade_bot import FREQTRADE, futures_bot
 from futures import FEEDS, await_user_stream, open_contract, usdm
 from rest import Rest
 
 SYMBOL = "BTC/USDT:USDT"
 HOUR_S = 3_600
+NODE_HOME = ROOT / "build/clients/node"
 
 
 class SleepingMachine:
@@ -120,3 +122,41 @@ async def test_the_long_one_pays_the_short_one_and_gets_a_margin_call(market):
     finally:
         await short.close()
         await long.close_connection()
+
+
+@pytest.mark.skipif(not (NODE_HOME / "node_modules").exists(), reason="the clients for Node are not installed")
+def test_binances_own_client_sees_the_funding_announced_paid_and_listed(market):
+    market.pass_time(2_940, 60_000)
+    script = (ROOT / "testing/clients/funding_watcher.mjs").read_text()
+    command = ["node_modules/.bin/node", "--input-type=module", "--eval", script, market.exchange.address, json.dumps(market.exchange.keys["taker"])]
+    with subprocess.Popen(["timeout", "60", *command], cwd=NODE_HOME, env=market.machine.environment, stdout=subprocess.PIPE, text=True) as watcher:
+        market.pass_time(5, 60_000)
+        announced = json.loads(watcher.stdout.readline())
+        market.pass_time(45, 60_000)
+        seen = json.loads(watcher.stdout.readline())
+    assert (float(announced["r"]), announced["T"] % (HOUR_S * 1000)) == (0.0000125, 0)
+    assert float(seen["paid"]["B"][0]["bc"]) == -0.375
+    assert [float(row["income"]) for row in seen["income"]] == [-0.375]
+    assert [float(row["fundingRate"]) for row in seen["rates"]] == [0.0000125]
+
+
+@pytest.mark.skipif(not FREQTRADE.exists(), reason="freqtrade is not installed")
+def test_freqtrade_counts_the_funding_into_its_trade(market):
+    def quote(side, price, quantity):
+        market.maker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side=side, type="LIMIT", timeInForce="GTC", quantity=quantity, price=price)
+
+    quote("BUY", 60_000, 0.5)  # the bot begins without a position
+    market.taker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="SELL", type="MARKET", quantity=0.5)
+    quote("SELL", 60_000, 1)
+    quote("BUY", 59_990, 1)
+    market.pass_time(2_880, 60_000)
+    order_types = {"entry": "limit", "exit": "limit", "stoploss": "limit", "stoploss_on_exchange": False}
+    with futures_bot(market.exchange, "taker", market.machine.environment, stake_amount=300, order_types=order_types) as bot:
+        market.pass_time(20, 60_000)  # the index has become stale while the bot started
+        trade = bot.ask("POST", "forceenter", pair=SYMBOL, side="long", leverage=2)
+        wait_until(lambda: bot.ask("GET", "status")[0]["amount"] == 0.01, 30)
+        market.pass_time(120, 60_000)
+        bot.ask("POST", "forceexit", tradeid=str(trade["trade_id"]))
+        wait_until(lambda: bot.ask("GET", "trades")["trades_count"] == 1, 30)
+        # An eighth of 0.01 % of 600.
+        assert bot.ask("GET", "trades")["trades"][0]["funding_fees"] == pytest.approx(-0.0075, abs=1e-5)
