@@ -10,7 +10,7 @@ namespace lockstep {
 
 // A forced order has its own limit.
 MatchingEngine::Impl::Contracts::Ruined MatchingEngine::Impl::Contracts::TryMatch(
-    const Match& match, FillTrial& of_maker, FillTrial& of_taker) const {
+    const TriedMatch& match, FillTrial& of_maker, FillTrial& of_taker) const {
   const Order& maker = engine_.book_.orders[match.maker];
   const FuturesContract& contract = state_.Contract(maker.symbol);
   const std::int64_t made = maker.side == kBuy ? match.lots : -match.lots;
@@ -63,8 +63,10 @@ bool MatchingEngine::Impl::Contracts::WouldBeFilled(std::uint32_t slot) {
   const BookHalf& half = engine_.symbols_[taker.symbol].Side(buys ? kSell : kBuy);
   std::int64_t left = taker.leaves_lots;
   ++last_trial_;
-  for (LevelAt at = half.best; at.slot != 0 && (buys ? at.price_ticks <= taker.price_ticks
-                                                     : at.price_ticks >= taker.price_ticks);
+  const auto is_within_limit = [&](std::int64_t price_ticks) {
+    return buys ? price_ticks <= taker.price_ticks : price_ticks >= taker.price_ticks;
+  };
+  for (LevelAt at = half.best; at.slot != 0 && is_within_limit(at.price_ticks);
        at = engine_.book_.NextWorse(half, at)) {
     for (std::uint32_t met = engine_.book_.Level(at.slot).first; met != 0;
          met = engine_.book_.orders[met].next) {

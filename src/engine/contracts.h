@@ -162,13 +162,14 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   void ReportHolding(std::uint32_t account, std::uint32_t symbol, HoldingSide side,
                      const Change& change) const;
 
-  struct Match {
-    std::uint32_t taker;  // orders
+  struct TriedMatch {
+    std::uint32_t taker;  // slots of orders
     std::uint32_t maker;
     std::int64_t lots;
   };
   // Both trials may be the same one.
-  [[nodiscard]] Ruined TryMatch(const Match& match, FillTrial& of_maker, FillTrial& of_taker) const;
+  [[nodiscard]] Ruined TryMatch(const TriedMatch& match, FillTrial& of_maker,
+                                FillTrial& of_taker) const;
   // What WouldBeFilled has done to an account. It is not part of the state.
   struct Trial {
     std::uint64_t number;  // of the call

@@ -35,7 +35,7 @@ constexpr double kSnapshotBytesOfHolding = 152;
 // A crash is planned for: it liquidates half of all holdings within a minute. Each costs as much as an
 // order.
 constexpr double kLiquidatedPerSecond = 0.5 / 60;
-// History has a row for each of them and each holding, which is counted as an order's.
+// Each funding adds one row of history for each holding. Such a row is counted as an order.
 constexpr double kFundingsPerDay = 3;
 
 // Of a key in a gateway's memory (src/auth/key_table.h).

@@ -100,6 +100,8 @@ ClusterSession::Handlers ClusterView::SessionHandlers() {
                 market_feed_.TakeMessage(node, message);
                 if (options_.on_holding) {
                   holdings_.TakeMessage(message);
+                }
+                if (holdings_.WaitsForReference()) {  // most messages are market data
                   TellHoldings(*reference());
                   LoadIfMissing();
                 }

@@ -22,7 +22,7 @@ class HoldingFeed {
   void TakeMessage(std::span<const std::byte> message);
   // The events that have arrived, up to the first one whose symbol is unknown.
   [[nodiscard]] std::vector<sdk::HoldingEvent> TakeEvents(const ReferenceData& reference);
-  // Such an event waits, so the reference data should be loaded.
+  // Events wait for TakeEvents. If they still do after it, the reference data should be loaded.
   [[nodiscard]] bool WaitsForReference() const { return !waiting_.empty(); }
 
  private:
