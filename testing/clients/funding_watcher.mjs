@@ -1,5 +1,5 @@
 // For test_funding.py: @binance/derivatives-trading-usds-futures waits for a funding. Arguments: the address, and the keys as JSON.
-// Prints two lines of JSON: the first mark of the stream, and after the payment what the client was told and can read.
+// Prints two lines of JSON: the first mark of the stream, and after the payment what the client has received and can read.
 import { DerivativesTradingUsdsFutures } from '@binance/derivatives-trading-usds-futures';
 
 const symbol = 'BTCUSDT';
