@@ -33,6 +33,7 @@ namespace {
 // A status older than this is out of date.
 constexpr std::int64_t kFreshNs = kNsPerSecond;
 constexpr std::int64_t kToldEveryNs = 5 * kNsPerSecond;
+constexpr std::int64_t kWatchedEveryNs = 100 * kNsPerMs;
 constexpr int kDivergedExit = 5;
 constexpr int kReseedExit = 6;
 
@@ -87,13 +88,18 @@ void ClusterNode::Stop() {
   peers_.Stop();
 }
 
-std::int32_t ClusterNode::Successor() const {
-  for (const NodeStatus& peer : peers_.Fresh(kFreshNs)) {
+std::optional<NodeStatus> ClusterNode::OtherLeader() const {
+  for (NodeStatus& peer : peers_.Fresh(kFreshNs)) {
     if (peer.takes_commands) {
-      return peer.member;
+      return std::move(peer);
     }
   }
-  return Leadership::kNoLeader;
+  return std::nullopt;
+}
+
+std::int32_t ClusterNode::Successor() const {
+  const std::optional<NodeStatus> leader = OtherLeader();
+  return leader ? leader->member : Leadership::kNoLeader;
 }
 
 std::vector<PoolSize> ClusterNode::OwnPools() const {
@@ -153,6 +159,26 @@ Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
     nanosleep(&pause, nullptr);
   }
   return Admission::kNever;
+}
+
+void ClusterNode::AwaitCatchUp(std::int64_t give_up_ns) {
+  std::optional<NodeStatus> leader;
+  std::int64_t watched_ns = parts_.clock.MonotonicNs();
+  while (parts_.clock.MonotonicNs() < give_up_ns && !StopSignalWaits()) {
+    if (!leader) {
+      leader = OtherLeader();
+    }
+    if (parts_.driver.applied_position() >= (leader ? leader->applied : recorded_at_start_) ||
+        parts_.leadership.tenure() != Leadership::kNoTenure) {
+      return;
+    }
+    if (parts_.clock.MonotonicNs() - watched_ns > kWatchedEveryNs) {
+      Watch();  // it may turn out that this node can never catch up
+      watched_ns = parts_.clock.MonotonicNs();
+    }
+    const timespec pause = {0, 2 * kNsPerMs};
+    nanosleep(&pause, nullptr);
+  }
 }
 
 void ClusterNode::EndForReseed(const std::string& why, std::span<const NodeStatus> others) const {

@@ -64,6 +64,10 @@ class ClusterNode final : public ClusterControl {
 
   // Waits until this node may take part. kNever: SIGTERM or SIGINT is pending.
   [[nodiscard]] Admission AwaitAdmission(std::int64_t recorded_position);
+  // Waits until the engine is where the leader was when this node first heard of it; while no node
+  // leads, until it has applied the node's own log. Clients must not find a market that is older
+  // than the one they have seen. Gives up at this time of the monotonic clock, or for a stop signal.
+  void AwaitCatchUp(std::int64_t give_up_ns);
   // Whether this node may take part now. Any thread.
   [[nodiscard]] JoinAnswer MayTakePart(std::int64_t recorded_position);
 
@@ -98,6 +102,7 @@ class ClusterNode final : public ClusterControl {
   // JSON: the status of this node and of the others.
   [[nodiscard]] std::string WhatIsSeen() const;
   [[nodiscard]] Status MustLead() const;
+  [[nodiscard]] std::optional<NodeStatus> OtherLeader() const;
   [[nodiscard]] Newcomer AsNewcomer() const;
   [[nodiscard]] std::vector<PoolSize> OwnPools() const;
   void CheckDigests();

@@ -46,8 +46,8 @@ constexpr std::int64_t kDevSetupNs = 60'000 * kNsPerMs;
 // clients: about 60,000 orders, which a cluster's log stores compressed.
 constexpr std::int64_t kToldAgainInClusterBytes = 1 << 20;
 constexpr std::int64_t kToldAgainBytes = 16 << 20;
-// If a node finds no leader for this long, it serves the data that it has.
-constexpr std::int64_t kLongestSilenceNs = 60'000 * kNsPerMs;
+// If a node has not caught up after this time, it serves the data that it has.
+constexpr std::int64_t kLongestCatchUpNs = 60'000 * kNsPerMs;
 
 std::vector<IoThread*> AllButFirst(const std::vector<std::unique_ptr<IoThread>>& loops) {
   std::vector<IoThread*> others;
@@ -275,13 +275,16 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
 // queries would find an incomplete market; and no client may subscribe between the events of the
 // replay and their processing.
 void ExchangeProcess::AwaitMarket() {
-  const std::int64_t give_up_ns = clock_.MonotonicNs() + kLongestSilenceNs;
+  const std::int64_t give_up_ns = clock_.MonotonicNs() + kLongestCatchUpNs;
   const auto is_silent = [&] {
     return driver_.is_silent() && clock_.MonotonicNs() < give_up_ns && !StopSignalWaits();
   };
   while (is_silent()) {
     const timespec pause = {0, 10 * kNsPerMs};  // the replay needs the cores
     nanosleep(&pause, nullptr);
+  }
+  if (cluster_ != nullptr) {
+    cluster_->AwaitCatchUp(give_up_ns);
   }
   const auto lags = [](const EventRing::Reader* reader) { return reader->LagBytes() != 0; };
   while (lags(&router_reader_) || std::ranges::any_of(trading_readers_, lags)) {
@@ -433,8 +436,8 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
 
 Status ExchangeProcess::Recover() {
   const std::int64_t stored = history_->stored_position();
-  // In a cluster, the log arrives while the node serves. Only the part that history contains is
-  // known to be old.
+  // In a cluster, the log arrives after this function has returned. Only the part that history
+  // contains is known to be old.
   const std::int64_t held = IsInCluster() ? stored : 0;
   if (IsInCluster()) {
     driver_.SetReplayedUpTo(held);

@@ -14,6 +14,7 @@
 
 #include "sequencer/aeron/recorded_end.h"
 #include "testing/support/directories.h"
+#include "testing/support/http_get.h"
 #include "testing/three_nodes/partition_fixture.h"
 
 namespace lockstep::testing_system {
@@ -108,7 +109,11 @@ TEST_F(ClusterStaleTailTest, IsNoAcknowledgementEvenWithoutTheGate) {
   LeaveATail(Former::kIsKilled);
   ASSERT_FALSE(HasFatalFailure());
   ComeBackDeaf("lockstep_ungated");
-  ASSERT_TRUE(cluster().AwaitReady(former()).ok());
+  // It takes part, but has no ready line: it cannot catch up.
+  ASSERT_TRUE(Await([&] {
+    return HttpGet(cluster().http_address(former()), "/cluster/v1/status")
+        .body.contains(R"("phase":"serving")");
+  })) << cluster().Tail();
   CheckOrderWithoutAFollower();
 }
 
