@@ -36,7 +36,10 @@ void Leadership::Close() {
   }
 }
 
-void Leadership::SetLeader(std::int32_t member) {
+void Leadership::SetLeader(std::int32_t member, std::int64_t term) {
+  if (term > term_.load(std::memory_order_relaxed)) {
+    term_.store(term, std::memory_order_release);
+  }
   if (leader_.exchange(member, std::memory_order_acq_rel) != member) {
     TellChange();
   }

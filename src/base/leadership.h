@@ -55,7 +55,8 @@ class Leadership {
   // moment before the command was logged).
   void ExpectLease(std::uint64_t batch_sequence, std::int64_t until_ns);
   // The node that takes commands. kNoLeader: unknown, or probably dead.
-  void SetLeader(std::int32_t member);
+  // `term`: the newest one that the sequencer knows. Listeners see it together with the leader.
+  void SetLeader(std::int32_t member, std::int64_t term = 0);
 
   // ---- engine thread ----
 
@@ -77,6 +78,8 @@ class Leadership {
   // kNoTenure: commands are not taken here.
   [[nodiscard]] std::uint64_t tenure() const { return tenure_.load(std::memory_order_seq_cst); }
   [[nodiscard]] std::int32_t leader() const { return leader_.load(std::memory_order_acquire); }
+  // The highest one that SetLeader was given.
+  [[nodiscard]] std::int64_t term() const { return term_.load(std::memory_order_acquire); }
   // True while this node may answer questions about accounts: it has then applied everything that
   // any node has acknowledged. `now_ns`: monotonic clock.
   [[nodiscard]] bool HoldsLease(std::int64_t now_ns) const {
@@ -102,6 +105,7 @@ class Leadership {
   std::vector<Listener> listeners_;
   std::atomic<std::uint64_t> tenure_{kNoTenure};
   std::atomic<std::int32_t> leader_{kNoLeader};
+  std::atomic<std::int64_t> term_{0};
   std::atomic<std::int64_t> lease_until_ns_{INT64_MIN};
   std::atomic<std::uint64_t> expected_batch_{UINT64_MAX};
   mutable std::mutex mutex_;  // guards the members below

@@ -28,7 +28,7 @@ bool RetryPolicy::FollowsHint(std::int64_t term) {
 }
 
 bool RetryPolicy::NoteNewLeader(std::int64_t term) {
-  // The event may contain the term before that of the new leader. So accept an equal term too.
+  // A hint may have named this term first, and older nodes announce a leader with the term before.
   if (term < newest_term_) {
     return false;
   }

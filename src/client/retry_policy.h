@@ -30,7 +30,7 @@ class RetryPolicy {
   void NoteAnswer();
   // Call this when a node names the leader of `term`. Returns whether to ask that leader at once.
   [[nodiscard]] bool FollowsHint(std::int64_t term);
-  // Call this when the leader of `term` is announced. False: the term is known or old.
+  // Call this when the leader of `term` is announced. False: the term is old.
   [[nodiscard]] bool NoteNewLeader(std::int64_t term);
   // How long to wait before the client asks the next node, while the leader is unknown.
   [[nodiscard]] std::int64_t NextPauseNs();

@@ -5,6 +5,7 @@
 // Threads: any.
 #pragma once
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <optional>
@@ -53,7 +54,10 @@ class ClusterMembership {
 
   // A term has begun in the log. Gateways call this when the event ring tells them.
   void NoteTerm(std::int64_t term);
-  [[nodiscard]] std::int64_t term() const { return term_.load(std::memory_order_relaxed); }
+  // The sequencer knows a new leader before its term has come through the event ring.
+  [[nodiscard]] std::int64_t term() const {
+    return std::max(term_.load(std::memory_order_relaxed), leadership_.term());
+  }
 
  private:
   Leadership& leadership_;

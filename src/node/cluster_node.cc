@@ -97,11 +97,6 @@ std::optional<NodeStatus> ClusterNode::OtherLeader() const {
   return std::nullopt;
 }
 
-std::int32_t ClusterNode::Successor() const {
-  const std::optional<NodeStatus> leader = OtherLeader();
-  return leader ? leader->member : Leadership::kNoLeader;
-}
-
 std::vector<PoolSize> ClusterNode::OwnPools() const {
   std::vector<PoolSize> pools;
   pools.reserve(kPools);

@@ -74,8 +74,8 @@ class ClusterNode final : public ClusterControl {
   // Call this a few times a second. If this node has diverged, reports an alarm and ends the
   // process.
   void Watch();
-  // Another node that reports that it accepts commands; kNoLeader: there is none. Any thread.
-  [[nodiscard]] std::int32_t Successor() const;
+  // Another node that reports that it accepts commands. Any thread.
+  [[nodiscard]] std::optional<NodeStatus> OtherLeader() const;
   // The smallest limits of all members; none: some members have not reported theirs recently, or the
   // log follows rules without these limits.
   [[nodiscard]] std::optional<PoolSizes> PoolSizesOfAll() const;
@@ -102,7 +102,6 @@ class ClusterNode final : public ClusterControl {
   // JSON: the status of this node and of the others.
   [[nodiscard]] std::string WhatIsSeen() const;
   [[nodiscard]] Status MustLead() const;
-  [[nodiscard]] std::optional<NodeStatus> OtherLeader() const;
   [[nodiscard]] Newcomer AsNewcomer() const;
   [[nodiscard]] std::vector<PoolSize> OwnPools() const;
   void CheckDigests();

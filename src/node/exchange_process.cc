@@ -219,8 +219,6 @@ void ExchangeProcess::Watch() {
   }
   log_time_watch_.Watch();
   if (cluster_ != nullptr) {
-    // A node that joins in the middle of a term may not have seen its beginning.
-    membership_->NoteTerm(sequencer_->term());
     cluster_->Watch();
     SetUpMarketOnce();
   }
@@ -278,8 +276,8 @@ void ExchangeProcess::HandOver() {
   const std::int64_t give_up_ns = clock_.MonotonicNs() + kHandOverNs;
   const auto& held = binance_->cluster_counters().held_now;
   for (;;) {
-    if (const std::int32_t successor = cluster_->Successor(); successor != Leadership::kNoLeader) {
-      leadership_.SetLeader(successor);
+    if (const std::optional<NodeStatus> successor = cluster_->OtherLeader()) {
+      leadership_.SetLeader(successor->member, successor->term);
     }
     const bool is_known = leadership_.leader() != Leadership::kNoLeader;
     if ((is_known && held.load() == 0) || clock_.MonotonicNs() > give_up_ns) {

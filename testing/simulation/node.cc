@@ -238,8 +238,6 @@ void SimulatedNode::Tick() {
                       return;
                     }
                     if (timeline_.now_ns() >= paused_until_ns_) {
-                      // A node that joins in the middle of a term may not have seen its beginning.
-                      membership_.NoteTerm(sequencer_.term());
                       ListenIfComplete();
                       gateway_.OnTick();
                       // The engine's thread looks whether a snapshot is due.

@@ -2,10 +2,12 @@
 
 #include <gtest/gtest.h>
 
+#include <array>
 #include <cstdint>
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "base/status.h"
@@ -65,6 +67,27 @@ class ClusterStepDownTest : public OperationsTest {
     }
   }
 };
+
+TEST_F(ClusterStepDownTest, TheNextLeaderIsNamedWithItsOwnTerm) {
+  ASSERT_TRUE(cluster().AwaitAgreement().ok());
+  const int leader = *cluster().Leader();
+  const auto term = MetricOf(leader, "lockstep_cluster_term");
+  const std::array topics = {Subscribe(leader, leader), Subscribe(Follower(leader), leader),
+                             Subscribe(Follower(leader, 2), leader)};
+  ASSERT_TRUE(term && !HasFailure());
+  ASSERT_EQ(Cluster("step-down", leader), 0);
+  ASSERT_EQ(NextLeader(*topics[0]), -1);
+  for (const auto& topic : topics) {
+    constexpr std::string_view kTerm = R"("term":)";
+    std::string message;
+    while (!message.contains(kTerm)) {
+      const auto received = topic->Receive(kWaitMs);
+      ASSERT_TRUE(received);
+      message = *received;
+    }
+    EXPECT_GT(std::stod(message.substr(message.find(kTerm) + kTerm.size())), *term) << message;
+  }
+}
 
 TEST_F(ClusterStepDownTest, EverybodyHearsOfItBeforeTheConnectionEnds) {
   StartTraders();

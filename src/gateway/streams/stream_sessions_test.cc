@@ -207,8 +207,8 @@ TEST_F(StreamSessionsTest, TheLeaderTopicTellsEachChangeAndTheLastToWhoComesLate
   Client& other = Open("/ws/btcusdt@trade");
   EXPECT_EQ(first.Ask(kSubscribe), R"({"result":null,"id":1})");
   EXPECT_THAT(first.channel.sent, IsEmpty()) << "nobody leads yet";
-  leadership.SetLeader(2);
-  cluster.NoteTerm(5);
+  cluster.NoteTerm(4);
+  leadership.SetLeader(2, 5);  // the beginning of its term has not been applied yet
   RunLoop();
   const std::string second_leads =
       R"({"e":"leader","E":1700000000000,"leader":2,"term":5,"rest":"http://node-b:8082",)"

@@ -334,8 +334,8 @@ void AeronSequencer::FollowBlock() {
   // Gateways notify their clients once of a new leader, and clients send at once. So this node is
   // named only when it takes commands.
   const bool is_early = block_.leader == options_.member && block_.ready == 0;
-  leadership_.SetLeader(is_early ? Leadership::kNoLeader
-                                 : static_cast<std::int32_t>(block_.leader));
+  leadership_.SetLeader(is_early ? Leadership::kNoLeader : static_cast<std::int32_t>(block_.leader),
+                        block_.term);
 }
 
 void AeronSequencer::SnapshotIfDue() {

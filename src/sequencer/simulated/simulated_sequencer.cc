@@ -141,7 +141,7 @@ void SimulatedSequencer::UpdateLeadership() {
   // Gateways notify their clients of a new leader, and clients send at once. So this member is
   // named only when it takes commands.
   const bool is_early = leader_ == member_.member && !takes_commands;
-  leadership_.SetLeader(is_early ? Leadership::kNoLeader : leader_);
+  leadership_.SetLeader(is_early ? Leadership::kNoLeader : leader_, disk().term);
 }
 
 // ---- the log ----
