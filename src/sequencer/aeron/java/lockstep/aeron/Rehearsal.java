@@ -29,16 +29,27 @@ final class Rehearsal {
   private static final int TERM_BYTES = 64 * 1024;
   private static final int ENTRIES = 2_000;
   private static final int ENTRY_BYTES = 256;
+  private static final int ATTEMPTS = 3;
   private static final long PAUSE_NS = 50_000;
   private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
 
   private final Settings settings;
-  private final ErrorHandler errors = ex -> {};
+  private volatile Throwable lastError;
+  private final ErrorHandler errors = ex -> lastError = ex;
   private final long deadline = System.nanoTime() + LIMIT_NS;
   private volatile boolean ended;
 
   private Rehearsal(final Settings settings) {
     this.settings = settings;
+  }
+
+  /** Rare, on a busy machine. A rehearsal keeps nothing, so it may begin again. */
+  private static final class ModuleEnded extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    ModuleEnded(final Throwable lastError) {
+      super("its consensus module has ended; the last error: " + lastError);
+    }
   }
 
   /** Remembers which session is open, as the exchange's service does. */
@@ -68,19 +79,30 @@ final class Rehearsal {
     final Settings real = new Settings(text);
     // In the driver's directory: if this process dies, the next one removes it.
     final File directory = new File(real.text("aeron.dir"), "rehearsal");
-    new Rehearsal(
-            real.with("aeron.dir", directory + "/driver")
-                .with("archive.dir", directory + "/archive")
-                .with("cluster.dir", directory + "/cluster")
-                .with("host", "127.0.0.1")
-                .with("member", "0")
-                .with("members", "0,127.0.0.1:0,127.0.0.1:0,127.0.0.1:0,127.0.0.1:0,127.0.0.1:0")
-                .with("log.term.bytes", Integer.toString(TERM_BYTES))
-                .with("ipc.term.bytes", Integer.toString(TERM_BYTES))
-                .with("segment.bytes", Integer.toString(TERM_BYTES))
-                .with("file.sync", "0"))
-        .run();
-    IoUtil.delete(directory, true);
+    final Settings own =
+        real.with("aeron.dir", directory + "/driver")
+            .with("archive.dir", directory + "/archive")
+            .with("cluster.dir", directory + "/cluster")
+            .with("host", "127.0.0.1")
+            .with("member", "0")
+            .with("members", "0,127.0.0.1:0,127.0.0.1:0,127.0.0.1:0,127.0.0.1:0,127.0.0.1:0")
+            .with("log.term.bytes", Integer.toString(TERM_BYTES))
+            .with("ipc.term.bytes", Integer.toString(TERM_BYTES))
+            .with("segment.bytes", Integer.toString(TERM_BYTES))
+            .with("file.sync", "0");
+    for (int attempt = 1; ; attempt++) {
+      try {
+        new Rehearsal(own).run();
+        return;
+      } catch (final ModuleEnded ended) {
+        if (attempt == ATTEMPTS) {
+          throw ended;
+        }
+        System.err.println("aeron: the rehearsal begins again: " + ended.getMessage());
+      } finally {
+        IoUtil.delete(directory, true);
+      }
+    }
   }
 
   private void run() throws Exception {
@@ -158,7 +180,10 @@ final class Rehearsal {
     if (consensus.invoke() == 0) {
       LockSupport.parkNanos(PAUSE_NS);
     }
-    if (System.nanoTime() > deadline || consensus.isClosed()) {
+    if (consensus.isClosed()) {
+      throw new ModuleEnded(lastError);
+    }
+    if (System.nanoTime() > deadline) {
       throw new IllegalStateException("it took too long");
     }
   }
