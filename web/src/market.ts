@@ -55,6 +55,7 @@ const KEPT_TRADES = 60;
 
 interface Leader {
   leader: number;
+  term: number;
   rest: string | null;
 }
 
@@ -175,7 +176,11 @@ class Market {
       this.get<{ symbols: SymbolInfo[] }>("/api/v3/exchangeInfo", {}),
       this.get<{ symbols: ContractInfo[] }>("/fapi/v1/exchangeInfo", {}).catch(() => ({ symbols: [] })),
     ]);
-    this.instruments = [...spot.symbols.map(instrumentOf), ...futures.symbols.map(contractOf)];
+    const instruments = [...spot.symbols.map(instrumentOf), ...futures.symbols.map(contractOf)];
+    if (instruments.length === 0) {
+      throw new Error("the node has no market yet"); // the link tries again, and the user's choice stays
+    }
+    this.instruments = instruments;
     const name = this.instrument?.name ?? wanted;
     this.instrument = this.instruments.find((one) => one.name === name) ?? this.instruments[0] ?? null;
     change("market");

@@ -93,21 +93,19 @@ export class Exchange {
     this.children.push(spawn(LOCKSTEP, ["bots", ...options], { stdio: "ignore" }));
   }
 
+  /** Runs `lockstep admin`; the command's words have no spaces. */
+  admin(command: string): void {
+    const options = ["--http", new URL(this.address).host, "--keys", join(this.directory, "dev-keys.json")];
+    execFileSync(LOCKSTEP, ["admin", ...options, ...command.split(" ")]);
+  }
+
   /** BTCUSDT.P with an index of 60,000. Requires --dev-feeds. */
   openContract(): void {
     const http = ["--http", new URL(this.address).host];
-    for (const command of [
+    this.admin(
       "symbol create BTCUSDT.P --base BTC --quote USDT --price-scale 2 --quantity-scale 3 --taker-fee 0.0005",
-      "contract set BTCUSDT.P --feeds 901,902,903 --fund 2000 --mark 60000 --tiers 0:50:0.004",
-    ]) {
-      execFileSync(LOCKSTEP, [
-        "admin",
-        ...http,
-        "--keys",
-        join(this.directory, "dev-keys.json"),
-        ...command.split(" "),
-      ]);
-    }
+    );
+    this.admin("contract set BTCUSDT.P --feeds 901,902,903 --fund 2000 --mark 60000 --tiers 0:50:0.004");
     const prices = join(this.directory, "prices.csv");
     writeFileSync(prices, "time,price\n1777636800,60000\n1777736800,60000\n");
     const feeds = [901, 902, 903].flatMap((account) => [

@@ -83,13 +83,16 @@ test("the leader hands over its lead", async () => {
   await page.click("#hand-over");
   await confirm();
   await until(async () => ![null, before].includes(await cluster.leader()));
+  // The page asks twice a second: until then it shows the nodes as they were.
+  await page.waitForSelector(`.node:nth-child(${3 + (before as number)})[data-role=follower]`);
   await page.waitForSelector(IN_STEP);
 });
 
 test("the leader is killed: the page shows the pause, and that no order was lost or placed twice", async () => {
   await page.click("#kill:enabled");
   const result = page.locator(".result");
-  await result.waitFor();
+  await page.waitForSelector(".result, #drill [role=alert]");
+  assert.deepEqual(await page.locator("#drill [role=alert]").allInnerTexts(), []);
   await shows(page, ".result", /^\d+ ms\s+pause/);
   assert.ok(Number(await result.getAttribute("data-orders")) > 0);
   assert.equal(await result.getAttribute("data-lost"), "0");

@@ -57,7 +57,7 @@ class Drill {
     change("drill");
     try {
       await account.logIn(this.visitor);
-      await this.until(() => account.isLive);
+      await this.until(() => account.isLive && market.instrument !== null, "no leader takes orders");
       this.outcomes.unshift(await this.kill(this.visitor));
       this.outcomes.length = Math.min(this.outcomes.length, KEPT);
     } catch (error) {
@@ -69,40 +69,47 @@ class Drill {
   }
 
   private async kill(visitor: Key): Promise<Outcome> {
-    const leader = nodes.leader?.id;
     const began = Date.now();
     const placed = new Map<string, boolean>(); // whether it was acknowledged
+    const sent: Promise<void>[] = [];
     let killedAt = performance.now() + BEFORE_MS;
+    let killedTerm: number | null = null; // the killed node may be the one that leads next
     const since = () => performance.now() - killedAt;
     const phases: Outcome["phases"] = { noticed: null, led: null, answered: 0 };
     const order = this.order();
-    const timer = window.setInterval(() => {
+    const place = async () => {
       const ids = { order: freshId(), nonce: freshId() };
       placed.set(ids.order, false);
-      void account.place(order, ids).then((outcome) => {
-        if ("order" in outcome) {
-          placed.set(ids.order, true);
-          this.answers.push(since());
-        }
-      });
+      if ("order" in (await account.place(order, ids))) {
+        placed.set(ids.order, true);
+        this.answers.push(since());
+      }
+    };
+    const timer = window.setInterval(() => {
+      sent.push(place());
       this.now = since();
-      if (this.now > 0) {
+      if (killedTerm !== null) {
         phases.noticed ??= account.isLive ? null : this.now;
-        const led = market.leader?.leader ?? -1;
-        phases.led ??= led >= 0 && led !== leader ? this.now : null;
+        const { leader = -1, term = -1 } = market.leader ?? {};
+        phases.led ??= leader >= 0 && term > killedTerm ? this.now : null;
       }
       change("drill");
     }, ORDER_MS);
     try {
       await sleep(BEFORE_MS);
-      killedAt = performance.now();
+      await this.until(() => nodes.areInStep, "the nodes are not in step");
+      const late = since();
+      killedAt += late;
+      this.answers = this.answers.map((time) => time - late);
+      killedTerm = nodes.leader?.status?.term ?? -1;
       void operator.run(acts.crash()); // it is never answered
-      await this.until(() => phases.led !== null && this.longest().end > 0 && account.isLive);
+      await this.until(() => phases.led !== null && account.isLive, "no node has taken over");
       await sleep(AFTER_MS);
     } finally {
       window.clearInterval(timer);
     }
-    await this.until(() => account.isLive);
+    // An order that is acknowledged after the records were read would count as lost.
+    await Promise.all(sent);
     const pause = this.longest();
     phases.answered = pause.end;
     const counts = await this.recorded(visitor, began);
@@ -176,11 +183,11 @@ class Drill {
     }
   }
 
-  private async until(condition: () => boolean): Promise<void> {
+  private async until(condition: () => boolean, otherwise: string): Promise<void> {
     const end = performance.now() + PATIENCE_MS;
     while (!condition()) {
       if (performance.now() > end) {
-        throw new Error("no node has taken over within a minute");
+        throw new Error(`${otherwise} after a minute`);
       }
       await sleep(ORDER_MS);
     }

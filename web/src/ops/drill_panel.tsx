@@ -39,15 +39,19 @@ function Handovers() {
 
 function Kill({ onLogin }: { onLogin: () => void }) {
   const [outcome, ...earlier] = drill.outcomes;
-  const isWhole = nodes.leader !== null && nodes.all.every(({ status }) => status);
+  const isWhole = nodes.areInStep;
   const { isRunning } = drill;
   const press = () => (operator.identity ? void drill.run() : onLogin());
   return (
     <>
-      {outcome && !isRunning ? (
+      {drill.trouble ? (
+        <p class="bad" role="alert">
+          {drill.trouble}
+        </p>
+      ) : outcome && !isRunning ? (
         <Result outcome={outcome} />
       ) : (
-        <p class="soft">{drill.trouble ?? tell("killHelp")}</p>
+        <p class="soft">{tell("killHelp")}</p>
       )}
       <Plot topic="drill" title={tell("ordersAnswered")} draw={drawAnswers} />
       <p class="soft">

@@ -56,6 +56,14 @@ class Nodes {
     return this.all.find(({ status }) => status?.takesCommands) ?? null;
   }
 
+  /** A node leads, and all others follow it: the cluster can lose a node. */
+  get areInStep(): boolean {
+    const leaders = this.leader?.status;
+    const follows = ({ status }: ClusterNode) =>
+      status?.leader === leaders?.member && status?.term === leaders?.term;
+    return Boolean(leaders) && this.all.every(follows);
+  }
+
   start(): void {
     this.all = [{ id: -1, address: location.origin, status: null, clockMs: 0, beats: [] }];
     void this.ask();
