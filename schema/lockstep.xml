@@ -1159,6 +1159,7 @@
     <field name="side" id="11" type="HoldingSide"/>
     <field name="isIsolated" id="12" type="uint8"/>
     <field name="isHedged" id="13" type="uint8" description="The account's position mode"/>
+    <data name="totals" id="19" type="varString" description="Since rules 7: the profits that the holding has realised since it was opened, without fees and funding (int64). If that is 0 it is left out, together with its length byte"/>
   </sbe:message>
   <sbe:message name="MarkPrice" id="59" description="Public, not numbered, once a second. Prices and rates in 1e-8">
     <field name="header" id="1" type="EventHeader"/>

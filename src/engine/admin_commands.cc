@@ -6,6 +6,7 @@
 #include "engine/contracts.h"
 #include "engine/engine_core.h"
 #include "engine/hash.h"
+#include "protocol/contracts.h"
 
 namespace lockstep {
 namespace {
@@ -358,6 +359,10 @@ RejectReason MatchingEngine::Impl::SetAccountStatus(std::span<const std::byte> c
   }
   if (status != kActive && status != kDisabled) {
     return RejectReason::INVALID_DEFINITION;
+  }
+  if (status == kActive && rules_ >= kRulesOfEquity && contracts_ != nullptr &&
+      contracts_->IsAccountOfFund(slot)) {
+    return RejectReason::INVALID_DEFINITION;  // its orders would trade with the fund's money
   }
   Account& account = accounts_[slot];
   digest_ -= AccountDigest(slot, account);

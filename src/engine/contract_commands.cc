@@ -13,6 +13,7 @@
 #include "engine/perpetual/futures_margin.h"
 #include "engine/perpetual/futures_terms.h"
 #include "lockstep_sbe/HoldingChange.h"
+#include "protocol/holding_totals.h"
 
 namespace lockstep {
 namespace {
@@ -108,6 +109,9 @@ MatchingEngine::Impl::Contracts::Contracts(Impl& engine)
 void MatchingEngine::Impl::Contracts::TakeRulesNumber() {
   if (engine_.rules() >= kRulesOfOpenNotional) {
     engine_.events_.ReportOpenNotional(state_);
+  }
+  if (engine_.rules() >= kRulesOfHoldingTotals) {
+    state_.CountRealised();
   }
 }
 
@@ -242,6 +246,15 @@ void MatchingEngine::Impl::Contracts::MakeContract(std::uint32_t slot) {
   symbol.lock_quote_units = 0;
   symbol.bought_asset = symbol.record.quote_asset;
   symbol.SetBounds();
+}
+
+bool MatchingEngine::Impl::Contracts::IsAccountOfFund(std::uint32_t account) const {
+  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
+    if (IsContract(slot) && contracts_[slot].fund == account) {
+      return true;
+    }
+  }
+  return false;
 }
 
 // Fees and the smallest notional are those of the symbol.

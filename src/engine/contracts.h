@@ -41,6 +41,8 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   // The log has named another rules number.
   void TakeRulesNumber();
   void WriteDefinition(std::uint32_t symbol) const;
+  // Whether this account shows the trades of a contract's fund.
+  [[nodiscard]] bool IsAccountOfFund(std::uint32_t account) const;
   [[nodiscard]] Answer QueryHoldings(std::uint32_t account) const;
 
   // ---- contract_orders.cc ----

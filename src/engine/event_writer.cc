@@ -35,6 +35,7 @@
 #include "lockstep_sbe/TransferRow.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
+#include "protocol/holding_totals.h"
 #include "protocol/order_terms.h"
 
 namespace lockstep {
@@ -61,6 +62,11 @@ constexpr int DataFields<sbe::ExecutionReport>() {
 static_assert(sizeof(SymbolLimits) <= limits::kMaxClientOrderIdBytes);
 template <>
 constexpr int DataFields<sbe::SymbolDefinition>() {
+  return 1;
+}
+static_assert(sizeof(HoldingTotals) <= limits::kMaxClientOrderIdBytes);
+template <>
+constexpr int DataFields<sbe::HoldingUpdate>() {
   return 1;
 }
 template <>
@@ -542,6 +548,9 @@ void EventWriter::WriteHoldingUpdate(std::uint64_t account, const Symbol* symbol
       .side(static_cast<sbe::HoldingSide::Value>(info.side))
       .isIsolated(info.is_isolated ? 1 : 0)
       .isHedged(info.is_hedged ? 1 : 0);
+  // Snapshots lack empty holdings: one has a total only in the report of its closing.
+  const bool is_booked = info.change == sbe::HoldingChange::TRADE || info.closed_lots != 0;
+  PutTotals(event, {.realised = holding.lots != 0 || is_booked ? holding.realised : 0});
   Commit(event);
 }
 

@@ -23,6 +23,7 @@
 // | 6 | pegged orders, and MARKET orders that wait for another one of their list |
 // | 6 | perpetual contracts |
 // | 7 | in contracts: no trade leaves equity below 0; margin calls; reports name the notional of open orders |
+// | 7 | the account of a fund cannot be enabled; holdings add up what they realise |
 #pragma once
 
 #include <cstdint>

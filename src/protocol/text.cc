@@ -10,6 +10,8 @@
 #include <utility>
 
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "protocol/holding_totals.h"
 #include "protocol/order_terms.h"
 #include "protocol/symbol_limits.h"
 #include "protocol/text_schema.h"
@@ -24,7 +26,7 @@ using text::MessageText;
 constexpr std::string_view kRawWord = "raw";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
-// A field of the record behind the texts: OrderTerms or SymbolLimits.
+// A field of the record behind the texts: OrderTerms, SymbolLimits or HoldingTotals.
 struct Term {
   std::string_view key;
   std::size_t offset;
@@ -53,9 +55,15 @@ constexpr std::array<Term, 4> kLimits = {
      {.key = "max_lists", .offset = offsetof(SymbolLimits, max_order_lists), .bytes = 4}}};
 
 // Room for either record.
+constexpr std::array<Term, 1> kTotals = {
+    {{.key = "realised", .offset = offsetof(HoldingTotals, realised), .bytes = 8}}};
+
 using Terms = std::array<std::byte, std::max(sizeof(OrderTerms), sizeof(SymbolLimits))>;
 
 std::span<const Term> TermsOfKind(const MessageText& message) {
+  if (message.shape.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
+    return kTotals;
+  }
   return message.has_terms                      ? std::span<const Term>(kTerms)
          : message.block_offset_of_filters != 0 ? std::span<const Term>(kLimits)
                                                 : std::span<const Term>();

@@ -16,6 +16,7 @@
 #include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/Reject.h"
+#include "protocol/holding_totals.h"
 #include "testing/contracts/contract_market.h"
 #include "testing/support/commands.h"
 #include "testing/support/memory_snapshot.h"
@@ -61,6 +62,15 @@ RejectReason ReasonOf(const Events& events) {
 void ExpectHealthy(const ContractMarket& market) {
   const Status audit = market.engine.Audit();
   EXPECT_TRUE(audit.ok()) << audit.message();
+}
+
+// The market goes on from a snapshot of itself.
+void Restore(ContractMarket& market) {
+  testing_support::MemorySnapshot snapshot;
+  ASSERT_TRUE(market.engine.WriteSnapshot(snapshot));
+  const Status loaded = market.engine.LoadSnapshot(snapshot);
+  ASSERT_TRUE(loaded.ok()) << loaded.message();
+  static_cast<void>(market.sink.Take());
 }
 
 // What a query says of an account's holding.
@@ -225,6 +235,61 @@ TEST(ContractsTest, ALogWithRules6IsReplayedAsItWasWritten) {
   ContractMarket market(2, 1'000 * kUsdt, 60'000 * kUsdt, 6);
   CloseForNothing(market, 1);
   EXPECT_EQ(WalletOf(market, 2), -1'700'870'015'000);
+}
+
+// Account 1 trades with account 2. Returns what its holding has realised according to its report.
+std::int64_t RealisedAfter(ContractMarket& market, std::uint8_t side, std::int64_t usdt,
+                           std::int64_t lots) {
+  market.Send(Bytes(Order(2, side == kBuy ? kSell : kBuy, usdt, lots)));
+  const auto event = LastOf<sbe::HoldingUpdate>(market.Send(Bytes(Order(1, side, usdt, lots))));
+  auto update = Decode<sbe::HoldingUpdate>(event);
+  EXPECT_EQ(update.header().account(), 1U);
+  return TotalsOf(update).realised;
+}
+
+TEST(ContractsTest, AHoldingAddsUpItsProfitsUntilItIsClosed) {
+  ContractMarket market(2);
+  EXPECT_EQ(RealisedAfter(market, kBuy, 60'000, 300), 0);
+  EXPECT_EQ(RealisedAfter(market, kSell, 60'100, 100), 10 * kUsdt);
+  EXPECT_EQ(RealisedAfter(market, kBuy, 60'000, 100), 10 * kUsdt);
+  Restore(market);
+  EXPECT_EQ(RealisedAfter(market, kSell, 59'900, 400), -20 * kUsdt);  // it is short now
+  EXPECT_EQ(RealisedAfter(market, kBuy, 59'850, 100), -15 * kUsdt);
+  EXPECT_EQ(RealisedAfter(market, kBuy, 60'000, 100), 0);
+
+  ContractMarket older(2, 100'000 * kUsdt, 60'000 * kUsdt, 6);
+  RealisedAfter(older, kBuy, 60'000, 300);
+  EXPECT_EQ(RealisedAfter(older, kSell, 60'100, 100), 0);
+  Restore(older);
+  older.Send(Bytes(testing::ActivateRules{.rules = 7, .known_by_all = 7}));
+  EXPECT_EQ(RealisedAfter(older, kSell, 60'200, 100), 20 * kUsdt);
+  Restore(older);
+}
+
+TEST(ContractsTest, TheAccountOfAFundCannotBeEnabled) {
+  const testing::SetAccountStatus enable{.target = testing::kFund};
+  ContractMarket market(1);
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(enable))), RejectReason::INVALID_DEFINITION);
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(testing::kFund, kBuy, 60'000, 1)))),
+            RejectReason::ACCOUNT_DISABLED);
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(testing::SetAccountStatus{.target = 1}))),
+            RejectReason::NONE);
+  ContractMarket older(1, 1'000 * kUsdt, 60'000 * kUsdt, 6);
+  EXPECT_EQ(ReasonOf(older.Send(Bytes(enable))), RejectReason::NONE);
+}
+
+TEST(ContractsTest, AHoldingIsLiquidatedUnderASmallestNotionalBeyondAllAmounts) {
+  ContractMarket market(2, 2'000 * kUsdt);
+  market.Send(Bytes(Order(1, kSell, 60'000, 500)));
+  market.Send(Bytes(Order(2, kBuy, 60'000, 500)));
+  const testing::SetSymbolRules rules{.symbol = kPerpetual, .rules = {.min_notional = INT64_MAX}};
+  ASSERT_EQ(ReasonOf(market.Send(Bytes(rules))), RejectReason::NONE);
+  for (int second = 0; second < 60; ++second) {
+    market.PassSecond(55'000 * kUsdt);
+  }
+  EXPECT_EQ(WalletOf(market, 2), 0);
+  ExpectHealthy(market);
+  Restore(market);
 }
 
 TEST(ContractsTest, AnIsolatedHoldingCannotOpenWithMoreLossThanItsMargin) {

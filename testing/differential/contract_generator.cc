@@ -339,8 +339,9 @@ Message ContractGenerator::Administration() {
         .status = As<std::uint8_t>(random_.Chance(90) ? 1 : random_.Between(2, 6))});
   }
   if (what < 850) {
-    return Bytes(SetAccountStatus{.target = RandomAccount(),
-                                  .status = As<std::uint8_t>(random_.Chance(92) ? 1 : 2)});
+    return Bytes(
+        SetAccountStatus{.target = what < 620 ? kFundAccounts + market.id : RandomAccount(),
+                         .status = As<std::uint8_t>(random_.Chance(92) ? 1 : 2)});
   }
   if (what < 930) {
     return Bytes(CancelAllAfter{.account = RandomAccount(), .countdown_ms = 5'000});

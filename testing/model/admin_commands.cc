@@ -240,6 +240,13 @@ void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
   if (status != sbe::AccountStatus::ACTIVE && status != sbe::AccountStatus::DISABLED) {
     return Reject(INVALID_DEFINITION);
   }
+  const auto is_its_fund = [&](const auto& contract) {
+    return contract.second.fund_account == codec.targetAccount();
+  };
+  if (rules_ >= 7 && status == sbe::AccountStatus::ACTIVE &&
+      std::ranges::any_of(futures_.contracts, is_its_fund)) {
+    return Reject(INVALID_DEFINITION);
+  }
   account->second.status = status;
   events_.AccountDefinition(AnswerPlace(), codec.targetAccount(), status);
 }

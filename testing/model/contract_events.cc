@@ -7,6 +7,7 @@
 #include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/PricePosted.h"
+#include "protocol/holding_totals.h"
 #include "protocol/order_terms.h"
 #include "testing/model/event_writer.h"
 
@@ -85,6 +86,13 @@ void EventWriter::HoldingUpdate(const EventPlace& place, const HoldingView& view
   event.change(change.what).profit(Narrow(change.profit)).amount(Narrow(change.amount));
   event.funding(Narrow(change.funding)).tradeId(change.trade_id);
   event.closedQuantity(change.closed_lots).closedNotional(Narrow(change.closed_notional));
+  const bool is_closing = change.what == sbe::HoldingChange::TRADE ||
+                          change.what == sbe::HoldingChange::TAKEOVER ||
+                          change.what == sbe::HoldingChange::DELEVERAGING ||
+                          change.what == sbe::HoldingChange::DELISTING;
+  if (view.holding.lots != 0 || is_closing) {
+    PutTotals(event, {.realised = Narrow(view.holding.realised)});
+  }
   Add(bytes, event);
 }
 

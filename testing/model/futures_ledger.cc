@@ -298,7 +298,10 @@ Booked FuturesLedger::Book(const Booking& booking) {
   const HoldingKey& key = booking.key;
   Booked booked;
   booked.funding = BookFunding(key);
-  const Holding& holding = HoldingOf(key);
+  Holding& holding = OpenStake(key.holder, key.contract).holdings[key.is_short];
+  if (holding.lots == 0) {
+    holding.realised = 0;
+  }
   const std::int64_t sign = booking.lots > 0 ? 1 : -1;
   const std::int64_t lots = std::abs(booking.lots);
   const std::int64_t held = Closable(key, sign > 0);
@@ -308,6 +311,10 @@ Booked FuturesLedger::Book(const Booking& booking) {
     const Wide cost = holding.cost * closed / held;
     const Wide margin = RoundDown(holding.isolated * closed, held);
     booked.profit = -sign * closed_for - cost;
+    if (futures_.counts_realised) {
+      holding.realised = std::clamp<Wide>(holding.realised + booked.profit, -limits::kMaxAmount,
+                                          limits::kMaxAmount);
+    }
     AddLots(key, sign * closed, -cost);
     if (IsIsolated(key) && closed < held &&
         (margin + booked.profit < 0 || booking.is_liquidation)) {

@@ -38,6 +38,7 @@ struct Holding {
   std::int64_t lots = 0;
   Wide cost = 0;
   Wide isolated = 0;
+  Wide realised = 0;
   Wide funding_index = 0;
   std::uint64_t number = 0;  // of its opening
   // The alarms of a cross stake are in its first holding. 0: none.
@@ -116,6 +117,7 @@ struct Futures {
   std::uint64_t opened = 0;
   Wide fees = 0;
   Wide paid_in = 0;
+  bool counts_realised = false;  // rules 7
 
   // §6 and §7.
   std::list<Scope> noted;         // for the next second

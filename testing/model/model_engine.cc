@@ -136,6 +136,7 @@ std::vector<Message> ModelEngine::Apply(std::int64_t position, std::int64_t time
   }
   limits_ = std::exchange(next_limits_, std::nullopt).value_or(limits_);
   rules_ = next_rules_;
+  futures_.counts_realised = rules_ >= 7;
   return events_.Take();
 }
 

@@ -41,6 +41,7 @@ struct Holding {
   std::int64_t isolated;   // the margin that only this holding uses; 0 if it is cross
   std::int64_t open_buys;  // notional of the open orders that may open or increase a holding
   std::int64_t open_sells;
+  std::int64_t realised;   // profits since its opening; without lots: until its last closing
   std::uint64_t number;    // of its opening, for the whole market; grows
   std::uint32_t previous;  // neighbours in the order of opening (holdings of the contract)
   std::uint32_t next;

@@ -55,8 +55,12 @@ class FuturesReader {
     if (!status.ok()) {
       return status;
     }
-    if (futures.version != kFuturesVersion) {
+    has_totals_ = futures.version == kFuturesVersionWithTotals;
+    if (futures.version != kFuturesVersion && !has_totals_) {
       return Corrupt("unknown version of the futures");
+    }
+    if (has_totals_) {
+      state_.CountRealised();
     }
     status = ReadAll<SavedContract>(reader_,
                                     [&](const SavedContract& saved) { return AddContract(saved); });
@@ -210,6 +214,18 @@ class FuturesReader {
     if (saved.is_next_visit != 0) {
       state_.Contract(contract).next_visit = holding;
     }
+    return has_totals_ ? AddTotals(holding) : Status::Ok();
+  }
+
+  Status AddTotals(std::uint32_t holding) {
+    SavedTotals saved{};
+    if (Status status = ReadRecord(reader_, saved); !status.ok()) {
+      return status;
+    }
+    if (!IsAmount(saved.realised)) {
+      return Corrupt("a holding has realised an impossible profit");
+    }
+    state_.HoldingAt(holding).realised = saved.realised;
     return Status::Ok();
   }
 
@@ -244,6 +260,7 @@ class FuturesReader {
   FuturesState& state_;
   SnapshotReader& reader_;
   std::uint32_t next_account_ = 0;  // they are in the order of their numbers
+  bool has_totals_ = false;
 };
 
 }  // namespace

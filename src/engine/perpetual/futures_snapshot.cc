@@ -117,6 +117,9 @@ bool WriteHoldings(const FuturesState& state, std::uint32_t contract, SnapshotWr
                                     .funding_index = Halves(one.funding_index)})) {
       return false;
     }
+    if (state.counts_realised() && !Write(writer, SavedTotals{.realised = one.realised})) {
+      return false;
+    }
   }
   return WriteEnd<SavedHolding>(writer);
 }
@@ -141,7 +144,9 @@ bool WriteLooks(const FuturesState& state, SnapshotWriter& writer) {
 
 bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
   const std::uint32_t contracts = static_cast<std::uint32_t>(state.sizes().contracts);
-  bool is_written = Write(writer, SavedFutures{.version = kFuturesVersion,
+  const std::uint32_t version =
+      state.counts_realised() ? kFuturesVersionWithTotals : kFuturesVersion;
+  bool is_written = Write(writer, SavedFutures{.version = version,
                                                .next_alarms = state.next_alarms,
                                                .opened = state.opened(),
                                                .fees = Halves(state.sums().fees),

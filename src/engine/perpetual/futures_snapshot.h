@@ -7,7 +7,8 @@
 //   SavedContract    by number
 //   SavedMember      an account with a wallet, a stake or a setting, by number; then the funds.
 //                    Each is followed by its SavedStakes, the oldest one first
-//   SavedHolding     for each SavedContract: its holdings in the order of their opening
+//   SavedHolding     for each SavedContract: its holdings in the order of their opening.
+//                    In version 2, each is followed by its SavedTotals
 //   SavedLook        the scopes that the looks must visit: those of this second, then the others
 //
 // The records are the file's format, so they never change: a new field needs a new version. Slots of
@@ -25,6 +26,7 @@
 namespace lockstep {
 
 inline constexpr std::uint32_t kFuturesVersion = 1;
+inline constexpr std::uint32_t kFuturesVersionWithTotals = 2;  // FuturesState::counts_realised
 inline constexpr std::uint32_t kSavedEnd = UINT32_MAX;
 
 // A 128-bit number, the lower half first.
@@ -98,6 +100,10 @@ struct SavedHolding {
   SavedWide funding_index;
 };
 static_assert(sizeof(SavedHolding) == 56);
+
+struct SavedTotals {
+  std::int64_t realised;
+};
 
 struct SavedLook {
   std::uint32_t account;

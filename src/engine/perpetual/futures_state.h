@@ -119,6 +119,10 @@ class FuturesState {
   // For a snapshot, which has the holdings in their order. Requires that the holding has lots.
   void AppendOpened(std::uint32_t holding);
 
+  // From now on, holdings add up what they realise.
+  void CountRealised() { counts_realised_ = true; }
+  [[nodiscard]] bool counts_realised() const { return counts_realised_; }
+
   // ---- sums ----
 
   [[nodiscard]] const FuturesSums& sums() const { return sums_; }
@@ -179,6 +183,7 @@ class FuturesState {
   std::uint64_t opened_ = 0;  // how many holdings there were
   FuturesSums sums_{};
   std::uint64_t digest_ = 0;
+  bool counts_realised_ = false;
 };
 
 // The average price of a holding, half rounded up; 0: it is empty.

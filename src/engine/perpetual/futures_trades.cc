@@ -2,12 +2,14 @@
 
 #include <cstdint>
 
+#include "base/int128.h"
 #include "engine/perpetual/fill_booking.h"
 #include "engine/perpetual/futures_funding.h"
 #include "engine/perpetual/futures_host.h"
 #include "engine/perpetual/futures_records.h"
 #include "engine/perpetual/futures_state.h"
 #include "engine/perpetual/futures_terms.h"
+#include "engine/perpetual/rounding.h"
 
 namespace lockstep {
 namespace {
@@ -65,11 +67,16 @@ FillResult BookFill(FuturesState& state, const HoldingFill& fill) {
   const std::uint32_t holding = 2 * stake_slot + (fill.side == HoldingSide::kShort ? 1 : 0);
   const std::int64_t funding = SettleFunding(state, holding);
   HoldingInState books(state, holding);
+  Holding& one = state.HoldingAt(holding);
+  const std::int64_t realised = one.lots == 0 ? 0 : one.realised;
   const std::int64_t profit = BookAmounts(books, {.lots = fill.lots,
                                                   .notional = fill.notional,
                                                   .fee = fill.fee,
                                                   .keeps_margin = fill.keeps_margin});
   state.AddFees(fill.fee);
+  if (state.counts_realised()) {
+    one.realised = ToAmount(Int128{realised} + profit);
+  }
   return {.profit = profit, .fee = fill.fee, .funding = funding};
 }
 

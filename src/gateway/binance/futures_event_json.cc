@@ -10,6 +10,7 @@
 #include "gateway/binance/order_words.h"
 #include "history/report_fields.h"
 #include "protocol/contracts.h"
+#include "protocol/holding_totals.h"
 #include "protocol/order_terms.h"
 
 namespace lockstep {
@@ -185,8 +186,8 @@ std::int64_t BalanceChange(const sbe::HoldingUpdate& update) {
   }
 }
 
-void WriteHoldingMembers(JsonWriter& json, const sbe::HoldingUpdate& update,
-                         const SymbolInfo& symbol, std::int64_t mark) {
+void WriteHoldingMembers(JsonWriter& json, sbe::HoldingUpdate& update, const SymbolInfo& symbol,
+                         std::int64_t mark) {
   const std::int64_t average = AveragePriceOf(update.cost(), update.quantity(), symbol);
   const auto value = static_cast<std::int64_t>(Int128{update.quantity()} * mark /
                                                PowerOfTen(symbol.quantity_scale));
@@ -195,6 +196,7 @@ void WriteHoldingMembers(JsonWriter& json, const sbe::HoldingUpdate& update,
   json.DecimalField("pa", update.quantity(), symbol.quantity_scale);
   json.DecimalField("ep", average, kContractScale);
   json.DecimalField("bep", average, kContractScale);
+  json.DecimalField("cr", TotalsOf(update).realised, kContractScale);
   json.DecimalField("up", mark == 0 ? 0 : value - update.cost(), kContractScale);
   json.Field("mt", update.isIsolated() != 0 ? "isolated" : "cross");
   json.DecimalField("iw", update.isolatedMargin(), kContractScale);
