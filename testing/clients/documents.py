@@ -4,11 +4,12 @@ name."""
 
 import copy
 import dataclasses
+import json
 import pathlib
 import re
 
 import yaml
-from jsonschema import Draft202012Validator
+from jsonschema import Draft7Validator, Draft202012Validator
 from referencing import Registry, Resource
 from referencing.jsonschema import DRAFT202012
 
@@ -21,13 +22,21 @@ def load(name):
 
 OPENAPI = load("openapi.yaml")
 ASYNCAPI = load("asyncapi.yaml")
+ASYNCAPI_FUTURES = load("asyncapi-futures.yaml")
 OPENAPI_FUTURES = load("openapi-futures.yaml")
 OPENAPI_ADMIN = load("openapi-admin.yaml")
 OPENAPI_AUTH = load("openapi-auth.yaml")
 OPENAPI_COORDINATOR = load("openapi-coordinator.yaml")
 DOCUMENTS = {"openapi.yaml": OPENAPI, "openapi-futures.yaml": OPENAPI_FUTURES, "asyncapi.yaml": ASYNCAPI, "openapi-admin.yaml": OPENAPI_ADMIN,
-             "openapi-auth.yaml": OPENAPI_AUTH, "openapi-coordinator.yaml": OPENAPI_COORDINATOR}
+             "openapi-auth.yaml": OPENAPI_AUTH, "openapi-coordinator.yaml": OPENAPI_COORDINATOR, "asyncapi-futures.yaml": ASYNCAPI_FUTURES}
 REGISTRY = Registry().with_resources((name, Resource(contents=contents, specification=DRAFT202012)) for name, contents in DOCUMENTS.items())
+
+
+def asyncapi_faults(document):
+    """Returns what AsyncAPI's own schema finds wrong with a document."""
+    schema = ROOT / "build/clients/node/node_modules/@asyncapi/specs/schemas/3.0.0-without-$id.json"
+    assert schema.exists(), "npm has not installed testing/clients/package.json under build/clients/node"
+    return [f"{error.json_path}: {error.message}" for error in Draft7Validator(json.loads(schema.read_text())).iter_errors(document)]
 
 
 def operations(document):

@@ -8,14 +8,12 @@ import subprocess
 import time
 
 import pytest
-from documents import ASYNCAPI, ROOT, check, endpoint_table, is_of_futures, open_objects, resolve, validator
+from documents import ASYNCAPI, ROOT, asyncapi_faults, check, endpoint_table, is_of_futures, open_objects, resolve, validator
 from exchange import LOCKSTEP, Exchange
-from jsonschema import Draft7Validator
 from rest import Rest, now_ms, text_of
 from websockets.sync.client import connect
 
 DOCUMENT = "asyncapi.yaml"
-SCHEMA = ROOT / "build/clients/node/node_modules/@asyncapi/specs/schemas/3.0.0-without-$id.json"
 NO_STREAMS = ("raw", "combined", "websocketApi")
 # These parameters are those of the corresponding REST operation.
 OPEN_BY_INTENT = ["/components/schemas/ApiRequest/properties/params"]
@@ -71,16 +69,14 @@ def text_of_request(message, request):
 
 
 def test_the_document_is_valid_and_strict():
-    assert SCHEMA.exists(), "npm has not installed testing/clients/package.json under build/clients/node"
-    checker = Draft7Validator(json.loads(SCHEMA.read_text()))
-    assert [f"{error.json_path}: {error.message}" for error in checker.iter_errors(ASYNCAPI)] == []
-    assert not checker.is_valid(ASYNCAPI | {"channels": {"raw": {"adress": "/ws"}}})
+    assert asyncapi_faults(ASYNCAPI) == []
+    assert asyncapi_faults(ASYNCAPI | {"channels": {"raw": {"adress": "/ws"}}})
     assert list(open_objects(ASYNCAPI)) == OPEN_BY_INTENT
 
 
 def test_it_has_every_stream_that_the_exchange_knows():
     names = (ROOT / "src/market_data/streams/stream_name.cc").read_text()
-    names = re.sub(r"constexpr std::array k\w*Contract\w* = \{.*?\n\};", "", names, flags=re.DOTALL)  # docs/futures.md has those
+    names = re.sub(r"constexpr std::array k\w*Contract\w* = \{.*?\n\};", "", names, flags=re.DOTALL)  # asyncapi-futures.yaml has those
     intervals = re.findall(r'\{"(\d+\w)", ', (ROOT / "src/protocol/candle.cc").read_text())
     of_symbols = re.findall(r'NamedKind\{"([^"]+)"', names)
     assert len(intervals) == 16 and len(of_symbols) == 18

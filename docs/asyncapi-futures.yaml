@@ -1,0 +1,456 @@
+asyncapi: 3.0.0
+info:
+  title: Lockstep, streams and WebSocket API of perpetual contracts
+  version: '1'
+  description: |
+    The dialect of Binance's USD-M futures. docs/futures.md is for people. testing/clients/test_asyncapi_futures.py subscribes to
+    every stream and calls every method on a running exchange, and checks each message against its schema.
+
+    Subscriptions, `/fstream/stream` and pings work as asyncapi.yaml says for spot. `/fstream/public` and `/fstream/market` may
+    stand for `/fstream`.
+defaultContentType: application/json
+servers:
+  exchange: {host: '127.0.0.1:8080', protocol: ws}
+channels:
+  trade:
+    address: '/fstream/ws/{symbol}@trade'
+    title: Each trade
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+    messages:
+      trade: {$ref: '#/components/messages/trade'}
+  aggTrade:
+    address: '/fstream/ws/{symbol}@aggTrade'
+    title: All fills of one taker order at one price
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+    messages:
+      aggTrade: {$ref: '#/components/messages/aggTrade'}
+  depth:
+    address: '/fstream/ws/{symbol}@depth{speed}'
+    title: Changes of the book, once in each period with a change
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+      speed: {$ref: '#/components/parameters/speed'}
+    messages:
+      depthUpdate: {$ref: '#/components/messages/depthUpdate'}
+  partialDepth:
+    address: '/fstream/ws/{symbol}@depth{levels}{speed}'
+    title: The best levels of the book
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+      levels: {$ref: '#/components/parameters/levels'}
+      speed: {$ref: '#/components/parameters/speed'}
+    messages:
+      depthUpdate: {$ref: '#/components/messages/depthUpdate'}
+  bookTicker:
+    address: '/fstream/ws/{symbol}@bookTicker'
+    title: Best bid and ask, at each change
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+    messages:
+      bookTicker: {$ref: '#/components/messages/bookTicker'}
+  kline:
+    address: '/fstream/ws/{symbol}@kline_{interval}'
+    title: The current candle
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+      interval: {$ref: '#/components/parameters/interval'}
+    messages:
+      kline: {$ref: '#/components/messages/kline'}
+  ticker:
+    address: '/fstream/ws/{symbol}@ticker'
+    title: Statistics of the last 24 hours
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+    messages:
+      ticker: {$ref: '#/components/messages/ticker'}
+  miniTicker:
+    address: '/fstream/ws/{symbol}@miniTicker'
+    title: Short statistics of the last 24 hours
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+    messages:
+      miniTicker: {$ref: '#/components/messages/miniTicker'}
+  allMiniTickers:
+    address: '/fstream/ws/!miniTicker@arr'
+    title: Short statistics of all contracts that have changed
+    messages:
+      allMiniTickers: {$ref: '#/components/messages/allMiniTickers'}
+  markPrice:
+    address: '/fstream/ws/{symbol}@markPrice{markSpeed}'
+    title: Mark, index and the next funding
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+      markSpeed: {$ref: '#/components/parameters/markSpeed'}
+    messages:
+      markPrice: {$ref: '#/components/messages/markPrice'}
+  allMarkPrices:
+    address: '/fstream/ws/!markPrice@arr{markSpeed}'
+    title: The same for all contracts
+    parameters:
+      markSpeed: {$ref: '#/components/parameters/markSpeed'}
+    messages:
+      allMarkPrices: {$ref: '#/components/messages/allMarkPrices'}
+  forceOrder:
+    address: '/fstream/ws/{symbol}@forceOrder'
+    title: The largest liquidation of each second
+    parameters:
+      symbol: {$ref: '#/components/parameters/symbol'}
+    messages:
+      forceOrder: {$ref: '#/components/messages/forceOrder'}
+  allForceOrders:
+    address: '/fstream/ws/!forceOrder@arr'
+    title: The same for all contracts, a message for each
+    messages:
+      forceOrder: {$ref: '#/components/messages/forceOrder'}
+  userData:
+    address: '/fstream/private/ws/{listenKey}'
+    title: The events of one account
+    description: '`/fstream/private/ws?listenKey=…` is the same. Only the node that leads serves it.'
+    parameters:
+      listenKey: {description: Of POST /fapi/v1/listenKey.}
+    messages:
+      userEvent: {$ref: '#/components/messages/userEvent'}
+  websocketApi:
+    address: /ws-fapi/v1
+    title: The WebSocket API
+    description: Requests are signed as asyncapi.yaml says. Their parameters are those of openapi-futures.yaml.
+    messages:
+      request: {$ref: '#/components/messages/apiRequest'}
+      answer: {$ref: '#/components/messages/apiAnswer'}
+      error: {$ref: '#/components/messages/apiError'}
+operations:
+  sendTrade: {action: send, channel: {$ref: '#/channels/trade'}}
+  sendAggTrade: {action: send, channel: {$ref: '#/channels/aggTrade'}}
+  sendDepth: {action: send, channel: {$ref: '#/channels/depth'}}
+  sendPartialDepth: {action: send, channel: {$ref: '#/channels/partialDepth'}}
+  sendBookTicker: {action: send, channel: {$ref: '#/channels/bookTicker'}}
+  sendKline: {action: send, channel: {$ref: '#/channels/kline'}}
+  sendTicker: {action: send, channel: {$ref: '#/channels/ticker'}}
+  sendMiniTicker: {action: send, channel: {$ref: '#/channels/miniTicker'}}
+  sendAllMiniTickers: {action: send, channel: {$ref: '#/channels/allMiniTickers'}}
+  sendMarkPrice: {action: send, channel: {$ref: '#/channels/markPrice'}}
+  sendAllMarkPrices: {action: send, channel: {$ref: '#/channels/allMarkPrices'}}
+  sendForceOrder: {action: send, channel: {$ref: '#/channels/forceOrder'}}
+  sendAllForceOrders: {action: send, channel: {$ref: '#/channels/allForceOrders'}}
+  sendUserData: {action: send, channel: {$ref: '#/channels/userData'}}
+  call:
+    action: receive
+    channel: {$ref: '#/channels/websocketApi'}
+    messages: [{$ref: '#/channels/websocketApi/messages/request'}]
+    reply:
+      channel: {$ref: '#/channels/websocketApi'}
+      messages: [{$ref: '#/channels/websocketApi/messages/answer'}, {$ref: '#/channels/websocketApi/messages/error'}]
+components:
+  parameters:
+    symbol: {description: 'In lower case, without ".p".', examples: [btcusdt]}
+    speed: {description: 'The shortest time between two messages. Default 250 ms: the same stream, of which a connection has one name.', enum: ['', '@100ms', '@250ms', '@500ms'], default: ''}
+    levels: {description: 'Levels on each side.', enum: ['5', '10', '20']}
+    markSpeed: {description: 'Default: every 3 s.', enum: ['', '@1s'], default: ''}
+    interval: {enum: [1s, 1m, 3m, 5m, 15m, 30m, 1h, 2h, 4h, 6h, 8h, 12h, 1d, 3d, 1w, 1M]}
+  messages:
+    trade:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/Trade'}
+    aggTrade:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/AggTrade'}
+    depthUpdate:
+      payload: {$ref: '#/components/schemas/DepthUpdate'}
+    bookTicker:
+      payload: {$ref: '#/components/schemas/BookTicker'}
+    kline:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/Kline'}
+    ticker:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/Ticker'}
+    miniTicker:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/MiniTicker'}
+    allMiniTickers:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/AllMiniTickers'}
+    markPrice:
+      payload: {$ref: '#/components/schemas/MarkPrice'}
+    allMarkPrices:
+      payload: {type: array, items: {$ref: '#/components/schemas/MarkPrice'}}
+    forceOrder:
+      payload: {$ref: '#/components/schemas/ForceOrder'}
+    userEvent:
+      payload: {$ref: '#/components/schemas/UserEvent'}
+    apiRequest:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/ApiRequest'}
+    apiError:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/ApiError'}
+    apiAnswer:
+      payload: {$ref: './asyncapi.yaml#/components/schemas/ApiAnswer'}
+      summary: x-results lists the content of `result` for each method.
+      x-results:
+        order.place: {$ref: './openapi-futures.yaml#/components/schemas/PlaceFuturesOrder'}
+        order.modify: {$ref: './openapi-futures.yaml#/components/schemas/PlaceFuturesOrder'}
+        order.cancel: {$ref: './openapi-futures.yaml#/components/schemas/PlaceFuturesOrder'}
+        order.status: {$ref: './openapi-futures.yaml#/components/schemas/FuturesOrder'}
+        algoOrder.place: {$ref: './openapi-futures.yaml#/components/schemas/AlgoOrder'}
+        algoOrder.cancel: {$ref: './openapi-futures.yaml#/components/schemas/CancelAlgoOrder'}
+        account.position: {$ref: './openapi-futures.yaml#/components/schemas/PositionRisk2'}
+        v2/account.position: {$ref: './openapi-futures.yaml#/components/schemas/PositionRisk3'}
+        account.status: {$ref: './openapi-futures.yaml#/components/schemas/FuturesAccount2'}
+        v2/account.status: {$ref: './openapi-futures.yaml#/components/schemas/FuturesAccount3'}
+        account.balance: {$ref: './openapi-futures.yaml#/components/schemas/FuturesBalance'}
+        v2/account.balance: {$ref: './openapi-futures.yaml#/components/schemas/FuturesBalance'}
+        userDataStream.start: {$ref: './openapi-futures.yaml#/components/schemas/ListenKey'}
+        userDataStream.ping: {$ref: './openapi-futures.yaml#/components/schemas/ListenKey'}
+        userDataStream.stop: {$ref: './openapi-futures.yaml#/components/schemas/Empty'}
+        depth: {$ref: './openapi-futures.yaml#/components/schemas/FuturesDepth'}
+        ticker.price: {$ref: './openapi-futures.yaml#/components/schemas/FuturesTickerPrice'}
+        ticker.book: {$ref: './openapi-futures.yaml#/components/schemas/FuturesBookTicker'}
+  schemas:
+    Decimal: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+    Time: {$ref: './openapi.yaml#/components/schemas/Time'}
+    Side: {$ref: './openapi.yaml#/components/schemas/Side'}
+    Signed: {$ref: './openapi-futures.yaml#/components/schemas/SignedDecimal'}
+    Id: {type: integer, minimum: 0}
+    Levels: {type: array, items: {$ref: './asyncapi.yaml#/components/schemas/Level'}}
+    PositionSide: {enum: [BOTH, LONG, SHORT]}
+    TimeInForce: {enum: [GTC, IOC, FOK, GTX]}
+    DepthUpdate:
+      type: object
+      additionalProperties: false
+      required: [e, E, T, s, U, u, pu, b, a]
+      properties:
+        e: {const: depthUpdate}
+        E: {$ref: '#/components/schemas/Time'}
+        T: {$ref: '#/components/schemas/Time'}
+        s: {type: string}
+        U: {$ref: '#/components/schemas/Id'}
+        u: {$ref: '#/components/schemas/Id'}
+        pu: {description: 'u of the previous message.', $ref: '#/components/schemas/Id'}
+        b: {$ref: '#/components/schemas/Levels'}
+        a: {$ref: '#/components/schemas/Levels'}
+    BookTicker:
+      type: object
+      additionalProperties: false
+      required: [e, E, T, u, s, b, B, a, A]
+      properties:
+        e: {const: bookTicker}
+        E: {$ref: '#/components/schemas/Time'}
+        T: {$ref: '#/components/schemas/Time'}
+        u: {$ref: '#/components/schemas/Id'}
+        s: {type: string}
+        b: {$ref: '#/components/schemas/Decimal'}
+        B: {$ref: '#/components/schemas/Decimal'}
+        a: {$ref: '#/components/schemas/Decimal'}
+        A: {$ref: '#/components/schemas/Decimal'}
+    MarkPrice:
+      type: object
+      additionalProperties: false
+      required: [e, E, s, p, ap, i, P, r, T]
+      properties:
+        e: {const: markPriceUpdate}
+        E: {$ref: '#/components/schemas/Time'}
+        s: {type: string}
+        p: {description: 'The mark.', $ref: '#/components/schemas/Decimal'}
+        ap: {description: 'The same.', $ref: '#/components/schemas/Decimal'}
+        i: {description: 'The index.', $ref: '#/components/schemas/Decimal'}
+        P: {description: 'The same.', $ref: '#/components/schemas/Decimal'}
+        r: {description: 'The estimated rate of the next funding.', $ref: '#/components/schemas/Signed'}
+        T: {description: 'When that is due.', $ref: '#/components/schemas/Time'}
+    ForceOrder:
+      type: object
+      additionalProperties: false
+      required: [e, E, o]
+      properties:
+        e: {const: forceOrder}
+        E: {$ref: '#/components/schemas/Time'}
+        o: {$ref: '#/components/schemas/ForcedOrder'}
+    ForcedOrder:
+      type: object
+      additionalProperties: false
+      required: [s, S, o, f, q, p, ap, X, l, z, T]
+      properties:
+        s: {type: string}
+        S: {$ref: '#/components/schemas/Side'}
+        o: {const: LIMIT}
+        f: {const: IOC}
+        q: {$ref: '#/components/schemas/Decimal'}
+        p: {$ref: '#/components/schemas/Decimal'}
+        ap: {$ref: '#/components/schemas/Decimal'}
+        X: {enum: [FILLED, EXPIRED]}
+        l: {$ref: '#/components/schemas/Decimal'}
+        z: {$ref: '#/components/schemas/Decimal'}
+        T: {$ref: '#/components/schemas/Time'}
+    UserEvent:
+      oneOf:
+        - $ref: '#/components/schemas/OrderTradeUpdate'
+        - $ref: '#/components/schemas/AlgoUpdate'
+        - $ref: '#/components/schemas/AccountUpdate'
+        - $ref: '#/components/schemas/AccountConfigUpdate'
+        - $ref: '#/components/schemas/MarginCall'
+        - $ref: '#/components/schemas/ListenKeyExpired'
+    OrderTradeUpdate:
+      type: object
+      additionalProperties: false
+      required: [e, E, T, o]
+      properties:
+        e: {const: ORDER_TRADE_UPDATE}
+        E: {$ref: '#/components/schemas/Time'}
+        T: {$ref: '#/components/schemas/Time'}
+        o: {$ref: '#/components/schemas/Order'}
+    Order:
+      type: object
+      additionalProperties: false
+      required: [s, c, S, o, f, q, p, ap, sp, x, X, i, l, z, L, N, n, T, t, b, a, m, R, wt, ot, ps, cp, rp, pP, si, ss, V, pm, gtd, er]
+      properties:
+        s: {type: string}
+        c: {description: 'Begins with autoclose-, adl_autoclose or settlement_autoclose- if the exchange has closed the holding.', type: string}
+        S: {$ref: '#/components/schemas/Side'}
+        o: {enum: [LIMIT, MARKET, LIQUIDATION]}
+        f: {$ref: '#/components/schemas/TimeInForce'}
+        q: {$ref: '#/components/schemas/Decimal'}
+        p: {$ref: '#/components/schemas/Decimal'}
+        ap: {$ref: '#/components/schemas/Decimal'}
+        sp: {const: '0'}
+        x: {enum: [NEW, TRADE, AMENDMENT, CANCELED, EXPIRED, CALCULATED]}
+        X: {enum: [NEW, PARTIALLY_FILLED, FILLED, CANCELED, EXPIRED, EXPIRED_IN_MATCH]}
+        i: {description: '0: closed without an order.', $ref: '#/components/schemas/Id'}
+        l: {$ref: '#/components/schemas/Decimal'}
+        z: {$ref: '#/components/schemas/Decimal'}
+        L: {$ref: '#/components/schemas/Decimal'}
+        N: {type: string}
+        n: {description: 'The fee. Below 0: a rebate.', $ref: '#/components/schemas/Signed'}
+        T: {$ref: '#/components/schemas/Time'}
+        t: {description: '0: no trade.', $ref: '#/components/schemas/Id'}
+        b: {description: 'The notional of open purchases that may open a holding.', $ref: '#/components/schemas/Decimal'}
+        a: {description: 'That of such sales.', $ref: '#/components/schemas/Decimal'}
+        m: {type: boolean}
+        R: {description: 'It may only reduce.', type: boolean}
+        wt: {const: CONTRACT_PRICE}
+        ot: {type: string}
+        ps: {$ref: '#/components/schemas/PositionSide'}
+        cp: {const: false}
+        rp: {description: 'The profit that this trade has realised.', $ref: '#/components/schemas/Signed'}
+        pP: {const: false}
+        si: {const: 0}
+        ss: {const: 0}
+        V: {type: string}
+        pm: {const: NONE}
+        gtd: {const: 0}
+        er: {description: 'Why it has ended. 1: self-trade; 2: the rest of an IOC; 4: the holding is smaller; 5: liquidation, or no equity; 7: delisted; 9: no liquidity.', enum: ['0', '1', '2', '4', '5', '7', '9']}
+    AlgoUpdate:
+      type: object
+      additionalProperties: false
+      required: [e, E, T, o]
+      properties:
+        e: {const: ALGO_UPDATE}
+        E: {$ref: '#/components/schemas/Time'}
+        T: {$ref: '#/components/schemas/Time'}
+        o: {$ref: '#/components/schemas/AlgoOrder'}
+    AlgoOrder:
+      type: object
+      additionalProperties: false
+      required: [caid, aid, at, o, s, S, ps, f, q, X, ai, tp, p, V, wt, pm, cp, pP, R, tt, gtd]
+      properties:
+        caid: {type: string}
+        aid: {$ref: '#/components/schemas/Id'}
+        at: {const: CONDITIONAL}
+        o: {enum: [STOP, STOP_MARKET, TAKE_PROFIT, TAKE_PROFIT_MARKET]}
+        s: {type: string}
+        S: {$ref: '#/components/schemas/Side'}
+        ps: {$ref: '#/components/schemas/PositionSide'}
+        f: {$ref: '#/components/schemas/TimeInForce'}
+        q: {$ref: '#/components/schemas/Decimal'}
+        X: {type: string}
+        ai: {description: 'The id of the order that it has become; empty before that.', type: string}
+        tp: {description: 'The trigger.', $ref: '#/components/schemas/Decimal'}
+        p: {$ref: '#/components/schemas/Decimal'}
+        V: {type: string}
+        wt: {enum: [MARK_PRICE, CONTRACT_PRICE]}
+        pm: {const: NONE}
+        cp: {description: 'It closes the whole holding.', type: boolean}
+        pP: {const: false}
+        R: {type: boolean}
+        tt: {description: 'When it was triggered, or 0.', type: integer}
+        gtd: {const: 0}
+    AccountUpdate:
+      type: object
+      additionalProperties: false
+      required: [e, E, T, a]
+      properties:
+        e: {const: ACCOUNT_UPDATE}
+        E: {$ref: '#/components/schemas/Time'}
+        T: {$ref: '#/components/schemas/Time'}
+        a: {$ref: '#/components/schemas/AccountChange'}
+    AccountChange:
+      type: object
+      additionalProperties: false
+      required: [m, B, P]
+      properties:
+        m: {enum: [ORDER, FUNDING_FEE, INSURANCE_CLEAR, MARGIN_TRANSFER, MARGIN_TYPE_CHANGE, DEPOSIT, WITHDRAW]}
+        B: {type: array, items: {$ref: '#/components/schemas/Wallet'}}
+        P: {type: array, items: {$ref: '#/components/schemas/Position'}}
+    Wallet:
+      type: object
+      additionalProperties: false
+      required: [a, wb, cw, bc]
+      properties:
+        a: {type: string}
+        wb: {description: 'With isolated margins.', $ref: '#/components/schemas/Signed'}
+        cw: {description: 'Without them.', $ref: '#/components/schemas/Signed'}
+        bc: {description: 'The change, besides profits and fees of trades.', $ref: '#/components/schemas/Signed'}
+    Position:
+      type: object
+      additionalProperties: false
+      required: [s, pa, ep, bep, cr, up, mt, iw, ps]
+      properties:
+        s: {type: string}
+        pa: {description: 'Below 0: short.', $ref: '#/components/schemas/Signed'}
+        ep: {$ref: '#/components/schemas/Decimal'}
+        bep: {description: 'The same as ep.', $ref: '#/components/schemas/Decimal'}
+        cr: {description: 'Realised since the holding was opened, without fees and funding. 0 before rules 7.', $ref: '#/components/schemas/Signed'}
+        up: {description: 'The profit at the mark.', $ref: '#/components/schemas/Signed'}
+        mt: {enum: [cross, isolated]}
+        iw: {description: 'The isolated margin.', $ref: '#/components/schemas/Signed'}
+        ps: {$ref: '#/components/schemas/PositionSide'}
+    AccountConfigUpdate:
+      type: object
+      additionalProperties: false
+      required: [e, E, T, ac]
+      properties:
+        e: {const: ACCOUNT_CONFIG_UPDATE}
+        E: {$ref: '#/components/schemas/Time'}
+        T: {$ref: '#/components/schemas/Time'}
+        ac: {$ref: '#/components/schemas/Leverage'}
+    Leverage:
+      type: object
+      additionalProperties: false
+      required: [s, l]
+      properties:
+        s: {type: string}
+        l: {type: integer, minimum: 1}
+    MarginCall:
+      type: object
+      additionalProperties: false
+      required: [e, E, cw, p]
+      properties:
+        e: {const: MARGIN_CALL}
+        E: {$ref: '#/components/schemas/Time'}
+        cw: {$ref: '#/components/schemas/Signed'}
+        p: {type: array, items: {$ref: '#/components/schemas/CalledPosition'}}
+    CalledPosition:
+      type: object
+      additionalProperties: false
+      required: [s, ps, pa, mt, iw, mp, up, mm]
+      properties:
+        s: {type: string}
+        ps: {$ref: '#/components/schemas/PositionSide'}
+        pa: {$ref: '#/components/schemas/Signed'}
+        mt: {enum: [CROSSED, ISOLATED]}
+        iw: {$ref: '#/components/schemas/Signed'}
+        mp: {description: 'The mark.', $ref: '#/components/schemas/Decimal'}
+        up: {$ref: '#/components/schemas/Signed'}
+        mm: {description: 'The maintenance margin.', $ref: '#/components/schemas/Decimal'}
+    ListenKeyExpired:
+      description: The API key was revoked. The connection ends.
+      type: object
+      additionalProperties: false
+      required: [e, E, listenKey]
+      properties:
+        e: {const: listenKeyExpired}
+        E: {$ref: '#/components/schemas/Time'}
+        listenKey: {type: string}
