@@ -26,7 +26,7 @@ test("the page shows the first market without a reload", async () => {
     {},
     'body[data-state]:not([data-state="inStep"])',
   );
-  const [answer] = await Promise.all([page.waitForResponse("**/api/v3/exchangeInfo*"), page.reload()]);
+  const answer = await page.waitForResponse("**/api/v3/exchangeInfo*");
   assert.deepEqual((await answer.json()).symbols, []);
 
   exchange.admin("symbol create ETHUSDT --base ETH --quote USDT --price-scale 2 --quantity-scale 4");
