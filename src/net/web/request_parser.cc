@@ -1,8 +1,3 @@
-// Beast 1.81 asserts that at least two more bytes arrive together with the size of the last chunk.
-// They may arrive one by one, and without the assertion Beast handles that correctly. This must
-// stand before the first header of Boost.
-#define BOOST_DISABLE_ASSERTS
-
 #include "net/web/request_parser.h"
 
 #include <boost/asio/buffer.hpp>
@@ -43,6 +38,12 @@ HttpMethod MethodOf(http::verb verb) {
     default:
       return HttpMethod::kOther;
   }
+}
+
+// Beast 1.81 asserts that it is never given such bytes twice. They can wait: no body ends so soon.
+bool MayBeHalfALastChunk(std::string_view bytes) {
+  constexpr std::string_view kShortestEnd = "0\r\n\r\n";
+  return bytes.size() < kShortestEnd.size() && bytes.starts_with('0');
 }
 
 unsigned StatusOf(const boost::beast::error_code& error) {
@@ -129,6 +130,9 @@ void RequestParser::Begin(std::uint32_t max_header_bytes, std::size_t max_body_b
 std::size_t RequestParser::Feed(std::string_view bytes) {
   std::size_t taken = 0;
   while (state_ == State::kNeedsMore && taken < bytes.size()) {
+    if (beast_->is_header_done() && beast_->chunked() && MayBeHalfALastChunk(bytes.substr(taken))) {
+      break;
+    }
     boost::beast::error_code error;
     const std::size_t used =
         beast_->put(boost::asio::buffer(bytes.data() + taken, bytes.size() - taken), error);

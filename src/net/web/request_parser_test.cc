@@ -1,0 +1,37 @@
+#include "net/web/request_parser.h"
+
+#include <gtest/gtest.h>
+
+#include <cstddef>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace lockstep {
+namespace {
+
+TEST(RequestParserTest, AChunkedBodyMayArriveInPiecesOfAnySize) {
+  const std::pair<std::string_view, std::string_view> cases[] = {{"0\r\n\r\n", ""},
+                                                                 {"0\r\nT: x\r\n\r\n", ""},
+                                                                 {"00\r\n\r\n", ""},
+                                                                 {"03\r\n000\r\n0\r\n\r\n", "000"}};
+  for (const auto& [chunks, body] : cases) {
+    const std::string request =
+        "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n" + std::string(chunks);
+    for (std::size_t piece = 1; piece <= request.size(); ++piece) {
+      RequestParser parser;
+      parser.Begin(1'024, 1'024);
+      std::string waiting;
+      for (std::size_t at = 0; at < request.size(); at += piece) {
+        waiting += request.substr(at, piece);
+        waiting.erase(0, parser.Feed(waiting));
+      }
+      ASSERT_EQ(parser.state(), RequestParser::State::kComplete) << request << piece;
+      EXPECT_EQ(parser.request().body(), body);
+      EXPECT_EQ(waiting, "");
+    }
+  }
+}
+
+}  // namespace
+}  // namespace lockstep
