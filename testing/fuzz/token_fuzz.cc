@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "auth/key_store.h"
 #include "auth/token.h"
 #include "base/assert.h"
 #include "testing/support/token_signer.h"
@@ -14,6 +15,8 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kNowS = 1'800'000'000;
+constexpr std::uint32_t kKnownPermissions =
+    kPermissionRead | kPermissionTrade | kPermissionTransfer | kPermissionAdmin | kPermissionFeed;
 constexpr std::string_view kHeader = R"({"alg":"EdDSA","typ":"JWT","kid":"k1"})";
 
 void RunOne(std::string_view input) {
@@ -24,7 +27,7 @@ void RunOne(std::string_view input) {
   LOCKSTEP_ASSERT(!verifier.Verify(stranger.Sign(kHeader, input), kNowS));
   if (const auto claims = verifier.Verify(signer.Sign(kHeader, input), kNowS)) {
     LOCKSTEP_ASSERT(claims->expires_s > kNowS);
-    LOCKSTEP_ASSERT(claims->permissions < 16);
+    LOCKSTEP_ASSERT((claims->permissions & ~kKnownPermissions) == 0);
   }
 }
 
