@@ -339,8 +339,10 @@ Message ContractGenerator::Administration() {
         .status = As<std::uint8_t>(random_.Chance(90) ? 1 : random_.Between(2, 6))});
   }
   if (what < 850) {
+    // Rules 6 do not refuse to enable a fund's account, and do not say what it may do then.
+    const bool is_of_fund = has_newest_rules_ && what < 620;
     return Bytes(
-        SetAccountStatus{.target = what < 620 ? kFundAccounts + market.id : RandomAccount(),
+        SetAccountStatus{.target = is_of_fund ? kFundAccounts + market.id : RandomAccount(),
                          .status = As<std::uint8_t>(random_.Chance(92) ? 1 : 2)});
   }
   if (what < 930) {
