@@ -26,6 +26,7 @@
 #include <utility>
 
 #include "base/posix_file.h"
+#include "history/open_rocksdb.h"
 
 namespace lockstep {
 namespace {
@@ -217,10 +218,9 @@ Status HistoryStore::OpenDatabase(bool create_if_missing) {
   }
   // RocksDB's threads keep the usual priority. On a machine without idle cores, compactions with a
   // lower one would never end. RocksDB then accepts no rows, and the exchange few commands.
-  rocksdb::DB* opened = nullptr;
-  const rocksdb::Status status = rocksdb::DB::Open(options, directory_, &opened);
+  const rocksdb::Status status = OpenRocksDb(
+      db_, [&](auto* opened) { return rocksdb::DB::Open(options, directory_, opened); });
   if (status.ok()) {
-    db_.reset(opened);
     return Status::Ok();
   }
   const std::string text = status.ToString();

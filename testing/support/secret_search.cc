@@ -17,6 +17,8 @@
 #include <string_view>
 #include <vector>
 
+#include "history/open_rocksdb.h"
+
 namespace lockstep::testing_support {
 namespace {
 
@@ -114,10 +116,12 @@ void SecretSearch::ReadRocksDb(const std::string& directory) {
     families.emplace_back(name, rocksdb::ColumnFamilyOptions());
   }
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
-  rocksdb::DB* raw = nullptr;
-  status = rocksdb::DB::OpenForReadOnly(rocksdb::DBOptions(), directory, families, &handles, &raw);
+  std::unique_ptr<rocksdb::DB> database;
+  status = OpenRocksDb(database, [&](auto* opened) {
+    return rocksdb::DB::OpenForReadOnly(rocksdb::DBOptions(), directory, families, &handles,
+                                        opened);
+  });
   ASSERT_TRUE(status.ok()) << directory << ": " << status.ToString();
-  const std::unique_ptr<rocksdb::DB> database(raw);
   for (rocksdb::ColumnFamilyHandle* const handle : handles) {
     const std::unique_ptr<rocksdb::Iterator> entry(
         database->NewIterator(rocksdb::ReadOptions(), handle));

@@ -13,6 +13,7 @@
 #include <memory>
 #include <string>
 
+#include "history/open_rocksdb.h"
 #include "testing/support/temporary_directory.h"
 
 namespace lockstep::testing_support {
@@ -53,9 +54,11 @@ TEST_F(SecretSearchTest, FindsItInWhatRocksDbHasCompressed) {
     rocksdb::Options options;
     options.create_if_missing = true;
     options.compression = rocksdb::kZSTD;
-    rocksdb::DB* raw = nullptr;
-    ASSERT_TRUE(rocksdb::DB::Open(options, directory_.Path("history"), &raw).ok());
-    const std::unique_ptr<rocksdb::DB> database(raw);
+    std::unique_ptr<rocksdb::DB> database;
+    const rocksdb::Status status = OpenRocksDb(database, [&](auto* opened) {
+      return rocksdb::DB::Open(options, directory_.Path("history"), opened);
+    });
+    ASSERT_TRUE(status.ok()) << status.ToString();
     // RocksDB replaces repeated text by references, so the third value is not stored as a whole.
     ASSERT_TRUE(database->Put({}, "1", std::string(kSecret).substr(0, 12)).ok());
     ASSERT_TRUE(database->Put({}, "2", std::string(kSecret).substr(4)).ok());
