@@ -6,6 +6,7 @@
 #pragma once
 
 #include <boost/beast/http/basic_parser.hpp>
+#include <boost/version.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -108,6 +109,12 @@ class RequestParser {
                          code& error) override;
     void on_response_impl(int status, view reason, int version, code& error) override;
     void on_field_impl(field name, view name_text, view value, code& error) override;
+#if BOOST_VERSION >= 109000
+    // Older versions pass trailers to on_field_impl, which tells them from header fields itself.
+    void on_trailer_field_impl(field name, view name_text, view value, code& error) override {
+      on_field_impl(name, name_text, value, error);
+    }
+#endif
     void on_header_impl(code& error) override;
     void on_body_init_impl(const boost::optional<std::uint64_t>& length, code& error) override;
     std::size_t on_body_impl(view body, code& error) override;

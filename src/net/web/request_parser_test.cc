@@ -33,5 +33,18 @@ TEST(RequestParserTest, AChunkedBodyMayArriveInPiecesOfAnySize) {
   }
 }
 
+TEST(RequestParserTest, TrailersDoNotBecomeHeaderFields) {
+  constexpr std::string_view kRequest =
+      "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\nX-Forwarded-For: a\r\n\r\n"
+      "1\r\nb\r\n0\r\nX-Forwarded-For: c\r\nX-MBX-APIKEY: d\r\n\r\n";
+  RequestParser parser;
+  parser.Begin(1'024, 1'024);
+  EXPECT_EQ(parser.Feed(kRequest), kRequest.size());
+  ASSERT_EQ(parser.state(), RequestParser::State::kComplete);
+  EXPECT_EQ(parser.request().AllOf("X-Forwarded-For"), "a");
+  EXPECT_EQ(parser.request().Header("X-MBX-APIKEY"), "");
+  EXPECT_EQ(parser.request().body(), "b");
+}
+
 }  // namespace
 }  // namespace lockstep
