@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <set>
+#include <sstream>
 #include <string_view>
 #include <system_error>
 #include <utility>
@@ -39,6 +40,26 @@ Status CheckNamed(const std::string& who, const std::string& home) {
                                        std::to_string(kOldestJava) + " or newer"};
   }
   return Status::Ok();
+}
+
+// The installation of the first `java` on the PATH. Empty: there is none, or it is too old. Relative
+// directories are ignored, so that the working directory never decides which library is loaded.
+std::string JavaOnPath() {
+  const char* const variable = std::getenv("PATH");
+  std::istringstream directories(variable == nullptr ? "" : variable);
+  for (std::string directory; std::getline(directories, directory, ':');) {
+    if (!directory.starts_with('/')) {
+      continue;
+    }
+    std::error_code error;
+    const std::filesystem::path program = std::filesystem::canonical(directory + "/java", error);
+    if (!error) {
+      const std::string home = program.parent_path().parent_path().string();
+      const std::vector<int> version = JavaVersionOf(home);
+      return !version.empty() && version.front() >= kOldestJava ? home : "";
+    }
+  }
+  return "";
 }
 
 }  // namespace
@@ -92,10 +113,15 @@ Result<std::vector<std::string>> JavaHomes(const std::string& setting) {
     return std::vector{home};
   }
   auto homes = InstalledJavas(kInstalled);
+  if (std::string on_path = JavaOnPath();
+      !on_path.empty() && std::ranges::find(homes, on_path) == homes.end()) {
+    homes.push_back(std::move(on_path));
+  }
   if (homes.empty()) {
     return Error(StatusCode::kNotFound,
                  std::string("no Java ") + std::to_string(kOldestJava) + " or newer is below " +
-                     kInstalled + ": install one, or set JAVA_HOME or [cluster] java_home");
+                     kInstalled +
+                     " or on the PATH: install one, or set JAVA_HOME or [cluster] java_home");
   }
   return homes;
 }

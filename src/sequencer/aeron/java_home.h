@@ -20,8 +20,8 @@ inline constexpr int kOldestJava = 17;
 [[nodiscard]] std::vector<std::string> InstalledJavas(const std::string& directory);
 
 // The directories in which to search for Java, in this order. `setting`: from the node's settings.
-// It takes precedence over JAVA_HOME, and JAVA_HOME over the installed versions. kNotFound: the
-// named version is too old, or none is installed.
+// It takes precedence over JAVA_HOME, and JAVA_HOME over the installed versions. The `java` on the
+// PATH, such as conda's, comes last. kNotFound: the named version is too old, or none is installed.
 [[nodiscard]] Result<std::vector<std::string>> JavaHomes(const std::string& setting);
 
 }  // namespace lockstep

@@ -18,6 +18,7 @@ class JavaHomeTest : public testing::Test {
  protected:
   ~JavaHomeTest() override {
     unsetenv("JAVA_HOME");  // NOLINT(concurrency-mt-unsafe): no other thread
+    SetPath(path_);
   }
 
   // Creates an installation and returns its directory.
@@ -33,7 +34,20 @@ class JavaHomeTest : public testing::Test {
   static void SetJavaHome(const std::string& home) {
     setenv("JAVA_HOME", home.c_str(), 1);  // NOLINT(concurrency-mt-unsafe): no other thread
   }
+  static void SetPath(const std::string& path) {
+    setenv("PATH", path.c_str(), 1);  // NOLINT(concurrency-mt-unsafe): no other thread
+  }
+  // Creates a directory whose `java` is a link into `home`, as conda does, and returns it.
+  [[nodiscard]] static std::string LinkTo(const std::string& home) {
+    const std::string links = home + "-links";
+    std::filesystem::create_directories(home + "/bin");
+    std::filesystem::create_directories(links);
+    std::ofstream(home + "/bin/java") << "\n";
+    std::filesystem::create_symlink(home + "/bin/java", links + "/java");
+    return links;
+  }
 
+  const std::string path_ = std::getenv("PATH");
   const TemporaryDirectory temporary_;
   const std::string directory_ = std::filesystem::canonical(temporary_.path()).string();
 };
@@ -57,6 +71,22 @@ TEST_F(JavaHomeTest, TheOneThatIsNamedIsTaken) {
   SetJavaHome(first);
   EXPECT_EQ(JavaHomes("").value(), std::vector{first});
   EXPECT_EQ(JavaHomes(second).value(), std::vector{second});
+}
+
+TEST_F(JavaHomeTest, TheOneOnThePathComesLastUnlessItIsTooOld) {
+  const std::string home = Install("conda", "21.0.1");
+  const std::string links = LinkTo(home);
+  const std::vector<std::string> installed = InstalledJavas("/usr/lib/jvm");
+  std::vector<std::string> all = installed;
+  all.push_back(home);
+  SetJavaHome("");
+  SetPath(directory_ + "/nowhere:" + links);
+  EXPECT_EQ(JavaHomes("").value(), all);
+  for (const std::string& path :
+       {LinkTo(Install("old", "11.0.27")), std::filesystem::relative(links).string()}) {
+    SetPath(path);
+    EXPECT_EQ(JavaHomes("").value_or(std::vector<std::string>()), installed) << path;
+  }
 }
 
 TEST_F(JavaHomeTest, TheOneThatIsNamedAndWillNotDoIsInTheMessage) {
