@@ -15,8 +15,9 @@
 namespace lockstep {
 namespace {
 
-constexpr char kExecutable[] = "/usr/bin/etcd";
-constexpr char kServes[] = "serving insecure client requests";
+constexpr char kExecutable[] = "etcd";
+// etcd 3.4, 3.5 and 3.6 all log this text. The client port is already listening by then.
+constexpr char kServes[] = "ready to serve client requests";
 // etcd finishes the requests in progress before it ends.
 constexpr std::int64_t kLongestStopMs = 60'000;
 

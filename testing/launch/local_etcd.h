@@ -20,7 +20,7 @@ namespace lockstep {
 
 class LocalEtcd {
  public:
-  // Starts all members and waits until they serve. kIoError: etcd is not installed or ended at
+  // Starts all members and waits until they serve. kIoError: etcd is not on the PATH or ended at
   // once.
   [[nodiscard]] static Result<std::unique_ptr<LocalEtcd>> Start(std::string directory,
                                                                 std::size_t members = 1);
