@@ -1,11 +1,13 @@
 #include "base/large_buffer.h"
 
 #include <sys/mman.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cstdint>
 
 #include "base/assert.h"
+#include "base/linux_numbers.h"
 
 namespace lockstep {
 
@@ -19,7 +21,6 @@ LargeBuffer MakeLargeBuffer(std::size_t bytes) {
 }
 
 bool TakeMemoryAhead(std::span<const std::byte> piece, std::size_t& taken) {
-  constexpr std::uintptr_t kPage = 4096;
   // Other threads that change the process's mappings wait meanwhile. With this step that is less
   // than a millisecond, even where a page takes 18 µs.
   constexpr std::size_t kStep = std::size_t{128} << 10U;
@@ -28,8 +29,9 @@ bool TakeMemoryAhead(std::span<const std::byte> piece, std::size_t& taken) {
   }
   const std::size_t step = std::min(piece.size() - taken, kStep);
   const auto begin = reinterpret_cast<std::uintptr_t>(piece.data()) + taken;
+  const std::uintptr_t in_page = begin % static_cast<std::uintptr_t>(sysconf(_SC_PAGESIZE));
   // If the system refuses, the pages are only slower later.
-  madvise(reinterpret_cast<void*>(begin & ~(kPage - 1)), step, MADV_POPULATE_WRITE);
+  madvise(reinterpret_cast<void*>(begin - in_page), in_page + step, MADV_POPULATE_WRITE);
   taken += step;
   return true;
 }

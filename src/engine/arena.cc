@@ -5,6 +5,7 @@
 #include <cstddef>
 
 #include "base/assert.h"
+#include "base/linux_numbers.h"
 
 namespace lockstep {
 
@@ -44,7 +45,13 @@ void* Arena::Take(std::size_t bytes) {
 }
 
 void Arena::UseSmallPages(const std::byte* begin, std::size_t bytes) const {
+  // The engine does not ask the system for its page size. It uses the largest one of the processor,
+  // which is a multiple of the others: arm64 has pages of 4, 16 or 64 KiB.
+#ifdef __x86_64__
   constexpr std::size_t kPage = 4096;
+#else
+  constexpr std::size_t kPage = 65'536;
+#endif
   // Rounded inwards: pages shared with neighbouring arrays stay as they are. The mapping starts at
   // a page boundary.
   const auto offset = static_cast<std::size_t>(begin - memory_);

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 #include <sys/mman.h>
+#include <unistd.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -46,15 +47,15 @@ class RequestTableTest : public ::testing::Test {
   // How many bytes of the results' memory the system has provided.
   [[nodiscard]] std::size_t BytesTaken() const {
     const std::span<const std::byte> results = table_.MemoryFor(kSize);
-    constexpr std::uintptr_t kPage = 4'096;
+    const auto page_bytes = static_cast<std::uintptr_t>(sysconf(_SC_PAGESIZE));
     const auto begin =
-        (reinterpret_cast<std::uintptr_t>(results.data()) + kPage - 1) & ~(kPage - 1);
-    const std::size_t pages = results.size() / kPage - 1;
+        (reinterpret_cast<std::uintptr_t>(results.data()) + page_bytes - 1) & ~(page_bytes - 1);
+    const std::size_t pages = results.size() / page_bytes - 1;
     std::vector<unsigned char> resident(pages);
-    EXPECT_EQ(mincore(reinterpret_cast<void*>(begin), pages * kPage, resident.data()), 0);
+    EXPECT_EQ(mincore(reinterpret_cast<void*>(begin), pages * page_bytes, resident.data()), 0);
     std::size_t taken = 0;
     for (const unsigned char page : resident) {
-      taken += (page & 1U) * kPage;
+      taken += (page & 1U) * page_bytes;
     }
     return taken;
   }

@@ -9,6 +9,8 @@
 #include <cerrno>
 #include <climits>
 
+#include "base/linux_numbers.h"
+
 namespace lockstep {
 namespace {
 
@@ -21,7 +23,7 @@ constexpr int kOtherFailure = 255;
   if (getppid() != parent) {
     _exit(kOtherFailure);
   }
-  close_range(0, UINT_MAX, 0);
+  syscall(SYS_close_range, 0U, UINT_MAX, 0U);
   // The market has priority over the snapshot.
   [[maybe_unused]] const int ignored = nice(10);
   const int fd = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0640);

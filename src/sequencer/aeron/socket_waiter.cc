@@ -3,6 +3,7 @@
 #include <netinet/in.h>
 #include <sys/epoll.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <array>
@@ -16,6 +17,7 @@
 #include <system_error>
 
 #include "base/assert.h"
+#include "base/linux_numbers.h"
 #include "base/time_units.h"
 
 namespace lockstep {
@@ -83,8 +85,8 @@ SocketWaiter::Ports SocketWaiter::Wait(std::int64_t timeout_ns) {
   const timespec timeout = {.tv_sec = timeout_ns / kNsPerSecond,
                             .tv_nsec = timeout_ns % kNsPerSecond};
   std::array<epoll_event, kMaxPorts + 2> events{};
-  const int count =
-      epoll_pwait2(epoll_.get(), events.data(), static_cast<int>(events.size()), &timeout, nullptr);
+  const auto count = static_cast<int>(syscall(SYS_epoll_pwait2, epoll_.get(), events.data(),
+                                              events.size(), &timeout, nullptr, std::size_t{0}));
   Ports ports = 0;
   int found = 0;
   for (const epoll_event& event :
