@@ -1,7 +1,10 @@
 #include "bench/engine_bench.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#ifdef __x86_64__
 #include <x86intrin.h>
+#endif
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -153,6 +156,7 @@ class Bed {
   std::int64_t time_ns_ = 0;
 };
 
+#ifdef __x86_64__
 std::uint64_t StampBefore() {
   _mm_lfence();
   const std::uint64_t stamp = __rdtsc();
@@ -166,13 +170,23 @@ std::uint64_t StampAfter() {
   _mm_lfence();
   return stamp;
 }
+#else
+// The system's clock, in nanoseconds. On many arm64 machines it advances in steps of 10 to 40 ns,
+// which limits the resolution of the latencies.
+std::uint64_t StampBefore() {
+  const std::chrono::nanoseconds now = std::chrono::steady_clock::now().time_since_epoch();
+  return static_cast<std::uint64_t>(now.count());
+}
+
+std::uint64_t StampAfter() { return StampBefore(); }
+#endif
 
 double StampsPerNs() {
   const auto clock_start = std::chrono::steady_clock::now();
-  const std::uint64_t start = __rdtsc();
+  const std::uint64_t start = StampBefore();
   while (std::chrono::steady_clock::now() - clock_start < std::chrono::milliseconds(200)) {
   }
-  const std::uint64_t end = __rdtsc();
+  const std::uint64_t end = StampAfter();
   const std::chrono::duration<double, std::nano> elapsed =
       std::chrono::steady_clock::now() - clock_start;
   return static_cast<double>(end - start) / elapsed.count();
