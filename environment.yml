@@ -1,0 +1,36 @@
+# What `./dev demo` needs, from conda-forge, for a machine without root or without apt. `./dev` creates this environment by itself.
+name: lockstep
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  # Build tools
+  - cxx-compiler
+  - binutils
+  - cmake >=3.25
+  - ninja
+  - ccache
+  - lld
+  - pkg-config
+  - python >=3.12,<3.14  # the pinned clients of the tests have wheels for these
+  # Java generates the codecs and runs Aeron; Maven downloads their jars.
+  - openjdk >=17,<22
+  - maven
+  # The web page
+  - nodejs >=22.12
+  # Libraries
+  - cli11
+  - fmt
+  - libboost-headers >=1.81
+  - libsodium
+  - libsqlite
+  - openssl >=3
+  - prometheus-cpp
+  - rapidjson
+  - rocksdb
+  - simdjson
+  - tomlplusplus
+  - zlib
+  - zstd
+  # The README's first order
+  - curl
