@@ -95,7 +95,9 @@ Status EmbeddedKeyStore::Load() {
   if (!reader.ok() || !reader.AtEnd()) {
     return {StatusCode::kCorruption, path_ + " opens, but does not hold a table of keys"};
   }
-  table_ = std::make_shared<Table>(std::move(entries), 1);
+  auto next = std::make_shared<const Table>(std::move(entries), generation() + 1);
+  const std::lock_guard lock(table_mutex_);
+  table_.swap(next);
   return Status::Ok();
 }
 
@@ -135,6 +137,12 @@ std::shared_ptr<const KeyRecord> EmbeddedKeyStore::Find(std::string_view api_key
 }
 
 std::uint64_t EmbeddedKeyStore::generation() const { return Snapshot()->generation; }
+
+bool EmbeddedKeyStore::HasKeyOf(AccountId account) const {
+  const auto table = Snapshot();
+  return std::ranges::any_of(table->entries,
+                             [&](const Entry& entry) { return entry.account == account; });
+}
 
 std::size_t EmbeddedKeyStore::size() const { return Snapshot()->records.size(); }
 

@@ -46,14 +46,19 @@ class EmbeddedKeyStore final : public KeyStore {
   // The oldest enabled key with all of these permissions, for requests of this process itself.
   [[nodiscard]] std::optional<NamedKey> FindWith(std::uint32_t permissions) const;
 
+  // Disabled keys count too.
+  [[nodiscard]] bool HasKeyOf(AccountId account) const;
+
   [[nodiscard]] std::size_t size() const;
+
+  // Reads the file, which another process may have changed since Open. An error changes nothing.
+  [[nodiscard]] Status Load();
 
  private:
   struct Entry;
   struct Table;
 
   EmbeddedKeyStore(std::string path, MasterKey key);
-  [[nodiscard]] Status Load();
   [[nodiscard]] Status Replace(std::vector<Entry> entries);
   [[nodiscard]] std::shared_ptr<const Table> Snapshot() const;
 

@@ -120,6 +120,7 @@ class MatchingEngine::Impl {
   // The rules number of the state. Ask it wherever rules of docs/matching.md have changed.
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
   void Query(std::span<const std::byte> query);
+  [[nodiscard]] bool HasAccount(std::uint64_t id) const { return FindAccount(id) != 0; }
 
   [[nodiscard]] std::span<const std::byte> MemoryForRequests(std::size_t requests) const {
     return requests_.MemoryFor(requests);

@@ -355,6 +355,10 @@ std::int64_t MatchingEngine::NextDeadlineNs() const { return impl_->NextDeadline
 
 void MatchingEngine::Query(std::span<const std::byte> query) const { impl_->Query(query); }
 
+bool MatchingEngine::HasAccount(AccountId account) const {
+  return impl_->HasAccount(account.value());
+}
+
 // This may run while the engine moves into larger pools. It then reserves memory in the old ones,
 // which does no harm.
 bool MatchingEngine::TakeMemoryAhead() {

@@ -17,6 +17,7 @@
 #include "base/event_sink.h"
 #include "base/state_machine.h"
 #include "base/status.h"
+#include "base/strong_id.h"
 #include "engine/pool_sizes.h"
 #include "protocol/rules.h"
 
@@ -89,6 +90,7 @@ class MatchingEngine final : public StateMachine {
   // Answers one Query message (with its message header) into the sink, and changes nothing. Does
   // not check permissions: the gateway has checked the account in the command header.
   void Query(std::span<const std::byte> query) const;
+  [[nodiscard]] bool HasAccount(AccountId account) const;
 
   // Reserves part of the memory for the next million commands, so that they do not wait for it.
   // False: all of it is reserved. May run on one other thread while the engine works.

@@ -2,6 +2,7 @@
 
 #include <sys/stat.h>
 
+#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <cstdint>
@@ -102,46 +103,7 @@ Status EnsureKey(EmbeddedKeyStore& store, const std::string& path, std::uint64_t
   return WritePrivateFile(path, std::as_bytes(std::span(text)));
 }
 
-}  // namespace
-
-Result<std::size_t> SubmitDevCommands(const std::function<bool(std::span<const std::byte>)>& submit,
-                                      const std::string& symbols, bool with_feeds) {
-  // Requests with id 0 are not remembered, so a restart may repeat them.
-  CommandBuilder commands = CommandBuilder::WithoutRequestIds();
-  Submitter pass(submit);
-  pass(commands.CreateAsset(kUsdt, "USDT", kScale));
-  pass(commands.CreateAsset(kBtc, "BTC", kScale));
-  pass(commands.CreateAsset(kEth, "ETH", kScale));
-  if (symbols.contains("BTCUSDT")) {
-    pass(CreateSymbol(1, "BTCUSDT", kBtc, 5).bytes());
-  }
-  if (symbols.contains("ETHUSDT")) {
-    pass(CreateSymbol(2, "ETHUSDT", kEth, 4).bytes());
-  }
-  std::uint64_t number = 0;
-  for (const std::uint64_t account : {kMakerAccount, kTakerAccount}) {
-    pass(commands.CreateAccount(account));
-    pass(commands.Deposit(account, kUsdt, 1'000'000 * kUnit, kSource, ++number));
-    pass(commands.Deposit(account, kBtc, 1'000 * kUnit, kSource, ++number));
-    pass(commands.Deposit(account, kEth, 10'000 * kUnit, kSource, ++number));
-  }
-  pass(commands.CreateAccount(kVisitorAccount));
-  pass(commands.Deposit(kVisitorAccount, kUsdt, 100'000 * kUnit, kVisitorSource, 1));
-  pass(commands.Deposit(kVisitorAccount, kBtc, kUnit, kVisitorSource, 2));
-  pass(commands.Deposit(kVisitorAccount, kEth, 10 * kUnit, kVisitorSource, 3));
-  pass(commands.CreateAccount(kAdminAccount));
-  if (with_feeds) {
-    for (const std::uint64_t account : kFeedAccounts) {
-      pass(commands.CreateAccount(account));
-    }
-  }
-  if (pass.failed()) {
-    return Error(StatusCode::kUnavailable, "the log accepts no commands");
-  }
-  return pass.count();
-}
-
-Status EnsureDevKeys(EmbeddedKeyStore& store, const std::string& path) {
+Status EnsureKeysFile(EmbeddedKeyStore& store, const std::string& path) {
   if (const auto keys = ReadKeysFile(path); keys && Knows(store, *keys)) {
     return chmod(path.c_str(), 0600) == 0
                ? Status::Ok()
@@ -168,19 +130,90 @@ Status EnsureDevKeys(EmbeddedKeyStore& store, const std::string& path) {
   return WritePrivateFile(path, std::as_bytes(std::span(text)));
 }
 
-Status EnsureVisitorKey(EmbeddedKeyStore& store, const std::string& path, bool may_transfer) {
-  return EnsureKey(store, path, kVisitorAccount,
-                   kPermissionRead | kPermissionTrade | (may_transfer ? kPermissionTransfer : 0U));
+}  // namespace
+
+AccountNumbers DevAccounts(bool with_feeds) {
+  AccountNumbers accounts = {kMakerAccount, kTakerAccount, kVisitorAccount, kAdminAccount};
+  if (with_feeds) {
+    accounts.insert(kFeedAccounts.begin(), kFeedAccounts.end());
+  }
+  return accounts;
 }
 
-Status EnsureFeedKeys(EmbeddedKeyStore& store, const std::string& directory) {
-  for (const std::uint64_t account : kFeedAccounts) {
-    const std::string path = directory + "/feed-" + std::to_string(account) + ".json";
-    if (Status made = EnsureKey(store, path, account, kPermissionFeed); !made.ok()) {
-      return made;
+Result<std::size_t> SubmitDevCommands(const std::function<bool(std::span<const std::byte>)>& submit,
+                                      const std::string& symbols, const AccountNumbers& accounts) {
+  // Requests with id 0 are not remembered, so a restart may repeat them.
+  CommandBuilder commands = CommandBuilder::WithoutRequestIds();
+  Submitter pass(submit);
+  pass(commands.CreateAsset(kUsdt, "USDT", kScale));
+  pass(commands.CreateAsset(kBtc, "BTC", kScale));
+  pass(commands.CreateAsset(kEth, "ETH", kScale));
+  if (symbols.contains("BTCUSDT")) {
+    pass(CreateSymbol(1, "BTCUSDT", kBtc, 5).bytes());
+  }
+  if (symbols.contains("ETHUSDT")) {
+    pass(CreateSymbol(2, "ETHUSDT", kEth, 4).bytes());
+  }
+  if (accounts.contains(kMakerAccount)) {
+    std::uint64_t number = 0;
+    for (const std::uint64_t account : {kMakerAccount, kTakerAccount}) {
+      pass(commands.CreateAccount(account));
+      pass(commands.Deposit(account, kUsdt, 1'000'000 * kUnit, kSource, ++number));
+      pass(commands.Deposit(account, kBtc, 1'000 * kUnit, kSource, ++number));
+      pass(commands.Deposit(account, kEth, 10'000 * kUnit, kSource, ++number));
     }
   }
-  return Status::Ok();
+  if (accounts.contains(kVisitorAccount)) {
+    pass(commands.CreateAccount(kVisitorAccount));
+    pass(commands.Deposit(kVisitorAccount, kUsdt, 100'000 * kUnit, kVisitorSource, 1));
+    pass(commands.Deposit(kVisitorAccount, kBtc, kUnit, kVisitorSource, 2));
+    pass(commands.Deposit(kVisitorAccount, kEth, 10 * kUnit, kVisitorSource, 3));
+  }
+  if (accounts.contains(kAdminAccount)) {
+    pass(commands.CreateAccount(kAdminAccount));
+  }
+  for (const std::uint64_t account : kFeedAccounts) {
+    if (accounts.contains(account)) {
+      pass(commands.CreateAccount(account));
+    }
+  }
+  if (pass.failed()) {
+    return Error(StatusCode::kUnavailable, "the log accepts no commands");
+  }
+  return pass.count();
+}
+
+Result<AccountNumbers> EnsureDevKeys(EmbeddedKeyStore& store, const std::string& directory,
+                                     bool with_feeds, const AccountNumbers& absent) {
+  const auto may_use = [&](std::uint64_t account) {
+    return absent.contains(account) || store.HasKeyOf(AccountId(account));
+  };
+  AccountNumbers accounts;
+  Status status = Status::Ok();
+  constexpr std::array kOfKeysFile = {kMakerAccount, kTakerAccount, kAdminAccount};
+  if (std::ranges::all_of(kOfKeysFile, may_use)) {
+    status = EnsureKeysFile(store, directory + "/" + kDevKeysFile);
+    accounts.insert(kOfKeysFile.begin(), kOfKeysFile.end());
+  }
+  const auto ensure = [&](std::uint64_t account, const std::string& file,
+                          std::uint32_t permissions) {
+    if (status.ok() && may_use(account)) {
+      status = EnsureKey(store, directory + "/" + file, account, permissions);
+      accounts.insert(account);
+    }
+  };
+  // With feeds there may be a contract, and the visitor must be able to fill its futures wallet.
+  ensure(kVisitorAccount, kVisitorKeyFile,
+         kPermissionRead | kPermissionTrade | (with_feeds ? kPermissionTransfer : 0U));
+  if (with_feeds) {
+    for (const std::uint64_t account : kFeedAccounts) {
+      ensure(account, "feed-" + std::to_string(account) + ".json", kPermissionFeed);
+    }
+  }
+  if (!status.ok()) {
+    return std::unexpected(status);
+  }
+  return accounts;
 }
 
 }  // namespace lockstep

@@ -1,14 +1,21 @@
-// The initial market of `lockstep exchange --dev`: BTCUSDT and ETHUSDT, the funded accounts maker,
-// taker and visitor, and their keys. Bots trade for maker and taker. The web page gives the visitor's
-// key to everybody who asks.
+// The initial market of `--dev`: BTCUSDT and ETHUSDT, the funded accounts maker, taker and visitor,
+// an admin, the feeds, and their keys. Bots trade for maker and taker. The web page gives the
+// visitor's key to everybody who asks.
 //
 // It is created by operators' commands in the log, which are the same at every start. The engine
 // rejects what exists already, or answers that it was already applied, so a restart changes
 // nothing.
+//
+// An account belongs to `--dev` if the node's own key store has a key for it. That key is created
+// only while the account does not exist, and is on disk before the first command. So the next start
+// completes an interrupted one, and an account that somebody else has created gets no key and no
+// deposit. dev_setup.h finds out which accounts exist.
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
+#include <set>
 #include <span>
 #include <string>
 
@@ -17,23 +24,33 @@
 
 namespace lockstep {
 
+using AccountNumbers = std::set<std::uint64_t>;
+
+inline constexpr const char* kDevKeysFile = "dev-keys.json";
+inline constexpr const char* kVisitorKeyFile = "visitor-key.json";
+
+// The accounts that `--dev` wants. `with_feeds`: also 901 to 903, which may be the feeds of a
+// perpetual contract.
+[[nodiscard]] AccountNumbers DevAccounts(bool with_feeds);
+
 // Passes the commands to `submit` in order. If that returns false, returns kUnavailable, otherwise
-// the number of commands. `symbols`: which of the two symbols to create. `with_feeds`: also the
-// accounts 901 to 903, which may be the feeds of a perpetual contract.
+// the number of commands. `symbols`: which of the two symbols to create. `accounts`: which of
+// DevAccounts to create and fund.
 [[nodiscard]] Result<std::size_t> SubmitDevCommands(
     const std::function<bool(std::span<const std::byte>)>& submit,
-    const std::string& symbols = "BTCUSDT,ETHUSDT", bool with_feeds = false);
+    const std::string& symbols = "BTCUSDT,ETHUSDT",
+    const AccountNumbers& accounts = DevAccounts(/*with_feeds=*/false));
 
-// Writes keys for maker, taker and admin to `path`, mode 0600. If the store knows the keys of an
-// existing file, it stays unchanged.
-[[nodiscard]] Status EnsureDevKeys(EmbeddedKeyStore& store, const std::string& path);
-
-// The same for the visitor's key, which the file has as the web page reads it:
-// {"apiKey":…,"secretKey":…}. `may_transfer`: it needs that to fill its futures wallet.
-[[nodiscard]] Status EnsureVisitorKey(EmbeddedKeyStore& store, const std::string& path,
-                                      bool may_transfer = false);
-
-// The same for the keys of the feeds, in `directory`/feed-901.json and so on.
-[[nodiscard]] Status EnsureFeedKeys(EmbeddedKeyStore& store, const std::string& directory);
+// Creates keys for the `absent` accounts, which the market does not have, and writes the missing
+// key files of all accounts that belong to `--dev`. Returns these accounts. A file stays unchanged
+// if the store knows its keys. The files are in `directory`, with mode 0600:
+//
+// - kDevKeysFile: maker, taker and admin. `--dev` takes all three accounts or none.
+// - kVisitorKeyFile, feed-901.json and so on: {"apiKey":…,"secretKey":…}
+//
+// After an error some keys may exist; the next call continues from there.
+[[nodiscard]] Result<AccountNumbers> EnsureDevKeys(EmbeddedKeyStore& store,
+                                                   const std::string& directory, bool with_feeds,
+                                                   const AccountNumbers& absent);
 
 }  // namespace lockstep

@@ -1,6 +1,7 @@
 #include "node/exchange_process.h"
 
 #include <time.h>
+#include <unistd.h>
 
 #include <cstddef>
 #include <cstdint>
@@ -15,6 +16,7 @@
 #include <utility>
 
 #include "base/limits.h"
+#include "base/plain_text.h"
 #include "base/thread_kind.h"
 #include "base/time_units.h"
 #include "gateway/sbe/sbe_server.h"
@@ -172,14 +174,23 @@ std::unique_ptr<Sequencer> ExchangeProcess::MakeSequencer(const JournalOptions& 
 
 // The first leader of a cluster creates the market. The commands are the same each time.
 void ExchangeProcess::SetUpMarketOnce() {
-  if (!config_.dev || market_set_up_ || leadership_.tenure() == Leadership::kNoTenure) {
+  if (const Status status = dev_setup_.Step(); !status.ok()) {
+    std::fprintf(stderr, "dev: no keys are created: %s\n", status.message().c_str());
+  }
+  if (!config_.dev || market_set_up_ || !dev_setup_.is_settled() ||
+      leadership_.tenure() == Leadership::kNoTenure) {
     return;
   }
   market_set_up_ =
       SubmitDevCommands(
           [this](std::span<const std::byte> command) { return commands_.TryWrite(command); },
-          config_.dev_symbols, config_.dev_feeds)
+          config_.dev_symbols, keys_->dev_accounts())
           .has_value();
+}
+
+void ExchangeProcess::PublishVisitorKey() {
+  const std::string key = ReadTextFile(NodeKeys::VisitorKeyPath(config_)).value_or("");
+  first_trading_loop().Post([this, key] { page_->SetVisitorKey(key); });
 }
 
 PartitionCluster ExchangeProcess::OwnCluster() const {
@@ -194,6 +205,10 @@ PartitionCluster ExchangeProcess::OwnCluster() const {
 }
 
 void ExchangeProcess::AnswerQuery(std::span<const std::byte> query) {
+  if (DevSetup::IsQuestion(query)) {
+    dev_setup_.Answer(engine_, leadership_.HoldsLease(clock_.MonotonicNs()));
+    return;
+  }
   // Also publish the answer while old entries are applied without events.
   const bool was_silent = events_.SetSilent(false);
   engine_.Query(query);
@@ -206,8 +221,9 @@ std::string ExchangeProcess::ReadyLine() const {
                      " sbe=" + WithPort(config_.sbe_address, sbe_.port()) +
                      " data=" + config_.data_directory +
                      " position=" + std::to_string(driver_.applied_position());
-  if (config_.dev) {
-    line += " keys=" + NodeKeys::DirectoryOf(config_) + "/dev-keys.json";
+  const std::string keys = NodeKeys::DirectoryOf(config_) + "/" + kDevKeysFile;
+  if (config_.dev && access(keys.c_str(), F_OK) == 0) {
+    line += " keys=" + keys;
   }
   return line;
 }

@@ -43,6 +43,7 @@
 #include "net/web/metrics.h"
 #include "net/web/web_server.h"
 #include "node/cluster_node.h"
+#include "node/dev_setup.h"
 #include "node/exchange_config.h"
 #include "node/exchange_pools.h"
 #include "node/log_time_watch.h"
@@ -98,6 +99,7 @@ class ExchangeProcess {
   [[nodiscard]] static std::uint16_t NodeOf(const ExchangeConfig& config);
   [[nodiscard]] Status Recover();
   void SetUpMarketOnce();
+  void PublishVisitorKey();
   void HandOver();
   [[nodiscard]] Status OpenHistory();
   [[nodiscard]] Status Run(const WebServerOptions& web_options);
@@ -151,6 +153,7 @@ class ExchangeProcess {
   std::unique_ptr<Sequencer> sequencer_;
   Batcher batcher_;
   std::unique_ptr<NodeKeys> keys_;
+  DevSetup dev_setup_{config_, *keys_, queries_, [this] { PublishVisitorKey(); }};
   std::unique_ptr<AuditLog> audit_;
   StreamPublisher streams_;
   EventsRouter router_;

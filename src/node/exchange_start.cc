@@ -22,6 +22,7 @@
 #include "gateway/sbe/sbe_server.h"
 #include "net/web/route_table.h"
 #include "net/web/web_server.h"
+#include "node/dev_setup.h"
 #include "node/exchange_config.h"
 #include "node/exchange_dev.h"
 #include "node/exchange_metrics.h"
@@ -96,7 +97,7 @@ Result<std::unique_ptr<ExchangeProcess>> ExchangeProcess::Start(const ExchangeCo
       return std::unexpected(whole);
     }
   }
-  auto keys = NodeKeys::Open(config);
+  auto keys = NodeKeys::Open(config, config.dev && BeginsNewMarket(config));
   if (!keys) {
     return std::unexpected(keys.error());
   }
@@ -463,10 +464,20 @@ Status ExchangeProcess::Recover() {
 
 Status ExchangeProcess::ApplyDevSetup() {
   const std::int64_t deadline_ns = clock_.MonotonicNs() + kDevSetupNs;
+  const timespec pause = {0, kNsPerMs};
+  while (!dev_setup_.is_settled()) {
+    if (Status status = dev_setup_.Step(); !status.ok()) {
+      return status;
+    }
+    if (clock_.MonotonicNs() > deadline_ns) {
+      return {StatusCode::kUnavailable, "the engine did not list its accounts in time"};
+    }
+    nanosleep(&pause, nullptr);
+  }
   const std::uint64_t before = driver_.commands_applied();
   const auto submitted = SubmitDevCommands(
       [this](std::span<const std::byte> command) { return commands_.TryWrite(command); },
-      config_.dev_symbols, config_.dev_feeds);
+      config_.dev_symbols, keys_->dev_accounts());
   if (!submitted) {
     return submitted.error();
   }
@@ -477,7 +488,6 @@ Status ExchangeProcess::ApplyDevSetup() {
     if (clock_.MonotonicNs() > deadline_ns) {
       return {StatusCode::kUnavailable, "the first commands were not applied in time"};
     }
-    const timespec pause = {0, kNsPerMs};
     nanosleep(&pause, nullptr);
   }
   return Status::Ok();

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <sys/file.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <cstdio>
@@ -15,7 +16,6 @@
 #include "base/posix_file.h"
 #include "base/time_units.h"
 #include "client/command_builder.h"
-#include "node/exchange_dev.h"
 #include "node/service_setup.h"
 #include "sequencer/directory_lock.h"
 
@@ -29,34 +29,24 @@ constexpr std::chrono::milliseconds kLookAgain{5};
 
 // Nodes on one machine may share the directory: the first one creates the keys, and the others read
 // them.
-Result<std::unique_ptr<EmbeddedKeyStore>> OpenLocalKeys(const ExchangeConfig& config) {
-  const std::string directory = NodeKeys::DirectoryOf(config);
+Result<FileDescriptor> LockKeyDirectory(const std::string& directory) {
+  const std::string path = directory + "/keys.lock";
+  auto lock = OpenFile(path, O_RDWR | O_CREAT);
+  if (lock && flock(lock->get(), LOCK_EX) != 0) {
+    return std::unexpected(IoError(path, "flock", errno));
+  }
+  return lock;
+}
+
+Result<std::unique_ptr<EmbeddedKeyStore>> OpenLocalKeys(const std::string& directory) {
   if (Status made = MakeDirectories(directory); !made.ok()) {
     return std::unexpected(made);
   }
-  const std::string path = directory + "/keys.lock";
-  const auto lock = OpenFile(path, O_RDWR | O_CREAT);
+  const auto lock = LockKeyDirectory(directory);
   if (!lock) {
     return std::unexpected(lock.error());
   }
-  if (flock(lock->get(), LOCK_EX) != 0) {
-    return std::unexpected(IoError(path, "flock", errno));
-  }
-  auto keys = EmbeddedKeyStore::Open(directory);
-  if (keys && config.dev) {
-    if (Status made = EnsureDevKeys(**keys, directory + "/dev-keys.json"); !made.ok()) {
-      return std::unexpected(made);
-    }
-    if (Status made = EnsureVisitorKey(**keys, NodeKeys::VisitorKeyPath(config), config.dev_feeds);
-        !made.ok()) {
-      return std::unexpected(made);
-    }
-    if (Status made = config.dev_feeds ? EnsureFeedKeys(**keys, directory) : Status::Ok();
-        !made.ok()) {
-      return std::unexpected(made);
-    }
-  }
-  return keys;
+  return EmbeddedKeyStore::Open(directory);
 }
 
 }  // namespace
@@ -66,20 +56,48 @@ std::string NodeKeys::DirectoryOf(const ExchangeConfig& config) {
 }
 
 std::string NodeKeys::VisitorKeyPath(const ExchangeConfig& config) {
-  return DirectoryOf(config) + "/visitor-key.json";
+  return DirectoryOf(config) + "/" + kVisitorKeyFile;
 }
 
-Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config) {
-  auto local = OpenLocalKeys(config);
+Status NodeKeys::EnsureDevAccounts(const AccountNumbers& absent) {
+  const auto lock = LockKeyDirectory(directory_);
+  if (!lock) {
+    return lock.error();
+  }
+  if (Status loaded = local_->Load(); !loaded.ok()) {
+    return loaded;
+  }
+  auto accounts = EnsureDevKeys(*local_, directory_, dev_feeds_, absent);
+  if (!accounts) {
+    return accounts.error();
+  }
+  dev_accounts_ = std::move(*accounts);
+  return Status::Ok();
+}
+
+Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, bool is_new_market) {
+  auto local = OpenLocalKeys(DirectoryOf(config));
   if (!local) {
     return std::unexpected(local.error());
   }
-  std::unique_ptr<NodeKeys> keys(new NodeKeys(std::move(*local)));
+  std::unique_ptr<NodeKeys> keys(new NodeKeys(config, std::move(*local)));
+  if (config.dev) {
+    const AccountNumbers wanted = DevAccounts(config.dev_feeds);
+    // Keys of an earlier start show that an empty node joins an older cluster, even if no other
+    // member has answered.
+    const bool is_first_start = std::ranges::none_of(
+        wanted, [&](std::uint64_t account) { return keys->local_->HasKeyOf(AccountId(account)); });
+    const Status made =
+        keys->EnsureDevAccounts(is_new_market && is_first_start ? wanted : AccountNumbers());
+    if (!made.ok()) {
+      return std::unexpected(made);
+    }
+  }
   if (!config.auth.service.empty()) {
     if (Status connected = keys->Connect(config); !connected.ok()) {
       return std::unexpected(connected);
     }
-  } else if (keys->local_->size() == 0) {
+  } else if (keys->local_->size() == 0 && !config.dev) {
     std::fprintf(stderr,
                  "keys: %s/keys.sealed has none, so no user or operator can log on; with "
                  "--auth users create their own (docs/auth.md)\n",

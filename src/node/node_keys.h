@@ -27,14 +27,16 @@
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
 #include "node/exchange_config.h"
+#include "node/exchange_dev.h"
 
 namespace lockstep {
 
 class NodeKeys {
  public:
-  // Also creates the --dev keys if the configuration requires them. Waits for the first answer of
-  // the Auth service, but works without one.
-  [[nodiscard]] static Result<std::unique_ptr<NodeKeys>> Open(const ExchangeConfig& config);
+  // Waits for the first answer of the Auth service, but works without one. With --dev it writes
+  // missing key files, and in a new market, where no account exists, it creates the keys.
+  [[nodiscard]] static Result<std::unique_ptr<NodeKeys>> Open(const ExchangeConfig& config,
+                                                              bool is_new_market = false);
   ~NodeKeys();
   NodeKeys(const NodeKeys&) = delete;
   NodeKeys& operator=(const NodeKeys&) = delete;
@@ -49,6 +51,12 @@ class NodeKeys {
   // The file with the key that the web page gives to visitors of a --dev exchange.
   [[nodiscard]] static std::string VisitorKeyPath(const ExchangeConfig& config);
 
+  // The accounts that belong to --dev (exchange_dev.h).
+  [[nodiscard]] const AccountNumbers& dev_accounts() const { return dev_accounts_; }
+  // Reads the keys that other nodes have added to the directory, then calls EnsureDevKeys. An error
+  // leaves dev_accounts unchanged.
+  [[nodiscard]] Status EnsureDevAccounts(const AccountNumbers& absent);
+
   // The service's HTTP handler for clients; null: the service is not in this process.
   [[nodiscard]] HttpHandler* MakeHandler(IoThread& loop);
   void AddMetrics(Metrics& metrics) const;
@@ -60,7 +68,8 @@ class NodeKeys {
   void Stop();
 
  private:
-  explicit NodeKeys(std::unique_ptr<EmbeddedKeyStore> local) : local_(std::move(local)) {}
+  NodeKeys(const ExchangeConfig& config, std::unique_ptr<EmbeddedKeyStore> local)
+      : directory_(DirectoryOf(config)), dev_feeds_(config.dev_feeds), local_(std::move(local)) {}
   [[nodiscard]] Status Connect(const ExchangeConfig& config);
   [[nodiscard]] Result<std::unique_ptr<KeySource>> MakeSource(const ExchangeConfig& config);
   // Until the gateways know all keys of the service in this process, and the market its accounts;
@@ -70,6 +79,9 @@ class NodeKeys {
   // For the Auth service: other machines compare its times with their own clocks.
   const SystemClock clock_;
   const SmoothClock feed_clock_;
+  const std::string directory_;
+  const bool dev_feeds_;
+  AccountNumbers dev_accounts_;
   std::unique_ptr<EmbeddedKeyStore> local_;
   FileDescriptor service_lock_;           // on the service's directory
   std::unique_ptr<AuthService> service_;  // null: elsewhere, or absent

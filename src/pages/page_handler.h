@@ -13,6 +13,7 @@
 #include <memory>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "net/web_handler.h"
@@ -35,6 +36,8 @@ class PageHandler final : public HttpHandler {
   PageHandler(std::span<const PageFile> files, Options options);
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
+  // Replaces Options::visitor_key.
+  void SetVisitorKey(std::string key) { visitor_key_ = std::move(key); }
 
  private:
   [[nodiscard]] HttpReply AnswerTo(const HttpRequest& request) const;

@@ -1,0 +1,100 @@
+#include "node/dev_setup.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <cstdio>
+#include <filesystem>
+#include <string>
+#include <system_error>
+#include <utility>
+
+#include "node/cluster_survey.h"
+#include "sequencer/aeron/log_base.h"
+#include "sequencer/journal/read_only_replay.h"
+
+namespace lockstep {
+
+bool BeginsNewMarket(const ExchangeConfig& config) {
+  const std::string& data = config.data_directory;
+  const std::array parts = {LogDirectoryOf(data), SnapshotDirectoryOf(data), data + "/archive",
+                            data + "/history", data + "/" + kLogBaseName};
+  const auto holds_nothing = [](const std::string& path) {
+    std::error_code error;
+    return std::filesystem::status(path, error).type() == std::filesystem::file_type::not_found ||
+           std::filesystem::is_empty(path, error);
+  };
+  const auto has_log = [](const MemberAddresses& member) {
+    const SeenNode seen = AskNode(member);
+    return seen.status && (seen.status->committed > 0 || seen.status->log_base > 0);
+  };
+  return std::ranges::all_of(parts, holds_nothing) &&
+         std::ranges::none_of(MembersOf(config, /*with_own=*/false), has_log);
+}
+
+DevSetup::DevSetup(const ExchangeConfig& config, NodeKeys& keys, IngressRing& queries,
+                   std::function<void()> on_keys)
+    : wanted_(DevAccounts(config.dev_feeds)),
+      keys_(keys),
+      queries_(queries),
+      on_keys_(std::move(on_keys)),
+      is_settled_(!config.dev || keys.dev_accounts() == wanted_) {}
+
+void DevSetup::Answer(const MatchingEngine& engine, bool holds_lease) {
+  Census census{.absent = wanted_, .holds_lease = holds_lease};
+  std::erase_if(census.absent,
+                [&](std::uint64_t account) { return engine.HasAccount(AccountId(account)); });
+  const std::lock_guard lock(mutex_);
+  answer_ = std::move(census);
+}
+
+Status DevSetup::Step() {
+  if (is_settled_) {
+    return Status::Ok();
+  }
+  if (!is_asking_) {
+    constexpr std::array<std::byte, kQuestionBytes> kQuestion{};
+    is_asking_ = queries_.TryWrite(kQuestion);
+    return Status::Ok();
+  }
+  std::optional<Census> census;
+  {
+    const std::lock_guard lock(mutex_);
+    census.swap(answer_);
+  }
+  is_asking_ = !census;
+  if (!census || census == last_census_) {
+    return Status::Ok();
+  }
+  last_census_ = census;
+  // This reads the store again, after the census: if another node has created an account for
+  // `--dev`, it has stored the key before.
+  if (Status made =
+          keys_.EnsureDevAccounts(census->holds_lease ? census->absent : AccountNumbers());
+      !made.ok()) {
+    is_settled_ = true;
+    return made;
+  }
+  on_keys_();
+  is_settled_ = census->holds_lease || std::ranges::includes(keys_.dev_accounts(), census->absent);
+  if (is_settled_) {
+    ReportForeignAccounts(*census);
+  }
+  return Status::Ok();
+}
+
+void DevSetup::ReportForeignAccounts(const Census& census) const {
+  for (const std::uint64_t account : wanted_) {
+    if (keys_.dev_accounts().contains(account)) {
+      continue;
+    }
+    fmt::print(stderr, "dev: account {} {}\n", account,
+               census.absent.contains(account)
+                   ? "is not created: maker, taker and admin are only created together"
+                   : "exists already, so --dev gives it no key and no money");
+  }
+}
+
+}  // namespace lockstep

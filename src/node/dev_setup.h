@@ -1,0 +1,74 @@
+// Decides which accounts `--dev` may use on data that exists already: it asks the engine which of
+// them are absent, and creates keys only for those (exchange_dev.h has the rule).
+//
+// In a cluster, only a leader with a lease creates keys: a follower may not have applied the entry
+// that created an account. A follower reads the keys from the directory once the accounts exist.
+//
+// Lifetime: the arguments of the constructor outlive this object.
+// Threads: IsQuestion and Answer run on the engine thread, all other methods on the thread that
+// watches the process.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <span>
+
+#include "base/ingress_ring.h"
+#include "base/status.h"
+#include "engine/matching_engine.h"
+#include "node/exchange_config.h"
+#include "node/exchange_dev.h"
+#include "node/node_keys.h"
+
+namespace lockstep {
+
+// Whether this process begins a new market, in which no account can exist: its data directory has
+// no state, and no other member reports a log. Call it before the log and the history are opened.
+// Cost: on an empty node, one request to each other member.
+[[nodiscard]] bool BeginsNewMarket(const ExchangeConfig& config);
+
+class DevSetup {
+ public:
+  // Step calls `on_keys` when the key files may have changed.
+  DevSetup(const ExchangeConfig& config, NodeKeys& keys, IngressRing& queries,
+           std::function<void()> on_keys);
+
+  // Whether NodeKeys::dev_accounts is final.
+  [[nodiscard]] bool is_settled() const { return is_settled_; }
+  // Call this until is_settled; it does not wait for the engine. Errors: those of
+  // NodeKeys::EnsureDevAccounts; the setup is then settled with the accounts that it had before.
+  [[nodiscard]] Status Step();
+
+  // Whether Step has written this message to the ring of queries.
+  [[nodiscard]] static bool IsQuestion(std::span<const std::byte> query) {
+    return query.size() == kQuestionBytes;
+  }
+  // `holds_lease`: the engine has applied everything that any node has acknowledged.
+  void Answer(const MatchingEngine& engine, bool holds_lease);
+
+ private:
+  // Every real query is longer: it has a body after a message header of this size.
+  static constexpr std::size_t kQuestionBytes = 8;
+
+  struct Census {
+    AccountNumbers absent;
+    bool holds_lease = false;
+    bool operator==(const Census&) const = default;
+  };
+
+  void ReportForeignAccounts(const Census& census) const;
+
+  const AccountNumbers wanted_;
+  NodeKeys& keys_;
+  IngressRing& queries_;
+  const std::function<void()> on_keys_;
+  bool is_settled_;
+  bool is_asking_ = false;
+  std::optional<Census> last_census_;
+  std::mutex mutex_;  // guards answer_
+  std::optional<Census> answer_;
+};
+
+}  // namespace lockstep
