@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import signal
 import subprocess
 import tempfile
@@ -25,9 +26,9 @@ def ccxt_at(address, keys):
 def replaced(urls, address):
     if isinstance(urls, dict):
         return {name: replaced(url, address) for name, url in urls.items()}
-    scheme, rest = urls.split("://", 1)
-    path = rest.split("/", 1)[1] if "/" in rest else ""
-    return f"{'ws' if scheme.startswith('ws') else 'http'}://{address}/{path}"
+    # The host names of market streams become paths: ccxt reads a stream as spot only if its address contains "/stream".
+    url = re.sub(r"^wss://(f?stream)\.[^/]+", rf"ws://{address}/\1", urls)
+    return re.sub(r"^(http|ws)s://[^/]+", rf"\1://{address}", url)
 
 
 class Exchange:
@@ -76,7 +77,7 @@ class Exchange:
     async def async_python_binance(self, account):
         self._point(AsyncClient)
         AsyncClient.WS_API_URL = f"ws://{self.address}/ws-api/v3"
-        BinanceSocketManager.STREAM_URL = f"ws://{self.address}/"
+        BinanceSocketManager.STREAM_URL = f"ws://{self.address}/stream/"
         keys = self.keys[account]
         return await AsyncClient.create(keys["apiKey"], keys["apiSecret"])
 
