@@ -1,17 +1,25 @@
-"""Runs the code of README and the first steps unchanged, in both languages. Each block must print the text below it, except for numbers."""
+"""Runs the code of README and the first steps unchanged against `./dev demo`, in both languages. Each block must print the text below it,
+except for numbers. The recommended addresses must work although spot and the perpetual are both named BTCUSDT."""
 
+import asyncio
+import dataclasses
+import json
 import os
+import pathlib
 import re
 import subprocess
 import sys
+import time
 
+import ccxt.pro
 import pytest
 from documents import ROOT
-from exchange import LOCKSTEP, Exchange, wait_until
+from exchange import LOCKSTEP, ccxt_at, replaced, wait_until
 from rest import Rest
 
 PAGES = {"README.md": "README.zh-CN.md", "docs/first-steps.md": "docs/first-steps.zh-CN.md"}
 LEFT_OUT = "…"
+DOCUMENTED_ADDRESS = "127.0.0.1:8080"
 
 
 def blocks(name):
@@ -22,17 +30,47 @@ def blocks(name):
     return [(language, code, [line.strip() for line in output.splitlines()]) for language, code, output in found]
 
 
+@dataclasses.dataclass(frozen=True)
+class Demo:
+    address: str
+    keys_file: pathlib.Path
+
+    def keys(self, account):
+        return json.loads(self.keys_file.read_text())[account]
+
+
 @pytest.fixture(scope="module")
-def traded():
-    """Starts the same processes as `./dev demo`."""
-    exchange = Exchange("--auth")
-    bots = subprocess.Popen([LOCKSTEP, "bots", "--http", exchange.address, "--keys", str(exchange.data / "dev-keys.json")], stdout=subprocess.DEVNULL)
-    rest = Rest(exchange.address, exchange.keys["taker"])
-    wait_until(lambda: len(rest.call("GET", "/api/v3/trades", {"symbol": "BTCUSDT"}).json()) > 10)
-    yield exchange
-    bots.terminate()
-    assert bots.wait(timeout=30) == 0
-    assert exchange.stop() == 0
+def demo(tmp_path_factory):
+    """`./dev demo` on free ports, after both spot and the perpetual have traded."""
+    directory = tmp_path_factory.mktemp("demo")
+    output = directory / "output"
+    environment = os.environ | {"LOCKSTEP": LOCKSTEP, "DEMO_DATA": str(directory / "data"), "DEMO_HTTP_PORT": "0", "DEMO_SBE_PORT": "0"}
+    environment.pop("DEMO_SECONDS", None)
+    with output.open("w") as file:
+        process = subprocess.Popen(["./dev", "demo"], cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=file, stderr=subprocess.STDOUT)
+    try:
+        wait_until(lambda: process.poll() is not None or "Ctrl-C ends it." in output.read_text(), seconds=120)
+        text = output.read_text()
+        assert process.poll() is None, text
+        running = Demo(re.search(r"trade in your browser +http://(\S+)", text)[1], pathlib.Path(re.search(r"^ +keys +(.+\.json)", text, re.MULTILINE)[1]))
+        rest = Rest(running.address, running.keys("taker"))
+
+        def trades(path):
+            time.sleep(0.5)  # the bots share this address, and its rate limit
+            response = rest.call("GET", path, {"symbol": "BTCUSDT"})
+            return len(response.json()) if response.ok else 0
+
+        wait_until(lambda: trades("/api/v3/trades") > 10 and trades("/fapi/v1/trades") > 0, seconds=120)
+        yield running
+    finally:
+        process.terminate()
+        code = process.wait(timeout=120)
+    assert code == 0, output.read_text()
+
+
+def address_table(name):
+    """Returns Binance's addresses, each with the address that the page recommends instead."""
+    return dict(re.findall(r"^\| `(\w+://[^`]*binance\.com[^`]*)` \| `([^`]+)` \|$", (ROOT / name).read_text(), re.MULTILINE))
 
 
 def without_values(text):
@@ -47,9 +85,9 @@ def test_both_languages_have_the_same_code(english, chinese):
 
 @pytest.mark.parametrize("language, code, printed", [block for page in PAGES for block in blocks(page)],
                          ids=["first-order", "curl", "ccxt", "python-binance", "user"])
-def test_the_code_prints_what_it_says(traded, language, code, printed):
-    assert "127.0.0.1:8080" in code and "build/demo/dev-keys.json" in code
-    code = code.replace("127.0.0.1:8080", traded.address).replace("build/demo/dev-keys.json", str(traded.data / "dev-keys.json")).replace("build/release/lockstep", LOCKSTEP)
+def test_the_code_prints_what_it_says(demo, language, code, printed):
+    assert DOCUMENTED_ADDRESS in code and "build/demo/dev-keys.json" in code
+    code = code.replace(DOCUMENTED_ADDRESS, demo.address).replace("build/demo/dev-keys.json", str(demo.keys_file)).replace("build/release/lockstep", LOCKSTEP)
     command = ["bash", "-euo", "pipefail", "-c", code] if language == "sh" else [sys.executable, "-c", code]
     done = subprocess.run(command, capture_output=True, text=True, timeout=60, env=os.environ | {"PYTHONWARNINGS": "ignore"})
     assert done.returncode == 0, done.stderr
@@ -58,3 +96,38 @@ def test_the_code_prints_what_it_says(traded, language, code, printed):
     for line, said in zip(lines, printed):
         pattern = ".*".join(re.escape(without_values(part.strip())) for part in said.split(LEFT_OUT))
         assert re.fullmatch(pattern, without_values(line)), f"{line}\nis not as\n{said}"
+
+
+@pytest.mark.parametrize("page, rows", [("README.md", 6), ("README.zh-CN.md", 6), ("docs/futures.md", 3)])
+def test_the_tables_recommend_the_addresses_that_the_tests_use(page, rows):
+    table = address_table(page)
+    assert len(table) == rows
+    assert table == {binance: replaced(binance, DOCUMENTED_ADDRESS) for binance in table}
+
+
+def test_the_recipe_for_freqtrade_prints_the_addresses_that_the_tests_use():
+    code = re.search(r"```sh\npython3 -c '(import ccxt.*?)'\n```", (ROOT / "docs/api.md").read_text(), re.DOTALL)[1]
+    printed = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=True).stdout
+    assert json.loads("{" + printed + "}")["ccxt_config"]["urls"]["api"] == replaced(ccxt.pro.binance().urls["api"], DOCUMENTED_ADDRESS)
+
+
+async def test_one_ccxt_client_watches_spot_and_the_perpetual_of_the_same_name(demo):
+    """The maker's bots cause the user data. A watch method never returns if ccxt assigns its messages to the other market."""
+    client = ccxt_at(demo.address, demo.keys("maker"))
+
+    async def watch(symbol):
+        trades, ticker, candles, book, best, orders, fills = await asyncio.gather(
+            client.watch_trades(symbol), client.watch_ticker(symbol), client.watch_ohlcv(symbol, "1m"), client.watch_order_book(symbol),
+            client.watch_bids_asks([symbol]), client.watch_orders(symbol), client.watch_my_trades(symbol))
+        assert {each["symbol"] for each in (*trades, ticker, book, *best.values(), *orders, *fills)} == {symbol}
+        assert trades and candles and orders and fills and (book["bids"] or book["asks"])
+        # Only the perpetual's order events have a position side.
+        assert all(("ps" in order["info"]) == client.market(symbol)["swap"] for order in orders)
+
+    try:
+        await client.load_markets()
+        assert client.market("BTC/USDT")["id"] == client.market("BTC/USDT:USDT")["id"]
+        async with asyncio.timeout(60):
+            await asyncio.gather(watch("BTC/USDT"), watch("BTC/USDT:USDT"))
+    finally:
+        await client.close()
