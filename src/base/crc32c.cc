@@ -6,8 +6,10 @@
 #include <cstring>
 #include <span>
 
-#ifdef __SSE4_2__
+#if defined(__SSE4_2__)
 #include <nmmintrin.h>
+#elif defined(__ARM_FEATURE_CRC32)
+#include <arm_acle.h>
 #endif
 
 namespace lockstep {
@@ -40,7 +42,7 @@ std::uint32_t Crc32cPortable(std::span<const std::byte> bytes, std::uint32_t bef
 }
 
 std::uint32_t Crc32c(std::span<const std::byte> bytes, std::uint32_t before) {
-#ifdef __SSE4_2__
+#if defined(__SSE4_2__)
   std::uint64_t crc = ~before;
   const std::byte* at = bytes.data();
   std::size_t left = bytes.size();
@@ -56,6 +58,17 @@ std::uint32_t Crc32c(std::span<const std::byte> bytes, std::uint32_t before) {
     ++at;
   }
   return ~crc32;
+#elif defined(__ARM_FEATURE_CRC32)
+  std::uint32_t crc = ~before;
+  for (; bytes.size() >= sizeof(std::uint64_t); bytes = bytes.subspan(sizeof(std::uint64_t))) {
+    std::uint64_t word = 0;
+    std::memcpy(&word, bytes.data(), sizeof(word));
+    crc = __crc32cd(crc, word);
+  }
+  for (const std::byte byte : bytes) {
+    crc = __crc32cb(crc, std::to_integer<std::uint8_t>(byte));
+  }
+  return ~crc;
 #else
   return Crc32cPortable(bytes, before);
 #endif
