@@ -233,8 +233,9 @@ class Objects(Gate):
         take = copy + cases["needs malloc"]
         self.fires("needs malloc", check, self.library(take, "-flto", "-ffat-lto-objects"), allowed)
         self.fires("holds no machine code", check, self.library(copy, "-flto", "-fno-fat-lto-objects"), allowed)
-        self.write("allowed.txt", "part.cc.o memcpy\npart.cc.o memmove\n")
-        self.fires("allows what nothing needs any more", check, self.library(copy), allowed)
+        if os.uname().machine == "x86_64":
+            self.write("allowed.txt", "part.cc.o memcpy\npart.cc.o memmove\n")
+            self.fires("allows what nothing needs any more", check, self.library(copy), allowed)
 
     def test_gates_that_look_at_nothing_fail(self):
         for check in ("dependencies.py", "folders.py", "one_definition.py", "plain_english.py", "purity_source.py"):

@@ -6,7 +6,10 @@ instructions that compute with floating point.
 
 ALLOWED.txt contains lines of `object-pattern symbol-pattern` (shell patterns for demangled names; #
 begins a comment). A symbol that another object of the same library defines is always allowed. A
-line that no longer allows anything is a finding too, so that the list stays minimal.
+line that no longer allows anything is a finding too, so that the list stays minimal. The list is
+written for x86-64, so this applies only there.
+
+For a library of another architecture, name its tools in NM, OBJCOPY and OBJDUMP.
 """
 
 import fnmatch
@@ -21,13 +24,18 @@ from common import finish
 # Scalar and packed floating-point arithmetic, conversions and comparisons of SSE/AVX, and all of
 # x87. Moves, shuffles and bit operations such as "ps" and "pd" are not included, because compilers
 # use them to copy and clear integers.
-FLOAT = re.compile(
+X86_FLOAT = re.compile(
     r"^v?(?:add|sub|mul|div|sqrt|min|max|round|rcp|rsqrt|hadd|hsub|addsub|dp|u?comi|cmp\w*)[sp][sd]$"
     r"|^v?f(?:n?m(?:add|sub)\w*)$|^v?cvt\w+$|^f(?:add|sub|mul|div|ld|ild|st|ist|com|ucom|sqrt|abs|chs|xch|sin|cos|ptan|patan|yl2x|2xm1|prem|rndint|scale)\w*$")
+# On arm64 all such instructions start with "f" or convert to floating point. fmov only copies bits.
+ARM_FLOAT = re.compile(r"^f(?!mov$)\w+$|^[su]cvtf$")
+FLOAT_OF_FORMAT = {"elf64-x86-64": X86_FLOAT, "elf64-littleaarch64": ARM_FLOAT}
+# arm64 computes with long double in functions of the compiler's library, such as __addtf3.
+FLOAT_FUNCTION = re.compile(r"^__[a-z]+tf[a-z]*\d?$")
 
 
-def run(*command):
-    return subprocess.run(command, check=True, capture_output=True, text=True).stdout
+def run(tool, *arguments):
+    return subprocess.run([os.environ.get(tool.upper(), tool), *arguments], check=True, capture_output=True, text=True).stdout
 
 
 def plain(library, folder):
@@ -55,10 +63,18 @@ def members(library):
     return objects
 
 
-def float_instructions(library):
+def format_of(library: str) -> str:
+    """Returns objdump's name for the architecture of the first object; empty: there is none."""
+    found = re.search(r"file format (\S+)", run("objdump", "-f", library))
+    return found[1] if found else ""
+
+
+def float_instructions(library, file_format):
+    if file_format not in FLOAT_OF_FORMAT:
+        return [f"{os.path.basename(library)}: holds no machine code of x86-64 or arm64"]
     findings, where, function, instructions = [], "", "", 0
     for line in run("objdump", "-d", "-C", "--no-show-raw-insn", library).splitlines():
-        if line.endswith("file format elf64-x86-64"):
+        if line.endswith(f"file format {file_format}"):
             where = line.split(":")[0]
         elif line.endswith(">:"):
             function = line.split("<", 1)[1][:-2]
@@ -67,7 +83,7 @@ def float_instructions(library):
             if len(parts) >= 2:
                 instructions += 1
                 words = parts[1].split()
-                if words and FLOAT.match(words[0]):
+                if words and FLOAT_OF_FORMAT[file_format].match(words[0]):
                     findings.append(f"{where}: floating point: {words[0]} in {function}")
     if not instructions:
         findings.append(f"{os.path.basename(library)}: holds no machine code to look at")
@@ -105,12 +121,15 @@ def check_plain(library, allowed_path):
             hits = [number for number, pattern, rule in rules
                     if fnmatch.fnmatchcase(name, pattern) and matches(symbol, rule)]
             used.update(hits)
-            if not hits:
+            if FLOAT_FUNCTION.match(symbol):
+                findings.append(f"{name}: floating point: function {symbol}")
+            elif not hits:
                 findings.append(f"{os.path.basename(library)}[{name}]: needs {symbol}")
+    file_format = format_of(library)
     for number, pattern, rule in rules:
-        if number not in used:
+        if number not in used and file_format == "elf64-x86-64":
             findings.append(f"{allowed_path}:{number}: allows what nothing needs any more: {pattern} {rule}")
-    findings += float_instructions(library)
+    findings += float_instructions(library, file_format)
     return findings, len(objects)
 
 
