@@ -6,27 +6,31 @@ directory=$(cd "$1" && pwd)
 package=$(ls "$directory"/lockstep_*.deb)
 version=$(dpkg-deb --field "$package" Version)
 tag=${version//+/-}  # a tag may not contain '+'
+architecture=$(dpkg-deb --field "$package" Architecture)
+# The package needs the libraries of the release on which it was built.
+release=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # A fixed user, since volumes belong to a number and not to a name. No package sources: a newer image replaces this one.
 # Java's package fails if the directory for its manual is missing.
 # shellcheck disable=SC2016  # mmdebstrap sets $1 to the directory of the new system
-mmdebstrap --quiet --variant=minbase --hook-dir=/usr/share/mmdebstrap/hooks/file-mirror-automount \
-  --include="$package" --include=openjdk-17-jre-headless \
+mmdebstrap --quiet --variant=minbase --architectures="$architecture" --hook-dir=/usr/share/mmdebstrap/hooks/file-mirror-automount \
+  --include="$package" --include=default-jre-headless \
   --dpkgopt='path-exclude=/usr/share/man/*' --dpkgopt='path-exclude=/usr/share/locale/*' --dpkgopt='path-exclude=/usr/share/doc/lockstep/docs/*' \
   --essential-hook='mkdir -p "$1/usr/share/man/man1"' \
   --essential-hook='echo "lockstep:x:900:900::/var/lib/lockstep:/usr/sbin/nologin" >>"$1/etc/passwd"; echo "lockstep:x:900:" >>"$1/etc/group"' \
   --customize-hook='chroot "$1" lockstep cluster class-archive' \
   --customize-hook='install -d -m 700 -o 900 -g 900 "$1/var/lib/lockstep"' \
   --customize-hook='rm -rf "$1"/etc/apt/sources.list "$1"/etc/apt/sources.list.d/* "$1/etc/hostname" "$1/etc/resolv.conf"' \
-  bookworm "$work/layer.tar"
+  "$release" "$work/layer.tar"
 
 image=$work/image:$tag
 umoci init --layout "$work/image"
 umoci new --image "$image"
 umoci raw add-layer --image "$image" --history.created_by "deploy/image.sh $version" "$work/layer.tar"
-umoci config --image "$image" --no-history --config.user 900:900 --config.workingdir /var/lib/lockstep --config.volume /var/lib/lockstep \
+umoci config --image "$image" --no-history --architecture "$architecture" \
+  --config.user 900:900 --config.workingdir /var/lib/lockstep --config.volume /var/lib/lockstep \
   --config.exposedports 8080/tcp --config.exposedports 9001/tcp --config.entrypoint lockstep --config.stopsignal SIGTERM \
   --config.cmd exchange --config.cmd --data --config.cmd /var/lib/lockstep/data --config.cmd --listen --config.cmd :8080 \
   --config.cmd --sbe --config.cmd :9001
