@@ -1,0 +1,25 @@
+// The file in which record_runs hands its runs to play_runs: a sequence of steps, each a RecordedStep
+// followed by its bytes. Both architectures are little-endian and lay out these records alike.
+#pragma once
+
+#include <cstdint>
+
+namespace lockstep::testing {
+
+struct RecordedStep {
+  enum class Kind : std::uint32_t {
+    kBegin,   // a new engine; the bytes are its EngineLimits
+    kEntry,   // the bytes are a log entry
+    kQuery,   // the bytes are a query
+    kReload,  // the engine continues from its own snapshot; no bytes
+    kEnd,     // the bytes are the name of the run
+  };
+
+  Kind kind = Kind::kBegin;
+  std::uint32_t bytes = 0;
+  std::int64_t position = 0;
+  std::int64_t timestamp_ns = 0;
+};
+static_assert(sizeof(RecordedStep) == 24);
+
+}  // namespace lockstep::testing
