@@ -21,7 +21,7 @@ dependencies:
   # Libraries
   - cli11
   - fmt
-  - libboost-headers >=1.81
+  - libboost-devel >=1.81  # only its headers are used, but CMake needs its package file
   - libsodium
   - libsqlite
   - openssl >=3
