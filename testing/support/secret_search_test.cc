@@ -60,7 +60,9 @@ TEST_F(SecretSearchTest, FindsItInWhatRocksDbHasCompressed) {
     });
     ASSERT_TRUE(status.ok()) << status.ToString();
     // RocksDB replaces repeated text by references, so the third value is not stored as a whole.
-    ASSERT_TRUE(database->Put({}, "1", std::string(kSecret).substr(0, 12)).ok());
+    // It compresses a block only if that saves enough bytes, which the dots ensure.
+    const std::string dots(200, '.');
+    ASSERT_TRUE(database->Put({}, "1", dots + std::string(kSecret).substr(0, 12)).ok());
     ASSERT_TRUE(database->Put({}, "2", std::string(kSecret).substr(4)).ok());
     ASSERT_TRUE(database->Put({}, "3", kSecret).ok());
     ASSERT_TRUE(database->Flush({}).ok());
