@@ -1,4 +1,5 @@
 # What `./dev demo` needs, from conda-forge, for a machine without root or without apt. `./dev` creates this environment by itself.
+# Size: about 610 MB to download, 2.4 GB on disk
 name: lockstep
 channels:
   - conda-forge

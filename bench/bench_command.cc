@@ -1,6 +1,7 @@
+#include "bench/bench_command.h"
+
 #include <CLI/CLI.hpp>
 
-#include "apps/subcommands.h"
 #include "bench/api_bench.h"
 #include "bench/auth_bench.h"
 #include "bench/cluster_bench.h"

@@ -23,6 +23,7 @@
 #include "base/histogram.h"
 #include "base/machine_memory.h"
 #include "base/posix_file.h"
+#include "base/program_folder.h"
 #include "base/sync_probe.h"
 #include "bench/bench_socket.h"
 #include "bench/open_order_memory.h"
@@ -107,17 +108,17 @@ std::int64_t BytesBelow(const std::string& directory) {
 }
 
 // WebSockets that read a stream and throw it away.
-class Subscribers {
+class ProbeSubscribers {
  public:
-  ~Subscribers() {
+  ~ProbeSubscribers() {
     stopping_.store(true);
     if (thread_.joinable()) {
       thread_.join();
     }
   }
-  Subscribers() = default;
-  Subscribers(const Subscribers&) = delete;
-  Subscribers& operator=(const Subscribers&) = delete;
+  ProbeSubscribers() = default;
+  ProbeSubscribers(const ProbeSubscribers&) = delete;
+  ProbeSubscribers& operator=(const ProbeSubscribers&) = delete;
 
   Status Connect(std::uint16_t port) {
     for (int i = 0; i < kSubscribers; ++i) {
@@ -177,8 +178,8 @@ class CapacityProbe {
     const std::string settings = directory_ + "/exchange.toml";
     std::ofstream(settings) << "[limits]\nweight_per_minute = 0\nrequests_per_5_minutes = 0\n"
                                "orders_per_10_seconds = 0\norders_per_day = 0\n";
-    auto exchange =
-        LocalExchange::Start("/proc/self/exe", directory_ + "/data", {"--config", settings});
+    auto exchange = LocalExchange::Start(BesideProgram("lockstep"), directory_ + "/data",
+                                         {"--config", settings});
     if (!exchange) {
       return exchange.error();
     }
@@ -265,7 +266,7 @@ class CapacityProbe {
 
   // Trades one after the other, which all subscribers see. Each order has its own log entry then.
   Status MeasureStreams() {
-    Subscribers subscribers;
+    ProbeSubscribers subscribers;
     if (Status status = subscribers.Connect(port_); !status.ok()) {
       return status;
     }

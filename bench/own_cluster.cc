@@ -2,23 +2,20 @@
 
 #include <time.h>
 
-#include <filesystem>
-#include <system_error>
 #include <utility>
 
+#include "base/program_folder.h"
 #include "base/time_units.h"
 
 namespace lockstep {
 
 Status StartOwnCluster(const OwnClusterOptions& options, std::unique_ptr<LocalCluster>& cluster,
                        KeysFile& keys) {
-  std::error_code error;
-  auto made = LocalCluster::Make(
-      {.executable = std::filesystem::read_symlink("/proc/self/exe", error).string(),
-       .directory = options.directory,
-       .members = options.members,
-       .cluster_settings = options.cluster_settings,
-       .more_settings = options.more_settings});
+  auto made = LocalCluster::Make({.executable = BesideProgram("lockstep"),
+                                  .directory = options.directory,
+                                  .members = options.members,
+                                  .cluster_settings = options.cluster_settings,
+                                  .more_settings = options.more_settings});
   if (!made) {
     return made.error();
   }

@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "base/posix_file.h"
+#include "base/program_folder.h"
 #include "base/status.h"
 #include "bench/external_load.h"
 #include "bench/measure_on_call.h"
@@ -69,7 +70,8 @@ Result<std::vector<Pair>> Measure(const RestBenchArguments& arguments, const std
                         << (arguments.loops == 0
                                 ? std::string()
                                 : fmt::format("[exchange]\ngateway_loops = {}\n", arguments.loops));
-  auto exchange = LocalExchange::Start("/proc/self/exe", scratch + "/data", {"--config", config});
+  auto exchange =
+      LocalExchange::Start(BesideProgram("lockstep"), scratch + "/data", {"--config", config});
   if (!exchange) {
     return std::unexpected(exchange.error());
   }

@@ -13,6 +13,7 @@
 #include <system_error>
 
 #include "base/clock.h"
+#include "base/program_folder.h"
 #include "base/time_units.h"
 #include "bench/measure_on_call.h"
 #include "bench/open_loop.h"
@@ -26,7 +27,7 @@ namespace {
 constexpr std::uint32_t kSymbol = 1;  // BTCUSDT of --dev
 
 struct RestartBenchArguments {
-  std::string program = "/proc/self/exe";
+  std::string program = BesideProgram("lockstep");
   std::string directory;
   double rate = 15'000;
   double seconds = 60;

@@ -18,6 +18,7 @@
 
 #include "base/histogram.h"
 #include "base/posix_file.h"
+#include "base/program_folder.h"
 #include "base/sync_probe.h"
 #include "bench/measure_on_call.h"
 #include "bench/open_loop.h"
@@ -64,7 +65,7 @@ class Target {
     if (!sbe_address_.empty()) {
       return Status::Ok();
     }
-    auto exchange = LocalExchange::Start("/proc/self/exe", directory_ + "/data");
+    auto exchange = LocalExchange::Start(BesideProgram("lockstep"), directory_ + "/data");
     if (!exchange) {
       return exchange.error();
     }

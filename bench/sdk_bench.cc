@@ -23,6 +23,7 @@
 
 #include "base/clock.h"
 #include "base/histogram.h"
+#include "base/program_folder.h"
 #include "base/status.h"
 #include "bench/measure_on_call.h"
 #include "client/command_builder.h"
@@ -181,7 +182,7 @@ Result<double> MeasureSdk(const LocalExchange& exchange, const Credentials& key,
 
 Result<std::vector<Pair>> MeasurePairs(const SdkBenchArguments& arguments,
                                        const std::string& directory) {
-  const auto exchange = LocalExchange::Start("/proc/self/exe", directory + "/data");
+  const auto exchange = LocalExchange::Start(BesideProgram("lockstep"), directory + "/data");
   if (!exchange) {
     return std::unexpected(exchange.error());
   }

@@ -10,16 +10,16 @@ set(aeron_jar ${CMAKE_BINARY_DIR}/lockstep-aeron.jar)
 add_custom_command(
   OUTPUT ${aeron_jar}
   COMMAND ${CMAKE_COMMAND} -E rm -rf ${aeron_classes}
-  COMMAND ${Java_JAVAC_EXECUTABLE} --release 17 -Xlint:all -Werror -cp ${AERON_JAR} -d ${aeron_classes} ${aeron_sources}
+  COMMAND ${Java_JAVAC_EXECUTABLE} --release 17 -Xlint:all $<$<BOOL:${LOCKSTEP_WERROR}>:-Werror> -cp ${AERON_JAR} -d ${aeron_classes} ${aeron_sources}
   COMMAND ${Java_JAR_EXECUTABLE} --create --file ${aeron_jar} -C ${aeron_classes} .
   COMMAND ${CMAKE_COMMAND} -E copy_if_different ${AERON_JAR} ${CMAKE_BINARY_DIR}/aeron-all.jar
   DEPENDS ${aeron_sources} ${AERON_JAR}
-  COMMENT "Compiling the Aeron adapter" VERBATIM)
+  COMMENT "Compiling the Aeron adapter" VERBATIM COMMAND_EXPAND_LISTS)
 add_custom_target(lockstep_aeron_jar DEPENDS ${aeron_jar})
 
 get_filename_component(java_bin ${Java_JAVAC_EXECUTABLE} REALPATH)
 get_filename_component(java_bin ${java_bin} DIRECTORY)
-find_path(JNI_DIRECTORY jni.h HINTS ${java_bin}/../include /usr/lib/jvm/java-17-openjdk-amd64/include REQUIRED)
+find_path(JNI_DIRECTORY jni.h HINTS ${java_bin}/../include $ENV{JAVA_HOME}/include REQUIRED)
 add_library(lockstep_aeron_java INTERFACE)
 add_dependencies(lockstep_aeron_java lockstep_aeron_jar)
 target_include_directories(lockstep_aeron_java SYSTEM INTERFACE ${JNI_DIRECTORY} ${JNI_DIRECTORY}/linux)

@@ -4,13 +4,15 @@
 # warnings are wrong, as AddressSanitizer shows, so they are disabled.
 add_library(lockstep_options INTERFACE)
 target_compile_options(lockstep_options INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds -Werror)
+  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds
+  $<$<BOOL:${LOCKSTEP_WERROR}>:-Werror>)
 if(LOCKSTEP_UNITY)
   # A local name may be like a constant of another file that is compiled with it (unity.cmake), and GCC
   # takes unnamed namespaces for those of headers. The preset dev and the linter look for shadows.
   target_compile_options(lockstep_options INTERFACE -Wno-shadow $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endif()
 target_include_directories(lockstep_options INTERFACE ${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR}/include)
+target_include_directories(lockstep_options SYSTEM INTERFACE ${RAPIDJSON_DIRECTORY})
 
 # Writes a file only if its content changes, so that nothing is rebuilt because of it.
 function(lockstep_write path text)
@@ -26,13 +28,17 @@ endfunction()
 # Every supported machine has SSE4.2 (CRC32C); x86-64-v3 (2013 and later) adds BMI2 and AVX2.
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   add_compile_options(-march=x86-64-v3)
+elseif(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64|arm64")
+  add_compile_options(-march=armv8-a+crc)
 endif()
-set(CMAKE_CXX_FLAGS_RELEASE "-O3 -DNDEBUG -g1")
+set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g")
-# What is tested is optimised in full. The tests themselves are compiled in half of the time without.
+# Cold code starts processes, reads settings and serves operators. It and the tests are compiled in less time with less optimisation.
+set(LOCKSTEP_COLD_FLAGS)
 set(LOCKSTEP_TEST_FLAGS)
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
-  set(LOCKSTEP_TEST_FLAGS -O1)
+  set(LOCKSTEP_COLD_FLAGS -Og)
+  set(LOCKSTEP_TEST_FLAGS -Og)
 endif()
 # Builds with sanitizers are only for tests. With little optimisation, building and testing take
 # half the time.
@@ -46,12 +52,11 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   add_compile_options(-Wno-unknown-warning-option)  # some of these options exist only in GCC
   # Debian's RapidJSON has an operator that assigns to constants, which clang refuses, and it adds
   # to null pointers, which the sanitizer reports. Replace both as later versions of RapidJSON do.
-  find_path(rapidjson_directory rapidjson/document.h REQUIRED)
-  file(COPY ${rapidjson_directory}/rapidjson DESTINATION ${CMAKE_BINARY_DIR}/headers PATTERN document.h EXCLUDE PATTERN stack.h EXCLUDE)
-  file(READ ${rapidjson_directory}/rapidjson/document.h text)
+  file(COPY ${RAPIDJSON_DIRECTORY}/rapidjson DESTINATION ${CMAKE_BINARY_DIR}/headers PATTERN document.h EXCLUDE PATTERN stack.h EXCLUDE)
+  file(READ ${RAPIDJSON_DIRECTORY}/rapidjson/document.h text)
   string(REPLACE "{ s = rhs.s; length = rhs.length; }" "= delete;" text "${text}")
   lockstep_write(${CMAKE_BINARY_DIR}/headers/rapidjson/document.h "${text}")
-  file(READ ${rapidjson_directory}/rapidjson/internal/stack.h text)
+  file(READ ${RAPIDJSON_DIRECTORY}/rapidjson/internal/stack.h text)
   string(REPLACE "RAPIDJSON_UNLIKELY(stackTop_ + sizeof(T) * count > stackEnd_)"
     "RAPIDJSON_UNLIKELY(static_cast<std::ptrdiff_t>(sizeof(T) * count) > stackEnd_ - stackTop_)" text "${text}")
   lockstep_write(${CMAKE_BINARY_DIR}/headers/rapidjson/internal/stack.h "${text}")
@@ -76,22 +81,19 @@ endif()
 
 find_program(CCACHE ccache)
 if(CCACHE)
-  # The first two settings let a second clone, or a build in another folder, use the cache of the
-  # first. The others are those that ccache's manual recommends for precompiled headers. Disabling a
-  # warning does not change an object.
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=true
-    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=true
-    "CCACHE_IGNOREOPTIONS=-Wno-stringop-overread -Wno-array-bounds -Wno-shadow" ${CCACHE})
+  # The first two settings let a second clone, or a build in another folder, use the cache of the first. With the third, a miss
+  # does not run the preprocessor twice. The others are those that ccache's manual recommends for precompiled headers.
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=true CCACHE_DEPEND=true
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=true ${CCACHE})
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     add_compile_options($<$<COMPILE_LANGUAGE:CXX>:-fpch-preprocess>)
   else()
     add_compile_options("SHELL:-Xclang -fno-pch-timestamp")
   endif()
 endif()
-find_program(LLD NAMES ld.lld ld.lld-19)
-if(LLD)
-  # Compilers look for the name without a version, which Debian has in another folder only.
-  get_filename_component(folder ${LLD} REALPATH)
-  get_filename_component(folder ${folder} DIRECTORY)
-  add_link_options(-fuse-ld=lld -B${folder})
+
+# Both link the program in a second; the default linker takes several.
+find_program(QUICK_LINKER NAMES ld.mold ld.lld NAMES_PER_DIR)
+if(QUICK_LINKER MATCHES "ld\\.(mold|lld)$")
+  add_link_options(-fuse-ld=${CMAKE_MATCH_1})
 endif()

@@ -2,17 +2,20 @@
 # a small file. Each file must still include what it uses: tools/checks/standard_headers.py finds
 # what is missing.
 #
-# lockstep_precompile(target [tests]): for targets with lockstep_options and no other options.
+# lockstep_precompile(target [COLD|TEST]): for targets with lockstep_options and no other options. It also sets the flags of that kind of code.
 #
-# GCC optimises a file as it did the precompiled headers, whatever the file's own flags say. So the headers of tests have the flags of tests.
+# GCC optimises a file as it did the precompiled headers, whatever the file's own flags say. So each kind has headers with its flags.
 #
 # With clang, this file does itself what CMake would do: CMake uses absolute paths, so the compiler
 # cache would not work in another folder.
 function(lockstep_precompile target)
   set(headers lockstep_headers)
-  if("tests" IN_LIST ARGN)
+  if(ARGN STREQUAL "TEST")
     set(headers lockstep_test_headers)
+  elseif(ARGN STREQUAL "COLD" AND LOCKSTEP_COLD_FLAGS)
+    set(headers lockstep_cold_headers)
   endif()
+  target_compile_options(${target} PRIVATE ${LOCKSTEP_${ARGN}_FLAGS})
   if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     target_compile_options(${target} PRIVATE "SHELL:-include-pch CMakeFiles/${headers}.dir/${headers}.cc.o")
     add_dependencies(${target} ${headers}_ready)
@@ -29,9 +32,10 @@ function(lockstep_precompiled_headers target flags)
   list(JOIN lines "\n" text)
   set(source ${CMAKE_BINARY_DIR}/${target}.cc)
   lockstep_write(${source} "${text}\n")
-  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 -E -P -x c++ ${source} OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
+  execute_process(COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 ${gtest_includes} -E -P -x c++ ${source}
+    OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
   string(SHA256 sum "${text}${flags}")
-  add_library(${target} OBJECT ${source})
+  add_library(${target} OBJECT EXCLUDE_FROM_ALL ${source})
   target_compile_options(${target} PRIVATE ${flags})
   target_link_libraries(${target} PRIVATE lockstep_options)
   set(folder ${CMAKE_BINARY_DIR}/CMakeFiles/${target}.dir)
@@ -48,7 +52,13 @@ endfunction()
 
 set(standard <algorithm> <array> <atomic> <chrono> <cstddef> <cstdint> <cstring> <expected> <functional> <map> <memory> <mutex> <optional> <span> <string>
   <string_view> <thread> <utility> <vector>)
-find_package(GTest REQUIRED)
 lockstep_precompiled_headers(lockstep_headers "" ${standard})
-lockstep_precompiled_headers(lockstep_test_headers "${LOCKSTEP_TEST_FLAGS}" ${standard} <filesystem> <fstream> <gmock/gmock.h> <gtest/gtest.h>)
-target_link_libraries(lockstep_test_headers PRIVATE GTest::gtest GTest::gmock)
+if(LOCKSTEP_COLD_FLAGS)
+  lockstep_precompiled_headers(lockstep_cold_headers "${LOCKSTEP_COLD_FLAGS}" ${standard})
+endif()
+if(LOCKSTEP_TESTS)
+  get_target_property(gtest_includes GTest::gmock INTERFACE_INCLUDE_DIRECTORIES)
+  list(TRANSFORM gtest_includes PREPEND -I)  # the compiler ignores this for a folder that it searches anyway
+  lockstep_precompiled_headers(lockstep_test_headers "${LOCKSTEP_TEST_FLAGS}" ${standard} <filesystem> <fstream> <gmock/gmock.h> <gtest/gtest.h>)
+  target_link_libraries(lockstep_test_headers PRIVATE GTest::gtest GTest::gmock)
+endif()

@@ -2,9 +2,9 @@
 # what a small file costs. cmake/unity_groups.py decides which files fit together.
 #
 # CMake can do this too (UNITY_BUILD), but its files have absolute paths, so the compiler cache would not work in another folder.
-if(LOCKSTEP_UNITY)
-  find_package(Python3 REQUIRED COMPONENTS Interpreter)
-endif()
+
+# The interpreter itself, not a launcher such as pyenv's: it is started for each target.
+execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')" OUTPUT_VARIABLE unity_python COMMAND_ERROR_IS_FATAL ANY)
 
 # Each is compiled by itself: the first three replace a member of their libraries, which must not contain other files; the last one defines malloc.
 set(lockstep_compiled_alone src/sequencer/state_machine_driver.cc src/sequencer/members/join_gate.cc src/base/clock.cc testing/purity/memory_counter.cc)
@@ -21,7 +21,7 @@ function(lockstep_unity target)
   list(JOIN sources "\n" text)
   set(folder ${CMAKE_BINARY_DIR}/unity)
   lockstep_write(${folder}/${target} "${text}\n")
-  execute_process(COMMAND ${Python3_EXECUTABLE} ${CMAKE_SOURCE_DIR}/cmake/unity_groups.py WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+  execute_process(COMMAND ${unity_python} -I -S ${CMAKE_SOURCE_DIR}/cmake/unity_groups.py WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
     INPUT_FILE ${folder}/${target} OUTPUT_VARIABLE groups OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
   string(REPLACE "\n" ";" groups "${groups}")
   foreach(source group IN ZIP_LISTS sources groups)

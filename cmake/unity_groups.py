@@ -2,13 +2,15 @@
 """Which source files may be compiled as one.
 
 Reads paths, one a line; prints a group's number for each, in the same order. Files of one group define no name twice at the top of an unnamed namespace,
-where each file may use short names of its own.
+where each file may use short names of its own. Only an alias may be repeated, with the same text.
 """
 
 import re
 import sys
 
-MOST_IN_GROUP = 8
+# A group of this many files is compiled in about 20 s, which is the wait after a change of one of them.
+MOST_IN_GROUP = 17
+MOST_TESTS_IN_GROUP = 8
 UNNAMED = re.compile(r"^namespace \{\n(.*?)^\}  // namespace$", re.DOTALL | re.MULTILINE)
 TYPE = re.compile(r"(?:template\s*<.*>\s*)?(?:struct|class|enum class|enum|union|concept)\s+(\w+)")
 ALIAS = re.compile(r"(?:using|namespace)\s+(\w+)\s*=")
@@ -16,35 +18,35 @@ NAMED = re.compile(r"([A-Za-z_]\w*)\s*(?:\(|\{|=|\[|;)")
 PLAIN_ENUM = re.compile(r"^enum\s+\w+[^{;]*\{(.*?)\}", re.DOTALL | re.MULTILINE)
 
 
-def names(text):
-    found = set()
+def names(text: str) -> dict[str, str | None]:
+    """Returns each name, with its line if that line may be repeated."""
+    found: dict[str, str | None] = {}
     for block in UNNAMED.findall(text):
         for values in PLAIN_ENUM.findall(block):
-            found.update(re.findall(r"\b(k\w+)", values))
+            found |= dict.fromkeys(re.findall(r"\b(k\w+)", values))
         for line in block.splitlines():
-            if not line or not (line[0].isalpha() or line[0] == "["):
+            if not line or not (line[0].isalpha() or line[0] == "[") or line.startswith(("static_assert", "TEST")):
                 continue
-            match = TYPE.match(line) or ALIAS.match(line) or NAMED.search(line.replace("alignas(", ""))
-            if match:
-                found.add(match.group(1))
+            if match := TYPE.match(line) or ALIAS.match(line) or NAMED.search(line.replace("alignas(", "")):
+                found[match[1]] = line if line.startswith("using ") and line.endswith(";") else None
     return found
 
 
-def groups(paths):
-    members = []  # of each group: how many files, their names
+def groups(paths: list[str]) -> list[int]:
+    numbers: list[int] = []
+    taken: list[dict[str, str | None]] = []
     for path in paths:
         with open(path, encoding="utf-8") as file:
             own = names(file.read())
-        for number, (count, taken) in enumerate(members):
-            if count < MOST_IN_GROUP and not own & taken:
-                members[number] = (count + 1, taken | own)
-                break
-        else:
-            number = len(members)
-            members.append((1, own))
-        yield number
+        most = MOST_TESTS_IN_GROUP if path.endswith("_test.cc") else MOST_IN_GROUP
+        fitting = (number for number, others in enumerate(taken)
+                   if numbers.count(number) < most and all(line is not None and others[name] == line for name, line in own.items() if name in others))
+        numbers.append(next(fitting, len(taken)))
+        if numbers[-1] == len(taken):
+            taken.append({})
+        taken[numbers[-1]] |= own
+    return numbers
 
 
 if __name__ == "__main__":
-    for group in groups(sys.stdin.read().split()):
-        print(group)
+    print(*groups(sys.stdin.read().split()), sep="\n")

@@ -31,7 +31,7 @@ constexpr std::uint32_t kRecvWindowMs = 5'000;
 // Longer than for an order: a command first waits for the disk of the audit log.
 constexpr std::int64_t kTimeoutMs = 10'000;
 
-struct Arguments {
+struct AdminArguments {
   std::string http = "127.0.0.1:8080";
   std::string keys;
   bool json = false;
@@ -44,22 +44,22 @@ struct Arguments {
   };
   std::list<Given> options;  // of all subcommands
 };
-using Shared = std::shared_ptr<Arguments>;
+using SharedAdminArguments = std::shared_ptr<AdminArguments>;
 
-void Complain(const std::string& text) { std::fprintf(stderr, "admin: %s\n", text.c_str()); }
+void PrintAdminError(const std::string& text) { std::fprintf(stderr, "admin: %s\n", text.c_str()); }
 
-int Send(const Arguments& arguments, const std::string& node, RestMethod method,
+int Send(const AdminArguments& arguments, const std::string& node, RestMethod method,
          std::string_view path, AdminView view) {
   const auto credentials = FindOperatorKey(arguments.keys);
   if (!credentials) {
-    Complain(credentials.error().message());
+    PrintAdminError(credentials.error().message());
     return kExitBadInput;
   }
   RestParameters parameters;
   for (const auto& [name, value] : arguments.parameters) {
     parameters.Add(name, value);
   }
-  for (const Arguments::Given& given : arguments.options) {
+  for (const AdminArguments::Given& given : arguments.options) {
     if (given.option->count() != 0) {
       parameters.Add(given.parameter, given.value);
     }
@@ -70,7 +70,7 @@ int Send(const Arguments& arguments, const std::string& node, RestMethod method,
                                     SystemClock().WallNs() / kNsPerUs, kRecvWindowMs),
                   kTimeoutMs);
   if (!answer) {
-    Complain(node + ": " + answer.error().message());
+    PrintAdminError(node + ": " + answer.error().message());
     return answer.error().code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
   }
   const bool done = answer->status == 200;
@@ -79,15 +79,15 @@ int Send(const Arguments& arguments, const std::string& node, RestMethod method,
   } else if (done) {
     std::fputs(AdminText(view, answer->body).c_str(), stdout);
   } else {
-    Complain(AdminErrorText(static_cast<int>(answer->status), answer->body));
+    PrintAdminError(AdminErrorText(static_cast<int>(answer->status), answer->body));
   }
   return done ? 0 : kExitFailed;
 }
 
-int Verify(const std::string& path) {
+int VerifyAuditFile(const std::string& path) {
   const auto scan = ScanAuditFile(path, [](std::string_view, std::int64_t) {});
   if (!scan) {
-    Complain(scan.error().message());
+    PrintAdminError(scan.error().message());
     return scan.error().code() == StatusCode::kNotFound ? kExitBadInput : kExitFailed;
   }
   std::printf("%llu lines, each follows from the one before; last hash %s\n",
@@ -102,7 +102,7 @@ int Verify(const std::string& path) {
 // Creates the tree of subcommands.
 class Builder {
  public:
-  Builder(CLI::App& admin, Shared arguments, int& exit_code)
+  Builder(CLI::App& admin, SharedAdminArguments arguments, int& exit_code)
       : admin_(admin), arguments_(std::move(arguments)), exit_code_(exit_code) {}
 
   CLI::App& Group(const char* name, const char* help) const {
@@ -144,13 +144,13 @@ class Builder {
  private:
   CLI::Option* Add(CLI::App& command, const char* name, const char* parameter,
                    const char* help) const {
-    Arguments::Given& given = arguments_->options.emplace_back(parameter, "", nullptr);
+    AdminArguments::Given& given = arguments_->options.emplace_back(parameter, "", nullptr);
     given.option = command.add_option(name, given.value, help);
     return given.option;
   }
 
   CLI::App& admin_;
-  Shared arguments_;
+  SharedAdminArguments arguments_;
   int& exit_code_;
 };
 
@@ -203,11 +203,11 @@ void AddAssetCommands(const Builder& build) {
 }
 
 // The calls of commands that move markets. Their own options are not parameters of a request.
-MoveCalls CallsOf(const Shared& arguments) {
+MoveCalls CallsOf(const SharedAdminArguments& arguments) {
   return {.coordinator = arguments->http,
           .is_quiet = arguments->json,
           .begin = [arguments](const std::string& symbol, const std::string& to) {
-            Arguments move = *arguments;
+            AdminArguments move = *arguments;
             move.options.clear();
             move.parameters = {{"symbol", symbol}, {"to", to}};
             return Send(move, move.http, RestMethod::kPost, "/coordinator/v1/move",
@@ -216,7 +216,8 @@ MoveCalls CallsOf(const Shared& arguments) {
 }
 
 // Two texts, and what to do with them.
-void AddMove(const Builder& build, const Shared& arguments, CLI::App& command, const char* what,
+void AddMove(const Builder& build, const SharedAdminArguments& arguments, CLI::App& command,
+             const char* what,
              int (*run)(const MoveCalls&, const std::string&, const std::string&)) {
   const auto texts = std::make_shared<std::pair<std::string, std::string>>();
   command.add_option("name", texts->first, what)->required();
@@ -227,7 +228,7 @@ void AddMove(const Builder& build, const Shared& arguments, CLI::App& command, c
   });
 }
 
-void AddSymbolCommands(const Builder& build, const Shared& arguments) {
+void AddSymbolCommands(const Builder& build, const SharedAdminArguments& arguments) {
   CLI::App& symbol = build.Group("symbol", "Markets, their states and rules");
   CLI::App& create = *symbol.add_subcommand("create", "Open a market");
   build.Argument(create, "name", "symbol", "As BTCUSDT");
@@ -311,7 +312,7 @@ Result<std::string> NodesJson(const std::vector<std::string>& addresses) {
   return ToJson(nodes);
 }
 
-void AddClusterCommands(const Builder& build, const Shared& arguments) {
+void AddClusterCommands(const Builder& build, const SharedAdminArguments& arguments) {
   CLI::App& cluster = build.Group("cluster", "Clusters in a Coordinator's map");
   CLI::App& set = *cluster.add_subcommand("set", "Add a cluster, or change its addresses");
   build.Argument(set, "name", "cluster", "As A");
@@ -443,7 +444,8 @@ struct Switch {
   const char* from;  // with --all: only markets in this state; null: all except CLOSED ones
 };
 
-void AddSwitch(const Builder& build, CLI::App& admin, const Shared& arguments, const Switch& kill) {
+void AddSwitch(const Builder& build, CLI::App& admin, const SharedAdminArguments& arguments,
+               const Switch& kill) {
   CLI::App& command = *admin.add_subcommand(kill.name, kill.help);
   build.Fixed(command, "status", kill.status);
   CLI::App& which = *command.add_option_group("markets");
@@ -462,7 +464,7 @@ void AddSwitch(const Builder& build, CLI::App& admin, const Shared& arguments, c
 }
 
 // Sends the request to each node separately, because revocations are not shared between nodes.
-void AddKeyCommands(const Builder& build, const Shared& arguments) {
+void AddAdminKeyCommands(const Builder& build, const SharedAdminArguments& arguments) {
   CLI::App& key = build.Group("key", "API keys, on the nodes themselves");
   CLI::App& revoke =
       *key.add_subcommand("revoke", "Revoke a key at once, with or without the Auth service");
@@ -498,7 +500,7 @@ void AddAuditCommands(const Builder& build) {
   CLI::App& verify = *audit.add_subcommand("verify", "Check a file's chain; changes nothing");
   auto path = std::make_shared<std::string>();
   verify.add_option("file", *path, "DATA/audit.log")->required();
-  build.Calls(verify, [path] { return Verify(*path); });
+  build.Calls(verify, [path] { return VerifyAuditFile(*path); });
 }
 
 }  // namespace
@@ -507,7 +509,7 @@ void AddAdminCommand(CLI::App& root, int& exit_code) {
   CLI::App& admin =
       *root.add_subcommand("admin", "Operate the exchange: markets, accounts, kill switches");
   admin.require_subcommand(1);
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<AdminArguments>();
   admin.add_option("--http", arguments->http, "Exchange's HTTP address:port")
       ->capture_default_str();
   admin.add_option("--keys", arguments->keys,
@@ -530,7 +532,7 @@ void AddAdminCommand(CLI::App& root, int& exit_code) {
   AddSwitch(build, admin, arguments, {"resume", "Trade again", "TRADING", "HALT"});
   AddSwitch(build, admin, arguments,
             {"auction", "Trade again, beginning with an auction", "AUCTION", "HALT"});
-  AddKeyCommands(build, arguments);
+  AddAdminKeyCommands(build, arguments);
   AddAuditCommands(build);
 }
 

@@ -29,7 +29,7 @@ namespace {
 constexpr std::int64_t kMsPerDay = 86'400'000;
 constexpr std::size_t kLogPage = 1'000;
 
-struct Arguments {
+struct AuthArguments {
   AuthServerConfig server;
   bool is_closed = false;
   std::string user;
@@ -45,7 +45,7 @@ struct Arguments {
   std::uint64_t from = 1;
   std::string file;
 };
-using Shared = std::shared_ptr<Arguments>;
+using Shared = std::shared_ptr<AuthArguments>;
 
 void Complain(const std::string& text) { std::fprintf(stderr, "auth: %s\n", text.c_str()); }
 
@@ -61,14 +61,14 @@ int Fail(const AuthError& error) {
 // File permissions decide who may do this.
 Caller CommandLine() { return {.by = "CLI", .peer = {}, .client = {}, .is_trusted = true}; }
 
-int Serve(Arguments& arguments) {
+int Serve(AuthArguments& arguments) {
   arguments.server.users.registration_is_open = !arguments.is_closed;
   return ServeUntilStopped<AuthServer>("auth", arguments.server);
 }
 
 // Runs `act(service)` on the store, whether or not the service is running.
 template <class Act>
-int WithService(const Arguments& arguments, const Act& act) {
+int WithService(const AuthArguments& arguments, const Act& act) {
   if (!std::filesystem::exists(arguments.server.place.directory)) {
     Complain(arguments.server.place.directory + ": no such directory");
     return kExitBadInput;
@@ -79,7 +79,7 @@ int WithService(const Arguments& arguments, const Act& act) {
 }
 
 template <class T, class Print>
-int Report(const AuthResult<T>& result, const Print& print) {
+int ReportResult(const AuthResult<T>& result, const Print& print) {
   if (!result) {
     return Fail(result.error());
   }
@@ -106,33 +106,34 @@ void PrintUser(const User& user) {
               user.is_disabled ? " DISABLED" : "");
 }
 
-int CreateUser(const Arguments& arguments) {
+int CreateUser(const AuthArguments& arguments) {
   const auto password = ReadNewPassword();
   if (!password) {
     return Fail(password.error());
   }
   return WithService(arguments, [&](AuthService& service) {
-    return Report(
+    return ReportResult(
         service.users().Create(CommandLine(), arguments.user, *password, arguments.is_operator),
         PrintUser);
   });
 }
 
-int ResetPassword(const Arguments& arguments) {
+int ResetPassword(const AuthArguments& arguments) {
   const auto password = ReadNewPassword();
   if (!password) {
     return Fail(password.error());
   }
   return WithService(arguments, [&](AuthService& service) {
-    return Report(service.users().ResetPassword(CommandLine(), arguments.user, *password,
-                                                arguments.without_authenticator),
-                  [](const std::string& name) {
-                    std::printf("%s has a new password; all sessions have ended\n", name.c_str());
-                  });
+    return ReportResult(service.users().ResetPassword(CommandLine(), arguments.user, *password,
+                                                      arguments.without_authenticator),
+                        [](const std::string& name) {
+                          std::printf("%s has a new password; all sessions have ended\n",
+                                      name.c_str());
+                        });
   });
 }
 
-int ListUsers(const Arguments& arguments) {
+int ListUsers(const AuthArguments& arguments) {
   return WithService(arguments, [&](AuthService& service) {
     std::string last;
     for (;;) {
@@ -151,17 +152,17 @@ int ListUsers(const Arguments& arguments) {
   });
 }
 
-int SetDisabled(const Arguments& arguments, bool disabled) {
+int SetDisabled(const AuthArguments& arguments, bool disabled) {
   return WithService(arguments, [&](AuthService& service) {
-    return Report(service.users().SetDisabled(CommandLine(), arguments.user, disabled),
-                  [&](const std::string& name) {
-                    std::printf("%s is %s, and so are all API keys of this user\n", name.c_str(),
-                                disabled ? "disabled" : "enabled");
-                  });
+    return ReportResult(service.users().SetDisabled(CommandLine(), arguments.user, disabled),
+                        [&](const std::string& name) {
+                          std::printf("%s is %s, and so are all API keys of this user\n",
+                                      name.c_str(), disabled ? "disabled" : "enabled");
+                        });
   });
 }
 
-int CreateKey(const Arguments& arguments) {
+int CreateKey(const AuthArguments& arguments) {
   KeyTerms terms;
   if (!arguments.label.empty()) {
     terms.label = arguments.label;
@@ -188,19 +189,19 @@ int CreateKey(const Arguments& arguments) {
     public_key = std::move(*text);
   }
   return WithService(arguments, [&](AuthService& service) {
-    return Report(service.keys().Create(CommandLine(), arguments.user, terms, public_key, ""),
-                  [](const NewApiKey& made) {
-                    std::printf("LOCKSTEP_API_KEY=%s\n", made.key.api_key.c_str());
-                    if (!made.secret.empty()) {
-                      std::printf("LOCKSTEP_API_SECRET=%s\n", made.secret.c_str());
-                    }
-                  });
+    return ReportResult(service.keys().Create(CommandLine(), arguments.user, terms, public_key, ""),
+                        [](const NewApiKey& made) {
+                          std::printf("LOCKSTEP_API_KEY=%s\n", made.key.api_key.c_str());
+                          if (!made.secret.empty()) {
+                            std::printf("LOCKSTEP_API_SECRET=%s\n", made.secret.c_str());
+                          }
+                        });
   });
 }
 
-int ListKeys(const Arguments& arguments) {
+int ListKeys(const AuthArguments& arguments) {
   return WithService(arguments, [&](AuthService& service) {
-    return Report(service.keys().List(arguments.user), [](const std::vector<ApiKey>& keys) {
+    return ReportResult(service.keys().List(arguments.user), [](const std::vector<ApiKey>& keys) {
       for (const ApiKey& key : keys) {
         std::printf("%s account=%llu permissions=%s addresses=%s expires=%lld %s \"%s\"%s\n",
                     key.api_key.c_str(), static_cast<unsigned long long>(key.account),
@@ -213,21 +214,21 @@ int ListKeys(const Arguments& arguments) {
   });
 }
 
-int RevokeKey(const Arguments& arguments) {
+int RevokeKey(const AuthArguments& arguments) {
   return WithService(arguments, [&](AuthService& service) {
     const auto key = service.keys().Find(arguments.api_key);
     if (!key) {
       return Fail(key.error());
     }
-    return Report(service.keys().Revoke(CommandLine(), key->user, key->api_key),
-                  [](const ApiKey& revoked) {
-                    std::printf("revoked: a key of %s for account %llu\n", revoked.user.c_str(),
-                                static_cast<unsigned long long>(revoked.account));
-                  });
+    return ReportResult(
+        service.keys().Revoke(CommandLine(), key->user, key->api_key), [](const ApiKey& revoked) {
+          std::printf("revoked: a key of %s for account %llu\n", revoked.user.c_str(),
+                      static_cast<unsigned long long>(revoked.account));
+        });
   });
 }
 
-int PrintLog(const Arguments& arguments) {
+int PrintLog(const AuthArguments& arguments) {
   return WithService(arguments, [&](AuthService& service) {
     for (std::uint64_t number = arguments.from;;) {
       const auto lines = service.vault().ReadLog(number, kLogPage);
@@ -245,7 +246,7 @@ int PrintLog(const Arguments& arguments) {
   });
 }
 
-int RotateMasterKey(const Arguments& arguments) {
+int RotateMasterKey(const AuthArguments& arguments) {
   const SystemClock clock;
   const auto lock = LockDataDirectory(arguments.server.place.directory, clock, 0);
   if (!lock) {
@@ -259,15 +260,15 @@ int RotateMasterKey(const Arguments& arguments) {
   return 0;
 }
 
-int RotateTokenKey(const Arguments& arguments) {
+int RotateTokenKey(const AuthArguments& arguments) {
   return WithService(arguments, [&](AuthService& service) {
-    return Report(service.tokens().Rotate(), [](const std::string& id) {
+    return ReportResult(service.tokens().Rotate(), [](const std::string& id) {
       std::printf("the token key %s is published now and signs in 10 minutes\n", id.c_str());
     });
   });
 }
 
-int MakeFeedSecret(const Arguments& arguments) {
+int MakeFeedSecret(const AuthArguments& arguments) {
   if (std::filesystem::exists(arguments.file)) {
     Complain(arguments.file + " exists already");
     return kExitBadInput;
@@ -307,9 +308,9 @@ void AddUserCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
       .add_flag("--without-authenticator", arguments->without_authenticator,
                 "Remove the second factor too");
   with_name(Add(group, arguments, exit_code, "disable", "Disable a user with all sessions and keys",
-                [](const Arguments& given) { return SetDisabled(given, true); }));
+                [](const AuthArguments& given) { return SetDisabled(given, true); }));
   with_name(Add(group, arguments, exit_code, "enable", "Enable a user and the user's keys again",
-                [](const Arguments& given) { return SetDisabled(given, false); }));
+                [](const AuthArguments& given) { return SetDisabled(given, false); }));
 }
 
 void AddKeyCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
@@ -342,7 +343,7 @@ void AddAuthCommand(CLI::App& root, int& exit_code) {
   CLI::App& auth = *root.add_subcommand("auth", "Users, API keys and tokens");
   auth.require_subcommand(1);
   auth.fallthrough();
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<AuthArguments>();
   arguments->server.place.directory = "auth";
   auth.add_option("--data", arguments->server.place.directory, "The service's directory")
       ->capture_default_str();

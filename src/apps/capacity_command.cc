@@ -14,7 +14,7 @@
 
 #include "apps/exit_codes.h"
 #include "apps/subcommands.h"
-#include "bench/capacity_probe.h"
+#include "apps/tools_program.h"
 #include "client/rest_client.h"
 #include "planning/capacity_model.h"
 #include "planning/growth_forecast.h"
@@ -27,7 +27,7 @@ constexpr double kGibibyte = 1 << 30;
 constexpr double kSecondsPerDay = 86'400;
 constexpr int kQueryTimeoutMs = 30'000;
 
-struct Arguments {
+struct CapacityArguments {
   WantedLoad load;
   std::string directory;
   std::string figures_path;  // read instead of measuring
@@ -39,7 +39,7 @@ struct ForecastArguments {
   double days = 7;
 };
 
-int Fail(const std::string& text) {
+int FailCapacity(const std::string& text) {
   std::fprintf(stderr, "capacity: %s\n", text.c_str());
   return kExitFailed;
 }
@@ -60,7 +60,7 @@ std::string Bits(double bits) {
   return bits >= 1e9 ? Amount(bits / 1e9) + " Gbit/s" : Amount(std::ceil(bits / 1e6)) + " Mbit/s";
 }
 
-Result<MachineFigures> ReadFigures(const Arguments& arguments) {
+Result<MachineFigures> ReadFigures(const CapacityArguments& arguments) {
   if (!arguments.figures_path.empty()) {
     std::ifstream file(arguments.figures_path);
     return ParseMachineFigures(std::string(std::istreambuf_iterator<char>(file), {}));
@@ -68,11 +68,11 @@ Result<MachineFigures> ReadFigures(const Arguments& arguments) {
   const std::string directory = arguments.directory.empty()
                                     ? std::filesystem::temp_directory_path().string()
                                     : arguments.directory;
-  std::fputs("measuring this machine for less than a minute:", stderr);
-  auto figures =
-      MeasureMachine(directory, [](const char* step) { std::fprintf(stderr, " %s…", step); });
-  std::fputs("\n", stderr);
-  return figures;
+  const auto measured = RunTools({"measure", "--dir", directory});
+  if (!measured) {
+    return std::unexpected(measured.error());
+  }
+  return ParseMachineFigures(*measured);
 }
 
 void PrintMachine(const MachineFigures& figures, const WantedLoad& load) {
@@ -123,14 +123,14 @@ void PrintPlan(const CapacityPlan& plan) {
   }
 }
 
-int ShowPlan(const Arguments& arguments) {
+int ShowPlan(const CapacityArguments& arguments) {
   const auto figures = ReadFigures(arguments);
   if (!figures) {
-    return Fail(figures.error().message());
+    return FailCapacity(figures.error().message());
   }
   if (!arguments.save_path.empty() &&
       !(std::ofstream(arguments.save_path) << ToJson(*figures) << '\n').flush()) {
-    return Fail(arguments.save_path + " cannot be written");
+    return FailCapacity(arguments.save_path + " cannot be written");
   }
   PrintMachine(*figures, arguments.load);
   PrintPlan(MakeCapacityPlan(*figures, arguments.load));
@@ -177,11 +177,11 @@ int ShowForecast(const ForecastArguments& arguments) {
   };
   const auto rows = ForecastGrowth(ask, arguments.days * kSecondsPerDay);
   if (!rows) {
-    return Fail(arguments.prometheus + ": " + rows.error().message());
+    return FailCapacity(arguments.prometheus + ": " + rows.error().message());
   }
   if (rows->empty()) {
-    return Fail(arguments.prometheus +
-                " has no metrics of Lockstep or of its machines (deploy/prometheus.yml)");
+    return FailCapacity(arguments.prometheus +
+                        " has no metrics of Lockstep or of its machines (deploy/prometheus.yml)");
   }
   fmt::print("{:<34}{:<28}{:>7}{:>15}  {}\n", "limit", "where", "full", "growth a day", "reached");
   for (const ForecastRow& row : *rows) {
@@ -211,7 +211,7 @@ void AddForecast(CLI::App& capacity, int& exit_code) {
 }  // namespace
 
 void AddCapacityCommand(CLI::App& root, int& exit_code) {
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<CapacityArguments>();
   CLI::App& capacity = *root.add_subcommand(
       "capacity", "Measure this machine, and say how many machines a load needs");
   capacity.require_subcommand(0, 1);

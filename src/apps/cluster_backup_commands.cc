@@ -45,7 +45,7 @@ struct BackupArguments {
   bool replace = false;
 };
 
-int Fail(const Status& status) {
+int FailBackup(const Status& status) {
   ComplainOfCluster(status.message());
   return status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
 }
@@ -101,13 +101,13 @@ int MakeBackup(const std::string& directory,
     return kExitBadInput;
   }
   if (Status made = MakeDirectories(directory); !made.ok()) {
-    return Fail(made);
+    return FailBackup(made);
   }
   const auto manifest = fill(directory);
   Status status = manifest ? WriteBackupManifest(directory, *manifest) : manifest.error();
   if (!status.ok()) {
     fs::remove_all(directory, error);
-    return Fail(status);
+    return FailBackup(status);
   }
   fmt::print("{}: {}\n", directory, Describe(*manifest));
   return 0;
@@ -123,7 +123,7 @@ int Seed(const BackupArguments& arguments) {
   ExchangeConfig config;
   if (!arguments.config.empty()) {
     if (Status status = ReadConfigFile(arguments.config, config); !status.ok()) {
-      return Fail(status);
+      return FailBackup(status);
     }
   }
   return MakeBackup(arguments.directory, [&](const std::string& directory) {
@@ -178,26 +178,26 @@ int SayTaken(const ExchangeConfig& config, const BackupManifest& manifest) {
 int Restore(const BackupArguments& arguments) {
   const auto manifest = ReadBackupManifest(arguments.directory);
   if (!manifest) {
-    return Fail(manifest.error());
+    return FailBackup(manifest.error());
   }
   const auto node = HoldNode(arguments.config);
   if (!node) {
-    return Fail(node.error());
+    return FailBackup(node.error());
   }
   const Status taken =
       TakeInCopy(arguments.directory, *manifest, node->config.data_directory, arguments.replace);
-  return taken.ok() ? SayTaken(node->config, *manifest) : Fail(taken);
+  return taken.ok() ? SayTaken(node->config, *manifest) : FailBackup(taken);
 }
 
 int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
   const auto node = HoldNode(arguments.config);
   if (!node) {
-    return Fail(node.error());
+    return FailBackup(node.error());
   }
   const std::string& data = node->config.data_directory;
   const auto incoming = PrepareIncoming(data, arguments.replace);
   if (!incoming) {
-    return Fail(incoming.error());
+    return FailBackup(incoming.error());
   }
   std::vector<SeenNode> others;
   for (const ClusterMember& member : node->config.members) {
@@ -210,7 +210,7 @@ int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
   if (!taken.ok()) {
     DropIncoming(data);
   }
-  return taken.ok() ? SayTaken(node->config, *manifest) : Fail(taken);
+  return taken.ok() ? SayTaken(node->config, *manifest) : FailBackup(taken);
 }
 
 }  // namespace

@@ -20,7 +20,7 @@
 namespace lockstep {
 namespace {
 
-struct Arguments {
+struct DoctorArguments {
   std::string config_path;
   std::string data_directory;
   std::string node;
@@ -38,7 +38,7 @@ const char* NameOf(CheckOutcome outcome) {
   return "ok";
 }
 
-int Report(const std::vector<MachineCheck>& checks) {
+int ReportChecks(const std::vector<MachineCheck>& checks) {
   for (const MachineCheck& check : checks) {
     fmt::print("{:<7} {:<15} {}\n", NameOf(check.outcome), check.subject, check.text);
   }
@@ -48,7 +48,7 @@ int Report(const std::vector<MachineCheck>& checks) {
   return faults == 0 ? 0 : kExitFailed;
 }
 
-int CheckBeforeStart(const Arguments& arguments) {
+int CheckBeforeStart(const DoctorArguments& arguments) {
   ExchangeConfig config;
   if (Status status = ReadConfigFile(arguments.config_path, config); !status.ok()) {
     std::fprintf(stderr, "doctor: %s\n", status.message().c_str());
@@ -70,7 +70,7 @@ int CheckBeforeStart(const Arguments& arguments) {
   if (std::ranges::any_of(others, [](const SeenNode& seen) { return seen.status.has_value(); })) {
     std::ranges::move(CheckCluster(others, false), std::back_inserter(checks));
   }
-  return Report(checks);
+  return ReportChecks(checks);
 }
 
 int CheckRunningCluster(const std::string& node) {
@@ -81,13 +81,13 @@ int CheckRunningCluster(const std::string& node) {
       nodes.push_back(std::move(alone));
     }
   }
-  return nodes.empty() ? kExitFailed : Report(CheckCluster(nodes, true));
+  return nodes.empty() ? kExitFailed : ReportChecks(CheckCluster(nodes, true));
 }
 
 }  // namespace
 
 void AddDoctorCommand(CLI::App& root, int& exit_code) {
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<DoctorArguments>();
   CLI::App& doctor = *root.add_subcommand(
       "doctor",
       "Check a machine or a cluster before it goes live; exit code 1: something is wrong");

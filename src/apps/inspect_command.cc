@@ -19,7 +19,7 @@
 namespace lockstep {
 namespace {
 
-struct Arguments {
+struct InspectArguments {
   std::string path;
   std::int64_t from = 0;
   std::uint64_t limit = UINT64_MAX;
@@ -84,7 +84,7 @@ Result<std::vector<Segment>> SegmentsAt(const std::string& path, std::int64_t& e
   return segments;
 }
 
-int InspectLog(const Arguments& arguments) {
+int InspectLog(const InspectArguments& arguments) {
   std::int64_t end_position = 0;
   const auto segments = SegmentsAt(arguments.path, end_position);
   if (!segments) {
@@ -115,7 +115,7 @@ int InspectLog(const Arguments& arguments) {
   return 0;
 }
 
-int InspectSnapshot(const Arguments& arguments) {
+int InspectSnapshot(const InspectArguments& arguments) {
   const auto facts = VerifySnapshotFile(arguments.path);
   if (!facts) {
     return Report(facts.error());
@@ -127,7 +127,7 @@ int InspectSnapshot(const Arguments& arguments) {
   return 0;
 }
 
-int InspectState(const Arguments& arguments, bool audit) {
+int InspectState(const InspectArguments& arguments, bool audit) {
   DiscardingSink sink;
   MatchingEngine engine(EngineLimits{}, sink);
   const auto replay = ReplayReadOnly(arguments.path, !arguments.ignore_snapshots, engine, Warn);
@@ -155,7 +155,7 @@ void AddInspectCommand(CLI::App& root, int& exit_code) {
   CLI::App& inspect =
       *root.add_subcommand("inspect", "Show the content of a data directory; changes nothing");
   inspect.require_subcommand(1);
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<InspectArguments>();
 
   CLI::App& log =
       *inspect.add_subcommand("log", "Print the log's entries with a line for each command");

@@ -3,6 +3,9 @@
 // Lifetime: `exit_code` outlives `root`.
 #pragma once
 
+#include <string>
+#include <vector>
+
 namespace CLI {
 class App;
 }  // namespace CLI
@@ -11,7 +14,6 @@ namespace lockstep {
 
 void AddAdminCommand(CLI::App& root, int& exit_code);
 void AddAuthCommand(CLI::App& root, int& exit_code);
-void AddBenchCommand(CLI::App& root, int& exit_code);
 void AddBotsCommand(CLI::App& root, int& exit_code);
 void AddCapacityCommand(CLI::App& root, int& exit_code);
 void AddClusterCommand(CLI::App& root, int& exit_code);
@@ -25,5 +27,8 @@ void AddInspectCommand(CLI::App& root, int& exit_code);
 void AddReplayCommand(CLI::App& root, int& exit_code);
 void AddTopCommand(CLI::App& root, int& exit_code);
 void AddTraceCommand(CLI::App& root, int& exit_code);
+
+// `arguments`: the whole command line without the name of the program.
+void AddBenchForwarding(CLI::App& root, const std::vector<std::string>& arguments);
 
 }  // namespace lockstep

@@ -20,7 +20,7 @@
 namespace lockstep {
 namespace {
 
-struct Arguments {
+struct TraceArguments {
   std::string id;
   std::string http = "127.0.0.1:8080";
 };
@@ -113,7 +113,7 @@ Result<bool> ShowTracesOf(const std::string& address, const std::string& id) {
   return !traces->empty();
 }
 
-int Show(const Arguments& arguments) {
+int ShowTrace(const TraceArguments& arguments) {
   const auto known = ShowTracesOf(arguments.http, arguments.id);
   if (!known) {
     std::fprintf(stderr, "trace: %s: %s\n", arguments.http.c_str(),
@@ -138,7 +138,7 @@ int Show(const Arguments& arguments) {
 }  // namespace
 
 void AddTraceCommand(CLI::App& root, int& exit_code) {
-  auto arguments = std::make_shared<Arguments>();
+  auto arguments = std::make_shared<TraceArguments>();
   CLI::App& trace = *root.add_subcommand(
       "trace", "Show where the time of a request went that had the header X-Request-Id");
   trace.add_option("ID", arguments->id, "The value of that header")->required();
@@ -147,7 +147,7 @@ void AddTraceCommand(CLI::App& root, int& exit_code) {
                   "HTTP address:port of the edge or exchange that was asked, or of any node of the "
                   "cluster")
       ->capture_default_str();
-  trace.callback([arguments, &exit_code] { exit_code = Show(*arguments); });
+  trace.callback([arguments, &exit_code] { exit_code = ShowTrace(*arguments); });
 }
 
 }  // namespace lockstep

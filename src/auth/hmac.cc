@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t kBlockBytes = SHA256_CBLOCK;
 static_assert(std::tuple_size_v<Mac> == SHA256_DIGEST_LENGTH);
 
-unsigned char* Raw(Mac& mac) { return reinterpret_cast<unsigned char*>(mac.data()); }
+unsigned char* BytesOfMac(Mac& mac) { return reinterpret_cast<unsigned char*>(mac.data()); }
 
 constexpr std::size_t kValueBytes = sizeof(SHA256_CTX::h);
 static_assert(std::tuple_size_v<HmacSha256Key::Values> == 2 * kValueBytes);
@@ -69,12 +69,12 @@ Mac HmacSha256Key::Sign(std::initializer_list<std::span<const std::byte>> parts)
   for (const auto part : parts) {
     SHA256_Update(&context, part.data(), part.size());
   }
-  SHA256_Final(Raw(mac), &context);
+  SHA256_Final(BytesOfMac(mac), &context);
   context = ContextBehindBlock(values_.data() + kValueBytes);
   SHA256_Update(&context, mac.data(), mac.size());
   // SHA256_Final wipes the message block. The chaining value that stays on the stack is the code
   // itself.
-  SHA256_Final(Raw(mac), &context);
+  SHA256_Final(BytesOfMac(mac), &context);
   return mac;
 }
 

@@ -9,10 +9,10 @@ constexpr std::size_t kNonceBytes = crypto_aead_xchacha20poly1305_ietf_NPUBBYTES
 constexpr std::size_t kTagBytes = crypto_aead_xchacha20poly1305_ietf_ABYTES;
 static_assert(kNonceBytes + kTagBytes == kSealBytes);
 
-const unsigned char* Raw(std::span<const std::byte> bytes) {
+const unsigned char* SodiumInput(std::span<const std::byte> bytes) {
   return reinterpret_cast<const unsigned char*>(bytes.data());
 }
-unsigned char* Raw(std::span<std::byte> bytes) {
+unsigned char* SodiumInput(std::span<std::byte> bytes) {
   return reinterpret_cast<unsigned char*>(bytes.data());
 }
 
@@ -24,9 +24,10 @@ std::vector<std::byte> Seal(const MasterKey& key, std::span<const std::byte> con
   const std::span<std::byte> all(sealed);
   // Random nonces of 24 bytes practically never repeat, so each message may take a new one.
   randombytes_buf(sealed.data(), kNonceBytes);
-  crypto_aead_xchacha20poly1305_ietf_encrypt(Raw(all.subspan(kNonceBytes)), nullptr, Raw(plain),
-                                             plain.size(), Raw(context), context.size(), nullptr,
-                                             Raw(all.first(kNonceBytes)), Raw(key.bytes()));
+  crypto_aead_xchacha20poly1305_ietf_encrypt(
+      SodiumInput(all.subspan(kNonceBytes)), nullptr, SodiumInput(plain), plain.size(),
+      SodiumInput(context), context.size(), nullptr, SodiumInput(all.first(kNonceBytes)),
+      SodiumInput(key.bytes()));
   return sealed;
 }
 
@@ -39,8 +40,9 @@ std::optional<std::vector<std::byte>> Unseal(const MasterKey& key,
   std::vector<std::byte> plain(sealed.size() - kSealBytes);
   const auto box = sealed.subspan(kNonceBytes);
   if (crypto_aead_xchacha20poly1305_ietf_decrypt(
-          Raw(std::span(plain)), nullptr, nullptr, Raw(box), box.size(), Raw(context),
-          context.size(), Raw(sealed.first(kNonceBytes)), Raw(key.bytes())) != 0) {
+          SodiumInput(std::span(plain)), nullptr, nullptr, SodiumInput(box), box.size(),
+          SodiumInput(context), context.size(), SodiumInput(sealed.first(kNonceBytes)),
+          SodiumInput(key.bytes())) != 0) {
     return std::nullopt;
   }
   return plain;

@@ -18,8 +18,8 @@ constexpr std::size_t kSealedHeaderBytes = kPrefixBytes + crypto_secretbox_NONCE
 // Much more than a million keys need, so a larger file cannot be one of ours.
 constexpr std::int64_t kMaxFileBytes = std::int64_t{1} << 30;
 
-unsigned char* Raw(std::byte* bytes) { return reinterpret_cast<unsigned char*>(bytes); }
-const unsigned char* Raw(const std::byte* bytes) {
+unsigned char* SodiumBytes(std::byte* bytes) { return reinterpret_cast<unsigned char*>(bytes); }
+const unsigned char* SodiumBytes(const std::byte* bytes) {
   return reinterpret_cast<const unsigned char*>(bytes);
 }
 
@@ -33,8 +33,8 @@ Status WriteSealedFile(const std::string& path, std::span<const std::byte> plain
   std::byte* nonce = sealed.data() + kPrefixBytes;
   // Random nonces of 24 bytes practically never repeat, so each write may take a new one.
   randombytes_buf(nonce, crypto_secretbox_NONCEBYTES);
-  crypto_secretbox_easy(Raw(sealed.data() + kSealedHeaderBytes), Raw(plain.data()), plain.size(),
-                        Raw(nonce), Raw(key.bytes().data()));
+  crypto_secretbox_easy(SodiumBytes(sealed.data() + kSealedHeaderBytes), SodiumBytes(plain.data()),
+                        plain.size(), SodiumBytes(nonce), SodiumBytes(key.bytes().data()));
   return WritePrivateFile(path, sealed);
 }
 
@@ -57,9 +57,9 @@ Result<std::vector<std::byte>> ReadSealedFile(const std::string& path, const Mas
   }
   const std::size_t box_bytes = sealed.size() - kSealedHeaderBytes;
   std::vector<std::byte> plain(box_bytes - crypto_secretbox_MACBYTES);
-  if (crypto_secretbox_open_easy(Raw(plain.data()), Raw(sealed.data() + kSealedHeaderBytes),
-                                 box_bytes, Raw(sealed.data() + kPrefixBytes),
-                                 Raw(key.bytes().data())) != 0) {
+  if (crypto_secretbox_open_easy(
+          SodiumBytes(plain.data()), SodiumBytes(sealed.data() + kSealedHeaderBytes), box_bytes,
+          SodiumBytes(sealed.data() + kPrefixBytes), SodiumBytes(key.bytes().data())) != 0) {
     return Error(StatusCode::kCorruption,
                  path + " is damaged or was sealed with another master key");
   }

@@ -19,7 +19,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::size_t kReadBytes = 65'536;
+constexpr std::size_t kResponseReadBytes = 65'536;
 // Pauses between two attempts. The first is shorter than a restart of the exchange; a few of the
 // longest are longer than one.
 constexpr std::chrono::milliseconds kFirstPause{10};
@@ -91,7 +91,7 @@ class RestClient::Impl {
       return written;
     }
     // A server may answer before it has read a large request, and close the connection.
-    std::array<char, kReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
+    std::array<char, kResponseReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     bool has_more = false;
     while (response.state() == HttpResponseParser::State::kNeedsMore) {
       const auto read = socket_->Read(bytes, deadline);

@@ -25,7 +25,7 @@ namespace {
 
 // Enough that pipelined commands leave in few system calls, small enough to stay in cache.
 constexpr std::size_t kFlushAtBytes = 65'536;
-constexpr std::size_t kReadBytes = 262'144;
+constexpr std::size_t kMessageReadBytes = 262'144;
 // Treat a server that accepts no bytes for this long as dead.
 constexpr std::int64_t kFlushTimeoutMs = 30'000;
 
@@ -195,12 +195,12 @@ Result<std::size_t> SbeClient::Impl::ReadSome() {
   if (in_begin_ == in_end_) {
     in_begin_ = in_end_ = 0;
   }
-  if (in_size_ - in_end_ < kReadBytes) {
+  if (in_size_ - in_end_ < kMessageReadBytes) {
     const std::span<const std::byte> waiting(in_.get() + in_begin_, in_end_ - in_begin_);
-    if (in_size_ - waiting.size() >= kReadBytes) {
+    if (in_size_ - waiting.size() >= kMessageReadBytes) {
       std::memmove(in_.get(), waiting.data(), waiting.size());
     } else {
-      in_size_ = std::max(2 * in_size_, 2 * kReadBytes);
+      in_size_ = std::max(2 * in_size_, 2 * kMessageReadBytes);
       auto larger = std::make_unique_for_overwrite<std::byte[]>(in_size_);
       std::ranges::copy(waiting, larger.get());
       in_ = std::move(larger);

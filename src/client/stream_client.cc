@@ -14,7 +14,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::size_t kReadBytes = 65'536;
+constexpr std::size_t kFrameReadBytes = 65'536;
 constexpr std::string_view kSubscriptionId = "user-data";
 
 }  // namespace
@@ -100,7 +100,7 @@ class StreamClient::Impl {
 
   // Reads once, and passes the bytes on.
   Status Read(Deadline deadline) {
-    std::array<char, kReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
+    std::array<char, kFrameReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     const auto read = socket_.Read(bytes, deadline);
     if (!read) {
       return read.error();

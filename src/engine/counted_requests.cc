@@ -4,6 +4,8 @@
 #include <cstddef>
 #include <span>
 
+#include "engine/snapshot_io.h"
+
 namespace lockstep {
 namespace {
 
@@ -29,16 +31,8 @@ struct BlockRecord {
 };
 
 template <class T>
-std::span<const std::byte> BytesOf(const T& record) {
-  return std::as_bytes(std::span<const T, 1>(&record, 1));
-}
-template <class T>
 std::span<std::byte> WritableBytesOf(T& record) {
   return std::as_writable_bytes(std::span<T, 1>(&record, 1));
-}
-
-Status Corrupt(const char* what) {
-  return {StatusCode::kCorruption, std::string("engine snapshot: ") + what};
 }
 
 }  // namespace

@@ -10,8 +10,8 @@
 namespace lockstep {
 namespace {
 
-constexpr std::size_t kSymbolOffset = 1;
-constexpr std::size_t kIntervalOffset = kSymbolOffset + 4;
+constexpr std::size_t kArrivingSymbolOffset = 1;
+constexpr std::size_t kIntervalOffset = kArrivingSymbolOffset + 4;
 constexpr std::size_t kShortestKey = 1 + 4 + 8;  // of a trade
 
 Status NoRow() {
@@ -28,9 +28,9 @@ HistoryKey UnfinishedKey(SymbolId symbol) {
 Status ArrivingSymbols::Load() {
   HistoryCursor cursor(store_, HistoryKey(HistoryTable::kComingOrders));
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
-    coming_[SymbolId(KeyNumber32(cursor.key(), kSymbolOffset))].emplace(
-        KeyNumber64(cursor.key(), kSymbolOffset + 4),
-        KeyNumber64(cursor.key(), kSymbolOffset + 12));
+    coming_[SymbolId(KeyNumber32(cursor.key(), kArrivingSymbolOffset))].emplace(
+        KeyNumber64(cursor.key(), kArrivingSymbolOffset + 4),
+        KeyNumber64(cursor.key(), kArrivingSymbolOffset + 12));
   }
   return cursor.status();
 }

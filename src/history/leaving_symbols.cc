@@ -26,8 +26,8 @@ constexpr std::array kTables = {HistoryTable::kAggregateTrades,
                                 HistoryTable::kPreventedMatches,
                                 HistoryTable::kPreventionsOfOrders};
 constexpr std::size_t kPartsInPage = 147;  // the last row may need a few more
-constexpr std::size_t kSymbolOffset = 1;
-constexpr std::size_t kPositionOffset = kSymbolOffset + 4;
+constexpr std::size_t kLeavingSymbolOffset = 1;
+constexpr std::size_t kPositionOffset = kLeavingSymbolOffset + 4;
 constexpr std::string_view kMarker = "leaving";
 
 template <class Moved>

@@ -9,7 +9,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::size_t kGroupHeaderBytes = 4;
+constexpr std::size_t kLevelsHeaderBytes = 4;
 
 // The fixed block is complete, and after it are as many bytes as the group needs.
 bool IsWholeDepthUpdate(std::span<const std::byte> message) {
@@ -18,7 +18,7 @@ bool IsWholeDepthUpdate(std::span<const std::byte> message) {
     return false;
   }
   const std::size_t group_at = kMessageHeaderBytes + ReadMessageHeader(message).block_length;
-  if (message.size() - group_at < kGroupHeaderBytes) {
+  if (message.size() - group_at < kLevelsHeaderBytes) {
     return false;
   }
   std::uint16_t row_bytes = 0;
@@ -26,7 +26,7 @@ bool IsWholeDepthUpdate(std::span<const std::byte> message) {
   std::memcpy(&row_bytes, &message[group_at], sizeof(row_bytes));
   std::memcpy(&rows, &message[group_at + sizeof(row_bytes)], sizeof(rows));
   return row_bytes >= sbe::DepthUpdate::Levels::sbeBlockLength() &&
-         message.size() - group_at - kGroupHeaderBytes >= std::size_t{rows} * row_bytes;
+         message.size() - group_at - kLevelsHeaderBytes >= std::size_t{rows} * row_bytes;
 }
 
 }  // namespace

@@ -11,7 +11,7 @@
 namespace lockstep {
 namespace {
 
-struct Free {
+struct FreeResolved {
   void operator()(addrinfo* found) const { freeaddrinfo(found); }
 };
 
@@ -39,7 +39,7 @@ Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
   addrinfo* answer = nullptr;
   const int failed =
       getaddrinfo(address.host.c_str(), std::to_string(address.port).c_str(), &hints, &answer);
-  const std::unique_ptr<addrinfo, Free> found(answer);
+  const std::unique_ptr<addrinfo, FreeResolved> found(answer);
   std::vector<SocketAddress> addresses;
   for (const int family : {AF_INET, AF_INET6}) {
     for (const addrinfo* one = answer; one != nullptr; one = one->ai_next) {

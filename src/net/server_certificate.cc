@@ -23,7 +23,7 @@
 namespace lockstep {
 namespace {
 
-Status Wrong(const std::string& path, const std::string& what) {
+Status InvalidFile(const std::string& path, const std::string& what) {
   return {StatusCode::kInvalidArgument, path + ": " + what};
 }
 
@@ -83,7 +83,7 @@ Result<std::unique_ptr<ServerCertificate>> ServerCertificate::Load(const Certifi
 Status ServerCertificate::Take() {
   for (const std::string* path : {&files_.chain, &files_.key}) {
     if (const std::string why = WhyUnreadable(*path); !why.empty()) {
-      return Wrong(*path, why);
+      return InvalidFile(*path, why);
     }
   }
   const auto chain = ReadCertificates(files_.chain);
@@ -105,12 +105,12 @@ Status ServerCertificate::Take() {
   }
   if (!taken) {
     ERR_clear_error();
-    return Wrong(files_.chain,
-                 "OpenSSL refuses a certificate in it, as for a key that is too weak");
+    return InvalidFile(files_.chain,
+                       "OpenSSL refuses a certificate in it, as for a key that is too weak");
   }
   if (SSL_CTX_use_PrivateKey(ssl, key->get()) != 1) {
     ERR_clear_error();
-    return Wrong(files_.key, "is not the key of " + files_.chain);
+    return InvalidFile(files_.key, "is not the key of " + files_.chain);
   }
   SSL_CTX_set_min_proto_version(ssl, TLS1_3_VERSION);
   // Treat a peer that closes the socket without a goodbye like one without TLS.

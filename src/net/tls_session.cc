@@ -25,7 +25,7 @@ namespace {
 // The largest payload of a record.
 constexpr std::size_t kRecordBytes = SSL3_RT_MAX_PLAIN_LENGTH;
 // Bound for a peer that causes messages of the protocol itself (new keys) and does not read them.
-constexpr std::size_t kMaxUnsentBytes = std::size_t{256} << 10U;
+constexpr std::size_t kMaxUnsentTlsBytes = std::size_t{256} << 10U;
 
 bool IsFull(int error) { return error == EAGAIN || error == EWOULDBLOCK; }
 
@@ -49,7 +49,7 @@ struct TlsSession::Transport {
         return -1;
       }
     }
-    if (session.unsent_.size() + rest.size() > kMaxUnsentBytes) {
+    if (session.unsent_.size() + rest.size() > kMaxUnsentTlsBytes) {
       session.broken_ = true;
       return -1;
     }

@@ -33,14 +33,14 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kLockWaitNs = 3 * kNsPerSecond;
+constexpr std::int64_t kHealLockWaitNs = 3 * kNsPerSecond;
 // A status older than this is out of date.
-constexpr std::int64_t kFreshNs = kNsPerSecond;
-constexpr std::int64_t kToldEveryNs = 5 * kNsPerSecond;
+constexpr std::int64_t kFreshStatusNs = kNsPerSecond;
+constexpr std::int64_t kHealReportIntervalNs = 5 * kNsPerSecond;
 constexpr std::int64_t kLookEveryNs = 250 * kNsPerMs;
 // Pause after a failed copy: the other node makes a new one for each request.
 constexpr std::int64_t kTryAgainNs = 2 * kNsPerSecond;
-constexpr double kMebibyte = 1 << 20;
+constexpr double kBytesPerMib = 1 << 20;
 
 void Tell(const std::string& text) { std::fprintf(stderr, "heal: %s\n", text.c_str()); }
 
@@ -60,7 +60,8 @@ class Cure {
 
   [[nodiscard]] Status Run() {
     for (std::size_t failed = 0; !StopSignalWaits();) {
-      const HealAnswer answer = WhoCanHeal(own_, others_.Fresh(kFreshNs), config_.members.size());
+      const HealAnswer answer =
+          WhoCanHeal(own_, others_.Fresh(kFreshStatusNs), config_.members.size());
       if (answer.donors.empty()) {
         Wait("no majority can do without this node's data yet: " + answer.why_not, kLookEveryNs);
         continue;
@@ -81,7 +82,7 @@ class Cure {
  private:
   void Wait(const std::string& why, std::int64_t pause_ns) {
     page_.Say(why);
-    if (clock_.MonotonicNs() - told_ns_ > kToldEveryNs) {
+    if (clock_.MonotonicNs() - told_ns_ > kHealReportIntervalNs) {
       Tell(why);
       told_ns_ = clock_.MonotonicNs();
     }
@@ -121,7 +122,8 @@ class Cure {
       return taken;
     }
     Tell(fmt::format("this node now has the data of member {}: position {}, {:.1f} MiB", donor,
-                     manifest->position, static_cast<double>(manifest->TotalBytes()) / kMebibyte));
+                     manifest->position,
+                     static_cast<double>(manifest->TotalBytes()) / kBytesPerMib));
     return taken;
   }
 
@@ -149,7 +151,7 @@ class Cure {
       Tell("its former data are kept in " + evidence + "; remove them after checking them");
     } else if (taken.ok()) {
       Tell(fmt::format("its former data were removed; the disk has {:.1f} MiB free",
-                       static_cast<double>(free) / kMebibyte));
+                       static_cast<double>(free) / kBytesPerMib));
     }
     return taken;
   }
@@ -201,7 +203,7 @@ bool StopSignalWaits() {
 }
 
 Status FinishReseed(const std::string& data_directory) {
-  const auto lock = LockDataDirectory(data_directory, SystemClock(), kLockWaitNs);
+  const auto lock = LockDataDirectory(data_directory, SystemClock(), kHealLockWaitNs);
   if (!lock) {
     return lock.error();
   }
@@ -221,7 +223,7 @@ Status PrepareNode(const ExchangeConfig& config) {
   if (!status.ok()) {
     return status;
   }
-  const auto lock = LockDataDirectory(config.data_directory, SystemClock(), kLockWaitNs);
+  const auto lock = LockDataDirectory(config.data_directory, SystemClock(), kHealLockWaitNs);
   if (!lock) {
     return lock.error();
   }

@@ -22,7 +22,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kLockWaitNs = 5 * kNsPerSecond;
+constexpr std::int64_t kKeysLockWaitNs = 5 * kNsPerSecond;
 // How long a starting node waits for the keys. A node with a copy would not need to wait.
 constexpr std::int64_t kFirstContactMs = 5'000;
 constexpr std::chrono::milliseconds kLookAgain{5};
@@ -139,7 +139,7 @@ Result<std::unique_ptr<KeySource>> NodeKeys::MakeSource(const ExchangeConfig& co
   }
   // Take the same lock as a separate service: a replacement of the master key must notice that the
   // service is running.
-  auto lock = LockDataDirectory(directory, clock_, kLockWaitNs);
+  auto lock = LockDataDirectory(directory, clock_, kKeysLockWaitNs);
   if (!lock) {
     return std::unexpected(lock.error());
   }

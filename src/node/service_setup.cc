@@ -11,7 +11,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kLockWaitNs = 5'000'000'000;
+constexpr std::int64_t kServiceLockWaitNs = 5'000'000'000;
 
 }  // namespace
 
@@ -19,7 +19,7 @@ Result<FileDescriptor> ClaimDirectory(const std::string& directory) {
   if (Status made = MakeDirectories(directory); !made.ok()) {
     return std::unexpected(made);
   }
-  return LockDataDirectory(directory, SystemClock(), kLockWaitNs);
+  return LockDataDirectory(directory, SystemClock(), kServiceLockWaitNs);
 }
 
 void ForbidCoreFiles() {

@@ -13,7 +13,7 @@
 namespace lockstep {
 namespace {
 
-std::string NameOf(const char* name, std::size_t capacity) {
+std::string NameInField(const char* name, std::size_t capacity) {
   return {name, ::strnlen(name, capacity)};
 }
 
@@ -43,14 +43,14 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
     auto definition = Decode<sbe::AssetDefinition>(message);
     const AssetId id(definition.asset());
     assets_[id] = {.id = id,
-                   .name = NameOf(definition.name(), sbe::AssetDefinition::nameLength()),
+                   .name = NameInField(definition.name(), sbe::AssetDefinition::nameLength()),
                    .scale = definition.scale()};
   } else if (template_id == sbe::SymbolDefinition::sbeTemplateId()) {
     auto definition = Decode<sbe::SymbolDefinition>(message);
     const SymbolId id(definition.symbol());
     SymbolInfo& symbol = symbols_[id];
     symbol.id = id;
-    symbol.name = NameOf(definition.name(), sbe::SymbolDefinition::nameLength());
+    symbol.name = NameInField(definition.name(), sbe::SymbolDefinition::nameLength());
     // An asset is defined before the first symbol that uses it.
     symbol.base = assets_[AssetId(definition.baseAsset())];
     symbol.quote = assets_[AssetId(definition.quoteAsset())];

@@ -20,8 +20,8 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kNap = 1'000'000;
-constexpr std::uint64_t kPrice = 1'000;   // whole units of the quote asset
-constexpr std::uint64_t kPriceSteps = 5;  // up and down
+constexpr std::uint64_t kLoadPrice = 1'000;  // whole units of the quote asset
+constexpr std::uint64_t kPriceSteps = 5;     // up and down
 // Cancels keep the number of open orders well below one page of OpenOrders.
 constexpr std::uint64_t kCancelPercent = 45;
 constexpr std::uint64_t kMarketPercent = 5;
@@ -107,8 +107,8 @@ void OrderLoad::SubmitOne(AccountBook& book) {
   } else {
     // Buyers start below the price and sellers above it; their ranges overlap in the middle.
     const std::uint64_t step = random_() % (kPriceSteps + 1);
-    order.price = {static_cast<std::int64_t>(order.side == sdk::Side::kBuy ? kPrice - step + 1
-                                                                           : kPrice + step - 1),
+    order.price = {static_cast<std::int64_t>(order.side == sdk::Side::kBuy ? kLoadPrice - step + 1
+                                                                           : kLoadPrice + step - 1),
                    0};
   }
   book.Place(std::move(order));

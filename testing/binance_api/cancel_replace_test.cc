@@ -21,7 +21,7 @@ const std::string kTaking = "type=LIMIT_MAKER&quantity=1&price=200";
 const std::string kTooSmall = "type=LIMIT&timeInForce=GTC&quantity=0.00001&price=90";
 constexpr std::string_view kUnknownOrder = R"({"code":-2011,"msg":"Unknown order sent."})";
 
-class BinanceCancelReplace : public testing::Test {
+class BinanceCancelReplace : public ::testing::Test {
  protected:
   BinanceCancelReplace() {
     world_.Signed(kPost, "/api/v3/order",

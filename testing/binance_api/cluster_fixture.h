@@ -23,7 +23,7 @@ inline ClusterAddresses ThreeMembers() {
   return made ? *made : ClusterAddresses();
 }
 
-class ClusterTest : public testing::Test {
+class ClusterTest : public ::testing::Test {
  public:
   using enum HttpMethod;
   static constexpr std::string_view kOrder = "/api/v3/order";

@@ -11,13 +11,13 @@
 namespace lockstep {
 namespace {
 
-using testing::HasSubstr;
+using ::testing::HasSubstr;
 
 constexpr std::string_view kNobody =
     R"("result":{"apiKey":null,"authorizedSince":null,"connectedSince":1700000000000,)"
     R"("returnRateLimits":false,"serverTime":1700000000000,"userDataStream":false}})";
 
-class LogonTest : public testing::Test {
+class LogonTest : public ::testing::Test {
  protected:
   LogonTest() { Allow(kPermissionRead | kPermissionTrade); }
 

@@ -22,13 +22,13 @@
 namespace lockstep {
 namespace {
 
-using testing::StartsWith;
+using ::testing::StartsWith;
 using testing_support::RawConnection;
 
 constexpr std::size_t kLoops = 3;
 constexpr int kOrders = 60;  // of each client
 
-class LoopsTest : public testing::Test {
+class LoopsTest : public ::testing::Test {
  protected:
   LoopsTest() {
     const std::vector<IoThread*> trading = world_.StartLoops();

@@ -13,8 +13,8 @@
 namespace lockstep {
 namespace {
 
-using testing::HasSubstr;
-using testing::Not;
+using ::testing::HasSubstr;
+using ::testing::Not;
 
 using enum HttpMethod;
 constexpr std::string_view kOrder = "/api/v3/order";
@@ -26,7 +26,7 @@ std::string Bid(const std::string& symbol) {
   return "symbol=" + symbol + "&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100";
 }
 
-class OtherClusters : public testing::Test {
+class OtherClusters : public ::testing::Test {
  protected:
   PartitionView view_{"A"};
   World world_{{}, {}, nullptr, &view_};

@@ -22,8 +22,8 @@
 namespace lockstep {
 namespace {
 
-using testing::HasSubstr;
-using testing::StartsWith;
+using ::testing::HasSubstr;
+using ::testing::StartsWith;
 using testing_support::RawConnection;
 
 // Stands for the leader and returns the request that it received.
@@ -73,7 +73,7 @@ struct Port {
   std::unique_ptr<WebServer> server;
 };
 
-class FollowerOverHttp : public testing::Test {
+class FollowerOverHttp : public ::testing::Test {
  public:
   FollowerOverHttp() {
     keys.Add(key, AccountId(1), kPermissionRead | kPermissionTrade);
@@ -155,7 +155,7 @@ TEST_F(FollowerOverHttp, APlainClientFollowsWithMethodBodyAndKey) {
 
 TEST_F(FollowerOverHttp, ProbesAndHandshakesSayWhoLeads) {
   EXPECT_THAT(Curl("-i", "/leaderz"),
-              testing::AllOf(StartsWith("HTTP/1.1 503 "), HasSubstr("\r\n\r\nfollower of 2\n")));
+              ::testing::AllOf(StartsWith("HTTP/1.1 503 "), HasSubstr("\r\n\r\nfollower of 2\n")));
   EXPECT_THAT(Curl("-i", "/healthz"), StartsWith("HTTP/1.1 200 "));
   const std::string refused = RawConnection(follower.server->port()).Upgrade("/ws-api/v3");
   EXPECT_THAT(refused, StartsWith("HTTP/1.1 503 "));

@@ -17,7 +17,7 @@ constexpr std::string_view kAmend = "/api/v3/order/amend/keepPriority";
 constexpr std::string_view kCancelReplace = "/api/v3/order/cancelReplace";
 constexpr std::string_view kOpenOrders = "/api/v3/openOrders";
 
-class BinanceRestart : public testing::Test {
+class BinanceRestart : public ::testing::Test {
  protected:
   // Sends requests of the taker and remembers them with their answers.
   Answer Send(HttpMethod method, std::string_view path, const std::string& parameters) {

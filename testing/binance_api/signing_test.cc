@@ -94,10 +94,10 @@ TEST(BinanceSigning, AKeyMayBeBoundToAddresses) {
   // In this World, HTTP requests come from 10.0.0.1 and sockets from 10.0.0.2.
   bind_to("10.0.0.1");
   EXPECT_EQ(by_rest(), 200U);
-  EXPECT_THAT(by_socket(), testing::HasSubstr(R"("code":-2015)"));
+  EXPECT_THAT(by_socket(), ::testing::HasSubstr(R"("code":-2015)"));
   bind_to("10.0.0.2/31");
   EXPECT_EQ(by_rest(), 401U);
-  EXPECT_THAT(by_socket(), testing::HasSubstr(R"("status":200)"));
+  EXPECT_THAT(by_socket(), ::testing::HasSubstr(R"("status":200)"));
 }
 
 TEST(BinanceSigning, AnAddressThatIsTakenFromTheKeyEndsItsStreams) {
@@ -110,12 +110,12 @@ TEST(BinanceSigning, AnAddressThatIsTakenFromTheKeyEndsItsStreams) {
   bind_to("10.0.0.0/24");  // the socket's address is 10.0.0.2
   world.Say(*socket, R"({"id":1,"method":"userDataStream.subscribe.signature","params":)" +
                          world.SignedParams({}, world.maker) + "}");
-  EXPECT_THAT(socket->Take(), testing::HasSubstr(R"("subscriptionId":0)"));
+  EXPECT_THAT(socket->Take(), ::testing::HasSubstr(R"("subscriptionId":0)"));
   bind_to("10.0.0.1");
   while (socket->texts.empty()) {
     world.WaitForTimer();
   }
-  EXPECT_THAT(socket->Take(), testing::HasSubstr("eventStreamTerminated"));
+  EXPECT_THAT(socket->Take(), ::testing::HasSubstr("eventStreamTerminated"));
   world.Signed(kPost, kOrder,
                "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=1",
                world.maker);
@@ -215,7 +215,7 @@ TEST(BinanceSigning, NothingOfWhatIsSignedCanBeChanged) {
   };
   const std::string behind = text.substr(head.size());
   const std::string believed = error_of(text);
-  EXPECT_THAT(believed, testing::HasSubstr("\"code\":-1102"))
+  EXPECT_THAT(believed, ::testing::HasSubstr("\"code\":-1102"))
       << "only the missing parameter is an error";
   const struct {
     std::string what;
@@ -239,9 +239,9 @@ TEST(BinanceSigning, NothingOfWhatIsSignedCanBeChanged) {
   // A repeated name is refused even with a valid signature, because two readers could use different
   // values.
   EXPECT_THAT(error_of(world.Sign(head + "&side=SELL", world.maker)),
-              testing::HasSubstr("\"code\":-1101"));
+              ::testing::HasSubstr("\"code\":-1101"));
   EXPECT_THAT(error_of(text + text.substr(text.find("&signature="))),
-              testing::HasSubstr("\"code\":-1101"));
+              ::testing::HasSubstr("\"code\":-1101"));
   EXPECT_EQ(error_of(text), believed) << "none of the refused requests may have an effect";
 }
 
@@ -251,10 +251,10 @@ TEST(BinanceSigning, AReplayGetsTheFirstAnswerAndNothingHappensTwice) {
       "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100", world.maker);
   const auto send = [&] { return world.Send(kPost, kOrder, text, {}, world.maker.api_key).body; };
   const std::string first = send();
-  EXPECT_THAT(first, testing::HasSubstr("\"orderId\":1,"));
+  EXPECT_THAT(first, ::testing::HasSubstr("\"orderId\":1,"));
   EXPECT_EQ(send(), first);
   world.clock.AdvanceNs(5'001 * kNsPerMs);
-  EXPECT_THAT(send(), testing::HasSubstr("\"code\":-1021"));
+  EXPECT_THAT(send(), ::testing::HasSubstr("\"code\":-1021"));
 }
 
 TEST(BinanceSigning, ANonceMakesARequestSignedAnewTheSame) {
@@ -268,10 +268,10 @@ TEST(BinanceSigning, ANonceMakesARequestSignedAnewTheSame) {
         .body;
   };
   const std::string first = place("&nonce=try-1");
-  EXPECT_THAT(first, testing::HasSubstr("\"orderId\":1,"));
+  EXPECT_THAT(first, ::testing::HasSubstr("\"orderId\":1,"));
   EXPECT_EQ(place("&nonce=try-1"), first);
-  EXPECT_THAT(place("&nonce=try-2"), testing::HasSubstr("\"orderId\":2,"));
-  EXPECT_THAT(place(""), testing::HasSubstr("\"orderId\":3,"));
+  EXPECT_THAT(place("&nonce=try-2"), ::testing::HasSubstr("\"orderId\":2,"));
+  EXPECT_THAT(place(""), ::testing::HasSubstr("\"orderId\":3,"));
   // Nonces belong to one account and one endpoint.
   EXPECT_THAT(world
                   .Signed(kPost, kOrder,
@@ -279,18 +279,18 @@ TEST(BinanceSigning, ANonceMakesARequestSignedAnewTheSame) {
                           "&nonce=try-1",
                           world.taker)
                   .body,
-              testing::HasSubstr("\"orderId\":4,"));
+              ::testing::HasSubstr("\"orderId\":4,"));
   EXPECT_THAT(
       world.Signed(HttpMethod::kDelete, kOrder, "symbol=BTCUSDT&orderId=1&nonce=try-1", world.maker)
           .body,
-      testing::HasSubstr("CANCELED"));
+      ::testing::HasSubstr("CANCELED"));
   // A gateway that has forgotten the answer can restore it, because the engine remembers the
   // request.
   world.RestartGateway();
-  EXPECT_THAT(place("&nonce=try-2"), testing::HasSubstr("\"orderId\":2,"));
+  EXPECT_THAT(place("&nonce=try-2"), ::testing::HasSubstr("\"orderId\":2,"));
   for (const std::string& bad :
        {std::string("&nonce="), std::string("&nonce=a%20b"), "&nonce=" + std::string(65, 'a')}) {
-    EXPECT_THAT(place(bad), testing::HasSubstr("\"code\":-110")) << bad;
+    EXPECT_THAT(place(bad), ::testing::HasSubstr("\"code\":-110")) << bad;
   }
 }
 

@@ -13,15 +13,15 @@
 namespace lockstep {
 namespace {
 
-using testing::HasSubstr;
-using testing::Not;
+using ::testing::HasSubstr;
+using ::testing::Not;
 
 constexpr char kOrder[] = "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100";
 constexpr char kRejected[] =
     R"({"code":-1002,"msg":"The access token is wrong or expired, or its session has ended."})";
 constexpr std::int64_t kStartMs = World::kStartNs / 1'000'000;
 
-class TokenTest : public testing::Test {
+class TokenTest : public ::testing::Test {
  protected:
   static constexpr std::uint32_t kOfTraders = kPermissionRead | kPermissionTrade;
 

@@ -38,7 +38,7 @@ ALLOWED = {
     "node": {"base", "net", "net/web", "protocol", "engine", "sequencer", "sequencer/members", "audit", "auth", "auth/feed", "auth/service", "market_data",
              "pages", "gateway", "history", "routing", "routing/relay", "routing/edge", "routing/coordinator", "client", "store", "backup"},
     "apps": {"base", "net", "net/web", "protocol", "engine", "sequencer", "sequencer/members", "audit", "auth", "auth/service", "market_data", "routing", "client",
-             "store", "traffic", "feeder", "backup", "planning", "node", "bench"},
+             "store", "traffic", "feeder", "backup", "planning", "node"},
 }
 # The generated codecs belong to protocol, and the public SDK headers to client.
 ALIASES = {"lockstep_sbe": "protocol", "lockstep": "client"}

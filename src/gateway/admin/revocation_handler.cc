@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::string_view kPath = "/node/v1/revocation";
 // Part of a request's id; no other handler has the same.
-constexpr std::uint64_t kEndpoint = 3'000;
+constexpr std::uint64_t kRevocationEndpoint = 3'000;
 constexpr std::size_t kMostWaiting = 1'000;
 
 }  // namespace
@@ -29,7 +29,7 @@ RevocationHandler::RevocationHandler(const Surroundings& around)
              .keys = around.keys,
              .audit = around.audit,
              .loop = around.loop,
-             .endpoint = kEndpoint}) {}
+             .endpoint = kRevocationEndpoint}) {}
 
 void RevocationHandler::Handle(const HttpRequest& request,
                                std::shared_ptr<HttpResponder> responder) {

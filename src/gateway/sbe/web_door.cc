@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::uint16_t kNormal = 1000;
 constexpr std::uint16_t kPolicy = 1008;
-constexpr std::size_t kReadBytes = std::size_t{64} << 10U;
+constexpr std::size_t kWebReadBytes = std::size_t{64} << 10U;
 // No more is read from the gateway while so many bytes are queued for the client.
 constexpr std::size_t kWindowBytes = std::size_t{512} << 10U;
 constexpr std::chrono::milliseconds kLookAgain{2};
@@ -84,7 +84,7 @@ class Passage final : public WebSocketSession, public ReadyHandler {
   }
 
   void Read() {
-    std::array<char, kReadBytes> buffer;
+    std::array<char, kWebReadBytes> buffer;
     while (server_.IsOpen() && !is_paused_) {
       if (channel_.queued_bytes() > kWindowBytes) {
         return Pause();

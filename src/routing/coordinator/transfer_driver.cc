@@ -9,14 +9,14 @@ namespace {
 
 // An order may wait for its money. But each request counts against the Coordinator's address, so the
 // driver sends few of them, with many transfers in each.
-constexpr std::chrono::milliseconds kInterval{100};
+constexpr std::chrono::milliseconds kTransferInterval{100};
 constexpr std::size_t kMostTransfers = 150;  // a node accepts bodies of up to 64 KiB
 
 }  // namespace
 
 TransferDriver::TransferDriver(IoThread& loop, OperatorCalls& calls) : calls_(calls) {
   if (calls_.MaySend()) {
-    loop.Every(kInterval, [this] { AskAll(); });
+    loop.Every(kTransferInterval, [this] { AskAll(); });
   }
 }
 

@@ -16,10 +16,10 @@
 namespace lockstep {
 namespace {
 
-constexpr auto kTick = std::chrono::milliseconds(20);
+constexpr auto kFeedTick = std::chrono::milliseconds(20);
 // Time to wait for the present value of a stream. Some streams have none, and nodes of an earlier
 // version do not send it.
-constexpr std::int64_t kPatienceNs = 1'000'000'000;
+constexpr std::int64_t kFeedPatienceNs = 1'000'000'000;
 
 }  // namespace
 
@@ -27,7 +27,7 @@ class UpstreamFeed::Impl {
  public:
   Impl(Connector& connector, State state, const Clock& clock)
       : connector_(connector), state_(std::move(state)), clock_(clock) {
-    connector_.loop().Every(kTick, [this] { Tick(); });
+    connector_.loop().Every(kFeedTick, [this] { Tick(); });
   }
   void Post(std::function<void()> work) { connector_.loop().Post(std::move(work)); }
 
@@ -43,8 +43,9 @@ class UpstreamFeed::Impl {
         wanted.joining.insert({cluster, subscriber});
         ClusterAt(cluster).AskForValue(name);
       }
-      joined_.push_back(
-          {.until_ns = clock_.MonotonicNs() + kPatienceNs, .name = name, .subscriber = subscriber});
+      joined_.push_back({.until_ns = clock_.MonotonicNs() + kFeedPatienceNs,
+                         .name = name,
+                         .subscriber = subscriber});
     }
   }
 

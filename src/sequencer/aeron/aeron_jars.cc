@@ -1,18 +1,8 @@
 #include "sequencer/aeron/aeron_jars.h"
 
-#include <filesystem>
-#include <system_error>
+#include "base/program_folder.h"
 
 namespace lockstep {
-namespace {
-
-std::string BesideProgram(const char* name) {
-  std::error_code ignored;
-  const auto program = std::filesystem::read_symlink("/proc/self/exe", ignored);
-  return (program.parent_path() / name).string();
-}
-
-}  // namespace
 
 std::vector<std::string> AeronJars() {
   return {BesideProgram("lockstep-aeron.jar"), BesideProgram("aeron-all.jar")};

@@ -1,0 +1,50 @@
+# The executables: `lockstep` from src/apps, and `lockstep-tools` from bench. The target `programs` builds both.
+
+function(lockstep_programs)
+  get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
+  list(REMOVE_ITEM libraries lockstep_sequencer_simulated)
+  set(all lockstep_commit ${libraries} lockstep_options CLI11::CLI11 tomlplusplus::tomlplusplus fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
+
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/apps/*.cc)
+  set(processor_check ${CMAKE_SOURCE_DIR}/src/apps/processor_check.cc)  # nothing calls it, so a library would not bring it
+  list(REMOVE_ITEM sources ${processor_check})
+  add_library(lockstep_commands STATIC ${sources})
+  target_link_libraries(lockstep_commands PUBLIC ${all})
+  lockstep_precompile(lockstep_commands COLD)
+  lockstep_unity(lockstep_commands)
+  add_executable(lockstep ${processor_check})
+  # Of an inline function, the linker keeps the first copy that it sees. That must be an optimised one.
+  get_property(hot GLOBAL PROPERTY LOCKSTEP_HOT_LIBRARIES)
+  list(REMOVE_ITEM hot lockstep_sequencer_simulated)
+  target_link_libraries(lockstep PRIVATE lockstep_engine ${hot} lockstep_commands)
+  add_custom_target(programs DEPENDS lockstep)
+
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/testing/launch/*.cc)
+  list(FILTER sources EXCLUDE REGEX "_test\\.cc$")
+  add_library(lockstep_launch STATIC ${sources})
+  target_include_directories(lockstep_launch PUBLIC ${CMAKE_SOURCE_DIR})
+  target_link_libraries(lockstep_launch PUBLIC lockstep_client PRIVATE lockstep_options fmt::fmt)
+  lockstep_precompile(lockstep_launch COLD)
+  lockstep_unity(lockstep_launch)
+  # With a sanitizer, measurements would be meaningless, and no cluster is started.
+  if(NOT LOCKSTEP_SANITIZE STREQUAL "")
+    return()
+  endif()
+
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/bench/*.cc)
+  add_executable(lockstep-tools ${sources} ${CMAKE_SOURCE_DIR}/src/apps/command_line.cc ${processor_check})
+  target_link_libraries(lockstep-tools PRIVATE lockstep_engine ${hot} lockstep_launch ${all})
+  # The code that sends the load must not be what a benchmark measures, so it is not cold.
+  target_compile_options(lockstep-tools PRIVATE $<$<CONFIG:Release>:-O1>)
+  lockstep_unity(lockstep-tools)
+  add_dependencies(programs lockstep-tools)
+
+  # Lets nodes start faster. If it cannot be created, the build must continue.
+  add_custom_command(
+    OUTPUT ${CMAKE_BINARY_DIR}/lockstep-aeron.jsa
+    COMMAND sh -c "./lockstep cluster class-archive || true"
+    DEPENDS ${CMAKE_BINARY_DIR}/lockstep-aeron.jar $<TARGET_FILE:lockstep_sequencer_aeron> WORKING_DIRECTORY ${CMAKE_BINARY_DIR}
+    COMMENT "Having Java write down the classes of a node" VERBATIM)
+  add_custom_target(lockstep_class_archive ALL DEPENDS ${CMAKE_BINARY_DIR}/lockstep-aeron.jsa)
+  add_dependencies(lockstep_class_archive lockstep)
+endfunction()

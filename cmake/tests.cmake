@@ -1,0 +1,112 @@
+# A GoogleTest executable for each folder of src/ and testing/ that has *_test.cc: src/gateway/sbe has gateway_sbe_test.
+
+# Each test's label is its lane in tools/test_runner. The lane of all other executables is `compute`.
+set(LOCKSTEP_CLUSTER_TESTS three_nodes_test)
+set(LOCKSTEP_PROCESS_TESTS system_test hostile_test sdk_package_test sequencer_aeron_test etcd_test store_test net_web_test binance_api_test)
+
+# These start `lockstep`.
+set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test system_test hostile_test sdk_package_test)
+
+# Tests of the gateways. They run with several event loops as well (testing/support/test_loops.h).
+set(LOCKSTEP_TESTS_WITH_LOOPS net_web_test binance_api_test gateway_sbe_test)
+
+# These run millions of commands, so their own code is optimised like the product's.
+set(LOCKSTEP_OPTIMISED_TESTS simulation_test)
+
+# lockstep_<name>: the executable with one file deliberately built wrong. A test runs it as a node of a cluster, to show the resulting fault.
+function(lockstep_planted name source definition)
+  add_executable(lockstep_${name} ${CMAKE_SOURCE_DIR}/src/${source})
+  target_compile_definitions(lockstep_${name} PRIVATE ${definition})
+  target_link_libraries(lockstep_${name} PRIVATE lockstep_commands)
+  add_dependencies(three_nodes_test lockstep_${name})
+endfunction()
+
+function(lockstep_register_tests name)
+  set(lane compute)
+  if(name IN_LIST LOCKSTEP_CLUSTER_TESTS)
+    set(lane cluster)
+  elseif(name IN_LIST LOCKSTEP_PROCESS_TESTS)
+    set(lane process)
+  endif()
+  set(properties TIMEOUT 900 LABELS ${lane})
+  if(name STREQUAL "sequencer_aeron_test" AND LOCKSTEP_SANITIZE STREQUAL "address")
+    # The JVM handles SIGSEGV itself and does not free its memory at the end.
+    list(APPEND properties ENVIRONMENT "ASAN_OPTIONS=abort_on_error=1:handle_segv=0:detect_leaks=0:detect_stack_use_after_return=0")
+  endif()
+  # Disabled tests are parts of others, which run them in a child process.
+  gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 120 TEST_FILTER "-*.DISABLED_*" PROPERTIES ${properties})
+  if(name IN_LIST LOCKSTEP_TESTS_WITH_LOOPS AND NOT LOCKSTEP_SANITIZE STREQUAL "address")
+    foreach(loops 2 3)
+      add_test(NAME ${name}.${loops}_loops COMMAND ${name} --gtest_brief=1)
+      set_tests_properties(${name}.${loops}_loops PROPERTIES ${properties} ENVIRONMENT LOCKSTEP_TEST_LOOPS=${loops})
+    endforeach()
+  endif()
+endfunction()
+
+function(lockstep_test_executable name sources)
+  get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
+  add_executable(${name} ${sources})
+  target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR})
+  target_link_libraries(${name} PRIVATE ${ARGN} lockstep_launch ${libraries} lockstep_test_directories lockstep_options
+    GTest::gtest GTest::gmock GTest::gtest_main fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
+  if(NOT name IN_LIST LOCKSTEP_OPTIMISED_TESTS)
+    lockstep_precompile(${name} TEST)
+  endif()
+  lockstep_unity(${name})
+  if(name IN_LIST LOCKSTEP_TESTS_OF_PROGRAM)
+    add_dependencies(${name} programs)
+  endif()
+  lockstep_register_tests(${name})
+endfunction()
+
+# What the folders of testing/ share: helpers and the model of the engine.
+function(lockstep_test_libraries)
+  # The only object that contains the path of this tree.
+  add_library(lockstep_test_directories STATIC ${CMAKE_SOURCE_DIR}/testing/support/directories.cc)
+  target_include_directories(lockstep_test_directories PUBLIC ${CMAKE_SOURCE_DIR})
+  target_compile_definitions(lockstep_test_directories PRIVATE LOCKSTEP_SOURCE_DIR="${CMAKE_SOURCE_DIR}" LOCKSTEP_BINARY_DIR="${CMAKE_BINARY_DIR}")
+  target_link_libraries(lockstep_test_directories PRIVATE lockstep_options)
+
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/testing/support/*.cc ${CMAKE_SOURCE_DIR}/testing/model/*.cc)
+  list(FILTER sources EXCLUDE REGEX "(_test|/directories)\\.cc$")
+  add_library(lockstep_testing STATIC ${sources})
+  target_include_directories(lockstep_testing PUBLIC ${CMAKE_SOURCE_DIR})
+  target_link_libraries(lockstep_testing PUBLIC lockstep_launch lockstep_engine lockstep_client lockstep_auth_service lockstep_history lockstep_test_directories
+    PRIVATE lockstep_options GTest::gtest)
+  lockstep_precompile(lockstep_testing TEST)
+  lockstep_unity(lockstep_testing)
+endfunction()
+
+function(lockstep_tests)
+  include(GoogleTest)
+  lockstep_test_libraries()
+  get_property(rooms GLOBAL PROPERTY LOCKSTEP_TESTED)
+  foreach(room ${rooms})
+    get_property(sources GLOBAL PROPERTY LOCKSTEP_TESTS_${room})
+    lockstep_test_executable(${room}_test "${sources}")
+  endforeach()
+  file(GLOB folders CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/testing/*)
+  foreach(folder ${folders})
+    get_filename_component(name ${folder} NAME)
+    file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cc)
+    set(tests ${sources})
+    list(FILTER tests INCLUDE REGEX "_test\\.cc$")
+    # A sanitizer is too slow for three JVMs with elections within tenths of a second, and has its own malloc, so purity_test could not count.
+    # Nobody installs a package that was built with one.
+    if(NOT tests OR (name MATCHES "^(three_nodes|sdk_package|purity)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
+      continue()
+    endif()
+    if(name MATCHES "^(support|model|launch)$")
+      set(sources ${tests})
+    endif()
+    lockstep_test_executable(${name}_test "${sources}" lockstep_testing)
+  endforeach()
+  if(LOCKSTEP_SANITIZE STREQUAL "")
+    add_dependencies(sdk_package_test lockstep_sdk)
+    add_dependencies(three_nodes_test lockstep_class_archive)
+    # One node forgets an order; one accepts every node at once; one has a clock that is 3 s ahead.
+    lockstep_planted(divergent sequencer/state_machine_driver.cc LOCKSTEP_PLANTED_DIVERGENCE)
+    lockstep_planted(ungated sequencer/members/join_gate.cc LOCKSTEP_PLANTED_OPEN_GATE)
+    lockstep_planted(early base/clock.cc LOCKSTEP_PLANTED_WRONG_CLOCK)
+  endif()
+endfunction()

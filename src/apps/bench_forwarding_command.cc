@@ -1,0 +1,22 @@
+// lockstep bench: passes the whole command line to lockstep-tools, which has the benchmarks.
+#include <CLI/CLI.hpp>
+#include <cstddef>
+#include <cstdio>
+#include <string>
+#include <vector>
+
+#include "apps/exit_codes.h"
+#include "apps/subcommands.h"
+#include "apps/tools_program.h"
+
+namespace lockstep {
+
+void AddBenchForwarding(CLI::App& root, const std::vector<std::string>& arguments) {
+  root.add_subcommand("bench", "Measure one part of Lockstep on this machine")
+      ->preparse_callback([arguments](std::size_t) {
+        std::fprintf(stderr, "bench: %s\n", ExecTools(arguments).message().c_str());
+        throw CLI::RuntimeError(kExitFailed);
+      });
+}
+
+}  // namespace lockstep
