@@ -14,27 +14,29 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 LOCKSTEP = os.environ.get("LOCKSTEP", str(ROOT / "build/release/lockstep"))
 PATIENCE_S = 240  # of a busy machine
 
-_given = set()
+_reservations = []
 
 
 def free_ports(count):
-    """Returns the first of at most 100 consecutive ports, below the range from which the system gives ports to clients. Gives none twice."""
+    """Returns the first of at most 100 consecutive ports, below the range from which the system gives ports to clients. They are reserved
+    until this process ends, as testing/launch/local_port.h describes."""
     for _ in range(1000):
-        first = random.randrange(10000, 31000, 100)
-        if first in _given:
-            continue
-        sockets = []
+        first = random.randrange(10000, 30900, 10)
+        reservations, probes = [], []
         try:
+            for port in range(first, first + count, 10):
+                reservations.append(socket.socket(socket.AF_UNIX))
+                reservations[-1].bind(f"\0lockstep-ports-{port // 10}".ljust(108, "-"))
             for port in range(first, first + count):
                 for kind in (socket.SOCK_STREAM, socket.SOCK_DGRAM):
-                    sockets.append(socket.socket(socket.AF_INET, kind))
-                    sockets[-1].bind(("127.0.0.1", port))
-            _given.add(first)
+                    probes.append(socket.socket(socket.AF_INET, kind))
+                    probes[-1].bind(("127.0.0.1", port))
+            _reservations.extend(reservations)
             return first
         except OSError:
-            continue
+            probes += reservations
         finally:
-            for one in sockets:
+            for one in probes:
                 one.close()
     raise RuntimeError("there are no free ports on 127.0.0.1")
 

@@ -117,7 +117,7 @@ std::optional<int> LocalCluster::FindPorts() const {
   for (int tries = 0; tries < kTries; ++tries) {
     const int first = any(random) * kPortsPerMember;
     if (std::ranges::find(members_, first, &Member::base_port) == members_.end() &&
-        AreFree(first)) {
+        ReserveLocalPort(first) && AreFree(first)) {
       return first;
     }
   }

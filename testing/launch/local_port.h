@@ -15,6 +15,11 @@ namespace lockstep {
 inline constexpr int kFirstLocalPort = 10'000;
 inline constexpr int kLastLocalPort = 31'000;
 
+// Reserves the ten ports that differ from `port` in the last digit, until this process ends. False: another test process has
+// them. Tests run side by side, and a port looks free while its server is stopped. The tests in
+// Python and TypeScript take part in the same way.
+[[nodiscard]] bool ReserveLocalPort(int port);
+
 // `type`: SOCK_STREAM or SOCK_DGRAM.
 [[nodiscard]] bool IsFreeLocalPort(int port, int type);
 

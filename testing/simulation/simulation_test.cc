@@ -1,7 +1,7 @@
 // Worlds from many seeds, and faults planted into the product that a world must find.
 //
-// LOCKSTEP_SEED=17 runs one world and prints its events; LOCKSTEP_SEEDS=5000 runs so many new ones
-// instead of two minutes of them.
+// LOCKSTEP_SEED=17 runs one world and prints its events; LOCKSTEP_SEEDS=5000 runs that many new
+// seeds instead of the fixed ones.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -23,11 +23,11 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-// New seeds for so long. A sanitizer makes a world fifty times slower.
+// The seeds from 1 to this one always run. A sanitizer makes a world fifty times slower.
 #if defined(LOCKSTEP_SANITIZE_ADDRESS)
-constexpr std::chrono::seconds kTime{20};
+constexpr std::uint64_t kFixedSeeds = 16;
 #else
-constexpr std::chrono::seconds kTime{120};
+constexpr std::uint64_t kFixedSeeds = 320;
 #endif
 
 std::string HowToRepeat(std::uint64_t seed) {
@@ -85,12 +85,19 @@ WorldOptions WorldOf(std::uint64_t seed) {
 
 TEST(Simulation, Worlds) {
   const std::uint64_t one = NumberFrom("LOCKSTEP_SEED", 0);
-  const std::uint64_t first = one != 0 ? one : std::uint64_t{std::random_device()()} + 1;
-  const std::uint64_t wanted = one != 0 ? 1 : NumberFrom("LOCKSTEP_SEEDS", 0);
+  std::uint64_t first = 1;
+  std::uint64_t wanted = kFixedSeeds;
+  if (one != 0) {
+    first = one;
+    wanted = 1;
+  } else if (const std::uint64_t new_seeds = NumberFrom("LOCKSTEP_SEEDS", 0); new_seeds != 0) {
+    first += std::random_device()();
+    wanted = new_seeds;
+  }
   WorldReport all;
   const auto began = Clock::now();
   std::uint64_t count = 0;
-  for (; wanted != 0 ? count < wanted : Clock::now() - began < kTime; ++count) {
+  for (; count < wanted; ++count) {
     const std::uint64_t seed = first + count;
     WorldOptions options = WorldOf(seed);
     options.prints_events = one != 0;

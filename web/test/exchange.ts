@@ -317,15 +317,27 @@ function ended(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   });
 }
 
-/** The first of `count` consecutive ports, below the range from which the system gives ports to clients. */
+/**
+ * The first of `count` consecutive ports, below the range from which the system gives ports to clients.
+ * They are reserved until this process ends, as testing/launch/local_port.h describes.
+ */
 async function freePorts(count: number): Promise<number> {
   for (;;) {
-    const first = 10_000 + 100 * Math.floor(Math.random() * 200);
-    const tried = await Promise.all(Array.from({ length: count }, (_, at) => isFree(first + at)));
+    const first = 10_000 + 10 * Math.floor(Math.random() * 2_000);
+    const ports = Array.from({ length: count }, (_, at) => first + at);
+    const tried = await Promise.all([...ports.filter((port) => port % 10 === 0).map(reserve), ...ports.map(isFree)]);
     if (tried.every((free) => free)) {
       return first;
     }
   }
+}
+
+function reserve(port: number): Promise<boolean> {
+  return new Promise((done) => {
+    const server = createServer().unref();
+    server.once("error", () => done(false));
+    server.listen(`\0lockstep-ports-${port / 10}`.padEnd(108, "-"), () => done(true));
+  });
 }
 
 function isFree(port: number): Promise<boolean> {
