@@ -72,7 +72,7 @@ class Browser:
                    # The browser can only reach this machine, not the servers of its maker.
                    "--no-proxy-server", "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"]
         # In a process group of its own, because it starts more processes.
-        process = subprocess.Popen([shutil.which("chromium"), *options, self.origin + "/"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
+        process = subprocess.Popen([os.environ.get("CHROMIUM", "chromium"), *options, self.origin + "/"], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL,
                                    start_new_session=True)
         try:
             return self._told.get(timeout=120)

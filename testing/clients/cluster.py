@@ -7,6 +7,7 @@ import signal
 import subprocess
 import tempfile
 
+import pytest
 import requests
 from exchange import LOCKSTEP, ROOT, wait_until
 from local_processes import free_ports
@@ -14,7 +15,12 @@ from local_processes import free_ports
 MEMBERS = range(3)
 # Much longer than nodes need: other work may have the machine's cores.
 PATIENCE_S = 240
-HAPROXY = shutil.which("haproxy") or "/usr/sbin/haproxy"
+HAPROXY = shutil.which("haproxy")
+
+
+def need_haproxy():
+    if HAPROXY is None:
+        pytest.skip("HAProxy is not on the PATH")
 
 
 def start_haproxy(shipped, changes, directory):
@@ -38,6 +44,7 @@ class Cluster:
     `settings`: more lines of the section [cluster]."""
 
     def __init__(self, program=LOCKSTEP, settings=""):
+        need_haproxy()
         self.settings = settings
         self.programs = [program for _ in MEMBERS]
         self.directory = tempfile.TemporaryDirectory(prefix="lockstep-clients-cluster-")

@@ -26,9 +26,7 @@ def open_contract(address, keys, price, *options, terms=(), environment=None):
 
 def futures_urls(address):
     """ccxt's addresses for an exchange. Its futures streams have a prefix."""
-    urls = replaced(ccxt.pro.binanceusdm().urls["api"], address)
-    urls["ws"]["future"] = f"ws://{address}/fstream/ws"
-    return urls
+    return replaced(ccxt.pro.binanceusdm().urls["api"], address)
 
 
 def usdm(address, keys):

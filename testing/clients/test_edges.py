@@ -7,7 +7,7 @@ import uuid
 
 import pytest
 from binance import AsyncClient, BinanceSocketManager
-from cluster import start_haproxy
+from cluster import need_haproxy, start_haproxy
 from clusters import Clusters
 from exchange import all_of, wait_until
 from local_processes import free_ports
@@ -21,6 +21,7 @@ PACE = 20  # orders of each trader, and trades of each stream, between two failu
 
 class Edges(Clusters):
     def __init__(self):
+        need_haproxy()
         super().__init__(nodes=1, edges=2, proxies="127.0.0.1")
         port = free_ports(1)
         self.url = f"127.0.0.1:{port}"

@@ -128,7 +128,7 @@ async def test_the_long_one_pays_the_short_one_and_gets_a_margin_call(market):
 def test_binances_own_client_sees_the_funding_announced_paid_and_listed(market):
     market.pass_time(2_940, 60_000)
     script = (ROOT / "testing/clients/funding_watcher.mjs").read_text()
-    command = ["node_modules/.bin/node", "--input-type=module", "--eval", script, market.exchange.address, json.dumps(market.exchange.keys["taker"])]
+    command = ["node", "--input-type=module", "--eval", script, market.exchange.address, json.dumps(market.exchange.keys["taker"])]
     with subprocess.Popen(["timeout", "60", *command], cwd=NODE_HOME, env=market.machine.environment, stdout=subprocess.PIPE, text=True) as watcher:
         market.pass_time(5, 60_000)
         announced = json.loads(watcher.stdout.readline())

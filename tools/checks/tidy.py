@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs clang-tidy on all of our .cc files, two at a time, and remembers the files without findings.
+"""Runs clang-tidy on all of our .cc files, one for each core, and remembers the files without findings.
 
     tidy.py [--fix] [--build DIR] [--jobs N] [FILE…]
 
@@ -143,7 +143,8 @@ def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--root", default=".")
     parser.add_argument("--build", default="build/dev", help="where compile_commands.json is, of a preset that compiles each file by itself")
-    parser.add_argument("--jobs", type=int, default=min(2, os.cpu_count() or 1))
+    parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
+    parser.add_argument("--progress", action="store_true", help="print [done/total] after each file")
     parser.add_argument("--fix", action="store_true", help="let clang-tidy correct what it can")
     parser.add_argument("files", nargs="*")
     args = parser.parse_args()
@@ -195,7 +196,9 @@ def main():
     # Two files that include the same header must not both correct it.
     jobs = 1 if args.fix else args.jobs
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-        for findings in pool.map(look, todo):
+        for count, findings in enumerate(pool.map(look, todo), 1):
+            if args.progress:
+                print(f"[{count}/{len(todo)}]", flush=True)
             bad += 1 if findings else 0
             for line in findings:
                 # report a finding in a header once, not for each file that includes it

@@ -1,0 +1,63 @@
+# shellcheck shell=bash
+# ./dev check [NAME…]: the gates. tools/checks/README.md describes them.
+source tools/dev/lib/lint.sh
+source tools/dev/lib/clients.sh
+source tools/dev/lib/stages.sh
+
+unformatted_files() {
+  local bad
+  bad=$(our_files 'h|cc' | xargs -P "$(nproc)" -n 200 clang-format-19 --dry-run 2>&1 |
+    sed -n 's/^\([^ :]*\):[0-9]*:[0-9]*: .*/\1: not as clang-format-19 writes it/p' | sort -u)
+  [ -z "$bad" ] || { echo "$bad"; return 1; }
+}
+lint_shell() { { echo dev; echo .ci/run; our_files sh; } | xargs shellcheck --external-sources; }
+lint_page() { install_page_tools && npm --prefix web run check; }
+lint_python() { build/python-tools/bin/ruff check --quiet --no-cache --output-format concise bench cmake testing tools && build/python-tools/bin/mypy; }
+
+check_format() { stage format unformatted_files; }
+check_shell() { stage shell lint_shell; }
+check_web() { stage web lint_page; }
+
+check_python() {
+  provide_python_packages "ruff and mypy" build/python-tools python3 tools/checks/requirements.txt
+  stage python lint_python
+}
+
+check_structure() {
+  local gate
+  for gate in dependencies folders standard_headers one_definition pages portable plain_english alerts purity_source; do
+    stage "${gate//_/-}" "tools/checks/$gate.py"
+  done
+}
+
+check_planted() { stage planted python3 tools/checks/planted_test.py; }
+
+check_objects() {
+  compile release lockstep_engine_files
+  stage purity-objects tools/checks/purity_objects.py build/release/liblockstep_engine_files.a
+}
+
+check_released() {
+  local released sdk=$PWD/build/release/installed-sdk
+  released=$(shared_directory)/released
+  if [ ! -d "$released" ]; then
+    skip_stage released "$released (the data and the interface of earlier releases) does not exist"
+    return
+  fi
+  compile release programs lockstep_class_archive lockstep_sdk
+  quietly install-sdk cmake --install build/release --component sdk --prefix "$sdk"
+  stage released-data "$released/check_data.py" build/release/lockstep
+  stage released-interface "$released/check_interface.py" build/release/lockstep . --sdk "$sdk"
+}
+
+check_tidy() {
+  local outcome=0
+  prepare_lint
+  say "linting C++"
+  tools/checks/tidy.py --progress 2>&1 | progress tidy || outcome=$?
+  stage tidy replay_outcome build/logs/tidy.log "$outcome"
+}
+
+setup check
+say "checking"
+run_chosen check "format shell web python structure planted objects released tidy" "$@"

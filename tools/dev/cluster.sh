@@ -1,0 +1,50 @@
+# shellcheck shell=bash
+# ./dev cluster [--keep]
+source tools/dev/lib/processes.sh
+
+cluster() {  # [--keep]
+  local data first i
+  data=${CLUSTER_DATA:-build/cluster}
+  use_program lockstep lockstep_class_archive
+  if [ "${1:-}" != --keep ]; then
+    rm -rf "$data"
+  fi
+  mkdir -p "$data"
+  first=$(choose_port 8080)
+  local http=("$first" $((first + 10)) $((first + 20)))
+  trap end_demo EXIT
+  trap 'exit 130' INT TERM
+  for i in 0 1 2; do
+    cluster_settings "$i" "$data" "${http[@]}" >"$data/node$i.toml"
+    start_part "$data/node$i.log" "$lockstep" node --dev --config "$data/node$i.toml"
+  done
+  for i in 0 1 2; do
+    await_ready "${demo_pids[$i]}" "$data/node$i.log"
+  done
+  local deadline=$((SECONDS + 60))
+  until "$lockstep" cluster --node "127.0.0.1:$first" status >"$data/status.txt" 2>&1 &&
+    [ "$(grep -c ' follower ' "$data/status.txt")" = 2 ]; do
+    [ "$SECONDS" -lt "$deadline" ] || { cat "$data/status.txt" >&2; fail "the nodes did not form a cluster within 60 s"; }
+    sleep 0.2
+  done
+  printf '\nA cluster of three runs, with BTCUSDT and ETHUSDT:\n\n'
+  cat "$data/status.txt"
+  cat <<TEXT
+
+   trade in your browser http://127.0.0.1:$first
+   operate in it         http://127.0.0.1:$first/ops   there you can also kill the leader, and see what it costs
+   keys                  $data/keys/dev-keys.json   (maker, taker, admin)
+   logs, snapshots       $data/node0 … node2   output: $data/node0.log …
+
+Try, in another terminal:
+   build/release/lockstep cluster --node 127.0.0.1:$first status
+   build/release/lockstep cluster --node 127.0.0.1:$first --keys $data/keys/dev-keys.json step-down
+   build/release/lockstep cluster --node 127.0.0.1:$first --keys $data/keys/dev-keys.json snapshot
+   kill -9 ${demo_pids[0]}     # node 0: the others continue
+   build/release/lockstep node --dev --config $data/node0.toml     # restarts it
+
+TEXT
+  run_until_stopped "$lockstep" cluster --node "127.0.0.1:$first" verify
+}
+
+cluster "$@"

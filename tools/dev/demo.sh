@@ -1,0 +1,94 @@
+# shellcheck shell=bash
+# ./dev demo [--keep]
+source tools/dev/lib/processes.sh
+
+demo() {  # [--keep]
+  local data=${DEMO_DATA:-build/demo} http sbe exchange pid
+  use_program lockstep
+  if [ "${1:-}" != --keep ]; then
+    rm -rf "$data"
+  fi
+  mkdir -p "$data"
+  http=${DEMO_HTTP_PORT:-$(choose_port 8080)}
+  sbe=${DEMO_SBE_PORT:-$(choose_port 9001)}
+  trap end_demo EXIT
+  trap 'exit 130' INT TERM
+  start_part "$data/exchange.log" "$lockstep" exchange --dev --dev-feeds --auth --data "$data" --listen "127.0.0.1:$http" --sbe "127.0.0.1:$sbe"
+  exchange=${demo_pids[0]}
+  await_ready "$exchange" "$data/exchange.log"
+  # The exchange has chosen a port that was given as 0.
+  http=$(sed -n 's/^ready.* http=[^ ]*:\([0-9]*\).*/\1/p' "$data/exchange.log")
+  sbe=$(sed -n 's/^ready.* sbe=[^ ]*:\([0-9]*\).*/\1/p' "$data/exchange.log")
+  start_part "$data/bots.log" "$lockstep" bots --http "127.0.0.1:$http" --keys "$data/dev-keys.json"
+  curl -sf "http://127.0.0.1:$http/fapi/v1/premiumIndex?symbol=BTCUSDT" >/dev/null ||
+    open_perpetual "$http" "$data" >/dev/null
+  start_perpetual "$http" "$data" "$data" "binance:BTCUSDT@127.0.0.1:$http"
+  cat <<TEXT
+
+Lockstep is running: BTCUSDT and its perpetual are traded by bots, ETHUSDT stays quiet.
+   trade in your browser  http://127.0.0.1:$http
+   operate in it          http://127.0.0.1:$http/ops
+   REST                   http://127.0.0.1:$http/api/v3   in Binance's dialect: docs/api.md
+   market streams         ws://127.0.0.1:$http/stream/ws   ws://127.0.0.1:$http/stream?streams=btcusdt@trade/btcusdt@depth
+   WebSocket API          ws://127.0.0.1:$http/ws-api/v3   with the user data streams
+   perpetual futures      http://127.0.0.1:$http/fapi/v1   ws://127.0.0.1:$http/fstream/ws/btcusdt@markPrice   docs/futures.md
+   orders, binary (SBE)   127.0.0.1:$sbe
+   users and their keys   http://127.0.0.1:$http/auth/v1   docs/auth.md
+   health and metrics     http://127.0.0.1:$http/healthz   http://127.0.0.1:$http/metrics
+   keys                   $data/dev-keys.json   (maker, taker, admin)
+   log, snapshots         $data   output: $data/*.log
+
+Try, in another terminal:
+TEXT
+  demo_commands "$sbe" "$http" "$data"
+  echo
+  if [ -z "${DEMO_SECONDS:-}" ]; then
+    echo "Ctrl-C ends it."
+    trap 'end_demo; demo_summary "$data"; exit 0' INT TERM
+    wait "$exchange" || fail "the exchange ended by itself; its output is in $data/exchange.log"
+    return
+  fi
+  demo_wait "$exchange" "$data"
+  for pid in "${demo_pids[@]}"; do
+    kill -0 "$pid" 2>/dev/null || { cat "$data"/{bots,feeder,perpetual-bots}.log >&2; fail "bots or feeder ended by themselves"; }
+  done
+  end_demo
+  demo_summary "$data"
+}
+
+# Prints the bots' last lines, which summarize their orders and trades. The perpetual opens after 5 s.
+demo_summary() {  # data
+  local line
+  line=$(grep ' trades, ' "$1/bots.log" | tail -n 1) || { cat "$1/bots.log" >&2; fail "the bots printed no summary"; }
+  echo
+  echo "Summary: $line"
+  sed 's/^/         /' "$1/perpetual-bots.log"
+  case $line in
+    *' 0 trades,'*) fail "nothing was traded" ;;
+  esac
+}
+
+demo_wait() {  # pid data
+  local end=$((SECONDS + DEMO_SECONDS))
+  echo "It ends in $DEMO_SECONDS s (DEMO_SECONDS)."
+  while [ "$SECONDS" -lt "$end" ]; do
+    kill -0 "$1" 2>/dev/null || { tail -n 20 "$2/exchange.log" >&2; fail "the exchange ended by itself"; }
+    sleep 0.5
+  done
+}
+
+demo_commands() {  # sbe http data
+  local tape=../shared/data/lobster_flow/GOOG_2012-06-21_flow_L10.csv.gz
+  echo "   curl -s 'http://127.0.0.1:$2/api/v3/depth?symbol=BTCUSDT&limit=5'"
+  echo "   curl -s 'http://127.0.0.1:$2/api/v3/klines?symbol=BTCUSDT&interval=1m'"
+  echo "   curl -s 'http://127.0.0.1:$2/fapi/v1/premiumIndex'"
+  echo "   build/release/lockstep top --sbe 127.0.0.1:$1 --keys $3/dev-keys.json"
+  echo "   curl -s http://127.0.0.1:$2/metrics | grep ^lockstep"
+  if [ -f "$tape" ]; then
+    echo "   build/release/lockstep replay --format lobster-flow --sbe 127.0.0.1:$1 --keys $3/dev-keys.json $tape"
+  else
+    echo "   build/release/lockstep inspect --help"
+  fi
+}
+
+demo "$@"

@@ -1,0 +1,43 @@
+# shellcheck shell=bash
+# The published clients that testing/clients drives, in the versions that it lists.
+
+# Python compiles only the modules that a test imports, when it first does.
+install_python_packages() {  # what home python requirements
+  local log
+  log=install-$(basename "$4" .txt)
+  say "installing $1 from PyPI into $2"
+  rm -rf "$2"
+  quietly "$log" "$3" -m venv "$2" || fail "$3 cannot make a virtual environment"
+  quietly "$log" "$2/bin/pip" install --disable-pip-version-check --no-compile -r "$4" || fail "$1 could not be installed: is PyPI within reach?"
+}
+
+provide_python_packages() {  # what home python requirements
+  unless_done "$2/installed" "$4" -- install_python_packages "$@"
+}
+
+install_node_clients() {
+  say "installing Binance's clients from npm into build/clients/node"
+  rm -rf build/clients/node
+  mkdir -p build/clients/node
+  cp testing/clients/package*.json build/clients/node
+  quietly install-node-clients npm --prefix build/clients/node ci --no-audit --no-fund || fail "the clients could not be installed: is npm within reach?"
+}
+
+# NautilusTrader needs a newer Python than Debian 12 has. Without one, its tests say that they are left out.
+provide_nautilus() {
+  local python
+  for python in python3 python3.{14,13,12} "${PYENV_ROOT:-$HOME/.pyenv}"/versions/3.1[2-4].*/bin/python; do
+    "$python" -c 'import sys, ensurepip; sys.exit(not (3, 12) <= sys.version_info < (3, 15))' 2>/dev/null || continue
+    provide_python_packages NautilusTrader build/nautilus "$python" testing/clients/requirements-nautilus.txt
+    return
+  done
+}
+
+provide_clients() {  # file of tests…
+  provide_python_packages "ccxt, python-binance and pytest" build/clients/python python3 testing/clients/requirements.txt
+  # freqtrade needs other versions of packages than the rest.
+  ! grep -q freqtrade "$@" || provide_python_packages freqtrade build/freqtrade python3 testing/clients/requirements-freqtrade.txt
+  ! grep -q nautilus "$@" || provide_nautilus
+  unless_done build/clients/node/installed testing/clients/package*.json -- install_node_clients
+  cp testing/clients/*.mjs build/clients/node
+}

@@ -1,0 +1,30 @@
+# shellcheck shell=bash
+# Configures and builds a preset. The number of compilers follows cores and memory (cmake/jobs.cmake).
+source tools/dev/lib/common.sh
+source tools/dev/lib/page.sh
+source tools/dev/lib/needs.sh
+
+# Warnings are errors in CI only: a newer compiler has new warnings, which must not stop a user.
+configure() {  # preset
+  local options=(--preset "$1" "-DLOCKSTEP_WERROR=${LOCKSTEP_WERROR:-OFF}") stamp=build/$1/configured-with state
+  # Installing GoogleTest or a quicker linker changes the result too.
+  state="${options[*]} $(missing_of libgmock-dev:gmock/gmock.h "${ACCELERATORS[@]}")"
+  [ ! -f "build/$1/build.ninja" ] || [ "$(cat "$stamp" 2>/dev/null)" != "$state" ] || return 0
+  quietly "configure-$1" cmake "${options[@]}" || fail "cmake could not configure preset $1"
+  echo "$state" >"$stamp"
+}
+
+compile() {  # preset target…
+  local preset=$1 log=build/logs/build-$1.log started=$SECONDS
+  shift
+  need_disk 2
+  [ "$preset" != release ] || build_page
+  configure "$preset"
+  say "building $preset: $*"
+  if ! NINJA_STATUS='[%f/%t] ' cmake --build --preset "$preset" -t "$@" -- -k "${LOCKSTEP_FAILURES:-1}" 2>&1 | progress "build-$preset"; then
+    grep -v '^\[[0-9]*/[0-9]*\]' "$log" | cut -c1-400 | head -n 100 >&2
+    fail "the build of preset $preset failed; its output is in $log"
+  fi
+  ! grep -q 'warning:' "$log" || echo "   the compiler has warnings: $log"
+  echo "   built in $(duration $((SECONDS - started)))"
+}

@@ -1,0 +1,115 @@
+# shellcheck shell=bash
+# What each job needs, and where it comes from. A need is PACKAGE:PROOF: Debian's package, and a program or a header that
+# shows that the machine has it, from whatever source. docs/building.md has the same lists.
+source tools/dev/lib/apt.sh
+source tools/dev/lib/conda.sh
+
+export PATH=$PWD/build/programs/bin:$PATH:/usr/sbin:/sbin
+! uses_conda || conda_activate
+
+BUILD_NEEDS=(g++:c++ cmake:cmake ninja-build:ninja pkgconf:pkg-config default-jdk-headless:javac python3:python3 curl:curl openssl:openssl
+  libboost-dev:boost/unordered/unordered_flat_map.hpp libssl-dev:openssl/ssl.h libsodium-dev:sodium.h libsqlite3-dev:sqlite3.h zlib1g-dev:zlib.h libzstd-dev:zstd.h
+  prometheus-cpp-dev:prometheus/registry.h libfmt-dev:fmt/format.h libcli11-dev:CLI/CLI.hpp libtomlplusplus-dev:toml++/toml.h
+  rapidjson-dev:rapidjson/document.h libsimdjson-dev:simdjson.h librocksdb-dev:rocksdb/db.h)
+# These only make builds quicker. They are installed together with others, but never ask for root by themselves.
+ACCELERATORS=(ccache:ccache mold:mold)
+TEST_NEEDS=(libgtest-dev:gtest/gtest.h libgmock-dev:gmock/gmock.h python3-venv:venv make:make)
+TEST_PROGRAMS=(etcd-server:etcd haproxy:haproxy chromium-headless-shell:chromium-headless-shell strace:strace iproute2:ip nftables:nft zstd:zstd)
+CHECK_NEEDS=(clang-19:clang++-19 clang-format-19:clang-format-19 clang-tidy-19:clang-tidy-19 libclang-19-dev:/usr/lib/llvm-19/include/clang/AST
+  llvm-19-dev:/usr/lib/llvm-19/include/llvm/ADT)
+CHECK_PROGRAMS=(shellcheck:shellcheck promtool:promtool zstd:zstd)
+SANITIZE_NEEDS=(clang-19:clang++-19 libclang-rt-19-dev:/usr/lib/llvm-19/lib/clang/19/include/sanitizer llvm-19:llvm-symbolizer-19)
+PACKAGE_NEEDS=(debhelper:dh lintian:lintian git:git)
+OPERATORS_NEEDS=(mmdebstrap:mmdebstrap umoci:umoci crun:crun)
+OPERATORS_PROGRAMS=(prometheus:prometheus prometheus-alertmanager:prometheus-alertmanager prometheus-node-exporter:prometheus-node-exporter)
+ARM64_NEEDS=(g++-aarch64-linux-gnu:aarch64-linux-gnu-g++ qemu-user:qemu-aarch64 googletest:/usr/src/googletest)
+
+is_present() {  # proof
+  case $1 in
+    /*) [ -e "$1" ] ;;
+    *.h | *.hpp) printf '#if !__has_include(<%s>)\n#error\n#endif\n' "$1" | "${CXX:-c++}" -E -x c++ - >/dev/null 2>&1 ;;
+    venv) python3 -c 'import ensurepip' 2>/dev/null ;;
+    *) have "$1" ;;
+  esac
+}
+
+missing_of() {  # need…
+  local need
+  for need in "$@"; do is_present "${need#*:}" || echo "$need"; done
+}
+
+# Returns 1 if this machine's apt cannot be used: there is none, no root, or the system is older than Debian 12.
+provide_with_apt() {  # need…
+  have apt-get && [ "${LOCKSTEP_SETUP:-apt}" = apt ] || return 1
+  can_be_root || { ! conda_tool >/dev/null && can_ask_for_root; } || return 1
+  say "these packages are missing: ${*%%:*}"
+  apt_update as_root
+  apt_offers cmake 3.25 || return 1
+  local accelerators
+  mapfile -t accelerators < <(missing_of "${ACCELERATORS[@]}")
+  apt_install "${@%%:*}" "${accelerators[@]%%:*}"
+}
+
+provide() {  # conda-environment-file-or-"" need…
+  local environment=$1 missing
+  shift
+  if [ -n "$environment" ] && { uses_conda || [ "${LOCKSTEP_SETUP:-}" = conda ]; }; then
+    conda_provide "$environment"
+    return
+  fi
+  mapfile -t missing < <(missing_of "$@")
+  [ ${#missing[@]} -gt 0 ] || return 0
+  ! provide_with_apt "${missing[@]}" || return 0
+  [ -n "$environment" ] || fail "this job needs these Debian packages; install them, or run it again as root or with sudo: ${missing[*]%%:*}"
+  conda_tool >/dev/null || fail "these dependencies are missing (by Debian's names): ${missing[*]%%:*}
+Choose one way to go on:
+  - on Debian 12 or later, or a derivative: run this command again as root, or as a user who may use sudo;
+  - on any Linux, without root: put micromamba, mamba or conda on the PATH, and run this command again;
+  - install them with your system's own tools: docs/building.md lists them."
+  conda_provide environment.yml
+  conda_provide "$environment"
+}
+
+# Programs that tests start. Without apt they stay missing, and their tests say that they are left out.
+provide_programs() {  # need…
+  local missing
+  mapfile -t missing < <(missing_of "$@")
+  if [ ${#missing[@]} -gt 0 ] && have apt-get; then
+    apt_update
+    apt_unpack "${missing[@]}"
+  fi
+}
+
+download_jars() {
+  say "downloading Aeron and sbe-tool from Maven Central (6 MB)"
+  quietly maven mvn -B -f tools/dev/pom.xml dependency:copy ||
+    fail "Aeron and sbe-tool could not be downloaded from Maven Central: check the network, or the mirror in Maven's settings"
+  sha256sum -c --quiet tools/dev/jars.sha256 || fail "a downloaded file has an unexpected content (its SHA-256 differs)"
+}
+
+has_jars() { sha256sum -c --status tools/dev/jars.sha256 2>/dev/null; }
+
+setup() {  # job…
+  local job needs=("${BUILD_NEEDS[@]}") programs=() environment=environment.yml from_debian=()
+  has_jars || needs+=(maven:mvn)
+  has_node || needs+=(python3-venv:venv)
+  for job in "$@"; do
+    case $job in
+      build) ;;
+      test) environment=environment-test.yml needs+=("${TEST_NEEDS[@]}") programs+=("${TEST_PROGRAMS[@]}") ;;
+      check) from_debian+=("${TEST_NEEDS[@]}" "${CHECK_NEEDS[@]}") programs+=("${CHECK_PROGRAMS[@]}") ;;
+      sanitize) from_debian+=("${TEST_NEEDS[@]}" "${SANITIZE_NEEDS[@]}") programs+=("${TEST_PROGRAMS[@]}") ;;
+      package) from_debian+=("${PACKAGE_NEEDS[@]}") ;;
+      operators) from_debian+=("${OPERATORS_NEEDS[@]}") programs+=("${OPERATORS_PROGRAMS[@]}" "${TEST_PROGRAMS[@]}") ;;
+      arm64) from_debian+=("${ARM64_NEEDS[@]}") ;;
+      *) fail "there is no job '$job' to set up; ./dev --help lists them" ;;
+    esac
+  done
+  if [ "$environment" != environment.yml ] && { uses_conda || [ "${LOCKSTEP_SETUP:-}" = conda ]; }; then
+    conda_provide environment.yml
+  fi
+  provide "$environment" "${needs[@]}"
+  provide "" "${from_debian[@]}"
+  provide_programs "${programs[@]}"
+  has_jars || download_jars
+}

@@ -1,0 +1,25 @@
+# shellcheck shell=bash
+# ./dev sanitize [asan|tsan|fuzz…]: the part of the sanitizers' work that CI does.
+source tools/dev/lib/sanitizers.sh
+
+# The folders with several threads.
+TSAN_IN_CI=(base_test net_test net_web_test auth_feed_test market_data_test market_data_streams_test market_feed_test gateway_test gateway_sbe_test
+  gateway_streams_test gateway_binance_test routing_test routing_relay_test routing_edge_test routing_coordinator_test client_test client_sdk_test)
+
+sanitize_asan() {
+  local executables
+  mapfile -t executables < <(asan_in_ci)
+  counted_stage asan build_and_test asan "${executables[@]}"
+}
+
+sanitize_tsan() { counted_stage tsan build_and_test tsan "${TSAN_IN_CI[@]}"; }
+
+sanitize_fuzz() {
+  compile fuzz fuzzers
+  say "fuzzing"
+  fuzz "${FUZZ_RUNS:-50000}"
+}
+
+need_disk 6
+setup sanitize
+run_chosen sanitize "asan tsan fuzz" "$@"

@@ -1,0 +1,48 @@
+# shellcheck shell=bash
+# ./dev soak [NAME…]: what is too long for CI. Each test with random choices prints its seed.
+source tools/dev/lib/sanitizers.sh
+
+rounds=${SOAK_ROUNDS:-200}
+
+soak_simulation() {
+  compile release simulation_test
+  LOCKSTEP_SEEDS=$((rounds * 100)) stage simulation build/release/simulation_test --gtest_filter=Simulation.Worlds
+}
+
+soak_crashes() {
+  compile release system_test
+  LOCKSTEP_CRASH_ROUNDS=$rounds stage crashes build/release/system_test --gtest_filter='*CrashTest*:*RestCrash*'
+}
+
+soak_clusters() {
+  compile release three_nodes_test
+  LOCKSTEP_CLUSTER_ROUNDS=$rounds stage leaders build/release/three_nodes_test --gtest_filter='*LeaderKilledAgainAndAgain'
+  stage clusters build/release/three_nodes_test --gtest_filter='-*LeaderKilledAgainAndAgain' --gtest_repeat=$((rounds / 10 + 1)) --gtest_break_on_failure
+}
+
+soak_asan() {
+  setup sanitize
+  counted_stage asan build_and_test asan "${ASAN_IN_SOAK[@]}"
+}
+
+soak_tsan() {
+  setup sanitize
+  counted_stage tsan build_and_test tsan binance_api_test
+}
+
+soak_fuzz() {
+  setup sanitize
+  compile fuzz fuzzers
+  FUZZ_SEED=${FUZZ_SEED:-0} fuzz $((rounds * 10000))
+}
+
+soak_arm64() {
+  setup arm64
+  compile release all
+  stage arm64 testing/arm64/run.sh
+}
+
+soak_operators() { counted_stage operators ./dev operators; }
+
+setup test
+run_chosen soak "simulation crashes clusters asan tsan fuzz arm64 operators" "$@"

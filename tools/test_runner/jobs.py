@@ -1,0 +1,70 @@
+"""A job is one process that runs tests: a test of CTest, or a file for pytest or for Node's runner."""
+
+import json
+import re
+import shutil
+import subprocess
+from dataclasses import dataclass, field
+from enum import Enum
+from pathlib import Path
+
+TIMEOUT_S = 1800
+BROWSERS = ("chromium-headless-shell", "chromium")
+
+
+class Lane(Enum):
+    """Each lane runs a fixed number of jobs at once."""
+
+    CLUSTER = "cluster"  # several nodes, each with its Java machine
+    PROCESS = "process"  # a server and its clients, which mostly wait for each other
+    COMPUTE = "compute"  # everything happens in the test's own process
+
+
+@dataclass
+class Job:
+    suite: str  # the executable, "clients" or "pages"
+    name: str
+    command: list[str]
+    directory: Path
+    lane: Lane
+    environment: dict[str, str] = field(default_factory=dict)
+    report: Path | None = None  # JUnit's XML, if the job runs several tests
+    missing: str = ""  # why this machine cannot run the job
+
+
+def ctest_jobs(build: Path, executables: set[str]) -> list[Job]:
+    """The label of a test is its lane (cmake/tests.cmake)."""
+    listed = subprocess.run(["ctest", "--test-dir", str(build), "--show-only=json-v1"], capture_output=True, text=True, check=True)
+    jobs = []
+    for test in json.loads(listed.stdout)["tests"]:
+        properties = {entry["name"]: entry["value"] for entry in test.get("properties", [])}
+        if "command" not in test or properties.get("DISABLED"):
+            continue
+        suite = Path(test["command"][0]).name
+        if suite in executables:
+            environment = dict(setting.split("=", 1) for setting in properties.get("ENVIRONMENT", []))
+            jobs.append(Job(suite, test["name"], test["command"], build, Lane(properties["LABELS"][0]), environment))
+    return jobs
+
+
+def script_files(root: Path) -> list[Path]:
+    return sorted([*root.glob("testing/clients/test_*.py"), *root.glob("testing/clients/*.test.mjs"), *root.glob("web/test/*.test.ts")])
+
+
+def script_job(root: Path, file: Path, reports: Path) -> Job:
+    text = file.read_text()
+    report = reports / f"{file.name}.xml"
+    lane = Lane.CLUSTER if re.search(r"\bClusters?\b", text) else Lane.PROCESS
+    node_options = ["--test", "--test-force-exit", "--test-reporter=junit", f"--test-reporter-destination={report}",
+                    "--test-reporter=spec", "--test-reporter-destination=stdout"]
+    if file.suffix == ".py":
+        command = [str(root / "build/clients/python/bin/python"), "-m", "pytest", "-q", "-p", "no:cacheprovider", "--junitxml", str(report), str(file)]
+        job = Job("clients", file.name, command, root, lane, report=report)
+    elif file.suffix == ".mjs":
+        job = Job("clients", file.name, ["node", *node_options, file.name], root / "build/clients/node", lane, report=report)
+    else:
+        job = Job("pages", file.name, ["node", *node_options, str(file)], root / "web", lane, report=report)
+    if re.search(r'from "\./browser\.ts"|^from browser import', text, re.MULTILINE):
+        browser = next(filter(None, map(shutil.which, BROWSERS)), None)
+        job.environment, job.missing = ({"CHROMIUM": browser}, "") if browser else ({}, "Chromium is not on the PATH")
+    return job

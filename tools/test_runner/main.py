@@ -1,0 +1,112 @@
+#!/usr/bin/env python3
+"""Runs tests that are already built. The last line counts them; the exit code is 1 if one has failed."""
+
+import argparse
+import json
+import shutil
+import signal
+import sys
+import time
+from contextlib import closing
+from pathlib import Path
+
+from jobs import Job, Lane, ctest_jobs, script_job
+from results import Results, results_of
+from scheduler import Run, Scheduler, lane_widths
+from selection import select
+
+ROOT = Path(__file__).resolve().parents[2]
+LINES_OF_A_FAILURE = 80
+# Assumed until a job has run once in this checkout.
+USUAL_SECONDS = {Lane.CLUSTER: 15.0, Lane.PROCESS: 2.0, Lane.COMPUTE: 0.1}
+USUAL_SECONDS_OF_A_FILE = 20.0
+
+
+class Durations:
+    """How long each job took last time. It decides the order of the jobs and the time left, never which jobs run."""
+
+    def __init__(self, path: Path) -> None:
+        self._path = path
+        self._known = json.loads(path.read_text()) if path.exists() else {}
+
+    def expected(self, job: Job) -> float:
+        usual = USUAL_SECONDS_OF_A_FILE if job.report else USUAL_SECONDS[job.lane]
+        return float(self._known.get(f"{job.suite} {job.name}", {}).get("seconds", usual))
+
+    def record(self, run: Run) -> None:
+        self._known[f"{run.job.suite} {run.job.name}"] = {"seconds": round(run.seconds, 2), "cpu_seconds": round(run.cpu_seconds, 2)}
+
+    def save(self) -> None:
+        self._path.write_text(json.dumps(self._known, indent=0))
+
+
+def minutes(seconds: float) -> str:
+    return f"{int(seconds) // 60} min {int(seconds) % 60} s" if seconds >= 60 else f"{seconds:.0f} s"
+
+
+def print_failure(run: Run) -> None:
+    print("\033[K" * sys.stdout.isatty() + f"== FAILED: {run.job.name} (exit code {run.exit_code}); {run.log.relative_to(ROOT)}")
+    for line in run.log.read_text(errors="replace").splitlines()[-LINES_OF_A_FAILURE:]:
+        print(f"   {line[:400]}")
+
+
+def run_all(jobs: list[Job], logs: Path, durations: Durations) -> Results:
+    expected = {id(job): durations.expected(job) for job in jobs}
+    scheduler = Scheduler(sorted(jobs, key=lambda job: -expected[id(job)]), logs)
+    pause, end = (1, "\033[K\r") if sys.stdout.isatty() else (20, "\n")
+    total, began = Results(), time.monotonic()
+    shown, work, work_done = began, sum(expected.values()), 0.0
+    with closing(scheduler.runs()) as runs:
+        for run in runs:
+            if run:
+                results = results_of(run)
+                total.add(results)
+                work_done += expected[id(run.job)]
+                durations.record(run)
+                if results.failed:
+                    print_failure(run)
+            now = time.monotonic()
+            if now - shown >= pause:
+                shown = now
+                # The lanes' width at first, and the rate so far once that says more.
+                rate = work_done / (now - began) if work_done > work / 4 else sum(lane_widths().values())
+                print(f"   {100 * work_done / work:3.0f} %, about {minutes((work - work_done) / rate)} left: {total.count()}", end=end)
+    durations.save()
+    print("\033[K" * sys.stdout.isatty() + f"   tested in {minutes(time.monotonic() - began)}")
+    return total
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--preset", default="release")
+    parser.add_argument("--needs", action="store_true", help="only print the executables and the files of scripts that the names choose")
+    parser.add_argument("names", nargs="*")
+    args = parser.parse_args()
+    try:
+        selection = select(ROOT, args.names)
+    except LookupError as error:
+        print(f"dev: {error.args[0]}", file=sys.stderr)
+        return 2
+    if args.needs:
+        print(*selection.executables, *(file.relative_to(ROOT) for file in selection.scripts), sep="\n")
+        return 0
+
+    build, logs = ROOT / "build" / args.preset, ROOT / "build/logs" / f"tests-{args.preset}"
+    shutil.rmtree(logs, ignore_errors=True)
+    logs.mkdir(parents=True)
+    jobs = [job for job in ctest_jobs(build, set(selection.executables)) if selection.contains(job)]
+    jobs += [script_job(ROOT, file, logs) for file in selection.scripts]
+    total = run_all(jobs, logs, Durations(build / "test-durations.json"))
+    total.failed += [f"{name} has no test to run" for name in selection.executables if not any(job.suite == name for job in jobs)]
+    for line in [*total.left_out(), *(f"failed: {name}" for name in total.failed)]:
+        print(f"   {line}")
+    print(total.count())
+    return 1 if total.failed else 0
+
+
+if __name__ == "__main__":
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    try:
+        sys.exit(main())
+    except KeyboardInterrupt:
+        sys.exit(130)

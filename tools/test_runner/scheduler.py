@@ -1,0 +1,108 @@
+"""Runs jobs side by side. Tests with real processes mostly wait, so the other tests use the cores meanwhile."""
+
+import contextlib
+import os
+import queue
+import re
+import signal
+import subprocess
+import threading
+import time
+from collections.abc import Generator
+from dataclasses import dataclass
+from pathlib import Path
+
+from jobs import TIMEOUT_S, Job, Lane
+
+GIB_PER_CLUSTER = 3
+
+
+@dataclass
+class Run:
+    job: Job
+    exit_code: int
+    log: Path
+    seconds: float = 0
+    cpu_seconds: float = 0
+
+
+def lane_widths() -> dict[Lane, int]:
+    cores = int(os.environ.get("LOCKSTEP_JOBS") or len(os.sched_getaffinity(0)))
+    memory_gib = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") >> 30
+    clusters = max(1, min(cores, memory_gib // GIB_PER_CLUSTER))
+    return {Lane.CLUSTER: clusters, Lane.PROCESS: clusters, Lane.COMPUTE: max(1, cores // 2)}
+
+
+def end_group(leader: int) -> None:
+    with contextlib.suppress(ProcessLookupError):
+        os.killpg(leader, signal.SIGKILL)
+
+
+class Scheduler:
+    """Starts the jobs of each lane in the given order. A lane without jobs helps the lanes behind it."""
+
+    def __init__(self, jobs: list[Job], logs: Path) -> None:
+        self._waiting = list(jobs)
+        self._logs = logs
+        self._lock = threading.Lock()
+        self._running: dict[int, Job] = {}
+        self._ended: queue.Queue[Run] = queue.Queue()
+        self._left = len(jobs)
+
+    def running(self) -> list[Job]:
+        with self._lock:
+            return list(self._running.values())
+
+    def runs(self) -> Generator[Run | None, None, None]:
+        """Yields each job when it has ended, and None after each second in which none has."""
+        for lane, width in lane_widths().items():
+            for _ in range(width):
+                threading.Thread(target=self._work, args=(lane,), daemon=True).start()
+        try:
+            while self._left > 0:
+                try:
+                    yield self._ended.get(timeout=1)
+                    self._left -= 1
+                except queue.Empty:
+                    yield None
+        finally:
+            with self._lock:
+                self._waiting.clear()
+                for leader in self._running:
+                    end_group(leader)
+
+    def _take(self, lane: Lane) -> Job | None:
+        lanes = list(Lane)
+        with self._lock:
+            for wanted in lanes[lanes.index(lane):]:
+                for at, job in enumerate(self._waiting):
+                    if job.lane is wanted:
+                        return self._waiting.pop(at)
+        return None
+
+    def _work(self, lane: Lane) -> None:
+        while job := self._take(lane):
+            log = self._logs / (re.sub(r"[^\w.-]", "_", f"{job.suite}-{job.name}")[:200] + ".log")
+            try:
+                self._ended.put(Run(job, 0, log) if job.missing else self._run(job, log))
+            except OSError as error:
+                log.write_text(f"{error}\n")
+                self._ended.put(Run(job, 1, log))
+
+    def _run(self, job: Job, log: Path) -> Run:
+        began = time.monotonic()
+        with log.open("wb") as output, self._lock:
+            # In a process group of its own, so that the servers of a test that crashes or hangs are ended too.
+            process = subprocess.Popen(job.command, cwd=job.directory, env=os.environ | job.environment, stdin=subprocess.DEVNULL,
+                                       stdout=output, stderr=output, process_group=0)
+            self._running[process.pid] = job
+        limit = threading.Timer(TIMEOUT_S, end_group, [process.pid])
+        limit.daemon = True
+        limit.start()
+        _, status, usage = os.wait4(process.pid, 0)
+        process.returncode = os.waitstatus_to_exitcode(status)
+        limit.cancel()
+        with self._lock:
+            end_group(process.pid)
+            del self._running[process.pid]
+        return Run(job, process.returncode, log, time.monotonic() - began, usage.ru_utime + usage.ru_stime)

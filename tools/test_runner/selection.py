@@ -1,0 +1,56 @@
+"""Translates the names on the command line into what must be built and run."""
+
+import re
+from dataclasses import dataclass, field
+from pathlib import Path
+
+from jobs import Job, script_files
+
+GTEST = re.compile(r"^TEST(?:_F|_P)?\(\s*(\w+),\s*(\w+)\)", re.MULTILINE)
+
+
+@dataclass
+class Selection:
+    executables: dict[str, set[str]] = field(default_factory=dict)  # with the chosen tests as "Suite.Name"; none: all of them
+    scripts: list[Path] = field(default_factory=list)
+
+    def contains(self, job: Job) -> bool:
+        tests = self.executables[job.suite]
+        # A test with parameters is named Prefix/Suite.Name/Parameter.
+        return not tests or any(part in tests for part in job.name.split("/"))
+
+
+def executable_of(root: Path, source: Path) -> str:
+    """src/gateway/sbe has gateway_sbe_test, and testing/system has system_test."""
+    return "_".join(source.relative_to(root).parts[1:-1]) + "_test"
+
+
+def tests_in(source: Path) -> set[str]:
+    return {f"{suite}.{name}" for suite, name in GTEST.findall(source.read_text())}
+
+
+def select(root: Path, names: list[str]) -> Selection:
+    """No names: everything. LookupError: a name fits no test."""
+    sources = sorted([*root.glob("src/**/*_test.cc"), *root.glob("testing/*/*_test.cc")])
+    scripts = script_files(root)
+    if not names:
+        return Selection({executable_of(root, source): set() for source in sources}, scripts)
+    selection, whole = Selection(), set()
+    for name in names:
+        path = root / {"clients": "testing/clients", "pages": "web/test"}.get(name, name)
+        if path.suffix in (".cc", ".h") and path.exists() and not path.name.endswith("_test.cc"):
+            own = path.with_name(f"{path.stem}_test.cc")
+            path = own if own.exists() else path.parent
+        files = [file for file in scripts if file.is_relative_to(path) or name in (file.name, file.name.split(".")[0])]
+        folders = {executable_of(root, source) for source in sources
+                   if source.parent.is_relative_to(path) or executable_of(root, source) in (name, f"{name}_test")}
+        tests = [(source, test) for source in sources for test in tests_in(source)
+                 if source == path or name in (source.name, source.stem) or (not files and not folders and name in test)]
+        if not files and not folders and not tests:
+            raise LookupError(f"no test fits '{name}'. Name a folder, a file, an executable such as system_test, clients, pages, or a part of Suite.Test")
+        selection.scripts += [file for file in files if file not in selection.scripts]
+        whole |= folders
+        for source, test in tests:
+            selection.executables.setdefault(executable_of(root, source), set()).add(test)
+    selection.executables |= {executable: set() for executable in whole}
+    return selection
