@@ -38,8 +38,9 @@ endfunction()
 
 # lockstep_engine(DEPENDS targets…): defines the library lockstep_engine. It has no precompiled headers, so that it cannot include a clock by accident.
 #
-# A command passes through a dozen small files, so GCC optimises a release's engine as a whole, into one object. Programs and tests all link that
-# object: the tests check the machine code that users run, and no other link has to optimise again.
+# A command passes through a dozen small files, so GCC optimises a release's engine as a whole. An executable must then choose one of two forms:
+#   lockstep_engine_for_programs  is optimised while the executable is linked, which saves a fifth of the instructions but takes 20 s of a core;
+#   lockstep_engine_for_tests     is optimised once, into an object that links at once.
 function(lockstep_engine)
   cmake_parse_arguments(ARG "" "" "DEPENDS" ${ARGN})
   lockstep_sources(engine sources)
@@ -59,22 +60,33 @@ function(lockstep_engine)
   elseif(LOCKSTEP_SANITIZE MATCHES "address|thread")
     set(flags -O1)  # millions of commands in a test
   endif()
+  add_library(lockstep_engine_for_programs INTERFACE)
   if(LOCKSTEP_LTO AND CMAKE_BUILD_TYPE STREQUAL "Release" AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     set(compiled lockstep_engine_parts)
     add_library(${compiled} OBJECT ${sources})
-    lockstep_link_library(${compiled} ${ARG_DEPENDS})
     target_compile_options(${compiled} PRIVATE -flto)
+    add_library(lockstep_engine INTERFACE)
+    target_link_libraries(lockstep_engine INTERFACE ${ARG_DEPENDS})
+
+    target_sources(lockstep_engine_for_programs INTERFACE $<TARGET_OBJECTS:${compiled}>)
+    # lld cannot read GCC's intermediate code.
+    target_link_options(lockstep_engine_for_programs INTERFACE -flto=auto -O3 $<$<STREQUAL:${LOCKSTEP_LINKER},lld>:-fuse-ld=bfd>)
+
     set(whole ${CMAKE_BINARY_DIR}/engine.o)
     add_custom_command(OUTPUT ${whole}
       COMMAND ${CMAKE_CXX_COMPILER} -r -nostdlib -flto=auto -flinker-output=nolto-rel ${flags} $<TARGET_OBJECTS:${compiled}> -o ${whole}
-      DEPENDS ${compiled} $<TARGET_OBJECTS:${compiled}> COMMENT "Optimising the engine as a whole" VERBATIM COMMAND_EXPAND_LISTS)
-    add_library(lockstep_engine STATIC ${whole})
-    set_target_properties(lockstep_engine PROPERTIES LINKER_LANGUAGE CXX)
+      DEPENDS ${compiled} $<TARGET_OBJECTS:${compiled}> COMMENT "Optimising the engine for tests" VERBATIM COMMAND_EXPAND_LISTS)
+    add_custom_target(lockstep_engine_object DEPENDS ${whole})
+    add_library(lockstep_engine_for_tests INTERFACE)
+    add_dependencies(lockstep_engine_for_tests lockstep_engine_object)
+    target_link_libraries(lockstep_engine_for_tests INTERFACE ${whole} lockstep_engine)
   else()
     set(compiled lockstep_engine)
     add_library(${compiled} STATIC ${sources})
+    add_library(lockstep_engine_for_tests ALIAS lockstep_engine)
   endif()
-  lockstep_link_library(lockstep_engine ${ARG_DEPENDS})
+  target_link_libraries(lockstep_engine_for_programs INTERFACE lockstep_engine)
+  lockstep_link_library(${compiled} ${ARG_DEPENDS})
   target_compile_options(${compiled} PRIVATE ${flags})
   lockstep_unity(${compiled})
   set_property(GLOBAL APPEND PROPERTY LOCKSTEP_LIBRARIES lockstep_engine)

@@ -92,8 +92,9 @@ if(CCACHE)
   endif()
 endif()
 
-# Both link the program in a second; the default linker takes several.
+# Both link a test in less than a second; the default linker takes several.
 find_program(QUICK_LINKER NAMES ld.mold ld.lld NAMES_PER_DIR)
 if(QUICK_LINKER MATCHES "ld\\.(mold|lld)$")
-  add_link_options(-fuse-ld=${CMAKE_MATCH_1})
+  set(LOCKSTEP_LINKER ${CMAKE_MATCH_1})
+  add_link_options(-fuse-ld=${LOCKSTEP_LINKER})
 endif()

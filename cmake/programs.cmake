@@ -16,7 +16,7 @@ function(lockstep_programs)
   # Of an inline function, the linker keeps the first copy that it sees. That must be an optimised one.
   get_property(hot GLOBAL PROPERTY LOCKSTEP_HOT_LIBRARIES)
   list(REMOVE_ITEM hot lockstep_sequencer_simulated)
-  target_link_libraries(lockstep PRIVATE lockstep_engine ${hot} lockstep_commands)
+  target_link_libraries(lockstep PRIVATE lockstep_engine_for_programs ${hot} lockstep_commands)
   add_custom_target(programs DEPENDS lockstep)
 
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/testing/launch/*.cc)
@@ -33,7 +33,7 @@ function(lockstep_programs)
 
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/bench/*.cc)
   add_executable(lockstep-tools ${sources} ${CMAKE_SOURCE_DIR}/src/apps/command_line.cc ${processor_check})
-  target_link_libraries(lockstep-tools PRIVATE lockstep_engine ${hot} lockstep_launch ${all})
+  target_link_libraries(lockstep-tools PRIVATE lockstep_engine_for_programs ${hot} lockstep_launch ${all})
   # The code that sends the load must not be what a benchmark measures, so it is not cold.
   target_compile_options(lockstep-tools PRIVATE $<$<CONFIG:Release>:-O1>)
   lockstep_unity(lockstep-tools)

@@ -17,7 +17,7 @@ set(LOCKSTEP_OPTIMISED_TESTS simulation_test)
 function(lockstep_planted name source definition)
   add_executable(lockstep_${name} ${CMAKE_SOURCE_DIR}/src/${source})
   target_compile_definitions(lockstep_${name} PRIVATE ${definition})
-  target_link_libraries(lockstep_${name} PRIVATE lockstep_commands)
+  target_link_libraries(lockstep_${name} PRIVATE lockstep_engine_for_tests lockstep_commands)
   add_dependencies(three_nodes_test lockstep_${name})
 endfunction()
 
@@ -47,7 +47,7 @@ function(lockstep_test_executable name sources)
   get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
   add_executable(${name} ${sources})
   target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR})
-  target_link_libraries(${name} PRIVATE ${ARGN} lockstep_launch ${libraries} lockstep_test_directories lockstep_options
+  target_link_libraries(${name} PRIVATE lockstep_engine_for_tests ${ARGN} lockstep_launch ${libraries} lockstep_test_directories lockstep_options
     GTest::gtest GTest::gmock GTest::gtest_main fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
   if(NOT name IN_LIST LOCKSTEP_OPTIMISED_TESTS)
     lockstep_precompile(${name} TEST)
