@@ -50,7 +50,7 @@ class Clusters:
             for edge in range(edges):
                 self.start_edge(edge)
             if self.ca == f"{certificate}/chain.pem" or not certificate:
-                wait_until(lambda: all(self._ready(edge) == {"BTCUSDT", "ETHUSDT"} for edge in self.edges), 60)
+                wait_until(lambda: all(self._ready(edge) == {"BTCUSDT", "ETHUSDT"} for edge in self.edges))
         except BaseException:
             print(self.tail())
             self.stop()
@@ -96,11 +96,11 @@ class Clusters:
 
     def start_coordinator(self):
         self._run("coordinator", "coordinator", "--data", str(self.data / "coordinator"), "--keys", str(self.data / "keys"), "--listen", self.coordinator)
-        wait_until(lambda: self._answers(f"http://{self.coordinator}/healthz"), 30)
+        wait_until(lambda: self._answers(f"http://{self.coordinator}/healthz"))
 
     def start_edge(self, edge=0):
         self._run(f"edge{edge}", "edge", "--coordinator", self.coordinator, "--listen", self.edges[edge], *self.options)
-        wait_until(lambda: self._answers(f"http://{self.edges[edge]}/healthz"), 30)
+        wait_until(lambda: self._answers(f"http://{self.edges[edge]}/healthz"))
 
     def _answers(self, url):
         try:
@@ -133,7 +133,7 @@ class Clusters:
             assert any(self.processes[f"{cluster}{member}"].poll() is None for member in range(self.nodes)), self.tail()
             return found[-1] is not None
 
-        wait_until(is_there, 60)
+        wait_until(is_there)
         return found[-1]
 
     def kill(self, what):

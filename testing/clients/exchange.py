@@ -11,6 +11,7 @@ import time
 
 import ccxt.pro
 from binance import AsyncClient, BinanceSocketManager, Client
+from local_processes import PATIENCE_S
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LOCKSTEP = os.environ.get("LOCKSTEP", str(ROOT / "build/release/lockstep"))
@@ -91,9 +92,9 @@ async def all_of(page_from, key):
     return rows
 
 
-def wait_until(condition, seconds=20):
+def wait_until(condition, seconds=PATIENCE_S):
     """Waits for a change that another process causes."""
     deadline = time.monotonic() + seconds
     while not condition():
         assert time.monotonic() < deadline, "it did not happen in time"
-        time.sleep(0.01)
+        time.sleep(0.03)

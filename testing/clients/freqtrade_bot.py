@@ -61,7 +61,12 @@ class Bot:
                 cwd=home, env=environment, stdout=log, stderr=subprocess.STDOUT)
 
     def __enter__(self):
-        wait_until(self.is_up, 60)
+        try:
+            wait_until(self.is_up)
+        except AssertionError:
+            self.process.kill()
+            print(self.log.read_text()[-5000:])
+            raise
         return self
 
     def __exit__(self, *_):
@@ -72,7 +77,7 @@ class Bot:
         assert self.process.poll() is None, self.log.read_text()[-5000:]
         try:
             return requests.get(f"{self.url}/ping", timeout=1).ok
-        except requests.ConnectionError:
+        except requests.RequestException:
             return False
 
     def ask(self, method, path, **body):

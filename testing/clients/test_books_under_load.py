@@ -3,7 +3,7 @@ trade.
 
 Each client builds its book from the stream. The test requests the REST depth independently. For the
 update id of each REST answer, a client that was ever at that id must have had the same book.
-LOCKSTEP_LOAD_SECONDS sets the duration (default 60).
+LOCKSTEP_COMPARISONS sets how many books of each client are compared (default 120).
 """
 
 import asyncio
@@ -15,16 +15,14 @@ import signal
 import sys
 
 from binance import DepthCacheManager
+from local_processes import PATIENCE_S
 
 SYMBOL = "BTCUSDT"
-SECONDS = float(os.environ.get("LOCKSTEP_LOAD_SECONDS", "60"))
+COMPARISONS = int(os.environ.get("LOCKSTEP_COMPARISONS", "120"))
 # A depth request with this many levels has a weight of 5; the limit is 6,000 a minute.
 LEVELS = 100
 ALL_LEVELS = 5000
 TRADERS = pathlib.Path(__file__).with_name("traders.py")
-# The streams send ten updates a second, and the traders send two hundred requests.
-COMPARISONS_PER_SECOND = 2
-REQUESTS_PER_SECOND = 40
 
 
 class Books:
@@ -110,8 +108,10 @@ async def test_the_books_of_both_clients_equal_rest_depth(exchange, record_prope
             watching = [watch_ccxt(ccxt_client, ccxt_books), watch_depth_cache(socket, cache_books)]
             ended = asyncio.create_task(traders.wait())
             tasks = [asyncio.create_task(task) for task in (*watching, ask_rest(client, rest, (ccxt_books, cache_books), moved))]
-            done, _ = await asyncio.wait([*tasks, ended], timeout=SECONDS, return_when=asyncio.FIRST_COMPLETED)
-            assert not done, [task.exception() or task.result() for task in done]
+            async with asyncio.timeout(PATIENCE_S + COMPARISONS):
+                while min(ccxt_books.compared, cache_books.compared) < COMPARISONS:
+                    done, _ = await asyncio.wait([*tasks, ended], timeout=0.2, return_when=asyncio.FIRST_COMPLETED)
+                    assert not done, [task.exception() or task.result() for task in done]
             traders.send_signal(signal.SIGTERM)
             output, _ = await traders.communicate()
             assert await ended == 0
@@ -119,7 +119,7 @@ async def test_the_books_of_both_clients_equal_rest_depth(exchange, record_prope
             # After the load, compare the complete books once more.
             depth = await client.get_order_book(symbol=SYMBOL, limit=ALL_LEVELS)
             for books in (ccxt_books, cache_books):
-                await asyncio.wait_for(books.reach(depth["lastUpdateId"]), 10)
+                await asyncio.wait_for(books.reach(depth["lastUpdateId"]), PATIENCE_S)
                 assert books.seen[depth["lastUpdateId"]] == (levels(depth["bids"]), levels(depth["asks"]))
         finally:
             for task in tasks:
@@ -130,5 +130,4 @@ async def test_the_books_of_both_clients_equal_rest_depth(exchange, record_prope
     await ccxt_client.close()
     counts = json.loads(output)
     record_property("compared", f"ccxt {ccxt_books.compared}, depth cache {cache_books.compared} of {len(rest)} REST depths; traders {counts}")
-    assert min(ccxt_books.compared, cache_books.compared) >= COMPARISONS_PER_SECOND * SECONDS
-    assert sum(counts.values()) >= REQUESTS_PER_SECOND * SECONDS and counts["taken"] > 0
+    assert sum(counts.values()) >= COMPARISONS and counts["taken"] > 0

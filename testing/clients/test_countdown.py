@@ -44,7 +44,7 @@ def clusters():
 def test_a_countdown_outlives_the_leader(cluster):
     silent, alive = (Rest(cluster.address, cluster.keys[name]) for name in ("maker", "taker"))
     # A new cluster has its newest rules soon after its market.
-    wait_until(lambda: silent.call("POST", COUNTDOWN, {"timestamp": now_ms(), "countdownTime": 0}, signed=True).status_code == 200, 60)
+    wait_until(lambda: silent.call("POST", COUNTDOWN, {"timestamp": now_ms(), "countdownTime": 0}, signed=True).status_code == 200)
     for client in (silent, alive):
         client.signed("POST", "/api/v3/order", symbol="BTCUSDT", **ORDER)
         assert client.signed("POST", COUNTDOWN, countdownTime=4000) == {"countdownTime": "4000"}
@@ -56,7 +56,7 @@ def test_a_countdown_outlives_the_leader(cluster):
         alive.signed("POST", COUNTDOWN, countdownTime=60000)
         return not open_orders(silent, ["BTCUSDT"])
 
-    wait_until(is_over, 60)
+    wait_until(is_over)
     assert time.monotonic() - began > 3.5
     assert silent.signed("GET", "/api/v3/allOrders", symbol="BTCUSDT")[-1]["status"] == "CANCELED"
     assert open_orders(alive, ["BTCUSDT"]) == 1
@@ -72,11 +72,11 @@ async def test_a_countdown_holds_on_all_clusters(clusters):
     place()
     assert client.signed("POST", COUNTDOWN, countdownTime=1000) == {"countdownTime": "1000"}
     assert open_orders(client) == 2
-    wait_until(lambda: not open_orders(client), 20)
+    wait_until(lambda: not open_orders(client))
 
     place()
     assert (await over_websocket(client))["result"] == {"countdownTime": "1000"}
-    wait_until(lambda: not open_orders(client), 20)
+    wait_until(lambda: not open_orders(client))
 
     # A cluster that does not answer is not left out in silence.
     clusters.processes["B0"].kill()

@@ -12,7 +12,7 @@ from clusters import Clusters
 from exchange import all_of, wait_until
 from local_processes import free_ports
 from rest import Rest
-from test_failover import Trader
+from test_failover import PAUSE_S, Trader
 
 STREAMS = {"BTCUSDT": "btcusdt@trade", "ETHUSDT": "ethusdt@trade"}
 PRICES = {"BTC/USDT": 60000, "ETH/USDT": 6000}  # an order of 0.001 is above the minimum notional
@@ -75,6 +75,7 @@ async def rest_orders(client, names, stop):
             await client.create_order(symbol=symbol, side="BUY", type="LIMIT", timeInForce="GTC", quantity="0.01", price="1000", newClientOrderId=name)
             await client.cancel_order(symbol=symbol, origClientOrderId=name)
         names.append(name)
+        await asyncio.sleep(PAUSE_S)
 
 
 async def test_clients_through_the_death_of_edges(edges):

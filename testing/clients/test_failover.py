@@ -15,6 +15,7 @@ from rest import Rest, now_ms
 
 SYMBOL = "BTC/USDT"
 ORDERS_BETWEEN_KILLS = 40
+PAUSE_S = 0.01  # between two orders of a client, so that the clients leave the cores to the nodes
 
 
 @pytest.fixture
@@ -67,6 +68,7 @@ class Trader:
     async def run(self, stop):
         while not stop.is_set():
             await self.place()
+            await asyncio.sleep(PAUSE_S)
 
     async def check(self, others=()):
         """Checks that every recorded order exists once, that there are no other orders, and that
@@ -106,7 +108,7 @@ async def test_orders_through_the_death_of_leaders(cluster):
             cluster.kill(leader)
             await orders(ORDERS_BETWEEN_KILLS)
             cluster.start(leader)
-            await asyncio.to_thread(wait_until, cluster.verify, 60)
+            await asyncio.to_thread(wait_until, cluster.verify)
         stop.set()
         await running
         assert await maker.check() == await taker.check() > 0
@@ -131,7 +133,7 @@ class PlainClient:
         self.lost = []  # orders without an answer
 
     def run(self, stop):
-        while not stop.is_set():
+        while not stop.wait(PAUSE_S):
             name = uuid.uuid4().hex
             order = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "IOC", "quantity": "0.001", "price": "30000"}
             try:
@@ -139,7 +141,6 @@ class PlainClient:
             except requests.ConnectionError as error:
                 if "refused" not in str(error):
                     self.lost.append(str(error))
-                stop.wait(0.02)
                 continue
             if answer.status_code == 200:
                 self.placed.add(name)
@@ -159,12 +160,12 @@ async def test_a_leader_that_steps_down_leaves_nobody_in_the_dark(cluster):
             threads = [threading.Thread(target=client.run, args=(ended,)) for client in plain]
             for thread in threads:
                 thread.start()
-            await asyncio.to_thread(wait_until, lambda: all(len(client.placed) > 20 for client in plain), 20)
+            await asyncio.to_thread(wait_until, lambda: all(len(client.placed) > 20 for client in plain))
             assert await asyncio.to_thread(cluster.step_down) == 0, cluster.tail()
-            await asyncio.to_thread(wait_until, lambda: cluster.leader() not in (None, leader), 60)
+            await asyncio.to_thread(wait_until, lambda: cluster.leader() not in (None, leader))
             # The node restarts and redirects the clients to the new leader.
             before = [len(client.placed) for client in plain]
-            await asyncio.to_thread(wait_until, lambda: all(len(client.placed) > count + 20 for client, count in zip(plain, before)), 60)
+            await asyncio.to_thread(wait_until, lambda: all(len(client.placed) > count + 20 for client, count in zip(plain, before)))
             ended.set()
             for thread in threads:
                 await asyncio.to_thread(thread.join)
@@ -175,7 +176,7 @@ async def test_a_leader_that_steps_down_leaves_nobody_in_the_dark(cluster):
                 for name in client.refused:
                     answer = client.rest.call("GET", "/api/v3/order", {"symbol": "BTCUSDT", "origClientOrderId": name, "timestamp": now_ms()}, signed=True)
                     assert "-2013" in answer.text, answer.text
-            await asyncio.to_thread(wait_until, cluster.verify, 60)
+            await asyncio.to_thread(wait_until, cluster.verify)
         stop.set()
         await running
         print({trader.side: (len(trader.told), trader.longest, trader.errors) for trader in traders})

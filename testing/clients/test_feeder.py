@@ -67,7 +67,7 @@ def test_the_index_is_the_median_of_three_kinds_of_sources(exchange, tmp_path):
         arguments = command(exchange, f"binance:BTCUSDT@{exchange.address}", f"file:{prices}", f"okx:BTC-USDT@{okx}", addresses=f"{okx},{exchange.address}")
         with subprocess.Popen(arguments, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as feeder:
             try:
-                wait_until(index_follows_spot, 30)
+                wait_until(index_follows_spot)
             finally:
                 feeder.send_signal(signal.SIGTERM)
             output = feeder.stdout.read()

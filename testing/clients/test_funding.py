@@ -154,9 +154,9 @@ def test_freqtrade_counts_the_funding_into_its_trade(market):
     with futures_bot(market.exchange, "taker", market.machine.environment, stake_amount=300, order_types=order_types) as bot:
         market.pass_time(20, 60_000)  # the index has become stale while the bot started
         trade = bot.ask("POST", "forceenter", pair=SYMBOL, side="long", leverage=2)
-        wait_until(lambda: bot.ask("GET", "status")[0]["amount"] == 0.01, 30)
+        wait_until(lambda: bot.ask("GET", "status")[0]["amount"] == 0.01)
         market.pass_time(120, 60_000)
         bot.ask("POST", "forceexit", tradeid=str(trade["trade_id"]))
-        wait_until(lambda: bot.ask("GET", "trades")["trades_count"] == 1, 30)
+        wait_until(lambda: bot.ask("GET", "trades")["trades_count"] == 1)
         # An eighth of 0.01 % of 600.
         assert bot.ask("GET", "trades")["trades"][0]["funding_fees"] == pytest.approx(-0.0075, abs=1e-5)

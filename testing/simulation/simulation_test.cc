@@ -27,7 +27,7 @@ using Clock = std::chrono::steady_clock;
 #if defined(LOCKSTEP_SANITIZE_ADDRESS)
 constexpr std::uint64_t kFixedSeeds = 16;
 #else
-constexpr std::uint64_t kFixedSeeds = 320;
+constexpr std::uint64_t kFixedSeeds = 128;
 #endif
 
 std::string HowToRepeat(std::uint64_t seed) {

@@ -13,6 +13,7 @@ import select
 import socket
 import sys
 
+PING, TEXT = b"\x89", b"\x81"  # the first byte of a frame
 SENT = {
     "silent": b"",
     "partial": b"GET /healthz HTTP/1.1\r\nHost: x\r\nX-Long: " + b"x" * 500,
@@ -61,9 +62,15 @@ def read_one(connections):
         if not ready:
             break
         for fd, _ in ready:
-            data = by_fd.pop(fd).recv(4096)
-            poll.unregister(fd)
-            got += 1 if data[:1] == b"\x81" else 0
+            data = by_fd[fd].recv(4096)
+            is_open = data != b""
+            # On a slow machine the first connections are old enough to get pings before the text.
+            while data[:1] == PING:
+                data = data[2 + data[1]:]
+            if data or not is_open:
+                del by_fd[fd]
+                poll.unregister(fd)
+                got += 1 if data[:1] == TEXT else 0
     return got
 
 

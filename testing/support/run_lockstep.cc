@@ -15,7 +15,12 @@ namespace lockstep::testing_system {
 std::string Executable() { return testing_support::BuildDirectory() + "/lockstep"; }
 
 Finished RunLockstep(const std::vector<std::string>& arguments, const std::string& input) {
-  std::string command = "printf %s '" + input + "' | '" + Executable() + "'";
+  return RunProgram(Executable(), arguments, input);
+}
+
+Finished RunProgram(const std::string& program, const std::vector<std::string>& arguments,
+                    const std::string& input) {
+  std::string command = "printf %s '" + input + "' | '" + program + "'";
   for (const std::string& argument : arguments) {
     command += " '" + argument + "'";
   }

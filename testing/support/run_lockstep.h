@@ -16,5 +16,9 @@ struct Finished {
 // Runs the executable with these arguments until it ends. `input` is its standard input.
 [[nodiscard]] Finished RunLockstep(const std::vector<std::string>& arguments,
                                    const std::string& input = {});
+// The same for another executable.
+[[nodiscard]] Finished RunProgram(const std::string& program,
+                                  const std::vector<std::string>& arguments,
+                                  const std::string& input = {});
 
 }  // namespace lockstep::testing_system

@@ -17,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.SemanticVersion;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -31,11 +32,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class AeronIntruder {
   private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(2);
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
+  private static final int TERM_BYTES = 64 << 10;
 
   public static void main(final String[] arguments) throws IOException {
     final String own = "aeron:udp?endpoint=" + arguments[2] + ":0";
     final MediaDriver.Context context = new MediaDriver.Context()
                                             .threadingMode(ThreadingMode.SHARED)
+                                            .sharedIdleStrategy(new SleepingMillisIdleStrategy())
+                                            .publicationTermBufferLength(TERM_BYTES)
                                             .dirDeleteOnStart(true)
                                             .dirDeleteOnShutdown(true);
     try (MediaDriver driver = MediaDriver.launchEmbedded(context)) {
@@ -62,6 +66,7 @@ final class AeronIntruder {
                  .aeronDirectoryName(directory)
                  .controlRequestChannel("aeron:udp?endpoint=" + node)
                  .controlResponseChannel(own)
+                 .idleStrategy(new SleepingMillisIdleStrategy())
                  .messageTimeoutNs(PATIENCE_NS))) {
       archive.listRecordings(0, 100,
           (session, correlation, recording, startTime, stopTime, start, stop, term, segment, length,
@@ -77,6 +82,7 @@ final class AeronIntruder {
                 .ingressChannel("aeron:udp")
                 .ingressEndpoints(nodes)
                 .egressChannel(own)
+                .idleStrategy(new SleepingMillisIdleStrategy())
                 .messageTimeoutNs(PATIENCE_NS))
         .close();
   }

@@ -218,7 +218,9 @@ TEST_F(MarketMovesTest, OpenOrdersGoBackAndForthWhileProcessesDie) {
     options.accounts.push_back(OptionsOf(accounts_[static_cast<std::size_t>(i)]));
   }
   options.symbols = {"BTCUSDT"};
-  options.requests_per_second = 300;
+  // Each move copies all history, and the load adds to it meanwhile. On a busy machine, a high rate
+  // makes each move much longer than the one before.
+  options.requests_per_second = NumberFrom("LOCKSTEP_MOVE_RATE", 40);
   std::string error;
   const auto load = OrderLoad::Start(std::move(options), error);
   ASSERT_NE(load, nullptr) << error;

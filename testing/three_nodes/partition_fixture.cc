@@ -46,15 +46,18 @@ void ClusterPartitionTest::SetUpWith(const std::string& cluster_settings) {
 Status ClusterPartitionTest::RunIntruder(int host, const std::string& arguments) {
   const std::string jar = testing_support::BuildDirectory() + "/aeron-all.jar";
   if (!std::filesystem::exists(directory() + "/AeronIntruder.class")) {
-    Status compiled = network().RunOn(host, "javac -cp " + jar + " -d " + directory() + " " +
-                                                testing_support::SourceDirectory() +
-                                                "/testing/three_nodes/AeronIntruder.java");
+    Status compiled =
+        network().RunOn(host, "javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -cp " + jar +
+                                  " -d " + directory() + " " + testing_support::SourceDirectory() +
+                                  "/testing/three_nodes/AeronIntruder.java");
     if (!compiled.ok()) {
       return compiled;
     }
   }
-  return network().RunOn(host, "java --add-opens java.base/jdk.internal.misc=ALL-UNNAMED -cp " +
-                                   directory() + ":" + jar + " AeronIntruder " + arguments);
+  return network().RunOn(host,
+                         "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "
+                         "--add-opens java.base/jdk.internal.misc=ALL-UNNAMED -cp " +
+                             directory() + ":" + jar + " AeronIntruder " + arguments);
 }
 
 LoyalClient::LoyalClient(const std::string& address, const Credentials& credentials) {

@@ -71,8 +71,13 @@ TEST_F(ClusterRaftRulesTest, FollowerKeepsWhatItHasOfTheTerm) {
   std::ofstream(directory() + "/go").put('\n');
   late.join();
   ASSERT_TRUE(network().Heal().ok());
+  // A busy machine may cause an election, whose winner rightly removes uncommitted entries. The old
+  // message would remove all entries.
+  const bool is_same_term = TermAt(leader) == term;
   for (const NodeLine& line : cluster().Lines(before)) {
-    EXPECT_FALSE(line.text.contains("Truncating Cluster Log")) << line.text;
+    if (line.text.contains("Truncating Cluster Log")) {
+      EXPECT_FALSE(is_same_term || line.text.ends_with("newPosition=0")) << line.text;
+    }
   }
   AwaitCaughtUpWithRestarts(follower);
   StopAndCompare();

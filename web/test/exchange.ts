@@ -325,7 +325,10 @@ async function freePorts(count: number): Promise<number> {
   for (;;) {
     const first = 10_000 + 10 * Math.floor(Math.random() * 2_000);
     const ports = Array.from({ length: count }, (_, at) => first + at);
-    const tried = await Promise.all([...ports.filter((port) => port % 10 === 0).map(reserve), ...ports.map(isFree)]);
+    const tried = await Promise.all([
+      ...ports.filter((port) => port % 10 === 0).map(reserve),
+      ...ports.map(isFree),
+    ]);
     if (tried.every((free) => free)) {
       return first;
     }
