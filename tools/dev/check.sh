@@ -30,7 +30,10 @@ check_structure() {
   done
 }
 
-check_planted() { stage planted python3 tools/checks/planted_test.py; }
+check_planted() {
+  stage planted python3 tools/checks/planted_test.py
+  stage test-runner python3 tools/test_runner/runner_test.py
+}
 
 check_objects() {
   compile release lockstep_engine_files

@@ -17,6 +17,7 @@ soak_crashes() {
 soak_clusters() {
   compile release three_nodes_test
   LOCKSTEP_CLUSTER_ROUNDS=$rounds stage leaders build/release/three_nodes_test --gtest_filter='*LeaderKilledAgainAndAgain'
+  LOCKSTEP_OPEN_ORDERS=100000 LOCKSTEP_MARKET_MOVES=10 LOCKSTEP_MOVE_RATE=300 stage moves build/release/three_nodes_test --gtest_filter='MarketMoves*'
   stage clusters build/release/three_nodes_test --gtest_filter='-*LeaderKilledAgainAndAgain' --gtest_repeat=$((rounds / 10 + 1)) --gtest_break_on_failure
 }
 

@@ -43,7 +43,7 @@ def ctest_jobs(build: Path, executables: set[str]) -> list[Job]:
         suite = Path(test["command"][0]).name
         if suite in executables:
             environment = dict(setting.split("=", 1) for setting in properties.get("ENVIRONMENT", []))
-            jobs.append(Job(suite, test["name"], test["command"], build, Lane(properties["LABELS"][0]), environment))
+            jobs.append(Job(suite, test["name"].split("  # ")[0], test["command"], build, Lane(properties["LABELS"][0]), environment))
     return jobs
 
 
@@ -58,7 +58,7 @@ def script_job(root: Path, file: Path, reports: Path) -> Job:
     node_options = ["--test", "--test-force-exit", "--test-reporter=junit", f"--test-reporter-destination={report}",
                     "--test-reporter=spec", "--test-reporter-destination=stdout"]
     if file.suffix == ".py":
-        command = [str(root / "build/clients/python/bin/python"), "-m", "pytest", "-q", "-p", "no:cacheprovider", "--junitxml", str(report), str(file)]
+        command = [str(root / "build/clients/python/bin/python"), "-m", "pytest", "-q", "--junitxml", str(report), str(file)]
         job = Job("clients", file.name, command, root, lane, report=report)
     elif file.suffix == ".mjs":
         job = Job("clients", file.name, ["node", *node_options, file.name], root / "build/clients/node", lane, report=report)

@@ -15,6 +15,7 @@ from pathlib import Path
 from jobs import TIMEOUT_S, Job, Lane
 
 GIB_PER_CLUSTER = 3
+COMPUTE_NICENESS = 5
 
 
 @dataclass
@@ -45,13 +46,9 @@ class Scheduler:
         self._waiting = list(jobs)
         self._logs = logs
         self._lock = threading.Lock()
-        self._running: dict[int, Job] = {}
+        self._running: set[int] = set()
         self._ended: queue.Queue[Run] = queue.Queue()
         self._left = len(jobs)
-
-    def running(self) -> list[Job]:
-        with self._lock:
-            return list(self._running.values())
 
     def runs(self) -> Generator[Run | None, None, None]:
         """Yields each job when it has ended, and None after each second in which none has."""
@@ -95,7 +92,10 @@ class Scheduler:
             # In a process group of its own, so that the servers of a test that crashes or hangs are ended too.
             process = subprocess.Popen(job.command, cwd=job.directory, env=os.environ | job.environment, stdin=subprocess.DEVNULL,
                                        stdout=output, stderr=output, process_group=0)
-            self._running[process.pid] = job
+            self._running.add(process.pid)
+        if job.lane is Lane.COMPUTE:
+            # Servers wake up thousands of times while they wait, so they cost least when they never wait for a core.
+            os.setpriority(os.PRIO_PGRP, process.pid, os.nice(0) + COMPUTE_NICENESS)
         limit = threading.Timer(TIMEOUT_S, end_group, [process.pid])
         limit.daemon = True
         limit.start()
@@ -104,5 +104,5 @@ class Scheduler:
         limit.cancel()
         with self._lock:
             end_group(process.pid)
-            del self._running[process.pid]
+            self._running.remove(process.pid)
         return Run(job, process.returncode, log, time.monotonic() - began, usage.ru_utime + usage.ru_stime)

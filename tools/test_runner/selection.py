@@ -45,7 +45,7 @@ def select(root: Path, names: list[str]) -> Selection:
         folders = {executable_of(root, source) for source in sources
                    if source.parent.is_relative_to(path) or executable_of(root, source) in (name, f"{name}_test")}
         tests = [(source, test) for source in sources for test in tests_in(source)
-                 if source == path or name in (source.name, source.stem) or (not files and not folders and name in test)]
+                 if source == path or (not files and not folders and (name in (source.name, source.stem) or name in test))]
         if not files and not folders and not tests:
             raise LookupError(f"no test fits '{name}'. Name a folder, a file, an executable such as system_test, clients, pages, or a part of Suite.Test")
         selection.scripts += [file for file in files if file not in selection.scripts]

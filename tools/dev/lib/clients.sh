@@ -1,7 +1,9 @@
 # shellcheck shell=bash
 # The published clients that testing/clients drives, in the versions that it lists.
 
-# Python compiles only the modules that a test imports, when it first does.
+# Python compiles only the modules that a test imports, when it first does. It must be allowed to keep the result.
+unset PYTHONDONTWRITEBYTECODE
+
 install_python_packages() {  # what home python requirements
   local log
   log=install-$(basename "$4" .txt)

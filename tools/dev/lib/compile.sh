@@ -20,7 +20,7 @@ compile() {  # preset target…
   need_disk 2
   [ "$preset" != release ] || build_page
   configure "$preset"
-  say "building $preset: $*"
+  say "building $preset"
   if ! NINJA_STATUS='[%f/%t] ' cmake --build --preset "$preset" -t "$@" -- -k "${LOCKSTEP_FAILURES:-1}" 2>&1 | progress "build-$preset"; then
     grep -v '^\[[0-9]*/[0-9]*\]' "$log" | cut -c1-400 | head -n 100 >&2
     fail "the build of preset $preset failed; its output is in $log"

@@ -1,0 +1,67 @@
+"""The runner must not call a bad run good. `./dev check planted` runs these tests."""
+
+import pathlib
+import tempfile
+import time
+import unittest
+
+from jobs import Job, Lane
+from main import ROOT
+from results import Results, results_of
+from scheduler import Scheduler
+from selection import select
+
+
+class Verdicts(unittest.TestCase):
+    def setUp(self):
+        self.folder = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def run_job(self, script, report=None, program="sh"):
+        job = Job("suite", "A.B", [program, "-c", script], self.folder, Lane.PROCESS, report=report and self.folder / report)
+        [run] = filter(None, Scheduler([job], self.folder).runs())
+        return results_of(run)
+
+    def test_a_test_passes_only_if_it_says_so_and_ends_well(self):
+        self.assertEqual(self.run_job("echo '[  PASSED  ] 1 test.'"), Results(passed=1))
+        for script in ("echo '[  PASSED  ] 1 test.'; exit 1", "echo '[  PASSED  ] 0 tests.'", "true", "kill -ABRT $$"):
+            self.assertEqual(self.run_job(script), Results(failed=["A.B"]), script)
+        self.assertEqual(self.run_job("", program="/nowhere/program"), Results(failed=["A.B"]))
+
+    def test_a_skipped_test_is_named_with_its_reason(self):
+        results = self.run_job(r"printf 'a.cc:7: Skipped\nneeds root\n[  SKIPPED ] A.B\n[  PASSED  ] 0 tests.\n'")
+        self.assertEqual((results.count(), results.left_out()), ("0 passed, 0 failed, 1 skipped", ["left out, 1: needs root", "   A.B"]))
+
+    def test_a_file_counts_each_of_its_tests(self):
+        cases = '<testcase name="a"/><testcase name="b"><failure/></testcase><testcase name="c"><skipped message="why"/></testcase>'
+        self.assertEqual(self.run_job(f"echo '<s>{cases}</s>' >r.xml; exit 1", "r.xml"), Results(1, ["A.B: b"], [("A.B: c", "why")]))
+        self.assertEqual(self.run_job("echo '<s><testcase/></s>' >r.xml; exit 1", "r.xml"), Results(1, ["A.B"]))
+        self.assertEqual(self.run_job("true", "missing.xml"), Results(failed=["A.B"]))
+
+    def test_servers_end_with_their_test(self):
+        self.run_job("sleep 600 & echo $! >pid")
+        state = pathlib.Path("/proc", (self.folder / "pid").read_text().strip(), "stat")
+        deadline = time.monotonic() + 60
+        while True:
+            try:
+                if " Z " in state.read_text():
+                    return
+            except OSError:
+                return
+            self.assertLess(time.monotonic(), deadline)
+
+
+class Names(unittest.TestCase):
+    def test_an_executable_is_not_confused_with_files_of_its_name(self):
+        self.assertEqual(select(ROOT, ["auth_test"]).executables, {"auth_test": set()})
+
+    def test_a_source_file_chooses_its_own_tests_or_those_of_its_folder(self):
+        own = select(ROOT, ["src/base/smooth_clock.cc"]).executables
+        self.assertTrue(list(own) == ["base_test"] and all(test.startswith("SmoothClock") for test in own["base_test"]) and own["base_test"], own)
+        self.assertEqual(select(ROOT, ["src/base/program_folder.cc"]).executables, {"base_test": set()})
+
+    def test_a_name_that_fits_nothing_is_refused(self):
+        self.assertRaises(LookupError, select, ROOT, ["NoSuchTestAnywhere"])
+
+
+if __name__ == "__main__":
+    unittest.main()
