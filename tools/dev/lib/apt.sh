@@ -52,7 +52,9 @@ apt_install() {  # package…
   say "installing with apt: $(wc -l <<<"$plan") packages including dependencies, $(apt_sizes $plan)"
   echo "${packages[*]}" | fold -s -w 110 | sed 's/^/   /'
   # apt counts the download and the installation separately. The download is the first quarter here.
-  as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends -o APT::Status-Fd=1 -o Dpkg::Use-Pty=0 "${packages[@]}" 2>&1 |
+  # Its progress needs a descriptor of its own, which must be opened behind sudo.
+  as_root sh -c 'DEBIAN_FRONTEND=noninteractive exec apt-get "$@" 3>&1' sh install -y -qq --no-install-recommends \
+    -o APT::Status-Fd=3 -o Dpkg::Use-Pty=0 "${packages[@]}" 2>&1 |
     while IFS= read -r line; do
       if [[ $line =~ ^dlstatus:[^:]*:([0-9]+) ]]; then echo "[${BASH_REMATCH[1]}/400]"
       elif [[ $line =~ ^pmstatus:.*:([0-9]+)\.[0-9]+: ]]; then echo "[$((100 + 3 * BASH_REMATCH[1]))/400]"

@@ -42,7 +42,7 @@ missing_of() {  # need…
 provide_with_apt() {  # need…
   have apt-get && [ "${LOCKSTEP_SETUP:-apt}" = apt ] || return 1
   can_be_root || { ! conda_tool >/dev/null && can_ask_for_root; } || return 1
-  say "these packages are missing: ${*%%:*}"
+  say "$# dependencies are missing: asking apt"
   apt_update as_root
   apt_offers cmake 3.25 || return 1
   local accelerators
