@@ -70,11 +70,12 @@ function(lockstep_engine)
 
     target_sources(lockstep_engine_for_programs INTERFACE $<TARGET_OBJECTS:${compiled}>)
     # lld cannot read GCC's intermediate code.
-    target_link_options(lockstep_engine_for_programs INTERFACE -flto=auto -O3 $<$<STREQUAL:${LOCKSTEP_LINKER},lld>:-fuse-ld=bfd>)
+    target_link_options(lockstep_engine_for_programs INTERFACE -flto=auto -O3 ${LOCKSTEP_WRONG_WARNINGS} $<$<STREQUAL:${LOCKSTEP_LINKER},lld>:-fuse-ld=bfd>)
 
     set(whole ${CMAKE_BINARY_DIR}/engine.o)
     add_custom_command(OUTPUT ${whole}
-      COMMAND ${CMAKE_CXX_COMPILER} -r -nostdlib -flto=auto -flinker-output=nolto-rel ${flags} $<TARGET_OBJECTS:${compiled}> -o ${whole}
+      COMMAND ${CMAKE_CXX_COMPILER} -r -nostdlib -flto=auto -flinker-output=nolto-rel ${flags} ${LOCKSTEP_WRONG_WARNINGS}
+              $<TARGET_OBJECTS:${compiled}> -o ${whole}
       DEPENDS ${compiled} $<TARGET_OBJECTS:${compiled}> COMMENT "Optimising the engine for tests" VERBATIM COMMAND_EXPAND_LISTS)
     add_custom_target(lockstep_engine_object DEPENDS ${whole})
     add_library(lockstep_engine_for_tests INTERFACE)

@@ -2,10 +2,10 @@
 # includes).
 # GCC 12 reports many inlined `"literal" + std::string` as a copy beyond the end of an array. These
 # warnings are wrong, as AddressSanitizer shows, so they are disabled.
+set(LOCKSTEP_WRONG_WARNINGS -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds)
 add_library(lockstep_options INTERFACE)
 target_compile_options(lockstep_options INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds
-  $<$<BOOL:${LOCKSTEP_WERROR}>:-Werror>)
+  -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow ${LOCKSTEP_WRONG_WARNINGS} $<$<BOOL:${LOCKSTEP_WERROR}>:-Werror>)
 if(LOCKSTEP_UNITY)
   # A local name may be like a constant of another file that is compiled with it (unity.cmake), and GCC
   # takes unnamed namespaces for those of headers. The preset dev and the linter look for shadows.

@@ -83,7 +83,7 @@ def test_old_versions_and_a_new_certificate(secure):
         return asked.stdout + asked.stderr
 
     for version in ("-tls1", "-tls1_1", "-tls1_2"):
-        assert "protocol version" in s_client(version)
+        assert "protocol version" in s_client(version, "-cipher", "DEFAULT@SECLEVEL=0")  # or the client itself would refuse
     assert "Protocol  : TLSv1.3" in s_client() or "TLSv1.3, Cipher is" in s_client()
     session = requests.Session()
     session.trust_env = False  # otherwise REQUESTS_CA_BUNDLE would be used
