@@ -11,7 +11,7 @@ set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test system_test hostile_test sdk_pack
 set(LOCKSTEP_TESTS_WITH_LOOPS net_web_test binance_api_test gateway_sbe_test)
 
 # These run millions of commands, so their own code is optimised like the product's.
-set(LOCKSTEP_OPTIMISED_TESTS simulation_test)
+set(LOCKSTEP_OPTIMISED_TESTS simulation_test differential_test)
 
 # lockstep_<name>: the executable with one file deliberately built wrong. A test runs it as a node of a cluster, to show the resulting fault.
 function(lockstep_planted name source definition)
@@ -67,11 +67,20 @@ function(lockstep_test_libraries)
   target_compile_definitions(lockstep_test_directories PRIVATE LOCKSTEP_SOURCE_DIR="${CMAKE_SOURCE_DIR}" LOCKSTEP_BINARY_DIR="${CMAKE_BINARY_DIR}")
   target_link_libraries(lockstep_test_directories PRIVATE lockstep_options)
 
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/testing/support/*.cc ${CMAKE_SOURCE_DIR}/testing/model/*.cc)
+  # Optimised, because it executes millions of commands.
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/testing/model/*.cc)
+  list(FILTER sources EXCLUDE REGEX "_test\\.cc$")
+  add_library(lockstep_model STATIC ${sources})
+  target_include_directories(lockstep_model PUBLIC ${CMAKE_SOURCE_DIR})
+  target_link_libraries(lockstep_model PUBLIC lockstep_engine PRIVATE lockstep_options)
+  lockstep_precompile(lockstep_model)
+  lockstep_unity(lockstep_model)
+
+  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/testing/support/*.cc)
   list(FILTER sources EXCLUDE REGEX "(_test|/directories)\\.cc$")
   add_library(lockstep_testing STATIC ${sources})
   target_include_directories(lockstep_testing PUBLIC ${CMAKE_SOURCE_DIR})
-  target_link_libraries(lockstep_testing PUBLIC lockstep_launch lockstep_engine lockstep_client lockstep_auth_service lockstep_history lockstep_test_directories
+  target_link_libraries(lockstep_testing PUBLIC lockstep_launch lockstep_model lockstep_client lockstep_auth_service lockstep_history lockstep_test_directories
     PRIVATE lockstep_options GTest::gtest)
   lockstep_precompile(lockstep_testing TEST)
   lockstep_unity(lockstep_testing)

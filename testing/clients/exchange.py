@@ -95,6 +95,8 @@ async def all_of(page_from, key):
 def wait_until(condition, seconds=PATIENCE_S):
     """Waits for a change that another process causes."""
     deadline = time.monotonic() + seconds
+    pause = 0.01
     while not condition():
         assert time.monotonic() < deadline, "it did not happen in time"
-        time.sleep(0.03)
+        time.sleep(pause)
+        pause = min(pause * 1.5, 0.2)  # some conditions start a program

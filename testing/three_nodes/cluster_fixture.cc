@@ -1,7 +1,6 @@
 #include "testing/three_nodes/cluster_fixture.h"
 
 #include <fmt/format.h>
-#include <time.h>
 
 #include <algorithm>
 #include <charconv>
@@ -15,6 +14,7 @@
 #include <random>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <utility>
 
 #include "base/status.h"
@@ -36,11 +36,6 @@ namespace {
 
 constexpr std::int64_t kTimeoutMs = 10'000;
 constexpr std::int64_t kScrapeMs = 2'000;
-
-void Pause() {
-  const timespec pause = {0, 5'000'000};
-  nanosleep(&pause, nullptr);
-}
 
 template <class Number>
 Number ToNumber(std::string_view text, Number otherwise) {
@@ -81,11 +76,14 @@ void ClusterTest::ReadKeys() {
 
 bool ClusterTest::Await(const std::function<bool()>& condition) {
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
-  while (!condition()) {
+  // Most conditions ask a node, so a long wait asks less often.
+  constexpr std::chrono::milliseconds kLongestPause(50);
+  for (std::chrono::milliseconds pause(5); !condition();
+       pause = std::min(pause * 5 / 4, kLongestPause)) {
     if (std::chrono::steady_clock::now() > deadline) {
       return false;
     }
-    Pause();
+    std::this_thread::sleep_for(pause);
   }
   return true;
 }
