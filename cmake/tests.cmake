@@ -2,10 +2,10 @@
 
 # Each test's label is its lane in tools/test_runner. The lane of all other executables is `compute`.
 set(LOCKSTEP_CLUSTER_TESTS three_nodes_test)
-set(LOCKSTEP_PROCESS_TESTS system_test hostile_test sdk_package_test sequencer_aeron_test etcd_test store_test net_web_test binance_api_test)
+set(LOCKSTEP_PROCESS_TESTS system_test tools_program_test hostile_test sdk_package_test sequencer_aeron_test etcd_test store_test net_web_test binance_api_test)
 
 # These start `lockstep`.
-set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test system_test hostile_test sdk_package_test)
+set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test system_test sdk_package_test)
 
 # Tests of the gateways. They run with several event loops as well (testing/support/test_loops.h).
 set(LOCKSTEP_TESTS_WITH_LOOPS net_web_test binance_api_test gateway_sbe_test)
@@ -54,7 +54,7 @@ function(lockstep_test_executable name sources)
   endif()
   lockstep_unity(${name})
   if(name IN_LIST LOCKSTEP_TESTS_OF_PROGRAM)
-    add_dependencies(${name} programs)
+    add_dependencies(${name} lockstep)
   endif()
   lockstep_register_tests(${name})
 endfunction()
@@ -101,8 +101,8 @@ function(lockstep_tests)
     set(tests ${sources})
     list(FILTER tests INCLUDE REGEX "_test\\.cc$")
     # A sanitizer is too slow for three JVMs with elections within tenths of a second, and has its own malloc, so purity_test could not count.
-    # Nobody installs a package that was built with one.
-    if(NOT tests OR (name MATCHES "^(three_nodes|sdk_package|purity)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
+    # Nobody installs a package or runs a benchmark that was built with one.
+    if(NOT tests OR (name MATCHES "^(three_nodes|sdk_package|purity|tools_program)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
       continue()
     endif()
     if(name MATCHES "^(support|model|launch)$")
@@ -112,6 +112,7 @@ function(lockstep_tests)
   endforeach()
   if(LOCKSTEP_SANITIZE STREQUAL "")
     add_dependencies(sdk_package_test lockstep_sdk)
+    add_dependencies(tools_program_test programs)
     add_dependencies(three_nodes_test lockstep_class_archive)
     # One node forgets an order; one accepts every node at once; one has a clock that is 3 s ahead.
     lockstep_planted(divergent sequencer/state_machine_driver.cc LOCKSTEP_PLANTED_DIVERGENCE)

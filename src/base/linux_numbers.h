@@ -1,6 +1,7 @@
 // Numbers of Linux 5.14 that the headers of glibc before 2.35 lack. conda-forge's compilers use such
 // headers on every system. x86-64 and arm64 have the same numbers.
 #pragma once
+// IWYU pragma: always_keep
 
 #include <sys/mman.h>
 #include <sys/syscall.h>

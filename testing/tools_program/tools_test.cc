@@ -14,7 +14,6 @@ namespace {
 
 using ::testing::HasSubstr;
 
-#if !defined(LOCKSTEP_SANITIZE_ADDRESS)  // which has no benchmarks
 TEST(ToolsTest, BenchGetsItsArgumentsAndGivesItsExitCode) {
   const TemporaryDirectory directory;
   const Finished help = RunLockstep({"bench", "cluster", "--help"});
@@ -27,7 +26,6 @@ TEST(ToolsTest, BenchGetsItsArgumentsAndGivesItsExitCode) {
   EXPECT_EQ(measured.exit_code, 0) << measured.output;
   EXPECT_THAT(measured.output, HasSubstr("round_trip"));
 }
-#endif
 
 TEST(ToolsTest, AServerWithoutThemSaysWhatIsMissing) {
   const TemporaryDirectory directory;
