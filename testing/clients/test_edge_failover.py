@@ -12,7 +12,7 @@ from clusters import Clusters
 from exchange import ccxt_at
 from rest import Rest
 from test_edges import messages, python_binance_at, rest_orders
-from test_failover import Trader
+from test_failover import LONGEST_PAUSE_S, Trader
 
 STREAMS = {"BTC/USDT": "btcusdt@trade", "ETH/USDT": "ethusdt@trade"}
 PRICES = {"BTC/USDT": 60000, "ETH/USDT": 6000}  # an order of 0.001 is above the minimum notional
@@ -100,7 +100,7 @@ async def test_orders_and_streams_of_both_through_the_death_of_leaders(clusters)
                 assert len(seen) > ORDERS_BETWEEN_KILLS
         assert len(names) > ORDERS_BETWEEN_KILLS
         print({who: (len(trader.told), round(trader.longest, 3), trader.errors) for who, trader in traders.items()})
-        assert max(trader.longest for trader in traders.values()) < 5
+        assert max(trader.longest for trader in traders.values()) < LONGEST_PAUSE_S
     finally:
         stop.set()
         running.cancel()

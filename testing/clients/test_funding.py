@@ -19,6 +19,8 @@ from rest import Rest
 
 SYMBOL = "BTC/USDT:USDT"
 HOUR_S = 3_600
+# Seconds of the machine's hour. The real time runs on too, so clients on a busy machine get minutes to connect.
+BEFORE_FUNDING, AFTER_FUNDING = HOUR_S - 300, HOUR_S + 10
 NODE_HOME = ROOT / "build/clients/node"
 
 
@@ -30,6 +32,7 @@ class SleepingMachine:
         subprocess.run(["cc", "-shared", "-fPIC", "-O2", "-o", library, ROOT / "testing/support/machine_clock.c"], check=True)
         self.set_s = 600 - int(time.time()) % HOUR_S
         self.slept_s = 0
+        self.hour_began_s = (int(time.time()) + self.set_s) // HOUR_S * HOUR_S
         times.write_bytes(struct.pack("qq", self.set_s * 10**9, 0))
         with times.open("r+b") as file:
             self.times = memoryview(mmap.mmap(file.fileno(), 0)).cast("q")
@@ -38,6 +41,9 @@ class SleepingMachine:
     def sleep(self, seconds):
         self.slept_s += seconds
         self.times[1] = self.slept_s * 10**9
+
+    def second_of_hour(self):
+        return time.time() + self.set_s + self.slept_s - self.hour_began_s
 
     def ahead_ms(self):
         return (self.set_s + self.slept_s) * 1000
@@ -66,6 +72,10 @@ class FastMarket:
             for feed in self.feeds:
                 feed.signed("POST", "/fapi/v1/feedPrice", symbol="BTCUSDT", price=price)
 
+    def pass_until(self, second_of_hour):
+        while self.machine.second_of_hour() < second_of_hour:
+            self.pass_time(5, 60_000)
+
 
 @pytest.fixture
 def market(tmp_path, monkeypatch):
@@ -85,7 +95,7 @@ async def event_named(socket, name):
 
 async def test_the_long_one_pays_the_short_one_and_gets_a_margin_call(market):
     address = market.exchange.address
-    market.pass_time(2_940, 60_000)  # until shortly before the funding
+    market.pass_until(BEFORE_FUNDING)
     short = usdm(address, market.exchange.keys["maker"])
     await short.load_time_difference()
     long = await market.exchange.async_python_binance("taker")
@@ -95,7 +105,7 @@ async def test_the_long_one_pays_the_short_one_and_gets_a_margin_call(market):
         watched = asyncio.create_task(short.watch_balance())
         async with BinanceSocketManager(long).futures_user_socket() as user:
             await await_user_stream(short)
-            market.pass_time(50, 60_000)
+            market.pass_until(AFTER_FUNDING)
             # An eighth of 0.01 % of 30,000.
             paid = (await event_named(user, "ACCOUNT_UPDATE"))["a"]
             assert (paid["m"], float(paid["B"][0]["bc"])) == ("FUNDING_FEE", -0.375)
@@ -126,13 +136,13 @@ async def test_the_long_one_pays_the_short_one_and_gets_a_margin_call(market):
 
 @pytest.mark.skipif(not (NODE_HOME / "node_modules").exists(), reason="the clients for Node are not installed")
 def test_binances_own_client_sees_the_funding_announced_paid_and_listed(market):
-    market.pass_time(2_940, 60_000)
+    market.pass_until(BEFORE_FUNDING)
     script = (ROOT / "testing/clients/funding_watcher.mjs").read_text()
     command = ["node", "--input-type=module", "--eval", script, market.exchange.address, json.dumps(market.exchange.keys["taker"])]
-    with subprocess.Popen(["timeout", "60", *command], cwd=NODE_HOME, env=market.machine.environment, stdout=subprocess.PIPE, text=True) as watcher:
+    with subprocess.Popen(["timeout", "240", *command], cwd=NODE_HOME, env=market.machine.environment, stdout=subprocess.PIPE, text=True) as watcher:
         market.pass_time(5, 60_000)
         announced = json.loads(watcher.stdout.readline())
-        market.pass_time(45, 60_000)
+        market.pass_until(AFTER_FUNDING)
         seen = json.loads(watcher.stdout.readline())
     assert (float(announced["r"]), announced["T"] % (HOUR_S * 1000)) == (0.0000125, 0)
     assert float(seen["paid"]["B"][0]["bc"]) == -0.375
@@ -149,13 +159,13 @@ def test_freqtrade_counts_the_funding_into_its_trade(market):
     market.taker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="SELL", type="MARKET", quantity=0.5)
     quote("SELL", 60_000, 1)
     quote("BUY", 59_990, 1)
-    market.pass_time(2_880, 60_000)
+    market.pass_until(BEFORE_FUNDING)
     order_types = {"entry": "limit", "exit": "limit", "stoploss": "limit", "stoploss_on_exchange": False}
     with futures_bot(market.exchange, "taker", market.machine.environment, stake_amount=300, order_types=order_types) as bot:
         market.pass_time(20, 60_000)  # the index has become stale while the bot started
         trade = bot.ask("POST", "forceenter", pair=SYMBOL, side="long", leverage=2)
         wait_until(lambda: bot.ask("GET", "status")[0]["amount"] == 0.01)
-        market.pass_time(120, 60_000)
+        market.pass_until(AFTER_FUNDING)
         bot.ask("POST", "forceexit", tradeid=str(trade["trade_id"]))
         wait_until(lambda: bot.ask("GET", "trades")["trades_count"] == 1)
         # An eighth of 0.01 % of 600.

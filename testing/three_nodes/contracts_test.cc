@@ -16,7 +16,9 @@
 
 #include "base/time_units.h"
 #include "lockstep/client.h"
+#include "testing/support/http_get.h"
 #include "testing/support/january_prices.h"
+#include "testing/support/public_trades.h"
 #include "testing/three_nodes/contract_fixture.h"
 
 namespace lockstep::testing_system {
@@ -156,10 +158,23 @@ TEST_F(ContractTest, OthersAreAnsweredWhileACrashLiquidatesHalfOfAllAccounts) {
   for (const CrowdMember& member : crowd) {
     sold += std::max<std::int64_t>(0, -member.lots);
   }
-  EXPECT_TRUE(AwaitAt(kBefore * 7 / 10, true, [&] {
-    const sdk::HoldingsAnswer held = maker->Holdings();
-    return held.holdings.size() == 1 && held.holdings[0].quantity == sdk::Decimal(sold, 3);
-  }));
+  std::string open_interest;
+  EXPECT_TRUE(AwaitAt(kBefore * 7 / 10, true,
+                      [&] {
+                        const HttpAnswer answer = HttpGet(cluster().http_address(0),
+                                                          "/fapi/v1/openInterest?symbol=BTCUSDT");
+                        open_interest = Between(answer.body, R"("openInterest":")", "\"");
+                        const sdk::HoldingsAnswer held = maker->Holdings();
+                        return held.holdings.size() == 1 &&
+                               held.holdings[0].quantity == sdk::Decimal(open_interest);
+                      }))
+      << "open interest " << open_interest;
+  // On a busy machine, the maker's bid can fall more than 1 % below the mark before the fund has
+  // sold. Then deleveraging reduces the short positions, as the rules say.
+  const double deleveragings = MetricOf(0, "lockstep_holdings_deleveraged_total").value_or(0);
+  fmt::print("{} deleveragings\n", deleveragings);
+  EXPECT_EQ(sdk::Decimal(open_interest) == sdk::Decimal(sold, 3), deleveragings == 0)
+      << open_interest;
   ExpectEqualDigests();
 }
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
+#include <chrono>
 #include <cstdint>
 #include <cstdlib>
 #include <filesystem>
@@ -20,9 +21,9 @@
 namespace lockstep::testing_system {
 namespace {
 
-// Five times as long as a change of leader takes if two cores run all nodes. It is also the
-// deadline of the clients' requests.
-constexpr std::int64_t kLongestPauseNs = 3'000'000'000;
+// The deadline of the clients' requests. Only a standstill exceeds it: on a busy machine, one
+// election can follow another. `lockstep bench failover` measures the pause.
+constexpr std::chrono::milliseconds kLongestPause(20'000);
 
 }  // namespace
 
@@ -60,6 +61,7 @@ void ClusterSdkTest::StartLoad(double requests_per_second) {
   OrderLoadOptions options;
   for (const Credentials& key : accounts_) {
     options.accounts.push_back(OptionsOf(key));
+    options.accounts.back().deadline = kLongestPause;
   }
   options.symbols = {"BTCUSDT", "ETHUSDT"};
   options.requests_per_second = requests_per_second;
@@ -114,7 +116,7 @@ void ClusterSdkTest::StopAndCheck() {
   // There was a new leader before each deadline, so every request must have a definite result.
   EXPECT_EQ(report.unknown, 0U);
   EXPECT_EQ(report.not_executed, 0U);
-  EXPECT_LT(pauses_ns_.Max(), kLongestPauseNs);
+  EXPECT_LT(pauses_ns_.Max(), kLongestPause.count() * kNsPerMs);
   EXPECT_EQ(load_->Check(), "");
   EXPECT_GT(report.trades, 0U);
 }

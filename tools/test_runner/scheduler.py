@@ -30,8 +30,8 @@ class Run:
 def lane_widths() -> dict[Lane, int]:
     cores = int(os.environ.get("LOCKSTEP_JOBS") or len(os.sched_getaffinity(0)))
     memory_gib = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") >> 30
-    clusters = max(1, min(cores, memory_gib // GIB_PER_CLUSTER))
-    return {Lane.CLUSTER: clusters, Lane.PROCESS: clusters, Lane.COMPUTE: max(1, cores // 2)}
+    # Three nodes keep more than one core busy when they start, and overloaded nodes spend their time on elections.
+    return dict.fromkeys(Lane, max(1, min(cores // 2, memory_gib // GIB_PER_CLUSTER)))
 
 
 def end_group(leader: int) -> None:
