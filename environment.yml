@@ -12,6 +12,7 @@ dependencies:
   - ninja
   - ccache
   - lld
+  - make  # GCC links the engine on several cores with it
   - pkg-config
   - python >=3.12,<3.14  # the pinned clients of the tests have wheels for these
   # Java generates the codecs and runs Aeron; Maven downloads their jars.

@@ -12,7 +12,7 @@ BUILD_NEEDS=(g++:c++ cmake:cmake ninja-build:ninja pkgconf:pkg-config default-jd
   prometheus-cpp-dev:prometheus/registry.h libfmt-dev:fmt/format.h libcli11-dev:CLI/CLI.hpp libtomlplusplus-dev:toml++/toml.h
   rapidjson-dev:rapidjson/document.h libsimdjson-dev:simdjson.h librocksdb-dev:rocksdb/db.h)
 # These only make builds quicker. They are installed together with others, but never ask for root by themselves.
-ACCELERATORS=(ccache:ccache mold:mold)
+ACCELERATORS=(ccache:ccache mold:mold make:make)
 TEST_NEEDS=(libgtest-dev:gtest/gtest.h libgmock-dev:gmock/gmock.h python3-venv:venv make:make)
 TEST_PROGRAMS=(etcd-server:etcd haproxy:haproxy chromium-headless-shell:chromium-headless-shell strace:strace iproute2:ip nftables:nft zstd:zstd)
 CHECK_NEEDS=(clang-19:clang++-19 clang-format-19:clang-format-19 clang-tidy-19:clang-tidy-19 libclang-19-dev:/usr/lib/llvm-19/include/clang/AST
