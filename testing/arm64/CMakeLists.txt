@@ -40,10 +40,9 @@ target_link_libraries(play_runs PRIVATE engine)
 
 if(NOT CMAKE_CROSSCOMPILING)
   add_library(engine INTERFACE)
-  foreach(library engine protocol base)
-    target_link_libraries(engine INTERFACE ${LOCKSTEP_BUILD}/liblockstep_${library}.a)
+  foreach(file engine.o liblockstep_protocol.a liblockstep_base.a)
+    target_link_libraries(engine INTERFACE ${LOCKSTEP_BUILD}/${file})
   endforeach()
-  target_link_options(engine INTERFACE -fno-lto)
 
   file(GLOB generators ${root}/testing/differential/*.cc ${root}/testing/model/*.cc)
   list(FILTER generators EXCLUDE REGEX "_test\\.cc$")

@@ -30,8 +30,8 @@ compile() {  # architecture cmake-option…
 for tool in aarch64-linux-gnu-g++ qemu-aarch64; do
   command -v "$tool" >/dev/null || fail "$tool is missing: install g++-aarch64-linux-gnu and qemu-user"
 done
-for file in codecs liblockstep_{engine,protocol,base}.a; do
-  [ -e "$build/$file" ] || fail "$build/$file is missing: run ./dev build first"
+for file in codecs engine.o liblockstep_{protocol,base}.a; do
+  [ -e "$build/$file" ] || fail "$build/$file is missing: run ./dev build release engine_test first"
 done
 mkdir -p "$output"
 

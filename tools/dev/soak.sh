@@ -39,7 +39,7 @@ soak_fuzz() {
 
 soak_arm64() {
   setup arm64
-  compile release all
+  compile release engine_test
   stage arm64 testing/arm64/run.sh
 }
 
