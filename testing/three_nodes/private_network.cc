@@ -175,6 +175,11 @@ Status PrivateNetwork::Deafen(int member) {
   return Drop(member, kDeaf, "ip saddr { " + OthersThan(member) + " } udp dport 9100-9105");
 }
 
+Status PrivateNetwork::DropLogEntries(int member) {
+  // Aeron's set-up frame has 40 bytes and its heartbeat 32, behind the 8 of UDP's header.
+  return Drop(member, kDeaf, "udp dport 9103 udp length gt 48");
+}
+
 Status PrivateNetwork::EndCuts() { return RemoveEverywhere(kCut); }
 
 Status PrivateNetwork::Heal() {

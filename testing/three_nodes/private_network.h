@@ -37,7 +37,10 @@ class PrivateNetwork {
   // Drops what the other members send to this member's ports, but not the answers to its own
   // datagrams, nor TCP. This is a firewall that lets the member send but not listen.
   [[nodiscard]] Status Deafen(int member);
-  // Removes the effect of CutOff, but not of Deafen.
+  // Drops the entries that a leader sends to this member's live log. The member can still join that
+  // log, receives its heartbeats, and can catch up.
+  [[nodiscard]] Status DropLogEntries(int member);
+  // Removes the effect of CutOff, but not of the other faults.
   [[nodiscard]] Status EndCuts();
   // Removes all faults.
   [[nodiscard]] Status Heal();

@@ -83,5 +83,29 @@ TEST_F(ClusterRaftRulesTest, FollowerKeepsWhatItHasOfTheTerm) {
   StopAndCompare();
 }
 
+// The new leader's only follower joins its log but receives no entry, so not even the entry that
+// begins the term is committed. The third member returns, and must acknowledge that entry while it
+// is still catching up.
+TEST_F(ClusterRaftRulesTest, MemberThatCatchesUpCompletesTheMajority) {
+  StartTraders();
+  AwaitLeader();
+  const int former = *cluster().Leader();
+  const int other = Follower(former, 1);
+  const int late = Follower(former, 2);
+  const int term = TermAt(former);
+  cluster().Pause(late);
+  ASSERT_TRUE(network().DropLogEntries(former).ok());
+  ASSERT_TRUE(network().DropLogEntries(other).ok());
+  cluster().Pause(former);
+  ASSERT_TRUE(Await([&] { return MetricOf(other, "lockstep_cluster_leader") == -1; }));
+  cluster().Resume(former);
+  ASSERT_TRUE(Await([&] { return TermAt(former) > term && TermAt(other) > term; }))
+      << cluster().Tail();
+  cluster().Resume(late);
+  AwaitAcknowledged(100);
+  ASSERT_TRUE(network().Heal().ok());
+  StopAndCompare();
+}
+
 }  // namespace
 }  // namespace lockstep::testing_system

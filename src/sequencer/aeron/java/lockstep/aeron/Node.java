@@ -57,6 +57,7 @@ final class Node {
   private static ConsensusModule module;
   private static AgentInvoker consensus;
   private static RaftRules rules;
+  private static CatchUpTerm catchUpTerm;
   private static final LogTime logTime = new LogTime();
   private static ExchangeService service;
   private static Ingress ingress;
@@ -321,6 +322,7 @@ final class Node {
       throw new IllegalStateException("the consensus module could not start");
     }
     rules = RaftRules.add(module);
+    catchUpTerm = new CatchUpTerm(module);
     heartbeatTimeoutNs = context.leaderHeartbeatTimeoutNs();
     consensus = module.conductorAgentInvoker();
     ingress = new Ingress(context.aeron(), settings.integer("ipc.term.bytes"));
@@ -346,11 +348,13 @@ final class Node {
    * One turn of the consensus module. Fills the block at this address. -1: the module has ended. The
    * other arguments are those of LogTime.beginTurn.
    */
-  static int duty(final long blockAddress, final long uncountedNs, final boolean givesUp) {
+  static int duty(final long blockAddress, final long uncountedNs, final boolean givesUp)
+      throws ReflectiveOperationException {
     restsAt = -1;
     logTime.beginTurn(uncountedNs, givesUp);
     if (isElecting) {
       rules.correctPositions();
+      catchUpTerm.beforeTurn();
     }
     int work = consensus.invoke();
     if (consensus.isClosed()) {

@@ -15,7 +15,6 @@ import io.aeron.cluster.codecs.RequestVoteEncoder;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
-import java.lang.reflect.Field;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
@@ -73,21 +72,16 @@ final class RaftRules implements FragmentHandler {
   }
 
   static RaftRules add(final ConsensusModule module) throws ReflectiveOperationException {
-    final Object agent = field(module, "conductor").get(module);
-    final Object messages = field(agent, "consensusAdapter").get(agent);
+    final Object agent = Internals.agentOf(module);
+    final Object messages = Internals.valueOf(agent, "consensusAdapter");
     final RaftRules rules =
         new RaftRules(
             module.context(),
             (FragmentHandler) messages,
-            (ClusterMember[]) field(agent, "activeMembers").get(agent));
-    field(messages, "fragmentAssembler").set(messages, new FragmentAssembler(rules));
+            (ClusterMember[]) Internals.valueOf(agent, "activeMembers"));
+    Internals.field(messages.getClass(), "fragmentAssembler")
+        .set(messages, new FragmentAssembler(rules));
     return rules;
-  }
-
-  private static Field field(final Object owner, final String name) throws NoSuchFieldException {
-    final Field field = owner.getClass().getDeclaredField(name);
-    field.setAccessible(true);
-    return field;
   }
 
   private long newestTerm() {

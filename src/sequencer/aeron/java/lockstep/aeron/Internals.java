@@ -1,0 +1,34 @@
+package lockstep.aeron;
+
+import io.aeron.cluster.ConsensusModule;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+
+/**
+ * Access to the private parts of Aeron's consensus module. Callers look them up at the start, so a
+ * version of Aeron that lacks one stops the node at once, not in an election.
+ */
+final class Internals {
+  private Internals() {}
+
+  static Object agentOf(final ConsensusModule module) throws ReflectiveOperationException {
+    return valueOf(module, "conductor");
+  }
+
+  static Object valueOf(final Object owner, final String name) throws ReflectiveOperationException {
+    return field(owner.getClass(), name).get(owner);
+  }
+
+  static Field field(final Class<?> type, final String name) throws NoSuchFieldException {
+    final Field field = type.getDeclaredField(name);
+    field.setAccessible(true);
+    return field;
+  }
+
+  static Method method(final Class<?> type, final String name, final Class<?>... parameters)
+      throws NoSuchMethodException {
+    final Method method = type.getDeclaredMethod(name, parameters);
+    method.setAccessible(true);
+    return method;
+  }
+}
