@@ -1,7 +1,6 @@
 #include "sequencer/aeron/aeron_sequencer.h"
 
 #include <fmt/format.h>
-#include <time.h>
 
 #include <algorithm>
 #include <cerrno>
@@ -148,9 +147,6 @@ Status AeronSequencer::Recover(StateMachine& state) {
   if (status.ok()) {
     status = ReserveMappedFiles(options_.directory);
   }
-  if (status.ok() && options_.members.size() > 1) {
-    rehearsal_ = std::thread([this] { Rehearse(); });
-  }
   return status;
 }
 
@@ -179,22 +175,6 @@ Status AeronSequencer::WatchAborts() {
   }
   suspect_ = *suspect;
   return Status::Ok();
-}
-
-void AeronSequencer::Rehearse() {
-  DescribeThread("rehearsal", ThreadKind::kPatient);
-  constexpr timespec kPause = {.tv_sec = 0, .tv_nsec = 100 * kNsPerMs};
-  // Other nodes that started at the same time may still be joining, and need the cores more.
-  constexpr int kQuietPauses = 10;
-  for (int quiet = 0; quiet < kQuietPauses; quiet = in_election_.load() ? 0 : quiet + 1) {
-    if (stopping_.load()) {
-      return;
-    }
-    nanosleep(&kPause, nullptr);
-  }
-  if (const Status done = AeronNode::Rehearse(AeronSettingsText(options_)); !done.ok()) {
-    Report("the rehearsal of an election ended early: " + done.message(), false);
-  }
 }
 
 // ---- sequencer thread ----
@@ -574,9 +554,6 @@ void AeronSequencer::Stop() {
   Leave();
   if (!std::exchange(started_, false)) {
     return;
-  }
-  if (rehearsal_.joinable()) {
-    rehearsal_.join();
   }
   const std::int64_t left_for_ns = options_.clock->MonotonicNs() - left_ns_;
   AeronNode::Stop(

@@ -22,7 +22,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <thread>
 
 #include "base/leadership.h"
 #include "base/posix_file.h"
@@ -161,9 +160,6 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   }
   void SnapshotIfDue();
   void MeasurePause(std::int64_t now_ns);
-  // Runs on a thread of its own after the first election, so that a later takeover runs no cold
-  // code: see Rehearsal.java.
-  void Rehearse();
   // Not during a replay: it takes long, and other nodes on the same machine may need the cores for
   // their own replay.
   [[nodiscard]] bool StaysAwake() const {
@@ -261,7 +257,6 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   std::atomic<std::uint32_t> entry_form_{0};
   std::atomic<bool> snapshot_requested_{false};
   std::atomic<bool> gives_up_{false};
-  std::thread rehearsal_;
   std::atomic<bool> stopping_{false};
   bool started_ = false;
   std::int64_t left_ns_ = 0;

@@ -22,7 +22,7 @@ constexpr std::size_t kLogs = 3;
 // The streams into the log: one that every node keeps open, and two of the node that opened the
 // session first.
 constexpr std::size_t kIngresses = 3;
-// Counters, the error log, streams with small terms, and the rehearsal of an election.
+// Counters, the error log, and streams with small terms.
 constexpr std::size_t kRestBytes = 16 << 20;
 
 std::uint64_t BytesBelow(const std::string& directory) {

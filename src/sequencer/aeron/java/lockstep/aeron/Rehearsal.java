@@ -19,8 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Becomes the leader of a separate one-node cluster twice and writes to it. So the Java machine
- * links and compiles the code that a node otherwise runs for the first time when its leader dies.
- * This saves about 40 ms of an election.
+ * loads the classes that a node needs, for class_archive.h. It runs in a process of its own.
  *
  * <p>Uses its own driver, archive and directory in memory, all removed at the end.
  * Threads: the caller's and two new ones with the caller's priority.
