@@ -2,7 +2,7 @@ import pytest
 from exchange import Exchange
 
 
-@pytest.fixture(scope="session")
+@pytest.fixture(scope="module")
 def exchange():
     running = Exchange()
     yield running

@@ -1,4 +1,4 @@
-"""A job is one process that runs tests: a test of CTest, or a file for pytest or for Node's runner."""
+"""A job is one process that runs tests: a test of CTest, some files for pytest, or a file for Node's runner."""
 
 import json
 import re
@@ -9,6 +9,7 @@ from enum import Enum
 from pathlib import Path
 
 TIMEOUT_S = 1800
+PYTEST_JOBS_PER_WORKER = 3
 BROWSERS = ("chromium-headless-shell", "chromium")
 
 
@@ -51,20 +52,40 @@ def script_files(root: Path) -> list[Path]:
     return sorted([*root.glob("testing/clients/test_*.py"), *root.glob("testing/clients/*.test.mjs"), *root.glob("web/test/*.test.ts")])
 
 
-def script_job(root: Path, file: Path, reports: Path) -> Job:
-    text = file.read_text()
+def lane_of(file: Path) -> Lane:
+    return Lane.CLUSTER if re.search(r"\bClusters?\b", file.read_text()) else Lane.PROCESS
+
+
+def needs_browser(file: Path) -> bool:
+    return bool(re.search(r'from "\./browser\.ts"|^from browser import', file.read_text(), re.MULTILINE))
+
+
+def script_job(root: Path, files: list[Path], reports: Path) -> Job:
+    """Several files: all are for pytest, and of one lane."""
+    file, lane = files[0], lane_of(files[0])
+    name = file.name + (f" and {len(files) - 1} more" if len(files) > 1 else "")
     report = reports / f"{file.name}.xml"
-    lane = Lane.CLUSTER if re.search(r"\bClusters?\b", text) else Lane.PROCESS
     node_options = ["--test", "--test-force-exit", "--test-reporter=junit", f"--test-reporter-destination={report}",
                     "--test-reporter=spec", "--test-reporter-destination=stdout"]
     if file.suffix == ".py":
-        command = [str(root / "build/clients/python/bin/python"), "-m", "pytest", "-q", "--junitxml", str(report), str(file)]
-        job = Job("clients", file.name, command, root, lane, report=report)
+        command = [str(root / "build/clients/python/bin/python"), "-m", "pytest", "-q", "--junitxml", str(report), *map(str, files)]
+        job = Job("clients", name, command, root, lane, report=report)
     elif file.suffix == ".mjs":
-        job = Job("clients", file.name, ["node", *node_options, file.name], root / "build/clients/node", lane, report=report)
+        job = Job("clients", name, ["node", *node_options, file.name], root / "build/clients/node", lane, report=report)
     else:
-        job = Job("pages", file.name, ["node", *node_options, str(file)], root / "web", lane, report=report)
-    if re.search(r'from "\./browser\.ts"|^from browser import', text, re.MULTILINE):
+        job = Job("pages", name, ["node", *node_options, str(file)], root / "web", lane, report=report)
+    if needs_browser(file):
         browser = next(filter(None, map(shutil.which, BROWSERS)), None)
         job.environment, job.missing = ({"CHROMIUM": browser}, "") if browser else ({}, "Chromium is not on the PATH")
     return job
+
+
+def script_jobs(root: Path, files: list[Path], reports: Path, widths: dict[Lane, int]) -> list[Job]:
+    """Pytest needs two seconds to import the clients, so its files share as few processes as keep their lane busy."""
+    shared = [file for file in files if file.suffix == ".py" and not needs_browser(file)]
+    groups = [[file] for file in files if file not in shared]
+    for lane, width in widths.items():
+        of_lane = [file for file in shared if lane_of(file) is lane]
+        count = min(len(of_lane), PYTEST_JOBS_PER_WORKER * width)
+        groups += [of_lane[first::count] for first in range(count)]
+    return [script_job(root, group, reports) for group in groups]

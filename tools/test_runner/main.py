@@ -10,7 +10,7 @@ import time
 from contextlib import closing
 from pathlib import Path
 
-from jobs import Job, Lane, ctest_jobs, script_job
+from jobs import Job, Lane, ctest_jobs, script_jobs
 from results import Results, results_of
 from scheduler import Run, Scheduler, lane_widths
 from selection import select
@@ -95,7 +95,7 @@ def main() -> int:
     shutil.rmtree(logs, ignore_errors=True)
     logs.mkdir(parents=True)
     jobs = [job for job in ctest_jobs(build, set(selection.executables)) if selection.contains(job)]
-    jobs += [script_job(ROOT, file, logs) for file in selection.scripts]
+    jobs += script_jobs(ROOT, selection.scripts, logs, lane_widths())
     total = run_all(jobs, logs, Durations(build / "test-durations.json"))
     total.failed += [f"{name} has no test to run" for name in selection.executables if not any(job.suite == name for job in jobs)]
     for line in [*total.left_out(), *(f"failed: {name}" for name in total.failed)]:

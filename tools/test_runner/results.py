@@ -50,7 +50,9 @@ def of_junit(run: Run) -> Results:
     except (OSError, ElementTree.ParseError):
         return results
     for case in cases:
-        name = f"{run.job.name}: {case.get('name')}"
+        # Pytest names the test's module, Node's runner only "test".
+        module = case.get("classname", "")
+        name = f"{module if module.startswith('test_') else run.job.name}: {case.get('name')}"
         skipped = case.find("skipped")
         if case.find("failure") is not None or case.find("error") is not None:
             results.failed.append(name)

@@ -5,7 +5,7 @@ import tempfile
 import time
 import unittest
 
-from jobs import Job, Lane
+from jobs import Job, Lane, script_files, script_jobs
 from main import ROOT
 from results import Results, results_of
 from scheduler import Scheduler
@@ -48,6 +48,15 @@ class Verdicts(unittest.TestCase):
             except OSError:
                 return
             self.assertLess(time.monotonic(), deadline)
+
+
+class Scripts(unittest.TestCase):
+    def test_each_file_is_run_once_however_many_cores_there_are(self):
+        files = script_files(ROOT)
+        for width in (1, 4, 64):
+            jobs = script_jobs(ROOT, files, ROOT / "build", dict.fromkeys(Lane, width))
+            run = [pathlib.Path(word).name for job in jobs for word in job.command if word.endswith((".py", ".mjs", ".ts"))]
+            self.assertCountEqual(run, [file.name for file in files])
 
 
 class Names(unittest.TestCase):
