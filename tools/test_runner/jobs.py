@@ -14,7 +14,7 @@ BROWSERS = ("chromium-headless-shell", "chromium")
 
 
 class Lane(Enum):
-    """Each lane runs a fixed number of jobs at once."""
+    """Each lane has a fixed number of workers."""
 
     CLUSTER = "cluster"  # several nodes, each with its Java machine
     PROCESS = "process"  # a server and its clients, which mostly wait for each other

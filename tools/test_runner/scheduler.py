@@ -16,6 +16,10 @@ from jobs import TIMEOUT_S, Job, Lane
 
 GIB_PER_CLUSTER = 3
 COMPUTE_NICENESS = 5
+# The lanes from which a worker takes its jobs, in this order. So no worker is idle while jobs wait, and one worker in three never runs a cluster.
+SOURCES = {Lane.CLUSTER: (Lane.CLUSTER, Lane.PROCESS, Lane.COMPUTE),
+           Lane.PROCESS: (Lane.PROCESS, Lane.CLUSTER, Lane.COMPUTE),
+           Lane.COMPUTE: (Lane.COMPUTE, Lane.PROCESS)}
 
 
 @dataclass
@@ -40,7 +44,7 @@ def end_group(leader: int) -> None:
 
 
 class Scheduler:
-    """Starts the jobs of each lane in the given order. A lane without jobs helps the lanes behind it."""
+    """Starts the jobs of each lane in the given order. A lane without jobs helps the others."""
 
     def __init__(self, jobs: list[Job], logs: Path) -> None:
         self._waiting = list(jobs)
@@ -69,9 +73,8 @@ class Scheduler:
                     end_group(leader)
 
     def _take(self, lane: Lane) -> Job | None:
-        lanes = list(Lane)
         with self._lock:
-            for wanted in lanes[lanes.index(lane):]:
+            for wanted in SOURCES[lane]:
                 for at, job in enumerate(self._waiting):
                     if job.lane is wanted:
                         return self._waiting.pop(at)
