@@ -57,6 +57,11 @@ class SdkClustersTest : public SystemTest {
     coordinators_.Administer({"cluster", "set", "B", b_->http_address() + "/" + b_->sbe_address()});
     coordinators_.Administer({"symbol", "place", "BTCUSDT", "--id", "1", "--cluster", "A"});
     coordinators_.Administer({"symbol", "place", "ETHUSDT", "--id", "2", "--cluster", "B"});
+    // Each cluster gets the map in its own time. B may know of BTCUSDT before it knows of ETHUSDT.
+    const std::string depth = "/api/v3/depth?symbol=";
+    ASSERT_EQ(AwaitHttpStatus(a_->http_address(), depth + "ETHUSDT", 307).status, 307);
+    ASSERT_EQ(AwaitHttpStatus(b_->http_address(), depth + "BTCUSDT", 307).status, 307);
+    ASSERT_EQ(AwaitHttpStatus(b_->http_address(), depth + "ETHUSDT", 200).status, 200);
   }
 
   [[nodiscard]] std::unique_ptr<LocalExchange> StartCluster(const std::string& name,
@@ -78,7 +83,7 @@ class SdkClustersTest : public SystemTest {
     options.map_file = directory() + "/map";
     options.api_key = key.api_key;
     options.api_secret = key.api_secret;
-    options.deadline = std::chrono::milliseconds(1'000);
+    options.deadline = deadline_;
     return options;
   }
 
@@ -98,6 +103,7 @@ class SdkClustersTest : public SystemTest {
 
   Coordinators coordinators_{directory(), directory() + "/keys"};
   std::string symbols_of_b_ = "ETHUSDT";
+  std::chrono::milliseconds deadline_{10'000};
   std::vector<Credentials> accounts_;
   KeysFile keys_;
   std::unique_ptr<LocalExchange> a_;
@@ -107,8 +113,10 @@ class SdkClustersTest : public SystemTest {
 TEST_F(SdkClustersTest, TradesOnBothWhateverBecomesOfTheCoordinator) {
   const auto client = Open();
   ASSERT_NE(client, nullptr);
-  EXPECT_TRUE(Place(*client, "BTCUSDT").ok());
-  EXPECT_TRUE(Place(*client, "ETHUSDT").ok());
+  for (const char* symbol : {"BTCUSDT", "ETHUSDT"}) {
+    const sdk::OrderAnswer answer = Place(*client, symbol);
+    EXPECT_TRUE(answer.ok()) << symbol << ": " << answer.reason;
+  }
   EXPECT_EQ(client->Symbols().size(), 2U);
 
   OrderLoadOptions options;
@@ -146,6 +154,7 @@ TEST_F(SdkClustersTest, TradesOnBothWhateverBecomesOfTheCoordinator) {
 }
 
 TEST_F(SdkClustersTest, OneClusterThatStopsHarmsNobodyElse) {
+  deadline_ = std::chrono::milliseconds(2'000);  // three orders wait for all of it
   const auto client = Open();
   ASSERT_NE(client, nullptr);
   ASSERT_TRUE(Place(*client, "ETHUSDT").ok());
@@ -180,9 +189,6 @@ TEST_F(SdkClustersTest, OneClusterThatStopsHarmsNobodyElse) {
 }
 
 TEST_F(SdkClustersTest, TheNodesOfOneClusterAreEnough) {
-  // Wait until this cluster knows where the other symbol is.
-  const std::string of_b = "/api/v3/ticker/price?symbol=ETHUSDT";
-  ASSERT_EQ(AwaitHttpStatus(a_->http_address(), of_b, 307).status, 307);
   for (const auto transport : {sdk::Transport::kBinary, sdk::Transport::kWebSocket}) {
     sdk::ClientOptions options = OptionsOf(keys_.maker);
     options.coordinator.clear();
