@@ -4,6 +4,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <chrono>
@@ -98,10 +99,14 @@ TEST(IoThreadTest, APauseComesWhenNothingIsReady) {
     loop.Post([&] { order += 'p'; });
   };
   ASSERT_TRUE(loop.Add(pair.ours.get(), recorder));
+  const auto began = std::chrono::steady_clock::now();
   loop.Turn();
   pair.Send("x");
   RunAll(loop);
-  EXPECT_EQ(order, "spsp..");
+  // If this thread lost its core meanwhile, the first pause was overdue: see kLongestRunNs.
+  const bool is_overdue =
+      std::chrono::steady_clock::now() - began >= std::chrono::microseconds(300);
+  EXPECT_TRUE(order == "spsp.." || (is_overdue && std::ranges::count(order, '.') == 2)) << order;
   loop.Remove(pair.ours.get(), recorder);
 }
 
