@@ -96,9 +96,9 @@ TEST_F(ClusterRaftRulesTest, MemberThatCatchesUpCompletesTheMajority) {
   cluster().Pause(late);
   ASSERT_TRUE(network().DropLogEntries(former).ok());
   ASSERT_TRUE(network().DropLogEntries(other).ok());
-  cluster().Pause(former);
-  ASSERT_TRUE(Await([&] { return MetricOf(other, "lockstep_cluster_leader") == -1; }));
-  cluster().Resume(former);
+  ASSERT_TRUE(network().CutOff(former).ok());
+  ASSERT_TRUE(Await([&] { return MetricOf(former, "lockstep_cluster_leader") == -1; }));
+  ASSERT_TRUE(network().EndCuts().ok());
   ASSERT_TRUE(Await([&] { return TermAt(former) > term && TermAt(other) > term; }))
       << cluster().Tail();
   cluster().Resume(late);
