@@ -4,8 +4,10 @@
 
 #include <chrono>
 #include <cstdlib>
+#include <filesystem>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "client/cluster_client.h"
@@ -99,7 +101,13 @@ TEST_F(TlsTest, ACoordinatorsMapLeadsToBinaryPortsThatSpeakIt) {
 }
 
 TEST_F(TlsTest, AServerThatIsNotBelievedGetsNoRequest) {
-  options_.insert(options_.end(), {"--listen", "127.0.0.2:0"});
+  // The server gets copies, because it would load the certificate that the clients trust later.
+  options_ = {"--listen", "127.0.0.2:0"};
+  for (const auto& [option, name] :
+       {std::pair("--tls-cert", "/chain.pem"), std::pair("--tls-key", "/key.pem")}) {
+    std::filesystem::copy_file(directory() + name, directory() + name + ".served");
+    options_.insert(options_.end(), {option, directory() + name + ".served"});
+  }
   const auto exchange = StartExchange(options_);
   ASSERT_NE(exchange, nullptr);
   const auto why = [&exchange] {
