@@ -70,6 +70,11 @@ void HistoryRecorder::AskMarket(
   });
 }
 
+Status HistoryRecorder::Damage() const {
+  Status problem = writer_.Problem();
+  return problem.code() == StatusCode::kCorruption ? problem : store_->DamageSeen();
+}
+
 HistoryRecorder::Summary HistoryRecorder::GetSummary() const {
   return {.seen_position = tail_.seen_position(),
           .stored_position = writer_.stored_position(),

@@ -22,6 +22,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -130,6 +131,12 @@ class HistoryRecorder final : public History {
   [[nodiscard]] std::int64_t durable_position() const { return writer_.durable_position(); }
   // Ok: everything is being stored; otherwise the reason why not.
   [[nodiscard]] Status Problem() const { return writer_.Problem(); }
+  // kCorruption: stored rows could not be read, or history belongs to another log.
+  [[nodiscard]] Status Damage() const;
+  // Nothing: history has every entry since the log's beginning.
+  [[nodiscard]] std::optional<HistoryGap> first_gap() const { return writer_.first_gap(); }
+  // True: while history has a gap, questions get the status kUnavailable.
+  void RefuseQuestionsAfterGap(bool refuses) { writer_.RefuseQuestionsAfterGap(refuses); }
   [[nodiscard]] Summary GetSummary() const;
 
  private:

@@ -97,7 +97,8 @@ Status HistoryWriter::Load() {
   }
   folded_position_ = *position;
   stored_position_ = *position;
-  Status loaded = open_.Load(store_);
+  Status loaded = completeness_.Load(store_);
+  loaded = loaded.ok() ? open_.Load(store_) : loaded;
   loaded = loaded.ok() ? arriving_.Load() : loaded;
   return loaded.ok() ? leaving_.Load() : loaded;
 }
@@ -421,11 +422,7 @@ void HistoryWriter::OnBatchEnd(std::span<const std::byte> event) {
 void HistoryWriter::NoteGap() {
   warn_("everything after position " + std::to_string(folded_position_) + " up to " +
         std::to_string(image_position_) + " is missing: the log begins later than history ends");
-  std::string value;
-  EncodeNumber(static_cast<std::uint64_t>(image_position_), value);
-  HistoryKey key = HistoryKey::OfMeta("gap");
-  key.Put64(static_cast<std::uint64_t>(folded_position_));
-  rows_.Put(key, value);
+  completeness_.AddGap({.after = folded_position_, .up_to = image_position_}, rows_);
 }
 
 bool HistoryWriter::IsWriteDue() const {
@@ -457,6 +454,7 @@ void HistoryWriter::FinishBatch() {
   std::string value;
   EncodeNumber(static_cast<std::uint64_t>(folded_position_), value);
   rows_.Put(PositionKey(), value);
+  completeness_.Mark(rows_);
   rows_.Sort();
   if (leaving_.ListChanges(folded_position_, rows_)) {
     rows_.Sort();
@@ -522,6 +520,8 @@ void HistoryWriter::Answer(const Questions::Waiting& waiting) {
     status = {StatusCode::kUnavailable, "history has not reached position " +
                                             std::to_string(waiting.position) + ": " +
                                             (problem.ok() ? "it is stopping" : problem.message())};
+  } else if (refuses_after_gap_.load() && completeness_.first_gap()) {
+    status = {StatusCode::kUnavailable, "history has a gap on this node; ask another node"};
   }
   waiting.question(StoreView(store_, open_, std::move(status)));
 }

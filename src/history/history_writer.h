@@ -26,6 +26,7 @@
 #include <functional>
 #include <map>
 #include <mutex>
+#include <optional>
 #include <span>
 #include <string_view>
 #include <thread>
@@ -37,6 +38,7 @@
 #include "base/waker.h"
 #include "history/arriving_symbols.h"
 #include "history/backlog.h"
+#include "history/completeness.h"
 #include "history/contract_fold.h"
 #include "history/history.h"
 #include "history/leaving_symbols.h"
@@ -96,6 +98,8 @@ class HistoryWriter {
   // Ok: everything is being stored; otherwise the reason why not.
   [[nodiscard]] Status Problem() const;
   [[nodiscard]] bool HasProblem() const { return lost_.load() || is_troubled_.load(); }
+  [[nodiscard]] std::optional<HistoryGap> first_gap() const { return completeness_.first_gap(); }
+  void RefuseQuestionsAfterGap(bool refuses) { refuses_after_gap_.store(refuses); }
 
  private:
   void Run();
@@ -141,6 +145,7 @@ class HistoryWriter {
   const std::size_t rows_per_file_;
   const WarningHandler warn_;
   const SystemClock clock_;
+  Completeness completeness_;
   OpenOrderIndex open_;
   OrderFold orders_;
   TradeFold trades_;
@@ -156,6 +161,7 @@ class HistoryWriter {
   std::atomic<std::int64_t> stop_deadline_ns_{0};
   std::atomic<bool> wake_on_push_{false};
   std::atomic<bool> lost_{false};
+  std::atomic<bool> refuses_after_gap_{false};
   std::atomic<bool> is_troubled_{false};  // trouble_ is an error
 
   std::atomic<std::int64_t> stored_position_{0};

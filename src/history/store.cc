@@ -190,7 +190,8 @@ Status FromRocksDb(const rocksdb::Status& status) {
 HistoryStore::HistoryStore(std::string directory, std::int64_t keep_seconds)
     : directory_(std::move(directory)),
       keep_seconds_(keep_seconds),
-      notes_(std::make_shared<ErrorNotes>()) {}
+      notes_(std::make_shared<ErrorNotes>()),
+      damage_(std::make_shared<ErrorNotes>()) {}
 
 HistoryStore::~HistoryStore() = default;
 
@@ -265,6 +266,15 @@ Status HistoryStore::CheckRoom() const {
 }
 
 Status HistoryStore::Problem() const { return notes_->First(); }
+
+Status HistoryStore::DamageSeen() const { return damage_->First(); }
+
+Status HistoryStore::NoteRead(const rocksdb::Status& status) const {
+  if (status.IsCorruption()) {
+    damage_->Note(FromRocksDb(status));
+  }
+  return FromRocksDb(status);
+}
 
 Status HistoryStore::Reopen() {
   const std::unique_lock lock(closing_, std::try_to_lock);
@@ -376,13 +386,13 @@ Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value) const 
     return false;
   }
   if (!status.ok()) {
-    return std::unexpected(FromRocksDb(status));
+    return std::unexpected(NoteRead(status));
   }
   return true;
 }
 
 HistoryCursor::HistoryCursor(const HistoryStore& store, const HistoryKey& prefix)
-    : prefix_(prefix.view()), end_(prefix_) {
+    : store_(store), prefix_(prefix.view()), end_(prefix_) {
   // A prefix begins with a letter, so there is always a byte that can be increased.
   while (static_cast<unsigned char>(end_.back()) == 0xff) {
     end_.pop_back();
@@ -443,7 +453,7 @@ bool HistoryCursor::Prev() {
 std::string_view HistoryCursor::key() const { return rows_->key().ToStringView(); }
 std::string_view HistoryCursor::value() const { return rows_->value().ToStringView(); }
 Status HistoryCursor::status() const {
-  return rows_ == nullptr ? Closed() : FromRocksDb(rows_->status());
+  return rows_ == nullptr ? Closed() : store_.NoteRead(rows_->status());
 }
 
 }  // namespace lockstep

@@ -7,7 +7,7 @@
 // the directory. After a disk error RocksDB writes nothing more, even if the disk works again.
 // Problem() then returns the error, stored rows can still be read, and Reopen enables writing
 // again.
-// Threads: CopyTo, Problem, Keep: any. The rest: one at a time.
+// Threads: CopyTo, Problem, DamageSeen, Keep: any. The rest: one at a time.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -52,6 +52,10 @@ class HistoryStore {
 
   // The error that has stopped all writes; Ok: there was none.
   [[nodiscard]] Status Problem() const;
+  // kCorruption: a read has met damaged rows; Ok: none has.
+  [[nodiscard]] Status DamageSeen() const;
+  // Converts the status of a read, and remembers damage.
+  [[nodiscard]] Status NoteRead(const rocksdb::Status& status) const;
   // Closes the database and opens it again. It then has everything that was written, as after a
   // kill. No cursor may be open.
   // Errors: the problem remains. While the disk accepts no writes, the database stays open, and
@@ -79,6 +83,7 @@ class HistoryStore {
   const std::int64_t keep_seconds_;
   // RocksDB's threads use these too.
   std::shared_ptr<ErrorNotes> notes_;
+  std::shared_ptr<ErrorNotes> damage_;  // of reads
   std::shared_ptr<KeptRowsFilter> filter_ = std::make_shared<KeptRowsFilter>();
   mutable std::shared_mutex closing_;  // locked while db_ is closed; CopyTo takes a shared lock
   std::unique_ptr<rocksdb::DB> db_;    // null: the database could not be opened again
@@ -109,6 +114,7 @@ class HistoryCursor {
   [[nodiscard]] Status status() const;
 
  private:
+  const HistoryStore& store_;
   std::string prefix_;
   std::string end_;  // the first key after all keys with the prefix
   rocksdb::Slice end_slice_;
