@@ -16,6 +16,7 @@
 
 #include "apps/cluster_act.h"
 #include "apps/cluster_backup_commands.h"
+#include "apps/cluster_recover_command.h"
 #include "apps/cluster_upgrade_command.h"
 #include "apps/exit_codes.h"
 #include "apps/subcommands.h"
@@ -54,6 +55,19 @@ void PrintRow(const SeenNode& seen, std::int64_t highest) {
              static_cast<double>(seen.clock_offset_ns) / kNsPerMs);
 }
 
+void PrintTroubles(const SeenNode& seen) {
+  if (!seen.status) {
+    return;
+  }
+  for (const auto& [what, text] :
+       {std::pair("'s log may be incomplete", &seen.status->log_doubt),
+        std::pair(" waits", &seen.status->waits_for), std::pair("", &seen.status->history_fault)}) {
+    if (!text->empty()) {
+      fmt::print("member {}{}: {}\n", seen.addresses.id, what, *text);
+    }
+  }
+}
+
 int ShowStatus(const Arguments& arguments) {
   const std::vector<SeenNode> all = AskAllNodes(arguments.node);
   if (all.empty()) {
@@ -78,6 +92,9 @@ int ShowStatus(const Arguments& arguments) {
     for (const SeenNode& seen : all) {
       PrintRow(seen, highest);
     }
+    for (const SeenNode& seen : all) {
+      PrintTroubles(seen);
+    }
   }
   return leader == nullptr ? kExitFailed : 0;
 }
@@ -93,6 +110,10 @@ int Verify(const Arguments& arguments) {
       fmt::print("member {}: {}\n", seen.addresses.id, seen.trouble);
       outcome = kExitFailed;
       continue;
+    }
+    if (!seen.status->history_fault.empty()) {
+      fmt::print("member {}: {}\n", seen.addresses.id, seen.status->history_fault);
+      outcome = kExitFailed;
     }
     std::vector<std::vector<DigestAt>> others;
     for (const SeenNode& other : all) {
@@ -188,6 +209,7 @@ void AddClusterCommand(CLI::App& root, int& exit_code) {
   };
   AddBackupCommands(cluster, arguments, exit_code);
   AddUpgradeCommand(cluster, arguments, exit_code);
+  AddRecoverCommand(cluster, arguments, exit_code);
   add("status", "Show roles, positions, digests and clocks of all nodes; exit code 1: no leader",
       [arguments] { return ShowStatus(*arguments); });
   add("verify", "Compare the nodes' digests at the same positions; exit code 1: they differ",

@@ -16,6 +16,7 @@
 #include "net/web/trusted_proxies.h"
 #include "node/exchange_process.h"
 #include "node/lost_parts.h"
+#include "node/network_path.h"
 #include "node/node_heal.h"
 #include "node/start_again.h"
 #include "protocol/rules.h"
@@ -46,6 +47,7 @@ struct ExchangeArguments {
   std::string coordinator;
   std::string cluster;
   bool begin_anew = false;
+  bool founds = false;
 };
 
 Status CheckKind(const ExchangeConfig& config, Kind kind) {
@@ -80,6 +82,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   config.dev = arguments.dev;
   config.dev_feeds = arguments.dev_feeds;
   config.begin_anew = arguments.begin_anew;
+  config.founds = arguments.founds;
   if (arguments.auth) {
     config.auth.service = AuthConfig::kEmbedded;
   }
@@ -127,6 +130,9 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
       !prepared.ok()) {
     std::fprintf(stderr, "%s: %s\n", name, prepared.message().c_str());
     return StopSignalWaits() ? 0 : 1;
+  }
+  if (kind == Kind::kNode) {
+    config.aeron.mtu = ChooseMtu(config);
   }
   auto process = ExchangeProcess::Start(config);
   if (!process) {
@@ -211,6 +217,9 @@ void AddNodeCommand(CLI::App& root, int& exit_code) {
   node.add_option("--data", arguments->data_directory, "Data directory; created if missing");
   node.add_flag("--dev", arguments->dev,
                 "The first leader creates BTCUSDT, ETHUSDT and funded accounts maker and taker");
+  node.add_flag("--found", arguments->founds,
+                "Found a new cluster with a majority of its members, not with all; use it only for "
+                "the first start");
   AddCommonOptions(node, *arguments);
   node.callback([arguments, &exit_code] { exit_code = RunExchange(*arguments, Kind::kNode); });
 }

@@ -23,6 +23,7 @@
 #include "sequencer/aeron/log_base.h"
 #include "sequencer/aeron/socket_buffers.h"
 #include "sequencer/members/clock_rule.h"
+#include "sequencer/members/identity_rule.h"
 #include "sequencer/members/join_gate.h"
 #include "sequencer/members/pool_rule.h"
 #include "sequencer/members/purge_rule.h"
@@ -34,8 +35,18 @@ namespace {
 constexpr std::int64_t kFreshNs = kNsPerSecond;
 constexpr std::int64_t kToldEveryNs = 5 * kNsPerSecond;
 constexpr std::int64_t kWatchedEveryNs = 100 * kNsPerMs;
+// Longer than an election takes, even one that fails at first.
+constexpr std::int64_t kLeaderlessNs = 5 * kNsPerSecond;
 constexpr int kDivergedExit = 5;
 constexpr int kReseedExit = 6;
+
+[[noreturn]] void ExitForReseed() {
+  std::fputs(
+      "cluster: run `lockstep cluster reseed --replace --config FILE` with the settings of this "
+      "node, then start it\n",
+      stderr);
+  std::_Exit(kReseedExit);
+}
 
 const char* Name(Role role) {
   switch (role) {
@@ -64,8 +75,11 @@ ClusterNode::ClusterNode(const Parts& parts)
               .driver = parts.driver,
               .sequencer = parts.sequencer,
               .submit = parts.submit}),
+      recovery_(parts.config, parts.sequencer, parts.history),
+      history_watch_(parts.config, parts.history),
       member_keys_(parts.config),
       healed_(ReadHealRecord(parts.config.data_directory).value_or(HealRecord()).healed),
+      led_ns_(parts.clock.MonotonicNs()),
       // the sequencer reports an unreadable file
       log_base_(ReadLogBase(parts.config.data_directory).value_or(0)) {}
 
@@ -89,7 +103,7 @@ void ClusterNode::Stop() {
 }
 
 std::optional<NodeStatus> ClusterNode::OtherLeader() const {
-  for (NodeStatus& peer : peers_.Fresh(kFreshNs)) {
+  for (NodeStatus& peer : Peers()) {
     if (peer.takes_commands) {
       return std::move(peer);
     }
@@ -110,7 +124,7 @@ std::optional<PoolSizes> ClusterNode::PoolSizesOfAll() const {
   if (parts_.driver.rules() == 0) {
     return std::nullopt;
   }
-  const auto least = LeastPools(OwnPools(), peers_.Fresh(kFreshNs), parts_.config.members.size());
+  const auto least = LeastPools(OwnPools(), Peers(), parts_.config.members.size());
   if (!least) {
     return std::nullopt;
   }
@@ -128,23 +142,46 @@ Newcomer ClusterNode::AsNewcomer() const {
 }
 
 JoinAnswer ClusterNode::MayTakePart(std::int64_t recorded_position) {
+  const std::vector<NodeStatus> others = Peers();
   JoinAnswer answer = MayJoin(
       {.member = parts_.config.member, .recorded = recorded_position, .log_base = log_base_},
-      peers_.Fresh(kFreshNs), parts_.config.members.size());
-  is_held_.store(!answer.may_join);
+      others, parts_.config.members.size());
+  if (answer.may_join) {
+    answer.why_not = recovery_.Admit(others);
+    answer.may_join = answer.why_not.empty();
+  }
+  const std::scoped_lock lock(mutex_);
+  waits_for_ = answer.why_not;
   return answer;
+}
+
+std::string ClusterNode::WaitsFor() const {
+  const std::scoped_lock lock(mutex_);
+  return waits_for_;
+}
+
+std::optional<std::string> ClusterNode::Trouble() const {
+  const std::int64_t since_ns = parts_.clock.MonotonicNs() - led_ns_.load();
+  if (parts_.leadership.leader() >= 0 || since_ns < kLeaderlessNs) {
+    return std::nullopt;
+  }
+  const std::string why = WaitsFor();
+  return fmt::format("no leader for {} s: {}", since_ns / kNsPerSecond,
+                     why.empty() ? "elections fail" : why);
 }
 
 Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
   recorded_at_start_ = recorded_position;
   std::int64_t told_ns = parts_.clock.MonotonicNs();
   while (!StopSignalWaits()) {
+    EndIfForeign();
+    parts_.sequencer.SetRoundTrip(peers_.LongestRoundTripNs(kFreshNs));
     const JoinAnswer answer = MayTakePart(recorded_position);
     if (answer.may_join) {
       return answer.is_led ? Admission::kBehindLeader : Admission::kAtStart;
     }
     if (answer.needs_reseed) {
-      EndForReseed(answer.why_not, peers_.Fresh(kFreshNs));
+      EndForReseed(answer.why_not, Peers());
     }
     if (parts_.clock.MonotonicNs() - told_ns > kToldEveryNs) {
       std::fprintf(stderr, "cluster: waiting to take part: %s\n", answer.why_not.c_str());
@@ -163,9 +200,12 @@ void ClusterNode::AwaitCatchUp(std::int64_t give_up_ns) {
     if (!leader) {
       leader = OtherLeader();
     }
-    if (parts_.driver.applied_position() >= (leader ? leader->applied : recorded_at_start_) ||
-        parts_.leadership.tenure() != Leadership::kNoTenure) {
-      return;
+    const bool has_caught_up =
+        parts_.driver.applied_position() >= (leader ? leader->applied : recorded_at_start_) ||
+        parts_.leadership.tenure() != Leadership::kNoTenure;
+    if (has_caught_up && !recovery_.is_in_doubt()) {
+      // The end of the doubt is durable before the node says that it is ready.
+      return recovery_.Step(Peers(), MustLead().ok());
     }
     if (parts_.clock.MonotonicNs() - watched_ns > kWatchedEveryNs) {
       Watch();  // it may turn out that this node can never catch up
@@ -184,11 +224,20 @@ void ClusterNode::EndForReseed(const std::string& why, std::span<const NodeStatu
   if (AsNewcomer().recorded <= log_base_ || std::ranges::all_of(others, has_same_base)) {
     HealByRestart(parts_.config, why, {});
   }
-  std::fputs(
-      "cluster: run `lockstep cluster reseed --replace --config FILE` with the settings of this "
-      "node, then start it\n",
-      stderr);
-  std::_Exit(kReseedExit);
+  ExitForReseed();
+}
+
+std::vector<NodeStatus> ClusterNode::Peers() const {
+  return OfSameCluster(recovery_.cluster_id(), peers_.Fresh(kFreshNs),
+                       parts_.config.members.size());
+}
+
+// It does not heal: its data may be the only copy of some orders.
+void ClusterNode::EndIfForeign() const {
+  if (const std::string why = recovery_.WhyForeign(peers_.Fresh(kFreshNs)); !why.empty()) {
+    std::fprintf(stderr, "cluster: this node needs a reseed: %s\n", why.c_str());
+    ExitForReseed();
+  }
 }
 
 std::string ClusterNode::WhatIsSeen() const {
@@ -199,7 +248,7 @@ std::string ClusterNode::WhatIsSeen() const {
   json.Raw(StatusJson());
   json.Key("others");
   json.BeginArray();
-  for (const NodeStatus& peer : peers_.Fresh(kFreshNs)) {
+  for (const NodeStatus& peer : Peers()) {
     json.Raw(ToJson(peer));
   }
   json.EndArray();
@@ -216,7 +265,8 @@ std::string ClusterNode::StatusJson() const {
   status.term = parts_.sequencer.term();
   status.leader = parts_.leadership.leader();
   status.takes_commands = parts_.leadership.tenure() != Leadership::kNoTenure;
-  status.is_held = is_held_.load();
+  status.waits_for = WaitsFor();
+  status.is_held = !status.waits_for.empty();
   status.committed = parts_.sequencer.committed_position();
   status.applied = parts_.driver.applied_position();
   status.snapshot = parts_.sequencer.snapshot_position();
@@ -233,19 +283,30 @@ std::string ClusterNode::StatusJson() const {
   status.digests = parts_.driver.digest_trail().Recent();
   status.members = MembersOf(parts_.config, true);
   status.pools = OwnPools();
+  status.knows_recovery = true;
+  // The doubt before the log: it ends only after the log has become whole.
+  const bool is_examined = parts_.sequencer.log_state().has_value();
+  status.log_doubt = is_examined ? Describe(parts_.sequencer.log_doubt()) : "";
+  status.log = is_examined ? parts_.sequencer.log_state() : std::nullopt;
+  status.cluster_id = recovery_.cluster_id();
+  status.history_fault = history_watch_.Describe();
   return ToJson(status);
 }
 
 void ClusterNode::Watch() {
+  EndIfForeign();
   CheckDigests();
   CheckClock();
-  const std::vector<NodeStatus> others = peers_.Fresh(kFreshNs);
+  const std::vector<NodeStatus> others = Peers();
   if (const std::string why = WhyReseed(AsNewcomer(), others); !why.empty()) {
     EndForReseed(why, others);
   }
-  if (MustGiveUpElection(others, parts_.config.members.size())) {
-    parts_.sequencer.GiveUpElection();
+  if (parts_.leadership.leader() >= 0) {
+    led_ns_.store(parts_.clock.MonotonicNs());
   }
+  parts_.sequencer.SetRoundTrip(peers_.LongestRoundTripNs(kFreshNs));
+  recovery_.Step(others, MustLead().ok());
+  history_watch_.Step(AsNewcomer(), others);
   rules_.Step(others, MustLead().ok());
   PurgeIfAsked();
   PurgeIfDue();
@@ -254,7 +315,7 @@ void ClusterNode::Watch() {
 
 void ClusterNode::CheckDigests() {
   std::vector<std::vector<DigestAt>> trails;
-  for (NodeStatus& peer : peers_.Fresh(kFreshNs)) {
+  for (NodeStatus& peer : Peers()) {
     trails.push_back(std::move(peer.digests));
   }
   const auto own = parts_.driver.digest_trail().Recent();
@@ -308,6 +369,9 @@ void ClusterNode::AddMetrics(Metrics& metrics) const {
   metrics.AddCounter("lockstep_heals_total",
                      "How often this node has replaced its data by another node's, by itself", {},
                      [this] { return static_cast<double>(healed_); });
+  metrics.AddGauge("lockstep_cluster_log_in_doubt",
+                   "1: this node's log may lack entries that it has acknowledged", {},
+                   [this] { return recovery_.is_in_doubt() ? 1.0 : 0.0; });
   metrics.AddGauge(
       "lockstep_cluster_socket_buffer_bytes",
       "Buffer size that the kernel gives each socket between members; it should be 2 MiB", {},
@@ -395,7 +459,7 @@ Status ClusterNode::Crash() {
 
 Status ClusterNode::RequestRules(std::int64_t rules) {
   const Status leads = MustLead();
-  return leads.ok() ? rules_.Activate(rules, peers_.Fresh(kFreshNs)) : leads;
+  return leads.ok() ? rules_.Activate(rules, Peers()) : leads;
 }
 
 Status ClusterNode::RequestPurge(std::int64_t position) {

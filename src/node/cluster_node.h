@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <span>
 #include <string>
@@ -26,9 +27,11 @@
 #include "net/web/metrics.h"
 #include "node/cluster_rules.h"
 #include "node/exchange_config.h"
+#include "node/history_watch.h"
 #include "node/member_key.h"
 #include "node/node_backup.h"
 #include "node/node_heal.h"
+#include "node/node_recovery.h"
 #include "sequencer/aeron/admission.h"
 #include "sequencer/aeron/aeron_sequencer.h"
 #include "sequencer/members/divergence.h"
@@ -48,7 +51,7 @@ class ClusterNode final : public ClusterControl {
     const Leadership& leadership;
     const StateMachineDriver& driver;
     AeronSequencer& sequencer;
-    const HistoryRecorder& history;
+    HistoryRecorder& history;
     // Puts a command of the exchange itself into the ring of commands. False: the ring is full.
     std::function<bool(std::span<const std::byte> command)> submit;
   };
@@ -68,8 +71,12 @@ class ClusterNode final : public ClusterControl {
   // leads, until it has applied the node's own log. Clients must not find a market that is older
   // than the one they have seen. Gives up at this time of the monotonic clock, or for a stop signal.
   void AwaitCatchUp(std::int64_t give_up_ns);
-  // Whether this node may take part now. Any thread.
+  // Whether this node may take part now. For the sequencer's hooks.
   [[nodiscard]] JoinAnswer MayTakePart(std::int64_t recorded_position);
+  // Why it may not; empty: it may, or it has not asked yet.
+  [[nodiscard]] std::string WaitsFor() const;
+  // For /healthz: this node has known no leader for a long time.
+  [[nodiscard]] std::optional<std::string> Trouble() const;
 
   // Call this a few times a second. If this node has diverged, reports an alarm and ends the
   // process.
@@ -89,6 +96,10 @@ class ClusterNode final : public ClusterControl {
   [[nodiscard]] Status Crash() override;
   [[nodiscard]] Status RequestPurge(std::int64_t position) override;
   [[nodiscard]] Status RequestRules(std::int64_t rules) override;
+  [[nodiscard]] Status GiveUpMembers(std::vector<std::int32_t> members,
+                                     const std::string& cluster_id) override {
+    return recovery_.GiveUp(std::move(members), cluster_id);
+  }
   [[nodiscard]] const KeyStore& BelievedKeys(const KeyStore& operators) override;
   [[nodiscard]] Status BeginBackup() override;
   [[nodiscard]] std::string BackupJson() const override { return backup_.Json(); }
@@ -99,6 +110,9 @@ class ClusterNode final : public ClusterControl {
 
  private:
   [[noreturn]] void EndForReseed(const std::string& why, std::span<const NodeStatus> others) const;
+  // The members of this node's cluster that have answered recently.
+  [[nodiscard]] std::vector<NodeStatus> Peers() const;
+  void EndIfForeign() const;
   // JSON: the status of this node and of the others.
   [[nodiscard]] std::string WhatIsSeen() const;
   [[nodiscard]] Status MustLead() const;
@@ -115,11 +129,15 @@ class ClusterNode final : public ClusterControl {
   PeerWatcher peers_;
   NodeBackup backup_;
   ClusterRules rules_;
+  NodeRecovery recovery_;
+  HistoryWatch history_watch_;
   const MemberKeys member_keys_;
   std::unique_ptr<const LayeredKeyStore> keys_;
   const std::int64_t healed_;  // number of healings before this start
   std::atomic<const char*> phase_{"starting"};
-  std::atomic<bool> is_held_{false};  // as in NodeStatus
+  mutable std::mutex mutex_;  // guards waits_for_
+  std::string waits_for_;
+  std::atomic<std::int64_t> led_ns_;  // when this node last knew a leader
   std::atomic<bool> wants_restart_{false};
   std::atomic<std::int64_t> purge_position_{0};
   std::atomic<std::int64_t> clock_offset_ns_{0};  // difference from the majority's clocks

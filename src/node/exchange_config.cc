@@ -277,9 +277,11 @@ std::vector<Key> ClusterKeysOf(ExchangeConfig& config) {
       {"cluster", "java_heap_mib", mebibytes(config.aeron.java.heap_bytes, 65'536)},
       {"cluster", "driver_directory", Text(config.aeron.driver_directory)},
       {"cluster", "mtu",
-       Number(
-           1'408, 8'192,
-           [&config](std::int64_t value) { config.aeron.mtu = static_cast<std::size_t>(value); })},
+       Number(1'408, 8'192,
+              [&config](std::int64_t value) {
+                config.aeron.mtu = static_cast<std::size_t>(value);
+                config.has_mtu = true;
+              })},
       {"cluster", "threads", Threads(config.dedicated_threads)},
       {"cluster", "cores", Cores(config.aeron.cores)},
       {"cluster", "log_term_mib", mebibytes(config.aeron.log_term_bytes, 1'024)},

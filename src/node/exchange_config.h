@@ -79,6 +79,9 @@ struct ExchangeConfig {
   CoordinatorConfig coordinator;
   // whether to start without a part of the data that was lost
   bool begin_anew = false;
+  // Whether a majority of members with empty logs may found the cluster.
+  bool founds = false;
+  bool has_mtu = false;  // the settings name aeron.mtu; otherwise see network_path.h
   std::int64_t tick_interval_ns = 50'000'000;
   // How long the log is kept for an absent member; 0: the log is only purged on request.
   std::int64_t absence_limit_ns = 86'400'000'000'000;

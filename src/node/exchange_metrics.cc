@@ -129,6 +129,9 @@ void AddHistoryMetrics(Metrics& metrics, const HistoryRecorder& history) {
   counter("write_errors", "Failed attempts to store", &Summary::write_errors);
   metrics.AddGauge("lockstep_history_problem", "1: not everything is being stored at present", {},
                    [&history] { return history.Problem().ok() ? 0.0 : 1.0; });
+  metrics.AddGauge(
+      "lockstep_history_incomplete", "1: history has a gap, or damaged rows", {},
+      [&history] { return history.first_gap() || !history.Damage().ok() ? 1.0 : 0.0; });
   metrics.AddGauge("lockstep_event_ring_lag_bytes", "Events published and not yet read",
                    {{"reader", "history"}},
                    [&history] { return static_cast<double>(history.GetSummary().ring_lag_bytes); });

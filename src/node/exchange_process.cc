@@ -272,8 +272,10 @@ std::optional<std::string> ExchangeProcess::WhyNotLeading() const {
 
 std::optional<std::string> ExchangeProcess::Health() const {
   switch (phase_.load()) {
-    case Phase::kStarting:
-      return "starting";
+    case Phase::kStarting: {
+      const std::string why = cluster_ != nullptr ? cluster_->WaitsFor() : std::string();
+      return why.empty() ? "starting" : "starting: " + why;
+    }
     case Phase::kStopping:
       return "stopping";
     case Phase::kServing:
@@ -282,7 +284,7 @@ std::optional<std::string> ExchangeProcess::Health() const {
   if (sequencer_->storage_failed()) {
     return "storage: " + sequencer_->StorageError();
   }
-  return std::nullopt;
+  return cluster_ != nullptr ? cluster_->Trouble() : std::nullopt;
 }
 
 // Redirects the requests that wait here for a leader to the next one, so that none ends with the

@@ -28,6 +28,7 @@
 #include "node/exchange_metrics.h"
 #include "node/exchange_process.h"
 #include "node/gateway_metrics.h"
+#include "node/history_repair.h"
 #include "node/host_port.h"
 #include "node/market_seed_of_history.h"
 #include "node/member_addresses.h"
@@ -146,10 +147,19 @@ Status ExchangeProcess::OpenHistory() {
   options.directory = config_.data_directory + "/history";
   options.keep_seconds = config_.history_keep_seconds;
   auto history = HistoryRecorder::Open(options, history_reader_);
+  if (!history && MayDiscardHistory(config_, history.error())) {
+    std::fprintf(stderr, "history: %s\n", history.error().message().c_str());
+    const Status discarded = DiscardHistory(config_.data_directory);
+    history = discarded.ok() ? HistoryRecorder::Open(options, history_reader_)
+                             : std::unexpected(discarded);
+  }
   if (!history) {
     return history.error();
   }
   history_ = std::move(*history);
+  if (Status status = ReplayWhatHistoryLacks(config_, history_->stored_position()); !status.ok()) {
+    return status;
+  }
   auto seed = ReadMarketSeed(*history_);
   if (!seed) {
     return seed.error();

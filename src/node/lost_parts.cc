@@ -21,6 +21,7 @@
 #include "base/event_ring.h"
 #include "base/posix_file.h"
 #include "history/history_recorder.h"
+#include "node/history_repair.h"
 #include "sequencer/aeron/log_base.h"
 #include "sequencer/directory_lock.h"
 #include "sequencer/journal/read_only_replay.h"
@@ -90,25 +91,6 @@ Result<std::int64_t> EndOfHistory(const std::string& data) {
                  : std::unexpected(history.error());
 }
 
-// Renames the history directory. Its rows have order and trade numbers that the market will use
-// again for other orders and trades.
-Status SetHistoryAside(const std::string& data) {
-  const std::string from = data + "/history";
-  std::string to = from + ".old";
-  for (int number = 2; IsThere(to); ++number) {
-    to = fmt::format("{}.old-{}", from, number);
-  }
-  Status moved = RenameFile(from, to);
-  if (moved.ok()) {
-    moved = SyncDirectory(data);
-  }
-  if (moved.ok()) {
-    std::fprintf(stderr, "history: the earlier orders and trades are in %s and no longer shown\n",
-                 to.c_str());
-  }
-  return moved;
-}
-
 // The newest snapshot that is intact. Position 0: there is none.
 SnapshotFacts NewestSnapshot(const std::string& data) {
   const SnapshotStore snapshots(SnapshotDirectoryOf(data), nullptr);
@@ -129,6 +111,7 @@ Status BeginLogAnew(const ExchangeConfig& config) {
   }
   const std::int64_t begin = NewestSnapshot(data).position;
   if (HasHistory(data)) {
+    // Later rows have order and trade numbers that the market will use again.
     const auto end = EndOfHistory(data);
     const Status fits = !end ? end.error() : *end > begin ? SetHistoryAside(data) : Status::Ok();
     if (!fits.ok()) {

@@ -29,6 +29,7 @@
 #include "net/web/web_limits.h"
 #include "node/exchange_pools.h"
 #include "node/host_port.h"
+#include "node/network_path.h"
 #include "sequencer/aeron/aeron_files.h"
 #include "sequencer/aeron/driver_space.h"
 #include "sequencer/aeron/java_home.h"
@@ -230,6 +231,19 @@ void CheckNodeParts(const ExchangeConfig& config, Checks& checks) {
   }
 }
 
+void CheckDatagrams(const ExchangeConfig& config, Checks& checks) {
+  const std::size_t mtu = ChooseMtu(config);
+  if (mtu <= MtuOfPaths(config)) {
+    checks.Add(CheckOutcome::kGood, "datagrams",
+               fmt::format("{} bytes, for the routes to the other members", mtu));
+  } else {
+    checks.Add(CheckOutcome::kAdvice, "datagrams",
+               fmt::format("{} bytes need IP fragments, so no firewall between the members may "
+                           "drop those. For a new cluster, remove `mtu` from the settings",
+                           mtu));
+  }
+}
+
 void CheckOneNode(const SeenNode& seen, std::int64_t middle_offset_ns, Checks& checks) {
   const std::string name = fmt::format("member {}", seen.addresses.id);
   const std::int64_t offset_ns = seen.clock_offset_ns - middle_offset_ns;
@@ -258,6 +272,7 @@ std::vector<MachineCheck> CheckMachine(const ExchangeConfig& config) {
   CheckPort(config.sbe_address, SOCK_STREAM, 1, checks);
   if (!config.members.empty()) {
     CheckNodeParts(config, checks);
+    CheckDatagrams(config, checks);
   }
   return checks.Take();
 }

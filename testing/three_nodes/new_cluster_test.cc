@@ -12,7 +12,7 @@ namespace {
 
 class NewClusterTest : public OperationsTest {
  protected:
-  void SetUp() override { MakeCluster(); }
+  void SetUp() override { MakeCluster({.command = {"node", "--dev", "--found"}}); }
 
   [[nodiscard]] bool HasMarket(int member) const {
     return MetricOf(member, R"(lockstep_engine_pool_used{pool="symbols"})").value_or(0) > 0;
@@ -35,9 +35,10 @@ TEST_F(NewClusterTest, ReachesTheNewestRulesWithoutItsFirstLeader) {
   EXPECT_EQ(RulesOf(first), 0U) << "a member that has not answered may have an older program";
 
   cluster().Kill(first);
-  ASSERT_TRUE(cluster().Start(2).ok());
-  AwaitLeader(first);
   ASSERT_TRUE(cluster().Start(first).ok());
+  AwaitLeader();
+  LetLead(second);
+  ASSERT_TRUE(cluster().Start(2).ok());
   ASSERT_TRUE(Await([&] {
     return RulesOf(0) == kNewestRules && RulesOf(1) == kNewestRules && RulesOf(2) == kNewestRules;
   })) << cluster().Tail();

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "auth/key_store.h"
 #include "base/status.h"
@@ -34,6 +35,11 @@ class ClusterControl {
   // does not lead, or a member does not know the rules; the text names it. kInvalidArgument: this
   // program does not know them, or newer ones are in force.
   [[nodiscard]] virtual Status RequestRules(std::int64_t rules) = 0;
+
+  // Stops waiting for these members, and takes a new cluster id. kInvalidArgument; kUnavailable: the
+  // cluster has a leader.
+  [[nodiscard]] virtual Status GiveUpMembers(std::vector<std::int32_t> members,
+                                             const std::string& cluster_id) = 0;
 
   // The keys that requests may be signed with: the operators', and those of other members that ask
   // for a copy. `operators` outlives this object.

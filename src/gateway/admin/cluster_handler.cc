@@ -2,11 +2,14 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <ranges>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace lockstep {
 namespace {
@@ -54,6 +57,17 @@ Deed ActivateRules(ClusterControl& control, ParameterReader& reader) {
   reader.Mandatory("rules");
   const std::int64_t rules = reader.Integer("rules").value_or(0);
   return [&control, rules] { return control.RequestRules(rules); };
+}
+Deed GiveUpMembers(ClusterControl& control, ParameterReader& reader) {
+  std::vector<std::int32_t> members;
+  for (const auto word : std::views::split(reader.Mandatory("without"), ',')) {
+    const char* const end = word.data() + word.size();
+    std::int32_t id = -1;
+    members.push_back(std::from_chars(word.data(), end, id).ptr == end ? id : -1);
+  }
+  return [&control, members, id = std::string(reader.Mandatory("clusterId"))] {
+    return control.GiveUpMembers(members, id);
+  };
 }
 
 Deed Backup(ClusterControl& control, ParameterReader& /*reader*/) {
@@ -113,6 +127,7 @@ void ClusterHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResp
       Act{.path = "/cluster/v1/crash", .name = "CRASH", .prepare = &Crash},
       Act{.path = "/cluster/v1/purge", .name = "PURGE_LOG", .prepare = &Purge},
       Act{.path = "/cluster/v1/rules", .name = "ACTIVATE_RULES", .prepare = &ActivateRules},
+      Act{.path = "/cluster/v1/recover", .name = "GIVE_UP_MEMBERS", .prepare = &GiveUpMembers},
       Act{.path = "/cluster/v1/backup", .name = "BACK_UP", .prepare = &Backup},
       Act{.path = "/cluster/v1/backup/end", .name = "END_BACKUP", .prepare = &EndBackup},
   };

@@ -6,6 +6,7 @@
 //   POST /cluster/v1/crash       only with --dev: ends the node as kill -9 does
 //   POST /cluster/v1/purge       position
 //   POST /cluster/v1/rules       rules: activates them
+//   POST /cluster/v1/recover     without, clusterId: stops waiting for these members
 //   POST /cluster/v1/backup      makes a copy of the node's log, snapshot and history
 //   POST /cluster/v1/backup/end  the copy has been fetched
 //   GET  /cluster/v1/backup      signed, kPermissionAdmin: the state of the copy, and its contents

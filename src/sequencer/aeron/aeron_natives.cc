@@ -2,14 +2,15 @@
 
 #include <jni.h>
 
+#include <algorithm>
 #include <array>
 #include <bit>
 
 #include "base/assert.h"
 #include "sequencer/aeron/java_machine.h"
 
-// Node.java writes this structure as eight longs.
-static_assert(sizeof(lockstep::AeronBlock) == 64);
+// Java reads and writes these structures as longs.
+static_assert(sizeof(lockstep::AeronBlock) == 88 && sizeof(lockstep::AeronTurn) == 64);
 
 namespace lockstep {
 namespace {
@@ -53,8 +54,8 @@ jboolean JNICALL HasSnapshot(JNIEnv* /*env*/, jclass /*type*/, jlong position) {
   return host->HasSnapshot(log_base + position) ? JNI_TRUE : JNI_FALSE;
 }
 
-jint JNICALL AwaitAdmission(JNIEnv* /*env*/, jclass /*type*/, jlong recorded_position) {
-  return static_cast<jint>(host->AwaitAdmission(log_base + recorded_position));
+jint JNICALL AwaitAdmission(JNIEnv* /*env*/, jclass /*type*/) {
+  return static_cast<jint>(host->AwaitAdmission());
 }
 
 jboolean JNICALL LoadSnapshot(JNIEnv* /*env*/, jclass /*type*/, jlong position) {
@@ -111,7 +112,7 @@ Status BindNatives(JNIEnv* env) {
       Native("wakeService", "()V", &WakeService),
       Native("wakeConsensus", "()V", &WakeConsensus),
       Native("hasSnapshot", "(J)Z", &HasSnapshot),
-      Native("awaitAdmission", "(J)I", &AwaitAdmission),
+      Native("awaitAdmission", "()I", &AwaitAdmission),
       Native("loadSnapshot", "(J)Z", &LoadSnapshot),
       Native("onEntry", "(JIJJ)V", &OnEntry),
       Native("onTerm", "(JJI)V", &OnTerm),
@@ -137,8 +138,8 @@ Status FindNode(JNIEnv* env) {
     return env->GetStaticMethodID(methods.node, name, signature);
   };
   methods.start = find("start", "(Ljava/lang/String;)V");
-  methods.duty = find("duty", "(JJZ)I");
-  methods.rest = find("rest", "()J");
+  methods.duty = find("duty", "(JJ)I");
+  methods.rest = find("rest", "()V");
   methods.append = find("append", "(JI)J");
   methods.max_entry_bytes = find("maxEntryBytes", "()I");
   methods.snapshot = find("snapshot", "()Z");
@@ -199,22 +200,22 @@ Status AeronNode::Rehearse(const std::string& settings) {
   return Status::Ok();
 }
 
-int AeronNode::Duty(AeronBlock& block, const AeronTurn& turn) {
+int AeronNode::Duty(AeronBlock& block, AeronTurn turn) {
   JNIEnv* env = JavaMachine::Env();
-  const int work =
-      env->CallStaticIntMethod(methods.node, methods.duty, std::bit_cast<jlong>(&block),
-                               static_cast<jlong>(turn.uncounted_ns),
-                               static_cast<jboolean>(turn.gives_up ? JNI_TRUE : JNI_FALSE));
+  std::int64_t& floor = turn.vote_floor.end.position;
+  floor = std::max<std::int64_t>(floor - log_base, 0);
+  const int work = env->CallStaticIntMethod(
+      methods.node, methods.duty, std::bit_cast<jlong>(&block), std::bit_cast<jlong>(&turn));
   ReportIfThrown(env);
   block.commit_position += log_base;
+  block.log_position += log_base;
   return work;
 }
 
-std::int64_t AeronNode::Rest() {
+void AeronNode::Rest() {
   JNIEnv* env = JavaMachine::Env();
-  const std::int64_t recorded = env->CallStaticLongMethod(methods.node, methods.rest);
+  env->CallStaticVoidMethod(methods.node, methods.rest);
   ReportIfThrown(env);
-  return log_base + recorded;
 }
 
 std::int64_t AeronNode::Append(std::span<const std::byte> entry) {

@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/log_state.h"
 #include "base/status.h"
 #include "sequencer/aeron/admission.h"
 
@@ -22,16 +23,24 @@ struct AeronBlock {
   std::int64_t commit_position = 0;
   std::int64_t ready = 0;  // 1: leads, has seen all earlier entries, and can append
   std::int64_t snapshots = 0;
+  std::int64_t log_term = -1;  // as in LogState
+  std::int64_t log_position = 0;
+  std::int64_t newest_term = -1;
 };
-// The arguments of a turn of the consensus module.
+// The arguments of a turn of the consensus module. Turn.java reads the same numbers.
 struct AeronTurn {
   std::int64_t uncounted_ns = 0;  // see hearing.h
-  bool gives_up = false;          // start a new election, although this node has won the last one
+  std::int64_t gives_up = 0;  // 1: start a new election, although this node has won the last one
+  std::int64_t election_timeout_ns = 0;   // of a ballot
+  std::int64_t step_timeout_ns = 0;       // of each other step of an election
+  std::int64_t heartbeat_timeout_ns = 0;  // between elections
+  LogState vote_floor{};                  // see sequencer/members/recovery_rule.h
 };
 inline constexpr std::int64_t kAeronLeaderRole = 2;
 inline constexpr std::int64_t kAeronStateSnapshot = 3;
 inline constexpr std::int64_t kAeronElectionInit = 0;
 inline constexpr std::int64_t kAeronElectionCanvass = 1;
+inline constexpr std::int64_t kAeronElectionCandidateBallot = 3;
 inline constexpr std::int64_t kAeronElectionLeaderLogReplication = 5;
 inline constexpr std::int64_t kAeronElectionLeaderReplay = 6;
 inline constexpr std::int64_t kAeronElectionLeaderReady = 8;
@@ -66,9 +75,8 @@ class AeronHost {
 
   // ---- the thread that starts the node ----
   virtual bool HasSnapshot(std::int64_t position) = 0;
-  // Waits until it is known whether this node may take part in elections. Its recorded log ends at
-  // the position.
-  virtual Admission AwaitAdmission(std::int64_t recorded_position) = 0;
+  // Waits until it is known whether this node may take part in elections.
+  virtual Admission AwaitAdmission() = 0;
 
   // ---- any thread ----
   virtual void WakeService() = 0;
@@ -93,10 +101,9 @@ class AeronNode {
   // Threads: any; runs with the priority of the calling thread.
   [[nodiscard]] static Status Rehearse(const std::string& settings);
   // Runs one turn of the consensus module. Returns how much it did; -1: it has ended.
-  static int Duty(AeronBlock& block, const AeronTurn& turn);
-  // Call this instead of Duty while the consensus module must do nothing. Returns the end of the
-  // recorded log.
-  static std::int64_t Rest();
+  static int Duty(AeronBlock& block, AeronTurn turn);
+  // Call this instead of Duty while the consensus module must do nothing.
+  static void Rest();
   // Returns a position in the ingress, or one of the constants.
   static std::int64_t Append(std::span<const std::byte> entry);
   [[nodiscard]] static std::size_t MaxEntryBytes();

@@ -110,9 +110,9 @@ struct AeronOptions {
   // Whether this node may take part now. Called later, on the sequencer's thread; must not wait.
   // Unset: always.
   std::function<bool(std::int64_t recorded_position)> may_take_part;
-  // Called when an entry of this node's log is damaged. The entry was not executed, and the process
-  // ends when this function returns. `why` contains the position and the kind of damage. Called
-  // once, on the engine's thread or during Recover.
+  // Called when an entry of this node's log or one of Aeron's files is damaged. Nothing damaged was
+  // executed, and the node ends when this function returns. `why` names the place and the kind of
+  // damage. Called on any thread.
   std::function<void(const std::string& why)> on_damaged_log;
   // Unset: writes a line to stderr.
   WarningHandler warn;

@@ -19,7 +19,6 @@
 #include "sequencer/aeron/driver_space.h"
 #include "sequencer/aeron/log_base.h"
 #include "sequencer/aeron/log_time.h"
-#include "sequencer/aeron/open_recordings.h"
 #include "sequencer/directory_lock.h"
 
 namespace lockstep {
@@ -36,8 +35,6 @@ constexpr std::int64_t kAskEveryNs = 10 * kNsPerMs;
 // limited, because the other members expect messages from it.
 constexpr std::int64_t kReplayLeadBytes = 256 << 10;
 constexpr std::int64_t kLongestRestNs = 15 * kNsPerMs;
-// A new leader usually needs a tenth of this time until a majority follows it.
-constexpr std::int64_t kLongElectionNs = 1'000 * kNsPerMs;
 // The exit code of a process that cannot continue as a member.
 constexpr int kFatalExit = 4;
 
@@ -58,9 +55,12 @@ AeronSequencer::AeronSequencer(AeronOptions options, Leadership& leadership,
     : options_(WithDefaults(std::move(options))),
       leadership_(leadership),
       on_ingress_closed_(std::move(on_ingress_closed)),
+      guard_(options_.directory, options_.file_sync_level != 0, options_.warn),
       snapshots_(options_.directory + "/snapshots", options_.warn),
       keeper_(
-          snapshots_, {.log = nullptr, .other = options_.snapshot_gate},
+          snapshots_,
+          {.log = [this](std::int64_t) { return MakeLogDurable(); },
+           .other = options_.snapshot_gate},
           // Not removed here: other nodes may need more of the log than this one.
           [this](std::int64_t position) {
             older_snapshot_.store(position);
@@ -68,7 +68,8 @@ AeronSequencer::AeronSequencer(AeronOptions options, Leadership& leadership,
           },
           options_.warn),
       schedule_({.bounds = {.log_bytes = options_.snapshot_log_bytes,
-                            .interval_ns = options_.snapshot_interval_ns}}) {}
+                            .interval_ns = options_.snapshot_interval_ns}}),
+      pacer_(options_.timeouts) {}
 
 AeronSequencer::~AeronSequencer() {
   Stop();
@@ -121,10 +122,10 @@ Status AeronSequencer::Recover(StateMachine& state) {
     status = RemoveStaleMarks(options_.directory);
   }
   if (status.ok()) {
-    status = EndLog();
+    status = snapshots_.Prepare();
   }
   if (status.ok()) {
-    status = snapshots_.Prepare();
+    status = OpenLog();
   }
   if (status.ok()) {
     status = JavaMachine::Create(options_.java);
@@ -139,24 +140,64 @@ Status AeronSequencer::Recover(StateMachine& state) {
   if (status.ok()) {
     status = BindLogTime(*options_.clock);
   }
-  if (!status.ok()) {
-    return status;
-  }
-  started_ = true;
-  status = AeronNode::Start(AeronSettingsText(options_));
-  if (status.ok()) {
-    status = ReserveMappedFiles(options_.directory);
-  }
-  return status;
+  return status.ok() ? StartAeron() : status;
 }
 
-Status AeronSequencer::EndLog() {
-  Status status =
-      CloseRecordings(options_.directory + "/archive", options_.clock->WallNs(), options_.warn);
-  if (status.code() == StatusCode::kCorruption && options_.on_damaged_log) {
-    options_.on_damaged_log(status.message());
+Status AeronSequencer::OpenLog() {
+  const auto state = guard_.Open(options_.clock->WallNs());
+  if (state) {
+    PublishLogState(*state);
+    return Status::Ok();
   }
-  return status;
+  if (state.error().code() == StatusCode::kCorruption) {
+    OnDamage(state.error().message());
+  }
+  return state.error();
+}
+
+Status AeronSequencer::StartAeron() {
+  started_ = true;
+  const std::int64_t start = FindLogRecording(options_.directory).value_or(RecordingExtent()).start;
+  Status status =
+      AeronNode::Start(AeronSettingsText(options_) + fmt::format("log.start={}\n", start));
+  if (IsDamageReport(status.message())) {
+    OnDamage(status.message());
+  }
+  return status.ok() ? ReserveMappedFiles(options_.directory) : status;
+}
+
+void AeronSequencer::OnDamage(const std::string& why) const {
+  if (options_.on_damaged_log) {
+    options_.on_damaged_log(why);
+  }
+}
+
+// Otherwise a loss of power could leave only snapshots that are newer than the log.
+Result<bool> AeronSequencer::MakeLogDurable() const {
+  if (takes_snapshot_.load()) {
+    return false;
+  }
+  const Status synced = guard_.Sync();
+  return synced.ok() ? Result<bool>(true) : std::unexpected(synced);
+}
+
+void AeronSequencer::PublishLogState(const LogState& state) {
+  newest_term_.store(state.newest_term, std::memory_order_release);
+  log_term_.store(state.end.term, std::memory_order_release);
+  log_position_.store(state.end.position, std::memory_order_release);
+}
+
+std::optional<LogState> AeronSequencer::log_state() const {
+  const std::int64_t position = log_position_.load();
+  if (position < 0) {
+    return std::nullopt;
+  }
+  return LogState{.end = {.term = log_term_.load(), .position = position},
+                  .newest_term = newest_term_.load()};
+}
+
+Status AeronSequencer::UpdateLogMarker() {
+  return guard_.Update(log_term_.load(), committed_position());
 }
 
 Status AeronSequencer::LockDirectory() {
@@ -214,8 +255,10 @@ std::size_t AeronSequencer::Commit() {
     return 0;
   }
   const std::int64_t began_ns = options_.clock->MonotonicNs();
-  const int work = AeronNode::Duty(
-      block_, {.uncounted_ns = hearing_.OnTurn(began_ns), .gives_up = GivesUp(began_ns)});
+  AeronTurn turn{.uncounted_ns = hearing_.OnTurn(began_ns), .vote_floor = vote_floor_};
+  pacer_.SetRoundTrip(round_trip_ns_.load(std::memory_order_relaxed));
+  pacer_.Prepare(turn, began_ns - turn.uncounted_ns);
+  const int work = AeronNode::Duty(block_, turn);
   if (work < 0) {
     if (!stopping_.load()) {
       Report("the consensus module has ended", true);
@@ -225,6 +268,7 @@ std::size_t AeronSequencer::Commit() {
   FollowBlock();
   const std::int64_t now_ns = options_.clock->MonotonicNs();
   hold_.OnTurn(block_, now_ns);
+  pacer_.OnTurn(block_, now_ns - turn.uncounted_ns);
   MeasurePause(now_ns);
   SnapshotIfDue();
   if (work > 0) {
@@ -235,29 +279,21 @@ std::size_t AeronSequencer::Commit() {
   return static_cast<std::size_t>(work);
 }
 
-bool AeronSequencer::GivesUp(std::int64_t now_ns) {
-  const bool waits_for_followers =
-      block_.role == kAeronLeaderRole && (block_.election == kAeronElectionLeaderLogReplication ||
-                                          block_.election == kAeronElectionLeaderReady);
-  if (!waits_for_followers) {
-    elected_ns_ = 0;
-  } else if (elected_ns_ == 0) {
-    elected_ns_ = now_ns;
-  }
-  return gives_up_.exchange(false) && waits_for_followers &&
-         now_ns - elected_ns_ >= kLongElectionNs;
-}
-
 bool AeronSequencer::MustRest() {
-  if (!hold_.must_ask() || !options_.may_take_part) {
+  if (block_.election != kAeronElectionCanvass) {
     return false;
   }
   const std::int64_t now_ns = options_.clock->MonotonicNs();
+  const bool yields = pacer_.Yields(now_ns);
+  if (!yields && (!hold_.must_ask() || !options_.may_take_part)) {
+    return false;
+  }
   if (now_ns - asked_ns_ < kAskEveryNs) {
     return true;
   }
   asked_ns_ = now_ns;
-  if (!options_.may_take_part(AeronNode::Rest())) {
+  AeronNode::Rest();
+  if (yields || !options_.may_take_part(block_.log_position)) {
     return true;
   }
   hold_.Release(now_ns);
@@ -284,11 +320,20 @@ bool AeronSequencer::IsAheadInReplay() {
 void AeronSequencer::FollowBlock() {
   const bool in_election = block_.election != kAeronElectionClosed;
   in_election_.store(in_election, std::memory_order_relaxed);
+  PublishLogState({.end = {.term = block_.log_term, .position = block_.log_position},
+                   .newest_term = block_.newest_term});
+  takes_snapshot_.store(block_.module_state == kAeronStateSnapshot, std::memory_order_relaxed);
   if (!in_election) {
     lost_.OnElectionOver();
-    has_joined_.store(true, std::memory_order_relaxed);
+    // A follower's election ends when it has all that its leader had at the beginning.
+    if (!has_joined_.load(std::memory_order_relaxed)) {
+      guard_.EndDoubt();
+      vote_floor_ = {};
+      has_joined_.store(true, std::memory_order_relaxed);
+    }
   }
-  const bool leads = block_.role == kAeronLeaderRole;
+  // The winner of an election leads only when a majority follows it.
+  const bool leads = block_.role == kAeronLeaderRole && !in_election;
   if (std::exchange(known_leader_, block_.leader) != block_.leader) {
     Report(fmt::format("member {}: {} at position {}, term {}", options_.member,
                        block_.leader < 0 ? std::string("no leader is known")
@@ -406,9 +451,14 @@ bool AeronSequencer::HasSnapshot(std::int64_t position) {
   return VerifySnapshotFile(snapshots_.PathOf(position)).has_value();
 }
 
-Admission AeronSequencer::AwaitAdmission(std::int64_t recorded_position) {
-  return options_.await_admission ? options_.await_admission(recorded_position)
+Admission AeronSequencer::AwaitAdmission() {
+  const Admission admission = options_.await_admission
+                                  ? options_.await_admission(log_position_.load())
                                   : Admission::kAtStart;
+  if (admission == Admission::kAtStart) {
+    pacer_.ExpectSlowStart();
+  }
+  return admission;
 }
 
 bool AeronSequencer::LoadSnapshot(std::int64_t position) {
@@ -452,8 +502,8 @@ void AeronSequencer::EndUnreadable(std::int64_t position, const Status& reason) 
       fmt::format("the entry at position {} is not executed: {}", position, reason.message());
   options_.warn(why);
   // An entry that a newer program has written is not damaged.
-  if (reason.code() == StatusCode::kCorruption && options_.on_damaged_log) {
-    options_.on_damaged_log(why);
+  if (reason.code() == StatusCode::kCorruption) {
+    OnDamage(why);
   }
   std::_Exit(kFatalExit);
 }
@@ -527,6 +577,10 @@ void AeronSequencer::Report(std::string_view text, bool is_fatal) {
     return;
   }
   options_.warn(text);
+  if (IsDamageReport(text)) {
+    OnDamage(std::string(text));
+    is_fatal = true;
+  }
   // The consensus module reports on the sequencer's thread.
   if (text.starts_with("consensus module: ") && lost_.OnFailedElection(text)) {
     options_.warn(
@@ -558,6 +612,11 @@ void AeronSequencer::Stop() {
   const std::int64_t left_for_ns = options_.clock->MonotonicNs() - left_ns_;
   AeronNode::Stop(
       options_.members.size() == 1 ? 0 : std::max<std::int64_t>(kLingerNs - left_for_ns, 0));
+  Status closed = UpdateLogMarker();
+  closed = closed.ok() ? guard_.Close() : closed;
+  if (!closed.ok()) {
+    options_.warn("the log is not synced: " + closed.message());
+  }
 }
 
 }  // namespace lockstep

@@ -19,20 +19,24 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 
 #include "base/leadership.h"
+#include "base/log_state.h"
 #include "base/posix_file.h"
 #include "base/status.h"
 #include "base/waker.h"
 #include "sequencer/aeron/aeron_natives.h"
 #include "sequencer/aeron/aeron_options.h"
 #include "sequencer/aeron/canvass_hold.h"
+#include "sequencer/aeron/election_pacer.h"
 #include "sequencer/aeron/entry_packing.h"
 #include "sequencer/aeron/fatal_entry.h"
 #include "sequencer/aeron/hearing.h"
+#include "sequencer/aeron/log_guard.h"
 #include "sequencer/aeron/lost_entries.h"
 #include "sequencer/aeron/snapshot_schedule.h"
 #include "sequencer/aeron/socket_waiter.h"
@@ -86,9 +90,17 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   // start. Requires that the log follows rules above 0. The entry that activates them already has
   // the newest form.
   void SetEntryForm(std::uint32_t form) { entry_form_.store(std::min(form, kNewestEntryForm)); }
-  // If this node has won an election, but no majority has followed it for a second, starts another
-  // election. The other nodes then see that no node leads. Otherwise does nothing.
-  void GiveUpElection() { gives_up_.store(true); }
+  // Nothing: this node has not examined its files yet.
+  [[nodiscard]] std::optional<LogState> log_state() const;
+  // Valid once there is a log_state.
+  [[nodiscard]] LogDoubt log_doubt() const { return guard_.doubt(); }
+  // While its log is in doubt, this node votes only for members that reach the floor
+  // (sequencer/members/recovery_rule.h). Call this in the hooks that let the node take part.
+  void SetVoteFloor(const LogState& floor) { vote_floor_ = floor; }
+  // The longest round trip to another member; elections wait accordingly.
+  void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_.store(round_trip_ns); }
+  // Call this a few times a second: see LogGuard::Update. May wait for the disk.
+  [[nodiscard]] Status UpdateLogMarker();
   // If this node leads, all nodes soon take a snapshot at the same position.
   void RequestSnapshot() { snapshot_requested_.store(true); }
   [[nodiscard]] const SnapshotCounters& snapshot_counters() const { return snapshot_counters_; }
@@ -141,13 +153,15 @@ class AeronSequencer final : public Sequencer, private AeronHost {
  private:
   [[nodiscard]] Status CheckOptions() const;
   [[nodiscard]] Status LockDirectory();
-  // Removes an incomplete entry at the end of the log, which a killed process can leave.
-  [[nodiscard]] Status EndLog();
+  [[nodiscard]] Status OpenLog();
+  [[nodiscard]] Status StartAeron();
+  // Lets the node heal. Returns only if it may not.
+  void OnDamage(const std::string& why) const;
+  [[nodiscard]] Result<bool> MakeLogDurable() const;
+  void PublishLogState(const LogState& state);
   [[nodiscard]] Status WatchAborts();
-  // Whether the consensus module must skip this turn: see CanvassHold.
+  // Whether the consensus module must skip this turn: see CanvassHold and ElectionPacer.
   [[nodiscard]] bool MustRest();
-  // Whether the next turn of the consensus module gives up an election: see GiveUpElection.
-  [[nodiscard]] bool GivesUp(std::int64_t now_ns);
   [[nodiscard]] bool IsAheadInReplay();
   void FollowBlock();
   // The longest sleep now of a thread that otherwise sleeps for `usual_ns`.
@@ -191,7 +205,7 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   int BackgroundWork() override;
   bool TakeSnapshotAt(std::int64_t position) override;
   bool HasSnapshot(std::int64_t position) override;
-  Admission AwaitAdmission(std::int64_t recorded_position) override;
+  Admission AwaitAdmission() override;
   void WakeService() override;
   void WakeConsensus() override;
   void Report(std::string_view text, bool is_fatal) override;
@@ -202,6 +216,7 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   // Used only by the service's thread: the tenure that was open when the ingress was closed, until
   // on_ingress_closed_ is called.
   std::uint64_t tenure_without_ingress_ = Leadership::kNoTenure;
+  LogGuard guard_;
   SnapshotStore snapshots_;
   SnapshotKeeper keeper_;
   SnapshotSchedule schedule_;
@@ -226,10 +241,10 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   EntryPacker packer_;
   AeronBlock block_;
   CanvassHold hold_;
+  ElectionPacer pacer_;
+  LogState vote_floor_;
   LostEntries lost_;
   std::int64_t known_leader_ = Leadership::kNoLeader;  // according to the consensus module
-  // When this node was elected, while it waits for followers; 0: it does not wait.
-  std::int64_t elected_ns_ = 0;
   std::int64_t asked_ns_ = 0;
   std::int64_t replayed_ns_ = 0;
   std::int64_t pause_began_ns_ = 0;  // 0: no snapshot stops the market now
@@ -256,7 +271,12 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   std::atomic<std::int64_t> log_start_{-1};
   std::atomic<std::uint32_t> entry_form_{0};
   std::atomic<bool> snapshot_requested_{false};
-  std::atomic<bool> gives_up_{false};
+  // The parts of log_state. A reader may mix two turns, which gives a log that some member has.
+  std::atomic<std::int64_t> log_term_{-1};
+  std::atomic<std::int64_t> log_position_{-1};  // -1: not known yet
+  std::atomic<std::int64_t> newest_term_{-1};
+  std::atomic<std::int64_t> round_trip_ns_{0};
+  std::atomic<bool> takes_snapshot_{false};  // the consensus module does
   std::atomic<bool> stopping_{false};
   bool started_ = false;
   std::int64_t left_ns_ = 0;

@@ -10,12 +10,11 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kFollowerRole = 0;
-constexpr std::int64_t kCandidateBallot = 3;
 constexpr AeronBlock kLeads{.role = kAeronLeaderRole, .election = kAeronElectionClosed};
 constexpr AeronBlock kFollows{.role = kFollowerRole, .election = kAeronElectionClosed};
 constexpr AeronBlock kBegins{.role = kFollowerRole, .election = kAeronElectionInit};
 constexpr AeronBlock kCanvasses{.role = kFollowerRole, .election = kAeronElectionCanvass};
-constexpr AeronBlock kBallots{.role = kFollowerRole, .election = kCandidateBallot};
+constexpr AeronBlock kBallots{.role = kFollowerRole, .election = kAeronElectionCandidateBallot};
 
 TEST(CanvassHoldTest, FormerLeaderAsksAtOnce) {
   CanvassHold hold;

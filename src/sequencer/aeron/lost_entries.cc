@@ -1,6 +1,17 @@
 #include "sequencer/aeron/lost_entries.h"
 
+#include <algorithm>
+#include <array>
+
 namespace lockstep {
+
+bool IsDamageReport(std::string_view text) {
+  static constexpr std::array<std::string_view, 5> kReports = {
+      "no usable snapshot reaches", "the snapshot's record ", "unknown recording id",
+      "catalog file", "no matching term for snapshot"};
+  return std::ranges::any_of(kReports,
+                             [text](std::string_view report) { return text.contains(report); });
+}
 
 bool LostEntries::OnFailedElection(std::string_view text) {
   // From Election.verifyLogJoinPosition: the position at which the node must join the leader's log,

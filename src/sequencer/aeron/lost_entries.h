@@ -26,4 +26,7 @@ class LostEntries {
   int times_ = 0;
 };
 
+// Whether Aeron reports that its files contradict each other. A restart would not help.
+[[nodiscard]] bool IsDamageReport(std::string_view text);
+
 }  // namespace lockstep

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cerrno>
 #include <charconv>
 #include <cstddef>
@@ -36,6 +37,7 @@ constexpr std::int64_t kFrameAlignment = 32;
 // The unit in which the kernel writes. Larger pages are multiples of it.
 constexpr std::int64_t kPageBytes = 4'096;
 constexpr std::uint16_t kPaddingFrame = 0;
+constexpr std::int32_t kMaxUdpBytes = 65'504;
 
 struct CatalogHeader {
   std::int32_t version;
@@ -143,6 +145,44 @@ class Segment {
     return is_readable || IsZero(std::as_bytes(std::span(&next, 1)))
                ? Result<std::int64_t>(base_ + at)
                : EndBefore(at, warn);
+  }
+
+  // Follows the frames from the first one. Returns `until`, or the position of a header of zeros
+  // before it. kCorruption: another header is wrong.
+  Result<std::int64_t> FindGap(std::int64_t until) {
+    std::int64_t at = std::max<std::int64_t>(recording_.start_position - base_, 0);
+    for (FrameHeader header{}; base_ + at < until;
+         at += AlignedUp(header.length, kFrameAlignment)) {
+      if (const Status read = ReadHeader(at, header); !read.ok()) {
+        return std::unexpected(read);
+      }
+      if (header.length == 0) {
+        return base_ + at;
+      }
+      if (!IsInPlace(header, at)) {
+        return Damaged(at);
+      }
+    }
+    return base_ + at == until ? Result<std::int64_t>(until) : Damaged(until - base_);
+  }
+
+  // Whether a frame begins anywhere after this position.
+  Result<bool> HasFrameAfter(std::int64_t position) {
+    FrameHeader header{};
+    for (std::int64_t at = std::max<std::int64_t>(position + kFrameAlignment - base_, 0);
+         at < recording_.segment_bytes; at += kFrameAlignment) {
+      if (at % static_cast<std::int64_t>(kPieceBytes) == 0 &&
+          lseek(file_.get(), at, SEEK_DATA) < 0 && errno == ENXIO) {
+        break;
+      }
+      if (const Status read = ReadHeader(at, header); !read.ok()) {
+        return std::unexpected(read);
+      }
+      if (IsInPlace(header, at)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   // Removes all bytes from this position on, so that the file has a hole there.
@@ -259,13 +299,16 @@ class Segment {
       }
     }
     if (is_followed) {
-      return Error(
-          StatusCode::kCorruption,
-          fmt::format("{}: the frame at offset {} is not what was written", path_, offset));
+      return Damaged(offset);
     }
     warn(fmt::format("the last write to {} was cut short: it is left out, from offset {} on", path_,
                      offset));
     return base_ + offset;
+  }
+
+  [[nodiscard]] Result<std::int64_t> Damaged(std::int64_t offset) const {
+    return Error(StatusCode::kCorruption,
+                 fmt::format("{}: the frame at offset {} is not what was written", path_, offset));
   }
 
   [[nodiscard]] bool IsFrame(std::span<const std::byte> bytes, std::int64_t offset) const {
@@ -341,6 +384,40 @@ class Recording {
     return end;
   }
 
+  // The position of the first gap between `from` and `end`; `end`: there is none.
+  [[nodiscard]] Result<std::int64_t> FindGap(std::int64_t from, std::int64_t end) const {
+    const std::int64_t bytes = descriptor_.segment_bytes;
+    const std::int64_t start = descriptor_.start_position;
+    const std::int64_t first = start - start % descriptor_.term_bytes;
+    const std::int64_t skipped = std::max<std::int64_t>(std::min(from, end - 1) - first, 0) / bytes;
+    for (std::int64_t base = first + skipped * bytes; base < end && start < end; base += bytes) {
+      if (std::ranges::count(bases_, base) == 0) {
+        return std::max(base, start);
+      }
+      auto segment = Segment::Open(directory_, descriptor_, base);
+      const std::int64_t until = std::min(base + bytes, end);
+      auto reached = segment ? segment->FindGap(until) : std::unexpected(segment.error());
+      if (!reached || *reached < until) {
+        return reached;
+      }
+    }
+    return end;
+  }
+
+  [[nodiscard]] Result<bool> HasFrameAfter(std::int64_t position) const {
+    for (const std::int64_t base : bases_) {
+      if (base + descriptor_.segment_bytes <= position) {
+        continue;
+      }
+      auto segment = Segment::Open(directory_, descriptor_, base);
+      auto has = segment ? segment->HasFrameAfter(position) : std::unexpected(segment.error());
+      if (!has || *has) {
+        return has;
+      }
+    }
+    return false;
+  }
+
   // Removes everything after this position.
   [[nodiscard]] Status CutAt(std::int64_t end) const {
     for (const std::int64_t base : bases_) {
@@ -365,21 +442,40 @@ class Recording {
   std::vector<std::int64_t> bases_;  // the first position of each file, ascending
 };
 
+// Returns where the recording really ends, and notes if that is a gap.
+Result<std::int64_t> EndAtGap(const Recording& recording, const Descriptor& descriptor,
+                              std::int64_t end, GapSearch& gaps) {
+  auto gap = recording.FindGap(gaps.from, end);
+  if (!gap) {
+    return gap;
+  }
+  const bool is_open = descriptor.stop_position == kNullPosition;
+  const auto has_lost = *gap == end && is_open ? recording.HasFrameAfter(end) : *gap < end;
+  if (!has_lost) {
+    return std::unexpected(has_lost.error());
+  }
+  if (*has_lost) {
+    gaps.found.push_back(descriptor.recording);
+  }
+  return gap;
+}
+
 // Returns the recording's end, after removing everything behind it.
 Result<std::int64_t> Close(const std::string& directory, const std::vector<std::string>& files,
-                           const Descriptor& descriptor, const WarningHandler& warn) {
-  if (descriptor.term_bytes <= 0 || descriptor.segment_bytes < descriptor.term_bytes ||
-      descriptor.mtu <= 0) {
-    return Error(StatusCode::kCorruption, fmt::format("{}/{}: recording {} is damaged", directory,
-                                                      kCatalogName, descriptor.recording));
-  }
+                           const Descriptor& descriptor, const WarningHandler& warn,
+                           GapSearch* gaps) {
   const Recording recording(directory, files, descriptor);
-  const auto end = descriptor.stop_position == kNullPosition
-                       ? recording.FindEnd(warn)
-                       : Result<std::int64_t>(descriptor.stop_position);
+  auto end = descriptor.stop_position == kNullPosition
+                 ? recording.FindEnd(warn)
+                 : Result<std::int64_t>(descriptor.stop_position);
+  if (end && gaps != nullptr) {
+    end = EndAtGap(recording, descriptor, *end, *gaps);
+  }
   const Status cut = end ? recording.CutAt(*end) : Status::Ok();
   return cut.ok() ? end : std::unexpected(cut);
 }
+
+// ---- the catalog ----
 
 Result<std::vector<std::byte>> ReadWhole(const FileDescriptor& file, const std::string& path) {
   const auto size = FileBytes(file.get(), path);
@@ -391,49 +487,103 @@ Result<std::vector<std::byte>> ReadWhole(const FileDescriptor& file, const std::
   return got ? Result<std::vector<std::byte>>(std::move(bytes)) : std::unexpected(got.error());
 }
 
-}  // namespace
+bool IsPlausible(const Descriptor& recording) {
+  const auto is_power_of_two = [](std::int32_t bytes) {
+    return bytes > 0 && std::has_single_bit(static_cast<std::uint32_t>(bytes));
+  };
+  return is_power_of_two(recording.term_bytes) && is_power_of_two(recording.segment_bytes) &&
+         recording.segment_bytes >= recording.term_bytes && recording.mtu > 0 &&
+         recording.mtu <= kMaxUdpBytes && recording.start_position >= 0 &&
+         (recording.stop_position == kNullPosition ||
+          recording.stop_position >= recording.start_position);
+}
 
-Status CloseRecordings(const std::string& directory, std::int64_t wall_ns,
-                       const WarningHandler& warn) {
-  const std::string path = fmt::format("{}/{}", directory, kCatalogName);
-  const auto file = OpenFile(path, O_RDWR);
-  if (!file) {
-    return file.error().code() == StatusCode::kNotFound ? Status::Ok() : file.error();
+struct CatalogEntry {
+  std::int64_t offset = 0;
+  Descriptor recording{};
+};
+
+// The valid recordings; none if the file does not exist.
+Result<std::vector<CatalogEntry>> ReadCatalog(const std::string& path) {
+  std::vector<CatalogEntry> entries;
+  const auto file = OpenFile(path, O_RDONLY);
+  if (!file && file.error().code() == StatusCode::kNotFound) {
+    return entries;
   }
-  const auto catalog = ReadWhole(*file, path);
-  const auto files = ListFiles(directory);
-  if (!catalog || !files) {
-    return !catalog ? catalog.error() : files.error();
+  const auto catalog = file ? ReadWhole(*file, path) : std::unexpected(file.error());
+  if (!catalog) {
+    return std::unexpected(catalog.error());
   }
   CatalogHeader header{};
-  std::memcpy(&header, catalog->data(), std::min(sizeof(header), catalog->size()));
-  // Leave an unknown version to the archive, which refuses it with a message.
+  std::ranges::copy_n(catalog->begin(), std::min(std::ssize(*catalog), std::ptrdiff_t{32}),
+                      std::as_writable_bytes(std::span(&header, 1)).begin());
   if (header.version >> 16 != kCatalogMajorVersion || header.alignment <= 0) {
-    return Status::Ok();
+    return Error(StatusCode::kCorruption, path + " is damaged");
   }
   Descriptor recording{};
-  for (std::size_t at = sizeof(header); at + sizeof(recording) <= catalog->size();) {
-    std::memcpy(&recording, &(*catalog)[at], sizeof(recording));
-    if (recording.length <= 0) {
+  for (std::int64_t at = sizeof(header);
+       at + std::int64_t{sizeof(recording)} <= std::ssize(*catalog);
+       at += AlignedUp(recording.length + kDescriptorHeaderBytes, header.alignment)) {
+    std::memcpy(&recording, &(*catalog)[static_cast<std::size_t>(at)], sizeof(recording));
+    if (recording.length == 0) {
       break;
     }
-    if (recording.state == kValidRecording) {
-      const auto end = Close(directory, *files, recording, warn);
-      if (!end) {
-        return end.error();
-      }
-      if (recording.stop_position != *end) {
-        recording.stop_position = *end;
-        recording.stop_ms = wall_ns / 1'000'000;
-        const Status written = WriteAt(file->get(), path, std::as_bytes(std::span(&recording, 1)),
-                                       static_cast<std::int64_t>(at));
-        if (!written.ok()) {
-          return written;
-        }
+    const bool is_valid = recording.state == kValidRecording;
+    if (recording.length < 0 || at + recording.length > std::ssize(*catalog) ||
+        (is_valid && !IsPlausible(recording))) {
+      return Error(StatusCode::kCorruption,
+                   fmt::format("{}: recording {} is damaged", path, recording.recording));
+    }
+    if (is_valid) {
+      entries.push_back({.offset = at, .recording = recording});
+    }
+  }
+  return entries;
+}
+
+}  // namespace
+
+Result<std::vector<RecordingExtent>> ListRecordings(const std::string& directory) {
+  const auto catalog = ReadCatalog(fmt::format("{}/{}", directory, kCatalogName));
+  if (!catalog) {
+    return std::unexpected(catalog.error());
+  }
+  std::vector<RecordingExtent> recordings;
+  for (const CatalogEntry& entry : *catalog) {
+    recordings.push_back({.id = entry.recording.recording,
+                          .start = entry.recording.start_position,
+                          .end = entry.recording.stop_position,
+                          .mtu = entry.recording.mtu});
+  }
+  return recordings;
+}
+
+Status CloseRecordings(const std::string& directory, std::int64_t wall_ns,
+                       const WarningHandler& warn, GapSearch* gaps) {
+  const std::string path = fmt::format("{}/{}", directory, kCatalogName);
+  auto catalog = ReadCatalog(path);
+  if (!catalog || catalog->empty()) {
+    return catalog ? Status::Ok() : catalog.error();
+  }
+  const auto file = OpenFile(path, O_WRONLY);
+  const auto files = ListFiles(directory);
+  if (!file || !files) {
+    return !file ? file.error() : files.error();
+  }
+  for (auto& [offset, recording] : *catalog) {
+    const auto end = Close(directory, *files, recording, warn, gaps);
+    if (!end) {
+      return end.error();
+    }
+    if (recording.stop_position != *end) {
+      recording.stop_position = *end;
+      recording.stop_ms = wall_ns / 1'000'000;
+      const Status written =
+          WriteAt(file->get(), path, std::as_bytes(std::span(&recording, 1)), offset);
+      if (!written.ok()) {
+        return written;
       }
     }
-    at += static_cast<std::size_t>(
-        AlignedUp(recording.length + kDescriptorHeaderBytes, header.alignment));
   }
   return Status::Ok();
 }

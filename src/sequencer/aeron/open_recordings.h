@@ -14,26 +14,44 @@
 // Otherwise the frame is complete and must be kept: after a kill of all nodes it may be the only
 // copy of an acknowledged order.
 //
-// After a loss of power, any page may be missing. The recording then ends at the first gap in its
-// last file. Gaps in earlier files are found when the log is read.
+// After a loss of power, any page may be missing, and a disk may lose one at any time. The recording
+// then ends at its first gap, and GapSearch reports that frames were lost.
 //
 // Copies of a data directory (backup, reseed) have open recordings too, and are treated the same.
 #pragma once
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "base/status.h"
 #include "sequencer/snapshot_store.h"
 
 namespace lockstep {
 
+struct RecordingExtent {
+  std::int64_t id = 0;
+  std::int64_t start = 0;
+  std::int64_t end = 0;  // -1: the recording is open
+  std::int32_t mtu = 0;
+};
+
+// The recordings in the catalog of the archive in `directory`; none if there is no catalog.
+// kCorruption: the catalog is damaged. kIoError.
+[[nodiscard]] Result<std::vector<RecordingExtent>> ListRecordings(const std::string& directory);
+
+struct GapSearch {
+  std::int64_t from = 0;  // files that end before this position are not read, except the last one
+  std::vector<std::int64_t> found{};  // the recordings that were cut at a gap
+};
+
 // Finds the end of each open recording, removes everything after it, and writes it to the catalog.
 // Also removes data after the end of closed recordings: a kill can leave them while the archive
 // shortens a recording. The archive in `directory` must not be running. kCorruption: a frame before
 // the end is damaged; that recording is unchanged. kIoError.
-// Cost: reads one segment of each open recording.
+// With `gaps`, it also checks closed recordings and earlier files.
+// Cost: reads one segment of each open recording, and what `gaps` asks for.
 [[nodiscard]] Status CloseRecordings(const std::string& directory, std::int64_t wall_ns,
-                                     const WarningHandler& warn);
+                                     const WarningHandler& warn, GapSearch* gaps = nullptr);
 
 }  // namespace lockstep

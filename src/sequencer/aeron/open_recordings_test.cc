@@ -307,5 +307,27 @@ TEST_F(OpenRecordingsTest, AMissingPageIsTheEnd) {
   EXPECT_EQ(EndFound(), last->begin);
 }
 
+TEST_F(OpenRecordingsTest, AGapIsToldFromTheEnd) {
+  const auto has_gap = [this] {
+    GapSearch gaps;
+    EXPECT_TRUE(CloseRecordings(directory_.path(), 0, [](std::string_view) {}, &gaps).ok());
+    return !gaps.found.empty();
+  };
+  const auto frames = WriteLog(1);
+  EXPECT_FALSE(has_gap());
+  EXPECT_EQ(Stop(), frames.back().end);
+  std::size_t lost = frames.size();
+  for (const bool is_open : {false, true}) {
+    lost /= 2;
+    if (is_open) {
+      SetStop(kOpen);
+    }
+    WriteFile(SegmentPath(0), frames[lost].begin, std::vector<std::byte>(std::size_t{kPage}));
+    EXPECT_TRUE(has_gap());
+    EXPECT_EQ(Stop(), frames[lost].begin);
+    EXPECT_FALSE(has_gap());
+  }
+}
+
 }  // namespace
 }  // namespace lockstep

@@ -19,6 +19,8 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kFrameAlignment = 32;
+// A damaged length must not move the end far beyond the log.
+constexpr std::int32_t kLongestFrame = 8'192;
 
 // Returns the position in a name like "<recording>-<position>.rec"; -1: another name.
 std::int64_t PositionOf(const std::filesystem::path& file) {
@@ -39,14 +41,15 @@ Result<std::int64_t> BytesOfFrames(const std::string& path) {
     return std::unexpected(file.error());
   }
   for (std::int64_t end = 0;;) {
-    std::array<std::byte, sizeof(std::int32_t)> bytes{};
+    std::array<std::byte, 8> bytes{};  // length, version, flags, type
     const auto got = ReadAt(file->get(), path, bytes, end);
     if (!got) {
       return std::unexpected(got.error());
     }
     std::int32_t length = 0;
     std::memcpy(&length, bytes.data(), sizeof(length));
-    if (*got < bytes.size() || length <= 0) {
+    const bool is_padding = bytes[6] == std::byte{0};
+    if (*got < bytes.size() || length <= 0 || (length > kLongestFrame && !is_padding)) {
       return end;
     }
     end += (length + kFrameAlignment - 1) / kFrameAlignment * kFrameAlignment;

@@ -220,21 +220,6 @@ TEST(JoinGate, WithoutALeaderEverybodyIsNeeded) {
   EXPECT_FALSE(Joins({Other(2, "candidate", 4, -1, 9'000)}, 5));
 }
 
-TEST(JoinGate, ALeaderWhomNobodyMayFollowGivesUp) {
-  NodeStatus held = Other(2, "candidate", 4, -1, 9'000);
-  held.is_held = true;
-  const NodeStatus follows = Other(0, "candidate", 4, -1, 9'000);
-  // Each held node waits until a majority follows the leader, and the leader waits for them.
-  EXPECT_FALSE(Joins({Other(1, "leader", 5, -1, 9'000), held}, 3));
-  EXPECT_TRUE(MustGiveUpElection(std::vector{held, held}, 3));
-  EXPECT_TRUE(MustGiveUpElection(std::vector{held}, 3)) << "the third is dead";
-  EXPECT_FALSE(MustGiveUpElection(std::vector{held, follows}, 3)) << "a killed node that returns";
-  EXPECT_FALSE(MustGiveUpElection({}, 3)) << "an election would have no majority either";
-  EXPECT_FALSE(MustGiveUpElection(std::vector{held, held, follows, follows}, 5));
-  EXPECT_TRUE(MustGiveUpElection(std::vector{held, held, held, follows}, 5));
-  EXPECT_FALSE(MustGiveUpElection({}, 1));
-}
-
 TEST(JoinGate, LogThatCannotGoOnNeedsAReseed) {
   NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
   leader.log_start = 9'000;

@@ -53,9 +53,10 @@ HealAnswer WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
               ", has committed up to " + std::to_string(leader->committed) + " only");
   }
   std::erase_if(majority, [](const NodeStatus* node) { return node->phase != "serving"; });
-  // The leader last, because it runs the market.
+  // A whole history first. Then the leader last, because it runs the market.
   std::ranges::sort(majority, std::ranges::greater(), [&](const NodeStatus* node) {
-    return node == &*leader ? std::int64_t{-1} : node->applied;
+    return std::pair(node->history_fault.empty(),
+                     node == &*leader ? std::int64_t{-1} : node->applied);
   });
   HealAnswer answer;
   for (const NodeStatus* node : majority) {

@@ -66,12 +66,6 @@ JoinAnswer MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> others,
   return {.may_join = true, .is_led = true};
 }
 
-bool MustGiveUpElection(std::span<const NodeStatus> others, std::size_t cluster_size) {
-  const std::size_t majority = cluster_size / 2 + 1;
-  const auto held = static_cast<std::size_t>(std::ranges::count_if(others, &NodeStatus::is_held));
-  return others.size() + 1 >= majority && others.size() - held + 1 < majority;
-}
-
 std::string WhyReseed(const Newcomer& newcomer, std::span<const NodeStatus> others) {
   const auto leader = std::ranges::find(others, "leader", &NodeStatus::role);
   if (leader == others.end()) {

@@ -8,6 +8,7 @@
 // more than the node's log contains. After that, its position can only acknowledge committed
 // entries.
 // If no node leads, for example after all nodes were down, every node is needed, and it may join.
+// A node whose log is in doubt must also pass recovery_rule.h.
 #pragma once
 
 #include <cstddef>
@@ -37,10 +38,6 @@ struct Newcomer {
 // `others`: the status of each other node that has answered.
 [[nodiscard]] JoinAnswer MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> others,
                                  std::size_t cluster_size);
-
-// Whether this node must give up an election that it has won, because the election can never end:
-// the others are held back until a majority follows this node, and without them there is no majority.
-[[nodiscard]] bool MustGiveUpElection(std::span<const NodeStatus> others, std::size_t cluster_size);
 
 // Why this node cannot follow the present leader with the log that it has, for a person. Empty: it
 // can, or no node leads. Also used for nodes that have already joined: only the leader's status

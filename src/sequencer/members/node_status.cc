@@ -42,6 +42,34 @@ void ReadDigests(const Json* list, std::vector<DigestAt>& into) {
   }
 }
 
+void WriteRecovery(const NodeStatus& status, JsonWriter& json) {
+  json.Field("knowsRecovery", true);
+  if (status.log) {
+    json.Field("logTerm", status.log->end.term);
+    json.Field("logEndPosition", status.log->end.position);
+    json.Field("newestTerm", status.log->newest_term);
+  }
+  json.Field("logDoubt", status.log_doubt);
+  json.Field("clusterId", status.cluster_id);
+  json.Field("waitsFor", status.waits_for);
+  json.Field("historyFault", status.history_fault);
+}
+
+void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
+  reader.Take("knowsRecovery", status.knows_recovery);
+  LogState log{.end = {.position = -1}};
+  reader.Take("logTerm", log.end.term);
+  reader.Take("logEndPosition", log.end.position);
+  reader.Take("newestTerm", log.newest_term);
+  if (log.end.position >= 0) {
+    status.log = log;
+  }
+  reader.Take("logDoubt", status.log_doubt);
+  reader.Take("clusterId", status.cluster_id);
+  reader.Take("waitsFor", status.waits_for);
+  reader.Take("historyFault", status.history_fault);
+}
+
 }  // namespace
 
 std::string ToJson(const NodeStatus& status) {
@@ -84,6 +112,9 @@ std::string ToJson(const NodeStatus& status) {
       json.Field("name", pool.name);
       json.Field("size", pool.size);
     });
+    if (status.knows_recovery) {
+      WriteRecovery(status, json);
+    }
   });
 }
 
@@ -121,6 +152,7 @@ Result<NodeStatus> ParseNodeStatus(std::string_view json) {
       pool.Take("name", size.name);
       pool.Take("size", size.size);
     });
+    ReadRecovery(reader, status);
     return Status::Ok();
   });
 }

@@ -3,11 +3,13 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/digest_trail.h"
+#include "base/log_state.h"
 #include "base/status.h"
 
 namespace lockstep {
@@ -53,6 +55,13 @@ struct NodeStatus {
   // The sizes of its pools according to its settings. Empty: an older release, in which the log
   // cannot set sizes.
   std::vector<PoolSize> pools;
+  // False: an earlier version, which reports none of the following.
+  bool knows_recovery = false;
+  std::optional<LogState> log{};  // nothing: the node has not examined its files yet
+  std::string log_doubt{};        // why its log may be incomplete; empty: it is whole
+  std::string cluster_id{};       // see identity_rule.h
+  std::string waits_for{};        // why it is held
+  std::string history_fault{};    // what its history lacks; empty: nothing
 };
 
 [[nodiscard]] std::string ToJson(const NodeStatus& status);

@@ -1,6 +1,8 @@
 #include "sequencer/members/peer_watcher.h"
 
+#include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <cstdio>
 #include <utility>
 
@@ -17,6 +19,7 @@ constexpr auto kHurriedInterval = std::chrono::milliseconds(20);
 constexpr std::int64_t kTimeoutMs = 1'000;
 // If an answer took longer than this, it says too little about the clock.
 constexpr std::int64_t kPromptNs = 200'000'000;
+constexpr std::size_t kKeptRoundTrips = 8;
 
 }  // namespace
 
@@ -93,6 +96,10 @@ void PeerWatcher::Watch(Peer& peer) {
         peer.clock_offset_ns = machine_ns - took_ns / 2 - status->wall_ns;
         peer.clock_read_ns = peer.heard_ns;
       }
+      peer.round_trips_ns.push_back(took_ns);
+      if (peer.round_trips_ns.size() > kKeptRoundTrips) {
+        peer.round_trips_ns.pop_front();
+      }
       peer.last = std::move(*status);
     }
   } while (Pause());
@@ -120,6 +127,19 @@ std::vector<std::int64_t> PeerWatcher::ClockOffsetsNs(std::int64_t max_age_ns) c
     }
   }
   return offsets;
+}
+
+std::int64_t PeerWatcher::LongestRoundTripNs(std::int64_t max_age_ns) const {
+  const std::scoped_lock lock(mutex_);
+  const std::int64_t oldest_ns = clock_.MonotonicNs() - max_age_ns;
+  std::int64_t longest_ns = 0;
+  for (const Peer& peer : peers_) {
+    // The first answer includes the time to connect.
+    if (peer.heard_ns >= oldest_ns && peer.round_trips_ns.size() > 1) {
+      longest_ns = std::max(longest_ns, std::ranges::min(peer.round_trips_ns));
+    }
+  }
+  return longest_ns;
 }
 
 std::vector<LogNeed> PeerWatcher::LogNeeds() const {

@@ -7,6 +7,7 @@
 #include <atomic>
 #include <condition_variable>
 #include <cstdint>
+#include <deque>
 #include <mutex>
 #include <optional>
 #include <string>
@@ -36,6 +37,8 @@ class PeerWatcher {
   [[nodiscard]] std::vector<NodeStatus> Fresh(std::int64_t max_age_ns) const;
   // This node's clock minus the clock of each of these nodes.
   [[nodiscard]] std::vector<std::int64_t> ClockOffsetsNs(std::int64_t max_age_ns) const;
+  // The round trip to the farthest of these nodes; 0: there is none.
+  [[nodiscard]] std::int64_t LongestRoundTripNs(std::int64_t max_age_ns) const;
   // For each node, which part of the log it needs, if it has ever answered since Start.
   [[nodiscard]] std::vector<LogNeed> LogNeeds() const;
 
@@ -46,6 +49,8 @@ class PeerWatcher {
     std::int64_t heard_ns = 0;  // monotonic; before the first answer: the time of Start
     std::int64_t clock_offset_ns = 0;
     std::int64_t clock_read_ns = INT64_MIN;  // monotonic; when the offset was measured
+    // Of the last answers. The shortest one waited least for anything but the network.
+    std::deque<std::int64_t> round_trips_ns;
     std::thread thread;
   };
   void Watch(Peer& peer);

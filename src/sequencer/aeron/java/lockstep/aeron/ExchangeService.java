@@ -76,6 +76,9 @@ final class ExchangeService extends QuietService {
         cluster.idleStrategy().idle();
       }
     }
+    if (position[0] != cluster.logPosition()) {
+      throw new IllegalStateException("the snapshot's record is damaged");
+    }
     return position[0];
   }
 

@@ -1,15 +1,8 @@
 package lockstep.aeron;
 
-import io.aeron.cluster.client.ClusterEvent;
-import java.util.concurrent.TimeUnit;
-
 /**
  * The consensus module's clock. It writes the log's time into the log, but measures time-outs with
  * a clock that runs evenly.
- *
- * <p>The clock is also how this node gives up an election that it has won. Aeron asks for the unit of
- * time in each turn of such an election, and restarts the election after any exception. It offers no
- * other way.
  *
  * <p>The log's time is that of log_clock.h, as on a node without a cluster. Thread: the consensus
  * module's.
@@ -19,15 +12,10 @@ final class LogTime extends SteadyClock {
   private long aheadNs;
 
   private long uncountedNs;
-  private boolean givesUp;
 
-  /**
-   * Call this before each turn of the consensus module. uncountedNs: see hearing.h. givesUp: this turn
-   * restarts the election.
-   */
-  void beginTurn(final long uncountedNs, final boolean givesUp) {
+  /** Call this before each turn of the consensus module. uncountedNs: see hearing.h. */
+  void beginTurn(final long uncountedNs) {
     this.uncountedNs = uncountedNs;
-    this.givesUp = givesUp;
   }
 
   /** Implemented in log_time.cc. */
@@ -47,14 +35,5 @@ final class LogTime extends SteadyClock {
   @Override
   public long convertToNanos(final long time) {
     return time - aheadNs - uncountedNs;
-  }
-
-  @Override
-  public TimeUnit timeUnit() {
-    if (givesUp) {
-      givesUp = false;
-      throw new ClusterEvent("the election is given up: the others wait until it is over");
-    }
-    return super.timeUnit();
   }
 }

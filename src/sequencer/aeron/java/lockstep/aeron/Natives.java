@@ -37,11 +37,8 @@ final class Natives {
   /** The consensus module may have work. Any thread. */
   static native void wakeConsensus();
 
-  /**
-   * At the start: returns when this node may take part, or when it never will (see Node).
-   * recordedPosition: where its recorded log ends.
-   */
-  static native int awaitAdmission(long recordedPosition);
+  /** At the start: returns when this node may take part, or when it never will (see Node). */
+  static native int awaitAdmission();
 
   /**
    * Service's thread: loads the snapshot at the position after which the log begins. False: it

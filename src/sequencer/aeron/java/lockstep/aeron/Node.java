@@ -1,7 +1,6 @@
 package lockstep.aeron;
 
 import io.aeron.archive.Archive;
-import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
@@ -35,9 +34,8 @@ final class Node {
   private static final long INNER_WAIT_NS = 100_000;
   private static final int MAX_UNTOLD_TURNS = 8;
 
-  // Results of awaitAdmission; see admission.h.
+  // A result of awaitAdmission; see admission.h.
   private static final int NEVER_ADMITTED = 0;
-  private static final int ADMITTED_AT_START = 1;
 
   // Offsets in the block of longs that duty fills; see aeron_natives.h.
   private static final int ROLE = 0;
@@ -48,7 +46,10 @@ final class Node {
   private static final int COMMIT_POSITION = 40;
   private static final int READY = 48;
   private static final int SNAPSHOTS = 56;
-  private static final int BLOCK_BYTES = 64;
+  private static final int LOG_TERM = 64;
+  private static final int LOG_POSITION = 72;
+  private static final int NEWEST_TERM = 80;
+  private static final int BLOCK_BYTES = 88;
 
   private static MediaDriver driver;
   private static DriverTurns driverTurns;
@@ -58,6 +59,8 @@ final class Node {
   private static AgentInvoker consensus;
   private static RaftRules rules;
   private static CatchUpTerm catchUpTerm;
+  private static ElectionControl control;
+  private static final Turn turn = new Turn();
   private static final LogTime logTime = new LogTime();
   private static ExchangeService service;
   private static Ingress ingress;
@@ -66,14 +69,12 @@ final class Node {
   private static int memberId;
   private static volatile boolean isElecting = true;
   private static volatile boolean hasSeenLeader;
-  private static long heartbeatTimeoutNs;
   // This process has led since its first election. Aeron then closes all sessions that it finds in
   // the log, because they belonged to clients from before the cluster was restarted.
   private static boolean leadsFromStart;
   private static long lastLostSession = ExchangeService.NO_SESSION;
   private static long sessionInUse = ExchangeService.NO_SESSION;
   private static long termInUse = -1;
-  private static long restsAt = -1;
   private static final UnsafeBuffer block = new UnsafeBuffer(0, 0);
 
   private Node() {}
@@ -136,15 +137,15 @@ final class Node {
     private final String[] members;
     private final int own;
     private final double step;
-    private final double stepAtStart;
+    private final long stepAtStartNs;
 
     OneAfterTheOther(final Settings settings) {
       members = settings.text("member.ids").split(",");
       own = indexOf(memberId);
-      // The consensus module multiplies this by half of its election time-out.
-      final double unit = settings.number("election.timeout.ns") / 2.0;
-      step = settings.number("nomination.step.ns") / unit;
-      stepAtStart = settings.number("nomination.step.at.start.ns") / unit;
+      // The consensus module multiplies this by half of its election time-out, so the step grows
+      // with that time-out.
+      step = settings.number("nomination.step.ns") / (settings.number("election.timeout.ns") / 2.0);
+      stepAtStartNs = settings.number("nomination.step.at.start.ns");
     }
 
     private int indexOf(final int member) {
@@ -160,7 +161,7 @@ final class Node {
     public double nextDouble() {
       final int leader = service.term() < 0 ? -1 : indexOf(service.leader());
       if (!hasSeenLeader || leader < 0) {
-        return own * stepAtStart;
+        return own * stepAtStartNs / (turn.electionTimeoutNs() / 2.0);
       }
       return (own - leader - 1 + members.length) % members.length * step;
     }
@@ -191,18 +192,12 @@ final class Node {
     final Settings settings = new Settings(text);
     memberId = settings.integer("member");
     startDriver(settings);
-    final int admission = Natives.awaitAdmission(recordedPosition(settings));
-    if (admission == NEVER_ADMITTED) {
+    passOverMissingSnapshots(settings);
+    if (Natives.awaitAdmission() == NEVER_ADMITTED) {
       throw new IllegalStateException("stopped before it could take part");
     }
-    passOverMissingSnapshots(settings);
     startService(settings);
     startConsensus(settings);
-    if (admission == ADMITTED_AT_START) {
-      // Members that start together first replay their logs, and some need longer than others. An
-      // election reads its time-outs when it needs them, so a longer one can still be set here.
-      module.context().leaderHeartbeatTimeoutNs(settings.number("canvass.timeout.ns"));
-    }
   }
 
   private static ErrorHandler errors(final String who) {
@@ -249,24 +244,6 @@ final class Node {
     }
   }
 
-  private static long recordedPosition(final Settings settings) {
-    final File directory = new File(settings.text("cluster.dir"));
-    if (!new File(directory, RecordingLog.RECORDING_LOG_FILE_NAME).exists()) {
-      return 0;
-    }
-    final long recordingId;
-    try (RecordingLog log = new RecordingLog(directory, false)) {
-      recordingId = log.findLastTermRecordingId();
-    }
-    if (recordingId < 0) {
-      return 0;
-    }
-    try (AeronArchive client =
-        AeronArchive.connect(Contexts.withOwnClient(Contexts.localArchive(settings)))) {
-      return Math.max(client.getMaxRecordedPosition(recordingId), 0);
-    }
-  }
-
   /** C++ keeps the state in files. A record whose file is missing or damaged is ignored. */
   private static void passOverMissingSnapshots(final Settings settings) {
     final File directory = new File(settings.text("cluster.dir"));
@@ -277,6 +254,7 @@ final class Node {
       for (; ; ) {
         final RecordingLog.Entry latest = log.getLatestSnapshot(0);
         if (latest == null || Natives.hasSnapshot(latest.logPosition)) {
+          checkLogFollows(latest == null ? 0 : latest.logPosition, settings);
           return;
         }
         Natives.report(
@@ -286,6 +264,12 @@ final class Node {
           return;
         }
       }
+    }
+  }
+
+  private static void checkLogFollows(final long snapshot, final Settings settings) {
+    if (settings.number("log.start") > snapshot) {
+      throw new IllegalStateException("no usable snapshot reaches the beginning of the log");
     }
   }
 
@@ -321,37 +305,24 @@ final class Node {
       // It has reported why. Its files are closed, and reading them would end the process.
       throw new IllegalStateException("the consensus module could not start");
     }
-    rules = RaftRules.add(module);
+    rules = RaftRules.add(module, new CatchUpEnd(module, settings.number("log.term.bytes")));
     catchUpTerm = new CatchUpTerm(module);
-    heartbeatTimeoutNs = context.leaderHeartbeatTimeoutNs();
+    control = new ElectionControl(module, rules);
     consensus = module.conductorAgentInvoker();
     ingress = new Ingress(context.aeron(), settings.integer("ipc.term.bytes"));
   }
 
-  /**
-   * Keeps the consensus module's client alive without running the module. Returns where the
-   * recorded log ends; it does not change meanwhile.
-   */
-  static long rest() {
+  /** Keeps the consensus module's client alive without running the module. */
+  static void rest() {
     module.context().aeron().conductorAgentInvoker().invoke();
-    if (restsAt < 0 && recordingLogId() < 0) {
-      restsAt = 0;
-    } else if (restsAt < 0) {
-      try (RecordedLog log = recordedLog()) {
-        restsAt = log.end();
-      }
-    }
-    return restsAt;
   }
 
-  /**
-   * One turn of the consensus module. Fills the block at this address. -1: the module has ended. The
-   * other arguments are those of LogTime.beginTurn.
-   */
-  static int duty(final long blockAddress, final long uncountedNs, final boolean givesUp)
+  /** One turn of the consensus module. Fills the block at this address. -1: the module has ended. */
+  static int duty(final long blockAddress, final long turnAddress)
       throws ReflectiveOperationException {
-    restsAt = -1;
-    logTime.beginTurn(uncountedNs, givesUp);
+    turn.wrap(turnAddress);
+    logTime.beginTurn(turn.uncountedNs());
+    control.beforeTurn(turn, isElecting);
     if (isElecting) {
       rules.correctPositions();
       catchUpTerm.beforeTurn();
@@ -364,12 +335,12 @@ final class Node {
     final long role = context.clusterNodeRoleCounter().get();
     final boolean hasElection =
         context.electionStateCounter().get() != ElectionState.CLOSED.code();
+    final boolean hadElection = isElecting;
     isElecting = hasElection;
     final boolean leads = role == Cluster.Role.LEADER.code() && !hasElection;
     leadsFromStart |= leads && !hasSeenLeader;
     if (!hasElection && !hasSeenLeader) {
       hasSeenLeader = true;
-      context.leaderHeartbeatTimeoutNs(heartbeatTimeoutNs);
     }
     final long term = context.leadershipTermIdCounter().get();
     // The service must have seen the beginning of this term in the log.
@@ -402,6 +373,11 @@ final class Node {
     block.putLong(COMMIT_POSITION, context.commitPositionCounter().get());
     block.putLong(READY, ready ? 1 : 0);
     block.putLong(SNAPSHOTS, context.snapshotCounter().get());
+    block.putLong(LOG_POSITION, control.logPosition());
+    if (hadElection || hasElection) {
+      block.putLong(LOG_TERM, control.logTerm());
+      block.putLong(NEWEST_TERM, control.newestTerm());
+    }
     return work;
   }
 
@@ -416,12 +392,6 @@ final class Node {
   /** Asks the leader for a snapshot on all nodes. False: not possible now. */
   static boolean snapshot() {
     return ClusterControl.ToggleState.SNAPSHOT.toggle(module.context().controlToggleCounter());
-  }
-
-  private static long recordingLogId() {
-    try (RecordingLog log = new RecordingLog(module.context().clusterDir(), false)) {
-      return log.findLastTermRecordingId();
-    }
   }
 
   /**

@@ -6,12 +6,14 @@ import io.aeron.cluster.ClusterMember;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.codecs.AppendPositionDecoder;
 import io.aeron.cluster.codecs.MessageHeaderDecoder;
 import io.aeron.cluster.codecs.MessageHeaderEncoder;
 import io.aeron.cluster.codecs.NewLeadershipTermDecoder;
 import io.aeron.cluster.codecs.NewLeadershipTermEncoder;
 import io.aeron.cluster.codecs.RequestVoteDecoder;
 import io.aeron.cluster.codecs.RequestVoteEncoder;
+import io.aeron.cluster.service.Cluster;
 import io.aeron.logbuffer.BufferClaim;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.Header;
@@ -36,6 +38,9 @@ import org.agrona.ExpandableArrayBuffer;
  * leader again at this moment then removes the first entries of the term. It also notes the wrong
  * end in its recording log, and as the next leader it makes all others remove committed entries.
  *
+ * <p>A member whose log is in doubt also has a floor (recovery_rule.h). It votes for no candidate
+ * with a log below the floor.
+ *
  * <p>election_model_test.cc shows that the first two are necessary.
  *
  * <p>The module offers no place for this, so its handler of messages is replaced by reflection.
@@ -49,6 +54,8 @@ final class RaftRules implements FragmentHandler {
   private final ConsensusModule.Context context;
   private final FragmentHandler module;
   private final ClusterMember[] members;
+  private final CatchUpEnd catchUpEnd;
+  private final AppendPositionDecoder position = new AppendPositionDecoder();
   private final MessageHeaderDecoder message = new MessageHeaderDecoder();
   private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
   private final RequestVoteDecoder voteRequest = new RequestVoteDecoder();
@@ -60,28 +67,45 @@ final class RaftRules implements FragmentHandler {
   // This member follows no leader of an older term. After a start: the newest term in which it may
   // have voted.
   private long oldestTerm;
+  private long floorTerm = Aeron.NULL_VALUE;
+  private long floorPosition;
 
   private RaftRules(
       final ConsensusModule.Context context,
       final FragmentHandler module,
-      final ClusterMember[] members) {
+      final ClusterMember[] members,
+      final CatchUpEnd catchUpEnd) {
+    this.catchUpEnd = catchUpEnd;
     this.context = context;
     this.module = module;
     this.members = members;
     oldestTerm = newestTerm();
   }
 
-  static RaftRules add(final ConsensusModule module) throws ReflectiveOperationException {
+  static RaftRules add(final ConsensusModule module, final CatchUpEnd catchUpEnd)
+      throws ReflectiveOperationException {
     final Object agent = Internals.agentOf(module);
     final Object messages = Internals.valueOf(agent, "consensusAdapter");
     final RaftRules rules =
         new RaftRules(
             module.context(),
             (FragmentHandler) messages,
-            (ClusterMember[]) Internals.valueOf(agent, "activeMembers"));
+            (ClusterMember[]) Internals.valueOf(agent, "activeMembers"),
+            catchUpEnd);
     Internals.field(messages.getClass(), "fragmentAssembler")
         .set(messages, new FragmentAssembler(rules));
     return rules;
+  }
+
+  /** newestTerm: this member may have voted in it. */
+  void setFloor(final long term, final long position, final long newestTerm) {
+    floorTerm = term;
+    floorPosition = position;
+    oldestTerm = Math.max(oldestTerm, newestTerm);
+  }
+
+  boolean reachesFloor(final long term, final long position) {
+    return term > floorTerm || (term == floorTerm && position >= floorPosition);
   }
 
   private long newestTerm() {
@@ -109,15 +133,42 @@ final class RaftRules implements FragmentHandler {
         return;
       }
     }
-    module.onFragment(buffer, offset, length, header);
-    if (message.wrap(buffer, offset).templateId() == RequestVoteDecoder.TEMPLATE_ID) {
-      voteRequest.wrapAndApplyHeader(buffer, offset, message);
-      if (context.electionStateCounter().get() == ElectionState.FOLLOWER_BALLOT.code()
-          && newestTerm() == voteRequest.candidateTermId()) {
-        oldestTerm = voteRequest.candidateTermId();
-      }
+    if (message.templateId() == RequestVoteDecoder.TEMPLATE_ID) {
+      onVoteRequest(buffer, offset, length, header);
+    } else {
+      module.onFragment(buffer, offset, length, header);
+    }
+    if (message.templateId() == AppendPositionDecoder.TEMPLATE_ID) {
+      onPosition(position.wrapAndApplyHeader(buffer, offset, message));
     }
     correctPositions();
+  }
+
+  private void onPosition(final AppendPositionDecoder report) {
+    if (report.flags() != CatchUpEnd.CATCHES_UP
+        || context.clusterNodeRoleCounter().get() != Cluster.Role.LEADER.code()
+        || report.leadershipTermId() != context.leadershipTermIdCounter().get()) {
+      return;
+    }
+    for (final ClusterMember member : members) {
+      if (member.id() == report.followerMemberId()) {
+        catchUpEnd.onPosition(member, report.leadershipTermId(), report.logPosition());
+      }
+    }
+  }
+
+  private void onVoteRequest(
+      final DirectBuffer buffer, final int offset, final int length, final Header header) {
+    voteRequest.wrapAndApplyHeader(buffer, offset, message);
+    final long logTerm = voteRequest.logLeadershipTermId();
+    if (logTerm != NO_LOG && !reachesFloor(logTerm, voteRequest.logPosition())) {
+      return;
+    }
+    module.onFragment(buffer, offset, length, header);
+    if (context.electionStateCounter().get() == ElectionState.FOLLOWER_BALLOT.code()
+        && newestTerm() == voteRequest.candidateTermId()) {
+      oldestTerm = voteRequest.candidateTermId();
+    }
   }
 
   /** A leader that hears of a newer term gives up its own. */

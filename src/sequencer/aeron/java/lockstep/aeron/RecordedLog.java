@@ -62,11 +62,6 @@ final class RecordedLog implements AutoCloseable {
     return start;
   }
 
-  /** The position at which it ends now. */
-  long end() {
-    return Math.max(client.getMaxRecordedPosition(recordingId), 0);
-  }
-
   /** Removes whole segments before this position, and the records of snapshots before it. */
   void purge(final long position) {
     if (position <= start) {

@@ -1,0 +1,107 @@
+package lockstep.aeron;
+
+import io.aeron.Aeron;
+import io.aeron.cluster.ConsensusModule;
+import io.aeron.cluster.RecordingLog;
+import io.aeron.cluster.client.ClusterEvent;
+import io.aeron.status.ReadableCounter;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+
+/**
+ * Applies to the consensus module what C++ has decided about elections (election_pacer.h,
+ * recovery_rule.h), and reads the state of the log on which those decisions depend.
+ *
+ * <p>Threads: the sequencer's.
+ */
+final class ElectionControl {
+  // While another member is the appointed leader, this one is no candidate. No member has this id.
+  private static final int NOBODY = Integer.MAX_VALUE;
+
+  private final ConsensusModule.Context context;
+  private final RaftRules rules;
+  private final Object agent;
+  private final Field election;
+  private final Field recorded;
+  private final Field heartbeatTimeout;
+  private final Field endInElection;
+  private final Field candidateTerm;
+  private final Method enterElection;
+  private final Method failElection;
+  private long heartbeatTimeoutNs;
+  private long logPosition;
+
+  ElectionControl(final ConsensusModule module, final RaftRules rules)
+      throws ReflectiveOperationException {
+    context = module.context();
+    this.rules = rules;
+    agent = Internals.agentOf(module);
+    election = Internals.field(agent.getClass(), "election");
+    recorded = Internals.field(agent.getClass(), "appendPosition");
+    heartbeatTimeout = Internals.field(agent.getClass(), "leaderHeartbeatTimeoutNs");
+    enterElection = Internals.method(agent.getClass(), "enterElection", boolean.class, String.class);
+    endInElection = Internals.field(election.getType(), "appendPosition");
+    candidateTerm = Internals.field(election.getType(), "candidateTermId");
+    failElection = Internals.method(election.getType(), "handleError", long.class, Throwable.class);
+  }
+
+  void beforeTurn(final Turn turn, final boolean isElecting) throws ReflectiveOperationException {
+    if (heartbeatTimeoutNs != turn.heartbeatTimeoutNs()) {
+      heartbeatTimeoutNs = turn.heartbeatTimeoutNs();
+      heartbeatTimeout.setLong(agent, heartbeatTimeoutNs);
+    }
+    // An election reads these two from the context whenever it needs them.
+    context.electionTimeoutNs(turn.electionTimeoutNs());
+    context.leaderHeartbeatTimeoutNs(turn.stepTimeoutNs());
+    if (isElecting) {
+      applyFloor(turn);
+    }
+    if (turn.givesUp()) {
+      giveUp();
+    }
+  }
+
+  private void applyFloor(final Turn turn) throws ReflectiveOperationException {
+    rules.setFloor(turn.floorTerm(), turn.floorPosition(), turn.floorNewestTerm());
+    final boolean mayStand = rules.reachesFloor(logTerm(), logPosition());
+    context.appointedLeaderId(mayStand ? Aeron.NULL_VALUE : NOBODY);
+    // This member may have voted in any term that another one knows.
+    final long newest = turn.floorNewestTerm();
+    final Object current = election.get(agent);
+    if (current != null && candidateTerm.getLong(current) < newest) {
+      context.nodeStateFile().proposeMaxCandidateTermId(newest, logPosition, SteadyClock.millis());
+      candidateTerm.setLong(current, newest);
+    }
+  }
+
+  private void giveUp() throws ReflectiveOperationException {
+    final Object current = election.get(agent);
+    if (current == null) {
+      enterElection.invoke(agent, false, "the leader gives up: no majority records its entries");
+    } else {
+      failElection.invoke(
+          current,
+          context.clusterClock().timeNanos(),
+          new ClusterEvent("the election is given up: no majority follows its winner"));
+    }
+  }
+
+  long logTerm() {
+    final RecordingLog.Entry last = context.recordingLog().findLastTerm();
+    return last == null ? Aeron.NULL_VALUE : last.leadershipTermId;
+  }
+
+  /** Where the recorded log ends. */
+  long logPosition() throws ReflectiveOperationException {
+    if (recorded.get(agent) instanceof ReadableCounter counter) {
+      logPosition = counter.get();
+    } else if (election.get(agent) != null) {
+      logPosition = endInElection.getLong(election.get(agent));
+    }
+    return logPosition;
+  }
+
+  long newestTerm() {
+    return Math.max(context.nodeStateFile().candidateTerm().candidateTermId(), logTerm());
+  }
+}

@@ -1,0 +1,46 @@
+package lockstep.aeron;
+
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** What C++ decides for one turn of the consensus module: AeronTurn in aeron_natives.h. */
+final class Turn {
+  private static final int BYTES = 64;
+
+  private final UnsafeBuffer fields = new UnsafeBuffer(0, 0);
+
+  void wrap(final long address) {
+    fields.wrap(address, BYTES);
+  }
+
+  long uncountedNs() {
+    return fields.getLong(0);
+  }
+
+  boolean givesUp() {
+    return fields.getLong(8) != 0;
+  }
+
+  long electionTimeoutNs() {
+    return fields.getLong(16);
+  }
+
+  long stepTimeoutNs() {
+    return fields.getLong(24);
+  }
+
+  long heartbeatTimeoutNs() {
+    return fields.getLong(32);
+  }
+
+  long floorTerm() {
+    return fields.getLong(40);
+  }
+
+  long floorPosition() {
+    return fields.getLong(48);
+  }
+
+  long floorNewestTerm() {
+    return fields.getLong(56);
+  }
+}

@@ -1,0 +1,113 @@
+#include "sequencer/members/recovery_rule.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sequencer/members/identity_rule.h"
+
+namespace lockstep {
+namespace {
+
+using ::testing::HasSubstr;
+
+constexpr std::array<std::int32_t, 2> kOfThree = {1, 2};
+constexpr std::array<std::int32_t, 4> kOfFive = {1, 2, 3, 4};
+
+NodeStatus Whole(std::int32_t member, std::int64_t term, std::int64_t position) {
+  NodeStatus status;
+  status.member = member;
+  status.knows_recovery = true;
+  status.log = {.end = {.term = term, .position = position}, .newest_term = term};
+  return status;
+}
+
+NodeStatus InDoubt(std::int32_t member, std::int64_t term, std::int64_t position) {
+  NodeStatus status = Whole(member, term, position);
+  status.log_doubt = "its files were damaged";
+  return status;
+}
+
+NodeStatus OfCluster(std::int32_t member, const std::string& id) {
+  NodeStatus status = Whole(member, 0, 0);
+  status.cluster_id = id;
+  return status;
+}
+
+TEST(RecoveryRule, TheFloorIsTheMostCompleteLogAndTheNewestTerm) {
+  NodeStatus candidate = Whole(2, 3, 900);
+  candidate.log->newest_term = 6;
+  EXPECT_EQ(FindVoteFloor({}, std::vector{Whole(1, 4, 500), candidate}, kOfThree).floor,
+            (LogState{.end = {.term = 4, .position = 500}, .newest_term = 6}));
+}
+
+TEST(RecoveryRule, OfThreeMembersBothOthersMustAnswer) {
+  EXPECT_THAT(FindVoteFloor({}, std::vector{Whole(1, 4, 500)}, kOfThree).why_not,
+              HasSubstr("member 2 must answer"));
+  NodeStatus starting = Whole(2, 0, 0);
+  starting.log.reset();
+  EXPECT_FALSE(FindVoteFloor({}, std::vector{Whole(1, 4, 500), starting}, kOfThree).floor);
+}
+
+TEST(RecoveryRule, OfFiveMembersThreeWholeLogsAreEnough) {
+  std::vector others = {Whole(1, 4, 500), Whole(2, 4, 500), InDoubt(3, 4, 100)};
+  EXPECT_FALSE(FindVoteFloor({}, others, kOfFive).floor);
+  others.back().log_doubt.clear();
+  EXPECT_TRUE(FindVoteFloor({}, others, kOfFive).floor);
+}
+
+TEST(RecoveryRule, OnlyAnOperatorOrAFoundingDoesWithoutAMember) {
+  const std::vector empty = {InDoubt(1, -1, 0)};
+  EXPECT_THAT(FindVoteFloor({}, empty, kOfThree).why_not, HasSubstr("--found"));
+  EXPECT_TRUE(FindVoteFloor({.may_found = true}, empty, kOfThree).floor);
+  EXPECT_FALSE(FindVoteFloor({.may_found = true}, {}, kOfThree).floor);
+  const std::vector used = {Whole(1, 0, 96)};
+  EXPECT_FALSE(FindVoteFloor({.may_found = true}, used, kOfThree).floor);
+  EXPECT_TRUE(FindVoteFloor({.given_up = {2}}, used, kOfThree).floor);
+}
+
+TEST(RecoveryRule, AnEarlierVersionIsBelievedWhileItFollowsALeader) {
+  std::vector<NodeStatus> others(3);
+  for (std::int32_t member = 1; NodeStatus & other : others) {
+    other.member = member++;
+    other.term = 2;
+    other.committed = 700;
+    other.leader = 1;
+  }
+  EXPECT_EQ(FindVoteFloor({}, others, kOfFive).floor,
+            (LogState{.end = {.term = 2, .position = 700}, .newest_term = 2}));
+  others.back().leader = -1;
+  EXPECT_FALSE(FindVoteFloor({}, others, kOfFive).floor);
+}
+
+TEST(RecoveryRule, TheStatusCarriesAllThatTheRuleNeeds) {
+  NodeStatus sent = InDoubt(1, 4, 500);
+  sent.cluster_id = "a";
+  const auto read = ParseNodeStatus(ToJson(sent));
+  ASSERT_TRUE(read);
+  EXPECT_TRUE(read->knows_recovery);
+  EXPECT_EQ(read->log, sent.log);
+  EXPECT_EQ(read->log_doubt, sent.log_doubt);
+  EXPECT_EQ(read->cluster_id, "a");
+  sent.log.reset();
+  EXPECT_FALSE(ParseNodeStatus(ToJson(sent)).value_or(InDoubt(1, 4, 500)).log);
+}
+
+TEST(IdentityRule, MembersOfAnotherClusterDoNotCount) {
+  const std::vector others = {OfCluster(1, "a"), OfCluster(2, "b")};
+  EXPECT_EQ(OfSameCluster("a", others, 3).size(), 1U);
+  EXPECT_EQ(OfSameCluster("a", {OfCluster(1, "")}, 3).size(), 1U);
+  EXPECT_EQ(ClusterIdsOf(OfSameCluster("", others, 3)).size(), 2U) << "it cannot choose";
+  EXPECT_EQ(IdOfMajority(others, 3), "");
+  const std::vector five = {OfCluster(1, "a"), OfCluster(2, "b"), OfCluster(3, "b"),
+                            OfCluster(4, "b")};
+  EXPECT_EQ(IdOfMajority(five, 5), "b");
+  EXPECT_EQ(ClusterIdsOf(OfSameCluster("", five, 5)), std::vector<std::string>{"b"});
+}
+
+}  // namespace
+}  // namespace lockstep
