@@ -1,11 +1,14 @@
 # A GoogleTest executable for each folder of src/ and testing/ that has *_test.cc: src/gateway/sbe has gateway_sbe_test.
 
 # Each test's label is its lane in tools/test_runner. The lane of all other executables is `compute`.
-set(LOCKSTEP_CLUSTER_TESTS three_nodes_test)
+set(LOCKSTEP_CLUSTER_TESTS three_nodes_test faults_test)
 set(LOCKSTEP_PROCESS_TESTS system_test tools_program_test hostile_test sdk_package_test sequencer_aeron_test etcd_test store_test net_web_test binance_api_test)
 
+# The files of testing/three_nodes that testing/faults uses too.
+set(LOCKSTEP_CLUSTER_FIXTURES "cluster_fixture|cluster_trader|operations_fixture|private_network")
+
 # These start `lockstep`.
-set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test system_test sdk_package_test)
+set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test faults_test system_test sdk_package_test)
 
 # Tests of the gateways. They run with several event loops as well (testing/support/test_loops.h).
 set(LOCKSTEP_TESTS_WITH_LOOPS net_web_test binance_api_test gateway_sbe_test)
@@ -14,11 +17,11 @@ set(LOCKSTEP_TESTS_WITH_LOOPS net_web_test binance_api_test gateway_sbe_test)
 set(LOCKSTEP_OPTIMISED_TESTS simulation_test differential_test)
 
 # lockstep_<name>: the executable with one file deliberately built wrong. A test runs it as a node of a cluster, to show the resulting fault.
-function(lockstep_planted name source definition)
+function(lockstep_planted tests name source definition)
   add_executable(lockstep_${name} ${CMAKE_SOURCE_DIR}/src/${source})
   target_compile_definitions(lockstep_${name} PRIVATE ${definition})
   target_link_libraries(lockstep_${name} PRIVATE lockstep_engine_for_tests lockstep_commands)
-  add_dependencies(three_nodes_test lockstep_${name})
+  add_dependencies(${tests} lockstep_${name})
 endfunction()
 
 function(lockstep_register_tests name)
@@ -84,6 +87,13 @@ function(lockstep_test_libraries)
     PRIVATE lockstep_options GTest::gtest)
   lockstep_precompile(lockstep_testing TEST)
   lockstep_unity(lockstep_testing)
+
+  file(GLOB sources ${CMAKE_SOURCE_DIR}/testing/three_nodes/*.cc)
+  list(FILTER sources INCLUDE REGEX "/(${LOCKSTEP_CLUSTER_FIXTURES})\\.cc$")
+  add_library(lockstep_cluster_fixtures STATIC EXCLUDE_FROM_ALL ${sources})
+  target_link_libraries(lockstep_cluster_fixtures PUBLIC lockstep_testing lockstep_sequencer_members PRIVATE lockstep_options GTest::gtest)
+  lockstep_precompile(lockstep_cluster_fixtures TEST)
+  lockstep_unity(lockstep_cluster_fixtures)
 endfunction()
 
 function(lockstep_tests)
@@ -102,21 +112,28 @@ function(lockstep_tests)
     list(FILTER tests INCLUDE REGEX "_test\\.cc$")
     # A sanitizer is too slow for three JVMs with elections within tenths of a second, and has its own malloc, so purity_test could not count.
     # Nobody installs a package or runs a benchmark that was built with one.
-    if(NOT tests OR (name MATCHES "^(three_nodes|sdk_package|purity|tools_program)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
+    if(NOT tests OR (name MATCHES "^(three_nodes|faults|sdk_package|purity|tools_program)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
       continue()
     endif()
     if(name MATCHES "^(support|model|launch)$")
       set(sources ${tests})
     endif()
-    lockstep_test_executable(${name}_test "${sources}" lockstep_testing)
+    if(name MATCHES "^(three_nodes|faults)$")
+      list(FILTER sources EXCLUDE REGEX "/(${LOCKSTEP_CLUSTER_FIXTURES})\\.cc$")
+      lockstep_test_executable(${name}_test "${sources}" lockstep_cluster_fixtures)
+    else()
+      lockstep_test_executable(${name}_test "${sources}" lockstep_testing)
+    endif()
   endforeach()
   if(LOCKSTEP_SANITIZE STREQUAL "")
     add_dependencies(sdk_package_test lockstep_sdk)
     add_dependencies(tools_program_test programs)
     add_dependencies(three_nodes_test lockstep_class_archive)
-    # One node forgets an order; one accepts every node at once; one has a clock that is 3 s ahead.
-    lockstep_planted(divergent sequencer/state_machine_driver.cc LOCKSTEP_PLANTED_DIVERGENCE)
-    lockstep_planted(ungated sequencer/members/join_gate.cc LOCKSTEP_PLANTED_OPEN_GATE)
-    lockstep_planted(early base/clock.cc LOCKSTEP_PLANTED_WRONG_CLOCK)
+    add_dependencies(faults_test lockstep_class_archive)
+    # One node forgets an order; one accepts every node at once; one has a clock that is 3 s ahead; one trusts an empty disk.
+    lockstep_planted(three_nodes_test divergent sequencer/state_machine_driver.cc LOCKSTEP_PLANTED_DIVERGENCE)
+    lockstep_planted(three_nodes_test ungated sequencer/members/join_gate.cc LOCKSTEP_PLANTED_OPEN_GATE)
+    lockstep_planted(three_nodes_test early base/clock.cc LOCKSTEP_PLANTED_WRONG_CLOCK)
+    lockstep_planted(faults_test trusting sequencer/members/recovery_rule.cc LOCKSTEP_PLANTED_NO_DOUBT)
   endif()
 endfunction()

@@ -92,6 +92,10 @@ class LocalCluster {
   [[nodiscard]] int size() const { return options_.members; }
   // Whether the node was started and has neither been killed nor ended.
   [[nodiscard]] bool IsRunning(int member) const;
+  // Whether the node was started and has ended by itself.
+  [[nodiscard]] bool HasEnded(int member) const {
+    return At(member).node != nullptr && !IsRunning(member);
+  }
   // Requires that the node is running.
   [[nodiscard]] pid_t pid(int member) const { return At(member).node->pid(); }
   // The node whose last report was that it accepts commands, unless that node is paused.

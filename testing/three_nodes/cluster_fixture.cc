@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstdint>
 #include <cstdlib>
+#include <expected>
 #include <functional>
 #include <map>
 #include <memory>
@@ -226,6 +227,28 @@ void ClusterTest::StopTraders() {
   for (const auto& trader : traders_) {
     trader->Stop();
   }
+}
+
+void ClusterTest::AbandonTraders() {
+  for (const auto& trader : traders_) {
+    trader->Abandon();
+  }
+}
+
+bool ClusterTest::HasAllEventsOfLedgers(int member) {
+  AbandonTraders();
+  EXPECT_TRUE(cluster_->AwaitReady(member).ok());
+  return std::ranges::all_of(traders_, [&](const auto& trader) {
+    auto client = SbeClient::Connect(cluster_->sbe_address(member), kTimeoutMs);
+    const auto logon = client ? (*client)->Logon(trader->credentials(), {}, kTimeoutMs)
+                              : std::unexpected(client.error());
+    EXPECT_TRUE(logon);
+    if (logon && logon->private_sequence < trader->ledger().last_sequence()) {
+      return false;
+    }
+    TakeEventsOf(member, *trader);
+    return trader->fault().empty();
+  });
 }
 
 void ClusterTest::SetRate(double orders_per_second_each) {

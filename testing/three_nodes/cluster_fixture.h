@@ -65,6 +65,10 @@ class ClusterTest : public ::testing::Test {
   [[nodiscard]] std::optional<double> MetricOf(int member, const std::string& name) const;
 
   void StopTraders();
+  // Stops them without waiting for answers, for a market that may not answer or may lose orders.
+  void AbandonTraders();
+  // Abandons the traders. False: this node lacks events of their ledgers, or has other ones.
+  [[nodiscard]] bool HasAllEventsOfLedgers(int member);
   // Call this after StopTraders: each trader reads the last events of its account from this node,
   // including those caused by the account's other trader.
   void LetTradersCatchUp(int member);

@@ -57,6 +57,11 @@ void ClusterTrader::Stop() {
   }
 }
 
+void ClusterTrader::Abandon() {
+  is_abandoned_.store(true);
+  Stop();
+}
+
 void ClusterTrader::GoOn() {
   stopping_.store(false);
   thread_ = std::thread([this] { Run(); });
@@ -89,7 +94,7 @@ void ClusterTrader::Run() {
     client_.Poll(5);
   }
   const std::int64_t deadline_ns = clock_.MonotonicNs() + kSettleNs;
-  while (client_.in_flight() > 0) {
+  while (client_.in_flight() > 0 && !is_abandoned_.load()) {
     client_.Poll(20);
     if (clock_.MonotonicNs() > deadline_ns) {
       return Fault(std::to_string(client_.in_flight()) +

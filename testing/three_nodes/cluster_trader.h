@@ -38,6 +38,8 @@ class ClusterTrader {
   // Sends no more commands, waits until all have been answered, at most for a minute, and ends the
   // thread. The caller then checks `fault()`.
   void Stop();
+  // Ends the thread without waiting for answers.
+  void Abandon();
   // Call this after Stop: continues to trade with the same ledger.
   void GoOn();
 
@@ -78,6 +80,7 @@ class ClusterTrader {
   std::atomic<std::uint64_t> acknowledged_{0};
   std::atomic<std::int64_t> longest_wait_ns_{0};
   std::atomic<bool> stopping_{false};
+  std::atomic<bool> is_abandoned_{false};
   std::thread thread_;
 };
 

@@ -180,6 +180,10 @@ Status PrivateNetwork::DropLogEntries(int member) {
   return Drop(member, kDeaf, "udp dport 9103 udp length gt 48");
 }
 
+Status PrivateNetwork::Drop(int member, const std::string& match) {
+  return Drop(member, kDeaf, match);
+}
+
 Status PrivateNetwork::EndCuts() { return RemoveEverywhere(kCut); }
 
 Status PrivateNetwork::Heal() {

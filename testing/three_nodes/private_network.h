@@ -40,6 +40,8 @@ class PrivateNetwork {
   // Drops the entries that a leader sends to this member's live log. The member can still join that
   // log, receives its heartbeats, and can catch up.
   [[nodiscard]] Status DropLogEntries(int member);
+  // Drops the packets to this member that match this expression of nftables.
+  [[nodiscard]] Status Drop(int member, const std::string& match);
   // Removes the effect of CutOff, but not of the other faults.
   [[nodiscard]] Status EndCuts();
   // Removes all faults.

@@ -21,6 +21,11 @@ soak_clusters() {
   stage clusters build/release/three_nodes_test --gtest_filter='-*LeaderKilledAgainAndAgain' --gtest_repeat=$((rounds / 10 + 1)) --gtest_break_on_failure
 }
 
+soak_faults() {
+  compile release faults_test
+  LOCKSTEP_FAULT_SEEDS=1-$((rounds * 7 / 4)) stage faults build/release/faults_test --gtest_filter='*MixedFaults*'
+}
+
 soak_asan() {
   setup sanitize
   counted_stage asan build_and_test asan "${ASAN_IN_SOAK[@]}"
@@ -46,4 +51,4 @@ soak_arm64() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test
-run_chosen soak "simulation crashes clusters asan tsan fuzz arm64 operators" "$@"
+run_chosen soak "simulation crashes clusters faults asan tsan fuzz arm64 operators" "$@"

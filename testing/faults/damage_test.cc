@@ -1,0 +1,93 @@
+// Whichever file of a stopped node is damaged, the node comes back by itself with everything.
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+
+#include "testing/faults/fault_fixture.h"
+#include "testing/faults/file_damage.h"
+
+namespace lockstep::testing_system {
+namespace {
+
+class DamageTest : public FaultTest {
+ protected:
+  static constexpr int kNode = 1;
+
+  struct Case {
+    std::string_view name;  // a part of the file's path
+    Damage damage;
+    double where = 0.5;
+  };
+
+  // One cluster serves several cases, because its start takes most of the time.
+  void ExpectRecoveryFrom(std::initializer_list<Case> cases) {
+    StartTraders(25);
+    ASSERT_NO_FATAL_FAILURE(TakeSnapshot(1));
+    for (const Case& one : cases) {
+      fmt::print("{} of {}\n", NameOf(one.damage), one.name);
+      AwaitTrading();
+      cluster().Kill(kNode);
+      const auto files = MarketFilesOf(cluster().data_directory(kNode));
+      const auto file = std::ranges::find_if(files, [&](const std::filesystem::path& path) {
+        return path.native().contains(one.name);
+      });
+      ASSERT_NE(file, files.end());
+      DamageFile(*file, one.damage, one.where);
+      Start(kNode);
+      const Status ready = cluster().AwaitReady(kNode);
+      ASSERT_TRUE(ready.ok()) << ready.message();
+      ASSERT_NO_FATAL_FAILURE(AwaitWholeLogs());
+    }
+    StopAndCompare();
+  }
+};
+
+TEST_F(DamageTest, OfAeronsFiles) {
+  ExpectRecoveryFrom({{"cluster/recording.log", Damage::kCut, 0.95},
+                      {"archive/archive.catalog", Damage::kZeroedPage, 0},
+                      {"cluster/node-state.dat", Damage::kCut},
+                      {"archive/0-0.rec", Damage::kCut, 0.1}});
+}
+
+// The bit is in a write from before the snapshot, which no replay would repeat.
+TEST_F(DamageTest, OfHistory) {
+  ExpectRecoveryFrom({{"history/0", Damage::kFlippedBit, 0.02},
+                      {".sst", Damage::kRemoved},
+                      {"history/MANIFEST", Damage::kFlippedBit, 0.1}});
+}
+
+class PurgedDamageTest : public FaultTest {
+ protected:
+  void SetUp() override { StartHosts({.cluster_settings = "log_term_mib = 1\nsegment_mib = 1"}); }
+};
+
+TEST_F(PurgedDamageTest, HistoryThatTheLogCannotGiveIsCopied) {
+  StartTraders(5'000);
+  ASSERT_TRUE(Await([&] { return StateOf(0).value_or(NodeState()).position > 1 << 20; }));
+  SetRate(25);
+  ASSERT_NO_FATAL_FAILURE(TakeSnapshot(1));
+  ASSERT_NO_FATAL_FAILURE(TakeSnapshot(2));
+  const int follower = Follower(*cluster().Leader());
+  ASSERT_TRUE(Await([&] { return StatusOf(follower).value_or(NodeStatus()).log_start > 0; }));
+  cluster().Kill(follower);
+  for (const auto& file : MarketFilesOf(cluster().data_directory(follower))) {
+    if (file.parent_path().filename() == "history" && file.extension() == ".log") {
+      DamageFile(file, Damage::kFlippedBit, 0.1);
+    }
+  }
+  Start(follower);
+  AwaitLine("history lacks the positions after");
+  AwaitLine("heal: this node now has the data of member");
+  AwaitWholeLogs();
+  EXPECT_EQ(Cluster("verify"), 0);
+  StopAndCompare();
+}
+
+}  // namespace
+}  // namespace lockstep::testing_system

@@ -1,0 +1,132 @@
+#include "testing/faults/fault_fixture.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <utility>
+#include <vector>
+
+namespace lockstep::testing_system {
+
+void FaultTest::MakeHosts(LocalClusterOptions options) {
+  auto network = PrivateNetwork::Make(options.members);
+  if (!network) {
+    GTEST_SKIP() << "hosts cannot be made here: " << network.error().message();
+  }
+  network_ = std::move(*network);
+  auto links = SlowLinks::Make(*network_);
+  if (!links) {
+    GTEST_SKIP() << "slow links cannot be made here: " << links.error().message();
+  }
+  links_ = std::move(*links);
+  std::vector<std::string> paths;
+  paths.reserve(static_cast<std::size_t>(options.members));
+  for (int member = 0; member < options.members; ++member) {
+    paths.push_back(fmt::format("{}/node{}", directory(), member));
+  }
+  auto disks = PowerDisks::Make(paths);
+  if (!disks) {
+    GTEST_SKIP() << "disks that lose power cannot be made here";
+  }
+  disks_ = std::move(*disks);
+  options.hosts = network_->members();
+  MakeCluster(std::move(options));
+}
+
+void FaultTest::StartHosts(LocalClusterOptions options) {
+  MakeHosts(std::move(options));
+  if (!IsSkipped() && !HasFatalFailure()) {
+    StartCluster();
+    AwaitWholeLogs();
+  }
+}
+
+void FaultTest::TearDown() {
+  if (disks_ == nullptr) {
+    return;
+  }
+  AbandonTraders();
+  if (HasFailure()) {
+    fmt::print("{}", cluster().Tail(2'000));
+  }
+  for (int member = 0; member < cluster().size(); ++member) {
+    cluster().Kill(member);
+  }
+}
+
+void FaultTest::Start(int member) {
+  const Status started = cluster().Start(member);
+  ASSERT_TRUE(started.ok()) << started.message();
+}
+
+void FaultTest::LosePower(int member) {
+  const Status cut = disks_->CutPower(member);
+  ASSERT_TRUE(cut.ok()) << cut.message();
+  cluster().Kill(member);
+  const Status restored = disks_->RestorePower(member);
+  ASSERT_TRUE(restored.ok()) << restored.message();
+}
+
+void FaultTest::LosePowerEverywhere() {
+  // Otherwise the last nodes would go on for a moment without the first.
+  for (int member = 0; member < cluster().size(); ++member) {
+    if (cluster().IsRunning(member)) {
+      cluster().Pause(member);
+    }
+  }
+  for (int member = 0; member < cluster().size(); ++member) {
+    LosePower(member);
+  }
+}
+
+void FaultTest::LoseDisk(int member) {
+  cluster().Kill(member);
+  for (const auto& entry : std::filesystem::directory_iterator(cluster().data_directory(member))) {
+    std::filesystem::remove_all(entry.path());
+  }
+}
+
+void FaultTest::AwaitWholeLogs() {
+  for (int member = 0; member < cluster().size(); ++member) {
+    ASSERT_TRUE(Await([&] {
+      Supervise();
+      const auto status = StatusOf(member);
+      return status && status->log && status->log_doubt.empty() && status->leader >= 0 &&
+             !status->cluster_id.empty() && status->history_fault.empty();
+    })) << "node "
+        << member;
+    const Status ready = cluster().AwaitReady(member);
+    ASSERT_TRUE(ready.ok()) << ready.message();
+  }
+}
+
+std::string FaultTest::AwaitHeld(int member, const std::string& reason) {
+  std::string said;
+  EXPECT_TRUE(Await([&] {
+    said = StatusOf(member).value_or(NodeStatus()).waits_for;
+    return said.contains(reason);
+  })) << said;
+  return said;
+}
+
+void FaultTest::Supervise() {
+  for (int member = 0; member < cluster().size(); ++member) {
+    if (cluster().HasEnded(member)) {
+      fmt::print("node {} has ended, and starts again\n", member);
+      Start(member);
+    }
+  }
+}
+
+std::chrono::milliseconds FaultTest::AwaitTrading(std::uint64_t commands) {
+  const auto began = std::chrono::steady_clock::now();
+  const std::uint64_t wanted = Acknowledged() + commands;
+  EXPECT_TRUE(Await([&] {
+    Supervise();
+    return Acknowledged() >= wanted;
+  })) << "the market has not come back";
+  return std::chrono::duration_cast<std::chrono::milliseconds>(std::chrono::steady_clock::now() -
+                                                               began);
+}
+
+}  // namespace lockstep::testing_system

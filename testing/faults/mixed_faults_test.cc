@@ -1,0 +1,222 @@
+// Faults from a seed. In each round some of them begin, one after the other, and then all end. The
+// market must come back after each round, and have everything at the end.
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+#include <random>
+#include <set>
+#include <sstream>
+#include <string>
+#include <thread>
+#include <utility>
+
+#include "testing/faults/fault_fixture.h"
+#include "testing/faults/file_damage.h"
+
+namespace lockstep::testing_system {
+namespace {
+
+using std::chrono::milliseconds;
+
+// Every seventh seed has five members.
+constexpr int kSeedsPerFiveMembers = 7;
+constexpr int kRounds = 2;
+constexpr int kMaxFaultsPerRound = 3;
+
+class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<int> {
+ protected:
+  void SetUp() override {
+    random_.seed(static_cast<std::uint64_t>(GetParam()));
+    syncs_ = OneOf(2) == 0;
+    StartHosts({.members = GetParam() % kSeedsPerFiveMembers == 0 ? 5 : 3,
+                .cluster_settings = syncs_ ? "file_sync = 1" : "",
+                .more_settings = "[snapshot]\ninterval_seconds = 2"});
+  }
+
+  void BeginFault() {
+    // The leader's faults are the more interesting ones.
+    const int member = OneOf(2) == 0 ? AnyMember() : cluster().Leader().value_or(0);
+    const std::array kinds = {
+        &MixedFaultsTest::CutOff,    &MixedFaultsTest::DropPackets, &MixedFaultsTest::DropPackets,
+        &MixedFaultsTest::Delay,     &MixedFaultsTest::Pause,       &MixedFaultsTest::Kill,
+        &MixedFaultsTest::CutPower,  &MixedFaultsTest::BreakDisk,   &MixedFaultsTest::EmptyDisk,
+        &MixedFaultsTest::DamageOne, &MixedFaultsTest::DamageOne};
+    const std::string fault = (this->*kinds[OneOf(kinds.size())])(member);
+    fmt::print("{} ms, node {}: {}\n", NowMs(), member, fault);
+    std::this_thread::sleep_for(milliseconds(OneOf(1'200)));
+    // Some nodes return while the other faults last.
+    if (stopped_.contains(member) && OneOf(2) == 0) {
+      stopped_.erase(member);
+      Start(member);
+    }
+  }
+
+  void EndFaults() {
+    ASSERT_TRUE(network().Heal().ok());
+    links().SetDelay({});
+    for (const int member : std::exchange(paused_, {})) {
+      cluster().Resume(member);
+    }
+    for (const int member : std::exchange(broken_, {})) {
+      cluster().Kill(member);
+      ASSERT_TRUE(disks().RestorePower(member).ok());
+      stopped_.insert(member);
+    }
+    for (const int member : std::exchange(stopped_, {})) {
+      Start(member);
+    }
+    forgetful_.clear();
+    fmt::print("{} ms: all faults have ended\n", NowMs());
+  }
+
+  std::size_t OneOf(std::size_t count) { return random_() % count; }
+
+ private:
+  static std::int64_t NowMs() {
+    return std::chrono::steady_clock::now().time_since_epoch() / milliseconds(1);
+  }
+  int AnyMember() { return static_cast<int>(OneOf(static_cast<std::size_t>(cluster().size()))); }
+
+  // The promise covers the loss of a minority.
+  bool MayForget(int member) {
+    if (broken_.contains(member) ||
+        (!forgetful_.contains(member) && std::ssize(forgetful_) >= cluster().size() / 2)) {
+      return false;
+    }
+    forgetful_.insert(member);
+    return true;
+  }
+
+  std::string CutOff(int member) {
+    EXPECT_TRUE(network().CutOff(member).ok());
+    return "cut off";
+  }
+
+  // From one member or from all, so in one direction only.
+  std::string DropPackets(int member) {
+    const int other = AnyMember();
+    const std::string from = other == member ? "ip saddr 10.0.0.1-10.0.0.5"
+                                             : fmt::format("ip saddr 10.0.0.{}", other + 1);
+    const std::array<const char*, 6> which = {"",
+                                              "udp dport 9100",
+                                              "udp dport 9102",
+                                              "udp dport 9103",
+                                              "meta l4proto tcp",
+                                              "numgen random mod 100 lt 20"};
+    const std::string match = from + " " + which[OneOf(which.size())];
+    const Status dropped = network().Drop(member, match);
+    EXPECT_TRUE(dropped.ok()) << dropped.message();
+    return "drops " + match;
+  }
+
+  std::string Delay(int /*member*/) {
+    const milliseconds delay(OneOf(60));
+    links().SetDelay(delay, delay);
+    return fmt::format("all packets need {} ms, or up to twice that", delay.count());
+  }
+
+  std::string Pause(int member) {
+    if (!cluster().IsRunning(member)) {
+      return "is not running";
+    }
+    cluster().Pause(member);
+    paused_.insert(member);
+    return "paused";
+  }
+
+  std::string Kill(int member) {
+    cluster().Kill(member);
+    paused_.erase(member);
+    if (!broken_.contains(member)) {
+      stopped_.insert(member);
+    }
+    return "killed";
+  }
+
+  std::string CutPower(int member) {
+    if (!broken_.contains(member) && (syncs_ || MayForget(member))) {
+      LosePower(member);
+      Kill(member);
+      return "has lost power";
+    }
+    return Kill(member);
+  }
+
+  // The node goes on running.
+  std::string BreakDisk(int member) {
+    if (stopped_.contains(member) || !MayForget(member)) {
+      return Kill(member);
+    }
+    EXPECT_TRUE(disks().CutPower(member).ok());
+    broken_.insert(member);
+    return "its disk is dead";
+  }
+
+  std::string EmptyDisk(int member) {
+    if (!MayForget(member)) {
+      return Kill(member);
+    }
+    Kill(member);
+    LoseDisk(member);
+    return "has a new disk";
+  }
+
+  std::string DamageOne(int member) {
+    Kill(member);
+    if (!MayForget(member)) {
+      return "killed";
+    }
+    const auto files = MarketFilesOf(cluster().data_directory(member));
+    if (files.empty()) {
+      return "killed";
+    }
+    const auto& file = files[OneOf(files.size())];
+    const auto damage = static_cast<Damage>(OneOf(4));
+    const double where = static_cast<double>(OneOf(1'000)) / 1'000;
+    DamageFile(file, damage, where);
+    return fmt::format("{} of {} at {}", NameOf(damage), file.string(), where);
+  }
+
+  std::mt19937_64 random_;  // NOLINT: SetUp seeds it
+  bool syncs_ = false;
+  std::set<int> paused_;
+  std::set<int> stopped_;
+  std::set<int> broken_;
+  std::set<int> forgetful_;  // in this round
+};
+
+TEST_P(MixedFaultsTest, LoseNothing) {
+  StartTraders(25);
+  for (int round = 0; round < kRounds && !HasFailure(); ++round) {
+    for (std::size_t faults = 1 + OneOf(kMaxFaultsPerRound); faults > 0; --faults) {
+      BeginFault();
+    }
+    ASSERT_NO_FATAL_FAILURE(EndFaults());
+    fmt::print("trading after {} ms\n", AwaitTrading(1).count());
+    ASSERT_NO_FATAL_FAILURE(AwaitWholeLogs());
+  }
+  AwaitTrading();
+  StopAndCompare();
+}
+
+auto Seeds() {
+  const char* const text = std::getenv("LOCKSTEP_FAULT_SEEDS");
+  std::istringstream range(text != nullptr ? text : "1-3");
+  int first = 0;
+  int last = 0;
+  range >> first;
+  range.ignore() >> last;
+  return ::testing::Range(first, std::max(first, last) + 1);
+}
+
+INSTANTIATE_TEST_SUITE_P(Seed, MixedFaultsTest, Seeds(), ::testing::PrintToStringParamName());
+
+}  // namespace
+}  // namespace lockstep::testing_system

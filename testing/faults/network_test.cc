@@ -1,0 +1,74 @@
+// Networks that are not loopback: a connected majority trades with the default settings.
+
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <string>
+
+#include "testing/faults/fault_fixture.h"
+
+namespace lockstep::testing_system {
+namespace {
+
+using FaultyNetworkTest = FaultTest;
+
+TEST_F(FaultyNetworkTest, LeaderWhoseLogDoesNotArriveIsReplaced) {
+  StartTraders();
+  AwaitLeader();
+  const int leader = *cluster().Leader();
+  for (const int member : {Follower(leader, 1), Follower(leader, 2)}) {
+    ASSERT_TRUE(
+        network().Drop(member, fmt::format("ip saddr 10.0.0.{} udp dport 9103", leader + 1)).ok());
+  }
+  AwaitLeader(leader);
+  AwaitTrading(100);
+  ASSERT_TRUE(network().Heal().ok());
+  AwaitWholeLogs();
+  StopAndCompare();
+}
+
+TEST_F(FaultyNetworkTest, MemberCatchesUpBehindAFirewallThatDropsFragments) {
+  StartTraders();
+  const int follower = Follower(*cluster().Leader());
+  ASSERT_TRUE(network().Drop(follower, "udp length gt 1480").ok());
+  cluster().Kill(follower);
+  AwaitAcknowledged(400);
+  Start(follower);
+  AwaitCaughtUp(follower);
+  StopAndCompare();
+}
+
+TEST_F(FaultyNetworkTest, LeaderIsElectedOverALongRoundTrip) {
+  links().SetDelay(std::chrono::milliseconds(40));
+  StartTraders(25);
+  KillLeaderAndGoOn();
+  AwaitWholeLogs();
+  StopAndCompare();
+}
+
+// A measurement for docs/benchmarks.md.
+TEST_F(FaultyNetworkTest, DISABLED_FailoverByRoundTrip) {
+  constexpr int kKills = 5;
+  StartTraders(50);
+  for (const int round_trip_ms : {2, 30, 80}) {
+    links().SetDelay(std::chrono::microseconds(round_trip_ms * 500));
+    std::string times;
+    for (int kill = 0; kill < kKills; ++kill) {
+      AwaitAcknowledged(600);
+      const int leader = *cluster().Leader();
+      const auto killed = std::chrono::steady_clock::now();
+      cluster().Kill(leader);
+      AwaitLeader(leader);
+      times += fmt::format(
+          " {}", (std::chrono::steady_clock::now() - killed) / std::chrono::milliseconds(1));
+      Start(leader);
+      AwaitWholeLogs();
+    }
+    fmt::print("round trip {} ms: another node takes orders after{} ms\n", round_trip_ms, times);
+  }
+  StopAndCompare();
+}
+
+}  // namespace
+}  // namespace lockstep::testing_system

@@ -1,0 +1,93 @@
+#include "testing/faults/power_disks.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sched.h>
+#include <sys/ioctl.h>
+#include <sys/mount.h>
+
+#include <cerrno>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+#include <cstring>
+#include <expected>
+#include <thread>
+
+#include "base/posix_file.h"
+
+namespace lockstep::testing_system {
+namespace {
+
+// EXT4_IOC_SHUTDOWN and EXT4_GOING_FLAGS_NOLOGFLUSH of the kernel.
+constexpr unsigned long kShutDown = _IOR('X', 125, std::uint32_t);
+constexpr std::uint32_t kWithoutFlush = 2;
+
+Status DiskFailure(const std::string& what) {
+  return {StatusCode::kUnavailable, what + ": " + std::strerror(errno)};
+}
+
+Status Shell(const std::string& command) {
+  // NOLINTNEXTLINE: our own command
+  return std::system(command.c_str()) == 0 ? Status::Ok()
+                                           : Status(StatusCode::kUnavailable, command + " failed");
+}
+
+Status MountImage(const std::string& path) {
+  return Shell(fmt::format("mount -n -o loop,noinit_itable '{0}.image' '{0}'", path));
+}
+
+}  // namespace
+
+Result<std::unique_ptr<PowerDisks>> PowerDisks::Make(const std::vector<std::string>& paths) {
+  if (unshare(CLONE_NEWNS) != 0 ||
+      mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0) {
+    return std::unexpected(DiskFailure("a mount namespace cannot be made"));
+  }
+  std::unique_ptr<PowerDisks> disks(new PowerDisks());
+  for (const std::string& path : paths) {
+    Status status = Shell(
+        fmt::format("mkdir -p '{0}' && truncate -s 2G '{0}.image' && "
+                    "mkfs.ext4 -q -b 4096 -N 4096 -J size=16 -E lazy_journal_init=1 '{0}.image'",
+                    path));
+    status = status.ok() ? MountImage(path) : status;
+    if (!status.ok()) {
+      return std::unexpected(status);
+    }
+    disks->paths_.push_back(path);
+  }
+  return disks;
+}
+
+PowerDisks::~PowerDisks() {
+  for (std::size_t disk = 0; disk < paths_.size(); ++disk) {
+    // Without power, it need not write what nobody will read.
+    [[maybe_unused]] const Status ignored = CutPower(static_cast<int>(disk));
+    umount2(paths_[disk].c_str(), MNT_DETACH);
+  }
+}
+
+Status PowerDisks::CutPower(int disk) const {
+  const std::string& path = paths_[static_cast<std::size_t>(disk)];
+  const auto root = OpenFile(path, O_RDONLY | O_DIRECTORY);
+  if (!root) {
+    return root.error();
+  }
+  return ioctl(root->get(), kShutDown, &kWithoutFlush) == 0 ? Status::Ok() : DiskFailure(path);
+}
+
+Status PowerDisks::RestorePower(int disk) const {
+  const std::string& path = paths_[static_cast<std::size_t>(disk)];
+  // The child that writes a snapshot ends a moment after its node.
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+  while (umount2(path.c_str(), 0) != 0) {
+    if (errno != EBUSY || std::chrono::steady_clock::now() > deadline) {
+      return DiskFailure(path + ": umount");
+    }
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  }
+  return MountImage(path);
+}
+
+}  // namespace lockstep::testing_system

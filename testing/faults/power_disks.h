@@ -1,0 +1,36 @@
+// A disk for each node's data directory that can lose power: ext4 in a loop file.
+//
+// The mounts are in a mount namespace that the creating thread enters. They disappear with the last
+// process in it, however the test ends.
+#pragma once
+
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "base/status.h"
+
+namespace lockstep::testing_system {
+
+class PowerDisks {
+ public:
+  // Mounts a disk at each path; its image lies beside it. kUnavailable: this machine does not allow
+  // it.
+  [[nodiscard]] static Result<std::unique_ptr<PowerDisks>> Make(
+      const std::vector<std::string>& paths);
+  ~PowerDisks();
+  PowerDisks(const PowerDisks&) = delete;
+  PowerDisks& operator=(const PowerDisks&) = delete;
+
+  // The disk takes no more writes, and loses all that was not synced. Every call on it fails.
+  [[nodiscard]] Status CutPower(int disk) const;
+  // Mounts it again. Requires that no process uses it.
+  [[nodiscard]] Status RestorePower(int disk) const;
+
+ private:
+  PowerDisks() = default;
+
+  std::vector<std::string> paths_;
+};
+
+}  // namespace lockstep::testing_system
