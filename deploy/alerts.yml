@@ -155,6 +155,22 @@ groups:
           summary: "History is not stored on {{ $labels.instance }}: queries for orders and trades are refused, and the log is not trimmed."
           runbook: "Repair its disk: history then continues by itself. If stderr says 'recording stops', also restart the node: the log then provides the missing part."
           docs: docs/operations.md#when-something-fails
+      - alert: LockstepHistoryIncomplete
+        expr: lockstep_history_incomplete == 1
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "The history of {{ $labels.instance }} lacks orders and trades."
+          runbook: "`lockstep cluster verify` names the positions. Reseed the node from a member that has them. If none has, they are only in a backup."
+          docs: docs/healing.md#when-an-operator-is-needed
+      - alert: LockstepLogInDoubt
+        expr: lockstep_cluster_log_in_doubt == 1
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} may have forgotten entries, and has not been brought up to date for five minutes."
+          runbook: "`lockstep cluster status` names the member that it waits for: start that one. If it is permanently lost, see `lockstep cluster recover`."
+          docs: docs/recovery.md#what-happens
       - alert: LockstepHealing
         expr: lockstep_healing == 1
         for: 10m

@@ -175,6 +175,22 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="LockstepHistoryProblem"}', value: 1}]}
 
+  - name: LockstepHistoryIncomplete
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_history_incomplete{instance="a",cluster="A"}', values: '0x10 1x20'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 19m, exp_samples: []}
+      - {expr: *firing, eval_time: 22m, exp_samples: [{labels: '{alertname="LockstepHistoryIncomplete"}', value: 1}]}
+
+  - name: LockstepLogInDoubt
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_cluster_log_in_doubt{instance="a",cluster="A"}', values: '0x10 1x20'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 14m, exp_samples: []}
+      - {expr: *firing, eval_time: 17m, exp_samples: [{labels: '{alertname="LockstepLogInDoubt"}', value: 1}]}
+
   - name: LockstepHealing
     interval: 1m
     input_series:
