@@ -143,6 +143,9 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
     return process.error().code() == StatusCode::kInvalidArgument ? 2 : 1;
   }
   NoteParts(config);
+  if (kind == Kind::kNode) {
+    (*process)->Watch();  // with --dev, a leader creates the market before it says that it is ready
+  }
   std::printf("%s\n", (*process)->ReadyLine().c_str());
   std::fflush(stdout);
   const timespec interval = {0, kWatchNs};
