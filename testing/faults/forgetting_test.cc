@@ -26,8 +26,13 @@ class ForgettingTest : public FaultTest {
     ASSERT_TRUE(network().CutOff(Follower(leader_, 2)).ok());
     AwaitAcknowledged(200);
     cluster().Pause(witness_);
-    ASSERT_TRUE(network().Heal().ok());
-    ASSERT_TRUE(network().CutOff(leader_).ok());
+    // Before the first cut ends, so that the third node never catches up.
+    const std::string leader = "10.0.0." + std::to_string(leader_ + 1);
+    ASSERT_TRUE(network().Drop(leader_, "ip saddr 10.0.0.1-10.0.0.3 ip saddr != " + leader).ok());
+    for (const int other : {witness_, Follower(leader_, 2)}) {
+      ASSERT_TRUE(network().Drop(other, "ip saddr " + leader).ok());
+    }
+    ASSERT_TRUE(network().EndCuts().ok());
   }
 
   void ExpectMarketWaitsForTheLeader() {
@@ -179,7 +184,10 @@ TEST_F(PowerTest, LostSoonAfterTheFirstStart) {
   EXPECT_THAT(AwaitHeld(0, "member 2 must answer first"), HasSubstr("founded by all"));
   LosePowerEverywhere();
   StartCluster();
+  ASSERT_TRUE(
+      Await([&] { return MetricOf(0, R"(lockstep_engine_pool_used{pool="symbols"})") > 0; }));
   StartTraders();
+  AwaitTrading(100);
   StopAndCompare();
 }
 
