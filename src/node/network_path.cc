@@ -32,6 +32,9 @@ std::size_t RouteMtuTo(const ClusterMember& member) {
   }
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> address(found, &freeaddrinfo);
   const FileDescriptor probe(socket(address->ai_family, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  if (probe.get() < 0) {
+    return 0;
+  }
   const bool is_ipv6 = address->ai_family == AF_INET6;
   int mtu = 0;
   socklen_t bytes = sizeof(mtu);
