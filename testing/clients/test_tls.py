@@ -90,7 +90,7 @@ def test_old_versions_and_a_new_certificate(secure):
     session.verify = secure.chain
     assert session.get(f"https://{secure.address}/healthz", timeout=5).text == "ok\n"
     write_certificate(secure.certificates, "second")
-    wait_until(lambda: "CN = second" in s_client())
+    wait_until(lambda: "CN=second" in s_client().replace(" ", ""))  # OpenSSL 3.0 writes "CN = second"
     # The old connection continues to work. A new one would not trust the new certificate.
     assert session.get(f"https://{secure.address}/healthz", timeout=5).text == "ok\n"
     with pytest.raises(requests.exceptions.SSLError):
