@@ -18,8 +18,8 @@
 namespace lockstep {
 namespace {
 
-// More than any of these processes needs on an idle machine.
-constexpr unsigned kLimitSeconds = 60;
+// More than any of these processes needs beside a build.
+constexpr unsigned kLimitSeconds = 180;
 
 // Runs `work` in a child process, because a process can create only one Java virtual machine, which
 // writes its classes when it ends. False: it failed.

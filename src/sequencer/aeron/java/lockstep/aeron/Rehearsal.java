@@ -30,7 +30,7 @@ final class Rehearsal {
   private static final int ENTRY_BYTES = 256;
   private static final int ATTEMPTS = 3;
   private static final long PAUSE_NS = 50_000;
-  private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(10);
+  private static final long LIMIT_NS = TimeUnit.MINUTES.toNanos(2);
 
   private final Settings settings;
   private volatile Throwable lastError;
