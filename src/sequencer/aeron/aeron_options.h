@@ -37,7 +37,7 @@ struct AeronTimeouts {
   std::int64_t heartbeat_timeout_ns = 150'000'000;
   std::int64_t heartbeat_interval_ns = 15'000'000;
   // If a member is missing, a candidate always waits this long.
-  std::int64_t election_timeout_ns = 40'000'000;
+  std::int64_t election_timeout_ns = 30'000'000;
   std::int64_t election_status_ns = 5'000'000;
   // Members become candidates one after the other, at this distance, beginning with the member
   // after the last leader in the list. The distance must be longer than the way of a message. When

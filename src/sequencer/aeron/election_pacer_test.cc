@@ -29,7 +29,7 @@ class ElectionPacerTest : public testing::Test {
             .log_position = recorded};
   }
 
-  ElectionPacer pacer_{AeronTimeouts()};
+  ElectionPacer pacer_{AeronTimeouts{.election_timeout_ns = 40 * kNsPerMs}};
   std::int64_t now_ns_ = kNsPerSecond;
 };
 
