@@ -11,6 +11,7 @@
 #include "lockstep_sbe/BookUpdate.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/Trade.h"
 #include "protocol/commands.h"
@@ -260,6 +261,9 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
     case sbe::SymbolDefinition::sbeTemplateId():
       OnDefinition(message);
       break;
+    case sbe::MoveReport::sbeTemplateId():
+      OnMoveReport(message);
+      break;
     case sbe::BatchEnd::sbeTemplateId():
       OnBatchEnd(message);
       break;
@@ -312,6 +316,14 @@ void EventsRouter::OnImage(std::uint16_t template_id) {
   }
 }
 
+void EventsRouter::OnMoveReport(std::span<const std::byte> message) {
+  auto report = Decode<sbe::MoveReport>(message);
+  SymbolFeed* const feed = Find(SymbolId(report.symbol()));
+  if (feed != nullptr && report.role() == sbe::SymbolRole::FROZEN) {
+    frozen_.push_back(feed);
+  }
+}
+
 void EventsRouter::OnBatchEnd(std::span<const std::byte> message) {
   auto end = Decode<sbe::BatchEnd>(message);
   timestamp_ns_.store(end.timestampNs(), std::memory_order_relaxed);
@@ -324,6 +336,10 @@ void EventsRouter::OnBatchEnd(std::span<const std::byte> message) {
     }
   }
   unpublished_.clear();
+  for (SymbolFeed* feed : frozen_) {
+    feed->Freeze();
+  }
+  frozen_.clear();
   if (observer_ != nullptr) {
     observer_->OnEntryEnd(end.replaying() != 0);
   }

@@ -106,6 +106,7 @@ class EventsRouter final : public MarketDataFeed {
 
   void OnEvent(std::span<const std::byte> message);
   void OnDefinition(std::span<const std::byte> message);
+  void OnMoveReport(std::span<const std::byte> message);
   void OnBatchEnd(std::span<const std::byte> message);
   void OnImage(std::uint16_t template_id);
   [[nodiscard]] SymbolFeed* Find(SymbolId symbol) const;
@@ -127,6 +128,7 @@ class EventsRouter final : public MarketDataFeed {
   SymbolId last_symbol_;  // successive events are often of the same symbol
   SymbolFeed* last_feed_ = nullptr;
   std::vector<std::pair<SymbolId, SymbolFeed*>> unpublished_;  // by the current entry
+  std::vector<SymbolFeed*> frozen_;                            // likewise
   std::unordered_map<std::uint64_t, std::vector<Subscription>> subscriptions_;
   std::vector<Request> taken_requests_;
   std::size_t next_request_ = 0;  // in taken_requests_

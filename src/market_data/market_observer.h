@@ -39,6 +39,9 @@ class SymbolObserver {
 
   // Called instead of OnEntry for a replayed entry: it must not be published.
   virtual void OnDiscard() = 0;
+
+  // The entry has frozen the symbol for a migration. Called after OnEntry or OnDiscard.
+  virtual void OnFreeze() {}
 };
 
 class MarketObserver {

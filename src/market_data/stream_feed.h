@@ -17,10 +17,18 @@
 
 namespace lockstep {
 
+// The part of a numbered stream that a message covers: trade ids, or update ids of the book. Without
+// a gap, `first` is the previous message's `last` + 1. 0: the stream has no such numbers.
+struct StreamRange {
+  std::uint64_t first = 0;
+  std::uint64_t last = 0;
+};
+
 // One message of one stream, encoded once for all its subscribers.
 struct StreamMessage {
   std::string stream;   // the name used in the subscription, e.g. "btcusdt@trade"
   std::string payload;  // one JSON value; a raw stream sends it alone
+  StreamRange range{};
 };
 
 // Like MarketDataSink: never blocks. Join the feed's thread before destroying the sink.

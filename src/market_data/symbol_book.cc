@@ -28,14 +28,53 @@ void SymbolBook::AddDepth(BookSide side, std::int64_t price_ticks, std::int64_t 
 void SymbolBook::SetStatus(sbe::TradingStatus::Value status) {
   if (status == sbe::TradingStatus::AUCTION) {
     keeps_depth_ = true;
+    is_hidden_ = false;
   } else if (status == sbe::TradingStatus::TRADING || status == sbe::TradingStatus::POST_ONLY) {
-    keeps_depth_ = false;
-    for (const auto& [level, change] : std::exchange(kept_, {})) {
-      if (change.quantity_lots != 0 || change.order_count != 0) {
-        depth_.Add(level.first, level.second, change.quantity_lots, change.order_count);
-      }
+    ReleaseKept();
+  } else if (is_hidden_) {
+    // While a migration copies orders, old and new ones may cross for a moment.
+    ReleaseKept();
+    HideIfCrossed();
+  }
+}
+
+void SymbolBook::ReleaseKept() {
+  keeps_depth_ = false;
+  is_hidden_ = false;
+  for (const auto& [level, change] : std::exchange(kept_, {})) {
+    if (change.quantity_lots != 0 || change.order_count != 0) {
+      depth_.Add(level.first, level.second, change.quantity_lots, change.order_count);
     }
   }
+}
+
+bool SymbolBook::IsCrossed() const {
+  const auto best_of = [this](BookSide side) {
+    std::int64_t best_ticks = 0;
+    depth_.levels(side).VisitBestFirst([&](std::int64_t price_ticks, const DepthLevel& /*level*/) {
+      best_ticks = price_ticks;
+      return false;
+    });
+    return best_ticks;
+  };
+  const std::int64_t ask_ticks = best_of(BookSide::kSell);
+  return ask_ticks != 0 && best_of(BookSide::kBuy) >= ask_ticks;
+}
+
+void SymbolBook::HideIfCrossed() {
+  if (keeps_depth_ || !IsCrossed()) {
+    return;
+  }
+  for (const BookSide side : {BookSide::kBuy, BookSide::kSell}) {
+    depth_.levels(side).VisitBestFirst([&](std::int64_t price_ticks, const DepthLevel& level) {
+      kept_[{side, price_ticks}] = {.quantity_lots = level.quantity_lots,
+                                    .order_count = static_cast<std::int32_t>(level.order_count)};
+      return true;
+    });
+  }
+  depth_.Clear();
+  keeps_depth_ = true;
+  is_hidden_ = true;
 }
 
 void SymbolBook::ApplyBookUpdate(std::span<const std::byte> message) {
@@ -79,6 +118,7 @@ void SymbolBook::ApplyBookUpdate(std::span<const std::byte> message) {
       LOCKSTEP_ASSERT(false && "a BookUpdate without a known action");
   }
   if (image) {
+    HideIfCrossed();
     depth_.ForgetChanges();
   }
 }
@@ -97,6 +137,8 @@ void SymbolBook::Clear() {
   orders_.Clear();
   depth_.Clear();
   kept_.clear();
+  keeps_depth_ = false;
+  is_hidden_ = false;
 }
 
 }  // namespace lockstep

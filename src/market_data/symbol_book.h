@@ -2,7 +2,8 @@
 // events, and the symbol sequence of the last of these events.
 //
 // While a symbol has the status AUCTION, its orders may cross. Until it trades again, the book by price stays
-// as it was.
+// as it was. Images do not tell how it was: after them it is empty during an auction, and also while
+// the orders of an auction that was halted cross.
 //
 // Messages include their message header; their shape must have been checked. The symbolSequence of
 // events must have no gap, as the engine writes them. Images (flag kEventImage) contain the present
@@ -50,10 +51,15 @@ class SymbolBook {
   void AddDepth(BookSide side, std::int64_t price_ticks, std::int64_t quantity_delta_lots,
                 std::int32_t order_count_delta);
 
+  [[nodiscard]] bool IsCrossed() const;
+  void ReleaseKept();
+  void HideIfCrossed();
+
   std::uint64_t symbol_sequence_ = 0;
   OrderBookFold orders_;
   DepthFold depth_;
   bool keeps_depth_ = false;
+  bool is_hidden_ = false;  // by HideIfCrossed
   std::map<std::pair<BookSide, std::int64_t>, Change> kept_;
 };
 

@@ -111,6 +111,12 @@ void SymbolFeed::Discard() {
   ForgetSnapshots();
 }
 
+void SymbolFeed::Freeze() {
+  if (observer_ != nullptr) {
+    observer_->OnFreeze();
+  }
+}
+
 void SymbolFeed::Clear() {
   book_.Clear();
   Discard();

@@ -43,6 +43,8 @@ class SymbolFeed {
   }
   void Publish(const FeedStamp& stamp);
   void Discard();
+  // See SymbolObserver::OnFreeze.
+  void Freeze();
 
   // Empties the book and sets the sequence to 0; subscriptions stay.
   void Clear();

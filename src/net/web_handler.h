@@ -79,6 +79,9 @@ struct WebSocketText {
   std::shared_ptr<const std::string> owner;
 };
 
+// The close code "service restart": the client should connect again.
+inline constexpr std::uint16_t kCloseServiceRestart = 1012;
+
 // The server's side of one WebSocket.
 class WebSocketChannel {
  public:

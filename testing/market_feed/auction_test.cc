@@ -1,16 +1,20 @@
 // What subscribers see of a call: the book stands still, and a topic says what the auction would give. The
 // events are those of the real engine.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/BatchEnd.h"
+#include "lockstep_sbe/MoveSymbol.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
@@ -114,6 +118,44 @@ TEST_F(AuctionFeed, TheBookStandsStillDuringACall) {
                         R"("asks":[["100.00000000","1.00000000"]]})"))
       << Depth();
   EXPECT_EQ(Take(kDepthTopic).size(), 1U);
+}
+
+// An image is what market data gets after a restart.
+TEST_F(AuctionFeed, TheCrossedBookOfAHaltedCallIsNotShownAfterARestart) {
+  SetStatus(sbe::TradingStatus::AUCTION);
+  Order(sbe::Side::BUY, 10'200, 3'000);
+  Order(sbe::Side::SELL, 10'000, 4'000);
+  SetStatus(sbe::TradingStatus::HALT);
+  EventRing::Reader& reader = ring_.Attach();
+  StreamPublisher streams(clock_, reader.waker());
+  EventsRouter restarted(reader, &streams);
+  engine_.WriteImage();
+  ring_.Publish();
+  const auto ask = [&](MarketQueryKind kind) {
+    std::string answer;
+    streams.Ask({.kind = kind, .symbols = {kSymbol}},
+                [&](std::string text) { answer = std::move(text); });
+    while (restarted.DoWork() != 0) {
+    }
+    return answer;
+  };
+  reader_.Poll([](std::span<const std::byte> /*image*/) {}, SIZE_MAX);
+  EXPECT_THAT(ask(MarketQueryKind::kDepth), testing::EndsWith(R"("bids":[],"asks":[]})"));
+  EXPECT_THAT(ask(MarketQueryKind::kBookTicker), testing::HasSubstr(R"("bidPrice":"0.00000000")"));
+  SetStatus(sbe::TradingStatus::TRADING);
+  EXPECT_THAT(ask(MarketQueryKind::kDepth),
+              testing::EndsWith(R"("bids":[],"asks":[["100.00000000","1.00000000"]]})"));
+}
+
+TEST_F(AuctionFeed, PendingDepthIsSentWhenAMigrationFreezesTheSymbol) {
+  Subscribe(kAnna, "btcusdt@depth");
+  Order(sbe::Side::BUY, 9'900, 1'000);
+  EXPECT_TRUE(Take("btcusdt@depth").empty());
+  Apply<sbe::MoveSymbol>([](auto& c) {
+    c.symbol(7).number(1).step(sbe::MoveStep::EXPORT_SYMBOL).putCluster(std::string("B"));
+  });
+  EXPECT_THAT(Take("btcusdt@depth"),
+              testing::ElementsAre(testing::HasSubstr(R"("b":[["99.00000000","1.00000000"]])")));
 }
 
 }  // namespace

@@ -24,6 +24,7 @@ class EdgeTrader {
   EdgeTrader(const EdgeTrader&) = delete;
   EdgeTrader& operator=(const EdgeTrader&) = delete;
 
+  [[nodiscard]] const std::string& address() const { return address_; }
   // Kills the edge and starts it again.
   void KillEdge();
   // Ends trading, and compares what was acknowledged with the orders that the exchange has.

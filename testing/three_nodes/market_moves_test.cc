@@ -25,6 +25,7 @@
 #include "testing/support/coordinators.h"
 #include "testing/support/http_get.h"
 #include "testing/support/run_lockstep.h"
+#include "testing/support/stream_checker.h"
 #include "testing/support/temporary_directory.h"
 #include "testing/three_nodes/edge_trader.h"
 #include "traffic/account_factory.h"
@@ -226,6 +227,7 @@ TEST_F(MarketMovesTest, OpenOrdersGoBackAndForthWhileProcessesDie) {
   ASSERT_NE(load, nullptr) << error;
 
   EdgeTrader edge(coordinators_.AddressList(), accounts_.back());
+  const StreamChecker streams(edge.address());
 
   // First without kills.
   std::array<std::vector<double>, 2> pauses_ms;
@@ -255,6 +257,13 @@ TEST_F(MarketMovesTest, OpenOrdersGoBackAndForthWhileProcessesDie) {
   }
   load->Stop();
   edge.Stop();
+  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
+  while (!streams.AgreesWithDepth()) {
+    ASSERT_LT(std::chrono::steady_clock::now(), deadline) << "the streamed book is wrong";
+    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+  }
+  EXPECT_FALSE(streams.trades().empty());
+  fmt::print("the streams of the edge needed {} connections\n", streams.connections());
   fmt::print("{} open orders; median pause {:.0f} ms, with kills {:.0f} ms\n{}\n", orders,
              Median(pauses_ms[0]), Median(pauses_ms[1]), load->Report().ToText());
   EXPECT_GT(load->Report().trades, 0U);

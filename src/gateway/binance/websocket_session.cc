@@ -36,13 +36,12 @@ void WebSocketApiSession::EndStreams() {
 }
 
 void WebSocketApiSession::EndIfNotLed(std::uint64_t tenure) {
-  constexpr std::uint16_t kServiceRestart = 1012;
   // Each answer that is still to come holds the link.
   if (tenure == options_.tenure || is_ending_ || link_.use_count() > 1) {
     return;
   }
   is_ending_ = true;
-  channel_.Close(kServiceRestart, "this node does not lead any more");
+  channel_.Close(kCloseServiceRestart, "this node does not lead any more");
 }
 
 void WebSocketApiSession::CheckKeys() {

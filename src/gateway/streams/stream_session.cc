@@ -138,7 +138,7 @@ void StreamSession::Subscribe(const std::vector<std::string>& names) {
     if (!asked.insert(feed_name).second) {
       continue;  // a name given twice would cost the feed twice
     }
-    if (names_.emplace(feed_name, name).second) {
+    if (names_.emplace(feed_name, Subscription{.name = name}).second) {
       ++services_.streams_in_all;
     }
     if (services_.feed != nullptr) {
@@ -166,9 +166,9 @@ void StreamSession::Unsubscribe(const std::vector<std::string>& names) {
 
 std::string StreamSession::ListOfNames() const {
   std::string list = "[";
-  for (const auto& [feed_name, name] : names_) {
+  for (const auto& [feed_name, subscription] : names_) {
     list += list.size() == 1 ? "" : ",";
-    list += JsonString(name);
+    list += JsonString(subscription.name);
   }
   return list + "]";
 }
@@ -179,16 +179,24 @@ void StreamSession::OnMessage(Delivery& delivery, bool is_last) {
   if (subscribed == names_.end()) {
     return;  // the client unsubscribed while the message was on its way
   }
+  Subscription& subscription = subscribed->second;
+  // An edge fills a gap from another node or cluster.
+  if (subscription.last_number != 0 && message.range.first > subscription.last_number + 1 &&
+      !any_cluster_) {
+    channel_.Close(kCloseServiceRestart, "a stream has a gap");
+    return;
+  }
+  subscription.last_number = message.range.last;
   WebSocketText text{
       .prefix = {}, .text = {delivery.message, &message.payload}, .suffix = {}, .owner = nullptr};
   if (combined_) {
-    if (subscribed->second == message.stream) {
+    if (subscription.name == message.stream) {
       if (!delivery.wrapping) {
         delivery.wrapping = WrappingOf(message.stream);
       }
       text.owner = delivery.wrapping;
     } else {
-      text.owner = WrappingOf(subscribed->second);
+      text.owner = WrappingOf(subscription.name);
     }
     text.prefix = *text.owner;
     text.suffix = "}";

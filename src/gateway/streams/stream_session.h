@@ -4,6 +4,8 @@
 // answer to SUBSCRIBE is queued before the feed gets the subscription, so it comes before the first
 // event.
 //
+// A numbered stream has no gap: the session closes the connection instead, with code 1012.
+//
 // Threads: the stream loop.
 #pragma once
 
@@ -69,6 +71,11 @@ class StreamSession final : public WebSocketSession {
   void OnMessage(Delivery& delivery, bool is_last = false);
 
  private:
+  struct Subscription {
+    std::string name;               // as the client gave it
+    std::uint64_t last_number = 0;  // of the last message; 0: none, or not a numbered stream
+  };
+
   void Answer(const StreamRequest& request);
   void SendResult(std::string_view result, std::string_view id);
   void SendError(const StreamRequestError& error);
@@ -84,8 +91,7 @@ class StreamSession final : public WebSocketSession {
   bool combined_;
   bool any_cluster_;
   bool of_futures_;
-  std::map<std::string, std::string, std::less<>>
-      names_;  // the feed's name → the name that the client gave
+  std::map<std::string, Subscription, std::less<>> names_;  // by the feed's name
 };
 
 }  // namespace lockstep

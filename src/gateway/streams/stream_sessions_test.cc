@@ -56,11 +56,11 @@ class FakeFeed final : public StreamFeed {
   }
   void Ask(MarketQuery, std::function<void(std::string)> answer) override { answer("{}"); }
 
-  void Publish(const std::string& name, const std::string& payload) {
+  void Publish(const std::string& name, const std::string& payload, StreamRange range = {}) {
     const std::lock_guard lock(mutex_);
     const std::vector<SubscriberId> subscribers(subscribers_[name].begin(),
                                                 subscribers_[name].end());
-    sink_->DeliverStream(subscribers, std::make_shared<const StreamMessage>(name, payload));
+    sink_->DeliverStream(subscribers, std::make_shared<const StreamMessage>(name, payload, range));
   }
   [[nodiscard]] std::size_t subscribers(const std::string& name) {
     const std::lock_guard lock(mutex_);
@@ -123,6 +123,19 @@ TEST_F(StreamSessionsTest, RawAndWrappedMessages) {
               ElementsAre(R"({"stream":"btcusdt@trade","data":{"e":"trade"}})"));
   EXPECT_THAT(alias.channel.sent, ElementsAre(R"({"e":"trade"})"));
   EXPECT_THAT(other.channel.sent, IsEmpty());
+}
+
+TEST_F(StreamSessionsTest, AGapClosesTheConnectionUnlessItIsAnEdges) {
+  Client& bot = Open("/ws/btcusdt@depth");
+  Client& edge = Open("/ws/btcusdt@depth?cluster=any");
+  feed_.Publish("btcusdt@depth", "a", {.first = 5, .last = 9});
+  feed_.Publish("btcusdt@depth", "b", {.first = 10, .last = 10});
+  feed_.Publish("btcusdt@depth", "c", {.first = 12, .last = 14});
+  RunLoop();
+  EXPECT_THAT(bot.channel.sent, ElementsAre("a", "b"));
+  EXPECT_EQ(bot.channel.closed_with, kCloseServiceRestart);
+  EXPECT_THAT(edge.channel.sent, ElementsAre("a", "b", "c"));
+  EXPECT_EQ(edge.channel.closed_with, 0);
 }
 
 TEST_F(StreamSessionsTest, RequestsAreAnsweredAsBinanceDoes) {

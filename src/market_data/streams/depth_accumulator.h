@@ -22,6 +22,7 @@ class DepthAccumulator {
 
   void Add(std::span<const DepthFold::Change> changes);
   [[nodiscard]] bool empty() const { return touched_.empty(); }
+  [[nodiscard]] std::uint64_t last_update_id() const { return last_update_id_; }
 
   // Replaces `changes` with the present state of each changed level in `depth`, bids first, best
   // price first. Then continues from `update_id`, the book's present id. Returns the first update

@@ -62,13 +62,22 @@ void DiffDepthStream::OnEntry(const MarketEntry& entry) {
 }
 
 void DiffDepthStream::OnTimer() {
-  if (pending_.empty()) {
-    return;
+  if (!pending_.empty()) {
+    SendPending();
   }
+}
+
+void DiffDepthStream::OnFreeze() {
+  if (pending_.last_update_id() != market_.book().symbol_sequence()) {
+    SendPending();
+  }
+}
+
+void DiffDepthStream::SendPending() {
   const std::uint64_t update_id = market_.book().symbol_sequence();
   const std::uint64_t first_update_id = pending_.Take(market_.book().depth(), update_id, changes_);
   AppendDepthEvent(Begin(), market_, now().wall_ns, first_update_id, update_id, changes_);
-  Send();
+  Send({.first = first_update_id, .last = update_id});
 }
 
 EntryDepthStream::EntryDepthStream(const SymbolMarket& market, const StreamTopic& topic,
@@ -76,13 +85,22 @@ EntryDepthStream::EntryDepthStream(const SymbolMarket& market, const StreamTopic
     : Stream(topic, context), market_(market), last_update_id_(market.book().symbol_sequence()) {}
 
 void EntryDepthStream::OnEntry(const MarketEntry& entry) {
-  if (entry.changes.empty()) {
-    return;
+  if (!entry.changes.empty()) {
+    SendChanges(entry.timestamp_ns, entry.changes);
   }
+}
+
+void EntryDepthStream::OnFreeze() {
+  if (last_update_id_ != market_.book().symbol_sequence()) {
+    SendChanges(now().wall_ns, {});
+  }
+}
+
+void EntryDepthStream::SendChanges(std::int64_t time_ns,
+                                   std::span<const DepthFold::Change> changes) {
   const std::uint64_t update_id = market_.book().symbol_sequence();
-  AppendDepthEvent(Begin(), market_, entry.timestamp_ns, last_update_id_ + 1, update_id,
-                   entry.changes);
-  Send();
+  AppendDepthEvent(Begin(), market_, time_ns, last_update_id_ + 1, update_id, changes);
+  Send({.first = last_update_id_ + 1, .last = update_id});
   last_update_id_ = update_id;
 }
 

@@ -5,10 +5,12 @@
 // U and u are symbol sequences. Each message's U is the previous message's u + 1, even if entries
 // between them changed no level. The first U is the sequence at the first subscription + 1. So if a
 // client subscribes and then queries the book, the answer's id is within the next message or after
-// it.
+// it. The last message before a migration ends at the sequence where the next cluster begins, so it
+// may have no levels.
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -28,9 +30,12 @@ class DiffDepthStream final : public Stream {
 
   void OnEntry(const MarketEntry& entry) override;
   void OnTimer() override;
+  void OnFreeze() override;
   void OnUnseen(std::uint64_t symbol_sequence) override { pending_.Restart(symbol_sequence); }
 
  private:
+  void SendPending();
+
   const SymbolMarket& market_;
   std::int64_t period_ns_;
   DepthAccumulator pending_;
@@ -42,9 +47,12 @@ class EntryDepthStream final : public Stream {
   EntryDepthStream(const SymbolMarket& market, const StreamTopic& topic, StreamContext& context);
 
   void OnEntry(const MarketEntry& entry) override;
+  void OnFreeze() override;
   void OnUnseen(std::uint64_t symbol_sequence) override { last_update_id_ = symbol_sequence; }
 
  private:
+  void SendChanges(std::int64_t time_ns, std::span<const DepthFold::Change> changes);
+
   const SymbolMarket& market_;
   std::uint64_t last_update_id_;
 };

@@ -83,6 +83,9 @@ class Stream {
   // The time set with WakeAt has come.
   virtual void OnTimer() {}
 
+  // The symbol migrates, so another cluster may send the next message. Sends what is still pending.
+  virtual void OnFreeze() {}
+
   // The book has moved to `symbol_sequence` without anything to publish: by a replayed entry or an
   // image.
   virtual void OnUnseen(std::uint64_t /*symbol_sequence*/) {}
@@ -91,7 +94,7 @@ class Stream {
   [[nodiscard]] const StreamTopic& topic() const { return topic_; }
   [[nodiscard]] const Moment& now() const { return context_.now; }
   [[nodiscard]] std::string& Begin() { return context_.outbox.Begin(); }
-  void Send() { context_.outbox.Send(topic_); }
+  void Send(StreamRange range = {}) { context_.outbox.Send(topic_, range); }
   void WakeAt(std::int64_t monotonic_ns) { context_.timers.WakeAt(*this, monotonic_ns); }
   void WakeWhenPeriodEnds(std::int64_t period_ns) { WakeAt(now().NextPeriodNs(period_ns)); }
   void WakeWhenWallIs(std::int64_t time_ns) { WakeAt(now().WhenWallIs(time_ns)); }

@@ -8,10 +8,10 @@
 
 namespace lockstep {
 
-void StreamOutbox::Send(const StreamTopic& topic) {
+void StreamOutbox::Send(const StreamTopic& topic, StreamRange range) {
   messages_.push_back({.topic = &topic,
                        .message = std::make_shared<const StreamMessage>(
-                           StreamMessage{.stream = topic.name, .payload = text_})});
+                           StreamMessage{.stream = topic.name, .payload = text_, .range = range})});
 }
 
 void StreamOutbox::Deliver() {

@@ -26,7 +26,7 @@ class StreamOutbox {
     return text_;
   }
   // Adds the text written since Begin as a whole message of `topic`, which must live until Deliver.
-  void Send(const StreamTopic& topic);
+  void Send(const StreamTopic& topic, StreamRange range);
 
   void Deliver();
   void Discard() { messages_.clear(); }

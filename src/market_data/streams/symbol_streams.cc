@@ -38,7 +38,6 @@ void SymbolStreams::Continue(std::int64_t position, const SymbolSeed& seed) {
       Count(trade);
     }
   }
-  OnImage(market_.book().symbol_sequence());
 }
 
 void SymbolStreams::Count(const TradeTick& trade) {
@@ -55,6 +54,12 @@ void SymbolStreams::OnImage(std::uint64_t symbol_sequence) {
   trades_.clear();
   for (Stream* stream : streams_) {
     stream->OnUnseen(symbol_sequence);
+  }
+}
+
+void SymbolStreams::OnFreeze() {
+  for (Stream* stream : streams_) {
+    stream->OnFreeze();
   }
 }
 

@@ -40,6 +40,7 @@ class SymbolStreams final : public SymbolObserver {
   void OnContractEvent(std::span<const std::byte> message) override;
   [[nodiscard]] bool WantsEntries() const override { return !streams_.empty(); }
   void OnEntry(const FeedStamp& stamp, std::span<const DepthFold::Change> changes) override;
+  void OnFreeze() override;
   void OnDiscard() override { OnImage(market_.book().symbol_sequence()); }
 
   [[nodiscard]] SymbolMarket& market() { return market_; }

@@ -42,7 +42,7 @@ void TradeStream::OnEntry(const MarketEntry& entry) {
     AppendInteger(out, trade.trade_id);
     AppendPriceAndQuantity(out, market_.text(), trade.price_ticks, trade.quantity_lots);
     AppendTradeEnd(out, trade);
-    Send();
+    Send({.first = trade.trade_id, .last = trade.trade_id});
   }
 }
 
@@ -76,7 +76,7 @@ void AggregateTradeStream::SendAggregate(const MarketEntry& entry,
   out += R"(,"l":)";
   AppendInteger(out, fills.back().trade_id);
   AppendTradeEnd(out, fills.front());
-  Send();
+  Send({.first = fills.front().aggregate_trade_id, .last = fills.front().aggregate_trade_id});
 }
 
 }  // namespace lockstep

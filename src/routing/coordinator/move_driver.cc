@@ -18,6 +18,8 @@ namespace {
 
 constexpr std::chrono::milliseconds kInterval{20};
 constexpr int kTurnsAfterFailure = 25;
+// Edges subscribe to the symbol's streams at the target when they see the move in the map.
+constexpr int kTurnsForEdges = 6;
 constexpr std::size_t kMostRows = 150;  // a node accepts bodies of up to 64 KiB
 
 // The symbol is frozen when so few rows have changed during the last round. On a busy market that may
@@ -68,7 +70,15 @@ MoveDriver::MoveDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper)
   }
 }
 
-void MoveDriver::Follow(const PartitionMap& map) { map_ = map; }
+void MoveDriver::Follow(const PartitionMap& map) {
+  for (const ListedMove& move : map.moves) {
+    const ListedMove* const known = map_.FindMove(move.symbol);
+    if (map_.epoch != 0 && (known == nullptr || known->number != move.number)) {
+      pauses_[move.symbol] = kTurnsForEdges;
+    }
+  }
+  map_ = map;
+}
 
 void MoveDriver::GoOn() {
   for (const ListedMove& move : map_.moves) {

@@ -20,7 +20,6 @@ namespace lockstep {
 namespace {
 
 constexpr auto kTick = std::chrono::milliseconds(200);
-constexpr std::uint16_t kServiceRestart = 1012;
 constexpr std::string_view kId = R"({"id":)";
 constexpr std::string_view kBehindId = R"(,"status":)";
 // A path that only a leader accepts.
@@ -157,7 +156,7 @@ class ApiRelay::Client final : public WebSocketSession {
   // A cluster can be reached. If a subscription lacks it, the client must subscribe again.
   void OnReturn(const std::string& cluster) {
     if (channel_ != nullptr && is_subscribed_ && !subscribed_at_.contains(cluster)) {
-      channel_->Close(kServiceRestart, "a cluster has come back");
+      channel_->Close(kCloseServiceRestart, "a cluster has come back");
     }
   }
 
@@ -281,7 +280,7 @@ class ApiRelay::Client final : public WebSocketSession {
       }
     }
     if (closes && *alive != nullptr) {
-      channel_->Close(kServiceRestart, "a cluster has another leader");
+      channel_->Close(kCloseServiceRestart, "a cluster has another leader");
     }
   }
 

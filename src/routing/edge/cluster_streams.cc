@@ -159,6 +159,9 @@ void ClusterStreams::OnText(Bundle& bundle, std::size_t line, std::string_view t
       text.substr(data + kData.size(), text.size() - data - kData.size() - 1);
   if (line != bundle.first) {
     stream->second.Keep(payload, around_.clock.MonotonicNs());
+    if (around_.deliver_spare) {
+      around_.deliver_spare(stream->first, payload);
+    }
     return;
   }
   if (auto next = stream->second.Take(payload)) {

@@ -32,6 +32,8 @@ class ClusterStreams {
     // The whole present value of a stream, for new subscribers. Called after `deliver` of its changes.
     std::function<void(const std::string& name, std::string_view payload)> deliver_value;
     std::size_t most_names;  // on one connection
+    // A message of the second node. May be null.
+    std::function<void(const std::string& name, std::string_view payload)> deliver_spare = nullptr;
   };
   explicit ClusterStreams(Surroundings around) : around_(std::move(around)) {}
 

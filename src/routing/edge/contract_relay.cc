@@ -20,9 +20,9 @@ class RelayedContractSession final : public WebSocketSession {
       }
     };
     events.ended = [client = client_](bool /*was_open*/) {
-      constexpr std::uint16_t kRestart = 1012;
       if (*client != nullptr) {
-        (*client)->Close(kRestart, "the cluster of the contracts does not serve this connection");
+        (*client)->Close(kCloseServiceRestart,
+                         "the cluster of the contracts does not serve this connection");
       }
     };
     socket_ = std::make_shared<ClusterSocket>(around, cluster, std::move(path),

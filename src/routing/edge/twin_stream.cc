@@ -2,29 +2,18 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <iterator>
 #include <utility>
+
+#include "routing/edge/stream_numbers.h"
 
 namespace lockstep {
 namespace {
 
-constexpr std::string_view kFirst = "\"U\":";
-constexpr std::string_view kBefore = "\"pu\":";  // only of perpetual contracts
 constexpr std::string_view kSymbol = "\"s\":\"";
 // Two messages with the same value differ only in these members: their time, and the book's number.
 constexpr std::array<std::string_view, 5> kOfTheTelling = {
     "\"E\":", "\"O\":", "\"C\":", "\"u\":", "\"lastUpdateId\":"};
-
-// The number of the first member `key`, which stands before any array.
-std::int64_t Read(std::string_view payload, std::string_view key) {
-  const std::size_t at = payload.find(key);
-  std::int64_t number = 0;
-  if (at != std::string_view::npos) {
-    std::from_chars(payload.data() + at + key.size(), payload.data() + payload.size(), number);
-  }
-  return number;
-}
 
 std::string ValueOf(std::string_view payload) {
   std::string value(payload);
@@ -74,17 +63,11 @@ TwinStream::TwinStream(std::string_view name) {
     is_exact_ = false;
   } else if (name.starts_with('!')) {
     form_ = Form::kArray;
-  } else if (kind == "trade") {
-    form_ = Form::kEvents;
-    key_ = "\"t\":";
-  } else if (kind == "aggTrade") {
-    form_ = Form::kEvents;
-    key_ = "\"a\":";
+  } else if (const std::string_view key = SequenceKeyOf(name); !key.empty()) {
+    form_ = key == kLastUpdateKey ? Form::kDiffs : Form::kEvents;
+    key_ = key;
   } else if (kind == "bookTicker") {
     form_ = Form::kBestPrices;
-    key_ = "\"u\":";
-  } else if (kind == "depth" || kind.starts_with("depth@")) {
-    form_ = Form::kDiffs;
     key_ = "\"u\":";
   } else if (kind.starts_with("depth")) {
     key_ = name.contains(".p@") ? "\"u\":" : "\"lastUpdateId\":";
@@ -111,14 +94,8 @@ TwinStream& TwinStream::PartOf(std::string_view element) {
 }
 
 std::string TwinStream::Next(std::int64_t number, std::string payload) {
-  const std::int64_t first = form_ == Form::kDiffs ? Read(payload, kFirst) : 0;
-  if (first != 0 && last_ != 0 && first <= last_) {
-    const std::size_t at = payload.find(kFirst) + kFirst.size();
-    payload.replace(at, std::to_string(first).size(), std::to_string(last_ + 1));
-    if (const std::size_t before = payload.find(kBefore); before != std::string::npos) {
-      payload.replace(before + kBefore.size(), std::to_string(first - 1).size(),
-                      std::to_string(last_));
-    }
+  if (form_ == Form::kDiffs) {
+    BeginAfter(last_, payload);
   }
   last_ = number;
   return payload;
@@ -134,7 +111,7 @@ std::optional<std::string> TwinStream::Take(std::string_view payload) {
     }
     return changed.empty() ? std::nullopt : std::optional(ArrayOf(changed));
   }
-  const std::int64_t number = Read(payload, key_);
+  const std::int64_t number = NumberIn(payload, key_);
   if (number == 0) {
     return std::string(payload);
   }
@@ -166,7 +143,7 @@ void TwinStream::Keep(std::string_view payload, std::int64_t now_ns) {
     }
     return;
   }
-  const std::int64_t number = Read(payload, key_);
+  const std::int64_t number = NumberIn(payload, key_);
   if (number <= last_) {
     return;
   }

@@ -5,12 +5,15 @@
 #include <deque>
 #include <iterator>
 #include <map>
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "gateway/streams/stream_path.h"
 #include "routing/edge/cluster_streams.h"
+#include "routing/edge/reorder_buffer.h"
+#include "routing/edge/stream_numbers.h"
 #include "routing/edge/twin_stream.h"
 
 namespace lockstep {
@@ -36,6 +39,9 @@ class UpstreamFeed::Impl {
     const bool others_have_it = !wanted.subscribers.empty();
     wanted.subscribers.insert(subscriber);
     wanted.sink = &sink;
+    if (!others_have_it && !SequenceKeyOf(name).empty()) {
+      wanted.order.emplace(name);
+    }
     names_of_[subscriber].insert(name);
     Place(name, wanted);
     if (others_have_it && TwinStream(name).tells_values()) {
@@ -85,6 +91,9 @@ class UpstreamFeed::Impl {
     std::set<std::string> clusters;  // that send it
     // Subscribers that wait for a cluster's present value. They get nothing else of that cluster before.
     std::set<std::pair<std::string, SubscriberId>> joining;
+    std::optional<ReorderBuffer> order;  // of a numbered stream
+    // Former clusters of the symbol, whose last messages may be on their way, and until when.
+    std::map<std::string, std::int64_t> lingering;
   };
   struct Joined {
     std::int64_t until_ns;
@@ -98,6 +107,12 @@ class UpstreamFeed::Impl {
       epoch_ = state->map().epoch;
       for (auto& [name, wanted] : wanted_) {
         Place(name, wanted);
+      }
+    }
+    for (const std::string& name : std::exchange(unsettled_, {})) {
+      if (const auto wanted = wanted_.find(name); wanted != wanted_.end() && wanted->second.order) {
+        Place(name, wanted->second);
+        DeliverInOrder(name, wanted->second);
       }
     }
     for (const auto& [name, cluster] : clusters_) {
@@ -133,15 +148,31 @@ class UpstreamFeed::Impl {
         }
       }
     }
-    for (const std::string& gone : wanted.clusters) {
-      if (!owners.contains(gone)) {
-        clusters_.at(gone)->Remove(name);
+    std::erase_if(wanted.lingering,
+                  [&](const auto& former) { return owners.contains(former.first); });
+    for (const std::string& former : wanted.clusters) {
+      if (owners.contains(former)) {
+        continue;
+      }
+      if (Lingers(wanted, former)) {
+        owners.insert(former);
+        unsettled_.insert(name);
+      } else {
+        wanted.lingering.erase(former);
+        clusters_.at(former)->Remove(name);
       }
     }
     for (const std::string& owner : owners) {
       ClusterAt(owner).Add(name);
     }
     wanted.clusters = std::move(owners);
+  }
+
+  bool Lingers(Wanted& wanted, const std::string& former) const {
+    const std::int64_t now_ns = clock_.MonotonicNs();
+    return wanted.order &&
+           now_ns <
+               wanted.lingering.emplace(former, now_ns + ReorderBuffer::kMaxWaitNs).first->second;
   }
 
   ClusterStreams& ClusterAt(const std::string& name) {
@@ -157,7 +188,9 @@ class UpstreamFeed::Impl {
           .deliver_value = [this, name](
                                const std::string& stream,
                                std::string_view payload) { DeliverValue(name, stream, payload); },
-          .most_names = kMostNames});
+          .most_names = kMostNames,
+          .deliver_spare = [this](const std::string& stream,
+                                  std::string_view payload) { DeliverSpare(stream, payload); }});
     }
     return *cluster;
   }
@@ -190,14 +223,35 @@ class UpstreamFeed::Impl {
     if (found == wanted_.end()) {
       return;
     }
-    const Wanted& wanted = found->second;
+    Wanted& wanted = found->second;
+    if (wanted.order) {
+      wanted.order->Add(std::move(payload), clock_.MonotonicNs());
+      DeliverInOrder(stream, wanted);
+      return;
+    }
     std::vector<SubscriberId> subscribers;
     subscribers.reserve(wanted.subscribers.size());
     std::ranges::copy_if(
         wanted.subscribers, std::back_inserter(subscribers), [&](SubscriberId subscriber) {
           return wanted.joining.empty() || !wanted.joining.contains({cluster, subscriber});
         });
-    Send(wanted, subscribers, stream, std::move(payload));
+    Send(wanted, subscribers, {.stream = stream, .payload = std::move(payload)});
+  }
+
+  void DeliverSpare(const std::string& stream, std::string_view payload) {
+    if (const auto found = wanted_.find(stream); found != wanted_.end() && found->second.order) {
+      found->second.order->AddSpare(payload);
+      DeliverInOrder(stream, found->second);
+    }
+  }
+
+  void DeliverInOrder(const std::string& stream, Wanted& wanted) {
+    while (auto message = wanted.order->Take(clock_.MonotonicNs())) {
+      Send(wanted, {wanted.subscribers.begin(), wanted.subscribers.end()}, std::move(*message));
+    }
+    if (wanted.order->is_waiting()) {
+      unsettled_.insert(stream);
+    }
   }
 
   // To the subscribers that wait for it; they wait no longer.
@@ -215,15 +269,14 @@ class UpstreamFeed::Impl {
       }
       return is_answered;
     });
-    Send(found->second, subscribers, stream, std::string(payload));
+    Send(found->second, subscribers, {.stream = stream, .payload = std::string(payload)});
   }
 
   static void Send(const Wanted& wanted, const std::vector<SubscriberId>& subscribers,
-                   const std::string& stream, std::string payload) {
+                   StreamMessage message) {
     if (!subscribers.empty()) {
-      wanted.sink->DeliverStream(
-          subscribers, std::make_shared<const StreamMessage>(
-                           StreamMessage{.stream = stream, .payload = std::move(payload)}));
+      wanted.sink->DeliverStream(subscribers,
+                                 std::make_shared<const StreamMessage>(std::move(message)));
     }
   }
 
@@ -233,7 +286,8 @@ class UpstreamFeed::Impl {
   std::uint64_t epoch_ = 0;
   std::map<std::string, Wanted> wanted_;  // by stream
   std::map<SubscriberId, std::set<std::string>> names_of_;
-  std::deque<Joined> joined_;  // oldest first
+  std::set<std::string> unsettled_;  // streams with a gap or a lingering cluster: see Tick
+  std::deque<Joined> joined_;        // oldest first
   std::map<std::string, std::unique_ptr<ClusterStreams>> clusters_;
 };
 

@@ -1,7 +1,8 @@
 // Market streams of all clusters as one StreamFeed, for sessions that know nothing of clusters.
 //
 // Each stream comes from two nodes of its cluster, if it has two, so that no message is lost when a
-// node fails (twin_stream.h). A connection carries at most kMostNames streams. Streams of all symbols
+// node fails (twin_stream.h). While a symbol migrates, its numbered streams come from both clusters
+// (reorder_buffer.h). A connection carries at most kMostNames streams. Streams of all symbols
 // ("!ticker@arr") come from every cluster, each with its own symbols.
 // Threads: as StreamFeed says.
 // Lifetime: destroyed after the loop has stopped.
