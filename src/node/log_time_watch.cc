@@ -36,8 +36,12 @@ void LogTimeWatch::KeepCourse() {
 void LogTimeWatch::Watch() {
   KeepCourse();
   const std::int64_t ahead_ns = clock_.AheadNs();
-  const int off = ahead_ns > kToldNs ? 1 : ahead_ns < -kToldNs ? -1 : 0;
-  if (off == told_) {
+  // A log that is behind says nothing of the clocks unless this one was set: the node may be
+  // starved, or catching up.
+  const bool is_behind = ahead_ns < -kToldNs && !kept_.empty();
+  const int off = ahead_ns > kToldNs ? 1 : is_behind ? -1 : 0;
+  // The thread may have stood still between the readings of the two clocks.
+  if (std::exchange(seen_, off) != off || off == told_) {
     return;
   }
   told_ = off;

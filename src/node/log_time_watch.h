@@ -40,6 +40,7 @@ class LogTimeWatch {
   const SmoothClock& own_;
   const std::string course_path_;
   std::string kept_ = "?";  // the content of the file; "?": unknown, as at the start
+  int seen_ = 0;            // by the last Watch, like the following
   int told_ = 0;            // last report: 1: the log's time is ahead, -1: behind, 0: neither
 };
 
