@@ -13,6 +13,7 @@
 #include "lockstep_sbe/SetSymbolStatus.h"
 #include "protocol/entry.h"
 #include "protocol/rules.h"
+#include "sequencer/members/recovery_rule.h"
 
 namespace lockstep::simulation {
 namespace {
@@ -126,6 +127,60 @@ void SimulatedCluster::Start(std::int32_t member) {
                 .pace = setup_.pace},
       timeline_, network_, chronicle_, verdict_);
   Print(Name(member) + " starts");
+  at.heard.clear();
+  SeekVoteFloor(member);
+}
+
+void SimulatedCluster::SeekVoteFloor(std::int32_t member) {
+  Machine& at = machine(member);
+  if (at.node == nullptr || !at.node->sequencer().is_held()) {
+    return;
+  }
+  std::vector<std::int32_t> other_ids;
+  for (std::int32_t id = 0; id < setup_.members; ++id) {
+    if (id == member) {
+      continue;
+    }
+    other_ids.push_back(id);
+    if (const Machine& other = machine(id);
+        other.node != nullptr && !other.is_cut && !at.is_cut && !timeline_.OneIn(3)) {
+      NodeStatus status;
+      status.member = id;
+      status.knows_recovery = true;
+      status.log = other.node->sequencer().log_state();
+      status.log_doubt = other.disk.is_in_doubt ? "its disk is new" : "";
+      at.heard.insert(at.heard.begin(), std::move(status));
+    }
+  }
+  if (const auto floor =
+          FindVoteFloor({.log = at.node->sequencer().log_state()}, at.heard, other_ids).floor) {
+    at.node->sequencer().SetVoteFloor(*floor);
+  } else {
+    timeline_.After(100 * kNsPerMs, [this, member] { SeekVoteFloor(member); });
+  }
+}
+
+// At the worst moment: the next member has missed the newest entries, and returns just when the one
+// after it is cut off.
+void SimulatedCluster::LoseDisk(std::int32_t member) {
+  const std::int32_t behind = (member + 1) % setup_.members;
+  const std::int32_t away = (member + 2) % setup_.members;
+  Cut(behind);
+  timeline_.After(timeline_.Between(kNsPerMs, 600 * kNsPerMs), [this, member, behind, away] {
+    Join(behind);
+    // The promise covers the loss of a minority.
+    if (is_repaired_ ||
+        std::ranges::any_of(machines_, [](const auto& any) { return any->disk.is_in_doubt; })) {
+      return;
+    }
+    Crash(member, true);
+    Print(Name(member) + " gets an empty disk");
+    machine(member).disk = {};
+    machine(member).disk.is_in_doubt = setup_.planted != Planted::kTrustsEmptyDisk;
+    Start(member);
+    Cut(away);
+    timeline_.After(timeline_.Between(kNsPerMs, 1'500 * kNsPerMs), [this, away] { Join(away); });
+  });
 }
 
 void SimulatedCluster::SetRight(MachineClock& clock) {
@@ -207,7 +262,7 @@ void SimulatedCluster::GoWrong() {
     timeline_.After(timeline_.Between(kNsPerMs, longest_ms * kNsPerMs),
                     [this, repair, whom] { (this->*repair)(whom); });
   };
-  switch (timeline_.Below(11)) {
+  switch (timeline_.Below(setup_.loses_disks ? 12 : 11)) {
     case 0:
     case 1:
       Crash(member, timeline_.OneIn(3));
@@ -246,6 +301,9 @@ void SimulatedCluster::GoWrong() {
       if (at.node != nullptr && at.node->TakesCommands()) {
         Submit(NewRules());
       }
+      break;
+    case 11:
+      LoseDisk(member);
       break;
     default:
       if (at.node != nullptr) {

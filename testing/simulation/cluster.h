@@ -14,6 +14,7 @@
 #include "gateway/cluster_membership.h"
 #include "protocol/symbol_limits.h"
 #include "routing/partition_state.h"
+#include "sequencer/members/node_status.h"
 #include "sequencer/simulated/simulated_disk.h"
 #include "testing/simulation/chronicle.h"
 #include "testing/simulation/market_watcher.h"
@@ -33,6 +34,7 @@ struct ClusterSetup {
   std::string name;
   std::int32_t number = 0;  // of the cluster; its machines have addresses of their own
   std::int32_t members = 3;
+  bool loses_disks = false;
   Planted planted = Planted::kNothing;
   bool prints_events = false;  // on stderr
   // Which symbols belong to this cluster; null: all.
@@ -92,12 +94,16 @@ class SimulatedCluster {
     SimulatedDisk disk;
     std::unique_ptr<SimulatedNode> node;  // null: the process does not run
     bool is_cut = false;                  // from the network
+    std::vector<NodeStatus> heard;        // of other members, by this process
   };
 
   void Start(std::int32_t member);
   void SetRight(MachineClock& clock);
   void Crash(std::int32_t member, bool loses_power);
   void Damage(SimulatedDisk& disk) const;
+  void LoseDisk(std::int32_t member);
+  // The member asks the others for their logs until the product's rule lets it take part.
+  void SeekVoteFloor(std::int32_t member);
   void Cut(std::int32_t member);
   void Join(std::int32_t member);
   void Send(std::int32_t from, std::int32_t to, const MemberMessage& message);

@@ -61,6 +61,7 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
                              Chronicle& chronicle, Verdict& verdict)
     : name_(setup.name),
       address_(setup.addresses.Find(setup.member)->SbeAddress()),
+      disk_(setup.disk),
       timeline_(timeline),
       network_(network),
       chronicle_(chronicle),
@@ -249,6 +250,13 @@ void SimulatedNode::Tick() {
 }
 
 void SimulatedNode::ListenIfComplete() {
+  if (disk_.is_in_doubt) {
+    listens_from_ = kAfterDoubt;
+    return;
+  }
+  if (listens_from_ == kAfterDoubt) {
+    listens_from_ = sequencer_.committed_position();
+  }
   if (listens_from_ != kListens && sequencer_.applied_position() >= listens_from_ &&
       router_reader_.Empty() && gateway_reader_.Empty()) {
     listens_from_ = kListens;

@@ -71,6 +71,7 @@ class SimulatedNode {
   void SetMap(std::shared_ptr<const PartitionState> map);
   void RequestSnapshot() { engine_thread_.RequestSnapshot(); }
 
+  [[nodiscard]] SimulatedSequencer& sequencer() { return sequencer_; }
   [[nodiscard]] bool TakesCommands() const { return membership_.TakesCommands(); }
   // So many entries of the chronicle are in this replica's state.
   [[nodiscard]] std::size_t applied() const { return place_.next; }
@@ -81,6 +82,7 @@ class SimulatedNode {
   // Stands between the engine's thread and the driver, and reports each entry to the chronicle.
   class Witness;
   static constexpr std::int64_t kListens = -1;
+  static constexpr std::int64_t kAfterDoubt = -2;
   enum Thread : std::size_t { kSequencer, kEngine, kGateway, kRouter, kThreads };
 
   [[nodiscard]] bool HasWork(Thread thread) const;
@@ -94,6 +96,7 @@ class SimulatedNode {
 
   const std::string name_;
   const std::string address_;
+  const SimulatedDisk& disk_;
   Timeline& timeline_;
   Network& network_;
   Chronicle& chronicle_;
@@ -120,7 +123,7 @@ class SimulatedNode {
   PartitionView partition_;
   SimulatedGateway gateway_;
   Chronicle::Place place_;
-  std::int64_t listens_from_;  // a position; kListens: it listens
+  std::int64_t listens_from_;  // a position; kListens: it listens; kAfterDoubt: not known yet
   std::int64_t paused_until_ns_ = 0;
   std::array<std::int64_t, kThreads> turn_ns_;  // INT64_MAX: none is planned
   std::shared_ptr<const void> alive_ = std::make_shared<int>(0);

@@ -16,6 +16,7 @@ enum class Planted : std::uint8_t {
   kReturnsCredited,      // a Coordinator returns transfers that have been credited
   kLosesSynced,          // disks lose entries that they had reported as stored
   kMixesSnapshots,       // after a crash, the newest snapshot has the content of the oldest one
+  kTrustsEmptyDisk,      // a member that has lost its disk votes like any other
   // Of the Coordinators that move a symbol:
   kTakesBackTooEarly,  // the source opens it again although the target may have opened it
   kLosesAPart,         // one open order does not arrive

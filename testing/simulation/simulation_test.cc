@@ -77,6 +77,10 @@ WorldOptions WorldOf(std::uint64_t seed) {
       world.duration_ns = 20 * kNsPerSecond;
       world.has_contract = true;
       break;
+    case 3:
+      world.duration_ns = 10 * kNsPerSecond;
+      world.loses_disks = true;
+      break;
     default:
       break;
   }
@@ -159,8 +163,10 @@ TEST(Simulation, ASeedRepeatsExactly) {
 std::string FaultFoundWith(Planted planted, std::int32_t clusters = 1) {
   constexpr std::uint64_t kSeeds = 20;
   for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
-    if (const WorldReport report =
-            RunWorld({.seed = seed, .clusters = clusters, .planted = planted});
+    if (const WorldReport report = RunWorld({.seed = seed,
+                                             .clusters = clusters,
+                                             .loses_disks = planted == Planted::kTrustsEmptyDisk,
+                                             .planted = planted});
         !report.fault.empty()) {
       return "seed " + std::to_string(seed) + ": " + report.fault;
     }
@@ -205,6 +211,10 @@ TEST(Simulation, FindsThatTheMapNamesTheTargetTooEarly) {
 
 TEST(Simulation, FindsDisksThatLoseEntries) {
   EXPECT_NE(FaultFoundWith(Planted::kLosesSynced), "");
+}
+
+TEST(Simulation, FindsThatAnEmptyDiskIsTrusted) {
+  EXPECT_NE(FaultFoundWith(Planted::kTrustsEmptyDisk), "");
 }
 
 TEST(Simulation, FindsASnapshotOfAnotherPosition) {

@@ -41,6 +41,7 @@ World::World(const WorldOptions& options)
              ClusterSetup{.name = NameOf(number),
                           .number = number,
                           .members = options.members,
+                          .loses_disks = options.loses_disks,
                           .planted = options.planted,
                           .prints_events = options.prints_events,
                           .map = options.clusters > 1 ? MapFor(NameOf(number)) : nullptr,

@@ -38,6 +38,7 @@ struct WorldOptions {
   std::int32_t members = 3;   // of each
   std::int32_t traders = 4;   // at each; they have the same accounts everywhere
   bool has_contract = false;  // a perpetual one, on the last cluster
+  bool loses_disks = false;
   Planted planted = Planted::kNothing;
   bool prints_events = false;  // on stderr
 };

@@ -35,6 +35,7 @@ struct SimulatedDisk {
   std::size_t synced = 0;  // so many entries survive a loss of power
   // By position. All are complete.
   std::map<std::int64_t, std::vector<std::byte>> snapshots;
+  bool is_in_doubt = false;  // it replaces a lost disk, and the member has not caught up yet
 
   void LosePower() { log.resize(synced); }
 };

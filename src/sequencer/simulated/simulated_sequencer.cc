@@ -78,6 +78,26 @@ Status SimulatedSequencer::Recover(StateMachine& state) {
   return loaded;
 }
 
+void SimulatedSequencer::Receive(const MemberMessage& message) {
+  if (!is_held()) {
+    received_.push_back(message);
+  }
+}
+
+LogState SimulatedSequencer::log_state() const {
+  const std::size_t count = disk().log.size();
+  return {.end = {.term = count == 0 ? -1 : TermOf(count),
+                  .position = static_cast<std::int64_t>(count)},
+          .newest_term = disk().term};
+}
+
+void SimulatedSequencer::SetVoteFloor(const LogState& floor) {
+  floor_ = floor;
+  // The member may have voted in the newest term.
+  disk().term = std::max(disk().term, floor.newest_term);
+  disk().voted_for = member_.member;
+}
+
 // ---- sequencer thread ----
 
 void SimulatedSequencer::AddToLog(SimulatedEntry entry) {
@@ -116,7 +136,7 @@ std::size_t SimulatedSequencer::Commit() {
       SendEntries();
     }
   } else if (now_ns >= election_ns_ && !HearsLeader()) {
-    Canvass();
+    ReachesFloor(log_state().end) ? Canvass() : Follow(disk().term, Leadership::kNoLeader);
   }
   UpdateLeadership();
   return committed_ - committed_before;
@@ -238,6 +258,9 @@ void SimulatedSequencer::OnEntries(const MemberMessage& message) {
       }
       disk().synced = log.size();
       committed_ = std::max(committed_, std::min(message.committed, end));
+      if (end >= message.committed && TermOf(end) == disk().term && ReachesFloor(log_state().end)) {
+        disk().is_in_doubt = false;
+      }
       answer.is_granted = true;
       answer.count = end;
     }
@@ -256,7 +279,9 @@ void SimulatedSequencer::OnStored(const MemberMessage& message) {
     peer.sent = std::max(peer.sent, peer.stored);
     CountStored();
   } else {
-    peer.sent = std::max(peer.stored, message.count);
+    // The follower may have lost its disk.
+    peer.stored = std::min(peer.stored, message.count);
+    peer.sent = message.count;
   }
   if (!message.is_granted || peer.sent < disk().log.size()) {
     heartbeat_ns_ = NowNs();  // the follower lacks entries: send them now
@@ -312,7 +337,9 @@ void SimulatedSequencer::OnCanvass(const MemberMessage& message) {
       std::pair(message.last_term, message.count) >= std::pair(TermOf(count), count);
   const bool is_free =
       disk().voted_for == Leadership::kNoLeader || disk().voted_for == message.from;
-  if (!has_all || !is_free || role_ == Role::kLeader) {
+  const LastEntry end = {.term = message.count == 0 ? -1 : message.last_term,
+                         .position = static_cast<std::int64_t>(message.count)};
+  if (!has_all || !ReachesFloor(end) || !is_free || role_ == Role::kLeader) {
     return;
   }
   disk().voted_for = message.from;
@@ -336,6 +363,7 @@ void SimulatedSequencer::OnVote(const MemberMessage& message) {
 
 void SimulatedSequencer::Lead() {
   role_ = Role::kLeader;
+  disk().is_in_doubt = false;
   leader_ = member_.member;
   for (Peer& peer : peers_) {
     peer = {.sent = disk().log.size(), .heard_ns = NowNs()};

@@ -8,7 +8,7 @@
 // Each term begins with an entry that names its leader. When that entry is committed, the member
 // takes commands (base/leadership.h).
 // A member does not vote while it hears a leader. So a leader's lease is valid until the heartbeat
-// time-out has passed.
+// time-out has passed. A member whose disk is in doubt follows the rules of docs/recovery.md.
 //
 // Threads: one for all functions.
 #pragma once
@@ -18,6 +18,7 @@
 #include <deque>
 #include <expected>
 #include <functional>
+#include <optional>
 #include <random>
 #include <span>
 #include <string>
@@ -25,6 +26,7 @@
 
 #include "base/clock.h"
 #include "base/leadership.h"
+#include "base/log_state.h"
 #include "sequencer/sequencer.h"
 #include "sequencer/simulated/simulated_disk.h"
 
@@ -75,7 +77,12 @@ class SimulatedSequencer final : public Sequencer {
   SimulatedSequencer(SimulatedMember member, Leadership& leadership);
 
   // Keeps the message for the next Commit.
-  void Receive(const MemberMessage& message) { received_.push_back(message); }
+  void Receive(const MemberMessage& message);
+  // A member whose disk is in doubt ignores all messages until it has its vote floor.
+  [[nodiscard]] bool is_held() const { return disk().is_in_doubt && !floor_; }
+  void SetVoteFloor(const LogState& floor);
+  // Its position counts entries.
+  [[nodiscard]] LogState log_state() const;
 
   [[nodiscard]] Status Recover(StateMachine& state) override;
   void SetEngineWaker(Waker& /*waker*/, const std::atomic<bool>& /*early*/) override {}
@@ -120,6 +127,10 @@ class SimulatedSequencer final : public Sequencer {
   }
   [[nodiscard]] std::int64_t NowNs() const { return member_.clock->MonotonicNs(); }
   [[nodiscard]] bool HearsLeader() const;
+  // Whether this member may vote for a log with this end.
+  [[nodiscard]] bool ReachesFloor(const LastEntry& end) const {
+    return !disk().is_in_doubt || (floor_ && end >= floor_->end);
+  }
   void AddToLog(SimulatedEntry entry);
   void Handle(const MemberMessage& message);
   void OnEntries(const MemberMessage& message);
@@ -143,6 +154,7 @@ class SimulatedSequencer final : public Sequencer {
   std::minstd_rand random_;
   std::deque<MemberMessage> received_;
   std::vector<Peer> peers_;  // by member id; this member's own is not used
+  std::optional<LogState> floor_;
   Role role_ = Role::kFollower;
   std::int32_t leader_ = Leadership::kNoLeader;
   std::int64_t leader_heard_ns_;
