@@ -31,6 +31,7 @@ struct ClusterArguments {
   std::vector<std::string> parts = {"echo", "engine", "orders"};
   std::string directory;
   std::vector<int> cores;
+  bool file_sync = false;
   bool json = false;
 };
 
@@ -132,6 +133,9 @@ Status Measure(ClusterArguments& arguments) {
     orders.cluster_settings =
         fmt::format("threads = \"dedicated\"\ncores = [{}]\n", fmt::join(arguments.cores, ", "));
   }
+  if (arguments.file_sync) {
+    orders.cluster_settings += "file_sync = 1\n";
+  }
   const auto wants = [&](const char* part) {
     return std::ranges::find(arguments.parts, part) != arguments.parts.end();
   };
@@ -201,6 +205,9 @@ void AddClusterBench(CLI::App& bench, int& exit_code) {
                   "they sleep when idle")
       ->delimiter(',')
       ->expected(3);
+  cluster.add_flag(
+      "--file-sync", arguments->file_sync,
+      "Each node syncs an entry before it confirms it, as with the settings in deploy/");
   cluster.add_flag("--trades", orders.trades,
                    "Every order trades; default: it rests, and the next command cancels it");
   cluster.add_option("--idle-seconds", orders.idle_seconds, "0: not measured")
