@@ -130,10 +130,11 @@ function(lockstep_tests)
     add_dependencies(tools_program_test programs)
     add_dependencies(three_nodes_test lockstep_class_archive)
     add_dependencies(faults_test lockstep_class_archive)
-    # One node forgets an order; one accepts every node at once; one has a clock that is 3 s ahead; one trusts an empty disk.
+    # One node forgets an order; one accepts every node at once; one has a clock that is 3 s ahead; one trusts an empty disk; one loses a trade of its history.
     lockstep_planted(three_nodes_test divergent sequencer/state_machine_driver.cc LOCKSTEP_PLANTED_DIVERGENCE)
     lockstep_planted(three_nodes_test ungated sequencer/members/join_gate.cc LOCKSTEP_PLANTED_OPEN_GATE)
     lockstep_planted(three_nodes_test early base/clock.cc LOCKSTEP_PLANTED_WRONG_CLOCK)
+    lockstep_planted(faults_test unrecorded history/event_tail.cc LOCKSTEP_PLANTED_LOST_TRADE)
     lockstep_planted(faults_test trusting sequencer/members/recovery_rule.cc LOCKSTEP_PLANTED_NO_DOUBT)
   endif()
 endfunction()

@@ -6,9 +6,9 @@
 # The interpreter itself, not a launcher such as pyenv's: it is started for each target.
 execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')" OUTPUT_VARIABLE unity_python COMMAND_ERROR_IS_FATAL ANY)
 
-# Each is compiled by itself: the first four replace a member of their libraries, which must not contain other files; the last one defines malloc.
+# Each is compiled by itself: the first five replace a member of their libraries, which must not contain other files; the last one defines malloc.
 set(lockstep_compiled_alone src/sequencer/state_machine_driver.cc src/sequencer/members/join_gate.cc src/sequencer/members/recovery_rule.cc
-  src/base/clock.cc testing/purity/memory_counter.cc)
+  src/history/event_tail.cc src/base/clock.cc testing/purity/memory_counter.cc)
 
 function(lockstep_unity target)
   if(NOT LOCKSTEP_UNITY)

@@ -116,10 +116,19 @@ int Verify(const Arguments& arguments) {
       outcome = kExitFailed;
     }
     std::vector<std::vector<DigestAt>> others;
+    std::vector<std::vector<DigestAt>> histories;
     for (const SeenNode& other : all) {
       if (other.status && &other != &seen) {
         others.push_back(other.status->digests);
+        histories.push_back(other.status->history_sums);
       }
+    }
+    if (const DivergenceFinding history =
+            JudgeSums(seen.status->history_sums, histories, all.size());
+        history.verdict != Verdict::kAgrees && history.verdict != Verdict::kOthers) {
+      fmt::print("member {}: its history DIFFERS near position {}\n", seen.addresses.id,
+                 history.position);
+      outcome = kExitFailed;
     }
     const DivergenceFinding finding = JudgeDigests(seen.status->digests, others, all.size());
     if (finding.verdict == Verdict::kAgrees) {

@@ -107,6 +107,13 @@ std::size_t EventTail::DoWork() {
 }
 
 void EventTail::OnEvent(std::span<const std::byte> event) {
+#ifdef LOCKSTEP_PLANTED_LOST_TRADE
+  // A test builds with this to prove that nodes compare their histories.
+  if (ReadMessageHeader(event).template_id == sbe::Trade::sbeTemplateId() &&
+      Decode<sbe::Trade>(event).tradeId() == 50) {
+    return;
+  }
+#endif
   switch (ReadMessageHeader(event).template_id) {
     case sbe::BatchEnd::sbeTemplateId():
       OnBatchEnd(event);

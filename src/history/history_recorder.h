@@ -135,6 +135,7 @@ class HistoryRecorder final : public History {
   [[nodiscard]] Status Damage() const;
   // Nothing: history has every entry since the log's beginning.
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return writer_.first_gap(); }
+  [[nodiscard]] const HistoryTrail& trail() const { return writer_.trail(); }
   // True: while history has a gap, questions get the status kUnavailable.
   void RefuseQuestionsAfterGap(bool refuses) { writer_.RefuseQuestionsAfterGap(refuses); }
   [[nodiscard]] Summary GetSummary() const;

@@ -317,6 +317,7 @@ bool HistoryWriter::TakeEvents() {
       Trouble(status);
       break;
     }
+    trail_.Add(event);
     block_offset_ = next;
     worked = true;
     if (!in_entry_ && UnfoldedRows() >= kRowsPerTurn) {

@@ -41,6 +41,7 @@
 #include "history/completeness.h"
 #include "history/contract_fold.h"
 #include "history/history.h"
+#include "history/history_trail.h"
 #include "history/leaving_symbols.h"
 #include "history/open_order_index.h"
 #include "history/order_fold.h"
@@ -99,6 +100,7 @@ class HistoryWriter {
   [[nodiscard]] Status Problem() const;
   [[nodiscard]] bool HasProblem() const { return lost_.load() || is_troubled_.load(); }
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return completeness_.first_gap(); }
+  [[nodiscard]] const HistoryTrail& trail() const { return trail_; }
   void RefuseQuestionsAfterGap(bool refuses) { refuses_after_gap_.store(refuses); }
 
  private:
@@ -146,6 +148,7 @@ class HistoryWriter {
   const WarningHandler warn_;
   const SystemClock clock_;
   Completeness completeness_;
+  HistoryTrail trail_;
   OpenOrderIndex open_;
   OrderFold orders_;
   TradeFold trades_;

@@ -290,6 +290,8 @@ std::string ClusterNode::StatusJson() const {
   status.log = is_examined ? parts_.sequencer.log_state() : std::nullopt;
   status.cluster_id = recovery_.cluster_id();
   status.history_fault = history_watch_.Describe();
+  status.history_sums = parts_.history.trail().Recent();
+  status.round_trip_ns = peers_.LongestRoundTripNs(kFreshNs);
   return ToJson(status);
 }
 

@@ -5,9 +5,12 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdio>
+#include <iterator>
 #include <utility>
+#include <vector>
 
 #include "node/node_heal.h"
+#include "sequencer/members/divergence.h"
 #include "sequencer/members/heal_rule.h"
 
 namespace lockstep {
@@ -21,12 +24,26 @@ std::string HistoryWatch::Describe() const {
   if (const Status damage = history_.Damage(); !damage.ok()) {
     return "history is damaged: " + damage.message();
   }
+  if (const std::int64_t position = differs_at_.load(); position != 0) {
+    return fmt::format("history differs from that of a majority near position {}", position);
+  }
   const auto gap = history_.first_gap();
   return gap ? fmt::format("history lacks the positions after {} up to {}", gap->after, gap->up_to)
              : std::string();
 }
 
+void HistoryWatch::Compare(std::span<const NodeStatus> others) {
+  std::vector<std::vector<DigestAt>> sums;
+  std::ranges::transform(others, std::back_inserter(sums), &NodeStatus::history_sums);
+  const DivergenceFinding finding =
+      JudgeSums(history_.trail().Recent(), sums, config_.members.size());
+  if (finding.verdict == Verdict::kMinority) {
+    differs_at_.store(finding.position);
+  }
+}
+
 void HistoryWatch::Step(const Newcomer& own, std::span<const NodeStatus> others) {
+  Compare(others);
   const std::string fault = Describe();
   if (fault.empty()) {
     return;

@@ -1,9 +1,11 @@
-// Lets a node heal whose history has a gap or is damaged, and keeps it from answering from that
-// history meanwhile. If no member has a better history, the node serves what it has.
+// Lets a node heal whose history has a gap, is damaged or differs from that of a majority. Keeps it
+// from answering from a history with a gap meanwhile. If no member has a better history, the node serves what it has.
 //
 // Threads: Step: the owner's. Describe: any.
 #pragma once
 
+#include <atomic>
+#include <cstdint>
 #include <span>
 #include <string>
 
@@ -25,8 +27,11 @@ class HistoryWatch {
   void Step(const Newcomer& own, std::span<const NodeStatus> others);
 
  private:
+  void Compare(std::span<const NodeStatus> others);
+
   const ExchangeConfig& config_;
   HistoryRecorder& history_;
+  std::atomic<std::int64_t> differs_at_{0};  // a position; 0: history does not differ
   bool has_tried_ = false;
 };
 

@@ -244,6 +244,24 @@ void CheckDatagrams(const ExchangeConfig& config, Checks& checks) {
   }
 }
 
+// The nodes measure it; their time-outs follow it (sequencer/aeron/election_pacer.h).
+void CheckRoundTrip(const std::vector<SeenNode>& nodes, Checks& checks) {
+  constexpr std::int64_t kMaxForFailoverNs = 30 * kNsPerMs;
+  std::int64_t longest_ns = 0;
+  for (const SeenNode& seen : nodes) {
+    longest_ns = std::max(longest_ns, seen.status ? seen.status->round_trip_ns : 0);
+  }
+  if (longest_ns == 0) {
+    return;
+  }
+  const bool is_near = longest_ns <= kMaxForFailoverNs;
+  checks.Add(
+      is_near ? CheckOutcome::kGood : CheckOutcome::kAdvice, "round trip",
+      fmt::format(
+          "up to {:.1f} ms between the members{}", static_cast<double>(longest_ns) / kNsPerMs,
+          is_near ? "" : ": a failover takes more than half a second. Place them closer together"));
+}
+
 void CheckOneNode(const SeenNode& seen, std::int64_t middle_offset_ns, Checks& checks) {
   const std::string name = fmt::format("member {}", seen.addresses.id);
   const std::int64_t offset_ns = seen.clock_offset_ns - middle_offset_ns;
@@ -304,6 +322,7 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool 
       CheckOneNode(seen, offsets_ns[offsets_ns.size() / 2], checks);
     }
   }
+  CheckRoundTrip(nodes, checks);
   const SeenNode* const leader = LeaderOf(nodes);
   checks.Add(leader != nullptr ? CheckOutcome::kGood : CheckOutcome::kFault, "leader",
              leader != nullptr

@@ -11,6 +11,7 @@
 
 #include "testing/faults/fault_fixture.h"
 #include "testing/faults/file_damage.h"
+#include "testing/support/directories.h"
 
 namespace lockstep::testing_system {
 namespace {
@@ -60,6 +61,19 @@ TEST_F(DamageTest, OfHistory) {
   ExpectRecoveryFrom({{"history/0", Damage::kFlippedBit, 0.02},
                       {".sst", Damage::kRemoved},
                       {"history/MANIFEST", Damage::kFlippedBit, 0.1}});
+}
+
+// Its state is right, its history has no gap, and every checksum fits.
+TEST_F(DamageTest, HistoryThatDiffersFromTheMajorityIsHealed) {
+  cluster().Kill(kNode);
+  cluster().SetExecutable(kNode, testing_support::BuildDirectory() + "/lockstep_unrecorded");
+  Start(kNode);
+  AwaitWholeLogs();
+  StartTraders();
+  AwaitLine("history differs from that of a majority");
+  AwaitLine("heal: this node now has the data of member");
+  AwaitWholeLogs();
+  StopAndCompare();
 }
 
 class PurgedDamageTest : public FaultTest {

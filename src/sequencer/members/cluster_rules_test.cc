@@ -60,6 +60,14 @@ TEST(Divergence, TheAlarmNamesTheMajoritysDigest) {
   EXPECT_EQ(finding.other, 2U);
 }
 
+TEST(Divergence, SumsAreComparedByTheirIncrease) {
+  const std::vector<Trail> others = {{{100, 50}, {200, 55}, {300, 62}}, {{200, 0}, {300, 7}}};
+  EXPECT_EQ(JudgeSums(Trail{{100, 1}, {200, 6}, {300, 13}}, others, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(JudgeSums(Trail{{100, 1}, {200, 6}, {300, 12}}, others, 3).verdict, Verdict::kMinority);
+  EXPECT_EQ(JudgeSums(Trail{{150, 1}, {250, 6}}, others, 3).verdict, Verdict::kAgrees);
+  EXPECT_EQ(JudgeSums({}, others, 3).verdict, Verdict::kAgrees);
+}
+
 // A node that loaded a snapshot at some position and then applied entries.
 class ReplicaOfTrail {
  public:

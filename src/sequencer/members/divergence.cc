@@ -1,8 +1,10 @@
 #include "sequencer/members/divergence.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
+#include <utility>
 
 namespace lockstep {
 namespace {
@@ -86,6 +88,33 @@ DivergenceFinding JudgeDigests(std::span<const DigestAt> own,
     }
   }
   return worst;
+}
+
+DivergenceFinding JudgeSums(std::span<const DigestAt> own,
+                            std::span<const std::vector<DigestAt>> peers,
+                            std::size_t cluster_size) {
+  // The earliest position among those that most nodes have.
+  const auto base = std::ranges::max_element(own, {}, [&](const DigestAt& at) {
+    return std::pair(
+        std::ranges::count_if(peers,
+                              [&](const auto& peer) { return At(peer, at.position).has_value(); }),
+        -at.position);
+  });
+  if (base == own.end()) {
+    return {};
+  }
+  const auto increases_of = [&](std::span<const DigestAt> sums) {
+    std::vector<DigestAt> increases;
+    if (const auto first = At(sums, base->position)) {
+      for (const DigestAt& at : sums) {
+        increases.push_back({.position = at.position, .digest = at.digest - first->digest});
+      }
+    }
+    return increases;
+  };
+  std::vector<std::vector<DigestAt>> others;
+  std::ranges::transform(peers, std::back_inserter(others), increases_of);
+  return JudgeDigests(increases_of(own), others, cluster_size);
 }
 
 const char* Describe(LogFinding log) {

@@ -39,6 +39,12 @@ struct DivergenceFinding {
                                              std::span<const std::vector<DigestAt>> peers,
                                              std::size_t cluster_size);
 
+// The same for sums that each node has begun at another position, such as those of history. Compares
+// their increase since a position that most nodes have, and leaves out the other nodes.
+[[nodiscard]] DivergenceFinding JudgeSums(std::span<const DigestAt> own,
+                                          std::span<const std::vector<DigestAt>> peers,
+                                          std::size_t cluster_size);
+
 // For an alarm: "the log differs: …", "the state differs: …", or that this is unknown.
 [[nodiscard]] const char* Describe(LogFinding log);
 

@@ -53,6 +53,11 @@ void WriteRecovery(const NodeStatus& status, JsonWriter& json) {
   json.Field("clusterId", status.cluster_id);
   json.Field("waitsFor", status.waits_for);
   json.Field("historyFault", status.history_fault);
+  json.ObjectsField("historySums", status.history_sums, [&](const DigestAt& at) {
+    json.Field("position", at.position);
+    json.Field("sum", Hex(at.digest));
+  });
+  json.Field("roundTripNs", status.round_trip_ns);
 }
 
 void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
@@ -68,6 +73,14 @@ void ReadRecovery(const JsonReader& reader, NodeStatus& status) {
   reader.Take("clusterId", status.cluster_id);
   reader.Take("waitsFor", status.waits_for);
   reader.Take("historyFault", status.history_fault);
+  reader.TakeEach("historySums", [&](const JsonReader& one) {
+    DigestAt& at = status.history_sums.emplace_back();
+    std::string sum;
+    one.Take("position", at.position);
+    one.Take("sum", sum);
+    at.digest = FromHex(sum);
+  });
+  reader.Take("roundTripNs", status.round_trip_ns);
 }
 
 }  // namespace

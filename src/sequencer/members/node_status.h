@@ -57,11 +57,13 @@ struct NodeStatus {
   std::vector<PoolSize> pools;
   // False: an earlier version, which reports none of the following.
   bool knows_recovery = false;
-  std::optional<LogState> log{};  // nothing: the node has not examined its files yet
-  std::string log_doubt{};        // why its log may be incomplete; empty: it is whole
-  std::string cluster_id{};       // see identity_rule.h
-  std::string waits_for{};        // why it is held
-  std::string history_fault{};    // what its history lacks; empty: nothing
+  std::optional<LogState> log{};         // nothing: the node has not examined its files yet
+  std::string log_doubt{};               // why its log may be incomplete; empty: it is whole
+  std::string cluster_id{};              // see identity_rule.h
+  std::string waits_for{};               // why it is held
+  std::string history_fault{};           // what its history lacks; empty: nothing
+  std::vector<DigestAt> history_sums{};  // see history/history_trail.h
+  std::int64_t round_trip_ns = 0;        // to the farthest member that answers; 0: none does
 };
 
 [[nodiscard]] std::string ToJson(const NodeStatus& status);
