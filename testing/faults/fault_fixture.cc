@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <csignal>
 #include <filesystem>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -86,13 +88,32 @@ void FaultTest::LoseDisk(int member) {
   }
 }
 
+void FaultTest::Starve(int member, std::chrono::milliseconds time) {
+  const auto end = std::chrono::steady_clock::now() + time;
+  while (std::chrono::steady_clock::now() < end && cluster().IsRunning(member)) {
+    kill(cluster().pid(member), SIGSTOP);
+    std::this_thread::sleep_for(std::chrono::milliseconds(190));
+    kill(cluster().pid(member), SIGCONT);
+    std::this_thread::sleep_for(std::chrono::milliseconds(10));
+  }
+}
+
+void FaultTest::ExpectNoFalseAlarm() {
+  for (const NodeLine& line : cluster().Lines()) {
+    EXPECT_FALSE(line.text.contains("which was set") || line.text.contains("history differs"))
+        << "node " << line.member << ": " << line.text;
+  }
+}
+
 void FaultTest::AwaitWholeLogs() {
   for (int member = 0; member < cluster().size(); ++member) {
     ASSERT_TRUE(Await([&] {
       Supervise();
       const auto status = StatusOf(member);
-      return status && status->log && status->log_doubt.empty() && status->leader >= 0 &&
-             !status->cluster_id.empty() && status->history_fault.empty();
+      return status && status->leader >= 0 &&
+             (!status->knows_recovery ||
+              (status->log && status->log_doubt.empty() && !status->cluster_id.empty() &&
+               status->history_fault.empty()));
     })) << "node "
         << member;
     const Status ready = cluster().AwaitReady(member);

@@ -31,6 +31,10 @@ class FaultTest : public OperationsTest {
   void LosePower(int member);
   void LosePowerEverywhere();
   void LoseDisk(int member);
+  // Gives the node a twentieth of its processor time for so long. Returns afterwards.
+  void Starve(int member, std::chrono::milliseconds time);
+  // No test of this suite sets a clock, and no history differs without a planted fault.
+  void ExpectNoFalseAlarm();
 
   // Waits until every node's log is whole, and all have the cluster's id.
   void AwaitWholeLogs();

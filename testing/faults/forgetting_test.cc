@@ -3,12 +3,14 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <string>
 
 #include "testing/faults/fault_fixture.h"
 #include "testing/faults/file_damage.h"
 #include "testing/support/directories.h"
 #include "testing/support/http_get.h"
+#include "testing/support/shared_file.h"
 
 namespace lockstep::testing_system {
 namespace {
@@ -19,7 +21,9 @@ class ForgettingTest : public FaultTest {
  protected:
   // Afterwards only the leader and the witness have the newest orders, and the leader is cut off.
   void LeaveOneCopy() {
-    StartTraders();
+    if (Acknowledged() == 0) {
+      StartTraders();
+    }
     AwaitLeader();
     leader_ = *cluster().Leader();
     witness_ = Follower(leader_, 1);
@@ -133,6 +137,36 @@ TEST_F(ForgettingTest, OperatorGivesUpTheMemberThatNeverComes) {
   EXPECT_EQ(cluster().AwaitEnd(leader_).value_or(-1), 6);
   AwaitLine("its data belong to cluster");
   EXPECT_TRUE(cluster().Leader());
+}
+
+class UpgradedForgettingTest : public ForgettingTest {
+ protected:
+  void SetUp() override {
+    const std::string archive = SharedFile("released/7f5ade4/program.tar.zst");
+    if (archive.empty()) {
+      GTEST_SKIP() << "the released program is not there: put it at ../shared/released or set "
+                      "LOCKSTEP_SHARED_DIR";
+    }
+    const std::string unpack = "tar --zstd -xf '" + archive + "' -C '" + directory() + "'";
+    ASSERT_EQ(std::system(unpack.c_str()), 0);  // NOLINT(cert-env33-c): ours, no input
+    StartHosts({.executable = directory() + "/program/lockstep"});
+  }
+};
+
+TEST_F(UpgradedForgettingTest, ClusterIsProtectedWhenAllMembersHaveThisProgram) {
+  StartTraders(25);
+  for (int member = 0; member < kNodes; ++member) {
+    EXPECT_EQ(cluster().Terminate(member).value_or(-1), 0);
+    cluster().SetExecutable(member, testing_support::BuildDirectory() + "/lockstep");
+    Start(member);
+    ASSERT_TRUE(cluster().AwaitReady(member).ok());
+    AwaitCaughtUp(member);
+    AwaitTrading();
+  }
+  SetRate(100);
+  ASSERT_NO_FATAL_FAILURE(LeaveOneCopy());
+  LoseDisk(witness_);
+  ExpectMarketWaitsForTheLeader();
 }
 
 class PowerTest : public FaultTest {

@@ -19,6 +19,7 @@
 
 #include "testing/faults/fault_fixture.h"
 #include "testing/faults/file_damage.h"
+#include "testing/faults/web_clients.h"
 
 namespace lockstep::testing_system {
 namespace {
@@ -47,7 +48,8 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
         &MixedFaultsTest::CutOff,    &MixedFaultsTest::DropPackets, &MixedFaultsTest::DropPackets,
         &MixedFaultsTest::Delay,     &MixedFaultsTest::Pause,       &MixedFaultsTest::Kill,
         &MixedFaultsTest::CutPower,  &MixedFaultsTest::BreakDisk,   &MixedFaultsTest::EmptyDisk,
-        &MixedFaultsTest::DamageOne, &MixedFaultsTest::DamageOne};
+        &MixedFaultsTest::DamageOne, &MixedFaultsTest::DamageOne,   &MixedFaultsTest::StallDisk,
+        &MixedFaultsTest::StarveOne};
     const std::string fault = (this->*kinds[OneOf(kinds.size())])(member);
     fmt::print("{} ms, node {}: {}\n", NowMs(), member, fault);
     std::this_thread::sleep_for(milliseconds(OneOf(1'200)));
@@ -104,7 +106,9 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     const int other = AnyMember();
     const std::string from = other == member ? "ip saddr 10.0.0.1-10.0.0.5"
                                              : fmt::format("ip saddr 10.0.0.{}", other + 1);
-    const std::array<const char*, 6> which = {"",
+    const std::array<const char*, 7> which = {"",
+                                              "udp length gt 200",  // a small MTU
+
                                               "udp dport 9100",
                                               "udp dport 9102",
                                               "udp dport 9103",
@@ -129,6 +133,22 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
     cluster().Pause(member);
     paused_.insert(member);
     return "paused";
+  }
+
+  std::string StarveOne(int member) {
+    if (paused_.contains(member)) {
+      return "is paused";
+    }
+    Starve(member, milliseconds(500 + OneOf(1'500)));
+    return "was starved";
+  }
+
+  std::string StallDisk(int member) {
+    if (broken_.contains(member)) {
+      return "its disk is dead";
+    }
+    EXPECT_TRUE(disks().Stall(member, milliseconds(200 + OneOf(1'500))).ok());
+    return "its disk was slow";
   }
 
   std::string Kill(int member) {
@@ -194,6 +214,8 @@ class MixedFaultsTest : public FaultTest, public ::testing::WithParamInterface<i
 
 TEST_P(MixedFaultsTest, LoseNothing) {
   StartTraders(25);
+  WebClients web(directory());
+  ASSERT_NO_FATAL_FAILURE(web.Start(cluster(), keys().taker));
   for (int round = 0; round < kRounds && !HasFailure(); ++round) {
     for (std::size_t faults = 1 + OneOf(kMaxFaultsPerRound); faults > 0; --faults) {
       BeginFault();
@@ -203,7 +225,11 @@ TEST_P(MixedFaultsTest, LoseNothing) {
     ASSERT_NO_FATAL_FAILURE(AwaitWholeLogs());
   }
   AwaitTrading();
+  web.StopTrading();
   StopAndCompare();
+  EXPECT_TRUE(Await([&] { return web.HaveTheBook(); }));
+  web.ExpectOnlyTrades(TradesOfLedgers());
+  ExpectNoFalseAlarm();
 }
 
 auto Seeds() {

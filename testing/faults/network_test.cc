@@ -7,6 +7,7 @@
 #include <string>
 
 #include "testing/faults/fault_fixture.h"
+#include "testing/support/run_lockstep.h"
 
 namespace lockstep::testing_system {
 namespace {
@@ -42,9 +43,28 @@ TEST_F(FaultyNetworkTest, MemberCatchesUpBehindAFirewallThatDropsFragments) {
 TEST_F(FaultyNetworkTest, LeaderIsElectedOverALongRoundTrip) {
   links().SetDelay(std::chrono::milliseconds(40));
   StartTraders(25);
+  EXPECT_TRUE(Await([&] {
+    return RunLockstep({"doctor", "--node", cluster().http_address(0)})
+        .output.contains("a failover takes more than half a second");
+  }));
   KillLeaderAndGoOn();
   AwaitWholeLogs();
   StopAndCompare();
+}
+
+// The follower executes each entry more than a second late, as if the leader's clock were behind.
+TEST_F(FaultyNetworkTest, FollowerThatLagsDoesNotBlameTheClock) {
+  StartTraders(25);
+  AwaitLeader();
+  const int follower = Follower(*cluster().Leader());
+  for (int pause = 0; pause < 3; ++pause) {
+    cluster().Pause(follower);
+    AwaitAcknowledged(130);
+    Starve(follower, std::chrono::milliseconds(600));
+    cluster().Resume(follower);
+  }
+  AwaitCaughtUpWithRestarts(follower);
+  ExpectNoFalseAlarm();
 }
 
 // A measurement for docs/benchmarks.md.

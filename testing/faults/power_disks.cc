@@ -77,6 +77,13 @@ Status PowerDisks::CutPower(int disk) const {
   return ioctl(root->get(), kShutDown, &kWithoutFlush) == 0 ? Status::Ok() : DiskFailure(path);
 }
 
+Status PowerDisks::Stall(int disk, std::chrono::milliseconds time) const {
+  // In a session of its own, so that the disk thaws even if the test is killed.
+  return Shell(
+      fmt::format("setsid -w sh -c \"fsfreeze -f '{0}' && sleep {1}e-3 && fsfreeze -u '{0}'\"",
+                  paths_[static_cast<std::size_t>(disk)], time.count()));
+}
+
 Status PowerDisks::RestorePower(int disk) const {
   const std::string& path = paths_[static_cast<std::size_t>(disk)];
   // The child that writes a snapshot ends a moment after its node.

@@ -4,6 +4,7 @@
 // process in it, however the test ends.
 #pragma once
 
+#include <chrono>
 #include <memory>
 #include <string>
 #include <vector>
@@ -24,6 +25,8 @@ class PowerDisks {
 
   // The disk takes no more writes, and loses all that was not synced. Every call on it fails.
   [[nodiscard]] Status CutPower(int disk) const;
+  // All writes wait for so long. Returns afterwards.
+  [[nodiscard]] Status Stall(int disk, std::chrono::milliseconds time) const;
   // Mounts it again. Requires that no process uses it.
   [[nodiscard]] Status RestorePower(int disk) const;
 
