@@ -77,6 +77,7 @@ ClusterNode::ClusterNode(const Parts& parts)
               .submit = parts.submit}),
       recovery_(parts.config, parts.sequencer, parts.history),
       history_watch_(parts.config, parts.history),
+      stall_rule_(parts.config.members.size()),
       member_keys_(parts.config),
       healed_(ReadHealRecord(parts.config.data_directory).value_or(HealRecord()).healed),
       led_ns_(parts.clock.MonotonicNs()),
@@ -307,12 +308,26 @@ void ClusterNode::Watch() {
     led_ns_.store(parts_.clock.MonotonicNs());
   }
   parts_.sequencer.SetRoundTrip(peers_.LongestRoundTripNs(kFreshNs));
+  RestartIfStalled(others);
   recovery_.Step(others, MustLead().ok());
   history_watch_.Step(AsNewcomer(), others);
   rules_.Step(others, MustLead().ok());
   PurgeIfAsked();
   PurgeIfDue();
   backup_.RemoveIfForgotten();
+}
+
+// Without a clean stop, because the sequencer's thread may be what hangs.
+void ClusterNode::RestartIfStalled(std::span<const NodeStatus> others) {
+  const ElectionProgress own = {.is_electing = parts_.leadership.leader() < 0 && WaitsFor().empty(),
+                                .log_end = parts_.sequencer.log_state().value_or(LogState()).end,
+                                .applied = parts_.driver.applied_position()};
+  if (stall_rule_.HasStalled(own, others, parts_.clock.MonotonicNs())) {
+    std::fputs(
+        "cluster: the election has made no progress here for 30 s, so this node starts again\n",
+        stderr);
+    StartAgain();
+  }
 }
 
 void ClusterNode::CheckDigests() {

@@ -38,6 +38,7 @@
 #include "sequencer/members/join_gate.h"
 #include "sequencer/members/node_status.h"
 #include "sequencer/members/peer_watcher.h"
+#include "sequencer/members/stall_rule.h"
 #include "sequencer/state_machine_driver.h"
 
 namespace lockstep {
@@ -120,6 +121,7 @@ class ClusterNode final : public ClusterControl {
   [[nodiscard]] std::vector<PoolSize> OwnPools() const;
   void CheckDigests();
   void CheckClock();
+  void RestartIfStalled(std::span<const NodeStatus> others);
   void PurgeIfAsked();
   void PurgeIfDue();
   // Returns false if it is impossible now and must be repeated.
@@ -131,6 +133,7 @@ class ClusterNode final : public ClusterControl {
   ClusterRules rules_;
   NodeRecovery recovery_;
   HistoryWatch history_watch_;
+  StallRule stall_rule_;
   const MemberKeys member_keys_;
   std::unique_ptr<const LayeredKeyStore> keys_;
   const std::int64_t healed_;  // number of healings before this start

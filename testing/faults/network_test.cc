@@ -67,6 +67,17 @@ TEST_F(FaultyNetworkTest, FollowerThatLagsDoesNotBlameTheClock) {
   ExpectNoFalseAlarm();
 }
 
+// It takes 40 s: run it by hand, or with `./dev soak faults`.
+TEST_F(FaultyNetworkTest, DISABLED_NodeWhoseElectionHangsStartsAgain) {
+  StartTraders(25);
+  AwaitLeader();
+  ASSERT_TRUE(network().Drop(Follower(*cluster().Leader()), "meta l4proto udp").ok());
+  AwaitLine("the election has made no progress here");
+  ASSERT_TRUE(network().Heal().ok());
+  AwaitWholeLogs();
+  StopAndCompare();
+}
+
 // A measurement for docs/benchmarks.md.
 TEST_F(FaultyNetworkTest, DISABLED_FailoverByRoundTrip) {
   constexpr int kKills = 5;

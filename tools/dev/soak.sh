@@ -23,7 +23,8 @@ soak_clusters() {
 
 soak_faults() {
   compile release faults_test
-  LOCKSTEP_FAULT_SEEDS=1-$((rounds * 7 / 4)) stage faults build/release/faults_test --gtest_filter='*MixedFaults*'
+  LOCKSTEP_FAULT_SEEDS=1-$((rounds * 7 / 4)) stage faults build/release/faults_test \
+    --gtest_also_run_disabled_tests --gtest_filter='*MixedFaults*:*ElectionHangs*'
 }
 
 soak_asan() {

@@ -1,0 +1,46 @@
+// Gives an end to an election that hangs on this node. Aeron has waits without a time-out, which only
+// a restart of the process ends.
+//
+// A node has stalled if, for kStallNs, it has known no leader and its log and state have not moved,
+// although a majority of members could take part.
+// Threads: one.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <span>
+
+#include "base/log_state.h"
+#include "base/time_units.h"
+#include "sequencer/members/node_status.h"
+
+namespace lockstep {
+
+struct ElectionProgress {
+  bool is_electing = false;  // the node knows no leader, and is not held
+  LastEntry log_end{};
+  std::int64_t applied = 0;
+
+  friend bool operator==(const ElectionProgress&, const ElectionProgress&) = default;
+};
+
+class StallRule {
+ public:
+  // Far longer than the slowest election with all its back-off.
+  static constexpr std::int64_t kStallNs = 30 * kNsPerSecond;
+
+  explicit StallRule(std::size_t cluster_size) : cluster_size_(cluster_size) {}
+
+  // Call this a few times a second, with monotonic time. `others`: the members that have answered
+  // recently.
+  [[nodiscard]] bool HasStalled(const ElectionProgress& own, std::span<const NodeStatus> others,
+                                std::int64_t now_ns);
+
+ private:
+  const std::size_t cluster_size_;
+  ElectionProgress last_;
+  std::int64_t last_ns_ = 0;
+  std::int64_t stalled_ns_ = 0;
+};
+
+}  // namespace lockstep

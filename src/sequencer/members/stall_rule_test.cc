@@ -1,0 +1,56 @@
+#include "sequencer/members/stall_rule.h"
+
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <vector>
+
+namespace lockstep {
+namespace {
+
+class StallRuleTest : public testing::Test {
+ protected:
+  bool StallsWithin(int seconds, std::int64_t step_ns = kNsPerSecond) {
+    bool has_stalled = false;
+    for (int second = 0; second < seconds; ++second) {
+      has_stalled = rule_.HasStalled(own_, others_, now_ns_ += step_ns) || has_stalled;
+    }
+    return has_stalled;
+  }
+
+  StallRule rule_{3};
+  ElectionProgress own_{.is_electing = true, .applied = 100};
+  std::vector<NodeStatus> others_{1};
+  std::int64_t now_ns_ = 0;
+};
+
+TEST_F(StallRuleTest, AnyProgressBeginsTheTimeAgain) {
+  EXPECT_FALSE(StallsWithin(30));
+  ++own_.log_end.position;
+  EXPECT_FALSE(StallsWithin(30));
+  ++own_.applied;
+  EXPECT_FALSE(StallsWithin(30));
+  EXPECT_TRUE(StallsWithin(1));
+}
+
+TEST_F(StallRuleTest, ANodeWithALeaderOrWithoutAMajorityWaits) {
+  own_.is_electing = false;
+  EXPECT_FALSE(StallsWithin(100));
+  own_.is_electing = true;
+  others_[0].is_held = true;
+  EXPECT_FALSE(StallsWithin(100));
+  others_.clear();
+  EXPECT_FALSE(StallsWithin(100));
+}
+
+TEST_F(StallRuleTest, LoadingASnapshotMayTakeAnyTime) {
+  own_.applied = 0;
+  EXPECT_FALSE(StallsWithin(100));
+}
+
+TEST_F(StallRuleTest, APauseOfTheProcessDoesNotCount) {
+  EXPECT_FALSE(StallsWithin(3, 100 * kNsPerSecond));
+}
+
+}  // namespace
+}  // namespace lockstep
