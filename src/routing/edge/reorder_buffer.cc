@@ -25,7 +25,8 @@ void ReorderBuffer::Put(Messages& messages, std::string payload, std::int64_t no
   const std::int64_t last = NumberIn(payload, key_);
   if (last > last_) {
     const std::int64_t first = key_ == kLastUpdateKey ? NumberIn(payload, kFirstUpdateKey) : last;
-    messages.try_emplace(last, first, now_ns, std::move(payload));
+    messages.emplace(last,
+                     Message{.first = first, .arrived_ns = now_ns, .payload = std::move(payload)});
   }
 }
 
