@@ -110,7 +110,11 @@ class Segment {
     if (!file) {
       return std::unexpected(file.error());
     }
-    return Segment(std::move(path), std::move(*file), recording, base);
+    const auto bytes = FileBytes(file->get(), path);
+    if (!bytes) {
+      return std::unexpected(bytes.error());
+    }
+    return Segment(std::move(path), std::move(*file), *bytes, recording, base);
   }
 
   [[nodiscard]] const std::string& path() const { return path_; }
@@ -147,21 +151,32 @@ class Segment {
                : EndBefore(at, warn);
   }
 
-  // Follows the frames from the first one. Returns `until`, or the position of a header of zeros
-  // before it. kCorruption: another header is wrong.
+  // Follows the frames from the first one. Returns `until`, or the end of the last whole frame before
+  // a header of zeros or the file's end. kCorruption: another header is wrong.
   Result<std::int64_t> FindGap(std::int64_t until) {
     std::int64_t at = std::max<std::int64_t>(recording_.start_position - base_, 0);
+    FrameHeader last{};
     for (FrameHeader header{}; base_ + at < until;
          at += AlignedUp(header.length, kFrameAlignment)) {
       if (const Status read = ReadHeader(at, header); !read.ok()) {
         return std::unexpected(read);
       }
       if (header.length == 0) {
-        return base_ + at;
+        // The gap may begin within the frame before.
+        const std::int64_t last_at = at - AlignedUp(last.length, kFrameAlignment);
+        const auto is_whole = IsWhole(last, last_at);
+        if (!is_whole) {
+          return std::unexpected(is_whole.error());
+        }
+        return base_ + (*is_whole ? at : last_at);
       }
       if (!IsInPlace(header, at)) {
         return Damaged(at);
       }
+      if (IsCutOff(header, at)) {
+        return base_ + at;
+      }
+      last = header;
     }
     return base_ + at == until ? Result<std::int64_t>(until) : Damaged(until - base_);
   }
@@ -207,8 +222,13 @@ class Segment {
  private:
   static constexpr std::size_t kPieceBytes = std::size_t{1} << 20U;
 
-  Segment(std::string path, FileDescriptor file, const Descriptor& recording, std::int64_t base)
-      : path_(std::move(path)), file_(std::move(file)), recording_(recording), base_(base) {}
+  Segment(std::string path, FileDescriptor file, std::int64_t file_bytes,
+          const Descriptor& recording, std::int64_t base)
+      : path_(std::move(path)),
+        file_(std::move(file)),
+        file_bytes_(file_bytes),
+        recording_(recording),
+        base_(base) {}
 
   // Returns zeros for bytes after the end of the file: a copy may end with its last frame.
   Status Read(std::span<std::byte> bytes, std::int64_t offset) const {
@@ -244,11 +264,18 @@ class Segment {
            header.term - recording_.initial_term == position / recording_.term_bytes;
   }
 
+  [[nodiscard]] bool IsCutOff(const FrameHeader& header, std::int64_t offset) const {
+    return header.type != kPaddingFrame && offset + header.length > file_bytes_;
+  }
+
   // Whether the last frame is complete: see open_recordings.h.
   [[nodiscard]] Result<bool> IsWhole(const FrameHeader& header, std::int64_t offset) const {
     // For padding, the archive writes only the header.
     if (header.type == kPaddingFrame) {
       return true;
+    }
+    if (IsCutOff(header, offset)) {
+      return false;
     }
     std::vector<std::byte> bytes(static_cast<std::size_t>(header.length));
     if (const Status read = Read(bytes, offset); !read.ok()) {
@@ -335,6 +362,7 @@ class Segment {
 
   std::string path_;
   FileDescriptor file_;
+  std::int64_t file_bytes_;
   Descriptor recording_;
   std::int64_t base_;
   std::vector<std::byte> piece_;

@@ -188,6 +188,23 @@ TEST_F(OpenRecordingsTest, AWholeFrameIsKeptAtAnyPage) {
   }
 }
 
+// Without its first bytes, an entry looks like a message of Aeron's, which has no checksum.
+TEST_F(OpenRecordingsTest, AFileThatEndsWithinAFrameLosesThatFrame) {
+  for (const bool is_open : {true, false}) {
+    for (std::int64_t kept = 16; kept < 96; ++kept) {
+      at_ = 0;
+      AppendEntry(1, 1);
+      const RecordedFrame cut = AppendEntry(3, 1);
+      SetStop(is_open ? kOpen : AppendEntry(1, 1).end);
+      std::filesystem::resize_file(SegmentPath(0), static_cast<std::uintmax_t>(cut.begin + kept));
+      GapSearch gaps;
+      // A header that is cut short counts as damage, and the node heals.
+      const Status closed = CloseRecordings(directory_.path(), 0, [](std::string_view) {}, &gaps);
+      ASSERT_TRUE(closed.ok() ? Stop() == cut.begin : kept < 32) << kept << " bytes are left";
+    }
+  }
+}
+
 // On a file system without holes, only the checksum shows whether an entry is complete.
 TEST_F(OpenRecordingsTest, AChecksumTellsZerosFromWhatIsMissing) {
   const auto frames = WriteLog(1);
