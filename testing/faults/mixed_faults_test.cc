@@ -227,8 +227,7 @@ TEST_P(MixedFaultsTest, LoseNothing) {
   AwaitTrading();
   web.StopTrading();
   StopAndCompare();
-  EXPECT_TRUE(Await([&] { return web.HaveTheBook(); }));
-  web.ExpectOnlyTrades(TradesOfLedgers());
+  web.CompareStreams(TradesOfLedgers());
   ExpectNoFalseAlarm();
 }
 

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "testing/support/http_get.h"
@@ -35,13 +34,10 @@ void WebClients::Start(const LocalCluster& cluster, const Credentials& credentia
   trader_ = std::make_unique<RestTrader>(nodes, credentials);
 }
 
-bool WebClients::HaveTheBook() const {
-  return std::ranges::all_of(streams_, &StreamChecker::AgreesWithDepth);
-}
-
-void WebClients::ExpectOnlyTrades(const std::map<std::uint64_t, std::int64_t>& real) const {
+void WebClients::CompareStreams(const std::map<std::uint64_t, std::int64_t>& real) const {
   constexpr std::int64_t kLotE8 = 1'000;  // of --dev
   for (const auto& stream : streams_) {
+    stream->ExpectSameBookAsRest();
     for (const auto& [id, quantity_e8] : stream->trades()) {
       ASSERT_TRUE(real.contains(id) && real.at(id) * kLotE8 == quantity_e8)
           << "trade " << id << " was published, but never happened";

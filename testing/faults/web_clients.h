@@ -27,10 +27,9 @@ class WebClients {
   // Starts a Coordinator, the edge and the bots. Requires that the cluster trades.
   void Start(const LocalCluster& cluster, const Credentials& credentials);
   void StopTrading() { trader_->StopAndCompare(); }
-  // Whether the books that the streams have built are those of GET depth.
-  [[nodiscard]] bool HaveTheBook() const;
-  // Every streamed trade must be one of these: trade id → lots.
-  void ExpectOnlyTrades(const std::map<std::uint64_t, std::int64_t>& real) const;
+  // Every streamed trade must be one of these (trade id → lots), and every streamed book that of
+  // GET depth.
+  void CompareStreams(const std::map<std::uint64_t, std::int64_t>& real) const;
 
  private:
   Coordinators coordinator_;

@@ -80,8 +80,16 @@ void StreamChecker::Take(std::string_view message) {
   }
 }
 
+void StreamChecker::ExpectSameBookAsRest() const {
+  // Few requests, because their weight could get this address banned.
+  for (std::chrono::milliseconds pause(100); !AgreesWithDepth(); pause *= 2) {
+    ASSERT_LT(pause, std::chrono::seconds(30)) << address_ << " has streamed another book";
+    std::this_thread::sleep_for(pause);
+  }
+}
+
 bool StreamChecker::AgreesWithDepth() const {
-  const auto depth = ParseDepth(HttpGet(address_, "/api/v3/depth?symbol=BTCUSDT&limit=5000").body);
+  const auto depth = ParseDepth(HttpGet(address_, "/api/v3/depth?symbol=BTCUSDT&limit=1000").body);
   const auto agrees = [](const Levels& streamed, const std::vector<SpotDepth::Level>& answered) {
     Levels book(answered.begin(), answered.end());
     return std::ranges::all_of(

@@ -25,12 +25,14 @@ class StreamChecker {
   [[nodiscard]] std::map<std::uint64_t, std::int64_t> trades() const;
   // On which messages have arrived.
   [[nodiscard]] int connections() const { return connections_.load(); }
-  // Whether each level that the present connection has named has its quantity in GET depth.
-  [[nodiscard]] bool AgreesWithDepth() const;
+  // Waits until each level that the present connection has named has its quantity in GET depth.
+  // Requires that trading has ended.
+  void ExpectSameBookAsRest() const;
 
  private:
   using Levels = std::map<std::int64_t, std::int64_t>;  // price → quantity, in 10^-8
 
+  [[nodiscard]] bool AgreesWithDepth() const;
   void Run(const std::stop_token& stop);
   void Take(std::string_view message);
   void Follow(std::uint64_t& last, std::uint64_t first, std::uint64_t newest,

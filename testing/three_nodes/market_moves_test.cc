@@ -257,11 +257,7 @@ TEST_F(MarketMovesTest, OpenOrdersGoBackAndForthWhileProcessesDie) {
   }
   load->Stop();
   edge.Stop();
-  const auto deadline = std::chrono::steady_clock::now() + std::chrono::minutes(1);
-  while (!streams.AgreesWithDepth()) {
-    ASSERT_LT(std::chrono::steady_clock::now(), deadline) << "the streamed book is wrong";
-    std::this_thread::sleep_for(std::chrono::milliseconds(100));
-  }
+  streams.ExpectSameBookAsRest();
   EXPECT_FALSE(streams.trades().empty());
   fmt::print("the streams of the edge needed {} connections\n", streams.connections());
   fmt::print("{} open orders; median pause {:.0f} ms, with kills {:.0f} ms\n{}\n", orders,
