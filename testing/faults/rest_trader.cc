@@ -37,10 +37,14 @@ void RestTrader::Trade(const std::stop_token& stop) {
                                            .client_order_id = name});
     if (placed) {
       acknowledged_[name] = placed->order_id;
-      SpotApi reader(addresses_[(number + 1) % addresses_.size()], credentials_);
-      ExpectKnown(reader, placed->order_id);
+      for (const std::string& address : addresses_) {
+        SpotApi reader(address, credentials_);
+        ExpectKnown(reader, placed->order_id);
+      }
     } else if (placed.error().code() == StatusCode::kInvalidArgument) {
       refused_.insert(name);
+    } else {
+      last_unknown_ = std::chrono::steady_clock::now();
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
   }
@@ -51,7 +55,7 @@ void RestTrader::ExpectKnown(SpotApi& api, std::uint64_t order_id) {
   RestParameters parameters;
   parameters.Add("symbol", "BTCUSDT").Add("orderId", order_id);
   const auto answer = api.rest().SendUntilAnswered(
-      api.Sign(RestMethod::kGet, "/api/v3/order", parameters), kRestPatienceMs);
+      api.Sign(RestMethod::kGet, "/api/v3/order", parameters), kRestPatienceMs / 4);
   if (answer) {
     EXPECT_NE(ParseRefusal(answer->body).value_or(ApiRefusal()).code, kNoSuchOrder)
         << "a stale read of order " << order_id;
@@ -62,6 +66,8 @@ void RestTrader::ExpectKnown(SpotApi& api, std::uint64_t order_id) {
 void RestTrader::StopAndCompare() {
   thread_.request_stop();
   thread_.join();
+  // An edge repeats a request for 3 s, so such an order may still be executed.
+  std::this_thread::sleep_until(last_unknown_ + std::chrono::seconds(4));
   SpotApi api(addresses_.front(), credentials_);
   std::map<std::string, std::uint64_t> known;
   for (std::uint64_t from = 0;;) {

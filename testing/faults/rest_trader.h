@@ -1,10 +1,11 @@
 // Places orders through each of several addresses in turn, and after each acknowledgement asks for
-// the order through the next one. A definite answer must know it: no read is stale.
+// the order through all of them. A definite answer must know it: no read is stale.
 //
 // The orders are IOC and far from the market, so they disturb no other trader of the account.
 // Threads: one caller, and its own thread. Errors fail the test.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -35,6 +36,7 @@ class RestTrader {
   const Credentials credentials_;
   std::map<std::string, std::uint64_t> acknowledged_;  // client order id → order id
   std::set<std::string> refused_;
+  std::chrono::steady_clock::time_point last_unknown_;  // when an outcome last stayed unknown
   int reads_ = 0;
   std::jthread thread_;
 };
