@@ -17,6 +17,7 @@
 #include "client/wire.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "testing/support/settable_clock.h"
+#include "testing/support/shifted_host.h"
 #include "testing/system/system_fixture.h"
 
 namespace lockstep::testing_system {
@@ -44,8 +45,10 @@ class SetClockTest : public SystemTest {
     Connect();
   }
   void Connect() {
-    auto client = LogOn(*exchange_, keys_.maker);
-    ASSERT_TRUE(client) << client.error().message();
+    auto client = SbeClient::Begin(exchange_->sbe_address(), host_);
+    ASSERT_TRUE(client && (*client)->Receive(kTimeoutMs)) << "no challenge";
+    const auto logon = (*client)->Logon(keys_.maker, {}, kTimeoutMs);
+    ASSERT_TRUE(logon) << logon.error().message();
     client_ = std::move(*client);
   }
 
@@ -82,6 +85,7 @@ class SetClockTest : public SystemTest {
   std::unique_ptr<testing_support::SettableClock> machine_;
   std::unique_ptr<LocalExchange> exchange_;
   KeysFile keys_;
+  testing_support::ShiftedHost host_;
   std::unique_ptr<SbeClient> client_;
   CommandBuilder commands_;
 };
@@ -110,7 +114,9 @@ TEST_F(SetClockTest, PutBackWhileItWasDownTheMarketsTimeGoesOn) {
     } else {
       exchange_->Kill();
     }
-    machine_->SetAhead(in_order ? -600 : -1'200);
+    // The exchange cannot know how long it was down, so the client has the machine's time too.
+    host_.ahead_seconds = in_order ? -600 : -1'200;
+    machine_->SetAhead(host_.ahead_seconds);
     Start();
     ASSERT_FALSE(HasFatalFailure());
     ExpectTimeGoesOn(before_ns);

@@ -273,7 +273,7 @@ void ContractTest::SendPrices(std::int64_t price, bool has_book) {
   }
 }
 
-void ContractTest::Skip(std::int64_t seconds) { clock_->SetSlept(host_.slept_seconds += seconds); }
+void ContractTest::Skip(std::int64_t seconds) { clock_->SetSlept(host_.ahead_seconds += seconds); }
 
 bool ContractTest::AwaitAt(std::int64_t price, bool has_book,
                            const std::function<bool()>& condition) {

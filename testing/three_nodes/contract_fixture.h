@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "base/time_units.h"
 #include "client/cluster_client.h"
 #include "lockstep/client.h"
 #include "testing/support/settable_clock.h"
+#include "testing/support/shifted_host.h"
 #include "testing/three_nodes/operations_fixture.h"
 
 namespace lockstep::testing_system {
@@ -23,25 +23,6 @@ struct CrowdMember {
   std::int64_t leverage = 20;
   bool is_isolated = false;
   std::int64_t lots = 0;  // of 0.001 BTC; below 0: short. It has 500 USDT
-};
-
-// This machine, if it had slept as long as those of the nodes. They refuse a logon with another time.
-class SleepingHost final : public ClientHost, public Clock {
- public:
-  [[nodiscard]] std::int64_t WallNs() const override {
-    return ThisMachine().clock().WallNs() + slept_seconds * kNsPerSecond;
-  }
-  [[nodiscard]] std::int64_t MonotonicNs() const override {
-    return ThisMachine().clock().MonotonicNs();
-  }
-  [[nodiscard]] const Clock& clock() const override { return *this; }
-  [[nodiscard]] std::uint64_t RandomNumber() const override { return ThisMachine().RandomNumber(); }
-  [[nodiscard]] Result<std::unique_ptr<ByteStream>> Connect(
-      const std::string& address) const override {
-    return ThisMachine().Connect(address);
-  }
-
-  std::int64_t slept_seconds = 0;
 };
 
 class ContractTest : public OperationsTest {
@@ -72,7 +53,7 @@ class ContractTest : public OperationsTest {
   void SendPrices(std::int64_t price, bool has_book);
 
   std::unique_ptr<testing_support::SettableClock> clock_;
-  SleepingHost host_;
+  testing_support::ShiftedHost host_;
   std::int64_t log_ns_ = 0;
   bool is_quoted_ = false;  // an order of the maker was accepted
   std::unique_ptr<ClusterClient> maker_;
