@@ -44,7 +44,7 @@ async def test_a_stop_outlives_the_leader(clusters):
         await maker.create_order(SYMBOL, "limit", "buy", 1, 59_000)
         await taker.create_order(SYMBOL, "market", "buy", 0.5)
         stop = await taker.create_order(SYMBOL, "market", "sell", 0.5, None, {"stopLossPrice": 59_000, "reduceOnly": True})
-        assert (await taker.watch_mark_price(SYMBOL))["indexPrice"] == 60_000
+        assert (await asyncio.wait_for(taker.watch_mark_price(SYMBOL), 20))["indexPrice"] == 60_000
 
         async def watch_for_the_stop():
             while not any(order["filled"] == 0.4 for order in await taker.watch_orders(SYMBOL)):
@@ -62,4 +62,5 @@ async def test_a_stop_outlives_the_leader(clusters):
         await asyncio.wait_for(told, 20)
         assert (await taker.fetch_order(stop["id"], SYMBOL, {"trigger": True}))["info"]["algoStatus"] == "FINISHED"
         assert await taker.fetch_positions([SYMBOL]) == []
-        assert (await taker.watch_mark_price(SYMBOL))["indexPrice"] == 60_000
+        for _ in range(2):  # once in each period, though the mark stands still
+            assert (await asyncio.wait_for(taker.watch_mark_price(SYMBOL), 20))["indexPrice"] == 60_000

@@ -15,17 +15,6 @@ constexpr std::string_view kSymbol = "\"s\":\"";
 constexpr std::array<std::string_view, 5> kOfTheTelling = {
     "\"E\":", "\"O\":", "\"C\":", "\"u\":", "\"lastUpdateId\":"};
 
-std::string ValueOf(std::string_view payload) {
-  std::string value(payload);
-  for (const std::string_view key : kOfTheTelling) {
-    if (const std::size_t at = value.find(key); at != std::string::npos) {
-      const std::size_t digits = at + key.size();
-      value.erase(digits, value.find_first_not_of("0123456789", digits) - digits);
-    }
-  }
-  return value;
-}
-
 // The objects of an array. They contain no other objects, and their texts no braces.
 std::vector<std::string_view> ElementsOf(std::string_view array) {
   std::vector<std::string_view> elements;
@@ -55,7 +44,7 @@ std::string ArrayOf(const std::vector<std::string>& elements) {
 
 }  // namespace
 
-TwinStream::TwinStream(std::string_view name) {
+TwinStream::TwinStream(std::string_view name) : is_periodic_(name.contains("markPrice")) {
   const std::string_view kind = name.substr(name.find('@') + 1);
   if (name.contains("forceOrder")) {
     form_ = Form::kEvents;
@@ -73,8 +62,22 @@ TwinStream::TwinStream(std::string_view name) {
     key_ = name.contains(".p@") ? "\"u\":" : "\"lastUpdateId\":";
   } else {
     key_ = "\"E\":";
-    is_exact_ = false;
+    is_exact_ = is_periodic_;  // a mark has the engine's time
   }
+}
+
+std::string TwinStream::ValueOf(std::string_view payload) const {
+  std::string value(payload);
+  if (is_periodic_) {
+    return value;
+  }
+  for (const std::string_view key : kOfTheTelling) {
+    if (const std::size_t at = value.find(key); at != std::string::npos) {
+      const std::size_t digits = at + key.size();
+      value.erase(digits, value.find_first_not_of("0123456789", digits) - digits);
+    }
+  }
+  return value;
 }
 
 std::int64_t TwinStream::BehindSince() const {
@@ -88,7 +91,7 @@ bool TwinStream::IsWholeValue(std::string_view payload) const {
 TwinStream& TwinStream::PartOf(std::string_view element) {
   auto& part = parts_[std::string(SymbolOf(element))];
   if (part == nullptr) {
-    part = std::make_unique<TwinStream>("@value");
+    part = std::make_unique<TwinStream>(is_periodic_ ? "@markPrice" : "@value");
   }
   return *part;
 }

@@ -9,6 +9,7 @@
 // - Values (best prices, tickers, candles, the top of the book) replace each other. A node repeats the
 //   present value for each new subscription, and two nodes send a value at different times, so a value
 //   is delivered only when it has changed. Of an array of values, only the changed ones are delivered.
+// - The mark price is delivered once for each period, also when it has not changed.
 // Threads: one at a time.
 #pragma once
 
@@ -62,11 +63,14 @@ class TwinStream {
   [[nodiscard]] bool TellsValue() const {
     return form_ == Form::kBestPrices || form_ == Form::kValue;
   }
+  // The part of `payload` that differs when there is something new to deliver.
+  [[nodiscard]] std::string ValueOf(std::string_view payload) const;
   // `payload` as the next message to be delivered; `number` is its number.
   [[nodiscard]] std::string Next(std::int64_t number, std::string payload);
   [[nodiscard]] TwinStream& PartOf(std::string_view element);
 
   Form form_ = Form::kValue;
+  bool is_periodic_;        // each period has a message
   std::string_view key_;    // of the member whose number grows
   bool is_exact_ = true;    // the number is the same on all nodes; otherwise it is a time
   std::int64_t last_ = 0;   // number of the last delivered message

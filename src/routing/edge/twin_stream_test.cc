@@ -108,6 +108,26 @@ TEST(TwinStream, OfAnArrayWhatHasChangedIsTold) {
   EXPECT_EQ(stream.Switch(), std::vector{"[" + Mini(13, "B", "3") + "]"});
 }
 
+// A bot takes a silent mark stream for a dead one.
+TEST(TwinStream, AnUnchangedMarkIsToldOnceInEachPeriod) {
+  for (const bool is_array : {false, true}) {
+    const auto mark = [is_array](int second) {
+      const std::string one = R"({"e":"markPriceUpdate","E":)" + std::to_string(second * 1'000) +
+                              R"(,"s":"BTCUSDT","p":"60000"})";
+      return is_array ? "[" + one + "]" : one;
+    };
+    TwinStream stream(is_array ? "!markPrice@arr@1s" : "btcusdt.p@markPrice@1s");
+    EXPECT_EQ(stream.Take(mark(1)), mark(1));
+    EXPECT_EQ(stream.Take(mark(2)), mark(2));
+    EXPECT_EQ(stream.Take(mark(2)), std::nullopt) << "repeated for a new subscription";
+    stream.Keep(mark(2), 1);
+    stream.Keep(mark(3), 2);
+    EXPECT_EQ(stream.Switch(), std::vector{mark(3)});
+    EXPECT_EQ(stream.Take(mark(2)), std::nullopt) << "from a node that lags";
+    EXPECT_EQ(stream.Take(mark(4)), mark(4));
+  }
+}
+
 TEST(TwinStream, OnlyValuesCanBeToldToWhoJoins) {
   for (const char* name : {"btcusdt@trade", "btcusdt@aggTrade", "btcusdt@depth@100ms"}) {
     EXPECT_FALSE(TwinStream(name).tells_values()) << name;
