@@ -258,6 +258,8 @@
       <validValue name="NO_HOLDING">71</validValue>
       <validValue name="UNKNOWN_FEED">72</validValue>
       <validValue name="OLD_PRICE">73</validValue>
+      <validValue name="NUMBER_PASSED">74</validValue>
+      <validValue name="NUMBER_FORGOTTEN">75</validValue>
     </enum>
     <enum name="HoldingSide" encodingType="uint8" description="BOTH: the account has one holding of a contract. LONG and SHORT: it may have one of each, in hedge mode">
       <validValue name="BOTH">0</validValue>

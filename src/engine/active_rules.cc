@@ -22,11 +22,15 @@ RejectReason MatchingEngine::Impl::ActivateRules(std::span<const std::byte> comm
 }
 
 void MatchingEngine::Impl::TakeNewRules() {
+  const bool begins_safeguards = rules_ < kRulesOfSolvency && new_rules_ >= kRulesOfSolvency;
   digest_ -= ActiveRulesDigest(rules_);
   rules_ = new_rules_;
   digest_ += ActiveRulesDigest(rules_);
   if (contracts_ != nullptr) {
     contracts_->TakeRulesNumber();
+  }
+  if (begins_safeguards) {
+    BeginSafeguards();
   }
 }
 

@@ -267,6 +267,9 @@ RejectReason MatchingEngine::Impl::SetSymbolStatus(std::span<const std::byte> co
   }
   const bool was_collecting = symbol.IsCollecting();
   SetStatus(symbol, status);
+  if (symbol.is_contract) {
+    contracts_->TakeStatus(symbol_);
+  }
   if (symbol.IsCollecting() && !was_collecting) {
     BeginCall(symbol);
     TradeReached(symbol);
@@ -391,7 +394,15 @@ RejectReason MatchingEngine::Impl::MoveFunds(std::uint64_t target, std::uint32_t
   while (source < source_count_ && sources_[source].id != source_id) {
     ++source;
   }
+  const std::int64_t change = is_deposit ? amount : -amount;
+  const NumberedAmount asked{.number = number, .account = slot, .asset = asset, .amount = change};
   if (source < source_count_ && number <= sources_[source].last_number) {
+    using Fate = AppliedNumbers::Fate;
+    const Fate fate = safeguards().Has(Safeguard::kNumbers) ? applied_numbers_.FateOf(source, asked)
+                                                            : Fate::kApplied;
+    if (fate != Fate::kApplied) {
+      return fate == Fate::kUnknown ? RejectReason::NUMBER_FORGOTTEN : RejectReason::NUMBER_PASSED;
+    }
     events_.WriteBalanceUpdate(account.id, 0, source_id, number, asset_id, 0,
                                ledger_.Of(slot, asset), true);
     return RejectReason::NONE;
@@ -411,9 +422,11 @@ RejectReason MatchingEngine::Impl::MoveFunds(std::uint64_t target, std::uint32_t
   } else {
     digest_ -= SourceDigest(source_id, sources_[source].last_number);
   }
+  if (rules_ >= kRulesOfSolvency) {
+    applied_numbers_.Add(source, sources_[source].last_number, asked);
+  }
   sources_[source].last_number = number;
   digest_ += SourceDigest(source_id, number);
-  const std::int64_t change = is_deposit ? amount : -amount;
   ledger_.AddDeposit(asset, change);
   ledger_.AddFree(slot, asset, change);
   ++account.private_sequence;

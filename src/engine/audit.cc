@@ -241,6 +241,10 @@ Status MatchingEngine::Impl::AuditConservation(std::uint32_t asset) const {
       held += transfers_[at].asset == assets_[asset].id ? transfers_[at].amount : 0;
     }
   }
+  if (safeguards().Has(Safeguard::kRebateCap) && totals.fees < totals.fee_floor) {
+    return Broken("asset " + std::to_string(assets_[asset].id) +
+                  ": the fee account has paid more rebates than it has got fees");
+  }
   if (contracts_ != nullptr && contracts_->asset() == asset) {
     held += contracts_->PaidIn();
   }

@@ -9,7 +9,8 @@
 #include "engine/perpetual/feed_index.h"
 #include "engine/perpetual/futures_accounts.h"
 #include "engine/perpetual/futures_contracts.h"
-#include "engine/perpetual/futures_funds.h"
+#include "engine/perpetual/futures_deleveraging.h"
+#include "engine/perpetual/futures_looks.h"
 #include "engine/perpetual/futures_margin.h"
 #include "engine/perpetual/futures_terms.h"
 #include "lockstep_sbe/HoldingChange.h"
@@ -86,9 +87,11 @@ FuturesSizes SizesFor(const EngineLimits& limits) {
 std::size_t MatchingEngine::Impl::Contracts::ArenaBytes(const EngineLimits& limits) {
   return FuturesState::ArenaBytes(SizesFor(limits)) +
          Arena::BytesFor<Contract>(limits.max_symbols + 1) +
-         Arena::BytesFor<ContractOrder>(limits.max_orders + 1) +
+         Arena::BytesFor<ContractOrder>(OrderSlots(limits) + 1) +
          Arena::BytesFor<std::uint32_t>(limits.max_account_symbols + 1) +
-         Arena::BytesFor<Trial>(limits.max_account_symbols + 1);
+         Arena::BytesFor<Trial>(limits.max_account_symbols + 1) +
+         Arena::BytesFor<std::uint32_t>(limits.max_accounts + 1) +
+         Arena::BytesFor<std::uint32_t>(limits.max_orders);
 }
 
 // The pages are only used as accounts come, even if the engine reserves its own memory at construction:
@@ -98,9 +101,11 @@ MatchingEngine::Impl::Contracts::Contracts(Impl& engine)
       arena_(ArenaBytes(engine.limits_), false),
       state_(arena_, SizesFor(engine.limits_)),
       contracts_(arena_.Array<Contract>(engine.limits_.max_symbols + 1)),
-      orders_(arena_.Array<ContractOrder>(engine.limits_.max_orders + 1)),
+      orders_(arena_.Array<ContractOrder>(OrderSlots(engine.limits_) + 1)),
       reducing_(arena_.Array<std::uint32_t>(engine.limits_.max_account_symbols + 1)),
-      trials_(arena_.Array<Trial>(engine.limits_.max_account_symbols + 1)) {
+      trials_(arena_.Array<Trial>(engine.limits_.max_account_symbols + 1)),
+      open_orders_(arena_.Array<std::uint32_t>(engine.limits_.max_accounts + 1)),
+      met_(arena_.Array<std::uint32_t>(engine.limits_.max_orders)) {
   engine_.events_.SetContractOrders(orders_);
   TakeSizes();
   TakeRulesNumber();
@@ -112,6 +117,25 @@ void MatchingEngine::Impl::Contracts::TakeRulesNumber() {
   }
   if (engine_.rules() >= kRulesOfHoldingTotals) {
     state_.CountRealised();
+  }
+  state_.set_safeguards(engine_.safeguards());
+}
+
+void MatchingEngine::Impl::Contracts::BeginSafeguards() {
+  lockstep::BeginSafeguards(state_);
+  for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
+    if (IsContract(slot)) {
+      TakeStatus(slot);
+    }
+  }
+  has_work_ = true;
+}
+
+// The looks of this second may not be finished, so the contract freezes at once.
+void MatchingEngine::Impl::Contracts::TakeStatus(std::uint32_t slot) {
+  if (IsHalted(slot)) {
+    contracts_[slot].prices.Freeze();
+    SetStale(state_, slot, true);
   }
 }
 

@@ -7,9 +7,11 @@
 #include "base/power_of_ten.h"
 #include "engine/contracts.h"
 #include "engine/engine_core.h"
+#include "engine/perpetual/futures_liquidation.h"
 #include "engine/perpetual/futures_margin.h"
 #include "engine/perpetual/futures_orders.h"
 #include "engine/perpetual/futures_trades.h"
+#include "lockstep_sbe/TradingStatus.h"
 
 namespace lockstep {
 
@@ -75,47 +77,128 @@ RejectReason MatchingEngine::Impl::Contracts::CheckForm(const Symbol& symbol,
       !(IsReducing(request) && reason == RejectReason::NOTIONAL_TOO_SMALL)) {
     return reason;
   }
+  // Before the first trade, check 19 has no price for a MARKET order.
+  const FuturesContract& contract = state_.Contract(engine_.symbol_);
+  if (request.price_ticks == 0 && symbol.record.last_price_ticks == 0 && !IsReducing(request) &&
+      engine_.rules() >= kRulesOfSolvency &&
+      contract.terms.Value(request.quantity_lots, contract.mark) <
+          contract.terms.smallest_notional) {
+    return RejectReason::NOTIONAL_TOO_SMALL;
+  }
   // The band is around the mark. An order without a price trades at the best one first.
   const LevelAt& best = symbol.BestOpposite(request.side);
   const std::int64_t price = request.price_ticks != 0 ? request.price_ticks : best.price_ticks;
-  const std::int64_t mark = state_.Contract(engine_.symbol_).mark /
-                            PowerOfTen(kContractScale - symbol.record.price_scale);
-  return request.price_ticks == 0 && best.slot == 0
-             ? RejectReason::NONE
-             : CheckBandAround(symbol, request.side, price, mark);
+  const std::int64_t mark = contract.mark / PowerOfTen(kContractScale - symbol.record.price_scale);
+  if (request.price_ticks == 0) {
+    if (best.slot == 0) {
+      return RejectReason::NONE;
+    }
+    const std::int64_t limit = MarketLimit(engine_.symbol_, request.side);
+    if (limit != 0 && !symbol.Crosses(request.side, limit)) {
+      return RejectReason::PRICE_OUTSIDE_BAND;
+    }
+  }
+  return CheckBandAround(symbol, request.side, price, mark);
+}
+
+std::int64_t MatchingEngine::Impl::Contracts::MarketLimit(std::uint32_t symbol,
+                                                          std::uint8_t side) const {
+  return state_.Has(Safeguard::kMarketBound)
+             ? std::max<std::int64_t>(
+                   1, BandLimit(state_.Contract(symbol), side == kBuy, kMarketBoundPpm))
+             : 0;
+}
+
+RejectReason MatchingEngine::Impl::Contracts::CheckAmounts(std::uint32_t account,
+                                                           std::uint32_t symbol,
+                                                           const OrderRequest& request,
+                                                           const Executable& all,
+                                                           std::int64_t slippage) const {
+  if (all.quote > limits::kMaxAmount) {
+    return RejectReason::HOLDING_TOO_LARGE;
+  }
+  const bool is_post_only = engine_.symbols_[symbol].record.status == sbe::TradingStatus::POST_ONLY;
+  const FuturesOrder order{.account = account,
+                           .contract = symbol,
+                           .side = request.holding_side,
+                           .is_buy = request.side == kBuy,
+                           .is_reduce_only = request.is_reduce_only,
+                           .lots = all.lots,
+                           .notional = static_cast<std::int64_t>(all.quote),
+                           .slippage = slippage,
+                           .ignores_stale = is_post_only && state_.Has(Safeguard::kHaltFreezes)};
+  return ReasonOf(lockstep::CheckOrder(state_, order).refusal);
+}
+
+// A buy needs most at its limit. A sell needs most margin at the best bid, and loses most at its limit.
+bool MatchingEngine::Impl::Contracts::PassesAtWorst(std::uint32_t account, std::uint32_t symbol,
+                                                    const OrderRequest& request,
+                                                    std::int64_t limit_ticks) const {
+  const FuturesContract& contract = state_.Contract(symbol);
+  const std::int64_t lots = request.quantity_lots;
+  const std::int64_t at_limit = contract.terms.Notional(lots, limit_ticks);
+  if (request.side == kBuy) {
+    return CheckAmounts(account, symbol, request, {lots, at_limit}) == RejectReason::NONE;
+  }
+  const std::int64_t best = engine_.symbols_[symbol].BestOpposite(kSell).price_ticks;
+  const std::int64_t loss = contract.terms.Value(lots, contract.mark) - at_limit;
+  return CheckAmounts(account, symbol, request, {lots, contract.terms.Notional(lots, best)},
+                      std::max<std::int64_t>(0, loss)) == RejectReason::NONE;
 }
 
 RejectReason MatchingEngine::Impl::Contracts::CheckMargin(std::uint32_t account,
                                                           const Symbol& symbol,
                                                           const OrderRequest& request) const {
   const auto contract = static_cast<std::uint32_t>(&symbol - engine_.symbols_);
-  const FuturesTerms& terms = state_.Contract(contract).terms;
-  // What trades at once counts at the prices that it will get.
-  const bool trades = request.price_ticks == 0 || symbol.Crosses(request.side, request.price_ticks);
-  const Executable now =
-      trades ? engine_.Probe(account, symbol, request) : Executable{.lots = 0, .quote = 0};
-  const std::int64_t later = request.MayRest() ? request.quantity_lots - now.lots : 0;
-  const Int128 notional = now.quote + terms.Notional(later, request.price_ticks);
-  if (notional > limits::kMaxAmount) {
-    return RejectReason::HOLDING_TOO_LARGE;
+  const bool is_dry_run = state_.Has(Safeguard::kDryRun);
+  if (is_dry_run && IsReducing(request)) {
+    return CheckAmounts(account, contract, request, {.lots = request.quantity_lots, .quote = 0});
   }
-  const FuturesVerdict verdict =
-      lockstep::CheckOrder(state_, {.account = account,
-                                    .contract = contract,
-                                    .side = request.holding_side,
-                                    .is_buy = request.side == kBuy,
-                                    .is_reduce_only = request.is_reduce_only,
-                                    .lots = now.lots + later,
-                                    .notional = static_cast<std::int64_t>(notional)});
-  return ReasonOf(verdict.refusal);
+  OrderRequest limited = request;
+  if (request.price_ticks == 0) {
+    limited.price_ticks = MarketLimit(contract, request.side);
+  }
+  // What trades at once counts at the prices that it will get.
+  Executable all;
+  if (limited.price_ticks == 0 || symbol.Crosses(request.side, limited.price_ticks)) {
+    if (is_dry_run && limited.price_ticks != 0 &&
+        PassesAtWorst(account, contract, request, limited.price_ticks)) {
+      return RejectReason::NONE;
+    }
+    all = is_dry_run ? DryRun(account, contract, limited, false)
+                     : engine_.Probe(account, symbol, limited);
+  }
+  const std::int64_t later = request.MayRest() ? request.quantity_lots - all.lots : 0;
+  all.lots += later;
+  all.quote += state_.Contract(contract).terms.Notional(later, request.price_ticks);
+  return CheckAmounts(account, contract, request, all);
 }
 
 // ---- a new order ----
 
-RejectReason MatchingEngine::Impl::Contracts::NewOrder(OrderRequest request) {
+// Check i refuses an order that closes nothing, and in hedge mode one that is larger than the holding.
+RejectReason MatchingEngine::Impl::Contracts::CutToHolding(OrderRequest& request) const {
+  const std::int64_t held = ReducibleLots(state_, engine_.account_, engine_.symbol_,
+                                          request.holding_side, request.side == kBuy);
+  if (held == 0 || (!request.is_reduce_only && request.quantity_lots > held)) {
+    return RejectReason::NONE;
+  }
+  request.quantity_lots =
+      std::min(request.quantity_lots, held - LotsAhead(engine_.pair_, request, 0));
+  return request.quantity_lots > 0 ? RejectReason::NONE : RejectReason::NOTHING_TO_REDUCE;
+}
+
+RejectReason MatchingEngine::Impl::Contracts::CheckPlacement(const OrderRequest& request) const {
   const std::uint32_t account = engine_.account_;
-  const std::uint32_t slot = engine_.symbol_;
-  Symbol& symbol = engine_.symbols_[slot];
+  if (request.MayRest() && state_.Has(Safeguard::kOrderAllowance) &&
+      open_orders_[account] >= OrderAllowance(state_, account)) {
+    return RejectReason::TOO_MANY_OPEN_ORDERS;
+  }
+  return engine_.CheckPlacement(account, engine_.symbol_, engine_.pair_, request);
+}
+
+RejectReason MatchingEngine::Impl::Contracts::NewOrder(OrderRequest request) {
+  const Symbol& symbol = engine_.symbols_[engine_.symbol_];
   RejectReason reason = CheckTerms(request);
   if (reason == RejectReason::NONE && request.HasTrigger()) {
     return NewWithTrigger(request);
@@ -123,19 +206,16 @@ RejectReason MatchingEngine::Impl::Contracts::NewOrder(OrderRequest request) {
   if (reason == RejectReason::NONE) {
     reason = CheckForm(symbol, request);
   }
-  if (reason == RejectReason::NONE && request.is_reduce_only) {
-    const std::int64_t most =
-        ReducibleLots(state_, account, slot, request.holding_side, request.side == kBuy);
-    request.quantity_lots =
-        most == 0 ? request.quantity_lots : std::min(request.quantity_lots, most);
+  if (reason == RejectReason::NONE && IsReducing(request)) {
+    reason = CutToHolding(request);
   }
   if (reason == RejectReason::NONE) {
-    reason = engine_.CheckPlacement(account, slot, engine_.pair_, request);
+    reason = CheckPlacement(request);
   }
   if (reason != RejectReason::NONE) {
     return engine_.Refuse(reason, request.client_id);
   }
-  engine_.FollowTrades(Place(account, request));
+  engine_.FollowTrades(Place(engine_.account_, request));
   return RejectReason::NONE;
 }
 
@@ -150,6 +230,7 @@ std::uint32_t MatchingEngine::Impl::Contracts::Take(std::uint32_t account,
                     .is_reducing = IsReducing(request),
                     .is_forced = forced_ != nullptr};
   reducing_[engine_.pair_] += orders_[order].is_reducing ? 1U : 0U;
+  ++open_orders_[account];
   const bool waits = request.HasTrigger();
   engine_.AddTerms(order, {.stop_ticks = request.stop_ticks,
                            .stage = waits ? Stage::kWaiting : Stage::kBook,
@@ -161,7 +242,10 @@ std::uint32_t MatchingEngine::Impl::Contracts::Take(std::uint32_t account,
 
 Taker MatchingEngine::Impl::Contracts::Place(std::uint32_t account, const OrderRequest& request,
                                              std::uint64_t other_id) {
-  return engine_.Work(engine_.symbols_[engine_.symbol_], Take(account, request, other_id));
+  const Taker taker =
+      engine_.Work(engine_.symbols_[engine_.symbol_], Take(account, request, other_id));
+  EndMatches(engine_.pair_);
+  return taker;
 }
 
 // ---- the margin of open orders ----
@@ -187,6 +271,7 @@ void MatchingEngine::Impl::Contracts::CountOpen(std::uint32_t slot, std::int64_t
 
 void MatchingEngine::Impl::Contracts::Forget(std::uint32_t slot) {
   reducing_[engine_.book_.orders[slot].account_symbol] -= orders_[slot].is_reducing ? 1U : 0U;
+  --open_orders_[engine_.book_.orders[slot].account];
 }
 
 RejectReason MatchingEngine::Impl::Contracts::BeginReplacement(std::uint32_t slot,
@@ -200,22 +285,23 @@ RejectReason MatchingEngine::Impl::Contracts::BeginReplacement(std::uint32_t slo
   if (reason != RejectReason::NONE) {
     return reason;
   }
-  if (orders_[slot].is_reducing && lots > Reducible(slot)) {
+  const OrderRequest request{
+      .price_ticks = price_ticks,
+      .quantity_lots = lots,
+      .quote_quantity = 0,
+      .side = order.side,
+      .type = order.type,
+      .time_in_force = order.time_in_force,
+      .self_trade_prevention = order.self_trade_prevention,
+      .client_id = {},
+      .holding_side = orders_[slot].side,
+      .is_reduce_only = orders_[slot].is_reducing && orders_[slot].side == HoldingSide::kBoth};
+  if (orders_[slot].is_reducing &&
+      lots > Reducible(slot) - LotsAhead(order.account_symbol, request, slot)) {
     return RejectReason::NOTHING_TO_REDUCE;
   }
   CountOpen(slot, -order.leaves_lots);
-  reason = CheckMargin(
-      order.account, symbol,
-      {.price_ticks = price_ticks,
-       .quantity_lots = lots,
-       .quote_quantity = 0,
-       .side = order.side,
-       .type = order.type,
-       .time_in_force = order.time_in_force,
-       .self_trade_prevention = order.self_trade_prevention,
-       .client_id = {},
-       .holding_side = orders_[slot].side,
-       .is_reduce_only = orders_[slot].is_reducing && orders_[slot].side == HoldingSide::kBoth});
+  reason = CheckMargin(order.account, symbol, request);
   if (reason != RejectReason::NONE) {
     CountOpen(slot, order.leaves_lots);
   }
@@ -229,16 +315,18 @@ void MatchingEngine::Impl::Contracts::Settle(const Taker& taker, std::uint32_t m
   const Order& maker = engine_.book_.orders[maker_slot];
   const bool taker_buys = taker.order->side == kBuy;
   const FuturesParty party{.account = maker.account, .side = orders_[maker_slot].side};
+  const TradeRates rates = RatesOf(maker, taker.account);
   const TradeResult result =
       forced_ != nullptr
-          ? forced_->Book(party, s.lots, price_ticks)
+          ? forced_->Book(party, s.lots, price_ticks, rates.maker_ppm)
           : BookTrade(state_,
                       {.contract = maker.symbol,
                        .maker = party,
                        .taker = {.account = taker.account, .side = orders_[taker.slot].side},
                        .is_taker_buying = taker_buys,
                        .lots = s.lots,
-                       .price_ticks = price_ticks});
+                       .price_ticks = price_ticks,
+                       .rates = rates});
   CountOpen(maker_slot, -s.lots);
   orders_[maker_slot].profit = result.maker.profit;
   orders_[taker.slot].profit = result.taker.profit;
@@ -261,37 +349,18 @@ void MatchingEngine::Impl::Contracts::EndFill(const Taker& taker, std::uint32_t 
                    .trade_id = engine_.symbols_[order.symbol].record.last_trade_id});
     orders_[slot].profit = 0;
   }
-  const std::uint32_t owner = maker.account;
-  CancelLarger(owner, maker.symbol, taker.slot);
-  if (taker.account != owner) {
-    CancelLarger(taker.account, maker.symbol, taker.slot);
+  CancelLarger(maker.account_symbol, taker.slot);
+  if (taker.account != maker.account) {
+    CancelLarger(taker.order->account_symbol, taker.slot);
+  }
+  if (reducing_[maker.account_symbol] > 1 && state_.Has(Safeguard::kReduceSum)) {
+    met_[met_count_++] = maker.account_symbol;
   }
 }
 
 std::int64_t MatchingEngine::Impl::Contracts::Reducible(std::uint32_t slot) const {
   const Order& order = engine_.book_.orders[slot];
   return ReducibleLots(state_, order.account, order.symbol, orders_[slot].side, order.side == kBuy);
-}
-
-// An account has few open orders on a symbol (Filters::max_open_orders), and most have none that only
-// reduce.
-void MatchingEngine::Impl::Contracts::CancelLarger(std::uint32_t account, std::uint32_t symbol,
-                                                   std::uint32_t taker) {
-  const std::uint32_t pair = engine_.FindAccountSymbol(account, symbol);
-  if (pair == 0 || reducing_[pair] == 0) {
-    return;
-  }
-  const CommandContext* const answered = engine_.events_.AnswerNobody();
-  std::uint32_t next = 0;
-  for (std::uint32_t slot = engine_.account_symbols_[pair].oldest; slot != 0; slot = next) {
-    const Order& order = engine_.book_.orders[slot];
-    next = order.newer;
-    if (slot != taker && orders_[slot].is_reducing && !order.HasTrigger() &&
-        order.leaves_lots > Reducible(slot)) {
-      engine_.CancelResting(slot, EndReason::HOLDING_REDUCED, {});
-    }
-  }
-  engine_.events_.AnswerAgain(answered);
 }
 
 void MatchingEngine::Impl::Contracts::ReportHolding(std::uint32_t account, std::uint32_t symbol,

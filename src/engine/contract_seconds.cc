@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <string_view>
+#include <utility>
 
 #include "base/power_of_ten.h"
 #include "engine/contracts.h"
@@ -44,8 +45,8 @@ sbe::HoldingChange::Value NameOf(HoldingChange change) {
 
 }  // namespace
 
-ContractBook MatchingEngine::Impl::Contracts::BookOf(const Symbol& symbol,
-                                                     const ContractPrices& prices) const {
+ContractBook MatchingEngine::Impl::Contracts::BookOf(std::uint32_t slot) const {
+  const Symbol& symbol = engine_.symbols_[slot];
   const std::int64_t unit = PowerOfTen(kContractScale - symbol.record.price_scale);
   // A reducing order needs no margin, so its price may be beyond any amount.
   const auto cut = [&](std::int64_t ticks) { return std::min(ticks, limits::kMaxAmount / unit); };
@@ -56,23 +57,18 @@ ContractBook MatchingEngine::Impl::Contracts::BookOf(const Symbol& symbol,
                             .last_trade = cut(symbol.record.last_price_ticks) * unit},
                     .impact_bid = 0,
                     .impact_ask = 0};
-  if (!prices.IsSampleDue(engine_.now_ns_)) {
-    return book;
+  if (contracts_[slot].prices.IsSampleDue(engine_.now_ns_)) {
+    book.impact_bid = ImpactOf(slot, kBuy);
+    book.impact_ask = ImpactOf(slot, kSell);
   }
-  const auto impact_of = [&](std::uint8_t side) {
-    ImpactPrice impact(prices.impact_leverage(), symbol.record.price_scale,
-                       symbol.record.quantity_scale);
-    const BookHalf& half = symbol.Side(side);
-    LevelAt at = half.best;
-    while (at.slot != 0 &&
-           !impact.Add(cut(at.price_ticks), engine_.book_.Level(at.slot).total_lots)) {
-      at = engine_.book_.NextWorse(half, at);
-    }
-    return impact.price();
-  };
-  book.impact_bid = impact_of(kBuy);
-  book.impact_ask = impact_of(kSell);
   return book;
+}
+
+bool MatchingEngine::Impl::Contracts::IsHalted(std::uint32_t slot) const {
+  const std::int64_t closes_ns = contracts_[slot].closes_ns;
+  const bool closes = closes_ns != 0 && closes_ns <= engine_.now_ns_;
+  return engine_.symbols_[slot].record.status != kTrading && !closes &&
+         state_.Has(Safeguard::kHaltFreezes);
 }
 
 void MatchingEngine::Impl::Contracts::OpenEntry(bool is_new_second) {
@@ -89,24 +85,31 @@ void MatchingEngine::Impl::Contracts::OpenEntry(bool is_new_second) {
   if (!has_work_) {
     return;
   }
+  // Since rules 8 a delisted contract closes last. Otherwise the winners would be paid before a fund
+  // has recovered its deficit from them.
+  const bool closes_last = state_.Has(Safeguard::kDeficitsFirst);
   bool is_done = true;
   for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
     if (IsContract(slot)) {
       is_done = ContinueFunding(state_, *this, slot, engine_.limits_.holdings_in_entry) && is_done;
-      is_done = ContinueClosing(slot) && is_done;
+      is_done = (closes_last || ContinueClosing(slot)) && is_done;
     }
   }
   const bool has_looked = LookAtScopes(state_, *this,
                                        {.most_steps = engine_.limits_.steps_in_entry,
                                         .calls_margin = engine_.rules() >= kRulesOfMarginCalls});
-  for (std::uint32_t slot = 1; has_looked && awaits_funds_ && slot <= engine_.symbol_count_;
-       ++slot) {
-    if (IsContract(slot)) {
-      RunFund(state_, *this, slot);
-      ReachByMark(slot);
+  if (has_looked && std::exchange(awaits_funds_, false)) {
+    for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
+      if (IsContract(slot)) {
+        RunFund(state_, *this, slot);
+        ReachByMark(slot);
+      }
     }
+    EndSecond(state_);
   }
-  awaits_funds_ = awaits_funds_ && !has_looked;
+  for (std::uint32_t slot = 1; has_looked && closes_last && slot <= engine_.symbol_count_; ++slot) {
+    is_done = (!IsContract(slot) || ContinueClosing(slot)) && is_done;
+  }
   has_work_ = !is_done || !has_looked;
 }
 
@@ -118,8 +121,12 @@ void MatchingEngine::Impl::Contracts::PassSecond(std::uint32_t slot, bool is_beh
   }
   ContractPrices& prices = contracts_[slot].prices;
   const bool is_sample_due = prices.IsSampleDue(engine_.now_ns_);
-  const ContractBook book = BookOf(symbol, prices);
-  const std::optional<DueFunding> funding = prices.PassSecond(engine_.now_ns_, book);
+  const ContractBook book = BookOf(slot);
+  const PriceGuards guards{.safeguards = state_.safeguards(),
+                           .is_halted = IsHalted(slot),
+                           .first_rate_ppm = state_.Contract(slot).terms.tiers.front().rate_ppm,
+                           .settled_mark = state_.Contract(slot).settled_mark};
+  const std::optional<DueFunding> funding = prices.PassSecond(engine_.now_ns_, book, guards);
   if (prices.mark() != 0) {
     SetMark(state_, slot, prices.mark());
   }
@@ -127,22 +134,19 @@ void MatchingEngine::Impl::Contracts::PassSecond(std::uint32_t slot, bool is_beh
   if (funding.has_value() && funding->rate != 0) {
     BeginFunding(state_, slot, funding->rate);
   }
-  const std::uint32_t fund = FuturesState::FundOf(slot);
-  const std::uint32_t held = state_.FindHolding(fund, slot, HoldingSide::kBoth);
   engine_.events_.WriteMarkPrice(
       symbol,
       {.mark = state_.Contract(slot).mark,
        .index = prices.index(),
        .funding_rate = prices.last_funding_rate(),
-       .next_funding_rate = prices.estimated_funding_rate(),
+       .next_funding_rate = prices.estimated_funding_rate(guards),
        .next_funding_ns = prices.next_funding_ns(),
        .premium = is_sample_due && !prices.is_stale()
                       ? std::optional(PremiumOf(prices.index(), book.impact_bid, book.impact_ask))
                       : std::nullopt,
        .open_lots = state_.Contract(slot).long_lots,
-       .fund_equity =
-           HealthOf(state_, {.account = fund, .contract = 0, .side = HoldingSide::kBoth}).equity,
-       .fund_lots = held == 0 ? 0 : state_.HoldingAt(held).lots,
+       .fund_equity = EquityOfFund(state_, slot),
+       .fund_lots = state_.HoldingAt(state_.HoldingOfFund(slot)).lots,
        .is_stale = prices.is_stale(),
        .is_funded = funding.has_value(),
        .is_behind = is_behind});
@@ -213,9 +217,11 @@ void MatchingEngine::Impl::Contracts::Trade(const ForcedOrder& order, ForcedTrad
   const std::uint32_t account =
       FuturesState::IsFund(order.account) ? contracts_[order.contract].fund : order.account;
   const std::uint32_t pair = engine_.FindAccountSymbol(account, order.contract);
+  const bool has_place = state_.Has(Safeguard::kFreePlace) ||
+                         engine_.book_.orders.in_use() < engine_.SizeOf(Pool::kOrders);
   // It is tried again in the next second.
   if (symbol.record.status != kTrading || !symbol.Crosses(side, order.limit_ticks) || pair == 0 ||
-      engine_.book_.orders.in_use() >= engine_.SizeOf(Pool::kOrders)) {
+      !has_place) {
     return;
   }
   // Clients know liquidations by this beginning.
@@ -274,7 +280,9 @@ void MatchingEngine::Impl::Contracts::Report(const HoldingReport& report) {
        .funding = report.change == HoldingChange::kFunding ? report.amount : report.funding,
        .closed_lots = report.was_short ? -report.lots : report.lots,
        .closed_notional = is_closed ? report.amount : 0});
-  CancelLarger(report.account, report.contract, 0);
+  const std::uint32_t pair = engine_.FindAccountSymbol(report.account, report.contract);
+  CancelLarger(pair, 0);
+  CancelUncovered(pair);
 }
 
 }  // namespace lockstep

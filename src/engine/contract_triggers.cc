@@ -52,7 +52,7 @@ RejectReason MatchingEngine::Impl::Contracts::NewWithTrigger(OrderRequest reques
   Symbol& symbol = engine_.symbols_[engine_.symbol_];
   RejectReason reason = CheckWithTrigger(symbol, request);
   if (reason == RejectReason::NONE) {
-    reason = engine_.CheckPlacement(engine_.account_, engine_.symbol_, engine_.pair_, request);
+    reason = CheckPlacement(request);
   }
   if (reason != RejectReason::NONE) {
     return engine_.Refuse(reason, request.client_id);
@@ -77,17 +77,21 @@ OrderRequest MatchingEngine::Impl::Contracts::RequestOfReached(std::uint32_t slo
   const Order& order = engine_.book_.orders[slot];
   const ContractOrder& terms = orders_[slot];
   const bool has_limit = HasLimit(order.type);
-  return {.price_ticks = has_limit ? order.price_ticks : 0,
-          .quantity_lots =
-              terms.is_reducing ? std::min(order.leaves_lots, Reducible(slot)) : order.leaves_lots,
-          .quote_quantity = 0,
-          .side = order.side,
-          .type = has_limit ? kLimit : kMarket,
-          .time_in_force = has_limit ? order.time_in_force : kImmediateOrCancel,
-          .self_trade_prevention = order.self_trade_prevention,
-          .client_id = {},
-          .holding_side = terms.side,
-          .is_reduce_only = terms.is_reducing && terms.side == HoldingSide::kBoth};
+  OrderRequest request{.price_ticks = has_limit ? order.price_ticks : 0,
+                       .quantity_lots = order.leaves_lots,
+                       .quote_quantity = 0,
+                       .side = order.side,
+                       .type = has_limit ? kLimit : kMarket,
+                       .time_in_force = has_limit ? order.time_in_force : kImmediateOrCancel,
+                       .self_trade_prevention = order.self_trade_prevention,
+                       .client_id = {},
+                       .holding_side = terms.side,
+                       .is_reduce_only = terms.is_reducing && terms.side == HoldingSide::kBoth};
+  if (terms.is_reducing) {
+    const std::int64_t room = Reducible(slot) - LotsAhead(order.account_symbol, request, 0);
+    request.quantity_lots = std::min(order.leaves_lots, room);
+  }
+  return request;
 }
 
 void MatchingEngine::Impl::Contracts::StartReached(std::uint32_t slot) {

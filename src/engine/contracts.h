@@ -20,6 +20,7 @@
 #include "engine/perpetual/futures_host.h"
 #include "engine/perpetual/futures_orders.h"
 #include "engine/perpetual/futures_state.h"
+#include "engine/perpetual/futures_trades.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {
@@ -40,6 +41,10 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   void TakeSizes();
   // The log has named another rules number.
   void TakeRulesNumber();
+  // Rules 8 begin, after TakeRulesNumber.
+  void BeginSafeguards();
+  // The symbol has another trading status.
+  void TakeStatus(std::uint32_t symbol);
   void WriteDefinition(std::uint32_t symbol) const;
   // Whether this account shows the trades of a contract's fund.
   [[nodiscard]] bool IsAccountOfFund(std::uint32_t account) const;
@@ -63,14 +68,24 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   // Behind the reports of the match.
   void EndFill(const Taker& taker, std::uint32_t maker);
 
+  // The worst price of a MARKET order; 0: it has none.
+  [[nodiscard]] std::int64_t MarketLimit(std::uint32_t symbol, std::uint8_t side) const;
+
+  // ---- surplus_orders.cc ----
+
+  // An order of this pair has come in, and has traded all that it could. Cancels the reducing orders
+  // that the holdings of its owner and of its makers no longer cover.
+  void EndMatches(std::uint32_t pair);
+  void CancelExcessOrders(std::uint32_t account) override;
+
   // ---- contract_matches.cc ----
 
-  // Whose equity a match would bring below 0.
+  // Who cannot bear a match.
   enum class Ruined : std::uint8_t { kNobody, kMaker, kTaker };
   // Before a match. Ends the order of the account that cannot bear it.
   Ruined CheckMatch(Taker& taker, std::uint32_t maker, std::int64_t lots);
   // Whether all of a new order with a price would trade now. Requires kRulesOfEquity.
-  [[nodiscard]] bool WouldBeFilled(std::uint32_t order);
+  [[nodiscard]] bool WouldBeFilled(std::uint32_t order) const;
 
   // ---- contract_triggers.cc ----
 
@@ -93,6 +108,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   [[nodiscard]] std::uint32_t count() const;
   [[nodiscard]] std::uint64_t Digest() const;
   [[nodiscard]] Status Audit() const;
+  void VisitDebts(const DebtVisitor& visit) const;
   [[nodiscard]] bool Write(SnapshotWriter& writer) const;
   [[nodiscard]] Status Read(SnapshotReader& reader, std::uint32_t count);
 
@@ -124,6 +140,13 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
 
   [[nodiscard]] static RejectReason ReasonOf(FuturesRefusal refusal);
   [[nodiscard]] RejectReason CheckForm(const Symbol& symbol, const OrderRequest& request) const;
+  // Checks f to l for an order that brings so many lots for this notional.
+  [[nodiscard]] RejectReason CheckAmounts(std::uint32_t account, std::uint32_t symbol,
+                                          const OrderRequest& request, const Executable& all,
+                                          std::int64_t slippage = 0) const;
+  // Whether an order that trades at once passes them whatever it gets within its limit.
+  [[nodiscard]] bool PassesAtWorst(std::uint32_t account, std::uint32_t symbol,
+                                   const OrderRequest& request, std::int64_t limit_ticks) const;
   [[nodiscard]] static bool IsReducing(const OrderRequest& request) {
     return request.is_reduce_only || !MayOpen(request.holding_side, request.side == kBuy);
   }
@@ -144,8 +167,19 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   [[nodiscard]] bool HasOrders(std::uint32_t account, std::uint32_t symbol) const;
   [[nodiscard]] FuturesOrder WithoutAmounts(std::uint32_t order) const;
   [[nodiscard]] std::int64_t Reducible(std::uint32_t order) const;
+  // How many lots of its holding the reducing orders of a pair close before a new one that may rest:
+  // those at its price or better, except for the order `without`. 0 before rules 8.
+  [[nodiscard]] std::int64_t LotsAhead(std::uint32_t pair, const OrderRequest& request,
+                                       std::uint32_t without) const;
+  // These two are for the current account and symbol.
+  [[nodiscard]] RejectReason CutToHolding(OrderRequest& request) const;
+  [[nodiscard]] RejectReason CheckPlacement(const OrderRequest& request) const;
   // Cancels the orders of an account that may only reduce a holding and are larger than it.
-  void CancelLarger(std::uint32_t account, std::uint32_t symbol, std::uint32_t taker);
+  void CancelLarger(std::uint32_t pair, std::uint32_t taker);
+  // Cancels its last reducing orders until the others together are not larger than the holding.
+  void CancelUncovered(std::uint32_t pair);
+  // Answers to the current command do not mention these orders.
+  void CancelUnasked(std::span<const std::uint32_t> orders, EndReason reason);
   struct Change {
     sbe::HoldingChange::Value what;
     std::int64_t profit = 0;
@@ -164,24 +198,34 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   void ReportHolding(std::uint32_t account, std::uint32_t symbol, HoldingSide side,
                      const Change& change) const;
 
+  // `taker`: 0 for an order of nobody.
+  [[nodiscard]] TradeRates RatesOf(const Order& maker, std::uint32_t taker) const;
   struct TriedMatch {
-    std::uint32_t taker;  // slots of orders
-    std::uint32_t maker;
-    std::int64_t lots;
+    FillTrial::Fill maker;
+    FillTrial::Fill taker;
   };
-  // Both trials may be the same one.
-  [[nodiscard]] Ruined TryMatch(const TriedMatch& match, FillTrial& of_maker,
-                                FillTrial& of_taker) const;
-  // What WouldBeFilled has done to an account. It is not part of the state.
+  [[nodiscard]] TriedMatch MatchWith(std::uint32_t maker, const FuturesParty& taker,
+                                     std::int64_t lots) const;
+  // What a dry run has done to an account. It is not part of the state.
   struct Trial {
-    std::uint64_t number;  // of the call
+    std::uint64_t number;  // of the dry run
     FillTrial copy;
   };
-  FillTrial& TrialOf(const Order& order);
+  [[nodiscard]] FillTrial& TrialOf(const Order& order) const;
+  // Whether an earlier match of the dry run has cancelled this order.
+  [[nodiscard]] bool IsCancelled(std::uint32_t maker, const FillTrial& trial) const;
+  // What the order would trade now, without the makers that it would end instead. The request's price
+  // is its limit. `tries_taker`: it ends at a match that it cannot bear.
+  [[nodiscard]] Executable DryRun(std::uint32_t account, std::uint32_t symbol,
+                                  const OrderRequest& request, bool tries_taker) const;
+  // The impact price of one side of the book; 0: the side is too small.
+  [[nodiscard]] std::int64_t ImpactOf(std::uint32_t symbol, std::uint8_t side) const;
 
+  // Whether the market's status freezes the contract.
+  [[nodiscard]] bool IsHalted(std::uint32_t symbol) const;
   // `is_behind`: the looks of the second before are not finished.
   void PassSecond(std::uint32_t symbol, bool is_behind);
-  [[nodiscard]] ContractBook BookOf(const Symbol& symbol, const ContractPrices& prices) const;
+  [[nodiscard]] ContractBook BookOf(std::uint32_t symbol) const;
   // Returns true when nothing of it is left.
   bool ContinueClosing(std::uint32_t symbol);
 
@@ -195,7 +239,10 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   std::uint32_t*
       reducing_;   // by account and symbol: how many open orders may only reduce a holding
   Trial* trials_;  // by account and symbol
-  std::uint64_t last_trial_ = 0;
+  mutable std::uint64_t last_trial_ = 0;
+  std::uint32_t* open_orders_;  // by account: in all contracts, with those that wait for a trigger
+  std::uint32_t* met_;          // the pairs of the makers that EndMatches must visit
+  std::uint32_t met_count_ = 0;
   std::uint32_t asset_ = 0;             // slot; 0: there is no contract yet
   ForcedTrades* forced_ = nullptr;      // of the forced order that trades now
   std::array<std::int64_t, 2> fees_{};  // of the match that is being reported: maker, taker

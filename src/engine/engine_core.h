@@ -4,7 +4,7 @@
 // active_rules.cc, repeated_requests.cc, transfer_commands.cc, move_commands.cc, moved_parts.cc,
 // import_commands.cc, moved_requests.cc, direct_move.cc, conditional_orders.cc, trailing_orders.cc,
 // pegged_orders.cc, list_commands.cc, listed_orders.cc, icebergs.cc, auctions.cc, mass_cancels.cc, terms_commands.cc,
-// account_limits.cc, saved_triggers.cc, saved_terms.cc, engine_snapshot.cc and audit.cc.
+// account_limits.cc, saved_triggers.cc, saved_terms.cc, solvency.cc, engine_snapshot.cc and audit.cc.
 //
 // Every handler validates everything first and then changes the state: a handler that returns a
 // reason other than NONE has changed nothing.
@@ -23,6 +23,7 @@
 #include "base/status.h"
 #include "base/time_units.h"
 #include "engine/account_terms.h"
+#include "engine/applied_numbers.h"
 #include "engine/arena.h"
 #include "engine/countdowns.h"
 #include "engine/counted_requests.h"
@@ -41,6 +42,7 @@
 #include "engine/request_outcome.h"
 #include "engine/request_places.h"
 #include "engine/request_table.h"
+#include "engine/safeguards.h"
 #include "engine/slot_pool.h"
 #include "engine/snapshot_header.h"
 #include "engine/snapshot_records.h"
@@ -108,7 +110,7 @@ class MatchingEngine::Impl {
   [[nodiscard]] bool WriteSnapshot(SnapshotWriter& writer) const;
   [[nodiscard]] std::uint64_t Digest() const {
     return digest_ + ledger_.digest() + counted_.digest() + transfers_.digest() + moves_.digest() +
-           countdowns_.digest() + terms_.digest() + ContractsDigest();
+           countdowns_.digest() + terms_.digest() + applied_numbers_.digest() + ContractsDigest();
   }
   [[nodiscard]] std::int64_t NextDeadlineNs() const {
     return HasReached() || (contracts_ != nullptr && HasContractWork())
@@ -119,6 +121,9 @@ class MatchingEngine::Impl {
   }
   // The rules number of the state. Ask it wherever rules of docs/matching.md have changed.
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
+  [[nodiscard]] Safeguards safeguards() const {
+    return Safeguards::OfRules(rules_).Without(limits_.omitted_safeguards);
+  }
   void Query(std::span<const std::byte> query);
   [[nodiscard]] bool HasAccount(std::uint64_t id) const { return FindAccount(id) != 0; }
 
@@ -127,6 +132,7 @@ class MatchingEngine::Impl {
   }
 
   [[nodiscard]] Status Audit() const;
+  void VisitDebts(const DebtVisitor& visit) const;
 
   void ReadPools(PoolFills& pools) const;
   [[nodiscard]] const EngineLimits& engine_limits() const { return limits_; }
@@ -136,6 +142,10 @@ class MatchingEngine::Impl {
   [[nodiscard]] bool is_outgrown() const { return is_outgrown_; }
   static std::size_t ArenaBytes(const EngineLimits& engine_limits);
   static std::size_t ContractsBytes(const EngineLimits& engine_limits);
+  // Tables by the slot of an order have a spare one, for an order that trades while the pool is full.
+  static std::size_t OrderSlots(const EngineLimits& engine_limits) {
+    return std::size_t{engine_limits.max_orders} + 1;
+  }
 
  private:
   // ---- contracts.h ----
@@ -306,6 +316,9 @@ class MatchingEngine::Impl {
     return mode <= kDecrement || (mode == kTransfer && rules_ >= kRulesOfAccountTerms);
   }
   [[nodiscard]] RejectReason CheckForm(const Symbol& symbol, const OrderRequest& request) const;
+  // For the current account.
+  [[nodiscard, gnu::noinline]] RejectReason CheckBudgetLots(const Symbol& symbol,
+                                                            const OrderRequest& request) const;
   [[nodiscard]] static RejectReason CheckPriceFilters(const Symbol& symbol, std::int64_t price);
   [[nodiscard]] static RejectReason CheckQuantityFilters(const Symbol& symbol,
                                                          std::int64_t quantity);
@@ -625,6 +638,11 @@ class MatchingEngine::Impl {
   [[nodiscard]] bool WriteAccountTerms(SnapshotWriter& writer) const;
   Status LoadAccountTerms(const SnapshotHeader& header, SnapshotReader& reader);
 
+  // ---- solvency.cc ----
+  void BeginSafeguards();
+  [[nodiscard]] bool WriteSolvency(SnapshotWriter& writer) const;
+  Status LoadSolvency(SnapshotReader& reader);
+
   // ---- matching.cc ----
 
   // Takes a slot for a checked order and gives it the next id.
@@ -734,9 +752,14 @@ class MatchingEngine::Impl {
   RejectReason SetFeeTier(std::span<const std::byte> command);
   RejectReason SetAccountTerms(std::span<const std::byte> command);
   void ReportTerms(std::uint32_t account);
-  // Replaces the fees of a trade by those of the two accounts, and counts it for them.
+  // Replaces the fees of a trade by those of the two accounts, and counts it for them. Since rules 8,
+  // it also pays a rebate.
   [[gnu::cold, gnu::noinline]] void ChargeAccounts(const Taker& taker, const Order& maker,
                                                    Settlement& s);
+  void PayRebate(const Taker& taker, const Order& maker, const FeeRates& rates, Settlement& s);
+  // Lets the report of the side that has got the rebate name it, instead of a fee.
+  [[gnu::cold, gnu::noinline]] void NameRebate(const Symbol& symbol, const Order& order,
+                                               const Settlement& s, OrderReport& report) const;
   [[nodiscard]] std::uint32_t Today() const { return second_ / AccountTermsTable::kSecondsPerDay; }
 
   // ---- active_rules.cc ----
@@ -907,6 +930,7 @@ class MatchingEngine::Impl {
   std::uint32_t* symbols_by_id_;  // slots, ascending id
   HashIndex symbols_index_;
   Source* sources_;  // slots from 0 in order of first use
+  AppliedNumbers applied_numbers_;
   Ledger ledger_;
   RequestPlaces request_places_;
   RequestTable requests_;

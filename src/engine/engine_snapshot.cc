@@ -158,7 +158,8 @@ bool MatchingEngine::Impl::WriteSnapshot(SnapshotWriter& writer) const {
          transfers_.Write(writer) && moves_.Write(writer) && WriteTriggers(writer) &&
          WriteLists(writer) && WriteAuctions(writer) && WriteCountdowns(writer) &&
          WriteAccountTerms(writer) && WriteLimits(writer) &&
-         (header.contracts == 0 || contracts_->Write(writer));
+         (header.contracts == 0 || contracts_->Write(writer)) &&
+         (rules_ < kRulesOfSolvency || WriteSolvency(writer));
 }
 
 Status ReadSnapshotHeader(SnapshotReader& reader, std::uint32_t newest_rules,
@@ -360,6 +361,11 @@ Status MatchingEngine::Impl::LoadRecords(const SnapshotHeader& header, SnapshotR
   if (header.contracts != 0) {
     contracts_ = std::make_unique<Contracts>(*this);
     if (Status status = contracts_->Read(reader, header.contracts); !status.ok()) {
+      return status;
+    }
+  }
+  if (rules_ >= kRulesOfSolvency) {
+    if (Status status = LoadSolvency(reader); !status.ok()) {
       return status;
     }
   }

@@ -23,6 +23,7 @@ struct Balance {
 struct AssetTotals {
   std::int64_t net_deposits;  // deposits minus withdrawals
   std::int64_t fees;          // the fee account; below 0 if rebates exceeded fees
+  std::int64_t fee_floor;     // 0, or what the fee account owed when rules 8 began
 };
 
 class Ledger {
@@ -75,6 +76,7 @@ class Ledger {
     totals_[asset].fees += amount;
     digest_ += static_cast<std::uint64_t>(amount) * FreeKey(0, asset);
   }
+  void SetFeeFloor(std::uint32_t asset, std::int64_t floor) { totals_[asset].fee_floor = floor; }
   void AddDeposit(std::uint32_t asset, std::int64_t amount) {
     totals_[asset].net_deposits += amount;
     digest_ += static_cast<std::uint64_t>(amount) * LockedKey(0, asset);

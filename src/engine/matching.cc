@@ -84,12 +84,15 @@ void MatchingEngine::Impl::Place(std::uint32_t account, std::uint32_t symbol_slo
 
 void MatchingEngine::Impl::Match(Taker& taker) {
   Order& order = *taker.order;
+  const std::int64_t limit_ticks = order.price_ticks == 0 && taker.symbol->is_contract
+                                       ? contracts_->MarketLimit(order.symbol, order.side)
+                                       : order.price_ticks;
   while (taker.is_budget ? !taker.done : order.leaves_lots > 0) {
     const LevelAt best = taker.symbol->BestOpposite(order.side);
     if (best.slot == 0) {
       break;
     }
-    if (order.price_ticks != 0 && !taker.symbol->Crosses(order.side, order.price_ticks)) {
+    if (limit_ticks != 0 && !taker.symbol->Crosses(order.side, limit_ticks)) {
       break;
     }
     if (!taker.symbol->trade_range.Has(best.price_ticks)) [[unlikely]] {
@@ -169,7 +172,7 @@ void MatchingEngine::Impl::Fill(Taker& taker, std::uint32_t maker_slot, std::int
   const bool taker_buys = order.side == kBuy;
 
   Settlement s = SettlementOf(symbol, price, lots, taker_buys);
-  if (terms_.HasFees()) [[unlikely]] {
+  if (terms_.HasFees() || (record.maker_fee_ppm | record.taker_fee_ppm) < 0) [[unlikely]] {
     ChargeAccounts(taker, maker, s);
   }
   const bool has_terms = order.has_terms || maker.has_terms;
@@ -234,6 +237,9 @@ void MatchingEngine::Impl::Fill(Taker& taker, std::uint32_t maker_slot, std::int
   maker_report.fee = taker_buys ? s.seller_fee : s.buyer_fee;
   maker_report.fee_asset = taker_buys ? quote_id : bought_id;
   maker_report.ended = maker_done;
+  if (s.rebate != 0) [[unlikely]] {
+    NameRebate(symbol, maker, s, maker_report);
+  }
   ReportOrder(symbol, maker, maker_report);
 
   // A fill limited by the budget is the last one, even if rounding down leaves enough for another
@@ -248,6 +254,9 @@ void MatchingEngine::Impl::Fill(Taker& taker, std::uint32_t maker_slot, std::int
   taker_report.fee_asset = taker_buys ? bought_id : quote_id;
   taker_report.ended = taker.done;
   taker_report.quote_quantity = taker.quote_quantity;
+  if (s.rebate != 0) [[unlikely]] {
+    NameRebate(symbol, order, s, taker_report);
+  }
   ReportOrder(symbol, order, taker_report);
   if (has_terms) [[unlikely]] {
     EndFill(taker, maker_slot);

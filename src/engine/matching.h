@@ -32,6 +32,9 @@ struct Settlement {
   std::int64_t proceeds;    // quote units that the seller receives before the fee, rounded down
   std::int64_t buyer_fee;   // in base
   std::int64_t seller_fee;  // in quote
+  // Since rules 8 no fee is below 0. Instead, one side may get a part of the other side's fee.
+  std::int64_t rebate = 0;
+  std::uint8_t rebate_side = 0;
 };
 
 // Rounded toward zero; a negative fee is a rebate.

@@ -66,9 +66,9 @@ EngineLimits EngineLimits::ForTests() {
 }
 
 std::size_t MatchingEngine::Impl::ArenaBytes(const EngineLimits& engine_limits) {
-  return OrderBook::ArenaBytes(engine_limits.max_orders, engine_limits.max_symbols) +
-         TriggerIndex::ArenaBytes(engine_limits.max_orders) +
-         TrailIndex::ArenaBytes(engine_limits.max_orders) +
+  return OrderBook::ArenaBytes(OrderSlots(engine_limits), engine_limits.max_symbols) +
+         TriggerIndex::ArenaBytes(OrderSlots(engine_limits)) +
+         TrailIndex::ArenaBytes(OrderSlots(engine_limits)) +
          OrderLists::ArenaBytes(engine_limits.max_orders) +
          OrderIdIndex::ArenaBytes(engine_limits.max_orders) +
          HashIndex::ArenaBytes(engine_limits.max_orders) +
@@ -82,6 +82,7 @@ std::size_t MatchingEngine::Impl::ArenaBytes(const EngineLimits& engine_limits) 
          Arena::BytesFor<std::uint32_t>(engine_limits.max_symbols) +
          HashIndex::ArenaBytes(engine_limits.max_symbols) +
          Arena::BytesFor<Source>(engine_limits.max_sources) +
+         AppliedNumbers::ArenaBytes(engine_limits.max_sources) +
          Ledger::ArenaBytes(engine_limits.max_accounts, engine_limits.max_assets) +
          RequestPlaces::ArenaBytes(engine_limits.max_accounts) +
          RequestTable::ArenaBytes(engine_limits.max_requests) +
@@ -98,9 +99,9 @@ MatchingEngine::Impl::Impl(const EngineLimits& engine_limits, EventSink& sink)
       sizes_(SizesOfUnnamed(engine_limits)),
       new_sizes_(sizes_),
       arena_(ArenaBytes(engine_limits), engine_limits.prefault),
-      book_(arena_, engine_limits.max_orders, engine_limits.max_symbols),
-      triggers_(arena_, engine_limits.max_orders, engine_limits.hash_seed),
-      trails_(arena_, engine_limits.max_orders, triggers_),
+      book_(arena_, OrderSlots(engine_limits), engine_limits.max_symbols),
+      triggers_(arena_, OrderSlots(engine_limits), engine_limits.hash_seed),
+      trails_(arena_, OrderSlots(engine_limits), triggers_),
       lists_(arena_, engine_limits.max_orders, engine_limits.hash_seed),
       orders_by_id_(arena_, engine_limits.max_orders, book_.orders, engine_limits.hash_seed),
       orders_by_client_id_(arena_, engine_limits.max_orders),
@@ -114,6 +115,7 @@ MatchingEngine::Impl::Impl(const EngineLimits& engine_limits, EventSink& sink)
       symbols_by_id_(arena_.Array<std::uint32_t>(engine_limits.max_symbols)),
       symbols_index_(arena_, engine_limits.max_symbols),
       sources_(arena_.Array<Source>(engine_limits.max_sources)),
+      applied_numbers_(arena_, engine_limits.max_sources),
       ledger_(arena_, engine_limits.max_accounts, engine_limits.max_assets),
       request_places_(arena_, engine_limits.max_accounts),
       requests_(arena_, engine_limits.max_requests, engine_limits.hash_seed, request_places_),
@@ -131,6 +133,7 @@ void MatchingEngine::Impl::Reset() {
   lists_.Reset();
   accounts_.Reset();
   account_symbols_.Reset();
+  applied_numbers_.Reset();
   ledger_.Reset();
   request_places_.Reset();
   requests_.Reset();

@@ -18,7 +18,9 @@
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/strong_id.h"
+#include "engine/debt.h"
 #include "engine/pool_sizes.h"
+#include "engine/safeguards.h"
 #include "protocol/rules.h"
 
 namespace lockstep {
@@ -50,6 +52,8 @@ struct EngineLimits {
   // delisting visit. Other commands are answered between the entries.
   std::uint32_t steps_in_entry = 64;
   std::uint32_t holdings_in_entry = 1'000;
+  // The safeguards that this engine leaves out of rules 8. Only tests set it.
+  Safeguards omitted_safeguards{};
 
   static EngineLimits
   ForTests();  // small pools, so that one test can have a thousand engines; all rules numbers
@@ -101,6 +105,8 @@ class MatchingEngine final : public StateMachine {
   // kCorruption names the first invariant that does not hold. For tests and `lockstep inspect
   // audit`.
   [[nodiscard]] Status Audit() const;
+  // Visits the funds and fee accounts that are below 0. Cost: the number of assets and symbols.
+  void VisitDebts(const DebtVisitor& visit) const;
 
  private:
   class Impl;

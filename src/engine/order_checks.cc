@@ -116,13 +116,24 @@ RejectReason MatchingEngine::Impl::CheckForm(const Symbol& symbol,
                                         : CheckBand(symbol, request.side, request.price_ticks);
   }
   if (request.quote_quantity > 0) {
-    return CheckMinimumNotional(symbol, request.quote_quantity);
+    reason = CheckMinimumNotional(symbol, request.quote_quantity);
+    return reason != RejectReason::NONE ? reason : CheckBudgetLots(symbol, request);
   }
   if (symbol.record.last_price_ticks > 0) {
     return CheckMinimumNotional(
         symbol, symbol.FloorNotional128(symbol.record.last_price_ticks, request.quantity_lots));
   }
   return RejectReason::NONE;
+}
+
+// Since rules 8, the largest quantity also limits an order that names its budget instead.
+RejectReason MatchingEngine::Impl::CheckBudgetLots(const Symbol& symbol,
+                                                   const OrderRequest& request) const {
+  const std::int64_t max_lots = symbol.record.filters.max_quantity_lots;
+  return rules_ >= kRulesOfSolvency && max_lots > 0 &&
+                 Probe(account_, symbol, request).lots > max_lots
+             ? RejectReason::QUANTITY_TOO_LARGE
+             : RejectReason::NONE;
 }
 
 RejectReason MatchingEngine::Impl::CheckReplacementFilters(const Symbol& symbol, const Order& order,
@@ -264,7 +275,10 @@ RejectReason MatchingEngine::Impl::CheckPlacement(std::uint32_t account, std::ui
     return reason;
   }
   const SymbolRecord& record = symbol.record;
-  if (book_.orders.in_use() >= SizeOf(Pool::kOrders) ||
+  const auto needs_place = [&] {
+    return request.MayRest() || !symbol.is_contract || !safeguards().Has(Safeguard::kFreePlace);
+  };
+  if ((book_.orders.in_use() >= SizeOf(Pool::kOrders) && needs_place()) ||
       (account_symbol == 0 && account_symbols_.in_use() >= SizeOf(Pool::kAccountSymbols)) ||
       std::max({record.last_order_id, record.last_trade_id, record.last_execution_id,
                 record.sequence}) >= limits::kMaxClientVisibleId - SizeOf(Pool::kOrders) * 4ULL) {

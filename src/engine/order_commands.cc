@@ -348,6 +348,9 @@ RejectReason MatchingEngine::Impl::ReplaceOrder(std::span<const std::byte> comma
               .unit_lock = symbol.Lock(order.side, order.price_ticks, 1),
               .attached = true};
   Match(taker);
+  if (symbol.is_contract) [[unlikely]] {
+    contracts_->EndMatches(pair_);
+  }
   if (trigger_count_ != 0) [[unlikely]] {
     FollowTrades(taker);
   }

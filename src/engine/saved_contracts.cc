@@ -46,6 +46,9 @@ std::uint64_t MatchingEngine::Impl::Contracts::Digest() const {
   for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
     if (IsContract(slot)) {
       const Contract& contract = contracts_[slot];
+      if (state_.safeguards().HasAny()) {
+        digest += Mix(slot, static_cast<std::uint64_t>(state_.Contract(slot).settled_mark));
+      }
       digest += Mix(slot, static_cast<std::uint64_t>(state_.Contract(slot).mark),
                     static_cast<std::uint64_t>(contract.prices.index())) +
                 Mix(contract.fund, static_cast<std::uint64_t>(contract.closes_ns));
@@ -151,6 +154,7 @@ Status MatchingEngine::Impl::Contracts::ReadOrders(SnapshotReader& reader, std::
                      .is_reducing = saved.is_reducing != 0,
                      .is_forced = false};
     reducing_[order.account_symbol] += orders_[slot].is_reducing ? 1U : 0U;
+    ++open_orders_[order.account];
     engine_.trails_[slot].is_on_mark = saved.is_on_mark != 0;
     if (saved.is_on_mark != 0 && order.stage == Stage::kWaiting) {
       engine_.triggers_.Remove(symbol.TreeOf(order), slot);
@@ -163,6 +167,9 @@ Status MatchingEngine::Impl::Contracts::ReadOrders(SnapshotReader& reader, std::
 Status MatchingEngine::Impl::Contracts::Audit() const {
   if (state_.Imbalance() != 0) {
     return Broken("the sum of all money is not what came in");
+  }
+  if (state_.Has(Safeguard::kRebateCap) && state_.sums().fees < state_.fee_floor) {
+    return Broken("the fee account has paid more rebates than it has got fees");
   }
   for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
     if (!IsContract(slot)) {

@@ -1,4 +1,6 @@
 // Fees by volume, and what applies to single accounts: §17 of docs/matching.md.
+#include <algorithm>
+
 #include "base/power_of_ten.h"
 #include "engine/engine_core.h"
 
@@ -70,6 +72,9 @@ void MatchingEngine::Impl::ChargeAccounts(const Taker& taker, const Order& maker
   const bool taker_buys = taker.order->side == kBuy;
   s.buyer_fee = FeeOf(s.base_units, taker_buys ? taker_ppm : maker_ppm);
   s.seller_fee = FeeOf(s.proceeds, taker_buys ? maker_ppm : taker_ppm);
+  if ((maker_ppm | taker_ppm) < 0 && safeguards().Has(Safeguard::kRebateCap)) {
+    PayRebate(taker, maker, {maker_ppm, taker_ppm}, s);
+  }
 
   const std::uint32_t counted = terms_.currency().asset;
   const std::int64_t amount = counted == record.quote_asset  ? s.proceeds
@@ -78,6 +83,32 @@ void MatchingEngine::Impl::ChargeAccounts(const Taker& taker, const Order& maker
   if (amount != 0 && maker.account != taker.account) {
     terms_.Count(maker.account, Today(), amount);
     terms_.Count(taker.account, Today(), amount);
+  }
+}
+
+// The rebate comes out of the other side's fee, in that asset. So no price can make it worth more.
+void MatchingEngine::Impl::PayRebate(const Taker& taker, const Order& maker, const FeeRates& rates,
+                                     Settlement& s) {
+  s.buyer_fee = std::max<std::int64_t>(0, s.buyer_fee);
+  s.seller_fee = std::max<std::int64_t>(0, s.seller_fee);
+  const Order& rebated = rates.maker_ppm < 0 ? maker : *taker.order;
+  const std::int32_t rebate_ppm = rates.maker_ppm < 0 ? -rates.maker_ppm : -rates.taker_ppm;
+  const bool buys = rebated.side == kBuy;
+  const std::uint32_t asset =
+      buys ? taker.symbol->record.quote_asset : taker.symbol->record.base_asset;
+  s.rebate = buys ? std::min(s.seller_fee, FeeOf(s.proceeds, rebate_ppm))
+                  : std::min(s.buyer_fee, FeeOf(s.base_units, rebate_ppm));
+  s.rebate_side = rebated.side;
+  ledger_.AddFree(rebated.account, asset, s.rebate);
+  ledger_.AddFee(asset, -s.rebate);
+}
+
+void MatchingEngine::Impl::NameRebate(const Symbol& symbol, const Order& order, const Settlement& s,
+                                      OrderReport& report) const {
+  if (order.side == s.rebate_side) {
+    report.fee = -s.rebate;
+    report.fee_asset =
+        assets_[order.side == kBuy ? symbol.record.quote_asset : symbol.record.base_asset].id;
   }
 }
 

@@ -18,6 +18,7 @@ struct ContractMark {
   std::int64_t next_funding_ns = 0;
   std::int64_t open_interest = 0;
   std::int64_t fund_equity = 0;
+  std::int64_t fund_lots = 0;
   bool is_stale = false;
   bool is_behind = false;  // with liquidations
 };
@@ -31,6 +32,7 @@ inline ContractMark MarkOf(std::span<const std::byte> event) {
           .next_funding_ns = mark.nextFundingNs(),
           .open_interest = mark.openInterest(),
           .fund_equity = mark.fundEquity(),
+          .fund_lots = mark.fundQuantity(),
           .is_stale = mark.isStale() != 0,
           .is_behind = mark.isBehind() != 0};
 }

@@ -25,6 +25,14 @@ inline constexpr std::int64_t kWholeHolding = limits::kMaxAmount;
 // Decimals of money, marks and rates.
 inline constexpr int kContractScale = 8;
 
+// Since rules 8: how far from the mark a MARKET order may trade.
+inline constexpr std::int64_t kMarketBoundPpm = 50'000;
+
+// Since rules 8: the largest funding rate, in 1e-8, is 3/4 of the first tier's maintenance rate.
+constexpr std::int64_t MaxFundingRateOf(std::int32_t maintenance_ppm) {
+  return std::int64_t{maintenance_ppm} * 100 * 3 / 4;
+}
+
 // Clients know an order with a trigger by one number, which has the ids of contract and order and fits
 // into 53 bits.
 inline constexpr std::uint32_t kHighestContractId = 9'000;

@@ -7,7 +7,15 @@
 
 namespace lockstep {
 
-inline constexpr sbe::RejectReason::Value kLastRejectReason = sbe::RejectReason::OLD_PRICE;
+inline constexpr sbe::RejectReason::Value kLastRejectReason = sbe::RejectReason::NUMBER_FORGOTTEN;
 inline constexpr sbe::EndReason::Value kLastEndReason = sbe::EndReason::NO_EQUITY;
+
+// Whether a command with this reason has certainly changed nothing. A request that is too old to be
+// remembered may have been executed before.
+constexpr bool IsDefiniteRefusal(sbe::RejectReason::Value reason) {
+  return reason != sbe::RejectReason::NONE && reason <= kLastRejectReason &&
+         reason != sbe::RejectReason::REQUEST_ID_TOO_OLD &&
+         reason != sbe::RejectReason::NUMBER_FORGOTTEN;
+}
 
 }  // namespace lockstep

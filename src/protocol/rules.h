@@ -24,6 +24,7 @@
 // | 6 | perpetual contracts |
 // | 7 | in contracts: no trade leaves equity below 0; margin calls; reports name the notional of open orders |
 // | 7 | the account of a fund cannot be enabled; holdings add up what they realise |
+// | 8 | nobody takes out money that nobody paid in: the safeguards of docs/solvency.md |
 #pragma once
 
 #include <cstdint>
@@ -31,6 +32,8 @@
 namespace lockstep {
 
 // The highest number in the table above: the rules that this program knows.
-inline constexpr std::uint32_t kNewestRules = 7;
+inline constexpr std::uint32_t kNewestRules = 8;
+
+inline constexpr std::uint32_t kRulesOfSolvency = 8;
 
 }  // namespace lockstep

@@ -372,9 +372,9 @@ TEST(ContractsTest, AClosingThatTakesSecondsHasOneMark) {
   while (market.now_ns + kNsPerSecond < closes_ns) {
     market.PassSecond(60'000 * kUsdt);
   }
-  // One entry in each second, and so 1,000 holdings. The index would move the mean.
+  // One entry in each second, and so 1,000 holdings at most. The index would move the mean.
   market.Post(30'000 * kUsdt);
-  for (int second = 0; second < 4; ++second) {
+  for (int second = 0; second < 12; ++second) {
     market.now_ns += kNsPerSecond;
     market.Send(Bytes(testing::Tick{}));
   }

@@ -1,5 +1,5 @@
 // A crowd with random leverage lives through the prices of January 2022, a minute in each second.
-// LOCKSTEP_CONTRACT_ACCOUNTS sets its size.
+// LOCKSTEP_CONTRACT_ACCOUNTS sets its size, and LOCKSTEP_CONTRACT_RULES the rules number.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -35,9 +35,9 @@ constexpr std::uint64_t kTraders = 200;
 // and so must a replica that is often replaced by a snapshot.
 class LeveragedCrowd {
  public:
-  LeveragedCrowd(std::uint64_t traders, std::int64_t price)
+  LeveragedCrowd(std::uint64_t traders, std::int64_t price, std::uint32_t rules)
       : maker_(traders + 1),
-        market_(traders + 1, kMoney, price * kUsdt),
+        market_(traders + 1, kMoney, price * kUsdt, rules),
         model_(ContractMarket::LimitsFor(maker_)),
         books_(std::max(traders, kFund) + 2) {
     std::int64_t position = 0;
@@ -97,6 +97,7 @@ class LeveragedCrowd {
     ASSERT_EQ(replica_->Digest(), market_.engine.Digest());
     const Status audit = market_.engine.Audit();
     ASSERT_TRUE(audit.ok()) << audit.message();
+    market_.engine.VisitDebts([](const Debt& debt) { EXPECT_FALSE(debt.is_new) << debt.amount; });
   }
 
   [[nodiscard]] int CountOf(sbe::HoldingChange::Value change) { return changes_[change]; }
@@ -184,7 +185,10 @@ TEST(PricePathTest, JanuaryLiquidatesAsTheRulesSay) {
   }
   ASSERT_EQ(prices.size(), 45'031U);
   const char* const accounts = std::getenv("LOCKSTEP_CONTRACT_ACCOUNTS");
-  LeveragedCrowd crowd(accounts == nullptr ? kTraders : std::stoull(accounts), prices.front());
+  const char* const rules = std::getenv("LOCKSTEP_CONTRACT_RULES");
+  LeveragedCrowd crowd(
+      accounts == nullptr ? kTraders : std::stoull(accounts), prices.front(),
+      rules == nullptr ? kNewestRules : static_cast<std::uint32_t>(std::stoul(rules)));
   for (std::size_t minute = 0; minute < prices.size() && !HasFailure(); ++minute) {
     crowd.PassMinute(minute, prices.size(), prices[minute]);
     if (minute % 1'500 == 0) {

@@ -45,7 +45,7 @@ ContractGenerator::ContractGenerator(std::uint64_t seed)
       now_ns_(random_.Between(1'700'000'000, 1'700'100'000) * kNsPerSecond),
       accounts_(random_.Chance(5) ? 150 : random_.Between(3, 12)),
       wildness_(random_.Pick<int>({2, 10, 40})),
-      has_newest_rules_(random_.Chance(80)) {
+      first_rules_(random_.Pick<std::uint32_t>({6, 7, 7, 8, 8, 8, 8})) {
   limits_.max_accounts = 256;
   limits_.max_orders = random_.Pick<std::uint32_t>({12, 60, 60, 60});
   limits_.max_account_symbols = random_.Pick<std::uint32_t>({12, 512, 512, 512});
@@ -65,7 +65,7 @@ ContractGenerator::ContractGenerator(std::uint64_t seed)
 
 std::vector<Step> ContractGenerator::Opening() {
   std::vector<Message> commands = {
-      Bytes(ActivateRules{.rules = has_newest_rules_ ? 7U : 6U, .known_by_all = 7}),
+      Bytes(ActivateRules{.rules = first_rules_, .known_by_all = 8}),
       Bytes(CreateAsset{.asset = 1, .name = "BTC", .scale = 4}),
       Bytes(CreateAsset{.asset = kMoneyAsset, .name = "USDT", .scale = 8}),
       Bytes(CreateSymbol{.symbol = kSpotSymbol, .name = "SPOT"})};
@@ -322,7 +322,7 @@ Message ContractGenerator::Administration() {
     return Bytes(DelistContract{.symbol = market.id});
   }
   if (what < 18) {
-    return Bytes(ActivateRules{.rules = 7, .known_by_all = 7});
+    return Bytes(ActivateRules{.rules = random_.Pick<std::uint32_t>({7, 8}), .known_by_all = 8});
   }
   if (what < 27) {
     return Bytes(SetPoolSizes{.orders = As<std::uint32_t>(random_.Between(10, 100))});
@@ -340,13 +340,19 @@ Message ContractGenerator::Administration() {
   }
   if (what < 850) {
     // Rules 6 do not refuse to enable a fund's account, and do not say what it may do then.
-    const bool is_of_fund = has_newest_rules_ && what < 620;
+    const bool is_of_fund = first_rules_ >= 7 && what < 620;
     return Bytes(
         SetAccountStatus{.target = is_of_fund ? kFundAccounts + market.id : RandomAccount(),
                          .status = As<std::uint8_t>(random_.Chance(92) ? 1 : 2)});
   }
   if (what < 930) {
     return Bytes(CancelAllAfter{.account = RandomAccount(), .countdown_ms = 5'000});
+  }
+  if (what < 960) {
+    return Bytes(SetAccountTerms{.target = RandomAccount(),
+                                 .term = As<std::uint8_t>(random_.Between(1, 2)),
+                                 .maker_fee_ppm = As<std::int32_t>(random_.Between(-700, 300)),
+                                 .taker_fee_ppm = As<std::int32_t>(random_.Between(-100, 600))});
   }
   return Bytes(SetAccountTerms{
       .target = RandomAccount(), .term = 3, .trade_group = random_.Chance(30) ? 1U : 0U});

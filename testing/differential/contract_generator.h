@@ -22,8 +22,8 @@ class ContractGenerator {
   explicit ContractGenerator(std::uint64_t seed);
 
   [[nodiscard]] const EngineLimits& limits() const { return limits_; }
-  // Whether the log has rules 7 from its beginning. Otherwise it gets them later.
-  [[nodiscard]] bool has_newest_rules() const { return has_newest_rules_; }
+  // The rules with which the log begins: 6, 7 or 8. It gets newer ones later.
+  [[nodiscard]] std::uint32_t first_rules() const { return first_rules_; }
   // Creates assets, contracts and accounts.
   [[nodiscard]] std::vector<Step> Opening();
   // The next step. `model` must be in the state after all steps so far.
@@ -64,7 +64,7 @@ class ContractGenerator {
   std::int64_t accounts_;
   int wildness_;    // how many of a thousand seconds bring a jump
   int silent_ = 0;  // for so many more times, most feeds do not post
-  bool has_newest_rules_;
+  std::uint32_t first_rules_;
   std::uint64_t last_number_ = 0;
 };
 

@@ -61,7 +61,7 @@ std::optional<Found> RunMarket(std::uint64_t seed, const MachineFactory& right,
                                RuleCounts& counts) {
   ContractGenerator generator(seed);
   const auto next = [&](const model::ModelEngine& model) {
-    if (generator.has_newest_rules() && !::testing::Test::HasFailure()) {
+    if (generator.first_rules() >= 7 && !::testing::Test::HasFailure()) {
       ExpectNoDebts(model.futures());
     }
     return generator.Next(model);

@@ -6,6 +6,7 @@
 #include "protocol/entry.h"
 #include "protocol/order_terms.h"
 #include "protocol/request_window.h"
+#include "protocol/rules.h"
 #include "protocol/transfers.h"
 #include "testing/support/commands.h"
 
@@ -22,7 +23,7 @@ Step RequestNumbers::Change(Step step) {
   if (steps_until_rules_-- == 0) {
     const std::uint32_t rules = random_.Pick<std::uint32_t>(
         {kRulesOfCountedRequests, kRulesOfTransfers, kRulesOfTriggers, kRulesOfTrails,
-         kRulesOfIcebergs, kRulesOfAccountTerms, kRulesOfAccountTerms});
+         kRulesOfIcebergs, kRulesOfAccountTerms, kRulesOfSolvency, kRulesOfSolvency});
     step.message = Bytes(ActivateRules{.rules = rules, .known_by_all = rules});
     return step;
   }

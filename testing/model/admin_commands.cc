@@ -165,6 +165,9 @@ void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
   }
   const bool was_collecting = symbol->IsCollecting();
   symbol->status = static_cast<TradingStatus>(codec.statusRaw());
+  if (symbol->is_contract) {
+    Contracts(*this).AfterStatus(*symbol);
+  }
   if (symbol->IsCollecting() && !was_collecting) {
     BeginCall(*symbol);
     TradeNext(*symbol);
@@ -276,7 +279,19 @@ void ModelEngine::MoveFunds(const Codec& codec, bool deposit) {
   EventPlace place = Place(codec.targetAccount(), 0);
   BalanceChange change{codec.asset(), codec.source(), codec.number(), 0, false, {}};
   const auto source = sources_.find(codec.source());
+  const std::array<Wide, 4> asked = {codec.number(), codec.targetAccount(), codec.asset(),
+                                     deposit ? codec.amount() : -codec.amount()};
+  std::vector<std::array<Wide, 4>>& applied = applied_[codec.source()];
+  if (rules_ >= 8 && applied.empty()) {
+    applied.push_back({source == sources_.end() ? 0 : source->second});
+  }
   if (source != sources_.end() && codec.number() <= source->second) {
+    if (rules_ >= 8) {
+      const auto remembered = applied.end() - std::min<std::ptrdiff_t>(64, std::ssize(applied) - 1);
+      if (std::find(remembered, applied.end(), asked) == applied.end()) {
+        return Reject(codec.number() <= remembered[-1][0] ? NUMBER_FORGOTTEN : NUMBER_PASSED);
+      }
+    }
     change.already_applied = true;
     change.after = balance;
     return events_.BalanceUpdate(place, change);
@@ -291,6 +306,9 @@ void ModelEngine::MoveFunds(const Codec& codec, bool deposit) {
     return Reject(TOO_MANY_SOURCES);
   }
   sources_[codec.source()] = codec.number();
+  if (rules_ >= 8) {
+    applied.push_back(asked);
+  }
   change.change = deposit ? codec.amount() : -codec.amount();
   balance.free += change.change;
   asset->second.deposits_less_withdrawals += change.change;

@@ -101,7 +101,7 @@ Reason Contracts::SetContract(std::span<const std::byte> command) {
     futures_.contracts[symbol->id] = contract;
     BeginReview(symbol->id);
   } else {
-    contract.mark = codec.firstMark();
+    contract.mark = contract.settled_mark = codec.firstMark();
     contract.fund_account = codec.fundAccount();
     if (symbol->last_order_id != 0 || symbol->id > 9'000 || contract.mark <= 0 ||
         contract.mark > limits::kMaxAmount || contract.fund_account == 0) {
@@ -133,6 +133,24 @@ void Contracts::BeginReview(std::uint32_t id) {
   contract.is_reviewed = true;
   contract.next_visit = ledger_.OpenedAfter(id, 0);
   futures_.has_work = true;
+}
+
+void Contracts::BeginSafeguards() {
+  futures_.has_safeguards = true;
+  for (auto& [id, contract] : futures_.contracts) {
+    contract.settled_mark = contract.mark;
+    contract.prices.is_stale = contract.prices.is_stale && !contract.is_closing;
+    BeginReview(id);
+    AfterStatus(engine_.symbols_.at(id));
+  }
+}
+
+void Contracts::AfterStatus(const Symbol& symbol) {
+  if (IsHalted(symbol)) {
+    Prices& prices = futures_.contracts.at(symbol.id).prices;
+    prices.lives_since_ns = 0;
+    prices.is_stale = true;
+  }
 }
 
 Reason Contracts::PostPrice(std::span<const std::byte> command) {
@@ -328,7 +346,7 @@ Reason Contracts::MoveMargin(const HoldingKey& key, Wide amount) {
                  : ledger_.HoldingOf(key).isolated - ledger_.Owed(key) +
                        std::min<Wide>(0, ledger_.Profit(key)) -
                        ledger_.InitialMargin(key, {}, ledger_.LeverageOf(key.holder, key.contract));
-  if (Absolute(amount) > most) {
+  if (Absolute(amount) > std::min(most, ledger_.Spare(amount > 0 ? Scope{key.holder} : key))) {
     return MARGIN_INSUFFICIENT;
   }
   ledger_.AddMoney(key.holder, -amount);

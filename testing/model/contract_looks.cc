@@ -1,6 +1,7 @@
 // docs/futures-rules.md §7.
 #include <algorithm>
 #include <cstdlib>
+#include <numeric>
 #include <ranges>
 #include <string>
 #include <tuple>
@@ -10,28 +11,67 @@
 
 namespace lockstep::model {
 
+namespace {
+
+// Parts of `amount` in proportion to the weights.
+std::vector<Wide> PartsOf(Wide amount, const std::vector<Wide>& weights) {
+  std::vector<Wide> parts;
+  for (auto weight = weights.begin(); weight != weights.end(); ++weight) {
+    const Wide left = std::accumulate(weight, weights.end(), Wide{0});
+    parts.push_back(left == 0 ? 0 : amount * *weight / left);
+    amount -= parts.back();
+  }
+  return parts;
+}
+
+}  // namespace
+
+bool Contracts::TakeLook(Scope scope) {
+  steps_ += Look(scope) ? 1U : 0U;
+  return ++looks_ < 4 * engine_.limits_.steps_in_entry && steps_ < engine_.limits_.steps_in_entry;
+}
+
+bool Contracts::Settle() {
+  while (!futures_.is_settled) {
+    if (!TakeLooks() || ranked_ >= 1'024) {
+      return false;
+    }
+    bool repeats = false;
+    for (const std::uint32_t id : InOrder()) {
+      if (!futures_.contracts.at(id).prices.is_stale && DeficitOf(id) != 0) {
+        repeats = Deleverage(id, std::abs(ledger_.HoldingOf({FundOf(id), id}).lots)) || repeats;
+      }
+    }
+    futures_.is_settled = !repeats;
+    for (auto& [id, contract] : futures_.contracts) {
+      contract.settled_mark =
+          repeats || contract.prices.is_stale ? contract.settled_mark : contract.mark;
+    }
+  }
+  return true;
+}
+
+bool Contracts::SendForcedOrders() {
+  while (!futures_.queued.empty() && TakeLook(futures_.queued.front())) {
+  }
+  return futures_.queued.empty();
+}
+
 bool Contracts::TakeLooks() {
-  std::uint32_t steps_left = engine_.limits_.steps_in_entry;
-  std::uint32_t looks_left = 4 * steps_left;
-  // False: the entry takes no more.
-  const auto take = [&](Scope scope) {
-    steps_left -= Look(scope) ? 1U : 0U;
-    return --looks_left != 0 && steps_left != 0;
-  };
   for (const std::uint32_t id : InOrder()) {
     if (engine_.symbols_.at(id).number < futures_.alarms_from) {
       continue;
     }
     futures_.alarms_from = engine_.symbols_.at(id).number;
     for (const HoldingKey& key : ReachedAlarms(id)) {
-      if (!take(ledger_.ScopeOf(key))) {
+      if (!TakeLook(ledger_.ScopeOf(key))) {
         return false;
       }
     }
   }
   futures_.alarms_from = UINT64_MAX;
   while (!futures_.waiting.empty()) {
-    if (!take(futures_.waiting.front())) {
+    if (!TakeLook(futures_.waiting.front())) {
       return false;
     }
   }
@@ -54,24 +94,33 @@ std::vector<HoldingKey> Contracts::ReachedAlarms(std::uint32_t id) const {
   return {keys.begin(), keys.end()};
 }
 
-bool Contracts::IsStale(const Scope& scope) const {
-  return std::ranges::any_of(ledger_.HoldingsOf(scope), [&](const HoldingKey& key) {
-    return futures_.contracts.at(key.contract).prices.is_stale;
-  });
+Wide Contracts::AboveTakeover(const Health& health) const {
+  return health.equity - (futures_.has_safeguards ? RoundUp(3 * health.maintenance, 4) : 0);
 }
 
 bool Contracts::Look(const Scope& scope) {
+  if (futures_.has_safeguards) {
+    CancelExcess(scope.holder);
+  }
   ledger_.Unnote(scope);
   RemoveAlarms(scope);
-  if (IsStale(scope)) {
+  const Health health = ledger_.HealthOf(scope);
+  Finding& finding = ledger_.FindingOf(scope);
+  if (futures_.has_safeguards ? !health.IsHealthy() && health.frozen == health.holdings
+                              : health.frozen != 0) {
+    finding =
+        futures_.has_safeguards && finding == Finding::kInLiquidation ? Finding::kLow : finding;
     ledger_.Note(scope);
     return false;
   }
-  const Health health = ledger_.HealthOf(scope);
-  Finding& finding = ledger_.FindingOf(scope);
   if (!health.IsHealthy()) {
     if (std::exchange(finding, Finding::kInLiquidation) != Finding::kInLiquidation) {
       CancelOrdersOf(scope);
+    }
+    if (futures_.has_safeguards && !futures_.is_settled && AboveTakeover(health) > 0) {
+      ledger_.Unnote(scope);
+      futures_.queued.push_back(scope);
+      return false;
     }
     TakeStep(scope);
     ledger_.Note(scope);
@@ -191,44 +240,62 @@ std::int64_t Contracts::LotsOfStep(const HoldingKey& key, const Health& health) 
   return held;
 }
 
+bool Contracts::Stays(const HoldingKey& key) const {
+  return futures_.has_safeguards && futures_.contracts.at(key.contract).prices.is_stale;
+}
+
+std::vector<Wide> Contracts::SharesOf(const std::vector<HoldingKey>& keys,
+                                      const Health& health) const {
+  std::vector<Wide> shares;
+  std::vector<Wide> losses;
+  std::vector<Wide> margins;
+  for (const HoldingKey& key : keys) {
+    const Wide margin = ledger_.Maintenance(key.contract, ledger_.HoldingOf(key).lots);
+    shares.push_back(futures_.has_safeguards
+                         ? ledger_.Gain(key)
+                         : health.equity * margin / std::max<Wide>(1, health.maintenance));
+    losses.push_back(std::max<Wide>(0, -shares.back()));
+    margins.push_back(std::max<Wide>(1, margin));
+  }
+  const Wide rest = health.equity - std::accumulate(shares.begin(), shares.end(), Wide{0});
+  if (!futures_.has_safeguards) {
+    shares.back() += rest;
+    return shares;
+  }
+  if (rest < 0) {
+    return PartsOf(health.equity, margins);
+  }
+  const Wide cover = std::min(rest, std::accumulate(losses.begin(), losses.end(), Wide{0}));
+  for (std::size_t i = 0; i < keys.size(); ++i) {
+    shares[i] += PartsOf(cover, losses)[i] + PartsOf(rest - cover, margins)[i];
+  }
+  return shares;
+}
+
 void Contracts::TakeStep(const Scope& scope) {
   const Health health = ledger_.HealthOf(scope);
   const auto maintenance_of = [&](const HoldingKey& key) {
     return ledger_.Maintenance(key.contract, ledger_.HoldingOf(key).lots);
   };
-  const auto share_of = [&](const HoldingKey& key) {
-    return health.equity * maintenance_of(key) / std::max<Wide>(1, health.maintenance);
-  };
-  const auto worth_of = [&](const HoldingKey& key, Wide share) {
-    const std::int64_t lots = ledger_.HoldingOf(key).lots;
-    return Absolute(ledger_.Value(key.contract, lots)) + (lots > 0 ? -share : share);
-  };
   std::vector<HoldingKey> keys = ledger_.HoldingsOf(scope);
   std::ranges::sort(keys, {}, [&](const HoldingKey& key) {
-    return std::pair(-maintenance_of(key), ledger_.HoldingOf(key).number);
+    return std::tuple(Stays(key), -maintenance_of(key), ledger_.HoldingOf(key).number);
   });
-  if (health.equity <= 0) {
-    Wide rest = health.equity;
-    for (const HoldingKey& key : keys) {
-      const Wide share = key == keys.back() ? rest : share_of(key);
-      rest -= share;
-      Hand(key, sbe::HoldingChange::TAKEOVER, std::abs(ledger_.HoldingOf(key).lots),
-           worth_of(key, share));
+  if (AboveTakeover(health) <= 0) {
+    const std::vector<Wide> shares = SharesOf(keys, health);
+    for (std::size_t i = 0; i < keys.size() && !Stays(keys[i]); ++i) {
+      Hand(keys[i], sbe::HoldingChange::TAKEOVER, std::abs(ledger_.HoldingOf(keys[i]).lots),
+           WorthOf(keys[i], shares[i]));
     }
     return;
   }
   const HoldingKey key = keys.front();
-  const std::int64_t held = ledger_.HoldingOf(key).lots;
-  const Wide worth = worth_of(key, share_of(key));
-  const Wide at_one_tick = engine_.symbols_.at(key.contract).notional.Floor(1, std::abs(held));
-  const Wide band = BandLimit(key.contract, held);
+  const Wide share = health.equity * maintenance_of(key) / std::max<Wide>(1, health.maintenance);
   const Wide money_before = futures_.wallets[key.holder].money;
-  const Wide notional = Force(key, LotsOfStep(key, health),
-                              held > 0 ? std::max(band, RoundUp(worth, at_one_tick))
-                                       : std::min(band, RoundDown(worth, at_one_tick)));
+  const Wide notional = Force(key, LotsOfStep(key, health), LimitOf(key, share));
   const Wide left = scope.contract != 0 && ledger_.HoldingOf(key).lots == 0
                         ? futures_.wallets[key.holder].money - money_before
-                        : ledger_.HealthOf(scope).equity;
+                        : AboveTakeover(ledger_.HealthOf(scope));
   const Wide fee =
       std::min(notional * futures_.contracts.at(key.contract).liquidation_ppm / limits::kPpm, left);
   if (fee > 0) {

@@ -1,27 +1,30 @@
 // docs/futures-rules.md §3 and §4.
 #include <algorithm>
 #include <cstdlib>
+#include <map>
 #include <string>
+#include <tuple>
+#include <utility>
 
 #include "base/limits.h"
 #include "testing/model/contracts.h"
+#include "testing/model/futures_trial.h"
 
 namespace lockstep::model {
 
 using enum sbe::RejectReason::Value;
 
-namespace {
-
-Order OrderOf(const OrderRequest& request, std::uint64_t account) {
+Order Contracts::OrderOf(const OrderRequest& request, std::uint64_t account) const {
   Order order;
   static_cast<OrderRequest&>(order) = request;
   order.account = account;
   order.leaves = request.quantity;
   order.in_contract = true;
+  if (futures_.has_safeguards && request.type == sbe::OrderType::MARKET) {
+    order.bound = Narrow(std::max<Wide>(1, BandLimit(request.symbol, order.IsBuy(), 5)));
+  }
   return order;
 }
-
-}  // namespace
 
 // ---- §3 ----
 
@@ -49,6 +52,11 @@ Reason Contracts::CheckCToD(const Symbol& symbol, OrderRequest request) const {
   if (reason != NONE && !(reason == NOTIONAL_TOO_SMALL && request.IsReducing())) {
     return reason;
   }
+  if (futures_.has_safeguards && request.type == sbe::OrderType::MARKET &&
+      symbol.last_trade_price == 0 && !request.IsReducing() &&
+      ledger_.Value(symbol.id, request.quantity) < symbol.filters.min_notional) {
+    return NOTIONAL_TOO_SMALL;
+  }
   return request.HasTrigger() ? NONE : CheckD(symbol, request);
 }
 
@@ -59,6 +67,9 @@ Reason Contracts::CheckD(const Symbol& symbol, const OrderRequest& request) cons
     return NONE;
   }
   const Wide price = request.price != 0 ? request.price : symbol.orders.at(others.front()).price;
+  if (request.price == 0 && !OrderOf(request, 0).Allows(Narrow(price))) {
+    return PRICE_OUTSIDE_BAND;
+  }
   const Wide mark = futures_.contracts.at(symbol.id).mark / PowerOfTen(8 - symbol.price_scale);
   const Wide up = buy ? symbol.filters.bid_up_ppm : symbol.filters.ask_up_ppm;
   const Wide down = buy ? symbol.filters.bid_down_ppm : symbol.filters.ask_down_ppm;
@@ -70,7 +81,9 @@ Reason Contracts::CheckD(const Symbol& symbol, const OrderRequest& request) cons
 Reason Contracts::CheckFToL(const Symbol& symbol, const Order& order) const {
   const Contract& contract = futures_.contracts.at(symbol.id);
   const HoldingKey key = KeyOf(order);
-  const ModelEngine::Execution now = engine_.WouldExecute(symbol, order);
+  const ModelEngine::Execution now = !futures_.has_safeguards ? engine_.WouldExecute(symbol, order)
+                                     : order.IsReducing() ? ModelEngine::Execution{order.leaves, 0}
+                                                          : DryRun(symbol, order);
   const std::int64_t later = order.MayRest() ? order.leaves - now.quantity : 0;
   const Wide notional = now.cost + symbol.notional.Floor(order.price, later);
   if (notional > limits::kMaxAmount) {
@@ -87,10 +100,66 @@ Reason Contracts::CheckFToL(const Symbol& symbol, const Order& order) const {
     return most == 0 || (!order.reduce_only && now.quantity + later > most) ? NOTHING_TO_REDUCE
                                                                             : NONE;
   }
-  if (contract.prices.is_stale || contract.closes_ns != 0) {
+  const bool collects = futures_.has_safeguards && symbol.status == sbe::TradingStatus::POST_ONLY;
+  if ((contract.prices.is_stale && !collects) || contract.closes_ns != 0) {
     return ONLY_REDUCING;
   }
   return HasRoom(key) ? CheckKToL(order, now.quantity + later, notional) : TOO_MANY_HOLDINGS;
+}
+
+ModelEngine::Execution Contracts::DryRun(const Symbol& symbol, const Order& order) const {
+  ModelEngine::Execution execution;
+  if (order.price != 0 && !symbol.Crosses(order.IsBuy(), order.price)) {
+    return execution;
+  }
+  FuturesTrial trial(futures_, engine_.symbols_);
+  std::int64_t left = order.leaves;
+  for (const std::uint64_t id : symbol.InPriority(!order.IsBuy())) {
+    const Order& maker = symbol.orders.at(id);
+    const std::int64_t lots = std::min(left, maker.leaves);
+    if (lots == 0 || !order.Allows(maker.price) || execution.cost > limits::kMaxAmount) {
+      break;
+    }
+    if (trial.HasCancelled(maker)) {
+      continue;
+    }
+    if (engine_.IsSelfTradePrevented(maker, order)) {
+      left -= order.stp == sbe::SelfTradePrevention::EXPIRE_MAKER ? 0
+              : order.stp == sbe::SelfTradePrevention::DECREMENT  ? lots
+                                                                  : left;
+    } else if (const Bookings match = BookingsOf(symbol, maker, order, lots);
+               trial.Bears(match.maker)) {
+      trial.Book(match.taker);
+      execution.quantity += lots;
+      execution.cost += match.taker.notional;
+      left -= lots;
+    }
+  }
+  return execution;
+}
+
+Wide Contracts::RoomToReduce(const Symbol& symbol, const Order& order) const {
+  Wide room = ledger_.Closable(KeyOf(order), order.IsBuy());
+  for (const auto& [id, other] : symbol.orders) {
+    if (futures_.has_safeguards && order.MayRest() && id != order.id &&
+        other.account == order.account && other.side == order.side && other.IsReducing() &&
+        !other.HasTrigger() && other.Allows(order.price)) {
+      room -= other.leaves;
+    }
+  }
+  return room;
+}
+
+std::vector<const Order*> Contracts::OrdersOf(std::uint64_t account) const {
+  std::vector<const Order*> orders;
+  for (const auto& [contract, terms] : futures_.contracts) {
+    for (const auto& [id, order] : engine_.symbols_.at(contract).orders) {
+      if (order.account == account) {
+        orders.push_back(&order);
+      }
+    }
+  }
+  return orders;
 }
 
 Reason Contracts::CheckKToL(const Order& order, Wide lots, Wide notional) const {
@@ -147,8 +216,16 @@ void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
     reason = order.HasTrigger() ? CheckTriggered(symbol, order) : CheckCToD(symbol, order);
   }
   if (const std::int64_t most = ledger_.Closable(KeyOf(order), order.IsBuy());
-      order.reduce_only && !order.HasTrigger() && most != 0) {
-    order.quantity = order.leaves = std::min(order.quantity, most);
+      reason == NONE && order.IsReducing() && !order.HasTrigger() && most != 0 &&
+      (order.reduce_only || order.quantity <= most)) {
+    order.quantity = order.leaves =
+        Narrow(std::min<Wide>(order.quantity, RoomToReduce(symbol, order)));
+    reason = order.quantity > 0 ? NONE : NOTHING_TO_REDUCE;
+  }
+  const bool may_stay = order.HasTrigger() || order.MayRest();
+  if (reason == NONE && futures_.has_safeguards && may_stay &&
+      std::ssize(OrdersOf(order.account)) >= ledger_.AllowanceOf(order.account)) {
+    reason = TOO_MANY_OPEN_ORDERS;
   }
   if (reason == NONE) {
     reason = engine_.CheckStep22(symbol, order, 0);
@@ -160,7 +237,7 @@ void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
     reason = CheckFToL(symbol, order);
   }
   if (reason == NONE) {
-    reason = engine_.CheckStep26(symbol);
+    reason = engine_.CheckStep26(symbol, may_stay || !futures_.has_safeguards);
   }
   if (reason != NONE) {
     return engine_.Reject(reason);
@@ -171,6 +248,7 @@ void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
     return engine_.PlaceWaiting(symbol, order);
   }
   engine_.ComeIn(symbol, order);
+  AfterMatches(symbol, order.account);
   engine_.FollowTrades(symbol);
 }
 
@@ -178,7 +256,7 @@ Reason Contracts::CheckReplacement(Symbol& symbol, const Order& before, const Or
   if (const Reason reason = CheckD(symbol, after); reason != NONE) {
     return reason;
   }
-  if (after.IsReducing() && after.leaves > ledger_.Closable(KeyOf(after), after.IsBuy())) {
+  if (after.IsReducing() && after.leaves > RoomToReduce(symbol, after)) {
     return NOTHING_TO_REDUCE;
   }
   symbol.orders.at(before.id).leaves = 0;
@@ -199,7 +277,8 @@ void Contracts::StartNext(Symbol& symbol) {
     request.time_in_force = sbe::TimeInForce::IOC;
   }
   if (reached.IsReducing()) {
-    request.quantity = std::min(reached.leaves, ledger_.Closable(KeyOf(reached), reached.IsBuy()));
+    const Wide room = RoomToReduce(symbol, OrderOf(request, reached.account));
+    request.quantity = Narrow(std::min<Wide>(reached.leaves, room));
   }
   Order order = OrderOf(request, reached.account);
   order.other_id = reached.id;
@@ -211,6 +290,7 @@ void Contracts::StartNext(Symbol& symbol) {
                     passes ? sbe::EndReason::TRIGGERED : sbe::EndReason::REJECTED);
   if (passes) {
     engine_.ComeIn(symbol, order);
+    AfterMatches(symbol, order.account);
     engine_.LookAtTrades(symbol);
   }
 }
@@ -249,38 +329,39 @@ HoldingKey Contracts::HeldBy(const Order& order) const {
              : KeyOf(order);
 }
 
-Booking Contracts::BookingOf(const Symbol& symbol, const Order& order, const Order& maker,
-                             std::int64_t lots) const {
+// `taker`: of the account 0 if it is nobody's.
+Contracts::Bookings Contracts::BookingsOf(const Symbol& symbol, const Order& maker,
+                                          const Order& taker, std::int64_t lots) const {
   const Wide notional = symbol.notional.Floor(maker.price, lots);
-  const std::int32_t fee_ppm = order.id == maker.id ? symbol.maker_fee_ppm : symbol.taker_fee_ppm;
-  return {.key = HeldBy(order),
-          .lots = order.IsBuy() ? lots : -lots,
-          .notional = notional,
-          .fee = order.is_forced ? 0 : engine_.Fee(notional, fee_ppm),
-          .is_liquidation = order.is_forced};
+  const auto rates_of = [&](const Order& order) {
+    return futures_.has_safeguards && order.account != 0
+               ? engine_.FeesOf(engine_.accounts_.at(order.account), symbol)
+               : Fees{symbol.maker_fee_ppm, symbol.taker_fee_ppm};
+  };
+  const Wide of_maker = engine_.Fee(notional, rates_of(maker).maker_ppm);
+  const Wide of_taker = taker.is_forced ? 0 : engine_.Fee(notional, rates_of(taker).taker_ppm);
+  const auto booking = [&](const Order& order, bool is_buy, Wide own, Wide other) {
+    return Booking{.key = order.account == 0 ? HoldingKey{} : HeldBy(order),
+                   .lots = is_buy ? lots : -lots,
+                   .notional = notional,
+                   .fee = futures_.has_safeguards ? std::max(own, -std::max<Wide>(0, other)) : own,
+                   .is_liquidation = order.is_forced};
+  };
+  return {booking(maker, maker.IsBuy(), of_maker, of_taker),
+          booking(taker, !maker.IsBuy(), of_taker, of_maker)};
 }
 
 bool Contracts::TryMatch(Symbol& symbol, Order& maker, Order& taker, std::int64_t lots) {
-  Futures copy;
-  copy.contracts = futures_.contracts;
-  copy.wallets = {{maker.account, futures_.wallets[maker.account]},
-                  {taker.account, futures_.wallets[taker.account]}};
-  FuturesLedger trial(copy, engine_.symbols_);
-  const auto bears = [&](const Order& order) {
-    const Wide before = copy.wallets[order.account].money;
-    trial.Book(BookingOf(symbol, order, maker, lots));
-    return trial.HealthOf(trial.ScopeOf(KeyOf(order))).equity >= 0 &&
-           (copy.wallets[order.account].money >= before ||
-            trial.HealthOf({order.account}).equity >= 0);
-  };
-  if (!bears(maker)) {
+  FuturesTrial trial(futures_, engine_.symbols_);
+  const Bookings match = BookingsOf(symbol, maker, taker, lots);
+  if (!trial.Bears(match.maker)) {
     const bool before = engine_.events_.AnswerNobody(true);
     engine_.EndResting(symbol, maker.id, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
                        sbe::EndReason::NO_EQUITY, {});
     engine_.events_.AnswerNobody(before);
     return false;
   }
-  if (!taker.is_forced && !bears(taker)) {
+  if (!taker.is_forced && !trial.Bears(match.taker)) {
     engine_.ReportEnd(symbol, taker, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
                       sbe::EndReason::NO_EQUITY);
     return false;
@@ -289,8 +370,9 @@ bool Contracts::TryMatch(Symbol& symbol, Order& maker, Order& taker, std::int64_
 }
 
 void Contracts::BookMatch(const Symbol& symbol, Order& maker, Order& taker, std::int64_t lots) {
+  const Bookings match = BookingsOf(symbol, maker, taker, lots);
   for (Order* order : {&maker, &taker}) {
-    const Booking booking = BookingOf(symbol, *order, maker, lots);
+    const Booking& booking = order == &maker ? match.maker : match.taker;
     const Booked booked = ledger_.Book(booking);
     order->last_match = {.profit = booked.profit, .fee = booking.fee, .funding = booked.funding};
   }
@@ -306,29 +388,83 @@ void Contracts::AfterReports(Symbol& symbol, const Order& maker, const Order& ta
   }
   CancelLarger(maker.account, symbol);
   CancelLarger(taker.account, symbol);
+  futures_.makers.push_back(maker.account);
+}
+
+void Contracts::AfterMatches(Symbol& symbol, std::uint64_t account) {
+  for (const std::uint64_t maker : std::exchange(futures_.makers, {})) {
+    CancelUncovered(maker, symbol);
+  }
+  CancelUncovered(account, symbol);
+}
+
+void Contracts::CancelUnasked(const Order& order, EndReason reason) {
+  const bool before = engine_.events_.AnswerNobody(true);
+  engine_.EndResting(engine_.symbols_.at(order.symbol), order.id, sbe::ExecType::CANCELED,
+                     sbe::OrderStatus::CANCELED, reason, {});
+  engine_.events_.AnswerNobody(before);
+}
+
+void Contracts::CancelUncovered(std::uint64_t account, Symbol& symbol) {
+  std::map<std::pair<std::int64_t, std::uint64_t>, const Order*> reducing;
+  for (const auto& [id, order] : symbol.orders) {
+    if (futures_.has_safeguards && order.account == account && order.IsReducing() &&
+        !order.HasTrigger()) {
+      reducing[{order.IsBuy() ? -order.price : order.price, id}] = &order;
+    }
+  }
+  std::map<bool, Wide> sums;
+  for (const auto& [place, order] : reducing) {
+    if ((sums[order->IsBuy()] += order->leaves) > ledger_.Closable(KeyOf(*order), order->IsBuy())) {
+      CancelUnasked(*order, sbe::EndReason::HOLDING_REDUCED);
+    }
+  }
+}
+
+void Contracts::CancelExcess(std::uint64_t account) {
+  std::vector<const Order*> orders = OrdersOf(account);
+  std::ranges::sort(orders, {}, [&](const Order* order) {
+    return std::tuple(!order->IsReducing(), order->created_ns,
+                      engine_.symbols_.at(order->symbol).number, order->id);
+  });
+  for (; std::ssize(orders) > ledger_.AllowanceOf(account); orders.pop_back()) {
+    CancelUnasked(*orders.back(), sbe::EndReason::NO_EQUITY);
+  }
 }
 
 void Contracts::CancelLarger(std::uint64_t account, Symbol& symbol) {
-  std::vector<std::uint64_t> larger;
+  std::vector<const Order*> larger;
   for (const auto& [id, order] : symbol.orders) {
     if (order.account == account && order.IsReducing() && !order.HasTrigger() &&
         order.leaves > ledger_.Closable(KeyOf(order), order.IsBuy())) {
-      larger.push_back(id);
+      larger.push_back(&order);
     }
   }
-  const bool before = engine_.events_.AnswerNobody(true);
-  for (const std::uint64_t id : larger) {
-    engine_.CancelResting(symbol, id, sbe::EndReason::HOLDING_REDUCED, {});
+  for (const Order* order : larger) {
+    CancelUnasked(*order, sbe::EndReason::HOLDING_REDUCED);
   }
-  engine_.events_.AnswerNobody(before);
 }
 
 // ---- forced orders, §7 ----
 
-Wide Contracts::BandLimit(std::uint32_t contract, std::int64_t held) const {
+Wide Contracts::BandLimit(std::uint32_t contract, bool is_buy, int percent) const {
   const Wide tick = PowerOfTen(8 - engine_.symbols_.at(contract).price_scale);
   const Wide mark = futures_.contracts.at(contract).mark;
-  return held > 0 ? RoundUp(mark * 99 / 100, tick) : RoundDown(mark * 101 / 100, tick);
+  return is_buy ? RoundDown(mark * (100 + percent) / 100, tick)
+                : RoundUp(mark * (100 - percent) / 100, tick);
+}
+
+Wide Contracts::WorthOf(const HoldingKey& key, Wide share) const {
+  const std::int64_t lots = ledger_.HoldingOf(key).lots;
+  return Absolute(ledger_.Value(key.contract, lots)) + (lots > 0 ? -share : share);
+}
+
+Wide Contracts::LimitOf(const HoldingKey& key, Wide share) const {
+  const std::int64_t held = ledger_.HoldingOf(key).lots;
+  const Wide at_one_tick = engine_.symbols_.at(key.contract).notional.Floor(1, std::abs(held));
+  const Wide band = BandLimit(key.contract, held < 0, 1);
+  return held > 0 ? std::max(band, RoundUp(WorthOf(key, share), at_one_tick))
+                  : std::min(band, RoundDown(WorthOf(key, share), at_one_tick));
 }
 
 Wide Contracts::Force(const HoldingKey& key, std::int64_t lots, Wide limit_ticks) {
@@ -347,10 +483,11 @@ Wide Contracts::Force(const HoldingKey& key, std::int64_t lots, Wide limit_ticks
                                                 : key.holder);
   order.is_forced = true;
   if (symbol.status != sbe::TradingStatus::TRADING || !symbol.Crosses(order.IsBuy(), order.price) ||
-      engine_.AllOpenOrders() >= engine_.limits_.max_orders) {
+      (!futures_.has_safeguards && engine_.AllOpenOrders() >= engine_.limits_.max_orders)) {
     return 0;
   }
   engine_.ComeIn(symbol, order);
+  AfterMatches(symbol, order.account);
   engine_.LookAtTrades(symbol);
   return order.cumulative_quote;
 }

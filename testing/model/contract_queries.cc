@@ -36,6 +36,7 @@ void Contracts::ReportForced(const HoldingKey& key, const HoldingChange& change)
   if (key.holder < kFirstFund) {
     Report(key, change);
     CancelLarger(key.holder, engine_.symbols_.at(key.contract));
+    CancelUncovered(key.holder, engine_.symbols_.at(key.contract));
   }
 }
 

@@ -8,6 +8,7 @@
 
 #include "testing/model/contracts.h"
 #include "testing/model/futures_prices.h"
+#include "testing/model/futures_trial.h"
 
 namespace lockstep::model {
 
@@ -23,7 +24,9 @@ void Contracts::BeginEntry(bool is_new_second) {
     for (const std::uint32_t id : InOrder()) {
       PassSecond(id);
     }
+    futures_.waiting.splice(futures_.waiting.end(), futures_.queued);
     futures_.waiting.splice(futures_.waiting.end(), futures_.noted);
+    futures_.is_settled = false;
     futures_.alarms_from = 0;
     futures_.funds_wait = true;
     futures_.has_work = true;
@@ -34,9 +37,9 @@ void Contracts::BeginEntry(bool is_new_second) {
   bool is_done = true;
   for (const std::uint32_t id : InOrder()) {
     is_done = Visit(id) && is_done;
-    is_done = Close(id) && is_done;
+    is_done = (futures_.has_safeguards || Close(id)) && is_done;
   }
-  const bool has_looked = TakeLooks();
+  const bool has_looked = futures_.has_safeguards ? Settle() && SendForcedOrders() : TakeLooks();
   if (has_looked && std::exchange(futures_.funds_wait, false)) {
     for (const std::uint32_t id : InOrder()) {
       if (!futures_.contracts.at(id).prices.is_stale) {
@@ -45,7 +48,16 @@ void Contracts::BeginEntry(bool is_new_second) {
       }
     }
   }
+  for (const std::uint32_t id : InOrder()) {
+    is_done = (!futures_.has_safeguards || !has_looked || Close(id)) && is_done;
+  }
   futures_.has_work = !is_done || !has_looked;
+}
+
+bool Contracts::IsHalted(const Symbol& symbol) const {
+  const std::int64_t closes_ns = futures_.contracts.at(symbol.id).closes_ns;
+  return futures_.has_safeguards && symbol.status != sbe::TradingStatus::TRADING &&
+         (closes_ns == 0 || engine_.now_ns_ < closes_ns);
 }
 
 void Contracts::PassSecond(std::uint32_t id) {
@@ -54,10 +66,25 @@ void Contracts::PassSecond(std::uint32_t id) {
   if (contract.is_closing || symbol.status == sbe::TradingStatus::CLOSED) {
     return;
   }
-  const PassedSecond passed = PassPrices(contract, symbol, engine_.now_ns_);
+  // One for each side, with the prices of the second before.
+  std::map<bool, FuturesTrial> trials;
+  for (const bool is_buy : {false, true}) {
+    if (futures_.has_safeguards && IsSampleDue(contract, engine_.now_ns_)) {
+      trials.try_emplace(is_buy, futures_, engine_.symbols_);
+    }
+  }
+  const auto can_trade = [&](const Order& maker, std::int64_t lots) {
+    FuturesTrial& trial = trials.at(maker.IsBuy());
+    return !trial.HasCancelled(maker) && trial.Bears(BookingsOf(symbol, maker, {}, lots).maker);
+  };
+  const PassedSecond passed = PassPrices(contract, symbol, engine_.now_ns_,
+                                         {futures_.has_safeguards, IsHalted(symbol), can_trade});
   if (passed.is_funded && contract.prices.last_rate != 0) {
     contract.funding_index += Wide{contract.mark} * contract.prices.last_rate;
     contract.next_visit = ledger_.OpenedAfter(id, 0);
+    if (futures_.has_safeguards) {
+      ledger_.BookFunding({FundOf(id), id});
+    }
   }
   MarkDetails details{.passed = passed,
                       .fund_equity = ledger_.HealthOf({FundOf(id)}).equity,
@@ -133,76 +160,6 @@ void Contracts::Hand(const HoldingKey& key, Change change, std::int64_t lots, Wi
                      .closed_notional = notional});
 }
 
-void Contracts::RunFund(std::uint32_t id) {
-  const HoldingKey fund{FundOf(id), id};
-  const Holding& holding = ledger_.HoldingOf(fund);
-  if (holding.lots == 0) {
-    return;
-  }
-  Force(fund, std::abs(holding.lots), BandLimit(id, holding.lots));
-  const Wide equity = ledger_.HealthOf({fund.holder}).equity;
-  const Wide kept =
-      5 * std::max<Wide>(0, equity) * ledger_.UnitOf(id) / futures_.contracts.at(id).mark;
-  const Wide share = std::min<Wide>(0, equity);
-  if (std::abs(holding.lots) > kept) {
-    Deleverage(id, Narrow(std::abs(holding.lots) - kept),
-               Absolute(ledger_.Value(id, holding.lots)) + (holding.lots > 0 ? -share : share));
-  }
-}
-
-void Contracts::Deleverage(std::uint32_t id, std::int64_t wanted, Wide worth) {
-  const std::int64_t of_fund = ledger_.HoldingOf({FundOf(id), id}).lots;
-  const auto price_of = [&](std::int64_t lots) {
-    return RoundDown(worth * lots, std::abs(of_fund));
-  };
-  const auto room_of = [&](const HoldingKey& key) {
-    const std::int64_t held = std::abs(ledger_.HoldingOf(key).lots);
-    const Health health = ledger_.HealthOf(ledger_.ScopeOf(key));
-    const auto is_too_much = [&](std::int64_t lots) {
-      const Wide above_mark = price_of(lots) - ledger_.Value(id, lots);
-      return health.equity - (of_fund > 0 ? above_mark : -above_mark) <=
-             health.maintenance - ledger_.Maintenance(id, held) +
-                 ledger_.Maintenance(id, held - lots);
-    };
-    return is_too_much(held) ? FirstByHalving(0, held, is_too_much) - 1 : held;
-  };
-  std::vector<HoldingKey> others = ledger_.HoldingsIn(id);
-  std::erase_if(others,
-                [&](const HoldingKey& key) { return ledger_.Closable(key, of_fund > 0) == 0; });
-  std::multimap<Wide, HoldingKey> by_average;
-  for (const HoldingKey& key : others) {
-    by_average.emplace(of_fund > 0 ? -ledger_.AverageOf(key) : ledger_.AverageOf(key), key);
-  }
-  std::ranges::copy(std::views::values(by_average), others.begin());
-  others.resize(std::min<std::size_t>(others.size(), 1'024));
-  std::vector<std::int64_t> given(others.size());
-  for (std::size_t first = 0; first < others.size(); first += 64) {
-    const std::size_t end = std::min(first + 64, others.size());
-    Wide room = 0;
-    for (std::size_t i = first; i < end && wanted != 0; ++i) {
-      room += room_of(others[i]);
-    }
-    const Wide of_group = std::min<Wide>(wanted, room);
-    Wide left = of_group;
-    for (std::size_t i = first; i < end && room != 0; ++i) {
-      given[i] = Narrow(of_group * room_of(others[i]) / room);
-      left -= given[i];
-    }
-    for (std::size_t i = first; i < end && left != 0; ++i) {
-      if (given[i] < room_of(others[i])) {
-        ++given[i];
-        --left;
-      }
-    }
-    wanted -= Narrow(of_group);
-  }
-  for (std::size_t i = 0; i < others.size(); ++i) {
-    if (given[i] != 0) {
-      Hand(others[i], sbe::HoldingChange::DELEVERAGING, given[i], price_of(given[i]));
-    }
-  }
-}
-
 std::uint64_t Contracts::FirstToCancel(const Symbol& symbol) {
   for (const bool bids : {true, false}) {
     if (const std::vector<std::uint64_t> ids = symbol.InPriority(bids); !ids.empty()) {
@@ -233,6 +190,8 @@ bool Contracts::Close(std::uint32_t id) {
     symbol.status = sbe::TradingStatus::CANCEL_ONLY;
     const std::uint64_t order = FirstToCancel(symbol);
     contract.is_closing = order == 0;
+    contract.prices.is_stale =
+        contract.prices.is_stale && !(contract.is_closing && futures_.has_safeguards);
     if (order != 0) {
       engine_.CancelResting(symbol, order, sbe::EndReason::DELISTED, {});
     }

@@ -1,8 +1,8 @@
 // docs/futures-rules.md as a program: what the model does in a perpetual contract.
 //
 // Where to look: §2: contract_commands.cc. §3 and §4: contract_orders.cc. §6 and §8:
-// contract_seconds.cc. §7: contract_looks.cc. §9: contract_queries.cc.
-// Lifetime: it has no state of its own. The model makes one for each call.
+// contract_seconds.cc and contract_funds.cc. §7: contract_looks.cc. §9: contract_queries.cc.
+// Lifetime: the model makes one for each call.
 #pragma once
 
 #include <cstdint>
@@ -23,6 +23,9 @@ class Contracts {
   // ---- contract_commands.cc ----
   void Dispatch(std::span<const std::byte> command);
   void BeginReview(std::uint32_t contract);
+  // Rules 8 begin.
+  void BeginSafeguards();
+  void AfterStatus(const Symbol& symbol);
 
   // ---- contract_orders.cc ----
   void NewOrder(Symbol& symbol, const OrderRequest& request);
@@ -35,6 +38,8 @@ class Contracts {
   // Sets what the reports of the match say, in the orders.
   void BookMatch(const Symbol& symbol, Order& maker, Order& taker, std::int64_t lots);
   void AfterReports(Symbol& symbol, const Order& maker, const Order& taker);
+  // An order of this account has traded all that it could.
+  void AfterMatches(Symbol& symbol, std::uint64_t account);
   void AfterResting(const Order& order);
   void AfterLeavingBook(const Order& order);
   [[nodiscard]] OpenNotional OpenOfBothSides(const Order& order) const;
@@ -81,16 +86,33 @@ class Contracts {
   [[nodiscard]] Reason CheckTriggered(const Symbol& symbol, const Order& order) const;
   // The fund trades under the id of its account.
   [[nodiscard]] HoldingKey HeldBy(const Order& order) const;
-  [[nodiscard]] Booking BookingOf(const Symbol& symbol, const Order& order, const Order& maker,
-                                  std::int64_t lots) const;
+  struct Bookings {
+    Booking maker;
+    Booking taker;
+  };
+  [[nodiscard]] Bookings BookingsOf(const Symbol& symbol, const Order& maker, const Order& taker,
+                                    std::int64_t lots) const;
+  [[nodiscard]] Order OrderOf(const OrderRequest& request, std::uint64_t account) const;
+  // What the order would execute, without the makers that it would end instead.
+  [[nodiscard]] ModelEngine::Execution DryRun(const Symbol& symbol, const Order& order) const;
+  // What a reducing order can close, after the other ones that come before it.
+  [[nodiscard]] Wide RoomToReduce(const Symbol& symbol, const Order& order) const;
+  [[nodiscard]] std::vector<const Order*> OrdersOf(std::uint64_t account) const;
+  void CancelUnasked(const Order& order, EndReason reason);
   void CancelLarger(std::uint64_t account, Symbol& symbol);
+  void CancelUncovered(std::uint64_t account, Symbol& symbol);
+  void CancelExcess(std::uint64_t account);
   // Returns the notional that has traded.
   Wide Force(const HoldingKey& key, std::int64_t lots, Wide limit_ticks);
-  // 1 % from the mark, for an order that closes these lots.
-  [[nodiscard]] Wide BandLimit(std::uint32_t contract, std::int64_t held) const;
+  // So many per cent from the mark, in ticks.
+  [[nodiscard]] Wide BandLimit(std::uint32_t contract, bool is_buy, int percent) const;
+  [[nodiscard]] Wide WorthOf(const HoldingKey& key, Wide share) const;
+  // The nearer of the worth and 1 % from the mark.
+  [[nodiscard]] Wide LimitOf(const HoldingKey& key, Wide share) const;
 
   // In the order in which their symbols were created.
   [[nodiscard]] std::vector<std::uint32_t> InOrder() const;
+  [[nodiscard]] bool IsHalted(const Symbol& symbol) const;
   void PassSecond(std::uint32_t id);
   // These two return true when nothing is left.
   bool Visit(std::uint32_t id);
@@ -99,24 +121,34 @@ class Contracts {
   [[nodiscard]] static std::uint64_t FirstToCancel(const Symbol& symbol);
   void EmptyPot(std::uint32_t id);
   void RunFund(std::uint32_t id);
-  // `worth`: of all lots of the fund.
-  void Deleverage(std::uint32_t id, std::int64_t wanted, Wide worth);
+  [[nodiscard]] Wide DeficitOf(std::uint32_t id) const;
+  // In the order of §8; at most 1,024.
+  [[nodiscard]] std::vector<HoldingKey> RankedAgainst(std::uint32_t id, std::int64_t of_fund) const;
+  // True: a second pass has closed lots.
+  bool Deleverage(std::uint32_t id, std::int64_t wanted);
   void ReachByMark(std::uint32_t id);
   // Closes lots of a holding without a trade, and reports it. Unless it is delisted, the fund takes them.
   void Hand(const HoldingKey& key, Change change, std::int64_t lots, Wide notional);
 
-  // True: no look is left.
+  // These three return true when nothing of their kind is left.
   bool TakeLooks();
+  bool Settle();
+  bool SendForcedOrders();
+  // False: the entry takes no more.
+  bool TakeLook(Scope scope);
   [[nodiscard]] std::vector<HoldingKey> ReachedAlarms(std::uint32_t id) const;
   // True: it has taken a step of a liquidation.
   bool Look(const Scope& scope);
-  [[nodiscard]] bool IsStale(const Scope& scope) const;
+  [[nodiscard]] Wide AboveTakeover(const Health& health) const;
   [[nodiscard]] std::vector<HoldingKey> AlarmsOf(const Scope& scope) const;
   void RemoveAlarms(const Scope& scope);
   // False: the scope cannot be watched by alarms.
   bool SetAlarms(const Scope& scope, const Health& health, bool is_low);
   [[nodiscard]] bool WillBeLookedAt(const Scope& scope) const;
   void CancelOrdersOf(const Scope& scope);
+  [[nodiscard]] bool Stays(const HoldingKey& key) const;
+  [[nodiscard]] std::vector<Wide> SharesOf(const std::vector<HoldingKey>& keys,
+                                           const Health& health) const;
   void TakeStep(const Scope& scope);
   [[nodiscard]] std::int64_t LotsOfStep(const HoldingKey& key, const Health& health) const;
 
@@ -130,6 +162,10 @@ class Contracts {
   ModelEngine& engine_;
   Futures& futures_;
   FuturesLedger ledger_;
+  // What this entry has done.
+  std::uint32_t looks_ = 0;
+  std::uint32_t steps_ = 0;
+  std::size_t ranked_ = 0;  // holdings that deleveraging has visited
 };
 
 }  // namespace lockstep::model

@@ -145,6 +145,12 @@ Wide FuturesLedger::Profit(const HoldingKey& key) const {
   return Value(key.contract, HoldingOf(key).lots) - HoldingOf(key).cost;
 }
 
+Wide FuturesLedger::Gain(const HoldingKey& key) const {
+  const Wide lots = HoldingOf(key).lots;
+  return Value(key.contract, lots) -
+         lots * futures_.contracts.at(key.contract).settled_mark / UnitOf(key.contract);
+}
+
 Wide FuturesLedger::Owed(const HoldingKey& key) const {
   const Holding& holding = HoldingOf(key);
   return RoundUp(
@@ -182,6 +188,10 @@ Health FuturesLedger::HealthOf(const Scope& scope) const {
     health.equity += HoldingOf(key).isolated + Profit(key) - Owed(key);
     health.maintenance += Maintenance(key.contract, HoldingOf(key).lots);
     ++health.holdings;
+    if (futures_.contracts.at(key.contract).prices.is_stale) {
+      ++health.frozen;
+      health.frozen_margin += Absolute(Value(key.contract, HoldingOf(key).lots)) / 5;
+    }
   }
   return health;
 }
@@ -203,7 +213,27 @@ Wide FuturesLedger::MayLeave(Holder holder) const {
   for (const HoldingKey& key : HoldingsOf({holder})) {
     profit += Profit(key);
   }
-  return std::max<Wide>(0, Available(holder) - std::max<Wide>(0, profit));
+  return std::max<Wide>(0,
+                        std::min(Available(holder) - std::max<Wide>(0, profit), Spare({holder})));
+}
+
+Wide FuturesLedger::Spare(const Scope& scope) const {
+  const Health health = HealthOf(scope);
+  return futures_.has_safeguards && health.holdings != 0
+             ? health.equity - health.maintenance - health.frozen_margin - 1
+             : kHuge;
+}
+
+Wide FuturesLedger::AllowanceOf(Holder holder) const {
+  Wide money = futures_.wallets[holder].money;
+  Wide for_holdings = 0;
+  for (const Stake& stake : futures_.wallets[holder].stakes) {
+    for (const Holding& holding : stake.holdings) {
+      money += holding.isolated;
+      for_holdings += holding.lots != 0 ? 4 : 0;
+    }
+  }
+  return for_holdings + std::max<Wide>(0, money / PowerOfTen(8));
 }
 
 std::int64_t FuturesLedger::Closable(const HoldingKey& key, bool is_buy) const {
@@ -236,7 +266,8 @@ Status FuturesLedger::CheckLaw() const {
 // ---- changes ----
 
 bool FuturesLedger::IsNoted(const Scope& scope) const {
-  return std::ranges::count(futures_.noted, scope) + std::ranges::count(futures_.waiting, scope) !=
+  return std::ranges::count(futures_.noted, scope) + std::ranges::count(futures_.waiting, scope) +
+             std::ranges::count(futures_.queued, scope) !=
          0;
 }
 
@@ -249,6 +280,7 @@ void FuturesLedger::Note(const Scope& scope) {
 void FuturesLedger::Unnote(const Scope& scope) {
   futures_.noted.remove(scope);
   futures_.waiting.remove(scope);
+  futures_.queued.remove(scope);
 }
 
 void FuturesLedger::AddMoney(Holder holder, Wide amount) {
@@ -288,8 +320,13 @@ void FuturesLedger::AddLots(const HoldingKey& key, std::int64_t lots, Wide cost)
 Wide FuturesLedger::BookFunding(const HoldingKey& key) {
   Contract& contract = futures_.contracts.at(key.contract);
   const Wide owed = Owed(key);
-  OpenStake(key.holder, key.contract).holdings[key.is_short].funding_index = contract.funding_index;
-  Pay(key, owed);
+  Holding& holding = OpenStake(key.holder, key.contract).holdings[key.is_short];
+  holding.funding_index = contract.funding_index;
+  if (key.holder >= kFirstFund && futures_.has_safeguards) {
+    holding.cost += owed;
+  } else {
+    Pay(key, owed);
+  }
   contract.pot += owed;
   return owed;
 }
@@ -307,6 +344,8 @@ Booked FuturesLedger::Book(const Booking& booking) {
   const std::int64_t held = Closable(key, sign > 0);
   const std::int64_t closed = std::min(lots, held);
   const Wide closed_for = RoundDown(booking.notional * closed, lots);
+  const Wide closed_fee =
+      futures_.has_safeguards && IsIsolated(key) ? booking.fee * closed / lots : 0;
   if (closed != 0) {
     const Wide cost = holding.cost * closed / held;
     const Wide margin = RoundDown(holding.isolated * closed, held);
@@ -316,12 +355,13 @@ Booked FuturesLedger::Book(const Booking& booking) {
                                           limits::kMaxAmount);
     }
     AddLots(key, sign * closed, -cost);
-    if (IsIsolated(key) && closed < held &&
-        (margin + booked.profit < 0 || booking.is_liquidation)) {
-      AddIsolated(key, booked.profit);
+    const Wide result = booked.profit - closed_fee;
+    if (IsIsolated(key) && closed < held && (margin + result < 0 || booking.is_liquidation)) {
+      AddIsolated(key, result);
     } else {
       AddIsolated(key, -margin);
-      AddMoney(key.holder, margin + booked.profit);
+      AddMoney(key.holder, margin + result);
+      booked.overdraws = IsIsolated(key) && margin + result < 0;
     }
   }
   if (closed < lots) {
@@ -334,7 +374,7 @@ Booked FuturesLedger::Book(const Booking& booking) {
       AddIsolated(key, margin);
     }
   }
-  Pay(key, booking.fee);
+  Pay(key, booking.fee - closed_fee);
   futures_.fees += booking.fee;
   return booked;
 }

@@ -18,6 +18,8 @@ struct Health {
   Wide equity = 0;
   Wide maintenance = 0;
   std::int64_t holdings = 0;
+  std::int64_t frozen = 0;  // of these
+  Wide frozen_margin = 0;
 
   [[nodiscard]] bool IsHealthy() const { return holdings == 0 || equity > maintenance; }
 };
@@ -38,7 +40,8 @@ struct Booking {
 
 struct Booked {
   Wide profit = 0;
-  Wide funding = 0;  // paid
+  Wide funding = 0;        // paid
+  bool overdraws = false;  // closing an isolated holding has taken money from the wallet
 };
 
 class FuturesLedger {
@@ -82,6 +85,8 @@ class FuturesLedger {
   [[nodiscard]] Wide DeductionOf(std::uint32_t contract, const TierRow& tier) const;
   [[nodiscard]] Wide Maintenance(std::uint32_t contract, Wide lots) const;
   [[nodiscard]] Wide Profit(const HoldingKey& key) const;
+  // Since the settled mark.
+  [[nodiscard]] Wide Gain(const HoldingKey& key) const;
   [[nodiscard]] Wide Owed(const HoldingKey& key) const;
   [[nodiscard]] Wide AverageOf(const HoldingKey& key) const;
   [[nodiscard]] OpenNotional OpenOf(const HoldingKey& key) const;
@@ -90,6 +95,9 @@ class FuturesLedger {
   [[nodiscard]] Health HealthOf(const Scope& scope) const;
   [[nodiscard]] Wide Available(Holder holder) const;
   [[nodiscard]] Wide MayLeave(Holder holder) const;
+  // What rules 8 let leave a scope at most.
+  [[nodiscard]] Wide Spare(const Scope& scope) const;
+  [[nodiscard]] Wide AllowanceOf(Holder holder) const;
   // How many lots an order can close.
   [[nodiscard]] std::int64_t Closable(const HoldingKey& key, bool is_buy) const;
   [[nodiscard]] Status CheckLaw() const;

@@ -17,7 +17,7 @@ constexpr std::int64_t kSampleNs = 5 * kNsPerSecond;
 constexpr Wide kRateOfOne = 100'000'000;
 
 // 0: too few feeds live.
-std::int64_t IndexOf(const Contract& contract, std::int64_t now_ns) {
+std::int64_t IndexOf(const Contract& contract, std::int64_t now_ns, bool needs_two) {
   std::vector<std::pair<std::int64_t, FeedRow>> living;
   std::int64_t all = 0;
   std::int64_t outside = 0;
@@ -40,7 +40,8 @@ std::int64_t IndexOf(const Contract& contract, std::int64_t now_ns) {
   for (const auto& [price, feed] : living) {
     halves += feed.is_own_market != 0 ? own_halves : 2 * feed.weight;
     if (2 * halves >= 2 * outside + own_halves) {
-      return price;
+      return needs_two ? std::clamp(price, living[1].first, living[living.size() - 2].first)
+                       : price;
     }
   }
   return 0;
@@ -54,14 +55,20 @@ Wide InMoney(const Symbol& symbol, std::int64_t ticks) {
 }
 
 // 0: the side is too small.
-Wide ImpactOf(const Contract& contract, const Symbol& symbol, bool bids) {
+Wide ImpactOf(const Contract& contract, const Symbol& symbol, bool bids,
+              const PriceSafeguards& safeguards) {
   const Wide wanted = 200 * contract.prices.period.highest_leverage *
                       PowerOfTen(symbol.price_scale + symbol.quantity_scale);
   Wide left = wanted;
   Wide lots = 0;
+  int tried = 0;
   for (const std::uint64_t id : symbol.InPriority(bids)) {
     const Order& order = symbol.orders.at(id);
     const Wide ticks = TicksCut(symbol, order.price);
+    if (safeguards.apply && tried++ < 1'024 &&
+        !safeguards.can_trade(order, Narrow(std::min<Wide>(order.leaves, RoundUp(left, ticks))))) {
+      continue;
+    }
     if (ticks * order.leaves >= left) {
       // wanted / (lots + left / ticks), without rounding on the way.
       return wanted * InMoney(symbol, order.price) / (lots * ticks + left);
@@ -72,10 +79,11 @@ Wide ImpactOf(const Contract& contract, const Symbol& symbol, bool bids) {
   return 0;
 }
 
-std::int64_t PremiumOf(const Contract& contract, const Symbol& symbol) {
+std::int64_t PremiumOf(const Contract& contract, const Symbol& symbol,
+                       const PriceSafeguards& safeguards) {
   const Wide index = contract.prices.index;
-  const Wide ask = ImpactOf(contract, symbol, false);
-  const Wide distance = std::max<Wide>(0, ImpactOf(contract, symbol, true) - index) -
+  const Wide ask = ImpactOf(contract, symbol, false, safeguards);
+  const Wide distance = std::max<Wide>(0, ImpactOf(contract, symbol, true, safeguards) - index) -
                         (ask == 0 ? 0 : std::max<Wide>(0, index - ask));
   return static_cast<std::int64_t>(std::min(distance * kRateOfOne / index, Wide{1} << 48));
 }
@@ -131,22 +139,28 @@ void BeginPeriod(Contract& contract, std::int64_t now_ns) {
   prices.premiums.clear();
 }
 
-PassedSecond PassPrices(Contract& contract, const Symbol& symbol, std::int64_t now_ns) {
+bool IsSampleDue(const Contract& contract, std::int64_t now_ns) {
+  return now_ns / kSampleNs != contract.prices.sampled;
+}
+
+PassedSecond PassPrices(Contract& contract, const Symbol& symbol, std::int64_t now_ns,
+                        const PriceSafeguards& safeguards) {
   Prices& prices = contract.prices;
-  if (const std::int64_t index = IndexOf(contract, now_ns); index == 0) {
+  const std::int64_t index = IndexOf(contract, now_ns, safeguards.apply);
+  prices.index = index != 0 ? index : prices.index;
+  if (index == 0 || safeguards.is_halted) {
     prices.lives_since_ns = 0;
-  } else {
-    prices.index = index;
-    prices.lives_since_ns = prices.lives_since_ns == 0 ? now_ns : prices.lives_since_ns;
+  } else if (prices.lives_since_ns == 0) {
+    prices.lives_since_ns = now_ns;
   }
   prices.is_stale = prices.lives_since_ns == 0 || now_ns < prices.lives_since_ns + 3 * kNsPerSecond;
   PassedSecond passed;
-  if (!prices.is_stale && now_ns / kSampleNs != prices.sampled) {
+  if (!prices.is_stale && IsSampleDue(contract, now_ns)) {
     prices.sampled = now_ns / kSampleNs;
     const std::array<Wide, 3> top = TopOf(symbol, prices.index);
     prices.basis.pop_front();
     prices.basis.push_back((top[0] + top[1]) / 2 - prices.index);
-    passed.premium = PremiumOf(contract, symbol);
+    passed.premium = PremiumOf(contract, symbol, safeguards);
   }
   if (!prices.is_stale && contract.closes_ns != 0) {
     std::vector<std::int64_t>& all = prices.since_delisting;
@@ -154,17 +168,25 @@ PassedSecond PassPrices(Contract& contract, const Symbol& symbol, std::int64_t n
     contract.mark = static_cast<std::int64_t>(std::accumulate(all.begin(), all.end(), Wide{0}) /
                                               static_cast<Wide>(all.size()));
   } else if (!prices.is_stale) {
-    contract.mark = MarkOf(prices, symbol, now_ns);
+    contract.mark = safeguards.apply ? prices.index : MarkOf(prices, symbol, now_ns);
   }
+  const std::int64_t cap = Narrow(
+      safeguards.apply ? kRateOfOne * contract.tiers.front().maintenance_ppm * 3 / 4 / limits::kPpm
+                       : kRateOfOne);
   if (now_ns >= prices.ends_ns) {
     passed.is_funded = true;
-    prices.last_rate = RateOf(prices, 0);
+    const Wide lower_mark = std::min(contract.mark, contract.settled_mark);
+    const std::int64_t most = !safeguards.apply ? cap
+                              : prices.is_stale ? 0
+                                                : Narrow(cap * lower_mark / contract.mark);
+    prices.last_rate = std::clamp(RateOf(prices, 0), -most, most);
     BeginPeriod(contract, now_ns);
   }
   if (passed.premium) {
     prices.premiums.push_back(*passed.premium);
   }
-  passed.estimated_rate = RateOf(prices, (prices.ends_ns - 1 - now_ns) / kSampleNs);
+  passed.estimated_rate =
+      std::clamp(RateOf(prices, (prices.ends_ns - 1 - now_ns) / kSampleNs), -cap, cap);
   return passed;
 }
 

@@ -102,6 +102,7 @@ struct Contract {
 
   Prices prices;
   std::int64_t mark = 0;
+  std::int64_t settled_mark = 0;
   Wide funding_index = 0;
   Wide pot = 0;
   std::uint64_t next_visit = 0;  // the number of a holding; 0: none
@@ -117,11 +118,15 @@ struct Futures {
   std::uint64_t opened = 0;
   Wide fees = 0;
   Wide paid_in = 0;
-  bool counts_realised = false;  // rules 7
+  bool counts_realised = false;       // rules 7
+  bool has_safeguards = false;        // rules 8
+  std::vector<std::uint64_t> makers;  // the accounts that the incoming order has traded with
 
   // §6 and §7.
-  std::list<Scope> noted;         // for the next second
-  std::list<Scope> waiting;       // for this one
+  std::list<Scope> noted;    // for the next second
+  std::list<Scope> waiting;  // for this one
+  std::list<Scope> queued;   // for a forced order
+  bool is_settled = false;
   std::uint64_t alarms_from = 0;  // Symbol::number of the contract whose alarms are next
   bool has_work = false;
   bool funds_wait = false;

@@ -12,11 +12,6 @@ namespace lockstep::model {
 
 namespace {
 
-bool LimitAllows(const Order& taker, std::int64_t maker_price) {
-  return taker.IsMarket() ||
-         (taker.IsBuy() ? maker_price <= taker.price : maker_price >= taker.price);
-}
-
 // TRANSFER is DECREMENT with an exchange, and DECREMENT needs a quantity, which an order with a budget does
 // not have.
 StpMode EffectiveMode(const Order& taker) {
@@ -103,7 +98,7 @@ ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Ord
     const Order& maker = symbol.orders.at(maker_id);
     const Wide most =
         taker.HasBudget() ? BudgetLots(symbol, taker, maker.price) : Wide{taker.leaves};
-    if (most == 0 || !LimitAllows(taker, maker.price) || !IsInRange(symbol, maker.price)) {
+    if (most == 0 || !taker.Allows(maker.price) || !IsInRange(symbol, maker.price)) {
       return execution;
     }
     const std::int64_t quantity = Narrow(std::min<Wide>(most, shown));
@@ -255,7 +250,7 @@ Order* ModelEngine::BestMaker(Symbol& symbol, const Order& taker) {
     return nullptr;
   }
   const auto& [price, queue] = taker.IsBuy() ? *opposite.begin() : *opposite.rbegin();
-  return LimitAllows(taker, price) ? &symbol.orders.at(queue.front()) : nullptr;
+  return taker.Allows(price) ? &symbol.orders.at(queue.front()) : nullptr;
 }
 
 bool ModelEngine::BudgetIsSpent(Symbol& symbol, const Order& taker) {
@@ -332,8 +327,16 @@ ModelEngine::FillFees ModelEngine::SettleSpot(Symbol& symbol, Order& maker, Orde
     const Fees fees = FeesOf(accounts_.at(order.account), symbol);
     return &order == &maker ? fees.maker_ppm : fees.taker_ppm;
   };
-  const Wide buyer_fee = Fee(base_units, fee_ppm(buyer));
-  const Wide seller_fee = Fee(gets, fee_ppm(seller));
+  Wide buyer_fee = Fee(base_units, fee_ppm(buyer));
+  Wide seller_fee = Fee(gets, fee_ppm(seller));
+  Wide in_quote = 0;  // the buyer's rebate
+  Wide in_base = 0;   // the seller's
+  if (rules_ >= 8) {
+    buyer_fee = std::max<Wide>(0, buyer_fee);
+    seller_fee = std::max<Wide>(0, seller_fee);
+    in_quote = std::clamp<Wide>(-Fee(gets, fee_ppm(buyer)), 0, seller_fee);
+    in_base = std::clamp<Wide>(-Fee(base_units, fee_ppm(seller)), 0, buyer_fee);
+  }
 
   CountVolume(symbol, maker, taker, gets, base_units);
 
@@ -342,16 +345,16 @@ ModelEngine::FillFees ModelEngine::SettleSpot(Symbol& symbol, Order& maker, Orde
   }
   Release(symbol, buyer, quantity);
   Release(symbol, seller, quantity);
-  BalanceOf(buyer.account, symbol.quote_asset).free -= pays;
+  BalanceOf(buyer.account, symbol.quote_asset).free -= pays - in_quote;
   BalanceOf(buyer.account, symbol.base_asset).free += base_units - buyer_fee;
-  BalanceOf(seller.account, symbol.base_asset).free -= base_units;
+  BalanceOf(seller.account, symbol.base_asset).free -= base_units - in_base;
   BalanceOf(seller.account, symbol.quote_asset).free += gets - seller_fee;
-  assets_.at(symbol.base_asset).fee_account += buyer_fee;
-  assets_.at(symbol.quote_asset).fee_account += seller_fee + (pays - gets);
+  assets_.at(symbol.base_asset).fee_account += buyer_fee - in_base;
+  assets_.at(symbol.quote_asset).fee_account += seller_fee - in_quote + (pays - gets);
 
   KeepForLegs(symbol, maker, &maker == &buyer ? base_units - buyer_fee : gets - seller_fee);
   KeepForLegs(symbol, taker, &taker == &buyer ? base_units - buyer_fee : gets - seller_fee);
-  return {buyer_fee, seller_fee};
+  return {buyer_fee - in_quote, seller_fee - in_base};
 }
 
 void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t quantity,
@@ -407,8 +410,10 @@ void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t 
     details.last_quantity = quantity;
     details.last_quote = Narrow(order->IsBuy() ? pays : gets);
     details.fee = Narrow(order->IsBuy() ? fees.buyer : fees.seller);
-    details.fee_asset =
-        order->IsBuy() && !symbol.is_contract ? symbol.base_asset : symbol.quote_asset;
+    const bool is_in_other_asset = rules_ >= 8 && details.fee < 0;
+    details.fee_asset = order->IsBuy() != is_in_other_asset && !symbol.is_contract
+                            ? symbol.base_asset
+                            : symbol.quote_asset;
     details.liquidity = order == &taker ? sbe::Liquidity::TAKER : sbe::Liquidity::MAKER;
     Report(symbol, *order, details);
   }

@@ -137,6 +137,9 @@ std::vector<Message> ModelEngine::Apply(std::int64_t position, std::int64_t time
   limits_ = std::exchange(next_limits_, std::nullopt).value_or(limits_);
   rules_ = next_rules_;
   futures_.counts_realised = rules_ >= 7;
+  if (rules_ >= 8 && !futures_.has_safeguards) {
+    Contracts(*this).BeginSafeguards();
+  }
   return events_.Take();
 }
 

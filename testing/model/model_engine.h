@@ -10,6 +10,7 @@
 // Threads: one.
 #pragma once
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -114,7 +115,7 @@ class ModelEngine {
   [[nodiscard]] Reason CheckPosition(const Symbol& symbol, Wide purchases);
   [[nodiscard]] Reason CheckSteps23To26(Symbol& symbol, const OrderRequest& request);
   [[nodiscard]] Reason CheckSteps23To24(const Symbol& symbol, const OrderRequest& request) const;
-  [[nodiscard]] Reason CheckStep26(const Symbol& symbol) const;
+  [[nodiscard]] Reason CheckStep26(const Symbol& symbol, bool needs_place = true) const;
   [[nodiscard]] std::size_t AllOpenOrders() const;
   [[nodiscard]] Reason CheckPriceFilters(const Symbol& symbol, std::int64_t price) const;
   [[nodiscard]] Reason CheckQuantityFilters(const Symbol& symbol, std::int64_t quantity) const;
@@ -336,7 +337,9 @@ class ModelEngine {
   std::map<std::uint32_t, Asset> assets_;
   std::map<std::uint32_t, Symbol> symbols_;
   std::map<std::uint64_t, Account> accounts_;
-  std::map<std::uint64_t, std::uint64_t> sources_;    // last number of each source
+  std::map<std::uint64_t, std::uint64_t> sources_;  // last number of each source
+  // Since rules 8, by source: the last number before them, then number, account, asset and amount of all.
+  std::map<std::uint64_t, std::vector<std::array<Wide, 4>>> applied_;
   std::map<std::uint64_t, std::int64_t> countdowns_;  // when the orders of an account are cancelled
   std::vector<OtherCluster> clusters_;                // in the order of their first use
   std::map<RequestKey, RememberedRequest> requests_;

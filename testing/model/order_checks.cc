@@ -160,6 +160,11 @@ Reason ModelEngine::CheckPlain(const Symbol& symbol, OrderRequest& request, bool
   if (const Reason reason = CheckNotional(symbol, request); reason != kPass) {
     return reason;
   }
+  if (rules_ >= 8 && request.quote_quantity > 0 && symbol.filters.max_quantity > 0 &&
+      WouldExecute(symbol, AsOrder(request, context_.account)).quantity >
+          symbol.filters.max_quantity) {
+    return QUANTITY_TOO_LARGE;
+  }
   return market || pending ? kPass
                            : CheckBand(symbol, request.side == sbe::Side::BUY, request.price,
                                        symbol.last_trade_price);
@@ -331,12 +336,12 @@ std::size_t ModelEngine::AllOpenOrders() const {
   return count;
 }
 
-Reason ModelEngine::CheckStep26(const Symbol& symbol) const {
+Reason ModelEngine::CheckStep26(const Symbol& symbol, bool needs_place) const {
   const bool new_pair = !account_symbols_.contains({context_.account, symbol.id});
   const bool counters_end =
       std::max({symbol.last_order_id, symbol.last_trade_id, symbol.last_aggregate_trade_id,
                 symbol.last_execution_id, symbol.sequence}) >= limits::kMaxClientVisibleId;
-  if (AllOpenOrders() >= limits_.max_orders || counters_end ||
+  if ((needs_place && AllOpenOrders() >= limits_.max_orders) || counters_end ||
       (new_pair && account_symbols_.size() >= limits_.max_account_symbols)) {
     return EXCHANGE_FULL;
   }

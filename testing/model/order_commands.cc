@@ -406,6 +406,9 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
     Book(symbol, {sbe::BookAction::REMOVE, before.id, before.side, before.price, 0, before.price,
                   before.shown});
     MatchAndRest(symbol, after);
+    if (symbol.is_contract) {
+      Contracts(*this).AfterMatches(symbol, after.account);
+    }
   } else {
     after.shown = after.leaves;
     symbol.orders[after.id] = after;

@@ -131,6 +131,7 @@ struct Order : OrderRequest {
   bool has_lock = true;          // false: its list has it
   // In a contract.
   bool is_forced = false;
+  std::int64_t bound = 0;      // the worst price of a MARKET order; 0: none
   std::uint64_t other_id = 0;  // the order that its trigger has placed, or the other way round
   struct {
     Wide profit = 0;
@@ -142,6 +143,10 @@ struct Order : OrderRequest {
   // Without a limit. That of a list has one when it comes in.
   [[nodiscard]] bool IsMarket() const { return type == sbe::OrderType::MARKET && price == 0; }
   [[nodiscard]] bool HasBudget() const { return IsMarket() && quote_quantity > 0; }
+  [[nodiscard]] bool Allows(std::int64_t other_price) const {
+    const std::int64_t limit = IsMarket() ? bound : price;
+    return limit == 0 || (IsBuy() ? other_price <= limit : other_price >= limit);
+  }
   [[nodiscard]] bool MayRest() const {
     return !IsMarket() && time_in_force == sbe::TimeInForce::GTC;
   }

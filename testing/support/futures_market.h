@@ -66,6 +66,7 @@ class FuturesMarket final : public FuturesHost {
     }
   }
 
+  void CancelExcessOrders(std::uint32_t /*account*/) override {}  // the tests have rules 7
   void CallMargin(const Scope& scope) override { called.push_back(scope); }
   void Report(const HoldingReport& report) override { reports.push_back(report); }
 

@@ -84,6 +84,9 @@ TEST_F(ContractTest, JanuaryIsTheSameOnAllNodesAlthoughLeadersDie) {
   fmt::print("{} seconds, {} leaders killed: {} liquidations, {} takeovers, {} deleveragings\n",
              seconds, kills.size(), counts[0], counts[1], counts[2]);
   EXPECT_GT(std::ranges::min(counts), 0);
+  const double fund = MetricOf(watched, "lockstep_lowest_fund_equity").value_or(-1);
+  fmt::print("the fund ends with {:.2f} USDT\n", fund);
+  EXPECT_GE(fund, 0);
 }
 
 // Places an order that cannot trade each 5 ms, whether or not the one before has its answer.

@@ -5,10 +5,12 @@
 #include <optional>
 #include <span>
 
+#include "base/int128.h"
 #include "base/time_units.h"
 #include "engine/perpetual/feed_index.h"
 #include "engine/perpetual/funding_rate.h"
 #include "engine/perpetual/mark_price.h"
+#include "engine/safeguards.h"
 
 namespace lockstep {
 
@@ -27,16 +29,33 @@ void ContractPrices::AddToMean() {
   mean_rest_ = change - step * mean_seconds_;
 }
 
-std::optional<DueFunding> ContractPrices::PassSecond(std::int64_t now_ns,
-                                                     const ContractBook& book) {
-  index_.Look(now_ns);
+std::int64_t ContractPrices::CapNow(const PriceGuards& guards) const {
+  if (index_.is_stale() && guards.safeguards.Has(Safeguard::kHaltFreezes)) {
+    return 0;
+  }
+  // The scopes were last checked at the settled mark. A higher mark must not make them pay more.
+  if (guards.safeguards.Has(Safeguard::kFundingCap) && mark_ > guards.settled_mark) {
+    return static_cast<std::int64_t>(Int128{guards.FundingCap()} * guards.settled_mark / mark_);
+  }
+  return guards.FundingCap();
+}
+
+std::optional<DueFunding> ContractPrices::PassSecond(std::int64_t now_ns, const ContractBook& book,
+                                                     const PriceGuards& guards) {
+  index_.Look(now_ns, guards.safeguards.Has(Safeguard::kTwoFeeds));
+  if (guards.is_halted) {
+    index_.Freeze();
+  }
+  const bool is_index_mark = guards.safeguards.Has(Safeguard::kIndexMark);
   const bool is_stale = index_.is_stale();
   const bool takes_samples = !is_stale && IsSampleDue(now_ns);
-  if (takes_samples) {
+  if (takes_samples && !is_index_mark) {
     basis_.Add(BasisOf(index_.index(), book.top));
   }
   if (!is_stale && is_delisted_ != 0) {
     AddToMean();
+  } else if (!is_stale && is_index_mark) {
+    mark_ = index_.index();
   } else if (!is_stale) {
     const std::int64_t second = now_ns / kNsPerSecond;
     const FundingAhead ahead = {
@@ -48,7 +67,7 @@ std::optional<DueFunding> ContractPrices::PassSecond(std::int64_t now_ns,
   std::optional<DueFunding> due;
   if (funding_.IsDue(now_ns)) {
     const std::int64_t due_ns = funding_.ends_ns();
-    due = {.rate = funding_.End(now_ns), .due_ns = due_ns};
+    due = {.rate = funding_.End(now_ns, CapNow(guards)), .due_ns = due_ns};
   }
   // After the funding: a sample of the second in which it is due belongs to the next period.
   if (takes_samples) {

@@ -11,6 +11,7 @@
 // Cost: of a second, constant: at most FeedIndex::kMaxFeeds feeds are sorted, and 30 samples added.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <span>
@@ -19,6 +20,8 @@
 #include "engine/perpetual/feed_index.h"
 #include "engine/perpetual/funding_rate.h"
 #include "engine/perpetual/mark_price.h"
+#include "engine/safeguards.h"
+#include "protocol/contracts.h"
 
 namespace lockstep {
 
@@ -28,6 +31,21 @@ struct ContractBook {
   // ImpactPrice of each side, needed when IsSampleDue. 0: the side does not suffice.
   std::int64_t impact_bid;
   std::int64_t impact_ask;
+};
+
+// What the safeguards need to know about a contract.
+struct PriceGuards {
+  Safeguards safeguards{};
+  bool is_halted = false;
+  std::int32_t first_rate_ppm = 0;  // the maintenance rate of the first tier
+  std::int64_t settled_mark = 0;
+
+  // The largest funding rate. A scope that is not taken over has 3/4 of its maintenance margin, so
+  // it can pay that much.
+  [[nodiscard]] std::int64_t FundingCap() const {
+    return safeguards.Has(Safeguard::kFundingCap) ? MaxFundingRateOf(first_rate_ppm)
+                                                  : kMaxFundingRate;
+  }
 };
 
 struct DueFunding {
@@ -69,7 +87,10 @@ class ContractPrices {
 
   // Calculates index and mark. If it returns a funding, the engine must book it by mark().
   // Requires that time has not gone back.
-  std::optional<DueFunding> PassSecond(std::int64_t now_ns, const ContractBook& book);
+  std::optional<DueFunding> PassSecond(std::int64_t now_ns, const ContractBook& book,
+                                       const PriceGuards& guards = {});
+  // The market is halted: the index is stale from now on, and recovers as after a loss of feeds.
+  void Freeze() { index_.Freeze(); }
 
   // 0: there was none yet. While the index is stale, both keep their last value.
   [[nodiscard]] std::int64_t mark() const { return mark_; }
@@ -79,14 +100,17 @@ class ContractPrices {
 
   [[nodiscard]] std::int64_t last_funding_rate() const { return funding_.last_rate(); }
   // What the next rate will be if the premium stays as it was on average.
-  [[nodiscard]] std::int64_t estimated_funding_rate() const {
-    return funding_.EstimatedRate(index_.last_look_ns());
+  [[nodiscard]] std::int64_t estimated_funding_rate(const PriceGuards& guards = {}) const {
+    const std::int64_t cap = guards.FundingCap();
+    return std::clamp(funding_.EstimatedRate(index_.last_look_ns()), -cap, cap);
   }
   [[nodiscard]] std::int64_t next_funding_ns() const { return funding_.ends_ns(); }
 
  private:
   // Makes the mark the mean of the index, this second included.
   void AddToMean();
+  // The cap of a funding that is due now.
+  [[nodiscard]] std::int64_t CapNow(const PriceGuards& guards) const;
 
   FeedIndex index_;
   BasisSamples basis_;

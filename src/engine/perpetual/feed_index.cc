@@ -85,7 +85,7 @@ void FeedIndex::Post(std::uint32_t feed, std::uint64_t number, std::int64_t feed
   state.born_ns = std::min(feed_time_ns, arrival_ns);
 }
 
-std::int64_t FeedIndex::MedianAt(std::int64_t now_ns) const {
+std::int64_t FeedIndex::MedianAt(std::int64_t now_ns, bool needs_two_feeds) const {
   std::array<Vote, kMaxFeeds> votes;
   std::size_t count = 0;
   std::uint64_t all = 0;
@@ -121,12 +121,12 @@ std::int64_t FeedIndex::MedianAt(std::int64_t now_ns) const {
   for (; 2 * (seen + sorted[middle].weight) < total; ++middle) {
     seen += sorted[middle].weight;
   }
-  return sorted[middle].price;
+  return sorted[needs_two_feeds ? std::clamp<std::size_t>(middle, 1, count - 2) : middle].price;
 }
 
-void FeedIndex::Look(std::int64_t now_ns) {
+void FeedIndex::Look(std::int64_t now_ns, bool needs_two_feeds) {
   LOCKSTEP_ASSERT(now_ns > 0 && now_ns >= looked_ns_);
-  const std::int64_t median = MedianAt(now_ns);
+  const std::int64_t median = MedianAt(now_ns, needs_two_feeds);
   looked_ns_ = now_ns;
   if (median == 0) {
     lives_since_ns_ = 0;

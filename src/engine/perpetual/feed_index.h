@@ -59,8 +59,11 @@ class FeedIndex {
             std::int64_t arrival_ns, std::int64_t price);
 
   // Calculates the index. The engine calls it once each engine second, before the commands of the
-  // entry. Requires that time does not go back.
-  void Look(std::int64_t now_ns);
+  // entry. Requires that time does not go back. `needs_two_feeds`: the index is neither below the
+  // second lowest nor above the second highest living price, whatever the weights are.
+  void Look(std::int64_t now_ns, bool needs_two_feeds = false);
+  // Makes the index stale, as if too few feeds had lived at the last Look.
+  void Freeze() { lives_since_ns_ = 0; }
 
   // As of the last Look. 0: the index has never lived. While it is stale: its last value.
   [[nodiscard]] std::int64_t index() const { return index_; }
@@ -82,7 +85,7 @@ class FeedIndex {
 
   [[nodiscard]] std::size_t Find(std::uint32_t feed) const;
   // 0: too few feeds live.
-  [[nodiscard]] std::int64_t MedianAt(std::int64_t now_ns) const;
+  [[nodiscard]] std::int64_t MedianAt(std::int64_t now_ns, bool needs_two_feeds) const;
 
   std::array<Feed, kMaxFeeds> feeds_;
   std::int64_t index_;

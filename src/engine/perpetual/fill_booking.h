@@ -25,12 +25,18 @@ struct FillAmounts {
   std::int64_t notional;  // for all lots; may be below 0 in a takeover
   std::int64_t fee;
   bool keeps_margin;  // an isolated holding keeps its margin and the profit until it is closed
+  bool isolates_fee;  // the closed lots of an isolated holding pay their fee from what they return
 };
 
-// Returns the realised profit.
+struct BookedAmounts {
+  std::int64_t profit = 0;  // realised
+  bool overdraws = false;   // closing an isolated holding has cost more than its margin
+};
+
+// `fee`: what the closed lots pay from their margin and profit.
 template <class Books>
-std::int64_t BookClosing(Books& books, std::int64_t lots, std::int64_t notional,
-                         bool keeps_margin) {
+BookedAmounts BookClosing(Books& books, std::int64_t lots, std::int64_t notional, std::int64_t fee,
+                          bool keeps_margin) {
   const std::int64_t held = std::abs(books.lots());
   const std::int64_t sign = books.lots() > 0 ? 1 : -1;
   const auto cost = static_cast<std::int64_t>(static_cast<Int128>(books.cost()) * lots / held);
@@ -40,15 +46,16 @@ std::int64_t BookClosing(Books& books, std::int64_t lots, std::int64_t notional,
                                           static_cast<Int128>(books.isolated()) * lots, held));
   const std::int64_t profit = sign * notional - cost;
   books.AddLots(-sign * lots, -cost);
-  if (books.is_isolated() && books.lots() != 0 && (released + profit < 0 || keeps_margin)) {
-    books.AddIsolated(profit);
-    return profit;
+  const std::int64_t returned = released + profit - fee;
+  if (books.is_isolated() && books.lots() != 0 && (returned < 0 || keeps_margin)) {
+    books.AddIsolated(profit - fee);
+    return {.profit = profit};
   }
   if (released != 0) {
     books.AddIsolated(-released);
   }
-  books.AddWallet(released + profit);
-  return profit;
+  books.AddWallet(returned);
+  return {.profit = profit, .overdraws = books.is_isolated() && returned < 0};
 }
 
 template <class Books>
@@ -62,26 +69,31 @@ void BookOpening(Books& books, std::int64_t lots, std::int64_t notional) {
   }
 }
 
-// Takes the fee, but does not hand it on. Returns the realised profit.
+// Takes the fee, but does not hand it on.
 template <class Books>
-std::int64_t BookAmounts(Books& books, const FillAmounts& fill) {
+BookedAmounts BookAmounts(Books& books, const FillAmounts& fill) {
   const std::int64_t lots = std::abs(fill.lots);
   const bool is_closing = (fill.lots > 0) == (books.lots() < 0) && books.lots() != 0;
   const std::int64_t closed = is_closing ? std::min(lots, std::abs(books.lots())) : 0;
   const auto closed_notional =
       static_cast<std::int64_t>(DivideDown(static_cast<Int128>(fill.notional) * closed, lots));
-  const std::int64_t profit =
-      closed == 0 ? 0 : BookClosing(books, closed, closed_notional, fill.keeps_margin);
+  const std::int64_t closed_fee =
+      closed != 0 && fill.isolates_fee && books.is_isolated()
+          ? static_cast<std::int64_t>(static_cast<Int128>(fill.fee) * closed / lots)
+          : 0;
+  const BookedAmounts booked =
+      closed == 0 ? BookedAmounts{}
+                  : BookClosing(books, closed, closed_notional, closed_fee, fill.keeps_margin);
   if (closed != lots) {
     const std::int64_t opened = lots - closed;
     BookOpening(books, fill.lots > 0 ? opened : -opened, fill.notional - closed_notional);
   }
   if (books.is_isolated() && books.lots() != 0) {
-    books.AddIsolated(-fill.fee);
+    books.AddIsolated(closed_fee - fill.fee);
   } else {
-    books.AddWallet(-fill.fee);
+    books.AddWallet(closed_fee - fill.fee);
   }
-  return profit;
+  return booked;
 }
 
 }  // namespace lockstep

@@ -11,6 +11,7 @@
 #include "engine/perpetual/futures_margin.h"
 #include "engine/perpetual/futures_records.h"
 #include "engine/perpetual/futures_state.h"
+#include "engine/safeguards.h"
 
 namespace lockstep {
 namespace {
@@ -45,7 +46,9 @@ class FillTrial::Books {
 FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract)
     : holdings_{},
       wallet_(state.Account(account).wallet),
+      elsewhere_(HealthElsewhere(state, account, contract)),
       leverage_(state.LeverageOf(account, contract)),
+      safeguards_(state.safeguards()),
       is_isolated_(false) {
   const FuturesContract& terms_of = state.Contract(contract);
   if (const std::uint32_t slot = state.FindStake(account, contract); slot != 0) {
@@ -57,36 +60,68 @@ FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint
       (is_isolated_ ? holdings_[i].isolated : wallet_) -= FundingDue(terms_of, one);
     }
   }
-  const Scope cross{.account = account, .contract = 0, .side = HoldingSide::kBoth};
-  elsewhere_ = HealthOf(state, cross).equity - wallet_ - CrossProfit(terms_of);
 }
 
-std::int64_t FillTrial::CrossProfit(const FuturesContract& contract) const {
-  std::int64_t profit = 0;
-  for (const Copy& one : holdings_) {
-    profit += is_isolated_ || one.lots == 0
-                  ? 0
-                  : contract.terms.Value(one.lots, contract.mark) - one.cost;
+// Of one scope.
+struct FillTrial::Sums {
+  Int128 equity = 0;
+  Int128 maintenance = 0;
+  Int128 frozen_margin = 0;
+  std::uint32_t holdings = 0;
+};
+
+void FillTrial::Add(const FuturesContract& contract, const Copy& one, Sums& sums) const {
+  sums.equity += one.isolated;
+  if (one.lots != 0) {
+    const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
+    sums.equity += Int128{value} - one.cost;
+    sums.maintenance += contract.terms.Maintenance(value);
+    sums.frozen_margin += FrozenMargin(safeguards_, contract, value);
+    ++sums.holdings;
   }
-  return profit;
 }
 
-bool FillTrial::Bears(const FuturesContract& contract, HoldingSide side, std::int64_t lots,
-                      std::int64_t price_ticks, std::int32_t fee_ppm) {
-  const std::int64_t notional = contract.terms.Notional(std::abs(lots), price_ticks);
+bool FillTrial::IsEnough(const Sums& sums, bool opens) const {
+  const Int128 frozen_margin = opens ? sums.frozen_margin : 0;
+  if (sums.holdings == 0 || (!safeguards_.Has(Safeguard::kHealthy) && frozen_margin == 0)) {
+    return sums.equity >= 0;
+  }
+  return sums.equity > sums.maintenance + frozen_margin;
+}
+
+BookedAmounts FillTrial::Book(const Fill& fill) {
+  Books books(*this, fill.side);
+  return BookAmounts(books, {.lots = fill.lots,
+                             .notional = fill.notional,
+                             .fee = fill.fee,
+                             .keeps_margin = false,
+                             .isolates_fee = safeguards_.Has(Safeguard::kIsolation)});
+}
+
+bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
   FillTrial after = *this;
-  Books books(after, side);
-  BookAmounts(books, {.lots = lots,
-                      .notional = notional,
-                      .fee = ContractFee(notional, fee_ppm),
-                      .keeps_margin = false});
-  const bool touches_cross = !is_isolated_ || after.wallet_ < wallet_;
-  if (touches_cross && Int128{after.wallet_} + elsewhere_ + after.CrossProfit(contract) < 0) {
+  if (after.Book(fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
     return false;
   }
-  if (is_isolated_ &&
-      Int128{books.isolated()} + contract.terms.Value(books.lots(), contract.mark) < books.cost()) {
-    return false;
+  const Copy& changed = after.holdings_[PlaceOf(fill.side)];
+  const bool opens = fill.lots > 0 ? changed.lots > 0 : changed.lots < 0;
+  Sums cross{.equity = Int128{after.wallet_} + elsewhere_.equity,
+             .maintenance = elsewhere_.maintenance,
+             .frozen_margin = elsewhere_.frozen_margin,
+             .holdings = elsewhere_.holdings};
+  if (is_isolated_) {
+    Sums isolated;
+    Add(contract, changed, isolated);
+    if (!IsEnough(isolated, opens) || (after.wallet_ < wallet_ && !IsEnough(cross, opens))) {
+      return false;
+    }
+  } else {
+    for (const Copy& one : after.holdings_) {
+      Add(contract, one, cross);
+    }
+    if (!IsEnough(cross, opens)) {
+      return false;
+    }
   }
   *this = after;
   return true;

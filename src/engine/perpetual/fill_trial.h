@@ -1,7 +1,7 @@
 // Tries trades on a copy of what one account has in one contract, to find those that it cannot bear.
 //
 // An order is checked when it arrives, but it may trade much later, or close a holding at any price.
-// A trade that left equity below 0 would give the other side money that nobody has paid in.
+// A trade that left too little equity would give the other side money that the fund must pay.
 //
 // Shape: fixed, so that an array of them may stand in an arena.
 // Cost: to begin, that of HealthOf; for a trade, constant.
@@ -10,8 +10,11 @@
 #include <array>
 #include <cstdint>
 
+#include "engine/perpetual/fill_booking.h"
+#include "engine/perpetual/futures_margin.h"
 #include "engine/perpetual/futures_records.h"
 #include "engine/perpetual/futures_state.h"
+#include "engine/safeguards.h"
 
 namespace lockstep {
 
@@ -20,11 +23,20 @@ class FillTrial {
   FillTrial() = default;
   FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract);
 
-  // Books one side of a trade on the copy; `lots` below 0 are sold. False, without a change: it would
-  // leave the holding's scope with equity below 0; or it would take money from the wallet, and leave
-  // the cross scope so.
-  [[nodiscard]] bool Bears(const FuturesContract& contract, HoldingSide side, std::int64_t lots,
-                           std::int64_t price_ticks, std::int32_t fee_ppm);
+  // One side of a trade.
+  struct Fill {
+    HoldingSide side;
+    std::int64_t lots;  // below 0: sold
+    std::int64_t notional;
+    std::int64_t fee;
+  };
+
+  // Books the fill on the copy. False, without a change: it would leave too little in the holding's
+  // scope; or it would take money from the wallet, and leave too little in the cross scope. "A match"
+  // in docs/futures-rules.md says how much is needed.
+  [[nodiscard]] bool Bears(const FuturesContract& contract, const Fill& fill);
+  // Books the fill, whatever it leaves.
+  BookedAmounts Book(const Fill& fill);
   // How many lots an order of this direction can close now.
   [[nodiscard]] std::int64_t Reducible(HoldingSide side, bool is_buy) const;
 
@@ -37,12 +49,17 @@ class FillTrial {
     std::int64_t isolated;
   };
 
-  [[nodiscard]] std::int64_t CrossProfit(const FuturesContract& contract) const;
+  struct Sums;
+
+  void Add(const FuturesContract& contract, const Copy& one, Sums& sums) const;
+  // `opens`: the fill has opened lots.
+  [[nodiscard]] bool IsEnough(const Sums& sums, bool opens) const;
 
   std::array<Copy, 2> holdings_;
   std::int64_t wallet_;
-  std::int64_t elsewhere_;  // what the cross holdings of other contracts add to the equity
+  ScopeHealth elsewhere_;  // of the cross holdings in other contracts
   std::int32_t leverage_;
+  Safeguards safeguards_;
   bool is_isolated_;
 };
 

@@ -93,9 +93,9 @@ std::int64_t FundingPeriod::RateWith(std::int64_t still_possible) const {
              : FundingRateOf(sum_, count_, terms_, (ends_ns_ - begins_ns_) / kHourNs);
 }
 
-std::int64_t FundingPeriod::End(std::int64_t now_ns) {
+std::int64_t FundingPeriod::End(std::int64_t now_ns, std::int64_t cap) {
   LOCKSTEP_ASSERT(IsDue(now_ns));
-  const std::int64_t rate = RateWith(0);
+  const std::int64_t rate = std::clamp(RateWith(0), -cap, cap);
   const std::int64_t ended_ns = ends_ns_;
   Open(next_terms_, now_ns);
   // When the interval has become longer, the first period may be shorter than it.

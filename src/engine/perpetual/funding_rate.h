@@ -40,6 +40,10 @@ class ImpactPrice {
 
   // True: no more levels are needed. Requires price_ticks > 0 and lots > 0.
   bool Add(std::int64_t price_ticks, std::int64_t lots);
+  // How many lots at this price would complete the order.
+  [[nodiscard]] std::int64_t LotsWanted(std::int64_t price_ticks) const {
+    return (left_ - 1) / price_ticks + 1;
+  }
   // Cut toward zero. 0: the levels do not suffice.
   [[nodiscard]] std::int64_t price() const { return price_; }
 
@@ -78,8 +82,8 @@ class FundingPeriod {
   [[nodiscard]] bool IsDue(std::int64_t now_ns) const { return now_ns >= ends_ns_; }
   // Ends the period and begins the next one. Returns the rate: 0 if there were fewer than half of
   // the samples. Fundings that fell due while the log had no entries are left out, except the first.
-  // Requires IsDue(now_ns).
-  std::int64_t End(std::int64_t now_ns);
+  // `cap` applies besides the cap of the terms. Requires IsDue(now_ns).
+  std::int64_t End(std::int64_t now_ns, std::int64_t cap = kMaxFundingRate);
 
   // The rate by the samples until now. 0: there are none, or half of all cannot be reached any more.
   // Requires that the sample of this time has been added, if there is one.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <cstdlib>
 
 #include "base/int128.h"
 #include "engine/perpetual/futures_funding.h"
@@ -138,7 +139,10 @@ FuturesRefusal MoveMargin(FuturesState& state, std::uint32_t account, std::uint3
                                 : one.isolated - FundingDue(terms_of, one) +
                                       std::min<std::int64_t>(0, ProfitOf(terms_of, one)) -
                                       HoldingMargin(state, holding);
-  if (amount > most || -amount > most) {
+  const Scope giver = amount > 0
+                          ? Scope{.account = account, .contract = 0, .side = HoldingSide::kBoth}
+                          : state.ScopeOf(holding);
+  if (std::abs(amount) > std::min(most, SpareEquity(state, giver))) {
     return FuturesRefusal::kNotEnoughMargin;
   }
   state.AddWallet(account, -amount);

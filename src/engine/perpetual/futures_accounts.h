@@ -27,7 +27,8 @@ FuturesRefusal SetMarginType(FuturesState& state, std::uint32_t account, std::ui
 FuturesRefusal SetPositionMode(FuturesState& state, std::uint32_t account, bool is_hedged);
 
 // Moves money from the wallet to an isolated holding, as far as it is available; or back (below 0),
-// as far as the holding does not need it for its initial margin and its loss.
+// as far as the holding does not need it for its initial margin and its loss. Since rules 8, the
+// scope that gives must also stay healthy.
 FuturesRefusal MoveMargin(FuturesState& state, std::uint32_t account, std::uint32_t contract,
                           HoldingSide side, std::int64_t amount);
 

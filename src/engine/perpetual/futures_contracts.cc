@@ -15,6 +15,7 @@
 #include "engine/perpetual/futures_terms.h"
 #include "engine/perpetual/futures_trades.h"
 #include "engine/perpetual/rounding.h"
+#include "engine/safeguards.h"
 
 namespace lockstep {
 namespace {
@@ -56,6 +57,7 @@ void OpenContract(FuturesState& state, std::uint32_t contract, const FuturesTerm
   LOCKSTEP_ASSERT(!one.Exists() && terms.IsValid() && mark > 0);
   one.terms = terms;
   one.mark = mark;
+  one.settled_mark = mark;
   one.is_stale = true;
   state.OpenStake(FuturesState::FundOf(contract), contract);
 }
@@ -73,6 +75,9 @@ void BeginClosing(FuturesState& state, std::uint32_t contract) {
   FuturesContract& one = state.Contract(contract);
   one.is_only_reducing = true;
   one.is_closing = true;
+  if (state.Has(Safeguard::kLiveLiquidation)) {
+    one.is_stale = false;  // the mark is final, so nothing is hidden behind it
+  }
 }
 
 bool ContinueClosing(FuturesState& state, FuturesHost& host, std::uint32_t contract,

@@ -9,6 +9,7 @@
 #include "engine/perpetual/futures_records.h"
 #include "engine/perpetual/futures_state.h"
 #include "engine/perpetual/rounding.h"
+#include "engine/safeguards.h"
 
 namespace lockstep {
 namespace {
@@ -36,6 +37,8 @@ std::int64_t SettleFunding(FuturesState& state, std::uint32_t holding) {
   }
   if (stake.is_isolated) {
     state.AddIsolated(holding, -due);
+  } else if (FuturesState::IsFund(stake.account) && state.Has(Safeguard::kFundFunding)) {
+    state.AddLots(holding, 0, due);  // so the fund's limit moves with what its lots have cost
   } else {
     state.AddWallet(stake.account, -due);
   }
@@ -47,6 +50,9 @@ void BeginFunding(FuturesState& state, std::uint32_t contract, std::int64_t rate
   FuturesContract& one = state.Contract(contract);
   one.funding_index += static_cast<Int128>(one.mark) * rate;
   one.next_visit = one.first;
+  if (state.Has(Safeguard::kFundFunding)) {
+    SettleFunding(state, state.HoldingOfFund(contract));
+  }
 }
 
 bool ContinueFunding(FuturesState& state, FuturesHost& host, std::uint32_t contract,

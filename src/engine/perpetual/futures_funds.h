@@ -1,20 +1,27 @@
 // What the fund of a contract does each second with the holdings that it has taken over.
 //
-// It sells them, no worse than 1 % from the mark. It may keep 5 times its equity. What is beyond
-// this is deleveraged: closed against holdings of the other side, those with the best averages
-// first, at the mark and without a fee. If the fund has no equity left, the price is the one that
-// brings it to 0.
+// It sells them, no worse than 1 % from the mark; since rules 8 it gives away its profit at most. It
+// may keep 5 times its equity. What is beyond this is deleveraged (futures_deleveraging.h).
 //
-// Holdings give in groups of 64, each in proportion to its size, but not so much that their scope
-// would have to be liquidated. What nobody can take stays with the fund, and is tried again.
+// A fund whose equity the last move of the mark has used up has a deficit, which deleveraging takes
+// back from those who have gained by that move. An older debt stays with the fund.
+//
+// Both functions do nothing while the index is stale.
+// Cost: constant if the fund holds nothing; else that of its trades and of the deleveraging.
 #pragma once
 
 #include <cstdint>
 
+#include "engine/perpetual/futures_deleveraging.h"
 #include "engine/perpetual/futures_host.h"
 #include "engine/perpetual/futures_state.h"
 
 namespace lockstep {
+
+[[nodiscard]] std::int64_t EquityOfFund(const FuturesState& state, std::uint32_t contract);
+
+// Deleverages all lots of a fund that has a deficit.
+Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract);
 
 struct FundStep {
   std::int64_t filled;  // lots
@@ -23,13 +30,7 @@ struct FundStep {
   std::int64_t kept;
 };
 
-// Does nothing while the index is stale. The engine calls it for each contract once a second, after
-// the liquidations.
-// Cost: constant if the fund holds nothing; else that of its trades, and of at most 1,024 holdings.
+// The engine calls it for each contract once a second, after the liquidations.
 FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract);
-
-// For display, from 0 to 4: in which fifth of the way from the mark to the best average of its side the
-// holding's average lies. 0 without a profit.
-[[nodiscard]] std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t holding);
 
 }  // namespace lockstep

@@ -52,6 +52,8 @@ class FuturesHost {
   // Cancels all orders of the scope, and takes those that might open a holding out of its open
   // orders (ChangeOpenOrders).
   virtual void CancelOrders(const Scope& scope) = 0;
+  // Cancels the orders that the account has beyond its OrderAllowance.
+  virtual void CancelExcessOrders(std::uint32_t account) = 0;
   // Matches the order with the book, the best price first, and calls trades.Book for each match.
   virtual void Trade(const ForcedOrder& order, ForcedTrades& trades) = 0;
   // The scope's equity has fallen to 5/4 of its maintenance margin.

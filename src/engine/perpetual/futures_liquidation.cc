@@ -1,13 +1,10 @@
 #include "engine/perpetual/futures_liquidation.h"
 
 #include <algorithm>
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
-#include <span>
 
-#include "base/assert.h"
 #include "base/int128.h"
 #include "base/limits.h"
 #include "base/power_of_ten.h"
@@ -15,6 +12,7 @@
 #include "engine/perpetual/futures_margin.h"
 #include "engine/perpetual/futures_records.h"
 #include "engine/perpetual/futures_state.h"
+#include "engine/perpetual/futures_takeover.h"
 #include "engine/perpetual/futures_terms.h"
 #include "engine/perpetual/futures_trades.h"
 #include "engine/perpetual/rounding.h"
@@ -25,85 +23,6 @@ namespace {
 // A step aims at an equity of 5/4 of the maintenance margin.
 constexpr std::int64_t kAimNumerator = 5;
 constexpr std::int64_t kAimDenominator = 4;
-
-struct ScopeHolding {
-  std::uint32_t holding;
-  std::int64_t maintenance;
-  std::uint64_t number;
-};
-
-// The holdings of a scope, the one with the largest margin first.
-class SortedHoldings {
- public:
-  SortedHoldings(const FuturesState& state, const Scope& scope) {
-    ForEachHolding(state, scope, [&](std::uint32_t holding) {
-      const Holding& one = state.HoldingAt(holding);
-      const FuturesContract& contract = state.Contract(state.StakeOf(holding).contract);
-      LOCKSTEP_ASSERT(count_ < holdings_.size());
-      holdings_[count_++] = {
-          .holding = holding,
-          .maintenance = contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark)),
-          .number = one.number};
-    });
-    std::ranges::sort(std::span(holdings_).first(count_), [](const ScopeHolding& a,
-                                                             const ScopeHolding& b) {
-      return a.maintenance != b.maintenance ? a.maintenance > b.maintenance : a.number < b.number;
-    });
-  }
-  [[nodiscard]] std::span<const ScopeHolding> all() const {
-    return std::span(holdings_).first(count_);
-  }
-
- private:
-  std::array<ScopeHolding, FuturesState::kMaxHoldings> holdings_;
-  std::size_t count_ = 0;
-};
-
-// The part of the equity that belongs to a holding when the equity is shared out by margin.
-std::int64_t ShareOf(const ScopeHealth& health, std::int64_t maintenance) {
-  return static_cast<std::int64_t>(static_cast<Int128>(health.equity) * maintenance /
-                                   std::max<std::int64_t>(1, health.maintenance));
-}
-
-void TakeOver(FuturesState& state, FuturesHost& host, const Scope& scope,
-              const ScopeHealth& health) {
-  const SortedHoldings holdings(state, scope);
-  std::int64_t left = health.equity;
-  for (const ScopeHolding& taken : holdings.all()) {
-    const std::uint32_t contract = state.StakeOf(taken.holding).contract;
-    const FuturesContract& terms_of = state.Contract(contract);
-    const HoldingSide side = state.SideOf(taken.holding);
-    const std::int64_t lots = state.HoldingAt(taken.holding).lots;
-    const std::int64_t share =
-        &taken == &holdings.all().back() ? left : ShareOf(health, taken.maintenance);
-    left -= share;
-    const std::int64_t value = terms_of.terms.Value(lots, terms_of.mark);
-    const std::int64_t worth = std::abs(value) - (lots > 0 ? share : -share);
-    const FillResult given = BookFill(state, {.account = scope.account,
-                                              .contract = contract,
-                                              .side = side,
-                                              .lots = -lots,
-                                              .notional = worth,
-                                              .fee = 0,
-                                              .keeps_margin = false});
-    BookFill(state, {.account = FuturesState::FundOf(contract),
-                     .contract = contract,
-                     .side = HoldingSide::kBoth,
-                     .lots = lots,
-                     .notional = worth,
-                     .fee = 0,
-                     .keeps_margin = false});
-    host.Report({.change = HoldingChange::kTakeover,
-                 .account = scope.account,
-                 .contract = contract,
-                 .side = side,
-                 .lots = std::abs(lots),
-                 .amount = worth,
-                 .profit = given.profit,
-                 .was_short = lots < 0,
-                 .funding = -given.funding});
-  }
-}
 
 // Finds the fewest lots after which the equity is large enough, the fee included.
 class LotsToClose {
@@ -163,16 +82,6 @@ class LotsToClose {
   std::int64_t others_;  // maintenance margin of the scope's other holdings
 };
 
-// The price at which the holding's part of the equity would be used up, in ticks.
-std::int64_t BankruptcyTicks(const FuturesContract& contract, const ScopeHealth& health,
-                             std::int64_t lots) {
-  const std::int64_t value = contract.terms.Value(lots, contract.mark);
-  const std::int64_t share = ShareOf(health, contract.terms.Maintenance(value));
-  const std::int64_t worth = std::abs(value) - (lots > 0 ? share : -share);
-  const Int128 tick = static_cast<Int128>(contract.terms.NotionalUnit()) * std::abs(lots);
-  return ToAmount(lots > 0 ? DivideUp(worth, tick) : DivideDown(worth, tick));
-}
-
 // The fee of a forced trade, as far as the scope can pay it.
 std::int64_t TakeFee(FuturesState& state, std::uint32_t holding, std::int64_t notional,
                      std::int64_t left) {
@@ -193,40 +102,46 @@ std::int64_t TakeFee(FuturesState& state, std::uint32_t holding, std::int64_t no
 
 }  // namespace
 
-std::int64_t ForcedLimit(const FuturesContract& contract, bool is_buy) {
+std::int64_t BandLimit(const FuturesContract& contract, bool is_buy, std::int64_t band_ppm) {
   const std::int64_t tick = PowerOfTen(8 - contract.terms.price_scale);
   const Int128 edge = static_cast<Int128>(contract.mark) *
-                      (limits::kPpm + (is_buy ? kForcedBandPpm : -kForcedBandPpm)) / limits::kPpm;
+                      (limits::kPpm + (is_buy ? band_ppm : -band_ppm)) / limits::kPpm;
   return ToAmount(is_buy ? DivideDown(edge, tick) : DivideUp(edge, tick));
+}
+
+std::int64_t ForcedLimit(const FuturesContract& contract, std::int64_t lots, std::int64_t share) {
+  const std::int64_t worth = WorthOf(contract, lots, share);
+  const Int128 tick = static_cast<Int128>(contract.terms.NotionalUnit()) * std::abs(lots);
+  const std::int64_t band = BandLimit(contract, lots < 0, kForcedBandPpm);
+  return lots > 0 ? std::max(band, ToAmount(DivideUp(worth, tick)))
+                  : std::min(band, ToAmount(DivideDown(worth, tick)));
 }
 
 LiquidationStep LiquidateScope(FuturesState& state, FuturesHost& host, const Scope& scope) {
   const ScopeHealth health = HealthOf(state, scope);
-  if (health.equity <= 0) {
+  if (AboveTakeover(state, health) <= 0) {
     TakeOver(state, host, scope, health);
     return {};
   }
-  const std::uint32_t holding = SortedHoldings(state, scope).all().front().holding;
+  const ScopeHolding first = SortedHoldings(state, scope).all().front();
+  const std::uint32_t holding = first.holding;
   const std::uint32_t contract = state.StakeOf(holding).contract;
   const FuturesContract& terms_of = state.Contract(contract);
   const std::int64_t lots = state.HoldingAt(holding).lots;
-  const bool is_buy = lots < 0;
-  const std::int64_t bankruptcy = BankruptcyTicks(terms_of, health, lots);
-  const std::int64_t band = ForcedLimit(terms_of, is_buy);
   const ForcedOrder order{
       .account = scope.account,
       .contract = contract,
       .side = state.SideOf(holding),
-      .is_buy = is_buy,
+      .is_buy = lots < 0,
       .lots = LotsToClose(terms_of, health, std::abs(lots)).Find(),
-      .limit_ticks = is_buy ? std::min(bankruptcy, band) : std::max(bankruptcy, band)};
+      .limit_ticks = ForcedLimit(terms_of, lots, ShareOf(health, first.maintenance))};
   const std::int64_t wallet_before = state.Account(scope.account).wallet;
   ForcedTrades trades(state, order, true);
   host.Trade(order, trades);
   // An isolated holding that is closed has returned what was left of it.
   const std::int64_t left = scope.contract != 0 && state.HoldingAt(holding).lots == 0
                                 ? state.Account(scope.account).wallet - wallet_before
-                                : HealthOf(state, scope).equity;
+                                : AboveTakeover(state, HealthOf(state, scope));
   const std::int64_t fee = TakeFee(state, holding, trades.notional(), left);
   if (fee != 0) {
     host.Report({.change = HoldingChange::kLiquidationFee,

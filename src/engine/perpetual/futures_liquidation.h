@@ -1,12 +1,11 @@
 // One step of the liquidation of a scope, whose equity is not above its maintenance margin.
 //
-// Equity above 0: the fewest lots of the holding with the largest margin are traded, so that the
+// With enough equity, the fewest lots of the holding with the largest margin are traded, so that the
 // equity is again 5/4 of the maintenance margin. The price is no worse than 1 % from the mark, nor
 // than the bankruptcy price, at which the equity would be used up. The contract's fund gets a fee,
-// never more than is left.
+// never so much that a takeover would follow.
 //
-// No equity left: the funds take all holdings over at the bankruptcy price, and the scope has
-// exactly 0.
+// Otherwise the funds take the holdings over at their bankruptcy prices (futures_takeover.h).
 #pragma once
 
 #include <cstdint>
@@ -28,10 +27,15 @@ struct LiquidationStep {
   std::int64_t fee;
 };
 
-// Requires a scope that is not healthy, and whose orders are cancelled.
+// Requires a scope that is not healthy, and whose orders are cancelled. Since rules 8, holdings in
+// frozen contracts stay, and the scope must have another one.
 LiquidationStep LiquidateScope(FuturesState& state, FuturesHost& host, const Scope& scope);
 
-// The contract's worst price for a forced order, in ticks.
-[[nodiscard]] std::int64_t ForcedLimit(const FuturesContract& contract, bool is_buy);
+// The price so far from the mark, in ticks, rounded toward the mark.
+[[nodiscard]] std::int64_t BandLimit(const FuturesContract& contract, bool is_buy,
+                                     std::int64_t band_ppm);
+// The worst price of a forced order that closes these lots and gives away at most `share`, in ticks.
+[[nodiscard]] std::int64_t ForcedLimit(const FuturesContract& contract, std::int64_t lots,
+                                       std::int64_t share);
 
 }  // namespace lockstep

@@ -1,12 +1,15 @@
 // Finds the scopes that must be liquidated, without a scan of accounts.
 //
 // The engine calls BeginLook once each engine second, after index, mark and funding. Then it calls
-// LookAtScopes once for each log entry, until it returns true. A scope has at most one step of its
-// liquidation a second. Before the first one its orders are cancelled. It is in liquidation until a
-// look finds it healthy; meanwhile its orders are refused.
+// LookAtScopes once for each log entry, until it returns true; then RunFund for each contract, and
+// EndSecond. A scope has at most one forced order a second. Before the first one its orders are
+// cancelled. It is in liquidation until a look finds it healthy; meanwhile its orders are refused.
 //
 // A look visits the scopes whose alarms the marks have reached, then those that have changed since
-// the last second. A scope with a holding whose index is stale waits.
+// the last second. A scope waits while all its holdings are frozen; before rules 8, while any is.
+//
+// Since rules 8, forced orders come last: first the funds take over all scopes that are due, and
+// recover their deficits. Otherwise a winner could get out before deleveraging reaches it.
 //
 // A look that finds the equity of a healthy scope at or below 5/4 of its maintenance margin calls for
 // margin, unless the look before has found the same.
@@ -31,5 +34,9 @@ void BeginLook(FuturesState& state);
 // True: nothing is left for this second.
 // Cost: if there is nothing to do, constant for each contract.
 bool LookAtScopes(FuturesState& state, FuturesHost& host, const LookRules& rules = {});
+void EndSecond(FuturesState& state);
+
+// Rules 8 begin. The marks become the settled marks, debts are noted, and all scopes are looked at.
+void BeginSafeguards(FuturesState& state);
 
 }  // namespace lockstep

@@ -13,6 +13,7 @@
 #include "engine/perpetual/futures_state.h"
 #include "engine/perpetual/futures_terms.h"
 #include "engine/perpetual/rounding.h"
+#include "engine/safeguards.h"
 
 namespace lockstep {
 namespace {
@@ -46,6 +47,33 @@ CrossMargin CrossMarginOf(const FuturesState& state, std::uint32_t account) {
     }
   }
   return sum;
+}
+
+// `left_out`: a contract whose holdings do not count; 0: none.
+ScopeHealth SumHealth(const FuturesState& state, const Scope& scope, Int128 equity,
+                      std::uint32_t left_out) {
+  Int128 maintenance = 0;
+  Int128 frozen_margin = 0;
+  std::uint32_t holdings = 0;
+  std::uint32_t frozen = 0;
+  ForEachHolding(state, scope, [&](std::uint32_t holding) {
+    if (state.StakeOf(holding).contract == left_out) {
+      return;
+    }
+    const Holding& one = state.HoldingAt(holding);
+    const FuturesContract& contract = state.Contract(state.StakeOf(holding).contract);
+    const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
+    equity += Int128{value} - one.cost + one.isolated - FundingDue(contract, one);
+    maintenance += contract.terms.Maintenance(value);
+    frozen_margin += FrozenMargin(state.safeguards(), contract, value);
+    ++holdings;
+    frozen += contract.is_stale ? 1U : 0U;
+  });
+  return {.equity = ToAmount(equity),
+          .maintenance = ToAmount(maintenance),
+          .holdings = holdings,
+          .frozen = frozen,
+          .frozen_margin = ToAmount(frozen_margin)};
 }
 
 // Solves equity = maintenance margin for one contract. In hedge mode two holdings move with its
@@ -111,19 +139,42 @@ std::int64_t ProfitOf(const FuturesContract& contract, const Holding& holding) {
   return contract.terms.Value(holding.lots, contract.mark) - holding.cost;
 }
 
+std::int64_t GainOf(const FuturesContract& contract, const Holding& holding) {
+  return contract.terms.Value(holding.lots, contract.mark) -
+         contract.terms.Value(holding.lots, contract.settled_mark);
+}
+
 ScopeHealth HealthOf(const FuturesState& state, const Scope& scope) {
-  Int128 equity = scope.contract == 0 ? state.Account(scope.account).wallet : 0;
-  Int128 maintenance = 0;
-  std::uint32_t holdings = 0;
-  ForEachHolding(state, scope, [&](std::uint32_t holding) {
-    const Holding& one = state.HoldingAt(holding);
-    const FuturesContract& contract = state.Contract(state.StakeOf(holding).contract);
-    const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
-    equity += Int128{value} - one.cost + one.isolated - FundingDue(contract, one);
-    maintenance += contract.terms.Maintenance(value);
-    ++holdings;
-  });
-  return {.equity = ToAmount(equity), .maintenance = ToAmount(maintenance), .holdings = holdings};
+  return SumHealth(state, scope, scope.contract == 0 ? state.Account(scope.account).wallet : 0, 0);
+}
+
+ScopeHealth HealthElsewhere(const FuturesState& state, std::uint32_t account,
+                            std::uint32_t contract) {
+  return SumHealth(state, {.account = account, .contract = 0, .side = HoldingSide::kBoth}, 0,
+                   contract);
+}
+
+std::int64_t SpareEquity(const FuturesState& state, const Scope& scope) {
+  const ScopeHealth health = HealthOf(state, scope);
+  if (health.holdings == 0 || (!state.Has(Safeguard::kHealthy) && health.frozen_margin == 0)) {
+    return limits::kMaxAmount;
+  }
+  return ToAmount(Int128{health.equity} - health.maintenance - health.frozen_margin - 1);
+}
+
+std::int64_t OrderAllowance(const FuturesState& state, std::uint32_t account) {
+  constexpr std::int64_t kOrdersOfHolding = 4;
+  constexpr std::int64_t kMoneyOfOrder = 100'000'000;  // one whole unit
+  std::int64_t money = state.Account(account).wallet;
+  std::int64_t holdings = 0;
+  for (std::uint32_t stake = state.Account(account).first_stake; stake != 0;
+       stake = state.StakeAt(stake).next) {
+    for (const Holding& holding : state.StakeAt(stake).holdings) {
+      money += holding.isolated;
+      holdings += holding.lots != 0 ? 1 : 0;
+    }
+  }
+  return kOrdersOfHolding * holdings + std::max<std::int64_t>(0, money) / kMoneyOfOrder;
 }
 
 std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t sells,
@@ -169,8 +220,10 @@ std::int64_t Available(const FuturesState& state, std::uint32_t account) {
 
 std::int64_t Withdrawable(const FuturesState& state, std::uint32_t account) {
   const CrossMargin margin = CrossMarginOf(state, account);
-  return ToAmount(
-      std::max<Int128>(0, margin.wallet + std::min<Int128>(0, margin.profit) - margin.initial));
+  const Int128 unused = margin.wallet + std::min<Int128>(0, margin.profit) - margin.initial;
+  const std::int64_t spare =
+      SpareEquity(state, {.account = account, .contract = 0, .side = HoldingSide::kBoth});
+  return ToAmount(std::max<Int128>(0, std::min<Int128>(unused, spare)));
 }
 
 std::int64_t LiquidationPrice(const FuturesState& state, std::uint32_t holding) {

@@ -5,8 +5,10 @@
 #pragma once
 
 #include <cstdint>
+#include <cstdlib>
 
 #include "engine/perpetual/futures_state.h"
+#include "engine/safeguards.h"
 
 namespace lockstep {
 
@@ -15,10 +17,27 @@ struct ScopeHealth {
   std::int64_t equity;       // its money and the profit of its holdings
   std::int64_t maintenance;  // 0 without holdings
   std::uint32_t holdings;
+  std::uint32_t frozen = 0;        // how many of them are in a contract whose index is stale
+  std::int64_t frozen_margin = 0;  // what those need besides, before the scope may take more risk
 
   [[nodiscard]] bool IsHealthy() const { return holdings == 0 || equity > maintenance; }
 };
 [[nodiscard]] ScopeHealth HealthOf(const FuturesState& state, const Scope& scope);
+// What the account's cross holdings in all other contracts add to the health of its cross scope.
+[[nodiscard]] ScopeHealth HealthElsewhere(const FuturesState& state, std::uint32_t account,
+                                          std::uint32_t contract);
+
+// Of a holding with this value. Nobody knows how far the price has moved behind a frozen mark, so a
+// move of 20 % is covered.
+[[nodiscard]] inline std::int64_t FrozenMargin(Safeguards safeguards,
+                                               const FuturesContract& contract,
+                                               std::int64_t value) {
+  return contract.is_stale && safeguards.Has(Safeguard::kFrozenMargin) ? std::abs(value) / 5 : 0;
+}
+// The most money that the safeguards let leave the scope; may be below 0.
+[[nodiscard]] std::int64_t SpareEquity(const FuturesState& state, const Scope& scope);
+// How many open orders the account may have in all contracts together, since rules 8.
+[[nodiscard]] std::int64_t OrderAllowance(const FuturesState& state, std::uint32_t account);
 
 // Calls visit(slot) for each holding with lots in the scope. No stake may be freed meanwhile.
 template <class Visit>
@@ -42,6 +61,9 @@ void ForEachHolding(const FuturesState& state, const Scope& scope, Visit&& visit
 
 // Profit that is not realised.
 [[nodiscard]] std::int64_t ProfitOf(const FuturesContract& contract, const Holding& holding);
+
+// What the holding has gained since the settled mark; below 0: lost.
+[[nodiscard]] std::int64_t GainOf(const FuturesContract& contract, const Holding& holding);
 
 // The initial margin of a holding and of the orders that may open or increase it:
 // max(|value + buys|, |value - sells|) / leverage.

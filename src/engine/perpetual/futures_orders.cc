@@ -52,8 +52,9 @@ FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,
   }
   const std::int64_t at_mark = contract.terms.Value(order.lots, contract.mark);
   const std::int64_t loss = std::max<std::int64_t>(0, sign * (order.notional - at_mark));
-  return Int128{rise} + loss > Available(state, order.account) ? FuturesRefusal::kNotEnoughMargin
-                                                               : FuturesRefusal::kNone;
+  return Int128{rise} + loss + order.slippage > Available(state, order.account)
+             ? FuturesRefusal::kNotEnoughMargin
+             : FuturesRefusal::kNone;
 }
 
 }  // namespace
@@ -80,7 +81,8 @@ FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) 
   }
   const bool is_reducing = order.is_reduce_only || !MayOpen(order.side, order.is_buy);
   const FuturesContract& contract = state.Contract(order.contract);
-  if ((contract.is_stale || contract.is_only_reducing) && !is_reducing) {
+  const bool is_stale = contract.is_stale && !order.ignores_stale;
+  if ((is_stale || contract.is_only_reducing) && !is_reducing) {
     return refuse(FuturesRefusal::kOnlyReducing);
   }
   if (is_reducing) {

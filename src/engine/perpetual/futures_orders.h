@@ -39,6 +39,8 @@ struct FuturesOrder {
   std::int64_t lots;
   // At its price; what trades at once counts at the prices that it will get.
   std::int64_t notional;
+  std::int64_t slippage = 0;   // a further loss against the mark that must be available
+  bool ignores_stale = false;  // the market only collects orders, which freezes the contract
 };
 
 struct FuturesVerdict {

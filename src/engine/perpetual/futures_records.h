@@ -74,13 +74,16 @@ static_assert(sizeof(FuturesAccount) == 16);
 struct FuturesContract {
   FuturesTerms terms;  // no tiers: there is no such contract
   std::int64_t mark;
+  // Since rules 8: the mark of the last second whose takeovers and deficits were all dealt with.
+  std::int64_t settled_mark;
+  std::int64_t old_debt;   // what is left of the debt that the fund had when rules 8 began
   std::int64_t pot;        // funding that some have paid and others have not received yet
   std::int64_t net_lots;   // of all holdings: always 0 between commands
   std::int64_t long_lots;  // of all long holdings: the open interest
   std::uint32_t first;     // holdings in the order of opening
   std::uint32_t last;
   std::uint32_t next_visit;  // the next holding that funding or a review visits; 0: none
-  bool is_stale;             // the index is: nobody is liquidated
+  bool is_stale;             // the index is: the contract is frozen at its mark
   bool is_only_reducing;
   bool is_closing;       // delisted: all holdings are being closed at the mark
   bool is_reviewing;     // the terms have changed: all holdings are being looked at again

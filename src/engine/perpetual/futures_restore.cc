@@ -13,6 +13,7 @@
 #include "engine/perpetual/futures_snapshot.h"
 #include "engine/perpetual/futures_state.h"
 #include "engine/perpetual/futures_terms.h"
+#include "engine/perpetual/scope_queue.h"
 #include "engine/snapshot_io.h"
 
 namespace lockstep {
@@ -55,15 +56,21 @@ class FuturesReader {
     if (!status.ok()) {
       return status;
     }
-    has_totals_ = futures.version == kFuturesVersionWithTotals;
-    if (futures.version != kFuturesVersion && !has_totals_) {
+    has_totals_ = futures.version >= kFuturesVersionWithTotals;
+    has_safeguards_ = futures.version == kFuturesVersionWithSafeguards;
+    if (futures.version < kFuturesVersion || futures.version > kFuturesVersionWithSafeguards) {
       return Corrupt("unknown version of the futures");
     }
     if (has_totals_) {
       state_.CountRealised();
     }
-    status = ReadAll<SavedContract>(reader_,
-                                    [&](const SavedContract& saved) { return AddContract(saved); });
+    if (has_safeguards_) {
+      status = ReadSolvency();
+    }
+    if (status.ok()) {
+      status = ReadAll<SavedContract>(
+          reader_, [&](const SavedContract& saved) { return AddContract(saved); });
+    }
     if (status.ok()) {
       status =
           ReadAll<SavedMember>(reader_, [&](const SavedMember& saved) { return AddMember(saved); });
@@ -106,6 +113,27 @@ class FuturesReader {
     return is_balanced ? Status::Ok() : Corrupt("the futures do not balance");
   }
 
+  Status ReadSolvency() {
+    SavedSolvency saved{};
+    Status status = ReadRecord(reader_, saved);
+    state_.is_settled = saved.is_settled != 0;
+    state_.fee_floor = Whole(saved.fee_floor);
+    return status;
+  }
+
+  Status ReadSettlement(FuturesContract& contract) {
+    SavedSettlement saved{};
+    if (Status status = ReadRecord(reader_, saved); !status.ok()) {
+      return status;
+    }
+    if (saved.settled_mark <= 0 || !IsAmount(saved.settled_mark) || !IsAmount(saved.old_debt)) {
+      return Corrupt("an impossible settled mark or debt");
+    }
+    contract.settled_mark = saved.settled_mark;
+    contract.old_debt = saved.old_debt;
+    return Status::Ok();
+  }
+
   Status AddContract(const SavedContract& saved) {
     if (saved.contract == 0 || saved.contract > state_.sizes().contracts ||
         state_.Contract(saved.contract).Exists() || saved.tier_count > saved.tiers.size()) {
@@ -140,7 +168,7 @@ class FuturesReader {
     contract.funding_index = Whole(saved.funding_index);
     state_.AddPot(saved.contract, saved.pot);
     state_.OpenStake(FuturesState::FundOf(saved.contract), saved.contract);
-    return Status::Ok();
+    return has_safeguards_ ? ReadSettlement(contract) : Status::Ok();
   }
 
   Status AddMember(const SavedMember& saved) {
@@ -249,11 +277,10 @@ class FuturesReader {
     if (state_.looks.Has(number)) {
       return Corrupt("a scope is looked at twice");
     }
-    if (saved.is_now != 0) {
-      state_.looks.AddNow(number);
-    } else {
-      state_.looks.Add(number);
+    if (saved.list > ScopeQueue::List::kForced) {
+      return Corrupt("a scope is in an unknown list");
     }
+    state_.looks.MoveTo(saved.list, number);
     return Status::Ok();
   }
 
@@ -261,6 +288,7 @@ class FuturesReader {
   SnapshotReader& reader_;
   std::uint32_t next_account_ = 0;  // they are in the order of their numbers
   bool has_totals_ = false;
+  bool has_safeguards_ = false;
 };
 
 }  // namespace

@@ -13,6 +13,7 @@
 #include "engine/perpetual/futures_state.h"
 #include "engine/perpetual/futures_terms.h"
 #include "engine/perpetual/price_heaps.h"
+#include "engine/perpetual/scope_queue.h"
 #include "engine/snapshot_io.h"
 
 namespace lockstep {
@@ -57,7 +58,10 @@ bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWrit
                       .highest_leverage = terms.tiers[i].highest_leverage,
                       .rate_ppm = terms.tiers[i].rate_ppm};
   }
-  return Write(writer, saved);
+  return Write(writer, saved) &&
+         (!state.safeguards().HasAny() ||
+          Write(writer, SavedSettlement{.settled_mark = contract.settled_mark,
+                                        .old_debt = contract.old_debt}));
 }
 
 bool WriteStake(const FuturesState& state, std::uint32_t slot, SnapshotWriter& writer) {
@@ -126,14 +130,15 @@ bool WriteHoldings(const FuturesState& state, std::uint32_t contract, SnapshotWr
 
 bool WriteLooks(const FuturesState& state, SnapshotWriter& writer) {
   bool is_written = true;
-  for (const bool is_now : {true, false}) {
-    state.looks.ForEach(is_now, [&](std::uint32_t number) {
+  for (const ScopeQueue::List list : ScopeQueue::kLists) {
+    state.looks.ForEach(list, [&](std::uint32_t number) {
       const Scope scope = state.ScopeOfNumber(number);
-      is_written = Write(writer, SavedLook{.account = scope.account,
-                                           .contract = scope.contract,
-                                           .is_short = scope.side == HoldingSide::kShort,
-                                           .is_now = is_now,
-                                           .reserved = {}});
+      is_written =
+          is_written && Write(writer, SavedLook{.account = scope.account,
+                                                .contract = scope.contract,
+                                                .is_short = scope.side == HoldingSide::kShort,
+                                                .list = list,
+                                                .reserved = {}});
       return is_written;
     });
   }
@@ -144,13 +149,18 @@ bool WriteLooks(const FuturesState& state, SnapshotWriter& writer) {
 
 bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
   const std::uint32_t contracts = static_cast<std::uint32_t>(state.sizes().contracts);
-  const std::uint32_t version =
-      state.counts_realised() ? kFuturesVersionWithTotals : kFuturesVersion;
+  const std::uint32_t version = state.safeguards().HasAny() ? kFuturesVersionWithSafeguards
+                                : state.counts_realised()   ? kFuturesVersionWithTotals
+                                                            : kFuturesVersion;
   bool is_written = Write(writer, SavedFutures{.version = version,
                                                .next_alarms = state.next_alarms,
                                                .opened = state.opened(),
                                                .fees = Halves(state.sums().fees),
                                                .paid_in = Halves(state.sums().paid_in)});
+  if (is_written && version == kFuturesVersionWithSafeguards) {
+    is_written = Write(writer, SavedSolvency{.is_settled = state.is_settled ? 1U : 0U,
+                                             .fee_floor = Halves(state.fee_floor)});
+  }
   for (std::uint32_t contract = 1; is_written && contract <= contracts; ++contract) {
     is_written = !state.Contract(contract).Exists() || WriteContract(state, contract, writer);
   }

@@ -3,13 +3,13 @@
 //
 // The order of the records, each kind up to one whose first field is kSavedEnd:
 //
-//   SavedFutures     once, without an end
-//   SavedContract    by number
+//   SavedFutures     once, without an end. In version 3, it is followed by SavedSolvency
+//   SavedContract    by number. In version 3, each is followed by its SavedSettlement
 //   SavedMember      an account with a wallet, a stake or a setting, by number; then the funds.
 //                    Each is followed by its SavedStakes, the oldest one first
 //   SavedHolding     for each SavedContract: its holdings in the order of their opening.
-//                    In version 2, each is followed by its SavedTotals
-//   SavedLook        the scopes that the looks must visit: those of this second, then the others
+//                    Since version 2, each is followed by its SavedTotals
+//   SavedLook        the scopes that the looks must visit: in the order of ScopeQueue::kLists
 //
 // The records are the file's format, so they never change: a new field needs a new version. Slots of
 // stakes are not part of it.
@@ -22,11 +22,13 @@
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "engine/perpetual/futures_state.h"
+#include "engine/perpetual/scope_queue.h"
 
 namespace lockstep {
 
 inline constexpr std::uint32_t kFuturesVersion = 1;
 inline constexpr std::uint32_t kFuturesVersionWithTotals = 2;  // FuturesState::counts_realised
+inline constexpr std::uint32_t kFuturesVersionWithSafeguards = 3;
 inline constexpr std::uint32_t kSavedEnd = UINT32_MAX;
 
 // A 128-bit number, the lower half first.
@@ -40,6 +42,16 @@ struct SavedFutures {
   SavedWide paid_in;
 };
 static_assert(sizeof(SavedFutures) == 48);
+
+struct SavedSolvency {
+  std::uint64_t is_settled;
+  SavedWide fee_floor;
+};
+
+struct SavedSettlement {
+  std::int64_t settled_mark;
+  std::int64_t old_debt;
+};
 
 struct SavedTier {
   std::int64_t floor;
@@ -109,7 +121,7 @@ struct SavedLook {
   std::uint32_t account;
   std::uint32_t contract;  // 0: the cross holdings
   std::uint8_t is_short;
-  std::uint8_t is_now;
+  ScopeQueue::List list;
   std::array<std::uint8_t, 6> reserved;
 };
 static_assert(sizeof(SavedLook) == 16);

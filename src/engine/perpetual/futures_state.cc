@@ -67,6 +67,8 @@ void FuturesState::Reset() {
   averages.Reset();
   looks.Reset();
   next_alarms = 0;
+  is_settled = false;
+  fee_floor = 0;
   stakes_.Reset();
   index_.Reset();
   last_contract_ = 0;

@@ -19,6 +19,7 @@
 #include "engine/perpetual/futures_records.h"
 #include "engine/perpetual/price_heaps.h"
 #include "engine/perpetual/scope_queue.h"
+#include "engine/safeguards.h"
 #include "engine/slot_pool.h"
 
 namespace lockstep {
@@ -85,6 +86,9 @@ class FuturesState {
     const std::uint32_t stake = FindStake(account, contract);
     return stake == 0 ? 0 : 2 * stake + (side == HoldingSide::kShort ? 1 : 0);
   }
+  [[nodiscard]] std::uint32_t HoldingOfFund(std::uint32_t contract) const {
+    return FindHolding(FundOf(contract), contract, HoldingSide::kBoth);
+  }
   [[nodiscard]] HoldingSide SideOf(std::uint32_t holding) const;
   [[nodiscard]] Scope ScopeOf(std::uint32_t holding) const;
   // The highest leverage of a contract may be below the first one.
@@ -123,6 +127,10 @@ class FuturesState {
   void CountRealised() { counts_realised_ = true; }
   [[nodiscard]] bool counts_realised() const { return counts_realised_; }
 
+  void set_safeguards(Safeguards safeguards) { safeguards_ = safeguards; }
+  [[nodiscard]] Safeguards safeguards() const { return safeguards_; }
+  [[nodiscard]] bool Has(Safeguard safeguard) const { return safeguards_.Has(safeguard); }
+
   // ---- sums ----
 
   [[nodiscard]] const FuturesSums& sums() const { return sums_; }
@@ -159,6 +167,8 @@ class FuturesState {
   PriceHeaps averages;
   ScopeQueue looks;
   std::uint32_t next_alarms = 0;  // the contract whose alarms the look of this second has reached
+  bool is_settled = false;        // the marks of this second have become the settled marks
+  Int128 fee_floor = 0;           // 0, or what the fee account owed when rules 8 began
 
   // Makes everything empty. Requires that the arena has been cleared.
   void Reset();
@@ -184,6 +194,7 @@ class FuturesState {
   FuturesSums sums_{};
   std::uint64_t digest_ = 0;
   bool counts_realised_ = false;
+  Safeguards safeguards_;
 };
 
 // The average price of a holding, half rounded up; 0: it is empty.

@@ -1,6 +1,8 @@
 #include "engine/perpetual/futures_trades.h"
 
+#include <algorithm>
 #include <cstdint>
+#include <optional>
 
 #include "base/int128.h"
 #include "engine/perpetual/fill_booking.h"
@@ -10,6 +12,7 @@
 #include "engine/perpetual/futures_state.h"
 #include "engine/perpetual/futures_terms.h"
 #include "engine/perpetual/rounding.h"
+#include "engine/safeguards.h"
 
 namespace lockstep {
 namespace {
@@ -45,7 +48,7 @@ class HoldingInState {
 struct PartySide {
   FuturesParty party;
   std::int64_t lots;
-  std::int32_t fee_ppm;
+  std::int64_t fee;
   bool keeps_margin;
 };
 
@@ -56,7 +59,7 @@ FillResult BookParty(FuturesState& state, std::uint32_t contract, std::int64_t n
                           .side = side.party.side,
                           .lots = side.lots,
                           .notional = notional,
-                          .fee = ContractFee(notional, side.fee_ppm),
+                          .fee = side.fee,
                           .keeps_margin = side.keeps_margin});
 }
 
@@ -69,10 +72,12 @@ FillResult BookFill(FuturesState& state, const HoldingFill& fill) {
   HoldingInState books(state, holding);
   Holding& one = state.HoldingAt(holding);
   const std::int64_t realised = one.lots == 0 ? 0 : one.realised;
-  const std::int64_t profit = BookAmounts(books, {.lots = fill.lots,
-                                                  .notional = fill.notional,
-                                                  .fee = fill.fee,
-                                                  .keeps_margin = fill.keeps_margin});
+  const FillAmounts amounts{.lots = fill.lots,
+                            .notional = fill.notional,
+                            .fee = fill.fee,
+                            .keeps_margin = fill.keeps_margin,
+                            .isolates_fee = state.Has(Safeguard::kIsolation)};
+  const std::int64_t profit = BookAmounts(books, amounts).profit;
   state.AddFees(fill.fee);
   if (state.counts_realised()) {
     one.realised = ToAmount(Int128{realised} + profit);
@@ -80,26 +85,59 @@ FillResult BookFill(FuturesState& state, const HoldingFill& fill) {
   return {.profit = profit, .fee = fill.fee, .funding = funding};
 }
 
+void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t holding,
+                      const Handover& handover) {
+  const std::uint32_t contract = state.StakeOf(holding).contract;
+  const FuturesParty owner{.account = state.StakeOf(holding).account,
+                           .side = state.SideOf(holding)};
+  const FuturesParty fund{.account = FuturesState::FundOf(contract), .side = HoldingSide::kBoth};
+  const std::int64_t lots = state.HoldingAt(holding).lots > 0 ? handover.lots : -handover.lots;
+  const FillResult given = BookParty(state, contract, handover.notional, {owner, -lots, 0, false});
+  BookParty(state, contract, handover.notional, {fund, lots, 0, false});
+  host.Report({.change = handover.change,
+               .account = owner.account,
+               .contract = contract,
+               .side = owner.side,
+               .lots = handover.lots,
+               .amount = handover.notional,
+               .profit = given.profit,
+               .was_short = lots < 0,
+               .funding = -given.funding});
+}
+
+TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional, const TradeRates& rates) {
+  const std::int64_t maker = ContractFee(notional, rates.maker_ppm);
+  const std::int64_t taker = ContractFee(notional, rates.taker_ppm);
+  if (!state.Has(Safeguard::kRebateCap)) {
+    return {.maker = maker, .taker = taker};
+  }
+  return {.maker = std::max(maker, -std::max<std::int64_t>(0, taker)),
+          .taker = std::max(taker, -std::max<std::int64_t>(0, maker))};
+}
+
 TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
   const FuturesTerms& terms = state.Contract(trade.contract).terms;
   const std::int64_t notional = terms.Notional(trade.lots, trade.price_ticks);
   const std::int64_t taken = trade.is_taker_buying ? trade.lots : -trade.lots;
+  const TradeFees fees = FeesOfTrade(
+      state, notional, trade.rates.value_or(TradeRates{terms.maker_ppm, terms.taker_ppm}));
   const FillResult maker =
-      BookParty(state, trade.contract, notional, {trade.maker, -taken, terms.maker_ppm, false});
+      BookParty(state, trade.contract, notional, {trade.maker, -taken, fees.maker, false});
   const FillResult taker =
-      BookParty(state, trade.contract, notional, {trade.taker, taken, terms.taker_ppm, false});
+      BookParty(state, trade.contract, notional, {trade.taker, taken, fees.taker, false});
   return {.maker = maker, .taker = taker};
 }
 
 TradeResult ForcedTrades::Book(const FuturesParty& maker, std::int64_t lots,
-                               std::int64_t price_ticks) {
+                               std::int64_t price_ticks, std::optional<std::int32_t> maker_ppm) {
   const FuturesTerms& terms = state_.Contract(order_.contract).terms;
   const std::int64_t notional = terms.Notional(lots, price_ticks);
   const std::int64_t taken = order_.is_buy ? lots : -lots;
   lots_ += lots;
   notional_ += notional;
+  const TradeFees fees = FeesOfTrade(state_, notional, {maker_ppm.value_or(terms.maker_ppm), 0});
   const FillResult made =
-      BookParty(state_, order_.contract, notional, {maker, -taken, terms.maker_ppm, false});
+      BookParty(state_, order_.contract, notional, {maker, -taken, fees.maker, false});
   const FillResult forced = BookParty(state_, order_.contract, notional,
                                       {{order_.account, order_.side}, taken, 0, keeps_margin_});
   return {.maker = made, .taker = forced};

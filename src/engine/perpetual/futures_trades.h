@@ -13,6 +13,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "engine/perpetual/futures_host.h"
 #include "engine/perpetual/futures_state.h"
@@ -39,10 +40,33 @@ struct FillResult {
 // than are held.
 FillResult BookFill(FuturesState& state, const HoldingFill& fill);
 
+// Lots that go from a holding to the fund of its contract, without a trade and without a fee.
+struct Handover {
+  HoldingChange change;
+  std::int64_t lots;  // above 0
+  std::int64_t notional;
+};
+// Books both sides, and reports the change.
+void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t holding,
+                      const Handover& handover);
+
 struct FuturesParty {
   std::uint32_t account;
   HoldingSide side;
 };
+
+struct TradeRates {
+  std::int32_t maker_ppm;
+  std::int32_t taker_ppm;
+};
+
+// Below 0: a rebate. Since rules 8 it is at most what the other side pays.
+struct TradeFees {
+  std::int64_t maker;
+  std::int64_t taker;
+};
+[[nodiscard]] TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional,
+                                    const TradeRates& rates);
 
 struct FuturesTrade {
   std::uint32_t contract;
@@ -51,6 +75,7 @@ struct FuturesTrade {
   bool is_taker_buying;
   std::int64_t lots;
   std::int64_t price_ticks;
+  std::optional<TradeRates> rates{};  // those of the two accounts; none: the contract's
 };
 
 struct TradeResult {
@@ -68,7 +93,9 @@ class ForcedTrades {
       : state_(state), order_(order), keeps_margin_(keeps_margin) {}
 
   // Requires a price within the order's limit, and no more lots than are left of it.
-  TradeResult Book(const FuturesParty& maker, std::int64_t lots, std::int64_t price_ticks);
+  // `maker_ppm`: the maker's own rate; none: the contract's.
+  TradeResult Book(const FuturesParty& maker, std::int64_t lots, std::int64_t price_ticks,
+                   std::optional<std::int32_t> maker_ppm = {});
 
   [[nodiscard]] std::int64_t lots() const { return lots_; }
   [[nodiscard]] std::int64_t notional() const { return notional_; }

@@ -65,21 +65,21 @@ TEST(ScopeQueueTest, KeepsScopesForTheNextSecond) {
   queue.Add(4);
   queue.Add(0);
   queue.Add(4);
-  EXPECT_TRUE(queue.IsNowEmpty());
+  EXPECT_TRUE(queue.IsEmpty(ScopeQueue::List::kNow));
   queue.BeginSecond();
   queue.Add(9);
-  EXPECT_EQ(queue.FirstNow(), 4U);
+  EXPECT_EQ(queue.First(ScopeQueue::List::kNow), 4U);
   queue.Remove(4);
   queue.Remove(4);
   queue.Add(4);  // once a second
-  EXPECT_EQ(queue.FirstNow(), 0U);
+  EXPECT_EQ(queue.First(ScopeQueue::List::kNow), 0U);
   queue.BeginSecond();  // 0 still waits, and stays the first
   for (const std::uint32_t scope : {0U, 9U, 4U}) {
-    ASSERT_FALSE(queue.IsNowEmpty());
-    EXPECT_EQ(queue.FirstNow(), scope);
+    ASSERT_FALSE(queue.IsEmpty(ScopeQueue::List::kNow));
+    EXPECT_EQ(queue.First(ScopeQueue::List::kNow), scope);
     queue.Remove(scope);
   }
-  EXPECT_TRUE(queue.IsNowEmpty());
+  EXPECT_TRUE(queue.IsEmpty(ScopeQueue::List::kNow));
 }
 
 }  // namespace

@@ -4,11 +4,13 @@
 
 namespace lockstep {
 
-void ScopeQueue::Append(std::uint32_t list, std::uint32_t at) {
-  const std::uint32_t last = links_[list].previous;
-  links_[at] = {.previous = last, .next = list};
+void ScopeQueue::Append(List list, std::uint32_t scope) {
+  const std::uint32_t head = HeadOf(list);
+  const std::uint32_t at = scope + kFirst;
+  const std::uint32_t last = links_[head].previous;
+  links_[at] = {.previous = last, .next = head};
   links_[last].next = at;
-  links_[list].previous = at;
+  links_[head].previous = at;
 }
 
 void ScopeQueue::Remove(std::uint32_t scope) {
@@ -22,22 +24,28 @@ void ScopeQueue::Remove(std::uint32_t scope) {
 
 void ScopeQueue::Clear() {
   BeginSecond();
-  while (!IsNowEmpty()) {
-    Remove(FirstNow());
+  while (!IsEmpty(List::kNow)) {
+    Remove(First(List::kNow));
   }
 }
 
 void ScopeQueue::BeginSecond() {
-  const Links later = links_[kLater];
-  if (later.next == kLater) {
+  MoveAllToNow(List::kForced);
+  MoveAllToNow(List::kLater);
+}
+
+void ScopeQueue::MoveAllToNow(List list) {
+  if (IsEmpty(list)) {
     return;
   }
-  const std::uint32_t last = links_[kNow].previous;
-  links_[last].next = later.next;
-  links_[later.next].previous = last;
-  links_[later.previous].next = kNow;
-  links_[kNow].previous = later.previous;
-  links_[kLater] = {.previous = kLater, .next = kLater};
+  const std::uint32_t now = HeadOf(List::kNow);
+  const Links moved = links_[HeadOf(list)];
+  const std::uint32_t last = links_[now].previous;
+  links_[last].next = moved.next;
+  links_[moved.next].previous = last;
+  links_[moved.previous].next = now;
+  links_[now].previous = moved.previous;
+  links_[HeadOf(list)] = {.previous = HeadOf(list), .next = HeadOf(list)};
 }
 
 }  // namespace lockstep

@@ -3,11 +3,11 @@
 //
 // A scope is what is liquidated together: one isolated holding, or all cross holdings of an account.
 //
-// Shape: two lists through one array, by the number of the scope. A scope that is added waits for
-// the next second; one that is in a list stays where it is.
+// Shape: three lists through one array, by the number of the scope. A scope is in one list at most.
 // Cost: constant.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 
@@ -17,6 +17,14 @@ namespace lockstep {
 
 class ScopeQueue {
  public:
+  // Snapshots contain these numbers.
+  enum class List : std::uint8_t {
+    kLater = 0,   // for the next second
+    kNow = 1,     // for this second
+    kForced = 2,  // they need a forced order, after the funds have recovered their deficits
+  };
+  static constexpr std::array kLists = {List::kNow, List::kLater, List::kForced};
+
   // Scopes have numbers from 0 to max_scopes - 1.
   static std::size_t ArenaBytes(std::size_t max_scopes) {
     return Arena::BytesFor<Links>(max_scopes + kFirst);
@@ -26,41 +34,44 @@ class ScopeQueue {
     Reset();
   }
 
+  // The scope waits for the next second, unless it is in a list already.
   void Add(std::uint32_t scope) {
     if (!Has(scope)) {
-      Append(kLater, scope + kFirst);
+      Append(List::kLater, scope);
     }
   }
-  // For a scope that a snapshot has in the list of this second.
-  void AddNow(std::uint32_t scope) { Append(kNow, scope + kFirst); }
+  // Puts the scope at the end of this list, wherever it was.
+  void MoveTo(List list, std::uint32_t scope) {
+    Remove(scope);
+    Append(list, scope);
+  }
   // Does nothing if the scope is in no list.
   void Remove(std::uint32_t scope);
   [[nodiscard]] bool Has(std::uint32_t scope) const { return links_[scope + kFirst].next != 0; }
 
-  // All scopes that were added until now may be visited, behind those that still wait.
+  // All scopes are for this second now: first those that already were, then kForced, then kLater.
   void BeginSecond();
 
-  // Calls visit(scope) for the scopes of this second (is_now), or of the next one, in order, until
-  // it returns false.
+  // Calls visit(scope) for the scopes of a list, in order, until it returns false.
   template <class Visit>
-  void ForEach(bool is_now, Visit&& visit) const {
-    const std::uint32_t list = is_now ? kNow : kLater;
-    for (std::uint32_t at = links_[list].next; at != list; at = links_[at].next) {
+  void ForEach(List list, Visit&& visit) const {
+    for (std::uint32_t at = links_[HeadOf(list)].next; at != HeadOf(list); at = links_[at].next) {
       if (!visit(at - kFirst)) {
         return;
       }
     }
   }
-  [[nodiscard]] bool IsNowEmpty() const { return links_[kNow].next == kNow; }
-  // Requires that IsNowEmpty is false.
-  [[nodiscard]] std::uint32_t FirstNow() const { return links_[kNow].next - kFirst; }
+  [[nodiscard]] bool IsEmpty(List list) const { return links_[HeadOf(list)].next == HeadOf(list); }
+  // Requires a list that is not empty.
+  [[nodiscard]] std::uint32_t First(List list) const { return links_[HeadOf(list)].next - kFirst; }
 
   // Removes all scopes. Cost: their number.
   void Clear();
-  // Makes both lists empty. Requires that the arena has been cleared.
+  // Makes all lists empty. Requires that the arena has been cleared.
   void Reset() {
-    links_[kNow] = {kNow, kNow};
-    links_[kLater] = {kLater, kLater};
+    for (const List list : kLists) {
+      links_[HeadOf(list)] = {HeadOf(list), HeadOf(list)};
+    }
   }
 
  private:
@@ -68,12 +79,12 @@ class ScopeQueue {
     std::uint32_t previous;
     std::uint32_t next;  // 0: in no list
   };
-  // The lists are circles, and begin and end with these places.
-  static constexpr std::uint32_t kNow = 1;
-  static constexpr std::uint32_t kLater = 2;
-  static constexpr std::uint32_t kFirst = 3;
+  // The lists are circles, which begin and end with their heads.
+  static constexpr std::uint32_t HeadOf(List list) { return static_cast<std::uint32_t>(list) + 1; }
+  static constexpr std::uint32_t kFirst = kLists.size() + 1;
 
-  void Append(std::uint32_t list, std::uint32_t at);
+  void Append(List list, std::uint32_t scope);
+  void MoveAllToNow(List list);
 
   Links* links_;
 };

@@ -1,0 +1,80 @@
+// The safeguards that rules 8 add, so that nobody takes out money that nobody paid in.
+// docs/solvency.md explains each of them under the same name.
+//
+// A log has all safeguards or none. The code asks for each one by name, so that the adversary in
+// testing/solvency can take a single one out and show that it is needed.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <string_view>
+
+#include "protocol/rules.h"
+
+namespace lockstep {
+
+enum class Safeguard : std::uint8_t {
+  kIndexMark,
+  kTwoFeeds,
+  kHealthy,
+  kIsolation,
+  kDryRun,
+  kReduceSum,
+  kMarketBound,
+  kEarlyTakeover,
+  kFundingCap,
+  kSettledShares,
+  kFundLimit,
+  kFundFunding,
+  kAdlPrice,
+  kAdlOrder,
+  kAdlSecondPass,
+  kDeficitsFirst,
+  kHaltFreezes,
+  kLiveLiquidation,
+  kFrozenMargin,
+  kFreePlace,
+  kOrderAllowance,
+  kRebateCap,
+  kOwnFees,
+  kNumbers,
+};
+
+// By Safeguard.
+inline constexpr auto kSafeguardNames = std::to_array<std::string_view>(
+    {"index_mark",      "two_feeds",    "healthy",          "isolation",     "dry_run",
+     "reduce_sum",      "market_bound", "early_takeover",   "funding_cap",   "settled_shares",
+     "fund_limit",      "fund_funding", "adl_price",        "adl_order",     "adl_second_pass",
+     "deficits_first",  "halt_freezes", "live_liquidation", "frozen_margin", "free_place",
+     "order_allowance", "rebate_cap",   "own_fees",         "numbers"});
+static_assert(kSafeguardNames.size() == static_cast<std::size_t>(Safeguard::kNumbers) + 1);
+
+// A set of safeguards; empty by default.
+class Safeguards {
+ public:
+  constexpr Safeguards() = default;
+  constexpr explicit Safeguards(Safeguard one) : bits_(BitOf(one)) {}
+
+  // Those that a log with this rules number has.
+  static constexpr Safeguards OfRules(std::uint32_t rules) {
+    Safeguards all;
+    all.bits_ = rules >= kRulesOfSolvency ? (1U << kSafeguardNames.size()) - 1 : 0;
+    return all;
+  }
+
+  [[nodiscard]] constexpr Safeguards Without(Safeguards others) const {
+    Safeguards rest;
+    rest.bits_ = bits_ & ~others.bits_;
+    return rest;
+  }
+  [[nodiscard]] constexpr bool Has(Safeguard one) const { return (bits_ & BitOf(one)) != 0; }
+  [[nodiscard]] constexpr bool HasAny() const { return bits_ != 0; }
+
+ private:
+  static constexpr std::uint32_t BitOf(Safeguard one) { return 1U << static_cast<unsigned>(one); }
+
+  std::uint32_t bits_ = 0;
+};
+
+}  // namespace lockstep

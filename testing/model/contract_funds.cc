@@ -1,0 +1,127 @@
+// docs/futures-rules.md §8: the funds, and deleveraging.
+#include <algorithm>
+#include <cstdlib>
+#include <map>
+#include <ranges>
+
+#include "testing/model/contracts.h"
+
+namespace lockstep::model {
+
+Wide Contracts::DeficitOf(std::uint32_t id) const {
+  const HoldingKey fund{FundOf(id), id};
+  const Wide missing = -ledger_.HealthOf({fund.holder}).equity;
+  return std::max<Wide>(0, futures_.has_safeguards
+                               ? std::min({missing, -ledger_.Profit(fund), -ledger_.Gain(fund)})
+                               : missing);
+}
+
+void Contracts::RunFund(std::uint32_t id) {
+  const HoldingKey fund{FundOf(id), id};
+  const Holding& holding = ledger_.HoldingOf(fund);
+  if (holding.lots == 0) {
+    return;
+  }
+  const auto equity = [&] { return std::max<Wide>(0, ledger_.HealthOf({fund.holder}).equity); };
+  Force(fund, std::abs(holding.lots),
+        futures_.has_safeguards ? LimitOf(fund, std::clamp<Wide>(ledger_.Profit(fund), 0, equity()))
+                                : BandLimit(id, holding.lots < 0, 1));
+  const Wide kept = 5 * equity() * ledger_.UnitOf(id) / futures_.contracts.at(id).mark;
+  if (std::abs(holding.lots) > kept) {
+    Deleverage(id, Narrow(std::abs(holding.lots) - kept));
+  }
+}
+
+std::vector<HoldingKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t of_fund) const {
+  std::multimap<Wide, HoldingKey> by_average;
+  for (const HoldingKey& key : ledger_.HoldingsIn(id)) {
+    if (ledger_.Closable(key, of_fund > 0) != 0) {
+      by_average.emplace(of_fund > 0 ? -ledger_.AverageOf(key) : ledger_.AverageOf(key), key);
+    }
+  }
+  std::vector<HoldingKey> ranked;
+  std::ranges::copy(std::views::values(by_average), std::back_inserter(ranked));
+  ranked.resize(std::min<std::size_t>(ranked.size(), 1'024));
+  return ranked;
+}
+
+bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
+  const HoldingKey fund{FundOf(id), id};
+  const std::int64_t of_fund = ledger_.HoldingOf(fund).lots;
+  const Wide deficit = DeficitOf(id);
+  const Wide worth = WorthOf(fund, -deficit);
+  const Contract& contract = futures_.contracts.at(id);
+  const auto price_of = [&](std::int64_t lots) {
+    return futures_.has_safeguards && of_fund > 0 ? RoundUp(worth * lots, of_fund)
+                                                  : RoundDown(worth * lots, std::abs(of_fund));
+  };
+  const auto loss_of = [&](std::int64_t lots, Wide mark) {
+    const Wide above_mark = price_of(lots) - lots * mark / ledger_.UnitOf(id);
+    return of_fund > 0 ? above_mark : -above_mark;
+  };
+  const auto room_of = [&](const HoldingKey& key) {
+    const std::int64_t held = std::abs(ledger_.HoldingOf(key).lots);
+    const Health health = ledger_.HealthOf(ledger_.ScopeOf(key));
+    const auto is_too_much = [&](std::int64_t lots) {
+      return health.equity - loss_of(lots, contract.mark) <=
+             health.maintenance - ledger_.Maintenance(id, held) +
+                 ledger_.Maintenance(id, held - lots);
+    };
+    return is_too_much(held) ? FirstByHalving(0, held, is_too_much) - 1 : held;
+  };
+
+  const std::vector<HoldingKey> others = RankedAgainst(id, of_fund);
+  const std::size_t group = futures_.has_safeguards ? 1 : 64;
+  std::vector<std::int64_t> given(others.size());
+  for (std::size_t first = 0; first < others.size() && wanted != 0; first += group) {
+    const std::size_t end = std::min(first + group, others.size());
+    Wide room = 0;
+    for (std::size_t i = first; i < end; ++i) {
+      room += room_of(others[i]);
+      ++ranked_;
+    }
+    const Wide of_group = std::min<Wide>(wanted, room);
+    Wide left = of_group;
+    for (std::size_t i = first; i < end && room != 0; ++i) {
+      given[i] = Narrow(of_group * room_of(others[i]) / room);
+      left -= given[i];
+    }
+    for (std::size_t i = first; i < end && left != 0; ++i) {
+      if (given[i] < room_of(others[i])) {
+        ++given[i];
+        --left;
+      }
+    }
+    wanted -= Narrow(of_group);
+  }
+  for (std::size_t i = 0; i < others.size(); ++i) {
+    if (given[i] != 0) {
+      Hand(others[i], sbe::HoldingChange::DELEVERAGING, given[i], price_of(given[i]));
+    }
+  }
+  if (!futures_.has_safeguards || deficit == 0) {
+    return false;
+  }
+
+  const std::int64_t after_first = wanted;
+  for (const HoldingKey& key : RankedAgainst(id, of_fund)) {
+    const Scope scope = ledger_.ScopeOf(key);
+    const std::int64_t lots = std::min(wanted, std::abs(ledger_.HoldingOf(key).lots));
+    const Wide equity = ledger_.HealthOf(scope).equity;
+    Wide settled = equity;
+    for (const HoldingKey& one : ledger_.HoldingsOf(scope)) {
+      settled -= ledger_.Gain(one);
+    }
+    ranked_ += lots != 0 ? 1 : 0;
+    if (lots != 0 && (equity >= loss_of(lots, contract.mark) ||
+                      settled >= loss_of(lots, contract.settled_mark))) {
+      Hand(key, sbe::HoldingChange::DELEVERAGING, lots, price_of(lots));
+      ledger_.Unnote(scope);
+      futures_.waiting.push_back(scope);
+      wanted -= lots;
+    }
+  }
+  return wanted != after_first;
+}
+
+}  // namespace lockstep::model
