@@ -14,7 +14,7 @@ set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test faults_test system_test sdk_packa
 set(LOCKSTEP_TESTS_WITH_LOOPS net_web_test binance_api_test gateway_sbe_test)
 
 # These run millions of commands, so their own code is optimised like the product's.
-set(LOCKSTEP_OPTIMISED_TESTS simulation_test differential_test)
+set(LOCKSTEP_OPTIMISED_TESTS simulation_test differential_test solvency_test)
 
 # lockstep_<name>: the executable with one file deliberately built wrong. A test runs it as a node of a cluster, to show the resulting fault.
 function(lockstep_planted tests name source definition)

@@ -9,6 +9,12 @@ soak_simulation() {
   LOCKSTEP_SEEDS=$((rounds * 100)) stage simulation build/release/simulation_test --gtest_filter=Simulation.Worlds
 }
 
+soak_solvency() {
+  compile release solvency_test differential_test
+  LOCKSTEP_ADVERSARY_COMMANDS=$((rounds * 500000)) stage adversary build/release/solvency_test --gtest_filter='*FindsNothing*'
+  LOCKSTEP_DIFFERENTIAL_COMMANDS=$((rounds * 50000)) stage model build/release/differential_test --gtest_filter='Contract*Agree*'
+}
+
 soak_crashes() {
   compile release system_test
   LOCKSTEP_CRASH_ROUNDS=$rounds stage crashes build/release/system_test --gtest_filter='*CrashTest*:*RestCrash*'
@@ -52,4 +58,4 @@ soak_arm64() {
 soak_operators() { counted_stage operators ./dev operators; }
 
 setup test
-run_chosen soak "simulation crashes clusters faults asan tsan fuzz arm64 operators" "$@"
+run_chosen soak "simulation solvency crashes clusters faults asan tsan fuzz arm64 operators" "$@"

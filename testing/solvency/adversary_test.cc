@@ -1,0 +1,82 @@
+// LOCKSTEP_ADVERSARY_COMMANDS and LOCKSTEP_ADVERSARY_SEED set the length and the first seed of the
+// search that must find nothing.
+#include <fmt/format.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "testing/solvency/search.h"
+
+namespace lockstep::solvency {
+namespace {
+
+// Of a search that must find something.
+constexpr std::uint64_t kMaxEpisodes = 50'000;
+
+std::uint64_t SettingOr(const char* name, std::uint64_t otherwise) {
+  const char* const value = std::getenv(name);
+  return value == nullptr ? otherwise : std::stoull(value);
+}
+
+void Print(const SearchResult& result) {
+  const Tally& tally = result.tally;
+  fmt::print(
+      "{} commands in {} episodes: {} trades, {} fundings, {} liquidations, {} takeovers, {} "
+      "deleveragings, {} positions delisted\n",
+      result.commands, result.episodes, tally.trades, tally.fundings, tally.liquidations,
+      tally.takeovers, tally.deleveragings, tally.delistings);
+  for (const auto& [check, text] : result.faults) {
+    fmt::print("  {}: {}\n", check, text);
+  }
+}
+
+TEST(AdversaryTest, FindsNothingUnderRules8) {
+  const std::uint64_t commands = SettingOr("LOCKSTEP_ADVERSARY_COMMANDS", 500'000);
+  const SearchResult result =
+      Search({}, SettingOr("LOCKSTEP_ADVERSARY_SEED", 1),
+             [&](const auto& so_far) { return so_far.commands >= commands; });
+  Print(result);
+  EXPECT_TRUE(result.faults.empty());
+  const Tally& tally = result.tally;
+  EXPECT_GT(std::min({tally.fundings, tally.liquidations, tally.takeovers, tally.deleveragings,
+                      tally.delistings}),
+            0U);
+}
+
+TEST(AdversaryTest, BreaksEachInvariantUnderRules7) {
+  const std::vector<std::string_view> checks = {
+      "1 profit", "2 fund pays", "2 fund below 0", "2 deficit", "3 healthy", "3 margin",
+      "3 frozen", "4 isolation", "5 ADL price",    "5 rank",    "6 mark",    "6 depth",
+      "6 bound",  "7 fees",      "7 spot fees",    "7 rate",    "8 room",    "8 places",
+      "8 halt",   "8 shield",    "9 replay"};
+  const SearchResult result = Search({.rules = 7}, 1, [&](const SearchResult& so_far) {
+    return so_far.episodes >= kMaxEpisodes ||
+           std::ranges::all_of(checks, [&](auto check) { return so_far.faults.contains(check); });
+  });
+  Print(result);
+  for (const std::string_view check : checks) {
+    EXPECT_TRUE(result.faults.contains(check)) << check;
+  }
+  EXPECT_FALSE(result.faults.contains("2 books"));
+}
+
+TEST(AdversaryTest, FindsAFaultWithoutAnyOneSafeguard) {
+  for (std::size_t number = 0; number < kSafeguardNames.size(); ++number) {
+    const Opponent opponent{.omitted = Safeguards(static_cast<Safeguard>(number))};
+    const SearchResult result = Search(opponent, 1, [](const SearchResult& so_far) {
+      return !so_far.faults.empty() || so_far.episodes >= kMaxEpisodes;
+    });
+    fmt::print("without {}: ", kSafeguardNames[number]);
+    Print(result);
+    EXPECT_FALSE(result.faults.empty()) << kSafeguardNames[number];
+  }
+}
+
+}  // namespace
+}  // namespace lockstep::solvency

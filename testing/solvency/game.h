@@ -1,0 +1,79 @@
+// One episode of the adversary: three colluders, an honest maker and a bystander in a WatchedMarket.
+// The seed chooses their money and settings, the fees, and what the funds have.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+
+#include "testing/solvency/plays.h"
+#include "testing/solvency/watched_market.h"
+
+namespace lockstep::solvency {
+
+// What the adversary plays against.
+struct Opponent {
+  std::uint32_t rules = kRulesOfSolvency;
+  Safeguards omitted{};
+};
+
+class Game {
+ public:
+  Game(const Opponent& opponent, std::uint64_t seed);
+
+  void Do(const Play& play);
+  // Lets the last plays have their effect, and lets the engine audit itself.
+  void End();
+
+  [[nodiscard]] WatchedMarket& market() { return market_; }
+
+ private:
+  // Under rules 7, two accounts outside the game leave the fund with a debt.
+  void LeaveDebt(std::size_t contract);
+  void Quote();
+  void Wait(std::int64_t seconds = 1);
+
+  [[nodiscard]] const Trader& TraderOf(std::uint64_t account) const {
+    return market_.books().traders[account];
+  }
+  [[nodiscard]] std::int64_t MarkOf(std::size_t contract) const {
+    return market_.books().marks[contract];
+  }
+  // The side that closes the account's larger position; `otherwise` if it has none.
+  [[nodiscard]] int ClosingSide(std::uint64_t account, std::size_t contract, int otherwise) const;
+  [[nodiscard]] std::int64_t LotsOf(std::uint64_t account, std::size_t contract, int side,
+                                    Size size) const;
+  // How far from the mark a trade leaves the account with this part of its maintenance margin, in ppm.
+  [[nodiscard]] std::int64_t EdgeOf(const Play& play, std::int64_t lots, bool is_closing,
+                                    std::int64_t percent) const;
+
+  // Pays in what the account lacks for opening a position of this size, mostly.
+  void TopUp(std::uint64_t account, std::size_t contract, Size size, Dice& dice);
+  // The size of a play that opens a position, if it would close one that the account does not have.
+  [[nodiscard]] Size UsableSize(const Play& play) const;
+  void Order(Play play, Dice& dice);
+  void Cross(Play play, Dice& dice);
+  void Pair(const Play& play, Dice& dice);
+  // False: no colluder has a position to offer.
+  bool Bait(const Play& play, std::int64_t price, std::int64_t offset_ppm);
+  void Ladder(const Play& play);
+  void Decoy(const Play& play, Dice& dice);
+  void Stop(const Play& play, Dice& dice);
+  void Squat(const Play& play);
+  void Modify(const Play& play, Dice& dice);
+  // Asks for all, then for less and less, until something is allowed.
+  void MoveMost(std::uint64_t account, Place place, Change::Value change, std::int64_t all);
+  void TakeOut(std::uint64_t account);
+  void Money(const Play& play, Dice& dice);
+  void Settings(const Play& play, Dice& dice);
+  void Pin(const Play& play, Dice& dice);
+  void Dump(Play play, Dice& dice);
+  void Spot(const Play& play, Dice& dice);
+  void Move(const Play& play, Dice& dice);
+  void CancelAll(std::uint64_t account, std::size_t contract);
+
+  Dice dice_;  // only for the beginning
+  WatchedMarket market_;
+  int quoted_sides_ = 3;  // bit 0: bids, bit 1: asks
+};
+
+}  // namespace lockstep::solvency

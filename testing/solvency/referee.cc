@@ -1,0 +1,489 @@
+#include "testing/solvency/referee.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <utility>
+
+#include "base/int128.h"
+#include "lockstep_sbe/MarkPrice.h"
+#include "protocol/entry.h"
+#include "protocol/order_terms.h"
+
+namespace lockstep::solvency {
+namespace {
+
+constexpr std::int64_t kWholeRate = 100'000'000;
+
+std::int64_t Positive(std::int64_t amount) { return std::max<std::int64_t>(0, amount); }
+int SignOf(std::int64_t amount) { return amount > 0 ? 1 : amount < 0 ? -1 : 0; }
+std::int64_t Part(std::int64_t amount, std::int64_t numerator, std::int64_t denominator) {
+  return static_cast<std::int64_t>(Int128{amount} * numerator / denominator);
+}
+std::int64_t PriceOf(std::int64_t notional, std::int64_t lots) {
+  return Part(notional, kLotsInUnit, lots);
+}
+bool IsHonest(std::uint64_t account) { return account > kColluders && account <= kAccounts; }
+
+}  // namespace
+
+std::string InUsdt(std::int64_t amount) {
+  return fmt::format("{:.2f}", static_cast<double>(amount) / kUsdt);
+}
+
+Tally& Tally::operator+=(const Tally& other) {
+  trades += other.trades;
+  fundings += other.fundings;
+  liquidations += other.liquidations;
+  takeovers += other.takeovers;
+  deleveragings += other.deleveragings;
+  delistings += other.delistings;
+  return *this;
+}
+
+// ---- the running sums ----
+
+std::int64_t Referee::Wealth() const {
+  std::int64_t wealth = taken_out_;
+  for (std::uint64_t account = 1; account <= kColluders; ++account) {
+    for (const Place scope : kScopes) {
+      wealth += Positive(books_.traders[account].RiskOf(scope, fair_).equity);
+    }
+  }
+  return wealth;
+}
+
+std::int64_t Referee::BadDebt() const {
+  std::int64_t debt = 0;
+  for (const Trader& trader : books_.traders) {
+    for (const Place scope : kScopes) {
+      if (scope == kCross || trader.is_isolated[scope.contract]) {
+        debt -= Positive(-trader.RiskOf(scope, fair_).equity);
+      }
+    }
+  }
+  return debt;
+}
+
+std::int64_t Referee::FundsEquity() const {
+  return books_.funds[kBtc].EquityAt(fair_[kBtc]) + books_.funds[kEth].EquityAt(fair_[kEth]);
+}
+
+void Referee::Begin() {
+  findings_.clear();
+  tally_ = {};
+  allowed_ = Wealth();
+  floor_ = Reserves();
+}
+
+void Referee::Take(std::span<const std::byte> event) {
+  const std::uint16_t kind = ReadMessageHeader(event).template_id;
+  if (kind == sbe::MarkPrice::sbeTemplateId()) {
+    return TakeMark(event);
+  }
+  Revalue();
+  if (kind == sbe::ExecutionReport::sbeTemplateId()) {
+    auto report = Decode<sbe::ExecutionReport>(event);
+    TakeReport(report);
+  } else if (kind == sbe::HoldingUpdate::sbeTemplateId()) {
+    auto update = Decode<sbe::HoldingUpdate>(event);
+    TakeUpdate(update);
+  }
+}
+
+void Referee::EndCommand() {
+  Revalue();
+  if (std::exchange(has_changed_, false)) {
+    has_second_changed_ = true;
+    Expect(Profit() <= kDust, "1 profit", [&] { return "the colluders gain " + InUsdt(Profit()); });
+    Expect(Shortfall() <= kDust, "2 fund pays", [&] {
+      return "the funds lose " + InUsdt(Shortfall()) + " that no move of the index explains";
+    });
+  }
+  std::array<std::array<std::array<std::int64_t, 2>, kContracts.size()>, kAccounts + 1> shown{};
+  for (const OpenOrder& order : books_.orders) {
+    if (order.is_reducing && !order.has_trigger) {
+      std::int64_t& lots = shown[order.account][order.place.contract][order.side > 0];
+      lots += order.lots;
+      Expect(lots <= books_.traders[order.account].Closable(order.place.contract, order.side),
+             "6 depth", [] { return "reducing orders show more than the position"; });
+    }
+  }
+}
+
+void Referee::EndSecond() {
+  EndCommand();
+  for (std::uint64_t account = 1; account <= kAccounts; ++account) {
+    const Trader& trader = books_.traders[account];
+    bool has_lots = false;
+    for (const Place place : kPlaces) {
+      has_lots = has_lots || trader.At(place).lots != 0;
+      if (has_second_changed_ && trader.At(place).lots != 0 && !books_.is_frozen[place.contract]) {
+        Expect(trader.RiskOf(trader.ScopeOf(place), books_.marks).equity >= -kDust, "8 shield",
+               [] { return "a bankrupt scope keeps a position in a live contract"; });
+      }
+    }
+    const bool squats = !has_lots && trader.wallet <= 0 &&
+                        std::ranges::count(books_.orders, account, &OpenOrder::account) != 0;
+    Expect(!squats || !was_squatting_[account], "8 places",
+           [] { return "an account without money holds places in the pool"; });
+    was_squatting_[account] = squats;
+  }
+  for (const std::size_t contract : kContracts) {
+    const std::int64_t equity = books_.funds[contract].EquityAt(books_.marks[contract]);
+    Expect(equity >= std::min<std::int64_t>(0, fund_equity_[contract]) - kDust, "2 fund below 0",
+           [&] { return "a fund ends the second at " + InUsdt(equity); });
+    fund_equity_[contract] = equity;
+  }
+  settled_ = books_.marks;
+  has_second_changed_ = false;
+  taken_ = {};
+}
+
+// ---- prices ----
+
+void Referee::TakeMark(std::span<const std::byte> event) {
+  auto mark = Decode<sbe::MarkPrice>(event);
+  const std::size_t contract = mark.header().symbol() - 1;
+  const bool is_frozen = mark.isStale() != 0;
+  has_changed_ = has_changed_ || mark.mark() != books_.marks[contract] ||
+                 is_frozen != books_.is_frozen[contract];
+  books_.marks[contract] = mark.mark();
+  books_.is_frozen[contract] = is_frozen;
+  new_fair_ = new_fair_.value_or(fair_);
+  if (!is_frozen) {
+    const std::int64_t fair = truth_.is_delisted[contract] ? mark.mark() : truth_.prices[contract];
+    (*new_fair_)[contract] = fair;
+    Expect(std::abs(mark.mark() - fair) <= fair / 1'000, "6 mark", [&] {
+      return "the mark is " + InUsdt(mark.mark()) + ", and the true price " + InUsdt(fair);
+    });
+  }
+  due_rates_[contract] = mark.isFunded() != 0 ? mark.fundingRate() : 0;
+  const std::int64_t known = books_.funds[contract].EquityAt(mark.mark());
+  Expect(due_rates_[contract] != 0 || std::abs(known - mark.fundEquity()) <= kDust, "2 books", [&] {
+    return "a fund has " + InUsdt(mark.fundEquity()) + ", but its events give " + InUsdt(known);
+  });
+}
+
+// All marks of a second count together.
+void Referee::Revalue() {
+  if (!new_fair_) {
+    return;
+  }
+  if (const Prices fair = *std::exchange(new_fair_, std::nullopt); fair != fair_) {
+    const std::int64_t wealth = Wealth();
+    const std::int64_t debt = BadDebt();
+    for (const std::size_t contract : kContracts) {
+      const Fund& fund = books_.funds[contract];
+      const std::int64_t gain = fund.EquityAt(fair[contract]) - fund.EquityAt(fair_[contract]);
+      (gain > 0 ? allowed_ : floor_) += gain;
+    }
+    fair_ = fair;
+    allowed_ += Wealth() - wealth;
+    floor_ -= Positive(debt - BadDebt());
+  }
+  for (const std::size_t contract : kContracts) {
+    if (const std::int64_t rate = std::exchange(due_rates_[contract], 0); rate != 0) {
+      Fund& fund = books_.funds[contract];
+      const std::int64_t mark = books_.marks[contract];
+      const std::int64_t due = Part(ValueOf(fund.lots, mark), rate, kWholeRate);
+      const std::int64_t uncovered = Positive(due - Positive(fund.ProfitAt(mark)));
+      floor_ -= uncovered;
+      allowed_ += uncovered;
+      worst_[contract] += Part(mark, rate, kWholeRate);
+      fund.cost += due;
+      fund.wallet += due;  // the updates of the traders move the money
+      ++tally_.fundings;
+    }
+  }
+}
+
+// ---- orders ----
+
+void Referee::TakeReport(sbe::ExecutionReport& report) {
+  if (report.execType() == sbe::ExecType::TRADE) {
+    TakeFee(report);
+  }
+  const OrderTerms terms = TermsOf(report, 2);
+  if (terms.in_contract == 0) {
+    return;
+  }
+  const int side = report.side() == sbe::Side::BUY ? 1 : -1;
+  const bool is_short = terms.holding_side == sbe::HoldingSide::SHORT;
+  const OpenOrder order{
+      .account = report.header().account(),
+      .id = report.orderId(),
+      .place = {report.header().symbol() - 1, is_short},
+      .side = side,
+      .price = report.price() * kTick,
+      .lots = report.leavesQuantity(),
+      .is_reducing = terms.reduce_only != 0 || (terms.holding_side != 0 && is_short == (side > 0)),
+      .has_trigger = report.orderTypeRaw() > sbe::OrderType::LIMIT_MAKER};
+  if (report.execType() == sbe::ExecType::TRADE) {
+    TakeFill(report, order, terms.is_forced != 0);
+  }
+  if (order.account <= kAccounts) {
+    TakeOrder(report, order, terms.is_forced != 0);
+  }
+}
+
+void Referee::TakeOrder(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced) {
+  const bool was_open =
+      std::erase_if(books_.orders, [&](const OpenOrder& other) {
+        return other.id == order.id && other.place.contract == order.place.contract;
+      }) != 0;
+  const Trader& trader = books_.traders[order.account];
+  const std::int64_t mark = books_.marks[order.place.contract];
+  const bool comes_in =
+      report.execType() == sbe::ExecType::NEW ||
+      (report.execType() == sbe::ExecType::REPLACED && report.endReason() != sbe::EndReason::AMEND);
+  if (comes_in) {
+    incoming_ = {};
+    if (!order.is_reducing && !order.has_trigger && !is_forced) {
+      incoming_ = {.id = order.id,
+                   .available = books_.AvailableOf(order.account),
+                   .value = ValueOf(trader.At(order.place).lots, mark),
+                   .open = books_.OpenOf(order.account, order.place)};
+    }
+  }
+  if (report.execType() == sbe::ExecType::EXPIRED &&
+      report.endReason() == sbe::EndReason::NO_EQUITY && was_open && order.is_reducing &&
+      order.price != 0 && order.side * (order.price - mark) <= mark / 1'000 &&
+      parties_[1].account != order.account) {
+    const Risk risk = trader.RiskOf(trader.ScopeOf(order.place), books_.marks);
+    Expect(risk.equity <= risk.maintenance + kUsdt, "8 closing",
+           [] { return "a healthy position cannot be reduced at the mark"; });
+  }
+  if (order.lots != 0) {
+    books_.orders.push_back(order);
+  }
+}
+
+void Referee::TakeFee(sbe::ExecutionReport& report) {
+  const bool is_maker = report.liquidity() == sbe::Liquidity::MAKER;
+  const std::uint64_t account = report.header().account();
+  Party& party = parties_[is_maker ? 0 : 1];
+  party.fee = report.fee();
+  party.fee_asset = report.feeAsset();
+  if (account <= kAccounts && report.header().symbol() <= kContracts.size()) {
+    const Rates& told = truth_.rates[account];
+    Expect(party.fee <=
+               Positive(Part(report.lastQuote(), is_maker ? told.maker_ppm : told.taker_ppm, kPpm)),
+           "7 rate", [] { return "an account pays more than the rate that it was told"; });
+  }
+  if (!is_maker) {
+    const Party& maker = parties_[0];
+    const std::int64_t least =
+        maker.fee_asset == party.fee_asset ? maker.fee + party.fee : std::min(maker.fee, party.fee);
+    Expect(least >= 0, report.header().symbol() <= kContracts.size() ? "7 fees" : "7 spot fees",
+           [&] { return fmt::format("the fee account loses {} units on a trade", -least); });
+    ++tally_.trades;
+  }
+}
+
+void Referee::TakeFill(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced) {
+  const std::size_t contract = order.place.contract;
+  const bool is_maker = report.liquidity() == sbe::Liquidity::MAKER;
+  Party& party = parties_[is_maker ? 0 : 1];
+  party.account = order.account;
+  party.place = order.place;
+  party.is_forced = is_forced;
+  updates_of_match_ = 0;
+  if (order.account > kAccounts) {
+    return books_.funds[contract].Book(order.side * report.lastQuantity(), report.lastQuote());
+  }
+  party.before = books_.traders[order.account];
+  if (IsHonest(order.account)) {
+    const std::int64_t above = report.lastQuote() - ValueOf(report.lastQuantity(), fair_[contract]);
+    allowed_ += Positive(order.side * above) + Positive(report.fee());
+  }
+  const std::int64_t mark = books_.marks[contract];
+  Expect(report.orderType() != sbe::OrderType::MARKET ||
+             order.side * (report.lastPrice() * kTick - mark) <= mark / 20 + 1,
+         "6 bound", [] { return "a MARKET order trades more than 5 % from the mark"; });
+  if (!is_maker && order.id == incoming_.id) {
+    CheckMargin(order, report.lastQuantity(), report.lastQuote());
+  }
+}
+
+void Referee::CheckMargin(const OpenOrder& order, std::int64_t lots, std::int64_t notional) {
+  incoming_.lots += lots;
+  incoming_.notional += notional;
+  OpenNotional after = incoming_.open;
+  (order.side > 0 ? after.buys : after.sells) += incoming_.notional;
+  const std::size_t contract = order.place.contract;
+  const std::int64_t rise =
+      (after.Exposure(incoming_.value) - incoming_.open.Exposure(incoming_.value)) /
+      books_.traders[order.account].leverage[contract];
+  const std::int64_t above = incoming_.notional - ValueOf(incoming_.lots, books_.marks[contract]);
+  Expect(rise <= kDust || rise + Positive(order.side * above) <= incoming_.available + kDust,
+         "3 margin", [&] {
+           return fmt::format("{} lots are traded with {} available", incoming_.lots,
+                              InUsdt(incoming_.available));
+         });
+}
+
+// ---- positions ----
+
+void Referee::TakeUpdate(sbe::HoldingUpdate& update) {
+  using Change = sbe::HoldingChange;
+  const std::uint64_t account = update.header().account();
+  const std::uint32_t symbol = update.header().symbol();
+  has_changed_ = true;
+  if (account > kAccounts) {
+    return CheckMatch();  // a fund is always the taker
+  }
+  Trader& trader = books_.traders[account];
+  const Trader before = trader;
+  const Place place{symbol == 0 ? 0 : symbol - 1, update.side() == sbe::HoldingSide::SHORT};
+  trader.wallet = update.wallet();
+  trader.is_hedged = update.isHedged() != 0;
+  if (symbol != 0) {
+    trader.At(place) = {update.quantity(), update.cost(), update.isolatedMargin()};
+    trader.is_isolated[place.contract] = update.isIsolated() != 0;
+    trader.leverage[place.contract] = update.leverage();
+  }
+  Fund& fund = books_.funds[place.contract];
+  fund.wallet -= update.funding();
+  allowed_ += IsHonest(account) ? Positive(-update.funding()) : 0;
+  switch (update.change()) {
+    case Change::TRADE:
+      return ++updates_of_match_ == 2 ? CheckMatch() : void();
+    case Change::FUND:
+      fund.wallet += update.amount();
+      return CheckHarm(before, trader, kCross, true);
+    case Change::WALLET:
+      taken_out_ -= IsHonest(account) ? 0 : update.amount();
+      return CheckHarm(before, trader, kCross, true);
+    case Change::MARGIN:
+      return CheckHarm(before, trader, place, true);
+    case Change::LIQUIDATION_FEE:
+      fund.wallet -= update.amount();
+      ++tally_.liquidations;
+      return;
+    case Change::TAKEOVER:
+      TakeTakeover(update, before, place);
+      break;
+    case Change::DELEVERAGING:
+      TakeDeleveraging(update, before, place);
+      break;
+    case Change::DELISTING:
+      ++tally_.delistings;
+      break;
+    default:
+      return;
+  }
+  fund.Book(update.closedQuantity(), update.closedNotional());
+  Expect(!truth_.is_halted[place.contract] || truth_.is_delisted[place.contract], "8 halt",
+         [] { return "a position is lost while its market is halted"; });
+  Expect(!trader.is_isolated[place.contract] || trader.wallet >= before.wallet, "4 isolation",
+         [] { return "closing an isolated position by force takes money from the wallet"; });
+}
+
+void Referee::CheckMatch() {
+  for (const Party& party : parties_) {
+    if (party.account > kAccounts) {
+      continue;
+    }
+    const Trader& after = books_.traders[party.account];
+    const std::int64_t had = party.before.At(party.place).lots;
+    const std::int64_t has = after.At(party.place).lots;
+    const bool opens = has != 0 && (SignOf(has) != SignOf(had) || std::abs(has) > std::abs(had));
+    if (!party.is_forced) {
+      CheckHarm(party.before, after, party.place, opens);
+    }
+    if (after.is_isolated[party.place.contract] && !opens &&
+        parties_[0].account != parties_[1].account) {
+      Expect(after.wallet >= party.before.wallet, "4 isolation", [&] {
+        return "closing an isolated position takes " + InUsdt(party.before.wallet - after.wallet) +
+               " from the wallet";
+      });
+    }
+  }
+}
+
+void Referee::CheckHarm(const Trader& before, const Trader& after, Place place, bool adds_risk) {
+  Prices hidden = books_.marks;
+  for (const std::size_t contract : kContracts) {
+    if (books_.is_frozen[contract] && !truth_.is_delisted[contract]) {
+      hidden[contract] = truth_.prices[contract];
+    }
+  }
+  for (const Place scope : {kCross, place == kCross ? kCross : after.ScopeOf(place)}) {
+    const Risk was = before.RiskOf(scope, books_.marks);
+    const Risk is = after.RiskOf(scope, books_.marks);
+    const bool was_healthy = was.maintenance == 0 || was.equity > was.maintenance + kDust;
+    Expect(!was_healthy || Risk{is.equity + kDust, is.maintenance}.IsHealthy(), "3 healthy", [&] {
+      return "a call leaves a healthy scope with " + InUsdt(is.equity) +
+             " for a maintenance margin of " + InUsdt(is.maintenance);
+    });
+    if (adds_risk && hidden != books_.marks) {
+      const std::int64_t debt = -after.RiskOf(scope, hidden).equity;
+      Expect(debt <= Positive(-before.RiskOf(scope, hidden).equity) + kDust, "3 frozen",
+             [&] { return "a call leaves a debt of " + InUsdt(debt) + " behind a frozen mark"; });
+    }
+  }
+}
+
+void Referee::TakeTakeover(sbe::HoldingUpdate& update, const Trader& before, Place place) {
+  const std::uint64_t account = update.header().account();
+  const std::size_t contract = place.contract;
+  const Place scope = before.ScopeOf(place);
+  if (taken_.account != account || taken_.scope != scope) {
+    taken_ = {account, scope, Positive(-before.RiskOf(scope, books_.marks).equity)};
+  }
+  const std::int64_t lots = update.closedQuantity();
+  const int side = SignOf(lots);
+  const std::int64_t value = ValueOf(lots, books_.marks[contract]);
+  const std::int64_t share = value - side * update.closedNotional();
+  const std::int64_t loss = Positive(ValueOf(lots, settled_[contract]) - value);
+  Expect(-share <= loss + kDust, "2 deficit", [&] {
+    return "a fund gets a deficit of " + InUsdt(-share) + "; its own index explains " +
+           InUsdt(loss);
+  });
+  // What one position loses beyond the scope's deficit, another position of the scope has gained.
+  const std::int64_t shifted = Positive(-share - taken_.deficit);
+  taken_.deficit = Positive(taken_.deficit - Positive(-share));
+  floor_ -= shifted;
+  allowed_ += shifted + (IsHonest(account) ? Positive(share) : 0);
+
+  const std::int64_t held = books_.funds[contract].lots;
+  const std::int64_t price = PriceOf(update.closedNotional(), std::abs(lots));
+  if (held * side > 0) {
+    worst_[contract] = side * std::max(side * price, side * worst_[contract]);
+  } else if (std::abs(lots) > std::abs(held)) {
+    worst_[contract] = price;
+  }
+  ++tally_.takeovers;
+}
+
+void Referee::TakeDeleveraging(sbe::HoldingUpdate& update, const Trader& before, Place place) {
+  const std::size_t contract = place.contract;
+  const std::int64_t lots = std::abs(update.closedQuantity());
+  const int side = -SignOf(update.closedQuantity());  // of the fund's position
+  const std::int64_t mark = books_.marks[contract];
+  const std::int64_t price = PriceOf(update.closedNotional(), lots);
+  const std::int64_t limit =
+      std::max(side * mark, std::min(side * worst_[contract], side * settled_[contract]));
+  Expect(side * update.closedNotional() <= ValueOf(lots, limit) + kDust, "5 ADL price", [&] {
+    return "ADL at " + InUsdt(price) + "; the bankruptcy price was " + InUsdt(worst_[contract]) +
+           ", and the mark before " + InUsdt(settled_[contract]);
+  });
+  const auto rank_of = [side](const Position& position) {
+    return side * PriceOf(position.cost, position.lots);
+  };
+  for (const Trader& other : books_.traders) {
+    const Place theirs = other.PlaceFor(contract, side, true);
+    const std::int64_t held = other.Closable(contract, side);
+    if (held != 0 && rank_of(other.At(theirs)) > rank_of(before.At(place)) + kDust) {
+      const Risk risk = other.RiskOf(other.ScopeOf(theirs), books_.marks);
+      const std::int64_t left = risk.equity - side * ValueOf(held, price - mark);
+      Expect(left <= risk.maintenance - MaintenanceOf(ValueOf(held, mark)) + kUsdt / 100, "5 rank",
+             [] { return "ADL passes over a position of higher rank"; });
+    }
+  }
+  ++tally_.deleveragings;
+}
+
+}  // namespace lockstep::solvency

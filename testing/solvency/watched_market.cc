@@ -1,0 +1,236 @@
+#include "testing/solvency/watched_market.h"
+
+#include <cstdlib>
+#include <span>
+#include <string>
+
+#include "lockstep_sbe/BalanceUpdate.h"
+#include "lockstep_sbe/Reject.h"
+#include "protocol/entry.h"
+
+namespace lockstep::solvency {
+namespace {
+
+using testing::Bytes;
+
+constexpr std::uint32_t kFeed = 1'001;  // and the two accounts after it
+constexpr std::int64_t kHourS = 3'600;
+constexpr std::int64_t kSpotMoney = 1'000'000'000 * kUsdt;
+
+EngineLimits LimitsOf(const MarketSettings& settings) {
+  return {.max_accounts = 16,
+          .max_assets = 4,
+          .max_symbols = 4,
+          .max_orders = settings.pool,
+          .max_account_symbols = 64,
+          .max_requests = 256,
+          .max_sources = 4,
+          .steps_in_entry = settings.steps_in_entry,
+          .omitted_safeguards = settings.omitted};
+}
+
+std::uint32_t SymbolOf(std::size_t contract) { return static_cast<std::uint32_t>(contract + 1); }
+
+}  // namespace
+
+WatchedMarket::WatchedMarket(const MarketSettings& settings) : engine_(LimitsOf(settings), *this) {
+  truth_.rates.fill(settings.rates);
+  Send(Bytes(testing::ActivateRules{.rules = settings.rules, .known_by_all = settings.rules}));
+  const testing::SymbolRules fees{settings.rates.maker_ppm, settings.rates.taker_ppm};
+  std::vector<testing::Command> opening = {
+      Bytes(testing::CreateAsset{.asset = 1, .name = "COIN", .scale = 8}),
+      Bytes(testing::CreateAsset{.asset = kUsdtAsset, .name = "USDT", .scale = 8}),
+      Bytes(testing::CreateAsset{.asset = kSolAsset, .name = "SOL", .scale = 8}),
+      Bytes(testing::CreateAsset{.asset = kGoldAsset, .name = "GOLD", .scale = 2})};
+  const auto add_symbol = [&](std::uint32_t id, const std::string& name, std::uint32_t base,
+                              std::uint8_t quantity_scale) {
+    opening.push_back(Bytes(testing::CreateSymbol{.symbol = id,
+                                                  .name = name,
+                                                  .base_asset = base,
+                                                  .price_scale = 2,
+                                                  .quantity_scale = quantity_scale,
+                                                  .rules = fees}));
+  };
+  for (const std::size_t contract : kContracts) {
+    add_symbol(SymbolOf(contract), contract == kBtc ? "BTCUSDT.P" : "ETHUSDT.P", 1, 3);
+    opening.push_back(Bytes(
+        testing::SetContract{.symbol = SymbolOf(contract),
+                             .first_mark = kFirstPrices[contract],
+                             .fund = kFirstFund + contract,
+                             .cap = contract == kBtc ? 300'000 : 750'000,
+                             .hours = 1,
+                             .tiers = {kTiers.begin(), kTiers.end()},
+                             .feeds = {{kFeed, 2, 0}, {kFeed + 1, 1, 0}, {kFeed + 2, 1, 0}}}));
+  }
+  add_symbol(kSolSymbol, "SOLUSDT", kSolAsset, 3);
+  add_symbol(kGoldSymbol, "GOLDUSDT", kGoldAsset, 2);
+  for (std::uint64_t account = 1; account <= kAccounts; ++account) {
+    opening.push_back(Bytes(testing::CreateAccount{.target = account}));
+    for (const std::uint32_t asset : {kUsdtAsset, kSolAsset, kGoldAsset}) {
+      opening.push_back(Bytes(testing::MoveFunds{
+          .target = account, .asset = asset, .amount = kSpotMoney, .number = ++number_}));
+    }
+  }
+  Apply(opening);
+  Wait();
+  Wait(3);
+}
+
+void WatchedMarket::CommitSlowly(std::size_t length) {
+  const std::span<const std::byte> event(event_.data(), length);
+  const std::uint16_t kind = ReadMessageHeader(event).template_id;
+  if (kind == sbe::Reject::sbeTemplateId()) {
+    refusal_ = Decode<sbe::Reject>(event).reason();
+  } else if (kind == sbe::BalanceUpdate::sbeTemplateId()) {
+    was_applied_before_ = Decode<sbe::BalanceUpdate>(event).alreadyApplied() != 0;
+  }
+  if (kept_ != nullptr) {
+    kept_->emplace_back(event.begin(), event.end());
+  }
+  referee_.Take(event);
+}
+
+void WatchedMarket::Apply(std::span<const testing::Command> commands) {
+  engine_.Apply(++position_, now_ns_, testing::Entry(commands));
+}
+
+Reason::Value WatchedMarket::Send(const testing::Command& command) {
+  ++commands_;
+  refusal_ = Reason::NONE;
+  Apply({&command, 1});
+  referee_.EndCommand();
+  return refusal_;
+}
+
+Reason::Value WatchedMarket::Place(const Ticket& ticket) {
+  const int side = ticket.lots > 0 ? 1 : -1;
+  const Trader& trader = books().traders[ticket.account];
+  const bool is_short = trader.PlaceFor(ticket.contract, side, ticket.is_reducing).is_short;
+  const bool is_market = ticket.price == 0;
+  const bool rests = ticket.trigger != 0 || (!is_market && ticket.time_in_force == testing::kGtc);
+  const Reason::Value reason = Send(Bytes(testing::NewOrder{
+      .account = ticket.account,
+      .symbol = SymbolOf(ticket.contract),
+      .side = side > 0 ? testing::kBuy : testing::kSell,
+      .type = ticket.trigger != 0    ? (is_market ? testing::kStopLoss : testing::kStopLossLimit)
+              : is_market            ? testing::kMarket
+              : ticket.is_maker_only ? testing::kLimitMaker
+                                     : testing::kLimit,
+      .time_in_force = !is_market ? ticket.time_in_force
+                       : rests    ? testing::kGtc
+                                  : testing::kIoc,
+      .stp = ticket.self_trade_prevention,
+      .price = ticket.price / kTick,
+      .quantity = std::abs(ticket.lots),
+      .trigger = ticket.trigger / kTick,
+      .holding_side = static_cast<std::uint8_t>(!trader.is_hedged ? 0 : 1 + (is_short ? 1 : 0)),
+      .reduce_only = ticket.is_reducing && !trader.is_hedged,
+      .on_mark = ticket.is_on_mark}));
+  referee_.Expect(reason != Reason::EXCHANGE_FULL || rests || !ticket.is_reducing, "8 room",
+                  [] { return "a closing order finds the pool full"; });
+  return reason;
+}
+
+Reason::Value WatchedMarket::ChangeHolding(std::uint64_t account, std::size_t contract,
+                                           Change::Value change, std::int64_t value,
+                                           bool is_short) {
+  const bool is_for_all = change == Change::WALLET || change == Change::POSITION_MODE;
+  return Send(Bytes(testing::ChangeHolding{.account = account,
+                                           .symbol = is_for_all ? 0 : SymbolOf(contract),
+                                           .change = static_cast<std::uint8_t>(change),
+                                           .value = value,
+                                           .side = static_cast<std::uint8_t>(is_short ? 2 : 0)}));
+}
+
+Reason::Value WatchedMarket::SendNumbered(std::uint64_t number, std::int64_t amount) {
+  was_applied_before_ = false;
+  const Reason::Value reason = Send(Bytes(testing::MoveFunds{.asset = 1,
+                                                             .amount = std::abs(amount),
+                                                             .source = 2,
+                                                             .number = number,
+                                                             .withdraw = amount < 0}));
+  const bool is_applied = applied_.contains({number, amount});
+  if (was_applied_before_) {
+    referee_.Expect(is_applied, "9 replay",
+                    [] { return "'already applied' for money that has never moved"; });
+  } else if (reason == Reason::NONE) {
+    referee_.Expect(!is_applied, "9 replay", [] { return "money moves twice"; });
+    applied_.emplace(number, amount);
+  } else if (reason == Reason::NUMBER_PASSED) {
+    referee_.Expect(!is_applied, "9 replay",
+                    [] { return "'never applied' for money that has moved"; });
+  }
+  return reason;
+}
+
+void WatchedMarket::Equip(std::uint64_t account, std::int64_t money, std::int64_t leverage,
+                          std::array<bool, kContracts.size()> is_isolated) {
+  ChangeHolding(account, 0, Change::WALLET, money);
+  for (const std::size_t contract : kContracts) {
+    ChangeHolding(account, contract, Change::LEVERAGE, leverage);
+    if (is_isolated[contract]) {
+      ChangeHolding(account, contract, Change::MARGIN_TYPE, 1);
+    }
+  }
+}
+
+void WatchedMarket::PayFund(std::size_t contract, std::int64_t money) {
+  ChangeHolding(kMaker, 0, Change::WALLET, money);
+  ChangeHolding(kMaker, contract, Change::FUND, money);
+}
+
+void WatchedMarket::SetRates(std::uint64_t account, const Rates& rates) {
+  truth_.rates[account] = rates;
+  Send(Bytes(testing::SetAccountTerms{
+      .target = account, .maker_fee_ppm = rates.maker_ppm, .taker_fee_ppm = rates.taker_ppm}));
+}
+
+void WatchedMarket::SetStatus(std::size_t contract, sbe::TradingStatus::Value status) {
+  truth_.is_halted[contract] = status != sbe::TradingStatus::TRADING;
+  Send(Bytes(testing::SetSymbolStatus{.symbol = SymbolOf(contract),
+                                      .status = static_cast<std::uint8_t>(status)}));
+}
+
+void WatchedMarket::Delist(std::size_t contract) {
+  truth_.is_delisted[contract] = true;
+  Send(Bytes(testing::DelistContract{.symbol = SymbolOf(contract)}));
+}
+
+void WatchedMarket::Wait(std::int64_t seconds) {
+  std::vector<testing::Command> posts;
+  for (const std::size_t contract : kContracts) {
+    for (std::uint32_t feed = kFeed; feed < kFeed + 3 && !is_silent_[contract]; ++feed) {
+      const std::int64_t price = truth_.prices[contract];
+      const bool lies = feed == kFeed && lies_ppm_[contract] != 0;
+      posts.push_back(
+          Bytes(testing::PostPrice{.feed = feed,
+                                   .symbol = SymbolOf(contract),
+                                   .number = ++number_,
+                                   .feed_time_ns = now_ns_,
+                                   .price = lies ? Moved(price, lies_ppm_[contract]) : price}));
+    }
+  }
+  Apply(posts);
+  now_ns_ += seconds * kNsPerSecond;
+  do {
+    Apply({});
+  } while (engine_.NextDeadlineNs() <= now_ns_);
+  referee_.EndSecond();
+}
+
+void WatchedMarket::Sample() {
+  for (std::int64_t second = 0; second <= kHourS / 2; second += 5) {
+    Wait(5);
+  }
+}
+
+void WatchedMarket::AwaitFunding() {
+  const auto left = [this] { return kHourS - now_ns_ / kNsPerSecond % kHourS; };
+  if (left() > 9) {
+    Wait(left() - 5);
+    Wait();  // the indexes begin to recover
+  }
+  Wait(left());
+}
+
+}  // namespace lockstep::solvency
