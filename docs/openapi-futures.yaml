@@ -2193,6 +2193,10 @@ components:
                     maxQty: {$ref: './openapi.yaml#/components/schemas/Decimal'}
                     stepSize: {$ref: './openapi.yaml#/components/schemas/Decimal'}
                     notional: {$ref: '#/components/schemas/SignedDecimal'}
+                    limit: {type: integer}
+                    multiplierUp: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+                    multiplierDown: {$ref: './openapi.yaml#/components/schemas/Decimal'}
+                    multiplierDecimal: {type: string}
     SignedDecimal: {type: string, pattern: '^-?[0-9]+\.[0-9]{8}$'}
     Empty: {type: object, additionalProperties: false}
     BatchAnswers:

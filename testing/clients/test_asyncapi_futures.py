@@ -51,7 +51,7 @@ def move_to(market, price):
 
 
 def buy_with_little_margin(market):
-    """The holding gets a margin call at 59,520, and is liquidated at 59,110."""
+    """The holding gets a margin call at 59,520, and is liquidated at 59,330."""
     market.taker.signed("POST", "/fapi/v1/marginType", symbol=SYMBOL, marginType="ISOLATED")
     market.taker.signed("POST", "/fapi/v1/leverage", symbol=SYMBOL, leverage=50)
     market.quote("SELL", 60_000, 0.1)
@@ -78,7 +78,7 @@ def test_every_stream_sends_what_it_says(market, left_out):
         socket.send(json.dumps({"method": "SUBSCRIBE", "params": sorted(waiting), "id": 1}))
         assert json.loads(socket.recv(timeout=PATIENCE_S)) == {"result": None, "id": 1}
         buy_with_little_margin(market)
-        move_to(market, 59_110)
+        move_to(market, 59_330)
         deadline = time.monotonic() + PATIENCE_S
         while waiting:
             assert time.monotonic() < deadline, f"nothing came of {sorted(waiting)}"
@@ -148,7 +148,7 @@ def test_every_event_of_the_user_is_as_it_says(market):
         await_event(lambda event: event["e"] == "MARGIN_CALL")
         trades = [event["a"]["P"][0] for event in events if event["e"] == "ACCOUNT_UPDATE" and event["a"]["m"] == "ORDER"]
         assert [(float(one["pa"]), float(one["cr"])) for one in trades] == [(0.3, 0), (0.2, -1), (0, -5), (0.1, 0)]
-        move_to(market, 59_110)
+        move_to(market, 59_330)
         await_event(lambda event: event["e"] == "ACCOUNT_UPDATE" and event["a"]["m"] == "INSURANCE_CLEAR")
         subprocess.run([LOCKSTEP, "admin", "--keys", str(market.exchange.data / "dev-keys.json"), "key", "revoke", listen_key, "--node", market.exchange.address],
                        capture_output=True, timeout=PATIENCE_S, check=True)

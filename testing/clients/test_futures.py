@@ -120,13 +120,13 @@ async def test_a_liquidation_is_told_to_the_user_and_to_all(market):
         async def event_of(socket):
             return json.loads(await socket.recv())
 
-        market.quote("BUY", 59_100)
-        market.quote("SELL", 59_120)
-        market.feeds.price = 59_110
+        market.quote("BUY", 59_320)
+        market.quote("SELL", 59_340)
+        market.feeds.price = 59_330
         forced = (await until(lambda: event_of(public), lambda event: True))["o"]
-        assert (forced["s"], forced["S"], float(forced["ap"])) == ("BTCUSDT", "SELL", 59_100)
+        assert (forced["s"], forced["S"], float(forced["ap"])) == ("BTCUSDT", "SELL", 59_320)
         told = (await until(lambda: event_of(private), lambda event: event["e"] == "ORDER_TRADE_UPDATE" and event["o"]["X"] == "FILLED"))["o"]
-        assert told["c"].startswith("autoclose-") and float(told["L"]) == 59_100
+        assert told["c"].startswith("autoclose-") and float(told["L"]) == 59_320
     assert market.taker.signed("GET", "/fapi/v1/forceOrders")[0]["orderId"] == told["i"]
     wallet = float(market.taker.signed("GET", "/fapi/v3/balance")[0]["balance"])
     incomes = market.taker.signed("GET", "/fapi/v1/income")

@@ -91,7 +91,7 @@ TEST_F(AdminTest, AMarketFromItsOpeningToItsHalt) {
               "2", "--quantity-scale", "3", "--min-notional", "5"},
              "CREATE_SYMBOL symbol=SOLUSDT symbolId=3 status=TRADING");
   ExpectDone({"symbol", "filters", "SOLUSDT", "--max-qty", "500"}, "maxQty             500\n");
-  ExpectDone({"symbol", "fees", "SOLUSDT", "--maker-fee", "-0.0001"},
+  ExpectDone({"symbol", "fees", "SOLUSDT", "--maker-fee", "-0.0001", "--taker-fee", "0.001"},
              "makerFee           -0.0001\n");
   ExpectDone({"symbol", "status", "SOLUSDT", "POST_ONLY"}, "status=POST_ONLY");
   ExpectDone({"symbol", "list"}, "SOLUSDT          POST_ONLY");
@@ -253,7 +253,7 @@ std::set<std::uint64_t> AnnouncedDeposits(const std::vector<std::string>& lines)
 
 TEST_F(AdminTest, NothingIsDoneWithoutItsIntentHoweverTheProcessEnds) {
   constexpr int kRounds = 5;
-  constexpr std::uint64_t kSentAtOnce = 100;
+  constexpr std::uint64_t kSentAtOnce = 64;  // so many acts of a source can be repeated
   CommandBuilder commands;
   std::uint64_t last_applied = 0;
   for (int round = 0; round < kRounds; ++round) {

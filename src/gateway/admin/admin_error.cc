@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "gateway/error_table.h"
+#include "protocol/last_values.h"
 
 namespace lockstep {
 namespace {
@@ -32,6 +33,12 @@ constexpr std::array kRows = {
         "The rules in force do not know this command. Activate newer rules: lockstep cluster "
         "upgrade."},
     Row{AdminErrorKind::kAccountDisabled, 409, -9013, "The account is disabled."},
+    Row{AdminErrorKind::kNumberPassed, 409, -9014,
+        "This was never applied, and its source has passed the number. Use a new number."},
+    Row{AdminErrorKind::kNumberForgotten, 409, -9015,
+        "The number is too old to tell whether this was applied. Look into the audit log."},
+    Row{AdminErrorKind::kUnsafeTerms, 400, -9016, "These terms are refused: {}."},
+    Row{AdminErrorKind::kRefused, 409, -9017, "The engine has refused this: {}."},
 };
 
 static_assert(IsIndexedByKind(kRows), "the table is indexed by kind");
@@ -73,10 +80,17 @@ ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what) 
       return MakeAdminError(AdminErrorKind::kAccountDisabled);
     case Reason::REQUEST_TABLE_FULL:
       return MakeError(ErrorKind::kBusy);
+    case Reason::NUMBER_PASSED:
+      return MakeAdminError(AdminErrorKind::kNumberPassed);
+    case Reason::NUMBER_FORGOTTEN:
+      return MakeAdminError(AdminErrorKind::kNumberForgotten);
+    case Reason::SYMBOL_MOVES:
+      return MakeError(ErrorKind::kOwnerNotKnown);
     default:
-      break;  // for commands that this gateway does not send
+      break;
   }
-  return MakeError(ErrorKind::kUnexpectedResponse);
+  return IsDefiniteRefusal(reason) ? MakeAdminError(AdminErrorKind::kRefused, Reason::c_str(reason))
+                                   : MakeError(ErrorKind::kUnexpectedResponse);
 }
 
 }  // namespace lockstep

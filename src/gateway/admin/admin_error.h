@@ -26,6 +26,10 @@ enum class AdminErrorKind : std::uint8_t {
   kNothingToChange,      // -9011
   kUnderOlderRules,      // -9012
   kAccountDisabled,      // -9013
+  kNumberPassed,         // -9014
+  kNumberForgotten,      // -9015
+  kUnsafeTerms,          // -9016 {why}
+  kRefused,              // -9017 {the engine's reason}
 };
 
 [[nodiscard]] ApiError MakeAdminError(AdminErrorKind kind, std::string_view argument = {});

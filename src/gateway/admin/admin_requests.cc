@@ -9,6 +9,7 @@
 #include "base/limits.h"
 #include "gateway/admin/admin_error.h"
 #include "gateway/admin/admin_words.h"
+#include "gateway/admin/safe_terms.h"
 #include "gateway/binance/commission.h"
 #include "protocol/decimal.h"
 #include "protocol/default_bounds.h"
@@ -246,10 +247,12 @@ NewSymbol ReadNewSymbol(ParameterReader& reader, const ReferenceData& reference)
   symbol.status = ReadTradingStatus(reader, "status").value_or(sbe::TradingStatus::TRADING);
   const Scales scales{
       .price = price_scale, .quantity = quantity_scale, .notional = symbol.quote->scale};
+  symbol.rules.filters = DefaultFilters(symbol.name, reader.rules());
   static_cast<void>(SetFilters(reader, scales, symbol.rules.filters));
   BoundWhatIsOpen(reader, scales, symbol.rules.filters);
   static_cast<void>(SetFee(reader, "makerFee", symbol.rules.maker_fee_ppm));
   static_cast<void>(SetFee(reader, "takerFee", symbol.rules.taker_fee_ppm));
+  CheckSafeFees(reader, symbol.rules.maker_fee_ppm, symbol.rules.taker_fee_ppm);
   symbol.id = ReadNewId<SymbolId>(reader, "symbolId", reference.symbols());
   return symbol;
 }
@@ -300,6 +303,12 @@ RulesRequest ReadFees(ParameterReader& reader) {
   const bool taker = SetFee(reader, "takerFee", request.rules.taker_fee_ppm);
   if (!maker && !taker) {
     reader.Fail(MakeAdminError(AdminErrorKind::kNothingToChange));
+  }
+  const SymbolRules& rules = request.rules;
+  CheckSafeFees(reader, rules.maker_fee_ppm, rules.taker_fee_ppm);
+  if (request.symbol != nullptr && request.symbol->perpetual) {
+    CheckSafeTiers(reader, request.symbol->perpetual->tiers, rules.maker_fee_ppm,
+                   rules.taker_fee_ppm);
   }
   return request;
 }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "gateway/admin/admin_requests.h"
+#include "gateway/admin/safe_terms.h"
 #include "gateway/binance/commission.h"
 #include "protocol/decimal.h"
 
@@ -116,7 +117,12 @@ AdminAct MakeContract(const ActRequest& request, ParameterReader& reader) {
       reader.Has("fundingHours") ? MandatoryInteger(reader, "fundingHours", 1, 24) : kUsualHours);
   contract.interest =
       reader.Decimal("fundingInterest", kMoney, "LOT_SIZE").value_or(kUsualInterest);
-  contract.cap = reader.Decimal("fundingCap", kMoney, "LOT_SIZE").value_or(kUsualCap);
+  const auto cap = reader.Decimal("fundingCap", kMoney, "LOT_SIZE");
+  contract.cap = cap.value_or(kUsualCap);
+  if (tiers && symbol != nullptr) {
+    CheckSafeTiers(reader, *tiers, symbol->maker_fee_ppm, symbol->taker_fee_ppm);
+    CheckSafeFundingCap(reader, *tiers, cap.value_or(0));
+  }
   contract.liquidation_fee_ppm = kUsualLiquidationFee;
   static_cast<void>(SetFee(reader, "liquidationFee", contract.liquidation_fee_ppm));
   if (reader.failed()) {

@@ -5,6 +5,7 @@
 
 #include "gateway/error_table.h"
 #include "protocol/json_writer.h"
+#include "protocol/last_values.h"
 
 namespace lockstep {
 namespace {
@@ -240,10 +241,18 @@ ApiError MakeError(sbe::RejectReason::Value reason, RefusedAction action) {
                        "Order amend (quantity increase) is not supported.");
     case Reason::NOTHING_TO_CHANGE:
       return MakeError(rejection, "The requested action would change no state; rejecting");
+    case Reason::INVALID_AMOUNT:
+      return MakeError(ErrorKind::kInvalidParameter, "amount");
+    case Reason::UNKNOWN_COMMAND:
+      return MakeError(ErrorKind::kUnsupportedOperation);
+    case Reason::SYMBOL_MOVES:
+      return MakeError(ErrorKind::kOwnerNotKnown);
     default:
-      break;  // for admin commands, and commands that the gateway does not send
+      break;
   }
-  return MakeError(ErrorKind::kUnexpectedResponse);
+  return IsDefiniteRefusal(reason)
+             ? MakeError(rejection, std::string("Refused: ") + Reason::c_str(reason) + ".")
+             : MakeError(ErrorKind::kUnexpectedResponse);
 }
 
 void AppendErrorJson(std::string& out, const ApiError& error) {

@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "gateway/binance/futures_errors.h"
+#include "protocol/last_values.h"
+
 namespace lockstep {
 namespace {
 
@@ -71,7 +74,10 @@ TEST(ApiError, EveryReasonOfTheEngineHasBinancesWords) {
                 "Order amend (quantity increase) is not supported."},
            Case{Reason::NOTHING_TO_CHANGE, kAmend, 400, -2038,
                 "The requested action would change no state; rejecting"},
-           Case{Reason::MALFORMED_COMMAND, kPlace, 503, -1006,
+           Case{Reason::INVALID_AMOUNT, kPlace, 400, -1130,
+                "Data sent for parameter 'amount' is not valid."},
+           Case{Reason::MALFORMED_COMMAND, kPlace, 400, -2010, "Refused: MALFORMED_COMMAND."},
+           Case{Reason::REQUEST_ID_TOO_OLD, kPlace, 503, -1006,
                 "An unexpected response was received from the message bus. Execution status "
                 "unknown."},
        }) {
@@ -79,6 +85,17 @@ TEST(ApiError, EveryReasonOfTheEngineHasBinancesWords) {
     EXPECT_EQ(error.status, one.status) << one.message;
     EXPECT_EQ(error.code, one.code) << one.message;
     EXPECT_EQ(error.message, one.message);
+  }
+}
+
+TEST(ApiError, NoRefusalIsReportedAsAnUnknownOutcome) {
+  using Reason = sbe::RejectReason;
+  for (std::uint16_t raw = 1; raw <= kLastRejectReason; ++raw) {
+    const Reason::Value reason = Reason::get(raw);
+    const bool is_unknown =
+        reason == Reason::REQUEST_ID_TOO_OLD || reason == Reason::NUMBER_FORGOTTEN;
+    EXPECT_EQ(MakeError(reason, RefusedAction::kPlace).code == -1006, is_unknown) << reason;
+    EXPECT_EQ(FuturesError(reason, RefusedAction::kPlace).code == -1006, is_unknown) << reason;
   }
 }
 

@@ -17,6 +17,7 @@
 #include "gateway/binance/history_range.h"
 #include "gateway/binance/order_words.h"
 #include "protocol/contracts.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
@@ -200,11 +201,18 @@ void FuturesEndpoints::Commission(const ApiCall& call, ParameterReader& reader) 
   if (!IsComplete(call, reader)) {
     return;
   }
-  call.reply->Send({.body = JsonObject([&](JsonWriter& json) {
-                      json.Field("symbol", ShownName(symbol->name));
-                      json.DecimalField("makerCommissionRate", symbol->maker_fee_ppm, kPpmScale);
-                      json.DecimalField("takerCommissionRate", symbol->taker_fee_ppm, kPpmScale);
-                    })});
+  const bool has_own_fees = reader.rules() >= kRulesOfSolvency;
+  const auto answer = [symbol, has_own_fees, kept = call](const QueryAnswer& told) {
+    const FeesOnSymbol fees = FeesOf(*symbol, has_own_fees ? told.terms : TermsInfo{});
+    kept.reply->Send({.body = JsonObject([&](JsonWriter& json) {
+                        json.Field("symbol", ShownName(symbol->name));
+                        json.DecimalField("makerCommissionRate", fees.maker_ppm, kPpmScale);
+                        json.DecimalField("takerCommissionRate", fees.taker_ppm, kPpmScale);
+                      })});
+  };
+  if (!parts_.queries.AskBalances(call.identity.account, call.received_ns, answer)) {
+    call.Refuse(MakeError(ErrorKind::kBusy));
+  }
 }
 
 void FuturesEndpoints::Income(const ApiCall& call, ParameterReader& reader) {

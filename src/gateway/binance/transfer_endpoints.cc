@@ -26,10 +26,11 @@ ApiError ErrorOf(Reason::Value reason) {
     case Reason::UNKNOWN_ACCOUNT:
     case Reason::ACCOUNT_DISABLED:
       return MakeError(ErrorKind::kTransferRefused, "this action is disabled on this account");
-    case Reason::UNKNOWN_COMMAND:
-      return MakeError(ErrorKind::kUnsupportedOperation);
-    default:
+    case Reason::NONE:
+    case Reason::TOO_MANY_SOURCES:
       return MakeError(ErrorKind::kBusy);
+    default:
+      return MakeError(reason, RefusedAction::kPlace);
   }
 }
 

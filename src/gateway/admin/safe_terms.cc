@@ -1,0 +1,66 @@
+#include "gateway/admin/safe_terms.h"
+
+#include <algorithm>
+#include <string>
+
+#include "base/limits.h"
+#include "gateway/admin/admin_error.h"
+#include "protocol/decimal.h"
+#include "protocol/rules.h"
+
+namespace lockstep {
+namespace {
+
+void RefuseIf(bool is_unsafe, ParameterReader& reader, const std::string& why) {
+  if (is_unsafe && reader.rules() >= kRulesOfSolvency) {
+    reader.Fail(MakeAdminError(AdminErrorKind::kUnsafeTerms, why));
+  }
+}
+
+}  // namespace
+
+FilterInfo DefaultFilters(std::string_view symbol, std::uint32_t rules) {
+  FilterInfo filters;
+  if (rules < kRulesOfSolvency) {
+    return filters;
+  }
+  filters.max_open_orders = 200;
+  if (IsContractName(symbol)) {
+    // Around the mark, and only for prices that are worse than the mark for the order's owner.
+    filters.bid_multiplier_up_ppm = 1'150'000;
+    filters.ask_multiplier_down_ppm = 850'000;
+    return filters;
+  }
+  filters.bid_multiplier_up_ppm = filters.ask_multiplier_up_ppm = 5'000'000;
+  filters.bid_multiplier_down_ppm = filters.ask_multiplier_down_ppm = 200'000;
+  filters.limits.max_trigger_orders = 20;
+  filters.limits.max_icebergs = 20;
+  filters.limits.max_order_lists = 20;
+  return filters;
+}
+
+void CheckSafeFees(ParameterReader& reader, std::int32_t maker_ppm, std::int32_t taker_ppm) {
+  RefuseIf(maker_ppm + taker_ppm < 0, reader,
+           "a rebate must not be above the other side's fee, from which it is paid");
+}
+
+void CheckSafeTiers(ParameterReader& reader, const TierRows& tiers, std::int32_t maker_ppm,
+                    std::int32_t taker_ppm) {
+  RefuseIf(std::max(maker_ppm, taker_ppm) >= tiers.front().maintenance_ppm, reader,
+           "the fees must be below the first tier's maintenance rate, or a healthy position may be "
+           "unable to pay for its closing");
+  for (const TierRow& tier : tiers) {
+    RefuseIf(std::int64_t{tier.highest_leverage} * tier.maintenance_ppm >= limits::kPpm, reader,
+             "at a leverage of " + std::to_string(tier.highest_leverage) +
+                 ", the initial margin is not above the tier's maintenance rate");
+  }
+}
+
+void CheckSafeFundingCap(ParameterReader& reader, const TierRows& tiers, std::int64_t cap) {
+  const std::int64_t max_rate = MaxFundingRateOf(tiers.front().maintenance_ppm);
+  RefuseIf(cap > max_rate, reader,
+           "fundingCap must be at most " + DecimalText(max_rate, kContractScale) +
+               ", 3/4 of the first tier's maintenance rate, or funding can bankrupt a position");
+}
+
+}  // namespace lockstep
