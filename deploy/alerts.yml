@@ -276,8 +276,8 @@ groups:
         for: 15s
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} contracts of cluster {{ $labels.cluster }} have no index: orders may only reduce, and nobody is liquidated."
-          runbook: "The feeders' stderr says which source or key fails. Three feeds with half of all weight must post."
+          summary: "{{ $value }} contracts of cluster {{ $labels.cluster }} are frozen: nobody is liquidated in them."
+          runbook: "A halt freezes a contract. Otherwise the feeders' stderr says which source or key fails. Three feeds with half of all weight must post."
           docs: docs/futures.md#watch
       - alert: LockstepFundLow
         expr: min by (cluster) (lockstep_lowest_fund_equity) < 10000 and max by (cluster) (lockstep_contracts) > 0
@@ -287,6 +287,29 @@ groups:
           summary: "An insurance fund of cluster {{ $labels.cluster }} has only {{ $value | humanize }}: bankrupt holdings will soon be deleveraged."
           runbook: "GET /fapi/v1/insuranceBalance names it. Pay into it. Set this limit to a fifth of the largest holding that a fund shall take over."
           docs: docs/futures.md#watch
+      - alert: LockstepFundInDebt
+        expr: max by (cluster) (lockstep_fund_debt) > 0
+        for: 1m
+        labels: {severity: page}
+        annotations:
+          summary: "The insurance funds of cluster {{ $labels.cluster }} have paid {{ $value | humanize }} that they did not have."
+          runbook: "This money is missing. GET /fapi/v1/insuranceBalance names the fund. Pay it in with POST /fapi/v1/fundPayment."
+          docs: docs/solvency.md#watch
+      - alert: LockstepFeeAccountFalls
+        expr: max by (cluster) (increase(lockstep_fee_account_losses_total[10m])) > 0 and max by (cluster) (lockstep_rules) < 8
+        labels: {severity: page}
+        annotations:
+          summary: "The fee account of cluster {{ $labels.cluster }} loses on trades: it pays rebates that no fee covers."
+          runbook: "A trader may be farming the rebate. Set the negative fees to 0, or activate rules 8."
+          docs: docs/solvency.md#watch
+      - alert: LockstepUnsafeRules
+        expr: max by (cluster) (lockstep_rules) < 8
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "Cluster {{ $labels.cluster }} follows rules {{ $value }}, under which traders can take money from the funds and the fee account."
+          runbook: "Activate rules 8 with lockstep cluster upgrade --activate."
+          docs: docs/solvency.md#from-rules-7-to-rules-8
       - alert: LockstepDeleveraging
         expr: max by (cluster) (increase(lockstep_holdings_deleveraged_total[10m])) > 0
         labels: {severity: page}

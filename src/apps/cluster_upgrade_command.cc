@@ -91,6 +91,7 @@ std::string TextOfStep(const UpgradePlan& plan, const std::vector<SeenNode>& all
     case UpgradeStep::kActivate:
       return fmt::format(
           "Next: activate rules {}, once you are sure that no node must go back.\n"
+          "With open positions in contracts, read docs/solvency.md first.\n"
           "  lockstep cluster --node {} upgrade --activate\n",
           kNewestRules, all.front().addresses.rest);
     case UpgradeStep::kDone:

@@ -12,6 +12,7 @@
 #include "apps/subcommands.h"
 #include "base/event_sink.h"
 #include "engine/matching_engine.h"
+#include "protocol/decimal.h"
 #include "protocol/entry.h"
 #include "protocol/text.h"
 #include "sequencer/journal/read_only_replay.h"
@@ -127,6 +128,23 @@ int InspectSnapshot(const InspectArguments& arguments) {
   return 0;
 }
 
+// Returns whether a debt has grown under rules 8. Older ones are only named.
+bool ReportDebts(const MatchingEngine& engine) {
+  bool has_new_debt = false;
+  engine.VisitDebts([&](const Debt& debt) {
+    const bool is_fund = debt.debtor == Debt::Debtor::kFund;
+    const std::string debtor = is_fund ? fmt::format("the fund of {}", debt.contract)
+                               : debt.debtor == Debt::Debtor::kSpotFees ? "the spot fee account"
+                                                                        : "the futures fee account";
+    Warn(fmt::format("audit: {} has paid {} {} that it did not have{}{}", debtor,
+                     DecimalText(debt.amount, debt.scale), debt.asset,
+                     debt.is_new ? "" : ", before rules 8",
+                     is_fund ? ". Pay it in with POST /fapi/v1/fundPayment" : ""));
+    has_new_debt = has_new_debt || debt.is_new;
+  });
+  return has_new_debt;
+}
+
 int InspectState(const InspectArguments& arguments, bool audit) {
   DiscardingSink sink;
   MatchingEngine engine(EngineLimits{}, sink);
@@ -141,6 +159,9 @@ int InspectState(const InspectArguments& arguments, bool audit) {
     const Status audited = engine.Audit();
     if (!audited.ok()) {
       return Report(audited);
+    }
+    if (ReportDebts(engine)) {
+      return 1;
     }
     fmt::print("audit good at position {}: every invariant holds, the funds of each asset add up\n",
                replay->end.entry_position);

@@ -21,6 +21,7 @@ ContractGauges::Summary ContractGauges::Read(std::int64_t engine_ns) const {
     summary.lowest_fund_equity = summary.contracts++ == 0
                                      ? mark.fund_equity
                                      : std::min(summary.lowest_fund_equity, mark.fund_equity);
+    summary.fund_debts += mark.fund_lots == 0 ? std::max<std::int64_t>(0, -mark.fund_equity) : 0;
     summary.stale += mark.is_stale ? 1U : 0U;
     summary.behind += mark.is_behind ? 1U : 0U;
   }

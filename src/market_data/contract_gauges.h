@@ -19,6 +19,7 @@ class ContractGauges {
     std::uint32_t stale = 0;
     std::uint32_t behind = 0;  // with liquidations
     std::int64_t lowest_fund_equity = 0;
+    std::int64_t fund_debts = 0;  // of the funds that hold nothing, so that ADL cannot recover it
   };
 
   void Take(SymbolId symbol, const ContractMark& mark);

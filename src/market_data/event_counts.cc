@@ -44,8 +44,11 @@ void EventCounts::Count(std::uint16_t template_id, std::span<const std::byte> me
         case sbe::ExecType::TRADE_PREVENTION:
           Add(Kind::kPrevented);
           break;
+        case sbe::ExecType::TRADE:
+          CountFee(message);
+          break;
         default:
-          break;  // reports of trades, and answers to queries
+          break;  // answers to queries
       }
       break;
     case sbe::Reject::sbeTemplateId(): {
@@ -70,6 +73,17 @@ void EventCounts::Count(std::uint16_t template_id, std::span<const std::byte> me
       break;
     default:
       break;
+  }
+}
+
+void EventCounts::CountFee(std::span<const std::byte> report) {
+  const auto fill = Decode<sbe::ExecutionReport>(report);
+  if (fill.liquidityRaw() == sbe::Liquidity::MAKER) {
+    maker_fee_ = fill.fee();
+    maker_fee_asset_ = fill.feeAsset();
+  } else if (fill.feeAsset() == maker_fee_asset_ ? maker_fee_ < -fill.fee()
+                                                 : std::min(maker_fee_, fill.fee()) < 0) {
+    Add(Kind::kFeeLoss);
   }
 }
 

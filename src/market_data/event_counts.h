@@ -28,8 +28,9 @@ class EventCounts {
     kLiquidated,   // orders of liquidations that have paid their fee
     kTakenOver,    // holdings
     kDeleveraged,  // holdings
+    kFeeLoss,      // fills on which the fee account has lost, in any asset
   };
-  static constexpr std::size_t kKinds = 11;
+  static constexpr std::size_t kKinds = 12;
   // Number of values of RejectReason. Values that this build does not know are counted as the last
   // one.
   static constexpr std::size_t kReasons = 96;
@@ -49,6 +50,10 @@ class EventCounts {
  private:
   void Add(Kind kind) { ++pending_[static_cast<std::size_t>(kind)]; }
 
+  void CountFee(std::span<const std::byte> report);
+
+  std::int64_t maker_fee_ = 0;  // of the last fill; its taker's report follows
+  std::uint32_t maker_fee_asset_ = 0;
   std::array<std::uint64_t, kKinds> pending_{};
   std::array<std::uint64_t, kReasons> pending_rejects_{};
   std::array<std::atomic<std::uint64_t>, kKinds> totals_{};

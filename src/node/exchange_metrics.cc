@@ -82,6 +82,8 @@ void AddEngineMetrics(Metrics& metrics, const MetricSources& sources) {
                     return Metrics::Labels{{"digest", fmt::format("{:016x}", digest)},
                                            {"position", fmt::format("{}", position)}};
                   });
+  metrics.AddGauge("lockstep_rules", "The rules number that the log follows", {},
+                   [&driver] { return static_cast<double>(driver.rules()); });
   AddPoolMetrics(metrics, driver);
   metrics.AddCounter("lockstep_snapshots_total", "Snapshots started", {},
                      [&snapshots] { return static_cast<double>(snapshots.started()); });

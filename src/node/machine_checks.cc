@@ -30,6 +30,7 @@
 #include "node/exchange_pools.h"
 #include "node/host_port.h"
 #include "node/network_path.h"
+#include "protocol/rules.h"
 #include "sequencer/aeron/aeron_files.h"
 #include "sequencer/aeron/driver_space.h"
 #include "sequencer/aeron/java_home.h"
@@ -332,6 +333,12 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool 
     checks.Add(CheckOutcome::kAdvice, "versions",
                "the members have different programs: `lockstep cluster upgrade` shows the next "
                "step");
+  }
+  if (leader != nullptr && leader->status->rules < kRulesOfSolvency) {
+    checks.Add(CheckOutcome::kAdvice, "rules",
+               fmt::format("the log follows rules {}, under which traders can take money from the "
+                           "funds and the fee account: activate rules {} (docs/solvency.md)",
+                           leader->status->rules, kRulesOfSolvency));
   }
   const std::vector<DigestAt> own = digests.back();
   digests.pop_back();

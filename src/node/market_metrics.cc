@@ -18,7 +18,7 @@ struct CountedKind {
   const char* help;
 };
 
-constexpr std::array<CountedKind, 10> kCounted = {{
+constexpr std::array<CountedKind, 11> kCounted = {{
     {EventCounts::Kind::kAccepted, "lockstep_orders_accepted_total", "New orders not rejected"},
     {EventCounts::Kind::kTrade, "lockstep_trades_total", "Fills, each counted once"},
     {EventCounts::Kind::kCanceled, "lockstep_orders_canceled_total", "Orders canceled"},
@@ -35,13 +35,16 @@ constexpr std::array<CountedKind, 10> kCounted = {{
      "Holdings that an insurance fund has taken over"},
     {EventCounts::Kind::kDeleveraged, "lockstep_holdings_deleveraged_total",
      "Holdings that were closed against an insurance fund"},
+    {EventCounts::Kind::kFeeLoss, "lockstep_fee_account_losses_total",
+     "Fills on which the fee account has paid more than it has got, in any asset"},
 }};
 
 void AddContractMetrics(Metrics& metrics, const EventsRouter& router) {
   const auto read = [&router] { return router.contracts().Read(router.GetSummary().timestamp_ns); };
   metrics.AddGauge("lockstep_contracts", "Perpetual contracts that are not closed", {},
                    [read] { return static_cast<double>(read().contracts); });
-  metrics.AddGauge("lockstep_contracts_stale", "Contracts whose index has too few living feeds", {},
+  metrics.AddGauge("lockstep_contracts_stale",
+                   "Contracts that are frozen, by a halt or by too few living feeds", {},
                    [read] { return static_cast<double>(read().stale); });
   metrics.AddGauge(
       "lockstep_contracts_behind",
@@ -50,6 +53,9 @@ void AddContractMetrics(Metrics& metrics, const EventsRouter& router) {
   metrics.AddGauge("lockstep_lowest_fund_equity",
                    "Equity of the poorest insurance fund, in the contracts' money", {},
                    [read] { return static_cast<double>(read().lowest_fund_equity) / 1e8; });
+  metrics.AddGauge("lockstep_fund_debt",
+                   "What the insurance funds have paid without having it, in the contracts' money",
+                   {}, [read] { return static_cast<double>(read().fund_debts) / 1e8; });
 }
 
 }  // namespace

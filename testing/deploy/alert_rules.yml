@@ -306,6 +306,31 @@ tests:
       - {expr: *firing, eval_time: 10m, exp_samples: []}
       - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepFundLow"}', value: 1}]}
 
+  - name: LockstepFundInDebt
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_fund_debt{instance="a",cluster="C"}', values: '0x10 50x10'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepFundInDebt"}', value: 1}]}
+
+  - name: LockstepFeeAccountFalls
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_fee_account_losses_total{instance="a",cluster="C"}', values: '0x10 3x10'}
+      - {series: 'lockstep_rules{instance="a",cluster="C"}', values: '7x20'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+      - {expr: *firing, eval_time: 13m, exp_samples: [{labels: '{alertname="LockstepFeeAccountFalls"}', value: 1}]}
+
+  - name: LockstepUnsafeRules
+    interval: 1m
+    input_series:
+      - {series: 'lockstep_rules{instance="a",cluster="C"}', values: '7x70'}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 50m, exp_samples: []}
+      - {expr: *firing, eval_time: 65m, exp_samples: [{labels: '{alertname="LockstepUnsafeRules"}', value: 1}]}
+
   - name: LockstepDeleveraging
     interval: 1m
     input_series:
