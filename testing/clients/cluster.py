@@ -41,10 +41,11 @@ class Cluster:
     """Starts on free ports with a temporary directory, and ends all processes by their ids.
 
     `program`: which executable the nodes begin with; `programs` has that of each node's next start.
-    `settings`: more lines of the section [cluster]."""
+    `settings`: more lines of the section [cluster]. `options`: more arguments of each node."""
 
-    def __init__(self, program=LOCKSTEP, settings=""):
+    def __init__(self, program=LOCKSTEP, settings="", options=()):
         need_haproxy()
+        self.options = options
         self.settings = settings
         self.programs = [program for _ in MEMBERS]
         self.directory = tempfile.TemporaryDirectory(prefix="lockstep-clients-cluster-")
@@ -86,7 +87,7 @@ class Cluster:
     def start(self, member):
         with open(self.data / f"node{member}.log", "ab") as output:
             self.nodes[member] = subprocess.Popen(
-                [self.programs[member], "node", "--dev", "--config", str(self.data / f"node{member}.toml")], stdout=output, stderr=output)
+                [self.programs[member], "node", "--dev", *self.options, "--config", str(self.data / f"node{member}.toml")], stdout=output, stderr=output)
 
     def _start_proxy(self, http, binary):
         changes = {"bind :8000": f"bind 127.0.0.1:{http}", "bind :9000": f"bind 127.0.0.1:{binary}"}
@@ -119,11 +120,15 @@ class Cluster:
         self.nodes[member].kill()
         self.nodes[member].wait()
 
-    def step_down(self):
-        """Runs the operator's command. Exit code 0: the leader will step down."""
+    def act(self, *words):
+        """Runs `lockstep cluster` as the operator, and returns its exit code."""
         keys = str(self.data / "keys/dev-keys.json")
-        command = [LOCKSTEP, "cluster", "--node", f"127.0.0.1:{self.http[0]}", "--keys", keys, "step-down"]
+        command = [LOCKSTEP, "cluster", "--node", f"127.0.0.1:{self.http[0]}", "--keys", keys, *words]
         return subprocess.run(command, capture_output=True).returncode
+
+    def step_down(self):
+        """Exit code 0: the leader will step down."""
+        return self.act("step-down")
 
     def verify(self):
         """Returns whether all nodes are running and have equal digests."""

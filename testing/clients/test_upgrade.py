@@ -12,7 +12,7 @@ from cluster import MEMBERS, PATIENCE_S, Cluster
 from exchange import LOCKSTEP, ROOT, wait_until
 from test_failover import Trader
 
-RELEASED = pathlib.Path(os.environ.get("LOCKSTEP_SHARED_DIR", ROOT.parent / "shared")) / "released/7efe502/program.tar.zst"
+RELEASED = pathlib.Path(os.environ.get("LOCKSTEP_SHARED_DIR", ROOT.parent / "shared")) / "released"
 
 
 # Three nodes that start on a busy machine are often silent for longer than the usual 150 ms. The
@@ -54,12 +54,17 @@ class Edge:
             process.wait()
 
 
-@pytest.fixture
-def cluster(tmp_path):
+def unpack(release, directory):
+    """Returns the path of a released program."""
     if not RELEASED.exists():
         pytest.skip("the released program is not beside the checkout: ../shared/released")
-    subprocess.run(["tar", "--zstd", "-xf", RELEASED, "-C", tmp_path], check=True)
-    running = Cluster(str(tmp_path / "program/lockstep"), TIMES)
+    subprocess.run(["tar", "--zstd", "-xf", RELEASED / release / "program.tar.zst", "-C", directory], check=True)
+    return str(directory / "program/lockstep")
+
+
+@pytest.fixture
+def cluster(tmp_path):
+    running = Cluster(unpack("7efe502", tmp_path), TIMES)
     yield running
     running.stop()
 

@@ -1,0 +1,136 @@
+"""A cluster of the release with rules 7 has open positions and a fund in debt. It gets this version's program under load, and
+passes to rules 8 as docs/solvency.md says."""
+
+import contextlib
+import re
+import subprocess
+import threading
+from decimal import Decimal
+
+import pytest
+import requests
+from cluster import MEMBERS, PATIENCE_S, Cluster
+from exchange import LOCKSTEP, wait_until
+from futures import Feeds, open_contract, takes_orders
+from rest import Rest, now_ms
+from test_upgrade import TIMES, unpack
+
+
+class PatientFeeds(Feeds):
+    def post(self):
+        while not self.ended.is_set():
+            with contextlib.suppress(requests.RequestException):
+                super().post()
+
+
+@pytest.fixture
+def cluster(tmp_path):
+    running = Cluster(unpack("7f5ade4", tmp_path), TIMES, ["--dev-feeds"])
+    yield running
+    running.stop()
+
+
+@pytest.fixture
+def feeds(cluster):
+    wait_until(lambda: cluster.act("upgrade") == 0 and requests.get(f"http://{cluster.address}/cluster/v1/status", timeout=5).json().get("rules") == 7, PATIENCE_S)
+    open_contract(cluster.address, cluster.data / "keys", 60_000)
+    running = PatientFeeds(cluster.address, cluster.data / "keys", 60_000)
+    yield running
+    running.stop()
+
+
+def order(trader, side, price, quantity=1, **more):
+    return trader.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side=side, type="LIMIT", timeInForce="GTC", quantity=quantity, price=price, **more)
+
+
+def position_of(trader):
+    rows = trader.signed("GET", "/fapi/v2/positionRisk", symbol="BTCUSDT")
+    return sum(Decimal(row["positionAmt"]) for row in rows)
+
+
+def wallet_of(trader):
+    return Decimal(trader.signed("GET", "/fapi/v3/balance")[0]["balance"])
+
+
+def metric(cluster, name):
+    text = requests.get(f"http://127.0.0.1:{cluster.http[cluster.await_leader()]}/metrics", timeout=5).text
+    return float(re.search(rf"^{name} (\S+)$", text, re.MULTILINE)[1])
+
+
+def doctor(cluster):
+    return subprocess.run([LOCKSTEP, "doctor", "--node", f"127.0.0.1:{cluster.http[0]}"], capture_output=True, text=True).stdout
+
+
+def move(cluster, feeds, price):
+    feeds.price = price
+    wait_until(lambda: Decimal(requests.get(f"http://{cluster.address}/fapi/v1/premiumIndex?symbol=BTCUSDT", timeout=5).json()["indexPrice"]) == price, PATIENCE_S)
+
+
+def open_thinly(maker, taker):
+    """The taker is long 1 BTC with an equity of 1,300 USDT, so it is bankrupt at 58,700."""
+    taker.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=1_330, type=1)
+    order(maker, "SELL", 60_000)
+    order(taker, "BUY", 60_000)
+    assert position_of(taker) == 1
+
+
+def replace_programs_under_load(cluster):
+    ended, acknowledged = threading.Event(), []
+    rest = Rest(cluster.address, cluster.keys["maker"])
+
+    def trade():
+        while not ended.wait(0.02):
+            with contextlib.suppress(requests.RequestException):
+                terms = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "IOC", "quantity": 0.001, "price": 59_000, "timestamp": now_ms()}
+                acknowledged.extend([True] * rest.call("POST", "/fapi/v1/order", terms, signed=True).ok)
+
+    load = threading.Thread(target=trade)
+    load.start()
+    try:
+        old = set(MEMBERS)
+        while old:
+            member = min(old - {cluster.await_leader()} or old)
+            old.remove(member)
+            assert cluster.end(member) == 0, cluster.tail()
+            cluster.programs[member] = LOCKSTEP
+            cluster.start(member)
+            wait_until(cluster.verify, PATIENCE_S)
+            wait_until(lambda before=len(acknowledged): len(acknowledged) > before + 5, PATIENCE_S)
+        wait_until(lambda: "follows rules 7" in doctor(cluster), PATIENCE_S)
+        assert metric(cluster, "lockstep_rules") == 7
+        wait_until(lambda: cluster.act("upgrade", "--activate") == 0, PATIENCE_S)
+        wait_until(lambda before=len(acknowledged): len(acknowledged) > before + 5, PATIENCE_S)
+    finally:
+        ended.set()
+        load.join()
+
+
+def test_the_debt_stays_with_the_fund(cluster, feeds):
+    maker, taker = (Rest(cluster.address, cluster.keys[name]) for name in ("maker", "taker"))
+    maker.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=100_000, type=1)
+    taker.signed("POST", "/fapi/v1/leverage", symbol="BTCUSDT", leverage=50)
+    wait_until(lambda: takes_orders(maker), PATIENCE_S)
+    # The empty fund takes over at 58,700, and sells at 57,000.
+    open_thinly(maker, taker)
+    order(maker, "BUY", 57_000)
+    move(cluster, feeds, 57_000)
+    wait_until(lambda: position_of(maker) == 0, PATIENCE_S)
+    move(cluster, feeds, 60_000)
+    open_thinly(maker, taker)
+
+    replace_programs_under_load(cluster)
+
+    assert metric(cluster, "lockstep_rules") == 8
+    assert "follows rules" not in doctor(cluster)
+    assert (position_of(maker), position_of(taker)) == (-1, 1)
+    wait_until(lambda: metric(cluster, "lockstep_fund_debt") == 1_700, PATIENCE_S)
+    # The same gap again. The maker is deleveraged at the bankruptcy price, and pays nothing of the old debt.
+    before = wallet_of(maker)
+    order(maker, "BUY", 57_000, reduceOnly=True)
+    move(cluster, feeds, 57_000)
+    wait_until(lambda: position_of(maker) == 0, PATIENCE_S)
+    assert wallet_of(maker) - before == 1_300
+    wait_until(lambda: metric(cluster, "lockstep_fund_debt") == 1_700, PATIENCE_S)
+    maker.signed("POST", "/fapi/v1/fundPayment", symbol="BTCUSDT", amount=1_700)
+    wait_until(lambda: metric(cluster, "lockstep_fund_debt") == 0, PATIENCE_S)
+    wait_until(cluster.verify, PATIENCE_S)
