@@ -131,7 +131,7 @@ int InspectSnapshot(const InspectArguments& arguments) {
 // Returns whether a debt has grown under rules 8. Older ones are only named.
 bool ReportDebts(const MatchingEngine& engine) {
   bool has_new_debt = false;
-  engine.VisitDebts([&](const Debt& debt) {
+  for (const Debt& debt : engine.Debts()) {
     const bool is_fund = debt.debtor == Debt::Debtor::kFund;
     const std::string debtor = is_fund ? fmt::format("the fund of {}", debt.contract)
                                : debt.debtor == Debt::Debtor::kSpotFees ? "the spot fee account"
@@ -141,7 +141,7 @@ bool ReportDebts(const MatchingEngine& engine) {
                      debt.is_new ? "" : ", before rules 8",
                      is_fund ? ". Pay it in with POST /fapi/v1/fundPayment" : ""));
     has_new_debt = has_new_debt || debt.is_new;
-  });
+  }
   return has_new_debt;
 }
 

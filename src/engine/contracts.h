@@ -11,6 +11,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <vector>
 
 #include "base/status.h"
 #include "engine/arena.h"
@@ -80,7 +81,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
 
   // ---- contract_matches.cc ----
 
-  // Who cannot bear a match.
+  // The side that cannot bear a match.
   enum class Ruined : std::uint8_t { kNobody, kMaker, kTaker };
   // Before a match. Ends the order of the account that cannot bear it.
   Ruined CheckMatch(Taker& taker, std::uint32_t maker, std::int64_t lots);
@@ -108,7 +109,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   [[nodiscard]] std::uint32_t count() const;
   [[nodiscard]] std::uint64_t Digest() const;
   [[nodiscard]] Status Audit() const;
-  void VisitDebts(const DebtVisitor& visit) const;
+  void AppendDebts(std::vector<Debt>& debts) const;
   [[nodiscard]] bool Write(SnapshotWriter& writer) const;
   [[nodiscard]] Status Read(SnapshotReader& reader, std::uint32_t count);
 

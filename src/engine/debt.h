@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
 #include <string_view>
 
 namespace lockstep {
@@ -18,7 +17,5 @@ struct Debt {
   std::int64_t amount;  // above 0, in the asset's smallest unit
   bool is_new;          // it has grown under rules 8
 };
-
-using DebtVisitor = std::function<void(const Debt&)>;
 
 }  // namespace lockstep

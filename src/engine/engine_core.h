@@ -16,6 +16,7 @@
 #include <memory>
 #include <span>
 #include <string_view>
+#include <vector>
 
 #include "base/event_sink.h"
 #include "base/large_buffer.h"
@@ -132,7 +133,7 @@ class MatchingEngine::Impl {
   }
 
   [[nodiscard]] Status Audit() const;
-  void VisitDebts(const DebtVisitor& visit) const;
+  [[nodiscard]] std::vector<Debt> Debts() const;
 
   void ReadPools(PoolFills& pools) const;
   [[nodiscard]] const EngineLimits& engine_limits() const { return limits_; }

@@ -13,6 +13,7 @@
 #include <cstdint>
 #include <memory>
 #include <span>
+#include <vector>
 
 #include "base/event_sink.h"
 #include "base/state_machine.h"
@@ -105,8 +106,8 @@ class MatchingEngine final : public StateMachine {
   // kCorruption names the first invariant that does not hold. For tests and `lockstep inspect
   // audit`.
   [[nodiscard]] Status Audit() const;
-  // Visits the funds and fee accounts that are below 0. Cost: the number of assets and symbols.
-  void VisitDebts(const DebtVisitor& visit) const;
+  // The funds and fee accounts that are below 0. Allocates. Cost: the number of assets and symbols.
+  [[nodiscard]] std::vector<Debt> Debts() const;
 
  private:
   class Impl;

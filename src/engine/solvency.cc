@@ -2,6 +2,7 @@
 // account has paid money that it did not have: docs/solvency.md.
 #include <algorithm>
 #include <string_view>
+#include <vector>
 
 #include "engine/contracts.h"
 #include "engine/engine_core.h"
@@ -44,48 +45,50 @@ Status MatchingEngine::Impl::LoadSolvency(SnapshotReader& reader) {
   return applied_numbers_.Read(reader, source_count_);
 }
 
-void MatchingEngine::Impl::VisitDebts(const DebtVisitor& visit) const {
+std::vector<Debt> MatchingEngine::Impl::Debts() const {
+  std::vector<Debt> debts;
   for (std::uint32_t asset = 1; asset <= asset_count_; ++asset) {
     const AssetTotals& totals = ledger_.Totals(asset);
     if (totals.fees < 0) {
-      visit({.debtor = Debt::Debtor::kSpotFees,
-             .contract = {},
-             .asset = NameIn(assets_[asset].name),
-             .scale = assets_[asset].scale,
-             .amount = -totals.fees,
-             .is_new = rules_ >= kRulesOfSolvency && totals.fees < totals.fee_floor});
+      debts.push_back({.debtor = Debt::Debtor::kSpotFees,
+                       .contract = {},
+                       .asset = NameIn(assets_[asset].name),
+                       .scale = assets_[asset].scale,
+                       .amount = -totals.fees,
+                       .is_new = rules_ >= kRulesOfSolvency && totals.fees < totals.fee_floor});
     }
   }
   if (contracts_ != nullptr) {
-    contracts_->VisitDebts(visit);
+    contracts_->AppendDebts(debts);
   }
+  return debts;
 }
 
-void MatchingEngine::Impl::Contracts::VisitDebts(const DebtVisitor& visit) const {
+void MatchingEngine::Impl::Contracts::AppendDebts(std::vector<Debt>& debts) const {
   const bool has_safeguards = engine_.rules() >= kRulesOfSolvency;
   const std::string_view money = NameIn(engine_.assets_[asset_].name);
   if (const Int128 fees = state_.sums().fees; fees < 0) {
-    visit({.debtor = Debt::Debtor::kFuturesFees,
-           .contract = {},
-           .asset = money,
-           .scale = kContractScale,
-           .amount = ToAmount(-fees),
-           .is_new = has_safeguards && fees < state_.fee_floor});
+    debts.push_back({.debtor = Debt::Debtor::kFuturesFees,
+                     .contract = {},
+                     .asset = money,
+                     .scale = kContractScale,
+                     .amount = ToAmount(-fees),
+                     .is_new = has_safeguards && fees < state_.fee_floor});
   }
   // In the middle of a second, a fund may have a deficit that it will recover.
   for (std::uint32_t slot = 1; slot <= engine_.symbol_count_ && !awaits_funds_; ++slot) {
     const std::int64_t debt = IsContract(slot) ? -EquityOfFund(state_, slot) : 0;
     if (debt > 0) {
-      visit({.debtor = Debt::Debtor::kFund,
-             .contract = NameIn(engine_.symbols_[slot].record.name),
-             .asset = money,
-             .scale = kContractScale,
-             .amount = debt,
-             .is_new = has_safeguards && debt > state_.Contract(slot).old_debt});
+      debts.push_back({.debtor = Debt::Debtor::kFund,
+                       .contract = NameIn(engine_.symbols_[slot].record.name),
+                       .asset = money,
+                       .scale = kContractScale,
+                       .amount = debt,
+                       .is_new = has_safeguards && debt > state_.Contract(slot).old_debt});
     }
   }
 }
 
-void MatchingEngine::VisitDebts(const DebtVisitor& visit) const { impl_->VisitDebts(visit); }
+std::vector<Debt> MatchingEngine::Debts() const { return impl_->Debts(); }
 
 }  // namespace lockstep

@@ -84,6 +84,10 @@ def replace_programs_under_load(cluster):
                 terms = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "IOC", "quantity": 0.001, "price": 59_000, "timestamp": now_ms()}
                 acknowledged.extend([True] * rest.call("POST", "/fapi/v1/order", terms, signed=True).ok)
 
+    def await_more_orders():
+        before = len(acknowledged)
+        wait_until(lambda: len(acknowledged) > before + 5, PATIENCE_S)
+
     load = threading.Thread(target=trade)
     load.start()
     try:
@@ -95,11 +99,11 @@ def replace_programs_under_load(cluster):
             cluster.programs[member] = LOCKSTEP
             cluster.start(member)
             wait_until(cluster.verify, PATIENCE_S)
-            wait_until(lambda before=len(acknowledged): len(acknowledged) > before + 5, PATIENCE_S)
+            await_more_orders()
         wait_until(lambda: "follows rules 7" in doctor(cluster), PATIENCE_S)
         assert metric(cluster, "lockstep_rules") == 7
         wait_until(lambda: cluster.act("upgrade", "--activate") == 0, PATIENCE_S)
-        wait_until(lambda before=len(acknowledged): len(acknowledged) > before + 5, PATIENCE_S)
+        await_more_orders()
     finally:
         ended.set()
         load.join()

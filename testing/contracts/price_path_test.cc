@@ -97,7 +97,9 @@ class LeveragedCrowd {
     ASSERT_EQ(replica_->Digest(), market_.engine.Digest());
     const Status audit = market_.engine.Audit();
     ASSERT_TRUE(audit.ok()) << audit.message();
-    market_.engine.VisitDebts([](const Debt& debt) { EXPECT_FALSE(debt.is_new) << debt.amount; });
+    for (const Debt& debt : market_.engine.Debts()) {
+      EXPECT_FALSE(debt.is_new) << debt.amount;
+    }
   }
 
   [[nodiscard]] int CountOf(sbe::HoldingChange::Value change) { return changes_[change]; }

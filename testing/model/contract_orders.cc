@@ -329,7 +329,7 @@ HoldingKey Contracts::HeldBy(const Order& order) const {
              : KeyOf(order);
 }
 
-// `taker`: of the account 0 if it is nobody's.
+// `taker`: has the account 0 if no account owns it.
 Contracts::Bookings Contracts::BookingsOf(const Symbol& symbol, const Order& maker,
                                           const Order& taker, std::int64_t lots) const {
   const Wide notional = symbol.notional.Floor(maker.price, lots);

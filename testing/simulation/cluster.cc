@@ -382,12 +382,12 @@ void SimulatedCluster::Audit() {
     if (const Status audit = machine(member).node->engine().Audit(); !audit.ok()) {
       verdict_.Fail(Name(member) + ": " + audit.message());
     }
-    machine(member).node->engine().VisitDebts([&](const Debt& debt) {
+    for (const Debt& debt : machine(member).node->engine().Debts()) {
       if (debt.is_new) {
         verdict_.Fail(Name(member) + ": a fund or a fee account has paid " +
                       std::to_string(debt.amount) + " that it did not have");
       }
-    });
+    }
   }
 }
 

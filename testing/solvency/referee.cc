@@ -270,7 +270,7 @@ void Referee::TakeFee(sbe::ExecutionReport& report) {
     const Rates& told = truth_.rates[account];
     Expect(party.fee <=
                Positive(Part(report.lastQuote(), is_maker ? told.maker_ppm : told.taker_ppm, kPpm)),
-           "7 rate", [] { return "an account pays more than the rate that it was told"; });
+           "7 rate", [] { return "an account pays more than its published rate"; });
   }
   if (!is_maker) {
     const Party& maker = parties_[0];

@@ -29,12 +29,12 @@ struct Rates {
   std::int32_t taker_ppm = 0;
 };
 
-// What the referee is told besides the events.
+// What the referee knows besides the events.
 struct Truth {
   Prices prices = kFirstPrices;
   std::array<bool, kContracts.size()> is_halted{};
   std::array<bool, kContracts.size()> is_delisted{};
-  std::array<Rates, kAccounts + 1> rates{};  // that each account was told
+  std::array<Rates, kAccounts + 1> rates{};  // as published to each account
 };
 
 // The first violation of each check, by the check's name. A name begins with its invariant's number.

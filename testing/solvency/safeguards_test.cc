@@ -447,8 +447,9 @@ TEST_P(SafeguardTest, Numbers) {
 TEST_P(SafeguardTest, AdlPrice) {
   const auto debts = [](const MatchingEngine& engine) {
     Amounts amounts;
-    engine.VisitDebts(
-        [&](const Debt& debt) { amounts.push_back(debt.is_new ? -1 : debt.amount / kUsdt); });
+    for (const Debt& debt : engine.Debts()) {
+      amounts.push_back(debt.is_new ? -1 : debt.amount / kUsdt);
+    }
     return amounts;
   };
   WatchedMarket old({.rules = 7});

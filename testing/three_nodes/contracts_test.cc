@@ -249,7 +249,7 @@ TEST_F(ContractTest, TheSdkFollowsAHoldingFromItsOpeningToItsLiquidation) {
   }));
   EXPECT_EQ(events.Of(Type::kFunding)[0].funding, "-0.075");  // an eighth of 0.01 %
   ASSERT_TRUE(AwaitAt(54'300, true, [&] { return !events.Of(Type::kMarginCall).empty(); }));
-  ASSERT_TRUE(AwaitAt(54'100, true, [&] { return !events.Of(Type::kLiquidationFee).empty(); }));
+  ASSERT_TRUE(AwaitAt(54'250, true, [&] { return !events.Of(Type::kLiquidationFee).empty(); }));
   EXPECT_EQ(events.Of(Type::kLiquidationFee)[0].quantity, "0");
   EXPECT_EQ(events.Of(Type::kTrade).size(), 2U) << "several nodes have sent each of them";
   EXPECT_TRUE(client->OpenOrders(kContractName).orders.empty());
