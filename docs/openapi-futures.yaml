@@ -426,7 +426,7 @@ paths:
     get:
       operationId: forceOrders
       tags: [orders]
-      summary: The orders of the liquidations of the account.
+      summary: The liquidations and deleveragings of the account. Those without an order have the id 0.
       x-weight: 20
       security: [{ApiKey: []}, {Token: []}]
       parameters:
@@ -1576,7 +1576,7 @@ components:
     orderIdList: {name: orderIdList, in: query, description: 'A JSON list.', schema: {type: string}}
     origClientOrderIdList: {name: origClientOrderIdList, in: query, description: 'A JSON list.', schema: {type: string}}
     countdownTimeRequired: {name: countdownTime, in: query, description: 'Milliseconds; 0 switches it off.', required: true, schema: {type: integer, minimum: 0}}
-    autoCloseType: {name: autoCloseType, in: query, description: 'Deleveraging places no orders.', schema: {type: string, enum: [LIQUIDATION, ADL]}}
+    autoCloseType: {name: autoCloseType, in: query, description: 'Without it: both.', schema: {type: string, enum: [LIQUIDATION, ADL]}}
     incomeType: {name: incomeType, in: query, schema: {type: string, enum: [TRANSFER, REALIZED_PNL, FUNDING_FEE, COMMISSION, INSURANCE_CLEAR]}}
     pairRequired: {name: pair, in: query, description: 'The symbol.', required: true, schema: {type: string}}
     recvWindow: {name: recvWindow, in: query, description: 'Milliseconds.', schema: {type: integer, minimum: 1, maximum: 60000}}

@@ -376,6 +376,9 @@ void MatchingEngine::Impl::Contracts::ReportHolding(std::uint32_t account, std::
        .profit = change.profit,
        .amount = change.amount,
        .funding = change.funding,
+       .is_forced =
+           engine_.rules() >= kRulesOfSolvency && (change.what == sbe::HoldingChange::TAKEOVER ||
+                                                   change.what == sbe::HoldingChange::DELEVERAGING),
        .closed_lots = change.closed_lots,
        .closed_notional = change.closed_notional,
        .trade_id = change.trade_id,

@@ -548,6 +548,9 @@ void EventWriter::WriteHoldingUpdate(std::uint64_t account, const Symbol* symbol
       .side(static_cast<sbe::HoldingSide::Value>(info.side))
       .isIsolated(info.is_isolated ? 1 : 0)
       .isHedged(info.is_hedged ? 1 : 0);
+  if (info.is_forced) {
+    event.header().flags(static_cast<std::uint16_t>(event.header().flags() | kEventForced));
+  }
   // Snapshots lack empty holdings: one has a total only in the report of its closing.
   const bool is_booked = info.change == sbe::HoldingChange::TRADE || info.closed_lots != 0;
   PutTotals(event, {.realised = holding.lots != 0 || is_booked ? holding.realised : 0});

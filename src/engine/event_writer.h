@@ -105,6 +105,7 @@ struct HoldingInfo {
   std::int64_t profit;
   std::int64_t amount;
   std::int64_t funding;
+  bool is_forced;  // see kEventForced
   std::int64_t closed_lots;
   std::int64_t closed_notional;
   std::uint64_t trade_id;

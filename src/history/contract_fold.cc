@@ -9,6 +9,7 @@
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarkPrice.h"
+#include "protocol/commands.h"
 #include "protocol/entry.h"
 #include "protocol/order_terms.h"
 
@@ -42,6 +43,21 @@ void ContractFold::OnHoldingUpdate(std::span<const std::byte> event, RowBatch& r
   auto& header = update.header();
   if (std::exchange(position_, header.position()) != header.position()) {
     incomes_ = 0;
+    closings_ = 0;
+  }
+  if ((header.flags() & kEventForced) != 0) {
+    EncodeClosing({.symbol = {},
+                   .holding_side = update.side(),
+                   .quantity = update.closedQuantity(),
+                   .notional = update.closedNotional(),
+                   .time_ns = header.timestampNs()},
+                  value_);
+    const ClosingKind kind =
+        update.change() == Change::TAKEOVER ? ClosingKind::kTakeover : ClosingKind::kDeleveraging;
+    rows.Put(HistoryKey::OfClosings(AccountId(header.account()), SymbolId(header.symbol()), kind)
+                 .Put64(static_cast<std::uint64_t>(position_))
+                 .Put32(closings_++),
+             value_);
   }
   const auto add = [&](IncomeKind kind, std::int64_t amount) {
     if (amount == 0) {

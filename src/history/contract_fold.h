@@ -1,5 +1,5 @@
 // Turns the events of perpetual contracts into rows: incomes, fundings, candles of mark, index and
-// premium, and the lists of their orders.
+// premium, the lists of their orders, and what was closed by force.
 //
 // The current candles are in memory; they are read from the store at a contract's first mark after a
 // start.
@@ -42,9 +42,10 @@ class ContractFold {
 
   const HistoryStore& store_;
   std::unordered_map<std::uint32_t, Candles> candles_;
-  // Incomes have numbers within their entry of the log.
+  // Incomes and closings have numbers within their entry of the log.
   std::int64_t position_ = 0;
   std::uint32_t incomes_ = 0;
+  std::uint32_t closings_ = 0;
   std::string value_;  // reused buffer
 };
 

@@ -224,6 +224,19 @@ struct StoredIncome {
   friend bool operator==(const StoredIncome&, const StoredIncome&) = default;
 };
 
+enum class ClosingKind : std::uint8_t { kTakeover = 1, kDeleveraging };
+
+// Lots of a holding that were closed by force, without an order.
+struct StoredClosing {
+  SymbolId symbol;
+  sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
+  std::int64_t quantity = 0;  // below 0: it was short
+  std::int64_t notional = 0;  // in 1e-8
+  std::int64_t time_ns = 0;
+
+  friend bool operator==(const StoredClosing&, const StoredClosing&) = default;
+};
+
 // One funding of a perpetual contract, in 1e-8.
 struct StoredFunding {
   std::int64_t time_ns = 0;
@@ -316,7 +329,10 @@ class HistoryView {
   [[nodiscard]] virtual std::vector<StoredOrder> OrdersIn(ContractOrders list, AccountId account,
                                                           SymbolId symbol,
                                                           const HistoryRange& range) const = 0;
-  // Both are sorted by time, and ignore from_id.
+  // These three are sorted by time, and ignore from_id.
+  [[nodiscard]] virtual std::vector<StoredClosing> Closings(AccountId account, SymbolId symbol,
+                                                            ClosingKind kind,
+                                                            const HistoryRange& range) const = 0;
   [[nodiscard]] virtual std::vector<StoredIncome> Incomes(AccountId account, SymbolId symbol,
                                                           IncomeKind kind,
                                                           const HistoryRange& range) const = 0;

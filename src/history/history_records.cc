@@ -139,6 +139,16 @@ struct IncomeRecord {
 };
 static_assert(sizeof(IncomeRecord) == 32);
 
+struct ClosingRecord {
+  std::uint8_t version;
+  std::uint8_t holding_side;
+  std::array<std::uint8_t, 6> reserved;
+  std::int64_t quantity;
+  std::int64_t notional;
+  std::int64_t time_ns;
+};
+static_assert(sizeof(ClosingRecord) == 32);
+
 struct FundingRecord {
   std::uint8_t version;
   std::array<std::uint8_t, 7> reserved;
@@ -602,6 +612,26 @@ Status DecodeIncome(std::string_view bytes, StoredIncome& income) {
   income.amount = record.amount;
   income.trade_id = TradeId(record.trade_id);
   income.time_ns = record.time_ns;
+  return status;
+}
+
+void EncodeClosing(const StoredClosing& closing, std::string& out) {
+  Put(ClosingRecord{.version = kHistoryRecordVersion,
+                    .holding_side = static_cast<std::uint8_t>(closing.holding_side),
+                    .reserved = {},
+                    .quantity = closing.quantity,
+                    .notional = closing.notional,
+                    .time_ns = closing.time_ns},
+      out);
+}
+
+Status DecodeClosing(std::string_view bytes, StoredClosing& closing) {
+  ClosingRecord record{};
+  Status status = Read(bytes, record);
+  closing.holding_side = static_cast<sbe::HoldingSide::Value>(record.holding_side);
+  closing.quantity = record.quantity;
+  closing.notional = record.notional;
+  closing.time_ns = record.time_ns;
   return status;
 }
 

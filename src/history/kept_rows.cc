@@ -55,6 +55,9 @@ std::int64_t TimeOfRow(HistoryTable table, std::string_view value) {
     case HistoryTable::kIncomes:
       return TimeIn<StoredIncome>(value, DecodeIncome,
                                   [](const StoredIncome& income) { return income.time_ns; });
+    case HistoryTable::kClosings:
+      return TimeIn<StoredClosing>(value, DecodeClosing,
+                                   [](const StoredClosing& closing) { return closing.time_ns; });
     case HistoryTable::kContractOrders:
       return TimeIn<std::uint64_t>(value, DecodeNumber, [](std::uint64_t created_ns) {
         return static_cast<std::int64_t>(created_ns);

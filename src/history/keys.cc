@@ -105,6 +105,10 @@ HistoryKey HistoryKey::OfCandle(SymbolId symbol, CandleInterval base, std::int64
   return Prefix(symbol, base, series).Put64(static_cast<std::uint64_t>(open_ns));
 }
 
+HistoryKey HistoryKey::OfClosings(AccountId account, SymbolId symbol, ClosingKind kind) {
+  return Prefix(HistoryTable::kClosings, account, symbol).Put8(static_cast<std::uint8_t>(kind));
+}
+
 HistoryKey HistoryKey::OfIncomes(AccountId account, SymbolId symbol, IncomeKind kind) {
   return Prefix(HistoryTable::kIncomes, account, symbol).Put8(static_cast<std::uint8_t>(kind));
 }

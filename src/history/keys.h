@@ -32,6 +32,7 @@ enum class HistoryTable : char {
   kCandles = 'k',              // symbol, series and base interval, open time
   kLeavingRows = 'l',          // symbol, position, number
   kMeta = 'm',                 // a name; for gaps: name, first position
+  kClosings = 'n',             // account, symbol, kind, position, number in the entry
   kOrders = 'o',               // account, symbol, order id
   kOpenOrders = 'p',           // account, symbol, order id
   kComingOrders = 'q',         // symbol, account, order id
@@ -83,6 +84,7 @@ class HistoryKey {
                              PriceSeries series = PriceSeries::kTrades);
   // The common beginnings of rows in a perpetual contract.
   static HistoryKey OfIncomes(AccountId account, SymbolId symbol, IncomeKind kind);
+  static HistoryKey OfClosings(AccountId account, SymbolId symbol, ClosingKind kind);
   static HistoryKey OfContractOrders(AccountId account, SymbolId symbol, ContractOrders list);
   // The common beginning of all transfers of an account to another cluster. Requires
   // cluster.size() <= kMaxClusterNameBytes.

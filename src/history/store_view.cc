@@ -308,6 +308,18 @@ std::vector<StoredOrder> StoreView::OrdersIn(ContractOrders list, AccountId acco
   return orders;
 }
 
+std::vector<StoredClosing> StoreView::Closings(AccountId account, SymbolId symbol, ClosingKind kind,
+                                               const HistoryRange& range) const {
+  const auto decode = [&](std::string_view /*key*/, std::string_view value,
+                          StoredClosing& closing) {
+    closing.symbol = symbol;
+    return DecodeClosing(value, closing);
+  };
+  return ValueOr(ReadRange<StoredClosing>(
+      store_, HistoryKey::OfClosings(account, symbol, kind), ByTime(range), decode,
+      [](const StoredClosing& closing) { return closing.time_ns; }));
+}
+
 std::vector<StoredIncome> StoreView::Incomes(AccountId account, SymbolId symbol, IncomeKind kind,
                                              const HistoryRange& range) const {
   const HistoryKey prefix = HistoryKey::OfIncomes(account, symbol, kind);

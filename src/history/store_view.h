@@ -65,6 +65,9 @@ class StoreView final : public HistoryView {
   [[nodiscard]] std::vector<StoredOrder> OrdersIn(ContractOrders list, AccountId account,
                                                   SymbolId symbol,
                                                   const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredClosing> Closings(AccountId account, SymbolId symbol,
+                                                    ClosingKind kind,
+                                                    const HistoryRange& range) const override;
   [[nodiscard]] std::vector<StoredIncome> Incomes(AccountId account, SymbolId symbol,
                                                   IncomeKind kind,
                                                   const HistoryRange& range) const override;

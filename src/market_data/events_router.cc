@@ -11,6 +11,7 @@
 #include "lockstep_sbe/BookUpdate.h"
 #include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MoveReport.h"
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/Trade.h"
@@ -248,6 +249,11 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
       break;
     case sbe::ExecutionReport::sbeTemplateId():
       if (has_contracts_ && TermsOf(message, 2).is_forced != 0) {
+        Known(SymbolOf(message)).ApplyOfContract(message);
+      }
+      break;
+    case sbe::HoldingUpdate::sbeTemplateId():
+      if ((FlagsOf(message) & kEventForced) != 0) {
         Known(SymbolOf(message)).ApplyOfContract(message);
       }
       break;

@@ -27,7 +27,8 @@ class SymbolObserver {
   // An AuctionReport event with its message header.
   virtual void OnAuction(std::span<const std::byte> /*message*/) {}
 
-  // Of a perpetual contract: a MarkPrice, or the ExecutionReport of a forced order.
+  // Of a perpetual contract: a MarkPrice, the ExecutionReport of a forced order, or a HoldingUpdate
+  // with kEventForced.
   virtual void OnContractEvent(std::span<const std::byte> /*message*/) {}
 
   // Whether OnEntry should be called. Asked once for each entry that moved the symbol.

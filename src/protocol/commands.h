@@ -76,5 +76,7 @@ inline constexpr auto kCommandShapesById = ShapesById<64>(kCommandShapes);
 // Flags of EventHeader.
 inline constexpr std::uint16_t kEventLastOfCommand = 1;
 inline constexpr std::uint16_t kEventImage = 2;
+// Since rules 8: the HoldingUpdate of a takeover or deleveraging, which counts as a forced order.
+inline constexpr std::uint16_t kEventForced = 4;
 
 }  // namespace lockstep

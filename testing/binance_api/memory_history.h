@@ -71,6 +71,10 @@ class MemoryHistory final : public History, private HistoryView {
                                     const HistoryRange&) const override {
     return {};
   }
+  std::vector<StoredClosing> Closings(AccountId, SymbolId, ClosingKind,
+                                      const HistoryRange&) const override {
+    return {};
+  }
   std::vector<StoredIncome> Incomes(AccountId, SymbolId, IncomeKind,
                                     const HistoryRange&) const override {
     return {};

@@ -159,3 +159,24 @@ async def test_python_binance_reads_trades_and_listens(market):
     assert await client.futures_position_information(symbol="BTCUSDT") == []
     assert (await client.futures_leverage_bracket())[0]["brackets"][0]["initialLeverage"] == 50
     await client.close_connection()
+
+
+async def test_a_takeover_and_a_deleveraging_are_forced_orders(market):
+    market.taker.signed("POST", "/fapi/v1/marginType", symbol="BTCUSDT", marginType="ISOLATED")
+    market.taker.signed("POST", "/fapi/v1/leverage", symbol="BTCUSDT", leverage=50)
+    market.quote("SELL", 60_000, 0.1)
+    market.taker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="BUY", type="MARKET", quantity=0.1)
+    async with websockets.connect(f"ws://{market.exchange.address}/fstream/ws/!forceOrder@arr") as public:
+        await asyncio.sleep(0.5)
+        market.feeds.price = 58_000  # past the margin, and the fund has nothing
+        forced = json.loads(await asyncio.wait_for(public.recv(), 20))["o"]
+    assert (forced["S"], forced["X"], float(forced["z"]), float(forced["p"]), float(forced["ap"])) == ("SELL", "FILLED", 0.1, 58_830, 58_830)
+
+    def listed(rest, **terms):
+        rows = rest.signed("GET", "/fapi/v1/forceOrders", **terms)
+        return [(row["orderId"], row["clientOrderId"], row["side"], float(row["executedQty"]), float(row["avgPrice"])) for row in rows]
+
+    wait_until(lambda: listed(market.maker))
+    assert listed(market.taker) == listed(market.taker, autoCloseType="LIQUIDATION") == [(0, "autoclose-", "SELL", 0.1, 58_830)]
+    assert listed(market.maker) == listed(market.maker, autoCloseType="ADL") == [(0, "adl_autoclose", "BUY", 0.1, 58_830)]
+    assert listed(market.taker, autoCloseType="ADL") == listed(market.maker, autoCloseType="LIQUIDATION") == []

@@ -75,6 +75,9 @@ void EventWriter::HoldingUpdate(const EventPlace& place, const HoldingView& view
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::HoldingUpdate>(bytes, sizeof(bytes));
   Header(event, place);
+  if (change.is_forced) {
+    event.header().flags(kEventForced);
+  }
   if (change.named_side) {
     Reply(event, place);
   }

@@ -29,7 +29,11 @@ HoldingView Contracts::ViewOf(const HoldingKey& key) const {
 void Contracts::Report(const HoldingKey& key, const HoldingChange& change) {
   const std::uint64_t account =
       key.holder >= kFirstFund ? futures_.contracts.at(key.contract).fund_account : key.holder;
-  engine_.events_.HoldingUpdate(engine_.Place(account, key.contract), ViewOf(key), change);
+  HoldingChange marked = change;
+  marked.is_forced =
+      engine_.rules_ >= kRulesOfSolvency && (change.what == sbe::HoldingChange::TAKEOVER ||
+                                             change.what == sbe::HoldingChange::DELEVERAGING);
+  engine_.events_.HoldingUpdate(engine_.Place(account, key.contract), ViewOf(key), marked);
 }
 
 void Contracts::ReportForced(const HoldingKey& key, const HoldingChange& change) {

@@ -141,6 +141,7 @@ struct HoldingChange {
   Wide closed_notional = 0;
   std::uint64_t trade_id = 0;
   std::optional<HoldingSide> named_side{};  // by the command that it answers
+  bool is_forced = false;                   // see kEventForced
 };
 
 struct HoldingMargins {

@@ -226,19 +226,16 @@ void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewaySta
   fill.quantity = std::abs(update.closedQuantity());
   fill.quote = update.closedNotional();
   fill.profit = update.profit();
-  StoredOrder order;
-  order.client_order_id = update.change() == HoldingChangeKind::DELEVERAGING ? "adl_autoclose"
-                          : update.change() == HoldingChangeKind::DELISTING
-                              ? "settlement_autoclose-"
-                              : "autoclose-";
-  order.side = update.closedQuantity() > 0 ? sbe::Side::SELL : sbe::Side::BUY;
-  order.type = sbe::OrderType::MARKET;
-  order.status = sbe::OrderStatus::FILLED;
-  order.quantity = order.cumulative_quantity = fill.quantity;
-  order.cumulative_quote = fill.quote;
-  order.holding_side = update.side();
+  StoredOrder order =
+      OrderOf({.symbol = SymbolId(update.header().symbol()),
+               .holding_side = update.side(),
+               .quantity = update.closedQuantity(),
+               .notional = update.closedNotional(),
+               .time_ns = update.header().timestampNs()},
+              update.change() == HoldingChangeKind::DELEVERAGING ? kDeleveragingName
+              : update.change() == HoldingChangeKind::DELISTING  ? "settlement_autoclose-"
+                                                                 : kTakeoverName);
   order.is_forced = update.change() == HoldingChangeKind::TAKEOVER;
-  order.updated_ns = update.header().timestampNs();
   BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), order.updated_ns);
   WriteOrderMembers(json, order, "CALCULATED", fill, {},
                     *state.reference.FindSymbol(SymbolId(update.header().symbol())));

@@ -165,6 +165,20 @@ void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrde
   json.EndObject();
 }
 
+StoredOrder OrderOf(const StoredClosing& closing, std::string_view client_order_id) {
+  StoredOrder order;
+  order.symbol = closing.symbol;
+  order.client_order_id = client_order_id;
+  order.side = closing.quantity > 0 ? sbe::Side::SELL : sbe::Side::BUY;
+  order.type = sbe::OrderType::MARKET;
+  order.status = sbe::OrderStatus::FILLED;
+  order.quantity = order.cumulative_quantity = std::abs(closing.quantity);
+  order.cumulative_quote = closing.notional;
+  order.holding_side = closing.holding_side;
+  order.created_ns = order.updated_ns = closing.time_ns;
+  return order;
+}
+
 void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
                        bool with_time) {
   const std::string_view type = FuturesTypeWord(order);

@@ -24,6 +24,10 @@ namespace lockstep {
 // An order with a trigger. `placed`: the order that it has become; null: none.
 void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrder* placed,
                     const SymbolInfo& symbol);
+// A closing without an order, shown as a filled one with the id 0.
+[[nodiscard]] StoredOrder OrderOf(const StoredClosing& closing, std::string_view client_order_id);
+inline constexpr std::string_view kTakeoverName = "autoclose-";
+inline constexpr std::string_view kDeleveragingName = "adl_autoclose";
 // `with_time`: queries show when the order was placed.
 void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol,
                        bool with_time);

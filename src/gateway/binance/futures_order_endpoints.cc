@@ -203,8 +203,8 @@ void FuturesEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
 
 void FuturesEndpoints::ForcedOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const one = reader.OptionalSymbol();
-  const std::string_view kind = reader.Optional("autoCloseType").value_or("LIQUIDATION");
-  if (kind != "LIQUIDATION" && kind != "ADL") {
+  const auto kind = reader.Optional("autoCloseType");
+  if (kind && kind != "LIQUIDATION" && kind != "ADL") {
     reader.Fail(ErrorKind::kInvalidParameter, "autoCloseType");
   }
   const HistoryRange range =
@@ -212,16 +212,28 @@ void FuturesEndpoints::ForcedOrders(const ApiCall& call, ParameterReader& reader
   if (!IsComplete(call, reader)) {
     return;
   }
-  // Deleveraging places no orders.
   parts_.history.Ask(
       call,
-      [account = call.identity.account,
-       ids = kind == "ADL" ? std::vector<SymbolId>() : ContractIds(one),
-       range](const HistoryView& view) {
+      [account = call.identity.account, ids = ContractIds(one), range,
+       has_liquidations = kind != "ADL",
+       has_deleveragings = kind != "LIQUIDATION"](const HistoryView& view) {
         std::vector<StoredOrder> orders;
+        const auto add_closings = [&](SymbolId id, ClosingKind closed, std::string_view name) {
+          std::vector<StoredOrder> shown;
+          for (const StoredClosing& closing : view.Closings(account, id, closed, range)) {
+            shown.push_back(OrderOf(closing, name));
+          }
+          MergeRange(orders, shown, range, &StoredOrder::created_ns);
+        };
         for (const SymbolId id : ids) {
-          MergeRange(orders, view.OrdersIn(ContractOrders::kForced, account, id, range), range,
-                     &StoredOrder::created_ns);
+          if (has_liquidations) {
+            MergeRange(orders, view.OrdersIn(ContractOrders::kForced, account, id, range), range,
+                       &StoredOrder::created_ns);
+            add_closings(id, ClosingKind::kTakeover, kTakeoverName);
+          }
+          if (has_deleveragings) {
+            add_closings(id, ClosingKind::kDeleveraging, kDeleveragingName);
+          }
         }
         return orders;
       },

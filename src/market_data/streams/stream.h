@@ -45,7 +45,7 @@ struct AuctionTick {
   std::int64_t earliest_end_ns;
 };
 
-// An order of a liquidation that has ended, and has traded.
+// An order of a liquidation that has ended and has traded, or a takeover.
 struct ForcedTick {
   std::int64_t timestamp_ns;  // engine time
   bool is_buy;

@@ -2,17 +2,22 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <cstdlib>
 #include <span>
 #include <utility>
 
+#include "base/int128.h"
+#include "base/power_of_ten.h"
 #include "lockstep_sbe/AuctionReport.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/Trade.h"
 #include "market_data/depth_fold.h"
 #include "market_data/feed_messages.h"
 #include "market_data/streams/market_seed.h"
 #include "market_data/streams/stream.h"
 #include "market_data/streams/symbol_market.h"
+#include "protocol/contracts.h"
 #include "protocol/entry.h"
 
 namespace lockstep {
@@ -104,6 +109,9 @@ void SymbolStreams::OnContractEvent(std::span<const std::byte> message) {
     }
     return;
   }
+  if (ReadMessageHeader(message).template_id == sbe::HoldingUpdate::sbeTemplateId()) {
+    return OnClosing(message);
+  }
   auto report = Decode<sbe::ExecutionReport>(message);
   if (report.execType() == sbe::ExecType::TRADE) {
     forced_last_lots_ = report.lastQuantity();
@@ -119,6 +127,28 @@ void SymbolStreams::OnContractEvent(std::span<const std::byte> message) {
                         .last_lots = forced_last_lots_,
                         .filled_lots = report.cumulativeQuantity(),
                         .filled_quote = report.cumulativeQuote()};
+  for (Stream* stream : streams_) {
+    stream->OnForced(market_, tick);
+  }
+}
+
+// A takeover is shown as an order that was filled at its limit.
+void SymbolStreams::OnClosing(std::span<const std::byte> message) {
+  auto update = Decode<sbe::HoldingUpdate>(message);
+  const std::int64_t lots = std::abs(update.closedQuantity());
+  if (update.change() != sbe::HoldingChange::TAKEOVER || lots == 0) {
+    return;
+  }
+  const SymbolText& text = market_.text();
+  const Int128 price = Int128{update.closedNotional()} * PowerOfTen(text.quantity_scale()) / lots;
+  const ForcedTick tick{.timestamp_ns = update.header().timestampNs(),
+                        .is_buy = update.closedQuantity() < 0,
+                        .price_ticks = static_cast<std::int64_t>(
+                            price / PowerOfTen(kContractScale - text.price_scale())),
+                        .quantity_lots = lots,
+                        .last_lots = lots,
+                        .filled_lots = lots,
+                        .filled_quote = update.closedNotional()};
   for (Stream* stream : streams_) {
     stream->OnForced(market_, tick);
   }

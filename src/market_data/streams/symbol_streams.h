@@ -46,6 +46,8 @@ class SymbolStreams final : public SymbolObserver {
   [[nodiscard]] SymbolMarket& market() { return market_; }
 
  private:
+  void OnClosing(std::span<const std::byte> message);
+
   // Adds a trade that no seed contains.
   void Count(const TradeTick& trade);
 
