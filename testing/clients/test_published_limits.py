@@ -188,7 +188,6 @@ def test_an_account_is_told_its_own_rates_in_a_contract(venue):
     ("symbol fees SOLUSDT --maker-fee -0.002 --taker-fee 0.001", "a rebate must not be above"),
     ("symbol fees BTCUSDT.P --taker-fee 0.01", "below the first tier's maintenance rate"),
     ("contract set BTCUSDT.P --feeds 901,902,903 --tiers 0:100:0.01", "at a leverage of 100"),
-    ("contract set BTCUSDT.P --feeds 901,902,903 --tiers 0:100:0.004 --funding-cap 0.0031", "fundingCap must be at most 0.003"),
 ])
 def test_unsafe_terms_are_refused_with_the_reason(venue, words, reason):
     done = venue.admin(words)
@@ -205,3 +204,9 @@ def test_unsafe_terms_are_refused_with_the_reason(venue, words, reason):
 def test_a_wrong_amount_gets_a_definite_refusal(venue, path, terms, amount):
     answer = venue.taker.call("POST", path, terms | {"amount": amount, "timestamp": now_ms()}, signed=True)
     assert answer.status_code == 400, answer.text
+
+
+def test_the_published_funding_cap_is_the_one_in_force(venue):
+    done = venue.admin("contract set BTCUSDT.P --feeds 901,902,903 --tiers 0:100:0.005 --funding-cap 0.02")
+    assert done.returncode == 0, done.stderr
+    wait_until(lambda: [float(row["adjustedFundingRateCap"]) for row in venue.taker.call("GET", "/fapi/v1/fundingInfo", {}).json()] == [0.00375])

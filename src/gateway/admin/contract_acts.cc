@@ -117,11 +117,10 @@ AdminAct MakeContract(const ActRequest& request, ParameterReader& reader) {
       reader.Has("fundingHours") ? MandatoryInteger(reader, "fundingHours", 1, 24) : kUsualHours);
   contract.interest =
       reader.Decimal("fundingInterest", kMoney, "LOT_SIZE").value_or(kUsualInterest);
-  const auto cap = reader.Decimal("fundingCap", kMoney, "LOT_SIZE");
-  contract.cap = cap.value_or(kUsualCap);
+  contract.cap = reader.Decimal("fundingCap", kMoney, "LOT_SIZE").value_or(kUsualCap);
   if (tiers && symbol != nullptr) {
     CheckSafeTiers(reader, *tiers, symbol->maker_fee_ppm, symbol->taker_fee_ppm);
-    CheckSafeFundingCap(reader, *tiers, cap.value_or(0));
+    contract.cap = SafeFundingCap(contract.cap, *tiers, reader.rules());
   }
   contract.liquidation_fee_ppm = kUsualLiquidationFee;
   static_cast<void>(SetFee(reader, "liquidationFee", contract.liquidation_fee_ppm));

@@ -5,7 +5,6 @@
 
 #include "base/limits.h"
 #include "gateway/admin/admin_error.h"
-#include "protocol/decimal.h"
 #include "protocol/rules.h"
 
 namespace lockstep {
@@ -56,11 +55,9 @@ void CheckSafeTiers(ParameterReader& reader, const TierRows& tiers, std::int32_t
   }
 }
 
-void CheckSafeFundingCap(ParameterReader& reader, const TierRows& tiers, std::int64_t cap) {
-  const std::int64_t max_rate = MaxFundingRateOf(tiers.front().maintenance_ppm);
-  RefuseIf(cap > max_rate, reader,
-           "fundingCap must be at most " + DecimalText(max_rate, kContractScale) +
-               ", 3/4 of the first tier's maintenance rate, or funding can bankrupt a position");
+std::int64_t SafeFundingCap(std::int64_t cap, const TierRows& tiers, std::uint32_t rules) {
+  return rules < kRulesOfSolvency ? cap
+                                  : std::min(cap, MaxFundingRateOf(tiers.front().maintenance_ppm));
 }
 
 }  // namespace lockstep

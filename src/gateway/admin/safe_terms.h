@@ -18,6 +18,9 @@ namespace lockstep {
 void CheckSafeFees(ParameterReader& reader, std::int32_t maker_ppm, std::int32_t taker_ppm);
 void CheckSafeTiers(ParameterReader& reader, const TierRows& tiers, std::int32_t maker_ppm,
                     std::int32_t taker_ppm);
-void CheckSafeFundingCap(ParameterReader& reader, const TierRows& tiers, std::int64_t cap);
+
+// `cap`, or the lower limit that the engine applies anyway: the published cap is the one in force.
+[[nodiscard]] std::int64_t SafeFundingCap(std::int64_t cap, const TierRows& tiers,
+                                          std::uint32_t rules);
 
 }  // namespace lockstep
