@@ -38,15 +38,25 @@ void Print(const SearchResult& result) {
 
 TEST(AdversaryTest, FindsNothingUnderRules8) {
   const std::uint64_t commands = SettingOr("LOCKSTEP_ADVERSARY_COMMANDS", 500'000);
-  const SearchResult result =
-      Search({}, SettingOr("LOCKSTEP_ADVERSARY_SEED", 1),
-             [&](const auto& so_far) { return so_far.commands >= commands; });
+  const SearchResult result = Search(
+      {}, SettingOr("LOCKSTEP_ADVERSARY_SEED", 1),
+      [&](const auto& so_far) { return so_far.commands >= commands || !so_far.faults.empty(); });
   Print(result);
   EXPECT_TRUE(result.faults.empty());
   const Tally& tally = result.tally;
   EXPECT_GT(std::min({tally.fundings, tally.liquidations, tally.takeovers, tally.deleveragings,
                       tally.delistings}),
             0U);
+}
+
+// In 1,002,691 the profit of a position covers a fund's old debt, and the price turns back.
+TEST(AdversaryTest, FindsNothingInRareEpisodes) {
+  for (const std::uint64_t seed : {1'002'691U, 1'005'406U}) {
+    const SearchResult result =
+        Search({}, seed, [](const auto& so_far) { return so_far.episodes != 0; });
+    Print(result);
+    EXPECT_TRUE(result.faults.empty()) << seed;
+  }
 }
 
 TEST(AdversaryTest, BreaksEachInvariantUnderRules7) {

@@ -466,7 +466,8 @@ void Referee::TakeDeleveraging(sbe::HoldingUpdate& update, const Trader& before,
   const std::int64_t price = PriceOf(update.closedNotional(), lots);
   const std::int64_t limit =
       std::max(side * mark, std::min(side * worst_[contract], side * settled_[contract]));
-  Expect(side * update.closedNotional() <= ValueOf(lots, limit) + kDust, "5 ADL price", [&] {
+  const std::int64_t rounding = kDust + lots / kLotsInUnit;  // of the limit, for each coin
+  Expect(side * update.closedNotional() <= ValueOf(lots, limit) + rounding, "5 ADL price", [&] {
     return "ADL at " + InUsdt(price) + "; the bankruptcy price was " + InUsdt(worst_[contract]) +
            ", and the mark before " + InUsdt(settled_[contract]);
   });

@@ -29,6 +29,15 @@ std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
   return std::max<std::int64_t>(0, deficit);
 }
 
+// The equity on which the fund may keep lots. Unrealised profit that covers a debt must be realised:
+// deleveraging cannot recover it once it is lost.
+std::int64_t CushionOf(const FuturesState& state, std::uint32_t contract) {
+  const std::int64_t equity = EquityOfFund(state, contract);
+  const std::int64_t profit =
+      ProfitOf(state.Contract(contract), state.HoldingAt(state.HoldingOfFund(contract)));
+  return equity < 0 || (equity < profit && state.Has(Safeguard::kAdlPrice)) ? 0 : equity;
+}
+
 // Any discount that came out of the fund's own money would be a price that an accomplice can collect.
 std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
   const Holding& holding = state.HoldingAt(state.HoldingOfFund(contract));
@@ -73,8 +82,7 @@ FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract)
   FundStep step{
       .filled = trades.lots(), .notional = trades.notional(), .deleveraged = 0, .kept = 0};
   const std::int64_t left = std::abs(holding.lots);
-  const Int128 most = static_cast<Int128>(kFundLeverage) *
-                      std::max<std::int64_t>(0, EquityOfFund(state, contract)) *
+  const Int128 most = static_cast<Int128>(kFundLeverage) * CushionOf(state, contract) *
                       terms_of.terms.LotsPerUnit() / terms_of.mark;
   if (left > most) {
     const std::int64_t excess = left - static_cast<std::int64_t>(most);
