@@ -476,14 +476,7 @@ Taker MatchingEngine::Impl::Work(Symbol& symbol, std::uint32_t slot) {
     return taker;
   }
   if (order.time_in_force == kFillOrKill) {
-    const OrderRequest request{.price_ticks = order.price_ticks,
-                               .quantity_lots = order.leaves_lots,
-                               .quote_quantity = 0,
-                               .side = order.side,
-                               .type = order.type,
-                               .time_in_force = order.time_in_force,
-                               .self_trade_prevention = order.self_trade_prevention,
-                               .client_id = {}};
+    const OrderRequest request = RequestOf(order);
     if (symbol.is_contract && rules_ >= kRulesOfEquity
             ? !contracts_->WouldBeFilled(slot)
             : Probe(order.account, symbol, request).lots < order.leaves_lots) {

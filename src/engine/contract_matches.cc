@@ -12,11 +12,11 @@
 
 namespace lockstep {
 
-TradeRates MatchingEngine::Impl::Contracts::RatesOf(const Order& maker, std::uint32_t taker) const {
+FeeRates MatchingEngine::Impl::Contracts::RatesOf(const Order& maker, std::uint32_t taker) const {
   const FuturesTerms& terms = state_.Contract(maker.symbol).terms;
-  TradeRates rates{.maker_ppm = terms.maker_ppm, .taker_ppm = terms.taker_ppm};
+  FeeRates rates{.maker_ppm = terms.maker_ppm, .taker_ppm = terms.taker_ppm};
   if (engine_.terms_.HasFees() && state_.Has(Safeguard::kOwnFees)) [[unlikely]] {
-    const FeeRates usual{terms.maker_ppm, terms.taker_ppm};
+    const FeeRates usual = rates;
     rates = {.maker_ppm = engine_.terms_.RatesOf(maker.account, engine_.Today(), usual).maker_ppm,
              .taker_ppm = engine_.terms_.RatesOf(taker, engine_.Today(), usual).taker_ppm};
   }
@@ -145,15 +145,8 @@ Executable MatchingEngine::Impl::Contracts::DryRun(std::uint32_t account, std::u
 
 bool MatchingEngine::Impl::Contracts::WouldBeFilled(std::uint32_t slot) const {
   const Order& taker = engine_.book_.orders[slot];
-  const OrderRequest request{.price_ticks = taker.price_ticks,
-                             .quantity_lots = taker.leaves_lots,
-                             .quote_quantity = 0,
-                             .side = taker.side,
-                             .type = taker.type,
-                             .time_in_force = taker.time_in_force,
-                             .self_trade_prevention = taker.self_trade_prevention,
-                             .client_id = {},
-                             .holding_side = orders_[slot].side};
+  OrderRequest request = RequestOf(taker);
+  request.holding_side = orders_[slot].side;
   return DryRun(taker.account, taker.symbol, request, true).lots == taker.leaves_lots;
 }
 

@@ -285,17 +285,11 @@ RejectReason MatchingEngine::Impl::Contracts::BeginReplacement(std::uint32_t slo
   if (reason != RejectReason::NONE) {
     return reason;
   }
-  const OrderRequest request{
-      .price_ticks = price_ticks,
-      .quantity_lots = lots,
-      .quote_quantity = 0,
-      .side = order.side,
-      .type = order.type,
-      .time_in_force = order.time_in_force,
-      .self_trade_prevention = order.self_trade_prevention,
-      .client_id = {},
-      .holding_side = orders_[slot].side,
-      .is_reduce_only = orders_[slot].is_reducing && orders_[slot].side == HoldingSide::kBoth};
+  OrderRequest request = RequestOf(order);
+  request.price_ticks = price_ticks;
+  request.quantity_lots = lots;
+  request.holding_side = orders_[slot].side;
+  request.is_reduce_only = orders_[slot].is_reducing && orders_[slot].side == HoldingSide::kBoth;
   if (orders_[slot].is_reducing &&
       lots > Reducible(slot) - LotsAhead(order.account_symbol, request, slot)) {
     return RejectReason::NOTHING_TO_REDUCE;
@@ -315,7 +309,7 @@ void MatchingEngine::Impl::Contracts::Settle(const Taker& taker, std::uint32_t m
   const Order& maker = engine_.book_.orders[maker_slot];
   const bool taker_buys = taker.order->side == kBuy;
   const FuturesParty party{.account = maker.account, .side = orders_[maker_slot].side};
-  const TradeRates rates = RatesOf(maker, taker.account);
+  const FeeRates rates = RatesOf(maker, taker.account);
   const TradeResult result =
       forced_ != nullptr
           ? forced_->Book(party, s.lots, price_ticks, rates.maker_ppm)

@@ -200,7 +200,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
                      const Change& change) const;
 
   // `taker`: 0 for an order of nobody.
-  [[nodiscard]] TradeRates RatesOf(const Order& maker, std::uint32_t taker) const;
+  [[nodiscard]] FeeRates RatesOf(const Order& maker, std::uint32_t taker) const;
   struct TriedMatch {
     FillTrial::Fill maker;
     FillTrial::Fill taker;

@@ -316,6 +316,17 @@ class MatchingEngine::Impl {
   [[nodiscard]] bool IsSelfTradeMode(std::uint8_t mode) const {
     return mode <= kDecrement || (mode == kTransfer && rules_ >= kRulesOfAccountTerms);
   }
+  // What is left of an order, as a request without a name.
+  [[nodiscard]] static OrderRequest RequestOf(const Order& order) {
+    return {.price_ticks = order.price_ticks,
+            .quantity_lots = order.leaves_lots,
+            .quote_quantity = 0,
+            .side = order.side,
+            .type = order.type,
+            .time_in_force = order.time_in_force,
+            .self_trade_prevention = order.self_trade_prevention,
+            .client_id = {}};
+  }
   [[nodiscard]] RejectReason CheckForm(const Symbol& symbol, const OrderRequest& request) const;
   // For the current account.
   [[nodiscard, gnu::noinline]] RejectReason CheckBudgetLots(const Symbol& symbol,

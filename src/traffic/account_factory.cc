@@ -62,10 +62,11 @@ class Operator {
  private:
   void TakeOutcome(Outcome outcome, std::span<const std::byte> message) {
     if (auto reject = As<sbe::Reject, 1>(message)) {
-      const bool was_done_before = reject->reasonRaw() == sbe::RejectReason::ALREADY_EXISTS ||
-                                   reject->reasonRaw() == sbe::RejectReason::NUMBER_PASSED ||
-                                   reject->reasonRaw() == sbe::RejectReason::NUMBER_FORGOTTEN;
-      if (!was_done_before && status_.ok()) {
+      // An earlier run has made the account, or has used the deposit's number.
+      const bool is_repeated = reject->reasonRaw() == sbe::RejectReason::ALREADY_EXISTS ||
+                               reject->reasonRaw() == sbe::RejectReason::NUMBER_PASSED ||
+                               reject->reasonRaw() == sbe::RejectReason::NUMBER_FORGOTTEN;
+      if (!is_repeated && status_.ok()) {
         status_ = {StatusCode::kInvalidArgument, NameOfReason(reject->reasonRaw())};
       }
     } else if (outcome != Outcome::kExecuted && outcome != Outcome::kReplayed && status_.ok()) {

@@ -415,7 +415,8 @@ void Contracts::CancelUncovered(std::uint64_t account, Symbol& symbol) {
   }
   std::map<bool, Wide> sums;
   for (const auto& [place, order] : reducing) {
-    if ((sums[order->IsBuy()] += order->leaves) > ledger_.Closable(KeyOf(*order), order->IsBuy())) {
+    sums[order->IsBuy()] += order->leaves;
+    if (sums[order->IsBuy()] > ledger_.Closable(KeyOf(*order), order->IsBuy())) {
       CancelUnasked(*order, sbe::EndReason::HOLDING_REDUCED);
     }
   }

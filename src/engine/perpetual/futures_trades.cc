@@ -105,7 +105,7 @@ void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t hold
                .funding = -given.funding});
 }
 
-TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional, const TradeRates& rates) {
+TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional, const FeeRates& rates) {
   const std::int64_t maker = ContractFee(notional, rates.maker_ppm);
   const std::int64_t taker = ContractFee(notional, rates.taker_ppm);
   if (!state.Has(Safeguard::kRebateCap)) {
@@ -120,7 +120,7 @@ TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
   const std::int64_t notional = terms.Notional(trade.lots, trade.price_ticks);
   const std::int64_t taken = trade.is_taker_buying ? trade.lots : -trade.lots;
   const TradeFees fees = FeesOfTrade(
-      state, notional, trade.rates.value_or(TradeRates{terms.maker_ppm, terms.taker_ppm}));
+      state, notional, trade.rates.value_or(FeeRates{terms.maker_ppm, terms.taker_ppm}));
   const FillResult maker =
       BookParty(state, trade.contract, notional, {trade.maker, -taken, fees.maker, false});
   const FillResult taker =

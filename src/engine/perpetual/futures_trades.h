@@ -15,6 +15,7 @@
 #include <cstdint>
 #include <optional>
 
+#include "engine/account_terms.h"
 #include "engine/perpetual/futures_host.h"
 #include "engine/perpetual/futures_state.h"
 
@@ -55,18 +56,13 @@ struct FuturesParty {
   HoldingSide side;
 };
 
-struct TradeRates {
-  std::int32_t maker_ppm;
-  std::int32_t taker_ppm;
-};
-
 // Below 0: a rebate. Since rules 8 it is at most what the other side pays.
 struct TradeFees {
   std::int64_t maker;
   std::int64_t taker;
 };
 [[nodiscard]] TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional,
-                                    const TradeRates& rates);
+                                    const FeeRates& rates);
 
 struct FuturesTrade {
   std::uint32_t contract;
@@ -75,7 +71,7 @@ struct FuturesTrade {
   bool is_taker_buying;
   std::int64_t lots;
   std::int64_t price_ticks;
-  std::optional<TradeRates> rates{};  // those of the two accounts; none: the contract's
+  std::optional<FeeRates> rates{};  // those of the two accounts; none: the contract's
 };
 
 struct TradeResult {

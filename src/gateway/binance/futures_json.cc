@@ -394,6 +394,7 @@ void WriteFuturesSymbol(JsonWriter& json, const SymbolInfo& symbol) {
   json.EndArray();
   json.Field("triggerProtect", "0.0500");
   json.DecimalField("liquidationFee", symbol.perpetual->liquidation_fee_ppm, kPpmScale);
+  static_assert(kMarketBoundPpm == 50'000);
   json.Field("marketTakeBound", "0.05");
   json.ListField("orderTypes",
                  std::initializer_list<std::string_view>{"LIMIT", "MARKET", "STOP", "STOP_MARKET",
