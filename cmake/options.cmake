@@ -97,4 +97,6 @@ find_program(QUICK_LINKER NAMES ld.mold ld.lld NAMES_PER_DIR)
 if(QUICK_LINKER MATCHES "ld\\.(mold|lld)$")
   set(LOCKSTEP_LINKER ${CMAKE_MATCH_1})
   add_link_options(-fuse-ld=${LOCKSTEP_LINKER})
+  # If the code ends just before a page does, mold 1.10 lets RELRO begin in an unmapped page, and the program cannot be loaded.
+  add_link_options(LINKER:-z,separate-code)
 endif()
