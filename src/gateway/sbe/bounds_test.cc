@@ -82,6 +82,8 @@ TEST(Bounds, UnknownTemplateIsRefusedAndTheSessionGoesOn) {
 TEST(Bounds, TricklingSenderIsDropped) {
   GatewayWorld world;
   WireClient before = world.Connect();
+  // The logon timer starts when a loop accepts the connection, which the challenge proves.
+  ASSERT_EQ(TemplateOf(before.Receive()), sbe::Challenge::sbeTemplateId());
   WireClient after = world.LoggedOn(world.trader);
   const Bytes order = Framed(NewOrderMessage(1));
   std::size_t at = 0;
