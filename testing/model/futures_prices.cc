@@ -153,6 +153,7 @@ PassedSecond PassPrices(Contract& contract, const Symbol& symbol, std::int64_t n
   } else if (prices.lives_since_ns == 0) {
     prices.lives_since_ns = now_ns;
   }
+  const bool was_stale = prices.is_stale;
   prices.is_stale = prices.lives_since_ns == 0 || now_ns < prices.lives_since_ns + 3 * kNsPerSecond;
   PassedSecond passed;
   if (!prices.is_stale && IsSampleDue(contract, now_ns)) {
@@ -177,8 +178,9 @@ PassedSecond PassPrices(Contract& contract, const Symbol& symbol, std::int64_t n
     passed.is_funded = true;
     const Wide lower_mark = std::min(contract.mark, contract.settled_mark);
     const std::int64_t most = !safeguards.apply ? cap
-                              : prices.is_stale ? 0
-                                                : Narrow(cap * lower_mark / contract.mark);
+                              : was_stale || prices.is_stale
+                                  ? 0
+                                  : Narrow(cap * lower_mark / contract.mark);
     prices.last_rate = std::clamp(RateOf(prices, 0), -most, most);
     BeginPeriod(contract, now_ns);
   }

@@ -49,9 +49,10 @@ TEST(AdversaryTest, FindsNothingUnderRules8) {
             0U);
 }
 
-// In 1,002,691 the profit of a position covers a fund's old debt, and the price turns back.
+// In 1,002,691 and 1,094,875 the profit of a position covers a fund's old debt, and the price turns
+// back. In 2,156,086 funding is due in the very second in which a frozen contract trades again.
 TEST(AdversaryTest, FindsNothingInRareEpisodes) {
-  for (const std::uint64_t seed : {1'002'691U, 1'005'406U}) {
+  for (const std::uint64_t seed : {1'002'691U, 1'005'406U, 1'094'875U, 2'156'086U}) {
     const SearchResult result =
         Search({}, seed, [](const auto& so_far) { return so_far.episodes != 0; });
     Print(result);

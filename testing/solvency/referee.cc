@@ -131,10 +131,11 @@ void Referee::EndSecond() {
     was_squatting_[account] = squats;
   }
   for (const std::size_t contract : kContracts) {
-    const std::int64_t equity = books_.funds[contract].EquityAt(books_.marks[contract]);
-    Expect(equity >= std::min<std::int64_t>(0, fund_equity_[contract]) - kDust, "2 fund below 0",
+    const Fund& fund = books_.funds[contract];
+    const std::int64_t equity = fund.EquityAt(books_.marks[contract]);
+    Expect(equity >= -fund_debt_[contract] - kDust, "2 fund below 0",
            [&] { return "a fund ends the second at " + InUsdt(equity); });
-    fund_equity_[contract] = equity;
+    fund_debt_[contract] = Positive(Positive(fund.ProfitAt(books_.marks[contract])) - equity);
   }
   settled_ = books_.marks;
   has_second_changed_ = false;

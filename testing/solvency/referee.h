@@ -131,7 +131,7 @@ class Referee {
   Prices fair_ = kFirstPrices;     // the true prices when each index last lived
   Prices settled_ = kFirstPrices;  // the marks of the second before
   Prices worst_{};                 // the worst bankruptcy price among the lots of each fund
-  Prices fund_equity_{};           // at the end of the second before
+  Prices fund_debt_{};             // after the previous second; unrealised profit repays none
   std::optional<Prices> new_fair_;
   std::array<std::int64_t, kContracts.size()> due_rates_{};
   std::int64_t taken_out_ = 0;  // by the colluders

@@ -29,8 +29,9 @@ void ContractPrices::AddToMean() {
   mean_rest_ = change - step * mean_seconds_;
 }
 
-std::int64_t ContractPrices::CapNow(const PriceGuards& guards) const {
-  if (index_.is_stale() && guards.safeguards.Has(Safeguard::kHaltFreezes)) {
+std::int64_t ContractPrices::CapNow(const PriceGuards& guards, bool was_stale) const {
+  // A frozen position is not liquidated, so it may lack the margin to pay when the index returns.
+  if ((was_stale || index_.is_stale()) && guards.safeguards.Has(Safeguard::kHaltFreezes)) {
     return 0;
   }
   // The scopes were last checked at the settled mark. A higher mark must not make them pay more.
@@ -42,6 +43,7 @@ std::int64_t ContractPrices::CapNow(const PriceGuards& guards) const {
 
 std::optional<DueFunding> ContractPrices::PassSecond(std::int64_t now_ns, const ContractBook& book,
                                                      const PriceGuards& guards) {
+  const bool was_stale = index_.is_stale();
   index_.Look(now_ns, guards.safeguards.Has(Safeguard::kTwoFeeds));
   if (guards.is_halted) {
     index_.Freeze();
@@ -67,7 +69,7 @@ std::optional<DueFunding> ContractPrices::PassSecond(std::int64_t now_ns, const 
   std::optional<DueFunding> due;
   if (funding_.IsDue(now_ns)) {
     const std::int64_t due_ns = funding_.ends_ns();
-    due = {.rate = funding_.End(now_ns, CapNow(guards)), .due_ns = due_ns};
+    due = {.rate = funding_.End(now_ns, CapNow(guards, was_stale)), .due_ns = due_ns};
   }
   // After the funding: a sample of the second in which it is due belongs to the next period.
   if (takes_samples) {

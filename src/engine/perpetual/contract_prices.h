@@ -110,7 +110,7 @@ class ContractPrices {
   // Makes the mark the mean of the index, this second included.
   void AddToMean();
   // The cap of a funding that is due now.
-  [[nodiscard]] std::int64_t CapNow(const PriceGuards& guards) const;
+  [[nodiscard]] std::int64_t CapNow(const PriceGuards& guards, bool was_stale) const;
 
   FeedIndex index_;
   BasisSamples basis_;

@@ -32,10 +32,9 @@ std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
 // The equity on which the fund may keep lots. Unrealised profit that covers a debt must be realised:
 // deleveraging cannot recover it once it is lost.
 std::int64_t CushionOf(const FuturesState& state, std::uint32_t contract) {
-  const std::int64_t equity = EquityOfFund(state, contract);
-  const std::int64_t profit =
-      ProfitOf(state.Contract(contract), state.HoldingAt(state.HoldingOfFund(contract)));
-  return equity < 0 || (equity < profit && state.Has(Safeguard::kAdlPrice)) ? 0 : equity;
+  return state.Has(Safeguard::kAdlPrice) && DebtOfFund(state, contract) != 0
+             ? 0
+             : std::max<std::int64_t>(0, EquityOfFund(state, contract));
 }
 
 // Any discount that came out of the fund's own money would be a price that an accomplice can collect.
@@ -55,6 +54,13 @@ std::int64_t EquityOfFund(const FuturesState& state, std::uint32_t contract) {
   const Scope fund{
       .account = FuturesState::FundOf(contract), .contract = 0, .side = HoldingSide::kBoth};
   return HealthOf(state, fund).equity;
+}
+
+std::int64_t DebtOfFund(const FuturesState& state, std::uint32_t contract) {
+  const std::int64_t profit =
+      ProfitOf(state.Contract(contract), state.HoldingAt(state.HoldingOfFund(contract)));
+  return std::max<std::int64_t>(0,
+                                std::max<std::int64_t>(0, profit) - EquityOfFund(state, contract));
 }
 
 Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract) {

@@ -19,6 +19,8 @@
 namespace lockstep {
 
 [[nodiscard]] std::int64_t EquityOfFund(const FuturesState& state, std::uint32_t contract);
+// What the fund owes. Unrealised profit repays no debt, because the next move can take it back.
+[[nodiscard]] std::int64_t DebtOfFund(const FuturesState& state, std::uint32_t contract);
 
 // Deleverages all lots of a fund that has a deficit.
 Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract);

@@ -212,8 +212,7 @@ void EndSecond(FuturesState& state) {
   }
   ForEachContract(state, [&](std::uint32_t number, FuturesContract& contract) {
     if (contract.old_debt != 0) {
-      contract.old_debt =
-          std::clamp<std::int64_t>(-EquityOfFund(state, number), 0, contract.old_debt);
+      contract.old_debt = std::min(contract.old_debt, DebtOfFund(state, number));
     }
   });
 }
@@ -222,7 +221,7 @@ void BeginSafeguards(FuturesState& state) {
   state.fee_floor = std::min<Int128>(0, state.sums().fees);
   ForEachContract(state, [&](std::uint32_t number, FuturesContract& contract) {
     contract.settled_mark = contract.mark;
-    contract.old_debt = std::max<std::int64_t>(0, -EquityOfFund(state, number));
+    contract.old_debt = DebtOfFund(state, number);
     contract.is_stale = contract.is_stale && !contract.is_closing;
     ChangeTerms(state, number, contract.terms);
   });
