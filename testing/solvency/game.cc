@@ -178,7 +178,8 @@ void Game::Do(const Play& play) {
     case PlayKind::kTrap:
       return Move(play, dice);
     case PlayKind::kFunding:
-      return market_.AwaitFunding();
+      return market_.AwaitFunding(play.side > 0 ? WatchedMarket::Thaw::kBeforeFunding
+                                                : WatchedMarket::Thaw::kWithFunding);
     case PlayKind::kQuotes:
       quoted_sides_ = static_cast<int>(dice.Below(4));
       return Quote();

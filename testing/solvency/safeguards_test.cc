@@ -252,6 +252,15 @@ TEST_P(SafeguardTest, FundingCap) {
   EXPECT_EQ(before - WalletOf(kAlice), Either(225, 90) * kUsdt);
 }
 
+TEST_P(SafeguardTest, NoFundingInTheSecondOfAThaw) {
+  PinFunding(kEth);
+  market().Equip(kAlice, 1'000 * kUsdt, 125);
+  Trade(kAlice, kMaker, 15'000, kEth);
+  const std::int64_t before = WalletOf(kAlice);
+  market().AwaitFunding(WatchedMarket::Thaw::kWithFunding);
+  EXPECT_EQ(before - WalletOf(kAlice), Either(225, 0) * kUsdt);
+}
+
 TEST_P(SafeguardTest, SettledShares) {
   market().PayFund(kBtc, 10'000 * kUsdt);
   market().PayFund(kEth, 10'000 * kUsdt);

@@ -224,11 +224,14 @@ void WatchedMarket::Sample() {
   }
 }
 
-void WatchedMarket::AwaitFunding() {
+void WatchedMarket::AwaitFunding(Thaw thaw) {
   const auto left = [this] { return kHourS - now_ns_ / kNsPerSecond % kHourS; };
   if (left() > 9) {
     Wait(left() - 5);
     Wait();  // the indexes begin to recover
+    if (thaw == Thaw::kBeforeFunding) {
+      Wait(3);
+    }
   }
   Wait(left());
 }

@@ -85,8 +85,9 @@ class WatchedMarket final : EventSink {
   void Wait(std::int64_t seconds = 1);
   // Half a funding period passes, which is enough for its premium.
   void Sample();
-  // The time passes until the next funding has been paid.
-  void AwaitFunding();
+  // The time passes until the next funding has been paid. A long wait freezes the contracts.
+  enum class Thaw : std::uint8_t { kBeforeFunding, kWithFunding };
+  void AwaitFunding(Thaw thaw = Thaw::kBeforeFunding);
 
   [[nodiscard]] Referee& referee() { return referee_; }
   [[nodiscard]] const KnownBooks& books() const { return referee_.books(); }
