@@ -1,6 +1,7 @@
 #include "market_data/contract_gauges.h"
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "base/time_units.h"
 
@@ -22,6 +23,11 @@ ContractGauges::Summary ContractGauges::Read(std::int64_t engine_ns) const {
                                      ? mark.fund_equity
                                      : std::min(summary.lowest_fund_equity, mark.fund_equity);
     summary.fund_debts += mark.fund_lots == 0 ? std::max<std::int64_t>(0, -mark.fund_equity) : 0;
+    if (mark.open_interest != 0) {
+      const double share =
+          static_cast<double>(std::abs(mark.fund_lots)) / static_cast<double>(mark.open_interest);
+      summary.max_fund_share = std::max(summary.max_fund_share, share);
+    }
     summary.stale += mark.is_stale ? 1U : 0U;
     summary.behind += mark.is_behind ? 1U : 0U;
   }

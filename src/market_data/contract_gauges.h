@@ -20,6 +20,7 @@ class ContractGauges {
     std::uint32_t behind = 0;  // with liquidations
     std::int64_t lowest_fund_equity = 0;
     std::int64_t fund_debts = 0;  // of the funds that hold nothing, so that ADL cannot recover it
+    double max_fund_share = 0;    // of a contract's open interest, from 0 to 1
   };
 
   void Take(SymbolId symbol, const ContractMark& mark);

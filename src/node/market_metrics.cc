@@ -56,6 +56,9 @@ void AddContractMetrics(Metrics& metrics, const EventsRouter& router) {
   metrics.AddGauge("lockstep_fund_debt",
                    "What the insurance funds have paid without having it, in the contracts' money",
                    {}, [read] { return static_cast<double>(read().fund_debts) / 1e8; });
+  metrics.AddGauge("lockstep_fund_position_ratio",
+                   "The largest share of a contract's open interest that its insurance fund holds",
+                   {}, [read] { return read().max_fund_share; });
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <array>
 #include <atomic>
 #include <chrono>
+#include <cmath>
 #include <cstdlib>
 #include <mutex>
 #include <random>
@@ -156,26 +157,29 @@ TEST_F(ContractTest, OthersAreAnsweredWhileACrashLiquidatesHalfOfAllAccounts) {
   };
   fmt::print("{} orders of another client: median {:.1f} ms, 99 % {:.1f} ms, longest {:.1f} ms\n",
              waits.size(), ms(50), ms(99), ms(100));
-  // When all long holdings are gone, the maker is the other side of all short ones.
+  // When the crowd's long positions are gone, only the maker and the fund are long. The fund keeps
+  // what it could sell only at a loss.
   std::int64_t sold = 0;
   for (const CrowdMember& member : crowd) {
     sold += std::max<std::int64_t>(0, -member.lots);
   }
   std::string open_interest;
-  EXPECT_TRUE(AwaitAt(kBefore * 7 / 10, true,
-                      [&] {
-                        const HttpAnswer answer = HttpGet(cluster().http_address(0),
-                                                          "/fapi/v1/openInterest?symbol=BTCUSDT");
-                        open_interest = Between(answer.body, R"("openInterest":")", "\"");
-                        const sdk::HoldingsAnswer held = maker->Holdings();
-                        return held.holdings.size() == 1 &&
-                               held.holdings[0].quantity == sdk::Decimal(open_interest);
-                      }))
-      << "open interest " << open_interest;
+  double of_fund = 0;
+  const auto is_crowd_liquidated = [&] {
+    const HttpAnswer answer =
+        HttpGet(cluster().http_address(0), "/fapi/v1/openInterest?symbol=BTCUSDT");
+    open_interest = Between(answer.body, R"("openInterest":")", "\"");
+    const double all = std::strtod(open_interest.c_str(), nullptr);
+    of_fund = all * MetricOf(0, "lockstep_fund_position_ratio").value_or(0);
+    const sdk::HoldingsAnswer held = maker->Holdings();
+    return held.holdings.size() == 1 &&
+           std::abs(all - of_fund - std::stod(held.holdings[0].quantity.ToString())) < 0.0005;
+  };
+  EXPECT_TRUE(AwaitAt(kBefore * 7 / 10, true, is_crowd_liquidated)) << open_interest;
   // On a busy machine, the maker's bid can fall more than 1 % below the mark before the fund has
   // sold. Then deleveraging reduces the short positions, as the rules say.
   const double deleveragings = MetricOf(0, "lockstep_holdings_deleveraged_total").value_or(0);
-  fmt::print("{} deleveragings\n", deleveragings);
+  fmt::print("{} deleveragings; the fund holds {:.3f} BTC\n", deleveragings, of_fund);
   EXPECT_EQ(sdk::Decimal(open_interest) == sdk::Decimal(sold, 3), deleveragings == 0)
       << open_interest;
   ExpectEqualDigests();
