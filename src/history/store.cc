@@ -225,7 +225,9 @@ Status HistoryStore::OpenDatabase(bool create_if_missing) {
     return Status::Ok();
   }
   const std::string text = status.ToString();
-  if (status.IsIOError() && text.find("lock") != std::string::npos) {
+  // Match the beginning only, because the rest contains the directory's name.
+  if (text.starts_with("IO error: While lock file") ||
+      text.starts_with("IO error: lock hold by current process")) {
     return {StatusCode::kAlreadyExists,
             directory_ + ": another process uses this directory (" + text + ")"};
   }
