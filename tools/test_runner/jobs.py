@@ -35,7 +35,7 @@ class Job:
 
 def ctest_jobs(build: Path, executables: set[str]) -> list[Job]:
     """The label of a test is its lane (cmake/tests.cmake)."""
-    listed = subprocess.run(["ctest", "--test-dir", str(build), "--show-only=json-v1"], capture_output=True, text=True, check=True)
+    listed = subprocess.run(["ctest", "--test-dir", str(build), "--show-only=json-v1"], stdout=subprocess.PIPE, text=True, check=True)
     jobs = []
     for test in json.loads(listed.stdout)["tests"]:
         properties = {entry["name"]: entry["value"] for entry in test.get("properties", [])}
