@@ -15,9 +15,9 @@
 #include <utility>
 #include <vector>
 
-#include "backup/text_file.h"
 #include "base/crc32c.h"
 #include "base/posix_file.h"
+#include "base/text_file.h"
 #include "protocol/json_reader.h"
 #include "protocol/json_writer.h"
 

@@ -6,7 +6,7 @@
 #include <expected>
 #include <utility>
 
-#include "backup/text_file.h"
+#include "base/text_file.h"
 #include "protocol/json_reader.h"
 #include "protocol/json_writer.h"
 

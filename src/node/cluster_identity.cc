@@ -7,8 +7,8 @@
 #include <random>
 #include <span>
 
-#include "backup/text_file.h"
 #include "base/crc32c.h"
+#include "base/text_file.h"
 
 namespace lockstep {
 namespace {

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <system_error>
 
-#include "backup/text_file.h"
+#include "base/text_file.h"
 #include "protocol/rules.h"
 #include "sequencer/aeron/log_base.h"
 

@@ -4,8 +4,8 @@
 #include <cstdio>
 #include <utility>
 
-#include "backup/text_file.h"
 #include "base/posix_file.h"
+#include "base/text_file.h"
 #include "base/time_units.h"
 
 namespace lockstep {

@@ -56,11 +56,18 @@ TEST_F(DamageTest, OfAeronsFiles) {
                       {"archive/0-0.rec", Damage::kCut, 0.1}});
 }
 
+// Aeron has no checksum for this recording, and would fail at each start.
+TEST_F(DamageTest, OfAeronsPartOfASnapshot) {
+  ExpectRecoveryFrom({{"archive/1-0.rec", Damage::kFlippedBit, 0.1875}});
+  AwaitLine("1-0.rec is damaged, so its snapshot is skipped");
+}
+
 // The bit is in a write from before the snapshot, which no replay would repeat.
 TEST_F(DamageTest, OfHistory) {
   ExpectRecoveryFrom({{"history/0", Damage::kFlippedBit, 0.02},
                       {".sst", Damage::kRemoved},
-                      {"history/MANIFEST", Damage::kFlippedBit, 0.1}});
+                      {"history/MANIFEST", Damage::kFlippedBit, 0.1},
+                      {"history/MANIFEST", Damage::kRemoved}});
 }
 
 // Its state is right, its history has no gap, and every checksum fits.

@@ -177,8 +177,9 @@ Result<bool> AeronSequencer::MakeLogDurable() const {
   if (takes_snapshot_.load()) {
     return false;
   }
-  const Status synced = guard_.Sync();
-  return synced.ok() ? Result<bool>(true) : std::unexpected(synced);
+  Status status = guard_.Sync();
+  status = status.ok() ? guard_.ChecksumSnapshots() : status;
+  return status.ok() ? Result<bool>(true) : std::unexpected(status);
 }
 
 void AeronSequencer::PublishLogState(const LogState& state) {
@@ -548,6 +549,7 @@ int AeronSequencer::BackgroundWork() {
 }
 
 bool AeronSequencer::TakeSnapshotAt(std::int64_t position) {
+  takes_snapshot_.store(true);  // the sequencer's thread may not have noticed yet
   schedule_.OnSnapshot(position, options_.clock->MonotonicNs(),
                        applying_ns_.load(std::memory_order_relaxed));
   // The log records the snapshot even if it fails. A start ignores records without a valid file.

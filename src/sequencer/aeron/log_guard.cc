@@ -11,6 +11,7 @@
 
 #include "base/posix_file.h"
 #include "sequencer/aeron/log_base.h"
+#include "sequencer/aeron/snapshot_checksums.h"
 
 namespace lockstep {
 namespace {
@@ -68,6 +69,7 @@ Result<LogState> LogGuard::Open(std::int64_t wall_ns) {
   status = status.ok() ? WriteLogMarker(directory_, marker_, MarkerSync::kYes) : status;
   status = status.ok() ? SyncTerms() : status;
   status = status.ok() ? Repair(*terms, *end) : status;
+  status = status.ok() ? ChecksumSnapshots() : status;
   if (!status.ok()) {
     return std::unexpected(status);
   }
@@ -158,8 +160,14 @@ Result<LastEntry> LogGuard::FindEnd(const RecordingLog& terms, std::int64_t wall
     return Error(StatusCode::kCorruption,
                  directory_ + "/cluster/recording.log has a term after the end of the log");
   }
+  std::vector<std::int64_t> unusable = std::move(gaps.found);
+  for (const std::int64_t id : FindDamagedSnapshots(directory_, terms.SnapshotRecordings())) {
+    warn_(
+        fmt::format("{}/archive/{}-0.rec is damaged, so its snapshot is skipped", directory_, id));
+    unusable.push_back(id);
+  }
   std::erase_if(recordings_, [&](const RecordingExtent& recording) {
-    return std::ranges::count(gaps.found, recording.id) != 0;
+    return std::ranges::count(unusable, recording.id) != 0;
   });
   return end;
 }
@@ -225,6 +233,12 @@ Status LogGuard::Sync() const {
     }
   }
   return SyncTerms();
+}
+
+Status LogGuard::ChecksumSnapshots() const {
+  // If Aeron is just changing the list, the next snapshot or start adds the checksums.
+  const auto terms = RecordingLog::Read(directory_);
+  return terms ? StoreSnapshotChecksums(directory_, terms->SnapshotRecordings()) : Status::Ok();
 }
 
 Status LogGuard::Close() {

@@ -45,6 +45,8 @@ class LogGuard {
   [[nodiscard]] Status Update(std::int64_t term, std::int64_t committed);
   // Makes all of Aeron's files durable.
   [[nodiscard]] Status Sync() const;
+  // Call this when Aeron has recorded a snapshot, so that the next start can check the recordings.
+  [[nodiscard]] Status ChecksumSnapshots() const;
   // Call this when Aeron has ended. A loss of power afterwards causes no doubt.
   [[nodiscard]] Status Close();
 

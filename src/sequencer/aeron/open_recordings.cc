@@ -37,6 +37,7 @@ constexpr std::int64_t kFrameAlignment = 32;
 // The unit in which the kernel writes. Larger pages are multiples of it.
 constexpr std::int64_t kPageBytes = 4'096;
 constexpr std::uint16_t kPaddingFrame = 0;
+constexpr std::uint16_t kDataFrame = 1;
 constexpr std::int32_t kMaxUdpBytes = 65'504;
 
 struct CatalogHeader {
@@ -256,7 +257,9 @@ class Segment {
     const std::int64_t position = base_ + offset;
     const std::int64_t term_offset = position % recording_.term_bytes;
     const std::int64_t longest = recording_.term_bytes - term_offset;
-    return header.length >= std::int32_t{sizeof(FrameHeader)} &&
+    // The archive's replay would never get past a frame of another type.
+    return (header.type == kDataFrame || header.type == kPaddingFrame) &&
+           header.length >= std::int32_t{sizeof(FrameHeader)} &&
            header.length <= (header.type == kPaddingFrame
                                  ? longest
                                  : std::min<std::int64_t>(longest, recording_.mtu)) &&

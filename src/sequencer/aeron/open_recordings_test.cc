@@ -297,9 +297,9 @@ TEST_F(OpenRecordingsTest, DamageInTheMiddleIsNoEnd) {
   std::ifstream(SegmentPath(0), std::ios::binary)
       .seekg(middle.begin)
       .read(header.data(), std::ssize(header));
-  // Change each bit of the length, the offset and the term. Without an error, all later frames
+  // Change bits of the length, the type, the offset and the term. Without an error, all later frames
   // would be lost.
-  for (const std::size_t byte : {0U, 1U, 2U, 3U, 8U, 9U, 20U}) {
+  for (const std::size_t byte : {0U, 1U, 2U, 3U, 7U, 8U, 9U, 20U}) {
     for (int bit = byte == 0 ? 5 : 0; bit < 8; ++bit) {
       const auto changed = static_cast<std::byte>(header[byte] ^ (1 << bit));
       const std::int64_t at = middle.begin + static_cast<std::int64_t>(byte);

@@ -106,6 +106,17 @@ std::int64_t RecordingLog::LastTermUpTo(std::int64_t position) const {
 }
 
 // A snapshot has two entries: the service's and the consensus module's.
+std::vector<SnapshotRecording> RecordingLog::SnapshotRecordings() const {
+  std::vector<SnapshotRecording> recordings;
+  for (const Entry& entry : entries_) {
+    if (entry.type == kSnapshotEntry) {
+      recordings.push_back({.position = entry.position, .id = entry.recording});
+    }
+  }
+  std::ranges::sort(recordings);
+  return recordings;
+}
+
 bool RecordingLog::IsWholeSnapshot(std::int64_t position,
                                    std::span<const RecordingExtent> recordings) const {
   return 2 <= std::ranges::count_if(entries_, [&](const Entry& entry) {

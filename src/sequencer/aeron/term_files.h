@@ -2,10 +2,11 @@
 // lists terms and snapshots, and node-state.dat has the newest vote. Neither has a checksum.
 //
 // Positions are Aeron's, without the log's base.
-// Threads: one, while no consensus module runs in the directory.
+// Threads: one. While a consensus module runs in the directory, only Read is allowed, and it may fail.
 #pragma once
 
 #include <array>
+#include <compare>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -15,6 +16,13 @@
 #include "sequencer/aeron/open_recordings.h"
 
 namespace lockstep {
+
+struct SnapshotRecording {
+  std::int64_t position = 0;  // of the snapshot
+  std::int64_t id = 0;
+
+  auto operator<=>(const SnapshotRecording&) const = default;
+};
 
 class RecordingLog {
  public:
@@ -26,6 +34,8 @@ class RecordingLog {
   // The last term that begins at or before `position`; -1: none.
   [[nodiscard]] std::int64_t LastTermUpTo(std::int64_t position) const;
   [[nodiscard]] std::int64_t last_term() const { return LastTermUpTo(INT64_MAX); }
+  // Oldest first.
+  [[nodiscard]] std::vector<SnapshotRecording> SnapshotRecordings() const;
 
   // Removes the terms and snapshots after the log's `end`, and snapshots whose recordings are not
   // whole. Returns when the file is durable. kIoError.

@@ -201,7 +201,10 @@ final class Node {
   }
 
   private static ErrorHandler errors(final String who) {
-    return ex -> Natives.report(who + ": " + ex, false);
+    // Aeron wraps the exception that explains a failed start.
+    return ex ->
+        Natives.report(
+            who + ": " + ex + (ex.getCause() == null ? "" : ", because of " + ex.getCause()), false);
   }
 
   private static void startDriver(final Settings settings) {
