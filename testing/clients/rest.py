@@ -10,7 +10,11 @@ from requests.adapters import HTTPAdapter
 
 
 def now_ms():
-    return int(time.time() * 1000)
+    """A later millisecond than any earlier call has returned: the exchange takes two requests with the same bytes for one."""
+    called = time.time_ns() // 1_000_000
+    while (now := time.time_ns() // 1_000_000) == called:
+        time.sleep(0.0002)
+    return now
 
 
 def text_of(value):

@@ -80,7 +80,8 @@ class FastMarket:
 @pytest.fixture
 def market(tmp_path, monkeypatch):
     machine = SleepingMachine(tmp_path)
-    monkeypatch.setattr(rest, "now_ms", lambda: int(time.time() * 1000) + machine.ahead_ms())
+    real_ms = rest.now_ms
+    monkeypatch.setattr(rest, "now_ms", lambda: real_ms() + machine.ahead_ms())
     running = FastMarket(machine)
     yield running
     assert running.exchange.stop() == 0
