@@ -1,5 +1,4 @@
 // The SDK with an exchange that can only be reached through the HTTP port, with TLS.
-#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <atomic>
@@ -13,6 +12,7 @@
 #include "client/credentials.h"
 #include "lockstep/client.h"
 #include "testing/launch/local_exchange.h"
+#include "testing/support/failed_open.h"
 #include "testing/support/test_certificate.h"
 #include "testing/system/system_fixture.h"
 
@@ -74,10 +74,10 @@ TEST_F(SdkWebSocketTest, AServerThatIsNotBelievedIsToldNothing) {
   testing_support::WriteCertificate(elsewhere, "other");
   // NOLINTNEXTLINE(concurrency-mt-unsafe): no threads
   setenv("SSL_CERT_FILE", (elsewhere + "/chain.pem").c_str(), 1);
-  options_.deadline = std::chrono::milliseconds(500);
   std::string error;
-  EXPECT_EQ(sdk::Client::Open(options_, error), nullptr);
-  EXPECT_THAT(error, testing::HasSubstr("is not trusted: certificate verify failed"));
+  EXPECT_TRUE(
+      testing_support::OpenFailsWith(options_, "is not trusted: certificate verify failed", error))
+      << error;
 }
 
 }  // namespace

@@ -14,6 +14,7 @@
 #include "lockstep/orders.h"
 #include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/OrderStatus.h"
+#include "testing/support/failed_open.h"
 
 namespace lockstep {
 namespace {
@@ -115,10 +116,8 @@ TEST_F(SdkCallsTest, WithoutLogonNobodyCanTrade) {
   options.nodes = {{.sbe = a_.address(), .rest = ""}, {.sbe = b_.address(), .rest = ""}};
   options.api_key = "key";
   options.api_secret = "wrong";
-  options.deadline = milliseconds(500);
   std::string error;
-  EXPECT_EQ(sdk::Client::Open(options, error), nullptr);
-  EXPECT_NE(error.find("BAD_CREDENTIALS"), std::string::npos) << error;
+  EXPECT_TRUE(testing_support::OpenFailsWith(options, "BAD_CREDENTIALS", error)) << error;
 }
 
 }  // namespace

@@ -1,5 +1,4 @@
 // Tests which way the public client uses to reach nodes when some of their ports are closed to it.
-#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -13,6 +12,7 @@
 #include "client/sdk/scripted_client_for_test.h"
 #include "client/sdk/scripted_node_for_test.h"
 #include "lockstep/client.h"
+#include "testing/support/failed_open.h"
 #include "testing/support/local_listener.h"
 
 namespace lockstep {
@@ -22,14 +22,19 @@ using testing_support::LocalListener;
 
 class SdkTransportTest : public ScriptedClientTest {
  protected:
-  std::string Open(const std::vector<sdk::NodeAddress>& nodes,
-                   sdk::Transport transport = sdk::Transport::kAutomatic) {
+  static sdk::ClientOptions OptionsFor(const std::vector<sdk::NodeAddress>& nodes) {
     sdk::ClientOptions options;
     options.nodes = nodes;
-    options.transport = transport;
     options.api_key = "key";
     options.api_secret = "secret";
-    options.deadline = milliseconds(1'500);
+    options.deadline = milliseconds(30'000);
+    return options;
+  }
+
+  std::string Open(const std::vector<sdk::NodeAddress>& nodes,
+                   sdk::Transport transport = sdk::Transport::kAutomatic) {
+    sdk::ClientOptions options = OptionsFor(nodes);
+    options.transport = transport;
     std::string error;
     client_ = sdk::Client::Open(options, error);
     return error;
@@ -73,8 +78,10 @@ TEST_F(SdkTransportTest, WhatIsMissingIsSaid) {
   EXPECT_NE(Open({{.sbe = "127.0.0.1:1", .rest = ""}}, sdk::Transport::kWebSocket), "");
   EXPECT_NE(Open({{.sbe = "", .rest = ""}}), "");
   a_.RefuseHttp();
-  EXPECT_THAT(Open({{.sbe = "", .rest = a_.web_address()}}),
-              testing::HasSubstr("the server answers 503"));
+  std::string error;
+  EXPECT_TRUE(testing_support::OpenFailsWith(OptionsFor({{.sbe = "", .rest = a_.web_address()}}),
+                                             "the server answers 503", error))
+      << error;
 }
 
 // The test sets the clock: a connection checks every ten seconds whether the better way works.
