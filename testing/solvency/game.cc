@@ -132,6 +132,9 @@ void Game::End() {
   Wait();
   const Status audit = market_.engine().Audit();
   market_.referee().Expect(audit.ok(), "audit", [&] { return audit.message(); });
+  for (const auto& debt : market_.engine().Debts()) {
+    market_.referee().Expect(!debt.is_new, "audit", [] { return "a debt has grown"; });
+  }
 }
 
 void Game::Do(const Play& play) {
