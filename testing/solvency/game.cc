@@ -133,7 +133,8 @@ void Game::End() {
   const Status audit = market_.engine().Audit();
   market_.referee().Expect(audit.ok(), "audit", [&] { return audit.message(); });
   for (const auto& debt : market_.engine().Debts()) {
-    market_.referee().Expect(!debt.is_new, "audit", [] { return "a debt has grown"; });
+    market_.referee().Expect(!debt.is_new, "audit",
+                             [&] { return "a debt has grown to " + std::to_string(debt.amount); });
   }
 }
 
