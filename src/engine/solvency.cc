@@ -75,19 +75,16 @@ void MatchingEngine::Impl::Contracts::AppendDebts(std::vector<Debt>& debts) cons
                      .amount = ToAmount(-fees),
                      .is_new = has_safeguards && fees < state_.fee_floor});
   }
-  // The value of each position is rounded, so a takeover can cost a fund one unit.
-  constexpr std::int64_t kRoundingUnits = 1'000;
   // In the middle of a second, a fund may have a deficit that it will recover.
   for (std::uint32_t slot = 1; slot <= engine_.symbol_count_ && !awaits_funds_; ++slot) {
     const std::int64_t debt = IsContract(slot) ? -EquityOfFund(state_, slot) : 0;
     if (debt > 0) {
-      debts.push_back(
-          {.debtor = Debt::Debtor::kFund,
-           .contract = NameIn(engine_.symbols_[slot].record.name),
-           .asset = money,
-           .scale = kContractScale,
-           .amount = debt,
-           .is_new = has_safeguards && debt - kRoundingUnits > state_.Contract(slot).old_debt});
+      debts.push_back({.debtor = Debt::Debtor::kFund,
+                       .contract = NameIn(engine_.symbols_[slot].record.name),
+                       .asset = money,
+                       .scale = kContractScale,
+                       .amount = debt,
+                       .is_new = has_safeguards && debt > state_.Contract(slot).old_debt});
     }
   }
 }

@@ -139,6 +139,7 @@ void Contracts::BeginSafeguards() {
   futures_.has_safeguards = true;
   for (auto& [id, contract] : futures_.contracts) {
     contract.settled_mark = contract.mark;
+    contract.old_debt = DebtOf(id);
     contract.prices.is_stale = contract.prices.is_stale && !contract.is_closing;
     BeginReview(id);
     AfterStatus(engine_.symbols_.at(id));

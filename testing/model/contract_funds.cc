@@ -11,9 +11,17 @@ namespace lockstep::model {
 Wide Contracts::DeficitOf(std::uint32_t id) const {
   const HoldingKey fund{FundOf(id), id};
   const Wide missing = -ledger_.HealthOf({fund.holder}).equity;
-  return std::max<Wide>(0, futures_.has_safeguards
-                               ? std::min({missing, -ledger_.Profit(fund), -ledger_.Gain(fund)})
-                               : missing);
+  if (!futures_.has_safeguards) {
+    return std::max<Wide>(0, missing);
+  }
+  return std::max<Wide>({0, std::min({missing, -ledger_.Profit(fund), -ledger_.Gain(fund)}),
+                         missing - futures_.contracts.at(id).old_debt});
+}
+
+Wide Contracts::DebtOf(std::uint32_t id) const {
+  const HoldingKey fund{FundOf(id), id};
+  const Wide profit = std::max<Wide>(0, ledger_.Profit(fund));
+  return std::max<Wide>(0, profit - ledger_.HealthOf({fund.holder}).equity);
 }
 
 void Contracts::RunFund(std::uint32_t id) {

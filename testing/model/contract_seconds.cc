@@ -47,6 +47,9 @@ void Contracts::BeginEntry(bool is_new_second) {
         ReachByMark(id);
       }
     }
+    for (auto& [id, contract] : futures_.contracts) {
+      contract.old_debt = std::min(contract.old_debt, DebtOf(id));
+    }
   }
   for (const std::uint32_t id : InOrder()) {
     is_done = (!futures_.has_safeguards || !has_looked || Close(id)) && is_done;

@@ -122,6 +122,7 @@ class Contracts {
   void EmptyPot(std::uint32_t id);
   void RunFund(std::uint32_t id);
   [[nodiscard]] Wide DeficitOf(std::uint32_t id) const;
+  [[nodiscard]] Wide DebtOf(std::uint32_t id) const;
   // In the order of §8; at most 1,024.
   [[nodiscard]] std::vector<HoldingKey> RankedAgainst(std::uint32_t id, std::int64_t of_fund) const;
   // True: a second pass has closed lots.

@@ -103,6 +103,7 @@ struct Contract {
   Prices prices;
   std::int64_t mark = 0;
   std::int64_t settled_mark = 0;
+  Wide old_debt = 0;
   Wide funding_index = 0;
   Wide pot = 0;
   std::uint64_t next_visit = 0;  // the number of a holding; 0: none

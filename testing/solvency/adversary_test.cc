@@ -51,9 +51,10 @@ TEST(AdversaryTest, FindsNothingUnderRules8) {
 
 // In 1,002,691 and 1,094,875 the profit of a position covers a fund's old debt, and the price turns
 // back. In 2,156,086 funding is due in the very second in which a frozen contract trades again.
-// In 1,012,340 rounding costs a fund one unit.
+// In 1,012,340 and 2,013,387 a fund must recover the one unit that rounding costs in a takeover.
 TEST(AdversaryTest, FindsNothingInRareEpisodes) {
-  for (const std::uint64_t seed : {1'002'691U, 1'005'406U, 1'094'875U, 2'156'086U, 1'012'340U}) {
+  for (const std::uint64_t seed :
+       {1'002'691U, 1'005'406U, 1'094'875U, 2'156'086U, 1'012'340U, 2'013'387U}) {
     const SearchResult result =
         Search({}, seed, [](const auto& so_far) { return so_far.episodes != 0; });
     Print(result);

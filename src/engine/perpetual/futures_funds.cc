@@ -24,7 +24,9 @@ std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
   const FuturesContract& terms_of = state.Contract(contract);
   std::int64_t deficit = -EquityOfFund(state, contract);
   if (state.Has(Safeguard::kAdlPrice)) {
-    deficit = std::min({deficit, -ProfitOf(terms_of, holding), -GainOf(terms_of, holding)});
+    const std::int64_t loss = -std::max(ProfitOf(terms_of, holding), GainOf(terms_of, holding));
+    // Position values are rounded, so a takeover can cost the fund one unit more than the loss.
+    deficit = std::max(std::min(deficit, loss), deficit - terms_of.old_debt);
   }
   return std::max<std::int64_t>(0, deficit);
 }
