@@ -227,8 +227,8 @@ groups:
         for: 10s
         labels: {severity: ticket}
         annotations:
-          summary: "The clock of {{ $labels.instance }} was set: the log's time differs from it by {{ $value | humanizeDuration }}."
-          runbook: "If the clock is right now, do nothing: the log's time approaches it gradually. Otherwise correct the clock."
+          summary: "The log's time differs from the clock of {{ $labels.instance }} by {{ $value | humanizeDuration }}."
+          runbook: "Correct the clock if it is wrong. Otherwise it was set, or the node lags: the difference then shrinks by itself."
           docs: docs/operations.md#when-something-fails
 
   - name: lockstep-keys
