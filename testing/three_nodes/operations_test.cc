@@ -3,9 +3,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <chrono>
 #include <cstddef>
+#include <optional>
 #include <string>
-#include <vector>
 
 #include "base/clock.h"
 #include "client/rest_client.h"
@@ -54,23 +55,29 @@ class ClusterSnapshotsTest : public OperationsTest {
 };
 
 TEST_F(ClusterSnapshotsTest, ComeByTimeAndANewLeaderDoesNotBeginWithOne) {
-  Begin("interval_seconds = 10");
+  Begin("interval_seconds = 2");
   StartTraders();
   AwaitSnapshots(1);
-  const int leader = *cluster().Leader();
-  ASSERT_TRUE(Await([&] { return MetricOf(leader, "lockstep_snapshot_pause_max_seconds") > 0; }));
-  const std::vector<double> before = {SnapshotsTold(0), SnapshotsTold(1), SnapshotsTold(2)};
-  cluster().Kill(leader);
-  AwaitLeader(leader);
-  AwaitAcknowledged(100);
-  for (int member = 0; member < kNodes; ++member) {
-    if (member != leader) {
-      EXPECT_GE(before[static_cast<std::size_t>(member)], 1);
-      EXPECT_EQ(SnapshotsTold(member), before[static_cast<std::size_t>(member)]);
-    }
-  }
-  ASSERT_TRUE(cluster().Start(leader).ok());
-  AwaitCaughtUp(leader);
+  auto before_failover = std::chrono::steady_clock::now();
+  std::optional<int> leader;
+  ASSERT_TRUE(Await([&] {
+    before_failover = std::chrono::steady_clock::now();
+    leader = cluster().Leader();
+    return leader && MetricOf(*leader, "lockstep_snapshot_pause_max_seconds") > 0;
+  }));
+  cluster().Kill(*leader);
+  AwaitLeader(*leader);
+  // Afterwards the survivors have executed all that the old leader asked for.
+  AwaitAcknowledged(50);
+  const int survivor = Follower(*leader);
+  AwaitCaughtUp(survivor);
+  const double before = SnapshotsTold(survivor);
+  EXPECT_GE(before, 1);
+  ASSERT_TRUE(cluster().Start(*leader).ok());
+  // The next snapshot is due within 2 s, but a new leader lets 5 s pass.
+  ASSERT_TRUE(Await([&] { return SnapshotsTold(survivor) > before; }));
+  EXPECT_GE(std::chrono::steady_clock::now() - before_failover, std::chrono::seconds(5));
+  AwaitCaughtUp(*leader);
   AwaitSnapshots(2);
   StopAndCompare();
 }
