@@ -94,7 +94,7 @@ TEST_F(PurgedDamageTest, HistoryThatTheLogCannotGiveIsCopied) {
   SetRate(25);
   ASSERT_NO_FATAL_FAILURE(TakeSnapshot(1));
   ASSERT_NO_FATAL_FAILURE(TakeSnapshot(2));
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   ASSERT_TRUE(Await([&] { return StatusOf(follower).value_or(NodeStatus()).log_start > 0; }));
   cluster().Kill(follower);
   for (const auto& file : MarketFilesOf(cluster().data_directory(follower))) {

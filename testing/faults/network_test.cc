@@ -16,8 +16,7 @@ using FaultyNetworkTest = FaultTest;
 
 TEST_F(FaultyNetworkTest, LeaderWhoseLogDoesNotArriveIsReplaced) {
   StartTraders();
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   for (const int member : {Follower(leader, 1), Follower(leader, 2)}) {
     ASSERT_TRUE(
         network().Drop(member, fmt::format("ip saddr 10.0.0.{} udp dport 9103", leader + 1)).ok());
@@ -31,7 +30,7 @@ TEST_F(FaultyNetworkTest, LeaderWhoseLogDoesNotArriveIsReplaced) {
 
 TEST_F(FaultyNetworkTest, MemberCatchesUpBehindAFirewallThatDropsFragments) {
   StartTraders();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   ASSERT_TRUE(network().Drop(follower, "udp length gt 1480").ok());
   cluster().Kill(follower);
   AwaitAcknowledged(400);
@@ -55,8 +54,7 @@ TEST_F(FaultyNetworkTest, LeaderIsElectedOverALongRoundTrip) {
 // The follower executes each entry more than a second late, as if the leader's clock were behind.
 TEST_F(FaultyNetworkTest, FollowerThatLagsDoesNotBlameTheClock) {
   StartTraders(25);
-  AwaitLeader();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   for (int pause = 0; pause < 3; ++pause) {
     cluster().Pause(follower);
     AwaitAcknowledged(130);
@@ -70,8 +68,7 @@ TEST_F(FaultyNetworkTest, FollowerThatLagsDoesNotBlameTheClock) {
 // It takes 40 s: run it by hand, or with `./dev soak faults`.
 TEST_F(FaultyNetworkTest, DISABLED_NodeWhoseElectionHangsStartsAgain) {
   StartTraders(25);
-  AwaitLeader();
-  ASSERT_TRUE(network().Drop(Follower(*cluster().Leader()), "meta l4proto udp").ok());
+  ASSERT_TRUE(network().Drop(Follower(AwaitLeader()), "meta l4proto udp").ok());
   AwaitLine("the election has made no progress here");
   ASSERT_TRUE(network().Heal().ok());
   AwaitWholeLogs();
@@ -87,7 +84,7 @@ TEST_F(FaultyNetworkTest, DISABLED_FailoverByRoundTrip) {
     std::string times;
     for (int kill = 0; kill < kKills; ++kill) {
       AwaitAcknowledged(600);
-      const int leader = *cluster().Leader();
+      const int leader = AwaitLeader();
       const auto killed = std::chrono::steady_clock::now();
       cluster().Kill(leader);
       AwaitLeader(leader);

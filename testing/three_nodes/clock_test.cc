@@ -15,8 +15,7 @@ class ClusterClockTest : public OperationsTest {};
 
 TEST_F(ClusterClockTest, ANodeThatIsSecondsOffDoesNotLead) {
   constexpr double kAhead = 3;
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   // The node that is the first candidate when this leader leaves.
   const int member = (leader + 1) % kNodes;
   ASSERT_TRUE(cluster().Terminate(member));

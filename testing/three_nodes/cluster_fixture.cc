@@ -124,9 +124,11 @@ void ClusterTest::AwaitAcknowledged(std::uint64_t more) {
       << cluster_->Tail();
 }
 
-void ClusterTest::AwaitLeader(int not_this) {
+int ClusterTest::AwaitLeader(int not_this) const {
   const auto leader = cluster_->AwaitLeader(60'000, not_this);
-  ASSERT_TRUE(leader) << leader.error().message();
+  // A fatal assertion needs a function without a result.
+  [&] { ASSERT_TRUE(leader) << leader.error().message(); }();
+  return leader.value_or(0);
 }
 
 void ClusterTest::AwaitCaughtUp(int member) {
@@ -138,8 +140,7 @@ void ClusterTest::AwaitCaughtUp(int member) {
 }
 
 void ClusterTest::KillLeaderAndGoOn() {
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   cluster().Kill(leader);
   AwaitLeader(leader);
   AwaitAcknowledged(100);

@@ -49,7 +49,9 @@ class ClusterTest : public ::testing::Test {
   [[nodiscard]] std::uint64_t Acknowledged() const;
   // Waits until this many more commands have been acknowledged.
   void AwaitAcknowledged(std::uint64_t more);
-  void AwaitLeader(int not_this = -1);
+  // Returns the leader. Unlike `cluster().Leader()`, this is safe during an election, which a busy
+  // machine may cause at any time. Without a leader, the test fails and the result is 0.
+  int AwaitLeader(int not_this = -1) const;
   // Waits until the node has applied everything that another node has applied by now.
   void AwaitCaughtUp(int member);
   // The same. If the node ends meanwhile, starts it again, as a supervisor does.

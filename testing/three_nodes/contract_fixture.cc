@@ -286,8 +286,7 @@ bool ContractTest::AwaitAt(std::int64_t price, bool has_book,
 
 void ContractTest::KillLeader() {
   RestartKilled();
-  AwaitLeader();
-  cluster().Kill(*cluster().Leader());
+  cluster().Kill(AwaitLeader());
 }
 
 void ContractTest::RestartKilled() {

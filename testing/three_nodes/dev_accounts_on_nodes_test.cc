@@ -66,7 +66,7 @@ TEST_F(DevAccountsOnNodesTest, AnExistingAccountIsLeftAloneAndEveryNodeLearnsThe
   }
   ASSERT_NO_FATAL_FAILURE(ReadKeys());
   // An empty node must not take the cluster for a new one.
-  const int lost = Follower(*cluster().Leader());
+  const int lost = Follower(AwaitLeader());
   cluster().Kill(lost);
   std::filesystem::remove_all(cluster().data_directory(lost));
   ASSERT_TRUE(cluster().Start(lost).ok());

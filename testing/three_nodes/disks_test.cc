@@ -65,9 +65,9 @@ class ClusterFullDiskTest : public ClusterTest {
   std::unique_ptr<SmallDisks> disks_;
 };
 
-TEST_F(ClusterFullDiskTest, OfAFollower) { FillAndComeBack(Follower(*cluster().Leader())); }
+TEST_F(ClusterFullDiskTest, OfAFollower) { FillAndComeBack(Follower(AwaitLeader())); }
 
-TEST_F(ClusterFullDiskTest, OfTheLeader) { FillAndComeBack(*cluster().Leader()); }
+TEST_F(ClusterFullDiskTest, OfTheLeader) { FillAndComeBack(AwaitLeader()); }
 
 class ClusterSlowDiskTest : public ClusterTest {
  protected:
@@ -90,8 +90,7 @@ TEST_F(ClusterSlowDiskTest, OfAFollowerHoldsNobodyUp) {
   if (std::system("strace -qq -o /dev/null true") != 0) {  // NOLINT(cert-env33-c): ours, no input
     GTEST_SKIP() << "strace is not here or may not trace: a disk cannot be made slow";
   }
-  AwaitLeader();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   ASSERT_TRUE(cluster().Terminate(follower));
   SlowDown(follower, 10);
   ASSERT_TRUE(cluster().Start(follower).ok());
@@ -107,8 +106,7 @@ TEST_F(ClusterSlowDiskTest, OfTheLeaderStopsNoOrders) {
   if (std::system("strace -qq -o /dev/null true") != 0) {  // NOLINT(cert-env33-c): ours, no input
     GTEST_SKIP() << "strace is not here or may not trace: a disk cannot be made slow";
   }
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const int next = (leader + 1) % kNodes;
   ASSERT_TRUE(cluster().Terminate(next));
   SlowDown(next, 10);
@@ -118,8 +116,7 @@ TEST_F(ClusterSlowDiskTest, OfTheLeaderStopsNoOrders) {
   StartTraders();
   // The node after the last leader in the list is elected first.
   ASSERT_TRUE(cluster().Terminate(leader));
-  AwaitLeader(leader);
-  fmt::print("member {} leads, {} has the slow disk\n", *cluster().Leader(), next);
+  fmt::print("member {} leads, {} has the slow disk\n", AwaitLeader(leader), next);
   ASSERT_TRUE(cluster().Start(leader).ok());
   AwaitCaughtUp(leader);
   AwaitAcknowledged(1'000);
@@ -171,7 +168,7 @@ class ClusterTornLogTest : public ClusterTest {
 TEST_F(ClusterTornLogTest, IsMendedByTheStart) {
   constexpr double kFast = 2'000;
   StartTraders(kFast);
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   // Such frames are only found after the first MiB of the log. A busy machine needs minutes for that.
   while (FramesThatAeronMisjudges(LogOf(follower)).empty()) {
     ASSERT_NO_FATAL_FAILURE(AwaitAcknowledged(1'000));

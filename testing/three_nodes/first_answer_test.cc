@@ -39,16 +39,14 @@ class ClusterFirstAnswerTest : public ClusterTest {
 };
 
 TEST_F(ClusterFirstAnswerTest, OfAKilledLeader) {
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   cluster().Kill(leader);
   ASSERT_TRUE(cluster().Start(leader).ok());
   EXPECT_EQ(FirstAnswerOf(leader), last_trade());
 }
 
 TEST_F(ClusterFirstAnswerTest, OfANodeThatHasMissedTrades) {
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const int follower = Follower(leader);
   cluster().Kill(follower);
   LetTradersGoOn();

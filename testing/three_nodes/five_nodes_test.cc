@@ -17,12 +17,11 @@ class FiveNodesTest : public ClusterTest {
 
 TEST_F(FiveNodesTest, TradeOnWithoutTwo) {
   StartTraders();
-  AwaitLeader();
-  const int first = *cluster().Leader();
+  const int first = AwaitLeader();
   cluster().Kill(first);
   AwaitLeader(first);
   AwaitAcknowledged(100);
-  const int second = *cluster().Leader();
+  const int second = AwaitLeader();
   cluster().Kill(second);
   ASSERT_TRUE(Await([&] {
     const auto leader = cluster().Leader();

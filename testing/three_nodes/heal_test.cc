@@ -62,8 +62,7 @@ class HealTest : public OperationsTest {
 };
 
 TEST_F(HealTest, FollowerThatDivergesComesBackByItself) {
-  AwaitLeader();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   PlantOnce(follower);
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
@@ -72,8 +71,7 @@ TEST_F(HealTest, FollowerThatDivergesComesBackByItself) {
 }
 
 TEST_F(HealTest, LeaderThatDivergesComesBackByItselfWhileTheMarketGoesOn) {
-  AwaitLeader();
-  const int member = Follower(*cluster().Leader());
+  const int member = Follower(AwaitLeader());
   PlantOnce(member);
   ASSERT_FALSE(HasFatalFailure());
   LetLead(member);
@@ -86,8 +84,7 @@ TEST_F(HealTest, LeaderThatDivergesComesBackByItselfWhileTheMarketGoesOn) {
 }
 
 TEST_F(HealTest, AlarmOfALogThatDiffersSaysSo) {
-  AwaitLeader();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   {
     const Planted in_log("LOCKSTEP_PLANTED_LOG", "1");
     PlantOnce(follower);
@@ -99,10 +96,9 @@ TEST_F(HealTest, AlarmOfALogThatDiffersSaysSo) {
 }
 
 TEST_F(HealTest, KilledInTheMiddleOfItsCureItGoesOnWithIt) {
-  AwaitLeader();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   const int other =
-      Follower(follower) == *cluster().Leader() ? Follower(follower, 2) : Follower(follower);
+      Follower(follower) == AwaitLeader() ? Follower(follower, 2) : Follower(follower);
   // Every start of the node reads this, also those by the test.
   const Planted once("LOCKSTEP_PLANTED_MARK", directory() + "/planted");
   StartWithForgetfulBuild(follower);
@@ -127,8 +123,7 @@ TEST_F(HealTest, KilledInTheMiddleOfItsCureItGoesOnWithIt) {
 }
 
 TEST_F(HealTest, NodeThatDivergesAgainAndAgainStaysDown) {
-  AwaitLeader();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   StartWithForgetfulBuild(follower);
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
@@ -164,8 +159,7 @@ class DivergenceTest : public OperationsTest {
 };
 
 TEST_F(DivergenceTest, OfAFollowerIsFound) {
-  AwaitLeader();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   StartWithForgetfulBuild(follower);
   ASSERT_FALSE(HasFatalFailure());
   StartTraders();
@@ -173,8 +167,7 @@ TEST_F(DivergenceTest, OfAFollowerIsFound) {
 }
 
 TEST_F(DivergenceTest, OfTheLeaderIsFound) {
-  AwaitLeader();
-  const int member = Follower(*cluster().Leader());
+  const int member = Follower(AwaitLeader());
   StartWithForgetfulBuild(member);
   ASSERT_FALSE(HasFatalFailure());
   LetLead(member);

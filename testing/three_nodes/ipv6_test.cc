@@ -54,7 +54,7 @@ class ClusterIpv6Test : public ClusterTest {
 TEST_F(ClusterIpv6Test, MembersElectALeaderAndClientsFollowIt) {
   StartTraders();
   AwaitAcknowledged(100);
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const std::string location =
       "Location: http://" + cluster().http_address(leader) + "/api/v3/order";
   ASSERT_TRUE(Await([&] {

@@ -69,7 +69,7 @@ TEST_F(JournalSeedTest, ClusterGoesOnWhereTheExchangeEnded) {
   LetTradersGoOn();
   AwaitAcknowledged(200);
   // A member without the seed would compute a different market, so it takes the data of the others.
-  const int lost = Follower(*cluster().Leader());
+  const int lost = Follower(AwaitLeader());
   cluster().Kill(lost);
   std::filesystem::remove_all(cluster().data_directory(lost));
   ASSERT_TRUE(cluster().Start(lost).ok());

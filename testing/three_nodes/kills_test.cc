@@ -42,8 +42,7 @@ TEST_F(ClusterKillsTest, LeaderKilledAgainAndAgain) {
 // The client received no answer, or has forgotten it, and signs the request again: only the nonce
 // is the same.
 TEST_F(ClusterKillsTest, ANonceThatComesAgainGetsTheFirstAnswerFromTheNextLeader) {
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const auto place = [&](int member, std::string_view nonce) {
     SpotApi api(cluster().http_address(member), keys().maker);
     RestParameters parameters =
@@ -64,8 +63,7 @@ TEST_F(ClusterKillsTest, ANonceThatComesAgainGetsTheFirstAnswerFromTheNextLeader
   })) << cluster().Tail();
   const std::string first = place(leader, "one");
   cluster().Kill(leader);
-  AwaitLeader(leader);
-  const int next = *cluster().Leader();
+  const int next = AwaitLeader(leader);
   EXPECT_EQ(JsonMember(place(next, "one"), "orderId"), JsonMember(first, "orderId"));
   EXPECT_NE(JsonMember(place(next, "two"), "orderId"), JsonMember(first, "orderId"));
   SpotApi api(cluster().http_address(next), keys().maker);
@@ -76,7 +74,7 @@ TEST_F(ClusterKillsTest, ANonceThatComesAgainGetsTheFirstAnswerFromTheNextLeader
 
 TEST_F(ClusterKillsTest, FollowerKilledAndBack) {
   StartTraders();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   cluster().Kill(follower);
   AwaitAcknowledged(200);
   ASSERT_TRUE(cluster().Start(follower).ok());
@@ -87,8 +85,7 @@ TEST_F(ClusterKillsTest, FollowerKilledAndBack) {
 
 TEST_F(ClusterKillsTest, NothingIsAcknowledgedWithoutAMajority) {
   StartTraders();
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   cluster().Kill(Follower(leader, 1));
   cluster().Kill(Follower(leader, 2));
   // Acknowledgements from before the second kill may still be on their way to the traders.
@@ -118,8 +115,7 @@ TEST_F(ClusterKillsTest, AllKilledAndStartedAgain) {
 
 TEST_F(ClusterKillsTest, LeaderEndedInOrder) {
   StartTraders();
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const auto exit_code = cluster().Terminate(leader);
   ASSERT_TRUE(exit_code) << exit_code.error().message();
   EXPECT_EQ(*exit_code, 0) << cluster().Tail();

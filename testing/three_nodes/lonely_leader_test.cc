@@ -53,8 +53,7 @@ class ClusterLonelyLeaderTest : public ClusterPartitionTest {
 
 TEST_F(ClusterLonelyLeaderTest, GivesUpSoThatTheMarketGoesOn) {
   StartTraders();
-  AwaitLeader();
-  const int former = *cluster().Leader();
+  const int former = AwaitLeader();
   const std::size_t first_line = cluster().LineCount();
   StopLogs();
   ASSERT_FALSE(HasFatalFailure());

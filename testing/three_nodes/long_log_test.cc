@@ -112,12 +112,11 @@ class LongLogTest : public ClusterTest {
 TEST_F(LongLogTest, ClientsSeeTheSameMarketBehindASilentReplay) {
   constexpr int kOrders = 50'000;
   constexpr std::int64_t kMuchLongerThanWhatIsToldAgain = 2 << 20;
-  AwaitLeader();
-  const int first = *cluster().Leader();
+  const int first = AwaitLeader();
   cluster().Kill(first);
   AwaitLeader(first);
   ASSERT_TRUE(cluster().Start(first).ok());
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   Trade(leader);
   ASSERT_FALSE(HasFatalFailure());
   Flood(leader, kOrders);
@@ -156,13 +155,12 @@ TEST_F(LongLogTest, ClientsSeeTheSameMarketBehindASilentReplay) {
   }
   const Status started = cluster().StartAll();
   ASSERT_TRUE(started.ok()) << started.message();
-  AwaitLeader();
-  EXPECT_EQ(PrivateView(*cluster().Leader()), own);
+  EXPECT_EQ(PrivateView(AwaitLeader()), own);
   for (int member = 0; member < kNodes; ++member) {
     AwaitCaughtUp(member);
     EXPECT_EQ(PublicView(member), seen) << "node " << member;
   }
-  Trade(*cluster().Leader());
+  Trade(AwaitLeader());
   ExpectEqualDigests();
 }
 

@@ -29,7 +29,7 @@ class LostPartsTest : public OperationsTest {
 TEST_F(LostPartsTest, AreTakenFromTheOthers) {
   StartTraders();
   AwaitAcknowledged(100);
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   LoseAndComeBack(follower, "archive");
   LoseAndComeBack(follower, "history");
   AwaitAcknowledged(100);

@@ -69,7 +69,7 @@ TEST_F(MachineClockTest, SetOnAllMachinesNobodyIsElected) {
 }
 
 TEST_F(MachineClockTest, OfALeaderThatIsPutBackTheLogsTimeGoesOnWithTheNext) {
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   SetAll(kHour / 6);
   machines_[static_cast<std::size_t>(leader)]->SetAhead(-kHour);
   AwaitLine("it leaves the lead to another");

@@ -15,8 +15,7 @@ TEST_F(ClusterMarketDataTest, SubscriberThatMovesSeesEveryTradeOnce) {
   TradeSubscriber subscriber(cluster(), keys().taker);
   StartTraders();
   ASSERT_TRUE(Await([&] { return subscriber.last_id() > 0; })) << cluster().Tail();
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   cluster().Kill(leader);
   AwaitLeader(leader);
   AwaitAcknowledged(100);

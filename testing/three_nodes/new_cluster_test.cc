@@ -28,8 +28,7 @@ class NewClusterTest : public OperationsTest {
 TEST_F(NewClusterTest, ReachesTheNewestRulesWithoutItsFirstLeader) {
   ASSERT_TRUE(cluster().Start(0).ok());
   ASSERT_TRUE(cluster().Start(1).ok());
-  AwaitLeader();
-  const int first = *cluster().Leader();
+  const int first = AwaitLeader();
   const int second = 1 - first;
   ASSERT_TRUE(Await([&] { return HasMarket(first) && HasMarket(second); })) << cluster().Tail();
   EXPECT_EQ(RulesOf(first), 0U) << "a member that has not answered may have an older program";

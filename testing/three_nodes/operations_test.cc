@@ -25,7 +25,7 @@ TEST_F(ClusterOperationsTest, SnapshotUnderLoadThenRestartFromIt) {
   AwaitAcknowledged(100);
   // Restart a follower first: the leader does not change meanwhile, so the follower must learn from
   // its snapshot which node leads.
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   for (const int member : {follower, (follower + 1) % kNodes, (follower + 2) % kNodes}) {
     cluster().Kill(member);
     ASSERT_TRUE(cluster().Start(member).ok());
@@ -131,8 +131,7 @@ TEST_F(ClusterOperationsTest, ANodeMayBeStoppedWhileItWaitsForTheOthers) {
 TEST_F(ClusterOperationsTest, LeaderThatStepsDownComesBackAsFollower) {
   StartTraders();
   AwaitAcknowledged(50);
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   ASSERT_EQ(Cluster("step-down", Follower(leader)), 0) << "any node must find the leader";
   AwaitLeader(leader);
   AwaitAcknowledged(100);

@@ -19,8 +19,7 @@ using std::chrono::milliseconds;
 
 TEST_F(ClusterPartitionTest, LeaderThatIsCutOffSaysNothingAndLosesItsTail) {
   StartTraders();
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   LoyalClient loyal(cluster().sbe_address(leader), keys().maker);
   ASSERT_TRUE(network().CutOff(leader).ok());
   // The leader has not noticed the cut yet and writes the orders to its log.

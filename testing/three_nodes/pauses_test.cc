@@ -41,8 +41,7 @@ class ClusterPausesTest : public ClusterTest {
 
 TEST_F(ClusterPausesTest, LeaderThatWokeUpDoesNotAnswerFromThePast) {
   StartTraders();
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   auto client = SbeClient::Connect(cluster().sbe_address(leader));
   ASSERT_TRUE(client);
   ASSERT_TRUE((*client)->Logon(keys().maker));
@@ -56,7 +55,7 @@ TEST_F(ClusterPausesTest, LeaderThatWokeUpDoesNotAnswerFromThePast) {
   for (int i = 0; i < 10; ++i) {
     ASSERT_TRUE((*client)->Send(commands.Query(QueryKind::kBalances)).ok());
   }
-  const auto now = StateOf(*cluster().AwaitLeader());
+  const auto now = StateOf(AwaitLeader());
   ASSERT_TRUE(now);
   cluster().Resume(leader);
   ExpectNothingFromBefore(**client, now->position);
@@ -66,8 +65,7 @@ TEST_F(ClusterPausesTest, LeaderThatWokeUpDoesNotAnswerFromThePast) {
 
 TEST_F(ClusterPausesTest, FollowerThatFellFarBehindCatchesUp) {
   StartTraders(200);
-  AwaitLeader();
-  const int follower = Follower(*cluster().Leader());
+  const int follower = Follower(AwaitLeader());
   cluster().Pause(follower);
   std::this_thread::sleep_for(milliseconds(10'000));
   AwaitAcknowledged(100);

@@ -40,7 +40,7 @@ class ClusterRaftRulesTest : public ClusterPartitionTest {
 TEST_F(ClusterRaftRulesTest, VoterDoesNotReturnToTheOldLeader) {
   StartTraders();
   AwaitAcknowledged(100);
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const int voter = Follower(leader, 1);
   const int candidate = Follower(leader, 2);
   cluster().Kill(candidate);
@@ -59,7 +59,7 @@ TEST_F(ClusterRaftRulesTest, VoterDoesNotReturnToTheOldLeader) {
 TEST_F(ClusterRaftRulesTest, FollowerKeepsWhatItHasOfTheTerm) {
   StartTraders();
   AwaitAcknowledged(100);
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const int follower = Follower(leader);
   const std::size_t before = cluster().LineCount();
   const int term = TermAt(leader);
@@ -88,8 +88,7 @@ TEST_F(ClusterRaftRulesTest, FollowerKeepsWhatItHasOfTheTerm) {
 // is still catching up.
 TEST_F(ClusterRaftRulesTest, MemberThatCatchesUpCompletesTheMajority) {
   StartTraders();
-  AwaitLeader();
-  const int former = *cluster().Leader();
+  const int former = AwaitLeader();
   const int other = Follower(former, 1);
   const int late = Follower(former, 2);
   const int term = TermAt(former);

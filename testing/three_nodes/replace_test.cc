@@ -13,8 +13,7 @@ class ClusterReplaceTest : public OperationsTest {};
 
 TEST_F(ClusterReplaceTest, AMachineWithAnotherAddressTakesTheLostOnesPlace) {
   StartTraders();
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const int lost = Follower(leader);
   cluster().Kill(lost);
   std::filesystem::remove_all(cluster().data_directory(lost));

@@ -40,7 +40,7 @@ class ReseedTest : public OperationsTest {
     ASSERT_FALSE(HasFatalFailure());
     EXPECT_TRUE(Await([&] { return SegmentsBefore(first, 0) == 0; }));
 
-    lost = Follower(*cluster().Leader());
+    lost = Follower(AwaitLeader());
     cluster().Kill(lost);
     const std::vector<int> others = {Follower(lost), Follower(lost, 2)};
     const std::int64_t second = FillSegment(others.front());

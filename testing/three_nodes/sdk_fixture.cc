@@ -83,8 +83,7 @@ void ClusterSdkTest::NotePause(const std::string& why) {
 }
 
 void ClusterSdkTest::KillLeader() {
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   static_cast<void>(load_->TakeLongestWaitNs());
   cluster().Kill(leader);
   AwaitLeader(leader);
@@ -96,8 +95,7 @@ void ClusterSdkTest::KillLeader() {
 }
 
 void ClusterSdkTest::StepDown() {
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   static_cast<void>(load_->TakeLongestWaitNs());
   ASSERT_EQ(Cluster("step-down", leader), 0);
   AwaitLeader(leader);

@@ -80,12 +80,11 @@ class ClusterStaleTailTest : public ClusterPartitionTest {
  private:
   // Returns how many orders are only in the former leader's log.
   std::size_t CutOffWithOrders() {
-    former_ = *cluster().Leader();
+    former_ = AwaitLeader();
     LoyalClient client(cluster().sbe_address(former_), keys().maker);
     EXPECT_TRUE(network().CutOff(former_).ok());
     client.PlaceOrders(kOrders);
-    AwaitLeader(former_);
-    leader_ = *cluster().Leader();
+    leader_ = AwaitLeader(former_);
     client.AwaitOutcomes(milliseconds(5'000));
     EXPECT_EQ(client.acknowledged(), 0U);
     return client.unknown();

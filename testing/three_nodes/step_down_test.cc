@@ -70,7 +70,7 @@ class ClusterStepDownTest : public OperationsTest {
 
 TEST_F(ClusterStepDownTest, TheNextLeaderIsNamedWithItsOwnTerm) {
   ASSERT_TRUE(cluster().AwaitAgreement().ok());
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const auto term = MetricOf(leader, "lockstep_cluster_term");
   const std::array topics = {Subscribe(leader, leader), Subscribe(Follower(leader), leader),
                              Subscribe(Follower(leader, 2), leader)};
@@ -93,7 +93,7 @@ TEST_F(ClusterStepDownTest, EverybodyHearsOfItBeforeTheConnectionEnds) {
   StartTraders();
   AwaitLeader();
   ASSERT_TRUE(cluster().AwaitAgreement().ok());
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   const int follower = Follower(leader);
   const auto at_leader = LogOn(leader);
   const auto at_follower = LogOn(follower);

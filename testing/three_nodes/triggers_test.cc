@@ -85,13 +85,11 @@ TEST_F(TriggersTest, EachStopTradesOnceAlthoughTheLeaderDies) {
     }
     const sdk::OrderAnswer bid = taker->PlaceOrder(Limit(sdk::Side::kBuy, "58000", "0.1"));
     ASSERT_TRUE(bid.ok()) << bid.reason;
-    AwaitLeader();
-    const int leader = *cluster().Leader();
+    const int leader = AwaitLeader();
     trade_at("59000");
     ASSERT_FALSE(HasFatalFailure());
     cluster().Kill(leader);
-    AwaitLeader(leader);
-    const int next = *cluster().Leader();
+    const int next = AwaitLeader(leader);
     constexpr std::int64_t kAll = (kStops + 1) * kLot;  // and the sale that reached them
     EXPECT_TRUE(Await([&] { return Executed(next, first) == kAll; }))
         << Executed(next, first) << cluster().Tail();

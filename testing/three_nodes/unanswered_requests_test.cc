@@ -67,8 +67,7 @@ class UnansweredRequestsTest : public OperationsTest {
 
 TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
   commands_.CountRequests();
-  AwaitLeader();
-  const int leader = *cluster().Leader();
+  const int leader = AwaitLeader();
   std::vector<Order> orders;
   for (std::uint64_t i = 0; i < RequestWindow::kNumbers; ++i) {
     orders.push_back(MakeOrder());
@@ -134,7 +133,7 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
     EXPECT_TRUE(number > half.size() || executed.contains(order_id)) << "request " << number;
   }
   EXPECT_EQ(all.size(), orders.size());
-  EXPECT_EQ(OpenOrdersOn(*cluster().Leader()), all);
+  EXPECT_EQ(OpenOrdersOn(AwaitLeader()), all);
 
   // The exchange counts the requests: it knows the last 128 numbers, and executes no older one.
   const Order next = MakeOrder();
