@@ -5,7 +5,7 @@ import { DerivativesTradingUsdsFutures } from '@binance/derivatives-trading-usds
 const symbol = 'BTCUSDT';
 const [address, keys] = process.argv.slice(-2);
 const client = new DerivativesTradingUsdsFutures({
-  configurationRestAPI: { ...JSON.parse(keys), basePath: `http://${address}` },
+  configurationRestAPI: { ...JSON.parse(keys), basePath: `http://${address}`, timeout: 60_000 },  // the client's own limit is 1 s
   configurationWebsocketStreams: { wsURL: `ws://${address}/fstream` },
 });
 const rest = async (call) => (await call).data();

@@ -12,12 +12,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DerivativesTradingUsdsFutures } from '@binance/derivatives-trading-usds-futures';
 
 const symbol = 'BTCUSDT';
+const PATIENCE_MS = 60_000;  // the client's own limit is 1 s for REST, and 5 s for the WebSocket API
 const data = mkdtempSync(join(tmpdir(), 'lockstep-clients-'));
 let server, helpers, address, keys;
 
 const client = (account) => new DerivativesTradingUsdsFutures({
-  configurationRestAPI: { ...keys[account], basePath: `http://${address}` },
-  configurationWebsocketAPI: { ...keys[account], wsURL: `ws://${address}/ws-fapi/v1` },
+  configurationRestAPI: { ...keys[account], basePath: `http://${address}`, timeout: PATIENCE_MS },
+  configurationWebsocketAPI: { ...keys[account], wsURL: `ws://${address}/ws-fapi/v1`, timeout: PATIENCE_MS },
   configurationWebsocketStreams: { wsURL: `ws://${address}/fstream` },
 });
 const rest = async (call) => (await call).data();

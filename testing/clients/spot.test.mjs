@@ -10,6 +10,7 @@ import { after, before, test } from 'node:test';
 import { Spot } from '@binance/spot';
 
 const symbol = 'BTCUSDT';
+const PATIENCE_MS = 60_000;  // the client's own limit is 1 s for REST, and 5 s for the WebSocket API
 const data = mkdtempSync(join(tmpdir(), 'lockstep-clients-'));
 let server, address, keys;
 
@@ -33,8 +34,8 @@ after(async () => {
 });
 
 const client = (account) => new Spot({
-  configurationRestAPI: { ...keys[account], basePath: `http://${address}` },
-  configurationWebsocketAPI: { ...keys[account], wsURL: `ws://${address}/ws-api/v3` },
+  configurationRestAPI: { ...keys[account], basePath: `http://${address}`, timeout: PATIENCE_MS },
+  configurationWebsocketAPI: { ...keys[account], wsURL: `ws://${address}/ws-api/v3`, timeout: PATIENCE_MS },
   configurationWebsocketStreams: { wsURL: `ws://${address}` },
 });
 
