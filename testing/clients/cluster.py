@@ -111,6 +111,13 @@ class Cluster:
         wait_until(lambda: found.append(self.leader()) or found[-1] is not None, PATIENCE_S)
         return found[-1]
 
+    def serves(self, member):
+        """Returns whether the node takes part and has caught up. `verify` is content with a node that still waits to be let in."""
+        try:
+            return requests.get(f"http://127.0.0.1:{self.http[member]}/healthz", timeout=5).status_code == 200
+        except requests.RequestException:
+            return False
+
     def end(self, member):
         """Stops the node in good order and returns its exit code."""
         self.nodes[member].terminate()

@@ -109,7 +109,7 @@ async def test_orders_through_the_death_of_leaders(cluster):
             cluster.kill(leader)
             await orders(ORDERS_BETWEEN_KILLS)
             cluster.start(leader)
-            await asyncio.to_thread(wait_until, cluster.verify)
+            await asyncio.to_thread(wait_until, lambda: cluster.serves(leader) and cluster.verify())
         stop.set()
         await running
         assert await maker.check() == await taker.check() > 0

@@ -90,7 +90,7 @@ async def test_ccxt_sees_no_error_during_an_upgrade(cluster, edge):
             assert await asyncio.to_thread(cluster.end, member) == 0, cluster.tail()
             cluster.programs[member] = LOCKSTEP
             cluster.start(member)
-            await asyncio.to_thread(wait_until, cluster.verify, PATIENCE_S)
+            await asyncio.to_thread(wait_until, lambda: cluster.serves(member) and cluster.verify(), PATIENCE_S)
             before = [len(trader.told) for trader in traders]
             await asyncio.to_thread(wait_until, lambda: all(len(trader.told) > count + 20 for trader, count in zip(traders, before)), PATIENCE_S)
         stop.set()

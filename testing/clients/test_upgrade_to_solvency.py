@@ -98,7 +98,7 @@ def replace_programs_under_load(cluster):
             assert cluster.end(member) == 0, cluster.tail()
             cluster.programs[member] = LOCKSTEP
             cluster.start(member)
-            wait_until(cluster.verify, PATIENCE_S)
+            wait_until(lambda: cluster.serves(member) and cluster.verify(), PATIENCE_S)
             await_more_orders()
         wait_until(lambda: "follows rules 7" in doctor(cluster), PATIENCE_S)
         assert metric(cluster, "lockstep_rules") == 7
