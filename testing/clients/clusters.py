@@ -50,6 +50,7 @@ class Clusters:
             for edge in range(edges):
                 self.start_edge(edge)
             if self.ca == f"{certificate}/chain.pem" or not certificate:
+                self.await_nodes()
                 wait_until(lambda: all(self._ready(edge) == {"BTCUSDT", "ETHUSDT"} for edge in self.edges))
         except BaseException:
             print(self.tail())
@@ -135,6 +136,12 @@ class Clusters:
 
         wait_until(is_there)
         return found[-1]
+
+    def await_nodes(self):
+        """Waits until every node serves, and leads to both symbols. Each node gets the map in its own time."""
+        for node in self.http:
+            for symbol, _ in SYMBOLS.values():
+                wait_until(lambda: self._answers(f"{self.scheme}://{self.address(*node)}/api/v3/depth?symbol={symbol}&limit=5"))
 
     def kill(self, what):
         self.processes[what].kill()

@@ -110,6 +110,7 @@ async def test_orders_and_streams_of_both_through_the_death_of_leaders(clusters)
 
 async def test_a_follower_of_the_wrong_cluster_is_enough(clusters):
     """Follows redirects: to the other cluster, and there to its leader."""
+    await asyncio.to_thread(clusters.await_nodes)  # the test before has started two of them again
     for symbol, elsewhere in (("ETHUSDT", "A"), ("BTCUSDT", "B")):
         leader = await asyncio.to_thread(clusters.await_leader, elsewhere)
         follower = clusters.address(elsewhere, (leader + 1) % clusters.nodes)
