@@ -47,8 +47,9 @@ def test_a_countdown_outlives_the_leader(cluster):
     wait_until(lambda: silent.call("POST", COUNTDOWN, {"timestamp": now_ms(), "countdownTime": 0}, signed=True).status_code == 200)
     for client in (silent, alive):
         client.signed("POST", "/api/v3/order", symbol="BTCUSDT", **ORDER)
-        assert client.signed("POST", COUNTDOWN, countdownTime=4000) == {"countdownTime": "4000"}
     began = time.monotonic()
+    for client in (silent, alive):  # the election must be over within this time
+        assert client.signed("POST", COUNTDOWN, countdownTime=10000) == {"countdownTime": "10000"}
     cluster.kill(cluster.await_leader())
     cluster.await_leader()
 
@@ -57,7 +58,7 @@ def test_a_countdown_outlives_the_leader(cluster):
         return not open_orders(silent, ["BTCUSDT"])
 
     wait_until(is_over)
-    assert time.monotonic() - began > 3.5
+    assert time.monotonic() - began > 9.5
     assert silent.signed("GET", "/api/v3/allOrders", symbol="BTCUSDT")[-1]["status"] == "CANCELED"
     assert open_orders(alive, ["BTCUSDT"]) == 1
 
@@ -70,8 +71,12 @@ async def test_a_countdown_holds_on_all_clusters(clusters):
             client.signed("POST", "/api/v3/order", symbol=symbol, **ORDER)
 
     place()
-    assert client.signed("POST", COUNTDOWN, countdownTime=1000) == {"countdownTime": "1000"}
+    client.signed("POST", COUNTDOWN, countdownTime=60000)
     assert open_orders(client) == 2
+    began = time.monotonic()
+    assert client.signed("POST", COUNTDOWN, countdownTime=1000) == {"countdownTime": "1000"}
+    wait_until(lambda: open_orders(client) < 2)
+    assert time.monotonic() - began > 0.9
     wait_until(lambda: not open_orders(client))
 
     place()
