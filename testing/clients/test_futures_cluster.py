@@ -52,7 +52,8 @@ async def test_a_stop_outlives_the_leader(clusters):
 
         told = asyncio.create_task(watch_for_the_stop())
         await await_user_stream(taker)
-        clusters.kill(f"B{clusters.leader('B')}")
+        leader = await asyncio.to_thread(clusters.await_leader, "B")
+        clusters.kill(f"B{leader}")
         await asyncio.to_thread(clusters.await_leader, "B")
         with pytest.raises(ccxt.NetworkError, match="1012"):
             await asyncio.wait_for(told, 20)

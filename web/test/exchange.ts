@@ -262,7 +262,7 @@ export class Cluster {
       cluster.drivers.push(driver);
     });
     try {
-      await until(async () => (await cluster.leader()) !== null);
+      await cluster.awaitLeader();
     } catch (error) {
       await cluster.stop();
       throw error;
@@ -287,6 +287,16 @@ export class Cluster {
       }
     }
     return null;
+  }
+
+  /** Also without an election there may be no leader for a moment: one that was held up has lost its lease. */
+  async awaitLeader(): Promise<number> {
+    let found = -1;
+    await until(async () => {
+      found = (await this.leader()) ?? -1;
+      return found >= 0;
+    });
+    return found;
   }
 
   async kill(node: number): Promise<void> {

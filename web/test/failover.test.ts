@@ -29,16 +29,13 @@ after(async () => {
 const rows = (page: Page) => page.locator("#orders tbody tr").count();
 
 async function bids(): Promise<[string, string][]> {
-  const leader = await cluster.leader();
-  if (leader === null) {
-    return [];
-  }
+  const leader = await cluster.awaitLeader();
   const answer = await fetch(`${cluster.addresses[leader]}/api/v3/depth?symbol=BTCUSDT`);
   return ((await answer.json()) as { bids: [string, string][] }).bids;
 }
 
 test("pages of the dying leader and of another node go on, and the order is placed once", async () => {
-  const leader = (await cluster.leader()) as number;
+  const leader = await cluster.awaitLeader();
   const other = (leader + 1) % 3;
   const complaints: string[] = [];
   const ofLeader = await openPage(browser, cluster.addresses[leader] as string, complaints);
@@ -60,7 +57,7 @@ test("pages of the dying leader and of another node go on, and the order is plac
   assert.deepEqual(await bids(), expected);
 
   // Both pages show the book of the new leader, also what happens next.
-  const now = (await cluster.leader()) as number;
+  const now = await cluster.awaitLeader();
   await signedRequest(cluster.addresses[now] as string, cluster.key("maker"), "POST", "/api/v3/order", {
     symbol: "BTCUSDT",
     side: "SELL",

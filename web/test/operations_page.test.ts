@@ -79,12 +79,12 @@ test("axe finds no serious fault in either theme", async () => {
 });
 
 test("the leader hands over its lead", async () => {
-  const before = await cluster.leader();
+  const before = await cluster.awaitLeader();
   await page.click("#hand-over");
   await confirm();
   await until(async () => ![null, before].includes(await cluster.leader()));
   // The page asks twice a second: until then it shows the nodes as they were.
-  await page.waitForSelector(`.node:nth-child(${3 + (before as number)})[data-role=follower]`);
+  await page.waitForSelector(`.node:nth-child(${3 + before})[data-role=follower]`);
   await page.waitForSelector(IN_STEP);
 });
 
