@@ -162,7 +162,8 @@ def walk_keys(call, feed):
     for operation_id in ("openListenKey", "keepListenKey", "closeListenKey"):
         method, path, _ = call.by_id[operation_id]
         call.checked(operation_id, call.rest.call(method, path, {}), 200)
-    feed("feedPrice", symbol=SYMBOL, price="60000", feedTime=now_ms(), number=now_ms() * 1_000_000 + 10**9, recvWindow=5000)
+    # Far ahead of the feed's own thread, whose prices are numbered by their times. Nothing after this needs the index.
+    feed("feedPrice", symbol=SYMBOL, price="60000", feedTime=now_ms(), number=(now_ms() + 60_000) * 1_000_000, recvWindow=5000)
     call("feedPrice", 401, symbol=SYMBOL, price="60000")
     feed("placeFuturesOrder", 401, **limit("BUY", "50000"))
     feed("futuresBalance3", 401)
