@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "base/status.h"
+#include "client/spot_answers.h"
 #include "client/spot_api.h"
 #include "testing/launch/local_port.h"
 #include "testing/support/limit_order.h"
@@ -59,9 +60,10 @@ void AuthClusterTest::Fund(const std::string& account) const {
 }
 
 std::string AuthClusterTest::Trade(const Credentials& key) const {
-  SpotApi api(cluster().http_address(cluster().Leader().value_or(0)), key);
-  const auto order =
-      api.PlaceOrder(testing_support::LimitOrder("BUY", 10'000'00'000'000, 1'000'000));
+  const RestAnswer answer =
+      AskLeader(key, RestMethod::kPost, "/api/v3/order",
+                PlaceParameters(testing_support::LimitOrder("BUY", 10'000'00'000'000, 1'000'000)));
+  const auto order = ParseOrder(answer.body);
   return order ? std::string() : order.error().message();
 }
 

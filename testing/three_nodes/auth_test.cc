@@ -116,8 +116,8 @@ TEST_F(AuthClusterTest, NothingThatWasWrittenShowsASecret) {
   alice.Register("alice");
   ASSERT_NO_FATAL_FAILURE(Fund(alice.account()));
   StartTraders();
-  const int leader = cluster().Leader().value_or(0);
   static_cast<void>(LogOnEverywhere(alice.key()));
+  const int leader = AwaitLeader();
   alice.Trade(cluster().http_address(leader), cluster().sbe_address(leader));
   alice.ChangeEverything();
   AwaitAcknowledged(500);

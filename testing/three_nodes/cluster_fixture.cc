@@ -18,8 +18,10 @@
 #include <thread>
 #include <utility>
 
+#include "base/clock.h"
 #include "base/status.h"
 #include "base/strong_id.h"
+#include "base/time_units.h"
 #include "client/command_builder.h"
 #include "client/credentials.h"
 #include "client/sbe_client.h"
@@ -160,6 +162,21 @@ void ClusterTest::AwaitCaughtUpWithRestarts(int member) {
     const auto own = StateOf(member);
     return own && own->position >= other->position;
   })) << cluster_->Tail();
+}
+
+RestAnswer ClusterTest::AskLeader(const Credentials& key, RestMethod method, std::string_view path,
+                                  RestParameters parameters) const {
+  constexpr unsigned kRedirect = 307;
+  constexpr std::uint32_t kRecvWindowMs = 60'000;
+  const RestRequest request = MakeSignedRequest(method, path, std::move(parameters), key,
+                                                SystemClock().WallNs() / kNsPerUs, kRecvWindowMs);
+  Result<RestAnswer> answer = RestAnswer();
+  EXPECT_TRUE(Await([&] {
+    answer = RestClient(cluster_->http_address(AwaitLeader())).Send(request, kTimeoutMs);
+    return answer && answer->IsDefinite() && answer->status != kRedirect;
+  })) << (answer ? answer->body : answer.error().message())
+      << cluster_->Tail();
+  return answer.value_or(RestAnswer());
 }
 
 // ---- state of the nodes ----

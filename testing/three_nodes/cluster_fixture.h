@@ -10,10 +10,13 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/strong_id.h"
 #include "client/credentials.h"
+#include "client/rest_client.h"
+#include "client/rest_request.h"
 #include "testing/launch/local_cluster.h"
 #include "testing/support/temporary_directory.h"
 #include "testing/three_nodes/cluster_trader.h"
@@ -58,6 +61,10 @@ class ClusterTest : public ::testing::Test {
   void AwaitCaughtUpWithRestarts(int member);
   // Kills the leader, lets the next one acknowledge commands, and starts the killed node again.
   void KillLeaderAndGoOn();
+
+  // Signs a request once, and sends it to whichever node leads until one gives a definite answer.
+  [[nodiscard]] RestAnswer AskLeader(const Credentials& key, RestMethod method,
+                                     std::string_view path, RestParameters parameters) const;
 
   // Waits until a node has printed this text.
   void AwaitLine(const std::string& text);

@@ -54,10 +54,11 @@ class ClusterIpv6Test : public ClusterTest {
 TEST_F(ClusterIpv6Test, MembersElectALeaderAndClientsFollowIt) {
   StartTraders();
   AwaitAcknowledged(100);
-  const int leader = AwaitLeader();
-  const std::string location =
-      "Location: http://" + cluster().http_address(leader) + "/api/v3/order";
+  int leader = 0;
+  std::string location;
   ASSERT_TRUE(Await([&] {
+    leader = AwaitLeader();
+    location = "Location: http://" + cluster().http_address(leader) + "/api/v3/order";
     return AnswerToOrder(Follower(leader)).find(location) != std::string::npos;
   })) << location
       << "\n"

@@ -42,32 +42,31 @@ TEST_F(ClusterKillsTest, LeaderKilledAgainAndAgain) {
 // The client received no answer, or has forgotten it, and signs the request again: only the nonce
 // is the same.
 TEST_F(ClusterKillsTest, ANonceThatComesAgainGetsTheFirstAnswerFromTheNextLeader) {
-  const int leader = AwaitLeader();
-  const auto place = [&](int member, std::string_view nonce) {
-    SpotApi api(cluster().http_address(member), keys().maker);
+  const auto place = [&](std::string_view nonce) {
     RestParameters parameters =
         PlaceParameters(testing_support::LimitOrder("BUY", 50'000'00'000'000, 1'000'000));
     parameters.Add("nonce", nonce);
-    const auto answer = api.rest().SendUntilAnswered(
-        api.Sign(RestMethod::kPost, "/api/v3/order", std::move(parameters)));
-    EXPECT_TRUE(answer && answer->status == 200)
-        << (answer ? answer->body : answer.error().message()) << cluster().Tail();
-    return answer ? answer->body : std::string();
+    const RestAnswer answer =
+        AskLeader(keys().maker, RestMethod::kPost, "/api/v3/order", std::move(parameters));
+    EXPECT_EQ(answer.status, 200U) << answer.body << cluster().Tail();
+    return answer.body;
   };
   // A new leader first creates the markets and funds the accounts.
   ASSERT_TRUE(Await([&] {
-    const auto balances = SpotApi(cluster().http_address(leader), keys().maker).Account();
+    const auto balances = SpotApi(cluster().http_address(AwaitLeader()), keys().maker).Account();
     return balances && std::ranges::any_of(*balances, [](const SpotBalance& balance) {
              return balance.asset == "USDT";
            });
   })) << cluster().Tail();
-  const std::string first = place(leader, "one");
+  const std::string first = place("one");
+  const int leader = AwaitLeader();
   cluster().Kill(leader);
-  const int next = AwaitLeader(leader);
-  EXPECT_EQ(JsonMember(place(next, "one"), "orderId"), JsonMember(first, "orderId"));
-  EXPECT_NE(JsonMember(place(next, "two"), "orderId"), JsonMember(first, "orderId"));
-  SpotApi api(cluster().http_address(next), keys().maker);
-  const auto open = api.OpenOrders("BTCUSDT");
+  AwaitLeader(leader);
+  EXPECT_EQ(JsonMember(place("one"), "orderId"), JsonMember(first, "orderId"));
+  EXPECT_NE(JsonMember(place("two"), "orderId"), JsonMember(first, "orderId"));
+  const auto open = ParseOrders(AskLeader(keys().maker, RestMethod::kGet, "/api/v3/openOrders",
+                                          RestParameters().Add("symbol", "BTCUSDT"))
+                                    .body);
   ASSERT_TRUE(open) << open.error().message();
   EXPECT_EQ(open->size(), 2U);
 }

@@ -96,7 +96,7 @@ class MarketMovesTest : public ::testing::Test {
     }
     for (std::uint64_t i = 0; i < kTraders; ++i) {
       const std::string account = std::to_string(AccountFactory::kFirstAccount + i);
-      const int leader = cluster(1).Leader().value_or(0);
+      const int leader = cluster(1).AwaitLeader().value_or(0);
       Administer(cluster(1).http_address(leader), cluster(1).keys_path(),
                  {"deposit", account, "BTC", "1000000", "--source", "9", "--number", account});
     }
@@ -153,7 +153,7 @@ class MarketMovesTest : public ::testing::Test {
 
   // Prices and quantities that no trade reaches. Empty: the cluster does not trade it.
   [[nodiscard]] std::string FarDepth(std::size_t which) const {
-    const int leader = cluster(which).Leader().value_or(0);
+    const int leader = cluster(which).AwaitLeader().value_or(0);
     const HttpAnswer depth =
         HttpGet(cluster(which).http_address(leader), "/api/v3/depth?symbol=BTCUSDT&limit=1000");
     const std::size_t begin = depth.body.find("[\"399.");

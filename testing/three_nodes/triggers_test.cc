@@ -89,10 +89,10 @@ TEST_F(TriggersTest, EachStopTradesOnceAlthoughTheLeaderDies) {
     trade_at("59000");
     ASSERT_FALSE(HasFatalFailure());
     cluster().Kill(leader);
-    const int next = AwaitLeader(leader);
+    AwaitLeader(leader);
     constexpr std::int64_t kAll = (kStops + 1) * kLot;  // and the sale that reached them
-    EXPECT_TRUE(Await([&] { return Executed(next, first) == kAll; }))
-        << Executed(next, first) << cluster().Tail();
+    EXPECT_TRUE(Await([&] { return Executed(AwaitLeader(), first) == kAll; }))
+        << Executed(AwaitLeader(), first) << cluster().Tail();
     ASSERT_TRUE(taker->CancelAll("BTCUSDT").ok());
     const Status started = cluster().Start(leader);
     ASSERT_TRUE(started.ok()) << started.message();

@@ -16,6 +16,7 @@
 #include "client/cluster_client.h"
 #include "client/command_builder.h"
 #include "client/sbe_client.h"
+#include "client/spot_answers.h"
 #include "client/spot_api.h"
 #include "client/wire.h"
 #include "lockstep_sbe/ExecutionReport.h"
@@ -51,9 +52,11 @@ class UnansweredRequestsTest : public OperationsTest {
     return std::move(*client);
   }
 
-  [[nodiscard]] std::set<std::uint64_t> OpenOrdersOn(int member) const {
+  [[nodiscard]] std::set<std::uint64_t> OpenOrderIds() const {
     std::set<std::uint64_t> ids;
-    const auto open = SpotApi(cluster().http_address(member), keys().maker).OpenOrders("BTCUSDT");
+    const auto open = ParseOrders(AskLeader(keys().maker, RestMethod::kGet, "/api/v3/openOrders",
+                                            RestParameters().Add("symbol", "BTCUSDT"))
+                                      .body);
     if (open) {
       for (const auto& order : *open) {
         ids.insert(order.order_id);
@@ -67,7 +70,6 @@ class UnansweredRequestsTest : public OperationsTest {
 
 TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
   commands_.CountRequests();
-  const int leader = AwaitLeader();
   std::vector<Order> orders;
   for (std::uint64_t i = 0; i < RequestWindow::kNumbers; ++i) {
     orders.push_back(MakeOrder());
@@ -76,7 +78,9 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
 
   // A new leader first creates the markets, funds the accounts and activates the rules by which
   // requests count.
+  int leader = 0;
   ASSERT_TRUE(Await([&] {
+    leader = AwaitLeader();
     const auto balances = SpotApi(cluster().http_address(leader), keys().maker).Account();
     const auto status = StatusOf(leader);
     return balances && !balances->empty() && status && status->rules >= kRulesOfCountedRequests;
@@ -84,9 +88,8 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
   // Half of them are executed. The others reach the leader when no other node can confirm them.
   const auto half = std::span<const Order>(orders).first(orders.size() / 2);
   const auto first = SendTo(leader, half);
-  ASSERT_TRUE(Await([&] { return OpenOrdersOn(leader).size() == half.size(); }))
-      << cluster().Tail();
-  const std::set<std::uint64_t> executed = OpenOrdersOn(leader);
+  ASSERT_TRUE(Await([&] { return OpenOrderIds().size() == half.size(); })) << cluster().Tail();
+  const std::set<std::uint64_t> executed = OpenOrderIds();
   cluster().Pause(Follower(leader, 1));
   cluster().Pause(Follower(leader, 2));
   const auto second = SendTo(leader, std::span<const Order>(orders).subspan(half.size()));
@@ -133,7 +136,7 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
     EXPECT_TRUE(number > half.size() || executed.contains(order_id)) << "request " << number;
   }
   EXPECT_EQ(all.size(), orders.size());
-  EXPECT_EQ(OpenOrdersOn(AwaitLeader()), all);
+  EXPECT_EQ(OpenOrderIds(), all);
 
   // The exchange counts the requests: it knows the last 128 numbers, and executes no older one.
   const Order next = MakeOrder();
