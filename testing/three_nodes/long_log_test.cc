@@ -3,16 +3,25 @@
 
 #include <gtest/gtest.h>
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
+#include "base/strong_id.h"
+#include "client/cluster_client.h"
 #include "client/command_builder.h"
+#include "client/credentials.h"
 #include "client/rest_request.h"
-#include "client/sbe_client.h"
+#include "client/spot_answers.h"
 #include "client/spot_api.h"
-#include "lockstep_sbe/ExecutionReport.h"
-#include "protocol/entry.h"
+#include "client/wire.h"
+#include "lockstep_sbe/RejectReason.h"
+#include "lockstep_sbe/RequestReplayed.h"
 #include "testing/support/http_get.h"
 #include "testing/support/limit_order.h"
 #include "testing/three_nodes/cluster_fixture.h"
@@ -27,12 +36,13 @@ constexpr const char* kTermMetric = "lockstep_cluster_term";
 class LongLogTest : public ClusterTest {
  protected:
   // Places a few orders that trade and some that rest.
-  void Trade(int leader) {
-    SpotApi maker(cluster().http_address(leader), keys().maker);
-    SpotApi taker(cluster().http_address(leader), keys().taker);
-    const auto place = [](SpotApi& api, std::string_view side, std::int64_t price) {
-      return api.PlaceOrder(
-          testing_support::LimitOrder(side, price * 100'000'000, 2'000'000, kName));
+  void Trade() {
+    const Credentials& maker = keys().maker;
+    const Credentials& taker = keys().taker;
+    const auto place = [this](const Credentials& key, std::string_view side, std::int64_t price) {
+      const auto order = testing_support::LimitOrder(side, price * 100'000'000, 2'000'000, kName);
+      return ParseOrder(
+          AskLeader(key, RestMethod::kPost, "/api/v3/order", PlaceParameters(order)).body);
     };
     // The leader creates the market shortly after it has become the leader.
     ASSERT_TRUE(Await([&] { return place(maker, "BUY", 40'000).has_value(); })) << cluster().Tail();
@@ -46,35 +56,47 @@ class LongLogTest : public ClusterTest {
 
   // Places this many orders and cancels them at once. Each has a different name that cannot be
   // compressed.
-  void Flood(int leader, int orders) {
-    auto client = SbeClient::Connect(cluster().sbe_address(leader));
-    ASSERT_TRUE(client) << client.error().message();
-    ASSERT_TRUE((*client)->Logon(keys().maker));
+  void Flood(int orders) {
+    constexpr std::size_t kMostUnanswered = 2'000;
+    const std::vector<std::string> addresses = cluster().sbe_addresses();
+    ClusterClientOptions options;
+    options.nodes.assign(addresses.begin(), addresses.end());
+    options.credentials = keys().maker;
+    options.standby = false;
+    options.deadline_ms = 60'000;
+    int failed = 0;
+    ClusterClientHandlers handlers;
+    handlers.on_outcome = [&](const RequestId&, Outcome outcome,
+                              std::span<const std::byte> message) {
+      if (outcome == Outcome::kReplayed) {
+        auto replayed = As<sbe::RequestReplayed>(message);
+        failed += replayed && replayed->reason() == sbe::RejectReason::NONE ? 0 : 1;
+      } else if (outcome != Outcome::kExecuted) {
+        ++failed;
+      }
+    };
+    ClusterClient client(options, handlers);
     CommandBuilder commands;
+    const auto submit = [&](std::span<const std::byte> command) {
+      client.Submit(commands.last_request_id(), command);
+    };
     std::uint64_t random = 1;
-    int answers = 0;
     for (int i = 0; i < orders; ++i) {
       std::string name;
       while (name.size() < 32) {
         random = random * 6'364'136'223'846'793'005U + 1'442'695'040'888'963'407U;
         name += static_cast<char>('a' + (random >> 40U) % 26);
       }
-      ASSERT_TRUE((*client)
-                      ->Queue(commands.NewOrder({.symbol = kSymbol,
-                                                 .side = sbe::Side::BUY,
-                                                 .price_ticks = 1'000'000,
-                                                 .quantity_lots = 1'000,
-                                                 .client_order_id = name}))
-                      .ok());
-      ASSERT_TRUE(
-          (*client)
-              ->Queue(commands.CancelOrder(kSymbol, {.order_id = 0, .client_order_id = name}))
-              .ok());
-      while (answers < 2 * (i - 1'000) || (i == orders - 1 && answers < 2 * orders)) {
-        const auto message = (*client)->Receive(10'000);
-        ASSERT_TRUE(message) << message.error().message() << cluster().Tail();
-        answers += ReadMessageHeader(*message).template_id == sbe::ExecutionReport::sbeTemplateId();
+      submit(commands.NewOrder({.symbol = kSymbol,
+                                .side = sbe::Side::BUY,
+                                .price_ticks = 1'000'000,
+                                .quantity_lots = 1'000,
+                                .client_order_id = name}));
+      submit(commands.CancelOrder(kSymbol, {.order_id = 0, .client_order_id = name}));
+      while (client.in_flight() > (i == orders - 1 ? 0 : kMostUnanswered)) {
+        client.Poll(10);
       }
+      ASSERT_EQ(failed, 0) << cluster().Tail();
     }
   }
 
@@ -88,15 +110,12 @@ class LongLogTest : public ClusterTest {
     }
     return view;
   }
-  [[nodiscard]] std::string PrivateView(int leader) const {
-    SpotApi api(cluster().http_address(leader), keys().maker);
+  [[nodiscard]] std::string PrivateView() const {
     std::string view;
     for (const char* path : {"/api/v3/openOrders", "/api/v3/myTrades", "/api/v3/account"}) {
       RestParameters parameters;
       parameters.Add("symbol", kName);
-      const auto answer =
-          api.rest().SendUntilAnswered(api.Sign(RestMethod::kGet, path, std::move(parameters)));
-      view += answer ? answer->body + "\n" : answer.error().message();
+      view += AskLeader(keys().maker, RestMethod::kGet, path, std::move(parameters)).body + "\n";
     }
     return view;
   }
@@ -116,11 +135,11 @@ TEST_F(LongLogTest, ClientsSeeTheSameMarketBehindASilentReplay) {
   cluster().Kill(first);
   AwaitLeader(first);
   ASSERT_TRUE(cluster().Start(first).ok());
+  Trade();
+  ASSERT_FALSE(HasFatalFailure());
+  Flood(kOrders);
+  ASSERT_FALSE(HasFatalFailure());
   const int leader = AwaitLeader();
-  Trade(leader);
-  ASSERT_FALSE(HasFatalFailure());
-  Flood(leader, kOrders);
-  ASSERT_FALSE(HasFatalFailure());
   const auto state = StateOf(leader);
   ASSERT_TRUE(state);
   EXPECT_GT(state->position, kMuchLongerThanWhatIsToldAgain);
@@ -141,13 +160,15 @@ TEST_F(LongLogTest, ClientsSeeTheSameMarketBehindASilentReplay) {
     return answer.status == 200;
   })) << cluster().Tail();
   AwaitCaughtUp(follower);
-  const auto term = MetricOf(leader, kTermMetric);
-  ASSERT_TRUE(term);
-  EXPECT_GT(*term, 0);
-  EXPECT_TRUE(Await([&] { return MetricOf(follower, kTermMetric) == term; })) << *term;
+  std::optional<double> term;
+  EXPECT_TRUE(Await([&] {
+    term = MetricOf(leader, kTermMetric);
+    return term && MetricOf(follower, kTermMetric) == term;
+  })) << term.value_or(-1);
+  EXPECT_GT(term.value_or(-1), 0);
 
   const std::string seen = PublicView(leader);
-  const std::string own = PrivateView(leader);
+  const std::string own = PrivateView();
   EXPECT_TRUE(seen.contains("60005.00")) << seen;
 
   for (int member = 0; member < kNodes; ++member) {
@@ -155,12 +176,12 @@ TEST_F(LongLogTest, ClientsSeeTheSameMarketBehindASilentReplay) {
   }
   const Status started = cluster().StartAll();
   ASSERT_TRUE(started.ok()) << started.message();
-  EXPECT_EQ(PrivateView(AwaitLeader()), own);
+  EXPECT_EQ(PrivateView(), own);
   for (int member = 0; member < kNodes; ++member) {
     AwaitCaughtUp(member);
     EXPECT_EQ(PublicView(member), seen) << "node " << member;
   }
-  Trade(AwaitLeader());
+  Trade();
   ExpectEqualDigests();
 }
 
