@@ -67,6 +67,21 @@ void OperationsTest::StartWithForgetfulBuild(int member) {
   ASSERT_TRUE(cluster().AwaitAgreement().ok());
 }
 
+int OperationsTest::LetLeaderStepDown(int ask) const {
+  Finished done;
+  EXPECT_TRUE(Await([&] {
+    done = RunCluster("step-down", Follower(AwaitLeader(), ask));
+    return done.exit_code == 0;
+  })) << done.output;
+  for (int member = 0; member < kNodes; ++member) {
+    if (done.output.contains(cluster().http_address(member) + ": ")) {
+      return member;
+    }
+  }
+  ADD_FAILURE() << "no node is named: " << done.output;
+  return 0;
+}
+
 void OperationsTest::LetLead(int member) {
   ASSERT_TRUE(Await([&] {
     const auto leader = cluster().Leader();

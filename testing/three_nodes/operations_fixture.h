@@ -26,6 +26,9 @@ class OperationsTest : public ClusterTest {
 
   // Restarts the node with the build that forgets one order, so that it diverges under load.
   void StartWithForgetfulBuild(int member);
+  // Runs `step-down` against the leader (0) or one of its followers (1, 2), and returns the node
+  // that has accepted it. That is another one if an election came in between.
+  int LetLeaderStepDown(int ask) const;
   // Makes other leaders step down until this node leads.
   void LetLead(int member);
 };

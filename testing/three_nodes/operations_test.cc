@@ -131,8 +131,8 @@ TEST_F(ClusterOperationsTest, ANodeMayBeStoppedWhileItWaitsForTheOthers) {
 TEST_F(ClusterOperationsTest, LeaderThatStepsDownComesBackAsFollower) {
   StartTraders();
   AwaitAcknowledged(50);
-  const int leader = AwaitLeader();
-  ASSERT_EQ(Cluster("step-down", Follower(leader)), 0) << "any node must find the leader";
+  const int leader = LetLeaderStepDown(1);
+  ASSERT_FALSE(HasFailure()) << "any node must find the leader";
   AwaitLeader(leader);
   AwaitAcknowledged(100);
   ASSERT_TRUE(Await([&] { return StateOf(leader).has_value(); })) << cluster().Tail();

@@ -95,10 +95,9 @@ void ClusterSdkTest::KillLeader() {
 }
 
 void ClusterSdkTest::StepDown() {
-  const int leader = AwaitLeader();
+  AwaitLeader();
   static_cast<void>(load_->TakeLongestWaitNs());
-  ASSERT_EQ(Cluster("step-down", leader), 0);
-  AwaitLeader(leader);
+  AwaitLeader(LetLeaderStepDown(0));
   AwaitAnswers(500);
   NotePause("leader stepped down");
 }
