@@ -53,9 +53,20 @@ std::size_t OperationsTest::SnapshotsOf(int member) const {
 }
 
 void OperationsTest::TakeSnapshot(std::size_t expected) {
-  ASSERT_TRUE(Await([&] { return Cluster("snapshot") == 0; })) << cluster().Tail();
+  std::size_t lines = cluster().LineCount();
+  bool is_asked = false;
+  const auto ask = [&] {
+    for (const NodeLine& line : cluster().Lines(lines)) {
+      ++lines;
+      // A node skips a snapshot while it finishes the last one, whose file is there already.
+      is_asked = is_asked && !line.text.contains("another snapshot is not finished yet");
+    }
+    is_asked = is_asked || Cluster("snapshot") == 0;
+    return is_asked;
+  };
   for (int member = 0; member < kNodes; ++member) {
-    ASSERT_TRUE(Await([&] { return SnapshotsOf(member) >= expected; })) << cluster().Tail();
+    ASSERT_TRUE(Await([&] { return ask() && SnapshotsOf(member) >= expected; }))
+        << cluster().Tail();
   }
 }
 
