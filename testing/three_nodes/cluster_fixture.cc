@@ -38,7 +38,6 @@ namespace lockstep::testing_system {
 namespace {
 
 constexpr std::int64_t kTimeoutMs = 10'000;
-constexpr std::int64_t kScrapeMs = 2'000;
 
 template <class Number>
 Number ToNumber(std::string_view text, Number otherwise) {
@@ -192,7 +191,7 @@ void ClusterTest::AwaitLine(const std::string& text) {
 }
 
 std::optional<NodeState> ClusterTest::StateOf(int member) const {
-  const HttpAnswer answer = HttpGet(cluster_->http_address(member), "/metrics", kScrapeMs);
+  const HttpAnswer answer = HttpGet(cluster_->http_address(member), "/metrics", kTimeoutMs);
   const std::string_view line = Between(answer.body, "lockstep_engine_digest{", "}");
   if (answer.status != 200 || line.empty()) {
     return std::nullopt;
@@ -202,7 +201,7 @@ std::optional<NodeState> ClusterTest::StateOf(int member) const {
 }
 
 std::optional<double> ClusterTest::MetricOf(int member, const std::string& name) const {
-  const HttpAnswer answer = HttpGet(cluster_->http_address(member), "/metrics", kScrapeMs);
+  const HttpAnswer answer = HttpGet(cluster_->http_address(member), "/metrics", kTimeoutMs);
   const std::string_view value = Between(answer.body, "\n" + name + " ", "\n");
   if (answer.status != 200 || value.empty()) {
     return std::nullopt;

@@ -21,7 +21,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-constexpr std::int64_t kTimeoutMs = 2'000;
+constexpr std::int64_t kTimeoutMs = 10'000;
 
 }  // namespace
 

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -50,7 +51,12 @@ class ReseedTest : public OperationsTest {
   // Fills the log up to the next segment.
   std::int64_t FillSegment(int ask) {
     SetRate(kFast);
-    const std::int64_t wanted = (StatusOf(ask)->applied / kSegmentBytes + 1) * kSegmentBytes;
+    std::optional<NodeStatus> first;
+    EXPECT_TRUE(Await([&] {
+      first = StatusOf(ask);
+      return first.has_value();
+    })) << cluster().Tail();
+    const std::int64_t wanted = ((first ? first->applied : 0) / kSegmentBytes + 1) * kSegmentBytes;
     EXPECT_TRUE(Await([&] {
       const auto status = StatusOf(ask);
       return status && status->applied > wanted;
