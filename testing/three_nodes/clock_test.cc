@@ -23,7 +23,13 @@ TEST_F(ClusterClockTest, ANodeThatIsSecondsOffDoesNotLead) {
   ASSERT_TRUE(cluster().Start(member).ok());
   ASSERT_TRUE(cluster().AwaitReady(member).ok()) << cluster().Tail();
   AwaitLine("ahead of the majority's: it must not lead");
-  EXPECT_NEAR(MetricOf(member, "lockstep_clock_offset_seconds").value_or(0), kAhead, 0.5);
+  // The offset is 0 again whenever one of the others has not answered promptly for a second.
+  double offset = 0;
+  EXPECT_TRUE(Await([&] {
+    offset = MetricOf(member, "lockstep_clock_offset_seconds").value_or(0);
+    return offset != 0;
+  }));
+  EXPECT_NEAR(offset, kAhead, 0.5);
   ASSERT_TRUE(cluster().AwaitAgreement().ok()) << cluster().Tail();
   StartTraders();
   // The leaders step down until this node's turn comes, which does not last long.
