@@ -44,9 +44,14 @@ TEST_F(ClusterRaftRulesTest, VoterDoesNotReturnToTheOldLeader) {
   const int voter = Follower(leader, 1);
   const int candidate = Follower(leader, 2);
   cluster().Kill(candidate);
-  const int term = TermAt(leader) + 1;
-  Pretend("candidacy", voter, candidate, term);
-  AwaitAcknowledged(100);
+  // While Java starts, a chance election may take the term. Then the member rightly gives no vote.
+  int term = 0;
+  EXPECT_TRUE(Await([&] {
+    term = TermAt(leader) + 1;
+    Pretend("candidacy", voter, candidate, term);
+    AwaitAcknowledged(100);
+    return TermAt(voter) != term;
+  }));
   EXPECT_GT(TermAt(voter), term) << "it trades with a leader older than its vote\n"
                                  << cluster().Tail();
   ASSERT_TRUE(cluster().Start(candidate).ok());
