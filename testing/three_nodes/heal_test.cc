@@ -45,6 +45,10 @@ class HealTest : public OperationsTest {
   void ExpectHealed(int member) {
     AwaitLine("its former data are kept in");
     ASSERT_FALSE(HasFatalFailure());
+    ExpectResultsOfHealing(member);
+  }
+
+  void ExpectResultsOfHealing(int member) {
     ASSERT_TRUE(Await([&] { return MetricOf(member, "lockstep_heals_total") == 1; }))
         << cluster().Tail();
     EXPECT_EQ(MetricOf(member, "lockstep_healing"), 0);
@@ -117,9 +121,15 @@ TEST_F(HealTest, KilledInTheMiddleOfItsCureItGoesOnWithIt) {
   ASSERT_TRUE(cluster().Start(follower).ok());
   AwaitLine("heal: copying member");
   cluster().Kill(follower);
+  // A late kill interrupts the replacement of the data. The next start finishes it in other words.
+  const bool was_copying = !std::filesystem::exists(EvidenceOf(follower));
   ASSERT_TRUE(cluster().Start(follower).ok());
   ASSERT_TRUE(cluster().AwaitReady(follower).ok()) << cluster().Tail();
-  ExpectHealed(follower);
+  if (was_copying) {
+    ExpectHealed(follower);
+  } else {
+    ExpectResultsOfHealing(follower);
+  }
 }
 
 TEST_F(HealTest, NodeThatDivergesAgainAndAgainStaysDown) {
