@@ -24,8 +24,7 @@ class ForgettingTest : public FaultTest {
     if (Acknowledged() == 0) {
       StartTraders();
     }
-    AwaitLeader();
-    leader_ = *cluster().Leader();
+    leader_ = AwaitLeader();
     witness_ = Follower(leader_, 1);
     ASSERT_TRUE(network().CutOff(Follower(leader_, 2)).ok());
     AwaitAcknowledged(200);
@@ -81,8 +80,7 @@ TEST_F(ForgettingTest, NodeThatTrustsItsEmptyDiskLosesOrders) {
   LoseDisk(witness_);
   cluster().SetExecutable(witness_, testing_support::BuildDirectory() + "/lockstep_trusting");
   Start(witness_);
-  AwaitLeader(leader_);
-  EXPECT_FALSE(HasAllEventsOfLedgers(*cluster().Leader()));
+  EXPECT_FALSE(HasAllEventsOfLedgers(AwaitLeader(leader_)));
 }
 
 TEST_F(ForgettingTest, NodeThatWasOnlyKilledElectsAtOnce) {
