@@ -1,9 +1,11 @@
 #include "net/web/web_fixture_for_test.h"
 
+#include <chrono>
 #include <cstdint>
 #include <memory>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <utility>
 
 #include "net/web_handler.h"
@@ -50,6 +52,9 @@ std::unique_ptr<WebSocketSession> EchoHandler::Open(const HttpRequest& request,
                                                     WebSocketChannel& channel) {
   if (request.query() == "refuse") {
     return nullptr;
+  }
+  if (request.query() == "slow") {
+    std::this_thread::sleep_for(std::chrono::milliseconds(50));
   }
   channel.SendText("at " + std::string(request.path()));
   return std::make_unique<EchoSession>(*this, channel);

@@ -112,7 +112,7 @@ class FunctionHandler final : public HttpHandler {
 };
 
 // Sends each text back. "close" closes the WebSocket with 4001, "twice" is sent back in two
-// messages, and the answer to "who" is the peer's address.
+// messages, and the answer to "who" is the peer's address. The query "slow" delays Open.
 class EchoHandler final : public WebSocketHandler {
  public:
   std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,

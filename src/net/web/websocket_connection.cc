@@ -58,16 +58,20 @@ WebSocketConnection::~WebSocketConnection() = default;
 
 void WebSocketConnection::Start(UpgradedConnection upgraded) {
   ScheduleDeadline();
+  // The session subscribes before the client learns that it is connected, so that the client misses no
+  // result of its next order. The session's first messages wait behind the answer.
+  blocked_ = true;
+  session_ = upgraded.handler->Open(upgraded.request, *this);
   iovec part{upgraded.answer.data(), upgraded.answer.size()};
   // The answer always fits into the send buffer, which is empty after a handshake.
   if (Write(std::span(&part, 1)).bytes != upgraded.answer.size()) {
     TcpConnection::Close();
     return;
   }
-  session_ = upgraded.handler->Open(upgraded.request, *this);
   if (!session_) {
     BeginClose(WebSocketCode::kPolicy, "refused", State::kClosing);
   }
+  Flush();
   Read(std::move(upgraded.received));
 }
 
@@ -191,7 +195,7 @@ void WebSocketConnection::Send(WebSocketText message) {
 }
 
 void WebSocketConnection::SendNow(WebSocketText message) {
-  if (!is_open() || state_ != State::kOpen || !queue_.empty()) {
+  if (!is_open() || state_ != State::kOpen || blocked_ || !queue_.empty()) {
     Send(std::move(message));
     return;
   }

@@ -89,7 +89,7 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   Throttle frames_;
   State state_ = State::kOpen;
   bool flush_scheduled_ = false;
-  bool blocked_ = false;  // the socket is full
+  bool blocked_ = false;  // the socket is full, or the handshake is not yet answered
   bool in_table_ = true;
   std::int64_t ends_at_ns_;
   std::int64_t ping_at_ns_;

@@ -81,6 +81,14 @@ TEST_F(WebSocketTest, TheHandshakeIsThatOfTheRfc) {
               StartsWith("HTTP/1.1 400 "));
 }
 
+TEST_F(WebSocketTest, TheSessionIsOpenBeforeTheHandshakeIsAnswered) {
+  StartEcho();
+  Connection connection(port());
+  EXPECT_THAT(connection.Upgrade("/ws?slow"), StartsWith("HTTP/1.1 101 "));
+  EXPECT_EQ(echo_.open(), 1);
+  EXPECT_EQ(connection.ReadText(), "at /ws");
+}
+
 TEST_F(WebSocketTest, TextsComeBackOnEitherLoop) {
   StartEcho();
   for (const std::string target : {"/ws", "/ws-api/v3"}) {
