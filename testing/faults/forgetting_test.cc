@@ -62,6 +62,10 @@ TEST_F(ForgettingTest, NodeWithAnEmptyDiskElectsNobody) {
 }
 
 TEST_F(ForgettingTest, NodeThatLostPowerElectsNobody) {
+  // So the node keeps its files, and loses only the end of its log.
+  for (int member = 0; member < kNodes; ++member) {
+    ASSERT_TRUE(disks().Sync(member).ok());
+  }
   ASSERT_NO_FATAL_FAILURE(LeaveOneCopy());
   LosePower(witness_);
   ExpectMarketWaitsForTheLeader();

@@ -68,6 +68,10 @@ PowerDisks::~PowerDisks() {
   }
 }
 
+Status PowerDisks::Sync(int disk) const {
+  return Shell(fmt::format("sync --file-system '{}'", paths_[static_cast<std::size_t>(disk)]));
+}
+
 Status PowerDisks::CutPower(int disk) const {
   const std::string& path = paths_[static_cast<std::size_t>(disk)];
   const auto root = OpenFile(path, O_RDONLY | O_DIRECTORY);

@@ -23,6 +23,8 @@ class PowerDisks {
   PowerDisks(const PowerDisks&) = delete;
   PowerDisks& operator=(const PowerDisks&) = delete;
 
+  // Writes everything out, as the kernel does by itself within half a minute.
+  [[nodiscard]] Status Sync(int disk) const;
   // The disk takes no more writes, and loses all that was not synced. Every call on it fails.
   [[nodiscard]] Status CutPower(int disk) const;
   // All writes wait for so long. Returns afterwards.
