@@ -14,8 +14,9 @@ Wide Contracts::DeficitOf(std::uint32_t id) const {
   if (!futures_.has_safeguards) {
     return std::max<Wide>(0, missing);
   }
-  return std::max<Wide>({0, std::min({missing, -ledger_.Profit(fund), -ledger_.Gain(fund)}),
-                         missing - futures_.contracts.at(id).old_debt});
+  const Wide loss = std::min(-ledger_.Profit(fund), -ledger_.Gain(fund));
+  const Wide new_debt = missing - futures_.contracts.at(id).old_debt;
+  return std::max<Wide>({0, std::min(missing, loss), std::min(new_debt, loss + 100)});
 }
 
 Wide Contracts::DebtOf(std::uint32_t id) const {

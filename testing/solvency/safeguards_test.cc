@@ -493,5 +493,20 @@ TEST_P(SafeguardTest, AdlPrice) {
   EXPECT_EQ(debts(copy), Either(Amounts{}, Amounts{5'000}));
 }
 
+// Rules 8 can leave a debt too, when a winner closes before the ADL. A missing safeguard plants it here.
+TEST_P(SafeguardTest, AdlPriceAfterANewDebt) {
+  Open({.omitted = Safeguards(Safeguard::kFundLimit)});
+  market().Equip(kAlice, 630 * kUsdt, 100);
+  Trade(kAlice, kMaker, 1'000);
+  Rest(kMaker, 1'000, 58'900 * kUsdt);
+  MoveTo(59'400);
+  ASSERT_EQ(FundOf(kBtc), -500 * kUsdt);
+  MoveTo(60'000);
+  market().Equip(kBob, 630 * kUsdt, 100);
+  Trade(kBob, kMaker, 1'000);
+  MoveTo(58'800);
+  EXPECT_EQ(PricesOf(Change::DELEVERAGING), Amounts{Either(59'900, 59'400)});
+}
+
 }  // namespace
 }  // namespace lockstep::solvency

@@ -18,6 +18,9 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kFundLeverage = 5;
+// Position values are rounded, so each takeover can cost a fund one unit beyond its loss. ADL recovers
+// at most this much on top of the loss, so that no trader pays for an earlier debt.
+constexpr std::int64_t kMaxRoundingUnits = 100;
 
 std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
   const Holding& holding = state.HoldingAt(state.HoldingOfFund(contract));
@@ -25,8 +28,8 @@ std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
   std::int64_t deficit = -EquityOfFund(state, contract);
   if (state.Has(Safeguard::kAdlPrice)) {
     const std::int64_t loss = -std::max(ProfitOf(terms_of, holding), GainOf(terms_of, holding));
-    // Position values are rounded, so a takeover can cost the fund one unit more than the loss.
-    deficit = std::max(std::min(deficit, loss), deficit - terms_of.old_debt);
+    deficit = std::max(std::min(deficit, loss),
+                       std::min(deficit - terms_of.old_debt, loss + kMaxRoundingUnits));
   }
   return std::max<std::int64_t>(0, deficit);
 }
