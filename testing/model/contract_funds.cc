@@ -35,7 +35,7 @@ void Contracts::RunFund(std::uint32_t id) {
   Force(fund, std::abs(holding.lots),
         futures_.has_safeguards ? LimitOf(fund, std::clamp<Wide>(ledger_.Profit(fund), 0, equity()))
                                 : BandLimit(id, holding.lots < 0, 1));
-  const bool is_in_debt = futures_.has_safeguards && equity() < ledger_.Profit(fund);
+  const bool is_in_debt = futures_.has_safeguards && DebtOf(id) != 0;
   const Wide kept =
       is_in_debt ? 0 : 5 * equity() * ledger_.UnitOf(id) / futures_.contracts.at(id).mark;
   if (std::abs(holding.lots) > kept) {

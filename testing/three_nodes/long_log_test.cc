@@ -57,7 +57,7 @@ class LongLogTest : public ClusterTest {
   // Places this many orders and cancels them at once. Each has a different name that cannot be
   // compressed.
   void Flood(int orders) {
-    constexpr std::size_t kMostUnanswered = 2'000;
+    constexpr std::size_t kMaxUnanswered = 2'000;
     const std::vector<std::string> addresses = cluster().sbe_addresses();
     ClusterClientOptions options;
     options.nodes.assign(addresses.begin(), addresses.end());
@@ -93,7 +93,7 @@ class LongLogTest : public ClusterTest {
                                 .quantity_lots = 1'000,
                                 .client_order_id = name}));
       submit(commands.CancelOrder(kSymbol, {.order_id = 0, .client_order_id = name}));
-      while (client.in_flight() > (i == orders - 1 ? 0 : kMostUnanswered)) {
+      while (client.in_flight() > (i == orders - 1 ? 0 : kMaxUnanswered)) {
         client.Poll(10);
       }
       ASSERT_EQ(failed, 0) << cluster().Tail();

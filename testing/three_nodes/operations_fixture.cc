@@ -78,10 +78,10 @@ void OperationsTest::StartWithForgetfulBuild(int member) {
   ASSERT_TRUE(cluster().AwaitAgreement().ok());
 }
 
-int OperationsTest::LetLeaderStepDown(int ask) const {
+int OperationsTest::LetLeaderStepDown(int distance) const {
   Finished done;
   EXPECT_TRUE(Await([&] {
-    done = RunCluster("step-down", Follower(AwaitLeader(), ask));
+    done = RunCluster("step-down", Follower(AwaitLeader(), distance));
     return done.exit_code == 0;
   })) << done.output;
   for (int member = 0; member < kNodes; ++member) {

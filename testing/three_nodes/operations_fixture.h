@@ -28,7 +28,7 @@ class OperationsTest : public ClusterTest {
   void StartWithForgetfulBuild(int member);
   // Runs `step-down` against the leader (0) or one of its followers (1, 2), and returns the node
   // that has accepted it. That is another one if an election came in between.
-  int LetLeaderStepDown(int ask) const;
+  int LetLeaderStepDown(int distance) const;
   // Makes other leaders step down until this node leads.
   void LetLead(int member);
 };
