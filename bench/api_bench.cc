@@ -18,18 +18,18 @@
 #include <utility>
 #include <vector>
 
-#include "auth/hex.h"
-#include "auth/hmac.h"
+#include "auth/crypto/hex.h"
+#include "auth/crypto/hmac.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
-#include "base/event_ring.h"
-#include "base/ingress_ring.h"
 #include "base/limits.h"
 #include "base/strong_id.h"
+#include "base/threads/event_ring.h"
+#include "base/threads/ingress_ring.h"
 #include "client/command_builder.h"
 #include "engine/matching_engine.h"
 #include "gateway/binance/binance_gateway.h"
-#include "history/history.h"
+#include "history/api/history.h"
 #include "market_data/feed.h"
 #include "market_data/stream_feed.h"
 #include "net/io_thread.h"

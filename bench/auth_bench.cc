@@ -20,8 +20,8 @@
 #include <vector>
 
 #include "auth/api_credentials.h"
-#include "auth/base64.h"
-#include "auth/hex.h"
+#include "auth/crypto/base64.h"
+#include "auth/crypto/hex.h"
 #include "auth/key_table.h"
 #include "auth/token.h"
 #include "auth/token_table.h"

@@ -21,10 +21,10 @@
 #include <vector>
 
 #include "base/histogram.h"
-#include "base/machine_memory.h"
-#include "base/posix_file.h"
-#include "base/program_folder.h"
-#include "base/sync_probe.h"
+#include "base/os/machine_memory.h"
+#include "base/os/posix_file.h"
+#include "base/os/program_folder.h"
+#include "base/os/sync_probe.h"
 #include "bench/bench_socket.h"
 #include "bench/open_order_memory.h"
 #include "bench/processor_time.h"
@@ -32,7 +32,7 @@
 #include "bench/signed_orders.h"
 #include "bench/window_load.h"
 #include "client/credentials.h"
-#include "client/rest_client.h"
+#include "client/rest/rest_client.h"
 #include "client/sbe_client.h"
 #include "testing/launch/local_exchange.h"
 

@@ -18,7 +18,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "bench/order_stream.h"
 #include "history/history_recorder.h"
 

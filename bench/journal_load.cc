@@ -9,8 +9,8 @@
 #include <thread>
 
 #include "base/clock.h"
-#include "base/event_ring.h"
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
+#include "base/threads/event_ring.h"
 #include "protocol/entry.h"
 #include "sequencer/batcher.h"
 #include "sequencer/engine_thread.h"

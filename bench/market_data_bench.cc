@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "bench/synthetic_market.h"
 #include "market_data/events_router.h"
 #include "market_data/stream_feed.h"

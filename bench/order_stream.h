@@ -9,7 +9,7 @@
 #include <deque>
 #include <random>
 
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/OrderStatus.h"
 

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "base/program_folder.h"
+#include "base/os/program_folder.h"
 #include "base/time_units.h"
 
 namespace lockstep {

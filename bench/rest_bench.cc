@@ -14,8 +14,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/posix_file.h"
-#include "base/program_folder.h"
+#include "base/os/posix_file.h"
+#include "base/os/program_folder.h"
 #include "base/status.h"
 #include "bench/external_load.h"
 #include "bench/measure_on_call.h"

@@ -13,7 +13,7 @@
 #include <system_error>
 
 #include "base/clock.h"
-#include "base/program_folder.h"
+#include "base/os/program_folder.h"
 #include "base/time_units.h"
 #include "bench/measure_on_call.h"
 #include "bench/open_loop.h"

@@ -17,9 +17,9 @@
 #include <vector>
 
 #include "base/histogram.h"
-#include "base/posix_file.h"
-#include "base/program_folder.h"
-#include "base/sync_probe.h"
+#include "base/os/posix_file.h"
+#include "base/os/program_folder.h"
+#include "base/os/sync_probe.h"
 #include "bench/measure_on_call.h"
 #include "bench/open_loop.h"
 #include "bench/window_load.h"

@@ -23,7 +23,7 @@
 
 #include "base/clock.h"
 #include "base/histogram.h"
-#include "base/program_folder.h"
+#include "base/os/program_folder.h"
 #include "base/status.h"
 #include "bench/measure_on_call.h"
 #include "client/command_builder.h"

@@ -9,8 +9,8 @@
 #include <span>
 #include <string>
 
-#include "auth/hex.h"
-#include "auth/hmac.h"
+#include "auth/crypto/hex.h"
+#include "auth/crypto/hmac.h"
 #include "base/assert.h"
 #include "base/clock.h"
 #include "base/status.h"

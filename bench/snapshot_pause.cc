@@ -17,7 +17,7 @@
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/NewOrder.h"
 #include "protocol/entry.h"
-#include "protocol/text.h"
+#include "protocol/text/text.h"
 #include "sequencer/journal/journal_sequencer.h"
 #include "sequencer/journal/read_only_replay.h"
 

@@ -11,8 +11,8 @@
 #include <random>
 #include <vector>
 
-#include "base/event_ring.h"
 #include "base/strong_id.h"
+#include "base/threads/event_ring.h"
 
 namespace lockstep {
 

@@ -6,8 +6,8 @@
 #include <memory>
 #include <string>
 
-#include "apps/command_line.h"
-#include "apps/exit_codes.h"
+#include "apps/common/command_line.h"
+#include "apps/common/exit_codes.h"
 #include "bench/bench_command.h"
 #include "bench/capacity_probe.h"
 #include "planning/machine_figures.h"

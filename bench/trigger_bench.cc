@@ -13,7 +13,7 @@
 #include "bench/engine_alone.h"
 #include "bench/standard_flow.h"
 #include "lockstep_sbe/NewOrder.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 namespace {

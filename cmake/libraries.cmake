@@ -1,9 +1,17 @@
-# The libraries of src/, one for each folder.
+# The libraries of src/. A library contains a folder and its subfolders, except for subfolders that are libraries themselves.
 
-# Sets `result` to the folder's sources, and notes its *_test.cc for tests.cmake.
+file(STRINGS ${CMAKE_SOURCE_DIR}/CMakeLists.txt lockstep_library_folders REGEX "^lockstep_library\\(")
+list(TRANSFORM lockstep_library_folders REPLACE "^lockstep_library\\(([a-z_/]+).*" "\\1")
+
+# Sets `result` to the library's sources, and records its *_test.cc files for tests.cmake.
 function(lockstep_sources folder result)
   string(REPLACE "/" "_" name ${folder})
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/${folder}/*.cc)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/${folder}/*.cc)
+  foreach(other ${lockstep_library_folders})
+    if(other MATCHES "^${folder}/")
+      list(FILTER sources EXCLUDE REGEX "/src/${other}/")
+    endif()
+  endforeach()
   set(tests ${sources})
   list(FILTER sources EXCLUDE REGEX "_test\\.cc$")
   list(FILTER tests INCLUDE REGEX "_test\\.cc$")
@@ -19,7 +27,7 @@ function(lockstep_link_library target)
   target_include_directories(${target} PUBLIC ${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR}/include)
 endfunction()
 
-# lockstep_library(folder [COLD] DEPENDS targets…): defines the static library lockstep_<folder, with _ for /> of src/<folder>/*.cc.
+# lockstep_library(folder [COLD] DEPENDS targets…): defines the static library lockstep_<folder, with _ for />.
 function(lockstep_library folder)
   cmake_parse_arguments(ARG "COLD" "" "DEPENDS" ${ARGN})
   string(REPLACE "/" "_" name lockstep_${folder})
@@ -44,8 +52,6 @@ endfunction()
 function(lockstep_engine)
   cmake_parse_arguments(ARG "" "" "DEPENDS" ${ARGN})
   lockstep_sources(engine sources)
-  lockstep_sources(engine/perpetual perpetual)
-  list(APPEND sources ${perpetual})
   set(flags)
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
     set(flags -O3)

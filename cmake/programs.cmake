@@ -5,7 +5,7 @@ function(lockstep_programs)
   list(REMOVE_ITEM libraries lockstep_sequencer_simulated)
   set(all lockstep_commit ${libraries} lockstep_options CLI11::CLI11 tomlplusplus::tomlplusplus fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
 
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/apps/*.cc)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/apps/*.cc)
   set(processor_check ${CMAKE_SOURCE_DIR}/src/apps/processor_check.cc)  # nothing calls it, so a library would not bring it
   list(REMOVE_ITEM sources ${processor_check})
   add_library(lockstep_commands STATIC ${sources})
@@ -32,7 +32,7 @@ function(lockstep_programs)
   endif()
 
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/bench/*.cc)
-  add_executable(lockstep-tools ${sources} ${CMAKE_SOURCE_DIR}/src/apps/command_line.cc ${processor_check})
+  add_executable(lockstep-tools ${sources} ${CMAKE_SOURCE_DIR}/src/apps/common/command_line.cc ${processor_check})
   target_link_libraries(lockstep-tools PRIVATE lockstep_engine_for_programs ${hot} lockstep_launch ${all})
   # The code that sends the load must not be what a benchmark measures, so it is not cold.
   target_compile_options(lockstep-tools PRIVATE $<$<CONFIG:Release>:-O1>)

@@ -1,4 +1,4 @@
-# The operators' API; docs/admin.md is for people. Tests compare this file with src/gateway/admin/admin_endpoint.cc and with a running exchange.
+# The operators' API; docs/admin.md is for people. Tests compare this file with src/gateway/admin/actions/admin_endpoint.cc and with a running exchange.
 openapi: 3.1.0
 info:
   title: Lockstep, for operators

@@ -8,18 +8,18 @@
 #include <utility>
 #include <vector>
 
-#include "apps/etcd_options.h"
-#include "apps/exit_codes.h"
-#include "apps/http_options.h"
-#include "apps/password_prompt.h"
-#include "apps/serve_until_stopped.h"
-#include "apps/subcommands.h"
-#include "auth/master_key.h"
+#include "apps/common/etcd_options.h"
+#include "apps/common/exit_codes.h"
+#include "apps/common/http_options.h"
+#include "apps/common/password_prompt.h"
+#include "apps/common/serve_until_stopped.h"
+#include "apps/common/subcommands.h"
+#include "auth/crypto/master_key.h"
 #include "auth/permission_names.h"
-#include "auth/service/auth_service.h"
+#include "auth_service/auth_service.h"
 #include "base/clock.h"
-#include "base/plain_text.h"
-#include "node/auth_server.h"
+#include "base/os/plain_text.h"
+#include "node/services/auth_server.h"
 #include "sequencer/directory_lock.h"
 #include "store/open_store.h"
 

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "apps/exit_codes.h"
-#include "apps/subcommands.h"
+#include "apps/common/exit_codes.h"
+#include "apps/common/subcommands.h"
 #include "apps/tools_program.h"
 
 namespace lockstep {

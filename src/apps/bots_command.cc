@@ -3,8 +3,8 @@
 #include <memory>
 #include <string>
 
-#include "apps/stop_request.h"
-#include "apps/subcommands.h"
+#include "apps/common/stop_request.h"
+#include "apps/common/subcommands.h"
 #include "protocol/contracts.h"
 #include "traffic/bots.h"
 #include "traffic/contract_bots.h"

@@ -12,10 +12,10 @@
 #include <string>
 #include <vector>
 
-#include "apps/exit_codes.h"
-#include "apps/subcommands.h"
+#include "apps/common/exit_codes.h"
+#include "apps/common/subcommands.h"
 #include "apps/tools_program.h"
-#include "client/rest_client.h"
+#include "client/rest/rest_client.h"
 #include "planning/capacity_model.h"
 #include "planning/growth_forecast.h"
 #include "planning/machine_figures.h"

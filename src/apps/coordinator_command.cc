@@ -2,11 +2,11 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
-#include "apps/etcd_options.h"
-#include "apps/http_options.h"
-#include "apps/serve_until_stopped.h"
-#include "apps/subcommands.h"
-#include "node/coordinator_server.h"
+#include "apps/common/etcd_options.h"
+#include "apps/common/http_options.h"
+#include "apps/common/serve_until_stopped.h"
+#include "apps/common/subcommands.h"
+#include "node/services/coordinator_server.h"
 #include "store/open_store.h"
 
 namespace lockstep {

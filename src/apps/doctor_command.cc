@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "apps/exit_codes.h"
-#include "apps/subcommands.h"
-#include "node/cluster_survey.h"
-#include "node/exchange_config.h"
+#include "apps/common/exit_codes.h"
+#include "apps/common/subcommands.h"
+#include "node/cluster/cluster_survey.h"
+#include "node/config/exchange_config.h"
 #include "node/machine_checks.h"
 
 namespace lockstep {

@@ -2,10 +2,10 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
-#include "apps/http_options.h"
-#include "apps/serve_until_stopped.h"
-#include "apps/subcommands.h"
-#include "node/edge_server.h"
+#include "apps/common/http_options.h"
+#include "apps/common/serve_until_stopped.h"
+#include "apps/common/subcommands.h"
+#include "node/services/edge_server.h"
 
 namespace lockstep {
 void AddEdgeCommand(CLI::App& root, int& exit_code) {

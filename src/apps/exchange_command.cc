@@ -7,18 +7,18 @@
 #include <optional>
 #include <string>
 
-#include "apps/http_options.h"
-#include "apps/stop_signals.h"
-#include "apps/subcommands.h"
-#include "net/server_certificate.h"
-#include "net/trust.h"
+#include "apps/common/http_options.h"
+#include "apps/common/stop_signals.h"
+#include "apps/common/subcommands.h"
+#include "net/tls/server_certificate.h"
+#include "net/tls/trust.h"
 #include "net/web/allowed_origins.h"
 #include "net/web/trusted_proxies.h"
+#include "node/config/network_path.h"
 #include "node/exchange_process.h"
-#include "node/lost_parts.h"
-#include "node/network_path.h"
-#include "node/node_heal.h"
-#include "node/start_again.h"
+#include "node/recovery/lost_parts.h"
+#include "node/recovery/node_heal.h"
+#include "node/recovery/restart.h"
 #include "protocol/rules.h"
 #include "store/open_store.h"
 

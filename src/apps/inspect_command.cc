@@ -9,12 +9,12 @@
 #include <string>
 #include <vector>
 
-#include "apps/subcommands.h"
+#include "apps/common/subcommands.h"
 #include "base/event_sink.h"
 #include "engine/matching_engine.h"
 #include "protocol/decimal.h"
 #include "protocol/entry.h"
-#include "protocol/text.h"
+#include "protocol/text/text.h"
 #include "sequencer/journal/read_only_replay.h"
 
 namespace lockstep {

@@ -1,5 +1,5 @@
-#include "apps/command_line.h"
-#include "apps/subcommands.h"
+#include "apps/common/command_line.h"
+#include "apps/common/subcommands.h"
 
 int main(int argc, char** argv) {
   return lockstep::RunCommandLine(argc, argv, [argc, argv](CLI::App& root, int& exit_code) {

@@ -13,14 +13,14 @@
 #include <system_error>
 #include <utility>
 
-#include "apps/progress_bar.h"
-#include "apps/subcommands.h"
+#include "apps/common/progress_bar.h"
+#include "apps/common/subcommands.h"
 #include "base/limits.h"
-#include "traffic/bitstamp_reader.h"
-#include "traffic/bitstamp_replay.h"
-#include "traffic/clean_start.h"
-#include "traffic/lobster_flow_reader.h"
-#include "traffic/lobster_replay.h"
+#include "traffic/replay/bitstamp_reader.h"
+#include "traffic/replay/bitstamp_replay.h"
+#include "traffic/replay/clean_start.h"
+#include "traffic/replay/lobster_flow_reader.h"
+#include "traffic/replay/lobster_replay.h"
 #include "traffic/tape_market.h"
 
 namespace lockstep {

@@ -11,9 +11,9 @@
 #include <cstring>
 #include <utility>
 
-#include "apps/exit_codes.h"
-#include "base/posix_file.h"
-#include "base/program_folder.h"
+#include "apps/common/exit_codes.h"
+#include "base/os/posix_file.h"
+#include "base/os/program_folder.h"
 
 namespace lockstep {
 

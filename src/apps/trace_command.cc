@@ -10,12 +10,12 @@
 #include <string>
 #include <vector>
 
-#include "apps/exit_codes.h"
-#include "apps/subcommands.h"
+#include "apps/common/exit_codes.h"
+#include "apps/common/subcommands.h"
 #include "base/time_units.h"
-#include "client/rest_client.h"
-#include "node/cluster_survey.h"
-#include "protocol/json_reader.h"
+#include "client/rest/rest_client.h"
+#include "node/cluster/cluster_survey.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {

@@ -21,7 +21,7 @@
 #include <vector>
 
 #include "audit/audit_chain.h"
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 
 namespace lockstep {

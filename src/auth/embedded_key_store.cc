@@ -8,8 +8,8 @@
 #include <unordered_map>
 #include <utility>
 
-#include "auth/plain_bytes.h"
-#include "auth/seal.h"
+#include "auth/crypto/plain_bytes.h"
+#include "auth/crypto/seal.h"
 
 namespace lockstep {
 

@@ -15,8 +15,8 @@
 #include <vector>
 
 #include "auth/api_credentials.h"
+#include "auth/crypto/sealed_file.h"
 #include "auth/key_store.h"
-#include "auth/sealed_file.h"
 #include "base/status.h"
 
 namespace lockstep {

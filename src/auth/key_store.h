@@ -21,8 +21,8 @@
 #include <string_view>
 #include <utility>
 
-#include "auth/ed25519.h"
-#include "auth/hmac.h"
+#include "auth/crypto/ed25519.h"
+#include "auth/crypto/hmac.h"
 #include "base/strong_id.h"
 #include "net/address_list.h"
 

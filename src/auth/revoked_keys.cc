@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "auth/plain_bytes.h"
-#include "auth/sealed_file.h"
+#include "auth/crypto/plain_bytes.h"
+#include "auth/crypto/sealed_file.h"
 
 namespace lockstep {
 

@@ -19,8 +19,8 @@
 #include <string_view>
 #include <unordered_set>
 
+#include "auth/crypto/master_key.h"
 #include "auth/key_store.h"
-#include "auth/master_key.h"
 #include "base/status.h"
 
 namespace lockstep {

@@ -6,9 +6,9 @@
 #include <cstddef>
 #include <span>
 
-#include "auth/base64.h"
+#include "auth/crypto/base64.h"
 #include "auth/permission_names.h"
-#include "protocol/json_writer.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

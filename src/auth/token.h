@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "auth/ed25519.h"
+#include "auth/crypto/ed25519.h"
 #include "base/strong_id.h"
 
 namespace lockstep {

@@ -17,12 +17,12 @@
 #include "backup/backup_manifest.h"
 #include "base/clock.h"
 #include "base/crc32c.h"
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "base/time_units.h"
 #include "client/credentials.h"
-#include "client/rest_request.h"
-#include "protocol/json_reader.h"
+#include "client/rest/rest_request.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {

@@ -12,8 +12,8 @@
 #include "backup/backup_manifest.h"
 #include "base/status.h"
 #include "client/credentials.h"
-#include "client/rest_client.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 
 namespace lockstep {
 

@@ -16,10 +16,10 @@
 #include <vector>
 
 #include "base/crc32c.h"
-#include "base/posix_file.h"
-#include "base/text_file.h"
-#include "protocol/json_reader.h"
-#include "protocol/json_writer.h"
+#include "base/os/posix_file.h"
+#include "base/os/text_file.h"
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -14,7 +14,7 @@
 #include "backup/backup_manifest.h"
 #include "backup/heal_record.h"
 #include "backup/release_mark.h"
-#include "backup/taking_in.h"
+#include "backup/restore.h"
 #include "base/status.h"
 #include "testing/support/temporary_directory.h"
 

@@ -6,9 +6,9 @@
 #include <expected>
 #include <utility>
 
-#include "base/text_file.h"
-#include "protocol/json_reader.h"
-#include "protocol/json_writer.h"
+#include "base/os/text_file.h"
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

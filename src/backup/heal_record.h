@@ -1,8 +1,8 @@
 // A node's record of its healings, DATA/heal.json: whether one is due, and when earlier ones began.
 //
-// Healing replaces the node's data by a copy of another node's (node/node_heal.h). The record is
+// Healing replaces the node's data by a copy of another node's (node/recovery/node_heal.h). The record is
 // written before the process ends, so the next start continues after any interruption. Taking in a
-// backup completes the healing, also if a person does it by a command (taking_in.h).
+// backup completes the healing, also if a person does it by a command (restore.h).
 // Threads: one caller at a time.
 #pragma once
 

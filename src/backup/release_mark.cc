@@ -4,8 +4,8 @@
 #include <system_error>
 
 #include "backup/backup_manifest.h"
-#include "base/posix_file.h"
-#include "base/text_file.h"
+#include "base/os/posix_file.h"
+#include "base/os/text_file.h"
 
 namespace lockstep {
 namespace {

@@ -4,7 +4,7 @@
 // Those programs cannot read rules numbers. But each of them reads DATA/incoming/backup.json when it
 // starts, to finish an interrupted reseed, and ends if that manifest names a file outside of the
 // folder. The message then contains the name. So the mark is such a manifest, and its name is a
-// sentence for the operator. The functions of taking_in.h know the mark and ignore it.
+// sentence for the operator. The functions of restore.h know the mark and ignore it.
 //
 // Threads: one for each directory.
 #pragma once

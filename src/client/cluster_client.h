@@ -164,7 +164,7 @@ class ClusterClient {
   void PlaceSubscriptions();
   void AskFor(Subscription& subscription);
 
-  // ---- cluster_client_answers.cc: processing messages ----
+  // ---- cluster_client_responses.cc: processing messages ----
   void Drain(std::size_t node);
   void Take(std::size_t node, std::span<const std::byte> message);
   // Ends the probing if the message is the result of the probe.

@@ -20,7 +20,7 @@
 #include "lockstep_sbe/Query.h"
 #include "lockstep_sbe/ReplaceOrder.h"
 #include "protocol/entry.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 #include "protocol/request_window.h"
 
 namespace lockstep {

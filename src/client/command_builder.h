@@ -17,7 +17,7 @@
 
 #include "base/limits.h"
 #include "base/strong_id.h"
-#include "client/counted_ids.h"
+#include "client/sequenced_ids.h"
 #include "lockstep_sbe/HoldingChange.h"
 #include "lockstep_sbe/HoldingSide.h"
 #include "lockstep_sbe/OrderType.h"

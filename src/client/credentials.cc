@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "base/plain_text.h"
+#include "base/os/plain_text.h"
 
 namespace lockstep {
 namespace {

@@ -16,8 +16,8 @@
 
 #include "base/status.h"
 #include "client/byte_stream.h"
-#include "net/client_socket.h"
-#include "net/websocket_client.h"
+#include "net/client/client_socket.h"
+#include "net/client/websocket_client.h"
 
 namespace lockstep {
 

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 #include "engine/order_visits.h"  // IWYU pragma: keep
 #include "engine/snapshot_io.h"
 #include "protocol/symbol_limits.h"

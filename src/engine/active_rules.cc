@@ -1,8 +1,8 @@
 // The rules number of the state, and the command that raises it: ActivateRules in §7 of
 // docs/matching.md. protocol/rules.h lists the numbers.
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
+#include "engine/perpetual_markets.h"
 
 namespace lockstep {
 

@@ -3,9 +3,9 @@
 #include <cstdlib>
 #include <cstring>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
+#include "engine/perpetual_markets.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <span>
 
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 #include "engine/snapshot_io.h"
 
 namespace lockstep {

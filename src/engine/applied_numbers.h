@@ -11,7 +11,7 @@
 
 #include "base/state_machine.h"
 #include "base/status.h"
-#include "engine/arena.h"
+#include "engine/memory/arena.h"
 
 namespace lockstep {
 

@@ -6,7 +6,7 @@
 
 #include "base/time_units.h"
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 #include "lockstep_sbe/AuctionState.h"
 #include "lockstep_sbe/BookAction.h"
 

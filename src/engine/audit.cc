@@ -3,10 +3,10 @@
 #include <cstring>
 #include <string>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 #include "engine/order_visits.h"  // IWYU pragma: keep
+#include "engine/perpetual_markets.h"
 
 namespace lockstep {
 namespace {

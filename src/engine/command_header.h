@@ -12,7 +12,7 @@
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 #include "protocol/transfers.h"
 
 namespace lockstep {

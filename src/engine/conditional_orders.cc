@@ -1,8 +1,8 @@
 // Orders with a trigger: §13 of docs/matching.md.
 #include <algorithm>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
+#include "engine/perpetual_markets.h"
 
 namespace lockstep {
 namespace {

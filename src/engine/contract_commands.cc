@@ -4,17 +4,17 @@
 #include <cstdint>
 #include <span>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/perpetual/feed_index.h"
-#include "engine/perpetual/futures_accounts.h"
-#include "engine/perpetual/futures_contracts.h"
-#include "engine/perpetual/futures_deleveraging.h"
-#include "engine/perpetual/futures_looks.h"
-#include "engine/perpetual/futures_margin.h"
-#include "engine/perpetual/futures_terms.h"
+#include "engine/perpetual/pricing/feed_index.h"
+#include "engine/perpetual/risk/accounts.h"
+#include "engine/perpetual/risk/contract_lifecycle.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/deleveraging.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/margin_checks.h"
+#include "engine/perpetual_markets.h"
 #include "lockstep_sbe/HoldingChange.h"
-#include "protocol/holding_totals.h"
+#include "protocol/position_totals.h"
 
 namespace lockstep {
 namespace {

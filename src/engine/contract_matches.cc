@@ -4,11 +4,11 @@
 #include <cstdint>
 
 #include "base/power_of_ten.h"
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/perpetual/fill_trial.h"
-#include "engine/perpetual/funding_rate.h"
-#include "engine/perpetual/futures_trades.h"
+#include "engine/perpetual/pricing/funding_rate.h"
+#include "engine/perpetual/risk/fill_trial.h"
+#include "engine/perpetual/risk/trade_settlement.h"
+#include "engine/perpetual_markets.h"
 
 namespace lockstep {
 

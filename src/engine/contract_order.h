@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "engine/perpetual/futures_records.h"
+#include "engine/perpetual/risk/risk_records.h"
 
 namespace lockstep {
 

@@ -5,12 +5,12 @@
 #include <cstdlib>
 
 #include "base/power_of_ten.h"
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/perpetual/futures_liquidation.h"
-#include "engine/perpetual/futures_margin.h"
-#include "engine/perpetual/futures_orders.h"
-#include "engine/perpetual/futures_trades.h"
+#include "engine/perpetual/risk/liquidation.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/order_margin.h"
+#include "engine/perpetual/risk/trade_settlement.h"
+#include "engine/perpetual_markets.h"
 #include "lockstep_sbe/TradingStatus.h"
 
 namespace lockstep {

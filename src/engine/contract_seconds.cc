@@ -9,13 +9,13 @@
 #include <utility>
 
 #include "base/power_of_ten.h"
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/perpetual/futures_contracts.h"
-#include "engine/perpetual/futures_funding.h"
-#include "engine/perpetual/futures_funds.h"
-#include "engine/perpetual/futures_looks.h"
-#include "engine/perpetual/futures_margin.h"
+#include "engine/perpetual/risk/contract_lifecycle.h"
+#include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/insurance_funds.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/margin_checks.h"
+#include "engine/perpetual_markets.h"
 #include "lockstep_sbe/HoldingChange.h"
 
 namespace lockstep {

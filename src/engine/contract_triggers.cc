@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "base/power_of_ten.h"
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
+#include "engine/perpetual_markets.h"
 
 namespace lockstep {
 namespace {

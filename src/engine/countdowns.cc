@@ -1,6 +1,6 @@
 #include "engine/countdowns.h"
 
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 
 namespace lockstep {
 std::size_t Countdowns::ArenaBytes(std::uint32_t accounts) {

@@ -8,7 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "engine/arena.h"
+#include "engine/memory/arena.h"
 
 namespace lockstep {
 

@@ -2,7 +2,7 @@
 // functions are in order_checks.cc, order_commands.cc, matching.cc (the loop and settlement),
 // admin_commands.cc, queries.cc, reports.cc, lookups.cc, look_ahead.cc, pool_sizes.cc,
 // active_rules.cc, repeated_requests.cc, transfer_commands.cc, move_commands.cc, moved_parts.cc,
-// import_commands.cc, moved_requests.cc, direct_move.cc, conditional_orders.cc, trailing_orders.cc,
+// import_commands.cc, moved_requests.cc, fast_reprice.cc, conditional_orders.cc, trailing_orders.cc,
 // pegged_orders.cc, list_commands.cc, listed_orders.cc, icebergs.cc, auctions.cc, mass_cancels.cc, terms_commands.cc,
 // account_limits.cc, saved_triggers.cc, saved_terms.cc, solvency.cc, engine_snapshot.cc and audit.cc.
 //
@@ -19,39 +19,39 @@
 #include <vector>
 
 #include "base/event_sink.h"
-#include "base/large_buffer.h"
+#include "base/os/large_buffer.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/time_units.h"
-#include "engine/account_terms.h"
+#include "engine/account_profiles.h"
 #include "engine/applied_numbers.h"
-#include "engine/arena.h"
+#include "engine/book/order_book.h"
+#include "engine/book/order_id_index.h"
+#include "engine/book/order_lists.h"
+#include "engine/book/records.h"
+#include "engine/book/trail_index.h"
+#include "engine/book/trigger_index.h"
 #include "engine/countdowns.h"
-#include "engine/counted_requests.h"
 #include "engine/event_writer.h"
-#include "engine/hash.h"
-#include "engine/hash_index.h"
 #include "engine/ledger.h"
 #include "engine/matching.h"
 #include "engine/matching_engine.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+#include "engine/memory/hash_index.h"
+#include "engine/memory/slot_pool.h"
+#include "engine/migrations.h"
+#include "engine/new_order.h"
 #include "engine/open_counts.h"
-#include "engine/order_book.h"
-#include "engine/order_id_index.h"
-#include "engine/order_lists.h"
-#include "engine/order_request.h"
-#include "engine/records.h"
 #include "engine/request_outcome.h"
 #include "engine/request_places.h"
 #include "engine/request_table.h"
 #include "engine/safeguards.h"
-#include "engine/slot_pool.h"
+#include "engine/sequenced_requests.h"
 #include "engine/snapshot_header.h"
 #include "engine/snapshot_records.h"
 #include "engine/symbol.h"
-#include "engine/symbol_moves.h"
-#include "engine/trail_index.h"
-#include "engine/transfers.h"
-#include "engine/trigger_index.h"
+#include "engine/transfer_table.h"
 #include "lockstep_sbe/EndReason.h"
 #include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/OrderStatus.h"
@@ -60,7 +60,7 @@
 #include "protocol/commands.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 #include "protocol/query_kind.h"
 #include "protocol/request_window.h"
 #include "protocol/symbol_limits.h"
@@ -258,7 +258,7 @@ class MatchingEngine::Impl {
   [[nodiscard]] NamedOrder FindNamedOrder(std::uint32_t account_symbol, std::uint32_t symbol,
                                           std::uint64_t id, std::string_view client_id) const;
 
-  // ---- direct_move.cc ----
+  // ---- fast_reprice.cc ----
 
   // Applies a ReplaceOrder of the usual shape in a short way, if it only moves an order to another
   // price. Returns the order. nullptr: nothing has changed, and the command needs Dispatch.

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 #include "engine/order_visits.h"  // IWYU pragma: keep
+#include "engine/perpetual_markets.h"
 #include "engine/snapshot_io.h"
 #include "engine/snapshot_records.h"
 #include "protocol/request_window.h"

@@ -2,7 +2,7 @@
 
 #include <cstring>
 
-#include "engine/perpetual/futures_state.h"
+#include "engine/perpetual/risk/risk_state.h"
 #include "lockstep_sbe/AccountDefinition.h"
 #include "lockstep_sbe/AccountTerms.h"
 #include "lockstep_sbe/AssetDefinition.h"
@@ -35,8 +35,8 @@
 #include "lockstep_sbe/TransferRow.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
-#include "protocol/holding_totals.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
+#include "protocol/position_totals.h"
 
 namespace lockstep {
 namespace {

@@ -9,8 +9,8 @@
 #include <cstdint>
 
 #include "base/assert.h"
-#include "engine/arena.h"
-#include "engine/hash.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
 
 namespace lockstep {
 

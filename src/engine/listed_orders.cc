@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <span>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
+#include "engine/perpetual_markets.h"
 #include "lockstep_sbe/BookAction.h"
 #include "lockstep_sbe/OrderListStatus.h"
 

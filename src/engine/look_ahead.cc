@@ -4,7 +4,7 @@
 #include <cstring>
 
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 #include "protocol/request_window.h"
 
 namespace lockstep {

@@ -1,5 +1,5 @@
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 
 namespace lockstep {
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
+#include "engine/perpetual_markets.h"
 #include "lockstep_sbe/BookAction.h"
 #include "lockstep_sbe/Liquidity.h"
 

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "engine/records.h"
+#include "engine/book/records.h"
 #include "engine/symbol.h"
 
 namespace lockstep {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cstring>
 
-#include "engine/contracts.h"  // IWYU pragma: keep
 #include "engine/engine_core.h"
+#include "engine/perpetual_markets.h"  // IWYU pragma: keep
 
 namespace lockstep {
 namespace {

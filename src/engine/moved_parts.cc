@@ -4,7 +4,7 @@
 #include <cstring>
 
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 #include "engine/order_visits.h"  // IWYU pragma: keep
 #include "lockstep_sbe/SymbolRole.h"
 

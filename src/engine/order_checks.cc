@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <span>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
+#include "engine/perpetual_markets.h"
 
 namespace lockstep {
 namespace {

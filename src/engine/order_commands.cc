@@ -1,8 +1,8 @@
 // The order commands: §§4 and 6 of docs/matching.md.
 #include <algorithm>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
+#include "engine/perpetual_markets.h"
 #include "lockstep_sbe/BookAction.h"
 
 namespace lockstep {

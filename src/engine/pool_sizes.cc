@@ -6,9 +6,9 @@
 #include <memory>
 
 #include "base/assert.h"
-#include "base/large_buffer.h"
-#include "engine/contracts.h"
+#include "base/os/large_buffer.h"
 #include "engine/engine_core.h"
+#include "engine/perpetual_markets.h"
 
 namespace lockstep {
 namespace {

@@ -1,8 +1,8 @@
 // Queries, which change nothing: §9 of docs/matching.md.
 #include <algorithm>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
+#include "engine/perpetual_markets.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "lockstep_sbe/Query.h"
 #include "protocol/query_kind.h"

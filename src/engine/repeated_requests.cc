@@ -1,6 +1,6 @@
 // Whether a command is executed or was executed before: step 3 of §3 in docs/matching.md.
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 
 namespace lockstep {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 
 namespace lockstep {
 

@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "engine/arena.h"
+#include "engine/memory/arena.h"
 
 namespace lockstep {
 

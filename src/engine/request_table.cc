@@ -2,7 +2,7 @@
 
 #include "base/limits.h"
 #include "base/time_units.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 
 namespace lockstep {
 namespace {

@@ -15,9 +15,9 @@
 #include <span>
 
 #include "base/limits.h"
-#include "engine/arena.h"
-#include "engine/hash.h"
-#include "engine/hash_index.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+#include "engine/memory/hash_index.h"
 #include "engine/request_outcome.h"
 #include "engine/request_places.h"
 

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "base/limits.h"
-#include "engine/arena.h"
-#include "engine/hash.h"
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
 #include "engine/request_places.h"
 
 namespace lockstep {

@@ -1,14 +1,14 @@
 // Perpetual contracts in a snapshot, in the digest, and in the audit.
 //
 // A snapshot has SavedContracts, then a SavedContract for each one, then what
-// perpetual/futures_snapshot.h describes, then a SavedContractOrder for each open order, contract by contract.
+// engine/perpetual/risk/risk_snapshot.h describes, then a SavedContractOrder for each open order, contract by contract.
 #include <cstdint>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 #include "engine/order_visits.h"  // IWYU pragma: keep
-#include "engine/perpetual/futures_snapshot.h"
+#include "engine/perpetual/risk/risk_snapshot.h"
+#include "engine/perpetual_markets.h"
 #include "engine/snapshot_io.h"
 
 namespace lockstep {

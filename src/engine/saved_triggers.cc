@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "engine/engine_core.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 #include "engine/order_visits.h"  // IWYU pragma: keep
 #include "engine/snapshot_io.h"
 

@@ -11,9 +11,9 @@
 
 #include <cstdint>
 
+#include "engine/book/order_lists.h"
+#include "engine/book/records.h"
 #include "engine/ledger.h"
-#include "engine/order_lists.h"
-#include "engine/records.h"
 #include "engine/request_table.h"
 
 namespace lockstep {

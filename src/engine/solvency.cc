@@ -4,9 +4,9 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/perpetual/futures_funds.h"
+#include "engine/perpetual/risk/insurance_funds.h"
+#include "engine/perpetual_markets.h"
 #include "engine/snapshot_io.h"
 
 namespace lockstep {

@@ -8,9 +8,9 @@
 #include <span>
 #include <tuple>
 
-#include "engine/contracts.h"
 #include "engine/engine_core.h"
-#include "engine/perpetual/futures_margin.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual_markets.h"
 
 namespace lockstep {
 

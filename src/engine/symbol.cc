@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/power_of_ten.h"
-#include "engine/hash.h"
+#include "engine/memory/hash.h"
 
 namespace lockstep {
 

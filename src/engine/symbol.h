@@ -7,11 +7,11 @@
 
 #include "base/int128.h"
 #include "base/limits.h"
-#include "engine/price_index.h"
-#include "engine/price_window.h"
-#include "engine/records.h"
-#include "engine/trail_index.h"
-#include "engine/trigger_index.h"
+#include "engine/book/price_index.h"
+#include "engine/book/price_window.h"
+#include "engine/book/records.h"
+#include "engine/book/trail_index.h"
+#include "engine/book/trigger_index.h"
 #include "protocol/symbol_limits.h"
 
 namespace lockstep {

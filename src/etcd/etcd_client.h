@@ -26,7 +26,7 @@
 
 #include "base/clock.h"
 #include "base/status.h"
-#include "client/rest_client.h"
+#include "client/rest/rest_client.h"
 #include "etcd/etcd_records.h"
 #include "etcd/etcd_watch.h"
 

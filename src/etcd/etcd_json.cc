@@ -14,7 +14,7 @@
 
 #include "base/status.h"
 #include "etcd/etcd_records.h"
-#include "protocol/json_writer.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -10,9 +10,9 @@
 
 #include "etcd/etcd_json.h"
 #include "net/address.h"
-#include "net/blocking_socket.h"
+#include "net/client/blocking_socket.h"
+#include "net/client/http_response.h"
 #include "net/http_request.h"
-#include "net/http_response.h"
 
 namespace lockstep {
 namespace {

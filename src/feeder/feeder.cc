@@ -10,11 +10,11 @@
 #include <thread>
 
 #include "base/clock.h"
-#include "base/plain_text.h"
+#include "base/os/plain_text.h"
 #include "base/time_units.h"
 #include "client/credentials.h"
-#include "client/rest_client.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 #include "feeder/json_fields.h"
 #include "feeder/price_source.h"
 #include "protocol/contracts.h"

@@ -1,10 +1,10 @@
 #include "feeder/json_fields.h"
 
 #include "base/limits.h"
-#include "base/text_encoding.h"
+#include "base/os/text_encoding.h"
 #include "feeder/utc_time.h"
 #include "protocol/decimal.h"
-#include "traffic/numbers.h"
+#include "traffic/replay/numbers.h"
 
 namespace lockstep {
 

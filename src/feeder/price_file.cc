@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/letter_case.h"
-#include "base/text_encoding.h"
+#include "base/os/text_encoding.h"
 #include "feeder/json_fields.h"
 #include "feeder/utc_time.h"
 #include "protocol/decimal.h"

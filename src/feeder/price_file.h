@@ -19,8 +19,8 @@
 
 #include "base/status.h"
 #include "feeder/venue_price.h"
-#include "traffic/line_reader.h"
-#include "traffic/table_reader.h"
+#include "traffic/replay/line_reader.h"
+#include "traffic/replay/table_reader.h"
 
 namespace lockstep {
 

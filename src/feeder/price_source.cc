@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "base/time_units.h"
-#include "client/stream_client.h"
+#include "client/rest/stream_client.h"
 #include "feeder/price_file.h"
 #include "net/address.h"
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "base/text_encoding.h"
+#include "base/os/text_encoding.h"
 #include "feeder/json_fields.h"
 
 namespace lockstep {

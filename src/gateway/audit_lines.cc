@@ -1,6 +1,6 @@
 #include "gateway/audit_lines.h"
 
-#include "protocol/json_writer.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

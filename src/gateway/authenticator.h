@@ -15,7 +15,7 @@
 #include <memory>
 #include <string_view>
 
-#include "auth/ed25519.h"
+#include "auth/crypto/ed25519.h"
 #include "auth/key_store.h"
 
 namespace lockstep {

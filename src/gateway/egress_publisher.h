@@ -23,8 +23,8 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/event_ring.h"
 #include "base/strong_id.h"
+#include "base/threads/event_ring.h"
 #include "gateway/order_latencies.h"
 #include "gateway/private_event_store.h"
 #include "protocol/frame.h"

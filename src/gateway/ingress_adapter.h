@@ -14,8 +14,8 @@
 #include <span>
 #include <utility>
 
-#include "base/ingress_ring.h"
 #include "base/strong_id.h"
+#include "base/threads/ingress_ring.h"
 
 namespace lockstep {
 

@@ -2,8 +2,8 @@
 
 #include <string>
 
-#include "history/history_records.h"
-#include "history/keys.h"
+#include "history/store/history_records.h"
+#include "history/store/keys.h"
 
 namespace lockstep {
 namespace {

@@ -13,8 +13,8 @@
 #include <optional>
 
 #include "base/status.h"
-#include "history/row_batch.h"
-#include "history/store.h"
+#include "history/store/row_batch.h"
+#include "history/store/store.h"
 
 namespace lockstep {
 

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "base/end_thread.h"
-#include "base/thread_kind.h"
+#include "base/threads/end_thread.h"
+#include "base/threads/thread_kind.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ExecutionReport.h"

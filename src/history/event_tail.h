@@ -15,8 +15,8 @@
 #include <thread>
 #include <vector>
 
-#include "base/event_ring.h"
 #include "base/status.h"
+#include "base/threads/event_ring.h"
 #include "history/backlog.h"
 
 namespace lockstep {

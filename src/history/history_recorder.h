@@ -28,14 +28,14 @@
 #include <utility>
 #include <vector>
 
-#include "base/event_ring.h"
 #include "base/status.h"
+#include "base/threads/event_ring.h"
+#include "history/api/history.h"
 #include "history/backlog.h"
 #include "history/event_tail.h"
-#include "history/history.h"
 #include "history/history_writer.h"
-#include "history/store.h"
-#include "history/stored_market.h"
+#include "history/store/store.h"
+#include "history/store/stored_market.h"
 
 namespace lockstep {
 

@@ -5,12 +5,12 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "base/thread_kind.h"
+#include "base/threads/thread_kind.h"
 #include "base/time_units.h"
-#include "history/history_records.h"
-#include "history/keys.h"
-#include "history/report_fields.h"
-#include "history/store_view.h"
+#include "history/folds/report_fields.h"
+#include "history/store/history_records.h"
+#include "history/store/keys.h"
+#include "history/store/store_view.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/HoldingUpdate.h"

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 
 namespace lockstep {

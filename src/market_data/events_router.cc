@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/assert.h"
-#include "base/end_thread.h"
-#include "base/thread_kind.h"
+#include "base/threads/end_thread.h"
+#include "base/threads/thread_kind.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/AuctionReport.h"
 #include "lockstep_sbe/BatchEnd.h"
@@ -17,7 +17,7 @@
 #include "lockstep_sbe/Trade.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep {
 namespace {

@@ -27,7 +27,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "market_data/contract_gauges.h"
 #include "market_data/event_counts.h"
 #include "market_data/feed.h"

@@ -5,9 +5,9 @@
 #include <string>
 #include <string_view>
 
-#include "base/posix_file.h"
-#include "net/connection_places.h"
-#include "net/tls_session.h"
+#include "base/os/posix_file.h"
+#include "net/connection_limits.h"
+#include "net/tls/tls_session.h"
 
 namespace lockstep {
 

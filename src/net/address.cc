@@ -12,7 +12,7 @@
 #include <system_error>
 
 #include "base/letter_case.h"
-#include "base/text_encoding.h"
+#include "base/os/text_encoding.h"
 
 namespace lockstep {
 namespace {

@@ -7,7 +7,7 @@
 #include <random>
 #include <string>
 
-#include "net/resolve.h"
+#include "net/client/resolve.h"
 
 namespace lockstep {
 namespace {

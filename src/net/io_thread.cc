@@ -16,10 +16,10 @@
 
 #include "base/assert.h"
 #include "base/clock.h"
-#include "base/posix_file.h"
-#include "base/thread_kind.h"
+#include "base/os/posix_file.h"
+#include "base/threads/thread_kind.h"
+#include "base/threads/waker.h"
 #include "base/time_units.h"
-#include "base/waker.h"
 
 namespace lockstep {
 namespace {

@@ -22,8 +22,8 @@
 #include <thread>
 #include <vector>
 
-#include "base/posix_file.h"
-#include "base/waker.h"
+#include "base/os/posix_file.h"
+#include "base/threads/waker.h"
 
 namespace lockstep {
 

@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "base/posix_file.h"
-#include "base/waker.h"
+#include "base/os/posix_file.h"
+#include "base/threads/waker.h"
 
 namespace lockstep {
 namespace {

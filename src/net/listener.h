@@ -15,14 +15,14 @@
 #include <string>
 #include <string_view>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "net/accepted_socket.h"
-#include "net/connection_places.h"
+#include "net/connection_limits.h"
 #include "net/io_thread.h"
 #include "net/port_counters.h"
-#include "net/server_certificate.h"
-#include "net/tls_door.h"
+#include "net/tls/server_certificate.h"
+#include "net/tls_handshaker.h"
 
 namespace lockstep {
 

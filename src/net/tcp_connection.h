@@ -17,7 +17,7 @@
 #include "net/accepted_socket.h"
 #include "net/connection_table.h"
 #include "net/io_thread.h"
-#include "net/tls_session.h"
+#include "net/tls/tls_session.h"
 
 namespace lockstep {
 

@@ -1,6 +1,6 @@
 #include "net/websocket_reader.h"
 
-#include "base/text_encoding.h"
+#include "base/os/text_encoding.h"
 
 namespace lockstep {
 namespace {

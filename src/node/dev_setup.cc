@@ -11,8 +11,8 @@
 #include <system_error>
 #include <utility>
 
-#include "node/cluster_survey.h"
-#include "sequencer/aeron/log_base.h"
+#include "node/cluster/cluster_survey.h"
+#include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/journal/read_only_replay.h"
 
 namespace lockstep {

@@ -15,12 +15,12 @@
 #include <optional>
 #include <span>
 
-#include "base/ingress_ring.h"
 #include "base/status.h"
+#include "base/threads/ingress_ring.h"
 #include "engine/matching_engine.h"
-#include "node/exchange_config.h"
-#include "node/exchange_dev.h"
-#include "node/node_keys.h"
+#include "node/config/exchange_config.h"
+#include "node/services/exchange_dev.h"
+#include "node/services/node_keys.h"
 
 namespace lockstep {
 

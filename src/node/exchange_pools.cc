@@ -7,7 +7,7 @@
 #include <cstdio>
 
 #include "base/limits.h"
-#include "base/machine_memory.h"
+#include "base/os/machine_memory.h"
 #include "lockstep_sbe/SetPoolSizes.h"
 #include "protocol/entry.h"
 

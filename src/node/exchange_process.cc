@@ -16,15 +16,15 @@
 #include <utility>
 
 #include "base/limits.h"
-#include "base/plain_text.h"
-#include "base/thread_kind.h"
+#include "base/os/plain_text.h"
+#include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "gateway/sbe/sbe_server.h"
-#include "node/exchange_config.h"
-#include "node/exchange_dev.h"
-#include "node/host_port.h"
-#include "node/member_addresses.h"
-#include "node/node_keys.h"
+#include "node/config/exchange_config.h"
+#include "node/config/host_port.h"
+#include "node/config/member_addresses.h"
+#include "node/services/exchange_dev.h"
+#include "node/services/node_keys.h"
 #include "sequencer/journal/journal_options.h"
 
 namespace lockstep {

@@ -19,22 +19,22 @@
 
 #include "base/clock.h"
 #include "base/histogram.h"
-#include "base/machine_memory.h"
-#include "base/posix_file.h"
-#include "base/sync_probe.h"
-#include "base/thread_kind.h"
+#include "base/os/descriptor_limit.h"
+#include "base/os/machine_memory.h"
+#include "base/os/posix_file.h"
+#include "base/os/sync_probe.h"
+#include "base/threads/thread_kind.h"
 #include "base/time_units.h"
-#include "net/server_certificate.h"
-#include "net/web/descriptor_limit.h"
+#include "net/tls/server_certificate.h"
 #include "net/web/web_limits.h"
+#include "node/config/host_port.h"
+#include "node/config/network_path.h"
 #include "node/exchange_pools.h"
-#include "node/host_port.h"
-#include "node/network_path.h"
 #include "protocol/rules.h"
-#include "sequencer/aeron/aeron_files.h"
-#include "sequencer/aeron/driver_space.h"
-#include "sequencer/aeron/java_home.h"
-#include "sequencer/aeron/socket_buffers.h"
+#include "sequencer/aeron/jvm/driver_space.h"
+#include "sequencer/aeron/jvm/java_home.h"
+#include "sequencer/aeron/jvm/socket_buffers.h"
+#include "sequencer/aeron/recording/aeron_files.h"
 #include "sequencer/members/clock_rule.h"
 #include "sequencer/members/divergence.h"
 
@@ -245,7 +245,7 @@ void CheckDatagrams(const ExchangeConfig& config, Checks& checks) {
   }
 }
 
-// The nodes measure it; their time-outs follow it (sequencer/aeron/election_pacer.h).
+// The nodes measure it; their time-outs follow it (sequencer/aeron/election/election_pacer.h).
 void CheckRoundTrip(const std::vector<SeenNode>& nodes, Checks& checks) {
   constexpr std::int64_t kMaxForFailoverNs = 30 * kNsPerMs;
   std::int64_t longest_ns = 0;

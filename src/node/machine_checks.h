@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "node/cluster_survey.h"
-#include "node/exchange_config.h"
+#include "node/cluster/cluster_survey.h"
+#include "node/config/exchange_config.h"
 
 namespace lockstep {
 

@@ -4,7 +4,7 @@
 
 #include "base/status.h"
 #include "history/history_recorder.h"
-#include "market_data/streams/market_seed.h"
+#include "market_data/streams/market/market_seed.h"
 
 namespace lockstep {
 

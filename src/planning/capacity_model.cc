@@ -30,7 +30,7 @@ constexpr double kSnapshots = 2;
 constexpr double kBytesOfConnection = 1'536;
 // What an order in a perpetual contract costs the engine more, if it trades.
 constexpr double kContractOrderNs = 2'000;
-// Of a holding in a snapshot, with its stake and its wallet (engine/perpetual/futures_snapshot.h).
+// Of a holding in a snapshot, with its stake and its wallet (engine/perpetual/risk/risk_snapshot.h).
 constexpr double kSnapshotBytesOfHolding = 152;
 // A crash is planned for: it liquidates half of all holdings within a minute. Each costs as much as an
 // order.

@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "protocol/json_reader.h"
+#include "protocol/text/json_reader.h"
 
 namespace lockstep {
 namespace {

@@ -12,10 +12,10 @@
 #include <string_view>
 #include <utility>
 
-#include "base/end_thread.h"
-#include "base/posix_file.h"
-#include "base/thread_kind.h"
-#include "client/rest_request.h"
+#include "base/os/posix_file.h"
+#include "base/threads/end_thread.h"
+#include "base/threads/thread_kind.h"
+#include "client/rest/rest_request.h"
 
 namespace lockstep {
 namespace {

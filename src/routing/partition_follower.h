@@ -22,7 +22,7 @@
 
 #include "base/clock.h"
 #include "base/status.h"
-#include "client/rest_client.h"
+#include "client/rest/rest_client.h"
 #include "routing/partition_state.h"
 
 namespace lockstep {

@@ -9,8 +9,8 @@
 
 #include "net/address.h"
 #include "protocol/contracts.h"
-#include "protocol/json_reader.h"
-#include "protocol/json_writer.h"
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -9,7 +9,7 @@
 #include <unordered_map>
 #include <vector>
 
-#include "protocol/exchange_info_parts.h"
+#include "protocol/text/exchange_info_parts.h"
 #include "routing/partition_map.h"
 
 namespace lockstep {

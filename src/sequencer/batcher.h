@@ -21,9 +21,9 @@
 #include <span>
 
 #include "base/clock.h"
-#include "base/ingress_ring.h"
 #include "base/leadership.h"
 #include "base/limits.h"
+#include "base/threads/ingress_ring.h"
 #include "protocol/entry.h"
 #include "sequencer/intake_pace.h"
 #include "sequencer/sequencer.h"

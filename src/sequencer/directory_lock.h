@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/clock.h"
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 
 namespace lockstep {

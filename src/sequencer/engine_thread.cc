@@ -4,8 +4,8 @@
 
 #include <utility>
 
-#include "base/end_thread.h"
-#include "base/thread_kind.h"
+#include "base/threads/end_thread.h"
+#include "base/threads/thread_kind.h"
 
 namespace lockstep {
 

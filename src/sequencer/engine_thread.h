@@ -13,8 +13,8 @@
 #include <thread>
 
 #include "base/clock.h"
-#include "base/ingress_ring.h"
 #include "base/state_machine.h"
+#include "base/threads/ingress_ring.h"
 #include "sequencer/sequencer.h"
 #include "sequencer/snapshot_counters.h"
 #include "sequencer/snapshot_due.h"

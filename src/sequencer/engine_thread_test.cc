@@ -8,7 +8,7 @@
 #include <cstdint>
 
 #include "base/clock.h"
-#include "base/ingress_ring.h"
+#include "base/threads/ingress_ring.h"
 #include "base/time_units.h"
 #include "sequencer/sequencer_for_test.h"
 

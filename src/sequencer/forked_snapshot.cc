@@ -9,7 +9,7 @@
 #include <cerrno>
 #include <climits>
 
-#include "base/linux_numbers.h"
+#include "base/os/linux_numbers.h"
 
 namespace lockstep {
 namespace {

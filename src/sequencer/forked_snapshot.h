@@ -11,7 +11,7 @@
 #include <memory>
 #include <string>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "sequencer/snapshot_file.h"

@@ -5,8 +5,8 @@
 #include <gtest/gtest.h>
 
 #include "base/clock.h"
-#include "base/event_ring.h"
-#include "base/ingress_ring.h"
+#include "base/threads/event_ring.h"
+#include "base/threads/ingress_ring.h"
 #include "sequencer/sequencer_for_test.h"
 #include "sequencer/state_machine_driver.h"
 

@@ -26,7 +26,7 @@
 
 #include "base/state_machine.h"
 #include "base/status.h"
-#include "base/waker.h"
+#include "base/threads/waker.h"
 
 namespace lockstep {
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/end_thread.h"
+#include "base/threads/end_thread.h"
 
 namespace lockstep {
 

@@ -11,8 +11,8 @@
 #include <thread>
 
 #include "base/clock.h"
-#include "base/ingress_ring.h"
-#include "base/thread_kind.h"
+#include "base/threads/ingress_ring.h"
+#include "base/threads/thread_kind.h"
 #include "sequencer/batcher.h"
 #include "sequencer/sequencer.h"
 

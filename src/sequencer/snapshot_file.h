@@ -16,7 +16,7 @@
 #include <string>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/state_machine.h"
 #include "base/status.h"
 

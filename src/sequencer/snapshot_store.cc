@@ -4,7 +4,7 @@
 #include <charconv>
 #include <utility>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 
 namespace lockstep {
 namespace {

@@ -14,7 +14,7 @@
 
 #include <cstdlib>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #endif
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/LeadershipTerm.h"

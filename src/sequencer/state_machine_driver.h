@@ -14,10 +14,10 @@
 
 #include "base/clock.h"
 #include "base/digest_trail.h"
-#include "base/event_ring.h"
 #include "base/leadership.h"
 #include "base/state_machine.h"
 #include "base/status.h"
+#include "base/threads/event_ring.h"
 
 namespace lockstep {
 

@@ -7,7 +7,7 @@
 #include <fstream>
 #include <utility>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "store/file_owner.h"
 
 namespace lockstep {

@@ -6,7 +6,7 @@
 #include <cerrno>
 #include <filesystem>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 
 namespace lockstep {
 

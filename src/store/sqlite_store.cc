@@ -11,7 +11,7 @@
 #include <string_view>
 #include <utility>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "store/file_owner.h"
 
 namespace lockstep {

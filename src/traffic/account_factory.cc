@@ -12,7 +12,7 @@
 #include "auth/embedded_key_store.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "client/cluster_client.h"

@@ -8,8 +8,8 @@
 
 #include "base/clock.h"
 #include "base/time_units.h"
-#include "client/spot_api.h"
-#include "client/stream_client.h"
+#include "client/rest/spot_api.h"
+#include "client/rest/stream_client.h"
 #include "traffic/quotes.h"
 
 namespace lockstep {

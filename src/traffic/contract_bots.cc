@@ -15,8 +15,8 @@
 #include <thread>
 
 #include "base/clock.h"
-#include "client/rest_request.h"
-#include "client/spot_api.h"
+#include "client/rest/rest_request.h"
+#include "client/rest/spot_api.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {

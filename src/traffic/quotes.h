@@ -10,8 +10,8 @@
 #include <cstdint>
 
 #include "base/status.h"
-#include "client/spot_answers.h"
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
+#include "client/rest/spot_responses.h"
 
 namespace lockstep {
 

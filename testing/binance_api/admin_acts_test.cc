@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/time_units.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 
 namespace lockstep {
 namespace {

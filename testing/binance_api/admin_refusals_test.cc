@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
+#include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/admin_audit.h"
-#include "gateway/admin/admin_endpoint.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/temporary_directory.h"
 
 namespace lockstep {

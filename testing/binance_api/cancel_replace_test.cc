@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 
 namespace lockstep {
 namespace {

@@ -10,7 +10,7 @@
 #include "base/leadership.h"
 #include "base/time_units.h"
 #include "gateway/cluster_membership.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/lease.h"
 
 namespace lockstep {

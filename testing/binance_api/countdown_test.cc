@@ -5,7 +5,7 @@
 
 #include "base/time_units.h"
 #include "protocol/rules.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/commands.h"
 
 namespace lockstep {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 
 namespace lockstep {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 #include "protocol/rules.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/commands.h"
 
 namespace lockstep {

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "auth/key_store.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 
 namespace lockstep {
 namespace {

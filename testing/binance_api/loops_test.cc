@@ -16,7 +16,7 @@
 #include "net/io_thread.h"
 #include "net/web/metrics.h"
 #include "net/web/web_server.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/raw_connection.h"
 
 namespace lockstep {

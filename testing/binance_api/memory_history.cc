@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "gateway/binance/command_outcome.h"
-#include "history/report_fields.h"
+#include "gateway/api/command_outcome.h"
+#include "history/folds/report_fields.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/OrderListReport.h"
 #include "lockstep_sbe/Trade.h"

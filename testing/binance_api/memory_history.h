@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/event_ring.h"
 #include "base/status.h"
-#include "history/history.h"
+#include "base/threads/event_ring.h"
+#include "history/api/history.h"
 
 namespace lockstep {
 

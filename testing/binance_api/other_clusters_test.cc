@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "routing/partition_view.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/two_clusters.h"
 
 namespace lockstep {

@@ -15,8 +15,8 @@
 #include "gateway/cluster_membership.h"
 #include "net/web/metrics.h"
 #include "net/web/web_server.h"
+#include "testing/binance_api/gateway_fixture.h"
 #include "testing/binance_api/memory_history.h"
-#include "testing/binance_api/world.h"
 #include "testing/support/raw_connection.h"
 
 namespace lockstep {

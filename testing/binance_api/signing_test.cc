@@ -6,9 +6,9 @@
 #include <string_view>
 
 #include "base/time_units.h"
-#include "gateway/binance/endpoint.h"
+#include "gateway/api/endpoint.h"
 #include "net/address_list.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 
 namespace lockstep {
 namespace {

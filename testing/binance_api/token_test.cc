@@ -7,7 +7,7 @@
 
 #include "auth/key_store.h"
 #include "base/time_units.h"
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/token_signer.h"
 
 namespace lockstep {

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "protocol/order_terms.h"
-#include "testing/binance_api/world.h"
+#include "protocol/order_attributes.h"
+#include "testing/binance_api/gateway_fixture.h"
 #include "testing/support/commands.h"
 
 namespace lockstep {

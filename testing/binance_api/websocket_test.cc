@@ -6,7 +6,7 @@
 #include <tuple>
 #include <vector>
 
-#include "testing/binance_api/world.h"
+#include "testing/binance_api/gateway_fixture.h"
 
 namespace lockstep {
 namespace {

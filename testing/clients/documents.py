@@ -1,5 +1,5 @@
 """Reads docs/openapi.yaml, docs/asyncapi.yaml and the endpoint table in
-src/gateway/binance/endpoint.cc, and creates strict schemas, which accept only the keys that they
+src/gateway/api/endpoint.cc, and creates strict schemas, which accept only the keys that they
 name."""
 
 import copy
@@ -118,7 +118,7 @@ class Endpoint:
 
 
 def endpoint_table():
-    source = (ROOT / "src/gateway/binance/endpoint.cc").read_text()
+    source = (ROOT / "src/gateway/api/endpoint.cc").read_text()
     rows = re.findall(r'\{Id::k\w+,\s*k(\w+),\s*"([^"]*)",\s*"([^"]*)",\s*(?:Security::)?k(\w+),\s*(\d+)\}', source)
     assert len(rows) == source.count("{Id::k"), "endpoint.cc is not read as a whole"
     return [Endpoint("" if method == "NotRest" else method.lower(), path, name, security != "Public", int(weight)) for method, path, name, security, weight in rows]

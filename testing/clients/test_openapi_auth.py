@@ -28,7 +28,7 @@ def test_the_document_is_valid_and_strict():
 
 
 def test_it_has_what_the_endpoint_table_has():
-    source = (ROOT / "src/auth/service/auth_endpoint.cc").read_text()
+    source = (ROOT / "src/auth_service/http/auth_endpoint.cc").read_text()
     table = {(method.lower(), path) for method, path in re.findall(r'AuthEndpoint\{k(\w+), "([^"]+)"', source)}
     assert len(table) == source.count("AuthEndpoint{k")
     assert {(method, path) for method, path, _ in operations(OPENAPI_AUTH)} == table

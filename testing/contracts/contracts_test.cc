@@ -16,7 +16,7 @@
 #include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/Reject.h"
-#include "protocol/holding_totals.h"
+#include "protocol/position_totals.h"
 #include "testing/contracts/contract_market.h"
 #include "testing/support/commands.h"
 #include "testing/support/memory_snapshot.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/time_units.h"
-#include "engine/price_window.h"
+#include "engine/book/price_window.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
 #include "protocol/transfers.h"

@@ -8,7 +8,7 @@
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/Query.h"
 #include "protocol/commands.h"
-#include "protocol/text.h"
+#include "protocol/text/text.h"
 #include "testing/support/commands.h"
 
 namespace lockstep::testing {

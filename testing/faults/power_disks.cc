@@ -15,7 +15,7 @@
 #include <expected>
 #include <thread>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 
 namespace lockstep::testing_system {
 namespace {

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "client/credentials.h"
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 
 namespace lockstep::testing_system {
 

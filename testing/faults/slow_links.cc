@@ -19,7 +19,7 @@
 #include <string_view>
 #include <utility>
 
-#include "base/thread_kind.h"
+#include "base/threads/thread_kind.h"
 
 namespace lockstep::testing_system {
 namespace {

@@ -10,7 +10,7 @@
 #include <thread>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "testing/three_nodes/private_network.h"
 

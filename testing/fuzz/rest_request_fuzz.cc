@@ -9,10 +9,10 @@
 #include <string_view>
 
 #include "base/assert.h"
-#include "gateway/binance/order_request.h"
-#include "gateway/binance/parameter_reader.h"
-#include "gateway/binance/parameters.h"
-#include "gateway/binance/signed_text.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
+#include "gateway/api/signed_text.h"
+#include "gateway/binance/common/order_request.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep {

@@ -9,15 +9,15 @@
 #include <string>
 #include <string_view>
 
-#include "auth/hex.h"
-#include "auth/hmac.h"
+#include "auth/crypto/hex.h"
+#include "auth/crypto/hmac.h"
 #include "auth/key_store.h"
 #include "base/assert.h"
 #include "base/clock.h"
-#include "gateway/binance/authorization.h"
-#include "gateway/binance/parameter_reader.h"
-#include "gateway/binance/parameters.h"
-#include "gateway/binance/signed_text.h"
+#include "gateway/api/authorization.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
+#include "gateway/api/signed_text.h"
 #include "protocol/reference_data.h"
 #include "testing/support/one_key.h"
 

@@ -8,8 +8,8 @@
 #include <string_view>
 
 #include "base/assert.h"
-#include "gateway/binance/endpoint.h"
-#include "gateway/binance/signed_text.h"
+#include "gateway/api/endpoint.h"
+#include "gateway/api/signed_text.h"
 #include "gateway/binance/websocket_request.h"
 
 namespace lockstep {

@@ -5,7 +5,7 @@
 #include <functional>
 #include <vector>
 
-#include "history/history.h"
+#include "history/api/history.h"
 #include "protocol/candle.h"
 #include "testing/history_recording/naive_history.h"
 

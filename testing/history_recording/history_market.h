@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "engine/matching_engine.h"
 #include "sequencer/state_machine_driver.h"
 #include "testing/history_recording/naive_history.h"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/strong_id.h"
-#include "history/history.h"
+#include "history/api/history.h"
 
 namespace lockstep {
 

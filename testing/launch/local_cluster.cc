@@ -22,7 +22,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "testing/launch/local_node.h"
 #include "testing/launch/local_port.h"

@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "testing/support/loopback.h"
 

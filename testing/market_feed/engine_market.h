@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/event_ring.h"
 #include "base/strong_id.h"
+#include "base/threads/event_ring.h"
 #include "client/command_builder.h"
 #include "engine/matching_engine.h"
 #include "market_data/events_router.h"

@@ -8,7 +8,7 @@
 #include <thread>
 #include <vector>
 
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "testing/market_feed/feed_subscriber.h"
 #include "testing/market_feed/naive_market.h"
 

@@ -11,13 +11,13 @@
 #include <thread>
 
 #include "base/clock.h"
-#include "base/event_ring.h"
 #include "base/strong_id.h"
+#include "base/threads/event_ring.h"
 #include "base/time_units.h"
 #include "market_data/events_router.h"
 #include "market_data/price_levels.h"
 #include "market_data/stream_feed.h"
-#include "market_data/streams/market_seed.h"
+#include "market_data/streams/market/market_seed.h"
 #include "protocol/candle.h"
 #include "testing/market_feed/stream_fixture.h"
 

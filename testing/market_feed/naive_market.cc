@@ -6,7 +6,7 @@
 #include <iterator>
 #include <vector>
 
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/BookUpdate.h"

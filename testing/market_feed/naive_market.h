@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/event_ring.h"
 #include "base/strong_id.h"
+#include "base/threads/event_ring.h"
 #include "market_data/order_book_fold.h"
 
 namespace lockstep {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "base/time_units.h"
 #include "market_data/events_router.h"
 #include "market_data/streams/stream_publisher.h"

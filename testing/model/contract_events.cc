@@ -7,8 +7,8 @@
 #include "lockstep_sbe/MarginCall.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "lockstep_sbe/PricePosted.h"
-#include "protocol/holding_totals.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
+#include "protocol/position_totals.h"
 #include "testing/model/event_writer.h"
 
 namespace lockstep::model {

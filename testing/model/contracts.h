@@ -1,7 +1,7 @@
 // docs/futures-rules.md as a program: what the model does in a perpetual contract.
 //
 // Where to look: §2: contract_commands.cc. §3 and §4: contract_orders.cc. §6 and §8:
-// contract_seconds.cc and contract_funds.cc. §7: contract_looks.cc. §9: contract_queries.cc.
+// contract_seconds.cc and contract_funds.cc. §7: margin_checks.cc. §9: contract_queries.cc.
 // Lifetime: the model makes one for each call.
 #pragma once
 
@@ -47,7 +47,7 @@ class Contracts {
   // ---- contract_seconds.cc ----
   void BeginEntry(bool is_new_second);
 
-  // ---- contract_looks.cc ----
+  // ---- margin_checks.cc ----
 
   // The law, and that no scope that is not healthy can escape its look. It goes through all scopes.
   [[nodiscard]] Status Audit() const;

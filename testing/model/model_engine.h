@@ -23,7 +23,7 @@
 #include "base/status.h"
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/TransferIn.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 #include "testing/model/event_writer.h"
 #include "testing/model/state.h"
 

@@ -3,7 +3,7 @@
 
 #include "base/limits.h"
 #include "protocol/commands.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 #include "testing/model/contracts.h"
 #include "testing/model/model_engine.h"
 

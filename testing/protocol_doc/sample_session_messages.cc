@@ -5,7 +5,7 @@
 #include <span>
 #include <string_view>
 
-#include "auth/hmac.h"
+#include "auth/crypto/hmac.h"
 #include "lockstep_sbe/Challenge.h"
 #include "lockstep_sbe/Heartbeat.h"
 #include "lockstep_sbe/Logon.h"

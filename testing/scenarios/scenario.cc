@@ -12,7 +12,7 @@
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/Trade.h"
 #include "protocol/entry.h"
-#include "protocol/text.h"
+#include "protocol/text/text.h"
 #include "testing/support/commands.h"
 
 namespace lockstep::testing {

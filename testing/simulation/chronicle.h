@@ -18,12 +18,12 @@
 #include <utility>
 #include <vector>
 
-#include "base/event_ring.h"
 #include "base/strong_id.h"
+#include "base/threads/event_ring.h"
 #include "client/cluster_client.h"
-#include "testing/simulation/holding_book.h"
+#include "testing/simulation/migration_book.h"
 #include "testing/simulation/money_book.h"
-#include "testing/simulation/move_book.h"
+#include "testing/simulation/position_book.h"
 #include "testing/simulation/request_book.h"
 #include "testing/simulation/verdict.h"
 

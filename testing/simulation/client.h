@@ -23,7 +23,7 @@
 #include "base/strong_id.h"
 #include "client/cluster_client.h"
 #include "client/command_builder.h"
-#include "client/counted_ids.h"
+#include "client/sequenced_ids.h"
 #include "testing/simulation/chronicle.h"
 #include "testing/simulation/cluster.h"
 #include "testing/simulation/market_watcher.h"

@@ -1,5 +1,5 @@
 // A Coordinator of a simulated world. It brings the transfers of money between two clusters to their
-// end, as routing/coordinator/transfer_driver.h does: it remembers nothing, asks for the open
+// end, as coordinator/transfer_driver.h does: it remembers nothing, asks for the open
 // transfers again and again, and sends what comes next. Its commands arrive late, twice, or not at
 // all. A world has several Coordinators, which know nothing of each other.
 //

@@ -15,10 +15,10 @@
 #include <string>
 
 #include "auth/key_store.h"
-#include "base/event_ring.h"
-#include "base/ingress_ring.h"
 #include "base/leadership.h"
 #include "base/smooth_clock.h"
+#include "base/threads/event_ring.h"
+#include "base/threads/ingress_ring.h"
 #include "engine/matching_engine.h"
 #include "gateway/cluster_membership.h"
 #include "market_data/events_router.h"

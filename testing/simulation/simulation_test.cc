@@ -16,7 +16,7 @@
 #include <string>
 
 #include "base/time_units.h"
-#include "testing/simulation/world.h"
+#include "testing/simulation/simulation_run.h"
 
 namespace lockstep::simulation {
 namespace {

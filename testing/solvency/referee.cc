@@ -9,7 +9,7 @@
 #include "base/int128.h"
 #include "lockstep_sbe/MarkPrice.h"
 #include "protocol/entry.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 
 namespace lockstep::solvency {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "history/history.h"
+#include "history/api/history.h"
 
 namespace lockstep::testing_support {
 

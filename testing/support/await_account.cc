@@ -7,7 +7,7 @@
 #include <thread>
 
 #include "client/credentials.h"
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 
 namespace lockstep::testing_support {
 

@@ -13,7 +13,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/perpetual/futures_terms.h"
+#include "engine/perpetual/risk/contract_spec.h"
 #include "testing/support/futures_data.h"
 
 namespace lockstep::testing_futures {

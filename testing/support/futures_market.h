@@ -9,13 +9,13 @@
 #include <map>
 #include <vector>
 
-#include "engine/arena.h"
-#include "engine/perpetual/futures_contracts.h"
-#include "engine/perpetual/futures_host.h"
-#include "engine/perpetual/futures_orders.h"
-#include "engine/perpetual/futures_state.h"
-#include "engine/perpetual/futures_terms.h"
-#include "engine/perpetual/futures_trades.h"
+#include "engine/memory/arena.h"
+#include "engine/perpetual/risk/contract_lifecycle.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/order_margin.h"
+#include "engine/perpetual/risk/risk_host.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/perpetual/risk/trade_settlement.h"
 
 namespace lockstep::testing_futures {
 

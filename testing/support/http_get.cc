@@ -7,7 +7,7 @@
 #include <string>
 #include <thread>
 
-#include "net/blocking_socket.h"
+#include "net/client/blocking_socket.h"
 
 namespace lockstep::testing_system {
 

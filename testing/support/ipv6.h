@@ -4,7 +4,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "net/resolve.h"
+#include "net/client/resolve.h"
 
 namespace lockstep::testing_system {
 

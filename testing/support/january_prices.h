@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "testing/support/shared_file.h"
-#include "traffic/line_reader.h"
+#include "traffic/replay/line_reader.h"
 
 namespace lockstep::testing {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 
 namespace lockstep::testing_support {
 

@@ -8,10 +8,10 @@
 #include <string_view>
 #include <vector>
 
-#include "auth/service/totp.h"
+#include "auth_service/totp.h"
+#include "client/rest/spot_api.h"
+#include "client/rest/stream_client.h"
 #include "client/sbe_client.h"
-#include "client/spot_api.h"
-#include "client/stream_client.h"
 #include "testing/support/await_account.h"
 #include "testing/support/http_get.h"
 #include "testing/support/limit_order.h"

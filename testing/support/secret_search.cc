@@ -17,7 +17,7 @@
 #include <string_view>
 #include <vector>
 
-#include "history/open_rocksdb.h"
+#include "history/store/open_rocksdb.h"
 
 namespace lockstep::testing_support {
 namespace {

@@ -13,7 +13,7 @@
 #include <memory>
 #include <string>
 
-#include "history/open_rocksdb.h"
+#include "history/store/open_rocksdb.h"
 #include "testing/support/temporary_directory.h"
 
 namespace lockstep::testing_support {

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "client/spot_answers.h"
-#include "client/stream_client.h"
+#include "client/rest/spot_responses.h"
+#include "client/rest/stream_client.h"
 #include "testing/support/http_get.h"
 
 namespace lockstep::testing_system {

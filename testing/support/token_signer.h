@@ -9,7 +9,7 @@
 #include <string>
 #include <string_view>
 
-#include "auth/base64.h"
+#include "auth/crypto/base64.h"
 #include "auth/token.h"
 
 namespace lockstep::testing_support {

@@ -13,9 +13,9 @@
 #include <string>
 #include <utility>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
-#include "gateway/sbe/web_door.h"
+#include "gateway/sbe/websocket_transport.h"
 #include "net/web_handler.h"
 #include "testing/support/loopback.h"
 #include "testing/support/test_port.h"

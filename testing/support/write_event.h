@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <utility>
 
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "client/rest_client.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 #include "lockstep/client.h"
 #include "testing/support/ipv6.h"
 #include "testing/system/sdk_order.h"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "testing/launch/local_etcd.h"
 #include "testing/support/auth_visitor.h"
 #include "testing/system/system_fixture.h"

@@ -11,7 +11,7 @@
 #include <memory>
 #include <string>
 
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "testing/support/auth_visitor.h"
 #include "testing/support/limit_order.h"
 #include "testing/system/system_fixture.h"

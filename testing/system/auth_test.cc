@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "lockstep/client.h"
 #include "testing/support/auth_visitor.h"
 #include "testing/support/await_account.h"

@@ -10,8 +10,8 @@
 #include <vector>
 
 #include "client/credentials.h"
-#include "client/rest_client.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 #include "testing/launch/local_exchange.h"
 #include "testing/support/coordinators.h"
 #include "testing/system/system_fixture.h"

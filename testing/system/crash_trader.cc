@@ -11,7 +11,7 @@
 #include "lockstep_sbe/ResendEnd.h"
 #include "lockstep_sbe/ResendRequest.h"
 #include "lockstep_sbe/SessionReject.h"
-#include "testing/support/account_questions.h"
+#include "testing/support/account_queries.h"
 #include "testing/support/random_orders.h"
 
 namespace lockstep::testing_system {

@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "auth/embedded_key_store.h"
-#include "base/plain_text.h"
-#include "base/posix_file.h"
+#include "base/os/plain_text.h"
+#include "base/os/posix_file.h"
 #include "client/credentials.h"
 #include "testing/system/system_fixture.h"
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "auth/ed25519.h"
+#include "auth/crypto/ed25519.h"
 #include "auth/key_store.h"
 #include "base/status.h"
 #include "base/strong_id.h"

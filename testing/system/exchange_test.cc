@@ -14,7 +14,7 @@
 #include <thread>
 
 #include "client/command_builder.h"
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "client/wire.h"
 #include "lockstep_sbe/BalanceRow.h"
 #include "lockstep_sbe/ExecutionReport.h"

@@ -17,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "testing/launch/local_etcd.h"
 #include "testing/launch/local_exchange.h"
 #include "testing/support/limit_order.h"

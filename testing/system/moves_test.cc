@@ -15,7 +15,7 @@
 
 #include "base/clock.h"
 #include "client/credentials.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_request.h"
 #include "lockstep/client.h"
 #include "testing/system/clusters_fixture.h"
 #include "traffic/account_factory.h"

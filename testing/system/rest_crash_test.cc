@@ -20,7 +20,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "testing/system/rest_ledger.h"
 #include "testing/system/rest_trader.h"
 #include "testing/system/system_fixture.h"

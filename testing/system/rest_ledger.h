@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "client/spot_answers.h"
+#include "client/rest/spot_responses.h"
 
 namespace lockstep::testing_system {
 

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "base/time_units.h"
-#include "client/rest_client.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 
 namespace lockstep::testing_system {
 namespace {

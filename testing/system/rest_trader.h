@@ -15,7 +15,7 @@
 #include <string>
 
 #include "client/credentials.h"
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "testing/system/rest_ledger.h"
 
 namespace lockstep::testing_system {

@@ -13,7 +13,7 @@
 
 #include "base/time_units.h"
 #include "client/command_builder.h"
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "client/wire.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "testing/support/settable_clock.h"

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "client/credentials.h"
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "testing/support/crowd.h"
 #include "testing/support/limit_order.h"
 #include "testing/system/system_fixture.h"

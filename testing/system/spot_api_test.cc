@@ -1,12 +1,12 @@
 // Our own REST and WebSocket clients with the real executable.
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 
 #include <gtest/gtest.h>
 
 #include <memory>
 #include <string>
 
-#include "client/stream_client.h"
+#include "client/rest/stream_client.h"
 #include "testing/support/limit_order.h"
 #include "testing/system/system_fixture.h"
 

@@ -17,13 +17,13 @@
 #include <vector>
 
 #include "auth/embedded_key_store.h"
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "client/credentials.h"
-#include "client/rest_client.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 #include "protocol/decimal.h"
-#include "protocol/json_reader.h"
-#include "protocol/transfer_list.h"
+#include "protocol/text/json_reader.h"
+#include "protocol/text/transfer_list.h"
 #include "testing/launch/local_exchange.h"
 #include "testing/system/clusters_fixture.h"
 

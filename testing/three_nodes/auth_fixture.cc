@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "base/status.h"
-#include "client/spot_answers.h"
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
+#include "client/rest/spot_responses.h"
 #include "testing/launch/local_port.h"
 #include "testing/support/limit_order.h"
 

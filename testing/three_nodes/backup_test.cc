@@ -13,7 +13,7 @@
 
 #include "backup/backup_manifest.h"
 #include "base/digest_trail.h"
-#include "base/event_ring.h"
+#include "base/threads/event_ring.h"
 #include "history/history_recorder.h"
 #include "sequencer/snapshot_store.h"
 #include "testing/three_nodes/operations_fixture.h"

@@ -28,7 +28,7 @@
 #include "client/wire.h"
 #include "lockstep_sbe/ResendEnd.h"
 #include "testing/launch/local_cluster.h"
-#include "testing/support/account_questions.h"
+#include "testing/support/account_queries.h"
 #include "testing/support/directories.h"
 #include "testing/support/http_get.h"
 #include "testing/support/public_trades.h"

@@ -15,8 +15,8 @@
 
 #include "base/strong_id.h"
 #include "client/credentials.h"
-#include "client/rest_client.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 #include "testing/launch/local_cluster.h"
 #include "testing/support/temporary_directory.h"
 #include "testing/three_nodes/cluster_trader.h"

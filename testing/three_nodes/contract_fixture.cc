@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "base/clock.h"
-#include "base/plain_text.h"
+#include "base/os/plain_text.h"
 #include "base/time_units.h"
 #include "client/wire.h"
 #include "engine/matching_engine.h"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "auth/embedded_key_store.h"
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "testing/launch/local_exchange.h"
 #include "testing/support/directories.h"
 #include "testing/support/http_get.h"

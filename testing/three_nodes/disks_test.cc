@@ -12,7 +12,7 @@
 #include <string>
 #include <utility>
 
-#include "sequencer/aeron/torn_write_for_test.h"
+#include "sequencer/aeron/recording/torn_write_for_test.h"
 #include "testing/support/directories.h"
 #include "testing/three_nodes/cluster_fixture.h"
 #include "testing/three_nodes/small_disks.h"

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "client/spot_api.h"
+#include "client/rest/spot_api.h"
 #include "testing/launch/local_port.h"
 #include "testing/support/run_lockstep.h"
 

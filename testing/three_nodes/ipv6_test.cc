@@ -8,8 +8,8 @@
 #include <string>
 
 #include "base/clock.h"
-#include "client/rest_request.h"
-#include "net/blocking_socket.h"
+#include "client/rest/rest_request.h"
+#include "net/client/blocking_socket.h"
 #include "testing/three_nodes/cluster_fixture.h"
 
 namespace lockstep::testing_system {

@@ -10,10 +10,10 @@
 #include <thread>
 #include <utility>
 
-#include "client/rest_client.h"
-#include "client/rest_request.h"
-#include "client/spot_answers.h"
-#include "client/spot_api.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
+#include "client/rest/spot_api.h"
+#include "client/rest/spot_responses.h"
 #include "testing/support/auth_visitor.h"
 #include "testing/support/limit_order.h"
 #include "testing/three_nodes/cluster_fixture.h"

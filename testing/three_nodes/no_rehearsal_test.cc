@@ -7,7 +7,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "base/text_file.h"
+#include "base/os/text_file.h"
 #include "testing/three_nodes/cluster_fixture.h"
 
 namespace lockstep::testing_system {

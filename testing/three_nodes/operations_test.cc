@@ -9,8 +9,8 @@
 #include <string>
 
 #include "base/clock.h"
-#include "client/rest_client.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 #include "testing/three_nodes/operations_fixture.h"
 
 namespace lockstep::testing_system {

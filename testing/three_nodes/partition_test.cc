@@ -7,8 +7,8 @@
 
 #include "base/status.h"
 #include "base/strong_id.h"
-#include "client/rest_request.h"
-#include "client/spot_api.h"
+#include "client/rest/rest_request.h"
+#include "client/rest/spot_api.h"
 #include "testing/support/directories.h"
 #include "testing/three_nodes/partition_fixture.h"
 

@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "testing/launch/local_cluster.h"
 

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "testing/launch/local_cluster.h"
 

@@ -12,7 +12,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 
 namespace lockstep::testing_system {

@@ -12,7 +12,7 @@
 #include <string>
 #include <thread>
 
-#include "sequencer/aeron/recorded_end.h"
+#include "sequencer/aeron/recording/recorded_end.h"
 #include "testing/support/directories.h"
 #include "testing/support/http_get.h"
 #include "testing/three_nodes/partition_fixture.h"

@@ -11,8 +11,8 @@
 #include <utility>
 
 #include "base/status.h"
+#include "client/rest/stream_client.h"
 #include "client/sbe_client.h"
-#include "client/stream_client.h"
 #include "client/wire.h"
 #include "lockstep_sbe/NewLeaderEvent.h"
 #include "testing/three_nodes/operations_fixture.h"

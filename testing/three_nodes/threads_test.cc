@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/thread_kind.h"
+#include "base/threads/thread_kind.h"
 #include "testing/launch/local_cluster.h"
 #include "testing/support/directories.h"
 #include "testing/support/temporary_directory.h"

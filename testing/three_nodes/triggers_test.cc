@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "client/rest_request.h"
-#include "client/spot_api.h"
+#include "client/rest/rest_request.h"
+#include "client/rest/spot_api.h"
 #include "lockstep/client.h"
 #include "testing/three_nodes/cluster_fixture.h"
 

@@ -20,7 +20,7 @@
 #include "testing/support/commands.h"
 #include "testing/support/recording_sink.h"
 #include "testing/support/shared_file.h"
-#include "traffic/line_reader.h"
+#include "traffic/replay/line_reader.h"
 
 namespace lockstep {
 namespace {

@@ -29,7 +29,7 @@
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "lockstep_sbe/Trade.h"
 #include "protocol/commands.h"
-#include "protocol/order_terms.h"
+#include "protocol/order_attributes.h"
 #include "protocol/query_kind.h"
 #include "protocol/rules.h"
 #include "testing/support/memory_snapshot.h"

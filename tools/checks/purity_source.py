@@ -13,7 +13,7 @@ HEADERS = {
     "clock": ["chrono", "ctime", "time.h", "sys/time.h", "base/clock.h"],
     "randomness": ["random", "sys/random.h"],
     "thread": ["thread", "mutex", "shared_mutex", "condition_variable", "future", "atomic", "stop_token", "semaphore",
-               "latch", "barrier", "pthread.h", "base/waker.h", "base/event_ring.h", "base/ingress_ring.h"],
+               "latch", "barrier", "pthread.h", "base/threads/waker.h", "base/threads/event_ring.h", "base/threads/ingress_ring.h"],
     "I/O": ["fstream", "iostream", "istream", "ostream", "sstream", "cstdio", "stdio.h", "filesystem", "fcntl.h", "unistd.h",
             "sys/socket.h", "syncstream", "print"],
     "floating point": ["cmath", "math.h", "complex", "cfloat", "numbers", "valarray"],

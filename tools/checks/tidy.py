@@ -171,7 +171,7 @@ def main():
         command = [TIDY, *plugin, "-p", commands.folder, "--quiet", f"--header-filter={HEADERS}"]
         command += [f"--extra-arg={word}" for word in DIALECT]
         checks = ""
-        if "rapidjson/" in key.text(path) or "protocol/json_reader.h" in key.text(path):
+        if "rapidjson/" in key.text(path) or "protocol/text/json_reader.h" in key.text(path):
             checks = RAPIDJSON_CHECKS
         if path.endswith("_test.cc") or path.startswith("testing/"):
             checks = TEST_CHECKS

@@ -4,7 +4,7 @@ source tools/dev/lib/sanitizers.sh
 
 # The folders with several threads.
 TSAN_IN_CI=(base_test net_test net_web_test auth_feed_test market_data_test market_data_streams_test market_feed_test gateway_test gateway_sbe_test
-  gateway_streams_test gateway_binance_test routing_test routing_relay_test routing_edge_test routing_coordinator_test client_test client_sdk_test)
+  gateway_streams_test gateway_api_test gateway_rate_limit_test gateway_binance_test routing_test relay_test edge_test coordinator_test client_test client_sdk_test)
 
 sanitize_asan() {
   local executables

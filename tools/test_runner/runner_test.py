@@ -66,7 +66,7 @@ class Names(unittest.TestCase):
     def test_a_source_file_chooses_its_own_tests_or_those_of_its_folder(self):
         own = select(ROOT, ["src/base/smooth_clock.cc"]).executables
         self.assertTrue(list(own) == ["base_test"] and all(test.startswith("SmoothClock") for test in own["base_test"]) and own["base_test"], own)
-        self.assertEqual(select(ROOT, ["src/base/program_folder.cc"]).executables, {"base_test": set()})
+        self.assertEqual(select(ROOT, ["src/base/os/program_folder.cc"]).executables, {"base_test": set()})
 
     def test_a_name_that_fits_nothing_is_refused(self):
         self.assertRaises(LookupError, select, ROOT, ["NoSuchTestAnywhere"])

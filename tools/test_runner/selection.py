@@ -2,11 +2,13 @@
 
 import re
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
 
 from jobs import Job, script_files
 
 GTEST = re.compile(r"^TEST(?:_F|_P)?\(\s*(\w+),\s*(\w+)\)", re.MULTILINE)
+LIBRARY = re.compile(r"^lockstep_library\(([\w/]+)", re.MULTILINE)
 
 
 @dataclass
@@ -20,9 +22,17 @@ class Selection:
         return not tests or any(part in tests for part in job.name.split("/"))
 
 
+@cache
+def library_folders(root: Path) -> set[str]:
+    return set(LIBRARY.findall((root / "CMakeLists.txt").read_text()))
+
+
 def executable_of(root: Path, source: Path) -> str:
-    """src/gateway/sbe has gateway_sbe_test, and testing/system has system_test."""
-    return "_".join(source.relative_to(root).parts[1:-1]) + "_test"
+    """src/gateway/sbe has gateway_sbe_test, and testing/system has system_test. A subfolder that is not a library belongs to its parent."""
+    parts = source.relative_to(root).parts[1:-1]
+    while len(parts) > 1 and "/".join(parts) not in library_folders(root):
+        parts = parts[:-1]
+    return "_".join(parts) + "_test"
 
 
 def tests_in(source: Path) -> set[str]:

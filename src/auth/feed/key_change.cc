@@ -7,8 +7,8 @@
 #include <memory>
 #include <utility>
 
-#include "auth/plain_bytes.h"
-#include "auth/seal.h"
+#include "auth/crypto/plain_bytes.h"
+#include "auth/crypto/seal.h"
 #include "base/time_units.h"
 
 namespace lockstep {

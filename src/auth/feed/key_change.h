@@ -17,10 +17,10 @@
 #include <string_view>
 #include <vector>
 
-#include "auth/ed25519.h"
-#include "auth/hmac.h"
+#include "auth/crypto/ed25519.h"
+#include "auth/crypto/hmac.h"
+#include "auth/crypto/plain_bytes.h"
 #include "auth/key_store.h"
-#include "auth/plain_bytes.h"
 #include "auth/token.h"
 #include "base/status.h"
 #include "base/strong_id.h"

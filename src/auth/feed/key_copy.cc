@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
-#include "auth/plain_bytes.h"
-#include "auth/private_file.h"
-#include "auth/seal.h"
+#include "auth/crypto/plain_bytes.h"
+#include "auth/crypto/private_file.h"
+#include "auth/crypto/seal.h"
 
 namespace lockstep {
 namespace {

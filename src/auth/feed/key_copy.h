@@ -16,8 +16,8 @@
 #include <string>
 #include <vector>
 
-#include "auth/master_key.h"
-#include "base/posix_file.h"
+#include "auth/crypto/master_key.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 
 namespace lockstep {

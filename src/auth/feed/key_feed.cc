@@ -6,10 +6,10 @@
 #include <utility>
 #include <vector>
 
-#include "auth/plain_bytes.h"
-#include "auth/seal.h"
-#include "base/end_thread.h"
-#include "base/thread_kind.h"
+#include "auth/crypto/plain_bytes.h"
+#include "auth/crypto/seal.h"
+#include "base/threads/end_thread.h"
+#include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 
 namespace lockstep {

@@ -26,11 +26,11 @@
 #include <string>
 #include <thread>
 
+#include "auth/crypto/master_key.h"
 #include "auth/feed/key_change.h"
 #include "auth/feed/key_copy.h"
 #include "auth/feed/key_source.h"
 #include "auth/feed/known_keys.h"
-#include "auth/master_key.h"
 #include "base/clock.h"
 
 namespace lockstep {

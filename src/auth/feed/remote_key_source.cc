@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "auth/feed/sealed_messages.h"
-#include "client/rest_request.h"
+#include "client/rest/rest_request.h"
 
 namespace lockstep {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <string>
 
+#include "auth/crypto/master_key.h"
 #include "auth/feed/key_source.h"
-#include "auth/master_key.h"
-#include "client/rest_client.h"
+#include "client/rest/rest_client.h"
 
 namespace lockstep {
 

@@ -2,9 +2,9 @@
 
 #include <sodium.h>
 
-#include "auth/base64.h"
-#include "auth/plain_bytes.h"
-#include "auth/seal.h"
+#include "auth/crypto/base64.h"
+#include "auth/crypto/plain_bytes.h"
+#include "auth/crypto/seal.h"
 
 namespace lockstep {
 namespace {

@@ -17,8 +17,8 @@
 #include <string_view>
 #include <vector>
 
+#include "auth/crypto/master_key.h"
 #include "auth/feed/key_change.h"
-#include "auth/master_key.h"
 
 namespace lockstep {
 

@@ -13,8 +13,8 @@
 #include "audit/audit_log.h"
 #include "base/clock.h"
 #include "base/status.h"
+#include "gateway/api/api_error.h"
 #include "gateway/audit_lines.h"
-#include "gateway/binance/api_error.h"
 #include "net/io_thread.h"
 #include "net/throttle.h"
 

@@ -6,15 +6,15 @@
 #include <string_view>
 #include <utility>
 
-#include "gateway/admin/admin_act.h"
+#include "gateway/admin/actions/admin_action.h"
+#include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/admin_audit.h"
-#include "gateway/admin/admin_desk.h"
-#include "gateway/admin/admin_endpoint.h"
+#include "gateway/admin/admin_executor.h"
 #include "gateway/admin/admin_reads.h"
 #include "gateway/admin/operator_request.h"
-#include "gateway/binance/authorization.h"
-#include "gateway/binance/leader_gate.h"
-#include "gateway/binance/parameters.h"
+#include "gateway/api/authorization.h"
+#include "gateway/api/leader_router.h"
+#include "gateway/api/parameters.h"
 #include "gateway/gateway_limits.h"
 
 namespace lockstep {

@@ -22,7 +22,7 @@
 #include "base/strong_id.h"
 #include "gateway/binance/binance_gateway.h"
 #include "gateway/gateway_counters.h"
-#include "history/history_page.h"
+#include "history/api/history_page.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 #include "routing/partition_view.h"

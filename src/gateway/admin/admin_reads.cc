@@ -9,16 +9,16 @@
 #include <utility>
 #include <vector>
 
-#include "auth/hex.h"
-#include "gateway/admin/admin_error.h"
-#include "gateway/admin/admin_json.h"
-#include "gateway/admin/admin_requests.h"
-#include "gateway/admin/admin_words.h"
+#include "auth/crypto/hex.h"
+#include "gateway/admin/actions/account_actions.h"
+#include "gateway/admin/actions/admin_enum_names.h"
+#include "gateway/admin/actions/admin_error.h"
+#include "gateway/admin/actions/admin_json.h"
+#include "gateway/admin/actions/admin_requests.h"
 #include "gateway/admin/audit_reader.h"
 #include "gateway/admin/rows_place_text.h"
-#include "gateway/admin/terms_acts.h"
-#include "protocol/json_writer.h"
 #include "protocol/query_kind.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -7,12 +7,12 @@
 #include <string_view>
 #include <utility>
 
+#include "gateway/admin/actions/admin_endpoint.h"
 #include "gateway/admin/admin_audit.h"
-#include "gateway/admin/admin_endpoint.h"
 #include "gateway/admin/admin_gateway.h"
-#include "gateway/binance/api_call.h"
-#include "gateway/binance/engine_queries.h"
-#include "gateway/binance/parameter_reader.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/engine_queries.h"
+#include "gateway/api/parameter_reader.h"
 #include "net/io_thread.h"
 #include "protocol/reference_data.h"
 

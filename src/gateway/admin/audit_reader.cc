@@ -4,8 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "gateway/binance/api_error.h"
-#include "protocol/json_writer.h"
+#include "gateway/api/api_error.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -8,8 +8,8 @@
 #include <functional>
 
 #include "audit/audit_log.h"
-#include "gateway/binance/api_call.h"
-#include "gateway/binance/parameter_reader.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/parameter_reader.h"
 #include "net/io_thread.h"
 
 namespace lockstep {

@@ -22,7 +22,7 @@
 #include "audit/audit_log.h"
 #include "auth/key_store.h"
 #include "base/clock.h"
-#include "gateway/admin/audited_acts.h"
+#include "gateway/admin/audited_actions.h"
 #include "gateway/admin/cluster_control.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"

@@ -3,8 +3,8 @@
 #include <optional>
 #include <utility>
 
-#include "gateway/admin/admin_json.h"
-#include "gateway/binance/signed_text.h"
+#include "gateway/admin/actions/admin_json.h"
+#include "gateway/api/signed_text.h"
 
 namespace lockstep {
 

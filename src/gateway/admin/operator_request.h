@@ -8,10 +8,10 @@
 #include <string>
 #include <string_view>
 
+#include "gateway/api/authorization.h"
+#include "gateway/api/parameter_reader.h"
+#include "gateway/api/parameters.h"
 #include "gateway/audit_lines.h"
-#include "gateway/binance/authorization.h"
-#include "gateway/binance/parameter_reader.h"
-#include "gateway/binance/parameters.h"
 #include "net/web_handler.h"
 #include "protocol/reference_data.h"
 

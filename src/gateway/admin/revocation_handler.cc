@@ -8,9 +8,9 @@
 
 #include "auth/key_store.h"
 #include "base/status.h"
-#include "base/thread_kind.h"
-#include "gateway/binance/api_error.h"
-#include "gateway/binance/parameter_reader.h"
+#include "base/threads/thread_kind.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/parameter_reader.h"
 
 namespace lockstep {
 namespace {

@@ -15,8 +15,8 @@
 #include "auth/key_store.h"
 #include "auth/revoked_keys.h"
 #include "base/clock.h"
-#include "base/work_queue.h"
-#include "gateway/admin/audited_acts.h"
+#include "base/threads/work_queue.h"
+#include "gateway/admin/audited_actions.h"
 #include "net/io_thread.h"
 #include "net/web_handler.h"
 

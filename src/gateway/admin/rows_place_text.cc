@@ -6,7 +6,7 @@
 #include <optional>
 #include <span>
 
-#include "auth/hex.h"
+#include "auth/crypto/hex.h"
 
 namespace lockstep {
 namespace {

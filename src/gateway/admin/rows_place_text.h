@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "history/history_page.h"
+#include "history/api/history_page.h"
 
 namespace lockstep {
 

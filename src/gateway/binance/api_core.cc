@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "auth/key_store.h"
-#include "gateway/binance/distant_reply.h"
-#include "gateway/binance/exchange_info.h"
+#include "gateway/binance/common/cross_loop_reply.h"
+#include "gateway/binance/spot/exchange_info.h"
 #include "net/io_thread.h"
-#include "protocol/json_writer.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

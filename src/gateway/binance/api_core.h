@@ -1,5 +1,5 @@
 // The dialect's core: takes each request, from REST or the WebSocket API, through limits and
-// authorization to its endpoint. Each trading loop has one; see account_homes.h.
+// authorization to its endpoint. Each trading loop has one; see owner_loops.h.
 //
 // Threads: its trading loop.
 #pragma once
@@ -8,22 +8,22 @@
 #include <optional>
 #include <string_view>
 
-#include "gateway/binance/account_endpoints.h"
-#include "gateway/binance/account_homes.h"
-#include "gateway/binance/address_guard.h"
-#include "gateway/binance/api_call.h"
-#include "gateway/binance/authorization.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/authorization.h"
+#include "gateway/api/leader_router.h"
+#include "gateway/api/signed_text.h"
+#include "gateway/api/symbol_router.h"
 #include "gateway/binance/batch_endpoints.h"
-#include "gateway/binance/futures_endpoints.h"
-#include "gateway/binance/gateway_state.h"
-#include "gateway/binance/leader_gate.h"
-#include "gateway/binance/list_endpoints.h"
-#include "gateway/binance/market_endpoints.h"
-#include "gateway/binance/order_desk.h"
-#include "gateway/binance/signed_text.h"
-#include "gateway/binance/symbol_gate.h"
-#include "gateway/binance/trade_endpoints.h"
-#include "gateway/binance/transfer_endpoints.h"
+#include "gateway/binance/common/gateway_state.h"
+#include "gateway/binance/common/order_submitter.h"
+#include "gateway/binance/common/owner_loops.h"
+#include "gateway/binance/futures/futures_endpoints.h"
+#include "gateway/binance/spot/account_endpoints.h"
+#include "gateway/binance/spot/list_endpoints.h"
+#include "gateway/binance/spot/market_endpoints.h"
+#include "gateway/binance/spot/trade_endpoints.h"
+#include "gateway/binance/spot/transfer_endpoints.h"
+#include "gateway/rate_limit/address_guard.h"
 
 namespace lockstep {
 

@@ -9,9 +9,9 @@
 #include <functional>
 #include <vector>
 
-#include "gateway/binance/api_call.h"
-#include "gateway/binance/parameters.h"
-#include "gateway/binance/trade_endpoints.h"
+#include "gateway/api/api_call.h"
+#include "gateway/api/parameters.h"
+#include "gateway/binance/spot/trade_endpoints.h"
 
 namespace lockstep {
 

@@ -7,14 +7,14 @@
 #include <string_view>
 #include <utility>
 
-#include "gateway/binance/address_guard.h"
-#include "gateway/binance/contract_requests.h"
-#include "gateway/binance/gateway_state.h"
-#include "gateway/binance/parameters.h"
-#include "gateway/binance/request_traces.h"
-#include "gateway/binance/signed_text.h"
-#include "gateway/binance/transfer_endpoints.h"
-#include "protocol/json_writer.h"
+#include "gateway/api/contract_requests.h"
+#include "gateway/api/parameters.h"
+#include "gateway/api/request_traces.h"
+#include "gateway/api/signed_text.h"
+#include "gateway/binance/common/gateway_state.h"
+#include "gateway/binance/spot/transfer_endpoints.h"
+#include "gateway/rate_limit/address_guard.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "gateway/binance/parameters.h"
+#include "gateway/api/parameters.h"
 #include "gateway/binance/websocket_session.h"
 
 namespace lockstep {

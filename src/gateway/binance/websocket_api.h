@@ -9,7 +9,7 @@
 #include <set>
 
 #include "gateway/binance/api_core.h"
-#include "gateway/binance/user_streams.h"
+#include "gateway/binance/common/user_streams.h"
 #include "gateway/commands_in_flight.h"
 #include "net/web_handler.h"
 

@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "gateway/binance/api_core.h"
-#include "gateway/binance/user_streams.h"
+#include "gateway/binance/common/user_streams.h"
 #include "gateway/binance/websocket_api.h"
 #include "gateway/binance/websocket_session.h"
-#include "protocol/json_writer.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 

@@ -6,8 +6,8 @@
 #include <memory>
 #include <string>
 
-#include "gateway/binance/api_call.h"
-#include "gateway/binance/rate_limits.h"
+#include "gateway/api/api_call.h"
+#include "gateway/rate_limit/rate_limits.h"
 #include "net/web_handler.h"
 
 namespace lockstep {

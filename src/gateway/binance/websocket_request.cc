@@ -5,7 +5,7 @@
 
 #include <cstddef>
 
-#include "protocol/json_writer.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "gateway/binance/parameters.h"
+#include "gateway/api/parameters.h"
 
 namespace lockstep {
 

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "protocol/json_writer.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 

@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "gateway/binance/api_core.h"
-#include "gateway/binance/user_streams.h"
+#include "gateway/binance/common/user_streams.h"
 #include "gateway/binance/websocket_api.h"
 #include "gateway/binance/websocket_reply.h"
 #include "gateway/binance/websocket_request.h"

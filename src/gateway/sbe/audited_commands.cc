@@ -19,8 +19,8 @@
 #include "lockstep_sbe/SymbolDefinition.h"
 #include "protocol/commands.h"
 #include "protocol/entry.h"
-#include "protocol/json_writer.h"
-#include "protocol/text.h"
+#include "protocol/text/json_writer.h"
+#include "protocol/text/text.h"
 
 namespace lockstep {
 namespace {

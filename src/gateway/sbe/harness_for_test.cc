@@ -8,7 +8,7 @@
 #include <future>
 #include <vector>
 
-#include "auth/hmac.h"
+#include "auth/crypto/hmac.h"
 #include "lockstep_sbe/BatchEnd.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/Challenge.h"

@@ -14,7 +14,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "lockstep_sbe/SessionError.h"
 #include "net/address_list.h"

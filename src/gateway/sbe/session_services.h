@@ -12,10 +12,10 @@
 
 #include "auth/key_store.h"
 #include "base/clock.h"
-#include "base/event_ring.h"
-#include "base/ingress_ring.h"
 #include "base/leadership.h"
 #include "base/strong_id.h"
+#include "base/threads/event_ring.h"
+#include "base/threads/ingress_ring.h"
 #include "gateway/authenticator.h"
 #include "gateway/cancel_on_disconnect.h"
 #include "gateway/cluster_counters.h"

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/mailbox.h"
+#include "base/threads/mailbox.h"
 #include "gateway/cluster_membership.h"
 #include "gateway/streams/stream_session.h"
 #include "market_data/stream_feed.h"

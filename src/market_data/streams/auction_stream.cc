@@ -3,8 +3,8 @@
 #include <string>
 
 #include "lockstep_sbe/AuctionState.h"
-#include "market_data/streams/json_text.h"
-#include "market_data/streams/symbol_market.h"
+#include "market_data/streams/market/json_text.h"
+#include "market_data/streams/market/symbol_market.h"
 
 namespace lockstep {
 

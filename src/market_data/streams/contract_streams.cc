@@ -7,7 +7,7 @@
 #include "base/int128.h"
 #include "base/power_of_ten.h"
 #include "base/time_units.h"
-#include "market_data/streams/json_text.h"
+#include "market_data/streams/market/json_text.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {

@@ -6,10 +6,10 @@
 
 #include "market_data/depth_fold.h"
 #include "market_data/price_levels.h"
-#include "market_data/streams/json_text.h"
+#include "market_data/streams/market/json_text.h"
+#include "market_data/streams/market/symbol_market.h"
 #include "market_data/streams/stream.h"
 #include "market_data/streams/stream_outbox.h"
-#include "market_data/streams/symbol_market.h"
 
 namespace lockstep {
 

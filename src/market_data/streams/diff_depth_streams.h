@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "market_data/streams/depth_accumulator.h"
+#include "market_data/streams/market/depth_accumulator.h"
 #include "market_data/streams/stream.h"
 
 namespace lockstep {

@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <string>
 
-#include "market_data/streams/json_text.h"
+#include "market_data/streams/market/json_text.h"
+#include "market_data/streams/market/symbol_market.h"
 #include "market_data/streams/stream.h"
 #include "market_data/streams/stream_name.h"
 #include "market_data/streams/stream_outbox.h"
-#include "market_data/streams/symbol_market.h"
 #include "protocol/candle.h"
 
 namespace lockstep {

@@ -26,10 +26,10 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/waker.h"
+#include "base/threads/waker.h"
 #include "market_data/market_observer.h"
 #include "market_data/stream_feed.h"
-#include "market_data/streams/market_seed.h"
+#include "market_data/streams/market/market_seed.h"
 #include "market_data/streams/stream.h"
 #include "market_data/streams/stream_name.h"
 #include "market_data/streams/stream_outbox.h"

@@ -14,9 +14,9 @@
 #include "lockstep_sbe/Trade.h"
 #include "market_data/depth_fold.h"
 #include "market_data/feed_messages.h"
-#include "market_data/streams/market_seed.h"
+#include "market_data/streams/market/market_seed.h"
+#include "market_data/streams/market/symbol_market.h"
 #include "market_data/streams/stream.h"
-#include "market_data/streams/symbol_market.h"
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
 

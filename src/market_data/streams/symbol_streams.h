@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "market_data/market_observer.h"
+#include "market_data/streams/market/symbol_market.h"
 #include "market_data/streams/stream.h"
-#include "market_data/streams/symbol_market.h"
 
 namespace lockstep {
 

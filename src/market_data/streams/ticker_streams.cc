@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "market_data/streams/json_text.h"
+#include "market_data/streams/market/json_text.h"
+#include "market_data/streams/market/symbol_market.h"
 #include "market_data/streams/stream.h"
 #include "market_data/streams/stream_outbox.h"
-#include "market_data/streams/symbol_market.h"
 #include "protocol/decimal.h"
 
 namespace lockstep {

@@ -5,9 +5,9 @@
 #include <span>
 #include <string>
 
-#include "market_data/streams/json_text.h"
+#include "market_data/streams/market/json_text.h"
+#include "market_data/streams/market/symbol_market.h"
 #include "market_data/streams/stream.h"
-#include "market_data/streams/symbol_market.h"
 
 namespace lockstep {
 namespace {

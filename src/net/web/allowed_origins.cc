@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "base/letter_case.h"
-#include "base/text_encoding.h"
+#include "base/os/text_encoding.h"
 #include "net/address.h"
 
 namespace lockstep {

@@ -1,5 +1,5 @@
 // Our HTTP client against our own server, with and without TLS.
-#include "net/http_client.h"
+#include "net/client/http_client.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -14,10 +14,10 @@
 #include <thread>
 #include <utility>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "net/io_thread.h"
-#include "net/trust.h"
+#include "net/tls/trust.h"
 #include "net/web/web_fixture_for_test.h"
 #include "net/web_handler.h"
 #include "testing/support/local_listener.h"

@@ -13,7 +13,7 @@
 #include <thread>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/time_units.h"
 #include "net/web/web_fixture_for_test.h"
 #include "net/web_handler.h"

@@ -30,7 +30,7 @@
 #include "base/clock.h"
 #include "base/status.h"
 #include "net/io_thread.h"
-#include "net/server_certificate.h"
+#include "net/tls/server_certificate.h"
 #include "net/web/allowed_origins.h"
 #include "net/web/metrics.h"
 #include "net/web/route_table.h"

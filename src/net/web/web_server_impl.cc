@@ -11,8 +11,8 @@
 
 #include "base/clock.h"
 #include "base/counter.h"
+#include "base/os/descriptor_limit.h"
 #include "base/status.h"
-#include "net/web/descriptor_limit.h"
 #include "net/web/http_connection.h"
 #include "net/web/http_date.h"
 #include "net/web/response_head.h"

@@ -6,8 +6,8 @@
 #include <string>
 
 #include "base/status.h"
-#include "sequencer/aeron/aeron_settings.h"
-#include "sequencer/aeron/java_machine.h"
+#include "sequencer/aeron/jvm/aeron_settings.h"
+#include "sequencer/aeron/jvm/java_machine.h"
 
 namespace lockstep {
 

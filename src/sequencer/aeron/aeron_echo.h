@@ -6,7 +6,7 @@
 #include <cstdint>
 
 #include "base/status.h"
-#include "sequencer/aeron/aeron_options.h"
+#include "sequencer/aeron/jvm/aeron_options.h"
 
 namespace lockstep {
 

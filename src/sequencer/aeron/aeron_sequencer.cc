@@ -10,15 +10,15 @@
 
 #include "base/assert.h"
 #include "base/limits.h"
-#include "base/thread_kind.h"
+#include "base/threads/thread_kind.h"
 #include "base/time_units.h"
 #include "protocol/entry.h"
-#include "protocol/text.h"
-#include "sequencer/aeron/aeron_files.h"
-#include "sequencer/aeron/aeron_settings.h"
-#include "sequencer/aeron/driver_space.h"
-#include "sequencer/aeron/log_base.h"
+#include "protocol/text/text.h"
+#include "sequencer/aeron/jvm/aeron_settings.h"
+#include "sequencer/aeron/jvm/driver_space.h"
 #include "sequencer/aeron/log_time.h"
+#include "sequencer/aeron/recording/aeron_files.h"
+#include "sequencer/aeron/recording/log_base.h"
 #include "sequencer/directory_lock.h"
 
 namespace lockstep {

@@ -10,7 +10,7 @@
 #include <fstream>
 #include <string>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 
 namespace lockstep {
 namespace {

@@ -7,11 +7,11 @@
 #include <string>
 #include <system_error>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
-#include "sequencer/aeron/aeron_natives.h"
 #include "sequencer/aeron/aeron_sequencer.h"
-#include "sequencer/aeron/log_base.h"
+#include "sequencer/aeron/jvm/aeron_natives.h"
+#include "sequencer/aeron/recording/log_base.h"
 
 namespace lockstep {
 

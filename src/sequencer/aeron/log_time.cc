@@ -2,7 +2,7 @@
 
 #include <jni.h>
 
-#include "sequencer/aeron/java_machine.h"
+#include "sequencer/aeron/jvm/java_machine.h"
 
 namespace lockstep {
 namespace {

@@ -17,7 +17,7 @@
 #include <system_error>
 
 #include "base/assert.h"
-#include "base/linux_numbers.h"
+#include "base/os/linux_numbers.h"
 #include "base/time_units.h"
 
 namespace lockstep {

@@ -8,7 +8,7 @@
 
 #include <cstdint>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 
 namespace lockstep {
 

@@ -7,7 +7,7 @@
 #include <array>
 #include <cstdint>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "testing/support/loopback.h"
 
 namespace lockstep {

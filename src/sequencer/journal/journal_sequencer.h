@@ -18,7 +18,7 @@
 #include <string>
 
 #include "base/latency_histogram.h"
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 #include "sequencer/journal/journal_options.h"
 #include "sequencer/journal/log_reader.h"

@@ -9,7 +9,7 @@
 #include <span>
 #include <utility>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 
 namespace lockstep {
 namespace {

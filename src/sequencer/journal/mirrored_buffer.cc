@@ -6,8 +6,8 @@
 #include <cerrno>
 
 #include "base/assert.h"
-#include "base/fork_memory.h"
-#include "base/posix_file.h"
+#include "base/os/fork_memory.h"
+#include "base/os/posix_file.h"
 
 namespace lockstep {
 

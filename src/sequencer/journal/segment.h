@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/posix_file.h"
+#include "base/os/posix_file.h"
 #include "base/status.h"
 
 namespace lockstep {

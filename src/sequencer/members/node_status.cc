@@ -6,8 +6,8 @@
 #include <charconv>
 #include <cstddef>
 
-#include "protocol/json_reader.h"
-#include "protocol/json_writer.h"
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

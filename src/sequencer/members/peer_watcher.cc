@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "base/smooth_clock.h"
-#include "base/thread_kind.h"
-#include "client/rest_client.h"
-#include "client/rest_request.h"
+#include "base/threads/thread_kind.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
 
 namespace lockstep {
 namespace {

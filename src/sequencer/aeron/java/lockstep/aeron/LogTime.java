@@ -13,7 +13,7 @@ final class LogTime extends SteadyClock {
 
   private long uncountedNs;
 
-  /** Call this before each turn of the consensus module. uncountedNs: see hearing.h. */
+  /** Call this before each turn of the consensus module. uncountedNs: see listening_clock.h. */
   void beginTurn(final long uncountedNs) {
     this.uncountedNs = uncountedNs;
   }

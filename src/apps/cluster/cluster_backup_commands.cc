@@ -1,0 +1,257 @@
+#include "apps/cluster/cluster_backup_commands.h"
+
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cstdint>
+#include <cstdio>
+#include <expected>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "apps/common/exit_codes.h"
+#include "apps/common/operator_keys.h"
+#include "apps/common/progress_bar.h"
+#include "backup/backup_client.h"
+#include "backup/backup_manifest.h"
+#include "backup/restore.h"
+#include "base/clock.h"
+#include "base/os/posix_file.h"
+#include "base/status.h"
+#include "client/credentials.h"
+#include "node/cluster/cluster_survey.h"
+#include "node/config/exchange_config.h"
+#include "node/recovery/journal_seed.h"
+#include "sequencer/directory_lock.h"
+
+namespace lockstep {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr double kMebibyte = 1 << 20;
+constexpr std::int64_t kLockWaitNs = 1'000'000'000;
+
+struct BackupArguments {
+  std::string directory;
+  std::string config;
+  std::string journal;
+  bool replace = false;
+};
+
+int FailBackup(const Status& status) {
+  ComplainOfCluster(status.message());
+  return status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
+}
+
+std::string Describe(const BackupManifest& manifest) {
+  return fmt::format("position {}, {} files, {:.1f} MiB", manifest.position, manifest.files.size(),
+                     static_cast<double>(manifest.TotalBytes()) / kMebibyte);
+}
+
+// A follower that is up to date, so that the leader is not disturbed; the leader if there is no
+// such follower.
+const SeenNode* DonorAmong(const std::vector<SeenNode>& all) {
+  const auto worth = [](const SeenNode& seen) -> std::int64_t {
+    if (!seen.status || seen.status->phase != "serving") {
+      return -1;
+    }
+    return seen.status->takes_commands ? 0 : 1 + seen.status->applied;
+  };
+  const auto best = std::ranges::max_element(all, {}, worth);
+  return best == all.end() || worth(*best) < 0 ? nullptr : &*best;
+}
+
+// Copies the most suitable node into `directory`, and prints which one it is.
+Result<BackupManifest> FetchFromOne(const std::vector<SeenNode>& all, const std::string& keys,
+                                    const std::string& directory) {
+  auto credentials = FindOperatorKey(keys);
+  if (!credentials) {
+    return std::unexpected(credentials.error());
+  }
+  const SeenNode* const donor = DonorAmong(all);
+  if (donor == nullptr) {
+    return Error(StatusCode::kUnavailable, "no node is serving now");
+  }
+  fmt::print("copying member {} at {}\n", donor->status->member, donor->addresses.rest);
+  std::fflush(stdout);
+  ProgressBar bar;
+  return BackupClient(donor->addresses.rest, std::move(*credentials))
+      .Fetch(directory, [&bar](std::int64_t done, std::int64_t total) {
+        bar.Update(
+            static_cast<double>(done) / static_cast<double>(std::max<std::int64_t>(total, 1)),
+            static_cast<std::uint64_t>(done));
+      });
+}
+
+// ---- backup ----
+
+// Lets `fill` write a backup into a new directory. After an error nothing is left there.
+int MakeBackup(const std::string& directory,
+               const std::function<Result<BackupManifest>(const std::string&)>& fill) {
+  std::error_code error;
+  if (fs::exists(directory, error) && !fs::is_empty(directory, error)) {
+    ComplainOfCluster(directory + " exists and is not empty");
+    return kExitBadInput;
+  }
+  if (Status made = MakeDirectories(directory); !made.ok()) {
+    return FailBackup(made);
+  }
+  const auto manifest = fill(directory);
+  Status status = manifest ? WriteBackupManifest(directory, *manifest) : manifest.error();
+  if (!status.ok()) {
+    fs::remove_all(directory, error);
+    return FailBackup(status);
+  }
+  fmt::print("{}: {}\n", directory, Describe(*manifest));
+  return 0;
+}
+
+int BackUp(const ClusterArguments& cluster, const BackupArguments& arguments) {
+  return MakeBackup(arguments.directory, [&](const std::string& directory) {
+    return FetchFromOne(AskAllNodes(cluster.node), cluster.keys, directory);
+  });
+}
+
+int Seed(const BackupArguments& arguments) {
+  ExchangeConfig config;
+  if (!arguments.config.empty()) {
+    if (Status status = ReadConfigFile(arguments.config, config); !status.ok()) {
+      return FailBackup(status);
+    }
+  }
+  return MakeBackup(arguments.directory, [&](const std::string& directory) {
+    return SeedFromJournal(arguments.journal, config.engine, directory);
+  });
+}
+
+// ---- into a node's data directory ----
+
+// The settings of a node that is not running, and the lock on its directory.
+struct StoppedNode {
+  ExchangeConfig config;
+  FileDescriptor lock;
+};
+
+Result<StoppedNode> HoldNode(const std::string& config_path) {
+  StoppedNode node;
+  Status status = ReadConfigFile(config_path, node.config);
+  if (status.ok() && (node.config.members.empty() || node.config.data_directory.empty())) {
+    status = {StatusCode::kInvalidArgument,
+              config_path + ": not the settings of a node: [exchange] data, [cluster]"};
+  }
+  if (status.ok()) {
+    status = MakeDirectories(node.config.data_directory);
+  }
+  if (!status.ok()) {
+    return std::unexpected(status);
+  }
+  auto lock = LockDataDirectory(node.config.data_directory, SystemClock(), kLockWaitNs);
+  if (!lock) {
+    return Error(lock.error().code(), lock.error().message() + ": stop the node first");
+  }
+  node.lock = std::move(*lock);
+  return node;
+}
+
+int SayTaken(const ExchangeConfig& config, const BackupManifest& manifest) {
+  fmt::print("{}: {}; start the node\n", config.data_directory, Describe(manifest));
+  const std::string keys =
+      config.key_directory.empty() ? config.data_directory : config.key_directory;
+  std::error_code error;
+  if (!fs::exists(keys + "/keys.sealed", error)) {
+    fmt::print(
+        "there are no API keys in {}: copy keys.sealed and master.key there from another node; "
+        "otherwise this "
+        "node knows no keys\n",
+        keys);
+  }
+  return 0;
+}
+
+int Restore(const BackupArguments& arguments) {
+  const auto manifest = ReadBackupManifest(arguments.directory);
+  if (!manifest) {
+    return FailBackup(manifest.error());
+  }
+  const auto node = HoldNode(arguments.config);
+  if (!node) {
+    return FailBackup(node.error());
+  }
+  const Status taken =
+      TakeInCopy(arguments.directory, *manifest, node->config.data_directory, arguments.replace);
+  return taken.ok() ? SayTaken(node->config, *manifest) : FailBackup(taken);
+}
+
+int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
+  const auto node = HoldNode(arguments.config);
+  if (!node) {
+    return FailBackup(node.error());
+  }
+  const std::string& data = node->config.data_directory;
+  const auto incoming = PrepareIncoming(data, arguments.replace);
+  if (!incoming) {
+    return FailBackup(incoming.error());
+  }
+  std::vector<SeenNode> others;
+  for (const ClusterMember& member : node->config.members) {
+    if (member.id != node->config.member) {
+      others.push_back(AskNode({.id = member.id, .rest = member.rest, .sbe = member.sbe}));
+    }
+  }
+  const auto manifest = FetchFromOne(others, cluster.keys, *incoming);
+  const Status taken = manifest ? TakeIn(data, *manifest) : manifest.error();
+  if (!taken.ok()) {
+    DropIncoming(data);
+  }
+  return taken.ok() ? SayTaken(node->config, *manifest) : FailBackup(taken);
+}
+
+}  // namespace
+
+void AddBackupCommands(CLI::App& cluster, const std::shared_ptr<ClusterArguments>& arguments,
+                       int& exit_code) {
+  const auto add = [&](const char* name, const char* help,
+                       std::function<int(const BackupArguments&)> run) {
+    auto own = std::make_shared<BackupArguments>();
+    CLI::App& command = *cluster.add_subcommand(name, help)->fallthrough();
+    command.final_callback([own, run = std::move(run), &exit_code] { exit_code = run(*own); });
+    return std::pair<CLI::App&, std::shared_ptr<BackupArguments>>(command, own);
+  };
+  const auto add_node = [](CLI::App& command, BackupArguments& own) {
+    command.add_option("--config", own.config, "Settings of the node, which must not be running")
+        ->required();
+    command.add_flag("--replace", own.replace,
+                     "Replace the log if the node's data directory already contains one");
+  };
+  const auto [backup, backup_arguments] =
+      add("backup", "Copy log, snapshot and history of a running node to a new directory",
+          [arguments](const BackupArguments& own) { return BackUp(*arguments, own); });
+  backup.add_option("DIR", backup_arguments->directory, "New directory, or an empty one")
+      ->required();
+  const auto [restore, restore_arguments] =
+      add("restore", "Put a backup into the data directory of a node that is not running", Restore);
+  restore.add_option("DIR", restore_arguments->directory, "Directory that `backup` has created")
+      ->required();
+  add_node(restore, *restore_arguments);
+  const auto [reseed, reseed_arguments] =
+      add("reseed", "Copy the data of a running member to a lost node of the same cluster",
+          [arguments](const BackupArguments& own) { return Reseed(*arguments, own); });
+  add_node(reseed, *reseed_arguments);
+  const auto [seed, seed_arguments] =
+      add("seed", "Make a backup of a stopped exchange on one machine, to start a cluster with it",
+          Seed);
+  seed.add_option("--from-journal", seed_arguments->journal,
+                  "Data directory of `lockstep exchange`, which must not be running")
+      ->required();
+  seed.add_option("--config", seed_arguments->config, "Settings of a node, for [engine]");
+  seed.add_option("DIR", seed_arguments->directory, "New directory, or an empty one")->required();
+}
+
+}  // namespace lockstep

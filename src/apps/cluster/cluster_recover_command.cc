@@ -1,0 +1,103 @@
+#include "apps/cluster/cluster_recover_command.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "apps/cluster/cluster_action.h"
+#include "apps/common/exit_codes.h"
+#include "base/log_state.h"
+#include "client/rest/rest_request.h"
+#include "node/cluster/cluster_identity.h"
+
+namespace lockstep {
+namespace {
+
+struct RecoverySurvey {
+  std::vector<const SeenNode*> present;
+  std::vector<std::int32_t> missing;
+  bool has_doubt = false;
+  LastEntry best{};
+};
+
+RecoverySurvey PrintLogs(const std::vector<SeenNode>& all) {
+  RecoverySurvey survey;
+  fmt::print("member  address                 term     log ends at\n");
+  for (const SeenNode& seen : all) {
+    fmt::print("{:>6}  {:<21}  ", seen.addresses.id, seen.addresses.rest);
+    if (!seen.status || !seen.status->log) {
+      fmt::print("{}\n", seen.status ? "does not report its log" : seen.trouble);
+      survey.missing.push_back(seen.addresses.id);
+      continue;
+    }
+    const LastEntry& end = seen.status->log->end;
+    const std::string& doubt = seen.status->log_doubt;
+    fmt::print("{:>5}  {:>14}  {}\n", end.term, end.position,
+               doubt.empty() ? "whole" : "in doubt: " + doubt);
+    survey.present.push_back(&seen);
+    survey.has_doubt = survey.has_doubt || !doubt.empty();
+    survey.best = std::max(survey.best, end);
+  }
+  return survey;
+}
+
+int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
+  const std::vector<SeenNode> all = AskAllNodes(arguments.node);
+  if (all.empty()) {
+    return kExitFailed;
+  }
+  const RecoverySurvey survey = PrintLogs(all);
+  if (survey.present.size() <= all.size() / 2) {
+    ComplainOfCluster(
+        "a majority of nodes must run: start the lost ones, with empty disks if need be");
+    return kExitFailed;
+  }
+  if (LeaderOf(all) != nullptr || survey.missing.empty() || !survey.has_doubt) {
+    fmt::print("\nNo member needs to be given up.\n");
+    return 0;
+  }
+  const std::string members = fmt::format("{}", fmt::join(survey.missing, " and "));
+  fmt::print(
+      "\nThe cluster waits for member {}. If it goes on without, {}.\n", members,
+      survey.best.term < 0
+          ? std::string("it opens an EMPTY market")
+          : fmt::format("everything after position {} of term {} is LOST: orders, trades and "
+                        "deposits that only a missing member has recorded",
+                        survey.best.position, survey.best.term));
+  fmt::print("A member that was given up can return only by a reseed.\n");
+  if (!accepts_loss) {
+    fmt::print("Nothing was changed. To go on, add --accept-loss.\n");
+    return kExitFailed;
+  }
+  const std::string id = NewClusterId();
+  int outcome = 0;
+  for (const SeenNode* seen : survey.present) {
+    RestParameters parameters;
+    parameters.Add("without", fmt::format("{}", fmt::join(survey.missing, ",")));
+    parameters.Add("clusterId", id);
+    outcome = std::max(outcome, ActOnNode(arguments, seen->addresses.rest, "/cluster/v1/recover",
+                                          std::move(parameters)));
+  }
+  return outcome;
+}
+
+}  // namespace
+
+void AddRecoverCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments>& arguments,
+                       int& exit_code) {
+  auto accepts_loss = std::make_shared<bool>(false);
+  CLI::App& recover = *cluster.add_subcommand(
+      "recover", "Show which members the cluster waits for, and what would be lost without them");
+  recover.add_flag("--accept-loss", *accepts_loss, "Go on without these members");
+  recover.fallthrough()->final_callback([arguments, accepts_loss, &exit_code] {
+    exit_code = RecoverCluster(*arguments, *accepts_loss);
+  });
+}
+
+}  // namespace lockstep

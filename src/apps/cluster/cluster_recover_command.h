@@ -1,0 +1,19 @@
+// lockstep cluster recover: lets a cluster go on without members that never come back;
+// docs/recovery.md.
+#pragma once
+
+#include <memory>
+
+#include "node/cluster/cluster_survey.h"
+
+namespace CLI {
+class App;
+}  // namespace CLI
+
+namespace lockstep {
+
+// Like the functions of subcommands.h, but adds the subcommand to `cluster`.
+void AddRecoverCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments>& arguments,
+                       int& exit_code);
+
+}  // namespace lockstep

@@ -1,0 +1,19 @@
+// lockstep cluster upgrade: leads an operator through the change of a running cluster to this
+// program's version; docs/operations.md, "New versions".
+#pragma once
+
+#include <memory>
+
+#include "node/cluster/cluster_survey.h"
+
+namespace CLI {
+class App;
+}  // namespace CLI
+
+namespace lockstep {
+
+// Like the functions of subcommands.h, but adds the subcommand to `cluster`.
+void AddUpgradeCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments>& arguments,
+                       int& exit_code);
+
+}  // namespace lockstep

@@ -1,0 +1,57 @@
+#include "apps/common/command_line.h"
+
+#include <CLI/CLI.hpp>
+#include <cstdio>
+#include <string>
+#include <vector>
+
+#include "apps/common/exit_codes.h"
+#include "apps/common/program_commit.h"
+#include "base/program_version.h"
+#include "net/tls/trust.h"
+
+namespace lockstep {
+namespace {
+
+std::string VersionLine() {
+  const std::string commit = kProgramCommit;
+  return std::string("lockstep ") + kProgramVersion +
+         (commit.empty() ? ", built without git" : ", commit " + commit);
+}
+
+}  // namespace
+
+int RunCommandLine(int argc, char** argv,
+                   const std::function<void(CLI::App& root, int& exit_code)>& add_subcommands) {
+  int exit_code = 0;
+  CLI::App root("Lockstep: an exchange that matches in lockstep", "lockstep");
+  root.require_subcommand(1);
+  root.set_version_flag("--version", VersionLine());
+  std::string trusted;
+  root.add_option("--ca", trusted,
+                  "File of the only certificate authorities (PEM) to trust at https:// addresses; "
+                  "default: SSL_CERT_FILE or the system's")
+      ->check([](const std::string& file) { return TrustOnly(file).message(); });
+  add_subcommands(root, exit_code);
+  try {
+    root.parse(argc, argv);
+  } catch (const CLI::RequiredError& error) {
+    // The parser reports a misspelt subcommand as a missing one, so name the unknown word.
+    const std::vector<std::string> unknown = root.remaining(true);
+    if (unknown.empty()) {
+      root.exit(error);
+    } else {
+      std::fprintf(stderr, "lockstep: unknown word '%s'\nRun with --help for more information.\n",
+                   unknown.front().c_str());
+    }
+    return kExitBadInput;
+  } catch (const CLI::RuntimeError& error) {
+    return error.get_exit_code();
+  } catch (const CLI::ParseError& error) {
+    const int code = root.exit(error);
+    return code == 0 ? 0 : kExitBadInput;
+  }
+  return exit_code;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,67 @@
+// The options for the HTTP port of every command that serves clients.
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <string>
+#include <utility>
+
+#include "net/tls/server_certificate.h"
+#include "net/web/allowed_origins.h"
+#include "net/web/trusted_proxies.h"
+#include "node/services/service_setup.h"
+
+namespace lockstep {
+
+inline void AddTlsOptions(CLI::App& command, CertificateFiles& files) {
+  CLI::Option* const certificate =
+      command.add_option("--tls-cert", files.chain,
+                         "Use TLS 1.3 on the HTTP port, with this certificate and its chain (PEM)");
+  CLI::Option* const key =
+      command.add_option("--tls-key", files.key, "The certificate's private key (PEM)");
+  certificate->needs(key);
+  key->needs(certificate);
+}
+
+// `value`: a Value, or an optional of it that stays empty without the option.
+template <class Value>
+void AddParsedOption(CLI::App& command, const std::string& name, auto& value,
+                     const std::string& help) {
+  command.add_option_function<std::string>(
+      name,
+      [name, &value](const std::string& text) {
+        auto parsed = Value::Parse(text);
+        if (!parsed) {
+          throw CLI::ValidationError(name, parsed.error().message());
+        }
+        value = std::move(*parsed);
+      },
+      help);
+}
+
+// `origins`: AllowedOrigins, or an optional of it.
+void AddClientOptions(CLI::App& command, CertificateFiles& tls, TrustedProxies& proxies,
+                      auto& origins) {
+  AddTlsOptions(command, tls);
+  AddParsedOption<TrustedProxies>(
+      command, "--trusted-proxies", proxies,
+      "Addresses and networks, separated by commas, of proxies and edges whose "
+      "X-Forwarded-For names the client; default: none");
+  AddParsedOption<AllowedOrigins>(
+      command, "--allowed-origins", origins,
+      "Origins of web pages that may send requests: *, or a list separated by commas, such "
+      "as https://trade.example.com; other pages may only read public data; default: *");
+}
+
+inline void AddHttpOptions(CLI::App& command, HttpPlace& place) {
+  command.add_option("--listen", place.address, "HTTP address:port (port 0: any)")
+      ->capture_default_str();
+  AddClientOptions(command, place.tls, place.trusted_proxies, place.allowed_origins);
+  command
+      .add_option(
+          "--connections-per-address", place.connections_per_address,
+          "Maximum number of connections from one address; there is no limit for trusted proxies")
+      ->capture_default_str()
+      ->check(CLI::PositiveNumber);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,26 @@
+// Draws the screen of `lockstep top` as lines of text: book, trades and latency.
+//
+// Shape: always the same number of lines, with about 80 columns. With `colour`, prices are enclosed
+// in ANSI escape codes; the text is the same. Pure functions.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "apps/top/top_model.h"
+
+namespace lockstep {
+
+// Number of lines besides the book's levels: 4 above, the spread, 3 below.
+inline constexpr std::size_t kTopOtherLines = 8;
+
+// `levels`: for each side of the book. Returns 2 · levels + kTopOtherLines lines.
+[[nodiscard]] std::vector<std::string> DrawTop(const TopModel& model, std::size_t levels,
+                                               bool colour);
+
+// 12345 with scale 2 gives "123.45". Accepts any value and a scale from 0 to 18.
+[[nodiscard]] std::string DecimalText(std::int64_t value, std::uint8_t scale);
+
+}  // namespace lockstep

@@ -1,0 +1,114 @@
+#include "auth/crypto/master_key.h"
+
+#include <fcntl.h>
+#include <sodium.h>
+#include <sys/stat.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <new>
+#include <utility>
+
+#include "auth/crypto/hex.h"
+#include "auth/crypto/private_file.h"
+#include "base/os/posix_file.h"
+
+namespace lockstep {
+
+MasterKey::MasterKey() {
+  // sodium_malloc gives guarded pages, locked in memory and excluded from core files
+  // (MADV_DONTDUMP).
+  if (sodium_init() >= 0) {
+    key_ = static_cast<std::byte*>(sodium_malloc(kBytes));
+  }
+  if (key_ == nullptr) {
+    throw std::bad_alloc();
+  }
+}
+
+MasterKey::MasterKey(MasterKey&& other) noexcept : key_(std::exchange(other.key_, nullptr)) {}
+
+MasterKey& MasterKey::operator=(MasterKey&& other) noexcept {
+  std::swap(key_, other.key_);
+  return *this;
+}
+
+MasterKey::~MasterKey() { sodium_free(key_); }
+
+std::span<const std::byte> MasterKey::bytes() const { return {key_, kBytes}; }
+
+MasterKey MasterKey::Copy() const {
+  MasterKey copy;
+  std::ranges::copy(bytes(), copy.key_);
+  return copy;
+}
+
+std::uint64_t MasterKey::id() const {
+  constexpr std::string_view kPurpose = "lockstep key id";
+  std::uint64_t id = 0;
+  // Hash the 32 bytes with a key first, so that the visible id reveals nothing about them.
+  std::array<unsigned char, crypto_generichash_BYTES> hash{};
+  crypto_generichash(hash.data(), hash.size(),
+                     reinterpret_cast<const unsigned char*>(kPurpose.data()), kPurpose.size(),
+                     reinterpret_cast<const unsigned char*>(key_), kBytes);
+  std::copy_n(reinterpret_cast<const std::byte*>(hash.data()), sizeof(id),
+              reinterpret_cast<std::byte*>(&id));
+  return id;
+}
+
+Status MasterKey::Save(const std::string& path) const { return WritePrivateFile(path, bytes()); }
+
+Result<MasterKey> MasterKey::Random() {
+  MasterKey key;
+  randombytes_buf(key.key_, kBytes);
+  return key;
+}
+
+Result<MasterKey> MasterKey::FromHex(std::string_view digits) {
+  MasterKey key;
+  if (!HexDecode(digits, key.Writable())) {
+    return Error(StatusCode::kInvalidArgument, "a key is 64 hexadecimal digits");
+  }
+  return key;
+}
+
+Result<MasterKey> MasterKey::LoadOrCreate(const std::string& path) {
+  auto key = Load(path);
+  if (!key && key.error().code() == StatusCode::kNotFound) {
+    key = Random();
+    if (const Status written = key->Save(path); !written.ok()) {
+      return std::unexpected(written);
+    }
+  }
+  return key;
+}
+
+Result<MasterKey> MasterKey::Load(const std::string& path) {
+  const auto file = OpenFile(path, O_RDONLY);
+  if (!file.has_value()) {
+    return std::unexpected(file.error());
+  }
+  struct stat about{};
+  if (fstat(file->get(), &about) != 0) {
+    return std::unexpected(IoError(path, "fstat", errno));
+  }
+  // Kubernetes gives a secret to a process by its group; the file then belongs to root.
+  const bool is_given_by_root = about.st_uid == 0 && geteuid() != 0;
+  if ((about.st_mode & (is_given_by_root ? S_IWGRP | S_IRWXO : S_IRWXG | S_IRWXO)) != 0) {
+    return Error(StatusCode::kInvalidArgument,
+                 path + " must be readable by its owner only: run chmod 600 on it");
+  }
+  // Read directly into the locked page, so that no other copy of the key exists in memory.
+  MasterKey key;
+  const auto got = ReadAt(file->get(), path, key.Writable(), 0);
+  if (!got.has_value()) {
+    return std::unexpected(got.error());
+  }
+  if (std::cmp_not_equal(about.st_size, kBytes) || *got != kBytes) {
+    return Error(StatusCode::kInvalidArgument, path + " is not a key file of 32 bytes");
+  }
+  return key;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,49 @@
+#include "auth_service/action.h"
+
+#include <utility>
+
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+namespace {
+
+void WriteAct(JsonWriter& json, std::string_view kind, const Caller& caller, std::string_view act,
+              std::string_view user) {
+  json.Field("kind", kind);
+  json.Field("by", caller.by);
+  if (!caller.peer.empty()) {
+    json.Field("peer", caller.peer);
+  }
+  json.Field("user", user);
+  json.Field("act", act);
+}
+
+}  // namespace
+
+void LogDone(Vault::Transaction& transaction, const Caller& caller, std::string_view act,
+             std::string_view user, const ActDetails& details) {
+  std::string members;
+  JsonWriter json(members);
+  WriteAct(json, "DONE", caller, act, user);
+  json.Key("parameters");
+  json.BeginObject();
+  for (const auto& [name, value] : details) {
+    json.Field(name, value);
+  }
+  json.EndObject();
+  transaction.Log(std::move(members));
+}
+
+std::unexpected<AuthError> LogRefused(Vault::Transaction& transaction, const Caller& caller,
+                                      std::string_view act, std::string_view user,
+                                      AuthError error) {
+  std::string members;
+  JsonWriter json(members);
+  WriteAct(json, "REFUSED", caller, act, user);
+  json.Field("code", error.code);
+  json.Field("reason", error.message);
+  transaction.Log(std::move(members));
+  return std::unexpected(std::move(error));
+}
+
+}  // namespace lockstep

@@ -1,0 +1,34 @@
+// The caller of an operation, and the lines that operations write to the audit log.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "auth_service/auth_error.h"
+#include "auth_service/vault.h"
+
+namespace lockstep {
+
+struct Caller {
+  std::string by = {};      // "HTTP", "CLI"
+  std::string peer = {};    // numeric address; empty for a command line
+  std::string client = {};  // the client's own name for itself
+  // A command line that may write the store's files: it needs no second factor.
+  bool is_trusted = false;
+};
+
+// Names and values of the request's parameters. Never a password, a code, a token or a secret.
+using ActDetails = std::vector<std::pair<std::string_view, std::string>>;
+
+// Adds a line to the transaction's part of the audit log: "DONE", or "REFUSED" with the reason.
+void LogDone(Vault::Transaction& transaction, const Caller& caller, std::string_view act,
+             std::string_view user, const ActDetails& details = {});
+// Also returns the refusal.
+[[nodiscard]] std::unexpected<AuthError> LogRefused(Vault::Transaction& transaction,
+                                                    const Caller& caller, std::string_view act,
+                                                    std::string_view user, AuthError error);
+
+}  // namespace lockstep

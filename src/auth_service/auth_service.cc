@@ -1,0 +1,158 @@
+#include "auth_service/auth_service.h"
+
+#include <sys/stat.h>
+
+#include <cerrno>
+#include <cstdlib>
+#include <utility>
+
+#include "base/os/posix_file.h"
+#include "store/open_store.h"
+
+namespace lockstep {
+namespace {
+
+constexpr char kKeyVariable[] = "LOCKSTEP_MASTER_KEY";
+constexpr char kNextKeyVariable[] = "LOCKSTEP_NEXT_MASTER_KEY";
+
+constexpr char kStoreFile[] = "auth.db";
+constexpr char kKeyFile[] = "master.key";
+
+std::string KeyPath(const std::string& directory) { return directory + "/" + kKeyFile; }
+std::string NextKeyPath(const std::string& directory) { return directory + "/master.key.next"; }
+
+StorePlace StorePlaceOf(const AuthPlace& place) {
+  return {.directory = place.directory,
+          .file = kStoreFile,
+          .etcd = place.etcd,
+          .later_file = kKeyFile,  // the key seals the store, so the store is created first
+          .begin_anew = place.begin_anew};
+}
+
+Result<std::optional<MasterKey>> KeyOfEnvironment(const char* variable) {
+  const char* const digits = std::getenv(variable);
+  if (digits == nullptr) {
+    return std::nullopt;
+  }
+  auto key = MasterKey::FromHex(digits);
+  if (!key) {
+    return Error(key.error().code(), std::string(variable) + ": " + key.error().message());
+  }
+  return std::move(*key);
+}
+
+}  // namespace
+
+AuthService::AuthService(std::unique_ptr<RecordStore> store, MasterKeys keys,
+                         const UserSettings& settings, const Clock& clock)
+    : store_(std::move(store)),
+      vault_(*store_, std::move(keys.key), std::move(keys.next), clock),
+      tokens_(vault_, clock),
+      users_(vault_, tokens_, clock, settings),
+      keys_(vault_, users_, clock),
+      feed_(vault_) {}
+
+Result<AuthService::MasterKeys> AuthService::LoadMasterKeys(const std::string& directory,
+                                                            RecordStore& store) {
+  auto from_environment = KeyOfEnvironment(kKeyVariable);
+  if (!from_environment) {
+    return std::unexpected(from_environment.error());
+  }
+  if (*from_environment) {
+    auto next = KeyOfEnvironment(kNextKeyVariable);
+    if (!next) {
+      return std::unexpected(next.error());
+    }
+    return MasterKeys{.key = std::move(**from_environment), .next = std::move(*next)};
+  }
+  const auto last = store.Last();
+  if (!last) {
+    return std::unexpected(last.error());
+  }
+  // Only create a key for an empty store: a new key cannot open existing records.
+  auto key = last->version == 0 ? MasterKey::LoadOrCreate(KeyPath(directory))
+                                : MasterKey::Load(KeyPath(directory));
+  if (!key) {
+    return std::unexpected(key.error());
+  }
+  auto next = MasterKey::Load(NextKeyPath(directory));
+  if (!next && next.error().code() != StatusCode::kNotFound) {
+    return std::unexpected(next.error());
+  }
+  return MasterKeys{.key = std::move(*key),
+                    .next = next ? std::optional(std::move(*next)) : std::nullopt};
+}
+
+Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
+                                                       const UserSettings& settings,
+                                                       const Clock& clock) {
+  if (Status made = MakeDirectories(place.directory); !made.ok()) {
+    return std::unexpected(made);
+  }
+  auto store = OpenRecordStore(StorePlaceOf(place), clock);
+  if (!store) {
+    return std::unexpected(store.error());
+  }
+  auto keys = LoadMasterKeys(place.directory, **store);
+  if (!keys) {
+    return std::unexpected(keys.error());
+  }
+  std::unique_ptr<AuthService> service(
+      new AuthService(std::move(*store), std::move(*keys), settings, clock));
+  // The first record shows whether this master key belongs to the store, even if several processes
+  // create the store at the same time.
+  const auto begun = service->vault_.Transact([](Vault::Transaction& transaction) {
+    if (!transaction.Read(Vault::kFirstRecord)) {
+      transaction.Write(Vault::kFirstRecord, "begun");
+    }
+    return AuthResult<bool>(true);
+  });
+  if (!begun) {
+    return std::unexpected(service->vault_.Problem());
+  }
+  if (Status noted = NoteRecordStore(StorePlaceOf(place), *service->store_); !noted.ok()) {
+    return std::unexpected(noted);
+  }
+  return service;
+}
+
+Result<std::size_t> AuthService::RotateMasterKey(const AuthPlace& place, const Clock& clock) {
+  const std::string& directory = place.directory;
+  auto store = OpenRecordStore(StorePlaceOf(place), clock);
+  if (!store) {
+    return std::unexpected(store.error());
+  }
+  auto keys = LoadMasterKeys(directory, **store);
+  if (!keys) {
+    return std::unexpected(keys.error());
+  }
+  const bool in_files = std::getenv(kKeyVariable) == nullptr;
+  if (!keys->next) {
+    if (!in_files) {
+      return Error(
+          StatusCode::kInvalidArgument,
+          std::string("put the new key into the environment variable ") + kNextKeyVariable);
+    }
+    auto next = MasterKey::LoadOrCreate(NextKeyPath(directory));
+    if (!next) {
+      return std::unexpected(next.error());
+    }
+    keys->next = std::move(*next);
+  }
+  Vault vault(**store, std::move(keys->key), std::move(keys->next), clock);
+  auto sealed = vault.SealAllByNext();
+  if (!sealed) {
+    return sealed;
+  }
+  if (in_files) {
+    if (Status renamed = RenameFile(NextKeyPath(directory), KeyPath(directory)); !renamed.ok()) {
+      return std::unexpected(renamed);
+    }
+    if (Status synced = SyncDirectory(directory); !synced.ok()) {
+      return std::unexpected(synced);
+    }
+  }
+  return sealed;
+}
+
+}  // namespace lockstep

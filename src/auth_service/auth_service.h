@@ -1,0 +1,74 @@
+// The Auth service without its HTTP interface: its store, and the key that seals everything in it.
+//
+// Shape: DIR/auth.db or an etcd (record_store.h), sealed with DIR/master.key or a key from the
+// environment. Several processes may open the same store: running services, and command lines at
+// the same time. All need the same master key.
+// Threads: any; each part documents its cost.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "auth/crypto/master_key.h"
+#include "auth_service/feed_service.h"
+#include "auth_service/key_service.h"
+#include "auth_service/token_service.h"
+#include "auth_service/user_service.h"
+#include "auth_service/vault.h"
+#include "base/clock.h"
+#include "base/status.h"
+#include "store/etcd_store.h"
+#include "store/record_store.h"
+
+namespace lockstep {
+
+struct AuthPlace {
+  std::string directory;
+  EtcdPlace etcd = {.prefix = "lockstep/auth/"};  // if it has members, the records are there
+  bool begin_anew = false;  // whether an empty store may replace one that was lost
+};
+
+class AuthService {
+ public:
+  // Creates the directory if it does not exist, and a master key if the store is empty. Errors:
+  // those of MasterKey::Load, SqliteStore::Open and Vault; kNotFound: the store is lost
+  // (open_store.h) or its master key is missing; kCorruption: the master key is not the store's.
+  [[nodiscard]] static Result<std::unique_ptr<AuthService>> Open(const AuthPlace& place,
+                                                                 const UserSettings& settings,
+                                                                 const Clock& clock);
+
+  // Seals everything with a new master key and returns the number of records. If the old key comes
+  // from LOCKSTEP_MASTER_KEY, the new one comes from LOCKSTEP_NEXT_MASTER_KEY; otherwise it is
+  // random and replaces the old key's file. No other process may write meanwhile. If interrupted,
+  // the next call continues; until then the service works with both keys.
+  [[nodiscard]] static Result<std::size_t> RotateMasterKey(const AuthPlace& place,
+                                                           const Clock& clock);
+
+  [[nodiscard]] Vault& vault() { return vault_; }
+  [[nodiscard]] const Vault& vault() const { return vault_; }
+  [[nodiscard]] TokenDesk& tokens() { return tokens_; }
+  [[nodiscard]] UserDesk& users() { return users_; }
+  [[nodiscard]] KeyDesk& keys() { return keys_; }
+  [[nodiscard]] FeedDesk& feed() { return feed_; }
+
+ private:
+  struct MasterKeys {
+    MasterKey key;
+    std::optional<MasterKey> next;
+  };
+  [[nodiscard]] static Result<MasterKeys> LoadMasterKeys(const std::string& directory,
+                                                         RecordStore& store);
+
+  AuthService(std::unique_ptr<RecordStore> store, MasterKeys keys, const UserSettings& settings,
+              const Clock& clock);
+
+  std::unique_ptr<RecordStore> store_;
+  Vault vault_;
+  TokenDesk tokens_;
+  UserDesk users_;
+  KeyDesk keys_;
+  FeedDesk feed_;
+};
+
+}  // namespace lockstep

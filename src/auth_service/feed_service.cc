@@ -1,0 +1,105 @@
+#include "auth_service/feed_service.h"
+
+#include <chrono>
+#include <string>
+#include <thread>
+#include <utility>
+
+#include "auth/crypto/hex.h"
+#include "auth/crypto/seal.h"
+#include "base/time_units.h"
+#include "net/address_list.h"
+
+namespace lockstep {
+namespace {
+
+// How often to check for changes by another process, which cannot wake this one.
+constexpr std::chrono::milliseconds kLookAgain{20};
+
+KeyChange ChangeOf(const ApiKey& key) {
+  KeyChange change;
+  change.api_key = key.api_key;
+  change.account = AccountId(key.account);
+  change.active = !key.is_revoked && !key.is_suspended;
+  if (!change.active) {
+    return change;
+  }
+  change.permissions = key.permissions;
+  change.expires_ns = key.expires_ms == 0 ? KeyRecord::kNever : key.expires_ms * kNsPerMs;
+  if (!key.public_key.empty()) {
+    change.ed25519 = ParseEd25519PublicKey(key.public_key);
+  }
+  change.active = change.ed25519 || HexDecode(key.hmac_values, change.hmac);
+  for (const std::string& text : key.addresses) {
+    if (auto range = ParseAddressRange(text)) {
+      change.addresses.push_back(*range);
+    }
+  }
+  return change;
+}
+
+}  // namespace
+
+Result<std::uint64_t> FeedDesk::Version() {
+  const auto last = vault_.store().Last();
+  return last ? Result<std::uint64_t>(last->version) : std::unexpected(last.error());
+}
+
+Result<FeedDesk::Answer> FeedDesk::Read(const FeedPosition& known) {
+  // Read this before the changes, so that no change can fall between the two.
+  const auto last = vault_.store().Last();
+  if (!last) {
+    return std::unexpected(last.error());
+  }
+  Answer answer;
+  if (known.version != 0) {
+    const auto is_ours =
+        vault_.store().WasAt({.version = known.store_version, .commit = known.store_commit});
+    if (!is_ours) {
+      return std::unexpected(is_ours.error());
+    }
+    answer.head.restart = !*is_ours;
+  }
+  if (answer.head.restart) {
+    AppendFeedHead(answer.bytes, answer.head);
+    return answer;
+  }
+  auto changed = vault_.ListChanged(kKeyRecords, known.version, kPage);
+  if (!changed) {
+    return std::unexpected(changed.error());
+  }
+  answer.head.more = changed->more;
+  answer.head.count = static_cast<std::uint32_t>(changed->records.size());
+  answer.head.position = {
+      .version = changed->more ? changed->records.back().version : last->version,
+      .store_version = last->version,
+      .store_commit = last->commit};
+  AppendFeedHead(answer.bytes, answer.head);
+  for (Vault::OpenedRecord& record : changed->records) {
+    // A damaged record may have been a revocation, so report its key as not active.
+    KeyChange change = record.text.empty()
+                           ? KeyChange{.api_key = record.name.substr(sizeof(kKeyRecords) - 1)}
+                           : ChangeOf(ApiKeyFromJson(record.text));
+    AppendKeyChange(answer.bytes, change);
+    Wipe(change.hmac);
+    Wipe(record.text);
+  }
+  return answer;
+}
+
+Result<std::vector<std::byte>> LocalKeySource::Fetch(const FeedPosition& known,
+                                                     std::int64_t wait_ms) {
+  const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(wait_ms);
+  for (;;) {
+    auto answer = desk_.Read(known);
+    if (!answer) {
+      return std::unexpected(answer.error());
+    }
+    if (answer->SaysSomething() || std::chrono::steady_clock::now() >= end) {
+      return std::move(answer->bytes);
+    }
+    std::this_thread::sleep_for(kLookAgain);
+  }
+}
+
+}  // namespace lockstep

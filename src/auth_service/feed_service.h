@@ -1,0 +1,54 @@
+// Reads from the vault the changes of keys that gateways receive (auth/feed/key_change.h).
+//
+// A gateway's position is valid as long as the store's history still contains it. After a restore
+// from a backup, a gateway that has seen more than the backup contains must read all keys again.
+// The same holds if the store no longer remembers the position.
+// Threads: any.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <vector>
+
+#include "auth/feed/key_change.h"
+#include "auth/feed/key_source.h"
+#include "auth_service/user_records.h"
+#include "auth_service/vault.h"
+#include "base/status.h"
+
+namespace lockstep {
+
+class FeedDesk {
+ public:
+  // Keys in one answer: about a megabyte.
+  static constexpr std::size_t kPage = 5'000;
+
+  explicit FeedDesk(Vault& vault) : vault_(vault) {}
+
+  struct Answer {
+    FeedHead head;
+    std::vector<std::byte> bytes;
+    // If false, the gateway's question may wait for a change.
+    [[nodiscard]] bool SaysSomething() const { return head.restart || head.count != 0; }
+  };
+  [[nodiscard]] Result<Answer> Read(const FeedPosition& known);
+  // Grows with every change in the store. Cheap.
+  [[nodiscard]] Result<std::uint64_t> Version();
+
+ private:
+  Vault& vault_;
+};
+
+// The source for gateways in the same process as the service.
+class LocalKeySource final : public KeySource {
+ public:
+  explicit LocalKeySource(FeedDesk& desk) : desk_(desk) {}
+
+  [[nodiscard]] Result<std::vector<std::byte>> Fetch(const FeedPosition& known,
+                                                     std::int64_t wait_ms) override;
+
+ private:
+  FeedDesk& desk_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,37 @@
+// The table of the service's endpoints, which docs/openapi-auth.yaml describes too.
+//
+// An endpoint reads its request and answers with JSON. A request with a body contains one JSON
+// object; other requests have parameters in the query.
+// Threads: any.
+#pragma once
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "auth_service/action.h"
+#include "auth_service/auth_error.h"
+#include "auth_service/auth_service.h"
+#include "net/web_handler.h"
+
+namespace lockstep {
+
+struct AuthRequest {
+  Caller caller;
+  std::string access_token;  // from the Authorization header; empty: none
+  std::string query;
+  std::string body;
+};
+
+struct AuthEndpoint {
+  HttpMethod method;
+  std::string_view path;
+  // Hashes a password, which takes long.
+  bool is_slow;
+  AuthResult<std::string> (*answer)(AuthService& service, const AuthRequest& request);
+};
+
+[[nodiscard]] std::span<const AuthEndpoint> AuthEndpoints();
+
+}  // namespace lockstep

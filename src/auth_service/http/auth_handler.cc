@@ -1,0 +1,123 @@
+#include "auth_service/http/auth_handler.h"
+
+#include <cstdio>
+#include <exception>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "auth/crypto/seal.h"
+#include "auth/feed/sealed_messages.h"
+
+namespace lockstep {
+namespace {
+
+// A hash takes about a tenth of a second. Refuse a request at once if it would wait for more than a
+// few seconds.
+constexpr std::size_t kPasswordsWaiting = 32;
+constexpr std::size_t kOthersWaiting = 1'024;
+constexpr std::string_view kBearer = "Bearer ";
+
+AuthRequest Copy(const HttpRequest& request) {
+  const std::string_view authorization = request.Header("Authorization");
+  return {.caller = {.by = "HTTP",
+                     .peer = std::string(request.peer_address()),
+                     .client = std::string(request.Header("User-Agent"))},
+          .access_token = std::string(
+              authorization.starts_with(kBearer) ? authorization.substr(kBearer.size()) : ""),
+          .query = std::string(request.query()),
+          .body = std::string(request.body())};
+}
+
+// A password's hash may fail for lack of memory. The market may run in the same process, so catch
+// that here.
+AuthResult<std::string> AnswerOf(const AuthEndpoint& endpoint, AuthService& service,
+                                 const AuthRequest& request) {
+  try {
+    return endpoint.answer(service, request);
+  } catch (const std::exception& error) {
+    std::fprintf(stderr, "auth: %s: %s\n", std::string(endpoint.path).c_str(), error.what());
+    return Refuse(AuthErrorKind::kBusy);
+  }
+}
+
+}  // namespace
+
+AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<MasterKey> feed_secret,
+                         std::function<void()> await_effect)
+    : service_(service),
+      loop_(loop),
+      await_effect_(std::move(await_effect)),
+      passwords_("passwords", ThreadKind::kPatient, kPasswordsWaiting),
+      others_("auth", ThreadKind::kPatient, kOthersWaiting) {
+  // Create the signing key now if there is none, so that gateways have it before the first token.
+  // An error does not matter here: without the store, no tokens are issued.
+  const auto made_if_there_is_none = service.tokens().KeySetJson();
+  static_cast<void>(made_if_there_is_none.has_value());
+  if (feed_secret) {
+    feed_.emplace(service.feed(), std::move(*feed_secret), loop);
+  }
+}
+
+void AuthHandler::Stop() {
+  if (feed_) {
+    feed_->Stop();
+  }
+  for (WorkQueue* const queue : {&passwords_, &others_}) {
+    // Destroying a responder answers its request, and only the loop may do that. So move the
+    // waiting ones there.
+    if (auto waiting = queue->Stop(); !waiting.empty()) {
+      loop_.Post([waiting = std::move(waiting)] {});
+    }
+  }
+}
+
+void AuthHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
+  if (feed_ && request.path() == kFeedPath && request.method() == HttpMethod::kGet) {
+    feed_->Take(request.query(), std::move(responder));
+    return;
+  }
+  AuthErrorKind refusal = AuthErrorKind::kNoSuchEndpoint;
+  for (const AuthEndpoint& endpoint : AuthEndpoints()) {
+    if (endpoint.path == request.path()) {
+      if (endpoint.method == request.method()) {
+        Post(endpoint, request, responder);
+        return;
+      }
+      refusal = AuthErrorKind::kWrongMethod;
+    }
+  }
+  responder->Send(ReplyOf(MakeAuthError(refusal)));
+}
+
+void AuthHandler::Post(const AuthEndpoint& endpoint, const HttpRequest& request,
+                       const std::shared_ptr<HttpResponder>& responder) {
+  auto copy = std::make_shared<AuthRequest>(Copy(request));
+  const bool taken = (endpoint.is_slow ? passwords_ : others_)
+                         .TryPost([this, &endpoint, copy, waiting = responder]() mutable {
+                           auto answer = AnswerOf(endpoint, service_, *copy);
+                           Wipe(copy->body);
+                           if (answer && await_effect_ && endpoint.method != HttpMethod::kGet) {
+                             await_effect_();
+                           }
+                           HttpReply reply;
+                           if (answer) {
+                             reply.body = std::move(*answer);
+                           } else {
+                             reply = ReplyOf(answer.error());
+                           }
+                           reply.headers.emplace_back("Cache-Control", "no-store");
+                           // The responder must be destroyed on the loop, so the loop holds the
+                           // last reference.
+                           loop_.Post([waiting = std::move(waiting), reply = std::move(reply)] {
+                             waiting->Send(reply);
+                           });
+                         });
+  if (!taken) {
+    AuthError error = MakeAuthError(AuthErrorKind::kBusy);
+    error.retry_after_s = 1;
+    responder->Send(ReplyOf(error));
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,48 @@
+// The Auth service over HTTP: routes /auth and /.well-known.
+//
+// The event loop only accepts requests. One thread hashes passwords, a second does everything else,
+// and on a third, gateways wait for changes of keys. So neither a flood of logins nor a slow disk
+// delays a revocation.
+// Lifetime: call Stop before the loop ends.
+// Threads: Handle runs on the loop.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+
+#include "auth/crypto/master_key.h"
+#include "auth_service/auth_service.h"
+#include "auth_service/http/auth_endpoint.h"
+#include "auth_service/http/feed_waiters.h"
+#include "base/threads/work_queue.h"
+#include "net/io_thread.h"
+#include "net/web_handler.h"
+
+namespace lockstep {
+
+class AuthHandler final : public HttpHandler {
+ public:
+  // `feed_secret`: the secret shared with gateways in other processes; nothing: there are none.
+  // `await_effect` is called after each act that succeeded and before its answer is sent; null: the
+  // answer does not wait.
+  AuthHandler(AuthService& service, IoThread& loop, std::optional<MasterKey> feed_secret,
+              std::function<void()> await_effect = nullptr);
+
+  void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
+  void Stop();
+
+ private:
+  void Post(const AuthEndpoint& endpoint, const HttpRequest& request,
+            const std::shared_ptr<HttpResponder>& responder);
+
+  AuthService& service_;
+  IoThread& loop_;
+  const std::function<void()> await_effect_;
+  std::optional<FeedWaiters> feed_;
+  WorkQueue passwords_;
+  WorkQueue others_;
+};
+
+}  // namespace lockstep

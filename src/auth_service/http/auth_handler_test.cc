@@ -1,0 +1,103 @@
+// The service's HTTP handler on an event loop.
+#include "auth_service/http/auth_handler.h"
+
+#include <gtest/gtest.h>
+
+#include <atomic>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <thread>
+
+#include "auth_service/service_fixture_for_test.h"
+#include "net/io_thread.h"
+#include "net/web_handler.h"
+
+namespace lockstep {
+namespace {
+
+class Registration final : public HttpRequest {
+ public:
+  explicit Registration(const std::string& name)
+      : body_(R"({"name":")" + name + R"(","password":"correct horse battery"})") {}
+
+  [[nodiscard]] HttpMethod method() const override { return HttpMethod::kPost; }
+  [[nodiscard]] std::string_view path() const override { return "/auth/v1/user"; }
+  [[nodiscard]] std::string_view query() const override { return {}; }
+  [[nodiscard]] std::string_view body() const override { return body_; }
+  [[nodiscard]] std::string_view Header(std::string_view /*name*/) const override { return {}; }
+  [[nodiscard]] std::string_view peer_address() const override { return "192.0.2.1"; }
+  [[nodiscard]] std::int64_t received_ns() const override { return 0; }
+
+ private:
+  std::string body_;
+};
+
+struct Ends {
+  std::atomic<int> on_loop{0};
+  std::atomic<int> elsewhere{0};
+};
+
+// Records on which thread the responder is destroyed. The real responder then answers 500 if it was
+// not answered.
+class Witness final : public HttpResponder {
+ public:
+  Witness(Ends& ends, std::thread::id loop) : ends_(ends), loop_(loop) {}
+  ~Witness() override {
+    if (!answered_) {
+      Note();
+    }
+  }
+  Witness(const Witness&) = delete;
+  Witness& operator=(const Witness&) = delete;
+
+  void Send(HttpReply /*reply*/) override {
+    answered_ = true;
+    Note();
+  }
+
+ private:
+  void Note() { ++(std::this_thread::get_id() == loop_ ? ends_.on_loop : ends_.elsewhere); }
+
+  Ends& ends_;
+  const std::thread::id loop_;
+  std::atomic<bool> answered_{false};
+};
+
+class AuthHandlerTest : public ServiceTest {
+ protected:
+  AuthHandlerTest() {
+    // expensive hashes, so that some requests wait while one is computed
+    settings_.password_cost = {};
+    Open();
+  }
+};
+
+TEST_F(AuthHandlerTest, WhoStillWaitsAtTheEndIsLetGoOfOnTheLoop) {
+  constexpr int kRequests = 20;
+  Ends ends;
+  IoThread loop;
+  loop.Start();
+  AuthHandler handler(*service_, loop, std::nullopt);
+  std::atomic<bool> taken{false};
+  loop.Post([&] {
+    for (int i = 0; i < kRequests; ++i) {
+      handler.Handle(Registration("user" + std::to_string(i)),
+                     std::make_shared<Witness>(ends, std::this_thread::get_id()));
+    }
+    taken = true;
+  });
+  while (!taken) {
+    std::this_thread::yield();
+  }
+  handler.Stop();
+  while (ends.on_loop + ends.elsewhere < kRequests) {
+    std::this_thread::yield();
+  }
+  EXPECT_EQ(ends.elsewhere, 0);
+}
+
+}  // namespace
+}  // namespace lockstep

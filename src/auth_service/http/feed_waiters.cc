@@ -1,0 +1,112 @@
+#include "auth_service/http/feed_waiters.h"
+
+#include <algorithm>
+#include <chrono>
+#include <string>
+#include <utility>
+
+#include "auth_service/auth_error.h"
+#include "base/clock.h"
+#include "base/threads/end_thread.h"
+#include "base/threads/thread_kind.h"
+#include "base/time_units.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::chrono::milliseconds kPollInterval{20};
+// Well below the time after which the transport abandons an answer.
+constexpr std::uint32_t kMaxWaitMs = 10'000;
+constexpr std::string_view kParameter = "question=";
+
+}  // namespace
+
+FeedWaiters::FeedWaiters(FeedDesk& desk, MasterKey secret, IoThread& loop)
+    : desk_(desk), secret_(std::move(secret)), loop_(loop), thread_([this] { Run(); }) {}
+
+FeedWaiters::~FeedWaiters() { Stop(); }
+
+void FeedWaiters::Stop() { EndThread(thread_, mutex_, stop_, wake_); }
+
+void FeedWaiters::Take(std::string_view query, std::shared_ptr<HttpResponder> responder) {
+  const auto question = query.starts_with(kParameter)
+                            ? UnsealFeedQuestion(secret_, query.substr(kParameter.size()))
+                            : std::nullopt;
+  if (!question) {
+    responder->Send(ReplyOf(MakeAuthError(AuthErrorKind::kFeedRefused)));
+    return;
+  }
+  const std::int64_t wait_ms = std::min(question->wait_ms, kMaxWaitMs);
+  {
+    const std::lock_guard lock(mutex_);
+    arrived_.push_back({.question = *question,
+                        .until_ns = SystemClock().MonotonicNs() + wait_ms * kNsPerMs,
+                        .seen_version = 0,
+                        .responder = std::move(responder)});
+  }
+  wake_.notify_one();
+}
+
+void FeedWaiters::Answer(Waiter& waiter, HttpReply reply) {
+  loop_.Post([responder = std::move(waiter.responder), reply = std::move(reply)] {
+    responder->Send(reply);
+  });
+}
+
+bool FeedWaiters::Serve(Waiter& waiter, std::uint64_t version) {
+  const bool is_late = SystemClock().MonotonicNs() >= waiter.until_ns;
+  if (waiter.seen_version == version && !is_late) {
+    return false;
+  }
+  const auto answer = desk_.Read(waiter.question.known);
+  if (!answer) {
+    Answer(waiter, ReplyOf(MakeAuthError(AuthErrorKind::kStoreFailed)));
+    return true;
+  }
+  waiter.seen_version = version;
+  if (!answer->SaysSomething() && !is_late) {
+    return false;
+  }
+  const auto sealed = SealFeedAnswer(secret_, waiter.question, answer->bytes);
+  HttpReply reply;
+  reply.body.assign(reinterpret_cast<const char*>(sealed.data()), sealed.size());
+  reply.content_type = "application/octet-stream";
+  Answer(waiter, std::move(reply));
+  return true;
+}
+
+void FeedWaiters::Run() {
+  DescribeThread("key feed out", ThreadKind::kPrompt);
+  std::vector<Waiter> waiters;
+  std::unique_lock lock(mutex_);
+  for (;;) {
+    const auto is_due = [this] { return stop_ || !arrived_.empty(); };
+    if (waiters.empty()) {
+      wake_.wait(lock, is_due);
+    } else {
+      wake_.wait_for(lock, kPollInterval, is_due);
+    }
+    std::ranges::move(arrived_, std::back_inserter(waiters));
+    arrived_.clear();
+    if (stop_) {
+      // Destroying a responder answers its request, and only the loop may do that.
+      loop_.Post([waiters = std::move(waiters)] {});
+      return;
+    }
+    lock.unlock();
+    const auto version = desk_.Version();
+    if (version) {
+      std::erase_if(waiters, [&](Waiter& waiter) { return Serve(waiter, *version); });
+    } else {
+      // Answer all of them at once: a store that is unreachable takes long to fail, and asking
+      // again for each would multiply that.
+      for (Waiter& waiter : waiters) {
+        Answer(waiter, ReplyOf(MakeAuthError(AuthErrorKind::kStoreFailed)));
+      }
+      waiters.clear();
+    }
+    lock.lock();
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,143 @@
+// The HTTP endpoints for API keys.
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "auth/permission_names.h"
+#include "auth_service/http/endpoint_helpers.h"
+
+namespace lockstep::auth_api {
+namespace {
+
+void WriteKey(JsonWriter& json, const ApiKey& key) {
+  json.Field("apiKey", key.api_key);
+  json.Field("label", key.label);
+  json.Field("accountId", key.account);
+  json.Field("algorithm", key.public_key.empty() ? "HMAC" : "ED25519");
+  json.ListField("permissions", PermissionNames(key.permissions));
+  json.ListField("addresses", key.addresses);
+  json.Field("createdAt", key.created_ms);
+  json.Field("expiresAt", key.expires_ms);
+}
+
+std::string KeyAnswer(const ApiKey& key) {
+  return JsonObject([&](JsonWriter& json) { WriteKey(json, key); });
+}
+
+std::string NewKeyAnswer(const NewApiKey& made) {
+  return JsonObject([&](JsonWriter& json) {
+    WriteKey(json, made.key);
+    if (!made.secret.empty()) {
+      json.Field("secretKey", made.secret);
+    }
+  });
+}
+
+struct KeyFields {
+  std::string api_key;  // empty for a key that is to be created
+  KeyTerms terms;
+  std::string public_key;
+  std::string code;
+  std::int64_t overlap_s = 0;
+};
+
+KeyFields ReadTerms(JsonBody& body) {
+  KeyFields fields;
+  fields.terms.label = body.OptionalText("label");
+  fields.terms.account = ReadAccount(body);
+  fields.terms.permissions = ReadPermissions(body);
+  fields.terms.addresses = body.OptionalTexts("addresses");
+  fields.terms.expires_ms = body.OptionalNumber("expiresAt");
+  fields.code = body.OptionalText("code").value_or("");
+  return fields;
+}
+
+}  // namespace
+
+std::optional<std::uint64_t> ReadAccount(JsonBody& body) {
+  const auto account = body.OptionalNumber("accountId");
+  return account ? std::optional(static_cast<std::uint64_t>(*account)) : std::nullopt;
+}
+
+std::optional<std::uint32_t> ReadPermissions(JsonBody& body) {
+  const auto names = body.OptionalTexts("permissions");
+  if (!names) {
+    return std::nullopt;
+  }
+  const auto permissions = PermissionsOf(*names);
+  if (!permissions) {
+    body.Fail(permissions.error());
+    return std::nullopt;
+  }
+  return *permissions;
+}
+
+Answer ShowKeys(AuthService& service, const AuthRequest& request) {
+  return AsUser(service, request, [&](const LoggedIn& who) {
+    return Written(service.keys().List(who.user.name), [](const std::vector<ApiKey>& keys) {
+      return JsonObject([&](JsonWriter& json) {
+        json.ObjectsField("keys", keys, [&](const ApiKey& key) { WriteKey(json, key); });
+      });
+    });
+  });
+}
+
+Answer CreateKey(AuthService& service, const AuthRequest& request) {
+  return AsUser(
+      service, request,
+      [](JsonBody& body) {
+        KeyFields fields = ReadTerms(body);
+        fields.public_key = body.OptionalText("publicKey").value_or("");
+        return fields;
+      },
+      [&](const LoggedIn& who, const KeyFields& fields) {
+        return Written(service.keys().Create(request.caller, who.user.name, fields.terms,
+                                             fields.public_key, fields.code),
+                       NewKeyAnswer);
+      });
+}
+
+Answer ChangeKey(AuthService& service, const AuthRequest& request) {
+  return AsUser(
+      service, request,
+      [](JsonBody& body) {
+        KeyFields fields = ReadTerms(body);
+        fields.api_key = body.Text("apiKey");
+        return fields;
+      },
+      [&](const LoggedIn& who, const KeyFields& fields) {
+        return Written(service.keys().Change(request.caller, who.user.name, fields.api_key,
+                                             fields.terms, fields.code),
+                       KeyAnswer);
+      });
+}
+
+Answer RotateKey(AuthService& service, const AuthRequest& request) {
+  return AsUser(
+      service, request,
+      [](JsonBody& body) {
+        KeyFields fields;
+        fields.api_key = body.Text("apiKey");
+        fields.public_key = body.OptionalText("publicKey").value_or("");
+        fields.code = body.OptionalText("code").value_or("");
+        fields.overlap_s = body.OptionalNumber("overlapSeconds").value_or(0);
+        return fields;
+      },
+      [&](const LoggedIn& who, const KeyFields& fields) {
+        return Written(service.keys().Rotate(request.caller, who.user.name, fields.api_key,
+                                             fields.overlap_s, fields.public_key, fields.code),
+                       NewKeyAnswer);
+      });
+}
+
+Answer RevokeKey(AuthService& service, const AuthRequest& request) {
+  return AsUser(service, request, [&](const LoggedIn& who) -> Answer {
+    const auto api_key = Parameter(request, "apiKey");
+    return api_key ? Written(service.keys().Revoke(request.caller, who.user.name, *api_key),
+                             [](const ApiKey&) { return std::string("{}"); })
+                   : api_key;
+  });
+}
+
+}  // namespace lockstep::auth_api

@@ -1,0 +1,282 @@
+#include "auth_service/key_service.h"
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "auth/api_credentials.h"
+#include "auth/crypto/ed25519.h"
+#include "auth/crypto/hex.h"
+#include "auth/crypto/hmac.h"
+#include "auth/key_store.h"
+#include "auth/permission_names.h"
+#include "net/address_list.h"
+
+namespace lockstep {
+namespace {
+
+using Transaction = Vault::Transaction;
+
+// Gateways store the expiry as nanoseconds in 64 bits.
+constexpr std::int64_t kLastMs = KeyRecord::kNever / 1'000'000;
+
+std::string Joined(const std::vector<std::string>& texts) {
+  std::string joined;
+  for (const std::string& text : texts) {
+    joined.append(joined.empty() ? "" : ",").append(text);
+  }
+  return joined;
+}
+
+ActDetails DetailsOf(const ApiKey& key) {
+  return {{"apiKey", key.api_key},
+          {"label", key.label},
+          {"account", std::to_string(key.account)},
+          {"permissions", PermissionText(key.permissions, ',')},
+          {"addresses", Joined(key.addresses)},
+          {"expires", std::to_string(key.expires_ms)}};
+}
+
+}  // namespace
+
+AuthResult<std::uint32_t> PermissionsOf(const std::vector<std::string>& names) {
+  std::uint32_t permissions = 0;
+  for (const std::string& name : names) {
+    const std::uint32_t bit = PermissionNamed(name);
+    if (bit == 0) {
+      return Refuse(AuthErrorKind::kBadRequest,
+                    "Permissions are READ, TRADE, TRANSFER, ADMIN and FEED.");
+    }
+    permissions |= bit;
+  }
+  return permissions;
+}
+
+AuthResult<User> KeyDesk::ReadUser(Transaction& transaction, const std::string& name) const {
+  const auto text = transaction.Read(UserRecordName(name));
+  return text ? AuthResult<User>(UserFromJson(*text)) : Refuse(AuthErrorKind::kNoSuchThing, "user");
+}
+
+AuthResult<KeyDesk::Owned> KeyDesk::ReadOwned(Transaction& transaction, const std::string& user,
+                                              const std::string& api_key) const {
+  auto owner = ReadUser(transaction, user);
+  if (!owner) {
+    return std::unexpected(owner.error());
+  }
+  if (std::ranges::find(owner->keys, api_key) == owner->keys.end()) {
+    return Refuse(AuthErrorKind::kNoSuchThing, "API key");
+  }
+  const auto text = transaction.Read(KeyRecordName(api_key));
+  return Owned{.user = std::move(*owner), .key = text ? ApiKeyFromJson(*text) : ApiKey()};
+}
+
+AuthResult<bool> KeyDesk::Apply(const KeyTerms& terms, const User& user, ApiKey& key) const {
+  if (terms.label) {
+    auto label = Label(*terms.label);
+    if (!label) {
+      return std::unexpected(label.error());
+    }
+    key.label = std::move(*label);
+  }
+  key.account = terms.account.value_or(key.account);
+  if (std::ranges::find(user.accounts, key.account, &UserAccount::id) == user.accounts.end()) {
+    return Refuse(AuthErrorKind::kNoSuchThing, "account of this user");
+  }
+  key.permissions = terms.permissions.value_or(key.permissions);
+  if (key.permissions == 0) {
+    return Refuse(AuthErrorKind::kBadRequest, "A key needs at least one permission.");
+  }
+  if ((key.permissions & kPermissionAdmin) != 0 && !user.is_operator) {
+    return Refuse(AuthErrorKind::kNotAllowed, "ADMIN is for operators.");
+  }
+  if (terms.addresses) {
+    if (terms.addresses->size() > kMaxAddresses) {
+      return Refuse(AuthErrorKind::kTooMany, std::to_string(kMaxAddresses) + " addresses");
+    }
+    key.addresses.clear();
+    for (const std::string& text : *terms.addresses) {
+      const auto range = ParseAddressRange(text);
+      if (!range) {
+        return Refuse(AuthErrorKind::kBadRequest, range.error().message());
+      }
+      key.addresses.push_back(AddressRangeText(*range));
+    }
+  }
+  if (terms.expires_ms) {
+    if (*terms.expires_ms != 0 && *terms.expires_ms <= NowMs()) {
+      return Refuse(AuthErrorKind::kBadRequest, "'expiresAt' is in the past.");
+    }
+    if (*terms.expires_ms > kLastMs) {
+      return Refuse(AuthErrorKind::kBadRequest,
+                    "'expiresAt' is in milliseconds and must be before the year 2262.");
+    }
+    key.expires_ms = *terms.expires_ms;
+    key.term_ms = key.expires_ms == 0 ? 0 : key.expires_ms - NowMs();
+  }
+  return true;
+}
+
+AuthResult<NewApiKey> KeyDesk::Issue(Transaction& transaction, User& user, ApiKey key,
+                                     std::string_view public_key) const {
+  // The user may have been disabled after this request was authenticated.
+  if (user.is_disabled) {
+    return Refuse(AuthErrorKind::kNotAllowed, "This user is disabled.");
+  }
+  if (user.keys.size() >= kMaxKeys) {
+    return Refuse(AuthErrorKind::kTooMany, std::to_string(kMaxKeys) + " API keys for each user");
+  }
+  NewApiKey made;
+  key.api_key = RandomCredential();
+  key.user = user.name;
+  key.created_ms = NowMs();
+  key.hmac_values.clear();
+  key.public_key.clear();
+  if (public_key.empty()) {
+    made.secret = RandomCredential();
+    key.hmac_values = HexEncode(HmacSha256Key(std::as_bytes(std::span(made.secret))).values());
+  } else if (const auto parsed = ParseEd25519PublicKey(public_key)) {
+    key.public_key = Ed25519PublicKeyText(*parsed);
+  } else {
+    return Refuse(AuthErrorKind::kBadRequest,
+                  "'publicKey' must be an Ed25519 public key as `openssl pkey -pubout` writes it.");
+  }
+  user.keys.push_back(key.api_key);
+  transaction.Write(UserRecordName(user.name), ToJson(user));
+  static_cast<void>(transaction.Read(KeyRecordName(key.api_key)));
+  transaction.Write(KeyRecordName(key.api_key), ToJson(key));
+  made.key = std::move(key);
+  return made;
+}
+
+AuthResult<NewApiKey> KeyDesk::Create(const Caller& caller, const std::string& user_name,
+                                      const KeyTerms& terms, std::string_view public_key,
+                                      std::string_view code) {
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<NewApiKey> {
+    const auto refuse = [&](const AuthError& error) {
+      return LogRefused(transaction, caller, "CREATE_KEY", user_name, error);
+    };
+    auto user = ReadUser(transaction, user_name);
+    if (!user) {
+      return refuse(user.error());
+    }
+    ApiKey key{.label = "key", .account = user->accounts.at(0).id, .permissions = kPermissionRead};
+    if (const auto good = Apply(terms, *user, key); !good) {
+      return refuse(good.error());
+    }
+    if (const auto good = users_.UseCode(caller, *user, code); !good) {
+      return refuse(good.error());
+    }
+    auto made = Issue(transaction, *user, std::move(key), public_key);
+    if (!made) {
+      return refuse(made.error());
+    }
+    LogDone(transaction, caller, "CREATE_KEY", user_name, DetailsOf(made->key));
+    return made;
+  });
+}
+
+AuthResult<std::vector<ApiKey>> KeyDesk::List(const std::string& user_name) {
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<std::vector<ApiKey>> {
+    const auto user = ReadUser(transaction, user_name);
+    if (!user) {
+      return std::unexpected(user.error());
+    }
+    std::vector<ApiKey> keys;
+    for (const std::string& api_key : user->keys) {
+      if (const auto text = transaction.Read(KeyRecordName(api_key))) {
+        keys.push_back(ApiKeyFromJson(*text));
+      }
+    }
+    return keys;
+  });
+}
+
+AuthResult<ApiKey> KeyDesk::Find(const std::string& api_key) {
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
+    const auto text = transaction.Read(KeyRecordName(api_key));
+    return text ? AuthResult<ApiKey>(ApiKeyFromJson(*text))
+                : Refuse(AuthErrorKind::kNoSuchThing, "API key");
+  });
+}
+
+AuthResult<ApiKey> KeyDesk::Change(const Caller& caller, const std::string& user_name,
+                                   const std::string& api_key, const KeyTerms& terms,
+                                   std::string_view code) {
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
+    const auto refuse = [&](const AuthError& error) {
+      return LogRefused(transaction, caller, "CHANGE_KEY", user_name, error);
+    };
+    auto owned = ReadOwned(transaction, user_name, api_key);
+    if (!owned) {
+      return refuse(owned.error());
+    }
+    if (const auto good = Apply(terms, owned->user, owned->key); !good) {
+      return refuse(good.error());
+    }
+    if (const auto good = users_.UseCode(caller, owned->user, code); !good) {
+      return refuse(good.error());
+    }
+    transaction.Write(UserRecordName(user_name), ToJson(owned->user));
+    transaction.Write(KeyRecordName(api_key), ToJson(owned->key));
+    LogDone(transaction, caller, "CHANGE_KEY", user_name, DetailsOf(owned->key));
+    return owned->key;
+  });
+}
+
+AuthResult<NewApiKey> KeyDesk::Rotate(const Caller& caller, const std::string& user_name,
+                                      const std::string& api_key, std::int64_t overlap_s,
+                                      std::string_view public_key, std::string_view code) {
+  if (overlap_s < 0 || overlap_s > kMaxOverlapS) {
+    return Refuse(AuthErrorKind::kBadRequest, "'overlapSeconds' must be between 0 and 604800.");
+  }
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<NewApiKey> {
+    const auto refuse = [&](const AuthError& error) {
+      return LogRefused(transaction, caller, "ROTATE_KEY", user_name, error);
+    };
+    auto owned = ReadOwned(transaction, user_name, api_key);
+    if (!owned) {
+      return refuse(owned.error());
+    }
+    if (owned->key.public_key.empty() != public_key.empty()) {
+      return refuse(MakeAuthError(AuthErrorKind::kBadRequest,
+                                  "To rotate an Ed25519 key, send a new 'publicKey'; "
+                                  "to rotate an HMAC key, omit it."));
+    }
+    if (const auto good = users_.UseCode(caller, owned->user, code); !good) {
+      return refuse(good.error());
+    }
+    ApiKey next = owned->key;
+    next.expires_ms = next.term_ms == 0 ? 0 : std::min(NowMs() + next.term_ms, kLastMs);
+    auto made = Issue(transaction, owned->user, std::move(next), public_key);
+    if (!made) {
+      return refuse(made.error());
+    }
+    ApiKey& old = owned->key;
+    const std::int64_t ends_ms = NowMs() + overlap_s * 1'000;
+    old.expires_ms = old.expires_ms == 0 ? ends_ms : std::min(old.expires_ms, ends_ms);
+    transaction.Write(KeyRecordName(api_key), ToJson(old));
+    ActDetails details = DetailsOf(made->key);
+    details.emplace_back("insteadOf", api_key);
+    LogDone(transaction, caller, "ROTATE_KEY", user_name, details);
+    return made;
+  });
+}
+
+AuthResult<ApiKey> KeyDesk::Revoke(const Caller& caller, const std::string& user_name,
+                                   const std::string& api_key) {
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
+    auto owned = ReadOwned(transaction, user_name, api_key);
+    if (!owned) {
+      return LogRefused(transaction, caller, "REVOKE_KEY", user_name, owned.error());
+    }
+    owned->key.is_revoked = true;
+    owned->key.hmac_values.clear();
+    std::erase(owned->user.keys, api_key);
+    transaction.Write(UserRecordName(user_name), ToJson(owned->user));
+    transaction.Write(KeyRecordName(api_key), ToJson(owned->key));
+    LogDone(transaction, caller, "REVOKE_KEY", user_name, {{"apiKey", api_key}});
+    return owned->key;
+  });
+}
+
+}  // namespace lockstep

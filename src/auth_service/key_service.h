@@ -1,0 +1,88 @@
+// API keys: their owners create, change, rotate and revoke them.
+//
+// A secret is shown once; the store keeps only the means to verify signatures. A user with a second
+// factor needs a code for every change that gives a key more power. A revoked key stays revoked.
+// Threads: any.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "auth_service/action.h"
+#include "auth_service/auth_error.h"
+#include "auth_service/user_records.h"
+#include "auth_service/user_service.h"
+#include "auth_service/vault.h"
+#include "base/clock.h"
+
+namespace lockstep {
+
+// For an existing key, an empty member keeps its value. For a new key it means the default given
+// here.
+struct KeyTerms {
+  std::optional<std::string> label = {};
+  std::optional<std::uint64_t> account = {};      // one of the user's accounts; default: the first
+  std::optional<std::uint32_t> permissions = {};  // default: READ
+  std::optional<std::vector<std::string>> addresses = {};  // default: any address
+  std::optional<std::int64_t> expires_ms = {};             // 0, the default: never
+};
+
+struct NewApiKey {
+  ApiKey key;
+  std::string secret = {};  // empty: the user has the private half
+};
+
+class KeyDesk {
+ public:
+  static constexpr std::size_t kMaxKeys = 100;      // for each user, not counting revoked keys
+  static constexpr std::size_t kMaxAddresses = 50;  // for each key
+  static constexpr std::int64_t kMaxOverlapS = 7 * std::int64_t{86'400};
+
+  KeyDesk(Vault& vault, UserDesk& users, const Clock& clock)
+      : vault_(vault), users_(users), clock_(clock) {}
+
+  // `public_key`: an Ed25519 key in PEM, or its base64; empty: the service creates an HMAC secret.
+  [[nodiscard]] AuthResult<NewApiKey> Create(const Caller& caller, const std::string& user,
+                                             const KeyTerms& terms, std::string_view public_key,
+                                             std::string_view code);
+  [[nodiscard]] AuthResult<std::vector<ApiKey>> List(const std::string& user);
+  [[nodiscard]] AuthResult<ApiKey> Change(const Caller& caller, const std::string& user,
+                                          const std::string& api_key, const KeyTerms& terms,
+                                          std::string_view code);
+  // Creates a key with the same terms and the same lifetime as the old one. The old key expires
+  // after `overlap_s`.
+  [[nodiscard]] AuthResult<NewApiKey> Rotate(const Caller& caller, const std::string& user,
+                                             const std::string& api_key, std::int64_t overlap_s,
+                                             std::string_view public_key, std::string_view code);
+  [[nodiscard]] AuthResult<ApiKey> Revoke(const Caller& caller, const std::string& user,
+                                          const std::string& api_key);
+  // Finds a key of any user.
+  [[nodiscard]] AuthResult<ApiKey> Find(const std::string& api_key);
+
+ private:
+  struct Owned {
+    User user;
+    ApiKey key;
+  };
+  [[nodiscard]] AuthResult<User> ReadUser(Vault::Transaction& transaction,
+                                          const std::string& name) const;
+  [[nodiscard]] AuthResult<Owned> ReadOwned(Vault::Transaction& transaction,
+                                            const std::string& user,
+                                            const std::string& api_key) const;
+  [[nodiscard]] AuthResult<bool> Apply(const KeyTerms& terms, const User& user, ApiKey& key) const;
+  [[nodiscard]] AuthResult<NewApiKey> Issue(Vault::Transaction& transaction, User& user, ApiKey key,
+                                            std::string_view public_key) const;
+  [[nodiscard]] std::int64_t NowMs() const { return clock_.WallNs() / 1'000'000; }
+
+  Vault& vault_;
+  UserDesk& users_;
+  const Clock& clock_;
+};
+
+// kBadRequest.
+[[nodiscard]] AuthResult<std::uint32_t> PermissionsOf(const std::vector<std::string>& names);
+
+}  // namespace lockstep

@@ -1,0 +1,189 @@
+// What sessions permit at the gateways, and what gateways learn about them. The gateway's side is
+// the real one, fed with the service's answers.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "auth/feed/key_change.h"
+#include "auth/feed/known_keys.h"
+#include "auth_service/feed_service.h"
+#include "auth_service/http/auth_endpoint.h"
+#include "auth_service/service_fixture_for_test.h"
+
+namespace lockstep {
+namespace {
+
+using ::testing::HasSubstr;
+
+constexpr std::int64_t kMinuteNs = 60'000'000'000;
+
+class SessionTokensTest : public ServiceTest {
+ protected:
+  SessionTokensTest() { Register(); }
+
+  [[nodiscard]] Tokens LogInFor(const SessionTerms& terms) {
+    const auto tokens = users().LogIn(caller_, "alice", kPassword, "", terms);
+    EXPECT_TRUE(tokens) << tokens.error().message;
+    return tokens.value_or(Tokens());
+  }
+  int LogInCode(const SessionTerms& terms) {
+    return Code(users().LogIn(caller_, "alice", kPassword, "", terms));
+  }
+  // The user that a gateway assigns to these tokens, after it has received the latest changes.
+  [[nodiscard]] std::optional<TokenBearer> At(KnownKeys& gateway, const Tokens& tokens) {
+    Tell(gateway);
+    return gateway.all().FindBearer(tokens.access_token, clock_.WallNs());
+  }
+  void Tell(KnownKeys& gateway) {
+    const auto answer = service_->feed().Read(position_);
+    ASSERT_TRUE(answer);
+    const auto head =
+        ReadFeedAnswer(answer->bytes, [&](const KeyChange& change) { gateway.Apply(change); });
+    ASSERT_TRUE(head);
+    position_ = head->position;
+  }
+  [[nodiscard]] std::size_t EndingsKept() {
+    return service_->vault().store().List("key/~", "", 1'000)->size();
+  }
+  std::string Answer(HttpMethod method, std::string_view path, const Tokens& tokens,
+                     const std::string& body) {
+    for (const AuthEndpoint& endpoint : AuthEndpoints()) {
+      if (endpoint.method == method && endpoint.path == path) {
+        const auto answer = endpoint.answer(
+            *service_,
+            {.caller = caller_, .access_token = tokens.access_token, .query = "", .body = body});
+        return answer ? *answer : std::to_string(answer.error().code);
+      }
+    }
+    return "no such endpoint";
+  }
+
+  KnownKeys gateway_;
+  FeedPosition position_;
+};
+
+TEST_F(SessionTokensTest, ATokenIsForTheFirstAccountAndForTradingUnlessSaidOtherwise) {
+  const auto usual = At(gateway_, LogIn());
+  ASSERT_TRUE(usual);
+  EXPECT_EQ(usual->record->account, AccountId(10'001));
+  EXPECT_EQ(usual->record->permissions, kPermissionRead | kPermissionTrade | kPermissionTransfer);
+
+  const auto sub = users().AddAccount(caller_, "alice", "bot");
+  ASSERT_TRUE(sub);
+  Tokens tokens = LogInFor({.account = sub->id, .permissions = kPermissionRead});
+  for (int i = 0; i < 2; ++i) {  // the same holds after a refresh
+    const auto chosen = At(gateway_, tokens);
+    ASSERT_TRUE(chosen);
+    EXPECT_EQ(chosen->record->account, AccountId(sub->id));
+    EXPECT_EQ(chosen->record->permissions, kPermissionRead);
+    tokens = users().Refresh(caller_, tokens.refresh_token).value_or(Tokens());
+  }
+}
+
+TEST_F(SessionTokensTest, NobodyGetsWhatIsNotHis) {
+  EXPECT_EQ(LogInCode({.account = 10'002}), -9109);
+  EXPECT_EQ(LogInCode({.permissions = 0}), -9101);
+  EXPECT_EQ(LogInCode({.permissions = kPermissionAdmin}), -9108);
+  ASSERT_TRUE(users().Create(caller_, "olga", kPassword, true));
+  const auto tokens = users().LogIn(caller_, "olga", kPassword, "",
+                                    {.permissions = kPermissionRead | kPermissionAdmin});
+  ASSERT_TRUE(tokens);
+  EXPECT_EQ(At(gateway_, *tokens)->record->permissions, kPermissionRead | kPermissionAdmin);
+}
+
+// Otherwise a session that may only read could create a key that may trade.
+TEST_F(SessionTokensTest, ASessionWithFewerPermissionsGivesNone) {
+  const Tokens looker = LogInFor({.permissions = kPermissionRead});
+  const std::string key = R"({"permissions":["READ","TRADE"]})";
+  EXPECT_EQ(Answer(HttpMethod::kPost, "/auth/v1/key", looker, key), "-9108");
+  EXPECT_EQ(Answer(HttpMethod::kPost, "/auth/v1/account", looker, R"({"label":"bot"})"), "-9108");
+  EXPECT_THAT(Answer(HttpMethod::kGet, "/auth/v1/keys", looker, ""), HasSubstr("[]"));
+  EXPECT_THAT(Answer(HttpMethod::kPost, "/auth/v1/key", LogIn(), key), HasSubstr("secretKey"));
+  EXPECT_EQ(Answer(HttpMethod::kDelete, "/auth/v1/session", looker, ""), "{}");
+}
+
+TEST_F(SessionTokensTest, GatewaysHearOfEverySessionThatEnds) {
+  ASSERT_TRUE(users().Create(caller_, "bob", kPassword, false));
+  const Tokens bob = LogIn("bob");
+  const auto ends = [&](const char* how, const Tokens& tokens, const auto& act) {
+    ASSERT_TRUE(At(gateway_, tokens)) << how;
+    act();
+    EXPECT_FALSE(At(gateway_, tokens)) << how;
+    EXPECT_TRUE(At(gateway_, bob)) << how;
+  };
+  const auto who = [&](const Tokens& tokens) { return *users().Authenticate(tokens.access_token); };
+  Tokens tokens = LogIn();
+  ends("logged out", tokens,
+       [&] { EXPECT_EQ(Code(users().EndSession(caller_, "alice", who(tokens).session)), 0); });
+  tokens = LogIn();
+  ends("a spent refresh token came again", tokens, [&] {
+    ASSERT_TRUE(users().Refresh(caller_, tokens.refresh_token));
+    EXPECT_NE(Code(users().Refresh(caller_, tokens.refresh_token)), 0);
+  });
+  tokens = LogIn();
+  const Tokens own = LogIn();
+  constexpr char kNewPassword[] = "another horse battery";
+  ends("the password was changed elsewhere", tokens, [&] {
+    EXPECT_EQ(Code(users().ChangePassword(caller_, who(own), kPassword, kNewPassword, "")), 0);
+  });
+  ends("the password was reset", own,
+       [&] { EXPECT_EQ(Code(users().ResetPassword(caller_, "alice", kPassword, false)), 0); });
+  tokens = LogIn();
+  ends("the user was disabled", tokens,
+       [&] { EXPECT_EQ(Code(users().SetDisabled(caller_, "alice", true)), 0); });
+}
+
+TEST_F(SessionTokensTest, AGatewayThatWasAwayHearsOfItToo) {
+  const Tokens tokens = LogIn();
+  EXPECT_EQ(Code(users().EndSession(caller_, "alice",
+                                    users().Authenticate(tokens.access_token)->session)),
+            0);
+  KnownKeys late;
+  EXPECT_FALSE(At(late, tokens));
+}
+
+TEST_F(SessionTokensTest, EndingsAreForgottenWithTheirTokens) {
+  const auto log_in_and_out = [&] {
+    const LoggedIn who = *users().Authenticate(LogIn().access_token);
+    EXPECT_EQ(Code(users().EndSession(caller_, "alice", who.session)), 0);
+  };
+  for (int i = 0; i < 6; ++i) {
+    log_in_and_out();
+  }
+  EXPECT_EQ(EndingsKept(), 6U);
+  clock_.AdvanceNs(17 * kMinuteNs);
+  for (int i = 0; i < 3; ++i) {
+    log_in_and_out();
+  }
+  EXPECT_EQ(EndingsKept(), 3U) << "two old ones leave for each new one";
+  // Gateways need no notice about a session whose tokens have all expired.
+  const Tokens idle = LogIn();
+  const LoggedIn who = *users().Authenticate(idle.access_token);
+  clock_.AdvanceNs(17 * kMinuteNs);
+  EXPECT_EQ(Code(users().EndSession(caller_, "alice", who.session)), 0);
+  EXPECT_EQ(EndingsKept(), 3U);
+}
+
+TEST_F(SessionTokensTest, ANewSigningKeyIsKnownBeforeItSignsAndTheOldOneUntilItsLastTokenExpires) {
+  const Tokens old = LogIn();
+  ASSERT_TRUE(service_->tokens().Rotate());
+  Tell(gateway_);
+  clock_.AdvanceNs(10 * kMinuteNs);
+  const Tokens by_next = LogIn();
+  // The gateway received nothing in between: it has known the key for ten minutes.
+  EXPECT_TRUE(gateway_.all().FindBearer(by_next.access_token, clock_.WallNs()));
+  EXPECT_TRUE(At(gateway_, old)) << "in the overlap";
+  EXPECT_NE(old.access_token.substr(0, 70), by_next.access_token.substr(0, 70)) << "their headers";
+  // If the clock is set back, the old token is no longer expired, but its key has been withdrawn.
+  clock_.AdvanceNs(31 * kMinuteNs);
+  static_cast<void>(LogIn());
+  Tell(gateway_);
+  const std::int64_t back_ns = clock_.WallNs() - 40 * kMinuteNs;
+  EXPECT_FALSE(gateway_.all().FindBearer(old.access_token, back_ns));
+}
+
+}  // namespace
+}  // namespace lockstep

@@ -1,0 +1,151 @@
+#include "auth_service/user_records.h"
+
+#include <utility>
+
+#include "base/assert.h"
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+namespace {
+
+template <class Record, class Read>
+Record FromVault(std::string_view text, const Read& read) {
+  auto record = ReadJson<Record>(text, "a record", [&](const JsonReader& fields, Record& to) {
+    read(fields, to);
+    return Status::Ok();
+  });
+  LOCKSTEP_ASSERT(record);  // only this service can have sealed it
+  return std::move(*record);
+}
+
+}  // namespace
+
+std::string UserRecordName(std::string_view user) { return kUserRecords + std::string(user); }
+std::string KeyRecordName(std::string_view api_key) { return kKeyRecords + std::string(api_key); }
+
+std::string ToJson(const User& user) {
+  return JsonObject([&](JsonWriter& json) {
+    json.Field("name", user.name);
+    json.Field("password", user.password);
+    json.Field("created", user.created_ms);
+    json.Field("operator", user.is_operator);
+    json.Field("disabled", user.is_disabled);
+    json.Field("totp", user.totp_secret);
+    json.Field("offeredTotp", user.offered_totp_secret);
+    json.Field("totpStep", user.totp_step);
+    json.ListField("recovery", user.recovery_hashes);
+    json.ObjectsField("accounts", user.accounts, [&](const UserAccount& account) {
+      json.Field("id", account.id);
+      json.Field("label", account.label);
+    });
+    json.ObjectsField("sessions", user.sessions, [&](const UserSession& session) {
+      json.Field("id", session.id);
+      json.Field("refresh", session.refresh_hash);
+      json.Field("spent", session.spent_hash);
+      json.Field("created", session.created_ms);
+      json.Field("used", session.used_ms);
+      json.Field("expires", session.expires_ms);
+      json.Field("peer", session.peer);
+      json.Field("client", session.client);
+      json.Field("account", session.account);
+      json.Field("permissions", session.permissions);
+    });
+    json.ListField("keys", user.keys);
+  });
+}
+
+User UserFromJson(std::string_view text) {
+  return FromVault<User>(text, [](const JsonReader& fields, User& user) {
+    fields.Take("name", user.name);
+    fields.Take("password", user.password);
+    fields.Take("created", user.created_ms);
+    fields.Take("operator", user.is_operator);
+    fields.Take("disabled", user.is_disabled);
+    fields.Take("totp", user.totp_secret);
+    fields.Take("offeredTotp", user.offered_totp_secret);
+    fields.Take("totpStep", user.totp_step);
+    fields.Take("recovery", user.recovery_hashes);
+    fields.TakeEach("accounts", [&](const JsonReader& parts) {
+      UserAccount& account = user.accounts.emplace_back();
+      parts.Take("id", account.id);
+      parts.Take("label", account.label);
+    });
+    fields.TakeEach("sessions", [&](const JsonReader& parts) {
+      UserSession& session = user.sessions.emplace_back();
+      parts.Take("id", session.id);
+      parts.Take("refresh", session.refresh_hash);
+      parts.Take("spent", session.spent_hash);
+      parts.Take("created", session.created_ms);
+      parts.Take("used", session.used_ms);
+      parts.Take("expires", session.expires_ms);
+      parts.Take("peer", session.peer);
+      parts.Take("client", session.client);
+      parts.Take("account", session.account);
+      parts.Take("permissions", session.permissions);
+    });
+    fields.Take("keys", user.keys);
+  });
+}
+
+std::string ToJson(const ApiKey& key) {
+  return JsonObject([&](JsonWriter& json) {
+    json.Field("apiKey", key.api_key);
+    json.Field("user", key.user);
+    json.Field("label", key.label);
+    json.Field("account", key.account);
+    json.Field("permissions", key.permissions);
+    json.ListField("addresses", key.addresses);
+    json.Field("created", key.created_ms);
+    json.Field("expires", key.expires_ms);
+    json.Field("term", key.term_ms);
+    json.Field("revoked", key.is_revoked);
+    json.Field("suspended", key.is_suspended);
+    json.Field("hmac", key.hmac_values);
+    json.Field("publicKey", key.public_key);
+  });
+}
+
+ApiKey ApiKeyFromJson(std::string_view text) {
+  return FromVault<ApiKey>(text, [](const JsonReader& fields, ApiKey& key) {
+    fields.Take("apiKey", key.api_key);
+    fields.Take("user", key.user);
+    fields.Take("label", key.label);
+    fields.Take("account", key.account);
+    fields.Take("permissions", key.permissions);
+    fields.Take("addresses", key.addresses);
+    fields.Take("created", key.created_ms);
+    fields.Take("expires", key.expires_ms);
+    // Older records lack the lifetime: derive it from the expiry.
+    key.term_ms = key.expires_ms == 0 ? 0 : key.expires_ms - key.created_ms;
+    fields.Take("term", key.term_ms);
+    fields.Take("revoked", key.is_revoked);
+    fields.Take("suspended", key.is_suspended);
+    fields.Take("hmac", key.hmac_values);
+    fields.Take("publicKey", key.public_key);
+  });
+}
+
+std::string ToJson(const std::vector<SigningKey>& keys) {
+  return JsonObject([&](JsonWriter& json) {
+    json.ObjectsField("keys", keys, [&](const SigningKey& key) {
+      json.Field("id", key.id);
+      json.Field("seed", key.seed);
+      json.Field("begins", key.begins_ms);
+    });
+  });
+}
+
+std::vector<SigningKey> SigningKeysFromJson(std::string_view text) {
+  using Keys = std::vector<SigningKey>;
+  return FromVault<Keys>(text, [](const JsonReader& fields, Keys& keys) {
+    fields.TakeEach("keys", [&](const JsonReader& parts) {
+      SigningKey& key = keys.emplace_back();
+      parts.Take("id", key.id);
+      parts.Take("seed", key.seed);
+      parts.Take("begins", key.begins_ms);
+    });
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,256 @@
+// UserDesk: passwords and second factors of existing users.
+#include <sodium.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <span>
+#include <utility>
+
+#include "auth/crypto/hex.h"
+#include "auth_service/fingerprint.h"
+#include "auth_service/totp.h"
+#include "auth_service/user_service.h"
+#include "base/time_units.h"
+
+namespace lockstep {
+namespace {
+
+using Transaction = Vault::Transaction;
+
+constexpr std::size_t kRecoveryCodes = 10;
+
+// 16 characters of 5 random bits each: too many combinations to guess.
+std::string NewRecoveryCode() {
+  std::array<std::byte, 10> bytes{};
+  randombytes_buf(bytes.data(), bytes.size());
+  return Base32Encode(bytes);
+}
+
+std::array<std::byte, kTotpSecretBytes> SecretOf(const std::string& digits) {
+  std::array<std::byte, kTotpSecretBytes> secret{};
+  static_cast<void>(HexDecode(digits, secret));
+  return secret;
+}
+
+std::string Upper(std::string_view text) {
+  std::string upper(text);
+  std::ranges::transform(upper, upper.begin(),
+                         [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
+  return upper;
+}
+
+}  // namespace
+
+AuthResult<bool> UserDesk::UseCode(User& user, std::string_view code) const {
+  if (user.totp_secret.empty()) {
+    return true;
+  }
+  if (code.empty()) {
+    return Refuse(AuthErrorKind::kCodeNeeded);
+  }
+  if (const auto step =
+          FindTotpStep(SecretOf(user.totp_secret), code, NowMs() / kMsPerSecond, user.totp_step)) {
+    user.totp_step = *step;
+    return true;
+  }
+  if (std::erase(user.recovery_hashes, Fingerprint(Upper(code))) != 0) {
+    return true;
+  }
+  return Refuse(AuthErrorKind::kWrongCode);
+}
+
+AuthResult<bool> UserDesk::UseCode(const Caller& caller, User& user, std::string_view code) {
+  if (caller.is_trusted) {
+    return true;
+  }
+  if (auto admitted = AdmitCode(user.name); !admitted && !user.totp_secret.empty()) {
+    return admitted;
+  }
+  auto used = UseCode(user, code);
+  if (!used && used.error().kind == AuthErrorKind::kWrongCode) {
+    limits_.NoteWrongCode(user.name, clock_.WallNs());
+  }
+  return used;
+}
+
+AuthResult<bool> UserDesk::AdmitCode(const std::string& name) {
+  const auto wait_s = limits_.WaitForCode(name, clock_.WallNs());
+  return wait_s ? AuthResult<bool>(std::unexpected(TooManyAttempts(*wait_s))) : true;
+}
+
+AuthResult<bool> UserDesk::CheckPassword(const Caller& caller, const User& user,
+                                         std::string_view password) {
+  if (auto admitted = TakeAttempt(caller, user.name); !admitted) {
+    return admitted;
+  }
+  if (hasher_.Verify(user.password, password)) {
+    return true;
+  }
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<bool> {
+    return LogRefused(transaction, caller, "CHECK_PASSWORD", user.name,
+                      MakeAuthError(AuthErrorKind::kWrongLogin));
+  });
+}
+
+template <class Change>
+AuthResult<std::string> UserDesk::ChangeUser(const Caller& caller, std::string_view act,
+                                             const std::string& name, const Change& change) {
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<std::string> {
+    const std::string record = UserRecordName(name);
+    const auto text = transaction.Read(record);
+    if (!text) {
+      return Refuse(AuthErrorKind::kNoSuchThing, "user");
+    }
+    User user = UserFromJson(*text);
+    if (const AuthResult<bool> changed = change(transaction, user); !changed) {
+      return LogRefused(transaction, caller, act, name, changed.error());
+    }
+    transaction.Write(record, ToJson(user));
+    LogDone(transaction, caller, act, name);
+    return name;
+  });
+}
+
+AuthResult<std::string> UserDesk::ChangePassword(const Caller& caller, const LoggedIn& who,
+                                                 std::string_view password,
+                                                 std::string_view new_password,
+                                                 std::string_view code) {
+  if (const auto good = CheckNewPassword(who.user.name, new_password); !good) {
+    return std::unexpected(good.error());
+  }
+  if (const auto right = CheckPassword(caller, who.user, password); !right) {
+    return std::unexpected(right.error());
+  }
+  const std::string hash = hasher_.Hash(new_password);
+  return ChangeUser(caller, "CHANGE_PASSWORD", who.user.name,
+                    [&](Transaction& transaction, User& user) -> AuthResult<bool> {
+                      if (user.password != who.user.password) {
+                        // the password was changed meanwhile
+                        return Refuse(AuthErrorKind::kWrongLogin);
+                      }
+                      if (auto good = UseCode(user, code); !good) {
+                        return good;
+                      }
+                      user.password = hash;
+                      EndSessions(transaction, user,
+                                  [&](const UserSession& one) { return one.id != who.session; });
+                      return true;
+                    });
+}
+
+AuthResult<std::string> UserDesk::OfferTotp(const Caller& caller, const LoggedIn& who,
+                                            std::string_view password) {
+  if (const auto right = CheckPassword(caller, who.user, password); !right) {
+    return std::unexpected(right.error());
+  }
+  std::array<std::byte, kTotpSecretBytes> secret{};
+  randombytes_buf(secret.data(), secret.size());
+  const std::string digits = HexEncode(secret);
+  const auto offered = ChangeUser(
+      caller, "OFFER_TOTP", who.user.name,
+      [&](Transaction& /*transaction*/, User& user) -> AuthResult<bool> {
+        if (!user.totp_secret.empty()) {
+          return Refuse(AuthErrorKind::kOtherState, "The user already has an authenticator.");
+        }
+        user.offered_totp_secret = digits;
+        return true;
+      });
+  return offered ? AuthResult<std::string>(digits) : offered;
+}
+
+AuthResult<std::vector<std::string>> UserDesk::ConfirmTotp(const Caller& caller,
+                                                           const LoggedIn& who,
+                                                           std::string_view code) {
+  // Limit the attempts: with a guessed code, an attacker could lock the user out.
+  if (const auto admitted = AdmitCode(who.user.name); !admitted) {
+    return std::unexpected(admitted.error());
+  }
+  std::vector<std::string> codes(kRecoveryCodes);
+  std::ranges::generate(codes, NewRecoveryCode);
+  const auto confirmed =
+      ChangeUser(caller, "CONFIRM_TOTP", who.user.name,
+                 [&](Transaction& /*transaction*/, User& user) -> AuthResult<bool> {
+                   if (user.offered_totp_secret.empty()) {
+                     return Refuse(AuthErrorKind::kOtherState,
+                                   "Request a secret for the authenticator first.");
+                   }
+                   const auto step = FindTotpStep(SecretOf(user.offered_totp_secret), code,
+                                                  NowMs() / kMsPerSecond, 0);
+                   if (!step) {
+                     return Refuse(AuthErrorKind::kWrongCode);
+                   }
+                   user.totp_secret = std::exchange(user.offered_totp_secret, "");
+                   user.totp_step = *step;
+                   user.recovery_hashes.clear();
+                   std::ranges::transform(codes, std::back_inserter(user.recovery_hashes),
+                                          [](const std::string& one) { return Fingerprint(one); });
+                   return true;
+                 });
+  if (!confirmed) {
+    if (confirmed.error().kind == AuthErrorKind::kWrongCode) {
+      limits_.NoteWrongCode(who.user.name, clock_.WallNs());
+    }
+    return std::unexpected(confirmed.error());
+  }
+  return codes;
+}
+
+AuthResult<std::string> UserDesk::RemoveTotp(const Caller& caller, const LoggedIn& who,
+                                             std::string_view password, std::string_view code) {
+  if (const auto right = CheckPassword(caller, who.user, password); !right) {
+    return std::unexpected(right.error());
+  }
+  return ChangeUser(caller, "REMOVE_TOTP", who.user.name,
+                    [&](Transaction& /*transaction*/, User& user) -> AuthResult<bool> {
+                      if (user.totp_secret.empty()) {
+                        return Refuse(AuthErrorKind::kOtherState, "The user has no authenticator.");
+                      }
+                      if (auto good = UseCode(user, code); !good) {
+                        return good;
+                      }
+                      user.totp_secret.clear();
+                      user.recovery_hashes.clear();
+                      return true;
+                    });
+}
+
+AuthResult<std::string> UserDesk::ResetPassword(const Caller& caller, const std::string& name,
+                                                std::string_view password, bool without_totp) {
+  if (const auto good = CheckNewPassword(name, password); !good) {
+    return std::unexpected(good.error());
+  }
+  const std::string hash = hasher_.Hash(password);
+  return ChangeUser(caller, "RESET_PASSWORD", name,
+                    [&](Transaction& transaction, User& user) -> AuthResult<bool> {
+                      user.password = hash;
+                      EndSessions(transaction, user, [](const UserSession&) { return true; });
+                      if (without_totp) {
+                        user.totp_secret.clear();
+                        user.recovery_hashes.clear();
+                      }
+                      return true;
+                    });
+}
+
+AuthResult<std::string> UserDesk::SetDisabled(const Caller& caller, const std::string& name,
+                                              bool disabled) {
+  return ChangeUser(caller, disabled ? "DISABLE_USER" : "ENABLE_USER", name,
+                    [&](Transaction& transaction, User& user) -> AuthResult<bool> {
+                      user.is_disabled = disabled;
+                      if (disabled) {
+                        EndSessions(transaction, user, [](const UserSession&) { return true; });
+                      }
+                      for (const std::string& api_key : user.keys) {
+                        const std::string record = KeyRecordName(api_key);
+                        if (const auto text = transaction.Read(record)) {
+                          ApiKey key = ApiKeyFromJson(*text);
+                          key.is_suspended = disabled;
+                          transaction.Write(record, ToJson(key));
+                        }
+                      }
+                      return true;
+                    });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,172 @@
+#include "auth_service/user_service.h"
+
+#include <algorithm>
+#include <cctype>
+
+#include "auth/feed/key_change.h"
+
+namespace lockstep {
+namespace {
+
+using Transaction = Vault::Transaction;
+
+constexpr std::size_t kMaxLabelBytes = 64;
+constexpr char kNextAccount[] = "next-account";
+
+}  // namespace
+
+AuthResult<std::string> UserName(std::string_view text) {
+  std::string name(text);
+  std::ranges::transform(name, name.begin(),
+                         [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  const bool good = std::ranges::all_of(name, [](char c) {
+    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ||
+           std::string_view("._-+@").contains(c);
+  });
+  if (!good || name.size() < 3 || name.size() > kMaxLabelBytes) {
+    return Refuse(AuthErrorKind::kBadRequest,
+                  "A name consists of 3 to 64 letters, digits, dots, '-', '_', '+' and '@'.");
+  }
+  return name;
+}
+
+AuthResult<std::string> Label(std::string_view text) {
+  const bool good = std::ranges::none_of(text, [](unsigned char c) { return c < ' '; });
+  if (!good || text.empty() || text.size() > kMaxLabelBytes) {
+    return Refuse(AuthErrorKind::kBadRequest, "A label must be a text of 1 to 64 bytes.");
+  }
+  return std::string(text);
+}
+
+UserDesk::UserDesk(Vault& vault, TokenDesk& tokens, const Clock& clock,
+                   const UserSettings& settings)
+    : vault_(vault),
+      tokens_(tokens),
+      clock_(clock),
+      settings_(settings),
+      hasher_(settings.password_cost),
+      limits_(settings.attempts) {}
+
+AuthResult<User> UserDesk::Register(const Caller& caller, std::string_view name,
+                                    std::string_view password) {
+  if (!settings_.registration_is_open) {
+    return Refuse(AuthErrorKind::kNotAllowed,
+                  "Registration is closed: only operators can create users.");
+  }
+  if (const auto wait_s = limits_.TakeRegistration(caller.peer, clock_.WallNs())) {
+    return std::unexpected(TooManyAttempts(*wait_s));
+  }
+  return Create(caller, name, password, false);
+}
+
+AuthResult<User> UserDesk::Create(const Caller& caller, std::string_view name,
+                                  std::string_view password, bool is_operator) {
+  const auto user_name = UserName(name);
+  if (!user_name) {
+    return std::unexpected(user_name.error());
+  }
+  if (const auto good = CheckNewPassword(*user_name, password); !good) {
+    return std::unexpected(good.error());
+  }
+  const std::string hash = hasher_.Hash(password);
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<User> {
+    const std::string record = UserRecordName(*user_name);
+    if (transaction.Read(record)) {
+      return LogRefused(transaction, caller, "REGISTER", *user_name,
+                        MakeAuthError(AuthErrorKind::kNameTaken));
+    }
+    User user{.name = *user_name, .password = hash, .created_ms = NowMs()};
+    user.is_operator = is_operator;
+    user.accounts.push_back({.id = OpenAccount(transaction), .label = "main"});
+    transaction.Write(record, ToJson(user));
+    LogDone(transaction, caller, "REGISTER", user.name,
+            {{"account", std::to_string(user.accounts[0].id)},
+             {"operator", is_operator ? "true" : "false"}});
+    return user;
+  });
+}
+
+std::uint64_t UserDesk::OpenAccount(Transaction& transaction) const {
+  const auto next = transaction.Read(kNextAccount);
+  const std::uint64_t id = next ? std::stoull(*next) : settings_.first_account;
+  transaction.Write(kNextAccount, std::to_string(id + 1));
+  // Announce the account to gateways as an API key that is always revoked: the feed has no other
+  // kind of record.
+  const std::string name = AccountChangeName(id);
+  transaction.Write(KeyRecordName(name),
+                    ToJson(ApiKey{.api_key = name, .account = id, .is_revoked = true}));
+  return id;
+}
+
+AuthResult<bool> UserDesk::CheckNewPassword(std::string_view name, std::string_view password) {
+  if (password.size() < kMinPasswordBytes || password.size() > kMaxPasswordBytes) {
+    return Refuse(AuthErrorKind::kBadRequest, "A password must have 12 to 1024 bytes.");
+  }
+  if (password.contains(name)) {
+    return Refuse(AuthErrorKind::kBadRequest, "The password must not contain the name.");
+  }
+  return true;
+}
+
+AuthResult<bool> UserDesk::TakeAttempt(const Caller& caller, const std::string& name) {
+  if (const auto wait_s = limits_.TakeLogin(caller.peer, name, clock_.WallNs())) {
+    return std::unexpected(TooManyAttempts(*wait_s));
+  }
+  return true;
+}
+
+AuthResult<User> UserDesk::Find(const std::string& name) {
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<User> {
+    const auto text = transaction.Read(UserRecordName(name));
+    return text ? AuthResult<User>(UserFromJson(*text))
+                : Refuse(AuthErrorKind::kNoSuchThing, "user");
+  });
+}
+
+AuthResult<Tokens> UserDesk::LogIn(const Caller& caller, std::string_view name,
+                                   std::string_view password, std::string_view code,
+                                   const SessionTerms& terms) {
+  // Treat an invalid name like an unknown user.
+  const std::string user_name = UserName(name).value_or("?");
+  if (const auto admitted = TakeAttempt(caller, user_name); !admitted) {
+    return std::unexpected(admitted.error());
+  }
+  const auto user = Find(user_name);
+  if (!user && user.error().kind == AuthErrorKind::kStoreFailed) {
+    return std::unexpected(user.error());
+  }
+  const bool fits = hasher_.Verify(user ? user->password : "", password);
+  if (!fits) {
+    return vault_.Transact([&](Transaction& transaction) -> AuthResult<Tokens> {
+      return LogRefused(transaction, caller, "LOG_IN", user_name,
+                        MakeAuthError(AuthErrorKind::kWrongLogin));
+    });
+  }
+  const std::string better_hash =
+      hasher_.NeedsRehash(user->password) ? hasher_.Hash(password) : std::string();
+  return BeginSession(caller, *user, code, terms, better_hash);
+}
+
+AuthResult<UserAccount> UserDesk::AddAccount(const Caller& caller, const std::string& user_name,
+                                             const std::string& text) {
+  const auto label = Label(text);
+  if (!label) {
+    return std::unexpected(label.error());
+  }
+  return vault_.Transact([&](Transaction& transaction) -> AuthResult<UserAccount> {
+    const std::string record = UserRecordName(user_name);
+    const auto known = transaction.Read(record);
+    User user = known ? UserFromJson(*known) : User();
+    if (user.accounts.size() >= kMaxAccounts) {
+      return Refuse(AuthErrorKind::kTooMany, std::to_string(kMaxAccounts) + " accounts");
+    }
+    UserAccount account{.id = OpenAccount(transaction), .label = *label};
+    user.accounts.push_back(account);
+    transaction.Write(record, ToJson(user));
+    LogDone(transaction, caller, "ADD_ACCOUNT", user.name,
+            {{"account", std::to_string(account.id)}, {"label", account.label}});
+    return account;
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,158 @@
+// Users: registration, login, sessions, passwords and second factors.
+//
+// An unknown name and a wrong password get the same answer after the same work. A refresh token
+// continues a session once. If a used one comes again, it was stolen from the user or by the
+// sender, so the session ends.
+// Threads: any; methods that take a password compute for tens of milliseconds.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "auth_service/action.h"
+#include "auth_service/attempt_limits.h"
+#include "auth_service/auth_error.h"
+#include "auth_service/password.h"
+#include "auth_service/token_service.h"
+#include "auth_service/user_records.h"
+#include "auth_service/vault.h"
+#include "base/clock.h"
+
+namespace lockstep {
+
+struct UserSettings {
+  bool registration_is_open = true;  // false: only the command line can create users
+  std::uint64_t first_account = 10'001;
+  PasswordCost password_cost;
+  AttemptSettings attempts;
+};
+
+struct Tokens {
+  std::string user;
+  std::string access_token;
+  std::string refresh_token;
+  std::int64_t expires_in_s = 0;  // lifetime of the access token
+};
+
+// The user and session of a request, from its token and confirmed by the store.
+struct LoggedIn {
+  User user;
+  std::string session;
+  std::uint32_t permissions = 0;
+};
+
+// What the tokens of a session permit at the gateways.
+struct SessionTerms {
+  std::optional<std::uint64_t> account = {};      // one of the user's accounts; default: the first
+  std::optional<std::uint32_t> permissions = {};  // default: kUsualPermissions
+};
+
+class UserDesk {
+ public:
+  static constexpr std::size_t kMinPasswordBytes = 12;
+  static constexpr std::size_t kMaxPasswordBytes = 1'024;
+  // a further login ends the session that was idle longest
+  static constexpr std::size_t kMaxSessions = 20;
+  static constexpr std::size_t kMaxAccounts = 50;
+  static constexpr std::int64_t kSessionLifeMs = 30 * std::int64_t{86'400'000};  // without use
+
+  UserDesk(Vault& vault, TokenDesk& tokens, const Clock& clock, const UserSettings& settings);
+
+  [[nodiscard]] AuthResult<User> Register(const Caller& caller, std::string_view name,
+                                          std::string_view password);
+  // `code`: from the authenticator, or a recovery code; empty: none.
+  [[nodiscard]] AuthResult<Tokens> LogIn(const Caller& caller, std::string_view name,
+                                         std::string_view password, std::string_view code,
+                                         const SessionTerms& terms = {});
+  [[nodiscard]] AuthResult<Tokens> Refresh(const Caller& caller, std::string_view refresh_token);
+  [[nodiscard]] AuthResult<LoggedIn> Authenticate(std::string_view access_token);
+  [[nodiscard]] AuthResult<std::string> EndSession(const Caller& caller, const std::string& user,
+                                                   const std::string& session);
+  // Also ends all sessions except `session`.
+  [[nodiscard]] AuthResult<std::string> ChangePassword(const Caller& caller, const LoggedIn& who,
+                                                       std::string_view password,
+                                                       std::string_view new_password,
+                                                       std::string_view code);
+
+  // Returns a secret for the authenticator, hexadecimal. It takes effect when ConfirmTotp gets a
+  // code of it.
+  [[nodiscard]] AuthResult<std::string> OfferTotp(const Caller& caller, const LoggedIn& who,
+                                                  std::string_view password);
+  // Returns recovery codes; each works once.
+  [[nodiscard]] AuthResult<std::vector<std::string>> ConfirmTotp(const Caller& caller,
+                                                                 const LoggedIn& who,
+                                                                 std::string_view code);
+  [[nodiscard]] AuthResult<std::string> RemoveTotp(const Caller& caller, const LoggedIn& who,
+                                                   std::string_view password,
+                                                   std::string_view code);
+
+  // Adds a sub-account.
+  [[nodiscard]] AuthResult<UserAccount> AddAccount(const Caller& caller, const std::string& user,
+                                                   const std::string& label);
+
+  // ---- for operators, on the command line ----
+  [[nodiscard]] AuthResult<User> Create(const Caller& caller, std::string_view name,
+                                        std::string_view password, bool is_operator);
+  [[nodiscard]] AuthResult<User> Find(const std::string& name);
+  // Ends all sessions. Keeps the second factor unless `without_totp`.
+  [[nodiscard]] AuthResult<std::string> ResetPassword(const Caller& caller, const std::string& name,
+                                                      std::string_view password, bool without_totp);
+  // Disabling ends the user's sessions and suspends the user's keys; enabling restores the keys.
+  [[nodiscard]] AuthResult<std::string> SetDisabled(const Caller& caller, const std::string& name,
+                                                    bool disabled);
+
+  // Checks and uses up a code, if `user` has a second factor. The caller saves `user` afterwards. A
+  // wrong code counts as a failed login.
+  [[nodiscard]] AuthResult<bool> UseCode(const Caller& caller, User& user, std::string_view code);
+
+  [[nodiscard]] const PasswordHasher& hasher() const { return hasher_; }
+
+ private:
+  [[nodiscard]] std::int64_t NowMs() const { return clock_.WallNs() / 1'000'000; }
+  [[nodiscard]] static AuthResult<bool> CheckNewPassword(std::string_view name,
+                                                         std::string_view password);
+  // Takes the next account number and announces the account to the market.
+  [[nodiscard]] std::uint64_t OpenAccount(Vault::Transaction& transaction) const;
+  [[nodiscard]] AuthResult<bool> TakeAttempt(const Caller& caller, const std::string& name);
+  // Whether another code may be tried for this user.
+  [[nodiscard]] AuthResult<bool> AdmitCode(const std::string& name);
+  [[nodiscard]] AuthResult<bool> UseCode(User& user, std::string_view code) const;
+  // Reads the user, lets `change(transaction, user)` change or refuse, saves the user and logs
+  // `act`.
+  template <class Change>
+  [[nodiscard]] AuthResult<std::string> ChangeUser(const Caller& caller, std::string_view act,
+                                                   const std::string& name, const Change& change);
+  [[nodiscard]] AuthResult<bool> CheckPassword(const Caller& caller, const User& user,
+                                               std::string_view password);
+  [[nodiscard]] AuthResult<Tokens> BeginSession(const Caller& caller, const User& known,
+                                                std::string_view code, const SessionTerms& terms,
+                                                const std::string& better_hash);
+  [[nodiscard]] static AuthResult<bool> Apply(const SessionTerms& terms, const User& user,
+                                              UserSession& session);
+  [[nodiscard]] AuthResult<Tokens> TokensFor(const std::string& user, const UserSession& session,
+                                             std::string refresh_token);
+  // Removes the sessions of `user` for which `ends` returns true, and returns their number.
+  // Notifies the gateways, which would otherwise accept the sessions' tokens until they expire. The
+  // caller saves `user` afterwards.
+  std::size_t EndSessions(Vault::Transaction& transaction, User& user,
+                          const std::function<bool(const UserSession&)>& ends) const;
+
+  Vault& vault_;
+  TokenDesk& tokens_;
+  const Clock& clock_;
+  const UserSettings settings_;
+  const PasswordHasher hasher_;
+  AttemptLimits limits_;
+};
+
+// Converts to lower case. kBadRequest: a character or the length is not allowed.
+[[nodiscard]] AuthResult<std::string> UserName(std::string_view text);
+// Checks a label of a key or an account. kBadRequest.
+[[nodiscard]] AuthResult<std::string> Label(std::string_view text);
+
+}  // namespace lockstep

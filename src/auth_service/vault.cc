@@ -1,0 +1,267 @@
+#include "auth_service/vault.h"
+
+#include <cstdio>
+#include <span>
+
+#include "audit/audit_chain.h"
+#include "auth/crypto/plain_bytes.h"
+#include "auth/crypto/seal.h"
+
+namespace lockstep {
+namespace {
+
+constexpr char kLogHead[] = "log-head";
+constexpr char kLog[] = "log/";
+
+std::string LogName(std::uint64_t number) {
+  char text[32];
+  std::snprintf(text, sizeof(text), "%s%012llu", kLog, static_cast<unsigned long long>(number));
+  return text;
+}
+
+std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
+
+// "<number> <hash>"
+AuditLink LinkOf(const std::optional<std::string>& head) {
+  AuditLink link;
+  if (head) {
+    const std::size_t space = head->find(' ');
+    link.number = std::stoull(head->substr(0, space));
+    link.hash = head->substr(space + 1);
+  }
+  return link;
+}
+
+}  // namespace
+
+Vault::Vault(RecordStore& store, MasterKey key, std::optional<MasterKey> next, const Clock& clock)
+    : store_(store), key_(std::move(key)), next_(std::move(next)), clock_(clock) {}
+
+std::vector<std::byte> Vault::SealRecord(const MasterKey& key, const std::string& name,
+                                         std::string_view text) const {
+  std::vector<std::byte> value;
+  AppendNumber(value, key.id());
+  AppendBytes(value, Seal(key, Bytes(name), Bytes(text)));
+  return value;
+}
+
+Result<std::string> Vault::Open(const StoredRecord& record) const {
+  const auto key_id = PlainReader(record.value).Take<std::uint64_t>();
+  const bool by_next = next_ && next_->id() == key_id;
+  if (!by_next && key_.id() != key_id) {
+    return Error(StatusCode::kCorruption,
+                 "the record " + record.name + " was sealed with another master key");
+  }
+  auto plain = Unseal(by_next ? *next_ : key_, Bytes(record.name),
+                      std::span(record.value).subspan(sizeof(key_id)));
+  if (!plain) {
+    return Error(StatusCode::kCorruption, "the record " + record.name + " is damaged");
+  }
+  std::string text(reinterpret_cast<const char*>(plain->data()), plain->size());
+  Wipe(*plain);
+  return text;
+}
+
+std::optional<std::string> Vault::Transaction::Read(const std::string& name) {
+  // after a failure, do not ask again: an unreachable store takes long to fail
+  if (!status_.ok()) {
+    return std::nullopt;
+  }
+  auto record = vault_.store_.Read(name);
+  if (!record) {
+    status_ = record.error();
+    return std::nullopt;
+  }
+  versions_[name] = *record ? (*record)->version : 0;
+  if (!*record) {
+    return std::nullopt;
+  }
+  auto text = vault_.Open(**record);
+  if (!text) {
+    status_ = text.error();
+    return std::nullopt;
+  }
+  return std::move(*text);
+}
+
+void Vault::AddLines(Transaction& transaction) {
+  if (transaction.lines_.empty()) {
+    return;
+  }
+  AuditLink link = LinkOf(transaction.Read(kLogHead));
+  for (const std::string& members : transaction.lines_) {
+    std::string line;
+    link = AppendAuditLine(line, link, clock_.WallNs(), members);
+    transaction.Write(LogName(link.number), std::move(line));
+  }
+  transaction.Write(kLogHead, std::to_string(link.number) + " " + link.hash);
+}
+
+Vault::Commitment Vault::Commit(Transaction& transaction) {
+  AddLines(transaction);
+  Status status = transaction.status();
+  if (status.ok() && !transaction.writes_.empty()) {
+    std::vector<RecordWrite> writes;
+    for (auto& [name, text] : transaction.writes_) {
+      RecordWrite& write = writes.emplace_back();
+      write.name = name;
+      write.expected_version = transaction.versions_[name];
+      if (text) {
+        write.value = SealRecord(next_ ? *next_ : key_, name, *text);
+        Wipe(*text);
+      }
+    }
+    status = store_.Commit(writes);
+    if (status.code() == StatusCode::kAlreadyExists) {
+      return Commitment::kAgain;
+    }
+  }
+  NoteProblem(status);
+  return status.ok() ? Commitment::kDone : Commitment::kFailed;
+}
+
+void Vault::NoteProblem(const Status& status) {
+  const std::lock_guard lock(mutex_);
+  if (!status.ok() && problem_.ok()) {
+    std::fprintf(stderr, "auth: the store has failed: %s\n", status.message().c_str());
+  }
+  problem_ = status;
+}
+
+Status Vault::Problem() const {
+  const std::lock_guard lock(mutex_);
+  return problem_;
+}
+
+Result<std::vector<Vault::OpenedRecord>> Vault::OpenAll(std::vector<StoredRecord> records) const {
+  std::vector<OpenedRecord> opened;
+  opened.reserve(records.size());
+  for (StoredRecord& record : records) {
+    auto text = Open(record);
+    if (!text) {
+      return std::unexpected(text.error());
+    }
+    opened.push_back(
+        {.name = std::move(record.name), .text = std::move(*text), .version = record.version});
+  }
+  return opened;
+}
+
+Result<std::vector<Vault::OpenedRecord>> Vault::List(const std::string& prefix,
+                                                     const std::string& after, std::size_t limit) {
+  auto records = store_.List(prefix, after, limit);
+  return records ? OpenAll(std::move(*records)) : std::unexpected(records.error());
+}
+
+Result<Vault::OpenedChanges> Vault::ListChanged(const std::string& prefix, std::uint64_t version,
+                                                std::size_t limit) {
+  auto changed = store_.ListChanged(prefix, version, limit);
+  if (!changed) {
+    return std::unexpected(changed.error());
+  }
+  OpenedChanges opened{.records = {}, .more = changed->more};
+  opened.records.reserve(changed->records.size());
+  for (StoredRecord& record : changed->records) {
+    auto text = Open(record);
+    if (!text) {
+      if (Status ours = CheckMasterKey(); !ours.ok()) {
+        return std::unexpected(ours);
+      }
+      NoteDamaged(record.name, text.error());
+      text = std::string();
+    }
+    opened.records.push_back(
+        {.name = std::move(record.name), .text = std::move(*text), .version = record.version});
+  }
+  return opened;
+}
+
+Status Vault::CheckMasterKey() const {
+  const auto first = store_.Read(kFirstRecord);
+  if (!first) {
+    return first.error();
+  }
+  if (!*first) {
+    return {StatusCode::kCorruption, "the store lacks its first record"};
+  }
+  const auto text = Open(**first);
+  return text ? Status::Ok() : text.error();
+}
+
+void Vault::NoteDamaged(const std::string& name, const Status& why) {
+  const std::lock_guard lock(mutex_);
+  if (damaged_.insert(name).second) {
+    std::fprintf(stderr, "auth: DAMAGED RECORD: %s: this key is disabled on all gateways\n",
+                 why.message().c_str());
+  }
+}
+
+std::size_t Vault::DamagedRecords() const {
+  const std::lock_guard lock(mutex_);
+  return damaged_.size();
+}
+
+Result<std::size_t> Vault::SealAllByNext() {
+  if (!next_) {
+    return Error(StatusCode::kInvalidArgument, "no new master key was given");
+  }
+  std::size_t count = 0;
+  std::string last;
+  for (;;) {
+    const auto page = store_.List("", last, RecordStore::kMostWrites);
+    if (!page) {
+      return std::unexpected(page.error());
+    }
+    if (page->empty()) {
+      return count;
+    }
+    std::vector<RecordWrite> writes;
+    for (const StoredRecord& record : *page) {
+      last = record.name;
+      if (PlainReader(record.value).Take<std::uint64_t>() == next_->id()) {
+        continue;
+      }
+      auto text = Open(record);
+      if (!text) {
+        return std::unexpected(text.error());
+      }
+      writes.push_back({.name = record.name,
+                        .value = SealRecord(*next_, record.name, *text),
+                        .expected_version = record.version});
+      Wipe(*text);
+    }
+    if (Status written = store_.Commit(writes); !written.ok()) {
+      return std::unexpected(written);
+    }
+    count += writes.size();
+  }
+}
+
+Result<std::vector<std::string>> Vault::ReadLog(std::uint64_t number, std::size_t limit) {
+  auto records = List(kLog, LogName(number == 0 ? 0 : number - 1), limit);
+  if (!records) {
+    return std::unexpected(records.error());
+  }
+  std::vector<std::string> lines;
+  for (OpenedRecord& record : *records) {
+    lines.push_back(std::move(record.text));
+  }
+  return lines;
+}
+
+Result<std::uint64_t> Vault::LastLogNumber() {
+  const auto record = store_.Read(kLogHead);
+  if (!record) {
+    return std::unexpected(record.error());
+  }
+  if (!*record) {
+    return std::uint64_t{0};
+  }
+  const auto text = Open(**record);
+  if (!text) {
+    return std::unexpected(text.error());
+  }
+  return LinkOf(*text).number;
+}
+
+}  // namespace lockstep

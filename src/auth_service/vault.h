@@ -1,0 +1,142 @@
+// The sealed records of the Auth service. Transactions read and write them and add lines to the
+// audit log.
+//
+// Shape of a stored value: 8 bytes that identify the master key, then the bytes of seal.h with the
+// record's name as context. A value that is moved to another name cannot be decrypted. Only the
+// names of records are readable on disk: names of users, and API keys.
+//
+// A transaction's writes and its audit lines become durable together or not at all. If another
+// process has changed a record that it had read, it runs again. audit_chain.h describes how the
+// lines are chained.
+// Threads: any.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "auth/crypto/master_key.h"
+#include "auth_service/auth_error.h"
+#include "base/clock.h"
+#include "base/status.h"
+#include "store/record_store.h"
+
+namespace lockstep {
+
+class Vault {
+ public:
+  // The first record of a store, which a rotation also seals first. A process that can decrypt it
+  // has the store's master key.
+  static constexpr char kFirstRecord[] = "begun";
+
+  // `next`: the key that replaces `key` while a rotation is under way. It seals all new writes.
+  Vault(RecordStore& store, MasterKey key, std::optional<MasterKey> next, const Clock& clock);
+
+  class Transaction {
+   public:
+    // Returns the record's text. Returns nothing if there is no such record, or if status() reports
+    // an error.
+    [[nodiscard]] std::optional<std::string> Read(const std::string& name);
+    // A record that exists must be read before it is written or deleted.
+    void Write(const std::string& name, std::string text) { writes_[name] = std::move(text); }
+    void Delete(const std::string& name) { writes_[name] = std::nullopt; }
+    // Adds a line to the audit log; `members` are JSON members.
+    void Log(std::string members) { lines_.push_back(std::move(members)); }
+
+    [[nodiscard]] const Status& status() const { return status_; }
+
+   private:
+    friend class Vault;
+    explicit Transaction(Vault& vault) : vault_(vault) {}
+
+    Vault& vault_;
+    Status status_;
+    std::map<std::string, std::uint64_t> versions_;  // the versions that were read
+    std::map<std::string, std::optional<std::string>> writes_;
+    std::vector<std::string> lines_;
+  };
+
+  // Runs `work`, which returns an AuthResult. Its writes are committed only if it succeeds; its
+  // audit lines always are. Returns the result of `work`, or kStoreFailed.
+  template <class Work>
+  auto Transact(const Work& work) -> decltype(work(std::declval<Transaction&>())) {
+    for (;;) {
+      Transaction transaction(*this);
+      auto result = work(transaction);
+      if (!result) {
+        transaction.writes_.clear();
+      }
+      switch (Commit(transaction)) {
+        case Commitment::kDone:
+          return result;
+        case Commitment::kAgain:
+          break;
+        case Commitment::kFailed:
+          return Refuse(AuthErrorKind::kStoreFailed);
+      }
+    }
+  }
+
+  struct OpenedRecord {
+    std::string name;
+    std::string text;
+    std::uint64_t version = 0;
+  };
+  [[nodiscard]] Result<std::vector<OpenedRecord>> List(const std::string& prefix,
+                                                       const std::string& after, std::size_t limit);
+  struct OpenedChanges {
+    std::vector<OpenedRecord> records;
+    bool more = false;
+  };
+  // Returns a damaged record without text, so that it does not block the others. kCorruption: the
+  // store has another master key.
+  [[nodiscard]] Result<OpenedChanges> ListChanged(const std::string& prefix, std::uint64_t version,
+                                                  std::size_t limit);
+  [[nodiscard]] RecordStore& store() { return store_; }
+
+  // Seals every record with `next` that is not sealed with it yet, and returns their number.
+  // Continues where an earlier call ended. No other process may write meanwhile.
+  [[nodiscard]] Result<std::size_t> SealAllByNext();
+
+  // How many damaged records ListChanged has found so far. Each was reported on stderr.
+  [[nodiscard]] std::size_t DamagedRecords() const;
+
+  // The last error of the store; Ok if it works.
+  [[nodiscard]] Status Problem() const;
+
+  // Lines of the audit log from `number` on, with their newlines.
+  [[nodiscard]] Result<std::vector<std::string>> ReadLog(std::uint64_t number, std::size_t limit);
+  [[nodiscard]] Result<std::uint64_t> LastLogNumber();
+
+ private:
+  enum class Commitment : std::uint8_t { kDone, kAgain, kFailed };
+
+  [[nodiscard]] Commitment Commit(Transaction& transaction);
+  void AddLines(Transaction& transaction);
+  [[nodiscard]] std::vector<std::byte> SealRecord(const MasterKey& key, const std::string& name,
+                                                  std::string_view text) const;
+  [[nodiscard]] Result<std::string> Open(const StoredRecord& record) const;
+  [[nodiscard]] Result<std::vector<OpenedRecord>> OpenAll(std::vector<StoredRecord> records) const;
+  // Returns Ok if the master key belongs to the store.
+  [[nodiscard]] Status CheckMasterKey() const;
+  void NoteDamaged(const std::string& name, const Status& why);
+  void NoteProblem(const Status& status);
+
+  RecordStore& store_;
+  const MasterKey key_;
+  const std::optional<MasterKey> next_;
+  const Clock& clock_;
+  mutable std::mutex mutex_;  // guards the following members
+  Status problem_;
+  std::set<std::string> damaged_;  // names of records
+};
+
+}  // namespace lockstep

@@ -1,0 +1,36 @@
+// Ends a thread that sleeps until it has work: asks it to stop, wakes it and waits for its end. Does
+// nothing if it has ended already.
+#pragma once
+
+#include <atomic>
+#include <condition_variable>
+#include <mutex>
+#include <thread>
+
+#include "base/threads/waker.h"
+
+namespace lockstep {
+
+// `mutex` guards `stop`, and the thread waits on `wake`.
+inline void EndThread(std::thread& thread, std::mutex& mutex, bool& stop,
+                      std::condition_variable& wake) {
+  {
+    const std::lock_guard lock(mutex);
+    stop = true;
+  }
+  wake.notify_all();
+  if (thread.joinable()) {
+    thread.join();
+  }
+}
+
+// For a thread that sleeps on a waker.
+inline void EndThread(std::thread& thread, std::atomic<bool>& stop, Waker& waker) {
+  if (thread.joinable()) {
+    stop.store(true, std::memory_order_release);
+    waker.Notify();
+    thread.join();
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,370 @@
+#include "lockstep/client.h"
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "client/cluster_client.h"
+#include "client/command_builder.h"
+#include "client/requests_in_flight.h"
+#include "client/wire.h"
+#include "client_sdk/client_impl.h"
+#include "client_sdk/cluster_directory.h"
+#include "client_sdk/cluster_session.h"
+#include "client_sdk/cluster_view.h"
+#include "client_sdk/order_messages.h"
+#include "lockstep/decimal.h"
+#include "lockstep/orders.h"
+#include "lockstep_sbe/BalanceRow.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/QueryEnd.h"
+#include "protocol/reference_data.h"
+
+namespace lockstep::sdk {
+namespace {
+
+using Symbol = lockstep::SymbolInfo;
+using Build = ClusterSession::Build;
+
+// The command contains a copy of `order`, because the message's fields refer to its texts.
+OrderCommand PlaceCommand(const NewOrder& order) {
+  return {.symbol = order.symbol,
+          .request_id = order.request_id,
+          .answer_at = NeverRests(order) ? AnswerAt::kOrderEnd : AnswerAt::kFirstEvent,
+          .prepare = [order](const Symbol& symbol, std::string& reason) -> Build {
+            const auto fields = ToFields(order, symbol, reason);
+            if (!fields) {
+              return nullptr;
+            }
+            return
+                [fields = *fields](CommandBuilder& commands) { return commands.NewOrder(fields); };
+          }};
+}
+
+OrderCommand PlaceListCommand(const OrderList& list) {
+  return {.symbol = list.orders.empty() ? std::string() : list.orders.front().symbol,
+          .request_id = list.request_id,
+          .prepare = [list](const Symbol& symbol, std::string& reason) -> Build {
+            const auto fields = ToFields(list, symbol, reason);
+            if (!fields) {
+              return nullptr;
+            }
+            return [fields = *fields](CommandBuilder& commands) {
+              return commands.PlaceOrderList(fields);
+            };
+          }};
+}
+
+// A command for one order of the symbol. `make` receives the order's ids.
+template <class Make>
+OrderCommand CommandOn(std::string_view symbol, const OrderRef& order, Make make) {
+  return {.symbol = std::string(symbol),
+          .request_id = {},
+          .prepare = [order, make](const Symbol& info, std::string& reason) -> Build {
+            const lockstep::OrderRef ref{.order_id = order.order_id,
+                                         .client_order_id = order.client_order_id};
+            return make(info, ref, reason);
+          }};
+}
+
+OrderCommand CancelCommand(std::string_view symbol, const OrderRef& order) {
+  return CommandOn(symbol, order,
+                   [](const Symbol& info, const lockstep::OrderRef& ref, std::string&) -> Build {
+                     return [id = info.id.value(), ref](CommandBuilder& commands) {
+                       return commands.CancelOrder(id, ref);
+                     };
+                   });
+}
+
+OrderCommand CancelAllCommand(std::string_view symbol) {
+  return CommandOn(
+      symbol, {}, [](const Symbol& info, const lockstep::OrderRef&, std::string&) -> Build {
+        return [id = info.id.value()](CommandBuilder& commands) { return commands.CancelAll(id); };
+      });
+}
+
+OrderCommand ReduceCommand(std::string_view symbol, const OrderRef& order, Decimal quantity) {
+  return CommandOn(
+      symbol, order,
+      [quantity](const Symbol& info, const lockstep::OrderRef& ref, std::string& reason) -> Build {
+        const auto lots = ToUnits(quantity, info.quantity_scale, "quantity", reason);
+        if (!lots) {
+          return nullptr;
+        }
+        return [id = info.id.value(), ref, lots = *lots](CommandBuilder& commands) {
+          return commands.AmendOrder(id, ref, lots);
+        };
+      });
+}
+
+OrderCommand MoveCommand(std::string_view symbol, const OrderRef& order, Decimal price,
+                         Decimal quantity) {
+  return CommandOn(symbol, order,
+                   [price, quantity](const Symbol& info, const lockstep::OrderRef& ref,
+                                     std::string& reason) -> Build {
+                     const auto ticks = ToUnits(price, info.price_scale, "price", reason);
+                     const auto lots = ToUnits(quantity, info.quantity_scale, "quantity", reason);
+                     if (!ticks || !lots) {
+                       return nullptr;
+                     }
+                     return [id = info.id.value(), ref, ticks = *ticks,
+                             lots = *lots](CommandBuilder& commands) {
+                       return commands.ReplaceOrder(id, ref, ticks, lots);
+                     };
+                   });
+}
+
+class OrdersOperation final : public Operation {
+ public:
+  explicit OrdersOperation(std::shared_ptr<const Symbol> symbol) : symbol_(std::move(symbol)) {}
+  void TakeRow(std::span<const std::byte> row) override {
+    if (auto report = As<sbe::ExecutionReport, 2>(row)) {
+      answer.orders.push_back(ToOpenOrder(*report, *symbol_));
+    }
+  }
+  void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
+                   const std::string& refusal) override {
+    if (outcome == lockstep::Outcome::kMoved) {
+      move = ReadMove(message);
+    }
+    TakeQueryOutcome(outcome, message, refusal, answer.outcome, answer.reason);
+  }
+
+  OrdersAnswer answer;
+  std::optional<SymbolRedirect> move;
+
+ private:
+  const std::shared_ptr<const Symbol> symbol_;
+};
+
+// A command without a symbol.
+class AccountOperation final : public Operation {
+ public:
+  void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
+                   const std::string& refusal) override {
+    lockstep::TakeOutcome(outcome, message, {}, refusal, answer);
+  }
+
+  OrderAnswer answer;
+};
+
+class BalancesOperation final : public Operation {
+ public:
+  explicit BalancesOperation(std::shared_ptr<const ReferenceData> reference)
+      : reference_(std::move(reference)) {}
+  void TakeRow(std::span<const std::byte> row) override {
+    const auto balance = As<sbe::BalanceRow>(row);
+    const AssetInfo* asset = balance ? reference_->FindAsset(AssetId(balance->asset())) : nullptr;
+    if (asset != nullptr) {
+      answer.balances.push_back({.asset = asset->name,
+                                 .free = {balance->free(), asset->scale},
+                                 .locked = {balance->locked(), asset->scale}});
+    }
+  }
+  void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
+                   const std::string& refusal) override {
+    TakeQueryOutcome(outcome, message, refusal, answer.outcome, answer.reason);
+    if (auto end = As<sbe::QueryEnd>(message)) {
+      last_sequence = end->reply().privateSequence();
+    }
+  }
+
+  BalancesAnswer answer;
+  std::uint64_t last_sequence = 0;
+
+ private:
+  const std::shared_ptr<const ReferenceData> reference_;
+};
+
+}  // namespace
+
+Client::Client(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
+Client::~Client() = default;
+
+std::unique_ptr<Client> Client::Open(ClientOptions options, std::string& error) {
+  auto impl = std::make_unique<Impl>(std::move(options));
+  error = impl->Start();
+  return error.empty() ? std::unique_ptr<Client>(new Client(std::move(impl))) : nullptr;
+}
+
+// ---- orders ----
+
+OrderAnswer Client::PlaceOrder(const NewOrder& order) { return impl_->Run(PlaceCommand(order)); }
+void Client::PlaceOrder(const NewOrder& order, OrderHandler done) {
+  impl_->Start(PlaceCommand(order), std::move(done));
+}
+
+OrderAnswer Client::PlaceOrderList(const OrderList& list) {
+  return impl_->Run(PlaceListCommand(list));
+}
+void Client::PlaceOrderList(const OrderList& list, OrderHandler done) {
+  impl_->Start(PlaceListCommand(list), std::move(done));
+}
+
+OrderAnswer Client::CancelOrder(std::string_view symbol, const OrderRef& order) {
+  return impl_->Run(CancelCommand(symbol, order));
+}
+void Client::CancelOrder(std::string_view symbol, const OrderRef& order, OrderHandler done) {
+  impl_->Start(CancelCommand(symbol, order), std::move(done));
+}
+
+OrderAnswer Client::CancelAll(std::string_view symbol) {
+  return impl_->Run(CancelAllCommand(symbol));
+}
+void Client::CancelAll(std::string_view symbol, OrderHandler done) {
+  impl_->Start(CancelAllCommand(symbol), std::move(done));
+}
+
+OrderAnswer Client::CancelAllAfter(std::chrono::milliseconds countdown) {
+  OrderAnswer answer;
+  if (countdown.count() < 0 || countdown.count() > UINT32_MAX) {
+    answer.outcome = Outcome::kInvalid;
+    answer.reason = "the countdown is below 0, or above 49 days";
+    return answer;
+  }
+  answer.outcome = Outcome::kDone;
+  for (ClusterView* cluster : impl_->directory().clusters()) {
+    AccountOperation operation;
+    if (!cluster->session().Run(operation, [&](CommandBuilder& commands) {
+          return commands.CancelAllAfter(static_cast<std::uint32_t>(countdown.count()));
+        })) {
+      answer.outcome = Outcome::kInvalid;
+      answer.reason = kInHandler;
+      return answer;
+    }
+    if (!operation.answer.ok()) {
+      answer = std::move(operation.answer);
+      answer.reason.append(" (cluster ").append(cluster->name()).append(")");
+    }
+  }
+  return answer;
+}
+
+OrderAnswer Client::ReduceOrder(std::string_view symbol, const OrderRef& order, Decimal quantity) {
+  return impl_->Run(ReduceCommand(symbol, order, quantity));
+}
+void Client::ReduceOrder(std::string_view symbol, const OrderRef& order, Decimal quantity,
+                         OrderHandler done) {
+  impl_->Start(ReduceCommand(symbol, order, quantity), std::move(done));
+}
+
+OrderAnswer Client::MoveOrder(std::string_view symbol, const OrderRef& order, Decimal price,
+                              Decimal quantity) {
+  return impl_->Run(MoveCommand(symbol, order, price, quantity));
+}
+void Client::MoveOrder(std::string_view symbol, const OrderRef& order, Decimal price,
+                       Decimal quantity, OrderHandler done) {
+  impl_->Start(MoveCommand(symbol, order, price, quantity), std::move(done));
+}
+
+// ---- queries ----
+
+OrdersAnswer Client::OpenOrders(std::string_view symbol) {
+  const std::string name(symbol);
+  for (bool moved = false;; moved = true) {
+    const Listing listing = impl_->directory().Find(name);
+    if (listing.symbol == nullptr) {
+      return {.outcome = listing.outcome, .reason = listing.reason, .orders = {}};
+    }
+    OrdersOperation operation(listing.symbol);
+    if (!listing.cluster->session().Run(operation, [&](CommandBuilder& commands) {
+          return commands.Query(QueryKind::kOpenOrders, listing.symbol->id.value());
+        })) {
+      return {.outcome = Outcome::kInvalid, .reason = std::string(kInHandler), .orders = {}};
+    }
+    if (!operation.move || moved) {
+      return std::move(operation.answer);
+    }
+    impl_->directory().TakeMove(name, *operation.move);
+  }
+}
+
+BalancesAnswer Client::Balances() {
+  BalancesAnswer all;
+  BalancesAnswer fault;
+  all.outcome = Outcome::kDone;
+  const std::vector<ClusterView*> clusters = impl_->directory().clusters();
+  for (ClusterView* cluster : clusters) {
+    BalancesOperation operation(cluster->reference());
+    if (!cluster->session().Run(operation, [](CommandBuilder& commands) {
+          return commands.Query(QueryKind::kBalances);
+        })) {
+      all.outcome = Outcome::kInvalid;
+      all.reason = kInHandler;
+      return all;
+    }
+    if (!operation.answer.ok()) {
+      all.missing.push_back(cluster->name());
+      fault = std::move(operation.answer);
+      continue;
+    }
+    all.last_sequences[cluster->name()] = operation.last_sequence;
+    for (Balance& balance : operation.answer.balances) {
+      all.balances.push_back(std::move(balance));
+    }
+  }
+  if (all.missing.size() == clusters.size()) {
+    all.outcome = fault.outcome;
+    all.reason = std::move(fault.reason);
+  }
+  return all;
+}
+
+// ---- market data ----
+
+Client::SubscriptionId Client::SubscribeTrades(std::string_view symbol,
+                                               std::function<void(const Trade&)> handler) {
+  return impl_->subscriptions().AddTrades(std::string(symbol), std::move(handler));
+}
+
+Client::SubscriptionId Client::SubscribeDepth(std::string_view symbol,
+                                              std::function<void(const DepthChange&)> handler) {
+  return impl_->subscriptions().AddDepth(std::string(symbol), std::move(handler));
+}
+
+void Client::Unsubscribe(SubscriptionId subscription) {
+  impl_->subscriptions().Remove(subscription);
+}
+
+// ---- symbols and statistics ----
+
+std::vector<SymbolInfo> Client::Symbols() const {
+  std::vector<SymbolInfo> all;
+  for (const ClusterView* cluster : impl_->directory().clusters()) {
+    for (const auto& [id, symbol] : cluster->reference()->symbols()) {
+      all.push_back({.symbol = symbol.name,
+                     .base_asset = symbol.base.name,
+                     .quote_asset = symbol.quote.name,
+                     .price_decimals = symbol.price_scale,
+                     .quantity_decimals = symbol.quantity_scale,
+                     .cluster = cluster->name(),
+                     .is_perpetual = symbol.perpetual.has_value()});
+    }
+  }
+  return all;
+}
+
+ClientStatistics Client::Statistics() const {
+  ClientStatistics all;
+  for (ClusterView* cluster : impl_->directory().clusters()) {
+    const ClusterClientCounters counters = cluster->session().counters();
+    all.sent_again += counters.sent_again;
+    all.redirects += counters.redirects;
+    all.leader_changes_told += counters.leader_events;
+    all.connections += counters.connections;
+    all.websockets += counters.websockets;
+    all.connections_lost += counters.connections_lost;
+    cluster->session().Do([&] { all.trades_fetched += cluster->market_feed().fetched(); });
+  }
+  return all;
+}
+
+}  // namespace lockstep::sdk

@@ -1,0 +1,333 @@
+#include "client_sdk/cluster_directory.h"
+
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "client_sdk/cluster_session.h"
+#include "client_sdk/cluster_view.h"
+#include "client_sdk/migration_notice.h"
+#include "lockstep/client.h"
+#include "lockstep/orders.h"
+#include "net/address.h"
+#include "routing/partition_follower.h"
+#include "routing/partition_map.h"
+#include "routing/partition_state.h"
+
+namespace lockstep {
+namespace {
+
+// The names of a node: the host:port of each of its ports.
+std::vector<std::string> NamesOf(const sdk::NodeAddress& node) {
+  std::vector<std::string> names;
+  for (const std::string& address : {node.sbe, node.rest}) {
+    const std::size_t scheme = address.find("://");
+    if (!address.empty()) {
+      names.push_back(address.substr(scheme == std::string::npos ? 0 : scheme + 3));
+    }
+  }
+  return names;
+}
+
+}  // namespace
+
+// ---- clusters ----
+
+ClusterDirectory::~ClusterDirectory() {
+  follower_.reset();
+  errands_.Stop();
+  // Stop all clusters first: a handler of one may search for a symbol in all others.
+  for (const auto& cluster : clusters_) {
+    cluster->Stop();
+  }
+}
+
+std::string ClusterDirectory::Start() {
+  if (!options_.coordinator.empty()) {
+    if (std::string fault = FollowCoordinator(); !fault.empty()) {
+      return fault;
+    }
+  }
+  {
+    const std::lock_guard lock(mutex_);
+    if (clusters_.empty() && options_.nodes.empty()) {
+      return "no Coordinator answers at " + options_.coordinator +
+             ", and neither nodes nor a map of before are known";
+    }
+    if (clusters_.empty()) {
+      Enter("", options_.nodes);
+    }
+  }
+  return LoadAll();
+}
+
+std::string ClusterDirectory::FollowCoordinator() {
+  PartitionFollower::Options options;
+  options.coordinators = SplitAddresses(options_.coordinator);
+  options.copy_path = options_.map_file;
+  options.on_change = [this](const std::shared_ptr<const PartitionState>& state) {
+    TakeMap(state->map());
+  };
+  auto follower = PartitionFollower::Start(std::move(options), clock_);
+  if (!follower) {
+    return follower.error().message();
+  }
+  follower_ = std::move(*follower);
+  std::unique_lock lock(mutex_);
+  // If nodes are given too, wait only a third of the time.
+  changed_.wait_for(lock, options_.nodes.empty() ? options_.deadline : options_.deadline / 3,
+                    [this] { return !clusters_.empty(); });
+  return {};
+}
+
+void ClusterDirectory::TakeMap(const PartitionMap& map) {
+  {
+    const std::lock_guard lock(mutex_);
+    std::set<const ClusterView*> present;
+    for (const PartitionCluster& cluster : map.clusters) {
+      std::vector<sdk::NodeAddress> nodes;
+      nodes.reserve(cluster.nodes.size());
+      for (const PartitionNode& node : cluster.nodes) {
+        nodes.push_back({.sbe = node.sbe, .rest = node.rest});
+      }
+      if (!nodes.empty()) {
+        present.insert(Enter(cluster.name, nodes));
+      }
+    }
+    if (!present.empty()) {
+      present_ = std::move(present);
+    }
+    for (const PlacedSymbol& symbol : map.symbols) {
+      if (const auto owner = by_name_.find(symbol.cluster); owner != by_name_.end()) {
+        SetOwner(symbol.symbol, owner->second, map.epoch);
+      }
+    }
+  }
+  changed_.notify_all();
+  on_change_();
+}
+
+void ClusterDirectory::TakeMove(const std::string& symbol, const SymbolRedirect& move) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (!move.nodes.empty()) {
+      ClusterView* const owner = Enter(move.cluster, move.nodes);
+      SetOwner(symbol, owner, move.epoch);
+      if (!present_.empty()) {
+        present_.insert(owner);
+      }
+    }
+  }
+  on_change_();
+}
+
+ClusterView* ClusterDirectory::Enter(const std::string& name,
+                                     const std::vector<sdk::NodeAddress>& nodes) {
+  ClusterView*& cluster = by_name_[name];
+  for (const sdk::NodeAddress& node : nodes) {
+    for (const std::string& known_by : NamesOf(node)) {
+      const auto found = by_node_.find(known_by);
+      cluster = cluster == nullptr && found != by_node_.end() ? found->second : cluster;
+    }
+  }
+  if (cluster == nullptr) {
+    clusters_.push_back(std::make_unique<ClusterView>(
+        name, nodes, options_,
+        [this](const std::string& symbol, const SymbolRedirect& move) { TakeMove(symbol, move); }));
+    cluster = clusters_.back().get();
+  } else {
+    cluster->AddNodes(nodes);
+  }
+  for (const sdk::NodeAddress& node : nodes) {
+    for (std::string& known_by : NamesOf(node)) {
+      by_node_[std::move(known_by)] = cluster;
+    }
+  }
+  return cluster;
+}
+
+void ClusterDirectory::SetOwner(const std::string& symbol, ClusterView* cluster,
+                                std::uint64_t epoch) {
+  Owner& owner = owners_[symbol];
+  if (epoch >= owner.epoch) {
+    owner = {.cluster = cluster, .epoch = epoch};
+  }
+}
+
+ClusterView* ClusterDirectory::OwnerOf(const std::string& symbol) const {
+  const std::lock_guard lock(mutex_);
+  const auto owner = owners_.find(symbol);
+  return owner == owners_.end() ? nullptr : owner->second.cluster;
+}
+
+std::vector<ClusterView*> ClusterDirectory::clusters() const {
+  const std::lock_guard lock(mutex_);
+  std::vector<ClusterView*> all;
+  all.reserve(clusters_.size());
+  for (const auto& cluster : clusters_) {
+    if (present_.empty() || present_.contains(cluster.get())) {
+      all.push_back(cluster.get());
+    }
+  }
+  return all;
+}
+
+std::vector<ClusterView*> ClusterDirectory::all_clusters() const {
+  const std::lock_guard lock(mutex_);
+  std::vector<ClusterView*> all;
+  all.reserve(clusters_.size());
+  for (const auto& cluster : clusters_) {
+    all.push_back(cluster.get());
+  }
+  return all;
+}
+
+std::string ClusterDirectory::LoadAll() {
+  // Shared, because a cluster may answer after this call has returned.
+  struct Progress {
+    std::mutex mutex;
+    std::condition_variable changed;
+    std::size_t waited_for = 0;
+    std::size_t loaded = 0;
+    std::string fault;
+  };
+  const auto progress = std::make_shared<Progress>();
+  const std::vector<ClusterView*> all = clusters();
+  progress->waited_for = all.size();
+  for (ClusterView* cluster : all) {
+    cluster->LoadReference([progress](const std::string& fault) {
+      const std::lock_guard lock(progress->mutex);
+      --progress->waited_for;
+      progress->loaded += fault.empty() ? 1U : 0U;
+      progress->fault = fault.empty() ? progress->fault : fault;
+      progress->changed.notify_all();
+    });
+  }
+  std::unique_lock lock(progress->mutex);
+  // Each cluster answers shortly after the deadline at the latest.
+  progress->changed.wait(lock, [&] { return progress->waited_for == 0; });
+  return progress->loaded > 0 ? std::string() : progress->fault;
+}
+
+// ---- symbols ----
+
+Listing ClusterDirectory::FindKnown(const std::string& symbol) const {
+  for (ClusterView* cluster : Candidates(symbol)) {
+    if (auto found = cluster->FindSymbol(symbol)) {
+      return {cluster, std::move(found), sdk::Outcome::kDone, {}};
+    }
+  }
+  return {nullptr, nullptr, sdk::Outcome::kInvalid, "there is no symbol '" + symbol + "'"};
+}
+
+std::vector<ClusterView*> ClusterDirectory::Candidates(const std::string& symbol) const {
+  ClusterView* const owner = OwnerOf(symbol);
+  return owner == nullptr ? clusters() : std::vector{owner};
+}
+
+Listing ClusterDirectory::Find(const std::string& symbol) {
+  Listing listing = FindKnown(symbol);
+  if (listing.symbol == nullptr) {
+    listing = Ask(symbol);
+  }
+  return MayBeElsewhere(listing) && !ClusterSession::IsInHandler() && FindElsewhere(symbol)
+             ? Ask(symbol)
+             : listing;
+}
+
+Listing ClusterDirectory::Ask(const std::string& symbol) {
+  Listing listing;
+  for (ClusterView* cluster : Candidates(symbol)) {
+    const std::string fault = cluster->LoadReference();
+    listing = FindKnown(symbol);
+    if (listing.symbol != nullptr) {
+      return listing;
+    }
+    if (!fault.empty()) {
+      listing.outcome = sdk::Outcome::kNotExecuted;
+      listing.reason = fault;
+    }
+  }
+  return listing;
+}
+
+bool ClusterDirectory::MayBeElsewhere(const Listing& listing) const {
+  // The Coordinator's map is complete. Without it, only a cluster that has answered can say that it
+  // lacks the symbol.
+  return options_.coordinator.empty() && listing.symbol == nullptr &&
+         listing.outcome == sdk::Outcome::kInvalid;
+}
+
+bool ClusterDirectory::FindElsewhere(const std::string& symbol) {
+  const std::int64_t patience_ms =
+      options_.deadline.count() / static_cast<std::int64_t>(options_.nodes.size());
+  for (const sdk::NodeAddress& node : options_.nodes) {
+    if (node.rest.empty()) {
+      continue;
+    }
+    const auto move = AskForMove(node.rest, symbol, patience_ms);
+    if (move && *move) {
+      TakeMove(symbol, **move);
+    }
+    if (move) {
+      return move->has_value();
+    }
+  }
+  return false;
+}
+
+void ClusterDirectory::Find(const std::string& symbol, std::function<void(const Listing&)> then) {
+  const Listing known = FindKnown(symbol);
+  if (known.symbol != nullptr) {
+    return then(known);
+  }
+  Ask(symbol, [this, symbol, then = std::move(then)](const Listing& listing) {
+    if (!MayBeElsewhere(listing)) {
+      return then(listing);
+    }
+    errands_.Run([this, symbol, then, listing] {
+      const bool is_found = FindElsewhere(symbol);
+      ClusterSession& session = clusters().front()->session();
+      session.Do([&] {
+        session.Tell([this, symbol, then, listing, is_found] {
+          if (is_found) {
+            Ask(symbol, then);
+          } else {
+            then(listing);
+          }
+        });
+      });
+    });
+  });
+}
+
+void ClusterDirectory::Ask(const std::string& symbol, std::function<void(const Listing&)> then) {
+  AskNext(Candidates(symbol), symbol, std::move(then));
+}
+
+void ClusterDirectory::AskNext(std::vector<ClusterView*> candidates, const std::string& symbol,
+                               std::function<void(const Listing&)> then) {
+  ClusterView* cluster = candidates.back();
+  candidates.pop_back();
+  cluster->LoadReference([this, candidates = std::move(candidates), symbol,
+                          then = std::move(then)](const std::string& fault) {
+    Listing listing = FindKnown(symbol);
+    if (listing.symbol == nullptr && !candidates.empty()) {
+      return AskNext(candidates, symbol, then);
+    }
+    if (listing.symbol == nullptr && !fault.empty()) {
+      listing.outcome = sdk::Outcome::kNotExecuted;
+      listing.reason = fault;
+    }
+    then(listing);
+  });
+}
+
+}  // namespace lockstep

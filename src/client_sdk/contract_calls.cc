@@ -1,0 +1,183 @@
+// The functions of sdk::Client for perpetual contracts.
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/strong_id.h"
+#include "client/cluster_client.h"
+#include "client/command_builder.h"
+#include "client/wire.h"
+#include "client_sdk/client_impl.h"
+#include "client_sdk/cluster_directory.h"
+#include "client_sdk/cluster_session.h"
+#include "client_sdk/cluster_view.h"
+#include "client_sdk/order_messages.h"
+#include "lockstep/client.h"
+#include "lockstep/contracts.h"
+#include "lockstep_sbe/FuturesWalletRow.h"
+#include "lockstep_sbe/HoldingRow.h"
+#include "protocol/contracts.h"
+#include "protocol/reference_data.h"
+
+namespace lockstep::sdk {
+namespace {
+
+using Change = sbe::HoldingChange;
+
+// All contracts are on one cluster, so any of them leads there.
+Listing FindAnyContract(ClusterDirectory& directory) {
+  Listing none;
+  if (ClusterSession::IsInHandler()) {
+    none.reason = kInHandler;
+    return none;
+  }
+  none.reason = "the exchange has no perpetual contract";
+  for (const bool asks_again : {false, true}) {
+    for (ClusterView* cluster : directory.clusters()) {
+      if (const std::string fault = asks_again ? cluster->LoadReference() : ""; !fault.empty()) {
+        none.outcome = Outcome::kNotExecuted;
+        none.reason = fault;
+      }
+      const std::shared_ptr<const ReferenceData> reference = cluster->reference();
+      for (const auto& [id, symbol] : reference->symbols()) {
+        if (symbol.perpetual) {
+          return directory.Find(symbol.name);
+        }
+      }
+    }
+  }
+  return none;
+}
+
+// `scale`: that of the value in the message.
+OrderCommand ChangeCommand(std::string_view symbol, Change::Value change, Decimal value, int scale,
+                           HoldingSide side = HoldingSide::kBoth) {
+  return {.symbol = std::string(symbol),
+          .request_id = {},
+          .prepare = [=](const lockstep::SymbolInfo& info,
+                         std::string& reason) -> ClusterSession::Build {
+            const auto units = ToUnits(value, scale, "amount", reason);
+            if (!units) {
+              return nullptr;
+            }
+            return [=, id = info.id.value()](CommandBuilder& commands) {
+              return commands.ChangeHolding(id, change, *units,
+                                            static_cast<sbe::HoldingSide::Value>(side));
+            };
+          }};
+}
+
+OrderAnswer FailureOf(const Listing& listing) {
+  OrderAnswer answer;
+  answer.outcome = listing.outcome;
+  answer.reason = listing.reason;
+  return answer;
+}
+
+// Keeps the rows, because they may name a contract that the client does not know yet.
+class HoldingsOperation final : public Operation {
+ public:
+  void TakeRow(std::span<const std::byte> row) override {
+    rows_.emplace_back(row.begin(), row.end());
+  }
+  void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
+                   const std::string& refusal) override {
+    TakeQueryOutcome(outcome, message, refusal, answer_.outcome, answer_.reason);
+  }
+
+  HoldingsAnswer Read(ClusterView& cluster) {
+    for (const std::vector<std::byte>& row : rows_) {
+      if (const auto wallet = As<sbe::FuturesWalletRow>(row)) {
+        answer_.wallet = {wallet->wallet(), kContractScale};
+        answer_.available = {wallet->available(), kContractScale};
+        answer_.withdrawable = {wallet->withdrawable(), kContractScale};
+        answer_.position_mode = static_cast<PositionMode>(wallet->isHedged());
+      } else if (auto holding = As<sbe::HoldingRow>(row); holding && !Add(*holding, cluster)) {
+        break;
+      }
+    }
+    return std::move(answer_);
+  }
+
+ private:
+  bool Add(sbe::HoldingRow& row, ClusterView& cluster) {
+    const SymbolId id(row.header().symbol());
+    const std::string fault =
+        cluster.reference()->FindSymbol(id) == nullptr ? cluster.LoadReference() : "";
+    const std::shared_ptr<const ReferenceData> reference = cluster.reference();
+    const lockstep::SymbolInfo* const symbol = reference->FindSymbol(id);
+    if (symbol == nullptr) {
+      answer_.outcome = Outcome::kUnknown;
+      answer_.reason = "a holding is in an unknown contract: " + fault;
+      return false;
+    }
+    answer_.holdings.push_back({.symbol = symbol->name,
+                                .side = static_cast<HoldingSide>(row.sideRaw()),
+                                .quantity = {row.quantity(), symbol->quantity_scale},
+                                .average_price = {row.averagePrice(), kContractScale},
+                                .mark = {row.mark(), kContractScale},
+                                .profit = {row.profit(), kContractScale},
+                                .liquidation_price = {row.liquidationPrice(), kContractScale},
+                                .initial_margin = {row.initialMargin(), kContractScale},
+                                .order_margin = {row.orderMargin(), kContractScale},
+                                .maintenance_margin = {row.maintenanceMargin(), kContractScale},
+                                .isolated_margin = {row.isolatedMargin(), kContractScale},
+                                .leverage = row.leverage(),
+                                .margin_type = static_cast<MarginType>(row.isIsolated())});
+    return true;
+  }
+
+  std::vector<std::vector<std::byte>> rows_;
+  HoldingsAnswer answer_;
+};
+
+}  // namespace
+
+OrderAnswer Client::MoveToFuturesWallet(Decimal amount) {
+  const Listing any = FindAnyContract(impl_->directory());
+  return any.symbol == nullptr
+             ? FailureOf(any)
+             : impl_->Run(ChangeCommand(any.symbol->name, Change::WALLET, amount, kContractScale));
+}
+
+OrderAnswer Client::SetLeverage(std::string_view symbol, int leverage) {
+  return impl_->Run(ChangeCommand(symbol, Change::LEVERAGE, {leverage, 0}, 0));
+}
+
+OrderAnswer Client::SetMarginType(std::string_view symbol, MarginType type) {
+  return impl_->Run(
+      ChangeCommand(symbol, Change::MARGIN_TYPE, {static_cast<std::int64_t>(type), 0}, 0));
+}
+
+OrderAnswer Client::SetPositionMode(PositionMode mode) {
+  const Listing any = FindAnyContract(impl_->directory());
+  return any.symbol == nullptr ? FailureOf(any)
+                               : impl_->Run(ChangeCommand(any.symbol->name, Change::POSITION_MODE,
+                                                          {static_cast<std::int64_t>(mode), 0}, 0));
+}
+
+OrderAnswer Client::MoveMargin(std::string_view symbol, HoldingSide side, Decimal amount) {
+  return impl_->Run(ChangeCommand(symbol, Change::MARGIN, amount, kContractScale, side));
+}
+
+HoldingsAnswer Client::Holdings() {
+  const Listing any = FindAnyContract(impl_->directory());
+  if (any.symbol == nullptr) {
+    HoldingsAnswer answer;
+    answer.outcome = any.outcome;
+    answer.reason = any.reason;
+    return answer;
+  }
+  HoldingsOperation operation;
+  // FindAnyContract has refused a handler already.
+  static_cast<void>(any.cluster->session().Run(
+      operation, [](CommandBuilder& commands) { return commands.Query(QueryKind::kHoldings); }));
+  return operation.Read(*any.cluster);
+}
+
+}  // namespace lockstep::sdk

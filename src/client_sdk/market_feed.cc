@@ -1,0 +1,351 @@
+#include "client_sdk/market_feed.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/status.h"
+#include "client/wire.h"
+#include "client_sdk/cluster_session.h"
+#include "client_sdk/trade_fetcher.h"
+#include "lockstep/market_data.h"
+#include "lockstep/orders.h"
+#include "lockstep_sbe/DepthUpdate.h"
+#include "lockstep_sbe/MarketDataKind.h"
+#include "lockstep_sbe/SubscribeAck.h"
+#include "lockstep_sbe/Trade.h"
+#include "protocol/reference_data.h"
+
+namespace lockstep {
+namespace {
+
+constexpr auto kTrades = static_cast<std::uint8_t>(sbe::MarketDataKind::TRADES);
+constexpr auto kDepth = static_cast<std::uint8_t>(sbe::MarketDataKind::DEPTH);
+// A node that has just come back may need seconds until it has stored all trades.
+constexpr std::int64_t kFetchPauseMs = 100;
+constexpr int kFruitlessFetches = 100;
+
+}  // namespace
+
+// ---- subscriptions ----
+
+void MarketFeed::SubscribeTrades(SubscriptionId id, std::shared_ptr<const SymbolInfo> symbol,
+                                 TradeHandler handler) {
+  const std::uint32_t symbol_id = symbol->id.value();
+  session_().Do([&] {
+    TradeStream& stream = trades_[symbol_id];
+    stream.symbol = std::move(symbol);
+    stream.subscribers[id] = {.handler = std::move(handler), .last_id = stream.last_id};
+  });
+  session_().Subscribe(symbol_id, kTrades);
+}
+
+MarketFeed::DepthStream& MarketFeed::BeginBook(std::shared_ptr<const SymbolInfo> symbol) {
+  const std::uint32_t symbol_id = symbol->id.value();
+  DepthStream& stream = depths_[symbol_id];
+  if (!stream.handlers.empty()) {  // the new subscriber needs the whole book
+    session_().client().Unsubscribe(symbol_id, kDepth);
+  }
+  stream.symbol = std::move(symbol);
+  stream.last_id = 0;
+  return stream;
+}
+
+void MarketFeed::SubscribeDepth(SubscriptionId id, std::shared_ptr<const SymbolInfo> symbol,
+                                DepthHandler handler) {
+  const std::uint32_t symbol_id = symbol->id.value();
+  session_().Do([&] { BeginBook(std::move(symbol)).handlers[id] = std::move(handler); });
+  session_().Subscribe(symbol_id, kDepth);
+}
+
+void MarketFeed::Unsubscribe(SubscriptionId id) {
+  session_().Do([&] {
+    for (auto& [symbol, stream] : trades_) {
+      if (stream.subscribers.erase(id) > 0 && stream.subscribers.empty()) {
+        session_().client().Unsubscribe(symbol, kTrades);
+        stream.last_id = 0;
+      }
+    }
+    for (auto& [symbol, stream] : depths_) {
+      if (stream.handlers.erase(id) > 0 && stream.handlers.empty()) {
+        session_().client().Unsubscribe(symbol, kDepth);
+      }
+    }
+  });
+}
+
+// ---- to another cluster ----
+
+bool MarketFeed::Depart(const std::string& symbol, std::function<void(const Streams&)> arrive) {
+  Streams streams;
+  session_().Do([&] {
+    const auto is_it = [&](const auto& entry) { return entry.second.symbol->name == symbol; };
+    if (const auto found = std::ranges::find_if(trades_, is_it); found != trades_.end()) {
+      session_().client().Unsubscribe(found->first, kTrades);
+      if (!found->second.subscribers.empty()) {
+        streams.trades = std::move(found->second);
+      }
+      trades_.erase(found);
+    }
+    if (const auto found = std::ranges::find_if(depths_, is_it); found != depths_.end()) {
+      session_().client().Unsubscribe(found->first, kDepth);
+      if (!found->second.handlers.empty()) {
+        streams.depth = std::move(found->second);
+      }
+      depths_.erase(found);
+    }
+    if (streams.trades || streams.depth) {
+      session_().Tell([streams, arrive = std::move(arrive)] { arrive(streams); });
+    }
+  });
+  return streams.trades || streams.depth;
+}
+
+void MarketFeed::Arrive(const Streams& streams, const std::shared_ptr<const SymbolInfo>& symbol) {
+  if (streams.trades) {
+    const std::shared_ptr<const SymbolInfo> info = symbol ? symbol : streams.trades->symbol;
+    session_().Do([&] {
+      TradeStream& stream = trades_[info->id.value()];
+      const bool has_begun = !stream.subscribers.empty();
+      stream.symbol = info;
+      stream.subscribers.insert(streams.trades->subscribers.begin(),
+                                streams.trades->subscribers.end());
+      stream.held.insert(stream.held.begin(), streams.trades->held.begin(),
+                         streams.trades->held.end());
+      // A subscriber that was here already does not receive these trades again.
+      stream.last_id = streams.trades->last_id != 0 ? streams.trades->last_id : stream.last_id;
+      if (has_begun && stream.last_id != 0 && !stream.is_fetching) {
+        Fetch(stream, 0);
+      }
+    });
+    session_().Subscribe(info->id.value(), kTrades);
+  }
+  if (streams.depth) {
+    const std::shared_ptr<const SymbolInfo> info = symbol ? symbol : streams.depth->symbol;
+    session_().Do([&] {
+      DepthStream& stream = BeginBook(info);
+      stream.handlers.insert(streams.depth->handlers.begin(), streams.depth->handlers.end());
+      stream.told_id = std::max(stream.told_id, streams.depth->told_id);
+    });
+    session_().Subscribe(info->id.value(), kDepth);
+  }
+}
+
+void MarketFeed::TakeMessage(std::size_t node, std::span<const std::byte> message) {
+  switch (TemplateIdOf(message)) {
+    case sbe::SubscribeAck::sbeTemplateId():
+      return OnSubscribed(node, message);
+    case sbe::Trade::sbeTemplateId():
+      return TakeTrade(message);
+    case sbe::DepthUpdate::sbeTemplateId():
+      return TakeDepth(message);
+    default:
+      return;
+  }
+}
+
+void MarketFeed::OnSubscribed(std::size_t node, std::span<const std::byte> message) {
+  auto ack = As<sbe::SubscribeAck>(message);
+  if (!ack || ack->unsubscribe() != 0) {
+    return;
+  }
+  if (ack->kindRaw() == kDepth) {
+    if (const auto found = depths_.find(ack->symbol()); found != depths_.end()) {
+      found->second.last_id = 0;
+      found->second.change = {};
+      found->second.is_behind = false;
+      found->second.behind.clear();
+    }
+    return;
+  }
+  const auto found = trades_.find(ack->symbol());
+  if (found == trades_.end()) {
+    return;
+  }
+  TradeStream& stream = found->second;
+  stream.rest_address = session_().client().addresses(node).web;
+  if (stream.last_id != 0 && !stream.is_fetching) {
+    Fetch(stream, 0);  // fetch the trades between the last node and this one
+  }
+}
+
+// ---- trades ----
+
+void MarketFeed::TakeTrade(std::span<const std::byte> message) {
+  auto event = As<sbe::Trade>(message);
+  const auto found = event ? trades_.find(event->header().symbol()) : trades_.end();
+  if (found == trades_.end()) {
+    return;
+  }
+  TradeStream& stream = found->second;
+  const SymbolInfo& symbol = *stream.symbol;
+  const sdk::Trade trade{
+      .symbol = symbol.name,
+      .trade_id = event->tradeId(),
+      .price = {event->price(), symbol.price_scale},
+      .quantity = {event->quantity(), symbol.quantity_scale},
+      .taker_side = event->takerSideRaw() == sbe::Side::SELL ? sdk::Side::kSell : sdk::Side::kBuy,
+      .time_ns = event->header().timestampNs()};
+  if (stream.is_fetching) {
+    stream.held.push_back(trade);
+  } else if (stream.last_id == 0 || trade.trade_id == stream.last_id + 1) {
+    TellTrade(stream, trade);
+  } else if (trade.trade_id > stream.last_id) {
+    stream.held.push_back(trade);
+    Fetch(stream, 0);
+  }
+}
+
+void MarketFeed::TellTrade(TradeStream& stream, const sdk::Trade& trade) {
+  stream.last_id = trade.trade_id;
+  for (auto& [id, subscriber] : stream.subscribers) {
+    if (trade.trade_id > subscriber.last_id) {
+      subscriber.last_id = trade.trade_id;
+      session_().Tell([handler = subscriber.handler, trade] { handler(trade); });
+    }
+  }
+}
+
+void MarketFeed::Fetch(TradeStream& stream, std::int64_t pause_ms) {
+  if (stream.rest_address.empty()) {
+    return Release(stream, true);
+  }
+  stream.is_fetching = true;
+  fetcher_.Ask(
+      {.rest_address = stream.rest_address,
+       .symbol = stream.symbol->name,
+       .from_id = stream.last_id + 1,
+       .pause_ms = pause_ms,
+       .then = [this, symbol = stream.symbol->id.value()](Result<std::vector<sdk::Trade>> trades) {
+         session_().Do([&] { TakeFetched(symbol, trades); });
+       }});
+}
+
+void MarketFeed::TakeFetched(std::uint32_t symbol, const Result<std::vector<sdk::Trade>>& trades) {
+  const auto found = trades_.find(symbol);
+  if (found == trades_.end()) {
+    return;  // the subscriptions have moved
+  }
+  TradeStream& stream = found->second;
+  bool is_fruitful = false;
+  if (trades) {
+    for (const sdk::Trade& trade : *trades) {
+      if (trade.trade_id == stream.last_id + 1) {
+        TellTrade(stream, trade);
+        ++fetched_;
+        is_fruitful = true;
+      }
+    }
+  }
+  stream.fruitless = is_fruitful ? 0 : stream.fruitless + 1;
+  const bool has_gap = !stream.held.empty() && stream.held.back().trade_id > stream.last_id &&
+                       std::ranges::none_of(stream.held, [&](const sdk::Trade& trade) {
+                         return trade.trade_id == stream.last_id + 1;
+                       });
+  const bool is_full = trades && trades->size() == TradeFetcher::kPage;
+  if ((!trades || has_gap || is_full) && stream.fruitless < kFruitlessFetches) {
+    return Fetch(stream, is_fruitful ? 0 : kFetchPauseMs);
+  }
+  Release(stream, has_gap);
+}
+
+void MarketFeed::Release(TradeStream& stream, bool give_up) {
+  stream.is_fetching = false;
+  stream.fruitless = 0;
+  while (!stream.held.empty()) {
+    sdk::Trade trade = std::move(stream.held.front());
+    stream.held.pop_front();
+    if (trade.trade_id <= stream.last_id) {
+      continue;
+    }
+    if (trade.trade_id != stream.last_id + 1 && stream.last_id != 0) {
+      if (!give_up) {
+        stream.held.push_front(std::move(trade));
+        return Fetch(stream, 0);
+      }
+      trade.missed_before = trade.trade_id - stream.last_id - 1;
+    }
+    TellTrade(stream, trade);
+  }
+}
+
+// ---- depth ----
+
+void MarketFeed::TakeDepth(std::span<const std::byte> message) {
+  auto update = As<sbe::DepthUpdate>(message);
+  const auto found = update ? depths_.find(update->symbol()) : depths_.end();
+  if (found == depths_.end() || found->second.handlers.empty()) {
+    return;
+  }
+  DepthStream& stream = found->second;
+  const bool is_snapshot = update->snapshot() != 0;
+  if (!is_snapshot && stream.last_id == 0) {
+    return;  // belongs to a subscription that was started again
+  }
+  if (!is_snapshot && update->firstUpdateId() != stream.last_id + 1) {
+    return BeginAnew(stream);
+  }
+  const SymbolInfo& symbol = *stream.symbol;
+  stream.change.is_snapshot = is_snapshot;
+  stream.last_id = update->lastUpdateId();
+  const bool more = update->more() != 0;
+  auto& levels = update->levels();
+  while (levels.hasNext()) {
+    levels.next();
+    stream.change.levels.push_back(
+        {.side = levels.sideRaw() == sbe::Side::SELL ? sdk::Side::kSell : sdk::Side::kBuy,
+         .price = {levels.price(), symbol.price_scale},
+         .quantity = {levels.quantity(), symbol.quantity_scale}});
+  }
+  if (!more) {
+    FinishChange(stream);
+  }
+}
+
+void MarketFeed::FinishChange(DepthStream& stream) {
+  if (stream.is_behind || (stream.change.is_snapshot && stream.last_id < stream.told_id)) {
+    return CatchUp(stream);
+  }
+  sdk::DepthChange change = std::exchange(stream.change, {});
+  change.symbol = stream.symbol->name;
+  change.last_update_id = stream.last_id;
+  stream.told_id = stream.last_id;
+  for (const auto& [id, handler] : stream.handlers) {
+    session_().Tell([handler, change] { handler(change); });
+  }
+}
+
+void MarketFeed::CatchUp(DepthStream& stream) {
+  for (const sdk::DepthLevel& level : std::exchange(stream.change, {}).levels) {
+    const std::pair key(static_cast<std::uint8_t>(level.side), level.price.units());
+    if (level.quantity.IsZero()) {
+      stream.behind.erase(key);
+    } else {
+      stream.behind[key] = level;
+    }
+  }
+  stream.is_behind = stream.last_id < stream.told_id;
+  if (stream.is_behind) {
+    return;
+  }
+  stream.change.is_snapshot = true;
+  for (auto& [key, level] : std::exchange(stream.behind, {})) {
+    stream.change.levels.push_back(level);
+  }
+  FinishChange(stream);
+}
+
+void MarketFeed::BeginAnew(DepthStream& stream) {
+  const std::uint32_t symbol = stream.symbol->id.value();
+  stream.last_id = 0;
+  stream.change = {};
+  session_().client().Unsubscribe(symbol, kDepth);
+  session_().client().Subscribe(symbol, kDepth);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,246 @@
+// Tests what a subscriber receives when its node is lost and another one takes over.
+#include <gtest/gtest.h>
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client_sdk/scripted_client_for_test.h"
+#include "client_sdk/scripted_node_for_test.h"
+#include "client_sdk/trade_fetcher.h"
+#include "lockstep/client.h"
+#include "lockstep/market_data.h"
+#include "routing/partition_map.h"
+#include "testing/support/web_node.h"
+
+namespace lockstep {
+namespace {
+
+// Subscriptions are at the second node, because the first one takes orders.
+class SdkMarketFeedTest : public ScriptedClientTest {};
+
+TEST_F(SdkMarketFeedTest, TradesGoOnAtAnotherNodeEachOnce) {
+  Open();
+  std::vector<sdk::Trade> told;
+  std::atomic<std::size_t> count{0};
+  ASSERT_NE(client_->SubscribeTrades("BTCUSDT",
+                                     [&](const sdk::Trade& trade) {
+                                       told.push_back(trade);
+                                       ++count;
+                                     }),
+            0U);
+  ASSERT_TRUE(Await([this] { return b_.subscriptions() == 1; }));
+  EXPECT_EQ(a_.subscriptions(), 0U);
+  b_.TellTrade(10);
+  b_.TellTrade(11);
+  ASSERT_TRUE(Await([&] { return count == 2; }));
+  b_.Vanish();
+  ASSERT_TRUE(Await([this] { return a_.subscriptions() == 1; }));
+  // The node is a little behind. Its REST API is unknown, so trades that it no longer sends are
+  // counted as missed.
+  for (const std::uint64_t id : {11U, 12U, 14U}) {
+    a_.TellTrade(id);
+  }
+  ASSERT_TRUE(Await([&] { return count == 4; }));
+  client_.reset();
+  EXPECT_EQ(told[2].trade_id, 12U);
+  EXPECT_EQ(told[2].missed_before, 0U);
+  EXPECT_EQ(told[3].trade_id, 14U);
+  EXPECT_EQ(told[3].missed_before, 1U);
+}
+
+TEST_F(SdkMarketFeedTest, ABookNeverGoesBack) {
+  Open();
+  std::vector<sdk::DepthChange> told;
+  std::atomic<std::size_t> count{0};
+  ASSERT_NE(client_->SubscribeDepth("BTCUSDT",
+                                    [&](const sdk::DepthChange& change) {
+                                      told.push_back(change);
+                                      ++count;
+                                    }),
+            0U);
+  ASSERT_TRUE(Await([this] { return b_.subscriptions() == 1; }));
+  b_.TellDepth(0, 5, 100, 1);
+  b_.TellDepth(6, 8, 101, 2);
+  ASSERT_TRUE(Await([&] { return count == 2; }));
+  b_.Vanish();
+  ASSERT_TRUE(Await([this] { return a_.subscriptions() == 1; }));
+  a_.TellDepth(0, 6, 100, 1);  // older than what the subscriber has
+  a_.TellDepth(7, 7, 100, 0);
+  a_.TellDepth(8, 9, 102, 3);
+  a_.TellDepth(10, 10, 103, 4);
+  ASSERT_TRUE(Await([&] { return count == 4; }));
+  client_.reset();
+  EXPECT_TRUE(told[0].is_snapshot);
+  EXPECT_FALSE(told[1].is_snapshot);
+  EXPECT_TRUE(told[2].is_snapshot);
+  EXPECT_EQ(told[2].last_update_id, 9U);
+  ASSERT_EQ(told[2].levels.size(), 1U);
+  EXPECT_EQ(told[2].levels[0].price, "1.02");
+  EXPECT_FALSE(told[3].is_snapshot);
+}
+
+TEST_F(SdkMarketFeedTest, AGapInABookBeginsItAnew) {
+  Open();
+  std::atomic<std::size_t> snapshots{0};
+  client_->SubscribeDepth("BTCUSDT", [&](const sdk::DepthChange& change) {
+    snapshots += change.is_snapshot ? 1U : 0U;
+  });
+  ASSERT_TRUE(Await([this] { return b_.subscriptions() == 1; }));
+  b_.TellDepth(0, 5, 100, 1);
+  b_.TellDepth(7, 7, 100, 2);
+  ASSERT_TRUE(Await([this] { return b_.subscriptions() == 2; }));
+  b_.TellDepth(0, 8, 100, 3);
+  EXPECT_TRUE(Await([&] { return snapshots == 2; }));
+}
+
+std::string PastTrade(std::uint64_t id) {
+  return R"({"id":)" + std::to_string(id) +
+         R"(,"price":"1","qty":"1","time":1700000000000,"isBuyerMaker":false})";
+}
+
+TEST_F(SdkMarketFeedTest, SubscriptionsMoveWithTheirSymbol) {
+  Open();
+  ScriptedNode other(Accept);
+  // The trades on the other cluster before the client connected.
+  other.SetRest("/api/v3/historicalTrades", 200, "[" + PastTrade(12) + "," + PastTrade(13) + "]");
+  std::mutex mutex;
+  std::vector<std::uint64_t> trades;
+  std::vector<std::uint64_t> books;
+  const auto told = [&](const std::vector<std::uint64_t>& what, std::size_t count) {
+    return Await([&] {
+      const std::lock_guard lock(mutex);
+      return what.size() >= count;
+    });
+  };
+  client_->SubscribeTrades("BTCUSDT", [&](const sdk::Trade& trade) {
+    const std::lock_guard lock(mutex);
+    trades.push_back(trade.trade_id);
+  });
+  client_->SubscribeDepth("BTCUSDT", [&](const sdk::DepthChange& change) {
+    const std::lock_guard lock(mutex);
+    books.push_back(change.last_update_id);
+  });
+  std::atomic<int> unwanted{0};
+  const auto removed = client_->SubscribeTrades("BTCUSDT", [&](const sdk::Trade&) { ++unwanted; });
+  ASSERT_TRUE(Await([this] { return b_.subscriptions() == 2; }));
+  b_.TellTrade(10);
+  b_.TellTrade(11);
+  b_.TellDepth(0, 5, 100, 1);
+  ASSERT_TRUE(told(trades, 2) && told(books, 1));
+  const int wanted_before = unwanted;
+  b_.TellMove("B", other);
+  client_->Unsubscribe(removed);  // whichever cluster has it at the moment
+  ASSERT_TRUE(Await([&] { return other.subscriptions() == 2; }));
+  b_.TellTrade(12);  // the old owner's trades no longer count
+  other.TellTrade(14);
+  other.TellDepth(0, 4, 100, 1);  // older than what the subscriber has
+  other.TellDepth(5, 6, 101, 1);
+  ASSERT_TRUE(told(trades, 5) && told(books, 2));
+  // Orders go to the new cluster too.
+  EXPECT_TRUE(Place().ok());
+  EXPECT_EQ(other.received().size(), 1U);
+  client_.reset();
+  EXPECT_EQ(trades, (std::vector<std::uint64_t>{10, 11, 12, 13, 14}));
+  EXPECT_EQ(books, (std::vector<std::uint64_t>{5, 6}));
+  EXPECT_LE(unwanted, wanted_before + 1);
+}
+
+TEST_F(SdkMarketFeedTest, SubscriptionsLeaveAClusterThatIsTakenOutOfTheMap) {
+  ScriptedNode a(Accept);
+  ScriptedNode b(Accept);
+  const auto cluster = [](const std::string& name, const ScriptedNode& node) {
+    return PartitionCluster{.name = name,
+                            .nodes = {{.node = 0,
+                                       .rest = "http://" + node.web_address(),
+                                       .web_socket = "ws://" + node.web_address(),
+                                       .sbe = node.address()}}};
+  };
+  // In the order of epochs: the symbol is on A, then on B, and then A no longer exists.
+  const std::vector<PartitionMap> maps = {
+      {.epoch = 1,
+       .clusters = {cluster("A", a), cluster("B", b)},
+       .symbols = {{.symbol = "BTCUSDT", .market = "SPOT", .id = 1, .cluster = "A"}}},
+      {.epoch = 2,
+       .clusters = {cluster("B", b)},
+       .symbols = {{.symbol = "BTCUSDT", .market = "SPOT", .id = 1, .cluster = "B"}}}};
+  std::atomic<std::size_t> newest{0};
+  const auto reports = [&] {
+    return ToJson(NodeReports{.version = newest + 1, .epoch = newest + 1, .nodes = {}});
+  };
+  testing_support::WebNode coordinator([&](const HttpRequest& request) {
+    if (request.path() == "/coordinator/v1/map") {
+      return std::optional(HttpReply{.body = ToJson(maps[newest])});
+    }
+    const std::string known = "version=" + std::to_string(newest + 1) + "&";
+    return request.query().starts_with(known) ? std::nullopt
+                                              : std::optional(HttpReply{.body = reports()});
+  });
+  sdk::ClientOptions options;
+  options.coordinator = "http://127.0.0.1:" + std::to_string(coordinator.port());
+  options.api_key = "key";
+  options.api_secret = "secret";
+  std::string error;
+  client_ = sdk::Client::Open(options, error);
+  ASSERT_NE(client_, nullptr) << error;
+  std::atomic<std::uint64_t> last{0};
+  client_->SubscribeTrades("BTCUSDT", [&](const sdk::Trade& trade) { last = trade.trade_id; });
+  ASSERT_TRUE(Await([&] { return a.subscriptions() == 1; }));
+  newest = 1;
+  coordinator.AnswerWaiting({.body = reports()});
+  ASSERT_TRUE(Await([&] { return b.subscriptions() == 1; }));
+  b.TellTrade(3);
+  EXPECT_TRUE(Await([&] { return last == 3; }));
+  client_.reset();
+}
+
+TEST_F(SdkMarketFeedTest, ASymbolThatOnlyAnotherClusterHasIsFoundByAskingANode) {
+  uses_rest_ = true;
+  Open();
+  ScriptedNode other(Accept);
+  a_.SetRest(
+      "/api/v3/ticker/price", 307,
+      R"({"code":-1008,"msg":"","cluster":"B","epoch":7,"nodes":[{"node":0,"rest":"http://)" +
+          other.web_address() + R"(","webSocket":"","sbe":")" + other.address() + R"("}]})");
+  other.ListSymbol("ETHUSDT");
+  sdk::NewOrder order;
+  order.symbol = "ETHUSDT";
+  order.price = "1";
+  order.quantity = "1";
+  std::atomic<int> done{0};
+  client_->PlaceOrder(order, [&](const sdk::OrderAnswer& answer) { done = answer.ok() ? 1 : 2; });
+  ASSERT_TRUE(Await([&] { return done != 0; }));
+  EXPECT_EQ(done, 1);
+  EXPECT_TRUE(client_->PlaceOrder(order).ok());
+  EXPECT_EQ(other.received().size(), 2U);
+  // No cluster has this symbol.
+  a_.SetRest("/api/v3/ticker/price", 400, "{}");
+  order.symbol = "NOSUCH";
+  EXPECT_EQ(client_->PlaceOrder(order).reason, "there is no symbol 'NOSUCH'");
+  done = 0;
+  client_->PlaceOrder(order, [&](const sdk::OrderAnswer& answer) {
+    done = answer.outcome == sdk::Outcome::kInvalid ? 1 : 2;
+  });
+  ASSERT_TRUE(Await([&] { return done != 0; }));
+  EXPECT_EQ(done, 1);
+}
+
+TEST(TradeFetcherTest, ReadsWhatTheRestApiSays) {
+  const auto trades = ParseTradesOf(
+      "BTCUSDT",
+      R"([{"id":7,"price":"50000.10000000","qty":"0.00100000","time":1700000000000,"isBuyerMaker":true}])");
+  ASSERT_TRUE(trades) << trades.error().message();
+  ASSERT_EQ(trades->size(), 1U);
+  EXPECT_EQ(trades->front().trade_id, 7U);
+  EXPECT_EQ(trades->front().price, "50000.1");
+  EXPECT_EQ(trades->front().taker_side, sdk::Side::kSell);
+  EXPECT_FALSE(ParseTradesOf("BTCUSDT", R"({"code":-1121})"));
+  EXPECT_FALSE(ParseTradesOf("BTCUSDT", R"([{"id":7}])"));
+}
+
+}  // namespace
+}  // namespace lockstep

@@ -1,0 +1,87 @@
+#include "client_sdk/migration_notice.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <optional>
+#include <span>
+#include <sstream>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "base/status.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
+#include "client/wire.h"
+#include "lockstep_sbe/Redirect.h"
+#include "net/address.h"
+#include "protocol/text/json_reader.h"
+
+namespace lockstep {
+namespace {
+
+constexpr unsigned kMoved = 307;
+constexpr unsigned kServerError = 500;
+constexpr std::string_view kSecure = "tls://";
+
+}  // namespace
+
+std::optional<SymbolRedirect> ReadMove(std::span<const std::byte> redirect) {
+  auto codec = As<sbe::Redirect, 3>(redirect);
+  if (!codec) {
+    return std::nullopt;
+  }
+  SymbolRedirect move;
+  move.epoch = codec->epoch();
+  const std::string host = InBrackets(codec->getHostAsString()) + ":";
+  const std::string named = host + std::to_string(codec->sbePort());
+  move.cluster = codec->getClusterAsString();
+  std::istringstream nodes(codec->getNodesAsString());
+  for (std::string address; nodes >> address;) {
+    // The message contains the other port only for the named node. Both ports use TLS, or neither
+    // does.
+    const bool is_secure = address.starts_with(kSecure);
+    const bool has_rest =
+        address.substr(is_secure ? kSecure.size() : 0) == named && codec->restPort() != 0;
+    std::string rest = has_rest ? host + std::to_string(codec->restPort()) : "";
+    if (has_rest && is_secure) {
+      rest.insert(0, "https://");
+    }
+    move.nodes.push_back({.sbe = std::move(address), .rest = std::move(rest)});
+  }
+  return move.cluster.empty() ? std::nullopt : std::optional(std::move(move));
+}
+
+Result<std::optional<SymbolRedirect>> AskForMove(const std::string& rest_address,
+                                                 const std::string& symbol,
+                                                 std::int64_t timeout_ms) {
+  RestClient client(rest_address);
+  const auto answer =
+      client.Send(MakePublicRequest("/api/v3/ticker/price", RestParameters().Add("symbol", symbol)),
+                  timeout_ms);
+  if (!answer) {
+    return std::unexpected(answer.error());
+  }
+  if (answer->status >= kServerError) {
+    return Error(StatusCode::kUnavailable, answer->body);
+  }
+  if (answer->status != kMoved) {
+    return std::nullopt;
+  }
+  auto move = ReadJson<SymbolRedirect>(
+      answer->body, "a redirect", [](JsonReader& reader, SymbolRedirect& read) {
+        read.cluster = reader.Text("cluster");
+        read.epoch = static_cast<std::uint64_t>(reader.Number("epoch"));
+        reader.ForEach("nodes", [&](JsonReader& node) {
+          read.nodes.push_back({.sbe = node.Text("sbe"), .rest = node.Text("rest")});
+        });
+        return Status::Ok();
+      });
+  if (!move) {
+    return std::unexpected(move.error());
+  }
+  return std::move(*move);
+}
+
+}  // namespace lockstep

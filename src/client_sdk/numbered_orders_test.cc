@@ -1,0 +1,37 @@
+// The public client counts its commands, so that the exchange can remember them with little memory.
+#include <gtest/gtest.h>
+
+#include <cstdint>
+
+#include "base/strong_id.h"
+#include "client_sdk/scripted_client_for_test.h"
+#include "client_sdk/scripted_node_for_test.h"
+#include "lockstep/orders.h"
+
+namespace lockstep {
+namespace {
+
+class SdkNumberedOrdersTest : public ScriptedClientTest {};
+
+TEST_F(SdkNumberedOrdersTest, ASeriesGoesOnUntilAnOutcomeIsUnknown) {
+  Open(milliseconds(500));
+  const RequestId first = IdOf(Place());
+  EXPECT_EQ(first.low, 1U);
+  for (std::uint64_t number = 2; number <= 300; ++number) {
+    ASSERT_EQ(IdOf(Place()), (RequestId{first.high, number}));
+  }
+  a_.SetScript(Ignore);
+  b_.SetScript(Ignore);
+  const sdk::OrderAnswer lost = Place();
+  EXPECT_EQ(lost.outcome, sdk::Outcome::kUnknown);
+  EXPECT_EQ(IdOf(lost), (RequestId{first.high, 301}));
+  // The program may send the lost order again. No later number may push it out of its series.
+  a_.SetScript(Accept);
+  b_.SetScript(Accept);
+  const RequestId next = IdOf(Place());
+  EXPECT_NE(next.high, first.high);
+  EXPECT_EQ(next.low, 1U);
+}
+
+}  // namespace
+}  // namespace lockstep

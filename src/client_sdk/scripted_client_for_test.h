@@ -1,0 +1,84 @@
+// Used by all tests of the public client: two scripted nodes and a client that is connected to
+// them.
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "base/strong_id.h"
+#include "client_sdk/scripted_node_for_test.h"
+#include "lockstep/client.h"
+#include "lockstep/orders.h"
+
+namespace lockstep {
+
+using std::chrono::milliseconds;
+
+inline void Accept(const ScriptedRequest& request) { request.Report(1); }
+inline void Ignore(const ScriptedRequest&) {}
+
+// Waits for something that must happen soon.
+inline bool Await(const std::function<bool()>& condition) {
+  for (int i = 0; i < 10'000 && !condition(); ++i) {
+    std::this_thread::sleep_for(milliseconds(1));
+  }
+  return condition();
+}
+
+class ScriptedClientTest : public ::testing::Test {
+ protected:
+  // Opens a client that is connected to both nodes.
+  void Open(milliseconds deadline = milliseconds(3'000), bool standby = true) {
+    sdk::ClientOptions options;
+    for (const ScriptedNode* node : {&a_, &b_}) {
+      options.nodes.push_back({.sbe = node->address(),
+                               .rest = uses_rest_ || transport_ == sdk::Transport::kWebSocket
+                                           ? node->web_address()
+                                           : ""});
+    }
+    options.transport = transport_;
+    options.api_key = "key";
+    options.api_secret = "secret";
+    options.deadline = deadline;
+    options.standby = standby;
+    std::string error;
+    client_ = sdk::Client::Open(options, error);
+    ASSERT_NE(client_, nullptr) << error;
+    ASSERT_TRUE(!standby || Await([this] { return client_->Statistics().connections == 2; }));
+  }
+
+  static sdk::NewOrder SomeOrder(sdk::OrderType type = sdk::OrderType::kLimit) {
+    sdk::NewOrder order;
+    order.symbol = "BTCUSDT";
+    order.type = type;
+    order.price = type == sdk::OrderType::kLimit ? "50000.10" : "0";
+    order.quantity = "0.001";
+    return order;
+  }
+  sdk::OrderAnswer Place(sdk::OrderType type = sdk::OrderType::kLimit) {
+    return client_->PlaceOrder(SomeOrder(type));
+  }
+
+  // The node received the test's only command `count` times, always with the same id.
+  static void ExpectSendings(const ScriptedNode& node, std::size_t count, const RequestId& id) {
+    EXPECT_EQ(node.received(), std::vector<RequestId>(count, id));
+  }
+  static RequestId IdOf(const sdk::OrderAnswer& answer) {
+    return {answer.request_id.high, answer.request_id.low};
+  }
+
+  sdk::Transport transport_ = sdk::Transport::kAutomatic;
+  bool uses_rest_ = false;  // the client knows the nodes' HTTP ports
+  ScriptedNode a_{Accept};  // the client asks this node first
+  ScriptedNode b_{Accept};
+  std::unique_ptr<sdk::Client> client_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,128 @@
+#include "client_sdk/subscriptions.h"
+
+#include <map>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "client_sdk/cluster_directory.h"
+#include "client_sdk/cluster_view.h"
+#include "client_sdk/market_feed.h"
+
+namespace lockstep {
+
+template <class Subscribe>
+Subscriptions::Id Subscriptions::Add(const std::string& symbol, const Subscribe& subscribe) {
+  const Listing listing = directory_.Find(symbol);
+  if (listing.symbol == nullptr) {
+    return 0;
+  }
+  {
+    const std::lock_guard lock(mutex_);
+    symbols_.insert(symbol);
+  }
+  const Id id = ++last_id_;
+  subscribe(listing.cluster->market_feed(), id, listing.symbol);
+  if (directory_.OwnerOf(symbol) != listing.cluster) {
+    Settle();  // the symbol has moved meanwhile
+  }
+  return id;
+}
+
+Subscriptions::Id Subscriptions::AddTrades(const std::string& symbol,
+                                           MarketFeed::TradeHandler handler) {
+  return Add(symbol, [&](MarketFeed& feed, Id id, std::shared_ptr<const SymbolInfo> info) {
+    feed.SubscribeTrades(id, std::move(info), std::move(handler));
+  });
+}
+
+Subscriptions::Id Subscriptions::AddDepth(const std::string& symbol,
+                                          MarketFeed::DepthHandler handler) {
+  return Add(symbol, [&](MarketFeed& feed, Id id, std::shared_ptr<const SymbolInfo> info) {
+    feed.SubscribeDepth(id, std::move(info), std::move(handler));
+  });
+}
+
+void Subscriptions::Remove(Id id) {
+  {
+    const std::lock_guard lock(mutex_);
+    removed_[id] = true;
+  }
+  for (ClusterView* cluster : directory_.all_clusters()) {
+    cluster->market_feed().Unsubscribe(id);
+  }
+  const std::lock_guard lock(mutex_);
+  removed_[id] = false;
+  ForgetRemoved();
+}
+
+void Subscriptions::Settle() {
+  std::set<std::string> symbols;
+  {
+    const std::lock_guard lock(mutex_);
+    symbols = symbols_;
+  }
+  for (const std::string& symbol : symbols) {
+    const ClusterView* const owner = directory_.OwnerOf(symbol);
+    for (ClusterView* cluster : directory_.all_clusters()) {
+      if (owner != nullptr && cluster != owner) {
+        Move(symbol, *cluster);
+      }
+    }
+  }
+}
+
+void Subscriptions::Move(const std::string& symbol, ClusterView& from) {
+  {
+    const std::lock_guard lock(mutex_);
+    ++under_way_;
+  }
+  const auto arrive = [this, symbol](const MarketFeed::Streams& streams) {
+    ClusterView* const owner = directory_.OwnerOf(symbol);
+    owner->market_feed().Arrive(WithoutRemoved(streams), owner->FindSymbol(symbol));
+    for (const Id id : EndMove()) {
+      owner->market_feed().Unsubscribe(id);
+    }
+    if (directory_.OwnerOf(symbol) != owner) {
+      Settle();
+    }
+  };
+  if (!from.market_feed().Depart(symbol, arrive)) {
+    static_cast<void>(EndMove());
+  }
+}
+
+MarketFeed::Streams Subscriptions::WithoutRemoved(MarketFeed::Streams streams) {
+  const std::lock_guard lock(mutex_);
+  for (const auto& [id, is_being_removed] : removed_) {
+    if (streams.trades && streams.trades->subscribers.erase(id) > 0 &&
+        streams.trades->subscribers.empty()) {
+      streams.trades.reset();
+    }
+    if (streams.depth && streams.depth->handlers.erase(id) > 0 && streams.depth->handlers.empty()) {
+      streams.depth.reset();
+    }
+  }
+  return streams;
+}
+
+std::set<Subscriptions::Id> Subscriptions::EndMove() {
+  const std::lock_guard lock(mutex_);
+  std::set<Id> removed;
+  for (const auto& [id, is_being_removed] : removed_) {
+    removed.insert(id);
+  }
+  --under_way_;
+  ForgetRemoved();
+  return removed;
+}
+
+void Subscriptions::ForgetRemoved() {
+  if (under_way_ == 0) {
+    std::erase_if(removed_, [](const auto& one) { return !one.second; });
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,44 @@
+#include "client_sdk/task_queue.h"
+
+#include <chrono>
+#include <functional>
+#include <mutex>
+#include <thread>
+#include <utility>
+
+#include "base/threads/end_thread.h"
+
+namespace lockstep {
+
+void Errands::Run(std::function<void()> errand, std::chrono::milliseconds pause) {
+  {
+    const std::lock_guard lock(mutex_);
+    errands_.push_back({.work = std::move(errand), .pause = pause});
+    if (!thread_.joinable() && !stopping_) {
+      thread_ = std::thread([this] { Work(); });
+    }
+  }
+  changed_.notify_all();
+}
+
+void Errands::Stop() { EndThread(thread_, mutex_, stopping_, changed_); }
+
+void Errands::Work() {
+  std::unique_lock lock(mutex_);
+  for (;;) {
+    changed_.wait(lock, [this] { return stopping_ || !errands_.empty(); });
+    if (stopping_) {
+      return;
+    }
+    const Errand errand = std::move(errands_.front());
+    errands_.pop_front();
+    if (changed_.wait_for(lock, errand.pause, [this] { return stopping_; })) {
+      return;
+    }
+    lock.unlock();
+    errand.work();
+    lock.lock();
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,75 @@
+#include "client_sdk/trade_fetcher.h"
+
+#include <rapidjson/document.h>
+
+#include <chrono>
+#include <cstdint>
+#include <expected>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/status.h"
+#include "base/time_units.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
+#include "lockstep/market_data.h"
+#include "lockstep/orders.h"
+#include "protocol/text/json_reader.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kTimeoutMs = 1'000;
+
+Result<std::vector<sdk::Trade>> Fetch(const TradeFetcher::Question& question) {
+  RestClient client(question.rest_address);
+  const auto answer =
+      client.Send(MakePublicRequest("/api/v3/historicalTrades",
+                                    RestParameters()
+                                        .Add("symbol", question.symbol)
+                                        .Add("fromId", question.from_id)
+                                        .Add("limit", std::uint64_t{TradeFetcher::kPage})),
+                  kTimeoutMs);
+  if (!answer) {
+    return std::unexpected(answer.error());
+  }
+  if (answer->status != 200) {
+    return Error(StatusCode::kUnavailable, answer->body);
+  }
+  return ParseTradesOf(question.symbol, answer->body);
+}
+
+}  // namespace
+
+Result<std::vector<sdk::Trade>> ParseTradesOf(std::string_view symbol, std::string_view body) {
+  rapidjson::Document document;
+  document.Parse(body.data(), body.size());
+  if (document.HasParseError() || !document.IsArray()) {
+    return Error(StatusCode::kCorruption, "historicalTrades is no array");
+  }
+  std::vector<sdk::Trade> trades;
+  trades.reserve(document.Size());
+  for (const rapidjson::Value& row : document.GetArray()) {
+    JsonReader reader(row);
+    trades.push_back(
+        {.symbol = std::string(symbol),
+         .trade_id = static_cast<std::uint64_t>(reader.Number("id")),
+         .price = reader.Text("price"),
+         .quantity = reader.Text("qty"),
+         .taker_side = reader.Flag("isBuyerMaker") ? sdk::Side::kSell : sdk::Side::kBuy,
+         .time_ns = reader.Number("time") * kNsPerMs});
+    if (!reader.wrong().empty()) {
+      return Error(StatusCode::kCorruption, "a trade's " + reader.wrong() + " is wrong");
+    }
+  }
+  return trades;
+}
+
+void TradeFetcher::Ask(Question question) {
+  const std::chrono::milliseconds pause(question.pause_ms);
+  errands_.Run([question = std::move(question)] { question.then(Fetch(question)); }, pause);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,326 @@
+#include "coordinator/coordinator.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "coordinator/map_changes.h"
+#include "coordinator/map_keeper.h"
+#include "coordinator/map_readers.h"
+#include "coordinator/migration_driver.h"
+#include "coordinator/node_registry.h"
+#include "coordinator/transfer_driver.h"
+#include "gateway/admin/audit_reader.h"
+#include "gateway/admin/audited_actions.h"
+#include "gateway/api/parameters.h"
+#include "net/client/http_client.h"
+#include "protocol/contracts.h"
+#include "protocol/text/json_writer.h"
+#include "relay/cluster_calls.h"
+#include "routing/partition_state.h"
+
+namespace lockstep {
+namespace {
+
+using Finish = AuditedActs::Finish;
+using Deed = AuditedActs::Deed;
+
+constexpr std::uint64_t kEndpoint = 2'000;  // part of a request's id
+constexpr unsigned kOk = 200;
+constexpr std::string_view kOwnMarkets = "/coordinator/v1/symbol";
+constexpr std::string_view kNodesMarkets = "/admin/v1/symbol";
+constexpr std::string_view kNodesContracts = "/admin/v1/contract";
+constexpr std::string_view kNodesAudit = "/admin/v1/audit";
+
+std::string EpochMember(std::uint64_t epoch) { return "\"epoch\":" + std::to_string(epoch); }
+
+PartitionCluster ReadCluster(ParameterReader& reader) {
+  PartitionCluster cluster{.name = std::string(reader.Mandatory("cluster")), .nodes = {}};
+  auto nodes = ParsePartitionNodes(reader.Mandatory("nodes"));
+  if (nodes) {
+    cluster.nodes = std::move(*nodes);
+  } else if (!reader.failed()) {
+    reader.Fail(ErrorKind::kInvalidJsonParameter, "nodes");
+  }
+  return cluster;
+}
+
+PlacedSymbol ReadPlacement(ParameterReader& reader) {
+  PlacedSymbol symbol;
+  symbol.symbol = reader.Mandatory("symbol");
+  symbol.market =
+      reader.Optional("market").value_or(IsContractName(symbol.symbol) ? kPerpetualMarket : "SPOT");
+  static_cast<void>(reader.Mandatory("symbolId"));
+  const std::int64_t id = reader.Integer("symbolId").value_or(0);
+  if (id < 1 || id > UINT32_MAX) {
+    reader.Fail(ErrorKind::kInvalidParameter, "symbolId");
+  }
+  symbol.id = static_cast<std::uint32_t>(id);
+  symbol.cluster = reader.Mandatory("cluster");
+  return symbol;
+}
+
+HttpReply ReplyOf(HttpResult answer) {
+  HttpReply reply{.status = answer.status, .body = std::move(answer.body)};
+  if (const std::string_view wait = answer.Header("Retry-After"); !wait.empty()) {
+    reply.headers.emplace_back("Retry-After", std::string(wait));
+  }
+  return reply;
+}
+
+}  // namespace
+
+class Coordinator::Impl final : public HttpHandler {
+ public:
+  explicit Impl(const Surroundings& around)
+      : client_(around.loop),
+        keeper_(around.store, around.loop, [this] { OnMap(); }),
+        registry_(around.loop, client_, around.clock, [this] { OnReports(); }),
+        readers_(around.loop, around.clock, keeper_, registry_),
+        calls_(around.loop, client_, around.clock, [this] { return state_; }, {}),
+        operator_calls_(around.clock, calls_, around.operator_key),
+        transfers_(around.loop, operator_calls_),
+        moves_(around.loop, operator_calls_, keeper_),
+        acts_({.clock = around.clock,
+               .keys = around.keys,
+               .audit = around.audit,
+               .loop = around.loop,
+               .endpoint = kEndpoint}),
+        audit_(around.audit),
+        loop_(around.loop),
+        clock_(around.clock) {}
+
+  Status Start() { return keeper_.Start(); }
+  void Stop() { keeper_.Stop(); }
+  void Begin(PartitionCluster own, std::vector<PlacedSymbol> symbols) {
+    keeper_.Apply(
+        [own = std::move(own), symbols = std::move(symbols)](PartitionMap& map) {
+          if (map.epoch != 0) {
+            return Status::Ok();
+          }
+          Status status = SetCluster(map, own);
+          for (const PlacedSymbol& symbol : symbols) {
+            status = status.ok() ? PlaceSymbol(map, symbol) : status;
+          }
+          return status;
+        },
+        [](const Result<std::uint64_t>&) {});
+  }
+  [[nodiscard]] Status Problem() const { return keeper_.Problem(); }
+  MapReaders& readers() { return readers_; }
+
+  void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
+    const std::string_view path = request.path();
+    const HttpMethod method = request.method();
+    if (method == HttpMethod::kGet && (path == "/coordinator/v1/audit" || path == kNodesAudit)) {
+      return ShowAudit(request, responder);
+    }
+    for (const std::string_view markets : {kOwnMarkets, kNodesMarkets}) {
+      if (path.starts_with(markets)) {
+        return HandleMarket(request, std::string(kNodesMarkets).append(path.substr(markets.size())),
+                            responder);
+      }
+    }
+    if (path == kNodesContracts) {
+      return HandleMarket(request, std::string(path), responder);
+    }
+    if (method == HttpMethod::kGet && path == "/coordinator/v1/map") {
+      readers_.AnswerMap(request, std::move(responder));
+    } else if (method == HttpMethod::kGet && path == "/coordinator/v1/nodes") {
+      readers_.AnswerNodes(request, std::move(responder));
+    } else if (method == HttpMethod::kGet && path == "/coordinator/v1/exchangeInfo") {
+      responder->Send(
+          {.status = kOk, .body = JoinExchangeInfo(registry_.ExchangeInfo(), clock_.WallNs())});
+    } else if (method == HttpMethod::kGet && path == "/coordinator/v1/moves") {
+      responder->Send({.status = kOk, .body = MovesJson()});
+    } else if (path == "/coordinator/v1/cluster" || path == "/coordinator/v1/placement") {
+      Change(request, responder);
+    } else if (path == "/coordinator/v1/move") {
+      Move(request, responder);
+    } else {
+      AuditedActs::Refuse(*responder, MakeError(ErrorKind::kNotFound));
+    }
+  }
+
+ private:
+  void OnMap() {
+    registry_.Follow(keeper_.map());
+    readers_.OnMap(keeper_.map());
+    transfers_.Follow(keeper_.map());
+    moves_.Follow(keeper_.map());
+    OnReports();
+  }
+
+  void OnReports() {
+    state_ = std::make_shared<const PartitionState>(PartitionState::Parts{
+        .map = keeper_.map(), .nodes = registry_.Reports().nodes, .info = {}});
+    readers_.OnReports();
+  }
+
+  [[nodiscard]] std::string MovesJson() const {
+    return JsonObject([&](JsonWriter& json) {
+      json.ObjectsField("moves", keeper_.map().moves, [&](const ListedMove& move) {
+        WriteMove(json, move);
+        json.Field("waitsFor", moves_.WaitsFor(move.symbol));
+      });
+    });
+  }
+
+  void ShowAudit(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
+    acts_.Show("SHOW_AUDIT", request, *responder, [&](ParameterReader& reader) {
+      const AuditRange range = ReadAuditRange(reader);
+      reader.CheckAllRead();
+      if (reader.failed()) {
+        return AuditedActs::Refuse(*responder, *reader.error());
+      }
+      ReadAuditLines(audit_, loop_, range, [responder](ApiAnswer answer) {
+        responder->Send({.status = answer.status, .body = std::move(answer.body)});
+      });
+    });
+  }
+
+  // ---- changes of the map ----
+
+  void Change(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
+    const bool is_cluster = request.path() == "/coordinator/v1/cluster";
+    if (request.method() == HttpMethod::kPut) {
+      acts_.Run(is_cluster ? "SET_CLUSTER" : "PLACE_SYMBOL", request, responder,
+                [this, is_cluster](ParameterReader& reader) {
+                  return is_cluster ? Changing([cluster = ReadCluster(reader)](PartitionMap& map) {
+                    return SetCluster(map, cluster);
+                  })
+                                    : Changing([symbol = ReadPlacement(reader)](PartitionMap& map) {
+                                        return PlaceSymbol(map, symbol);
+                                      });
+                });
+    } else if (request.method() == HttpMethod::kDelete) {
+      acts_.Run(is_cluster ? "REMOVE_CLUSTER" : "REMOVE_SYMBOL", request, responder,
+                [this, is_cluster](ParameterReader& reader) {
+                  const std::string name(reader.Mandatory(is_cluster ? "cluster" : "symbol"));
+                  return Changing([is_cluster, name](PartitionMap& map) {
+                    return is_cluster ? RemoveCluster(map, name) : RemoveSymbol(map, name);
+                  });
+                });
+    } else {
+      AuditedActs::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+    }
+  }
+
+  void Move(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
+    if (request.method() == HttpMethod::kPost) {
+      acts_.Run("MOVE_SYMBOL", request, responder, [this](ParameterReader& reader) {
+        return Changing([symbol = std::string(reader.Mandatory("symbol")),
+                         to = std::string(reader.Mandatory("to"))](PartitionMap& map) {
+          return BeginMove(map, symbol, to);
+        });
+      });
+    } else if (request.method() == HttpMethod::kDelete) {
+      acts_.Run("CALL_OFF_MOVE", request, responder, [this](ParameterReader& reader) {
+        return Changing([symbol = std::string(reader.Mandatory("symbol"))](PartitionMap& map) {
+          return CallOffMove(map, symbol, "an operator has called it off");
+        });
+      });
+    } else {
+      AuditedActs::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+    }
+  }
+
+  Deed Changing(MapKeeper::Change change) {
+    return [this, change = std::move(change)](const Finish& finish) {
+      keeper_.Apply(change, [finish](const Result<std::uint64_t>& epoch) {
+        finish(epoch ? Result<std::string>(EpochMember(*epoch)) : std::unexpected(epoch.error()));
+      });
+    };
+  }
+
+  // ---- markets: the operators' API of the clusters ----
+
+  // `path`: that of the same request at a node.
+  void HandleMarket(const HttpRequest& request, const std::string& path,
+                    const std::shared_ptr<HttpResponder>& responder) {
+    auto relayed = std::make_shared<RelayedRequest>(RelayedOf(request));
+    relayed->target = path;
+    if (!request.query().empty()) {
+      relayed->target.append("?").append(request.query());
+    }
+    if (request.method() == HttpMethod::kPost && path == kNodesMarkets) {
+      return acts_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
+        const PlacedSymbol symbol = ReadPlacement(reader);
+        reader.IgnoreOthers();
+        return Listing(symbol, relayed);
+      });
+    }
+    // The cluster checks the signature and writes its own audit log.
+    Parameters parameters;
+    if (parameters.AddUrlEncoded(request.query(), request.body())) {
+      return AuditedActs::Refuse(*responder, MakeError(ErrorKind::kIllegalEncoding));
+    }
+    const Parameter* const name = parameters.Find("symbol");
+    if (name == nullptr) {
+      return AuditedActs::Refuse(*responder, MakeError(ErrorKind::kMandatoryParameter, "symbol"));
+    }
+    const PlacedSymbol* const placed = keeper_.map().FindSymbol(name->value);
+    if (placed == nullptr) {
+      return AuditedActs::Refuse(*responder, MakeError(ErrorKind::kInvalidSymbol));
+    }
+    calls_.Send(placed->cluster, ClusterCalls::Whom::kLeader, relayed,
+                [responder](HttpResult answer) { responder->Send(ReplyOf(std::move(answer))); });
+  }
+
+  // Create the market first, then place it in the map: no node accepts orders for it before that.
+  // If this is interrupted, the operator repeats the request or places the symbol separately.
+  Deed Listing(const PlacedSymbol& symbol, std::shared_ptr<const RelayedRequest> relayed) {
+    return [this, symbol, relayed = std::move(relayed)](const Finish& finish) {
+      PartitionMap tried = keeper_.map();
+      if (Status possible = PlaceSymbol(tried, symbol); !possible.ok()) {
+        return finish(std::unexpected(possible));
+      }
+      calls_.Send(
+          symbol.cluster, ClusterCalls::Whom::kLeader, relayed,
+          [this, symbol, finish](const HttpResult& answer) {
+            if (answer.status != kOk) {
+              return finish(Error(
+                  answer.status < 500 ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
+                  "cluster " + symbol.cluster + ": " + answer.body));
+            }
+            Changing([symbol](PartitionMap& map) { return PlaceSymbol(map, symbol); })(finish);
+          });
+    };
+  }
+
+  HttpClient client_;
+  MapKeeper keeper_;
+  NodeRegistry registry_;
+  MapReaders readers_;
+  std::shared_ptr<const PartitionState> state_;
+  ClusterCalls calls_;
+  OperatorCalls operator_calls_;
+  TransferDriver transfers_;
+  MoveDriver moves_;
+  AuditedActs acts_;
+  AuditLog& audit_;
+  IoThread& loop_;
+  const Clock& clock_;
+};
+
+Coordinator::Coordinator(const Surroundings& around) : impl_(std::make_unique<Impl>(around)) {}
+
+Coordinator::~Coordinator() = default;
+
+Status Coordinator::Start() { return impl_->Start(); }
+void Coordinator::Stop() { impl_->Stop(); }
+void Coordinator::Begin(PartitionCluster own, std::vector<PlacedSymbol> symbols) {
+  impl_->Begin(std::move(own), std::move(symbols));
+}
+Status Coordinator::Problem() const { return impl_->Problem(); }
+HttpHandler& Coordinator::admin() { return *impl_; }
+
+std::vector<WebRoute> Coordinator::Routes() {
+  // Always serve: nodes ask for the map while they start.
+  return {{.path = "/coordinator", .http = impl_.get(), .always_serves = true},
+          {.path = "/coordinator/v1/map/stream", .websocket = &impl_->readers()}};
+}
+
+}  // namespace lockstep

@@ -1,0 +1,62 @@
+// The Coordinator without its port: it keeps which cluster owns which symbol, and reports which
+// nodes lead. docs/openapi-coordinator.yaml describes its API.
+//
+// Shape: everything runs on the given loop, except for the store's thread. Trading does not depend
+// on the Coordinator, because nodes and clients keep the last map.
+// Lifetime: construct it before the loop starts; destroy it after the loop and the audit log have
+// stopped.
+// Threads: any thread may call Problem; the other methods belong to the owner.
+#pragma once
+
+#include <memory>
+#include <vector>
+
+#include "audit/audit_log.h"
+#include "auth/key_store.h"
+#include "base/clock.h"
+#include "base/status.h"
+#include "coordinator/operator_calls.h"
+#include "net/io_thread.h"
+#include "net/web/route_table.h"
+#include "routing/partition_map.h"
+#include "store/record_store.h"
+
+namespace lockstep {
+
+class Coordinator {
+ public:
+  struct Surroundings {
+    const Clock& clock;
+    const KeyStore& keys;
+    AuditLog& audit;
+    IoThread& loop;
+    RecordStore& store;
+    // With it the Coordinator drives transfers and moves between the clusters. Empty: it does not.
+    OperatorCalls::Key operator_key = {};
+  };
+  explicit Coordinator(const Surroundings& around);
+  ~Coordinator();
+  Coordinator(const Coordinator&) = delete;
+  Coordinator& operator=(const Coordinator&) = delete;
+
+  // Reads the map. Errors: those of the store.
+  [[nodiscard]] Status Start();
+  void Stop();
+
+  // If the map is empty, adds this cluster and its symbols. Otherwise does nothing.
+  void Begin(PartitionCluster own, std::vector<PlacedSymbol> symbols);
+
+  [[nodiscard]] std::vector<WebRoute> Routes();
+  // Forwards the operators' requests about markets to the clusters. For the route /admin of a
+  // process that has no market of its own.
+  [[nodiscard]] HttpHandler& admin();
+
+  // Why the map cannot be changed now; Ok if it can.
+  [[nodiscard]] Status Problem() const;
+
+ private:
+  class Impl;
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace lockstep

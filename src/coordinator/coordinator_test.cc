@@ -1,0 +1,144 @@
+// The rules for changes of the map, and two map keepers that share a store.
+#include <gtest/gtest.h>
+
+#include <future>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "coordinator/map_changes.h"
+#include "coordinator/map_keeper.h"
+#include "store/record_store.h"
+#include "store/sqlite_store.h"
+#include "testing/support/temporary_directory.h"
+
+namespace lockstep {
+namespace {
+
+PartitionCluster Cluster(const std::string& name, const std::string& port = "8080") {
+  return {.name = name,
+          .nodes = {{.node = 0,
+                     .rest = "http://127.0.0.1:" + port,
+                     .web_socket = "ws://127.0.0.1:" + port,
+                     .sbe = "127.0.0.1:9001"}}};
+}
+
+PlacedSymbol Symbol(const std::string& name, std::uint32_t id, const std::string& cluster) {
+  return {.symbol = name, .market = "SPOT", .id = id, .cluster = cluster};
+}
+
+TEST(MapChanges, ASymbolHasOneOwner) {
+  PartitionMap map;
+  ASSERT_TRUE(SetCluster(map, Cluster("A")).ok());
+  ASSERT_TRUE(SetCluster(map, Cluster("B", "8090")).ok());
+  ASSERT_TRUE(PlaceSymbol(map, Symbol("BTCUSDT", 1, "A")).ok());
+  const PartitionMap before = map;
+  EXPECT_TRUE(PlaceSymbol(map, Symbol("BTCUSDT", 1, "A")).ok());  // repeated
+  EXPECT_EQ(PlaceSymbol(map, Symbol("BTCUSDT", 1, "B")).message(),
+            "cluster A owns BTCUSDT with symbolId 1");
+  EXPECT_EQ(PlaceSymbol(map, Symbol("ETHUSDT", 1, "B")).message(),
+            "symbolId 1 of ETHUSDT must be above 0 and not used by another symbol");
+  EXPECT_EQ(PlaceSymbol(map, Symbol("ETHUSDT", 2, "C")).message(),
+            "symbol ETHUSDT: there is no cluster C");
+  EXPECT_EQ(RemoveCluster(map, "A").message(), "cluster A still owns BTCUSDT");
+  EXPECT_EQ(RemoveCluster(map, "C").code(), StatusCode::kNotFound);
+  EXPECT_EQ(RemoveSymbol(map, "ETHUSDT").code(), StatusCode::kNotFound);
+  EXPECT_EQ(map, before);
+  EXPECT_TRUE(RemoveSymbol(map, "BTCUSDT").ok());
+  EXPECT_TRUE(RemoveCluster(map, "A").ok());
+}
+
+class MapKeeperTest : public ::testing::Test {
+ protected:
+  // The parts of one Coordinator: a connection to the store and a loop.
+  struct Keeper {
+    explicit Keeper(const std::string& path)
+        : store(std::move(*SqliteStore::Open(path))), keeper(*store, loop, [this] {
+            if (keeper.map().epoch >= wanted && wanted != 0) {
+              wanted = 0;
+              seen.set_value();
+            }
+          }) {
+      EXPECT_TRUE(keeper.Start().ok());
+    }
+    ~Keeper() {
+      keeper.Stop();
+      loop.Stop();
+    }
+    Result<std::uint64_t> Apply(const PartitionCluster& cluster) {
+      std::promise<Result<std::uint64_t>> done;
+      loop.Post([&] {
+        keeper.Apply([cluster](PartitionMap& map) { return SetCluster(map, cluster); },
+                     [&](const Result<std::uint64_t>& epoch) { done.set_value(epoch); });
+      });
+      return done.get_future().get();
+    }
+
+    std::unique_ptr<SqliteStore> store;
+    IoThread loop;
+    std::uint64_t wanted = 0;
+    std::promise<void> seen;
+    MapKeeper keeper;
+  };
+
+  TemporaryDirectory directory_;
+  const std::string path_ = directory_.path() + "/coordinator.db";
+};
+
+TEST_F(MapKeeperTest, EachChangeIsAnEpochAndStaysOverARestart) {
+  {
+    Keeper one(path_);
+    one.loop.Start();
+    EXPECT_EQ(one.Apply(Cluster("A")).value_or(0), 1U);
+    EXPECT_EQ(one.Apply(Cluster("A")).value_or(0), 1U);  // changes nothing
+    EXPECT_EQ(one.Apply(Cluster("A", "8090")).value_or(0), 2U);
+    EXPECT_FALSE(one.Apply(Cluster("A", "no port")));
+  }
+  Keeper again(path_);
+  EXPECT_EQ(again.keeper.map().epoch, 2U);
+  EXPECT_EQ(again.keeper.map().clusters, std::vector{Cluster("A", "8090")});
+}
+
+TEST_F(MapKeeperTest, EpochsGrowOverAStoreThatWasSetBack) {
+  Keeper one(path_);
+  one.loop.Start();
+  ASSERT_EQ(one.Apply(Cluster("A")).value_or(0), 1U);
+  const auto old = one.store->Read("partition-map");
+  ASSERT_TRUE(old && *old);
+  ASSERT_EQ(one.Apply(Cluster("B", "8090")).value_or(0), 2U);
+  const auto newest = one.store->Read("partition-map");
+  ASSERT_TRUE(newest && *newest);
+  const RecordWrite back{
+      .name = "partition-map", .value = (*old)->value, .expected_version = (*newest)->version};
+  ASSERT_TRUE(one.store->Commit(std::span(&back, 1)).ok());
+  // Readers would ignore a second map with epoch 2.
+  EXPECT_EQ(one.Apply(Cluster("C", "8070")).value_or(0), 3U);
+  one.loop.Stop();
+  EXPECT_EQ(one.keeper.map().clusters, (std::vector{Cluster("A"), Cluster("C", "8070")}));
+}
+
+TEST_F(MapKeeperTest, TwoOnOneStoreSeeAndLoseNothingOfEachOther) {
+  constexpr std::uint64_t kEach = 20;
+  Keeper left(path_);
+  Keeper right(path_);
+  left.wanted = right.wanted = 2 * kEach;
+  left.loop.Start();
+  right.loop.Start();
+  const auto add = [](Keeper& keeper, const std::string& prefix) {
+    for (std::uint64_t i = 0; i < kEach; ++i) {
+      EXPECT_TRUE(keeper.Apply(Cluster(prefix + std::to_string(i))));
+    }
+  };
+  auto other = std::async(std::launch::async, [&] { add(right, "R"); });
+  add(left, "L");
+  other.get();
+  left.seen.get_future().get();
+  right.seen.get_future().get();
+  left.loop.Stop();
+  right.loop.Stop();
+  EXPECT_EQ(left.keeper.map(), right.keeper.map());
+  EXPECT_EQ(left.keeper.map().clusters.size(), 2 * kEach);
+}
+
+}  // namespace
+}  // namespace lockstep

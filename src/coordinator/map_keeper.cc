@@ -1,0 +1,151 @@
+#include "coordinator/map_keeper.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <expected>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "base/threads/end_thread.h"
+#include "base/threads/thread_kind.h"
+
+namespace lockstep {
+namespace {
+
+constexpr char kRecord[] = "partition-map";
+// How often to look for another Coordinator's changes.
+constexpr auto kLook = std::chrono::milliseconds(100);
+
+std::vector<std::byte> BytesOf(const std::string& text) {
+  const auto bytes = std::as_bytes(std::span(text));
+  return {bytes.begin(), bytes.end()};
+}
+
+std::unexpected<Status> Refusal(const Status& problem) {
+  return Error(StatusCode::kUnavailable,
+               "the map cannot be changed at present: " + problem.message());
+}
+
+}  // namespace
+
+MapKeeper::MapKeeper(RecordStore& store, IoThread& loop, std::function<void()> on_change)
+    : store_(store), loop_(loop), on_change_(std::move(on_change)) {}
+
+Status MapKeeper::Start() {
+  auto stored = Read();
+  if (!stored) {
+    return stored.error();
+  }
+  map_ = std::move(stored->map);
+  told_epoch_ = map_.epoch;
+  on_change_();
+  thread_ = std::thread([this] { Run(); });
+  return Status::Ok();
+}
+
+void MapKeeper::Stop() { EndThread(thread_, mutex_, stop_, wake_); }
+
+void MapKeeper::Apply(Change change, Done done) {
+  {
+    const std::lock_guard lock(mutex_);
+    if (!problem_.ok()) {
+      return Answer(std::move(done), Refusal(problem_));
+    }
+    asked_.push_back({.change = std::move(change), .done = std::move(done)});
+  }
+  wake_.notify_all();
+}
+
+void MapKeeper::Answer(Done done, Result<std::uint64_t> result) {
+  loop_.Post([done = std::move(done), result = std::move(result)] { done(result); });
+}
+
+Status MapKeeper::Problem() const {
+  const std::lock_guard lock(mutex_);
+  return problem_;
+}
+
+void MapKeeper::Run() {
+  DescribeThread("map-keeper", ThreadKind::kPatient);
+  std::unique_lock lock(mutex_);
+  while (!stop_) {
+    wake_.wait_for(lock, kLook, [this] { return stop_ || !asked_.empty(); });
+    std::deque<Asked> asked = std::exchange(asked_, {});
+    lock.unlock();
+    for (Asked& one : asked) {
+      Answer(std::move(one.done), Commit(one.change));
+    }
+    const auto stored = Read();
+    if (stored) {
+      Tell(stored->map);
+    }
+    lock.lock();
+    problem_ = stored ? Status::Ok() : stored.error();
+    // Refuse the changes that arrived meanwhile at once. Otherwise each would wait for another
+    // failure of the store.
+    for (Asked& one : problem_.ok() ? std::deque<Asked>() : std::exchange(asked_, {})) {
+      Answer(std::move(one.done), Refusal(problem_));
+    }
+  }
+}
+
+Result<MapKeeper::Stored> MapKeeper::Read() {
+  const auto record = store_.Read(kRecord);
+  if (!record) {
+    return std::unexpected(record.error());
+  }
+  if (!*record) {
+    return Stored();
+  }
+  const auto* const text = reinterpret_cast<const char*>((*record)->value.data());
+  auto map = ParsePartitionMap({text, (*record)->value.size()});
+  if (!map) {
+    return std::unexpected(map.error());
+  }
+  return Stored{.map = std::move(*map), .version = (*record)->version};
+}
+
+Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
+  for (;;) {
+    auto stored = Read();
+    if (!stored) {
+      return Refusal(stored.error());
+    }
+    PartitionMap changed = stored->map;
+    if (Status status = change(changed); !status.ok()) {
+      return std::unexpected(status);
+    }
+    if (changed == stored->map) {
+      return changed.epoch;
+    }
+    // If the store was restored from a backup, skip the epochs that readers have already seen.
+    changed.epoch = std::max(changed.epoch, told_epoch_) + 1;
+    const RecordWrite write{
+        .name = kRecord, .value = BytesOf(ToJson(changed)), .expected_version = stored->version};
+    const Status committed = store_.Commit(std::span(&write, 1));
+    if (committed.ok()) {
+      Tell(changed);
+      return changed.epoch;
+    }
+    if (committed.code() != StatusCode::kAlreadyExists) {
+      return Error(
+          StatusCode::kUnavailable,
+          "it is unknown whether the map has changed; repeat the request: " + committed.message());
+    }
+  }
+}
+
+void MapKeeper::Tell(const PartitionMap& map) {
+  if (map.epoch <= told_epoch_) {
+    return;
+  }
+  told_epoch_ = map.epoch;
+  loop_.Post([this, map] {
+    map_ = map;
+    on_change_();
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,95 @@
+// A client that waits for the map gets an answer when the map changes or when its time is over.
+#include "coordinator/map_readers.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "base/clock.h"
+#include "coordinator/map_keeper.h"
+#include "coordinator/node_registry.h"
+#include "net/client/http_client.h"
+#include "net/io_thread.h"
+#include "net/web_handler.h"
+#include "store/sqlite_store.h"
+#include "testing/support/fake_channel.h"
+#include "testing/support/temporary_directory.h"
+
+namespace lockstep {
+namespace {
+
+using testing::HasSubstr;
+using testing_support::FakeChannel;
+using testing_support::FakeRequest;
+
+class MapReadersTest : public ::testing::Test {
+ protected:
+  class Responder final : public HttpResponder {
+   public:
+    explicit Responder(std::shared_ptr<std::optional<HttpReply>> reply)
+        : reply_(std::move(reply)) {}
+    void Send(HttpReply reply) override { *reply_ = std::move(reply); }
+
+   private:
+    std::shared_ptr<std::optional<HttpReply>> reply_;
+  };
+
+  // Contains the answer as soon as there is one.
+  std::shared_ptr<std::optional<HttpReply>> AskForMap(const std::string& query) {
+    const auto reply = std::make_shared<std::optional<HttpReply>>();
+    readers_.AnswerMap(FakeRequest("/coordinator/v1/map" + query),
+                       std::make_shared<Responder>(reply));
+    return reply;
+  }
+
+  TemporaryDirectory directory_;
+  std::unique_ptr<SqliteStore> store_ =
+      std::move(*SqliteStore::Open(directory_.Path("coordinator.db")));
+  SystemClock clock_;
+  IoThread loop_;
+  HttpClient client_{loop_};
+  MapKeeper keeper_{*store_, loop_, [] {}};
+  NodeRegistry registry_{loop_, client_, clock_, [] {}};
+  MapReaders readers_{loop_, clock_, keeper_, registry_};
+};
+
+TEST_F(MapReadersTest, AMapIsToldAtOnceOrWhenItChanges) {
+  readers_.OnMap({.epoch = 1, .clusters = {}, .symbols = {}});
+  EXPECT_THAT(AskForMap("").get()->value().body, HasSubstr(R"("epoch":1)"));
+  EXPECT_THAT(AskForMap("?epoch=0&waitMs=60000").get()->value().body, HasSubstr(R"("epoch":1)"));
+  const auto waiting = AskForMap("?epoch=1&waitMs=60000");
+  EXPECT_FALSE(waiting->has_value());
+  readers_.OnMap({.epoch = 2, .clusters = {}, .symbols = {}});
+  ASSERT_TRUE(waiting->has_value());
+  EXPECT_THAT(waiting->value().body, HasSubstr(R"("epoch":2)"));
+}
+
+TEST_F(MapReadersTest, WhoseTimeIsOverHearsThatNothingHasChanged) {
+  readers_.OnMap({.epoch = 1, .clusters = {}, .symbols = {}});
+  const auto waiting = AskForMap("?epoch=1&waitMs=1");
+  while (!waiting->has_value()) {
+    loop_.Turn(true);
+  }
+  EXPECT_EQ(waiting->value().status, 304U);
+  EXPECT_EQ(AskForMap("?epoch=x")->value().status, 400U);
+}
+
+TEST_F(MapReadersTest, ASocketGetsTheMapAndEachNewOneUntilItEnds) {
+  readers_.OnMap({.epoch = 1, .clusters = {}, .symbols = {}});
+  FakeChannel channel;
+  const auto stream = readers_.Open(FakeRequest("/coordinator/v1/map/stream"), channel);
+  EXPECT_THAT(channel.Take(), HasSubstr(R"("epoch":1)"));
+  readers_.OnMap({.epoch = 2, .clusters = {}, .symbols = {}});
+  EXPECT_THAT(channel.Take(), HasSubstr(R"("epoch":2)"));
+  stream->OnClosed();
+  readers_.OnMap({.epoch = 3, .clusters = {}, .symbols = {}});
+  EXPECT_EQ(channel.Take(), "");
+}
+
+}  // namespace
+}  // namespace lockstep

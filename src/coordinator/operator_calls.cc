@@ -1,0 +1,60 @@
+#include "coordinator/operator_calls.h"
+
+#include <cstdint>
+#include <memory>
+#include <span>
+
+#include "auth/crypto/hex.h"
+#include "auth/crypto/hmac.h"
+#include "protocol/text/json_reader.h"
+
+namespace lockstep {
+namespace {
+
+constexpr unsigned kOk = 200;
+constexpr std::int64_t kNsPerUs = 1'000;
+// The clocks of the clusters may differ. A late request is harmless.
+constexpr std::uint32_t kValidMs = 60'000;
+
+std::string ReasonOf(const std::string& refusal) {
+  return ReadJson<std::string>(refusal, "a refusal",
+                               [](JsonReader& reader, std::string& text) {
+                                 text = reader.Text("msg");
+                                 return Status::Ok();
+                               })
+      .value_or(refusal);
+}
+
+}  // namespace
+
+void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::string_view path,
+                         RestParameters parameters, Text done, Text failed) {
+  const auto key = key_();
+  if (!key) {
+    return failed("there is no operator's key");
+  }
+  parameters.Add("recvWindow", std::uint64_t{kValidMs});
+  parameters.Add("timestamp", static_cast<std::uint64_t>(clock_.WallNs() / kNsPerUs));
+  std::string text = parameters.text();
+  const Mac mac = key->record->hmac.Sign({std::as_bytes(std::span(text))});
+  text += "&signature=" + HexEncode(mac);
+  auto request =
+      std::make_shared<RelayedRequest>(RelayedRequest{.method = method,
+                                                      .target = std::string(path),
+                                                      .headers = {{"X-MBX-APIKEY", key->api_key}},
+                                                      .body = {}});
+  if (method == HttpMethod::kGet) {
+    request->target.append("?").append(text);
+  } else {
+    request->headers.emplace_back("Content-Type", "application/x-www-form-urlencoded");
+    request->body = std::move(text);
+  }
+  calls_.Send(
+      cluster, ClusterCalls::Whom::kLeader, std::move(request),
+      [cluster, done = std::move(done), failed = std::move(failed)](const HttpResult& answer) {
+        answer.status == kOk ? done(answer.body)
+                             : failed("cluster " + cluster + ": " + ReasonOf(answer.body));
+      });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,130 @@
+#include "coordinator/transfer_driver.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace lockstep {
+namespace {
+
+// An order may wait for its money. But each request counts against the Coordinator's address, so the
+// driver sends few of them, with many transfers in each.
+constexpr std::chrono::milliseconds kTransferInterval{100};
+constexpr std::size_t kMostTransfers = 150;  // a node accepts bodies of up to 64 KiB
+
+}  // namespace
+
+TransferDriver::TransferDriver(IoThread& loop, OperatorCalls& calls) : calls_(calls) {
+  if (calls_.MaySend()) {
+    loop.Every(kTransferInterval, [this] { AskAll(); });
+  }
+}
+
+void TransferDriver::Follow(const PartitionMap& map) {
+  clusters_.clear();
+  for (const PartitionCluster& cluster : map.clusters) {
+    clusters_.push_back(cluster.name);
+  }
+}
+
+void TransferDriver::AskAll() {
+  if (clusters_.size() < 2) {
+    return;
+  }
+  for (const std::string& source : clusters_) {
+    if (asked_.insert(source).second) {
+      Ask(source, "");
+    }
+  }
+}
+
+// `target`: empty for all.
+void TransferDriver::Ask(const std::string& source, const std::string& target) {
+  RestParameters parameters;
+  if (!target.empty()) {
+    parameters.Add("cluster", target);
+  }
+  const auto forget = [this, source, target] {
+    if (target.empty()) {
+      asked_.erase(source);
+    } else {
+      at_work_.erase({source, target});
+    }
+  };
+  calls_.Send(
+      source, HttpMethod::kGet, "/admin/v1/transfers", std::move(parameters),
+      [this, source, target, forget](const std::string& body) {
+        forget();
+        if (const auto list = ParseTransferList(body)) {
+          OnList(source, target, *list);
+        }
+      },
+      [forget](const std::string&) { forget(); });
+}
+
+void TransferDriver::OnList(const std::string& source, const std::string& target,
+                            const TransferList& list) {
+  for (const ClusterPair& pair : list.clusters) {
+    // A target that is not in the map may come back: the money waits.
+    if (pair.open == 0 || std::ranges::find(clusters_, pair.cluster) == clusters_.end() ||
+        !at_work_.insert({source, pair.cluster}).second) {
+      continue;
+    }
+    if (list.more && target.empty()) {
+      // The transfers to one cluster may leave no room in the answer for those to another.
+      Ask(source, pair.cluster);
+      continue;
+    }
+    Batch batch{
+        .source = source, .target = pair.cluster, .settled = pair.settled_sent, .transfers = {}};
+    for (const ListedTransfer& transfer : list.transfers) {
+      if (transfer.cluster == pair.cluster && !transfer.was_refused &&
+          batch.transfers.size() < kMostTransfers) {
+        batch.transfers.push_back(transfer);
+      }
+    }
+    Deliver(batch);
+  }
+}
+
+void TransferDriver::Deliver(const Batch& batch) {
+  RestParameters parameters;
+  parameters.Add("source", batch.source);
+  parameters.Add("settled", batch.settled);
+  parameters.Add("list", ToJson({.clusters = {}, .transfers = batch.transfers, .more = false}));
+  calls_.Send(
+      batch.target, HttpMethod::kPost, "/admin/v1/transfers/in", std::move(parameters),
+      [this, batch](const std::string& body) {
+        const auto results = ParseTransferResults(body);
+        OnDelivered(batch, results ? *results : std::vector<TransferResult>());
+      },
+      [this, batch](const std::string&) { at_work_.erase({batch.source, batch.target}); });
+}
+
+void TransferDriver::OnDelivered(const Batch& batch, const std::vector<TransferResult>& results) {
+  std::string credited;
+  std::string refused;
+  for (const TransferResult& result : results) {
+    if (result.state == "CREDITED" || result.state == "REFUSED") {
+      std::string& list = result.state == "CREDITED" ? credited : refused;
+      list.append(list.empty() ? "" : ",").append(std::to_string(result.number));
+    }
+  }
+  const auto finish = [this, batch] { at_work_.erase({batch.source, batch.target}); };
+  if (credited.empty() && refused.empty()) {
+    return finish();
+  }
+  RestParameters parameters;
+  parameters.Add("target", batch.target);
+  if (!credited.empty()) {
+    parameters.Add("credited", credited);
+  }
+  if (!refused.empty()) {
+    parameters.Add("refused", refused);
+  }
+  calls_.Send(
+      batch.source, HttpMethod::kPost, "/admin/v1/transfers/end", std::move(parameters),
+      [finish](const std::string&) { finish(); }, [finish](const std::string&) { finish(); });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,364 @@
+#include "edge/api_relay.h"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "edge/response_merge.h"
+#include "gateway/api/api_error.h"
+#include "gateway/api/endpoint.h"
+#include "gateway/api/symbol_list.h"
+#include "gateway/binance/websocket_request.h"
+#include "protocol/text/json_writer.h"
+#include "relay/cluster_calls.h"
+
+namespace lockstep {
+namespace {
+
+constexpr auto kTick = std::chrono::milliseconds(200);
+constexpr std::string_view kId = R"({"id":)";
+constexpr std::string_view kBehindId = R"(,"status":)";
+// A path that only a leader accepts.
+constexpr const char* kApiPath = "/ws-api/v3";
+
+// Methods that go to every cluster: they concern the whole account, the session or all symbols.
+bool ConcernsAll(EndpointId id) {
+  switch (id) {
+    case EndpointId::kAccount:
+    case EndpointId::kOpenOrders:
+    case EndpointId::kCancelAllAfter:
+    case EndpointId::kSubscribeUserData:
+    case EndpointId::kUnsubscribeUserData:
+    case EndpointId::kSubscribeBySession:
+    case EndpointId::kLogon:
+    case EndpointId::kLogout:
+    case EndpointId::kTicker24h:
+    case EndpointId::kTickerPrice:
+    case EndpointId::kBookTicker:
+      return true;
+    default:
+      return false;
+  }
+}
+
+// Of these, a request that one cluster does not confirm has failed.
+bool NeedsAll(EndpointId id) { return MergeOf(id) == &TakeCommon; }
+
+bool Subscribes(EndpointId id) {
+  return id == EndpointId::kSubscribeUserData || id == EndpointId::kSubscribeBySession ||
+         id == EndpointId::kLogon;
+}
+
+// The id after {"id":, as the client wrote it. Empty: the text is no answer.
+std::string_view IdOf(std::string_view text) {
+  const std::size_t end = text.find(kBehindId);
+  return text.starts_with(kId) && end != std::string_view::npos
+             ? text.substr(kId.size(), end - kId.size())
+             : std::string_view();
+}
+
+// `error`: {"code":…,"msg":…}
+std::string Refusal(const std::string& id, const std::string& error) {
+  return std::string(kId) + id + R"(,"status":503,"error":)" + error + "}";
+}
+
+std::string Unanswered(const std::string& id, const std::string& cluster, bool may_be_done) {
+  return Refusal(id, ClusterCalls::NoAnswerOf(cluster, may_be_done).body);
+}
+
+// The request with other `symbols`. Only public requests are changed: they have no signature.
+std::string TextWith(const WebSocketRequest& request, const std::vector<std::string>& symbols) {
+  std::string text(kId);
+  text.append(request.id).append(R"(,"method":)");
+  JsonWriter::AppendQuoted(text, request.method);
+  text.append(R"(,"params":{"symbols":)").append(SymbolListOf(symbols));
+  for (const Parameter& parameter : request.parameters.all()) {
+    if (parameter.name != "symbols") {
+      text.push_back(',');
+      JsonWriter::AppendQuoted(text, parameter.name);
+      text.push_back(':');
+      JsonWriter::AppendQuoted(text, parameter.value);
+    }
+  }
+  return text.append("}}");
+}
+
+}  // namespace
+
+class ApiRelay::Client final : public WebSocketSession {
+ public:
+  Client(ApiRelay& owner, std::string path, WebSocketChannel& channel)
+      : owner_(owner),
+        path_(std::move(path)),
+        channel_(&channel),
+        alive_(std::make_shared<Client*>(this)) {
+    owner_.clients_.insert(this);
+  }
+  ~Client() override { OnClosed(); }
+
+  void OnClosed() override {
+    if (std::exchange(channel_, nullptr) == nullptr) {
+      return;
+    }
+    *alive_ = nullptr;
+    owner_.clients_.erase(this);
+    for (const auto& entry : upstreams_) {
+      owner_.around_.upstream.loop().Post([upstream = entry.second] { upstream->Close(); });
+    }
+  }
+
+  void OnText(std::string_view text, std::int64_t /*received_ns*/) override {
+    WebSocketRequest request;
+    const bool is_request = ReadWebSocketRequest(text, request);
+    const Endpoint* const endpoint = is_request ? FindEndpoint(request.method) : nullptr;
+    const std::vector<Part> parts = PartsOf(text, endpoint, request);
+    if (parts.empty()) {
+      std::string error;
+      AppendErrorJson(error, MakeError(ErrorKind::kNoLeader));
+      return channel_->SendText(Refusal(request.id, error));
+    }
+    Waiting waiting{.id = request.id,
+                    .endpoint = endpoint == nullptr ? EndpointId::kPing : endpoint->id,
+                    .missing = {},
+                    .answers = {}};
+    for (const Part& part : parts) {
+      waiting.missing.insert(part.cluster);
+    }
+    waiting_.push_back(std::move(waiting));
+    const bool subscribes = endpoint != nullptr && Subscribes(endpoint->id);
+    is_subscribed_ = is_subscribed_ || subscribes;
+    for (const Part& part : parts) {
+      if (subscribes) {
+        subscribed_at_.insert(part.cluster);
+      }
+      owner_.around_.upstream.loop().Post(
+          [upstream = UpstreamOf(part.cluster), text = part.text] { upstream->Send(text); });
+    }
+  }
+
+  // Tries to reach the clusters that a subscription lacks.
+  void OnTick() {
+    const auto state = owner_.around_.state();
+    if (channel_ == nullptr || !is_subscribed_ || state == nullptr) {
+      return;
+    }
+    for (const PartitionCluster& cluster : state->map().clusters) {
+      if (!subscribed_at_.contains(cluster.name) && !state->IsAway(cluster.name)) {
+        owner_.Await(cluster.name);
+      }
+    }
+  }
+
+  // A cluster can be reached. If a subscription lacks it, the client must subscribe again.
+  void OnReturn(const std::string& cluster) {
+    if (channel_ != nullptr && is_subscribed_ && !subscribed_at_.contains(cluster)) {
+      channel_->Close(kCloseServiceRestart, "a cluster has come back");
+    }
+  }
+
+ private:
+  struct Waiting {
+    std::string id;
+    EndpointId endpoint;
+    std::set<std::string> missing;               // clusters
+    std::map<std::string, std::string> answers;  // by cluster
+    std::string absent = {};                     // a cluster without which the request has failed
+  };
+
+  struct Part {
+    std::string cluster;
+    std::string text;
+  };
+
+  // The request for each cluster that must answer. Empty: no cluster is known, or one that is needed is away.
+  [[nodiscard]] std::vector<Part> PartsOf(std::string_view text, const Endpoint* endpoint,
+                                          WebSocketRequest& request) const {
+    const auto state = owner_.around_.state();
+    std::vector<Part> parts;
+    if (state == nullptr) {
+      return parts;
+    }
+    if (const Parameter* const symbol = request.parameters.Find("symbol")) {
+      if (const PlacedSymbol* const placed = state->FindSymbol(symbol->value)) {
+        return {{.cluster = placed->cluster, .text = std::string(text)}};
+      }
+    }
+    if (const Parameter* const symbols = request.parameters.Find("symbols");
+        symbols != nullptr && endpoint != nullptr && endpoint->security == Security::kPublic) {
+      const auto by_cluster = SymbolsByCluster(symbols->value, *state);
+      for (const auto& [cluster, names] : by_cluster) {
+        parts.push_back(
+            {.cluster = cluster,
+             .text = by_cluster.size() == 1 ? std::string(text) : TextWith(request, names)});
+      }
+      if (!parts.empty()) {
+        return parts;
+      }
+    }
+    for (const PartitionCluster& cluster : state->map().clusters) {
+      if (!state->IsAway(cluster.name) && !owner_.awaited_.contains(cluster.name)) {
+        parts.push_back({.cluster = cluster.name, .text = std::string(text)});
+      } else if (endpoint != nullptr && NeedsAll(endpoint->id)) {
+        return {};
+      }
+    }
+    if (parts.size() > 1 && (endpoint == nullptr || !ConcernsAll(endpoint->id))) {
+      parts.resize(1);
+    }
+    return parts;
+  }
+
+  std::shared_ptr<ClusterSocket> UpstreamOf(const std::string& cluster) {
+    auto& upstream = upstreams_[cluster];
+    if (upstream == nullptr) {
+      upstream = std::make_shared<ClusterSocket>(
+          owner_.around_, cluster, path_, std::string(channel_->peer_address()),
+          owner_.awaited_.contains(cluster) ? ClusterSocket::kShortPatienceNs
+                                            : ClusterSocket::kPatienceNs,
+          ClusterSocket::Events{.text =
+                                    [alive = alive_, cluster](const std::string& text) {
+                                      if (*alive != nullptr) {
+                                        (*alive)->OnUpstreamText(cluster, text);
+                                      }
+                                    },
+                                .ended =
+                                    [alive = alive_, cluster](bool was_open) {
+                                      if (*alive != nullptr) {
+                                        (*alive)->OnUpstreamEnd(cluster, was_open);
+                                      }
+                                    }});
+      owner_.around_.upstream.loop().Post([upstream] { upstream->Connect(); });
+    }
+    return upstream;
+  }
+
+  void OnUpstreamText(const std::string& cluster, const std::string& text) {
+    const std::string_view id = IdOf(text);
+    const auto waiting = std::ranges::find_if(waiting_, [&](const Waiting& one) {
+      return one.id == id && one.missing.contains(cluster);
+    });
+    if (id.empty() || waiting == waiting_.end()) {
+      return channel_->SendText(text);  // an event
+    }
+    waiting->answers[cluster] = text;
+    waiting->missing.erase(cluster);
+    AnswerIfWhole(waiting);
+  }
+
+  void OnUpstreamEnd(const std::string& cluster, bool was_open) {
+    upstreams_.erase(cluster);
+    subscribed_at_.erase(cluster);
+    if (!was_open) {
+      owner_.Await(cluster);
+    }
+    const bool closes = was_open && is_subscribed_;
+    std::vector<std::string> answers;
+    for (Waiting& waiting : std::exchange(waiting_, {})) {
+      const bool is_concerned = waiting.missing.erase(cluster) != 0;
+      if (is_concerned && NeedsAll(waiting.endpoint)) {
+        waiting.absent = cluster;
+      }
+      if (closes || (is_concerned && was_open)) {
+        answers.push_back(Unanswered(waiting.id, cluster, true));
+      } else if (!waiting.missing.empty()) {
+        waiting_.push_back(std::move(waiting));
+      } else if (waiting.answers.empty()) {
+        answers.push_back(Unanswered(waiting.id, cluster, false));
+      } else {
+        answers.push_back(AnswerOf(waiting));  // of the other clusters
+      }
+    }
+    // The channel may end this session within a call: `alive` shows that.
+    const auto alive = alive_;
+    for (std::string& answer : answers) {
+      if (*alive != nullptr) {
+        channel_->SendText(std::move(answer));
+      }
+    }
+    if (closes && *alive != nullptr) {
+      channel_->Close(kCloseServiceRestart, "a cluster has another leader");
+    }
+  }
+
+  void AnswerIfWhole(std::vector<Waiting>::iterator waiting) {
+    if (waiting->missing.empty()) {
+      std::string answer = AnswerOf(*waiting);
+      waiting_.erase(waiting);
+      channel_->SendText(std::move(answer));
+    }
+  }
+
+  static std::string AnswerOf(Waiting& waiting) {
+    if (!waiting.absent.empty()) {
+      return Unanswered(waiting.id, waiting.absent, true);
+    }
+    if (waiting.answers.size() == 1) {
+      return std::move(waiting.answers.begin()->second);
+    }
+    std::vector<std::string> answers;
+    answers.reserve(waiting.answers.size());
+    for (auto& [cluster, answer] : waiting.answers) {
+      answers.push_back(std::move(answer));
+    }
+    return MergeResults(answers, MergeOf(waiting.endpoint));
+  }
+
+  ApiRelay& owner_;
+  const std::string path_;
+  WebSocketChannel* channel_;  // null: the client has disconnected
+  const std::shared_ptr<Client*> alive_;
+  std::map<std::string, std::shared_ptr<ClusterSocket>> upstreams_;  // by cluster
+  std::vector<Waiting> waiting_;                                     // oldest first
+  bool is_subscribed_ = false;
+  std::set<std::string> subscribed_at_;  // clusters with a subscription on the present connections
+};
+
+ApiRelay::ApiRelay(IoThread& trading, Connector& upstream, const Clock& clock, State state)
+    : around_{.trading = trading, .upstream = upstream, .clock = clock, .state = std::move(state)} {
+  trading.Every(kTick, [this] {
+    for (Client* const client : std::vector<Client*>(clients_.begin(), clients_.end())) {
+      client->OnTick();
+    }
+  });
+}
+
+void ApiRelay::Await(const std::string& cluster) {
+  auto& socket = awaited_[cluster];
+  if (socket != nullptr) {
+    return;
+  }
+  socket = std::make_shared<ClusterSocket>(
+      around_, cluster, kApiPath, "", ClusterSocket::kForEver,
+      ClusterSocket::Events{
+          .opened = [this, cluster] { OnReturn(cluster); },
+          .text = [](const std::string&) {},
+          .ended =
+              [this, cluster](bool was_open) {
+                if (!was_open) {  // the map no longer has it; otherwise it is back
+                  awaited_.erase(cluster);
+                }
+              }});
+  around_.upstream.loop().Post([socket] { socket->Connect(); });
+}
+
+void ApiRelay::OnReturn(const std::string& cluster) {
+  if (const auto found = awaited_.extract(cluster)) {
+    around_.upstream.loop().Post([socket = found.mapped()] { socket->Close(); });
+  }
+  for (Client* const client : std::vector<Client*>(clients_.begin(), clients_.end())) {
+    client->OnReturn(cluster);
+  }
+}
+
+ApiRelay::~ApiRelay() = default;
+
+std::unique_ptr<WebSocketSession> ApiRelay::Open(const HttpRequest& request,
+                                                 WebSocketChannel& channel) {
+  return std::make_unique<Client>(*this, TargetOf(request), channel);
+}
+
+}  // namespace lockstep

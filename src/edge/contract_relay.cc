@@ -1,0 +1,65 @@
+#include "edge/contract_relay.h"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace lockstep {
+namespace {
+
+class RelayedContractSession final : public WebSocketSession {
+ public:
+  RelayedContractSession(const ClusterSocket::Surroundings& around, const std::string& cluster,
+                         std::string path, WebSocketChannel& channel)
+      : upstream_loop_(around.upstream.loop()),
+        client_(std::make_shared<WebSocketChannel*>(&channel)) {
+    ClusterSocket::Events events;
+    events.text = [client = client_](const std::string& text) {
+      if (*client != nullptr) {
+        (*client)->SendText(text);
+      }
+    };
+    events.ended = [client = client_](bool /*was_open*/) {
+      if (*client != nullptr) {
+        (*client)->Close(kCloseServiceRestart,
+                         "the cluster of the contracts does not serve this connection");
+      }
+    };
+    socket_ = std::make_shared<ClusterSocket>(around, cluster, std::move(path),
+                                              std::string(channel.peer_address()),
+                                              ClusterSocket::kPatienceNs, std::move(events));
+    upstream_loop_.Post([socket = socket_] { socket->Connect(); });
+  }
+  ~RelayedContractSession() override { OnClosed(); }
+  RelayedContractSession(const RelayedContractSession&) = delete;
+  RelayedContractSession& operator=(const RelayedContractSession&) = delete;
+
+  void OnText(std::string_view text, std::int64_t /*received_ns*/) override {
+    upstream_loop_.Post([socket = socket_, sent = std::string(text)] { socket->Send(sent); });
+  }
+  void OnClosed() override {
+    if (std::exchange(*client_, nullptr) != nullptr) {
+      upstream_loop_.Post([socket = socket_] { socket->Close(); });
+    }
+  }
+
+ private:
+  IoThread& upstream_loop_;
+  const std::shared_ptr<WebSocketChannel*> client_;  // null in it: closed. Events may come later
+  std::shared_ptr<ClusterSocket> socket_;
+};
+
+}  // namespace
+
+std::unique_ptr<WebSocketSession> ContractRelay::Open(const HttpRequest& request,
+                                                      WebSocketChannel& channel) {
+  const auto state = around_.state();
+  const PlacedSymbol* const contract = state == nullptr ? nullptr : state->AnyContract();
+  if (contract == nullptr) {
+    return nullptr;
+  }
+  return std::make_unique<RelayedContractSession>(around_, contract->cluster, TargetOf(request),
+                                                  channel);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,151 @@
+// Requests of clients that know one address, sent on to two clusters over real sockets.
+#include "edge/edge_handler.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "base/clock.h"
+#include "gateway/api/parameters.h"
+#include "net/client/http_client.h"
+#include "net/io_thread.h"
+#include "net/web_handler.h"
+#include "relay/cluster_calls.h"
+#include "testing/support/fake_channel.h"
+#include "testing/support/two_web_nodes.h"
+#include "testing/support/web_node.h"
+
+namespace lockstep {
+namespace {
+
+using std::chrono::milliseconds;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Pair;
+using testing::SizeIs;
+using testing::UnorderedElementsAre;
+using testing_support::FakeRequest;
+using testing_support::TwoWebNodes;
+using testing_support::WebNode;
+
+// The value of a parameter as a node reads it.
+std::string ValueIn(const std::string& target, std::string_view name) {
+  Parameters parameters;
+  EXPECT_FALSE(parameters.AddUrlEncoded(target.substr(target.find('?') + 1)).has_value());
+  const Parameter* const found = parameters.Find(name);
+  return found == nullptr ? "(none)" : std::string(found->value);
+}
+
+class EdgeHandlerTest : public ::testing::Test {
+ protected:
+  class Responder final : public HttpResponder {
+   public:
+    explicit Responder(std::optional<HttpReply>& reply) : reply_(reply) {}
+    void Send(HttpReply reply) override { reply_ = std::move(reply); }
+
+   private:
+    std::optional<HttpReply>& reply_;
+  };
+
+  HttpReply Ask(std::string_view target, HttpMethod method = HttpMethod::kGet) {
+    std::optional<HttpReply> reply;
+    edge_.Handle(FakeRequest(target, method), std::make_shared<Responder>(reply));
+    while (!reply) {
+      loop_.Turn(true);
+    }
+    return std::move(*reply);
+  }
+
+  // Each cluster's answer has its name.
+  WebNode a_{[](const HttpRequest&) { return HttpReply{.body = R"([{"symbol":"A"}])"}; }};
+  std::unique_ptr<WebNode> b_ = std::make_unique<WebNode>(
+      [](const HttpRequest&) { return HttpReply{.body = R"([{"symbol":"B"}])"}; });
+  SystemClock clock_;
+  IoThread loop_;
+  HttpClient client_{loop_};
+  std::shared_ptr<const PartitionState> state_ = TwoWebNodes(a_.port(), b_->port());
+  ClusterCalls calls_{loop_,
+                      client_,
+                      clock_,
+                      [this] { return state_; },
+                      {.deadline = milliseconds(300),
+                       .away_deadline = milliseconds(100),
+                       .attempt = milliseconds(60)}};
+  EdgeHandler edge_{calls_, [this] { return state_; }};
+};
+
+TEST_F(EdgeHandlerTest, ARequestGoesToTheOwnerOfItsSymbol) {
+  EXPECT_EQ(Ask("/api/v3/depth?symbol=ETHUSDT").body, R"([{"symbol":"B"}])");
+  EXPECT_EQ(Ask("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body, R"([{"symbol":"A"}])");
+  EXPECT_EQ(Ask(R"(/api/v3/ticker/price?symbols=["ETHUSDT"])").body, R"([{"symbol":"B"}])");
+  EXPECT_THAT(a_.asked(), ElementsAre("/api/v3/order?symbol=BTCUSDT"));
+}
+
+TEST_F(EdgeHandlerTest, ASplitRequestIsOneRequestForEachWhateverItsParametersSay) {
+  const std::string smuggled = " HTTP/1.1\r\nHost: x\r\n\r\nGET /api/v3/forged HTTP/1.1\r\nX: ";
+  const HttpReply reply = Ask(
+      "/api/v3/ticker/price?symbols=%5B%22BTCUSDT%22,%22ETHUSDT%22%5D&x=%20HTTP/1.1%0d%0aHost:%20x"
+      "%0d%0a%0d%0aGET%20/api/v3/forged%20HTTP/1.1%0d%0aX:%20&a%26b%0d%0a=%26c");
+  EXPECT_EQ(reply.status, 200U);
+  EXPECT_EQ(reply.body, R"([{"symbol":"A"},{"symbol":"B"}])");
+  ASSERT_THAT(a_.asked(), SizeIs(1));
+  ASSERT_THAT(b_->asked(), SizeIs(1));
+  EXPECT_EQ(ValueIn(a_.asked()[0], "symbols"), R"(["BTCUSDT"])");
+  EXPECT_EQ(ValueIn(b_->asked()[0], "symbols"), R"(["ETHUSDT"])");
+  EXPECT_EQ(ValueIn(a_.asked()[0], "x"), smuggled);
+  EXPECT_EQ(ValueIn(a_.asked()[0], "a&b\r\n"), "&c");
+}
+
+TEST_F(EdgeHandlerTest, WhatAnyClusterCanAnswerDoesNotHangOnOneThatIsAway) {
+  // The first cluster of the map is down, and no Coordinator has reported it.
+  const std::uint16_t dead = b_->port();
+  b_.reset();
+  state_ = TwoWebNodes(dead, a_.port());
+  for (int i = 0; i < 2; ++i) {
+    EXPECT_EQ(Ask("/api/v3/exchangeInfo").status, 200U);
+    EXPECT_EQ(Ask("/api/v3/depth?symbol=UNKNOWN").status, 200U);
+  }
+  const HttpReply merged = Ask("/api/v3/ticker/price");
+  EXPECT_EQ(merged.body, R"([{"symbol":"A"}])");
+  ASSERT_THAT(merged.headers, SizeIs(1));
+  EXPECT_EQ(merged.headers[0].first, "X-Lockstep-Missing");
+  EXPECT_EQ(merged.headers[0].second, "A");
+  EXPECT_THAT(Ask("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body,
+              HasSubstr("Cluster A does not answer at present: nothing was done"));
+}
+
+// Each header comes once, also if several clusters have answered. The weight is that of the cluster
+// that will refuse the client first.
+TEST_F(EdgeHandlerTest, TheUsedWeightIsPassedOn) {
+  const auto node = [](std::string weight) {
+    return std::make_unique<WebNode>([weight](const HttpRequest&) {
+      return HttpReply{
+          .body = "[]",
+          .headers = {{"X-MBX-USED-WEIGHT", weight}, {"X-MBX-USED-WEIGHT-1M", weight}}};
+    });
+  };
+  const auto a = node("12");
+  const auto b = node("7");
+  state_ = TwoWebNodes(a->port(), b->port());
+  const auto headers = [](const std::string& weight) {
+    return UnorderedElementsAre(Pair("X-MBX-USED-WEIGHT", weight),
+                                Pair("X-MBX-USED-WEIGHT-1M", weight));
+  };
+  EXPECT_THAT(Ask("/api/v3/depth?symbol=ETHUSDT").headers, headers("7"));
+  EXPECT_THAT(Ask("/api/v3/ticker/price").headers, headers("12"));
+}
+
+TEST_F(EdgeHandlerTest, WithoutAMapNothingIsSent) {
+  state_ = nullptr;
+  EXPECT_EQ(Ask("/api/v3/time").status, 503U);
+  EXPECT_THAT(a_.asked(), IsEmpty());
+}
+
+}  // namespace
+}  // namespace lockstep

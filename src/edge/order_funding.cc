@@ -1,0 +1,151 @@
+#include "edge/order_funding.h"
+
+#include <algorithm>
+#include <chrono>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/time_units.h"
+#include "gateway/binance/spot/transfer_endpoints.h"
+#include "protocol/text/json_reader.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::chrono::milliseconds kPause{20};
+// Some clients give up after 5 s.
+constexpr std::int64_t kPatienceNs = 3 * kNsPerSecond;
+constexpr unsigned kOk = 200;
+// The status of the gateway's kFundsElsewhere.
+constexpr unsigned kFundsElsewhere = 500;
+
+struct Missing {
+  std::string asset;
+  std::int64_t units = 0;
+};
+
+// Units 0: the answer says nothing of missing money.
+Missing MissingIn(const HttpResult& answer) {
+  if (answer.status != kFundsElsewhere) {
+    return {};
+  }
+  const auto read = ReadJson<Missing>(answer.body, "the answer", [](JsonReader& from, Missing& to) {
+    if (const auto* const missing = from.Find("missing")) {
+      const JsonReader reader(*missing);
+      reader.Take("asset", to.asset);
+      reader.Take("units", to.units);
+    }
+    return Status::Ok();
+  });
+  return read ? *read : Missing();
+}
+
+std::int64_t SentBy(const HttpResult& answer) {
+  struct Sent {
+    std::int64_t units = 0;
+  };
+  if (answer.status != kOk) {
+    return 0;
+  }
+  const auto read = ReadJson<Sent>(answer.body, "the answer", [](JsonReader& from, Sent& to) {
+    to.units = from.Number("units");
+    return Status::Ok();
+  });
+  return read ? read->units : 0;
+}
+
+std::shared_ptr<const RelayedRequest> With(const RelayedRequest& order, std::string_view header,
+                                           std::string value) {
+  auto request = std::make_shared<RelayedRequest>(order);
+  request->headers.emplace_back(header, std::move(value));
+  return request;
+}
+
+}  // namespace
+
+struct OrderFunding::Order {
+  std::string owner;
+  std::shared_ptr<const RelayedRequest> request;
+  ClusterCalls::Done done;
+  std::int64_t until_ns = 0;
+  std::string asset;
+  std::vector<std::string> sources;  // clusters that have not been asked
+  std::int64_t first_missing = 0;
+  std::int64_t fetched = 0;
+};
+
+void OrderFunding::Place(const std::string& owner,
+                         const std::shared_ptr<const RelayedRequest>& order,
+                         ClusterCalls::Done done) {
+  auto placed = std::make_shared<Order>();
+  placed->owner = owner;
+  placed->request = order;
+  placed->done = std::move(done);
+  placed->until_ns = clock_.MonotonicNs() + kPatienceNs;
+  if (const auto state = state_()) {
+    for (const PartitionCluster& cluster : state->map().clusters) {
+      if (cluster.name != owner && !state->IsAway(cluster.name)) {
+        placed->sources.push_back(cluster.name);
+      }
+    }
+  }
+  if (placed->sources.empty()) {
+    return Finish(placed);
+  }
+  Attempt(placed);
+}
+
+void OrderFunding::Attempt(const std::shared_ptr<Order>& order) {
+  calls_.Send(order->owner, ClusterCalls::Whom::kLeader,
+              With(*order->request, kMayTransferHeader, "1"), [this, order](HttpResult answer) {
+                const Missing missing = MissingIn(answer);
+                if (missing.units == 0) {
+                  return order->done(std::move(answer));
+                }
+                order->asset = missing.asset;
+                OnMissing(order, missing.units);
+              });
+}
+
+void OrderFunding::OnMissing(const std::shared_ptr<Order>& order, std::int64_t missing) {
+  if (order->first_missing == 0) {
+    order->first_missing = missing;
+  }
+  // The rest of what was fetched is still on its way.
+  const std::int64_t arrived = std::max<std::int64_t>(0, order->first_missing - missing);
+  const std::int64_t awaited = order->fetched - std::min(order->fetched, arrived);
+  if (missing > awaited) {
+    return Fetch(order, missing - awaited);
+  }
+  if (clock_.MonotonicNs() >= order->until_ns) {
+    return Finish(order);
+  }
+  loop_.After(kPause, [this, order] { Attempt(order); });
+}
+
+void OrderFunding::Fetch(const std::shared_ptr<Order>& order, std::int64_t units) {
+  if (order->sources.empty()) {
+    return Finish(order);  // all wallets together are too small
+  }
+  const std::string source = order->sources.back();
+  order->sources.pop_back();
+  const FundsFetch fetch{.to = order->owner, .asset = order->asset, .units = units};
+  calls_.Send(source, ClusterCalls::Whom::kLeader,
+              With(*order->request, kFetchHeader, ToText(fetch)),
+              [this, order, units](const HttpResult& answer) {
+                const std::int64_t sent = std::min(SentBy(answer), units);
+                order->fetched += sent;
+                if (sent < units) {
+                  return Fetch(order, units - sent);
+                }
+                Attempt(order);
+              });
+}
+
+// Without the mark, the answer is final.
+void OrderFunding::Finish(const std::shared_ptr<Order>& order) {
+  calls_.Send(order->owner, ClusterCalls::Whom::kLeader, order->request, order->done);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,188 @@
+#include "edge/redundant_stream.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <utility>
+
+#include "edge/stream_numbers.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::string_view kSymbol = "\"s\":\"";
+// Two messages with the same value differ only in these members: their time, and the book's number.
+constexpr std::array<std::string_view, 5> kOfTheTelling = {
+    "\"E\":", "\"O\":", "\"C\":", "\"u\":", "\"lastUpdateId\":"};
+
+// The objects of an array. They contain no other objects, and their texts no braces.
+std::vector<std::string_view> ElementsOf(std::string_view array) {
+  std::vector<std::string_view> elements;
+  for (std::size_t at = array.find('{'); at != std::string_view::npos; at = array.find('{', at)) {
+    const std::size_t end = std::min(array.find('}', at), array.size() - 1) + 1;
+    elements.push_back(array.substr(at, end - at));
+    at = end;
+  }
+  return elements;
+}
+
+std::string_view SymbolOf(std::string_view element) {
+  const std::size_t at = element.find(kSymbol);
+  const std::string_view rest =
+      at == std::string_view::npos ? std::string_view() : element.substr(at + kSymbol.size());
+  return rest.substr(0, rest.find('"'));
+}
+
+// [a,b,…]
+std::string ArrayOf(const std::vector<std::string>& elements) {
+  std::string array = "[";
+  for (const std::string& element : elements) {
+    array.append(array.size() == 1 ? "" : ",").append(element);
+  }
+  return array + "]";
+}
+
+}  // namespace
+
+TwinStream::TwinStream(std::string_view name) : is_periodic_(name.contains("markPrice")) {
+  const std::string_view kind = name.substr(name.find('@') + 1);
+  if (name.contains("forceOrder")) {
+    form_ = Form::kEvents;
+    key_ = "\"E\":";
+    is_exact_ = false;
+  } else if (name.starts_with('!')) {
+    form_ = Form::kArray;
+  } else if (const std::string_view key = SequenceKeyOf(name); !key.empty()) {
+    form_ = key == kLastUpdateKey ? Form::kDiffs : Form::kEvents;
+    key_ = key;
+  } else if (kind == "bookTicker") {
+    form_ = Form::kBestPrices;
+    key_ = "\"u\":";
+  } else if (kind.starts_with("depth")) {
+    key_ = name.contains(".p@") ? "\"u\":" : "\"lastUpdateId\":";
+  } else {
+    key_ = "\"E\":";
+    is_exact_ = is_periodic_;  // a mark has the engine's time
+  }
+}
+
+std::string TwinStream::ValueOf(std::string_view payload) const {
+  std::string value(payload);
+  if (is_periodic_) {
+    return value;
+  }
+  for (const std::string_view key : kOfTheTelling) {
+    if (const std::size_t at = value.find(key); at != std::string::npos) {
+      const std::size_t digits = at + key.size();
+      value.erase(digits, value.find_first_not_of("0123456789", digits) - digits);
+    }
+  }
+  return value;
+}
+
+std::int64_t TwinStream::BehindSince() const {
+  return kept_.empty() || form_ == Form::kValue ? INT64_MAX : kept_.front().arrived_ns;
+}
+
+bool TwinStream::IsWholeValue(std::string_view payload) const {
+  return form_ == Form::kArray ? ElementsOf(payload).size() == parts_.size() : TellsValue();
+}
+
+TwinStream& TwinStream::PartOf(std::string_view element) {
+  auto& part = parts_[std::string(SymbolOf(element))];
+  if (part == nullptr) {
+    part = std::make_unique<TwinStream>(is_periodic_ ? "@markPrice" : "@value");
+  }
+  return *part;
+}
+
+std::string TwinStream::Next(std::int64_t number, std::string payload) {
+  if (form_ == Form::kDiffs) {
+    BeginAfter(last_, payload);
+  }
+  last_ = number;
+  return payload;
+}
+
+std::optional<std::string> TwinStream::Take(std::string_view payload) {
+  if (form_ == Form::kArray) {
+    std::vector<std::string> changed;
+    for (const std::string_view element : ElementsOf(payload)) {
+      if (auto next = PartOf(element).Take(element)) {
+        changed.push_back(std::move(*next));
+      }
+    }
+    return changed.empty() ? std::nullopt : std::optional(ArrayOf(changed));
+  }
+  const std::int64_t number = NumberIn(payload, key_);
+  if (number == 0) {
+    return std::string(payload);
+  }
+  if (is_exact_ && number <= last_) {
+    return std::nullopt;
+  }
+  while (!kept_.empty() && kept_.front().number <= number) {
+    kept_.pop_front();
+  }
+  if (TellsValue()) {
+    std::string value = ValueOf(payload);
+    // The other line may have begun with the same value and a later number.
+    if (!kept_.empty() && ValueOf(kept_.front().payload) == value) {
+      kept_.pop_front();
+    }
+    if (value == told_value_) {
+      last_ = number;
+      return std::nullopt;
+    }
+    told_value_ = std::move(value);
+  }
+  return Next(number, std::string(payload));
+}
+
+void TwinStream::Keep(std::string_view payload, std::int64_t now_ns) {
+  if (form_ == Form::kArray) {
+    for (const std::string_view element : ElementsOf(payload)) {
+      PartOf(element).Keep(element, now_ns);
+    }
+    return;
+  }
+  const std::int64_t number = NumberIn(payload, key_);
+  if (number <= last_) {
+    return;
+  }
+  if (TellsValue()) {
+    if (ValueOf(payload) == (kept_.empty() ? told_value_ : ValueOf(kept_.back().payload))) {
+      return;
+    }
+    if (form_ == Form::kValue) {
+      kept_.clear();  // only the newest value matters
+    }
+  }
+  kept_.push_back({.number = number, .arrived_ns = now_ns, .payload = std::string(payload)});
+  if (kept_.size() > kMostKept) {
+    kept_.pop_front();
+  }
+}
+
+std::vector<std::string> TwinStream::Switch() {
+  std::vector<std::string> next;
+  for (const auto& [symbol, part] : parts_) {
+    std::ranges::move(part->Switch(), std::back_inserter(next));
+  }
+  if (!next.empty()) {
+    return {ArrayOf(next)};
+  }
+  for (Kept& kept : std::exchange(kept_, {})) {
+    if (TellsValue()) {
+      std::string value = ValueOf(kept.payload);
+      if (value == told_value_) {
+        continue;
+      }
+      told_value_ = std::move(value);
+    }
+    next.push_back(Next(kept.number, std::move(kept.payload)));
+  }
+  return next;
+}
+
+}  // namespace lockstep

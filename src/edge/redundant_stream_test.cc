@@ -1,0 +1,142 @@
+#include "edge/redundant_stream.h"
+
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace lockstep {
+namespace {
+
+std::string Trade(int number) {
+  return R"({"e":"trade","E":1,"s":"BTCUSDT","t":)" + std::to_string(number) + "}";
+}
+std::string Depth(int first, int last) {
+  return R"({"e":"depthUpdate","E":1,"s":"BTCUSDT","U":)" + std::to_string(first) + R"(,"u":)" +
+         std::to_string(last) + R"(,"b":[["1","2"]],"a":[]})";
+}
+
+TEST(TwinStream, GoesOnWithWhatTheOtherLineWasAhead) {
+  TwinStream stream("btcusdt@trade");
+  EXPECT_EQ(stream.Take(Trade(1)), Trade(1));
+  stream.Keep(Trade(1), 10);
+  stream.Keep(Trade(2), 20);
+  stream.Keep(Trade(3), 30);
+  EXPECT_EQ(stream.BehindSince(), 20);
+  EXPECT_EQ(stream.Take(Trade(2)), Trade(2));
+  EXPECT_EQ(stream.Switch(), std::vector{Trade(3)});
+  EXPECT_EQ(stream.Take(Trade(3)), std::nullopt);
+  EXPECT_EQ(stream.Take(Trade(4)), Trade(4));
+  EXPECT_TRUE(stream.Switch().empty());
+}
+
+TEST(TwinStream, DepthHasNeitherGapNorRepeatAfterAChange) {
+  TwinStream stream("btcusdt@depth@100ms");
+  EXPECT_EQ(stream.Take(Depth(1, 20)), Depth(1, 20));
+  stream.Keep(Depth(1, 15), 10);
+  stream.Keep(Depth(16, 25), 20);
+  stream.Keep(Depth(26, 30), 30);
+  EXPECT_EQ(stream.Switch(), (std::vector{Depth(21, 25), Depth(26, 30)}));
+  // The other line had sent less when it became the first.
+  EXPECT_EQ(stream.Take(Depth(31, 40)), Depth(31, 40));
+  EXPECT_TRUE(stream.Switch().empty());
+  EXPECT_EQ(stream.Take(Depth(35, 44)), Depth(41, 44));
+}
+
+TEST(TwinStream, WithoutNumbersOneLineIsPassedOnAsItIs) {
+  TwinStream stream("btcusdt@kline_1m");
+  stream.Keep(R"({"e":"kline"})", 10);
+  EXPECT_EQ(stream.Take(R"({"e":"kline"})"), R"({"e":"kline"})");
+  EXPECT_TRUE(stream.Switch().empty());
+}
+
+std::string Best(int update_id, const std::string& price) {
+  return R"({"u":)" + std::to_string(update_id) + R"(,"s":"BTCUSDT","b":")" + price + R"("})";
+}
+std::string Mini(int time, const std::string& symbol, const std::string& price) {
+  return R"({"e":"24hrMiniTicker","E":)" + std::to_string(time) + R"(,"s":")" + symbol +
+         R"(","c":")" + price + R"("})";
+}
+
+// A subscription begins with the present value, which has the book's present number.
+TEST(TwinStream, ALineThatBeganLaterIsNotAheadByTellingTheSameBestPrices) {
+  TwinStream stream("btcusdt@bookTicker");
+  EXPECT_EQ(stream.Take(Best(100, "1")), Best(100, "1"));
+  stream.Keep(Best(105, "1"), 10);
+  EXPECT_EQ(stream.BehindSince(), INT64_MAX);
+  EXPECT_TRUE(stream.Switch().empty());
+  EXPECT_EQ(stream.Take(Best(107, "1")), std::nullopt) << "the same line, connected again";
+
+  // The first line has sent less than the other one when that begins.
+  stream.Keep(Best(120, "2"), 20);
+  EXPECT_EQ(stream.BehindSince(), 20);
+  EXPECT_EQ(stream.Take(Best(110, "2")), Best(110, "2"));
+  EXPECT_EQ(stream.BehindSince(), INT64_MAX);
+
+  stream.Keep(Best(121, "3"), 30);
+  stream.Keep(Best(122, "2"), 40);
+  EXPECT_EQ(stream.Switch(), (std::vector{Best(121, "3"), Best(122, "2")}));
+}
+
+// On a quiet market there may be no next update for a long time.
+TEST(TwinStream, AValueIsToldOnceAndNotLostWithItsLine) {
+  TwinStream stream("btcusdt@miniTicker");
+  EXPECT_EQ(stream.Take(Mini(10, "A", "1")), Mini(10, "A", "1"));
+  stream.Keep(Mini(11, "A", "1"), 1);
+  EXPECT_TRUE(stream.Switch().empty());
+  EXPECT_EQ(stream.Take(Mini(12, "A", "1")), std::nullopt);
+  stream.Keep(Mini(13, "A", "2"), 2);
+  stream.Keep(Mini(14, "A", "3"), 3);
+  EXPECT_EQ(stream.BehindSince(), INT64_MAX) << "the nodes' periods end at different moments";
+  EXPECT_EQ(stream.Switch(), std::vector{Mini(14, "A", "3")});
+  EXPECT_EQ(stream.Take(Mini(15, "A", "3")), std::nullopt);
+  EXPECT_EQ(stream.Take(Mini(16, "A", "4")), Mini(16, "A", "4"));
+}
+
+TEST(TwinStream, OfAnArrayWhatHasChangedIsTold) {
+  TwinStream stream("!miniTicker@arr");
+  const std::string all = "[" + Mini(10, "A", "1") + "," + Mini(10, "B", "1") + "]";
+  EXPECT_EQ(stream.Take(all), all);
+  EXPECT_TRUE(stream.IsWholeValue(all));
+  EXPECT_FALSE(stream.IsWholeValue("[" + Mini(10, "A", "1") + "]"));
+  EXPECT_EQ(stream.Take("[" + Mini(11, "A", "1") + "," + Mini(11, "B", "2") + "]"),
+            "[" + Mini(11, "B", "2") + "]");
+  EXPECT_EQ(stream.Take("[" + Mini(12, "A", "1") + "," + Mini(12, "B", "2") + "]"), std::nullopt);
+  stream.Keep("[" + Mini(13, "A", "1") + "," + Mini(13, "B", "3") + "]", 1);
+  EXPECT_EQ(stream.Switch(), std::vector{"[" + Mini(13, "B", "3") + "]"});
+}
+
+// A bot takes a silent mark stream for a dead one.
+TEST(TwinStream, AnUnchangedMarkIsToldOnceInEachPeriod) {
+  for (const bool is_array : {false, true}) {
+    const auto mark = [is_array](int second) {
+      const std::string one = R"({"e":"markPriceUpdate","E":)" + std::to_string(second * 1'000) +
+                              R"(,"s":"BTCUSDT","p":"60000"})";
+      return is_array ? "[" + one + "]" : one;
+    };
+    TwinStream stream(is_array ? "!markPrice@arr@1s" : "btcusdt.p@markPrice@1s");
+    EXPECT_EQ(stream.Take(mark(1)), mark(1));
+    EXPECT_EQ(stream.Take(mark(2)), mark(2));
+    EXPECT_EQ(stream.Take(mark(2)), std::nullopt) << "repeated for a new subscription";
+    stream.Keep(mark(2), 1);
+    stream.Keep(mark(3), 2);
+    EXPECT_EQ(stream.Switch(), std::vector{mark(3)});
+    EXPECT_EQ(stream.Take(mark(2)), std::nullopt) << "from a node that lags";
+    EXPECT_EQ(stream.Take(mark(4)), mark(4));
+  }
+}
+
+TEST(TwinStream, OnlyValuesCanBeToldToWhoJoins) {
+  for (const char* name : {"btcusdt@trade", "btcusdt@aggTrade", "btcusdt@depth@100ms"}) {
+    EXPECT_FALSE(TwinStream(name).tells_values()) << name;
+  }
+  for (const char* name : {"btcusdt@ticker", "btcusdt@bookTicker", "btcusdt@depth5@100ms",
+                           "btcusdt@kline_1m", "btcusdt@avgPrice", "!miniTicker@arr"}) {
+    EXPECT_TRUE(TwinStream(name).tells_values()) << name;
+  }
+}
+
+}  // namespace
+}  // namespace lockstep

@@ -1,0 +1,215 @@
+#include "edge/response_merge.h"
+
+#include <rapidjson/document.h>
+#include <rapidjson/stringbuffer.h>
+#include <rapidjson/writer.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <string_view>
+
+#include "protocol/decimal.h"
+
+namespace lockstep {
+namespace {
+
+using Json = rapidjson::Value;
+
+constexpr int kTextDecimals = 8;
+
+std::string TextOf(const Json& document) {
+  rapidjson::StringBuffer buffer;
+  rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);
+  document.Accept(writer);
+  return {buffer.GetString(), buffer.GetSize()};
+}
+
+// "[1,2]" → "1,2". Empty: an empty array, or no array.
+std::string_view InnerOf(std::string_view array) {
+  const std::size_t open = array.find_first_not_of(" \t\r\n");
+  const std::size_t close = array.find_last_not_of(" \t\r\n");
+  if (open == std::string_view::npos || array[open] != '[' || array[close] != ']') {
+    return {};
+  }
+  return array.substr(open + 1, close - open - 1);
+}
+
+// nullptr: `json` is no object, or has no member of this name.
+const Json* MemberOf(const Json& object, const char* name) {
+  if (!object.IsObject()) {
+    return nullptr;
+  }
+  const auto found = object.FindMember(name);
+  return found == object.MemberEnd() ? nullptr : &found->value;
+}
+Json* MemberOf(Json& object, const char* name) {
+  return const_cast<Json*>(MemberOf(std::as_const(object), name));
+}
+
+std::int64_t UnitsOf(const Json& balance, const char* name) {
+  std::int64_t units = 0;
+  if (const Json* const text = MemberOf(balance, name); text != nullptr && text->IsString()) {
+    static_cast<void>(
+        ParseDecimal({text->GetString(), text->GetStringLength()}, kTextDecimals, units));
+  }
+  return units;
+}
+
+struct Amounts {
+  std::int64_t free = 0;
+  std::int64_t locked = 0;
+};
+
+void AddBalances(const Json& account, std::map<std::string, Amounts>& into) {
+  const Json* const balances = MemberOf(account, "balances");
+  if (balances == nullptr || !balances->IsArray()) {
+    return;
+  }
+  for (const Json& balance : balances->GetArray()) {
+    if (const Json* const asset = MemberOf(balance, "asset");
+        asset != nullptr && asset->IsString()) {
+      Amounts& amounts = into[asset->GetString()];
+      amounts.free += UnitsOf(balance, "free");
+      amounts.locked += UnitsOf(balance, "locked");
+    }
+  }
+}
+
+Json DecimalOf(std::int64_t units, rapidjson::Document::AllocatorType& allocator) {
+  std::string text;
+  AppendDecimal(text, units, kTextDecimals);
+  return Json(text.c_str(), static_cast<rapidjson::SizeType>(text.size()), allocator);
+}
+
+// The first answer that is an object; `add(first, other)` is called for each later one.
+template <class Add>
+rapidjson::Document FoldObjects(const std::vector<std::string>& answers, const Add& add) {
+  rapidjson::Document first;
+  for (const std::string& answer : answers) {
+    if (!first.IsObject()) {
+      first.Parse(answer.data(), answer.size());
+      continue;
+    }
+    rapidjson::Document document;
+    document.Parse(answer.data(), answer.size());
+    if (!document.HasParseError() && document.IsObject()) {
+      add(first, document);
+    }
+  }
+  return first;
+}
+
+}  // namespace
+
+AnswerMerge MergeOf(EndpointId id) {
+  switch (id) {
+    case EndpointId::kAccount:
+      return &MergeAccounts;
+    case EndpointId::kExchangeInfo:
+      return &MergeExchangeInfo;
+    case EndpointId::kOrderList:
+      return &TakeFirst;
+    case EndpointId::kCancelAllAfter:
+      return &TakeCommon;
+    case EndpointId::kOpenOrderLists:
+    case EndpointId::kAllOrderLists:
+    case EndpointId::kOpenOrders:
+    case EndpointId::kTradeFees:
+    case EndpointId::kTicker24h:
+    case EndpointId::kTickerPrice:
+    case EndpointId::kBookTicker:
+      return &MergeArrays;
+    default:
+      return nullptr;
+  }
+}
+
+std::string TakeFirst(const std::vector<std::string>& answers) { return answers.front(); }
+
+std::string TakeCommon(const std::vector<std::string>& answers) { return answers.front(); }
+
+std::string MergeArrays(const std::vector<std::string>& answers) {
+  std::string merged = "[";
+  for (const std::string& answer : answers) {
+    const std::string_view inner = InnerOf(answer);
+    if (!inner.empty()) {
+      merged.append(merged.size() > 1 ? "," : "").append(inner);
+    }
+  }
+  return merged + "]";
+}
+
+std::string MergeAccounts(const std::vector<std::string>& answers) {
+  std::map<std::string, Amounts> sums;
+  rapidjson::Document merged = FoldObjects(answers, [&](rapidjson::Document& first, Json& other) {
+    AddBalances(other, sums);
+    Json* const time = MemberOf(first, "updateTime");
+    const Json* const other_time = MemberOf(other, "updateTime");
+    if (time != nullptr && other_time != nullptr && time->IsInt64() && other_time->IsInt64()) {
+      time->SetInt64(std::max(time->GetInt64(), other_time->GetInt64()));
+    }
+  });
+  if (!merged.IsObject()) {
+    return "{}";
+  }
+  AddBalances(merged, sums);
+  auto& allocator = merged.GetAllocator();
+  Json balances(rapidjson::kArrayType);
+  for (const auto& [asset, amounts] : sums) {
+    Json balance(rapidjson::kObjectType);
+    balance.AddMember("asset", Json(asset.c_str(), allocator), allocator);
+    balance.AddMember("free", DecimalOf(amounts.free, allocator), allocator);
+    balance.AddMember("locked", DecimalOf(amounts.locked, allocator), allocator);
+    balances.PushBack(balance, allocator);
+  }
+  merged.RemoveMember("balances");
+  merged.AddMember("balances", balances, allocator);
+  return TextOf(merged);
+}
+
+std::string MergeResults(const std::vector<std::string>& answers, AnswerMerge merge) {
+  constexpr int kOk = 200;
+  std::vector<std::string> results;
+  const std::string* refusal = nullptr;
+  rapidjson::Document merged = FoldObjects(answers, [](rapidjson::Document&, const Json&) {});
+  for (const std::string& answer : answers) {
+    rapidjson::Document document;
+    document.Parse(answer.data(), answer.size());
+    const Json* const status = MemberOf(document, "status");
+    const Json* const result = MemberOf(document, "result");
+    const bool is_done = status != nullptr && status->IsInt() && status->GetInt() == kOk;
+    if (is_done && result != nullptr) {
+      results.push_back(TextOf(*result));
+    } else if (refusal == nullptr) {
+      refusal = &answer;
+    }
+  }
+  if (merge == &TakeFirst && !results.empty()) {
+    refusal = nullptr;
+  }
+  if (refusal != nullptr || merge == nullptr) {
+    return refusal != nullptr ? *refusal : answers.front();
+  }
+  const std::string text = merge(results);
+  rapidjson::Document result(&merged.GetAllocator());
+  result.Parse(text.data(), text.size());
+  MemberOf(merged, "result")->Swap(result);  // each answer has a result
+  return TextOf(merged);
+}
+
+std::string MergeExchangeInfo(const std::vector<std::string>& answers) {
+  const rapidjson::Document merged =
+      FoldObjects(answers, [](rapidjson::Document& first, Json& other) {
+        Json* const symbols = MemberOf(first, "symbols");
+        const Json* const others = MemberOf(other, "symbols");
+        if (symbols != nullptr && others != nullptr && symbols->IsArray() && others->IsArray()) {
+          for (const Json& symbol : others->GetArray()) {
+            symbols->PushBack(Json(symbol, first.GetAllocator()), first.GetAllocator());
+          }
+        }
+      });
+  return TextOf(merged);
+}
+
+}  // namespace lockstep

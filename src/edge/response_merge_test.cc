@@ -1,0 +1,42 @@
+#include "edge/response_merge.h"
+
+#include <gtest/gtest.h>
+
+#include <string>
+
+namespace lockstep {
+namespace {
+
+TEST(AnswerMerge, ListsFollowEachOtherAndWhatIsNoneIsLeftOut) {
+  EXPECT_EQ(MergeArrays({"[1,2]", "[]", "{}", " [3] "}), "[1,2,3]");
+  EXPECT_EQ(MergeArrays({}), "[]");
+}
+
+TEST(AnswerMerge, BalancesOfAnAssetAreAddedUp) {
+  EXPECT_EQ(
+      MergeAccounts(
+          {R"({"updateTime":5,"balances":[{"asset":"USDT","free":"1.50000000","locked":"0.5"}]})",
+           "not JSON",
+           R"({"updateTime":7,"balances":[{"asset":"USDT","free":"2","locked":"0"},)"
+           R"({"asset":"BTC","free":"0.00000001","locked":"0"}]})"}),
+      R"({"updateTime":7,"balances":[{"asset":"BTC","free":"0.00000001","locked":"0.00000000"},)"
+      R"({"asset":"USDT","free":"3.50000000","locked":"0.50000000"}]})");
+  EXPECT_EQ(MergeAccounts({"[]"}), "{}");
+}
+
+TEST(AnswerMerge, SymbolsOfAllClustersAreOneList) {
+  EXPECT_EQ(MergeExchangeInfo({R"({"timezone":"UTC","symbols":[{"symbol":"A"}]})",
+                               R"({"timezone":"UTC","symbols":[{"symbol":"B"}]})"}),
+            R"({"timezone":"UTC","symbols":[{"symbol":"A"},{"symbol":"B"}]})");
+}
+
+TEST(AnswerMerge, ARefusalGoesBeforeAllOtherAnswers) {
+  const std::string done = R"({"id":1,"status":200,"result":[1]})";
+  const std::string refused = R"({"id":1,"status":400,"error":{"code":-1022,"msg":"no"}})";
+  EXPECT_EQ(MergeResults({done, refused}, &MergeArrays), refused);
+  EXPECT_EQ(MergeResults({done, done}, &MergeArrays), R"({"id":1,"status":200,"result":[1,1]})");
+  EXPECT_EQ(MergeResults({done, done}, nullptr), done);
+}
+
+}  // namespace
+}  // namespace lockstep

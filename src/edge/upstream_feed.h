@@ -1,0 +1,45 @@
+// Market streams of all clusters as one StreamFeed, for sessions that know nothing of clusters.
+//
+// Each stream comes from two nodes of its cluster, if it has two, so that no message is lost when a
+// node fails (redundant_stream.h). While a symbol migrates, its numbered streams come from both clusters
+// (reorder_buffer.h). A connection carries at most kMostNames streams. Streams of all symbols
+// ("!ticker@arr") come from every cluster, each with its own symbols.
+// Threads: as StreamFeed says.
+// Lifetime: destroyed after the loop has stopped.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "base/clock.h"
+#include "market_data/stream_feed.h"
+#include "net/client/connector.h"
+#include "routing/partition_state.h"
+
+namespace lockstep {
+
+class UpstreamFeed final : public StreamFeed {
+ public:
+  static constexpr std::size_t kMostNames = 1'000;
+  using State = std::function<std::shared_ptr<const PartitionState>()>;
+
+  // Construct it before the connector's loop starts. `state` is called on that loop.
+  UpstreamFeed(Connector& connector, State state, const Clock& clock);
+  ~UpstreamFeed() override;
+  UpstreamFeed(const UpstreamFeed&) = delete;
+  UpstreamFeed& operator=(const UpstreamFeed&) = delete;
+
+  void SubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override;
+  void UnsubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override;
+  void ForgetStreams(SubscriberId subscriber, StreamSink& sink) override;
+  // An edge has no market of its own: {}.
+  void Ask(MarketQuery query, std::function<void(std::string)> answer) override;
+
+ private:
+  class Impl;
+  std::unique_ptr<Impl> impl_;
+};
+
+}  // namespace lockstep

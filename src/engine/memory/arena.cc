@@ -1,0 +1,65 @@
+#include "engine/memory/arena.h"
+
+#include <sys/mman.h>
+
+#include <cstddef>
+
+#include "base/assert.h"
+#include "base/os/linux_numbers.h"
+
+namespace lockstep {
+
+Arena::Arena(std::size_t bytes, bool prefault) : size_(bytes), prefault_(prefault) {
+  void* memory = mmap(nullptr, bytes, PROT_READ | PROT_WRITE,
+                      MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+  LOCKSTEP_ASSERT(memory != MAP_FAILED);
+  memory_ = static_cast<std::byte*>(memory);
+  // Huge pages save the hash tables most of their TLB misses and make the fork for a snapshot
+  // shorter. If the system refuses, the engine is only slower.
+  madvise(memory_, size_, MADV_HUGEPAGE);
+  Prefault();
+}
+
+Arena::~Arena() { munmap(memory_, size_); }
+
+void Arena::Clear() {
+  LOCKSTEP_ASSERT(madvise(memory_, size_, MADV_DONTNEED) == 0);
+  Prefault();
+}
+
+void Arena::Prefault() {
+  if (prefault_) {
+    madvise(memory_, size_, MADV_POPULATE_WRITE);
+  }
+}
+
+void* Arena::Take(std::size_t bytes) {
+  const std::size_t rounded = (bytes + kAlignment - 1) & ~(kAlignment - 1);
+  LOCKSTEP_ASSERT(rounded <= size_ - used_);
+  std::byte* piece = memory_ + used_;
+  // Use the first page now, not with the first order: the system may need milliseconds to clear a
+  // huge page.
+  *piece = std::byte{0};
+  used_ += rounded;
+  return piece;
+}
+
+void Arena::UseSmallPages(const std::byte* begin, std::size_t bytes) const {
+  // The engine does not ask the system for its page size. It uses the largest one of the processor,
+  // which is a multiple of the others: arm64 has pages of 4, 16 or 64 KiB.
+#ifdef __x86_64__
+  constexpr std::size_t kPage = 4096;
+#else
+  constexpr std::size_t kPage = 65'536;
+#endif
+  // Rounded inwards: pages shared with neighbouring arrays stay as they are. The mapping starts at
+  // a page boundary.
+  const auto offset = static_cast<std::size_t>(begin - memory_);
+  const std::size_t first = (offset + kPage - 1) & ~(kPage - 1);
+  const std::size_t end = (offset + bytes) & ~(kPage - 1);
+  if (!prefault_ && first < end) {
+    madvise(memory_ + first, end - first, MADV_NOHUGEPAGE);
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,115 @@
+#include "engine/memory/hash_index.h"
+
+#include <gtest/gtest.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <random>
+#include <utility>
+#include <vector>
+
+#include "engine/memory/arena.h"
+#include "engine/memory/hash.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::size_t kMaxSlots = 300'000;
+
+// Stores the key of each slot next to the index under test. Slot 0 is never used.
+class HashIndexTest : public testing::Test {
+ protected:
+  std::uint32_t Find(std::uint64_t key) const {
+    return index_.Find(HashOf(key), [&](std::uint32_t slot) { return keys_[slot] == key; });
+  }
+  void Insert(std::uint64_t key, std::uint32_t slot) {
+    keys_[slot] = key;
+    index_.Insert(HashOf(key), slot);
+  }
+  void Erase(std::uint32_t slot) {
+    index_.Erase(HashOf(keys_[slot]), slot);
+    keys_[slot] = 0;
+  }
+  // Few hashes for many keys, so that chains are long and cross blocks.
+  static std::uint32_t HashOf(std::uint64_t key) { return DenseHash(0, key / 3); }
+
+  Arena arena_{HashIndex::ArenaBytes(kMaxSlots), false};
+  HashIndex index_{arena_, kMaxSlots};
+  std::vector<std::uint64_t> keys_ = std::vector<std::uint64_t>(kMaxSlots + 1);
+};
+
+TEST_F(HashIndexTest, HoldsWhatItWasGivenWhileItGrowsAndAfter) {
+  for (std::uint32_t slot = 1; slot <= kMaxSlots; ++slot) {
+    Insert(1000 + slot, slot);
+    ASSERT_EQ(Find(1000 + slot), slot);
+    ASSERT_EQ(Find(1001 + slot), 0U);
+    ASSERT_EQ(Find(1000 + slot / 2 + 1), slot / 2 + 1) << "of " << slot;
+  }
+  for (std::uint32_t slot = 1; slot <= kMaxSlots; ++slot) {
+    ASSERT_EQ(Find(1000 + slot), slot);
+  }
+}
+
+TEST_F(HashIndexTest, ForgetsWhatIsErasedAtAnyMomentOfItsGrowth) {
+  std::mt19937_64 random(7);
+  std::vector<std::uint32_t> free;
+  for (std::uint32_t slot = kMaxSlots; slot != 0; --slot) {
+    free.push_back(slot);
+  }
+  std::vector<std::uint32_t> held;
+  std::uint64_t next_key = 1;
+  for (int step = 0; step < 2'000'000; ++step) {
+    // More keys are added than removed, until all places are taken.
+    if (!free.empty() && (held.empty() || random() % 5 < 3)) {
+      held.push_back(free.back());
+      free.pop_back();
+      Insert(next_key++, held.back());
+    } else {
+      std::swap(held[random() % held.size()], held.back());
+      const std::uint64_t key = keys_[held.back()];
+      Erase(held.back());
+      ASSERT_EQ(Find(key), 0U);
+      free.push_back(held.back());
+      held.pop_back();
+    }
+    if (!held.empty()) {
+      const std::uint32_t any = held[random() % held.size()];
+      ASSERT_EQ(Find(keys_[any]), any) << "step " << step;
+    }
+  }
+  for (const std::uint32_t slot : held) {
+    ASSERT_EQ(Find(keys_[slot]), slot);
+  }
+}
+
+// A million requests of one session fill half of their table. If its blocks were not spread, each
+// search would pass thousands of entries.
+TEST(DenseHash, SpreadsTheBlocksOfEverySpace) {
+  constexpr std::uint32_t kPlaces = 1U << 15U;
+  std::mt19937_64 random(3);
+  for (int i = 0; i < 1'000; ++i) {
+    const std::uint64_t space = random();
+    std::vector<bool> taken(kPlaces);
+    int places = 0;
+    for (std::uint64_t block = 0; block < kPlaces / 2; ++block) {
+      const std::uint32_t place = DenseHash(space, block * kDenseBlock) / kDenseBlock % kPlaces;
+      places += taken[place] ? 0 : 1;
+      taken[place] = true;
+    }
+    ASSERT_NEAR(places, 12'893, 500) << space;  // kPlaces (1 - 1/√e)
+  }
+}
+
+TEST_F(HashIndexTest, IsEmptyAfterReset) {
+  for (std::uint32_t slot = 1; slot <= 5'000; ++slot) {
+    Insert(slot, slot);
+  }
+  arena_.Clear();
+  index_.Reset();
+  EXPECT_EQ(Find(1), 0U);
+  Insert(1, 1);
+  EXPECT_EQ(Find(1), 1U);
+}
+
+}  // namespace
+}  // namespace lockstep

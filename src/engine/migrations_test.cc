@@ -1,0 +1,738 @@
+// Moves of symbols between two engines, step by step. testing/simulation tests them under load and
+// with faults.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <cstring>
+#include <deque>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/matching_engine.h"
+#include "lockstep_sbe/BalanceRow.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/Query.h"
+#include "lockstep_sbe/QueryEnd.h"
+#include "lockstep_sbe/Reject.h"
+#include "lockstep_sbe/RequestReplayed.h"
+#include "lockstep_sbe/SymbolPart.h"
+#include "lockstep_sbe/Trade.h"
+#include "protocol/commands.h"
+#include "protocol/order_attributes.h"
+#include "protocol/query_kind.h"
+#include "protocol/symbol_limits.h"
+#include "protocol/symbol_parts.h"
+#include "testing/support/memory_snapshot.h"
+
+namespace lockstep {
+namespace {
+
+using Role = sbe::SymbolRole;
+using Step = sbe::MoveStep;
+using Reason = sbe::RejectReason;
+using testing_support::MemorySnapshot;
+
+constexpr std::uint32_t kSymbol = 7;
+
+class MemorySink final : public EventSink {
+ public:
+  std::byte* ClaimSlowly(std::size_t length) override {
+    events.emplace_back(length);
+    return events.back().data();
+  }
+  void CommitSlowly(std::size_t length) override { events.back().resize(length); }
+
+  // The first event of this kind since the last command.
+  template <class Codec>
+  [[nodiscard]] std::optional<Codec> First() {
+    for (std::vector<std::byte>& event : events) {
+      if (ReadMessageHeader(event).template_id == Codec::sbeTemplateId()) {
+        return Decode<Codec>(event);
+      }
+    }
+    return std::nullopt;
+  }
+
+  std::deque<std::vector<std::byte>> events;
+};
+
+struct Report {
+  Role::Value role;
+  std::uint64_t number;
+  std::uint32_t parts;
+  std::uint64_t hash;
+  Reason::Value reason;
+};
+
+// One cluster: an engine and its log.
+class Cluster {
+ public:
+  explicit Cluster(EngineLimits limits = EngineLimits::ForTests()) : engine_(limits, sink_) {
+    Send<sbe::ActivateRules>(
+        [](auto& c) { c.rules(kRulesOfIcebergs).knownByAll(kRulesOfIcebergs); });
+    for (const std::uint32_t asset : {1U, 2U}) {
+      Send<sbe::CreateAsset>([&](auto& c) {
+        char name[16] = {'A', static_cast<char>('0' + asset)};
+        c.asset(asset).scale(8).putName(name);
+      });
+    }
+  }
+
+  template <class Codec, class Fill>
+  void Send(Fill&& fill) {
+    std::vector<std::byte> command(512);
+    auto codec = Encode<Codec>(command.data(), command.size());
+    std::memset(command.data() + kMessageHeaderBytes, 0, Codec::sbeBlockLength());
+    fill(codec);
+    command.resize(kMessageHeaderBytes + codec.encodedLength());
+    std::vector<std::byte> buffer(2048);
+    EntryBuilder builder(buffer.data(), buffer.size());
+    ++position_;
+    builder.Begin(1, 1, static_cast<std::uint64_t>(position_));
+    ASSERT_TRUE(builder.Add(command));
+    sink_.events.clear();
+    engine_.Apply(position_, position_ * 1'000, builder.Finish());
+    const Status audit = engine_.Audit();
+    ASSERT_TRUE(audit.ok()) << audit.message();
+  }
+
+  void OpenMarket() {
+    Send<sbe::CreateSymbol>([&](auto& c) {
+      char name[16] = "A1A2";
+      c.symbol(kSymbol).baseAsset(1).quoteAsset(2).makerFeePpm(1'000).takerFeePpm(2'000);
+      c.priceScale(2).quantityScale(5).status(sbe::TradingStatus::TRADING).putName(name);
+      c.filters().maxPrice(1'000'000);
+    });
+  }
+  void AddTrader(std::uint64_t account) {
+    Send<sbe::CreateAccount>([&](auto& c) { c.newAccount(account); });
+    for (const std::uint32_t asset : {1U, 2U}) {
+      Send<sbe::Deposit>([&](auto& c) {
+        c.targetAccount(account).amount(1'000'000'000'000).source(1).number(++deposit_);
+        c.asset(asset);
+      });
+    }
+  }
+
+  struct Id {
+    std::uint64_t high;
+    std::uint64_t low;
+    std::uint16_t flags = 0;
+  };
+  void Order(std::uint64_t account, Id id, sbe::Side::Value side, std::int64_t price,
+             std::int64_t quantity, std::string_view client_id = {}) {
+    Send<sbe::NewOrder>([&](auto& c) {
+      c.header().account(account).requestIdHigh(id.high).requestIdLow(id.low).flags(id.flags);
+      c.symbol(kSymbol).side(side).orderType(sbe::OrderType::LIMIT);
+      c.timeInForce(sbe::TimeInForce::GTC).price(price).quantity(quantity);
+      c.putClientOrderId(client_id.data(), static_cast<std::uint8_t>(client_id.size()));
+    });
+  }
+
+  // A sale that waits for its trigger.
+  void StopOrder(std::uint64_t account, Id id, sbe::OrderType::Value type, std::int64_t trigger,
+                 std::int64_t price) {
+    Send<sbe::NewOrder>([&](auto& c) {
+      c.header().account(account).requestIdHigh(id.high).requestIdLow(id.low);
+      c.symbol(kSymbol).side(sbe::Side::SELL).orderType(type).timeInForce(sbe::TimeInForce::GTC);
+      c.price(price).quantity(1).putClientOrderId("", 0);
+      c.putTerms(reinterpret_cast<const char*>(&trigger), sizeof(trigger));
+    });
+    ASSERT_EQ(Rejected(), Reason::NONE);
+  }
+
+  // A sale of which the book shows three lots at a time.
+  void Iceberg(std::uint64_t account, Id id, std::int64_t price, std::int64_t quantity) {
+    Send<sbe::NewOrder>([&](auto& c) {
+      c.header().account(account).requestIdHigh(id.high).requestIdLow(id.low);
+      c.symbol(kSymbol).side(sbe::Side::SELL).orderType(sbe::OrderType::LIMIT);
+      c.timeInForce(sbe::TimeInForce::GTC).price(price).quantity(quantity);
+      c.putClientOrderId("", 0);
+      OrderTerms terms{};
+      terms.display_quantity = 3;
+      c.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
+    });
+    ASSERT_EQ(Rejected(), Reason::NONE);
+  }
+  void SetStatus(sbe::TradingStatus::Value status) {
+    Send<sbe::SetSymbolStatus>([&](auto& c) { c.symbol(kSymbol).status(status); });
+    ASSERT_EQ(Rejected(), Reason::NONE);
+  }
+
+  // Ten lots are sold at 110, or below 90. `entry`: they have to be bought at 95 before that.
+  void ProtectedSale(std::uint64_t account, Id id, std::string_view name, bool entry) {
+    Send<sbe::PlaceOrderList>([&](auto& c) {
+      const auto fill = [](sbe::ListedOrder& order, sbe::OrderType::Value type) -> auto& {
+        return order.side(sbe::Side::SELL)
+            .orderType(type)
+            .quantity(10)
+            .timeInForce(sbe::TimeInForce::GTC);
+      };
+      c.header().account(account).requestIdHigh(id.high).requestIdLow(id.low);
+      c.symbol(kSymbol);
+      if (entry) {
+        fill(c.working(), sbe::OrderType::LIMIT).side(sbe::Side::BUY).price(95);
+      }
+      fill(c.first(), sbe::OrderType::STOP_LOSS).stopPrice(90);
+      fill(c.second(), sbe::OrderType::LIMIT_MAKER).price(110);
+      c.putListClientOrderId(name.data(), static_cast<std::uint8_t>(name.size()));
+      c.putWorkingClientOrderId("", 0).putFirstClientOrderId("", 0).putSecondClientOrderId("", 0);
+    });
+    ASSERT_EQ(Rejected(), Reason::NONE);
+  }
+
+  Report Move(Step::Value step, std::uint64_t number, const Report& frozen = {}) {
+    Send<sbe::MoveSymbol>([&](auto& c) {
+      c.number(number).symbol(kSymbol).step(step).parts(frozen.parts).hash(frozen.hash);
+      c.putCluster("other", 5);
+    });
+    return Answer();
+  }
+  Report Import(std::uint64_t number, const std::vector<char>& part, std::uint32_t copier = 0) {
+    Send<sbe::ImportChunk>(
+        [&](auto& c) { c.number(number).symbol(kSymbol).copier(copier).putPart(part.data()); });
+    return Answer();
+  }
+  Report Remember(const std::vector<char>& part) {
+    Send<sbe::ImportAhead>([&](auto& c) { c.symbol(kSymbol).putPart(part.data()); });
+    return Answer();
+  }
+
+  // All rows of a query, read in small pages.
+  std::vector<std::vector<char>> Read(QueryKind kind) {
+    std::vector<std::vector<char>> parts;
+    std::uint64_t after = 0;
+    bool more = true;
+    while (more) {
+      std::vector<std::byte> query(512);
+      auto codec = Encode<sbe::Query>(query.data(), query.size());
+      std::memset(query.data() + kMessageHeaderBytes, 0, sbe::Query::sbeBlockLength());
+      codec.symbol(kSymbol).afterOrderId(after).maxRows(2).kind(static_cast<std::uint8_t>(kind));
+      codec.putOrigClientOrderId("", 0);
+      sink_.events.clear();
+      engine_.Query(query);
+      for (std::vector<std::byte>& event : sink_.events) {
+        if (ReadMessageHeader(event).template_id == sbe::SymbolPart::sbeTemplateId()) {
+          auto row = Decode<sbe::SymbolPart>(event);
+          parts.emplace_back(row.part(), row.part() + kSymbolPartBytes);
+          after = row.place();
+        }
+      }
+      more = sink_.First<sbe::QueryEnd>()->more() != 0;
+    }
+    return parts;
+  }
+
+  MatchingEngine& engine() { return engine_; }
+  MemorySink& sink() { return sink_; }
+  Reason::Value Rejected() {
+    auto reject = sink_.First<sbe::Reject>();
+    return reject ? reject->reason() : Reason::NONE;
+  }
+
+ private:
+  Report Answer() {
+    auto report = sink_.First<sbe::MoveReport>();
+    EXPECT_TRUE(report.has_value()) << Rejected();
+    return report ? Report{.role = report->role(),
+                           .number = report->number(),
+                           .parts = report->parts(),
+                           .hash = report->hash(),
+                           .reason = report->reason()}
+                  : Report{};
+  }
+
+  MemorySink sink_;
+  MatchingEngine engine_;
+  std::int64_t position_ = 0;
+  std::uint64_t deposit_ = 0;
+};
+
+class SymbolMovesTest : public testing::Test {
+ protected:
+  SymbolMovesTest() {
+    a_.OpenMarket();
+    for (const std::uint64_t account : {1U, 2U, 3U}) {
+      a_.AddTrader(account);
+    }
+  }
+
+  // Everything up to the point of no return.
+  static void Copy(Cluster& from, Cluster& to, std::uint64_t number) {
+    for (const QueryKind kind : {QueryKind::kSymbolParts, QueryKind::kSymbolRest}) {
+      for (const std::vector<char>& part : from.Read(kind)) {
+        const Report report = to.Import(number, part);
+        ASSERT_EQ(report.role, Role::COMING);
+        ASSERT_EQ(report.reason, Reason::NONE);
+      }
+    }
+    for (const std::vector<char>& request : from.Read(QueryKind::kSymbolRequests)) {
+      ASSERT_EQ(to.Remember(request).reason, Reason::NONE);
+    }
+  }
+  static void MoveAll(Cluster& from, Cluster& to, std::uint64_t number) {
+    const Report frozen = from.Move(Step::EXPORT_SYMBOL, number);
+    ASSERT_EQ(frozen.role, Role::FROZEN);
+    Copy(from, to, number);
+    ASSERT_EQ(to.Move(Step::OPEN_IMPORTED, number, frozen).role, Role::OPEN);
+    ASSERT_EQ(from.Move(Step::EXPORT_DONE, number).parts, frozen.parts - 2);
+    ASSERT_EQ(from.Move(Step::EXPORT_DONE, number).parts, 0U);  // the orders are removed
+  }
+
+  Cluster a_;
+  Cluster b_;
+};
+
+TEST_F(SymbolMovesTest, OrdersKeepIdsLocksAndTheirPlaceInTheQueue) {
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10, "first");
+  a_.Order(2, {1, 2}, sbe::Side::SELL, 100, 10, "second");
+  a_.Order(1, {1, 3}, sbe::Side::SELL, 99, 10);
+  a_.Order(2, {1, 4}, sbe::Side::BUY, 90, 10);
+  // It loses its place: now the second order is the first at its price.
+  a_.Send<sbe::ReplaceOrder>([](auto& c) {
+    c.header().account(1).requestIdHigh(1).requestIdLow(5);
+    c.symbol(kSymbol).orderId(1).newQuantity(11).putOrigClientOrderId("", 0);
+  });
+  MoveAll(a_, b_, 1);
+
+  b_.AddTrader(3);
+  b_.Order(3, {1, 6}, sbe::Side::BUY, 100, 15);
+  std::vector<std::uint64_t> makers;
+  for (std::vector<std::byte>& event : b_.sink().events) {
+    if (ReadMessageHeader(event).template_id == sbe::Trade::sbeTemplateId()) {
+      makers.push_back(Decode<sbe::Trade>(event).makerOrderId());
+    }
+  }
+  EXPECT_EQ(makers, (std::vector<std::uint64_t>{3, 2}));
+  EXPECT_EQ(b_.sink().First<sbe::ExecutionReport>()->orderId(), 5U);
+
+  // The names of orders are known, and an owner's orders are sorted by id.
+  b_.Order(1, {1, 7}, sbe::Side::SELL, 120, 1, "first");
+  EXPECT_EQ(b_.Rejected(), Reason::DUPLICATE_CLIENT_ORDER_ID);
+  b_.Send<sbe::CancelAll>([](auto& c) {
+    c.header().account(1).requestIdHigh(1).requestIdLow(8);
+    c.symbol(kSymbol);
+  });
+  EXPECT_EQ(b_.sink().First<sbe::ExecutionReport>()->orderId(), 1U);
+}
+
+TEST_F(SymbolMovesTest, ARepeatedRequestGetsItsFirstResultOnTheNewCluster) {
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);  // a counted one
+  a_.Order(1, {2, 2, 1}, sbe::Side::SELL, 0, 10);    // rejected
+  MoveAll(a_, b_, 1);
+  for (const Cluster::Id id : {Cluster::Id{1, 1}, {2, 1, 1}, {2, 2, 1}}) {
+    b_.Order(1, id, sbe::Side::SELL, 100, 10);
+    EXPECT_TRUE(b_.sink().First<sbe::RequestReplayed>()) << id.high << ":" << id.low;
+  }
+}
+
+TEST_F(SymbolMovesTest, ARefusalBecauseOfTheMoveIsNotRemembered) {
+  a_.Move(Step::EXPORT_SYMBOL, 1);
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  EXPECT_EQ(a_.Rejected(), Reason::SYMBOL_MOVES);
+  EXPECT_EQ(b_.Move(Step::IMPORT_BACK, 1).role, Role::AWAY);
+  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  EXPECT_EQ(a_.Rejected(), Reason::NONE);
+
+  // Refused here, executed there: the result of the other cluster counts when the symbol returns.
+  a_.Move(Step::EXPORT_SYMBOL, 2);
+  a_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
+  a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);
+  const Report frozen = a_.Move(Step::EXPORT_SYMBOL, 2);
+  Copy(a_, b_, 2);
+  ASSERT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, frozen).role, Role::OPEN);
+  ASSERT_EQ(a_.Move(Step::EXPORT_DONE, 2).role, Role::AWAY);
+  ASSERT_EQ(a_.Move(Step::EXPORT_DONE, 2).parts, 0U);
+  b_.Send<sbe::Deposit>(
+      [](auto& c) { c.targetAccount(1).amount(1'000'000'000'000).source(1).number(100).asset(1); });
+  b_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
+  EXPECT_EQ(b_.Rejected(), Reason::NONE);
+  b_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);
+  EXPECT_EQ(b_.Rejected(), Reason::NONE);
+  MoveAll(b_, a_, 3);
+  a_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
+  EXPECT_TRUE(a_.sink().First<sbe::RequestReplayed>());
+  a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);
+  EXPECT_TRUE(a_.sink().First<sbe::RequestReplayed>());
+}
+
+TEST_F(SymbolMovesTest, OnlyOneClusterHasTheSymbolWhateverComesLate) {
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  const Report frozen = a_.Move(Step::EXPORT_SYMBOL, 1);
+  const auto parts = a_.Read(QueryKind::kSymbolParts);
+  ASSERT_EQ(parts.size(), 3U);
+  EXPECT_EQ(frozen.parts, 3U);
+
+  // Called off before the target has seen anything: late parts are ignored.
+  EXPECT_EQ(b_.Move(Step::IMPORT_BACK, 1).number, 1U);
+  EXPECT_EQ(b_.Import(1, parts[0]).role, Role::AWAY);
+  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 1, frozen).role, Role::AWAY);
+  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
+  EXPECT_EQ(a_.Move(Step::EXPORT_SYMBOL, 1).role, Role::OPEN);
+
+  // All parts are needed.
+  const Report again = a_.Move(Step::EXPORT_SYMBOL, 2);
+  EXPECT_EQ(b_.Import(2, parts[2]).role, Role::AWAY);
+  EXPECT_EQ(b_.Import(2, parts[0]).role, Role::COMING);
+  EXPECT_EQ(b_.Import(2, parts[1]).reason, Reason::NONE);
+  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, again).role, Role::COMING);
+  EXPECT_EQ(b_.Import(2, parts[2]).reason, Reason::NONE);
+  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 1, again).role, Role::COMING);
+  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, again).role, Role::OPEN);
+
+  // Once it is open, it is too late.
+  EXPECT_EQ(b_.Move(Step::IMPORT_BACK, 2).role, Role::OPEN);
+  EXPECT_EQ(a_.Move(Step::EXPORT_DONE, 2).role, Role::AWAY);
+  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 2).role, Role::AWAY);
+  a_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
+  EXPECT_EQ(a_.Rejected(), Reason::SYMBOL_MOVES);
+}
+
+// The source trades while its orders are copied, so the target learns of changes in any order.
+TEST_F(SymbolMovesTest, OrdersComeBeforeTheSymbolIsFrozen) {
+  const auto replace = [&](std::uint64_t request, std::uint64_t order, std::int64_t quantity) {
+    a_.Send<sbe::ReplaceOrder>([&](auto& c) {
+      c.header().account(1 + (order + 1) % 2).requestIdHigh(2).requestIdLow(request);
+      c.symbol(kSymbol).orderId(order).newQuantity(quantity).putOrigClientOrderId("", 0);
+    });
+    EXPECT_EQ(a_.Rejected(), Reason::NONE);
+  };
+  for (std::uint64_t i = 1; i <= 12; ++i) {
+    a_.Order(1 + (i + 1) % 2, {1, i}, i <= 6 ? sbe::Side::SELL : sbe::Side::BUY, i <= 6 ? 100 : 90,
+             10, i % 3 == 0 ? "name" + std::to_string(i) : "");
+  }
+  a_.Move(Step::EXPORT_SYMBOL, 1);
+  const auto early = a_.Read(QueryKind::kSymbolParts);
+  a_.Move(Step::EXPORT_BACK, 1);
+  ASSERT_EQ(a_.Move(Step::EXPORT_AHEAD, 2).role, Role::LEAVING);
+  for (const std::vector<char>& part : early) {
+    ASSERT_EQ(b_.Import(2, part).reason, Reason::NONE);
+  }
+
+  a_.Order(3, {1, 20}, sbe::Side::BUY, 100, 15);  // fills 1, and a half of 2
+  ASSERT_EQ(a_.Rejected(), Reason::NONE);
+  replace(1, 3, 11);  // behind all others
+  replace(2, 4, 5);   // keeps its place
+  replace(3, 8, 20);
+  a_.Order(1, {1, 21}, sbe::Side::SELL, 100, 10, "new");
+  a_.Order(2, {1, 22}, sbe::Side::BUY, 89, 10);
+
+  const Report frozen = a_.Move(Step::EXPORT_SYMBOL, 2);
+  ASSERT_EQ(frozen.role, Role::FROZEN);
+  auto late = a_.Read(QueryKind::kSymbolParts);
+  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, frozen).role, Role::COMING);
+  MovedOrder ended = PartAs<MovedOrder>(std::as_bytes(std::span(early[8])));
+  ASSERT_EQ(ended.id, 1U);
+  ended.leaves_lots = 0;
+  const auto* const bytes = reinterpret_cast<const char*>(&ended);
+  late.emplace_back(bytes, bytes + sizeof(ended));
+  for (std::size_t i = late.size(); i-- != 0;) {
+    ASSERT_EQ(b_.Import(2, late[i]).reason, Reason::NONE);
+  }
+  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, frozen).role, Role::COMING);
+  for (const std::vector<char>& part : a_.Read(QueryKind::kSymbolRest)) {
+    ASSERT_EQ(b_.Import(2, part).reason, Reason::NONE);
+  }
+  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, frozen).role, Role::OPEN);
+  EXPECT_EQ(a_.Move(Step::EXPORT_DONE, 2).role, Role::AWAY);
+  EXPECT_EQ(b_.Move(Step::EXPORT_AHEAD, 3).role, Role::LEAVING);
+  EXPECT_EQ(a_.Import(3, early[0]).role, Role::AWAY);  // the last move must be over
+  EXPECT_EQ(b_.Move(Step::EXPORT_BACK, 3).role, Role::OPEN);
+  EXPECT_EQ(a_.Move(Step::EXPORT_DONE, 2).parts, 0U);
+  MoveAll(b_, a_, 4);
+}
+
+TEST_F(SymbolMovesTest, OrdersWithATriggerGoAlong) {
+  constexpr std::uint64_t kInEntry = 64;
+  constexpr std::uint64_t kLeft = 6;
+  const auto trade = [](Cluster& cluster, std::uint64_t request, std::int64_t price) {
+    cluster.Order(3, {1, request}, sbe::Side::SELL, price, 1);
+    cluster.Order(2, {1, request + 1}, sbe::Side::BUY, price, 1);
+    EXPECT_EQ(cluster.Rejected(), Reason::NONE);
+  };
+  trade(a_, 1, 100);
+  for (std::uint64_t i = 0; i < 2 * kInEntry + kLeft; ++i) {
+    a_.StopOrder(1, {2, i}, sbe::OrderType::STOP_LOSS_LIMIT, 95, 90);
+  }
+  a_.StopOrder(1, {3, 1}, sbe::OrderType::TAKE_PROFIT, 110, 0);
+  a_.StopOrder(2, {3, 2}, sbe::OrderType::STOP_LOSS, 80, 0);
+  trade(a_, 10, 95);   // reaches all that wait at 95, of which 64 come into the book
+  MoveAll(a_, b_, 1);  // 64 more come before the symbol is frozen
+
+  const auto started = [&] {
+    return std::ranges::count_if(b_.sink().events, [](std::vector<std::byte>& event) {
+      return ReadMessageHeader(event).template_id == sbe::ExecutionReport::sbeTemplateId() &&
+             Decode<sbe::ExecutionReport>(event).execType() == sbe::ExecType::NEW &&
+             TermsOf(event, 2).working_ns != 0;
+    });
+  };
+  b_.Send<sbe::Tick>([](auto&) {});
+  EXPECT_EQ(started(), std::ptrdiff_t{kLeft});
+
+  b_.AddTrader(2);
+  b_.AddTrader(3);
+  b_.Order(2, {1, 20}, sbe::Side::BUY, 90, 2 * kInEntry + kLeft);
+  EXPECT_EQ(started(), 0);
+  trade(b_, 21, 110);
+  EXPECT_EQ(started(), 1);
+  MoveAll(b_, a_, 2);  // one still waits
+  a_.Send<sbe::CancelAll>([](auto& c) {
+    c.header().account(2).requestIdHigh(1).requestIdLow(30);
+    c.symbol(kSymbol);
+  });
+  EXPECT_EQ(a_.sink().First<sbe::ExecutionReport>()->execType(), sbe::ExecType::CANCELED);
+}
+
+TEST_F(SymbolMovesTest, ListsGoAlong) {
+  using Status = sbe::OrderStatus::Value;
+  const auto reported = [](Cluster& cluster, std::uint64_t order) {
+    Status last = Status::NULL_VALUE;
+    for (std::vector<std::byte>& event : cluster.sink().events) {
+      if (ReadMessageHeader(event).template_id == sbe::ExecutionReport::sbeTemplateId()) {
+        const auto report = Decode<sbe::ExecutionReport>(event);
+        last = report.orderId() == order ? report.orderStatus() : last;
+      }
+    }
+    return last;
+  };
+  a_.Order(3, {1, 1}, sbe::Side::SELL, 100, 1);
+  a_.Order(2, {1, 2}, sbe::Side::BUY, 100, 1);
+  a_.ProtectedSale(1, {1, 3}, "pair", false);  // orders 3 and 4
+  a_.ProtectedSale(1, {1, 4}, "entry", true);  // 5, 6 and 7
+  a_.Order(2, {1, 5}, sbe::Side::SELL, 95, 4);
+  MoveAll(a_, b_, 1);
+  b_.AddTrader(1);  // the fee was taken from what the entry has bought
+  b_.AddTrader(2);
+
+  b_.Order(2, {1, 6}, sbe::Side::SELL, 95, 6);  // the rest of the entry
+  EXPECT_EQ(reported(b_, 5), sbe::OrderStatus::FILLED);
+  EXPECT_EQ(reported(b_, 6), sbe::OrderStatus::NEW);
+  b_.Order(2, {1, 7}, sbe::Side::BUY, 110, 3);
+  EXPECT_EQ(reported(b_, 4), sbe::OrderStatus::PARTIALLY_FILLED);
+  EXPECT_EQ(reported(b_, 3), sbe::OrderStatus::EXPIRED);
+  MoveAll(b_, a_, 2);
+
+  a_.Send<sbe::CancelOrderList>([](auto& c) {
+    c.header().account(1).requestIdHigh(1).requestIdLow(8);
+    c.symbol(kSymbol).putOrigListClientOrderId("entry", 5).putClientOrderId("", 0);
+  });
+  EXPECT_EQ(reported(a_, 6), sbe::OrderStatus::CANCELED);
+  EXPECT_EQ(reported(a_, 7), sbe::OrderStatus::CANCELED);
+  a_.Order(2, {1, 9}, sbe::Side::BUY, 110, 7);
+  EXPECT_EQ(reported(a_, 4), sbe::OrderStatus::FILLED);
+}
+
+TEST_F(SymbolMovesTest, IcebergsAndAnAuctionGoAlong) {
+  struct Traded {
+    std::int64_t price;
+    std::int64_t quantity;
+    std::uint64_t maker;
+    bool operator==(const Traded&) const = default;
+  };
+  const auto trades = [](Cluster& cluster) {
+    std::vector<Traded> found;
+    for (std::vector<std::byte>& event : cluster.sink().events) {
+      if (ReadMessageHeader(event).template_id == sbe::Trade::sbeTemplateId()) {
+        const auto trade = Decode<sbe::Trade>(event);
+        found.push_back({trade.price(), trade.quantity(), trade.makerOrderId()});
+      }
+    }
+    return found;
+  };
+  a_.Iceberg(1, {1, 1}, 100, 10);
+  a_.Order(3, {1, 2}, sbe::Side::SELL, 100, 2);
+  a_.Order(2, {1, 3}, sbe::Side::BUY, 100, 4);  // the iceberg's next part is behind the other order
+  EXPECT_EQ(trades(a_), (std::vector<Traded>{{100, 3, 1}, {100, 1, 2}}));
+  MoveAll(a_, b_, 1);
+  b_.AddTrader(2);
+  b_.AddTrader(3);
+  b_.Order(2, {1, 4}, sbe::Side::BUY, 100, 3);
+  EXPECT_EQ(trades(b_), (std::vector<Traded>{{100, 1, 2}, {100, 2, 1}}));
+
+  b_.SetStatus(sbe::TradingStatus::AUCTION);
+  b_.Order(2, {1, 5}, sbe::Side::BUY, 102, 4);  // order 5
+  EXPECT_TRUE(trades(b_).empty());
+  MoveAll(b_, a_, 2);
+  a_.Order(2, {1, 6}, sbe::Side::BUY, 101, 1);
+  EXPECT_EQ(a_.Rejected(), Reason::NONE);
+  EXPECT_TRUE(trades(a_).empty());
+  a_.SetStatus(sbe::TradingStatus::TRADING);
+  // Five lots are for sale, one of them in sight. Both buyers get theirs.
+  EXPECT_EQ(trades(a_), (std::vector<Traded>{{100, 1, 1}, {100, 3, 1}, {100, 1, 1}}));
+}
+
+TEST_F(SymbolMovesTest, LimitsOfAccountsGoAlong) {
+  for (Cluster* const cluster : {&a_, &b_}) {
+    cluster->Send<sbe::ActivateRules>(
+        [](auto& c) { c.rules(kRulesOfLimits).knownByAll(kRulesOfLimits); });
+  }
+  constexpr std::int64_t kHeldLots = 1'000'000'000;  // by each trader
+  a_.Send<sbe::SetSymbolRules>([](auto& c) {
+    c.symbol(kSymbol);
+    PutLimits(c, {.max_position = kHeldLots + 10,
+                  .max_trigger_orders = 0,
+                  .max_icebergs = 0,
+                  .max_order_lists = 0,
+                  .reserved = 0});
+  });
+  a_.Order(2, {1, 1}, sbe::Side::BUY, 100, 6);
+  MoveAll(a_, b_, 1);
+  b_.AddTrader(2);
+  b_.Order(2, {1, 2}, sbe::Side::BUY, 100, 5);
+  EXPECT_EQ(b_.Rejected(), Reason::POSITION_TOO_LARGE);
+  b_.Order(2, {1, 3}, sbe::Side::BUY, 100, 4);
+  EXPECT_EQ(b_.Rejected(), Reason::NONE);
+}
+
+TEST_F(SymbolMovesTest, PeggedOrdersAndMarketLegsGoAlong) {
+  for (Cluster* const cluster : {&a_, &b_}) {
+    cluster->Send<sbe::ActivateRules>(
+        [](auto& c) { c.rules(kRulesOfPegs).knownByAll(kRulesOfPegs); });
+  }
+  const auto last_report = [this](std::uint64_t order) {
+    std::optional<sbe::ExecutionReport> last;
+    for (std::vector<std::byte>& event : b_.sink().events) {
+      if (ReadMessageHeader(event).template_id == sbe::ExecutionReport::sbeTemplateId() &&
+          Decode<sbe::ExecutionReport>(event).orderId() == order) {
+        last = Decode<sbe::ExecutionReport>(event);
+      }
+    }
+    return last;
+  };
+  a_.Order(3, {1, 1}, sbe::Side::SELL, 100, 1);
+  a_.Order(2, {1, 2}, sbe::Side::BUY, 100, 1);
+  a_.Order(3, {1, 3}, sbe::Side::SELL, 101, 1);
+  a_.Send<sbe::NewOrder>([](auto& c) {  // order 4
+    c.header().account(1).requestIdHigh(1).requestIdLow(4);
+    c.symbol(kSymbol).side(sbe::Side::SELL).orderType(sbe::OrderType::STOP_LOSS_LIMIT);
+    c.timeInForce(sbe::TimeInForce::GTC).price(90).quantity(1).putClientOrderId("", 0);
+    OrderTerms terms{};
+    terms.stop_price = 95;
+    terms.peg = Peg{}.Byte();
+    c.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
+  });
+  a_.Send<sbe::PlaceOrderList>([](auto& c) {  // orders 5 and 6
+    c.header().account(2).requestIdHigh(1).requestIdLow(5);
+    c.symbol(kSymbol);
+    c.working().side(sbe::Side::BUY).orderType(sbe::OrderType::LIMIT).quantity(5).price(96);
+    c.working().timeInForce(sbe::TimeInForce::GTC);
+    c.first().side(sbe::Side::SELL).orderType(sbe::OrderType::MARKET).quantity(5);
+    c.first().timeInForce(sbe::TimeInForce::IOC);
+    c.putListClientOrderId("", 0).putWorkingClientOrderId("", 0);
+    c.putFirstClientOrderId("", 0).putSecondClientOrderId("", 0);
+  });
+  ASSERT_EQ(a_.Rejected(), Reason::NONE);
+  MoveAll(a_, b_, 1);
+  b_.AddTrader(2);
+  b_.AddTrader(3);
+  b_.Order(3, {1, 6}, sbe::Side::SELL, 96, 5);
+  EXPECT_EQ(last_report(6)->endReason(), sbe::EndReason::NO_LIQUIDITY);
+
+  b_.Order(2, {1, 7}, sbe::Side::BUY, 95, 1);
+  b_.Order(3, {1, 8}, sbe::Side::SELL, 95, 1);
+  auto stop = last_report(4);
+  ASSERT_TRUE(stop.has_value());
+  EXPECT_EQ(stop->price(), 101);
+  EXPECT_EQ(TermsOf(*stop, 2).named_price, 90);
+}
+
+TEST_F(SymbolMovesTest, OnlyTheLastOneThatHasBegunMayCopy) {
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  a_.Move(Step::EXPORT_SYMBOL, 1);
+  const auto parts = a_.Read(QueryKind::kSymbolParts);
+  EXPECT_EQ(b_.Import(1, parts[0], 7).reason, Reason::NONE);
+  EXPECT_EQ(b_.Import(1, parts[2], 7).parts, 2U);
+  EXPECT_EQ(b_.Import(1, parts[2], 8).reason, Reason::SYMBOL_MOVES);
+  EXPECT_EQ(b_.Import(1, parts[0], 8).reason, Reason::NONE);
+  EXPECT_EQ(b_.Import(1, parts[2], 7).reason, Reason::SYMBOL_MOVES);
+  EXPECT_EQ(b_.Import(1, parts[2], 8).parts, 4U);
+}
+
+TEST_F(SymbolMovesTest, AnAccountThatIsDisabledAtTheSourceIsDisabledAtTheTarget) {
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  a_.Order(2, {1, 2}, sbe::Side::SELL, 100, 10);
+  b_.AddTrader(2);
+  for (const std::uint64_t account : {1U, 2U}) {
+    a_.Send<sbe::SetAccountStatus>(
+        [&](auto& c) { c.targetAccount(account).status(sbe::AccountStatus::DISABLED); });
+  }
+  MoveAll(a_, b_, 1);
+  b_.Order(1, {1, 3}, sbe::Side::SELL, 100, 10);
+  EXPECT_EQ(b_.Rejected(), Reason::ACCOUNT_DISABLED);
+  b_.Order(2, {1, 4}, sbe::Side::SELL, 100, 10);  // its operators know it here
+  EXPECT_EQ(b_.Rejected(), Reason::NONE);
+}
+
+TEST_F(SymbolMovesTest, ACalledOffImportLeavesNothing) {
+  for (std::uint64_t i = 1; i <= 5; ++i) {
+    a_.Order(1 + i % 2, {1, i}, sbe::Side::BUY, 90 + static_cast<std::int64_t>(i % 3), 10);
+  }
+  a_.Move(Step::EXPORT_SYMBOL, 1);
+  Copy(a_, b_, 1);
+  EXPECT_EQ(b_.Move(Step::IMPORT_BACK, 1).role, Role::AWAY);
+  EXPECT_TRUE(b_.Read(QueryKind::kSymbolParts).empty());
+  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
+  a_.Send<sbe::CancelAll>([](auto& c) {
+    c.header().account(1).requestIdHigh(1).requestIdLow(9);
+    c.symbol(kSymbol);
+  });
+  EXPECT_EQ(a_.Rejected(), Reason::NONE);
+  MoveAll(a_, b_, 2);
+  MoveAll(b_, a_, 3);
+}
+
+TEST_F(SymbolMovesTest, ASymbolMovesThatWasCreatedAfterTheFirstAttempt) {
+  Cluster late;
+  EXPECT_EQ(late.Move(Step::EXPORT_AHEAD, 1).role, Role::AWAY);
+  late.OpenMarket();
+  late.AddTrader(1);
+  EXPECT_EQ(late.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
+  late.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  EXPECT_EQ(late.Rejected(), Reason::NONE);
+  MoveAll(late, b_, 2);
+}
+
+TEST_F(SymbolMovesTest, TheTargetRefusesWhatItCannotHold) {
+  EngineLimits small = EngineLimits::ForTests();
+  small.max_orders = 1;
+  Cluster b(small);
+  a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
+  a_.Order(1, {1, 2}, sbe::Side::SELL, 100, 10);
+  a_.Move(Step::EXPORT_SYMBOL, 1);
+  const auto parts = a_.Read(QueryKind::kSymbolParts);
+  for (std::uint32_t i = 0; i < 3; ++i) {
+    EXPECT_EQ(b.Import(1, parts[i]).reason, Reason::NONE);
+  }
+  EXPECT_EQ(b.Import(1, parts[3]).reason, Reason::EXCHANGE_FULL);
+  EXPECT_EQ(b.Move(Step::IMPORT_BACK, 1).role, Role::AWAY);
+  EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
+}
+
+TEST_F(SymbolMovesTest, ASnapshotHasTheStateOfAMove) {
+  for (std::uint64_t i = 1; i <= 20; ++i) {
+    a_.Order(1 + i % 2, {1, i}, sbe::Side::BUY, 90 - static_cast<std::int64_t>(i * 7 % 5), 10);
+  }
+  const Report frozen = a_.Move(Step::EXPORT_SYMBOL, 1);
+  Copy(a_, b_, 1);
+  for (Cluster* cluster : {&a_, &b_}) {
+    MemorySnapshot snapshot;
+    ASSERT_TRUE(cluster->engine().WriteSnapshot(snapshot));
+    const std::uint64_t digest = cluster->engine().Digest();
+    const Status loaded = cluster->engine().LoadSnapshot(snapshot);
+    ASSERT_TRUE(loaded.ok()) << loaded.message();
+    EXPECT_EQ(cluster->engine().Digest(), digest);
+    MemorySnapshot again;
+    ASSERT_TRUE(cluster->engine().WriteSnapshot(again));
+    EXPECT_EQ(again.bytes(), snapshot.bytes());
+  }
+  EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 1, frozen).role, Role::OPEN);
+  EXPECT_EQ(a_.Move(Step::EXPORT_DONE, 1).role, Role::AWAY);
+}
+
+}  // namespace
+}  // namespace lockstep

@@ -1,0 +1,201 @@
+#include "engine/perpetual/pricing/funding_rate.h"
+
+#include <gtest/gtest.h>
+
+#include <cstdint>
+#include <initializer_list>
+#include <utility>
+
+#include "base/limits.h"
+#include "base/time_units.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kHour = 3'600 * kNsPerSecond;
+constexpr std::int64_t kMidnight = 20'000 * 24 * kHour;
+constexpr FundingTerms kTerms = {
+    .hours = 8, .interest = 10'000, .cap = 300'000, .highest_leverage = 125};
+
+FundingTerms Every(std::int64_t hours) {
+  FundingTerms terms = kTerms;
+  terms.hours = hours;
+  return terms;
+}
+
+FundingPeriod PeriodFrom(std::int64_t now_ns, const FundingTerms& terms = kTerms) {
+  FundingPeriod period{};
+  period.Open(terms, now_ns);
+  return period;
+}
+
+void AddSamples(FundingPeriod& period, std::int64_t count, std::int64_t premium) {
+  for (; count > 0; --count) {
+    period.AddSample(premium);
+  }
+}
+
+// ---- impact price ----
+
+// Of a contract with two decimals of the price and three of the quantity, for 200 USDT.
+std::int64_t Impact(std::initializer_list<std::pair<std::int64_t, std::int64_t>> levels) {
+  ImpactPrice impact(1, 2, 3);
+  for (const auto& [ticks, lots] : levels) {
+    if (impact.Add(ticks, lots)) {
+      break;
+    }
+  }
+  return impact.price();
+}
+
+TEST(ImpactPrice, IsTheAverageForTheNotional) {
+  EXPECT_EQ(Impact({}), 0);
+  // 1.999 at 100.00 are 199.90.
+  EXPECT_EQ(Impact({{10'000, 1'999}}), 0);
+  EXPECT_EQ(Impact({{10'000, 2'000}}), 10'000'000'000);
+  EXPECT_EQ(Impact({{10'000, 900'000}, {20'000, 1}}), 10'000'000'000);
+  // 1 at 100 and 0.5 at 200: 200 / 1.5.
+  EXPECT_EQ(Impact({{10'000, 1'000}, {20'000, 500}}), 13'333'333'333);
+  EXPECT_EQ(Impact({{10'000, 1'000}, {20'000, 499}, {30'000, 1'000}}), 13'336'296'954);
+}
+
+TEST(ImpactPrice, HoldsTheLargestPricesAndQuantities) {
+  ImpactPrice coarse(1'000, 0, 8);
+  EXPECT_TRUE(coarse.Add(limits::kMaxAmount / 100'000'000, limits::kMaxAmount));
+  EXPECT_EQ(coarse.price(), limits::kMaxAmount / 100'000'000 * 100'000'000);
+  ImpactPrice fine(1'000, 8, 0);
+  EXPECT_FALSE(fine.Add(1, 19'999'999'999'999));
+  EXPECT_TRUE(fine.Add(limits::kMaxAmount, limits::kMaxAmount));
+  EXPECT_EQ(fine.price(), 1);
+}
+
+// ---- premium and rate ----
+
+TEST(FundingRate, ThePremiumIsWhatTheBookIsAwayFromTheIndex) {
+  EXPECT_EQ(PremiumOf(1'000, 999, 1'001), 0);
+  EXPECT_EQ(PremiumOf(1'000, 1'010, 1'011), 1'000'000);
+  EXPECT_EQ(PremiumOf(1'000, 980, 990), -1'000'000);
+  EXPECT_EQ(PremiumOf(3, 4, 5), 33'333'333);
+  EXPECT_EQ(PremiumOf(3, 1, 2), -33'333'333);
+  // A side that does not suffice adds nothing.
+  EXPECT_EQ(PremiumOf(1'000, 0, 0), 0);
+  EXPECT_EQ(PremiumOf(1'000, 0, 990), -1'000'000);
+  EXPECT_EQ(PremiumOf(1'000, 1'010, 0), 1'000'000);
+  EXPECT_EQ(PremiumOf(1, limits::kMaxAmount, 0), kMaxPremium);
+  EXPECT_EQ(PremiumOf(limits::kMaxAmount, 0, 1), -kWholeRate + 1);
+}
+
+TEST(FundingRate, PullsTowardTheInterestAndKeepsTheCap) {
+  const auto rate = [](std::int64_t sum, std::int64_t count, std::int64_t hours = 8) {
+    return FundingRateOf(sum, count, kTerms, hours);
+  };
+  EXPECT_EQ(rate(0, 5), 10'000);
+  EXPECT_EQ(rate(-40'000, 1), 10'000);
+  EXPECT_EQ(rate(-40'001, 1), 9'999);
+  EXPECT_EQ(rate(60'001, 1), 10'001);
+  EXPECT_EQ(rate(-900'000, 1), -300'000);
+  // The mean is cut toward zero, then the rate.
+  EXPECT_EQ(rate(-299'999, 3), -49'999);
+  EXPECT_EQ(rate(0, 1, 1), 1'250);
+  EXPECT_EQ(rate(-100'001, 1, 1), -6'250);
+}
+
+TEST(FundingRate, KnowsValidTerms) {
+  EXPECT_TRUE(kTerms.IsValid());
+  for (const std::int64_t hours : {1, 2, 3, 4, 6, 8, 12, 24}) {
+    EXPECT_TRUE(Every(hours).IsValid());
+  }
+  for (const std::int64_t hours : {-8, 0, 5, 7, 48}) {
+    EXPECT_FALSE(Every(hours).IsValid());
+  }
+  const auto with = [](auto change) {
+    FundingTerms terms = kTerms;
+    change(terms);
+    return terms.IsValid();
+  };
+  EXPECT_FALSE(with([](FundingTerms& terms) { terms.cap = -1; }));
+  EXPECT_FALSE(with([](FundingTerms& terms) { terms.cap = kMaxFundingRate + 1; }));
+  EXPECT_FALSE(with([](FundingTerms& terms) { terms.interest = terms.cap + 1; }));
+  EXPECT_FALSE(with([](FundingTerms& terms) { terms.highest_leverage = 0; }));
+}
+
+// ---- the period ----
+
+TEST(FundingPeriod, EndsAtEachEighthHour) {
+  FundingPeriod period = PeriodFrom(kMidnight + 3 * kHour);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kHour);
+  EXPECT_FALSE(period.IsDue(kMidnight + 8 * kHour - 1));
+  EXPECT_TRUE(period.IsDue(kMidnight + 8 * kHour));
+  // Exactly at a due time, the next one counts.
+  EXPECT_EQ(PeriodFrom(kMidnight).ends_ns(), kMidnight + 8 * kHour);
+  period.End(kMidnight + 8 * kHour);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 16 * kHour);
+}
+
+TEST(FundingPeriod, NeedsHalfOfTheSamples) {
+  FundingPeriod period = PeriodFrom(kMidnight);
+  AddSamples(period, 2'879, 100'000);
+  FundingPeriod other = period;
+  EXPECT_EQ(other.End(kMidnight + 8 * kHour), 0);
+  period.AddSample(100'000);
+  EXPECT_EQ(period.End(kMidnight + 8 * kHour), 50'000);
+  EXPECT_EQ(period.last_rate(), 50'000);
+  // The next period begins without samples.
+  EXPECT_EQ(period.End(kMidnight + 16 * kHour), 0);
+}
+
+TEST(FundingPeriod, EstimatesFromTheSamplesUntilNow) {
+  FundingPeriod period = PeriodFrom(kMidnight + 3 * kHour);
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 3 * kHour), 0);
+  period.AddSample(200'000);
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 3 * kHour), 150'000);
+  // Half of all samples can be reached until 4 h before the end.
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 4 * kHour + 4 * kNsPerSecond), 150'000);
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 4 * kHour + 5 * kNsPerSecond), 0);
+  AddSamples(period, 2'879, 200'000);
+  EXPECT_EQ(period.EstimatedRate(kMidnight + 8 * kHour - 1), 150'000);
+  EXPECT_EQ(period.End(kMidnight + 8 * kHour), 150'000);
+}
+
+TEST(FundingPeriod, NewTermsCountFromTheNextPeriod) {
+  FundingPeriod period = PeriodFrom(kMidnight);
+  AddSamples(period, 5'760, 2'000'000);
+  FundingTerms terms = Every(4);
+  terms.cap = 1'000'000;
+  period.SetNextTerms(terms);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kHour);
+  EXPECT_EQ(period.End(kMidnight + 8 * kHour), 300'000);
+  EXPECT_EQ(period.terms(), terms);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 12 * kHour);
+  AddSamples(period, 2'880, 2'000'000);
+  EXPECT_EQ(period.End(kMidnight + 12 * kHour), 975'000);
+}
+
+TEST(FundingPeriod, TheFirstOfALongerIntervalMayBeShort) {
+  FundingPeriod period = PeriodFrom(kMidnight, Every(4));
+  period.SetNextTerms(kTerms);
+  period.End(kMidnight + 4 * kHour);
+  // 4 h until 08:00: half of the rate of 8 h, and half of the samples.
+  EXPECT_EQ(period.begins_ns(), kMidnight + 4 * kHour);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 8 * kHour);
+  AddSamples(period, 1'440, 0);
+  EXPECT_EQ(period.End(kMidnight + 8 * kHour), 5'000);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 16 * kHour);
+}
+
+TEST(FundingPeriod, ALogWithoutEntriesLeavesFundingsOut) {
+  FundingPeriod period = PeriodFrom(kMidnight);
+  AddSamples(period, 4'000, 0);
+  EXPECT_EQ(period.End(kMidnight + 30 * kHour), 10'000);
+  EXPECT_EQ(period.begins_ns(), kMidnight + 24 * kHour);
+  EXPECT_EQ(period.ends_ns(), kMidnight + 32 * kHour);
+}
+
+TEST(FundingPeriod, HoldsTheLargestSamples) {
+  FundingPeriod period = PeriodFrom(kMidnight, Every(24));
+  AddSamples(period, 17'280, kMaxPremium);
+  EXPECT_EQ(period.End(kMidnight + 24 * kHour), 300'000);
+}
+
+}  // namespace
+}  // namespace lockstep

@@ -1,0 +1,153 @@
+#include "engine/perpetual/risk/accounts.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+
+#include "base/int128.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/order_margin.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+
+namespace lockstep {
+namespace {
+
+// Why margin type or position mode cannot change.
+FuturesRefusal WhatIsOpen(const Stake& stake) {
+  bool has_orders = false;
+  bool has_holding = false;
+  for (const Holding& holding : stake.holdings) {
+    has_orders = has_orders || holding.open_buys != 0 || holding.open_sells != 0;
+    has_holding = has_holding || holding.lots != 0;
+  }
+  if (has_orders) {
+    return FuturesRefusal::kHasOrders;
+  }
+  return has_holding ? FuturesRefusal::kHasHolding : FuturesRefusal::kNone;
+}
+
+void FreeIfEmpty(FuturesState& state, std::uint32_t stake) {
+  if (state.IsEmpty(stake)) {
+    state.FreeStake(stake);
+  }
+}
+
+}  // namespace
+
+void Deposit(FuturesState& state, std::uint32_t account, std::int64_t amount) {
+  state.AddWallet(account, amount);
+  state.AddPaidIn(amount);
+}
+
+FuturesRefusal Withdraw(FuturesState& state, std::uint32_t account, std::int64_t amount) {
+  if (amount > Withdrawable(state, account)) {
+    return FuturesRefusal::kNotEnoughMargin;
+  }
+  state.AddWallet(account, -amount);
+  state.AddPaidIn(-amount);
+  return FuturesRefusal::kNone;
+}
+
+FuturesRefusal SetLeverage(FuturesState& state, std::uint32_t account, std::uint32_t contract,
+                           std::int32_t leverage) {
+  const FuturesContract& terms_of = state.Contract(contract);
+  if (leverage < 1 || leverage > terms_of.terms.HighestLeverage()) {
+    return FuturesRefusal::kBadLeverage;
+  }
+  if (!state.HasRoomFor(account, contract)) {
+    return FuturesRefusal::kTooManyHoldings;
+  }
+  const std::uint32_t known = state.FindStake(account, contract);
+  const std::int32_t old = state.LeverageOf(account, contract);
+  if (known != 0) {
+    const Stake& stake = state.StakeAt(known);
+    Int128 rise = 0;
+    for (const Holding& one : stake.holdings) {
+      const std::int64_t value = terms_of.terms.Value(one.lots, terms_of.mark);
+      const std::int64_t notional = InitialMargin(value, one.open_buys, one.open_sells, 1);
+      if (terms_of.terms.TierOf(notional).highest_leverage < leverage) {
+        return FuturesRefusal::kTooLarge;
+      }
+      if (stake.is_isolated && one.lots != 0 && leverage < old) {
+        return FuturesRefusal::kLowerIsolated;
+      }
+      rise += InitialMargin(value, one.open_buys, one.open_sells, leverage);
+      rise -= InitialMargin(value, one.open_buys, one.open_sells, old);
+    }
+    if (rise > 0 && rise > Available(state, account)) {
+      return FuturesRefusal::kMarginForLeverage;
+    }
+  }
+  const std::uint32_t slot = state.OpenStake(account, contract);
+  state.StakeAt(slot).leverage = leverage;
+  FreeIfEmpty(state, slot);
+  return FuturesRefusal::kNone;
+}
+
+FuturesRefusal SetMarginType(FuturesState& state, std::uint32_t account, std::uint32_t contract,
+                             bool is_isolated) {
+  const std::uint32_t known = state.FindStake(account, contract);
+  if (is_isolated == (known != 0 && state.StakeAt(known).is_isolated)) {
+    return FuturesRefusal::kNoChange;
+  }
+  if (known != 0) {
+    const FuturesRefusal open = WhatIsOpen(state.StakeAt(known));
+    if (open != FuturesRefusal::kNone) {
+      return open;
+    }
+  } else if (!state.HasRoomFor(account, contract)) {
+    return FuturesRefusal::kTooManyHoldings;
+  }
+  const std::uint32_t slot = state.OpenStake(account, contract);
+  state.ForgetScopes(slot);
+  state.StakeAt(slot).is_isolated = is_isolated;
+  FreeIfEmpty(state, slot);
+  return FuturesRefusal::kNone;
+}
+
+FuturesRefusal SetPositionMode(FuturesState& state, std::uint32_t account, bool is_hedged) {
+  FuturesAccount& owner = state.Account(account);
+  if (owner.is_hedged == is_hedged) {
+    return FuturesRefusal::kNoChange;
+  }
+  if (is_hedged && 2U * owner.stakes > FuturesState::kMaxHoldings) {
+    return FuturesRefusal::kTooManyHoldings;
+  }
+  for (std::uint32_t slot = owner.first_stake; slot != 0; slot = state.StakeAt(slot).next) {
+    const FuturesRefusal open = WhatIsOpen(state.StakeAt(slot));
+    if (open != FuturesRefusal::kNone) {
+      return open;
+    }
+  }
+  owner.is_hedged = is_hedged;
+  return FuturesRefusal::kNone;
+}
+
+FuturesRefusal MoveMargin(FuturesState& state, std::uint32_t account, std::uint32_t contract,
+                          HoldingSide side, std::int64_t amount) {
+  const std::uint32_t holding = state.FindHolding(account, contract, side);
+  if (holding == 0 || !state.StakeOf(holding).is_isolated || state.HoldingAt(holding).lots == 0) {
+    return FuturesRefusal::kNoHolding;
+  }
+  const Holding& one = state.HoldingAt(holding);
+  const FuturesContract& terms_of = state.Contract(contract);
+  const std::int64_t most = amount > 0
+                                ? std::min(Available(state, account), state.Account(account).wallet)
+                                : one.isolated - FundingDue(terms_of, one) +
+                                      std::min<std::int64_t>(0, ProfitOf(terms_of, one)) -
+                                      HoldingMargin(state, holding);
+  const Scope giver = amount > 0
+                          ? Scope{.account = account, .contract = 0, .side = HoldingSide::kBoth}
+                          : state.ScopeOf(holding);
+  if (std::abs(amount) > std::min(most, SpareEquity(state, giver))) {
+    return FuturesRefusal::kNotEnoughMargin;
+  }
+  state.AddWallet(account, -amount);
+  state.AddIsolated(holding, amount);
+  return FuturesRefusal::kNone;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,135 @@
+#include "engine/perpetual/risk/fill_trial.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+
+#include "base/int128.h"
+#include "engine/perpetual/risk/fill_booking.h"
+#include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/safeguards.h"
+
+namespace lockstep {
+namespace {
+
+std::size_t PlaceOf(HoldingSide side) { return side == HoldingSide::kShort ? 1 : 0; }
+
+}  // namespace
+
+class FillTrial::Books {
+ public:
+  Books(FillTrial& trial, HoldingSide side) : trial_(trial), one_(trial.holdings_[PlaceOf(side)]) {}
+
+  [[nodiscard]] std::int64_t lots() const { return one_.lots; }
+  [[nodiscard]] std::int64_t cost() const { return one_.cost; }
+  [[nodiscard]] std::int64_t isolated() const { return one_.isolated; }
+  [[nodiscard]] std::int64_t wallet() const { return trial_.wallet_; }
+  [[nodiscard]] bool is_isolated() const { return trial_.is_isolated_; }
+  [[nodiscard]] std::int32_t leverage() const { return trial_.leverage_; }
+
+  void AddLots(std::int64_t lots, std::int64_t cost) {
+    one_.lots += lots;
+    one_.cost += cost;
+  }
+  void AddIsolated(std::int64_t amount) { one_.isolated += amount; }
+  void AddWallet(std::int64_t amount) { trial_.wallet_ += amount; }
+
+ private:
+  FillTrial& trial_;
+  Copy& one_;
+};
+
+FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint32_t contract)
+    : holdings_{},
+      wallet_(state.Account(account).wallet),
+      elsewhere_(HealthElsewhere(state, account, contract)),
+      leverage_(state.LeverageOf(account, contract)),
+      safeguards_(state.safeguards()),
+      is_isolated_(false) {
+  const FuturesContract& terms_of = state.Contract(contract);
+  if (const std::uint32_t slot = state.FindStake(account, contract); slot != 0) {
+    const Stake& stake = state.StakeAt(slot);
+    is_isolated_ = stake.is_isolated;
+    for (std::size_t i = 0; i < holdings_.size(); ++i) {
+      const Holding& one = stake.holdings[i];
+      holdings_[i] = {.lots = one.lots, .cost = one.cost, .isolated = one.isolated};
+      (is_isolated_ ? holdings_[i].isolated : wallet_) -= FundingDue(terms_of, one);
+    }
+  }
+}
+
+// Of one scope.
+struct FillTrial::Sums {
+  Int128 equity = 0;
+  Int128 maintenance = 0;
+  Int128 frozen_margin = 0;
+  std::uint32_t holdings = 0;
+};
+
+void FillTrial::Add(const FuturesContract& contract, const Copy& one, Sums& sums) const {
+  sums.equity += one.isolated;
+  if (one.lots != 0) {
+    const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
+    sums.equity += Int128{value} - one.cost;
+    sums.maintenance += contract.terms.Maintenance(value);
+    sums.frozen_margin += FrozenMargin(safeguards_, contract, value);
+    ++sums.holdings;
+  }
+}
+
+bool FillTrial::IsEnough(const Sums& sums, bool opens) const {
+  const Int128 frozen_margin = opens ? sums.frozen_margin : 0;
+  if (sums.holdings == 0 || (!safeguards_.Has(Safeguard::kHealthy) && frozen_margin == 0)) {
+    return sums.equity >= 0;
+  }
+  return sums.equity > sums.maintenance + frozen_margin;
+}
+
+BookedAmounts FillTrial::Book(const Fill& fill) {
+  Books books(*this, fill.side);
+  return BookAmounts(books, {.lots = fill.lots,
+                             .notional = fill.notional,
+                             .fee = fill.fee,
+                             .keeps_margin = false,
+                             .isolates_fee = safeguards_.Has(Safeguard::kIsolation)});
+}
+
+bool FillTrial::Bears(const FuturesContract& contract, const Fill& fill) {
+  FillTrial after = *this;
+  if (after.Book(fill).overdraws && safeguards_.Has(Safeguard::kIsolation)) {
+    return false;
+  }
+  const Copy& changed = after.holdings_[PlaceOf(fill.side)];
+  const bool opens = fill.lots > 0 ? changed.lots > 0 : changed.lots < 0;
+  Sums cross{.equity = Int128{after.wallet_} + elsewhere_.equity,
+             .maintenance = elsewhere_.maintenance,
+             .frozen_margin = elsewhere_.frozen_margin,
+             .holdings = elsewhere_.holdings};
+  if (is_isolated_) {
+    Sums isolated;
+    Add(contract, changed, isolated);
+    if (!IsEnough(isolated, opens) || (after.wallet_ < wallet_ && !IsEnough(cross, opens))) {
+      return false;
+    }
+  } else {
+    for (const Copy& one : after.holdings_) {
+      Add(contract, one, cross);
+    }
+    if (!IsEnough(cross, opens)) {
+      return false;
+    }
+  }
+  *this = after;
+  return true;
+}
+
+std::int64_t FillTrial::Reducible(HoldingSide side, bool is_buy) const {
+  const std::int64_t held = holdings_[PlaceOf(side)].lots;
+  return std::max<std::int64_t>(0, is_buy ? -held : held);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,114 @@
+#include "engine/perpetual/risk/order_margin.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+
+#include "base/assert.h"
+#include "base/int128.h"
+#include "base/limits.h"
+#include "engine/perpetual/pricing/rounding.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+
+namespace lockstep {
+namespace {
+
+// Far below the largest amount, so that the holding's value still fits when its price is many times
+// higher: 10^10 of the quote asset.
+constexpr std::int64_t kMostNotional = 1'000'000'000'000'000'000;
+static_assert(kMostNotional < limits::kMaxAmount / 4);
+
+bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::uint32_t holding) {
+  if (holding != 0 && state.StakeOf(holding).is_isolated) {
+    return state.StakeOf(holding).standings[holding % 2] == Standing::kLiquidated;
+  }
+  return state.Account(order.account).standing == Standing::kLiquidated;
+}
+
+FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,
+                           std::uint32_t holding) {
+  const FuturesContract& contract = state.Contract(order.contract);
+  const Holding& one = holding != 0 ? state.HoldingAt(holding) : Holding{};
+  const std::int32_t leverage = state.LeverageOf(order.account, order.contract);
+  const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
+  const std::int64_t sign = order.is_buy ? 1 : -1;
+  const Int128 buys = Int128{one.open_buys} + (order.is_buy ? order.notional : 0);
+  const Int128 sells = Int128{one.open_sells} + (order.is_buy ? 0 : order.notional);
+  const Int128 reached = order.is_buy ? value + buys : value - sells;
+  if (buys > kMostNotional || sells > kMostNotional || reached > kMostNotional ||
+      reached < -kMostNotional) {
+    return FuturesRefusal::kTooLarge;
+  }
+  const std::int64_t rise = InitialMargin(value, ToAmount(buys), ToAmount(sells), leverage) -
+                            InitialMargin(value, one.open_buys, one.open_sells, leverage);
+  if (rise <= 0) {
+    return FuturesRefusal::kNone;
+  }
+  if (contract.terms.TierOf(std::abs(ToAmount(reached))).highest_leverage < leverage) {
+    return FuturesRefusal::kTooLarge;
+  }
+  const std::int64_t at_mark = contract.terms.Value(order.lots, contract.mark);
+  const std::int64_t loss = std::max<std::int64_t>(0, sign * (order.notional - at_mark));
+  return Int128{rise} + loss + order.slippage > Available(state, order.account)
+             ? FuturesRefusal::kNotEnoughMargin
+             : FuturesRefusal::kNone;
+}
+
+}  // namespace
+
+bool MayOpen(HoldingSide side, bool is_buy) {
+  return side == HoldingSide::kBoth || (side == HoldingSide::kLong) == is_buy;
+}
+
+std::int64_t ReducibleLots(const FuturesState& state, std::uint32_t account, std::uint32_t contract,
+                           HoldingSide side, bool is_buy) {
+  const std::uint32_t holding = state.FindHolding(account, contract, side);
+  const std::int64_t held = holding != 0 ? state.HoldingAt(holding).lots : 0;
+  return std::max<std::int64_t>(0, is_buy ? -held : held);
+}
+
+FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) {
+  const auto refuse = [](FuturesRefusal refusal) { return FuturesVerdict{refusal, 0}; };
+  if (state.Account(order.account).is_hedged != (order.side != HoldingSide::kBoth)) {
+    return refuse(FuturesRefusal::kWrongSide);
+  }
+  const std::uint32_t holding = state.FindHolding(order.account, order.contract, order.side);
+  if (IsInLiquidation(state, order, holding)) {
+    return refuse(FuturesRefusal::kInLiquidation);
+  }
+  const bool is_reducing = order.is_reduce_only || !MayOpen(order.side, order.is_buy);
+  const FuturesContract& contract = state.Contract(order.contract);
+  const bool is_stale = contract.is_stale && !order.ignores_stale;
+  if ((is_stale || contract.is_only_reducing) && !is_reducing) {
+    return refuse(FuturesRefusal::kOnlyReducing);
+  }
+  if (is_reducing) {
+    const std::int64_t most =
+        ReducibleLots(state, order.account, order.contract, order.side, order.is_buy);
+    // In hedge mode the side alone says that the order closes. It is not cut.
+    if (most == 0 || (!order.is_reduce_only && order.lots > most)) {
+      return refuse(FuturesRefusal::kNothingToReduce);
+    }
+    return {FuturesRefusal::kNone, std::min(order.lots, most)};
+  }
+  if (!state.HasRoomFor(order.account, order.contract)) {
+    return refuse(FuturesRefusal::kTooManyHoldings);
+  }
+  return {CheckMargin(state, order, holding), order.lots};
+}
+
+void ChangeOpenOrders(FuturesState& state, const FuturesOrder& order, std::int64_t notional) {
+  const std::uint32_t stake = state.OpenStake(order.account, order.contract);
+  Holding& one = state.StakeAt(stake).holdings[order.side == HoldingSide::kShort ? 1 : 0];
+  std::int64_t& open = order.is_buy ? one.open_buys : one.open_sells;
+  open += notional;
+  LOCKSTEP_ASSERT(open >= 0);
+  if (open == 0 && state.IsEmpty(stake)) {
+    state.looks.Add(order.account);  // which frees the stake
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,300 @@
+#include <array>
+#include <bit>
+#include <cstdint>
+#include <cstring>
+#include <span>
+
+#include "base/int128.h"
+#include "base/limits.h"
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/margin_group_queue.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_snapshot.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/perpetual/risk/risk_thresholds.h"
+#include "engine/snapshot_io.h"
+
+namespace lockstep {
+namespace {
+
+Int128 Whole(const SavedWide& halves) { return std::bit_cast<Int128>(halves); }
+
+// Reads the records of one kind up to their end: read(record) for each.
+template <class T, class Read>
+Status ReadAll(SnapshotReader& reader, Read&& read) {
+  while (true) {
+    T record{};
+    Status status = ReadRecord(reader, record);
+    if (!status.ok()) {
+      return status;
+    }
+    std::uint32_t first = 0;
+    std::memcpy(&first, &record, sizeof(first));
+    if (first == kSavedEnd) {
+      return Status::Ok();
+    }
+    status = read(record);
+    if (!status.ok()) {
+      return status;
+    }
+  }
+}
+
+bool IsAmount(std::int64_t amount) {
+  return amount >= -limits::kMaxAmount && amount <= limits::kMaxAmount;
+}
+
+class FuturesReader {
+ public:
+  FuturesReader(FuturesState& state, SnapshotReader& reader) : state_(state), reader_(reader) {}
+
+  Status Read() {
+    SavedFutures futures{};
+    Status status = ReadRecord(reader_, futures);
+    if (!status.ok()) {
+      return status;
+    }
+    has_totals_ = futures.version >= kFuturesVersionWithTotals;
+    has_safeguards_ = futures.version == kFuturesVersionWithSafeguards;
+    if (futures.version < kFuturesVersion || futures.version > kFuturesVersionWithSafeguards) {
+      return Corrupt("unknown version of the futures");
+    }
+    if (has_totals_) {
+      state_.CountRealised();
+    }
+    if (has_safeguards_) {
+      status = ReadSolvency();
+    }
+    if (status.ok()) {
+      status = ReadAll<SavedContract>(
+          reader_, [&](const SavedContract& saved) { return AddContract(saved); });
+    }
+    if (status.ok()) {
+      status =
+          ReadAll<SavedMember>(reader_, [&](const SavedMember& saved) { return AddMember(saved); });
+    }
+    for (std::uint32_t contract = 1; status.ok() && contract <= state_.sizes().contracts;
+         ++contract) {
+      if (state_.Contract(contract).Exists()) {
+        status = ReadAll<SavedHolding>(
+            reader_, [&](const SavedHolding& saved) { return AddHolding(contract, saved); });
+      }
+    }
+    // The changes so far have marked scopes that the written state need not look at.
+    state_.looks.Clear();
+    if (status.ok()) {
+      status = ReadAll<SavedLook>(reader_, [&](const SavedLook& saved) { return AddLook(saved); });
+    }
+    state_.next_alarms = futures.next_alarms;
+    state_.set_opened(futures.opened);
+    state_.AddFees(Whole(futures.fees));
+    state_.AddPaidIn(Whole(futures.paid_in));
+    return status.ok() ? CheckSums() : status;
+  }
+
+ private:
+  [[nodiscard]] bool IsAccount(std::uint32_t account) const {
+    return FuturesState::IsFund(account) ? IsContract(account ^ FuturesState::FundOf(0))
+                                         : account <= state_.sizes().accounts;
+  }
+  [[nodiscard]] bool IsContract(std::uint32_t contract) const {
+    return contract != 0 && contract <= state_.sizes().contracts &&
+           state_.Contract(contract).Exists();
+  }
+
+  [[nodiscard]] Status CheckSums() const {
+    bool is_balanced = state_.Imbalance() == 0;
+    for (std::uint32_t contract = 1; contract <= state_.sizes().contracts; ++contract) {
+      const FuturesContract& one = state_.Contract(contract);
+      is_balanced = is_balanced && (one.net_lots == 0 || one.is_closing);
+    }
+    return is_balanced ? Status::Ok() : Corrupt("the futures do not balance");
+  }
+
+  Status ReadSolvency() {
+    SavedSolvency saved{};
+    Status status = ReadRecord(reader_, saved);
+    state_.is_settled = saved.is_settled != 0;
+    state_.fee_floor = Whole(saved.fee_floor);
+    return status;
+  }
+
+  Status ReadSettlement(FuturesContract& contract) {
+    SavedSettlement saved{};
+    if (Status status = ReadRecord(reader_, saved); !status.ok()) {
+      return status;
+    }
+    if (saved.settled_mark <= 0 || !IsAmount(saved.settled_mark) || !IsAmount(saved.old_debt)) {
+      return Corrupt("an impossible settled mark or debt");
+    }
+    contract.settled_mark = saved.settled_mark;
+    contract.old_debt = saved.old_debt;
+    return Status::Ok();
+  }
+
+  Status AddContract(const SavedContract& saved) {
+    if (saved.contract == 0 || saved.contract > state_.sizes().contracts ||
+        state_.Contract(saved.contract).Exists() || saved.tier_count > saved.tiers.size()) {
+      return Corrupt("a futures contract does not fit");
+    }
+    FuturesTerms terms{.price_scale = saved.price_scale,
+                       .quantity_scale = saved.quantity_scale,
+                       .maker_ppm = saved.maker_ppm,
+                       .taker_ppm = saved.taker_ppm,
+                       .liquidation_ppm = saved.liquidation_ppm,
+                       .tier_count = 0,
+                       .smallest_notional = saved.smallest_notional,
+                       .tiers = {}};
+    std::array<MarginTier, FuturesTerms::kMaxTiers> tiers{};
+    for (std::uint32_t i = 0; i < saved.tier_count; ++i) {
+      tiers[i] = {.floor = saved.tiers[i].floor,
+                  .deduction = 0,
+                  .highest_leverage = saved.tiers[i].highest_leverage,
+                  .rate_ppm = saved.tiers[i].rate_ppm};
+    }
+    if (!terms.SetTiers(std::span(tiers).first(saved.tier_count)) || !terms.IsValid() ||
+        saved.mark <= 0 || !IsAmount(saved.mark) || !IsAmount(saved.pot)) {
+      return Corrupt("invalid terms of a futures contract");
+    }
+    FuturesContract& contract = state_.Contract(saved.contract);
+    contract.terms = terms;
+    contract.mark = saved.mark;
+    contract.is_stale = saved.is_stale != 0;
+    contract.is_only_reducing = saved.is_only_reducing != 0;
+    contract.is_closing = saved.is_closing != 0;
+    contract.is_reviewing = saved.is_reviewing != 0;
+    contract.funding_index = Whole(saved.funding_index);
+    state_.AddPot(saved.contract, saved.pot);
+    state_.OpenStake(FuturesState::FundOf(saved.contract), saved.contract);
+    return has_safeguards_ ? ReadSettlement(contract) : Status::Ok();
+  }
+
+  Status AddMember(const SavedMember& saved) {
+    if (!IsAccount(saved.account) || saved.account < next_account_ || !IsAmount(saved.wallet) ||
+        saved.standing > Standing::kCalled) {
+      return Corrupt("a futures account does not fit");
+    }
+    next_account_ = saved.account + 1;
+    FuturesAccount& member = state_.Account(saved.account);
+    member.is_hedged = saved.is_hedged != 0;
+    member.standing = saved.standing;
+    state_.AddWallet(saved.account, saved.wallet);
+    for (std::uint32_t i = 0; i < saved.stakes; ++i) {
+      SavedStake stake{};
+      Status status = ReadRecord(reader_, stake);
+      if (!status.ok()) {
+        return status;
+      }
+      status = AddStake(saved.account, stake);
+      if (!status.ok()) {
+        return status;
+      }
+    }
+    return Status::Ok();
+  }
+
+  Status AddStake(std::uint32_t account, const SavedStake& saved) {
+    const bool is_fund = FuturesState::IsFund(account);
+    if (!IsContract(saved.contract) ||
+        (is_fund ? account != FuturesState::FundOf(saved.contract)
+                 : state_.FindStake(account, saved.contract) != 0 ||
+                       !state_.HasRoomFor(account, saved.contract)) ||
+        saved.leverage < 1) {
+      return Corrupt("a futures account has more than fits");
+    }
+    const std::uint32_t slot = state_.OpenStake(account, saved.contract);
+    Stake& stake = state_.StakeAt(slot);
+    stake.leverage = saved.leverage;
+    stake.is_isolated = saved.is_isolated != 0;
+    for (std::uint32_t i = 0; i < 2; ++i) {
+      if (saved.open_buys[i] < 0 || saved.open_sells[i] < 0 || saved.lows[i] < Alarms::kNoLow ||
+          saved.highs[i] < 0 || saved.standings[i] > Standing::kCalled) {
+        return Corrupt("impossible open orders, alarms or standing");
+      }
+      stake.standings[i] = saved.standings[i];
+      stake.holdings[i].open_buys = saved.open_buys[i];
+      stake.holdings[i].open_sells = saved.open_sells[i];
+      const std::uint32_t holding = 2 * slot + i;
+      PlaceAlarms(state_, holding, {.low = saved.lows[i], .high = saved.highs[i]});
+    }
+    return Status::Ok();
+  }
+
+  Status AddHolding(std::uint32_t contract, const SavedHolding& saved) {
+    const std::uint32_t stake =
+        IsAccount(saved.account) ? state_.FindStake(saved.account, contract) : 0;
+    const std::uint32_t last = state_.Contract(contract).last;
+    if (stake == 0 || saved.is_short > 1 || saved.lots == 0 || !IsAmount(saved.lots) ||
+        !IsAmount(saved.cost) || !IsAmount(saved.isolated) || saved.number == 0 ||
+        (last != 0 && saved.number <= state_.HoldingAt(last).number)) {
+      return Corrupt("a holding does not fit");
+    }
+    const std::uint32_t holding = 2 * stake + saved.is_short;
+    if (state_.HoldingAt(holding).lots != 0) {
+      return Corrupt("a holding is there twice");
+    }
+    state_.set_opened(saved.number - 1);  // so that the holding gets its number again
+    state_.AddLots(holding, saved.lots, saved.cost);
+    state_.AddIsolated(holding, saved.isolated);
+    state_.HoldingAt(holding).funding_index = Whole(saved.funding_index);
+    if (saved.is_next_visit != 0) {
+      state_.Contract(contract).next_visit = holding;
+    }
+    return has_totals_ ? AddTotals(holding) : Status::Ok();
+  }
+
+  Status AddTotals(std::uint32_t holding) {
+    SavedTotals saved{};
+    if (Status status = ReadRecord(reader_, saved); !status.ok()) {
+      return status;
+    }
+    if (!IsAmount(saved.realised)) {
+      return Corrupt("a holding has realised an impossible profit");
+    }
+    state_.HoldingAt(holding).realised = saved.realised;
+    return Status::Ok();
+  }
+
+  Status AddLook(const SavedLook& saved) {
+    Scope scope{.account = saved.account,
+                .contract = saved.contract,
+                .side = saved.is_short != 0 ? HoldingSide::kShort : HoldingSide::kBoth};
+    if (FuturesState::IsFund(saved.account) || !IsAccount(saved.account)) {
+      return Corrupt("an unknown account is looked at");
+    }
+    std::uint32_t holding = 0;
+    if (saved.contract != 0) {
+      holding = IsContract(saved.contract)
+                    ? state_.FindHolding(saved.account, saved.contract, scope.side)
+                    : 0;
+      if (holding == 0 || !state_.StakeOf(holding).is_isolated) {
+        return Corrupt("an unknown holding is looked at");
+      }
+    }
+    const std::uint32_t number = state_.NumberOf(scope, holding);
+    if (state_.looks.Has(number)) {
+      return Corrupt("a scope is looked at twice");
+    }
+    if (saved.list > ScopeQueue::List::kForced) {
+      return Corrupt("a scope is in an unknown list");
+    }
+    state_.looks.MoveTo(saved.list, number);
+    return Status::Ok();
+  }
+
+  FuturesState& state_;
+  SnapshotReader& reader_;
+  std::uint32_t next_account_ = 0;  // they are in the order of their numbers
+  bool has_totals_ = false;
+  bool has_safeguards_ = false;
+};
+
+}  // namespace
+
+Status ReadFutures(FuturesState& state, SnapshotReader& reader) {
+  return FuturesReader(state, reader).Read();
+}
+
+}  // namespace lockstep

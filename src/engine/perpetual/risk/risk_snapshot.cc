@@ -1,0 +1,181 @@
+#include "engine/perpetual/risk/risk_snapshot.h"
+
+#include <array>
+#include <bit>
+#include <cstdint>
+#include <span>
+#include <type_traits>
+
+#include "base/int128.h"
+#include "base/state_machine.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/margin_group_queue.h"
+#include "engine/perpetual/risk/price_heaps.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/perpetual/risk/risk_thresholds.h"
+#include "engine/snapshot_io.h"
+
+namespace lockstep {
+namespace {
+
+template <class T>
+bool Write(SnapshotWriter& writer, const T& record) {
+  static_assert(std::has_unique_object_representations_v<T>);
+  return writer.Write(BytesOf(record));
+}
+// The record after the last one of its kind.
+template <class T>
+bool WriteEnd(SnapshotWriter& writer) {
+  std::array<std::uint32_t, sizeof(T) / sizeof(std::uint32_t)> words{};
+  words[0] = kSavedEnd;
+  return writer.Write(std::as_bytes(std::span(words)));
+}
+
+SavedWide Halves(Int128 wide) { return std::bit_cast<SavedWide>(wide); }
+
+bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWriter& writer) {
+  const FuturesContract& contract = state.Contract(number);
+  const FuturesTerms& terms = contract.terms;
+  SavedContract saved{.contract = number,
+                      .price_scale = terms.price_scale,
+                      .quantity_scale = terms.quantity_scale,
+                      .maker_ppm = terms.maker_ppm,
+                      .taker_ppm = terms.taker_ppm,
+                      .liquidation_ppm = terms.liquidation_ppm,
+                      .tier_count = terms.tier_count,
+                      .is_stale = contract.is_stale,
+                      .is_only_reducing = contract.is_only_reducing,
+                      .is_closing = contract.is_closing,
+                      .is_reviewing = contract.is_reviewing,
+                      .smallest_notional = terms.smallest_notional,
+                      .tiers = {},
+                      .mark = contract.mark,
+                      .pot = contract.pot,
+                      .funding_index = Halves(contract.funding_index)};
+  for (std::uint32_t i = 0; i < terms.tier_count; ++i) {
+    saved.tiers[i] = {.floor = terms.tiers[i].floor,
+                      .highest_leverage = terms.tiers[i].highest_leverage,
+                      .rate_ppm = terms.tiers[i].rate_ppm};
+  }
+  return Write(writer, saved) &&
+         (!state.safeguards().HasAny() ||
+          Write(writer, SavedSettlement{.settled_mark = contract.settled_mark,
+                                        .old_debt = contract.old_debt}));
+}
+
+bool WriteStake(const FuturesState& state, std::uint32_t slot, SnapshotWriter& writer) {
+  const Stake& stake = state.StakeAt(slot);
+  SavedStake saved{.contract = stake.contract,
+                   .leverage = stake.leverage,
+                   .is_isolated = stake.is_isolated,
+                   .standings = stake.standings,
+                   .reserved = {},
+                   .open_buys = {},
+                   .open_sells = {},
+                   .lows = {},
+                   .highs = {}};
+  for (std::uint32_t i = 0; i < 2; ++i) {
+    const PriceHeaps::Entry* const low = state.lows.Find(stake.contract, 2 * slot + i);
+    const PriceHeaps::Entry* const high = state.highs.Find(stake.contract, 2 * slot + i);
+    saved.open_buys[i] = stake.holdings[i].open_buys;
+    saved.open_sells[i] = stake.holdings[i].open_sells;
+    saved.lows[i] = low == nullptr ? Alarms::kNoLow : -low->key;
+    saved.highs[i] = high == nullptr ? Alarms::kNoHigh : high->key;
+  }
+  return Write(writer, saved);
+}
+
+bool WriteMember(const FuturesState& state, std::uint32_t account, SnapshotWriter& writer) {
+  const FuturesAccount& member = state.Account(account);
+  if (member.wallet == 0 && member.stakes == 0 && !member.is_hedged &&
+      member.standing == Standing::kHealthy) {
+    return true;
+  }
+  bool is_written = Write(writer, SavedMember{.account = account,
+                                              .stakes = member.stakes,
+                                              .is_hedged = member.is_hedged,
+                                              .standing = member.standing,
+                                              .wallet = member.wallet});
+  std::uint32_t oldest = member.first_stake;
+  while (oldest != 0 && state.StakeAt(oldest).next != 0) {
+    oldest = state.StakeAt(oldest).next;
+  }
+  for (; is_written && oldest != 0; oldest = state.StakeAt(oldest).previous) {
+    is_written = WriteStake(state, oldest, writer);
+  }
+  return is_written;
+}
+
+bool WriteHoldings(const FuturesState& state, std::uint32_t contract, SnapshotWriter& writer) {
+  std::uint32_t holding = state.Contract(contract).first;
+  for (; holding != 0; holding = state.HoldingAt(holding).next) {
+    const Holding& one = state.HoldingAt(holding);
+    if (!Write(writer, SavedHolding{.account = state.StakeOf(holding).account,
+                                    .is_short = static_cast<std::uint16_t>(holding % 2),
+                                    .is_next_visit = state.Contract(contract).next_visit == holding,
+                                    .lots = one.lots,
+                                    .cost = one.cost,
+                                    .isolated = one.isolated,
+                                    .number = one.number,
+                                    .funding_index = Halves(one.funding_index)})) {
+      return false;
+    }
+    if (state.counts_realised() && !Write(writer, SavedTotals{.realised = one.realised})) {
+      return false;
+    }
+  }
+  return WriteEnd<SavedHolding>(writer);
+}
+
+bool WriteLooks(const FuturesState& state, SnapshotWriter& writer) {
+  bool is_written = true;
+  for (const ScopeQueue::List list : ScopeQueue::kLists) {
+    state.looks.ForEach(list, [&](std::uint32_t number) {
+      const Scope scope = state.ScopeOfNumber(number);
+      is_written =
+          is_written && Write(writer, SavedLook{.account = scope.account,
+                                                .contract = scope.contract,
+                                                .is_short = scope.side == HoldingSide::kShort,
+                                                .list = list,
+                                                .reserved = {}});
+      return is_written;
+    });
+  }
+  return is_written && WriteEnd<SavedLook>(writer);
+}
+
+}  // namespace
+
+bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
+  const std::uint32_t contracts = static_cast<std::uint32_t>(state.sizes().contracts);
+  const std::uint32_t version = state.safeguards().HasAny() ? kFuturesVersionWithSafeguards
+                                : state.counts_realised()   ? kFuturesVersionWithTotals
+                                                            : kFuturesVersion;
+  bool is_written = Write(writer, SavedFutures{.version = version,
+                                               .next_alarms = state.next_alarms,
+                                               .opened = state.opened(),
+                                               .fees = Halves(state.sums().fees),
+                                               .paid_in = Halves(state.sums().paid_in)});
+  if (is_written && version == kFuturesVersionWithSafeguards) {
+    is_written = Write(writer, SavedSolvency{.is_settled = state.is_settled ? 1U : 0U,
+                                             .fee_floor = Halves(state.fee_floor)});
+  }
+  for (std::uint32_t contract = 1; is_written && contract <= contracts; ++contract) {
+    is_written = !state.Contract(contract).Exists() || WriteContract(state, contract, writer);
+  }
+  is_written = is_written && WriteEnd<SavedContract>(writer);
+  for (std::uint32_t account = 0; is_written && account <= state.sizes().accounts; ++account) {
+    is_written = WriteMember(state, account, writer);
+  }
+  for (std::uint32_t contract = 1; is_written && contract <= contracts; ++contract) {
+    is_written = WriteMember(state, FuturesState::FundOf(contract), writer);
+  }
+  is_written = is_written && WriteEnd<SavedMember>(writer);
+  for (std::uint32_t contract = 1; is_written && contract <= contracts; ++contract) {
+    is_written = !state.Contract(contract).Exists() || WriteHoldings(state, contract, writer);
+  }
+  return is_written && WriteLooks(state, writer);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,136 @@
+// Writes the state of perpetual futures into a snapshot, and reads it from there. The state that was
+// read goes on exactly as the written one: alarms and the queue of looks are saved too.
+//
+// The order of the records, each kind up to one whose first field is kSavedEnd:
+//
+//   SavedFutures     once, without an end. In version 3, it is followed by SavedSolvency
+//   SavedContract    by number. In version 3, each is followed by its SavedSettlement
+//   SavedMember      an account with a wallet, a stake or a setting, by number; then the funds.
+//                    Each is followed by its SavedStakes, the oldest one first
+//   SavedHolding     for each SavedContract: its holdings in the order of their opening.
+//                    Since version 2, each is followed by its SavedTotals
+//   SavedLook        the scopes that the looks must visit: in the order of ScopeQueue::kLists
+//
+// The records are the file's format, so they never change: a new field needs a new version. Slots of
+// stakes are not part of it.
+// Shape: little-endian, without padding between fields; reserved fields are 0.
+#pragma once
+
+#include <array>
+#include <cstdint>
+
+#include "base/state_machine.h"
+#include "base/status.h"
+#include "engine/perpetual/risk/margin_group_queue.h"
+#include "engine/perpetual/risk/risk_state.h"
+
+namespace lockstep {
+
+inline constexpr std::uint32_t kFuturesVersion = 1;
+inline constexpr std::uint32_t kFuturesVersionWithTotals = 2;  // FuturesState::counts_realised
+inline constexpr std::uint32_t kFuturesVersionWithSafeguards = 3;
+inline constexpr std::uint32_t kSavedEnd = UINT32_MAX;
+
+// A 128-bit number, the lower half first.
+using SavedWide = std::array<std::uint64_t, 2>;
+
+struct SavedFutures {
+  std::uint32_t version;
+  std::uint32_t next_alarms;
+  std::uint64_t opened;
+  SavedWide fees;
+  SavedWide paid_in;
+};
+static_assert(sizeof(SavedFutures) == 48);
+
+struct SavedSolvency {
+  std::uint64_t is_settled;
+  SavedWide fee_floor;
+};
+
+struct SavedSettlement {
+  std::int64_t settled_mark;
+  std::int64_t old_debt;
+};
+
+struct SavedTier {
+  std::int64_t floor;
+  std::int32_t highest_leverage;
+  std::int32_t rate_ppm;
+};
+
+struct SavedContract {
+  std::uint32_t contract;
+  std::int32_t price_scale;
+  std::int32_t quantity_scale;
+  std::int32_t maker_ppm;
+  std::int32_t taker_ppm;
+  std::int32_t liquidation_ppm;
+  std::uint32_t tier_count;
+  std::uint8_t is_stale;
+  std::uint8_t is_only_reducing;
+  std::uint8_t is_closing;
+  std::uint8_t is_reviewing;
+  std::int64_t smallest_notional;
+  std::array<SavedTier, 16> tiers;
+  std::int64_t mark;
+  std::int64_t pot;
+  SavedWide funding_index;
+};
+static_assert(sizeof(SavedContract) == 328);
+
+struct SavedMember {
+  std::uint32_t account;
+  std::uint16_t stakes;
+  std::uint8_t is_hedged;
+  Standing standing;
+  std::int64_t wallet;
+};
+static_assert(sizeof(SavedMember) == 16);
+
+struct SavedStake {
+  std::uint32_t contract;
+  std::int32_t leverage;
+  std::uint8_t is_isolated;
+  std::array<Standing, 2> standings;
+  std::array<std::uint8_t, 5> reserved;
+  std::array<std::int64_t, 2> open_buys;  // of the first and of the short holding
+  std::array<std::int64_t, 2> open_sells;
+  std::array<std::int64_t, 2> lows;   // alarms; 0: none
+  std::array<std::int64_t, 2> highs;  // INT64_MAX: none
+};
+static_assert(sizeof(SavedStake) == 80);
+
+struct SavedHolding {
+  std::uint32_t account;
+  std::uint16_t is_short;       // the short one of hedge mode
+  std::uint16_t is_next_visit;  // of funding or a review
+  std::int64_t lots;
+  std::int64_t cost;
+  std::int64_t isolated;
+  std::uint64_t number;
+  SavedWide funding_index;
+};
+static_assert(sizeof(SavedHolding) == 56);
+
+struct SavedTotals {
+  std::int64_t realised;
+};
+
+struct SavedLook {
+  std::uint32_t account;
+  std::uint32_t contract;  // 0: the cross holdings
+  std::uint8_t is_short;
+  ScopeQueue::List list;
+  std::array<std::uint8_t, 6> reserved;
+};
+static_assert(sizeof(SavedLook) == 16);
+
+// False: the writer failed. Allocates nothing.
+[[nodiscard]] bool WriteFutures(const FuturesState& state, SnapshotWriter& writer);
+
+// Requires an empty state. kCorruption: a record is impossible, or does not fit into this state's
+// sizes. The state is then undefined.
+[[nodiscard]] Status ReadFutures(FuturesState& state, SnapshotReader& reader);
+
+}  // namespace lockstep

@@ -1,0 +1,145 @@
+#include "engine/perpetual/risk/risk_thresholds.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+
+#include "base/int128.h"
+#include "base/limits.h"
+#include "engine/perpetual/pricing/rounding.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/price_heaps.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kWhole = 4;  // quarters
+constexpr std::int64_t kCalledAt = 5;
+constexpr std::int64_t kRecoveryParts = 100;  // of the mark
+
+// How many quarters of the maintenance margin the equity must stay above.
+std::int64_t QuartersOf(Watch watch) { return watch == Watch::kMarginCall ? kCalledAt : kWhole; }
+
+// Values and margins are cut to whole units, which may hide a unit for each quarter and holding.
+Int128 SlackOf(const ScopeHealth& health, Watch watch) {
+  const Int128 quarters = QuartersOf(watch);
+  return health.equity - DivideUp(quarters * health.maintenance, kWhole) -
+         quarters * health.holdings;
+}
+
+// Calls visit(holding) for each place that may have alarms: an isolated holding, or the first
+// holding of each cross stake.
+template <class Visit>
+void ForEachPlace(const FuturesState& state, const Scope& scope, Visit&& visit) {
+  if (scope.contract != 0) {
+    const std::uint32_t holding = state.FindHolding(scope.account, scope.contract, scope.side);
+    if (holding != 0) {
+      visit(holding);
+    }
+    return;
+  }
+  for (std::uint32_t stake = state.Account(scope.account).first_stake; stake != 0;
+       stake = state.StakeAt(stake).next) {
+    if (!state.StakeAt(stake).is_isolated) {
+      visit(2 * stake);
+    }
+  }
+}
+
+}  // namespace
+
+bool NeedsMarginCall(const ScopeHealth& health) {
+  return health.holdings != 0 &&
+         kWhole * Int128{health.equity} <= kCalledAt * Int128{health.maintenance};
+}
+
+Alarms AlarmsOf(const FuturesState& state, const Scope& scope, const ScopeHealth& health,
+                std::uint32_t holding, Watch watch) {
+  const Stake& stake = state.StakeOf(holding);
+  const FuturesContract& contract = state.Contract(stake.contract);
+  const FuturesTerms& terms = contract.terms;
+  Int128 net = 0;
+  Int128 gross = 0;
+  Int128 own_margin = 0;
+  for (std::uint32_t i = 0; i < stake.holdings.size(); ++i) {
+    const std::int64_t lots = stake.holdings[i].lots;
+    if (lots != 0 && (scope.contract == 0 || i == holding % 2)) {
+      net += lots;
+      gross += std::abs(lots);
+      own_margin += terms.Maintenance(terms.Value(lots, contract.mark));
+    }
+  }
+  const Int128 share =
+      SlackOf(health, watch) * own_margin / std::max<std::int64_t>(1, health.maintenance);
+  Alarms alarms;
+  if (net > 0) {
+    alarms.low = static_cast<std::int64_t>(
+        std::max<Int128>(Alarms::kNoLow, contract.mark - share * terms.LotsPerUnit() / net));
+  }
+  // What a higher mark costs: the loss of short holdings, and more maintenance margin for all.
+  const Int128 rise =
+      gross * terms.HighestRatePpm() * QuartersOf(watch) - net * limits::kPpm * kWhole;
+  if (rise > 0) {
+    alarms.high = static_cast<std::int64_t>(std::min<Int128>(
+        Alarms::kNoHigh,
+        contract.mark + share * terms.LotsPerUnit() * limits::kPpm * kWhole / rise));
+  }
+  if (watch == Watch::kRecovery && gross != 0) {
+    const std::int64_t step = contract.mark / kRecoveryParts;
+    alarms.low = std::max(alarms.low, contract.mark - step);
+    alarms.high = std::min(alarms.high, contract.mark + step);
+  }
+  return alarms;
+}
+
+void PlaceAlarms(FuturesState& state, std::uint32_t holding, const Alarms& alarms) {
+  const std::uint32_t contract = state.StakeOf(holding).contract;
+  if (alarms.low != Alarms::kNoLow) {
+    state.lows.Set(contract, holding, -alarms.low, state.TieOf(holding));
+  } else {
+    state.lows.Remove(contract, holding);
+  }
+  if (alarms.high != Alarms::kNoHigh) {
+    state.highs.Set(contract, holding, alarms.high, state.TieOf(holding));
+  } else {
+    state.highs.Remove(contract, holding);
+  }
+}
+
+bool SetAlarms(FuturesState& state, const Scope& scope, const ScopeHealth& health, Watch watch) {
+  bool is_watched = health.holdings == 0 || SlackOf(health, watch) > 0;
+  ForEachPlace(state, scope, [&](std::uint32_t place) {
+    const std::uint32_t contract = state.StakeOf(place).contract;
+    const Alarms alarms = is_watched && health.holdings != 0
+                              ? AlarmsOf(state, scope, health, place, watch)
+                              : Alarms{};
+    const std::int64_t mark = state.Contract(contract).mark;
+    is_watched = is_watched && alarms.low < mark && alarms.high > mark;
+    PlaceAlarms(state, place, alarms);
+  });
+  if (!is_watched) {
+    RemoveAlarms(state, scope);
+  }
+  return is_watched;
+}
+
+void RemoveAlarms(FuturesState& state, const Scope& scope) {
+  ForEachPlace(state, scope, [&](std::uint32_t place) {
+    state.lows.Remove(state.StakeOf(place).contract, place);
+    state.highs.Remove(state.StakeOf(place).contract, place);
+  });
+}
+
+std::uint32_t FindReachedAlarm(const FuturesState& state, std::uint32_t contract) {
+  const PriceHeaps::Entry* const low = state.lows.Top(contract);
+  if (low != nullptr && -low->key >= state.Contract(contract).mark) {
+    return low->item;
+  }
+  const PriceHeaps::Entry* const high = state.highs.Top(contract);
+  return high != nullptr && high->key <= state.Contract(contract).mark ? high->item : 0;
+}
+
+}  // namespace lockstep

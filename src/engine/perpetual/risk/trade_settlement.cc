@@ -1,0 +1,146 @@
+#include "engine/perpetual/risk/trade_settlement.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+
+#include "base/int128.h"
+#include "engine/perpetual/pricing/rounding.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/fill_booking.h"
+#include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/risk_host.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/safeguards.h"
+
+namespace lockstep {
+namespace {
+
+// The Books of fill_booking.h.
+class HoldingInState {
+ public:
+  HoldingInState(FuturesState& state, std::uint32_t holding)
+      : state_(state),
+        stake_(state.StakeOf(holding)),
+        one_(state.HoldingAt(holding)),
+        holding_(holding) {}
+
+  [[nodiscard]] std::int64_t lots() const { return one_.lots; }
+  [[nodiscard]] std::int64_t cost() const { return one_.cost; }
+  [[nodiscard]] std::int64_t isolated() const { return one_.isolated; }
+  [[nodiscard]] std::int64_t wallet() const { return state_.Account(stake_.account).wallet; }
+  [[nodiscard]] bool is_isolated() const { return stake_.is_isolated; }
+  [[nodiscard]] std::int32_t leverage() const { return stake_.leverage; }
+
+  void AddLots(std::int64_t lots, std::int64_t cost) { state_.AddLots(holding_, lots, cost); }
+  void AddIsolated(std::int64_t amount) { state_.AddIsolated(holding_, amount); }
+  void AddWallet(std::int64_t amount) { state_.AddWallet(stake_.account, amount); }
+
+ private:
+  FuturesState& state_;
+  const Stake& stake_;
+  const Holding& one_;
+  std::uint32_t holding_;
+};
+
+// One side of a trade in the book.
+struct PartySide {
+  FuturesParty party;
+  std::int64_t lots;
+  std::int64_t fee;
+  bool keeps_margin;
+};
+
+FillResult BookParty(FuturesState& state, std::uint32_t contract, std::int64_t notional,
+                     const PartySide& side) {
+  return BookFill(state, {.account = side.party.account,
+                          .contract = contract,
+                          .side = side.party.side,
+                          .lots = side.lots,
+                          .notional = notional,
+                          .fee = side.fee,
+                          .keeps_margin = side.keeps_margin});
+}
+
+}  // namespace
+
+FillResult BookFill(FuturesState& state, const HoldingFill& fill) {
+  const std::uint32_t stake_slot = state.OpenStake(fill.account, fill.contract);
+  const std::uint32_t holding = 2 * stake_slot + (fill.side == HoldingSide::kShort ? 1 : 0);
+  const std::int64_t funding = SettleFunding(state, holding);
+  HoldingInState books(state, holding);
+  Holding& one = state.HoldingAt(holding);
+  const std::int64_t realised = one.lots == 0 ? 0 : one.realised;
+  const FillAmounts amounts{.lots = fill.lots,
+                            .notional = fill.notional,
+                            .fee = fill.fee,
+                            .keeps_margin = fill.keeps_margin,
+                            .isolates_fee = state.Has(Safeguard::kIsolation)};
+  const std::int64_t profit = BookAmounts(books, amounts).profit;
+  state.AddFees(fill.fee);
+  if (state.counts_realised()) {
+    one.realised = ToAmount(Int128{realised} + profit);
+  }
+  return {.profit = profit, .fee = fill.fee, .funding = funding};
+}
+
+void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t holding,
+                      const Handover& handover) {
+  const std::uint32_t contract = state.StakeOf(holding).contract;
+  const FuturesParty owner{.account = state.StakeOf(holding).account,
+                           .side = state.SideOf(holding)};
+  const FuturesParty fund{.account = FuturesState::FundOf(contract), .side = HoldingSide::kBoth};
+  const std::int64_t lots = state.HoldingAt(holding).lots > 0 ? handover.lots : -handover.lots;
+  const FillResult given = BookParty(state, contract, handover.notional, {owner, -lots, 0, false});
+  BookParty(state, contract, handover.notional, {fund, lots, 0, false});
+  host.Report({.change = handover.change,
+               .account = owner.account,
+               .contract = contract,
+               .side = owner.side,
+               .lots = handover.lots,
+               .amount = handover.notional,
+               .profit = given.profit,
+               .was_short = lots < 0,
+               .funding = -given.funding});
+}
+
+TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional, const FeeRates& rates) {
+  const std::int64_t maker = ContractFee(notional, rates.maker_ppm);
+  const std::int64_t taker = ContractFee(notional, rates.taker_ppm);
+  if (!state.Has(Safeguard::kRebateCap)) {
+    return {.maker = maker, .taker = taker};
+  }
+  return {.maker = std::max(maker, -std::max<std::int64_t>(0, taker)),
+          .taker = std::max(taker, -std::max<std::int64_t>(0, maker))};
+}
+
+TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
+  const FuturesTerms& terms = state.Contract(trade.contract).terms;
+  const std::int64_t notional = terms.Notional(trade.lots, trade.price_ticks);
+  const std::int64_t taken = trade.is_taker_buying ? trade.lots : -trade.lots;
+  const TradeFees fees = FeesOfTrade(
+      state, notional, trade.rates.value_or(FeeRates{terms.maker_ppm, terms.taker_ppm}));
+  const FillResult maker =
+      BookParty(state, trade.contract, notional, {trade.maker, -taken, fees.maker, false});
+  const FillResult taker =
+      BookParty(state, trade.contract, notional, {trade.taker, taken, fees.taker, false});
+  return {.maker = maker, .taker = taker};
+}
+
+TradeResult ForcedTrades::Book(const FuturesParty& maker, std::int64_t lots,
+                               std::int64_t price_ticks, std::optional<std::int32_t> maker_ppm) {
+  const FuturesTerms& terms = state_.Contract(order_.contract).terms;
+  const std::int64_t notional = terms.Notional(lots, price_ticks);
+  const std::int64_t taken = order_.is_buy ? lots : -lots;
+  lots_ += lots;
+  notional_ += notional;
+  const TradeFees fees = FeesOfTrade(state_, notional, {maker_ppm.value_or(terms.maker_ppm), 0});
+  const FillResult made =
+      BookParty(state_, order_.contract, notional, {maker, -taken, fees.maker, false});
+  const FillResult forced = BookParty(state_, order_.contract, notional,
+                                      {{order_.account, order_.side}, taken, 0, keeps_margin_});
+  return {.maker = made, .taker = forced};
+}
+
+}  // namespace lockstep

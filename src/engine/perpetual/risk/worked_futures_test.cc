@@ -1,0 +1,360 @@
+// The worked examples of accounts and holdings that have steps: 1 to 6, 12, 20 to 26 and 28.
+#include <gtest/gtest.h>
+#include <rapidjson/document.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "engine/perpetual/risk/accounts.h"
+#include "engine/perpetual/risk/contract_lifecycle.h"
+#include "engine/perpetual/risk/funding.h"
+#include "engine/perpetual/risk/insurance_funds.h"
+#include "engine/perpetual/risk/liquidation.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/order_margin.h"
+#include "engine/perpetual/risk/trade_settlement.h"
+#include "testing/support/futures_data.h"
+#include "testing/support/futures_examples.h"
+#include "testing/support/futures_market.h"
+
+namespace lockstep {
+namespace {
+
+using testing_futures::Decimal;
+using testing_futures::Fields;
+using testing_futures::FieldsOf;
+using testing_futures::FuturesMarket;
+using testing_futures::Json;
+using testing_futures::Money;
+using testing_futures::TermsOf;
+using testing_futures::Units;
+
+HoldingSide SideNamed(std::string_view name) {
+  if (name == "BOTH") {
+    return HoldingSide::kBoth;
+  }
+  return name == "LONG" ? HoldingSide::kLong : HoldingSide::kShort;
+}
+std::string NameOf(HoldingSide side) {
+  return side == HoldingSide::kBoth ? "BOTH" : side == HoldingSide::kLong ? "LONG" : "SHORT";
+}
+
+// Runs the steps of one example.
+class Example {
+ public:
+  Example(const Json& contracts, const Json& example)
+      : market_({.accounts = 40, .contracts = 2, .stakes = 100}) {
+    for (const auto& mark : example["marks"].GetObject()) {
+      FuturesTerms terms = TermsOf(contracts[mark.name.GetString()]);
+      if (example.HasMember("takerFee")) {
+        terms.taker_ppm = example["takerFee"].GetInt();
+      }
+      names_.emplace_back(mark.name.GetString());
+      market_.Open(ContractNamed(names_.back()), terms, Units(mark.value.GetString()));
+    }
+  }
+
+  void Run(const Json& step) {
+    const std::string_view what = step["do"].GetString();
+    const Json& args = step["args"];
+    const Json* result = step.HasMember("result") ? &step["result"] : nullptr;
+    market_.reports.clear();
+    if (what == "deposit" || what == "insure") {
+      const std::string name = args[0].GetString();
+      const std::uint32_t account =
+          what == "insure" ? FuturesState::FundOf(ContractNamed(name)) : AccountNamed(name);
+      Deposit(state_, account, Units(args[1].GetString()));
+    } else if (what == "leverage") {
+      EXPECT_EQ(SetLeverage(state_, AccountNamed(args[0].GetString()),
+                            ContractNamed(args[1].GetString()), args[2].GetInt()),
+                FuturesRefusal::kNone);
+    } else if (what == "isolated") {
+      EXPECT_EQ(SetMarginType(state_, AccountNamed(args[0].GetString()),
+                              ContractNamed(args[1].GetString()), true),
+                FuturesRefusal::kNone);
+    } else if (what == "mark") {
+      SetMark(state_, ContractNamed(args[0].GetString()), Units(args[1].GetString()));
+      if (result != nullptr) {
+        EXPECT_EQ(Money(Withdrawable(state_, 1)), (*result)["maxWithdrawAmount"].GetString());
+      }
+    } else if (what == "trade") {
+      Trade(step);
+    } else if (what == "funding") {
+      Fund(args, *result);
+    } else if (what == "liquidate") {
+      Liquidate(args, *result);
+    } else if (what == "fund step") {
+      RunFundStep(args, *result);
+    } else if (what == "settle") {
+      Settle(args, *result);
+    } else {
+      ADD_FAILURE() << "unknown step " << what;
+    }
+    EXPECT_TRUE(state_.Imbalance() == 0);
+    for (std::uint32_t contract = 1; contract <= names_.size(); ++contract) {
+      EXPECT_EQ(state_.Contract(contract).net_lots, 0);
+    }
+  }
+
+  void CompareState(const Json& wanted) {
+    for (const auto& member : wanted.GetObject()) {
+      const std::string name = member.name.GetString();
+      const bool is_fund = std::find(names_.begin(), names_.end(), name) != names_.end();
+      const std::uint32_t account =
+          is_fund ? FuturesState::FundOf(ContractNamed(name)) : AccountNamed(name);
+      std::int64_t money = state_.Account(account).wallet;
+      std::map<std::string, Fields> holdings;
+      for (std::uint32_t contract = 1; contract <= names_.size(); ++contract) {
+        for (const HoldingSide side : {HoldingSide::kBoth, HoldingSide::kShort}) {
+          const std::uint32_t holding = state_.FindHolding(account, contract, side);
+          if (holding != 0 && state_.HoldingAt(holding).lots != 0) {
+            money += state_.HoldingAt(holding).isolated;
+            Fields shown = Show(holding);
+            holdings[shown["symbol"] + shown["positionSide"]] = shown;
+          }
+        }
+      }
+      EXPECT_EQ(Money(money), member.value["walletBalance"].GetString()) << name;
+      EXPECT_EQ(Money(state_.Account(account).wallet),
+                member.value["crossWalletBalance"].GetString())
+          << name;
+      std::map<std::string, Fields> wanted_holdings;
+      for (const Json& position : member.value["positions"].GetArray()) {
+        Fields fields = FieldsOf(position);
+        wanted_holdings[fields["symbol"] + fields["positionSide"]] = fields;
+      }
+      EXPECT_EQ(holdings, wanted_holdings) << name;
+    }
+  }
+
+ private:
+  std::uint32_t ContractNamed(std::string_view name) const {
+    return static_cast<std::uint32_t>(std::find(names_.begin(), names_.end(), name) -
+                                      names_.begin() + 1);
+  }
+  std::uint32_t AccountNamed(const std::string& name) {
+    return accounts_.try_emplace(name, static_cast<std::uint32_t>(accounts_.size() + 1))
+        .first->second;
+  }
+  std::string NameOfAccount(std::uint32_t account) const {
+    for (const auto& [name, known] : accounts_) {
+      if (known == account) {
+        return name;
+      }
+    }
+    return "fund " + names_[(account & 0xff) - 1];
+  }
+  std::int64_t Lots(std::uint32_t contract, std::string_view quantity) const {
+    return Units(quantity) * state_.Contract(contract).terms.LotsPerUnit() / testing_futures::kUsdt;
+  }
+  std::int64_t Ticks(std::uint32_t contract, std::string_view price) const {
+    return Units(price) / PowerOfTen(8 - state_.Contract(contract).terms.price_scale);
+  }
+  std::string Quantity(std::uint32_t contract, std::int64_t lots) const {
+    return Decimal(lots, state_.Contract(contract).terms.quantity_scale);
+  }
+  void SetBook(std::uint32_t contract, const Json& orders) {
+    std::vector<testing_futures::RestingOrder>& book = market_.books[contract];
+    book.clear();
+    for (const Json& order : orders.GetArray()) {
+      book.push_back({.price_ticks = Ticks(contract, order[0].GetString()),
+                      .lots = Lots(contract, order[1].GetString()),
+                      .maker = AccountNamed(order[2].GetString())});
+    }
+  }
+
+  void Trade(const Json& step) {
+    const Json& args = step["args"];
+    const std::uint32_t contract = ContractNamed(args[0].GetString());
+    const auto side = [&](rapidjson::SizeType i) {
+      return step.HasMember("sides") ? SideNamed(step["sides"][i].GetString()) : HoldingSide::kBoth;
+    };
+    const FuturesParty buyer{AccountNamed(args[1].GetString()), side(0)};
+    const FuturesParty seller{AccountNamed(args[2].GetString()), side(1)};
+    const std::int64_t lots = Lots(contract, args[3].GetString());
+    const std::int64_t ticks = Ticks(contract, args[4].GetString());
+    for (const bool is_buy : {true, false}) {
+      const FuturesParty& party = is_buy ? buyer : seller;
+      if (party.side != HoldingSide::kBoth && !state_.Account(party.account).is_hedged) {
+        EXPECT_EQ(SetPositionMode(state_, party.account, true), FuturesRefusal::kNone);
+      }
+      const FuturesVerdict verdict =
+          CheckOrder(state_, {.account = party.account,
+                              .contract = contract,
+                              .side = party.side,
+                              .is_buy = is_buy,
+                              .is_reduce_only = false,
+                              .lots = lots,
+                              .notional = state_.Contract(contract).terms.Notional(lots, ticks)});
+      EXPECT_EQ(verdict.refusal, FuturesRefusal::kNone);
+    }
+    const bool is_taker_buying =
+        !step.HasMember("taker") || std::string_view(step["taker"].GetString()) == "buyer";
+    const TradeResult done = BookTrade(state_, {.contract = contract,
+                                                .maker = is_taker_buying ? seller : buyer,
+                                                .taker = is_taker_buying ? buyer : seller,
+                                                .is_taker_buying = is_taker_buying,
+                                                .lots = lots,
+                                                .price_ticks = ticks});
+    const auto expect = [&](const Json& name, const FillResult& fill) {
+      const Json& wanted = step["result"][name.GetString()];
+      EXPECT_EQ(Money(fill.profit), wanted["realizedProfit"].GetString());
+      EXPECT_EQ(Money(fill.fee), wanted["fee"].GetString());
+    };
+    expect(args[1], is_taker_buying ? done.taker : done.maker);
+    expect(args[2], is_taker_buying ? done.maker : done.taker);
+  }
+
+  // The amount of each account in the reports of one kind; 0 if there was no report.
+  void CompareReports(HoldingChange change, const Json& wanted, bool is_profit) {
+    Fields reported;
+    for (const auto& member : wanted.GetObject()) {
+      reported[member.name.GetString()] = Money(0);
+    }
+    for (const HoldingReport& report : market_.reports) {
+      if (report.change == change) {
+        const std::string side = report.side == HoldingSide::kBoth ? "" : " " + NameOf(report.side);
+        reported[NameOfAccount(report.account) + side] =
+            Money(is_profit ? report.profit : -report.amount);
+      }
+    }
+    EXPECT_EQ(reported, FieldsOf(wanted));
+  }
+  std::string RestToFund() const {
+    for (const HoldingReport& report : market_.reports) {
+      if (report.change == HoldingChange::kRest) {
+        return Money(report.amount);
+      }
+    }
+    return Money(0);
+  }
+
+  void Fund(const Json& args, const Json& result) {
+    const std::uint32_t contract = ContractNamed(args[0].GetString());
+    BeginFunding(state_, contract, args[1].GetInt64());
+    while (!ContinueFunding(state_, market_, contract, 1)) {
+    }
+    CompareReports(HoldingChange::kFunding, result["paid"], false);
+    EXPECT_EQ(RestToFund(), result["toFund"].GetString());
+  }
+
+  void Settle(const Json& args, const Json& result) {
+    const std::uint32_t contract = ContractNamed(args[0].GetString());
+    SetMark(state_, contract, Units(args[1].GetString()));
+    BeginClosing(state_, contract);
+    while (!ContinueClosing(state_, market_, contract, 1)) {
+    }
+    CompareReports(HoldingChange::kDelisting, result["realizedProfit"], true);
+    EXPECT_EQ(RestToFund(), result["toFund"].GetString());
+  }
+
+  void Liquidate(const Json& args, const Json& result) {
+    const std::uint32_t account = AccountNamed(args[0].GetString());
+    const Scope scope{.account = account,
+                      .contract = args[1].IsNull() ? 0 : ContractNamed(args[1].GetString()),
+                      .side = HoldingSide::kBoth};
+    market_.books.clear();
+    for (const auto& book : args[2].GetObject()) {
+      SetBook(ContractNamed(book.name.GetString()), book.value);
+    }
+    if (HealthOf(state_, scope).IsHealthy()) {
+      EXPECT_TRUE(result.HasMember("nothing"));
+      return;
+    }
+    const LiquidationStep step = LiquidateScope(state_, market_, scope);
+    if (step.contract == 0) {
+      ASSERT_TRUE(result.HasMember("takenOver"));
+      CompareList(HoldingChange::kTakeover, result["takenOver"], "contract");
+      return;
+    }
+    const Fields shown{
+        {"contract", names_[step.contract - 1]},
+        {"wanted", Quantity(step.contract, step.wanted)},
+        {"limit", Decimal(step.limit_ticks, state_.Contract(step.contract).terms.price_scale)},
+        {"filled", Quantity(step.contract, step.filled)},
+        {"notional", Money(step.notional)},
+        {"fee", Money(step.fee)}};
+    EXPECT_EQ(shown, FieldsOf(result));
+  }
+
+  // Holdings that were given away, in order. `by` names the contract or the account.
+  void CompareList(HoldingChange change, const Json& wanted, const std::string& by) {
+    std::vector<Fields> given;
+    for (const HoldingReport& report : market_.reports) {
+      if (report.change == change) {
+        given.push_back(
+            {{by, by == "contract" ? names_[report.contract - 1] : NameOfAccount(report.account)},
+             {"quantity", Quantity(report.contract, report.lots)},
+             {"amount", Money(report.amount)}});
+      }
+    }
+    std::vector<Fields> wanted_fields;
+    for (const Json& one : wanted.GetArray()) {
+      wanted_fields.push_back(FieldsOf(one));
+    }
+    EXPECT_EQ(given, wanted_fields);
+  }
+
+  void RunFundStep(const Json& args, const Json& result) {
+    const std::uint32_t contract = ContractNamed(args[0].GetString());
+    SetBook(contract, args[1]);
+    const FundStep step = RunFund(state_, market_, contract);
+    if (result.HasMember("nothing")) {
+      EXPECT_EQ(step.filled, 0);
+      return;
+    }
+    EXPECT_EQ(Quantity(contract, step.filled), result["filled"].GetString());
+    EXPECT_EQ(Money(step.notional), result["notional"].GetString());
+    EXPECT_EQ(Quantity(contract, step.kept), result["kept"].GetString());
+    CompareList(HoldingChange::kDeleveraging, result["deleveraged"], "account");
+  }
+
+  Fields Show(std::uint32_t holding) const {
+    const Stake& stake = state_.StakeOf(holding);
+    const Holding& one = state_.HoldingAt(holding);
+    const FuturesContract& contract = state_.Contract(stake.contract);
+    const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
+    const std::int64_t liquidation = LiquidationPrice(state_, holding);
+    return {{"symbol", names_[stake.contract - 1]},
+            {"positionSide", NameOf(state_.SideOf(holding))},
+            {"positionAmt", Quantity(stake.contract, one.lots)},
+            {"entryPrice", Money(AverageOf(contract.terms, one))},
+            {"cost", Money(one.cost)},
+            {"notional", Money(value)},
+            {"unRealizedProfit", Money(ProfitOf(contract, one))},
+            {"isolatedWallet", Money(one.isolated)},
+            {"positionInitialMargin", Money(HoldingMargin(state_, holding))},
+            {"maintMargin", Money(contract.terms.Maintenance(value))},
+            {"liquidationPrice", liquidation == 0 ? "0" : Money(liquidation)}};
+  }
+
+  FuturesMarket market_;
+  FuturesState& state_ = market_.state;
+  std::vector<std::string> names_;  // of the contracts
+  std::map<std::string, std::uint32_t> accounts_;
+};
+
+TEST(WorkedFutures, GiveTheWrittenNumbers) {
+  const int count = testing_futures::ForEachExample([](const Json& contracts, const Json& example) {
+    if (!example.HasMember("steps")) {
+      return;  // worked_margin_test.cc
+    }
+    Example run(contracts, example);
+    for (const Json& step : example["steps"].GetArray()) {
+      run.Run(step);
+    }
+    run.CompareState(example["state"]);
+  });
+  if (count == 0) {
+    GTEST_SKIP() << "the worked examples are not there: put them at ../shared/data/futures";
+  }
+  EXPECT_GE(count, 21);
+}
+
+}  // namespace
+}  // namespace lockstep

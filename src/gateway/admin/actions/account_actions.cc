@@ -1,0 +1,94 @@
+#include "gateway/admin/actions/account_actions.h"
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "gateway/admin/actions/admin_requests.h"
+#include "gateway/binance/common/commission.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kHighestTier = 9;
+
+std::string NameOf(AccountId account) { return "account " + std::to_string(account.value()); }
+
+}  // namespace
+
+void WriteFeeTierMembers(JsonWriter& json, const FeeTierInfo& tier) {
+  json.Field("tier", tier.tier);
+  json.Field("asset", tier.asset.name);
+  json.Field("volume", tier.volume);
+  json.DecimalField("makerFee", tier.maker_fee_ppm, kPpmScale);
+  json.DecimalField("takerFee", tier.taker_fee_ppm, kPpmScale);
+}
+
+AdminAct MakeFeeTier(const ActRequest& request, ParameterReader& reader,
+                     const ReferenceData& reference) {
+  FeeTierInfo tier;
+  tier.tier = static_cast<int>(MandatoryInteger(reader, "tier", 1, kHighestTier));
+  const AssetInfo* const asset = ReadAsset(reader, reference, "asset");
+  tier.volume = MandatoryInteger(reader, "volume", 0, limits::kMaxAmount);
+  const bool maker = SetFee(reader, "makerFee", tier.maker_fee_ppm);
+  const bool taker = SetFee(reader, "takerFee", tier.taker_fee_ppm);
+  if (tier.volume != 0 && !(maker && taker)) {
+    static_cast<void>(reader.Mandatory(maker ? "takerFee" : "makerFee"));
+  }
+  if (reader.failed()) {
+    return {};
+  }
+  tier.asset = *asset;
+  AdminAct act = OneStep(request, AdminCommand::SetFeeTier(tier, request.id),
+                         "fee tier " + std::to_string(tier.tier));
+  act.write_answer = [tier](JsonWriter& json, const std::vector<StepOutcome>&) {
+    WriteFeeTierMembers(json, tier);
+  };
+  return act;
+}
+
+AdminAct MakeAccountFees(const ActRequest& request, ParameterReader& reader) {
+  const AccountId account = ReadAccountId(reader);
+  const bool is_standard = reader.Boolean("standard").value_or(false);
+  AccountFees fees;
+  if (is_standard) {
+    reader.Refuse("makerFee");
+    reader.Refuse("takerFee");
+  } else {
+    static_cast<void>(reader.Mandatory("makerFee"));
+    static_cast<void>(reader.Mandatory("takerFee"));
+    static_cast<void>(SetFee(reader, "makerFee", fees.maker_ppm));
+    static_cast<void>(SetFee(reader, "takerFee", fees.taker_ppm));
+  }
+  AdminAct act = OneStep(
+      request,
+      is_standard ? AdminCommand::SetAccountTerm(account, sbe::AccountTerm::NO_FEES, request.id)
+                  : AdminCommand::SetAccountFees(account, fees, request.id),
+      NameOf(account));
+  act.write_answer = [account, is_standard, fees](JsonWriter& json,
+                                                  const std::vector<StepOutcome>&) {
+    json.Field("accountId", account.value());
+    if (is_standard) {
+      json.Field("standard", true);
+    } else {
+      json.DecimalField("makerFee", fees.maker_ppm, kPpmScale);
+      json.DecimalField("takerFee", fees.taker_ppm, kPpmScale);
+    }
+  };
+  return act;
+}
+
+AdminAct MakeTradeGroup(const ActRequest& request, ParameterReader& reader) {
+  const AccountId account = ReadAccountId(reader);
+  const auto group =
+      static_cast<std::uint32_t>(MandatoryInteger(reader, "tradeGroupId", 0, UINT32_MAX));
+  AdminAct act =
+      OneStep(request, AdminCommand::SetTradeGroup(account, group, request.id), NameOf(account));
+  act.write_answer = [account, group](JsonWriter& json, const std::vector<StepOutcome>&) {
+    json.Field("accountId", account.value());
+    json.Field("tradeGroupId", group);
+  };
+  return act;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,21 @@
+// Acts that set fees by volume, and what applies to one account only.
+#pragma once
+
+#include "gateway/admin/actions/admin_action.h"
+#include "gateway/api/parameter_reader.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+
+// PUT /admin/v1/fees/tier: tier, asset, volume (in whole units; 0 removes the tier), makerFee, takerFee.
+[[nodiscard]] AdminAct MakeFeeTier(const ActRequest& request, ParameterReader& reader,
+                                   const ReferenceData& reference);
+// PUT /admin/v1/account/fees: accountId, and makerFee with takerFee, or standard=true.
+[[nodiscard]] AdminAct MakeAccountFees(const ActRequest& request, ParameterReader& reader);
+// PUT /admin/v1/account/group: accountId, tradeGroupId (0: none).
+[[nodiscard]] AdminAct MakeTradeGroup(const ActRequest& request, ParameterReader& reader);
+
+void WriteFeeTierMembers(JsonWriter& json, const FeeTierInfo& tier);
+
+}  // namespace lockstep

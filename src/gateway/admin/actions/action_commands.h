@@ -1,0 +1,138 @@
+// The SBE commands of operators' acts. The ingress adapter fills in their header, except the
+// request id. Numbers are in the schema's units. Values are not checked here: the reader of the
+// request and the engine check them.
+#pragma once
+
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <span>
+#include <string>
+
+#include "base/limits.h"
+#include "base/strong_id.h"
+#include "lockstep_sbe/AccountStatus.h"
+#include "lockstep_sbe/AccountTerm.h"
+#include "lockstep_sbe/MoveStep.h"
+#include "lockstep_sbe/TradingStatus.h"
+#include "protocol/contracts.h"
+#include "protocol/reference_data.h"
+#include "protocol/text/transfer_list.h"
+
+namespace lockstep {
+
+struct SymbolRules {
+  FilterInfo filters;
+  std::int32_t maker_fee_ppm = 0;
+  std::int32_t taker_fee_ppm = 0;
+};
+
+struct NewSymbol {
+  SymbolId id;
+  std::string name;
+  const AssetInfo* base = nullptr;
+  const AssetInfo* quote = nullptr;
+  std::uint8_t price_scale = 0;
+  std::uint8_t quantity_scale = 0;
+  sbe::TradingStatus::Value status = sbe::TradingStatus::NONE;
+  SymbolRules rules;
+};
+
+// Of one account: parts of the traded amount, in parts per million.
+struct AccountFees {
+  std::int32_t maker_ppm = 0;
+  std::int32_t taker_ppm = 0;
+};
+
+struct FundsMove {
+  AccountId account;
+  const AssetInfo* asset = nullptr;
+  std::int64_t amount = 0;
+  std::uint64_t source = 0;
+  std::uint64_t number = 0;
+};
+
+// A step of a symbol's move to another cluster.
+struct MoveStepRequest {
+  std::uint32_t symbol = 0;
+  std::uint64_t number = 0;
+  sbe::MoveStep::Value step = sbe::MoveStep::NONE;
+  std::string cluster;  // the other one
+  std::uint32_t parts = 0;
+  std::uint64_t hash = 0;
+};
+
+struct ImportRequest {
+  std::uint32_t symbol = 0;
+  std::uint64_t number = 0;  // of the move
+  std::uint32_t copier = 0;
+};
+
+// The terms of a perpetual contract, in the units of SetContract.
+struct ContractRequest {
+  SymbolId symbol;
+  std::int64_t first_mark = 0;
+  std::uint64_t fund = 0;
+  std::int64_t interest = 0;
+  std::int64_t cap = 0;
+  std::uint16_t hours = 0;
+  std::int32_t liquidation_fee_ppm = 0;
+  TierRows tiers{};
+  FeedRows feeds{};
+};
+
+class AdminCommand {
+ public:
+  [[nodiscard]] std::span<std::byte> bytes() { return std::span(buffer_).first(size_); }
+
+  static AdminCommand CreateAsset(const AssetInfo& asset, const RequestId& id);
+  static AdminCommand CreateSymbol(const NewSymbol& symbol, const RequestId& id);
+  static AdminCommand SetSymbolStatus(SymbolId symbol, sbe::TradingStatus::Value status,
+                                      const RequestId& id);
+  static AdminCommand SetSymbolRules(SymbolId symbol, const SymbolRules& rules,
+                                     const RequestId& id);
+  static AdminCommand CreateAccount(AccountId account, const RequestId& id);
+  static AdminCommand SetAccountStatus(AccountId account, sbe::AccountStatus::Value status,
+                                       const RequestId& id);
+  static AdminCommand SetFeeTier(const FeeTierInfo& tier, const RequestId& id);
+  static AdminCommand SetAccountFees(AccountId account, const AccountFees& fees,
+                                     const RequestId& id);
+  // `group`: 0: the account is in none.
+  static AdminCommand SetTradeGroup(AccountId account, std::uint32_t group, const RequestId& id);
+  // For a term without a value.
+  static AdminCommand SetAccountTerm(AccountId account, sbe::AccountTerm::Value term,
+                                     const RequestId& id);
+  static AdminCommand SetContract(const ContractRequest& contract, const RequestId& id);
+  static AdminCommand Delist(SymbolId symbol, const RequestId& id);
+  static AdminCommand Deposit(const FundsMove& move, const RequestId& id);
+  static AdminCommand Withdraw(const FundsMove& move, const RequestId& id);
+  // For the account in whose name it is sent. `target`: a cluster.
+  static AdminCommand TransferOut(const AssetInfo& asset, std::int64_t amount,
+                                  const std::string& target, const RequestId& id);
+  static AdminCommand TransferIn(const std::string& source, const ListedTransfer& transfer,
+                                 std::uint64_t settled, const RequestId& id);
+  // TransferDone if the target has credited it, otherwise TransferBack.
+  static AdminCommand EndTransfer(const std::string& target, std::uint64_t number,
+                                  bool was_credited, const RequestId& id);
+  static AdminCommand MoveSymbol(const MoveStepRequest& step, const RequestId& id);
+  // `part`: kSymbolPartBytes.
+  static AdminCommand ImportPart(const ImportRequest& import, std::span<const std::byte> part,
+                                 const RequestId& id);
+  // Cancels on every symbol, for the account in whose name it is sent.
+  static AdminCommand CancelAll(const RequestId& id);
+
+ private:
+  template <class Codec>
+  Codec Begin(const RequestId& id);
+  template <class Codec>
+  void End(const Codec& codec);
+  template <class Codec>
+  static AdminCommand End(const std::string& target, std::uint64_t number, const RequestId& id);
+  template <class Codec>
+  static AdminCommand MoveFunds(const FundsMove& move, const RequestId& id);
+
+  std::array<std::byte, limits::kMaxCommandBytes> buffer_{};
+  std::size_t size_ = 0;
+};
+
+}  // namespace lockstep

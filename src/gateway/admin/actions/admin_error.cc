@@ -1,0 +1,96 @@
+#include "gateway/admin/actions/admin_error.h"
+
+#include <array>
+#include <cstddef>
+
+#include "gateway/error_table.h"
+#include "protocol/last_values.h"
+
+namespace lockstep {
+namespace {
+
+using Row = ErrorRow<AdminErrorKind>;
+
+constexpr std::array kRows = {
+    Row{AdminErrorKind::kUnknownAccount, 404, -9001, "No such account."},
+    Row{AdminErrorKind::kUnknownAsset, 404, -9002, "No such asset: {}."},
+    Row{AdminErrorKind::kAlreadyExists, 409, -9003, "There is one already, by id or by name: {}."},
+    Row{AdminErrorKind::kExchangeFull, 409, -9004,
+        "The exchange has no room for another one of these."},
+    Row{AdminErrorKind::kInvalidDefinition, 400, -9005,
+        "The definition breaks a rule of the engine: {}."},
+    Row{AdminErrorKind::kInvalidAmount, 400, -9006,
+        "With this amount the deposits of the asset would exceed what can be held."},
+    Row{AdminErrorKind::kInsufficientBalance, 400, -9007,
+        "The account's free balance is smaller than the amount."},
+    Row{AdminErrorKind::kTooManySources, 409, -9008, "No room for another source of deposits."},
+    Row{AdminErrorKind::kRulesChanging, 409, -9009,
+        "Another change of this symbol's rules is under way; send this one again."},
+    Row{AdminErrorKind::kAuditUnavailable, 503, -9010,
+        "Nothing was done, because the audit log cannot be written: {}"},
+    Row{AdminErrorKind::kNothingToChange, 400, -9011, "Nothing is given that could be changed."},
+    Row{AdminErrorKind::kUnderOlderRules, 409, -9012,
+        "The rules in force do not know this command. Activate newer rules: lockstep cluster "
+        "upgrade."},
+    Row{AdminErrorKind::kAccountDisabled, 409, -9013, "The account is disabled."},
+    Row{AdminErrorKind::kNumberPassed, 409, -9014,
+        "This was never applied, and its source has passed the number. Use a new number."},
+    Row{AdminErrorKind::kNumberForgotten, 409, -9015,
+        "The number is too old to tell whether this was applied. Look into the audit log."},
+    Row{AdminErrorKind::kUnsafeTerms, 400, -9016, "These terms are refused: {}."},
+    Row{AdminErrorKind::kRefused, 409, -9017, "The engine has refused this: {}."},
+};
+
+static_assert(IsIndexedByKind(kRows), "the table is indexed by kind");
+
+}  // namespace
+
+ApiError MakeAdminError(AdminErrorKind kind, std::string_view argument) {
+  const Row& row = kRows[static_cast<std::size_t>(kind)];
+  return {.kind = ErrorKind::kUnknown,
+          .status = row.status,
+          .code = row.code,
+          .message = Sentence(row.text, {argument})};
+}
+
+ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what) {
+  using Reason = sbe::RejectReason;
+  switch (reason) {
+    case Reason::UNKNOWN_ACCOUNT:
+      return MakeAdminError(AdminErrorKind::kUnknownAccount);
+    case Reason::UNKNOWN_SYMBOL:
+      return MakeError(ErrorKind::kInvalidSymbol);
+    case Reason::UNKNOWN_ASSET:
+      return MakeAdminError(AdminErrorKind::kUnknownAsset, what);
+    case Reason::ALREADY_EXISTS:
+      return MakeAdminError(AdminErrorKind::kAlreadyExists, what);
+    case Reason::EXCHANGE_FULL:
+      return MakeAdminError(AdminErrorKind::kExchangeFull);
+    case Reason::INVALID_DEFINITION:
+      return MakeAdminError(AdminErrorKind::kInvalidDefinition, what);
+    case Reason::INVALID_AMOUNT:
+      return MakeAdminError(AdminErrorKind::kInvalidAmount);
+    case Reason::INSUFFICIENT_BALANCE:
+      return MakeAdminError(AdminErrorKind::kInsufficientBalance);
+    case Reason::TOO_MANY_SOURCES:
+      return MakeAdminError(AdminErrorKind::kTooManySources);
+    case Reason::UNKNOWN_COMMAND:
+      return MakeAdminError(AdminErrorKind::kUnderOlderRules);
+    case Reason::ACCOUNT_DISABLED:
+      return MakeAdminError(AdminErrorKind::kAccountDisabled);
+    case Reason::REQUEST_TABLE_FULL:
+      return MakeError(ErrorKind::kBusy);
+    case Reason::NUMBER_PASSED:
+      return MakeAdminError(AdminErrorKind::kNumberPassed);
+    case Reason::NUMBER_FORGOTTEN:
+      return MakeAdminError(AdminErrorKind::kNumberForgotten);
+    case Reason::SYMBOL_MOVES:
+      return MakeError(ErrorKind::kOwnerNotKnown);
+    default:
+      break;
+  }
+  return IsDefiniteRefusal(reason) ? MakeAdminError(AdminErrorKind::kRefused, Reason::c_str(reason))
+                                   : MakeError(ErrorKind::kUnexpectedResponse);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,40 @@
+// Errors of the admin API in addition to those of the dialect (gateway/api/api_error.h): codes from
+// -9001 on, each with its own HTTP status and text. Their one table is in the .cc; docs/admin.md
+// shows it.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "gateway/api/api_error.h"
+#include "lockstep_sbe/RejectReason.h"
+
+namespace lockstep {
+
+// "{}" in a text stands for the argument of MakeAdminError.
+enum class AdminErrorKind : std::uint8_t {
+  kUnknownAccount,       // -9001
+  kUnknownAsset,         // -9002
+  kAlreadyExists,        // -9003 {what}
+  kExchangeFull,         // -9004
+  kInvalidDefinition,    // -9005
+  kInvalidAmount,        // -9006
+  kInsufficientBalance,  // -9007
+  kTooManySources,       // -9008
+  kRulesChanging,        // -9009
+  kAuditUnavailable,     // -9010 {why}
+  kNothingToChange,      // -9011
+  kUnderOlderRules,      // -9012
+  kAccountDisabled,      // -9013
+  kNumberPassed,         // -9014
+  kNumberForgotten,      // -9015
+  kUnsafeTerms,          // -9016 {why}
+  kRefused,              // -9017 {the engine's reason}
+};
+
+[[nodiscard]] ApiError MakeAdminError(AdminErrorKind kind, std::string_view argument = {});
+
+// For a rejection by the engine. `what`: what the act was about, for the text.
+[[nodiscard]] ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what);
+
+}  // namespace lockstep

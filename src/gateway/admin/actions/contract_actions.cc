@@ -1,0 +1,153 @@
+#include "gateway/admin/actions/contract_actions.h"
+
+#include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "gateway/admin/actions/admin_requests.h"
+#include "gateway/admin/actions/safe_defaults.h"
+#include "gateway/binance/common/commission.h"
+#include "protocol/decimal.h"
+
+namespace lockstep {
+namespace {
+
+constexpr int kMoney = 8;  // decimals of money, marks and funding rates
+// Binance's terms, unless the operator names others.
+constexpr std::string_view kUsualTiers = "0:20:0.02";
+constexpr std::int64_t kUsualHours = 8;
+constexpr std::int64_t kUsualInterest = 10'000;       // 0.01 %
+constexpr std::int64_t kUsualCap = 300'000;           // 0.3 %
+constexpr std::int32_t kUsualLiquidationFee = 5'000;  // 0.5 %
+
+std::vector<std::string_view> Split(std::string_view text, char separator) {
+  std::vector<std::string_view> parts;
+  while (true) {
+    const std::size_t end = text.find(separator);
+    parts.push_back(text.substr(0, end));
+    if (end == std::string_view::npos) {
+      return parts;
+    }
+    text.remove_prefix(end + 1);
+  }
+}
+
+template <class Number>
+std::optional<Number> NumberOf(std::string_view text) {
+  Number number{};
+  const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  return error == std::errc() && stop == text.data() + text.size() ? std::optional(number)
+                                                                   : std::nullopt;
+}
+
+// "0:125:0.004,50000:100:0.005": from this notional on, the highest leverage and the maintenance margin.
+std::optional<TierRows> TiersOf(std::string_view text) {
+  TierRows tiers{};
+  const std::vector<std::string_view> rows = Split(text, ',');
+  if (rows.size() > tiers.size()) {
+    return std::nullopt;
+  }
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const std::vector<std::string_view> parts = Split(rows[i], ':');
+    std::int64_t rate = 0;
+    if (parts.size() != 3 ||
+        ParseDecimal(parts[0], kMoney, tiers[i].floor) != DecimalError::kNone ||
+        ParseDecimal(parts[2], kPpmScale, rate) != DecimalError::kNone || rate > limits::kPpm) {
+      return std::nullopt;
+    }
+    const auto leverage = NumberOf<std::int32_t>(parts[1]);
+    if (!leverage || *leverage < 1) {
+      return std::nullopt;
+    }
+    tiers[i].highest_leverage = *leverage;
+    tiers[i].maintenance_ppm = static_cast<std::int32_t>(rate);
+  }
+  return tiers;
+}
+
+// "1001:1,1002:1,1003:1:own": the account that posts the prices, its weight, and whether it is this
+// exchange's own spot market.
+std::optional<FeedRows> FeedsOf(std::string_view text) {
+  FeedRows feeds{};
+  const std::vector<std::string_view> rows = Split(text, ',');
+  if (rows.size() > feeds.size()) {
+    return std::nullopt;
+  }
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const std::vector<std::string_view> parts = Split(rows[i], ':');
+    const auto account = NumberOf<std::uint32_t>(parts[0]);
+    const auto weight =
+        parts.size() < 2 ? std::optional<std::uint16_t>(1) : NumberOf<std::uint16_t>(parts[1]);
+    const bool is_own = parts.size() == 3 && parts[2] == "own";
+    if (!account || !weight || parts.size() > 3 || (parts.size() == 3 && !is_own)) {
+      return std::nullopt;
+    }
+    feeds[i] = {.account = *account,
+                .weight = *weight,
+                .is_own_market = is_own ? std::uint16_t{1} : std::uint16_t{0}};
+  }
+  return feeds;
+}
+
+}  // namespace
+
+AdminAct MakeContract(const ActRequest& request, ParameterReader& reader) {
+  const SymbolInfo* const symbol = reader.Symbol();
+  ContractRequest contract;
+  const bool is_new = symbol != nullptr && !symbol->perpetual;
+  if (is_new) {
+    contract.fund =
+        static_cast<std::uint64_t>(MandatoryInteger(reader, "fundAccountId", 1, INT64_MAX));
+    static_cast<void>(reader.Mandatory("firstMark"));
+    contract.first_mark = reader.Decimal("firstMark", kMoney, "PRICE_FILTER").value_or(0);
+  }
+  const auto tiers = TiersOf(reader.Optional("tiers").value_or(kUsualTiers));
+  const auto feeds = FeedsOf(reader.Mandatory("feeds"));
+  if (!tiers) {
+    reader.Fail(ErrorKind::kInvalidParameter, "tiers");
+  }
+  if (!feeds) {
+    reader.Fail(ErrorKind::kInvalidParameter, "feeds");
+  }
+  contract.hours = static_cast<std::uint16_t>(
+      reader.Has("fundingHours") ? MandatoryInteger(reader, "fundingHours", 1, 24) : kUsualHours);
+  contract.interest =
+      reader.Decimal("fundingInterest", kMoney, "LOT_SIZE").value_or(kUsualInterest);
+  contract.cap = reader.Decimal("fundingCap", kMoney, "LOT_SIZE").value_or(kUsualCap);
+  if (tiers && symbol != nullptr) {
+    CheckSafeTiers(reader, *tiers, symbol->maker_fee_ppm, symbol->taker_fee_ppm);
+    contract.cap = SafeFundingCap(contract.cap, *tiers, reader.rules());
+  }
+  contract.liquidation_fee_ppm = kUsualLiquidationFee;
+  static_cast<void>(SetFee(reader, "liquidationFee", contract.liquidation_fee_ppm));
+  if (reader.failed()) {
+    return {};
+  }
+  contract.symbol = symbol->id;
+  contract.tiers = *tiers;
+  contract.feeds = *feeds;
+  AdminAct act = OneStep(request, AdminCommand::SetContract(contract, request.id), symbol->name);
+  act.write_answer = [name = symbol->name](JsonWriter& json, const std::vector<StepOutcome>&) {
+    json.Field("symbol", name);
+    json.Field("contractType", "PERPETUAL");
+  };
+  return act;
+}
+
+AdminAct MakeDelisting(const ActRequest& request, ParameterReader& reader) {
+  const SymbolInfo* const symbol = reader.Symbol();
+  if (reader.failed()) {
+    return {};
+  }
+  AdminAct act = OneStep(request, AdminCommand::Delist(symbol->id, request.id), symbol->name);
+  act.write_answer = [name = symbol->name](JsonWriter& json, const std::vector<StepOutcome>&) {
+    json.Field("symbol", name);
+  };
+  return act;
+}
+
+}  // namespace lockstep

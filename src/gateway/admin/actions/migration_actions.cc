@@ -1,0 +1,107 @@
+#include "gateway/admin/actions/migration_actions.h"
+
+#include <array>
+#include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "auth/crypto/hex.h"
+#include "lockstep_sbe/MoveStep.h"
+#include "protocol/symbol_parts.h"
+#include "protocol/text/migration_state.h"
+#include "protocol/transfers.h"
+
+namespace lockstep {
+namespace {
+
+// So that one act never fills the ring of commands.
+constexpr std::size_t kMostPartsAtOnce = 200;
+constexpr std::size_t kPartDigits = 2 * kSymbolPartBytes;
+
+std::uint64_t ReadNumber(ParameterReader& reader, std::string_view name, bool is_needed) {
+  const std::string_view text =
+      is_needed ? reader.Mandatory(name) : reader.Optional(name).value_or("0");
+  std::uint64_t number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+  if (error != std::errc() || end != text.data() + text.size()) {
+    reader.Fail(ErrorKind::kInvalidParameter, name);
+  }
+  return number;
+}
+
+sbe::MoveStep::Value ReadStep(ParameterReader& reader) {
+  const std::string_view name = reader.Mandatory("step");
+  for (const auto step :
+       {sbe::MoveStep::EXPORT_AHEAD, sbe::MoveStep::EXPORT_SYMBOL, sbe::MoveStep::OPEN_IMPORTED,
+        sbe::MoveStep::IMPORT_BACK, sbe::MoveStep::EXPORT_BACK, sbe::MoveStep::EXPORT_DONE}) {
+    if (name == sbe::MoveStep::c_str(step)) {
+      return step;
+    }
+  }
+  reader.Fail(ErrorKind::kInvalidParameter, "step");
+  return sbe::MoveStep::NONE;
+}
+
+// The state after the last command, with the first reason for which a part was refused.
+void WriteLast(JsonWriter& json, const std::vector<StepOutcome>& outcomes) {
+  MoveState state = outcomes.back().move;
+  for (const StepOutcome& outcome : outcomes) {
+    if (!outcome.move.reason.empty() && outcome.move.reason != "NONE") {
+      state.reason = outcome.move.reason;
+      break;
+    }
+  }
+  WriteMoveState(json, state);
+}
+
+}  // namespace
+
+AdminAct MakeMoveStep(const ActRequest& request, ParameterReader& reader) {
+  const MoveStepRequest step{
+      .symbol = static_cast<std::uint32_t>(ReadNumber(reader, "symbolId", true)),
+      .number = ReadNumber(reader, "number", true),
+      .step = ReadStep(reader),
+      .cluster = std::string(reader.Mandatory("cluster")),
+      .parts = static_cast<std::uint32_t>(ReadNumber(reader, "parts", false)),
+      .hash = ReadNumber(reader, "hash", false)};
+  if (!IsClusterName(step.cluster)) {
+    reader.Fail(ErrorKind::kInvalidParameter, "cluster");
+  }
+  AdminAct act;
+  act.steps.push_back(
+      {.command = AdminCommand::MoveSymbol(step, request.id), .account = request.account});
+  act.what = "symbol " + std::to_string(step.symbol);
+  act.write_answer = WriteLast;
+  return act;
+}
+
+AdminAct MakeMoveImport(const ActRequest& request, ParameterReader& reader) {
+  const ImportRequest import{
+      .symbol = static_cast<std::uint32_t>(ReadNumber(reader, "symbolId", true)),
+      .number = ReadNumber(reader, "number", true),
+      .copier = static_cast<std::uint32_t>(ReadNumber(reader, "copier", false))};
+  std::string_view list = reader.Mandatory("list");
+  if (list.size() % kPartDigits != 0 || list.size() / kPartDigits > kMostPartsAtOnce) {
+    reader.Fail(ErrorKind::kInvalidParameter, "list");
+    return {};
+  }
+  AdminAct act;
+  for (; !list.empty(); list.remove_prefix(kPartDigits)) {
+    std::array<std::byte, kSymbolPartBytes> part{};
+    if (!HexDecode(list.substr(0, kPartDigits), part)) {
+      reader.Fail(ErrorKind::kInvalidParameter, "list");
+      return {};
+    }
+    const RequestId id = StepId(request.id, act.steps.size());
+    act.steps.push_back(
+        {.command = AdminCommand::ImportPart(import, part, id), .account = request.account});
+  }
+  act.what = "symbol " + std::to_string(import.symbol);
+  act.write_answer = WriteLast;
+  return act;
+}
+
+}  // namespace lockstep

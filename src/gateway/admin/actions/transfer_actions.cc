@@ -1,0 +1,136 @@
+#include "gateway/admin/actions/transfer_actions.h"
+
+#include <charconv>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "gateway/admin/actions/admin_requests.h"
+#include "lockstep_sbe/TransferState.h"
+#include "protocol/text/transfer_list.h"
+#include "protocol/transfers.h"
+
+namespace lockstep {
+namespace {
+
+using Outcomes = std::vector<StepOutcome>;
+
+// So that one act never fills the ring of commands.
+constexpr std::size_t kMostTransfers = 500;
+
+std::string ReadCluster(ParameterReader& reader, std::string_view name) {
+  std::string cluster(reader.Mandatory(name));
+  if (!IsClusterName(cluster)) {
+    reader.Fail(ErrorKind::kInvalidParameter, name);
+  }
+  return cluster;
+}
+
+std::vector<std::uint64_t> ReadNumbers(ParameterReader& reader, std::string_view name) {
+  std::vector<std::uint64_t> numbers;
+  std::string_view text = reader.Optional(name).value_or("");
+  while (!text.empty()) {
+    std::uint64_t number = 0;
+    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
+    text.remove_prefix(static_cast<std::size_t>(end - text.data()));
+    if (error != std::errc() || number == 0 || (!text.empty() && text.front() != ',')) {
+      reader.Fail(ErrorKind::kInvalidParameter, name);
+      return {};
+    }
+    text.remove_prefix(text.empty() ? 0 : 1);
+    numbers.push_back(number);
+  }
+  return numbers;
+}
+
+void WriteResults(JsonWriter& json, const std::vector<std::uint64_t>& numbers,
+                  const Outcomes& outcomes) {
+  json.Key("results");
+  json.BeginArray();
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
+    json.BeginObject();
+    json.Field("number", numbers[i]);
+    json.Field("next", outcomes[i].transfer.next);
+    json.Field("state", outcomes[i].replayed
+                            ? "REPEATED"
+                            : sbe::TransferState::c_str(outcomes[i].transfer.state));
+    json.EndObject();
+  }
+  json.EndArray();
+}
+
+}  // namespace
+
+AdminAct MakeTransfer(const ActRequest& request, ParameterReader& reader,
+                      const ReferenceData& reference) {
+  const AccountId account = ReadAccountId(reader);
+  const AssetAmount money = ReadAssetAmount(reader, reference);
+  const std::string to = ReadCluster(reader, "to");
+  if (reader.failed()) {
+    return {};
+  }
+  AdminAct act;
+  act.steps.push_back(
+      {.command = AdminCommand::TransferOut(*money.asset, money.amount, to, request.id),
+       .account = account});
+  act.what = "account " + std::to_string(account.value());
+  act.write_answer = [account, to, amount = money.amount, asset = *money.asset](
+                         JsonWriter& json, const Outcomes& outcomes) {
+    json.Field("accountId", account.value());
+    json.Field("asset", asset.name);
+    json.DecimalField("amount", amount, asset.scale);
+    json.Field("to", to);
+    json.Field("number", outcomes.front().transfer.number);
+  };
+  return act;
+}
+
+AdminAct MakeTransfersIn(const ActRequest& request, ParameterReader& reader) {
+  const std::string source = ReadCluster(reader, "source");
+  const auto settled = static_cast<std::uint64_t>(reader.Integer("settled").value_or(0));
+  const auto list = ParseTransferList(reader.Mandatory("list"));
+  if (!list || list->transfers.size() > kMostTransfers) {
+    reader.Fail(ErrorKind::kInvalidJsonParameter, "list");
+    return {};
+  }
+  AdminAct act;
+  std::vector<std::uint64_t> numbers;
+  for (const ListedTransfer& transfer : list->transfers) {
+    act.steps.push_back({.command = AdminCommand::TransferIn(source, transfer, settled,
+                                                             StepId(request.id, numbers.size())),
+                         .account = request.account});
+    numbers.push_back(transfer.number);
+  }
+  act.what = "transfers from " + source;
+  act.write_answer = [numbers = std::move(numbers)](JsonWriter& json, const Outcomes& outcomes) {
+    WriteResults(json, numbers, outcomes);
+  };
+  return act;
+}
+
+AdminAct MakeTransfersEnd(const ActRequest& request, ParameterReader& reader) {
+  const std::string target = ReadCluster(reader, "target");
+  std::vector<std::uint64_t> numbers = ReadNumbers(reader, "credited");
+  const std::size_t credited = numbers.size();
+  const std::vector<std::uint64_t> refused = ReadNumbers(reader, "refused");
+  numbers.insert(numbers.end(), refused.begin(), refused.end());
+  if (numbers.size() > kMostTransfers) {
+    reader.Fail(ErrorKind::kInvalidParameter, "credited");
+    return {};
+  }
+  AdminAct act;
+  for (std::size_t i = 0; i < numbers.size(); ++i) {
+    act.steps.push_back({.command = AdminCommand::EndTransfer(target, numbers[i], i < credited,
+                                                              StepId(request.id, i)),
+                         .account = request.account});
+  }
+  act.what = "transfers to " + target;
+  act.write_answer = [numbers = std::move(numbers)](JsonWriter& json, const Outcomes& outcomes) {
+    WriteResults(json, numbers, outcomes);
+  };
+  return act;
+}
+
+}  // namespace lockstep

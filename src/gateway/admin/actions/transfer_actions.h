@@ -1,0 +1,21 @@
+// Acts that move money between clusters: an operator's transfer for an account, and the steps with
+// which a Coordinator drives all transfers to their end.
+#pragma once
+
+#include "gateway/admin/actions/admin_action.h"
+#include "gateway/api/parameter_reader.h"
+#include "protocol/reference_data.h"
+
+namespace lockstep {
+
+// POST /admin/v1/transfer: accountId, asset, amount, to (a cluster).
+[[nodiscard]] AdminAct MakeTransfer(const ActRequest& request, ParameterReader& reader,
+                                    const ReferenceData& reference);
+// POST /admin/v1/transfers/in: source (a cluster), settled (a number), list (a TransferList of the
+// source, as JSON).
+[[nodiscard]] AdminAct MakeTransfersIn(const ActRequest& request, ParameterReader& reader);
+// POST /admin/v1/transfers/end: target (a cluster), credited and refused (numbers, with commas
+// between them).
+[[nodiscard]] AdminAct MakeTransfersEnd(const ActRequest& request, ParameterReader& reader);
+
+}  // namespace lockstep

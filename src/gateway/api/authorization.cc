@@ -1,0 +1,332 @@
+#include "gateway/api/authorization.h"
+
+#include <sodium.h>
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdlib>
+#include <cstring>
+#include <initializer_list>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <utility>
+
+#include "auth/crypto/base64.h"
+#include "auth/crypto/ed25519.h"
+#include "auth/crypto/hex.h"
+#include "auth/crypto/hmac.h"
+#include "base/letter_case.h"
+#include "base/smooth_clock.h"
+#include "base/time_units.h"
+#include "gateway/authenticator.h"
+#include "protocol/decimal.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kDefaultRecvWindowUs = 5'000'000;
+constexpr std::int64_t kMaxRecvWindowUs = 60'000'000;
+constexpr std::int64_t kMaxAheadNs = 5'000 * kNsPerMs;
+constexpr std::string_view kRecvWindowRange = "^[0-9]{1,20}(\\.[0-9]{1,3})?$";
+
+std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
+
+// Decodes an Ed25519 signature from a query. '+', '/' and '=' should be percent-encoded there, but
+// plain ones are accepted.
+bool DecodeEd25519Signature(std::string_view text, Ed25519Signature& signature) {
+  constexpr std::size_t kLongest = std::size_t{3} * 88;  // each character escaped
+  std::string plain;
+  for (std::size_t i = 0; i < text.size() && text.size() <= kLongest; ++i) {
+    std::array<std::byte, 1> escaped{};
+    if (text[i] == '%' && HexDecode(text.substr(i + 1, 2), escaped)) {
+      plain.push_back(static_cast<char>(escaped[0]));
+      i += 2;
+    } else {
+      plain.push_back(text[i]);
+    }
+  }
+  return Base64DecodeInto(plain, Base64Form::kStandard, signature);
+}
+
+bool IsSignedBy(const Ed25519PublicKey& key, const SignedText& text,
+                const Ed25519Signature& signature) {
+  std::string message;
+  for (const std::string_view part : text.parts) {
+    message.append(part);
+  }
+  return VerifyEd25519(key, Bytes(message), signature);
+}
+
+// The id is made from the signature, which is as good as a hash of the signed bytes. The endpoint
+// is added, so that a query and a cancel with the same text have different ids.
+RequestId RequestIdOf(std::span<const std::byte> signature, std::uint64_t endpoint) {
+  RequestId id;
+  std::memcpy(&id, signature.data(), sizeof(id));
+  id.low ^= endpoint;
+  return id;
+}
+
+std::int64_t RecvWindowUs(ParameterReader& reader) {
+  const auto text = reader.Optional("recvWindow");
+  if (!text) {
+    return kDefaultRecvWindowUs;
+  }
+  std::int64_t window_us = 0;
+  switch (ParseDecimal(*text, 3, window_us)) {
+    case DecimalError::kNone:
+      break;
+    case DecimalError::kOutOfRange:
+      reader.Fail(ErrorKind::kRecvWindowTooLarge);
+      return 0;
+    case DecimalError::kMalformed:
+    case DecimalError::kTooPrecise:
+      window_us = -1;
+      break;
+  }
+  if (window_us < 0) {
+    reader.Fail(ErrorKind::kIllegalCharacters, "recvWindow", kRecvWindowRange);
+    return 0;
+  }
+  if (window_us > kMaxRecvWindowUs) {
+    reader.Fail(ErrorKind::kRecvWindowTooLarge);
+    return 0;
+  }
+  return window_us;
+}
+
+RequestId HashOf(std::initializer_list<std::string_view> parts, std::uint64_t endpoint) {
+  crypto_generichash_state state;
+  crypto_generichash_init(&state, nullptr, 0, sizeof(RequestId));
+  for (const std::string_view part : parts) {
+    const std::uint64_t size = part.size();
+    crypto_generichash_update(&state, reinterpret_cast<const unsigned char*>(&size), sizeof(size));
+    crypto_generichash_update(&state, reinterpret_cast<const unsigned char*>(part.data()),
+                              part.size());
+  }
+  std::array<std::byte, sizeof(RequestId)> hash{};
+  crypto_generichash_final(&state, reinterpret_cast<unsigned char*>(hash.data()), hash.size());
+  return RequestIdOf(hash, endpoint);
+}
+
+// Sets the request's id if there is a nonce.
+void ReadNonce(ParameterReader& reader, std::uint64_t endpoint, RequestId& id) {
+  constexpr std::string_view kRange = "^[a-zA-Z0-9-_]{1,64}$";
+  constexpr std::size_t kMaxBytes = 64;
+  const auto nonce = reader.Optional("nonce");
+  if (!nonce) {
+    return;
+  }
+  const auto is_allowed = [](char c) {
+    return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' ||
+           c == '_';
+  };
+  if (nonce->empty() || nonce->size() > kMaxBytes || !std::ranges::all_of(*nonce, is_allowed)) {
+    reader.Fail(ErrorKind::kIllegalCharacters, "nonce", kRange);
+    return;
+  }
+  id = HashOf({"nonce", *nonce}, endpoint);
+}
+
+// For a request that is never a repetition.
+RequestId NewRequestId() {
+  RequestId id;
+  randombytes_buf(&id, sizeof(id));
+  return id;
+}
+
+// A signature or a key is preferred to a token.
+bool ComesByToken(const SignedText& text, const SenderHeaders& headers) {
+  return !headers.token.empty() && headers.api_key.empty() && text.api_key.empty() &&
+         text.signature.empty();
+}
+
+}  // namespace
+
+SenderHeaders HeadersOf(const HttpRequest& request) {
+  constexpr std::string_view kScheme = "Bearer ";
+  SenderHeaders headers{.api_key = request.Header("X-MBX-APIKEY")};
+  if (headers.api_key.empty()) {
+    const std::string_view authorization = request.Header("Authorization");
+    if (authorization.size() > kScheme.size() &&
+        EqualsIgnoringCase(authorization.substr(0, kScheme.size()), kScheme)) {
+      headers.token = authorization.substr(kScheme.size());
+    }
+  }
+  return headers;
+}
+
+Authorization::Authorization(const KeyStore& keys, const Clock& clock)
+    : keys_(keys), clock_(clock), nobody_(NewChallenge()) {}
+
+std::int64_t Authorization::MachineNsAt(std::int64_t wall_ns) const {
+  constexpr std::int64_t kSetNs = 1'000 * kNsPerMs;
+  const std::int64_t ahead_ns = MachineNsOf(clock_) - clock_.WallNs();
+  return std::abs(ahead_ns) < kSetNs ? wall_ns : wall_ns + ahead_ns;
+}
+
+void Authorization::CheckTime(std::int64_t wall_ns, ParameterReader& reader) const {
+  const std::int64_t window_ns = RecvWindowUs(reader) * kNsPerUs;
+  if (reader.Mandatory("timestamp").empty()) {
+    return;
+  }
+  const auto timestamp_ns = reader.TimeNs("timestamp");
+  if (!timestamp_ns || reader.failed()) {
+    return;
+  }
+  const auto is_in_time = [window_ns](std::int64_t ahead_ns) {
+    return ahead_ns <= kMaxAheadNs && -ahead_ns <= window_ns;
+  };
+  const std::int64_t ahead_ns = *timestamp_ns - wall_ns;  // both are >= 0
+  if (is_in_time(ahead_ns) || is_in_time(*timestamp_ns - MachineNsAt(wall_ns))) {
+    return;
+  }
+  if (ahead_ns > kMaxAheadNs) {
+    reader.Fail(ErrorKind::kTimestampAhead, std::to_string(ahead_ns / kNsPerMs));
+  } else {
+    reader.Fail(ErrorKind::kOutsideRecvWindow);
+  }
+}
+
+std::optional<TokenBearer> Authorization::FindToken(std::string_view token,
+                                                    std::int64_t wall_ns) const {
+  auto bearer = keys_.FindBearer(token, wall_ns);
+  const std::int64_t machine_ns = MachineNsAt(wall_ns);
+  return bearer || machine_ns == wall_ns ? bearer : keys_.FindBearer(token, machine_ns);
+}
+
+ApiResult<Identity> Authorization::Check(const SignedText& text, const SenderHeaders& headers,
+                                         const Demand& demand, std::int64_t wall_ns,
+                                         ParameterReader& reader) const {
+  const auto refuse = [](ErrorKind kind, std::string_view name = {}) {
+    return std::unexpected(MakeError(kind, name));
+  };
+  if (ComesByToken(text, headers)) {
+    const auto bearer = FindBearer(headers.token, wall_ns);
+    // Query and body together are the text of the request.
+    return bearer ? CheckLogon(*bearer, text.parts[0], text.parts[3], demand, wall_ns, reader)
+                  : std::unexpected(bearer.error());
+  }
+  reader.Ignore("signature");
+  reader.Ignore("apiKey");
+  const std::string_view key = text.api_key.empty() ? headers.api_key : text.api_key;
+  if (!IsApiKeyFormat(key)) {
+    return refuse(ErrorKind::kBadApiKeyFormat);
+  }
+  if (text.signature.empty()) {
+    return refuse(ErrorKind::kMandatoryParameter, "signature");
+  }
+  const std::shared_ptr<const KeyRecord> found = keys_.Find(key);
+  const HmacSha256Key& hmac = found == nullptr ? nobody_ : found->hmac;
+  Ed25519Signature signature{};  // an HMAC takes only its beginning
+  bool is_signed = false;
+  if (found != nullptr && found->ed25519 != nullptr) {
+    is_signed = DecodeEd25519Signature(text.signature, signature) &&
+                IsSignedBy(*found->ed25519, text, signature);
+  } else {
+    Mac mac{};
+    const bool is_hex = HexDecode(text.signature, mac);
+    const auto& parts = text.parts;
+    is_signed = hmac.Verify({Bytes(parts[0]), Bytes(parts[1]), Bytes(parts[2]), Bytes(parts[3]),
+                             Bytes(parts[4]), Bytes(parts[5])},
+                            mac) &&
+                is_hex;
+    std::ranges::copy(mac, signature.begin());
+  }
+  if (found == nullptr || !found->IsUsable(wall_ns)) {
+    return refuse(ErrorKind::kRejectedApiKey);
+  }
+  if (!is_signed) {
+    return refuse(ErrorKind::kInvalidSignature);
+  }
+  if ((found->permissions & demand.permissions) != demand.permissions ||
+      !found->addresses.Admits(demand.peer)) {
+    return refuse(ErrorKind::kRejectedApiKey);
+  }
+  CheckTime(wall_ns, reader);
+  RequestId id = RequestIdOf(signature, demand.endpoint);
+  ReadNonce(reader, demand.endpoint, id);
+  if (reader.failed()) {
+    return std::unexpected(*reader.error());
+  }
+  return Identity{.account = found->account,
+                  .permissions = found->permissions,
+                  .api_key = std::string(key),
+                  .request_id = id,
+                  .by_ed25519 = found->ed25519 != nullptr};
+}
+
+ApiResult<Identity> Authorization::CheckKey(std::string_view key, std::string_view peer,
+                                            std::int64_t wall_ns) const {
+  // The store also finds the sessions of access tokens by their ids, which are no secrets.
+  constexpr std::size_t kSessionIdBytes = 16;
+  if (!IsApiKeyFormat(key) || key.size() == kSessionIdBytes) {
+    return std::unexpected(MakeError(ErrorKind::kBadApiKeyFormat));
+  }
+  const auto found = keys_.Find(key);
+  if (found == nullptr || !found->IsUsable(wall_ns) ||
+      (found->permissions & kPermissionRead) == 0 || !found->addresses.Admits(peer)) {
+    return std::unexpected(MakeError(ErrorKind::kRejectedApiKey));
+  }
+  return Identity{.account = found->account,
+                  .permissions = found->permissions,
+                  .api_key = std::string(key),
+                  .request_id = {}};
+}
+
+ApiResult<Identity> Authorization::FindBearer(std::string_view token, std::int64_t wall_ns) const {
+  auto bearer = FindToken(token, wall_ns);
+  if (!bearer) {
+    return std::unexpected(MakeError(ErrorKind::kRejectedToken));
+  }
+  return Identity{.account = bearer->record->account,
+                  .permissions = bearer->record->permissions,
+                  .api_key = std::move(bearer->session),
+                  .request_id = {},
+                  .by_token = true};
+}
+
+std::string Authorization::NameOfSender(const SignedText& text, const SenderHeaders& headers,
+                                        std::int64_t wall_ns) const {
+  if (ComesByToken(text, headers)) {
+    const auto bearer = FindToken(headers.token, wall_ns);
+    return bearer ? bearer->session : std::string();
+  }
+  return std::string(text.api_key.empty() ? headers.api_key : text.api_key);
+}
+
+ApiResult<Identity> Authorization::CheckLogon(const Identity& logon, std::string_view payload,
+                                              std::string_view id, const Demand& demand,
+                                              std::int64_t wall_ns, ParameterReader& reader) const {
+  const auto found = keys_.Find(logon.api_key);
+  if (found == nullptr || !found->IsUsable(wall_ns) || found->account != logon.account ||
+      (found->permissions & demand.permissions) != demand.permissions ||
+      !found->addresses.Admits(demand.peer)) {
+    return std::unexpected(MakeError(ErrorKind::kRejectedApiKey));
+  }
+  const bool has_time = !logon.by_token || reader.Has("timestamp");
+  if (has_time) {
+    CheckTime(wall_ns, reader);
+  } else {
+    reader.Ignore("recvWindow");
+  }
+  Identity identity = logon;
+  identity.permissions = found->permissions;
+  identity.request_id =
+      has_time ? HashOf({"logon", logon.api_key, id, payload}, demand.endpoint) : NewRequestId();
+  ReadNonce(reader, demand.endpoint, identity.request_id);
+  if (reader.failed()) {
+    return std::unexpected(*reader.error());
+  }
+  return identity;
+}
+
+bool Authorization::StillValid(const Identity& identity, std::string_view peer) const {
+  const auto found = keys_.Find(identity.api_key);
+  return found != nullptr && found->enabled && found->account == identity.account &&
+         (found->permissions & kPermissionRead) != 0 && found->addresses.Admits(peer);
+}
+
+}  // namespace lockstep

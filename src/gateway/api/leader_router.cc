@@ -1,0 +1,102 @@
+#include "gateway/api/leader_router.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+namespace lockstep {
+namespace {
+
+// Elections take tenths of a second.
+constexpr std::uint32_t kRetryAfterS = 1;
+
+// {"code":…,"msg":…,"leader":…,…}
+ApiAnswer WithHint(const ApiError& error, const LeaderHint& hint) {
+  ApiAnswer answer = AnswerOf(error);
+  answer.body.back() = ',';
+  answer.body += LeaderJsonMembers(hint) + "}";
+  return answer;
+}
+
+}  // namespace
+
+bool LeaderGate::Admits(Need need) const {
+  if (cluster_ == nullptr) {
+    return true;
+  }
+  if (in_flight_.has_resigned()) {
+    return false;
+  }
+  return need == Need::kCommands ? cluster_->TakesCommands()
+                                 : cluster_->MayAnswerQueries(clock_.MonotonicNs());
+}
+
+bool LeaderGate::Redirect(const ApiCall& call) {
+  // A node that takes commands but has no lease may be the only one that leads.
+  if (cluster_ == nullptr || cluster_->TakesCommands()) {
+    return false;
+  }
+  const LeaderHint hint = cluster_->Hint();
+  if (hint.address == nullptr || !redirected_.Count(call.identity.account, call.identity.request_id,
+                                                    hint.leader, clock_.MonotonicNs())) {
+    return false;
+  }
+  Count(counters_.redirected);
+  ApiAnswer answer = WithHint(MakeError(ErrorKind::kNotLeader, hint.address->RestUrl()), hint);
+  answer.redirect_to = hint.address->RestUrl();
+  call.reply->Send(std::move(answer));
+  return true;
+}
+
+void LeaderGate::RefuseWithoutLeader(const ApiCall& call) {
+  Count(counters_.no_leader);
+  ApiAnswer answer = WithHint(MakeError(ErrorKind::kNoLeader), {.term = cluster_->term()});
+  answer.retry_after_s = kRetryAfterS;
+  call.reply->Send(std::move(answer));
+}
+
+void LeaderGate::Hold(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns) {
+  const std::int64_t now_ns = clock_.MonotonicNs();
+  if (held_.size() >= limits_.max_held) {
+    RefuseWithoutLeader(call);
+    return;
+  }
+  Count(counters_.held);
+  Count(counters_.held_now);
+  held_.push_back({.call = call,
+                   .need = need,
+                   .serve = std::move(serve),
+                   .until_ns = std::min(until_ns, now_ns + limits_.hold_ns)});
+}
+
+void LeaderGate::Divert(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns) {
+  if (!Redirect(call)) {
+    Hold(call, need, std::move(serve), until_ns);
+  }
+}
+
+void LeaderGate::OnApplied() {
+  if (!held_.empty() && !std::exchange(review_is_due_, true)) {
+    trading_.Post([this] { Review(); });
+  }
+}
+
+void LeaderGate::Review() {
+  review_is_due_ = false;
+  // `serve` may call Hold again.
+  for (Held& held : std::exchange(held_, {})) {
+    if (held.serve != nullptr && Admits(held.need)) {
+      Count(counters_.served_late);
+      held.serve();
+    } else if (!Redirect(held.call)) {
+      if (held.until_ns > clock_.MonotonicNs() && !Admits(held.need)) {
+        held_.push_back(std::move(held));
+        continue;
+      }
+      RefuseWithoutLeader(held.call);
+    }
+    counters_.held_now.fetch_sub(1, std::memory_order_relaxed);
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,139 @@
+#include "gateway/api/parameters.h"
+
+#include <simdjson.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <utility>
+
+namespace lockstep {
+namespace {
+
+int HexDigit(char c) {
+  if (c >= '0' && c <= '9') {
+    return c - '0';
+  }
+  if (c >= 'a' && c <= 'f') {
+    return c - 'a' + 10;
+  }
+  if (c >= 'A' && c <= 'F') {
+    return c - 'A' + 10;
+  }
+  return -1;
+}
+
+// Always looks at the whole text, so that the compiler can check many characters at a time.
+bool IsPlain(std::string_view text) {
+  unsigned found = 0;
+  for (const char c : text) {
+    found |= static_cast<unsigned>(c == '%') | static_cast<unsigned>(c == '+') |
+             (static_cast<unsigned char>(c) & 0x80U);
+  }
+  return found == 0;
+}
+
+// Most names differ in length or in the first letter; this avoids a call for them.
+bool IsSameName(std::string_view left, std::string_view right) {
+  return left.size() == right.size() &&
+         (left.empty() || (left.front() == right.front() && left == right));
+}
+
+}  // namespace
+
+std::optional<std::string_view> Parameters::Decode(std::string_view text) {
+  std::string decoded;
+  decoded.reserve(text.size());
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    if (text[i] == '+') {
+      decoded.push_back(' ');
+    } else if (text[i] != '%') {
+      decoded.push_back(text[i]);
+    } else {
+      const int high = i + 2 < text.size() ? HexDigit(text[i + 1]) : -1;
+      const int low = high < 0 ? -1 : HexDigit(text[i + 2]);
+      if (low < 0) {
+        return std::nullopt;
+      }
+      decoded.push_back(static_cast<char>(high * 16 + low));
+      i += 2;
+    }
+  }
+  if (!simdjson::validate_utf8(decoded.data(), decoded.size())) {
+    return std::nullopt;
+  }
+  return buffers_.emplace_back(std::move(decoded));
+}
+
+std::optional<ApiError> Parameters::AddUrlEncoded(std::string_view text) {
+  const std::size_t earlier = list_.size();
+  const bool is_plain = IsPlain(text);
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find('&'), text.size());
+    const std::string_view pair = text.substr(0, end);
+    text.remove_prefix(std::min(end + 1, text.size()));
+    if (pair.empty()) {
+      continue;
+    }
+    const std::size_t equals = std::min(pair.find('='), pair.size());
+    std::optional name = pair.substr(0, equals);
+    std::optional value = pair.substr(std::min(equals + 1, pair.size()));
+    if (!is_plain) {
+      name = Decode(*name);
+      value = Decode(*value);
+    }
+    if (!name || !value) {
+      return MakeError(ErrorKind::kIllegalEncoding);
+    }
+    const Parameter* const known = Find(*name);
+    if (known == nullptr) {
+      if (list_.size() == kMaxParameters) {
+        return MakeError(ErrorKind::kTooManyParameters);
+      }
+      list_.push_back({.name = *name, .value = *value, .was_read = false});
+    } else if (static_cast<std::size_t>(known - list_.data()) >= earlier) {
+      return MakeError(ErrorKind::kDuplicateParameter);
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<ApiError> Parameters::AddUrlEncoded(std::string_view query, std::string_view body) {
+  std::optional<ApiError> error = AddUrlEncoded(query);
+  return error ? error : AddUrlEncoded(body);
+}
+
+bool Parameters::AddCopy(std::string_view name, std::string_view value) {
+  if (list_.size() == kMaxParameters || Has(name)) {
+    return false;
+  }
+  const std::string_view kept_name = buffers_.emplace_back(name);
+  const std::string_view kept_value = buffers_.emplace_back(value);
+  list_.push_back({.name = kept_name, .value = kept_value, .was_read = false});
+  return true;
+}
+
+Parameters Parameters::Copy() const {
+  Parameters copy;
+  for (const Parameter& parameter : list_) {
+    if (copy.AddCopy(parameter.name, parameter.value)) {
+      copy.list_.back().was_read = parameter.was_read;
+    }
+  }
+  return copy;
+}
+
+Parameter* Parameters::Find(std::string_view name) {
+  for (Parameter& parameter : list_) {
+    if (IsSameName(parameter.name, name)) {
+      return &parameter;
+    }
+  }
+  return nullptr;
+}
+
+bool Parameters::Has(std::string_view name) const {
+  return std::ranges::any_of(
+      list_, [name](const Parameter& parameter) { return IsSameName(parameter.name, name); });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,106 @@
+#include "gateway/api/request_traces.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+#include <vector>
+
+#include "gateway/api/parameters.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+
+// Notes the answer of one named request.
+class RequestTraces::Responder final : public HttpResponder {
+ public:
+  Responder(RequestTraces& traces, const HttpRequest& request,
+            std::shared_ptr<HttpResponder> responder)
+      : traces_(traces),
+        id_(request.Header(kIdHeader)),
+        request_(std::string(NameOf(request.method())).append(" ").append(request.path())),
+        received_ns_(request.received_ns()),
+        responder_(std::move(responder)) {}
+
+  void Send(HttpReply reply) override {
+    std::string next;
+    const auto noted = std::ranges::find(reply.headers, kTraceHeader,
+                                         &std::pair<std::string_view, std::string>::first);
+    if (noted != reply.headers.end()) {
+      next = std::move(noted->second);
+      reply.headers.erase(noted);
+    }
+    std::string json = JsonObject([&](JsonWriter& writer) {
+      writer.Field("id", id_);
+      writer.Field("request", request_);
+      writer.Field("status", reply.status);
+      writer.Field("receivedNs", received_ns_);
+      writer.Field("sentNs", traces_.clock_.WallNs());
+      if (!next.empty()) {
+        writer.Key("next");
+        writer.Raw(next);
+      }
+    });
+    reply.headers.emplace_back(kTraceHeader, json);
+    traces_.Keep({.id = std::move(id_), .json = std::move(json)});
+    responder_->Send(std::move(reply));
+  }
+
+ private:
+  RequestTraces& traces_;
+  std::string id_;
+  const std::string request_;
+  const std::int64_t received_ns_;
+  const std::shared_ptr<HttpResponder> responder_;
+};
+
+class RequestTraces::Front final : public HttpHandler {
+ public:
+  Front(RequestTraces& traces, HttpHandler& next) : traces_(traces), next_(next) {}
+
+  void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
+    const std::string_view id = request.Header(kIdHeader);
+    if (!id.empty() && id.size() <= kLongestId) {
+      responder = std::make_shared<Responder>(traces_, request, std::move(responder));
+    }
+    next_.Handle(request, std::move(responder));
+  }
+
+ private:
+  RequestTraces& traces_;
+  HttpHandler& next_;
+};
+
+std::unique_ptr<HttpHandler> RequestTraces::InFrontOf(HttpHandler& next) {
+  return std::make_unique<Front>(*this, next);
+}
+
+void RequestTraces::Keep(Trace trace) {
+  const std::lock_guard lock(mutex_);
+  if (traces_.size() == kMost) {
+    traces_.pop_front();
+  }
+  traces_.push_back(std::move(trace));
+}
+
+void RequestTraces::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
+  Parameters parameters;
+  const bool is_valid = request.method() == HttpMethod::kGet && request.path() == "/trace/v1" &&
+                        !parameters.AddUrlEncoded(request.query());
+  const Parameter* const id = is_valid ? parameters.Find("id") : nullptr;
+  std::vector<std::string> found;
+  if (id != nullptr) {
+    const std::lock_guard lock(mutex_);
+    for (const Trace& trace : traces_) {
+      if (trace.id == id->value) {
+        found.push_back(trace.json);
+      }
+    }
+  }
+  responder->Send({.status = found.empty() ? 404U : 200U,
+                   .body = JsonObject([&found](JsonWriter& json) {
+                     json.ListField("traces", found,
+                                    [&json](const std::string& trace) { json.Raw(trace); });
+                   })});
+}
+
+}  // namespace lockstep

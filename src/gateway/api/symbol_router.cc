@@ -1,0 +1,100 @@
+#include "gateway/api/symbol_router.h"
+
+#include <algorithm>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "gateway/api/contract_requests.h"
+#include "gateway/api/symbol_list.h"
+
+namespace lockstep {
+namespace {
+
+// A new map reaches all nodes within this time.
+constexpr std::uint32_t kRetryAfterS = 1;
+
+void RefuseForNow(const ApiCall& call, const ApiError& error) {
+  ApiAnswer answer = AnswerOf(error);
+  answer.retry_after_s = kRetryAfterS;
+  call.reply->Send(std::move(answer));
+}
+
+}  // namespace
+
+bool SymbolGate::AdmitsNamed(const ApiCall& call, const Parameters& parameters) {
+  const auto value_of = [&parameters](std::string_view name) {
+    const auto named = std::ranges::find(parameters.all(), name, &Parameter::name);
+    return named == parameters.all().end() ? std::string_view() : named->value;
+  };
+  const std::string_view symbol = value_of("symbol");
+  if (!symbol.empty() && !IsOfFutures(*call.endpoint)) {
+    return AdmitsSymbol(call, symbol);
+  }
+  if (const auto contract = ContractOf(*call.endpoint, parameters, partition_->state().get())) {
+    return AdmitsSymbol(call, *contract);
+  }
+  const std::string_view list = value_of("symbols");
+  return list.empty() || AdmitsList(call, list);
+}
+
+bool SymbolGate::AdmitsList(const ApiCall& call, std::string_view list) {
+  const auto state = partition_->state();
+  if (state == nullptr) {
+    return true;
+  }
+  const auto by_cluster = SymbolsByCluster(list, *state);
+  if (by_cluster.size() > 1) {
+    call.Refuse(MakeError(ErrorKind::kSeveralClusters, by_cluster.begin()->second.front(),
+                          by_cluster.rbegin()->second.front()));
+    return false;
+  }
+  // Names that no cluster has are refused where the list is read.
+  return by_cluster.empty() || AdmitsSymbol(call, by_cluster.begin()->second.front());
+}
+
+bool SymbolGate::AdmitsSymbol(const ApiCall& call, std::string_view symbol) {
+  const PartitionView::Found found = partition_->Find(symbol);
+  switch (found.place) {
+    case PartitionView::Place::kHere:
+      return true;
+    case PartitionView::Place::kElsewhere:
+      // A client that is redirected to a host that is gone would get no answer at all.
+      if (found.state->IsAway(found.cluster->name)) {
+        RefuseForNow(call, MakeError(ErrorKind::kClusterAway, found.cluster->name));
+      } else {
+        Redirect(call, symbol, found);
+      }
+      break;
+    case PartitionView::Place::kNowhere:
+      call.Refuse(MakeError(ErrorKind::kInvalidSymbol));
+      break;
+    case PartitionView::Place::kNotKnown:
+      RefuseForNow(call, MakeError(ErrorKind::kOwnerNotKnown));
+      break;
+  }
+  return false;
+}
+
+bool SymbolGate::Admits(const ApiCall& call, SymbolId symbol) {
+  const auto state = partition_->state();
+  const PlacedSymbol* const placed = state == nullptr ? nullptr : state->FindSymbol(symbol.value());
+  return placed == nullptr || AdmitsSymbol(call, placed->symbol);
+}
+
+void SymbolGate::Redirect(const ApiCall& call, std::string_view symbol,
+                          const PartitionView::Found& found) {
+  // Two nodes may name each other while one of them has an old map.
+  if (call.endpoint->security != Security::kPublic &&
+      !redirected_.Count(call.identity.account, call.identity.request_id, found.node->node,
+                         clock_.MonotonicNs())) {
+    return RefuseForNow(call, MakeError(ErrorKind::kOwnerNotKnown));
+  }
+  Count(counters_.redirected);
+  ApiAnswer answer = AnswerOf(MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest));
+  answer.details = OwnerJsonMembers(found);
+  answer.redirect_to = found.node->rest;
+  call.reply->Send(std::move(answer));
+}
+
+}  // namespace lockstep

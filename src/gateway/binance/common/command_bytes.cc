@@ -1,0 +1,236 @@
+// The SBE commands of order requests. The ingress adapter fills in their header, except the request
+// id.
+#include <string>
+#include <string_view>
+
+#include "gateway/binance/common/list_request.h"
+#include "gateway/binance/common/order_request.h"
+#include "lockstep_sbe/Query.h"
+#include "protocol/commands.h"
+#include "protocol/entry.h"
+#include "protocol/order_attributes.h"
+
+namespace lockstep {
+
+namespace {
+
+template <class Codec>
+void PutTerms(const PlaceRequest& request, Codec& codec) {
+  if (request.stop_price != 0 || request.trailing_delta != 0 || request.display_quantity != 0 ||
+      request.peg != 0 || request.holding_side != sbe::HoldingSide::BOTH || request.reduce_only) {
+    const OrderTerms terms{.stop_price = request.stop_price,
+                           .working_ns = 0,
+                           .trailing_ns = 0,
+                           .trailing_delta = request.trailing_delta,
+                           .peg = request.peg,
+                           .reserved = {},
+                           .list_id = 0,
+                           .display_quantity = request.display_quantity,
+                           .named_price = 0,
+                           .holding_side = static_cast<std::uint8_t>(request.holding_side),
+                           .reduce_only = request.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
+                           .on_mark = request.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
+    codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
+  }
+}
+
+void PutListed(const PlaceRequest& request, sbe::ListedOrder& order) {
+  order.price(request.price)
+      .quantity(request.quantity)
+      .stopPrice(request.stop_price)
+      .displayQuantity(request.display_quantity)
+      .trailingDelta(request.trailing_delta)
+      .side(static_cast<std::uint8_t>(request.side))
+      .orderType(static_cast<std::uint8_t>(request.type))
+      .timeInForce(static_cast<std::uint8_t>(request.time_in_force))
+      .selfTradePrevention(static_cast<std::uint8_t>(request.self_trade_prevention));
+}
+
+}  // namespace
+
+template <class Codec>
+Codec CommandBytes::Begin(const RequestId& id) {
+  // The buffer is zero, and so are reserved fields and fields that are not set.
+  Codec codec = Encode<Codec>(buffer_.data(), buffer_.size());
+  codec.header().requestIdHigh(id.high).requestIdLow(id.low);
+  return codec;
+}
+
+template <class Codec>
+void CommandBytes::End(const Codec& codec) {
+  size_ = kMessageHeaderBytes + static_cast<std::size_t>(codec.encodedLength());
+}
+
+CommandBytes CommandBytes::Place(const PlaceRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::NewOrder>(id);
+  codec.price(request.price).quantity(request.quantity).quoteQuantity(request.quote_quantity);
+  codec.symbol(request.symbol->id.value()).side(request.side).orderType(request.type);
+  codec.timeInForce(request.time_in_force).selfTradePrevention(request.self_trade_prevention);
+  codec.putClientOrderId(request.client_order_id);
+  PutTerms(request, codec);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::Cancel(const CancelRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::CancelOrder>(id);
+  codec.orderId(request.order.order_id.value()).symbol(request.symbol->id.value());
+  codec.putOrigClientOrderId(request.order.client_order_id);
+  codec.putClientOrderId(request.client_order_id);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::CancelAll(SymbolId symbol, sbe::Side::Value side, const RequestId& id,
+                                     OrderGroup group) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::CancelAll>(id);
+  codec.symbol(symbol.value()).reason(sbe::EndReason::CANCEL_ALL).side(side);
+  codec.reserved16(static_cast<std::uint16_t>(group));
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::Replace(const ReplaceRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::ReplaceOrder>(id);
+  codec.orderId(request.order.order_id.value())
+      .newPrice(request.price)
+      .newQuantity(request.quantity);
+  codec.symbol(request.symbol->id.value());
+  codec.putOrigClientOrderId(request.order.client_order_id);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::CancelAllAfter(std::uint32_t countdown_ms, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::CancelAllAfter>(id);
+  codec.countdownMs(countdown_ms);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::Amend(const AmendRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::AmendOrder>(id);
+  codec.orderId(request.order.order_id.value()).newQuantity(request.quantity);
+  codec.symbol(request.symbol->id.value());
+  codec.putOrigClientOrderId(request.order.client_order_id);
+  codec.putClientOrderId(request.client_order_id);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::CancelReplace(const CancelReplaceRequest& request, const RequestId& id) {
+  const PlaceRequest& place = request.place;
+  CommandBytes command;
+  auto codec = command.Begin<sbe::CancelReplace>(id);
+  codec.cancelOrderId(request.cancel.order.order_id.value());
+  codec.price(place.price).quantity(place.quantity).quoteQuantity(place.quote_quantity);
+  codec.symbol(place.symbol->id.value()).side(place.side).orderType(place.type);
+  codec.timeInForce(place.time_in_force).selfTradePrevention(place.self_trade_prevention);
+  codec.mode(request.mode);
+  codec.putCancelClientOrderId(request.cancel.order.client_order_id);
+  codec.putClientOrderId(place.client_order_id);
+  PutTerms(place, codec);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::PlaceList(const PlaceListRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::PlaceOrderList>(id);
+  codec.symbol(request.symbol->id.value());
+  std::string working_id;
+  std::string second_id;
+  if (request.working) {
+    PutListed(*request.working, codec.working());
+    codec.workingPeg(request.working->peg);
+    working_id = request.working->client_order_id;
+  }
+  PutListed(request.legs.front(), codec.first());
+  codec.firstPeg(request.legs.front().peg);
+  if (request.legs.size() > 1) {
+    PutListed(request.legs.back(), codec.second());
+    codec.secondPeg(request.legs.back().peg);
+    second_id = request.legs.back().client_order_id;
+  }
+  codec.putListClientOrderId(request.client_id)
+      .putWorkingClientOrderId(working_id)
+      .putFirstClientOrderId(request.legs.front().client_order_id)
+      .putSecondClientOrderId(second_id);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::CancelList(const CancelListRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::CancelOrderList>(id);
+  codec.orderListId(request.list.list_id).symbol(request.symbol->id.value());
+  codec.putOrigListClientOrderId(request.list.client_id);
+  codec.putClientOrderId(request.client_order_id);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::TransferOut(const TransferRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::TransferOut>(id);
+  codec.amount(request.amount).asset(request.asset.value()).mayBeLess(request.may_be_less ? 1 : 0);
+  codec.putTarget(request.to);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::PostPrice(const PriceRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::PostPrice>(id);
+  codec.number(request.number).feedTimeNs(request.feed_time_ns).price(request.price);
+  codec.symbol(request.symbol.value());
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::ChangeHolding(const HoldingRequest& request, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::ChangeHolding>(id);
+  codec.value(request.value).symbol(request.symbol.value()).change(request.change);
+  codec.side(request.side);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::Query(QueryKind kind, const RequestId& id, std::string_view name) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::Query>(id);
+  codec.kind(static_cast<std::uint8_t>(kind));
+  codec.putOrigClientOrderId(name);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::QueryMove(const MoveQuery& query, const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::Query>(id);
+  codec.kind(static_cast<std::uint8_t>(query.kind)).symbol(query.symbol.value());
+  codec.afterOrderId(query.after).orderId(static_cast<std::uint64_t>(query.since));
+  codec.putOrigClientOrderId("", 0);
+  command.End(codec);
+  return command;
+}
+
+CommandBytes CommandBytes::QueryOrder(SymbolId symbol, const OrderName& order,
+                                      const RequestId& id) {
+  CommandBytes command;
+  auto codec = command.Begin<sbe::Query>(id);
+  codec.kind(static_cast<std::uint8_t>(QueryKind::kOrder));
+  codec.orderId(order.order_id.value()).symbol(symbol.value());
+  codec.putOrigClientOrderId(order.client_order_id);
+  command.End(codec);
+  return command;
+}
+
+}  // namespace lockstep

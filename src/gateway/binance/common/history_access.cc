@@ -1,0 +1,139 @@
+#include "gateway/binance/common/history_access.h"
+
+#include <cstddef>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "protocol/commands.h"
+
+namespace lockstep {
+namespace {
+
+// One command cannot fill an order against more makers than this.
+constexpr std::size_t kMostFills = std::size_t{1} << 21U;
+
+bool IsOpen(sbe::OrderStatus::Value status) {
+  return status == sbe::OrderStatus::NEW || status == sbe::OrderStatus::PARTIALLY_FILLED;
+}
+
+// Restores the order as it was when its command was done. If it rested in the book, it may have
+// changed since.
+void RebuildPlaced(const HistoryView& view, AccountId account, SymbolId symbol,
+                   const Replayed& replayed, CommandOutcome& outcome) {
+  outcome.placed = view.Order(account, symbol, replayed.order_id);
+  if (!outcome.placed) {
+    return;
+  }
+  StoredOrder& order = *outcome.placed;
+  order.status = replayed.status;
+  order.cumulative_quantity = replayed.cumulative_quantity;
+  order.cumulative_quote = replayed.cumulative_quote;
+  if (IsOpen(replayed.status) &&
+      order.self_trade_prevention < sbe::SelfTradePrevention::DECREMENT) {
+    order.prevented_quantity = 0;  // other orders' modes have reduced it since
+  }
+  HistoryRange all;
+  all.from_id = 0;
+  all.limit = kMostFills;
+  for (const StoredFill& fill : view.Fills(account, symbol, replayed.order_id, all)) {
+    if (fill.position == replayed.first_position &&
+        fill.command_index == replayed.first_command_index) {
+      outcome.fills.push_back(fill);
+    }
+  }
+}
+
+void RebuildCancelReplace(const HistoryView& view, AccountId account, SymbolId symbol,
+                          const Replayed& replayed, CommandOutcome& outcome) {
+  if (replayed.cancel_reason != sbe::RejectReason::NONE) {
+    outcome.rejects.push_back(replayed.cancel_reason);
+  }
+  // With STOP_ON_FAILURE, the reason of the first half is that of the whole command.
+  if (replayed.reason == sbe::RejectReason::NONE) {
+    RebuildPlaced(view, account, symbol, replayed, outcome);
+  } else if (replayed.reason != replayed.cancel_reason) {
+    outcome.rejects.push_back(replayed.reason);
+  }
+}
+
+// `replayed` has the first order of the list.
+void RebuildList(const HistoryView& view, AccountId account, SymbolId symbol,
+                 const Replayed& replayed, CommandOutcome& outcome) {
+  const auto first = view.Order(account, symbol, replayed.order_id);
+  outcome.list = first ? view.OrderList(account, first->list_id) : std::nullopt;
+  const std::size_t orders = outcome.list ? outcome.list->order_client_ids.size() : 0;
+  for (std::size_t place = 0; place < orders; ++place) {
+    if (auto order = view.Order(account, symbol, OrderId(replayed.order_id.value() + place))) {
+      outcome.listed.push_back(std::move(*order));
+    }
+  }
+}
+
+void RebuildFrom(const HistoryView& view, AccountId account, SymbolId symbol,
+                 const Replayed& replayed, CommandOutcome& outcome) {
+  switch (replayed.command_template_id) {
+    case sbe::NewOrder::sbeTemplateId():
+      return RebuildPlaced(view, account, symbol, replayed, outcome);
+    case sbe::CancelOrder::sbeTemplateId():
+      // Nothing happens to an order after its cancel.
+      if (auto order = view.Order(account, symbol, replayed.order_id)) {
+        outcome.cancelled.push_back(std::move(*order));
+      }
+      return;
+    case sbe::PlaceOrderList::sbeTemplateId():
+    case sbe::CancelOrderList::sbeTemplateId():
+      return RebuildList(view, account, symbol, replayed, outcome);
+    case sbe::CancelReplace::sbeTemplateId():
+      RebuildCancelReplace(view, account, symbol, replayed, outcome);
+      break;
+    default:
+      break;
+  }
+  for (StoredChange& change :
+       view.Changes(account, symbol, replayed.first_position, replayed.first_command_index)) {
+    const bool is_of_list = change.order.list_id != 0;
+    if (IsOpen(change.order.status) && is_of_list && change.order.order_id != replayed.order_id) {
+      continue;  // the other order of a pair, which was amended too
+    }
+    if (IsOpen(change.order.status)) {
+      outcome.amended = std::move(change.order);
+      outcome.execution_id = change.execution_id;
+    } else {
+      outcome.cancelled.push_back(std::move(change.order));
+    }
+  }
+  for (const StoredOrder& order : outcome.cancelled) {
+    const bool is_new =
+        order.list_id != 0 && std::ranges::none_of(outcome.ended_lists, [&](const auto& list) {
+          return list.list_id == order.list_id;
+        });
+    if (auto list = is_new ? view.OrderList(account, order.list_id) : std::nullopt) {
+      outcome.ended_lists.push_back(std::move(*list));
+    }
+  }
+}
+
+// Leaves out what history cannot read now, since half an outcome would be wrong.
+CommandOutcome OutcomeFrom(const HistoryView& view, AccountId account, SymbolId symbol,
+                           const Replayed& replayed) {
+  CommandOutcome outcome;
+  RebuildFrom(view, account, symbol, replayed, outcome);
+  if (!view.status().ok()) {
+    outcome = CommandOutcome();
+  }
+  outcome.replayed = replayed;
+  return outcome;
+}
+
+}  // namespace
+
+void HistoryAccess::Rebuild(AccountId account, SymbolId symbol, const Replayed& replayed,
+                            std::function<void(CommandOutcome)> done) {
+  history_.Ask(state_.position, [&trading = trading_, account, symbol, replayed,
+                                 done = std::move(done)](const HistoryView& view) {
+    trading.Post([outcome = OutcomeFrom(view, account, symbol, replayed), done] { done(outcome); });
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,71 @@
+#include "gateway/binance/futures/futures_errors.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <string_view>
+
+namespace lockstep {
+namespace {
+
+using Reason = sbe::RejectReason;
+
+struct Row {
+  Reason::Value reason;
+  int code;
+  std::string_view text;
+};
+
+constexpr std::array kRows = std::to_array<Row>({
+    {Reason::MARGIN_INSUFFICIENT, -2019, "Margin is insufficient."},
+    {Reason::INSUFFICIENT_BALANCE, -2018, "Balance is insufficient."},
+    {Reason::NOTHING_TO_REDUCE, -2022, "ReduceOnly Order is rejected."},
+    {Reason::IN_LIQUIDATION, -2023, "User in liquidation mode now."},
+    {Reason::HOLDING_TOO_LARGE, -2027,
+     "Exceeded the maximum allowable position at current leverage."},
+    {Reason::MARGIN_FOR_LEVERAGE, -2028,
+     "Leverage is smaller than permitted: insufficient margin balance."},
+    {Reason::TOO_MANY_OPEN_ORDERS, -2025, "Reach max open order limit."},
+    {Reason::PRICE_TOO_LOW, -4013, "Price less than min price."},
+    {Reason::PRICE_TOO_HIGH, -4002, "Price greater than max price."},
+    {Reason::PRICE_NOT_ON_TICK, -4014, "Price not increased by tick size."},
+    {Reason::QUANTITY_TOO_SMALL, -4004, "Quantity less than min quantity."},
+    {Reason::TRIGGER_REACHED, -2021, "Order would immediately trigger."},
+    {Reason::NOTHING_TO_CHANGE, -5027, "No need to modify the order."},
+    {Reason::QUANTITY_TOO_LARGE, -4005, "Quantity greater than max quantity."},
+    {Reason::QUANTITY_NOT_ON_LOT, -4023, "Qty not increased by step size."},
+    {Reason::PRICE_OUTSIDE_BAND, -4024, "Limit price can't be lower than the price band."},
+    {Reason::INVALID_LEVERAGE, -4028, "Leverage is not valid"},
+    {Reason::HAS_OPEN_ORDERS, -4047, "Margin type cannot be changed if there exists open orders."},
+    {Reason::HAS_HOLDING, -4048, "Margin type cannot be changed if there exists position."},
+    {Reason::NO_HOLDING, -4054, "Cannot add position margin: position is 0."},
+    {Reason::WRONG_HOLDING_SIDE, -4061, "Order's position side does not match user's setting."},
+    {Reason::ONLY_REDUCING, -4105, "Only reducing orders are accepted at present."},
+    {Reason::DUPLICATE_CLIENT_ORDER_ID, -4116, "ClientOrderId is duplicated."},
+    {Reason::LOWER_ISOLATED_LEVERAGE, -4161,
+     "Leverage reduction is not supported in Isolated Margin Mode with open positions."},
+    {Reason::NOTIONAL_TOO_SMALL, -4164,
+     "Order's notional must be no smaller than the smallest notional (unless you choose reduce "
+     "only)."},
+    {Reason::TOO_MANY_HOLDINGS, -2027, "The account has too many positions."},
+    {Reason::UNKNOWN_FEED, -1002, "This account is no feed of the contract."},
+    {Reason::OLD_PRICE, -1130, "The number must be above that of the feed's last price."},
+    {Reason::WOULD_TAKE_LIQUIDITY, -5022,
+     "Due to the order could not be executed as maker, the Post Only order will be rejected."},
+});
+
+}  // namespace
+
+ApiError FuturesError(int code, std::string_view text) {
+  return {.kind = ErrorKind::kNewOrderRejected,
+          .status = 400,
+          .code = code,
+          .message = std::string(text)};
+}
+
+ApiError FuturesError(Reason::Value reason, RefusedAction action) {
+  const auto* const row = std::ranges::find(kRows, reason, &Row::reason);
+  return row == kRows.end() ? MakeError(reason, action) : FuturesError(row->code, row->text);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,293 @@
+#include "gateway/binance/spot/exchange_info.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/limits.h"
+#include "gateway/binance/common/commission.h"
+#include "gateway/binance/common/enum_names.h"
+#include "gateway/rate_limit/rate_limit_json.h"
+#include "protocol/order_attributes.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+namespace {
+
+// A lower limit that is off is published as the smallest value that can be sent.
+constexpr std::int64_t kSmallestUnit = 1;
+
+void WriteStrings(JsonWriter& json, std::string_view key,
+                  std::initializer_list<std::string_view> values) {
+  json.ListField(key, values);
+}
+
+// An upper limit that is off is published as the largest value that can be sent.
+std::int64_t OrLargest(std::int64_t bound) { return bound == 0 ? limits::kMaxAmount : bound; }
+std::int64_t OrSmallest(std::int64_t bound) { return std::max(bound, kSmallestUnit); }
+
+void WritePriceFilter(JsonWriter& json, const SymbolInfo& symbol) {
+  const FilterInfo& filters = symbol.filters;
+  json.BeginObject();
+  json.Field("filterType", "PRICE_FILTER");
+  json.DecimalField("minPrice", OrSmallest(filters.min_price), symbol.price_scale);
+  json.DecimalField("maxPrice", OrLargest(filters.max_price), symbol.price_scale);
+  json.DecimalField("tickSize", OrSmallest(filters.tick_multiple), symbol.price_scale);
+  json.EndObject();
+}
+
+void WriteLotSize(JsonWriter& json, const SymbolInfo& symbol, std::string_view type) {
+  const FilterInfo& filters = symbol.filters;
+  json.BeginObject();
+  json.Field("filterType", type);
+  json.DecimalField("minQty", OrSmallest(filters.min_quantity), symbol.quantity_scale);
+  json.DecimalField("maxQty", OrLargest(filters.max_quantity), symbol.quantity_scale);
+  json.DecimalField("stepSize", OrSmallest(filters.lot_multiple), symbol.quantity_scale);
+  json.EndObject();
+}
+
+void WriteNotional(JsonWriter& json, const SymbolInfo& symbol) {
+  const FilterInfo& filters = symbol.filters;
+  json.BeginObject();
+  json.Field("filterType", "NOTIONAL");
+  json.DecimalField("minNotional", filters.min_notional, symbol.quote.scale);
+  json.Field("applyMinToMarket", true);
+  json.DecimalField("maxNotional", OrLargest(filters.max_notional), symbol.quote.scale);
+  json.Field("applyMaxToMarket", true);
+  json.Field("avgPriceMins", 0);  // the filter uses the last trade's price
+  json.EndObject();
+}
+
+void WritePercentPrice(JsonWriter& json, const FilterInfo& filters) {
+  const std::uint32_t all = filters.bid_multiplier_up_ppm | filters.bid_multiplier_down_ppm |
+                            filters.ask_multiplier_up_ppm | filters.ask_multiplier_down_ppm;
+  if (all == 0) {
+    return;
+  }
+  json.BeginObject();
+  json.Field("filterType", "PERCENT_PRICE_BY_SIDE");
+  json.DecimalField("bidMultiplierUp", filters.bid_multiplier_up_ppm, kPpmScale);
+  json.DecimalField("bidMultiplierDown", filters.bid_multiplier_down_ppm, kPpmScale);
+  json.DecimalField("askMultiplierUp", filters.ask_multiplier_up_ppm, kPpmScale);
+  json.DecimalField("askMultiplierDown", filters.ask_multiplier_down_ppm, kPpmScale);
+  json.Field("avgPriceMins", 0);
+  json.EndObject();
+}
+
+void WriteIcebergParts(JsonWriter& json) {
+  json.BeginObject();
+  json.Field("filterType", "ICEBERG_PARTS");
+  json.Field("limit", kMostParts);
+  json.EndObject();
+}
+
+void WriteTrailingDelta(JsonWriter& json) {
+  json.BeginObject();
+  json.Field("filterType", "TRAILING_DELTA");
+  for (const std::string_view direction : {"Above", "Below"}) {
+    json.Field(std::string("minTrailing").append(direction).append("Delta"), kLeastTrailingDelta);
+    json.Field(std::string("maxTrailing").append(direction).append("Delta"), kMostTrailingDelta);
+  }
+  json.EndObject();
+}
+
+// What one account may have open. 0: the filter is off.
+void WriteMaxNum(JsonWriter& json, std::string_view type, std::string_view name,
+                 std::uint32_t most) {
+  if (most == 0) {
+    return;
+  }
+  json.BeginObject();
+  json.Field("filterType", type);
+  json.Field(name, most);
+  json.EndObject();
+}
+
+void WriteLimits(JsonWriter& json, const SymbolInfo& symbol) {
+  const SymbolLimits& limits = symbol.filters.limits;
+  WriteMaxNum(json, "MAX_NUM_ORDERS", "maxNumOrders", symbol.filters.max_open_orders);
+  WriteMaxNum(json, "MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders", limits.max_trigger_orders);
+  WriteMaxNum(json, "MAX_NUM_ICEBERG_ORDERS", "maxNumIcebergOrders", limits.max_icebergs);
+  WriteMaxNum(json, "MAX_NUM_ORDER_LISTS", "maxNumOrderLists", limits.max_order_lists);
+  if (limits.max_position != 0) {
+    json.BeginObject();
+    json.Field("filterType", "MAX_POSITION");
+    json.DecimalField("maxPosition", limits.max_position, symbol.quantity_scale);
+    json.EndObject();
+  }
+}
+
+void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules,
+                 bool with_permission_sets) {
+  json.BeginObject();
+  json.Field("symbol", symbol.name);
+  json.Field("status", WordOf(symbol.status));
+  json.Field("baseAsset", symbol.base.name);
+  json.Field("baseAssetPrecision", kTextDecimals);
+  json.Field("quoteAsset", symbol.quote.name);
+  json.Field("quotePrecision", kTextDecimals);
+  json.Field("quoteAssetPrecision", kTextDecimals);
+  json.Field("baseCommissionPrecision", kTextDecimals);
+  json.Field("quoteCommissionPrecision", kTextDecimals);
+  if (symbol.status == sbe::TradingStatus::POST_ONLY) {
+    WriteStrings(json, "orderTypes", {"LIMIT_MAKER"});
+  } else {
+    if (rules < kRulesOfTriggers) {
+      WriteStrings(json, "orderTypes", {"LIMIT", "LIMIT_MAKER", "MARKET"});
+    } else {
+      WriteStrings(json, "orderTypes",
+                   {"LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT",
+                    "TAKE_PROFIT_LIMIT"});
+    }
+  }
+  // Lists have the same condition.
+  static_assert(kRulesOfLists == kRulesOfTrails);
+  const bool may_trail = rules >= kRulesOfTrails && symbol.status != sbe::TradingStatus::POST_ONLY;
+  json.Field("icebergAllowed", rules >= kRulesOfIcebergs);
+  json.Field("ocoAllowed", may_trail);
+  json.Field("otoAllowed", may_trail);
+  json.Field("opoAllowed", rules >= kRulesOfPayments && may_trail);
+  json.Field("quoteOrderQtyMarketAllowed", true);
+  json.Field("allowTrailingStop", may_trail);
+  json.Field("cancelReplaceAllowed", true);
+  json.Field("amendAllowed", true);
+  json.Field("pegInstructionsAllowed", rules >= kRulesOfPegs);
+  json.Field("isSpotTradingAllowed", true);
+  json.Field("isMarginTradingAllowed", false);
+  json.Key("filters");
+  json.BeginArray();
+  WritePriceFilter(json, symbol);
+  WriteLotSize(json, symbol, "LOT_SIZE");
+  WriteLotSize(json, symbol, "MARKET_LOT_SIZE");
+  WriteNotional(json, symbol);
+  WritePercentPrice(json, symbol.filters);
+  if (rules >= kRulesOfIcebergs) {
+    WriteIcebergParts(json);
+  }
+  if (may_trail) {
+    WriteTrailingDelta(json);
+  }
+  WriteLimits(json, symbol);
+  json.EndArray();
+  WriteStrings(json, "permissions", {});
+  json.Key("permissionSets");
+  json.BeginArray();
+  if (with_permission_sets) {
+    json.BeginArray();
+    json.Value("SPOT");
+    json.EndArray();
+  }
+  json.EndArray();
+  json.Field("defaultSelfTradePreventionMode", "NONE");
+  json.Key("allowedSelfTradePreventionModes");
+  json.BeginArray();
+  for (const std::string_view mode :
+       {"NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"}) {
+    json.Value(mode);
+  }
+  if (rules >= kRulesOfAccountTerms) {
+    json.Value("TRANSFER");
+  }
+  json.EndArray();
+  json.EndObject();
+}
+
+struct Selection {
+  std::vector<const SymbolInfo*> symbols;
+  bool has_all = false;     // show all symbols instead
+  std::string_view status;  // only those with this status; empty: any
+  bool with_permission_sets = true;
+};
+
+Selection ReadSelection(ParameterReader& reader) {
+  Selection selection;
+  const SymbolInfo* const one = reader.OptionalSymbol();
+  selection.symbols = reader.Symbols();
+  const auto permissions = reader.Optional("permissions");
+  const auto status = reader.Optional("symbolStatus");
+  selection.with_permission_sets = reader.Boolean("showPermissionSets").value_or(true);
+  const int named = (one != nullptr ? 1 : 0) + (reader.Has("symbols") ? 1 : 0);
+  if (named > 1 || (named == 1 && (permissions || status))) {
+    reader.Fail(ErrorKind::kBadCombination);
+  }
+  if (status && *status != "TRADING" && *status != "HALT" && *status != "BREAK") {
+    reader.Fail(ErrorKind::kInvalidSymbolStatus);
+  }
+  if (one != nullptr) {
+    selection.symbols = {one};
+  }
+  if (named == 0 && (!permissions || permissions->contains("SPOT"))) {
+    selection.has_all = true;
+    selection.status = status.value_or("");
+  }
+  return selection;
+}
+
+bool IsWanted(const Selection& selection, std::string_view status) {
+  return selection.status.empty() || selection.status == status;
+}
+
+// Symbols of this node's cluster as they are now, those of other clusters as they were last
+// reported.
+void WriteAll(JsonWriter& json, const Selection& selection, const GatewayState& state) {
+  const auto partition = state.partition == nullptr ? nullptr : state.partition->state();
+  const auto is_here = [&](const SymbolInfo& symbol) {
+    const PlacedSymbol* const placed =
+        partition == nullptr ? nullptr : partition->FindSymbol(symbol.name);
+    return state.partition == nullptr ||
+           (placed != nullptr && placed->cluster == state.partition->own());
+  };
+  for (const auto& [id, symbol] : state.reference.symbols()) {
+    if (is_here(symbol) && !symbol.perpetual && IsWanted(selection, WordOf(symbol.status))) {
+      WriteSymbol(json, symbol, state.reference.rules(), selection.with_permission_sets);
+    }
+  }
+  if (partition == nullptr) {
+    return;
+  }
+  for (const ListedSymbol& listed : partition->parts().info.symbols) {
+    const PlacedSymbol* const placed = partition->FindSymbol(listed.symbol);
+    if (placed != nullptr && placed->cluster != state.partition->own() &&
+        IsWanted(selection, listed.status)) {
+      json.Raw(listed.json);
+    }
+  }
+}
+
+}  // namespace
+
+void AnswerExchangeInfo(const ApiCall& call, ParameterReader& reader, const GatewayState& state) {
+  const Selection selection = ReadSelection(reader);
+  if (!IsComplete(call, reader)) {
+    return;
+  }
+  ApiAnswer answer;
+  JsonWriter json(answer.body, call.microseconds);
+  json.BeginObject();
+  json.Field("timezone", "UTC");
+  json.TimeField("serverTime", state.clock.WallNs());
+  json.Key("rateLimits");
+  json.BeginArray();
+  WriteWeightLimit(json, state.limits.settings(), std::nullopt);
+  WriteOrderLimits(json, state.limits.settings(), std::nullopt);
+  WriteRawRequestLimit(json, state.limits.settings());
+  json.EndArray();
+  WriteStrings(json, "exchangeFilters", {});
+  json.Key("symbols");
+  json.BeginArray();
+  for (const SymbolInfo* symbol : selection.symbols) {
+    WriteSymbol(json, *symbol, state.reference.rules(), selection.with_permission_sets);
+  }
+  if (selection.has_all) {
+    WriteAll(json, selection, state);
+  }
+  json.EndArray();
+  json.EndObject();
+  call.reply->Send(std::move(answer));
+}
+
+}  // namespace lockstep

@@ -1,0 +1,21 @@
+// Rate limits in the dialect's JSON: without counts in exchangeInfo, with counts in answers. Limits
+// that are off (0) are left out.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+
+#include "gateway/api/api_call.h"
+#include "gateway/rate_limit/rate_limits.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+
+// Elements of an array that the caller has begun.
+void WriteOrderLimits(JsonWriter& json, const RateLimitSettings& settings,
+                      const std::optional<OrderCounts>& counts);
+void WriteWeightLimit(JsonWriter& json, const RateLimitSettings& settings,
+                      std::optional<std::uint64_t> used);
+void WriteRawRequestLimit(JsonWriter& json, const RateLimitSettings& settings);
+
+}  // namespace lockstep

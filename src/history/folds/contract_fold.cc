@@ -1,0 +1,147 @@
+#include "history/folds/contract_fold.h"
+
+#include <optional>
+#include <utility>
+
+#include "history/store/candle_rows.h"
+#include "history/store/history_records.h"
+#include "history/store/keys.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarkPrice.h"
+#include "protocol/commands.h"
+#include "protocol/entry.h"
+#include "protocol/order_attributes.h"
+
+namespace lockstep {
+
+void ContractFold::OnReport(std::span<const std::byte> event, RowBatch& rows) {
+  auto report = Decode<sbe::ExecutionReport>(event);
+  if (report.execType() != sbe::ExecType::NEW) {
+    return;
+  }
+  const OrderTerms terms = TermsOf(event, 2);
+  if (terms.in_contract == 0) {
+    return;
+  }
+  EncodeNumber(static_cast<std::uint64_t>(report.createdNs()), value_);
+  const auto add_to = [&](ContractOrders list) {
+    rows.Put(HistoryKey::OfContractOrders(AccountId(report.header().account()),
+                                          SymbolId(report.header().symbol()), list)
+                 .Put64(report.orderId()),
+             value_);
+  };
+  add_to(terms.stop_price != 0 ? ContractOrders::kWithTrigger : ContractOrders::kPlain);
+  if (terms.is_forced != 0) {
+    add_to(ContractOrders::kForced);
+  }
+}
+
+void ContractFold::OnHoldingUpdate(std::span<const std::byte> event, RowBatch& rows) {
+  using Change = sbe::HoldingChange;
+  auto update = Decode<sbe::HoldingUpdate>(event);
+  auto& header = update.header();
+  if (std::exchange(position_, header.position()) != header.position()) {
+    incomes_ = 0;
+    closings_ = 0;
+  }
+  if ((header.flags() & kEventForced) != 0) {
+    EncodeClosing({.symbol = {},
+                   .holding_side = update.side(),
+                   .quantity = update.closedQuantity(),
+                   .notional = update.closedNotional(),
+                   .time_ns = header.timestampNs()},
+                  value_);
+    const ClosingKind kind =
+        update.change() == Change::TAKEOVER ? ClosingKind::kTakeover : ClosingKind::kDeleveraging;
+    rows.Put(HistoryKey::OfClosings(AccountId(header.account()), SymbolId(header.symbol()), kind)
+                 .Put64(static_cast<std::uint64_t>(position_))
+                 .Put32(closings_++),
+             value_);
+  }
+  const auto add = [&](IncomeKind kind, std::int64_t amount) {
+    if (amount == 0) {
+      return;
+    }
+    const SymbolId symbol(kind == IncomeKind::kTransfer ? 0 : header.symbol());
+    EncodeIncome({.symbol = symbol,
+                  .kind = kind,
+                  .position = position_,
+                  .amount = amount,
+                  .trade_id = TradeId(kind == IncomeKind::kFunding ? 0 : update.tradeId()),
+                  .time_ns = header.timestampNs()},
+                 value_);
+    rows.Put(HistoryKey::OfIncomes(AccountId(header.account()), symbol, kind)
+                 .Put64(static_cast<std::uint64_t>(position_))
+                 .Put32(incomes_++),
+             value_);
+  };
+  add(IncomeKind::kFunding, update.funding());
+  add(IncomeKind::kProfit, update.profit());
+  switch (update.change()) {
+    case Change::TRADE:
+      return add(IncomeKind::kFee, update.amount());
+    case Change::LIQUIDATION_FEE:
+      return add(IncomeKind::kInsurance, update.amount());
+    case Change::WALLET:
+      return add(IncomeKind::kTransfer, update.amount());
+    case Change::FUND:
+      return add(IncomeKind::kTransfer, -update.amount());
+    default:
+      return;  // the account has as much as before
+  }
+}
+
+Result<ContractFold::Candles*> ContractFold::CandlesOf(SymbolId symbol) {
+  if (const auto known = candles_.find(symbol.value()); known != candles_.end()) {
+    return &known->second;
+  }
+  Candles candles{};
+  for (std::size_t series = 0; series < kSeries.size(); ++series) {
+    for (std::size_t base = 0; base < kIntervals.size(); ++base) {
+      CandleRows stored(store_, symbol, kIntervals[base], kSeries[series]);
+      if (stored.SeekToLast()) {
+        candles[series][base] = stored.candle();
+      }
+      if (Status status = stored.status(); !status.ok()) {
+        return std::unexpected(status);
+      }
+    }
+  }
+  return &candles_.emplace(symbol.value(), candles).first->second;
+}
+
+Status ContractFold::OnMarkPrice(std::span<const std::byte> event, RowBatch& rows) {
+  auto mark = Decode<sbe::MarkPrice>(event);
+  const SymbolId symbol(mark.header().symbol());
+  const std::int64_t time_ns = mark.header().timestampNs();
+  const auto candles = CandlesOf(symbol);
+  if (!candles) {
+    return candles.error();
+  }
+  if (mark.isFunded() != 0) {
+    EncodeFunding({.time_ns = time_ns, .rate = mark.fundingRate(), .mark = mark.mark()}, value_);
+    rows.Put(HistoryKey::Prefix(HistoryTable::kFundings, symbol)
+                 .Put64(static_cast<std::uint64_t>(time_ns)),
+             value_);
+  }
+  const std::array<std::optional<std::int64_t>, kSeries.size()> prices = {
+      mark.mark(), mark.index() != 0 ? std::optional(mark.index()) : std::nullopt,
+      mark.hasPremium() != 0 ? std::optional(mark.premium()) : std::nullopt};
+  for (std::size_t series = 0; series < kSeries.size(); ++series) {
+    const std::optional<std::int64_t> price = prices[series];
+    for (std::size_t base = 0; price && base < kIntervals.size(); ++base) {
+      Candle& candle = (**candles)[series][base];
+      const std::int64_t open_ns = CandleOpenNs(kIntervals[base], time_ns);
+      if (candle.open_ns != open_ns) {
+        candle = {.open_ns = open_ns};
+      }
+      candle.Add(*price, 0, false, 0);
+      EncodeCandle(candle, value_);
+      rows.Put(HistoryKey::OfCandle(symbol, kIntervals[base], open_ns, kSeries[series]), value_);
+    }
+  }
+  return Status::Ok();
+}
+
+}  // namespace lockstep

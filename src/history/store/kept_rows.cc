@@ -1,0 +1,133 @@
+#include "history/store/kept_rows.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+
+#include "history/store/history_records.h"
+#include "history/store/keys.h"
+#include "protocol/candle.h"
+
+namespace lockstep {
+namespace {
+
+// Places in a key, after the table's letter.
+constexpr std::size_t kPublicSymbol = 1;
+constexpr std::size_t kPublicIds = kPublicSymbol + 4;
+constexpr std::size_t kPrivateSymbol = 1 + 8;
+
+// The time of a row; an unreadable one never becomes old, so that a question reports it.
+template <class Row, class Decode, class TimeOf>
+std::int64_t TimeIn(std::string_view value, Decode decode, TimeOf time_of) {
+  Row row{};
+  return decode(value, row).ok() ? time_of(row) : INT64_MAX;
+}
+
+std::int64_t TimeOfRow(HistoryTable table, std::string_view value) {
+  switch (table) {
+    case HistoryTable::kOrders:
+      return TimeIn<StoredOrder>(value, DecodeOrder, [](const StoredOrder& order) {
+        return order.is_open ? INT64_MAX : order.updated_ns;
+      });
+    case HistoryTable::kOrderLists:
+      return TimeIn<StoredOrderList>(value, DecodeOrderList, [](const StoredOrderList& list) {
+        return list.is_done ? list.updated_ns : INT64_MAX;
+      });
+    case HistoryTable::kListClientIds:
+      return TimeIn<StoredClientId>(value, DecodeClientId,
+                                    [](const StoredClientId& id) { return id.time_ns; });
+    case HistoryTable::kChanges:
+      return TimeIn<StoredChange>(
+          value, DecodeChange, [](const StoredChange& change) { return change.order.updated_ns; });
+    case HistoryTable::kPreventedMatches:
+    case HistoryTable::kPreventionsOfOrders:
+      return TimeIn<StoredPrevention>(
+          value, DecodePrevention,
+          [](const StoredPrevention& prevention) { return prevention.time_ns; });
+    case HistoryTable::kAmendments:
+      return TimeIn<StoredAmendment>(value, DecodeAmendment, [](const StoredAmendment& amendment) {
+        return amendment.time_ns;
+      });
+    case HistoryTable::kFills:
+    case HistoryTable::kFillsOfOrders:
+      return TimeIn<StoredFill>(value, DecodeFill,
+                                [](const StoredFill& fill) { return fill.time_ns; });
+    case HistoryTable::kIncomes:
+      return TimeIn<StoredIncome>(value, DecodeIncome,
+                                  [](const StoredIncome& income) { return income.time_ns; });
+    case HistoryTable::kClosings:
+      return TimeIn<StoredClosing>(value, DecodeClosing,
+                                   [](const StoredClosing& closing) { return closing.time_ns; });
+    case HistoryTable::kContractOrders:
+      return TimeIn<std::uint64_t>(value, DecodeNumber, [](std::uint64_t created_ns) {
+        return static_cast<std::int64_t>(created_ns);
+      });
+    case HistoryTable::kTrades:
+      return TimeIn<StoredTrade>(value, DecodeTrade,
+                                 [](const StoredTrade& trade) { return trade.time_ns; });
+    case HistoryTable::kAggregateTrades:
+      return TimeIn<StoredAggregateTrade>(
+          value, DecodeAggregateTrade,
+          [](const StoredAggregateTrade& trade) { return trade.time_ns; });
+    default:
+      return INT64_MAX;
+  }
+}
+
+// What one merge of files asks.
+class MergeFilter final : public rocksdb::CompactionFilter {
+ public:
+  explicit MergeFilter(std::shared_ptr<const KeptRows> kept) : kept_(std::move(kept)) {}
+
+  [[nodiscard]] const char* Name() const override { return "lockstep.KeptRows"; }
+  // True: the row is removed.
+  bool Filter(int /*level*/, const rocksdb::Slice& key, const rocksdb::Slice& value,
+              std::string* /*new_value*/, bool* /*value_changed*/) const override {
+    return !kept_->Contains(key.ToStringView(), value.ToStringView());
+  }
+
+ private:
+  const std::shared_ptr<const KeptRows> kept_;
+};
+
+}  // namespace
+
+bool KeptRows::Contains(std::string_view key, std::string_view value) const {
+  const auto table = static_cast<HistoryTable>(key.front());
+  if (table == HistoryTable::kClientIds) {
+    StoredClientId id;
+    return !DecodeClientId(value, id).ok() || id.time_ns == 0 || id.time_ns >= since_ns ||
+           std::binary_search(open_orders.begin(), open_orders.end(),
+                              std::pair(SymbolId(KeyNumber32(key, kPrivateSymbol)), id.order_id));
+  }
+  const bool is_short_candle = table == HistoryTable::kCandles &&
+                               static_cast<CandleInterval>(key[kPublicIds]) == CandleInterval::k1s;
+  const std::int64_t time_ns = is_short_candle
+                                   ? static_cast<std::int64_t>(KeyNumber64(key, kPublicIds + 1))
+                                   : TimeOfRow(table, value);
+  if (time_ns >= since_ns) {
+    return true;
+  }
+  if (table != HistoryTable::kTrades && !is_short_candle) {
+    return false;
+  }
+  const SymbolId symbol(KeyNumber32(key, kPublicSymbol));
+  const auto newest = std::ranges::lower_bound(newest_trades, symbol, {}, &NewestTrade::symbol);
+  return newest != newest_trades.end() && newest->symbol == symbol &&
+         (is_short_candle ? time_ns == CandleOpenNs(CandleInterval::k1s, newest->trade.time_ns)
+                          : newest->trade.trade_id.value() == KeyNumber64(key, kPublicIds));
+}
+
+void KeptRowsFilter::Publish(KeptRows kept) {
+  auto published = std::make_shared<const KeptRows>(std::move(kept));
+  const std::lock_guard lock(mutex_);
+  kept_ = std::move(published);
+}
+
+std::unique_ptr<rocksdb::CompactionFilter> KeptRowsFilter::CreateCompactionFilter(
+    const rocksdb::CompactionFilter::Context& /*context*/) {
+  const std::lock_guard lock(mutex_);
+  return kept_ == nullptr ? nullptr : std::make_unique<MergeFilter>(kept_);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,172 @@
+#include "history/store/keys.h"
+
+#include <algorithm>
+
+#include "base/assert.h"
+
+namespace lockstep {
+namespace {
+
+std::uint64_t ReadBigEndian(std::string_view bytes) {
+  std::uint64_t value = 0;
+  for (const char byte : bytes) {
+    value = value << 8U | static_cast<std::uint8_t>(byte);
+  }
+  return value;
+}
+
+}  // namespace
+
+HistoryKey& HistoryKey::PutBigEndian(std::uint64_t value, std::size_t bytes) {
+  LOCKSTEP_ASSERT(size_ + bytes <= kMaxBytes);
+  for (std::size_t i = 0; i < bytes; ++i) {
+    bytes_[size_ + i] = static_cast<char>(value >> 8 * (bytes - 1 - i));
+  }
+  size_ += bytes;
+  return *this;
+}
+
+HistoryKey& HistoryKey::PutText(std::string_view text) {
+  LOCKSTEP_ASSERT(size_ + text.size() <= kMaxBytes);
+  std::ranges::copy(text, bytes_.begin() + static_cast<std::ptrdiff_t>(size_));
+  size_ += text.size();
+  return *this;
+}
+
+HistoryKey HistoryKey::Prefix(HistoryTable table, AccountId account, SymbolId symbol) {
+  return HistoryKey(table).Put64(account.value()).Put32(symbol.value());
+}
+
+HistoryKey HistoryKey::Prefix(HistoryTable table, SymbolId symbol) {
+  return HistoryKey(table).Put32(symbol.value());
+}
+
+HistoryKey HistoryKey::Prefix(SymbolId symbol, CandleInterval base, PriceSeries series) {
+  return Prefix(HistoryTable::kCandles, symbol)
+      .Put8(static_cast<std::uint8_t>(static_cast<int>(series) * kCandleIntervals +
+                                      static_cast<int>(base)));
+}
+
+HistoryKey HistoryKey::OfOrder(HistoryTable table, AccountId account, SymbolId symbol,
+                               OrderId order_id) {
+  return Prefix(table, account, symbol).Put64(order_id.value());
+}
+
+HistoryKey HistoryKey::OfClientId(AccountId account, SymbolId symbol,
+                                  std::string_view client_order_id) {
+  return Prefix(HistoryTable::kClientIds, account, symbol).PutText(client_order_id);
+}
+
+HistoryKey HistoryKey::OfListClientId(AccountId account, SymbolId symbol,
+                                      std::string_view client_id) {
+  return Prefix(HistoryTable::kListClientIds, account, symbol).PutText(client_id);
+}
+
+HistoryKey HistoryKey::OfAmendment(AccountId account, SymbolId symbol, OrderId order_id,
+                                   std::uint64_t execution_id) {
+  return OfOrder(HistoryTable::kAmendments, account, symbol, order_id).Put64(execution_id);
+}
+
+HistoryKey HistoryKey::OfPreventedMatch(AccountId account, SymbolId symbol, std::uint64_t match) {
+  return Prefix(HistoryTable::kPreventedMatches, account, symbol).Put64(match);
+}
+
+HistoryKey HistoryKey::OfFill(AccountId account, SymbolId symbol, TradeId trade_id,
+                              OrderId order_id) {
+  return Prefix(HistoryTable::kFills, account, symbol)
+      .Put64(trade_id.value())
+      .Put64(order_id.value());
+}
+
+HistoryKey HistoryKey::OfFillOfOrder(AccountId account, SymbolId symbol, OrderId order_id,
+                                     TradeId trade_id) {
+  return Prefix(HistoryTable::kFillsOfOrders, account, symbol)
+      .Put64(order_id.value())
+      .Put64(trade_id.value());
+}
+
+HistoryKey HistoryKey::OfCommand(AccountId account, SymbolId symbol, std::int64_t position,
+                                 std::uint16_t command_index) {
+  return Prefix(HistoryTable::kChanges, account, symbol)
+      .Put64(static_cast<std::uint64_t>(position))
+      .PutBigEndian(command_index, 2);
+}
+
+HistoryKey HistoryKey::OfTrade(SymbolId symbol, TradeId trade_id) {
+  return Prefix(HistoryTable::kTrades, symbol).Put64(trade_id.value());
+}
+
+HistoryKey HistoryKey::OfAggregateTrade(SymbolId symbol, std::uint64_t aggregate_trade_id) {
+  return Prefix(HistoryTable::kAggregateTrades, symbol).Put64(aggregate_trade_id);
+}
+
+HistoryKey HistoryKey::OfCandle(SymbolId symbol, CandleInterval base, std::int64_t open_ns,
+                                PriceSeries series) {
+  return Prefix(symbol, base, series).Put64(static_cast<std::uint64_t>(open_ns));
+}
+
+HistoryKey HistoryKey::OfClosings(AccountId account, SymbolId symbol, ClosingKind kind) {
+  return Prefix(HistoryTable::kClosings, account, symbol).Put8(static_cast<std::uint8_t>(kind));
+}
+
+HistoryKey HistoryKey::OfIncomes(AccountId account, SymbolId symbol, IncomeKind kind) {
+  return Prefix(HistoryTable::kIncomes, account, symbol).Put8(static_cast<std::uint8_t>(kind));
+}
+
+HistoryKey HistoryKey::OfContractOrders(AccountId account, SymbolId symbol, ContractOrders list) {
+  return Prefix(HistoryTable::kContractOrders, account, symbol)
+      .Put8(static_cast<std::uint8_t>(list));
+}
+
+HistoryKey HistoryKey::OfTransfersTo(AccountId account, std::string_view cluster) {
+  return HistoryKey(HistoryTable::kTransfers)
+      .Put64(account.value())
+      .Put8(static_cast<std::uint8_t>(cluster.size()))
+      .PutText(cluster);
+}
+
+HistoryKey HistoryKey::OfComingOrder(SymbolId symbol, AccountId account, OrderId order_id) {
+  return Prefix(HistoryTable::kComingOrders, symbol).Put64(account.value()).Put64(order_id.value());
+}
+
+HistoryKey HistoryKey::FromBytes(std::string_view bytes) {
+  return HistoryKey(static_cast<HistoryTable>(bytes.front())).PutText(bytes.substr(1));
+}
+
+HistoryKey HistoryKey::OfMeta(std::string_view name) {
+  return HistoryKey(HistoryTable::kMeta).PutText(name);
+}
+
+std::optional<SymbolId> MovingSymbolOf(std::string_view key) {
+  switch (static_cast<HistoryTable>(key.front())) {
+    case HistoryTable::kAggregateTrades:
+    case HistoryTable::kCandles:
+    case HistoryTable::kTrades:
+      return SymbolId(KeyNumber32(key, 1));
+    case HistoryTable::kClientIds:
+    case HistoryTable::kAmendments:
+    case HistoryTable::kFills:
+    case HistoryTable::kFillsOfOrders:
+    case HistoryTable::kChanges:
+    case HistoryTable::kOrders:
+    case HistoryTable::kOrderLists:
+    case HistoryTable::kListClientIds:
+    case HistoryTable::kPreventedMatches:
+    case HistoryTable::kPreventionsOfOrders:
+      return SymbolId(KeyNumber32(key, 1 + 8));
+    default:
+      return std::nullopt;
+  }
+}
+
+std::uint64_t KeyNumber64(std::string_view key, std::size_t offset) {
+  LOCKSTEP_ASSERT(key.size() >= offset + 8);
+  return ReadBigEndian(key.substr(offset, 8));
+}
+
+std::uint32_t KeyNumber32(std::string_view key, std::size_t offset) {
+  LOCKSTEP_ASSERT(key.size() >= offset + 4);
+  return static_cast<std::uint32_t>(ReadBigEndian(key.substr(offset, 4)));
+}
+
+}  // namespace lockstep

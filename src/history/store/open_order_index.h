@@ -1,0 +1,50 @@
+// The open orders of each account: a copy in memory of the store's table of open orders. With it,
+// an account's open orders are found without reading all its ended orders.
+//
+// Memory: about 64 bytes for each open order.
+// Threads: one.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <unordered_map>
+#include <utility>
+#include <vector>
+
+#include "base/status.h"
+#include "base/strong_id.h"
+#include "history/store/store.h"
+
+namespace lockstep {
+
+class OpenOrderIndex {
+ public:
+  // Reads the store's table.
+  [[nodiscard]] Status Load(const HistoryStore& store);
+
+  [[nodiscard]] bool Contains(AccountId account, SymbolId symbol, OrderId order_id) const;
+  // Both are idempotent.
+  void Add(AccountId account, SymbolId symbol, OrderId order_id);
+  void Remove(AccountId account, SymbolId symbol, OrderId order_id);
+
+  // Sorted by symbol and order id. Without `symbol`: of all symbols.
+  [[nodiscard]] std::vector<std::pair<SymbolId, OrderId>> Of(AccountId account,
+                                                             std::optional<SymbolId> symbol) const;
+  // Those of all accounts, by id.
+  [[nodiscard]] std::vector<std::pair<OrderId, AccountId>> Of(SymbolId symbol) const;
+  // Removes the open orders of a symbol and returns them.
+  [[nodiscard]] std::vector<std::pair<OrderId, AccountId>> Take(SymbolId symbol);
+  // Those of all accounts, sorted.
+  [[nodiscard]] std::vector<std::pair<SymbolId, OrderId>> All() const;
+  [[nodiscard]] std::size_t size() const { return size_; }
+
+ private:
+  using Place = std::pair<SymbolId, OrderId>;
+
+  std::unordered_map<std::uint64_t, std::set<Place>> by_account_;
+  std::size_t size_ = 0;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,461 @@
+#include "history/store/store.h"
+
+#include <fcntl.h>
+#include <rocksdb/cache.h>
+#include <rocksdb/convenience.h>
+#include <rocksdb/env.h>
+#include <rocksdb/filter_policy.h>
+#include <rocksdb/listener.h>
+#include <rocksdb/slice_transform.h>
+#include <rocksdb/sst_file_writer.h>
+#include <rocksdb/table.h>
+#include <rocksdb/utilities/checkpoint.h>
+#include <rocksdb/write_batch.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <atomic>
+#include <cerrno>
+#include <cstdarg>
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <mutex>
+#include <system_error>
+#include <utility>
+
+#include "base/os/posix_file.h"
+#include "history/store/open_rocksdb.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::size_t kMiB = std::size_t{1} << 20U;
+// How often a file is rewritten while its rows are kept. Each time costs as much as merging it.
+constexpr std::int64_t kRewrites = 2;
+// kNextFile: a file of rows until it is part of the database. If one is left from before, it is
+// replaced. kRowsAhead: how many rows are prefetched while one is written.
+constexpr std::size_t kRowsAhead = 8;
+constexpr const char* kNextFile = "/next.rows";
+constexpr const char* kRoomFile = "/room.test";
+// In addition to the rows of the WAL: the manifest, and the ends of files.
+constexpr std::int64_t kSpareBytes = std::int64_t{1} << 20;
+
+// RocksDB's own log file is not needed, and on a full disk its writer fails an assertion in
+// Debian's build. Every error is returned as a status anyway.
+class NoLog final : public rocksdb::Logger {
+ public:
+  using rocksdb::Logger::Logv;
+  void Logv(const char* /*format*/, va_list /*arguments*/) override {}
+};
+
+// Rows of one account and symbol arrive in the order of their ids. So the memtable searches the
+// place of the next row from the last one, not from the beginning.
+class RowsOfOneKind final : public rocksdb::SliceTransform {
+ public:
+  [[nodiscard]] const char* Name() const override { return "lockstep.RowsOfOneKind"; }
+  [[nodiscard]] rocksdb::Slice Transform(const rocksdb::Slice& key) const override {
+    return {key.data(), PrefixBytes(key)};
+  }
+  [[nodiscard]] bool InDomain(const rocksdb::Slice& key) const override {
+    return key.size() > PrefixBytes(key);
+  }
+
+ private:
+  static std::size_t PrefixBytes(const rocksdb::Slice& key) {
+    switch (static_cast<HistoryTable>(key[0])) {
+      case HistoryTable::kAggregateTrades:
+      case HistoryTable::kTrades:
+      case HistoryTable::kCandles:
+        return 1 + sizeof(std::uint32_t);
+      default:
+        return 1 + sizeof(std::uint64_t) + sizeof(std::uint32_t);
+    }
+  }
+};
+
+rocksdb::CompressionType BestCompression() {
+  const auto supported = rocksdb::GetSupportedCompressions();
+  for (const auto type : {rocksdb::kLZ4Compression, rocksdb::kSnappyCompression}) {
+    if (std::ranges::find(supported, type) != supported.end()) {
+      return type;
+    }
+  }
+  return rocksdb::kNoCompression;
+}
+
+rocksdb::Options StoreOptions() {
+  rocksdb::BlockBasedTableOptions table;
+  // One shard: there is only one reading thread, and a file's filter is as large as a shard would
+  // be.
+  table.block_cache = rocksdb::NewLRUCache(64 * kMiB, 0);
+  table.cache_index_and_filter_blocks = true;
+  table.pin_l0_filter_and_index_blocks_in_cache = true;
+  table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
+  table.block_size = std::size_t{16} << 10U;
+
+  rocksdb::Options options;
+  options.create_if_missing = true;
+  options.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
+  options.write_buffer_size = 32 * kMiB;
+  options.max_write_buffer_number = 3;
+  options.allow_concurrent_memtable_write = false;  // there is one writer
+  options.memtable_insert_with_hint_prefix_extractor = std::make_shared<RowsOfOneKind>();
+  options.max_background_jobs = 2;
+  // Under load, the youngest level gets a file of about 30 MB every one or two seconds. Merging
+  // them rewrites the next level. So merge rarely, because the market needs the same cores.
+  options.level0_file_num_compaction_trigger = 24;
+  options.level0_slowdown_writes_trigger = 64;
+  options.level0_stop_writes_trigger = 96;
+  options.max_bytes_for_level_base = 512 * kMiB;
+  options.max_open_files = 512;
+  // The two youngest levels are rewritten too often for compression to be worth it.
+  options.compression = BestCompression();
+  options.compression_per_level = {rocksdb::kNoCompression, rocksdb::kNoCompression,
+                                   options.compression};
+  options.bytes_per_sync = kMiB;
+  // Do not flush at the end: the WAL restores the memtable at the next start. Flush at the start:
+  // rows that are only in the old WAL are not durable, and syncing the new WAL does not change
+  // that.
+  options.avoid_flush_during_shutdown = true;
+  options.avoid_flush_during_recovery = false;
+  // An idle exchange writes nothing.
+  options.stats_dump_period_sec = 0;
+  options.stats_persist_period_sec = 0;
+  // RocksDB 7.8 resumes with a log writer that has failed, and then ends the process at the next
+  // write (RocksDB's issues 11643 and 12998). HistoryStore::Reopen is used instead.
+  options.max_bgerror_resume_count = 0;
+  options.info_log = std::make_shared<NoLog>();
+  return options;
+}
+
+Status Closed() { return {StatusCode::kUnavailable, "history is closed after an error"}; }
+
+}  // namespace
+
+// Remembers the first error after which RocksDB writes nothing more, including errors on its own
+// threads, which only the next write would report.
+class HistoryStore::ErrorNotes final : public rocksdb::EventListener {
+ public:
+  void OnBackgroundError(rocksdb::BackgroundErrorReason reason, rocksdb::Status* error) override {
+    // Compactions continue by themselves when there is room again.
+    if (reason != rocksdb::BackgroundErrorReason::kCompaction || IsHard(*error)) {
+      Note(FromRocksDb(*error));
+    }
+  }
+  void OnErrorRecoveryBegin(rocksdb::BackgroundErrorReason /*reason*/, rocksdb::Status error,
+                            bool* auto_recovery) override {
+    *auto_recovery = !IsHard(error);
+  }
+
+  void Note(const Status& status) {
+    const std::lock_guard lock(mutex_);
+    if (first_.ok()) {
+      first_ = status;
+      has_any_ = true;
+    }
+  }
+  void Clear() {
+    const std::lock_guard lock(mutex_);
+    first_ = Status::Ok();
+    has_any_ = false;
+  }
+  [[nodiscard]] Status First() const {
+    if (!has_any_) {
+      return Status::Ok();
+    }
+    const std::lock_guard lock(mutex_);
+    return first_;
+  }
+
+ private:
+  static bool IsHard(const rocksdb::Status& error) {
+    return error.severity() >= rocksdb::Status::Severity::kHardError;
+  }
+
+  mutable std::mutex mutex_;  // guards the members below
+  Status first_;
+  std::atomic<bool> has_any_{false};
+};
+
+Status FromRocksDb(const rocksdb::Status& status) {
+  if (status.ok()) {
+    return Status::Ok();
+  }
+  return {status.IsCorruption() ? StatusCode::kCorruption : StatusCode::kIoError,
+          status.ToString()};
+}
+
+HistoryStore::HistoryStore(std::string directory, std::int64_t keep_seconds)
+    : directory_(std::move(directory)),
+      keep_seconds_(keep_seconds),
+      notes_(std::make_shared<ErrorNotes>()),
+      damage_(std::make_shared<ErrorNotes>()) {}
+
+HistoryStore::~HistoryStore() = default;
+
+Result<std::unique_ptr<HistoryStore>> HistoryStore::Open(const std::string& directory,
+                                                         std::int64_t keep_seconds) {
+  if (Status made = MakeDirectories(directory); !made.ok()) {
+    return std::unexpected(made);
+  }
+  std::unique_ptr<HistoryStore> store(new HistoryStore(directory, keep_seconds));
+  if (Status opened = store->OpenDatabase(true); !opened.ok()) {
+    return std::unexpected(opened);
+  }
+  return store;
+}
+
+Status HistoryStore::OpenDatabase(bool create_if_missing) {
+  rocksdb::Options options = StoreOptions();
+  options.create_if_missing = create_if_missing;
+  options.listeners.push_back(notes_);
+  if (keep_seconds_ != 0) {
+    options.compaction_filter_factory = filter_;
+    // Files of old rows are not merged with new ones, so nothing else would rewrite them.
+    options.periodic_compaction_seconds =
+        static_cast<std::uint64_t>(std::max<std::int64_t>(keep_seconds_ / kRewrites, 1));
+  }
+  // RocksDB's threads keep the usual priority. On a machine without idle cores, compactions with a
+  // lower one would never end. RocksDB then accepts no rows, and the exchange few commands.
+  const rocksdb::Status status = OpenRocksDb(
+      db_, [&](auto* opened) { return rocksdb::DB::Open(options, directory_, opened); });
+  if (status.ok()) {
+    return Status::Ok();
+  }
+  const std::string text = status.ToString();
+  // Match the beginning only, because the rest contains the directory's name.
+  if (text.starts_with("IO error: While lock file") ||
+      text.starts_with("IO error: lock hold by current process")) {
+    return {StatusCode::kAlreadyExists,
+            directory_ + ": another process uses this directory (" + text + ")"};
+  }
+  return {FromRocksDb(status).code(), directory_ + ": " + text};
+}
+
+Status HistoryStore::CheckRoom() const {
+  const auto names = ListFiles(directory_);
+  if (!names) {
+    return names.error();
+  }
+  // Opening the database writes the rows of the WAL to files.
+  std::int64_t bytes = kSpareBytes;
+  for (const std::string& name : *names) {
+    std::error_code gone;
+    const auto size = std::filesystem::file_size(directory_ + "/" + name, gone);
+    bytes += name.ends_with(".log") && !gone ? static_cast<std::int64_t>(size) : 0;
+  }
+  const std::string path = directory_ + kRoomFile;
+  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_TRUNC);
+  if (!file) {
+    return file.error();
+  }
+  unlink(path.c_str());  // closing the file frees its space
+  constexpr std::array<std::byte, 4'096> kPage{};
+  Status status = WriteAt(file->get(), path, kPage, 0);
+  if (status.ok()) {
+    status = SyncData(file->get(), path);
+  }
+  if (status.ok() && fallocate(file->get(), 0, 0, bytes) != 0) {
+    // Not every file system supports this. A limit on the size of a file does not matter here,
+    // because the next file is a different one.
+    const int error = errno;
+    status =
+        error == EOPNOTSUPP || error == EFBIG ? Status::Ok() : IoError(path, "fallocate", error);
+  }
+  return status;
+}
+
+Status HistoryStore::Problem() const { return notes_->First(); }
+
+Status HistoryStore::DamageSeen() const { return damage_->First(); }
+
+Status HistoryStore::NoteRead(const rocksdb::Status& status) const {
+  if (status.IsCorruption()) {
+    damage_->Note(FromRocksDb(status));
+  }
+  return FromRocksDb(status);
+}
+
+Status HistoryStore::Reopen() {
+  const std::unique_lock lock(closing_, std::try_to_lock);
+  if (!lock) {
+    return {StatusCode::kUnavailable, directory_ + ": is being copied"};
+  }
+  if (Status room = CheckRoom(); !room.ok()) {
+    return room;
+  }
+  db_.reset();
+  const Status before = notes_->First();
+  notes_->Clear();
+  // Do not create an empty database: it would look like a market without history.
+  Status opened = OpenDatabase(false);
+  if (!opened.ok()) {
+    notes_->Note(before.ok() ? opened : before);
+  }
+  return opened;
+}
+
+Status HistoryStore::Noted(const rocksdb::Status& status) const {
+  if (!status.ok()) {
+    notes_->Note(FromRocksDb(status));
+  }
+  return FromRocksDb(status);
+}
+
+Status HistoryStore::Write(const RowBatch& rows) {
+  if (Status problem = Problem(); !problem.ok()) {
+    return problem;
+  }
+  rocksdb::WriteBatch batch;
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const RowBatch::Row row = rows[i];
+    const rocksdb::Status added =
+        row.is_deletion ? batch.Delete(row.key) : batch.Put(row.key, row.value);
+    if (!added.ok()) {
+      return FromRocksDb(added);
+    }
+  }
+  return Noted(db_->Write(rocksdb::WriteOptions(), &batch));
+}
+
+Status HistoryStore::WriteFile(const RowBatch& rows) {
+  if (Status problem = Problem(); !problem.ok()) {
+    return problem;
+  }
+  rocksdb::Options options = db_->GetOptions();
+  options.compression = rocksdb::kNoCompression;
+  options.compression_per_level.clear();
+  rocksdb::SstFileWriter file(rocksdb::EnvOptions(options), options);
+  const std::string path = db_->GetName() + kNextFile;
+  // A file that a killed process has left may be a link to a file that now belongs to the database.
+  // Writing to it would damage the database.
+  std::error_code error;
+  std::filesystem::remove(path, error);
+  if (error) {
+    return {StatusCode::kIoError, path + ": " + error.message()};
+  }
+  rocksdb::Status status = file.Open(path);
+  for (std::size_t i = 0; status.ok() && i < rows.size(); ++i) {
+    rows.Prefetch(i + kRowsAhead);
+    const RowBatch::Row row = rows[i];
+    status = row.is_deletion ? file.Delete(row.key) : file.Put(row.key, row.value);
+  }
+  if (status.ok()) {
+    status = file.Finish();
+  }
+  if (status.ok()) {
+    rocksdb::IngestExternalFileOptions how;
+    how.move_files = true;
+    // No cursor lives longer than one duty cycle of the writer's thread.
+    how.snapshot_consistency = false;
+    status = db_->IngestExternalFile({path}, how);
+  }
+  return FromRocksDb(status);
+}
+
+Status HistoryStore::Sync() {
+  Status problem = Problem();
+  return problem.ok() ? Noted(db_->FlushWAL(true)) : problem;
+}
+
+Status HistoryStore::CopyTo(const std::string& directory) const {
+  const std::shared_lock lock(closing_);
+  if (const Status problem = Problem(); !problem.ok()) {
+    return {StatusCode::kUnavailable, "history cannot be copied now: " + problem.message()};
+  }
+  rocksdb::Checkpoint* made = nullptr;
+  rocksdb::Status status = rocksdb::Checkpoint::Create(db_.get(), &made);
+  const std::unique_ptr<rocksdb::Checkpoint> checkpoint(made);
+  if (status.ok()) {
+    status = checkpoint->CreateCheckpoint(directory);
+  }
+  return FromRocksDb(status);
+}
+
+std::unique_ptr<rocksdb::Iterator> HistoryStore::Iterate(
+    const rocksdb::ReadOptions& options) const {
+  return std::unique_ptr<rocksdb::Iterator>(db_ == nullptr ? nullptr : db_->NewIterator(options));
+}
+
+Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value) const {
+  if (db_ == nullptr) {
+    return std::unexpected(Closed());
+  }
+  const rocksdb::Status status = db_->Get(rocksdb::ReadOptions(), SliceOf(key), &value);
+  if (status.IsNotFound()) {
+    return false;
+  }
+  if (!status.ok()) {
+    return std::unexpected(NoteRead(status));
+  }
+  return true;
+}
+
+HistoryCursor::HistoryCursor(const HistoryStore& store, const HistoryKey& prefix)
+    : store_(store), prefix_(prefix.view()), end_(prefix_) {
+  // A prefix begins with a letter, so there is always a byte that can be increased.
+  while (static_cast<unsigned char>(end_.back()) == 0xff) {
+    end_.pop_back();
+  }
+  end_.back() = static_cast<char>(end_.back() + 1);
+  begin_slice_ = prefix_;
+  end_slice_ = end_;
+  rocksdb::ReadOptions options;
+  options.iterate_lower_bound = &begin_slice_;
+  options.iterate_upper_bound = &end_slice_;
+  rows_ = store.Iterate(options);
+}
+
+HistoryCursor::~HistoryCursor() = default;
+
+bool HistoryCursor::Seek(const HistoryKey& key) {
+  if (rows_ == nullptr) {
+    return false;
+  }
+  rows_->Seek(SliceOf(key));
+  return rows_->Valid();
+}
+
+bool HistoryCursor::SeekForPrev(const HistoryKey& key) {
+  if (rows_ == nullptr) {
+    return false;
+  }
+  rows_->SeekForPrev(SliceOf(key));
+  return rows_->Valid();
+}
+
+bool HistoryCursor::SeekToFirst() {
+  if (rows_ == nullptr) {
+    return false;
+  }
+  rows_->SeekToFirst();
+  return rows_->Valid();
+}
+
+bool HistoryCursor::SeekToLast() {
+  if (rows_ == nullptr) {
+    return false;
+  }
+  rows_->SeekToLast();
+  return rows_->Valid();
+}
+
+bool HistoryCursor::Next() {
+  rows_->Next();
+  return rows_->Valid();
+}
+
+bool HistoryCursor::Prev() {
+  rows_->Prev();
+  return rows_->Valid();
+}
+
+std::string_view HistoryCursor::key() const { return rows_->key().ToStringView(); }
+std::string_view HistoryCursor::value() const { return rows_->value().ToStringView(); }
+Status HistoryCursor::status() const {
+  return rows_ == nullptr ? Closed() : store_.NoteRead(rows_->status());
+}
+
+}  // namespace lockstep

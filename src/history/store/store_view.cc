@@ -1,0 +1,347 @@
+#include "history/store/store_view.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+#include "history/store/candle_rows.h"
+#include "history/store/history_records.h"
+#include "history/store/keys.h"
+#include "history/store/list_rows.h"
+#include "history/store/row_range.h"
+
+namespace lockstep {
+namespace {
+
+// Offset of the ids in a key: after the table's letter, account and symbol, or after letter and
+// symbol.
+constexpr std::size_t kPrivateIds = 1 + 8 + 4;
+constexpr std::size_t kPublicIds = 1 + 4;
+
+template <class Row, class Decode, class TimeOf>
+Result<std::vector<Row>> ReadRange(const HistoryStore& store, const HistoryKey& prefix,
+                                   const HistoryRange& range, Decode decode, TimeOf time_of) {
+  return RowRange<Row, Decode, TimeOf>(store, prefix, decode, time_of).Read(range);
+}
+
+HistoryRange ByTime(HistoryRange range) {
+  range.from_id.reset();
+  return range;
+}
+
+}  // namespace
+
+void StoreView::Note(const Status& status) const {
+  if (status_.ok()) {
+    status_ = status;
+  }
+}
+
+template <class Value>
+Value StoreView::ValueOr(Result<Value> result) const {
+  if (!result) {
+    Note(result.error());
+    return {};
+  }
+  return std::move(*result);
+}
+
+std::optional<StoredOrder> StoreView::Order(AccountId account, SymbolId symbol,
+                                            OrderId order_id) const {
+  std::string value;
+  const HistoryKey key = HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, order_id);
+  if (!ValueOr(store_.Get(key, value))) {
+    return std::nullopt;
+  }
+  StoredOrder order;
+  order.account = account;
+  order.symbol = symbol;
+  order.order_id = order_id;
+  if (Status status = DecodeOrder(value, order); !status.ok()) {
+    Note(status);
+    return std::nullopt;
+  }
+  return order;
+}
+
+std::optional<StoredOrder> StoreView::OrderByClientId(AccountId account, SymbolId symbol,
+                                                      std::string_view client_order_id) const {
+  std::string value;
+  if (client_order_id.empty() || client_order_id.size() > limits::kMaxClientOrderIdBytes ||
+      !ValueOr(store_.Get(HistoryKey::OfClientId(account, symbol, client_order_id), value))) {
+    return std::nullopt;
+  }
+  StoredClientId id;
+  if (Status status = DecodeClientId(value, id); !status.ok()) {
+    Note(status);
+    return std::nullopt;
+  }
+  auto order = Order(account, symbol, id.order_id);
+  // After an amend has changed the client id, the order is not found with the old one.
+  return order && order->client_order_id == client_order_id ? order : std::nullopt;
+}
+
+std::vector<StoredOrder> StoreView::Orders(AccountId account, SymbolId symbol,
+                                           const HistoryRange& range) const {
+  const auto decode = [&](std::string_view key, std::string_view value, StoredOrder& order) {
+    order.account = account;
+    order.symbol = symbol;
+    order.order_id = OrderId(KeyNumber64(key, kPrivateIds));
+    return DecodeOrder(value, order);
+  };
+  return ValueOr(ReadRange<StoredOrder>(
+      store_, HistoryKey::Prefix(HistoryTable::kOrders, account, symbol), range, decode,
+      [](const StoredOrder& order) { return order.created_ns; }));
+}
+
+std::vector<StoredOrder> StoreView::OpenOrders(AccountId account,
+                                               std::optional<SymbolId> symbol) const {
+  std::vector<StoredOrder> orders;
+  for (const auto& [of_symbol, order_id] : open_.Of(account, symbol)) {
+    if (auto order = Order(account, of_symbol, order_id)) {
+      orders.push_back(std::move(*order));
+    }
+  }
+  return orders;
+}
+
+std::vector<StoredFill> StoreView::Fills(AccountId account, SymbolId symbol,
+                                         std::optional<OrderId> order_id,
+                                         const HistoryRange& range) const {
+  HistoryKey prefix = HistoryKey::Prefix(
+      order_id ? HistoryTable::kFillsOfOrders : HistoryTable::kFills, account, symbol);
+  if (order_id) {
+    prefix.Put64(order_id->value());
+  }
+  const auto decode = [&](std::string_view key, std::string_view value, StoredFill& fill) {
+    fill.account = account;
+    fill.symbol = symbol;
+    const std::uint64_t first = KeyNumber64(key, kPrivateIds);
+    const std::uint64_t second = KeyNumber64(key, kPrivateIds + 8);
+    fill.order_id = OrderId(order_id ? first : second);
+    fill.trade_id = TradeId(order_id ? second : first);
+    return DecodeFill(value, fill);
+  };
+  auto fills = ValueOr(ReadRange<StoredFill>(store_, prefix, range, decode,
+                                             [](const StoredFill& fill) { return fill.time_ns; }));
+  if (ValueOr(HasOrderLists(store_, account, symbol))) {
+    for (StoredFill& fill : fills) {
+      const auto order = Order(account, symbol, fill.order_id);
+      fill.list_id = order ? order->list_id : 0;
+    }
+  }
+  return fills;
+}
+
+std::optional<StoredOrderList> StoreView::OrderList(AccountId account,
+                                                    std::uint64_t list_id) const {
+  return ValueOr(FindOrderList(store_, account, list_id));
+}
+
+std::optional<StoredOrderList> StoreView::OrderListByClientId(AccountId account,
+                                                              std::string_view client_id) const {
+  auto found = ValueOr(FindOrderListByClientId(store_, account, client_id));
+  if (found) {
+    return found;
+  }
+  // The row of the name may be too old, but not that of an open list.
+  auto open = OpenOrderLists(account);
+  const auto same = std::ranges::find(open, client_id, &StoredOrderList::client_id);
+  return same == open.end() || client_id.empty() ? std::nullopt : std::optional(std::move(*same));
+}
+
+std::vector<StoredOrderList> StoreView::OrderLists(AccountId account,
+                                                   const HistoryRange& range) const {
+  return ValueOr(ReadOrderLists(store_, account, range));
+}
+
+std::vector<StoredOrderList> StoreView::OpenOrderLists(AccountId account) const {
+  std::vector<StoredOrderList> lists;
+  for (const StoredOrder& order : OpenOrders(account, std::nullopt)) {
+    const auto is_same = [&](const StoredOrderList& list) { return list.list_id == order.list_id; };
+    if (order.list_id == 0 || std::ranges::any_of(lists, is_same)) {
+      continue;
+    }
+    if (auto list = OrderList(account, order.list_id)) {
+      lists.push_back(std::move(*list));
+    }
+  }
+  std::ranges::sort(lists, {}, &StoredOrderList::list_id);
+  return lists;
+}
+
+std::vector<StoredPrevention> StoreView::Preventions(AccountId account, SymbolId symbol,
+                                                     std::optional<OrderId> order_id,
+                                                     const HistoryRange& range) const {
+  std::vector<StoredPrevention> found;
+  if (!order_id) {
+    ReadMatch(account, symbol, range.from_id.value_or(0), found);
+    return found;
+  }
+  const HistoryKey prefix =
+      HistoryKey::OfOrder(HistoryTable::kPreventionsOfOrders, account, symbol, *order_id);
+  const auto decode = [&](std::string_view key, std::string_view value,
+                          StoredPrevention& prevention) {
+    prevention.match = KeyNumber64(key, prefix.view().size());
+    return DecodePrevention(value, prevention);
+  };
+  const auto matches = ValueOr(ReadRange<StoredPrevention>(
+      store_, prefix, range, decode,
+      [](const StoredPrevention& prevention) { return prevention.time_ns; }));
+  for (const StoredPrevention& match : matches) {
+    ReadMatch(account, symbol, match.match, found);
+  }
+  return found;
+}
+
+void StoreView::ReadMatch(AccountId account, SymbolId symbol, std::uint64_t match,
+                          std::vector<StoredPrevention>& preventions) const {
+  const HistoryKey prefix = HistoryKey::OfPreventedMatch(account, symbol, match);
+  HistoryCursor cursor(store_, prefix);
+  for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
+    StoredPrevention& prevention = preventions.emplace_back();
+    prevention.match = match;
+    prevention.order_id = OrderId(KeyNumber64(cursor.key(), prefix.view().size()));
+    Note(DecodePrevention(cursor.value(), prevention));
+  }
+  Note(cursor.status());
+}
+
+std::vector<StoredAmendment> StoreView::Amendments(AccountId account, SymbolId symbol,
+                                                   OrderId order_id,
+                                                   const HistoryRange& range) const {
+  const HistoryKey prefix =
+      HistoryKey::OfOrder(HistoryTable::kAmendments, account, symbol, order_id);
+  const auto decode = [&](std::string_view key, std::string_view value,
+                          StoredAmendment& amendment) {
+    amendment.execution_id = KeyNumber64(key, prefix.view().size());
+    return DecodeAmendment(value, amendment);
+  };
+  return ValueOr(ReadRange<StoredAmendment>(
+      store_, prefix, range, decode,
+      [](const StoredAmendment& amendment) { return amendment.time_ns; }));
+}
+
+std::vector<StoredChange> StoreView::Changes(AccountId account, SymbolId symbol,
+                                             std::int64_t position,
+                                             std::uint16_t command_index) const {
+  std::vector<StoredChange> changes;
+  const HistoryKey prefix = HistoryKey::OfCommand(account, symbol, position, command_index);
+  HistoryCursor cursor(store_, prefix);
+  for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
+    StoredChange& change = changes.emplace_back();
+    change.order.account = account;
+    change.order.symbol = symbol;
+    change.order.order_id = OrderId(KeyNumber64(cursor.key(), prefix.view().size()));
+    Note(DecodeChange(cursor.value(), change));
+  }
+  Note(cursor.status());
+  return changes;
+}
+
+std::vector<StoredTransfer> StoreView::Transfers(AccountId account, std::string_view cluster,
+                                                 const HistoryRange& range) const {
+  const HistoryKey prefix = HistoryKey::OfTransfersTo(account, cluster);
+  const auto decode = [&](std::string_view key, std::string_view value, StoredTransfer& transfer) {
+    transfer.number = KeyNumber64(key, prefix.view().size());
+    return DecodeTransfer(value, transfer);
+  };
+  return ValueOr(
+      ReadRange<StoredTransfer>(store_, prefix, range, decode,
+                                [](const StoredTransfer& transfer) { return transfer.time_ns; }));
+}
+
+std::vector<StoredTrade> StoreView::Trades(SymbolId symbol, const HistoryRange& range) const {
+  const auto decode = [](std::string_view key, std::string_view value, StoredTrade& trade) {
+    trade.trade_id = TradeId(KeyNumber64(key, kPublicIds));
+    return DecodeTrade(value, trade);
+  };
+  return ValueOr(ReadRange<StoredTrade>(store_, HistoryKey::Prefix(HistoryTable::kTrades, symbol),
+                                        range, decode,
+                                        [](const StoredTrade& trade) { return trade.time_ns; }));
+}
+
+std::vector<StoredAggregateTrade> StoreView::AggregateTrades(SymbolId symbol,
+                                                             const HistoryRange& range) const {
+  const auto decode = [](std::string_view key, std::string_view value,
+                         StoredAggregateTrade& trade) {
+    trade.aggregate_trade_id = KeyNumber64(key, kPublicIds);
+    return DecodeAggregateTrade(value, trade);
+  };
+  return ValueOr(ReadRange<StoredAggregateTrade>(
+      store_, HistoryKey::Prefix(HistoryTable::kAggregateTrades, symbol), range, decode,
+      [](const StoredAggregateTrade& trade) { return trade.time_ns; }));
+}
+
+std::vector<Candle> StoreView::Candles(SymbolId symbol, CandleInterval interval,
+                                       const HistoryRange& range, std::int64_t now_ns) const {
+  return CandlesOf(PriceSeries::kTrades, symbol, interval, range, now_ns);
+}
+
+std::vector<Candle> StoreView::CandlesOf(PriceSeries series, SymbolId symbol,
+                                         CandleInterval interval, const HistoryRange& range,
+                                         std::int64_t now_ns) const {
+  return ValueOr(ReadCandles(store_, symbol, interval, range, now_ns, series));
+}
+
+std::vector<StoredOrder> StoreView::OrdersIn(ContractOrders list, AccountId account,
+                                             SymbolId symbol, const HistoryRange& range) const {
+  struct Listed {
+    OrderId id;
+    std::uint64_t created_ns = 0;
+  };
+  const HistoryKey prefix = HistoryKey::OfContractOrders(account, symbol, list);
+  const auto decode = [&](std::string_view key, std::string_view value, Listed& row) {
+    row.id = OrderId(KeyNumber64(key, prefix.view().size()));
+    return DecodeNumber(value, row.created_ns);
+  };
+  std::vector<StoredOrder> orders;
+  for (const Listed& listed :
+       ValueOr(ReadRange<Listed>(store_, prefix, range, decode, [](const Listed& row) {
+         return static_cast<std::int64_t>(row.created_ns);
+       }))) {
+    if (auto order = Order(account, symbol, listed.id)) {
+      orders.push_back(std::move(*order));
+    }
+  }
+  return orders;
+}
+
+std::vector<StoredClosing> StoreView::Closings(AccountId account, SymbolId symbol, ClosingKind kind,
+                                               const HistoryRange& range) const {
+  const auto decode = [&](std::string_view /*key*/, std::string_view value,
+                          StoredClosing& closing) {
+    closing.symbol = symbol;
+    return DecodeClosing(value, closing);
+  };
+  return ValueOr(ReadRange<StoredClosing>(
+      store_, HistoryKey::OfClosings(account, symbol, kind), ByTime(range), decode,
+      [](const StoredClosing& closing) { return closing.time_ns; }));
+}
+
+std::vector<StoredIncome> StoreView::Incomes(AccountId account, SymbolId symbol, IncomeKind kind,
+                                             const HistoryRange& range) const {
+  const HistoryKey prefix = HistoryKey::OfIncomes(account, symbol, kind);
+  const auto decode = [&](std::string_view key, std::string_view value, StoredIncome& income) {
+    income.symbol = symbol;
+    income.kind = kind;
+    income.position = static_cast<std::int64_t>(KeyNumber64(key, prefix.view().size()));
+    return DecodeIncome(value, income);
+  };
+  return ValueOr(
+      ReadRange<StoredIncome>(store_, prefix, ByTime(range), decode,
+                              [](const StoredIncome& income) { return income.time_ns; }));
+}
+
+std::vector<StoredFunding> StoreView::Fundings(SymbolId symbol, const HistoryRange& range) const {
+  const auto decode = [](std::string_view key, std::string_view value, StoredFunding& funding) {
+    funding.time_ns = static_cast<std::int64_t>(KeyNumber64(key, kPublicIds));
+    return DecodeFunding(value, funding);
+  };
+  return ValueOr(ReadRange<StoredFunding>(
+      store_, HistoryKey::Prefix(HistoryTable::kFundings, symbol), ByTime(range), decode,
+      [](const StoredFunding& funding) { return funding.time_ns; }));
+}
+
+}  // namespace lockstep

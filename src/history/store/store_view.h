@@ -1,0 +1,90 @@
+// Answers questions from the store.
+//
+// Threads: the one that writes the store and updates the open orders.
+// Lifetime: one question.
+#pragma once
+
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/status.h"
+#include "history/api/history.h"
+#include "history/store/open_order_index.h"
+#include "history/store/store.h"
+
+namespace lockstep {
+
+class StoreView final : public HistoryView {
+ public:
+  // `status`: the status before anything was read.
+  StoreView(const HistoryStore& store, const OpenOrderIndex& open, Status status)
+      : store_(store), open_(open), status_(std::move(status)) {}
+
+  [[nodiscard]] Status status() const override { return status_; }
+  [[nodiscard]] std::optional<StoredOrder> Order(AccountId account, SymbolId symbol,
+                                                 OrderId order_id) const override;
+  [[nodiscard]] std::optional<StoredOrder> OrderByClientId(
+      AccountId account, SymbolId symbol, std::string_view client_order_id) const override;
+  [[nodiscard]] std::vector<StoredOrder> Orders(AccountId account, SymbolId symbol,
+                                                const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredOrder> OpenOrders(AccountId account,
+                                                    std::optional<SymbolId> symbol) const override;
+  [[nodiscard]] std::vector<StoredFill> Fills(AccountId account, SymbolId symbol,
+                                              std::optional<OrderId> order_id,
+                                              const HistoryRange& range) const override;
+  [[nodiscard]] std::optional<StoredOrderList> OrderList(AccountId account,
+                                                         std::uint64_t list_id) const override;
+  [[nodiscard]] std::optional<StoredOrderList> OrderListByClientId(
+      AccountId account, std::string_view client_id) const override;
+  [[nodiscard]] std::vector<StoredOrderList> OrderLists(AccountId account,
+                                                        const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredOrderList> OpenOrderLists(AccountId account) const override;
+  [[nodiscard]] std::vector<StoredPrevention> Preventions(AccountId account, SymbolId symbol,
+                                                          std::optional<OrderId> order_id,
+                                                          const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredAmendment> Amendments(AccountId account, SymbolId symbol,
+                                                        OrderId order_id,
+                                                        const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredChange> Changes(AccountId account, SymbolId symbol,
+                                                  std::int64_t position,
+                                                  std::uint16_t command_index) const override;
+  [[nodiscard]] std::vector<StoredTransfer> Transfers(AccountId account, std::string_view cluster,
+                                                      const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredTrade> Trades(SymbolId symbol,
+                                                const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredAggregateTrade> AggregateTrades(
+      SymbolId symbol, const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<Candle> Candles(SymbolId symbol, CandleInterval interval,
+                                            const HistoryRange& range,
+                                            std::int64_t now_ns) const override;
+  [[nodiscard]] std::vector<Candle> CandlesOf(PriceSeries series, SymbolId symbol,
+                                              CandleInterval interval, const HistoryRange& range,
+                                              std::int64_t now_ns) const override;
+  [[nodiscard]] std::vector<StoredOrder> OrdersIn(ContractOrders list, AccountId account,
+                                                  SymbolId symbol,
+                                                  const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredClosing> Closings(AccountId account, SymbolId symbol,
+                                                    ClosingKind kind,
+                                                    const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredIncome> Incomes(AccountId account, SymbolId symbol,
+                                                  IncomeKind kind,
+                                                  const HistoryRange& range) const override;
+  [[nodiscard]] std::vector<StoredFunding> Fundings(SymbolId symbol,
+                                                    const HistoryRange& range) const override;
+
+ private:
+  template <class Value>
+  Value ValueOr(Result<Value> result) const;
+  void Note(const Status& status) const;
+  // Adds what the orders of this match have reported.
+  void ReadMatch(AccountId account, SymbolId symbol, std::uint64_t match,
+                 std::vector<StoredPrevention>& preventions) const;
+
+  const HistoryStore& store_;
+  const OpenOrderIndex& open_;
+  mutable Status status_;  // the first error
+};
+
+}  // namespace lockstep

@@ -1,0 +1,104 @@
+#include "history/store/stored_market.h"
+
+#include <cstddef>
+
+#include "history/store/candle_rows.h"
+#include "history/store/history_records.h"
+#include "history/store/keys.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kDayNs = 86'400'000'000'000;
+constexpr std::size_t kSymbolOffset = 1;
+constexpr std::size_t kTradeOffset = kSymbolOffset + 4;
+
+// The candle of `interval` that contains the newest trade, with its trades so far.
+Status ReadCurrent(const HistoryStore& store, SymbolId symbol, CandleInterval interval,
+                   std::int64_t trade_ns, Candle& current) {
+  current.open_ns = CandleOpenNs(interval, trade_ns);
+  CandleRows rows(store, symbol, BaseIntervalOf(interval));
+  for (bool more = rows.Seek(current.open_ns); more; more = rows.Next()) {
+    current.Merge(rows.candle());
+  }
+  return rows.status();
+}
+
+Status ReadSeed(const HistoryStore& store, StoredMarket& seed) {
+  const std::int64_t trade_ns = seed.last_trade.time_ns;
+  for (std::size_t i = 0; i < seed.current.size(); ++i) {
+    Status status =
+        ReadCurrent(store, seed.symbol, static_cast<CandleInterval>(i), trade_ns, seed.current[i]);
+    if (!status.ok()) {
+      return status;
+    }
+  }
+  CandleRows minutes(store, seed.symbol, CandleInterval::k1m);
+  const std::int64_t first_ns =
+      trade_ns < kDayNs ? 0 : CandleOpenNs(CandleInterval::k1m, trade_ns - kDayNs);
+  for (bool more = minutes.Seek(first_ns); more; more = minutes.Next()) {
+    seed.minutes.push_back(minutes.candle());
+  }
+  return minutes.status();
+}
+
+}  // namespace
+
+Result<std::vector<NewestTrade>> FindNewestTrades(const HistoryStore& store) {
+  std::vector<NewestTrade> trades;
+  HistoryCursor cursor(store, HistoryKey(HistoryTable::kTrades));
+  // From symbol to symbol: the last trade before the place where the next symbol's trades begin.
+  for (bool more = cursor.SeekToFirst(); more;) {
+    NewestTrade& newest = trades.emplace_back();
+    newest.symbol = SymbolId(KeyNumber32(cursor.key(), kSymbolOffset));
+    const HistoryKey last = HistoryKey::OfTrade(newest.symbol, TradeId(UINT64_MAX));
+    if (!cursor.SeekForPrev(last)) {
+      break;
+    }
+    newest.trade.trade_id = TradeId(KeyNumber64(cursor.key(), kTradeOffset));
+    if (Status status = DecodeTrade(cursor.value(), newest.trade); !status.ok()) {
+      return std::unexpected(status);
+    }
+    more = cursor.Seek(last);
+  }
+  if (Status status = cursor.status(); !status.ok()) {
+    return std::unexpected(status);
+  }
+  return trades;
+}
+
+Result<StoredMarket> LoadStoredMarket(const HistoryStore& store, SymbolId symbol) {
+  StoredMarket market;
+  market.symbol = symbol;
+  HistoryCursor cursor(store, HistoryKey::Prefix(HistoryTable::kTrades, symbol));
+  if (!cursor.SeekToLast()) {
+    const Status status = cursor.status();
+    return std::unexpected(status.ok() ? Status(StatusCode::kNotFound, "no trades") : status);
+  }
+  market.last_trade.trade_id = TradeId(KeyNumber64(cursor.key(), kTradeOffset));
+  Status status = DecodeTrade(cursor.value(), market.last_trade);
+  status = status.ok() ? ReadSeed(store, market) : status;
+  if (!status.ok()) {
+    return std::unexpected(status);
+  }
+  return market;
+}
+
+Result<std::vector<StoredMarket>> LoadStoredMarkets(const HistoryStore& store) {
+  const auto trades = FindNewestTrades(store);
+  if (!trades) {
+    return std::unexpected(trades.error());
+  }
+  std::vector<StoredMarket> seeds;
+  for (const NewestTrade& newest : *trades) {
+    StoredMarket& seed = seeds.emplace_back();
+    seed.symbol = newest.symbol;
+    seed.last_trade = newest.trade;
+    if (Status status = ReadSeed(store, seed); !status.ok()) {
+      return std::unexpected(status);
+    }
+  }
+  return seeds;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,88 @@
+// Everything that the streams know of one symbol, with or without subscribers: the form of its
+// numbers, its book, its last trade, its candles and its last 24 hours.
+//
+// Threads: the router's.
+#pragma once
+
+#include <cstdint>
+
+#include "base/int128.h"
+#include "market_data/streams/market/candle_fold.h"
+#include "market_data/streams/market/json_text.h"
+#include "market_data/streams/market/market_seed.h"
+#include "market_data/streams/market/ticker_statistics.h"
+#include "market_data/streams/market/ticker_window.h"
+#include "market_data/symbol_book.h"
+#include "protocol/contract_mark.h"
+
+namespace lockstep {
+
+// One fill, as it is published.
+struct TradeTick {
+  std::uint64_t trade_id = 0;
+  std::uint64_t aggregate_trade_id = 0;
+  std::int64_t price_ticks = 0;
+  std::int64_t quantity_lots = 0;
+  std::int64_t time_ns = 0;  // engine time
+  bool taker_is_buyer = false;
+};
+
+// The best level of each side; 0: the side is empty.
+struct BestPrices {
+  std::int64_t bid_ticks = 0;
+  std::int64_t bid_lots = 0;
+  std::int64_t ask_ticks = 0;
+  std::int64_t ask_lots = 0;
+
+  friend bool operator==(const BestPrices&, const BestPrices&) = default;
+};
+
+struct AveragePrice {
+  Int128 price = 0;  // in 10^-8; the last price if there was no trade in the last minutes
+  std::int64_t last_trade_ns = 0;
+  std::int64_t next_change_ns = INT64_MAX;  // when old trades leave the window
+};
+
+class SymbolMarket {
+ public:
+  explicit SymbolMarket(const SymbolBook& book) : book_(book) {}
+
+  void SetText(const SymbolText& text) { text_ = text; }
+  // From now on the symbol is a perpetual contract, whose messages have the form of futures.
+  void MakeContract(AccountId fund) { fund_ = fund; }
+  void SetMark(const ContractMark& mark) { mark_ = mark; }
+  // Replaces all trades so far.
+  void Seed(const SymbolSeed& seed);
+
+  // Whether RollTo must be called before adding a trade at `time_ns`, because it is in a later
+  // second than the last one.
+  [[nodiscard]] bool NeedsRoll(std::int64_t time_ns) const { return candles_.NeedsRoll(time_ns); }
+  void RollTo(std::int64_t time_ns);
+  void Add(const TradeTick& trade);
+
+  [[nodiscard]] const SymbolBook& book() const { return book_; }
+  [[nodiscard]] const SymbolText& text() const { return text_; }
+  [[nodiscard]] bool is_contract() const { return !fund_.IsNone(); }
+  [[nodiscard]] AccountId fund() const { return fund_; }
+  [[nodiscard]] const ContractMark& mark() const { return mark_; }
+  [[nodiscard]] const LastTrade& last() const { return last_; }
+  [[nodiscard]] Candle PresentCandle(CandleInterval interval) const {
+    return candles_.Present(interval);
+  }
+  [[nodiscard]] BestPrices Best() const;
+
+  // At `wall_ns`, or at the time of the last trade if that is later.
+  [[nodiscard]] TickerStatistics Statistics(std::int64_t wall_ns);
+  [[nodiscard]] AveragePrice Average(std::int64_t wall_ns) const;
+
+ private:
+  const SymbolBook& book_;
+  SymbolText text_;
+  CandleFold candles_;
+  TickerWindow window_;
+  LastTrade last_;
+  AccountId fund_;
+  ContractMark mark_;
+};
+
+}  // namespace lockstep

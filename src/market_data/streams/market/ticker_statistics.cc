@@ -1,0 +1,39 @@
+#include "market_data/streams/market/ticker_statistics.h"
+
+#include "protocol/decimal.h"
+
+namespace lockstep {
+namespace {
+
+Int128 TimesPowerOfTen(Int128 value, int exponent) {
+  for (int i = 0; i < exponent; ++i) {
+    value *= 10;
+  }
+  return value;
+}
+
+// `change` in thousandths of a percent of `open`.
+std::int64_t PercentOf(std::int64_t change, std::int64_t open) {
+  if (open == 0) {
+    return 0;
+  }
+  const Int128 twice = Int128{change} * 200'000 / open;
+  return static_cast<std::int64_t>((twice + (twice < 0 ? -1 : 1)) / 2);
+}
+
+}  // namespace
+
+Int128 AveragePriceOf(Int128 quote_volume, std::int64_t volume, int price_scale) {
+  // Whole ticks and the rest are calculated separately, so that nothing exceeds 128 bits.
+  const int more_places = kTextDecimals - price_scale;
+  return TimesPowerOfTen(quote_volume / volume, more_places) +
+         TimesPowerOfTen(quote_volume % volume, more_places) / volume;
+}
+
+void TickerStatistics::Compare(int price_scale) {
+  change = last - open;
+  change_thousandths_percent = PercentOf(change, open);
+  average = AveragePriceOf(quote_volume, volume, price_scale);
+}
+
+}  // namespace lockstep

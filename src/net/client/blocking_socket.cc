@@ -1,0 +1,90 @@
+#include "net/client/blocking_socket.h"
+
+#include <poll.h>
+
+#include "net/address.h"
+
+namespace lockstep {
+
+using Progress = ClientSocket::Progress;
+
+Result<BlockingSocket> BlockingSocket::Connect(const std::string& address, Deadline deadline) {
+  const auto server = ParseAddress(address);
+  if (!server) {
+    return std::unexpected(server.error());
+  }
+  auto begun = ClientSocket::Begin(*server);
+  if (!begun) {
+    return std::unexpected(begun.error());
+  }
+  BlockingSocket socket(std::move(*begun), server->HostAndPort());
+  if (Status connected = socket.FinishConnecting(deadline); !connected.ok()) {
+    return std::unexpected(connected);
+  }
+  return socket;
+}
+
+Status BlockingSocket::FinishConnecting(Deadline deadline) {
+  for (;;) {
+    const Progress progress = socket_.Connect();
+    if (progress == Progress::kDone) {
+      return Status::Ok();
+    }
+    if (progress == Progress::kFailed && !socket_.TryNextAddress()) {
+      return {socket_.is_untrusted() ? StatusCode::kInvalidArgument : StatusCode::kIoError,
+              socket_.WhyNotConnected()};
+    }
+    if (progress == Progress::kWaits && !Wait(POLLIN, deadline)) {
+      return {StatusCode::kUnavailable, "connect to " + authority_ + ": no answer in time"};
+    }
+  }
+}
+
+bool BlockingSocket::Wait(short events, Deadline deadline) const {
+  const auto left =
+      std::chrono::ceil<std::chrono::milliseconds>(deadline - std::chrono::steady_clock::now());
+  return socket_.Wait(events, left.count());
+}
+
+Status BlockingSocket::Write(std::string_view bytes, Deadline deadline) {
+  while (!bytes.empty()) {
+    const auto written = WriteSome(bytes, deadline);
+    if (!written) {
+      return written.error();
+    }
+    bytes.remove_prefix(*written);
+  }
+  return Status::Ok();
+}
+
+Result<std::size_t> BlockingSocket::WriteSome(std::string_view bytes, Deadline deadline) {
+  for (;;) {
+    const auto [progress, taken] = socket_.Write(bytes);
+    if (progress == Progress::kFailed) {
+      return Error(StatusCode::kIoError, authority_ + ": " + socket_.error());
+    }
+    if (taken > 0) {
+      return taken;
+    }
+    if (!Wait(POLLOUT, deadline)) {
+      return Error(StatusCode::kUnavailable, authority_ + " takes no more bytes");
+    }
+  }
+}
+
+Result<std::size_t> BlockingSocket::Read(std::span<char> into, Deadline deadline) {
+  for (;;) {
+    const auto [progress, bytes] = socket_.Read(into);
+    if (progress == Progress::kDone) {
+      return bytes;
+    }
+    if (progress == Progress::kFailed) {
+      return Error(StatusCode::kIoError, authority_ + ": " + socket_.error());
+    }
+    if (!Wait(POLLIN, deadline)) {
+      return Error(StatusCode::kUnavailable, authority_ + ": no answer in time");
+    }
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,66 @@
+#include "net/client/client_socket.h"
+
+#include <gtest/gtest.h>
+#include <poll.h>
+#include <sys/socket.h>
+
+#include <array>
+#include <string_view>
+#include <vector>
+
+#include "base/os/posix_file.h"
+#include "net/client/resolve.h"
+#include "testing/support/local_listener.h"
+
+namespace lockstep {
+namespace {
+
+using testing_support::LocalListener;
+using Progress = ClientSocket::Progress;
+
+SocketAddress AddressOf(const LocalListener& listener) {
+  return Resolve({.host = "127.0.0.1", .port = listener.port()}).value();
+}
+
+// Waits until the connection is made or has failed.
+Progress Connect(ClientSocket& socket) {
+  for (;;) {
+    const Progress progress = socket.Connect();
+    if (progress == Progress::kDone ||
+        (progress == Progress::kFailed && !socket.TryNextAddress())) {
+      return progress;
+    }
+    if (progress == Progress::kWaits) {
+      EXPECT_TRUE(socket.Wait(POLLIN, 10'000));
+    }
+  }
+}
+
+TEST(ClientSocketTest, TriesAllAddressesOfAHost) {
+  const LocalListener closed(LocalListener::kRefuses);
+  const LocalListener open;
+  auto socket = ClientSocket::Begin({.host = "x", .port = 1},
+                                    {AddressOf(closed), AddressOf(closed), AddressOf(open)});
+  ASSERT_TRUE(socket);
+  ASSERT_EQ(Connect(*socket), Progress::kDone) << socket->error();
+  EXPECT_EQ(socket->Write("hello").bytes, 5U);
+  const FileDescriptor peer = open.Accept();
+  std::array<char, 8> bytes{};
+  EXPECT_EQ(recv(peer.get(), bytes.data(), bytes.size(), 0), 5);
+  EXPECT_EQ(std::string_view(bytes.data()), "hello");
+  EXPECT_FALSE(socket->TryNextAddress()) << "the server has been reached";
+  EXPECT_EQ(socket->Read(bytes).progress, Progress::kWaits);
+}
+
+TEST(ClientSocketTest, SaysWhyNoAddressAnswers) {
+  const LocalListener closed(LocalListener::kRefuses);
+  auto socket =
+      ClientSocket::Begin({.host = "host", .port = 7}, {AddressOf(closed), AddressOf(closed)});
+  ASSERT_TRUE(socket);
+  EXPECT_EQ(Connect(*socket), Progress::kFailed);
+  EXPECT_EQ(socket->WhyNotConnected(), "connect to host:7: Connection refused");
+  EXPECT_FALSE(socket->is_refused()) << "that is for TLS";
+}
+
+}  // namespace
+}  // namespace lockstep

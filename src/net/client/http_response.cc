@@ -1,0 +1,214 @@
+#include "net/client/http_response.h"
+
+#include <algorithm>
+#include <charconv>
+#include <system_error>
+#include <utility>
+
+#include "base/letter_case.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::string_view kVersion = "HTTP/1.";
+constexpr std::string_view kLineEnd = "\r\n";
+constexpr std::string_view kBlanks = " \t";
+constexpr unsigned kSwitchingProtocols = 101;
+constexpr unsigned kNoContent = 204;
+constexpr unsigned kNotModified = 304;
+
+bool IsDigit(char c) { return c >= '0' && c <= '9'; }
+
+// False: `text` is not exactly one number.
+template <class Number>
+bool ReadNumber(std::string_view text, int base, Number& number) {
+  const auto read = std::from_chars(text.data(), text.data() + text.size(), number, base);
+  return read.ec == std::errc() && read.ptr == text.data() + text.size();
+}
+
+}  // namespace
+
+std::string_view FindHeader(const HttpHeaders& headers, std::string_view name) {
+  const auto found = std::ranges::find_if(
+      headers, [name](const auto& header) { return EqualsIgnoringCase(header.first, name); });
+  return found == headers.end() ? std::string_view() : std::string_view(found->second);
+}
+
+std::string_view HttpResponseParser::Header(std::string_view name) const {
+  return FindHeader(headers_, name);
+}
+
+HttpResponseParser::State HttpResponseParser::state() const {
+  if (part_ == Part::kBad) {
+    return State::kBad;
+  }
+  return part_ == Part::kDone ? State::kComplete : State::kNeedsMore;
+}
+
+void HttpResponseParser::Fail(std::string why) {
+  part_ = Part::kBad;
+  error_ = std::move(why);
+}
+
+std::size_t HttpResponseParser::Feed(std::string_view bytes) {
+  std::size_t taken = 0;
+  has_begun_ = has_begun_ || !bytes.empty();
+  while (taken < bytes.size() && state() == State::kNeedsMore) {
+    const std::string_view rest = bytes.substr(taken);
+    const bool is_body = part_ == Part::kBody || part_ == Part::kBodyToEnd || part_ == Part::kChunk;
+    taken += is_body ? TakeBody(rest) : TakeLine(rest);
+  }
+  return taken;
+}
+
+void HttpResponseParser::End() {
+  if (part_ == Part::kBodyToEnd) {
+    part_ = Part::kDone;
+  }
+}
+
+std::size_t HttpResponseParser::TakeBody(std::string_view bytes) {
+  const std::size_t size =
+      part_ == Part::kBodyToEnd
+          ? bytes.size()
+          : static_cast<std::size_t>(std::min<std::uint64_t>(left_, bytes.size()));
+  if (size > max_body_bytes_ - std::min(max_body_bytes_, body_.size())) {
+    Fail("the response is too large");
+    return size;
+  }
+  body_.append(bytes.substr(0, size));
+  if (part_ == Part::kBodyToEnd) {
+    return size;
+  }
+  left_ -= size;
+  if (left_ == 0) {
+    part_ = part_ == Part::kBody ? Part::kDone : Part::kChunkEnd;
+  }
+  return size;
+}
+
+std::size_t HttpResponseParser::TakeLine(std::string_view bytes) {
+  const std::size_t end = bytes.find('\n');
+  const std::string_view piece = bytes.substr(0, end == std::string_view::npos ? end : end + 1);
+  head_bytes_ += piece.size();
+  line_ += piece;
+  // Checked before the line is complete: a server of another kind may never end it.
+  if (part_ == Part::kStatusLine && !line_.starts_with(kVersion.substr(0, line_.size()))) {
+    Fail("the server does not answer in HTTP/1");
+  } else if (head_bytes_ > kMaxHeadBytes) {
+    Fail("the response's headers are too large");
+  } else if (end != std::string_view::npos) {
+    if (line_.ends_with(kLineEnd)) {
+      OnLine(std::string_view(line_).substr(0, line_.size() - kLineEnd.size()));
+    } else {
+      Fail("a line of the response does not end with CR LF");
+    }
+    line_.clear();
+  }
+  return piece.size();
+}
+
+void HttpResponseParser::OnLine(std::string_view line) {
+  switch (part_) {
+    case Part::kStatusLine:
+      return OnStatusLine(line);
+    case Part::kHeaders:
+      return line.empty() ? OnHeadersEnd() : OnHeader(line);
+    case Part::kChunkSize:
+      return OnChunkSize(line);
+    case Part::kChunkEnd:
+      if (!line.empty()) {
+        return Fail("a chunk of the response is longer than its size");
+      }
+      head_bytes_ = 0;
+      part_ = Part::kChunkSize;
+      return;
+    case Part::kTrailer:  // its headers mean nothing to any caller
+      part_ = line.empty() ? Part::kDone : Part::kTrailer;
+      return;
+    default:
+      return;
+  }
+}
+
+// HTTP/1.1 200 OK
+void HttpResponseParser::OnStatusLine(std::string_view line) {
+  constexpr std::size_t kStatusAt = kVersion.size() + 2;
+  constexpr std::size_t kEnd = kStatusAt + 3;
+  const bool is_whole = line.size() >= kEnd && IsDigit(line[kVersion.size()]) &&
+                        line[kStatusAt - 1] == ' ' && (line.size() == kEnd || line[kEnd] == ' ');
+  if (!is_whole || !ReadNumber(line.substr(kStatusAt, 3), 10, status_) || status_ < 100) {
+    return Fail("the response has no status");
+  }
+  keeps_connection_ = line[kVersion.size()] != '0';
+  part_ = Part::kHeaders;
+}
+
+void HttpResponseParser::OnHeader(std::string_view line) {
+  const std::size_t colon = line.find(':');
+  const std::string_view name = line.substr(0, colon);
+  if (colon == std::string_view::npos || name.empty() || HasControlCharacter(line) ||
+      name.find_first_of(kBlanks) != std::string_view::npos) {
+    return Fail("a header of the response is malformed");
+  }
+  std::string_view value = line.substr(colon + 1);
+  value.remove_prefix(std::min(value.find_first_not_of(kBlanks), value.size()));
+  value = value.substr(0, value.find_last_not_of(kBlanks) + 1);
+  headers_.emplace_back(name, value);
+}
+
+void HttpResponseParser::OnHeadersEnd() {
+  if (status_ < 200 && status_ != kSwitchingProtocols) {
+    headers_.clear();
+    part_ = Part::kStatusLine;
+    return;
+  }
+  bool is_chunked = false;
+  std::string_view length;
+  for (const auto& [name, value] : headers_) {
+    if (EqualsIgnoringCase(name, "Connection")) {
+      keeps_connection_ =
+          (keeps_connection_ || ListsToken(value, "keep-alive")) && !ListsToken(value, "close");
+    } else if (EqualsIgnoringCase(name, "Transfer-Encoding")) {
+      if (is_chunked || !EqualsIgnoringCase(value, "chunked")) {
+        return Fail("the response is encoded in a way that was not asked for");
+      }
+      is_chunked = true;
+    } else if (EqualsIgnoringCase(name, "Content-Length")) {
+      if (!ReadNumber(value, 10, left_) || (!length.empty() && length != value)) {
+        return Fail("the response's length is malformed");
+      }
+      length = value;
+    }
+  }
+  head_bytes_ = 0;
+  if (answers_head_ || status_ == kSwitchingProtocols || status_ == kNoContent ||
+      status_ == kNotModified) {
+    part_ = Part::kDone;
+  } else if (is_chunked && !length.empty()) {
+    Fail("the response has two lengths");  // two readers could see two different ends
+  } else if (is_chunked) {
+    part_ = Part::kChunkSize;
+  } else if (length.empty()) {
+    keeps_connection_ = false;
+    part_ = Part::kBodyToEnd;
+  } else if (left_ > max_body_bytes_) {
+    Fail("the response is too large");
+  } else {
+    part_ = left_ == 0 ? Part::kDone : Part::kBody;
+  }
+}
+
+// 1a3f;name=value
+void HttpResponseParser::OnChunkSize(std::string_view line) {
+  const std::string_view size = line.substr(0, line.find_first_of("; \t"));
+  if (!ReadNumber(size, 16, left_)) {
+    return Fail("the size of a chunk is malformed");
+  }
+  if (left_ > max_body_bytes_) {
+    return Fail("the response is too large");
+  }
+  part_ = left_ == 0 ? Part::kTrailer : Part::kChunk;
+}
+
+}  // namespace lockstep

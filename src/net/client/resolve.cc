@@ -1,0 +1,89 @@
+#include "net/client/resolve.h"
+
+#include <arpa/inet.h>
+#include <netdb.h>
+#include <unistd.h>
+
+#include <array>
+#include <cstring>
+#include <memory>
+
+namespace lockstep {
+namespace {
+
+struct FreeResolved {
+  void operator()(addrinfo* found) const { freeaddrinfo(found); }
+};
+
+bool HasIpv6() {
+  const int fd = socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0);
+  if (fd >= 0) {
+    close(fd);
+  }
+  return fd >= 0;
+}
+
+}  // namespace
+
+bool IsNumericHost(const std::string& host) {
+  in6_addr address{};
+  return inet_pton(AF_INET, host.c_str(), &address) == 1 ||
+         inet_pton(AF_INET6, host.c_str(), &address) == 1;
+}
+
+Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
+  addrinfo hints{};
+  hints.ai_family = AF_UNSPEC;
+  hints.ai_socktype = SOCK_STREAM;
+  hints.ai_flags = AI_NUMERICSERV;
+  addrinfo* answer = nullptr;
+  const int failed =
+      getaddrinfo(address.host.c_str(), std::to_string(address.port).c_str(), &hints, &answer);
+  const std::unique_ptr<addrinfo, FreeResolved> found(answer);
+  std::vector<SocketAddress> addresses;
+  for (const int family : {AF_INET, AF_INET6}) {
+    for (const addrinfo* one = answer; one != nullptr; one = one->ai_next) {
+      if (one->ai_family == family) {
+        SocketAddress& added = addresses.emplace_back();
+        added.length = one->ai_addrlen;
+        std::memcpy(&added.storage, one->ai_addr, one->ai_addrlen);
+      }
+    }
+  }
+  if (!addresses.empty()) {
+    return addresses;
+  }
+  if (failed == EAI_AGAIN) {
+    return Error(StatusCode::kUnavailable,
+                 address.HostAndPort() + ": no name server answers for '" + address.host + "'");
+  }
+  return Error(StatusCode::kInvalidArgument, address.HostAndPort() + ": the name '" + address.host +
+                                                 "' is unknown: " + gai_strerror(failed));
+}
+
+Result<SocketAddress> Resolve(const Address& address) {
+  const auto found = ResolveAll(address);
+  return found ? Result<SocketAddress>(found->front()) : std::unexpected(found.error());
+}
+
+Result<Address> ResolveForListening(const Address& address) {
+  Address numeric = address;
+  if (address.host == "::" && !HasIpv6()) {
+    numeric.host = "0.0.0.0";
+    return numeric;
+  }
+  const auto found = Resolve(address);
+  if (!found) {
+    return std::unexpected(found.error());
+  }
+  std::array<char, NI_MAXHOST> host{};
+  const int code = getnameinfo(found->data(), found->length, host.data(), host.size(), nullptr, 0,
+                               NI_NUMERICHOST);
+  if (code != 0) {
+    return Error(StatusCode::kIoError, address.HostAndPort() + ": " + gai_strerror(code));
+  }
+  numeric.host = host.data();
+  return numeric;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,164 @@
+#include "net/client/websocket_client.h"
+
+#include <openssl/evp.h>
+#include <openssl/rand.h>
+
+#include <array>
+#include <span>
+#include <utility>
+
+#include "base/assert.h"
+#include "base/letter_case.h"
+
+namespace lockstep {
+namespace {
+
+constexpr unsigned kSwitchingProtocols = 101;
+constexpr std::size_t kMaxAnswerBytes = std::size_t{64} << 10U;
+// Bytes that have been used are erased once they are this many.
+constexpr std::size_t kCompactAt = std::size_t{64} << 10U;
+// A server that pings and does not read gets no more answers.
+constexpr std::size_t kMaxUnsentBytes = std::size_t{1} << 20U;
+
+template <std::size_t size>
+std::array<unsigned char, size> RandomBytes() {
+  std::array<unsigned char, size> bytes{};
+  LOCKSTEP_ASSERT(RAND_bytes(bytes.data(), size) == 1);
+  return bytes;
+}
+
+std::string MakeKey() {
+  const auto bytes = RandomBytes<16>();
+  std::array<unsigned char, 25> encoded{};
+  const int length = EVP_EncodeBlock(encoded.data(), bytes.data(), bytes.size());
+  return {reinterpret_cast<const char*>(encoded.data()), static_cast<std::size_t>(length)};
+}
+
+}  // namespace
+
+WebSocketClient::WebSocketClient(std::string_view authority, std::string_view path,
+                                 Messages messages, HttpHeaders headers)
+    : messages_(messages),
+      answer_(false, kMaxAnswerBytes),
+      reader_(kMaxMessageBytes, messages == Messages::kBinary, WebSocketReader::Sender::kServer) {
+  const std::string key = MakeKey();
+  accept_value_ = WebSocketAcceptValue(key);
+  headers.emplace_back("Upgrade", "websocket");
+  headers.emplace_back("Connection", "Upgrade");
+  headers.emplace_back("Sec-WebSocket-Key", key);
+  headers.emplace_back("Sec-WebSocket-Version", "13");
+  auto request = HttpRequestText(HttpMethod::kGet, authority, path, headers);
+  if (request) {
+    out_ = std::move(*request);
+  } else {
+    end_ = request.error();
+  }
+}
+
+void WebSocketClient::End(StatusCode code, std::string why) {
+  if (end_.ok()) {
+    end_ = {code, std::move(why)};
+  }
+}
+
+void WebSocketClient::Sent(std::size_t bytes) {
+  sent_ += bytes;
+  if (sent_ == out_.size() || sent_ >= kCompactAt) {
+    out_.erase(0, sent_);
+    sent_ = 0;
+  }
+}
+
+void WebSocketClient::Queue(WebSocketOpcode opcode, std::string_view payload) {
+  std::string& to = is_open_ ? out_ : waiting_;
+  const WebSocketHeader header = MakeWebSocketHeader(opcode, payload.size());
+  const auto random = RandomBytes<kWebSocketMaskBytes>();
+  WebSocketMask mask{};
+  std::copy(random.begin(), random.end(), mask.begin());
+  to += header.bytes[0];
+  to += static_cast<char>(static_cast<unsigned char>(header.bytes[1]) | kWebSocketMasked);
+  to.append(header.text().substr(2)).append(mask.data(), mask.size());
+  const std::size_t at = to.size();
+  to += payload;
+  ApplyWebSocketMask(std::span(to).subspan(at), mask);
+}
+
+void WebSocketClient::Send(std::string_view message) {
+  Queue(messages_ == Messages::kText ? WebSocketOpcode::kText : WebSocketOpcode::kBinary, message);
+}
+
+void WebSocketClient::Ping() { Queue(WebSocketOpcode::kPing, {}); }
+
+void WebSocketClient::Receive(std::string_view bytes) {
+  if (!end_.ok()) {
+    return;
+  }
+  if (!is_open_) {
+    bytes.remove_prefix(answer_.Feed(bytes));
+    TakeAnswer();
+  }
+  if (used_ == in_.size() || used_ >= kCompactAt) {
+    in_.erase(0, used_);
+    used_ = 0;
+  }
+  in_ += bytes;
+}
+
+void WebSocketClient::TakeAnswer() {
+  if (answer_.state() == HttpResponseParser::State::kBad) {
+    return End(StatusCode::kIoError, answer_.error());
+  }
+  if (!answer_.has_head()) {
+    return;
+  }
+  if (answer_.status() != kSwitchingProtocols) {
+    return End(StatusCode::kInvalidArgument,
+               "the server answers " + std::to_string(answer_.status()) + ", not with a WebSocket");
+  }
+  // A protocol or an extension that was not asked for changes the meaning of all frames.
+  if (!EqualsIgnoringCase(answer_.Header("Upgrade"), "websocket") ||
+      !ListsToken(answer_.Header("Connection"), "Upgrade") ||
+      answer_.Header("Sec-WebSocket-Accept") != accept_value_ ||
+      !answer_.Header("Sec-WebSocket-Extensions").empty() ||
+      !answer_.Header("Sec-WebSocket-Protocol").empty()) {
+    return End(StatusCode::kIoError, "the server's answer does not open this WebSocket");
+  }
+  is_open_ = true;
+  out_ += std::exchange(waiting_, {});
+}
+
+std::optional<std::string_view> WebSocketClient::Next() {
+  using Kind = WebSocketReader::Kind;
+  while (is_open()) {
+    const WebSocketReader::Result frame = reader_.Next(std::span(in_).subspan(used_));
+    used_ += frame.used;
+    switch (frame.kind) {
+      case Kind::kNeedsMore:
+        return std::nullopt;
+      case Kind::kMessage:
+        return frame.payload;
+      case Kind::kPing:
+        if (unsent().size() < kMaxUnsentBytes) {
+          Queue(WebSocketOpcode::kPong, frame.payload);
+        }
+        break;
+      case Kind::kFragment:
+      case Kind::kPong:
+        break;
+      case Kind::kClose:
+        Queue(WebSocketOpcode::kClose, WebSocketClosePayload(frame.code, {}));
+        End(StatusCode::kIoError,
+            "the server closed the connection" +
+                (frame.reason.empty() ? "" : ": " + std::string(frame.reason)));
+        break;
+      case Kind::kError:
+        Queue(WebSocketOpcode::kClose, WebSocketClosePayload(frame.code, {}));
+        End(StatusCode::kIoError,
+            "the server breaks the protocol of WebSockets: " + std::string(frame.reason));
+        break;
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,64 @@
+#include "net/tls/pem_file.h"
+
+#include <openssl/bio.h>
+#include <openssl/err.h>
+#include <openssl/pem.h>
+
+#include <utility>
+
+#include "base/os/plain_text.h"
+
+namespace lockstep {
+namespace {
+
+struct FreeBio {
+  void operator()(BIO* bio) const { BIO_free(bio); }
+};
+using Memory = std::unique_ptr<BIO, FreeBio>;
+
+// Without this, OpenSSL asks for a password at the terminal.
+int NoPassword(char*, int, int, void*) { return 0; }
+
+// `text` must outlive the result.
+Memory Over(const std::string& text) {
+  return Memory(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
+}
+
+}  // namespace
+
+Result<std::vector<Certificate>> ReadCertificates(const std::string& path) {
+  const auto text = ReadTextFile(path);
+  if (!text) {
+    return std::unexpected(text.error());
+  }
+  const Memory bio = Over(*text);
+  std::vector<Certificate> certificates;
+  while (Certificate one{PEM_read_bio_X509_AUX(bio.get(), nullptr, NoPassword, nullptr)}) {
+    certificates.push_back(std::move(one));
+  }
+  // OpenSSL also reports the end of the file as an error.
+  const bool is_at_end = ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE;
+  ERR_clear_error();
+  if (certificates.empty() || !is_at_end) {
+    return Error(
+        StatusCode::kInvalidArgument,
+        path + ": " +
+            (certificates.empty() ? "no certificate in PEM" : "a certificate in it is damaged"));
+  }
+  return certificates;
+}
+
+Result<PrivateKey> ReadPrivateKey(const std::string& path) {
+  const auto text = ReadTextFile(path);
+  if (!text) {
+    return std::unexpected(text.error());
+  }
+  const Memory bio = Over(*text);
+  PrivateKey key(PEM_read_bio_PrivateKey(bio.get(), nullptr, NoPassword, nullptr));
+  ERR_clear_error();
+  return key != nullptr ? Result<PrivateKey>(std::move(key))
+                        : Error(StatusCode::kInvalidArgument,
+                                path + ": no private key in PEM, or one with a password");
+}
+
+}  // namespace lockstep

@@ -1,0 +1,161 @@
+#include "net/tls/server_certificate.h"
+
+#include <openssl/asn1.h>
+#include <openssl/err.h>
+#include <openssl/ssl.h>
+#include <openssl/x509.h>
+#include <sys/stat.h>
+
+#include <cerrno>
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <ctime>
+#include <expected>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "base/time_units.h"
+#include "net/tls/pem_file.h"
+
+namespace lockstep {
+namespace {
+
+Status InvalidFile(const std::string& path, const std::string& what) {
+  return {StatusCode::kInvalidArgument, path + ": " + what};
+}
+
+int ChooseHttp(SSL*, const unsigned char** chosen, unsigned char* chosen_size,
+               const unsigned char* offered, unsigned offered_size, void*) {
+  constexpr std::string_view kHttp = "http/1.1";
+  const std::string_view list(reinterpret_cast<const char*>(offered), offered_size);
+  for (std::size_t at = 0; at < list.size();) {
+    const auto size = static_cast<unsigned char>(list[at]);
+    if (list.substr(at + 1, size) == kHttp) {
+      *chosen = offered + at + 1;
+      *chosen_size = size;
+      return SSL_TLSEXT_ERR_OK;
+    }
+    at += std::size_t{1} + size;
+  }
+  return SSL_TLSEXT_ERR_NOACK;
+}
+
+std::int64_t EndOf(const SSL_CTX& settings) {
+  const X509* const own = SSL_CTX_get0_certificate(&settings);
+  std::tm end{};
+  if (own == nullptr || ASN1_TIME_to_tm(X509_get0_notAfter(own), &end) != 1) {
+    return 0;
+  }
+  return timegm(&end);
+}
+
+// Empty: the file can be read.
+std::string WhyUnreadable(const std::string& path) {
+  if (path.empty()) {
+    return "not given";
+  }
+  const std::unique_ptr<std::FILE, int (*)(std::FILE*)> file(std::fopen(path.c_str(), "re"),
+                                                             std::fclose);
+  return file == nullptr ? std::strerror(errno) : std::string();
+}
+
+}  // namespace
+
+void ServerCertificate::Free::operator()(SSL_CTX* settings) const { SSL_CTX_free(settings); }
+
+ServerCertificate::~ServerCertificate() = default;
+
+Result<std::unique_ptr<ServerCertificate>> ServerCertificate::Load(const CertificateFiles& files) {
+  if (files.chain.empty() || files.key.empty()) {
+    return Error(StatusCode::kInvalidArgument, "TLS needs both a certificate and its key");
+  }
+  std::unique_ptr<ServerCertificate> certificate(new ServerCertificate(files));
+  certificate->seen_ = certificate->Look();
+  if (Status taken = certificate->Take(); !taken.ok()) {
+    return std::unexpected(taken);
+  }
+  return certificate;
+}
+
+Status ServerCertificate::Take() {
+  for (const std::string* path : {&files_.chain, &files_.key}) {
+    if (const std::string why = WhyUnreadable(*path); !why.empty()) {
+      return InvalidFile(*path, why);
+    }
+  }
+  const auto chain = ReadCertificates(files_.chain);
+  if (!chain) {
+    return chain.error();
+  }
+  const auto key = ReadPrivateKey(files_.key);
+  if (!key) {
+    return key.error();
+  }
+  Settings settings(SSL_CTX_new(TLS_server_method()));
+  if (settings == nullptr) {
+    return {StatusCode::kIoError, "OpenSSL does not start"};
+  }
+  SSL_CTX* const ssl = settings.get();
+  bool taken = SSL_CTX_use_certificate(ssl, chain->front().get()) == 1;
+  for (std::size_t i = 1; i < chain->size(); ++i) {
+    taken = SSL_CTX_add1_chain_cert(ssl, (*chain)[i].get()) == 1 && taken;
+  }
+  if (!taken) {
+    ERR_clear_error();
+    return InvalidFile(files_.chain,
+                       "OpenSSL refuses a certificate in it, as for a key that is too weak");
+  }
+  if (SSL_CTX_use_PrivateKey(ssl, key->get()) != 1) {
+    ERR_clear_error();
+    return InvalidFile(files_.key, "is not the key of " + files_.chain);
+  }
+  SSL_CTX_set_min_proto_version(ssl, TLS1_3_VERSION);
+  // Treat a peer that closes the socket without a goodbye like one without TLS.
+  SSL_CTX_set_options(ssl, SSL_OP_IGNORE_UNEXPECTED_EOF);
+  SSL_CTX_set_mode(ssl, SSL_MODE_RELEASE_BUFFERS);
+  SSL_CTX_set_read_ahead(ssl, 1);
+  // A returning client brings its ticket, so the server stores no sessions.
+  SSL_CTX_set_session_cache_mode(ssl, SSL_SESS_CACHE_OFF);
+  SSL_CTX_set_num_tickets(ssl, 1);
+  SSL_CTX_set_alpn_select_cb(ssl, ChooseHttp, nullptr);
+  settings_ = std::move(settings);
+  expires_s_.store(EndOf(*ssl));
+  return Status::Ok();
+}
+
+std::unique_ptr<TlsSession> ServerCertificate::Accept(int socket) const {
+  return std::make_unique<TlsSession>(*settings_, socket, TlsSession::Side::kServer);
+}
+
+ServerCertificate::Fingerprint ServerCertificate::Look() const {
+  Fingerprint seen{};
+  std::size_t at = 0;
+  for (const std::string* path : {&files_.chain, &files_.key}) {
+    struct stat status{};
+    if (stat(path->c_str(), &status) == 0) {
+      seen[at] = static_cast<std::int64_t>(status.st_ino);
+      seen[at + 1] = status.st_size;
+      seen[at + 2] = status.st_mtim.tv_sec * kNsPerSecond + status.st_mtim.tv_nsec;
+      seen[at + 3] = status.st_ctim.tv_sec * kNsPerSecond + status.st_ctim.tv_nsec;
+    }
+    at += 4;
+  }
+  return seen;
+}
+
+Result<bool> ServerCertificate::ReloadIfChanged() {
+  const Fingerprint now = Look();
+  if (now == seen_) {
+    return false;
+  }
+  seen_ = now;
+  if (Status taken = Take(); !taken.ok()) {
+    return std::unexpected(taken);
+  }
+  return true;
+}
+
+}  // namespace lockstep

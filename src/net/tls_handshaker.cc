@@ -1,0 +1,122 @@
+#include "net/tls_handshaker.h"
+
+#include <chrono>
+#include <cstdio>
+#include <utility>
+
+#include "base/counter.h"
+#include "base/threads/thread_kind.h"
+#include "net/tcp_connection.h"
+#include "net/tls/tls_session.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::chrono::seconds kFilesInterval{1};
+constexpr std::chrono::milliseconds kDeadlineInterval{100};
+
+}  // namespace
+
+class TlsDoor::Handshake final : public TcpConnection {
+ public:
+  Handshake(AcceptedSocket connection, TlsDoor& door)
+      : TcpConnection(std::move(connection), door.table_), door_(door) {
+    SetDeadline(table().NowNs() + door_.options_.timeout_ns);
+  }
+
+  void OnReadable() override {
+    switch (ShakeHands()) {
+      case TlsSession::Progress::kWaits:
+        AwaitReadable();
+        return;
+      case TlsSession::Progress::kDone:
+        Count(door_.counters_.tls_handshakes);
+        door_.enter_(Release());
+        return;
+      case TlsSession::Progress::kFailed:
+        Count(door_.counters_.tls_handshakes_failed);
+        Fail();
+        return;
+    }
+  }
+  void OnWritable() override {}
+  void OnClose() override { table().Remove(*this); }
+  void OnDeadline(std::int64_t /*now_ns*/) override {
+    Count(door_.counters_.timeouts);
+    Close();
+  }
+
+ private:
+  void Fail() {
+    if (!tls()->PeerSpeaksHttp() || !door_.options_.answer_to_http) {
+      Close();
+      return;
+    }
+    AcceptedSocket connection = Release();
+    connection.tls.reset();
+    EndWith(std::move(connection), door_.options_.answer_to_http());
+  }
+
+  TlsDoor& door_;
+};
+
+TlsDoor::TlsDoor(std::unique_ptr<ServerCertificate> certificate, TlsDoorOptions options,
+                 PortCounters& counters, Enter enter)
+    : certificate_(std::move(certificate)),
+      options_(std::move(options)),
+      counters_(counters),
+      enter_(std::move(enter)),
+      thread_(options_.thread_name),
+      table_(thread_, clock_,
+             {.connections_open = counters.connections_open,
+              .bytes_received = counters.bytes_received,
+              .bytes_sent = counters.bytes_sent}),
+      reserved_(options_.reserved_connections) {
+  counters_.tls_certificate_expires_s.store(static_cast<std::uint64_t>(certificate_->expires_s()));
+}
+
+TlsDoor::~TlsDoor() {
+  thread_.Stop();
+  table_.CloseConnections();
+}
+
+void TlsDoor::Start() {
+  thread_.Post([this] { DescribeThread(options_.thread_name, ThreadKind::kPatient); });
+  table_.CheckDeadlinesEvery(kDeadlineInterval);
+  thread_.Every(kFilesInterval, [this] { CheckFiles(); });
+  thread_.Start();
+}
+
+void TlsDoor::Knock(AcceptedSocket connection) {
+  // Shared, because posted work must be copyable.
+  thread_.Post([this, shared = std::make_shared<AcceptedSocket>(std::move(connection))] {
+    Begin(std::move(*shared));
+  });
+}
+
+void TlsDoor::Begin(AcceptedSocket connection) {
+  connection.tls = certificate_->Accept(connection.socket.get());
+  const auto handshake = std::make_shared<Handshake>(std::move(connection), *this);
+  table_.Add(handshake);
+  if (!handshake->has_place()) {
+    reserved_.Remember(handshake);
+  }
+  if (handshake->is_open()) {
+    handshake->OnReadable();
+  }
+}
+
+void TlsDoor::CheckFiles() {
+  const auto taken = certificate_->ReloadIfChanged();
+  if (!taken) {
+    Count(counters_.tls_certificates_refused);
+    std::fprintf(stderr, "%s: the changed certificate is refused, the old one stays in use: %s\n",
+                 options_.thread_name, taken.error().message().c_str());
+  } else if (*taken) {
+    std::fprintf(stderr, "%s: new connections get the changed certificate\n", options_.thread_name);
+    counters_.tls_certificate_expires_s.store(
+        static_cast<std::uint64_t>(certificate_->expires_s()));
+  }
+}
+
+}  // namespace lockstep

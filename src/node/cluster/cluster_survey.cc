@@ -1,0 +1,94 @@
+#include "node/cluster/cluster_survey.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdio>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/clock.h"
+#include "client/rest/rest_client.h"
+#include "client/rest/rest_request.h"
+#include "protocol/text/json_reader.h"
+#include "sequencer/members/node_status.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kTimeoutMs = 3'000;
+
+// A node that starts, ends or heals gives that reason in its refusal.
+std::string TroubleOf(const RestAnswer& answer) {
+  const auto refusal =
+      ReadJson<std::string>(answer.body, "a refusal", [](JsonReader& reader, std::string& text) {
+        text = reader.Text("msg");
+        return Status::Ok();
+      });
+  return fmt::format("answers {}: {}", answer.status, refusal.value_or("not a node of a cluster?"));
+}
+
+}  // namespace
+
+std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_own) {
+  std::vector<MemberAddresses> addresses;
+  for (const ClusterMember& member : config.members) {
+    if (with_own || member.id != config.member) {
+      addresses.push_back({.id = member.id, .rest = member.rest, .sbe = member.sbe});
+    }
+  }
+  return addresses;
+}
+
+void ComplainOfCluster(const std::string& text) {
+  std::fprintf(stderr, "cluster: %s\n", text.c_str());
+}
+
+SeenNode AskNode(const MemberAddresses& addresses) {
+  const SystemClock clock;
+  SeenNode seen{.addresses = addresses, .status = {}, .json = {}, .trouble = {}};
+  RestClient client(addresses.rest);
+  const std::int64_t sent_ns = clock.WallNs();
+  auto answer = client.Send(MakePublicRequest("/cluster/v1/status"), kTimeoutMs);
+  const std::int64_t middle_ns = sent_ns + (clock.WallNs() - sent_ns) / 2;
+  if (!answer) {
+    seen.trouble = answer.error().message();
+    return seen;
+  }
+  if (answer->status != 200) {
+    seen.trouble = TroubleOf(*answer);
+    return seen;
+  }
+  auto status = ParseNodeStatus(answer->body);
+  if (!status) {
+    seen.trouble = status.error().message();
+    return seen;
+  }
+  seen.json = std::move(answer->body);
+  seen.clock_offset_ns = status->wall_ns - middle_ns;
+  seen.status = std::move(*status);
+  return seen;
+}
+
+std::vector<SeenNode> AskAllNodes(const std::string& address) {
+  const SeenNode first = AskNode({.id = -1, .rest = address, .sbe = {}});
+  if (!first.status) {
+    ComplainOfCluster(address + ": " + first.trouble);
+    return {};
+  }
+  std::vector<SeenNode> all;
+  for (const MemberAddresses& member : first.status->members) {
+    all.push_back(AskNode(member));
+  }
+  return all;
+}
+
+const SeenNode* LeaderOf(const std::vector<SeenNode>& all) {
+  const auto leader = std::ranges::find_if(
+      all, [](const SeenNode& seen) { return seen.status && seen.status->takes_commands; });
+  return leader == all.end() ? nullptr : &*leader;
+}
+
+}  // namespace lockstep

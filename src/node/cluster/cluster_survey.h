@@ -1,0 +1,41 @@
+// The state of a cluster as seen from this process. Nodes and the subcommands of `lockstep cluster`
+// use it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/config/exchange_config.h"
+#include "sequencer/members/node_status.h"
+
+namespace lockstep {
+
+struct ClusterArguments {
+  std::string node = "127.0.0.1:8080";
+  std::string keys;
+  bool json = false;
+};
+
+struct SeenNode {
+  MemberAddresses addresses;
+  std::optional<NodeStatus> status;
+  std::string json;
+  std::string trouble;               // why there is no status
+  std::int64_t clock_offset_ns = 0;  // its clock minus ours, accurate to half a round trip
+};
+
+// The members in the settings, without this node unless `with_own`.
+[[nodiscard]] std::vector<MemberAddresses> MembersOf(const ExchangeConfig& config, bool with_own);
+
+void ComplainOfCluster(const std::string& text);
+
+[[nodiscard]] SeenNode AskNode(const MemberAddresses& addresses);
+// Asks all nodes that the node at `address` lists. Empty: that node does not answer, which was
+// reported on stderr.
+[[nodiscard]] std::vector<SeenNode> AskAllNodes(const std::string& address);
+// Returns null if no node accepts commands.
+[[nodiscard]] const SeenNode* LeaderOf(const std::vector<SeenNode>& all);
+
+}  // namespace lockstep

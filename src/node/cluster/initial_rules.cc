@@ -1,0 +1,46 @@
+#include "node/cluster/initial_rules.h"
+
+#include <charconv>
+#include <cstdio>
+#include <filesystem>
+#include <system_error>
+
+#include "base/os/text_file.h"
+#include "protocol/rules.h"
+#include "sequencer/aeron/recording/log_base.h"
+
+namespace lockstep {
+namespace {
+
+std::string PathOf(const std::string& data_directory) { return data_directory + "/first-rules"; }
+
+bool HasLog(const std::string& data_directory) {
+  std::error_code error;
+  return std::filesystem::exists(data_directory + "/archive", error) ||
+         std::filesystem::exists(data_directory + "/" + kLogBaseName, error);
+}
+
+}  // namespace
+
+std::uint32_t ReadFirstRules(const std::string& data_directory) {
+  const std::string text = ReadWholeTextFile(PathOf(data_directory)).value_or("");
+  std::uint32_t rules = 0;
+  std::from_chars(text.data(), text.data() + text.size(), rules);
+  return rules;
+}
+
+Status WriteFirstRules(const std::string& data_directory, std::uint32_t rules) {
+  return ReplaceTextFile(PathOf(data_directory), std::to_string(rules) + "\n");
+}
+
+std::uint32_t FirstRulesAtStart(const std::string& data_directory) {
+  if (!HasLog(data_directory)) {
+    // Without the file, an operator must activate the rules.
+    if (const Status written = WriteFirstRules(data_directory, kNewestRules); !written.ok()) {
+      std::fprintf(stderr, "cluster: %s\n", written.message().c_str());
+    }
+  }
+  return ReadFirstRules(data_directory);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,497 @@
+#include "node/config/exchange_config.h"
+
+#include <toml++/toml.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <charconv>
+#include <climits>
+#include <functional>
+#include <iterator>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/threads/thread_kind.h"
+#include "base/time_units.h"
+#include "net/address.h"
+#include "node/config/settings_file.h"
+#include "node/recovery/node_heal.h"
+#include "sequencer/aeron/jvm/aeron_jars.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kMebibyte = 1 << 20;
+
+struct Key {
+  std::string_view section;
+  std::string_view name;
+  // Stores the value. Returns a description of the allowed values if it is invalid; empty: it was
+  // stored.
+  std::function<std::string(const toml::node&)> take;
+};
+
+std::function<std::string(const toml::node&)> Number(std::int64_t low, std::int64_t high,
+                                                     std::function<void(std::int64_t)> set) {
+  return [low, high, set = std::move(set)](const toml::node& node) -> std::string {
+    const auto value = node.value_exact<std::int64_t>();
+    if (!value || *value < low || *value > high) {
+      return "a whole number from " + std::to_string(low) + " to " + std::to_string(high);
+    }
+    set(*value);
+    return {};
+  };
+}
+
+// The size of a ring must be a power of two.
+std::function<std::string(const toml::node&)> RingMebibytes(std::size_t& bytes) {
+  return [&bytes](const toml::node& node) -> std::string {
+    const auto value = node.value_exact<std::int64_t>();
+    if (!value || *value < 1 || *value > 4'096 ||
+        !std::has_single_bit(static_cast<std::uint64_t>(*value))) {
+      return "a power of two from 1 to 4096";
+    }
+    bytes = static_cast<std::size_t>(*value) << 20U;
+    return {};
+  };
+}
+
+std::function<std::string(const toml::node&)> Text(std::string& text) {
+  return [&text](const toml::node& node) -> std::string {
+    const auto value = node.value_exact<std::string>();
+    if (!value || value->empty()) {
+      return "a text";
+    }
+    text = *value;
+    return {};
+  };
+}
+
+std::function<std::string(const toml::node&)> Flag(bool& flag) {
+  return [&flag](const toml::node& node) -> std::string {
+    const auto value = node.value_exact<bool>();
+    flag = value.value_or(flag);
+    return value ? "" : "true or false";
+  };
+}
+
+std::function<std::string(const toml::node&)> Sync(SyncPolicy& policy) {
+  return [&policy](const toml::node& node) -> std::string {
+    const auto value = node.value_exact<std::string>().value_or("");
+    if (value == "always") {
+      policy = SyncPolicy::kAlways;
+    } else if (value == "interval") {
+      policy = SyncPolicy::kInterval;
+    } else if (value == "none") {
+      policy = SyncPolicy::kNone;
+    } else {
+      return "\"always\", \"interval\" or \"none\"";
+    }
+    return {};
+  };
+}
+
+std::function<std::string(const toml::node&)> Registration(bool& is_open) {
+  return [&is_open](const toml::node& node) -> std::string {
+    const auto value = node.value_exact<std::string>().value_or("");
+    is_open = value == "open";
+    return is_open || value == "closed" ? "" : "\"open\" or \"closed\"";
+  };
+}
+
+std::function<std::string(const toml::node&)> Proxies(TrustedProxies& proxies) {
+  return [&proxies](const toml::node& node) -> std::string {
+    auto parsed = TrustedProxies::Parse(node.value_exact<std::string>().value_or("a list"));
+    if (!parsed) {
+      return "addresses and networks separated by commas: " + parsed.error().message();
+    }
+    proxies = std::move(*parsed);
+    return {};
+  };
+}
+
+std::function<std::string(const toml::node&)> Origins(AllowedOrigins& origins) {
+  return [&origins](const toml::node& node) -> std::string {
+    std::string allowed = "\"*\", or a text with origins separated by commas";
+    const auto list = node.value_exact<std::string>();
+    if (!list) {
+      return allowed;
+    }
+    auto parsed = AllowedOrigins::Parse(*list);
+    if (!parsed) {
+      return allowed + ": " + parsed.error().message();
+    }
+    origins = std::move(*parsed);
+    return {};
+  };
+}
+
+std::string TakeMember(const toml::table& table, ClusterMember& member) {
+  constexpr std::array<std::string_view, 5> kNames = {"id", "host", "port", "rest", "sbe"};
+  constexpr std::int64_t kLastPort = 65'535 - kAeronPortsPerMember;
+  std::array<const toml::node*, kNames.size()> values{};
+  std::string all = "a list of tables with id (0 to 100), host, port (1 to " +
+                    std::to_string(kLastPort) + "), rest and sbe (address:port)";
+  for (const auto& [name, value] : table) {
+    const auto* const known = std::ranges::find_if(
+        kNames, [&name](std::string_view one) { return IsSameSetting(name.str(), one); });
+    if (known == kNames.end()) {
+      return all + "; '" + std::string(name.str()) + "' is unknown" +
+             NearestSetting(name.str(), kNames);
+    }
+    values[static_cast<std::size_t>(known - kNames.begin())] = &value;
+  }
+  const auto number = [&values](std::size_t at) {
+    return values[at] == nullptr ? std::nullopt : values[at]->value_exact<std::int64_t>();
+  };
+  const auto text = [&values](std::size_t at) {
+    return values[at] == nullptr ? std::string()
+                                 : values[at]->value_exact<std::string>().value_or("");
+  };
+  const auto id = number(0);
+  const auto port = number(2);
+  if (!id || *id < 0 || *id > 100 || !port || *port < 1 || *port > kLastPort || text(1).empty() ||
+      text(3).empty() || text(4).empty()) {
+    return all;
+  }
+  const auto host = ParseHost(text(1));
+  if (!host) {
+    return all + "; of member " + std::to_string(*id) + " host: " + host.error().message();
+  }
+  member.id = static_cast<std::int32_t>(*id);
+  member.host = *host;
+  member.port = static_cast<std::uint16_t>(*port);
+  member.rest = text(3);
+  member.sbe = text(4);
+  return {};
+}
+
+std::function<std::string(const toml::node&)> Members(std::vector<ClusterMember>& members) {
+  return [&members](const toml::node& node) -> std::string {
+    const toml::array* list = node.as_array();
+    if (list == nullptr) {
+      return "a list of tables";
+    }
+    for (const toml::node& one : *list) {
+      const toml::table* table = one.as_table();
+      std::string wrong =
+          table == nullptr ? "a list of tables" : TakeMember(*table, members.emplace_back());
+      if (!wrong.empty()) {
+        return wrong;
+      }
+    }
+    return {};
+  };
+}
+
+std::string TextOf(const std::vector<int>& cores) {
+  std::string text;
+  for (const int core : cores) {
+    text += (text.empty() ? "" : ", ") + std::to_string(core);
+  }
+  return text;
+}
+
+std::function<std::string(const toml::node&)> Cores(AeronCores& cores) {
+  return [&cores](const toml::node& node) -> std::string {
+    const std::vector<int> usable = UsableCores();
+    std::string allowed =
+        "three cores, of media driver, consensus module and engine, out of those that this process "
+        "may use: " +
+        TextOf(usable);
+    const toml::array* list = node.as_array();
+    if (list == nullptr || list->size() != 3) {
+      return allowed;
+    }
+    for (std::size_t i = 0; i < 3; ++i) {
+      const auto core = (*list)[i].value_exact<std::int64_t>().value_or(kNoCore);
+      if (std::ranges::find(usable, core) == usable.end()) {
+        return allowed;
+      }
+      (i == 0 ? cores.driver : i == 1 ? cores.consensus : cores.engine) = static_cast<int>(core);
+    }
+    return {};
+  };
+}
+
+std::function<std::string(const toml::node&)> Threads(bool& dedicated) {
+  return [&dedicated](const toml::node& node) -> std::string {
+    const auto value = node.value_exact<std::string>().value_or("");
+    dedicated = value == "dedicated";
+    return dedicated || value == "shared" ? "" : "\"shared\" or \"dedicated\"";
+  };
+}
+
+// Containers of one set share their settings. Compose and Kubernetes name them lockstep-0, lockstep-1…
+std::function<std::string(const toml::node&)> OwnMember(std::int32_t& member) {
+  return [&member](const toml::node& node) -> std::string {
+    constexpr std::int64_t kMost = 100;
+    auto id = node.value_exact<std::int64_t>().value_or(-1);
+    if (node.value_exact<std::string>() == "hostname") {
+      std::array<char, HOST_NAME_MAX + 1> name{};
+      gethostname(name.data(), name.size() - 1);
+      const std::string_view text(name.data());
+      const std::string_view digits = text.substr(text.find_last_not_of("0123456789") + 1);
+      std::from_chars(digits.data(), digits.data() + digits.size(), id);
+    }
+    if (id < 0 || id > kMost) {
+      return "a whole number from 0 to " + std::to_string(kMost) +
+             ", or \"hostname\" on a machine whose name ends with that number, such as lockstep-2";
+    }
+    member = static_cast<std::int32_t>(id);
+    return {};
+  };
+}
+
+std::function<std::string(const toml::node&)> HistoryTime(std::int64_t& seconds) {
+  return [&seconds](const toml::node& node) -> std::string {
+    // Results of requests are repeated from history for two minutes.
+    constexpr std::int64_t kLeast = 300;
+    constexpr std::int64_t kMost = 10'000'000'000;
+    const auto value = node.value_exact<std::int64_t>();
+    if (!value || (*value != 0 && *value < kLeast) || *value > kMost) {
+      return "0, or a whole number from " + std::to_string(kLeast) + " to " + std::to_string(kMost);
+    }
+    seconds = *value;
+    return {};
+  };
+}
+
+std::vector<Key> ClusterKeysOf(ExchangeConfig& config) {
+  const auto milliseconds = [](std::int64_t& to, std::int64_t low, std::int64_t high) {
+    return Number(low, high, [&to](std::int64_t value) { to = value * kNsPerMs; });
+  };
+  const auto mebibytes = [](std::size_t& to, std::int64_t high) {
+    return Number(1, high,
+                  [&to](std::int64_t value) { to = static_cast<std::size_t>(value) << 20U; });
+  };
+  AeronTimeouts& times = config.aeron.timeouts;
+  return {
+      {"cluster", "member", OwnMember(config.member)},
+      {"cluster", "members", Members(config.members)},
+      {"cluster", "java_home", Text(config.aeron.java.java_home)},
+      {"cluster", "java_heap_mib", mebibytes(config.aeron.java.heap_bytes, 65'536)},
+      {"cluster", "driver_directory", Text(config.aeron.driver_directory)},
+      {"cluster", "mtu",
+       Number(1'408, 8'192,
+              [&config](std::int64_t value) {
+                config.aeron.mtu = static_cast<std::size_t>(value);
+                config.has_mtu = true;
+              })},
+      {"cluster", "threads", Threads(config.dedicated_threads)},
+      {"cluster", "cores", Cores(config.aeron.cores)},
+      {"cluster", "log_term_mib", mebibytes(config.aeron.log_term_bytes, 1'024)},
+      {"cluster", "segment_mib", mebibytes(config.aeron.segment_bytes, 1'024)},
+      {"cluster", "file_sync",
+       Number(0, 1,
+              [&config](std::int64_t value) {
+                config.aeron.file_sync_level = static_cast<int>(value);
+              })},
+      {"cluster", "heartbeat_timeout_ms", milliseconds(times.heartbeat_timeout_ns, 20, 60'000)},
+      {"cluster", "heartbeat_interval_ms", milliseconds(times.heartbeat_interval_ns, 1, 10'000)},
+      {"cluster", "election_timeout_ms", milliseconds(times.election_timeout_ns, 5, 60'000)},
+      {"cluster", "election_status_ms", milliseconds(times.election_status_ns, 1, 10'000)},
+      {"cluster", "canvass_timeout_ms", milliseconds(times.canvass_timeout_ns, 40, 600'000)},
+      {"cluster", "skip_entry",
+       Number(0, INT64_MAX, [&config](std::int64_t value) { config.aeron.skip_entry = value; })},
+      {"cluster", "absence_limit_seconds",
+       Number(0, 100'000'000,
+              [&config](std::int64_t value) { config.absence_limit_ns = value * kNsPerSecond; })},
+      {"cluster", "heal", Flag(config.heals)},
+      {"cluster", "tick_interval_ms", milliseconds(config.tick_interval_ns, 1, 1'000)},
+  };
+  // See the note in KeysOf.
+  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
+}
+
+std::vector<Key> KeysOf(ExchangeConfig& config) {
+  const auto pool = [](std::uint32_t& size, std::int64_t high) {
+    return Number(1, high,
+                  [&size](std::int64_t value) { size = static_cast<std::uint32_t>(value); });
+  };
+  const auto scaled = [](std::int64_t& to, std::int64_t unit, std::int64_t high) {
+    return Number(1, high, [&to, unit](std::int64_t value) { to = value * unit; });
+  };
+  const auto limit = [](std::uint64_t& to) {
+    return Number(0, INT64_MAX,
+                  [&to](std::int64_t value) { to = static_cast<std::uint64_t>(value); });
+  };
+  return {
+      {"exchange", "listen", Text(config.http_address)},
+      {"exchange", "sbe", Text(config.sbe_address)},
+      {"exchange", "data", Text(config.data_directory)},
+      {"exchange", "keys", Text(config.key_directory)},
+      {"exchange", "trusted_proxies", Proxies(config.trusted_proxies)},
+      {"exchange", "allowed_origins", Origins(config.allowed_origins)},
+      {"exchange", "gateway_loops",
+       Number(1, kMaxGatewayLoops,
+              [&config](std::int64_t value) {
+                config.gateway_loops = static_cast<std::size_t>(value);
+              })},
+      {"tls", "certificate", Text(config.tls.chain)},
+      {"tls", "key", Text(config.tls.key)},
+      {"tls", "ca", Text(config.trusted_ca)},
+      {"auth", "service", Text(config.auth.service)},
+      {"auth", "secret", Text(config.auth.secret)},
+      {"auth", "registration", Registration(config.auth.registration_is_open)},
+      {"auth", "max_age_seconds", scaled(config.auth.max_age_ns, kNsPerSecond, 1'000'000)},
+      {"coordinator", "service", Text(config.coordinator.service)},
+      {"coordinator", "cluster", Text(config.coordinator.cluster)},
+      {"journal", "sync", Sync(config.journal.sync)},
+      {"journal", "sync_interval_ms", scaled(config.journal.sync_interval_ns, kNsPerMs, 10'000)},
+      {"journal", "segment_mib", scaled(config.journal.segment_bytes, kMebibyte, 65'536)},
+      {"snapshot", "log_mib", scaled(config.engine_thread.snapshot_log_bytes, kMebibyte, 1 << 20)},
+      {"snapshot", "interval_seconds",
+       scaled(config.engine_thread.snapshot_interval_ns, kNsPerSecond, 1'000'000)},
+      {"history", "keep_seconds", HistoryTime(config.history_keep_seconds)},
+      {"engine", "max_accounts", pool(config.engine.max_accounts, 1 << 24)},
+      {"engine", "max_assets", pool(config.engine.max_assets, 4'096)},
+      {"engine", "max_symbols", pool(config.engine.max_symbols, 4'096)},
+      {"engine", "max_orders", pool(config.engine.max_orders, 1 << 26)},
+      {"engine", "max_account_symbols", pool(config.engine.max_account_symbols, 1 << 26)},
+      {"engine", "max_requests", pool(config.engine.max_requests, 1 << 28)},
+      {"engine", "max_sources", pool(config.engine.max_sources, 1 << 20)},
+      {"limits", "weight_per_minute", limit(config.rate_limits.weight_per_minute)},
+      {"limits", "requests_per_5_minutes", limit(config.rate_limits.raw_requests_per_5_minutes)},
+      {"limits", "orders_per_10_seconds", limit(config.rate_limits.orders_per_10_seconds)},
+      {"limits", "orders_per_day", limit(config.rate_limits.orders_per_day)},
+      {"limits", "refusals_before_ban", limit(config.rate_limits.refusals_before_ban)},
+      {"limits", "connections_per_address",
+       Number(1, 1'000'000,
+              [&config](std::int64_t value) {
+                config.connections_per_address = static_cast<std::size_t>(value);
+              })},
+      {"rings", "ingress_mib", RingMebibytes(config.ingress_ring_bytes)},
+      {"rings", "queries_mib", RingMebibytes(config.query_ring_bytes)},
+      {"rings", "events_mib", RingMebibytes(config.event_ring_bytes)},
+      {"rings", "stall_limit_ms", scaled(config.event_stall_limit_ns, kNsPerMs, 600'000)},
+  };
+  // A false alarm: the analyzer does not follow the functions in the list.
+  // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
+}
+
+std::vector<std::string_view> SectionsOf(const std::vector<Key>& keys) {
+  std::vector<std::string_view> sections;
+  for (const Key& key : keys) {
+    if (std::ranges::find(sections, key.section) == sections.end()) {
+      sections.push_back(key.section);
+    }
+  }
+  return sections;
+}
+
+// Explains an unknown setting: names a similar one, or the section to which the name belongs.
+std::string WhereItBelongs(const std::vector<Key>& keys, std::string_view section,
+                           std::string_view name) {
+  std::vector<std::string_view> names;
+  for (const Key& key : keys) {
+    if (key.section == section) {
+      names.push_back(key.name);
+    }
+  }
+  const auto elsewhere =
+      std::ranges::find_if(keys, [name](const Key& key) { return IsSameSetting(name, key.name); });
+  return elsewhere == keys.end() ? NearestSetting(name, names)
+                                 : "; it belongs to [" + std::string(elsewhere->section) + "]";
+}
+
+Status TakeKey(const std::vector<Key>& keys, std::string_view section, std::string_view name,
+               const toml::node& node, std::vector<const Key*>& taken) {
+  const auto key = std::ranges::find_if(keys, [&](const Key& one) {
+    return one.section == section && IsSameSetting(name, one.name);
+  });
+  if (key == keys.end()) {
+    return {StatusCode::kInvalidArgument, "there is no setting " + std::string(section) + "." +
+                                              std::string(name) +
+                                              WhereItBelongs(keys, section, name)};
+  }
+  const std::string full = std::string(section) + "." + std::string(key->name);
+  if (std::ranges::find(taken, &*key) != taken.end()) {
+    return {StatusCode::kInvalidArgument, full + " appears twice"};
+  }
+  taken.push_back(&*key);
+  const std::string allowed = key->take(node);
+  return allowed.empty() ? Status::Ok()
+                         : Status(StatusCode::kInvalidArgument, full + " must be " + allowed);
+}
+
+// Called after all settings are read, so that an unknown name is reported first.
+Status CheckAddresses(const ExchangeConfig& config) {
+  for (const auto& [name, address] : {std::pair("exchange.listen", &config.http_address),
+                                      {"exchange.sbe", &config.sbe_address}}) {
+    if (const auto parsed = ParseListenAddress(*address); !parsed) {
+      return {StatusCode::kInvalidArgument,
+              std::string(name) + " must be an address: " + parsed.error().message()};
+    }
+  }
+  return Status::Ok();
+}
+
+}  // namespace
+
+Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
+  const auto document = ReadSettings(path);
+  if (!document) {
+    return document.error();
+  }
+  std::vector<Key> keys = KeysOf(config);
+  std::ranges::move(ClusterKeysOf(config), std::back_inserter(keys));
+  const std::vector<std::string_view> sections = SectionsOf(keys);
+  std::vector<const Key*> taken;
+  for (const auto& [written, node] : *document) {
+    const std::string name(written.str());
+    const toml::table* table = node.as_table();
+    if (table == nullptr) {
+      const auto key = std::ranges::find_if(
+          keys, [&name](const Key& one) { return IsSameSetting(name, one.name); });
+      return {
+          StatusCode::kInvalidArgument,
+          path + ": '" + name + "' is outside of any section" +
+              (key == keys.end() ? "" : "; write [" + std::string(key->section) + "] above it")};
+    }
+    const auto section = std::ranges::find_if(
+        sections, [&name](std::string_view one) { return IsSameSetting(name, one); });
+    if (section == sections.end()) {
+      return {StatusCode::kInvalidArgument,
+              path + ": there is no section [" + name + "]" + NearestSetting(name, sections)};
+    }
+    for (const auto& [key, value] : *table) {
+      if (Status status = TakeKey(keys, *section, key.str(), value, taken); !status.ok()) {
+        return {status.code(), path + ": " + status.message()};
+      }
+    }
+  }
+  if (config.dedicated_threads != (config.aeron.cores.engine != kNoCore)) {
+    return {StatusCode::kInvalidArgument,
+            path + ": cluster.threads = \"dedicated\" and cluster.cores belong together"};
+  }
+  if (Status status = CheckAddresses(config); !status.ok()) {
+    return {status.code(), path + ": " + status.message()};
+  }
+  return Status::Ok();
+}
+
+AeronOptions AeronOptionsOf(const ExchangeConfig& config, const Clock& clock) {
+  AeronOptions options = config.aeron;
+  options.member = config.member;
+  for (const ClusterMember& member : config.members) {
+    options.members.push_back(
+        {.id = member.id, .host = InBrackets(member.host), .base_port = member.port});
+  }
+  options.directory = config.data_directory;
+  // A cluster's log is compressed, so a byte contains several times as many commands as in a
+  // journal.
+  options.snapshot_log_bytes = config.engine_thread.snapshot_log_bytes / 4;
+  options.snapshot_interval_ns = config.engine_thread.snapshot_interval_ns;
+  options.java.jars = AeronJars();
+  options.java.class_archive = AeronClassArchive();
+  options.clock = &clock;
+  options.on_damaged_log = [config](const std::string& why) { HealByRestart(config, why, why); };
+  return options;
+}
+
+}  // namespace lockstep

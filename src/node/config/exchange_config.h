@@ -1,0 +1,128 @@
+// The settings of `lockstep exchange` and `lockstep node`: defaults, then the TOML file, then the
+// command line. Later sources override earlier ones.
+//
+// deploy/exchange.toml shows every setting with its default, and deploy/node.toml those of a
+// cluster. An unknown setting is an error, so that a misspelt one is not silently ignored.
+#pragma once
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "base/clock.h"
+#include "base/status.h"
+#include "engine/matching_engine.h"
+#include "gateway/rate_limit/rate_limits.h"
+#include "net/tls/server_certificate.h"
+#include "net/web/allowed_origins.h"
+#include "net/web/trusted_proxies.h"
+#include "net/web/web_limits.h"
+#include "sequencer/aeron/jvm/aeron_options.h"
+#include "sequencer/engine_thread.h"
+#include "sequencer/journal/journal_options.h"
+
+namespace lockstep {
+
+// A node of a cluster, as in [[cluster.members]].
+struct ClusterMember {
+  std::int32_t id = -1;
+  // The address for the other members: the first of kAeronPortsPerMember UDP ports.
+  std::string host;
+  std::uint16_t port = 0;
+  // The addresses for clients, address:port.
+  std::string rest;
+  std::string sbe;
+};
+
+// Where users' keys come from, in addition to the key directory.
+struct AuthConfig {
+  static constexpr const char* kEmbedded = "embedded";
+
+  // Empty: no Auth service. kEmbedded: it runs in this process. Otherwise its address:port.
+  std::string service;
+  std::string secret;  // the file that the service and the gateways share
+  // For the service in this process; false: only operators create users.
+  bool registration_is_open = true;
+  // If the service does not answer for this long, its keys are refused.
+  std::int64_t max_age_ns = 24 * std::int64_t{3'600'000'000'000};
+};
+
+// Which symbols this process serves, if there are several clusters.
+struct CoordinatorConfig {
+  static constexpr const char* kEmbedded = "embedded";
+
+  // Empty: no Coordinator, every symbol is served here. kEmbedded: it runs in this process.
+  // Otherwise the address:port of each Coordinator, separated by commas.
+  std::string service;
+  std::string cluster = "A";  // name of this process's cluster in the map
+};
+
+inline constexpr std::size_t kMaxGatewayLoops = 16;
+
+// How many loops of each kind the gateways have on a machine with so many cores. The other threads
+// of a busy exchange need three or four cores.
+[[nodiscard]] constexpr std::size_t GatewayLoopsFor(std::size_t cores) {
+  return std::clamp<std::size_t>(cores / 4, 1, kMaxGatewayLoops);
+}
+
+struct ExchangeConfig {
+  // Empty: a single machine with a journal. Otherwise this process is member `member` of a cluster.
+  std::vector<ClusterMember> members;
+  std::int32_t member = -1;
+  AeronOptions aeron;  // the process sets members, directory, clock and jars
+  // The directory of the API keys; empty: the data directory.
+  std::string key_directory;
+  AuthConfig auth;
+  CoordinatorConfig coordinator;
+  // whether to start without a part of the data that was lost
+  bool begin_anew = false;
+  // Whether a majority of members with empty logs may found the cluster.
+  bool founds = false;
+  bool has_mtu = false;  // the settings name aeron.mtu; otherwise see network_path.h
+  std::int64_t tick_interval_ns = 50'000'000;
+  // How long the log is kept for an absent member; 0: the log is only purged on request.
+  std::int64_t absence_limit_ns = 86'400'000'000'000;
+  // Whether a node that has diverged or was absent for too long copies another node's data.
+  bool heals = true;
+  // Whether aeron.cores are set and used.
+  bool dedicated_threads = false;
+
+  std::string data_directory;
+  std::string http_address = "127.0.0.1:8080";
+  std::string sbe_address = "127.0.0.1:9001";
+  CertificateFiles tls;            // for both ports; empty: no TLS
+  TrustedProxies trusted_proxies;  // proxies that may name the client of a request
+  AllowedOrigins allowed_origins;  // origins whose pages may use the HTTP port
+  std::string trusted_ca;  // file of the certificates that this process trusts; empty: the system's
+  // Event loops for HTTP, as many for market streams, and as many for the binary protocol.
+  std::size_t gateway_loops = GatewayLoopsFor(std::thread::hardware_concurrency());
+  bool dev = false;
+  std::string dev_symbols = "BTCUSDT,ETHUSDT";  // the symbols that `dev` creates
+  bool dev_feeds = false;  // `dev` also creates three accounts and keys for price feeds
+
+  // How long history keeps ended orders, fills and trades; 0: forever.
+  std::int64_t history_keep_seconds = 0;
+  JournalOptions journal;  // the process sets directory and clock
+  EngineThreadOptions engine_thread;
+  EngineLimits engine;
+  RateLimitSettings rate_limits;
+  // On the HTTP port. Behind a proxy that is not trusted, all clients count as one address.
+  std::size_t connections_per_address = WebLimits().max_connections_per_address;
+  std::size_t ingress_ring_bytes = std::size_t{4} << 20U;
+  std::size_t query_ring_bytes = std::size_t{1} << 20U;
+  std::size_t event_ring_bytes = std::size_t{64} << 20U;
+  std::int64_t event_stall_limit_ns = 1'000'000'000;
+};
+
+// Reads `path` into `config`. Names may have any letter case. Errors: those of ReadSettings;
+// kInvalidArgument: the text names the setting and the allowed values, or the most similar name.
+[[nodiscard]] Status ReadConfigFile(const std::string& path, ExchangeConfig& config);
+
+// The options of the member to which the settings belong. The only hook is the one for a damaged
+// log: the node then copies the log from the others (node_heal.h).
+[[nodiscard]] AeronOptions AeronOptionsOf(const ExchangeConfig& config, const Clock& clock);
+
+}  // namespace lockstep

@@ -1,0 +1,100 @@
+#include "node/recovery/history_repair.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <filesystem>
+#include <system_error>
+#include <vector>
+
+#include "base/os/posix_file.h"
+#include "history/store/store.h"
+#include "sequencer/aeron/recording/log_base.h"
+#include "sequencer/aeron/recording/log_guard.h"
+#include "sequencer/journal/read_only_replay.h"
+#include "sequencer/journal/segment.h"
+#include "sequencer/snapshot_file.h"
+#include "sequencer/snapshot_store.h"
+
+namespace lockstep {
+
+Status SetHistoryAside(const std::string& data_directory) {
+  const std::string from = data_directory + "/history";
+  std::string to = from + ".old";
+  std::error_code error;
+  for (int number = 2; std::filesystem::exists(to, error); ++number) {
+    to = fmt::format("{}.old-{}", from, number);
+  }
+  Status moved = RenameFile(from, to);
+  if (moved.ok()) {
+    moved = SyncDirectory(data_directory);
+  }
+  if (moved.ok()) {
+    std::fprintf(stderr, "history: the earlier orders and trades are in %s and no longer shown\n",
+                 to.c_str());
+  }
+  return moved;
+}
+
+Status DiscardHistory(const std::string& data_directory) {
+  if (Status moved = SetHistoryAside(data_directory); !moved.ok()) {
+    return moved;
+  }
+  // RocksDB lets a process lock a path only once, and this one may have the old history open.
+  const std::string fresh = data_directory + "/history.new";
+  std::error_code ignored;
+  std::filesystem::remove_all(fresh, ignored);
+  if (const auto empty = HistoryStore::Open(fresh); !empty) {
+    return empty.error();
+  }
+  const Status moved = RenameFile(fresh, data_directory + "/history");
+  return moved.ok() ? SyncDirectory(data_directory) : moved;
+}
+
+std::optional<std::int64_t> LogStartOf(const ExchangeConfig& config) {
+  const std::string& data = config.data_directory;
+  if (config.members.empty()) {
+    const auto log = ListSegments(LogDirectoryOf(data));
+    return log && !log->empty() ? std::optional(log->front().base) : std::nullopt;
+  }
+  const auto log = FindLogRecording(data);
+  const auto base = ReadLogBase(data);
+  return log && base ? std::optional(*base + log->start) : std::nullopt;
+}
+
+bool MayDiscardHistory(const ExchangeConfig& config, const Status& reason) {
+  const bool is_damaged = reason.code() == StatusCode::kCorruption ||
+                          (reason.code() == StatusCode::kIoError &&
+                           reason.message().contains("No such file or directory"));
+  return is_damaged && ((config.members.size() > 1 && config.heals) || LogStartOf(config) == 0);
+}
+
+Status ReplayWhatHistoryLacks(const ExchangeConfig& config, std::int64_t stored) {
+  const SnapshotStore snapshots(SnapshotDirectoryOf(config.data_directory), nullptr);
+  const auto positions = snapshots.Positions().value_or(std::vector<std::int64_t>());
+  if (positions.empty() || positions.front() <= stored) {
+    return Status::Ok();
+  }
+  const auto log_start = LogStartOf(config);
+  const auto is_usable = [&](std::int64_t position) {
+    return position <= stored && position >= log_start &&
+           VerifySnapshotFile(snapshots.PathOf(position)).has_value();
+  };
+  if (!log_start || (*log_start != 0 && std::ranges::none_of(positions, is_usable))) {
+    return Status::Ok();
+  }
+  std::fprintf(stderr,
+               "history: it ends at position %lld, and the rest is made again from the log\n",
+               static_cast<long long>(stored));
+  const SnapshotStore aside(snapshots.directory() + ".old", nullptr);
+  Status status = MakeDirectories(aside.directory());
+  for (const std::int64_t position : positions) {
+    if (status.ok() && position > stored) {
+      status = RenameFile(snapshots.PathOf(position), aside.PathOf(position));
+    }
+  }
+  return status;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,137 @@
+#include "node/recovery/journal_seed.h"
+
+#include <fcntl.h>
+
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <system_error>
+#include <utility>
+
+#include "backup/backup_manifest.h"
+#include "base/clock.h"
+#include "base/os/posix_file.h"
+#include "base/status.h"
+#include "base/threads/event_ring.h"
+#include "engine/matching_engine.h"
+#include "history/history_recorder.h"
+#include "node/cluster/initial_rules.h"
+#include "protocol/rules.h"
+#include "sequencer/aeron/recording/log_base.h"
+#include "sequencer/journal/journal_options.h"
+#include "sequencer/journal/journal_sequencer.h"
+#include "sequencer/journal/read_only_replay.h"
+#include "sequencer/snapshot_file.h"
+#include "sequencer/snapshot_store.h"
+#include "sequencer/state_machine_driver.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::size_t kRingBytes = std::size_t{64} << 20U;
+constexpr std::int64_t kNoLimitNs = INT64_MAX / 2;
+
+// Snapshot, replay and history of an exchange without clients.
+struct QuietExchange {
+  explicit QuietExchange(const EngineLimits& limits) : engine(limits, events) {}
+
+  SystemClock clock;
+  EventRing events{kRingBytes, kNoLimitNs, [] {}};
+  EventRing::Reader& reader = events.Attach();
+  MatchingEngine engine;
+  StateMachineDriver driver{engine, events, clock};
+  std::unique_ptr<HistoryRecorder> history;
+  std::unique_ptr<JournalSequencer> log;
+};
+
+Status BringToItsEnd(const std::string& data_directory, QuietExchange& exchange) {
+  HistoryOptions history_options;
+  history_options.directory = data_directory + "/history";
+  history_options.stop_limit_ns = kNoLimitNs;
+  auto history = HistoryRecorder::Open(history_options, exchange.reader);
+  if (!history) {
+    return history.error();
+  }
+  exchange.history = std::move(*history);
+  exchange.history->Start();
+  JournalOptions log_options;
+  log_options.directory = data_directory;
+  log_options.clock = &exchange.clock;
+  exchange.log = std::make_unique<JournalSequencer>(std::move(log_options));
+  if (Status recovered = exchange.log->Recover(exchange.driver); !recovered.ok()) {
+    return recovered;
+  }
+  const std::int64_t position = exchange.log->applied_position();
+  exchange.history->Recovered(position);
+  exchange.history->Stop();
+  if (Status problem = exchange.history->Problem(); !problem.ok()) {
+    return problem;
+  }
+  return exchange.history->stored_position() == position
+             ? Status::Ok()
+             : Status(StatusCode::kCorruption,
+                      data_directory + ": history ends at position " +
+                          std::to_string(exchange.history->stored_position()) + ", the log at " +
+                          std::to_string(position));
+}
+
+Status WriteState(const QuietExchange& exchange, std::int64_t position,
+                  const std::string& directory) {
+  const std::string snapshots = SnapshotDirectoryOf(directory);
+  if (Status made = MakeDirectories(snapshots); !made.ok()) {
+    return made;
+  }
+  const std::string path = SnapshotStore(snapshots, {}).PathOf(position);
+  const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_EXCL);
+  if (!file) {
+    return file.error();
+  }
+  const auto writer = std::make_unique<SnapshotFileWriter>();
+  writer->Begin(file->get(), position, exchange.clock.WallNs());
+  if (!exchange.driver.WriteSnapshot(*writer) || !writer->Finish(exchange.driver.Digest())) {
+    return IoError(path, "write", writer->error_number());
+  }
+  const auto verified = VerifySnapshotFile(path);
+  return verified ? Status::Ok() : verified.error();
+}
+
+}  // namespace
+
+Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
+                                       const EngineLimits& limits, const std::string& directory) {
+  std::error_code ignored;
+  if (!std::filesystem::exists(LogDirectoryOf(data_directory), ignored)) {
+    return Error(StatusCode::kNotFound, data_directory + ": there is no log of an exchange");
+  }
+  const auto exchange = std::make_unique<QuietExchange>(limits);
+  Status status = BringToItsEnd(data_directory, *exchange);
+  const std::int64_t position = status.ok() ? exchange->log->applied_position() : 0;
+  if (status.ok()) {
+    status = WriteState(*exchange, position, directory);
+  }
+  if (status.ok()) {
+    status = exchange->history->CopyTo(directory + "/history");
+  }
+  if (status.ok()) {
+    status = WriteLogBase(directory, position);
+  }
+  if (status.ok()) {
+    status = WriteFirstRules(directory, kNewestRules);
+  }
+  if (!status.ok()) {
+    return std::unexpected(status);
+  }
+  auto files = ListBackupFiles(directory);
+  if (!files) {
+    return std::unexpected(files.error());
+  }
+  return BackupManifest{.position = position,
+                        .made_ns = exchange->clock.WallNs(),
+                        .origin = "the exchange in " + data_directory,
+                        .files = std::move(*files)};
+}
+
+}  // namespace lockstep

@@ -1,0 +1,269 @@
+#include "node/recovery/lost_parts.h"
+
+#include <fmt/chrono.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <atomic>
+#include <cstdint>
+#include <cstdio>
+#include <expected>
+#include <filesystem>
+#include <iterator>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <vector>
+
+#include "backup/heal_record.h"
+#include "backup/restore.h"
+#include "base/clock.h"
+#include "base/os/posix_file.h"
+#include "base/threads/event_ring.h"
+#include "history/history_recorder.h"
+#include "node/recovery/history_repair.h"
+#include "sequencer/aeron/recording/log_base.h"
+#include "sequencer/directory_lock.h"
+#include "sequencer/journal/read_only_replay.h"
+#include "sequencer/journal/segment.h"
+#include "sequencer/snapshot_file.h"
+#include "sequencer/snapshot_store.h"
+#include "store/directory_contents.h"
+#include "store/open_store.h"
+
+namespace lockstep {
+namespace {
+
+namespace fs = std::filesystem;
+
+// The names of the parts, also in DATA/contents.
+constexpr const char* kJournal = "journal";
+constexpr const char* kArchive = "archive";
+constexpr const char* kHistory = "history";
+constexpr const char* kAuditLog = "audit.log";
+
+constexpr std::int64_t kLockWaitNs = 3'000'000'000;
+
+bool IsThere(const std::string& path) {
+  std::error_code error;
+  return fs::status(path, error).type() != fs::file_type::not_found;
+}
+
+// Whether the directory has a file with this ending that is not empty.
+bool HoldsFile(const std::string& directory, std::string_view ending) {
+  std::error_code error;
+  return std::ranges::any_of(fs::directory_iterator(directory, error), [&](const auto& entry) {
+    std::error_code gone;
+    return entry.path().native().ends_with(ending) && entry.file_size(gone) != 0 && !gone;
+  });
+}
+
+bool HasHistory(const std::string& data) { return IsThere(data + "/history/CURRENT"); }
+
+// RocksDB keeps rows in its tables, and the newest ones in its log.
+bool HistoryHasRows(const std::string& data) {
+  return HoldsFile(data + "/history", ".sst") || HoldsFile(data + "/history", ".log");
+}
+
+Status Lost(const std::string& part, const std::string& advice) {
+  return {StatusCode::kNotFound, part + " is missing, and was there before. " + advice};
+}
+
+Status CheckAuditLog(const ExchangeConfig& config) {
+  const std::string path = config.data_directory + "/" + kAuditLog;
+  if (config.begin_anew || IsThere(path) || !HasHeld(config.data_directory, kAuditLog)) {
+    return Status::Ok();
+  }
+  return Lost(path, std::string("Put it back, or restore it from a backup; or, to begin a new "
+                                "chain with line 1, start once with ") +
+                        kBeginAnewOption);
+}
+
+// ---- an exchange ----
+
+Result<std::int64_t> EndOfHistory(const std::string& data) {
+  constexpr std::size_t kRingBytes = 65'536;
+  EventRing events(kRingBytes, INT64_MAX / 2, [] {});
+  HistoryOptions options;
+  options.directory = data + "/history";
+  const auto history = HistoryRecorder::Open(options, events.Attach());
+  return history ? Result<std::int64_t>((*history)->stored_position())
+                 : std::unexpected(history.error());
+}
+
+// The newest snapshot that is intact. Position 0: there is none.
+SnapshotFacts NewestSnapshot(const std::string& data) {
+  const SnapshotStore snapshots(SnapshotDirectoryOf(data), nullptr);
+  for (const std::int64_t position : snapshots.Positions().value_or(std::vector<std::int64_t>())) {
+    if (const auto facts = VerifySnapshotFile(snapshots.PathOf(position))) {
+      return *facts;
+    }
+  }
+  return {};
+}
+
+// Creates a new log that begins where the newest snapshot ends.
+Status BeginLogAnew(const ExchangeConfig& config) {
+  const std::string& data = config.data_directory;
+  const auto lock = LockDataDirectory(data, SystemClock(), kLockWaitNs);
+  if (!lock) {
+    return lock.error();
+  }
+  const std::int64_t begin = NewestSnapshot(data).position;
+  if (HasHistory(data)) {
+    // Later rows have order and trade numbers that the market will use again.
+    const auto end = EndOfHistory(data);
+    const Status fits = !end ? end.error() : *end > begin ? SetHistoryAside(data) : Status::Ok();
+    if (!fits.ok()) {
+      return fits;
+    }
+  }
+  const std::string directory = LogDirectoryOf(data);
+  if (Status made = MakeDirectories(directory); !made.ok()) {
+    return made;
+  }
+  const std::atomic<bool> never{false};
+  const auto first =
+      CreateSegment(directory, begin, config.journal.segment_bytes, SystemClock().WallNs(), never);
+  if (!first) {
+    return first.error();
+  }
+  std::fprintf(stderr, "journal: a new log begins at position %lld\n",
+               static_cast<long long>(begin));
+  return Status::Ok();
+}
+
+// Call this if there is no log: either the data directory is new, or the log is lost.
+Status CheckWithoutLog(const ExchangeConfig& config) {
+  const std::string& data = config.data_directory;
+  const std::string directory = LogDirectoryOf(data);
+  const bool has_snapshot = HoldsFile(SnapshotDirectoryOf(data), ".snapshot");
+  if (!HasHeld(data, kJournal) && !has_snapshot && !HistoryHasRows(data)) {
+    return Status::Ok();
+  }
+  if (config.begin_anew) {
+    return BeginLogAnew(config);
+  }
+  const SnapshotFacts newest = NewestSnapshot(data);
+  const std::string left =
+      newest.position == 0
+          ? std::string("with an empty market")
+          : fmt::format("from the snapshot of {:%F %T} UTC, without what came later",
+                        fmt::gmtime(newest.written_ns / 1'000'000'000));
+  return Lost("the log in " + directory,
+              fmt::format("Restore the whole of {} from a backup; or, to go on {}, start once "
+                          "with {}",
+                          data, left, kBeginAnewOption));
+}
+
+// Makes the next start replay as much of the log as possible, so that the history gets everything
+// the log contains: from the beginning, or from the oldest snapshot that the log still reaches. The
+// other snapshots are moved to DATA/snapshots.old.
+Status SetSnapshotsAside(const std::string& data, std::int64_t log_begin) {
+  const auto lock = LockDataDirectory(data, SystemClock(), kLockWaitNs);
+  if (!lock) {
+    return lock.error();
+  }
+  const SnapshotStore snapshots(SnapshotDirectoryOf(data), nullptr);
+  auto positions = snapshots.Positions().value_or(std::vector<std::int64_t>());
+  if (log_begin != 0) {
+    const auto oldest =
+        std::ranges::find_if(positions.rbegin(), positions.rend(), [&](std::int64_t position) {
+          return position >= log_begin &&
+                 VerifySnapshotFile(snapshots.PathOf(position)).has_value();
+        });
+    if (oldest == positions.rend()) {
+      return Status::Ok();  // the sequencer reports the problem
+    }
+    positions.erase(std::next(oldest).base());
+  }
+  const SnapshotStore aside(snapshots.directory() + ".old", nullptr);
+  Status status = positions.empty() ? Status::Ok() : MakeDirectories(aside.directory());
+  for (const std::int64_t position : positions) {
+    if (status.ok()) {
+      status = RenameFile(snapshots.PathOf(position), aside.PathOf(position));
+    }
+  }
+  return status;
+}
+
+Status CheckHistory(const ExchangeConfig& config) {
+  const std::string& data = config.data_directory;
+  if (HasHistory(data) || !HasHeld(data, kHistory)) {
+    return Status::Ok();
+  }
+  const auto log = ListSegments(LogDirectoryOf(data));
+  if (!log || log->empty()) {
+    return Status::Ok();  // the sequencer reports the problem
+  }
+  const bool is_whole = log->front().base == 0;
+  if (!is_whole && !config.begin_anew) {
+    return Lost(data + "/history",
+                std::string("The log no longer reaches back to the beginning, so older orders and "
+                            "trades are only in a backup: restore the directory from one; or, to "
+                            "have history as far back as the log reaches, start once with ") +
+                    kBeginAnewOption);
+  }
+  std::fprintf(stderr, "history: %s/history is missing, and is made again from the log, %s\n",
+               data.c_str(), is_whole ? "which is whole" : "as far back as that reaches");
+  return SetSnapshotsAside(data, log->front().base);
+}
+
+// ---- a node ----
+
+// The path of a missing part that the node needs. Empty: nothing is missing.
+std::string LostPartOf(const std::string& data) {
+  // A cluster that continues from another log begins without its own archive.
+  const bool is_seeded = IsThere(data + "/" + kLogBaseName) && !IsThere(data + "/cluster");
+  if (HasHeld(data, kArchive) && !IsThere(data + "/archive/archive.catalog") && !is_seeded) {
+    return data + "/" + kArchive;
+  }
+  return HasHeld(data, kHistory) && !HasHistory(data) ? data + "/" + kHistory : std::string();
+}
+
+}  // namespace
+
+Status CheckExchangeParts(const ExchangeConfig& config) {
+  if (Status audit = CheckAuditLog(config); !audit.ok()) {
+    return audit;
+  }
+  return HoldsFile(LogDirectoryOf(config.data_directory), kSegmentEnding) ? CheckHistory(config)
+                                                                          : CheckWithoutLog(config);
+}
+
+Status CheckNodeParts(const ExchangeConfig& config) {
+  const std::string& data = config.data_directory;
+  if (Status audit = CheckAuditLog(config); !audit.ok()) {
+    return audit;
+  }
+  const std::string lost = LostPartOf(data);
+  if (lost.empty()) {
+    return Status::Ok();
+  }
+  if (config.begin_anew) {
+    // If only the history is lost, it continues after a gap.
+    return lost.ends_with(kArchive) ? SetAside(data) : Status::Ok();
+  }
+  const std::string anew =
+      std::string("To begin without the data of this node, start it once with ") + kBeginAnewOption;
+  if (!config.heals || config.members.size() == 1) {
+    return Lost(lost, "Restore a backup, or reseed the node (docs/operations.md). " + anew);
+  }
+  if (const auto record = ReadHealRecord(data); record && !record->due.empty()) {
+    return Status::Ok();
+  }
+  std::fprintf(stderr, "heal: %s is missing. %s\n", lost.c_str(), anew.c_str());
+  return NoteHealDue(data, lost + " is missing", {}, SystemClock().WallNs());
+}
+
+void NoteParts(const ExchangeConfig& config) {
+  for (const char* const part :
+       {config.members.empty() ? kJournal : kArchive, kHistory, kAuditLog}) {
+    if (const Status noted = NoteContents(config.data_directory, part); !noted.ok()) {
+      std::fprintf(stderr, "a loss of %s would not be noticed: %s\n", part,
+                   noted.message().c_str());
+    }
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,227 @@
+#include "node/recovery/node_backup.h"
+
+#include <fcntl.h>
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <filesystem>
+#include <functional>
+#include <mutex>
+#include <span>
+#include <string>
+#include <system_error>
+#include <thread>
+#include <utility>
+
+#include "backup/backup_manifest.h"
+#include "base/os/posix_file.h"
+#include "base/status.h"
+#include "base/threads/end_thread.h"
+#include "base/threads/thread_kind.h"
+#include "base/time_units.h"
+#include "node/cluster/initial_rules.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::size_t kReadBytes = std::size_t{1} << 20U;
+// A client that downloads a copy sends its next request within this time. After that, another
+// client may start one.
+constexpr std::int64_t kBusyNs = 2 * kNsPerSecond;
+constexpr std::int64_t kForgottenNs = 600 * kNsPerSecond;
+// The log cannot be copied during an election.
+constexpr int kTries = 50;
+constexpr auto kPause = std::chrono::milliseconds(100);
+constexpr std::array kStateNames = {"NONE", "MAKING", "READY", "FAILED"};
+
+}  // namespace
+
+NodeBackup::NodeBackup(const Parts& parts)
+    : parts_(parts), directory_(parts.data_directory + "/outgoing") {}
+
+void NodeBackup::Start() {
+  thread_ = std::thread([this] {
+    DescribeThread("backup", ThreadKind::kPatient);
+    Run();
+  });
+  Enqueue([this] { [[maybe_unused]] const Status ignored = Clear(); });
+}
+
+void NodeBackup::Stop() { EndThread(thread_, mutex_, stopping_, changed_); }
+
+void NodeBackup::Run() {
+  std::unique_lock lock(mutex_);
+  // Run all remaining jobs, because a caller waits for each answer.
+  while (!jobs_.empty() || !stopping_) {
+    if (jobs_.empty()) {
+      changed_.wait(lock);
+      continue;
+    }
+    const std::function<void()> job = std::move(jobs_.front());
+    jobs_.pop_front();
+    lock.unlock();
+    job();
+    lock.lock();
+  }
+}
+
+void NodeBackup::Enqueue(std::function<void()> job) {
+  {
+    const std::scoped_lock lock(mutex_);
+    jobs_.push_back(std::move(job));
+  }
+  changed_.notify_all();
+}
+
+Status NodeBackup::Begin() {
+  {
+    const std::scoped_lock lock(mutex_);
+    const std::int64_t now_ns = parts_.clock.MonotonicNs();
+    if (state_ == State::kMaking) {
+      return Status::Ok();
+    }
+    if (state_ == State::kReady && now_ns - asked_ns_ < kBusyNs) {
+      return {StatusCode::kUnavailable, "another copy of this node is being fetched"};
+    }
+    state_ = State::kMaking;
+    asked_ns_ = now_ns;
+  }
+  Enqueue([this] { Make(); });
+  return Status::Ok();
+}
+
+Status NodeBackup::Clear() const {
+  std::error_code error;
+  std::filesystem::remove_all(directory_, error);
+  return error ? Status(StatusCode::kIoError, directory_ + ": " + error.message()) : Status::Ok();
+}
+
+bool NodeBackup::PauseOrStop() {
+  std::unique_lock lock(mutex_);
+  return changed_.wait_for(lock, kPause, [this] { return stopping_; });
+}
+
+void NodeBackup::Make() {
+  Result<BackupManifest> made = Error(StatusCode::kUnavailable, "the node is stopping");
+  for (int tries = 0; tries < kTries && !made && made.error().code() == StatusCode::kUnavailable;
+       ++tries) {
+    if (tries > 0 ? PauseOrStop() : IsStopping()) {
+      break;
+    }
+    made = TryToMake();
+  }
+  if (!made) {
+    [[maybe_unused]] const Status ignored = Clear();
+  }
+  const std::scoped_lock lock(mutex_);
+  asked_ns_ = parts_.clock.MonotonicNs();
+  state_ = made ? State::kReady : State::kFailed;
+  reason_ = made ? std::string() : made.error().message();
+  manifest_ = made ? std::move(*made) : BackupManifest();
+}
+
+// Copy history first, because it must not be ahead of the copied log. A snapshot that was taken
+// meanwhile cannot be used: a start from it would never restore what history does not contain yet.
+Result<BackupManifest> NodeBackup::TryToMake() const {
+  Status status = Clear();
+  if (status.ok()) {
+    status = MakeDirectories(directory_);
+  }
+  const std::int64_t held = parts_.history.stored_position();
+  if (status.ok()) {
+    status = parts_.history.CopyTo(directory_ + "/history");
+  }
+  if (!status.ok()) {
+    return std::unexpected(status);
+  }
+  const auto position = parts_.sequencer.CopyTo(
+      directory_, {.holds = held, .not_behind = parts_.history.stored_position()});
+  if (!position) {
+    return std::unexpected(position.error());
+  }
+  if (const std::uint32_t rules = ReadFirstRules(parts_.data_directory); rules != 0) {
+    status = WriteFirstRules(directory_, rules);
+  }
+  auto files = status.ok() ? ListBackupFiles(directory_) : std::unexpected(status);
+  if (!files) {
+    return std::unexpected(files.error());
+  }
+  return BackupManifest{.position = *position,
+                        .made_ns = parts_.clock.WallNs(),
+                        .origin = parts_.origin,
+                        .files = std::move(*files)};
+}
+
+std::string NodeBackup::Json() const {
+  const std::scoped_lock lock(mutex_);
+  std::string text;
+  JsonWriter json(text);
+  json.BeginObject();
+  json.Field("state", kStateNames.at(static_cast<std::size_t>(state_)));
+  json.Field("reason", reason_);
+  json.Field("manifest", state_ == State::kReady ? ToJson(manifest_) : std::string());
+  json.EndObject();
+  return text;
+}
+
+void NodeBackup::Read(std::string file, std::int64_t offset,
+                      std::function<void(Result<std::string>)> done) {
+  Enqueue([this, file = std::move(file), offset, done = std::move(done)] {
+    done(ReadNow(file, offset));
+  });
+}
+
+Result<std::string> NodeBackup::ReadNow(const std::string& name, std::int64_t offset) {
+  {
+    const std::scoped_lock lock(mutex_);
+    // Only files in the manifest can be read.
+    if (state_ != State::kReady ||
+        std::ranges::find(manifest_.files, name, &BackupFile::name) == manifest_.files.end()) {
+      return Error(StatusCode::kNotFound, "there is no copy of this node with a file '" + name +
+                                              "': it was removed or never created");
+    }
+    asked_ns_ = parts_.clock.MonotonicNs();
+  }
+  const std::string path = directory_ + "/" + name;
+  const auto file = OpenFile(path, O_RDONLY);
+  if (!file) {
+    return std::unexpected(file.error());
+  }
+  std::string bytes(kReadBytes, '\0');
+  const auto got = ReadAt(file->get(), path, std::as_writable_bytes(std::span(bytes)), offset);
+  if (!got) {
+    return std::unexpected(got.error());
+  }
+  bytes.resize(*got);
+  return bytes;
+}
+
+void NodeBackup::End() {
+  {
+    const std::scoped_lock lock(mutex_);
+    if (state_ == State::kMaking) {
+      return;
+    }
+    state_ = State::kNone;
+    manifest_ = {};
+  }
+  Enqueue([this] { [[maybe_unused]] const Status ignored = Clear(); });
+}
+
+void NodeBackup::RemoveIfForgotten() {
+  bool forgotten = false;
+  {
+    const std::scoped_lock lock(mutex_);
+    forgotten = state_ == State::kReady && parts_.clock.MonotonicNs() - asked_ns_ > kForgottenNs;
+  }
+  if (forgotten) {
+    End();
+  }
+}
+
+}  // namespace lockstep

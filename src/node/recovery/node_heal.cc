@@ -1,0 +1,247 @@
+#include "node/recovery/node_heal.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdint>
+#include <cstdio>
+#include <cstdlib>
+#include <ctime>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "backup/backup_client.h"
+#include "backup/heal_record.h"
+#include "backup/restore.h"
+#include "base/clock.h"
+#include "base/os/posix_file.h"
+#include "base/time_units.h"
+#include "node/cluster/cluster_survey.h"
+#include "node/recovery/heal_page.h"
+#include "node/recovery/lost_parts.h"
+#include "node/recovery/restart.h"
+#include "node/services/member_key.h"
+#include "node/services/service_setup.h"
+#include "sequencer/aeron/recording/log_base.h"
+#include "sequencer/aeron/recording/recorded_end.h"
+#include "sequencer/directory_lock.h"
+#include "sequencer/members/heal_rule.h"
+#include "sequencer/members/peer_watcher.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kHealLockWaitNs = 3 * kNsPerSecond;
+// A status older than this is out of date.
+constexpr std::int64_t kFreshStatusNs = kNsPerSecond;
+constexpr std::int64_t kHealReportIntervalNs = 5 * kNsPerSecond;
+constexpr std::int64_t kLookEveryNs = 250 * kNsPerMs;
+// Pause after a failed copy: the other node makes a new one for each request.
+constexpr std::int64_t kTryAgainNs = 2 * kNsPerSecond;
+constexpr double kBytesPerMib = 1 << 20;
+
+void Tell(const std::string& text) { std::fprintf(stderr, "heal: %s\n", text.c_str()); }
+
+// Replaces the data of one node.
+// Threads: the one that starts the node.
+class Cure {
+ public:
+  // `is_evidence`: the old data show what went wrong.
+  Cure(const ExchangeConfig& config, const Newcomer& own, bool is_evidence)
+      : config_(config),
+        own_(own),
+        is_evidence_(is_evidence),
+        page_(config),
+        others_(MembersOf(config, false), clock_) {
+    others_.Start();
+  }
+
+  [[nodiscard]] Status Run() {
+    for (std::size_t failed = 0; !StopSignalWaits();) {
+      const HealAnswer answer =
+          WhoCanHeal(own_, others_.Fresh(kFreshStatusNs), config_.members.size());
+      if (answer.donors.empty()) {
+        Wait("no majority can do without this node's data yet: " + answer.why_not, kLookEveryNs);
+        continue;
+      }
+      // After a refusal, for example by a node of an older release, ask the other nodes first.
+      const std::int32_t donor = answer.donors[failed % answer.donors.size()];
+      const Status taken = CopyOf(donor);
+      if (taken.ok()) {
+        return taken;
+      }
+      ++failed;
+      Wait("no copy of member " + std::to_string(donor) + ": " + taken.message(), kTryAgainNs);
+    }
+    return {StatusCode::kUnavailable,
+            "stopped before this node had healed; the next start continues"};
+  }
+
+ private:
+  void Wait(const std::string& why, std::int64_t pause_ns) {
+    page_.Say(why);
+    if (clock_.MonotonicNs() - told_ns_ > kHealReportIntervalNs) {
+      Tell(why);
+      told_ns_ = clock_.MonotonicNs();
+    }
+    const timespec pause = {pause_ns / kNsPerSecond, pause_ns % kNsPerSecond};
+    nanosleep(&pause, nullptr);
+  }
+
+  [[nodiscard]] Status CopyOf(std::int32_t donor) {
+    const auto all = MembersOf(config_, false);
+    const auto& address = std::ranges::find(all, donor, &MemberAddresses::id)->rest;
+    auto credentials = MemberCredentials(config_);
+    if (!credentials) {
+      return credentials.error();
+    }
+    const std::string& data = config_.data_directory;
+    const auto incoming = PrepareIncoming(data, true);
+    if (!incoming) {
+      return incoming.error();
+    }
+    // The healing is complete: an earlier copy was complete, and only its last step had failed.
+    if (const auto record = ReadHealRecord(data); record && record->due.empty()) {
+      DropIncoming(data);
+      return Status::Ok();
+    }
+    const std::string act = "copying member " + std::to_string(donor) + " at " + address;
+    page_.Say(act);
+    Tell(act);
+    auto manifest = BackupClient(address, std::move(*credentials))
+                        .Fetch(*incoming, [this](std::int64_t done, std::int64_t total) {
+                          page_.SetProgress(done, total);
+                          EndIfAsked();
+                        });
+    const Status taken = manifest ? Replace(*manifest) : manifest.error();
+    if (!taken.ok()) {
+      DropIncoming(data);
+      page_.SetProgress(0, 0);
+      return taken;
+    }
+    Tell(fmt::format("this node now has the data of member {}: position {}, {:.1f} MiB", donor,
+                     manifest->position,
+                     static_cast<double>(manifest->TotalBytes()) / kBytesPerMib));
+    return taken;
+  }
+
+  // A copy may take minutes, and an incomplete copy is worthless, so stop at once.
+  static void EndIfAsked() {
+    if (StopSignalWaits()) {
+      Tell("stopped before this node had healed; the next start continues");
+      std::_Exit(EXIT_FAILURE);
+    }
+  }
+
+  [[nodiscard]] Status Replace(const BackupManifest& manifest) const {
+    const std::string& data = config_.data_directory;
+    const std::string evidence = data + "/" + kEvidenceName;
+    std::error_code error;
+    const auto free = std::filesystem::space(data, error).available;
+    // Otherwise the disk would soon be full, and the node would end.
+    const bool has_room = !error && free >= static_cast<std::uint64_t>(manifest.TotalBytes());
+    // Data that are only old must not replace earlier evidence.
+    const bool has_place = is_evidence_ || !std::filesystem::exists(evidence, error);
+    const bool keeps = has_room && has_place && own_.recorded > own_.log_base;
+    const Status taken =
+        TakeIn(data, manifest, keeps ? OldData::kKeepAsEvidence : OldData::kRemove);
+    if (taken.ok() && keeps) {
+      Tell("its former data are kept in " + evidence + "; remove them after checking them");
+    } else if (taken.ok()) {
+      Tell(fmt::format("its former data were removed; the disk has {:.1f} MiB free",
+                       static_cast<double>(free) / kBytesPerMib));
+    }
+    return taken;
+  }
+
+  const SystemClock clock_;
+  const ExchangeConfig& config_;
+  const Newcomer own_;
+  const bool is_evidence_;
+  HealPage page_;
+  PeerWatcher others_;
+  std::int64_t told_ns_ = 0;
+};
+
+// Heals the node if a healing is due.
+Status HealIfDue(const ExchangeConfig& config) {
+  const std::string& data = config.data_directory;
+  auto record = ReadHealRecord(data);
+  if (!record) {
+    Tell(record.error().message() + "; this record is ignored");
+    return Status::Ok();
+  }
+  if (record->due.empty()) {
+    return Status::Ok();
+  }
+  if (!config.heals || config.members.size() == 1) {
+    // An operator has decided to keep the data. The node checks them again.
+    record->due.clear();
+    return WriteHealRecord(data, *record);
+  }
+  const auto end = RecordedEnd(data);
+  if (!end) {
+    return end.error();
+  }
+  Tell("this node replaces its data by another node's, because " + record->due);
+  return Cure(
+             config,
+             {.member = config.member, .recorded = *end, .log_base = ReadLogBase(data).value_or(0)},
+             !record->seen.empty())
+      .Run();
+}
+
+}  // namespace
+
+bool StopSignalWaits() {
+  sigset_t pending;
+  sigemptyset(&pending);
+  sigpending(&pending);
+  return sigismember(&pending, SIGTERM) == 1 || sigismember(&pending, SIGINT) == 1;
+}
+
+Status FinishReseed(const std::string& data_directory) {
+  const auto lock = LockDataDirectory(data_directory, SystemClock(), kHealLockWaitNs);
+  if (!lock) {
+    return lock.error();
+  }
+  const auto finished = FinishTakingIn(data_directory);
+  if (finished && *finished) {
+    std::fprintf(stderr, "cluster: finished an interrupted restore or reseed\n");
+  }
+  return finished ? Status::Ok() : finished.error();
+}
+
+Status PrepareNode(const ExchangeConfig& config) {
+  ForbidCoreFiles();
+  Status status = MakeDirectories(config.data_directory);
+  if (status.ok()) {
+    status = FinishReseed(config.data_directory);
+  }
+  if (!status.ok()) {
+    return status;
+  }
+  const auto lock = LockDataDirectory(config.data_directory, SystemClock(), kHealLockWaitNs);
+  if (!lock) {
+    return lock.error();
+  }
+  const Status parts = CheckNodeParts(config);
+  return parts.ok() ? HealIfDue(config) : parts;
+}
+
+void HealByRestart(const ExchangeConfig& config, const std::string& why, const std::string& seen) {
+  if (!config.heals || config.members.size() == 1) {
+    return;
+  }
+  const Status noted = NoteHealDue(config.data_directory, why, seen, SystemClock().WallNs());
+  if (!noted.ok()) {
+    Tell("this node does not heal by itself: " + noted.message() + ". See docs/healing.md");
+    return;
+  }
+  Tell("this node starts again, and then heals");
+  StartAgain();
+}
+
+}  // namespace lockstep

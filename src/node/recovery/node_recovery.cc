@@ -1,0 +1,125 @@
+#include "node/recovery/node_recovery.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <utility>
+
+#include "node/cluster/cluster_survey.h"
+#include "node/recovery/history_repair.h"
+#include "node/recovery/restart.h"
+#include "sequencer/members/identity_rule.h"
+#include "sequencer/members/recovery_rule.h"
+
+namespace lockstep {
+
+NodeRecovery::NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer,
+                           const HistoryRecorder& history)
+    : config_(config), sequencer_(sequencer), history_(history), identity_(config.data_directory) {
+  for (const MemberAddresses& member : MembersOf(config, false)) {
+    other_ids_.push_back(member.id);
+  }
+}
+
+std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
+  const auto log = sequencer_.log_state();
+  if (!log || !is_in_doubt()) {
+    return {};
+  }
+  const char* const doubt = Describe(sequencer_.log_doubt());
+  if (log->end.term >= 0 && !std::exchange(is_told_, true)) {
+    std::fprintf(stderr, "cluster: this node's log may be incomplete: %s\n", doubt);
+  }
+  if (ClusterIdsOf(others).size() > 1) {
+    return "the other members belong to different clusters";
+  }
+  RecoveringNode node{.log = *log, .may_found = config_.founds};
+  {
+    const std::scoped_lock lock(mutex_);
+    node.given_up = given_up_;
+  }
+  const RecoveryAnswer answer = FindVoteFloor(node, others, other_ids_);
+  if (!answer.floor) {
+    return answer.why_not;
+  }
+  const std::int64_t stored = history_.stored_position();
+  const std::int64_t end = std::max(answer.floor->end.position, log->end.position);
+  if (stored > end && std::ranges::all_of(others, &NodeStatus::knows_recovery)) {
+    std::fprintf(stderr,
+                 "ALARM: entries are lost: the most complete log ends at position %lld, but this "
+                 "node had executed up to %lld\n",
+                 static_cast<long long>(end), static_cast<long long>(stored));
+    if (const Status discarded = DiscardHistory(config_.data_directory); !discarded.ok()) {
+      return discarded.message();
+    }
+    StartAgain();
+    std::_Exit(EXIT_FAILURE);
+  }
+  sequencer_.SetVoteFloor(*answer.floor);
+  return {};
+}
+
+std::string NodeRecovery::WhyForeign(std::span<const NodeStatus> all) const {
+  const std::string own = identity_.id();
+  const std::string theirs = IdOfMajority(all, config_.members.size());
+  if (own.empty() || theirs.empty() || own == theirs) {
+    return {};
+  }
+  return fmt::format(
+      "its data belong to cluster {}, and the other members are cluster {}. They may contain "
+      "orders that the others lack, so keep a copy",
+      own, theirs);
+}
+
+// Only the first member creates the id, and only when it sees that nobody has one.
+std::string NodeRecovery::IdToTake(std::span<const NodeStatus> others, bool leads) const {
+  const std::vector<std::string> ids = ClusterIdsOf(others);
+  if (!ids.empty()) {
+    return ids.size() == 1 ? ids.front() : std::string();
+  }
+  const bool sees_all = others.size() == other_ids_.size() &&
+                        std::ranges::all_of(others, &NodeStatus::knows_recovery);
+  const bool creates =
+      config_.founds ? leads : sees_all && config_.member == config_.members.front().id;
+  return creates ? NewClusterId() : std::string();
+}
+
+void NodeRecovery::Step(std::span<const NodeStatus> others, bool leads) {
+  Complain(sequencer_.UpdateLogMarker());
+  if (!is_in_doubt() && identity_.id().empty()) {
+    if (const std::string id = IdToTake(others, leads); !id.empty()) {
+      Complain(identity_.Set(id));
+    }
+  }
+}
+
+void NodeRecovery::Complain(const Status& status) {
+  if (!status.ok() && std::exchange(complaint_, status.message()) != status.message()) {
+    std::fprintf(stderr, "cluster: %s\n", status.message().c_str());
+  }
+}
+
+Status NodeRecovery::GiveUp(std::vector<std::int32_t> members, const std::string& new_id) {
+  const auto is_other = [this](std::int32_t id) { return std::ranges::count(other_ids_, id) != 0; };
+  if (!IsClusterId(new_id) || !std::ranges::all_of(members, is_other) ||
+      members.size() > config_.members.size() / 2) {
+    return {StatusCode::kInvalidArgument,
+            "name a minority of the other members, and an id of 16 hexadecimal digits"};
+  }
+  if (!sequencer_.log_state()) {
+    return {StatusCode::kUnavailable, "this node has not examined its log yet"};
+  }
+  if (sequencer_.leader_hint() >= 0 && !identity_.id().empty()) {
+    return {StatusCode::kUnavailable, "the cluster has a leader, so it needs no recovery"};
+  }
+  Status set = identity_.Set(new_id);
+  if (set.ok()) {
+    const std::scoped_lock lock(mutex_);
+    given_up_ = std::move(members);
+  }
+  return set;
+}
+
+}  // namespace lockstep

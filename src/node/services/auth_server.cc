@@ -1,0 +1,80 @@
+#include "node/services/auth_server.h"
+
+#include <utility>
+#include <vector>
+
+#include "auth/crypto/master_key.h"
+#include "node/config/host_port.h"
+#include "node/metrics/web_metrics.h"
+#include "node/services/service_setup.h"
+
+namespace lockstep {
+
+Result<std::unique_ptr<AuthServer>> AuthServer::Start(const AuthServerConfig& config) {
+  ForbidCoreFiles();
+  auto lock = ClaimDirectory(config.place.directory);
+  if (!lock) {
+    return std::unexpected(lock.error());
+  }
+  std::unique_ptr<AuthServer> server(new AuthServer(config, std::move(*lock)));
+  if (Status running = server->Run(); !running.ok()) {
+    return std::unexpected(running);
+  }
+  return server;
+}
+
+Status AuthServer::Run() {
+  const auto options = WebOptionsAt(config_.http);
+  if (!options) {
+    return options.error();
+  }
+  std::optional<MasterKey> secret;
+  if (!config_.feed_secret.empty()) {
+    auto loaded = MasterKey::Load(config_.feed_secret);
+    if (!loaded) {
+      return loaded.error();
+    }
+    secret = std::move(*loaded);
+  }
+  auto service = AuthService::Open(config_.place, config_.users, clock_);
+  if (!service) {
+    return service.error();
+  }
+  service_ = std::move(*service);
+  handler_ = std::make_unique<AuthHandler>(*service_, loop_, std::move(secret));
+  auto web = WebServer::Start(
+      *options,
+      {.clock = web_clock_,
+       .trading = loop_,
+       .stream = loop_,
+       .metrics = metrics_,
+       .trouble = [this] { return TroubleOfStore(service_->vault().Problem()); },
+       .refuse = [this](const HttpRequest& request) { return guard_.Refuse(request); }},
+      {{.path = "/auth", .http = handler_.get()},
+       {.path = "/.well-known", .http = handler_.get()}});
+  if (!web) {
+    return web.error();
+  }
+  web_ = std::move(*web);
+  AddAuthMetrics(metrics_, *service_);
+  AddWebMetrics(metrics_, web_->counters());
+  guard_.AddMetrics(metrics_);
+  loop_.Start();
+  web_->SetServing(true);
+  return Status::Ok();
+}
+
+AuthServer::~AuthServer() {
+  if (handler_ != nullptr) {
+    handler_->Stop();
+  }
+  loop_.Stop();
+  web_.reset();
+}
+
+std::string AuthServer::ReadyLine() const {
+  return "ready http=" + WithPort(config_.http.address, web_->port()) +
+         " data=" + config_.place.directory;
+}
+
+}  // namespace lockstep

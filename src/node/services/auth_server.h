@@ -1,0 +1,59 @@
+// The Auth service as a separate process with one HTTP port: docs/auth.md.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "auth_service/auth_service.h"
+#include "auth_service/http/auth_handler.h"
+#include "base/clock.h"
+#include "base/os/posix_file.h"
+#include "base/smooth_clock.h"
+#include "base/status.h"
+#include "net/io_thread.h"
+#include "net/web/metrics.h"
+#include "net/web/web_server.h"
+#include "node/services/service_guard.h"
+#include "node/services/service_setup.h"
+
+namespace lockstep {
+
+struct AuthServerConfig {
+  AuthPlace place;
+  HttpPlace http = {.address = "127.0.0.1:8070"};
+  // file that the gateways have too; empty: there are no gateways in other processes
+  std::string feed_secret;
+  UserSettings users;
+};
+
+class AuthServer {
+ public:
+  // Errors: those of its parts; kAlreadyExists: another process uses this directory.
+  [[nodiscard]] static Result<std::unique_ptr<AuthServer>> Start(const AuthServerConfig& config);
+  ~AuthServer();
+  AuthServer(const AuthServer&) = delete;
+  AuthServer& operator=(const AuthServer&) = delete;
+
+  // "ready http=… data=…"
+  [[nodiscard]] std::string ReadyLine() const;
+
+ private:
+  AuthServer(const AuthServerConfig& config, FileDescriptor lock)
+      : config_(config), lock_(std::move(lock)) {}
+  [[nodiscard]] Status Run();
+
+  const AuthServerConfig config_;
+  const FileDescriptor lock_;
+  SystemClock clock_;  // for the service: other machines compare its times with their own clocks
+  SmoothClock web_clock_;
+  Metrics metrics_;
+  IoThread loop_{"auth http"};
+  std::unique_ptr<AuthService> service_;
+  std::unique_ptr<AuthHandler> handler_;
+  ServiceGuard guard_;
+  std::unique_ptr<WebServer> web_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,114 @@
+#include "node/services/coordinator_server.h"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "node/config/host_port.h"
+#include "node/metrics/web_metrics.h"
+#include "node/services/service_setup.h"
+#include "store/open_store.h"
+
+namespace lockstep {
+
+Result<std::unique_ptr<CoordinatorServer>> CoordinatorServer::Start(
+    const CoordinatorServerConfig& config) {
+  ForbidCoreFiles();
+  auto lock = ClaimDirectory(config.data_directory);
+  if (!lock) {
+    return std::unexpected(lock.error());
+  }
+  std::unique_ptr<CoordinatorServer> server(new CoordinatorServer(config, std::move(*lock)));
+  if (Status running = server->Run(); !running.ok()) {
+    return std::unexpected(running);
+  }
+  return server;
+}
+
+Status CoordinatorServer::Run() {
+  const auto options = WebOptionsAt(config_.http);
+  if (!options) {
+    return options.error();
+  }
+  ExchangeConfig for_keys;
+  for_keys.data_directory = config_.data_directory;
+  for_keys.key_directory = config_.key_directory;
+  for_keys.auth = config_.auth;
+  auto keys = NodeKeys::Open(for_keys);
+  if (!keys) {
+    return keys.error();
+  }
+  keys_ = std::move(*keys);
+  // The audit log is created after the store, also by older versions.
+  const StorePlace place{.directory = config_.data_directory,
+                         .file = "coordinator.db",
+                         .etcd = config_.etcd,
+                         .later_file = "audit.log",
+                         .begin_anew = config_.begin_anew};
+  auto store = OpenRecordStore(place, clock_);
+  if (!store) {
+    return store.error();
+  }
+  store_ = std::move(*store);
+  if (Status noted = NoteRecordStore(place, *store_); !noted.ok()) {
+    return noted;
+  }
+  auto audit = AuditLog::Open(config_.data_directory + "/audit.log", clock_);
+  if (!audit) {
+    return audit.error();
+  }
+  audit_ = std::move(*audit);
+  coordinator_ = std::make_unique<Coordinator>(
+      Coordinator::Surroundings{.clock = clock_,
+                                .keys = keys_->store(),
+                                .audit = *audit_,
+                                .loop = loop_,
+                                .store = *store_,
+                                .operator_key = [this] { return keys_->OperatorKey(); }});
+  if (Status started = coordinator_->Start(); !started.ok()) {
+    return started;
+  }
+  keys_->AddMetrics(metrics_);
+  std::vector<WebRoute> routes = coordinator_->Routes();
+  std::ranges::move(RoutesOf(*page_), std::back_inserter(routes));
+  routes.push_back({.path = "/admin", .http = &coordinator_->admin()});
+  auto web = WebServer::Start(
+      *options,
+      {.clock = clock_,
+       .trading = loop_,
+       .stream = loop_,
+       .metrics = metrics_,
+       .trouble = [this] { return TroubleOfStore(coordinator_->Problem()); },
+       .refuse = [this](const HttpRequest& request) { return guard_.Refuse(request); }},
+      std::move(routes));
+  if (!web) {
+    return web.error();
+  }
+  web_ = std::move(*web);
+  AddWebMetrics(metrics_, web_->counters());
+  guard_.AddMetrics(metrics_);
+  loop_.Start();
+  web_->SetServing(true);
+  return Status::Ok();
+}
+
+CoordinatorServer::~CoordinatorServer() {
+  if (coordinator_ != nullptr) {
+    coordinator_->Stop();
+  }
+  if (keys_ != nullptr) {
+    keys_->Stop();
+  }
+  loop_.Stop();
+  if (audit_ != nullptr) {
+    audit_->Stop();
+  }
+  web_.reset();
+}
+
+std::string CoordinatorServer::ReadyLine() const {
+  return "ready http=" + WithPort(config_.http.address, web_->port()) +
+         " data=" + config_.data_directory;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,39 @@
+// The key by which the members of a cluster authenticate when one requests a copy of another's
+// data. Each member derives it from a secret that all of them have.
+//
+// The secret is [auth] secret if it is set, otherwise the master key of the API keys, which is the
+// same on every node (docs/operations.md). The key is only valid for the route /cluster.
+#pragma once
+
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "auth/key_store.h"
+#include "base/status.h"
+#include "client/credentials.h"
+#include "node/config/exchange_config.h"
+
+namespace lockstep {
+
+// The key of this node. Errors: those of MasterKey::Load.
+[[nodiscard]] Result<Credentials> MemberCredentials(const ExchangeConfig& config);
+
+// The keys of all members. They belong to no account.
+// Threads: any.
+class MemberKeys final : public KeyStore {
+ public:
+  // Without the secret it finds no key.
+  explicit MemberKeys(const ExchangeConfig& config);
+
+  [[nodiscard]] std::shared_ptr<const KeyRecord> Find(std::string_view api_key) const override;
+  [[nodiscard]] std::uint64_t generation() const override { return 0; }
+
+ private:
+  std::vector<std::string> names_;
+  std::shared_ptr<const KeyRecord> record_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,241 @@
+#include "node/services/node_keys.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <chrono>
+#include <cstdio>
+#include <thread>
+#include <utility>
+
+#include "auth/feed/remote_key_source.h"
+#include "auth_service/feed_service.h"
+#include "auth_service/user_records.h"
+#include "base/os/posix_file.h"
+#include "base/time_units.h"
+#include "client/command_builder.h"
+#include "node/services/service_setup.h"
+#include "sequencer/directory_lock.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kKeysLockWaitNs = 5 * kNsPerSecond;
+// How long a starting node waits for the keys. A node with a copy would not need to wait.
+constexpr std::int64_t kFirstContactMs = 5'000;
+constexpr std::chrono::milliseconds kLookAgain{5};
+
+// Nodes on one machine may share the directory: the first one creates the keys, and the others read
+// them.
+Result<FileDescriptor> LockKeyDirectory(const std::string& directory) {
+  const std::string path = directory + "/keys.lock";
+  auto lock = OpenFile(path, O_RDWR | O_CREAT);
+  if (lock && flock(lock->get(), LOCK_EX) != 0) {
+    return std::unexpected(IoError(path, "flock", errno));
+  }
+  return lock;
+}
+
+Result<std::unique_ptr<EmbeddedKeyStore>> OpenLocalKeys(const std::string& directory) {
+  if (Status made = MakeDirectories(directory); !made.ok()) {
+    return std::unexpected(made);
+  }
+  const auto lock = LockKeyDirectory(directory);
+  if (!lock) {
+    return std::unexpected(lock.error());
+  }
+  return EmbeddedKeyStore::Open(directory);
+}
+
+}  // namespace
+
+std::string NodeKeys::DirectoryOf(const ExchangeConfig& config) {
+  return config.key_directory.empty() ? config.data_directory : config.key_directory;
+}
+
+std::string NodeKeys::VisitorKeyPath(const ExchangeConfig& config) {
+  return DirectoryOf(config) + "/" + kVisitorKeyFile;
+}
+
+Status NodeKeys::EnsureDevAccounts(const AccountNumbers& absent) {
+  const auto lock = LockKeyDirectory(directory_);
+  if (!lock) {
+    return lock.error();
+  }
+  if (Status loaded = local_->Load(); !loaded.ok()) {
+    return loaded;
+  }
+  auto accounts = EnsureDevKeys(*local_, directory_, dev_feeds_, absent);
+  if (!accounts) {
+    return accounts.error();
+  }
+  dev_accounts_ = std::move(*accounts);
+  return Status::Ok();
+}
+
+Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, bool is_new_market) {
+  auto local = OpenLocalKeys(DirectoryOf(config));
+  if (!local) {
+    return std::unexpected(local.error());
+  }
+  std::unique_ptr<NodeKeys> keys(new NodeKeys(config, std::move(*local)));
+  if (config.dev) {
+    const AccountNumbers wanted = DevAccounts(config.dev_feeds);
+    // Keys of an earlier start show that an empty node joins an older cluster, even if no other
+    // member has answered.
+    const bool is_first_start = std::ranges::none_of(
+        wanted, [&](std::uint64_t account) { return keys->local_->HasKeyOf(AccountId(account)); });
+    const Status made =
+        keys->EnsureDevAccounts(is_new_market && is_first_start ? wanted : AccountNumbers());
+    if (!made.ok()) {
+      return std::unexpected(made);
+    }
+  }
+  if (!config.auth.service.empty()) {
+    if (Status connected = keys->Connect(config); !connected.ok()) {
+      return std::unexpected(connected);
+    }
+  } else if (keys->local_->size() == 0 && !config.dev) {
+    std::fprintf(stderr,
+                 "keys: %s/keys.sealed has none, so no user or operator can log on; with "
+                 "--auth users create their own (docs/auth.md)\n",
+                 DirectoryOf(config).c_str());
+  }
+  auto key = MasterKey::Load(DirectoryOf(config) + "/master.key");
+  if (!key) {
+    return std::unexpected(key.error());
+  }
+  const KeyStore* const all = keys->layers_ != nullptr
+                                  ? static_cast<const KeyStore*>(keys->layers_.get())
+                                  : keys->local_.get();
+  auto revoked = RevokedKeys::Open(config.data_directory + "/keys.revoked", std::move(*key), *all);
+  if (!revoked) {
+    return std::unexpected(revoked.error());
+  }
+  keys->revoked_ = std::move(*revoked);
+  return keys;
+}
+
+Result<std::unique_ptr<KeySource>> NodeKeys::MakeSource(const ExchangeConfig& config) {
+  if (!config.auth.secret.empty()) {
+    auto secret = MasterKey::Load(config.auth.secret);
+    if (!secret) {
+      return std::unexpected(secret.error());
+    }
+    feed_secret_ = std::move(*secret);
+  }
+  if (config.auth.service != AuthConfig::kEmbedded) {
+    if (!feed_secret_) {
+      return Error(StatusCode::kInvalidArgument,
+                   "auth.secret must name the file that the Auth service also has");
+    }
+    return std::make_unique<RemoteKeySource>(config.auth.service, feed_secret_->Copy());
+  }
+  const std::string directory = config.data_directory + "/auth";
+  if (Status made = MakeDirectories(directory); !made.ok()) {
+    return std::unexpected(made);
+  }
+  // Take the same lock as a separate service: a replacement of the master key must notice that the
+  // service is running.
+  auto lock = LockDataDirectory(directory, clock_, kKeysLockWaitNs);
+  if (!lock) {
+    return std::unexpected(lock.error());
+  }
+  service_lock_ = std::move(*lock);
+  UserSettings settings;
+  settings.registration_is_open = config.auth.registration_is_open;
+  auto service = AuthService::Open({.directory = directory, .begin_anew = config.begin_anew},
+                                   settings, clock_);
+  if (!service) {
+    return std::unexpected(service.error());
+  }
+  service_ = std::move(*service);
+  return std::make_unique<LocalKeySource>(service_->feed());
+}
+
+Status NodeKeys::Connect(const ExchangeConfig& config) {
+  auto source = MakeSource(config);
+  if (!source) {
+    return source.error();
+  }
+  auto key = MasterKey::Load(DirectoryOf(config) + "/master.key");
+  if (!key) {
+    return key.error();
+  }
+  KeyFeed::Options options;
+  options.copy_path = config.data_directory + "/keys.copy";
+  options.max_age_ns = config.auth.max_age_ns;
+  options.tell = [](const std::string& line) { std::fprintf(stderr, "%s\n", line.c_str()); };
+  options.on_late_account = [this](AccountId account) {
+    if (!account.IsNone()) {
+      new_accounts_.Add(account);
+    }
+  };
+  options.on_change = [open = options.on_late_account](const KeyChange& change) {
+    open(change.account);
+  };
+  feed_ = std::make_unique<KeyFeed>(std::move(options), std::move(*key), std::move(*source),
+                                    feed_clock_);
+  feed_->AwaitContact(kFirstContactMs);
+  layers_ = std::make_unique<LayeredKeyStore>(feed_->keys(), *local_);
+  return Status::Ok();
+}
+
+HttpHandler* NodeKeys::MakeHandler(IoThread& loop) {
+  if (service_ == nullptr) {
+    return nullptr;
+  }
+  handler_ = std::make_unique<AuthHandler>(*service_, loop, std::move(feed_secret_),
+                                           [this] { AwaitKnown(); });
+  return handler_.get();
+}
+
+void NodeKeys::AwaitKnown() const {
+  const std::int64_t end_ns = clock_.MonotonicNs() + kNsPerSecond;
+  const auto is_known = [this] {
+    const auto news =
+        service_->vault().ListChanged(kKeyRecords, feed_->GetSummary().version, /*limit=*/1);
+    return news && news->records.empty() && !new_accounts_.AnyLeft();
+  };
+  while (!is_known() && clock_.MonotonicNs() < end_ns) {
+    std::this_thread::sleep_for(kLookAgain);
+  }
+}
+
+void NodeKeys::AddMetrics(Metrics& metrics) const {
+  if (feed_ == nullptr) {
+    return;
+  }
+  if (service_ != nullptr) {
+    AddAuthMetrics(metrics, *service_);
+  }
+  metrics.AddGauge("lockstep_key_feed_age_seconds",
+                   "Time since the known keys were last equal to the Auth service's", {},
+                   [this] { return static_cast<double>(feed_->GetSummary().age_ns) * 1e-9; });
+  metrics.AddGauge("lockstep_key_feed_keys", "Valid keys of the Auth service", {},
+                   [this] { return static_cast<double>(feed_->GetSummary().keys); });
+  metrics.AddGauge("lockstep_key_feed_version", "Known version of the service's store", {},
+                   [this] { return static_cast<double>(feed_->GetSummary().version); });
+}
+
+void NodeKeys::OpenAccounts(MarketLeader leader,
+                            const std::function<bool(std::span<const std::byte>)>& submit) {
+  CommandBuilder commands = CommandBuilder::WithoutRequestIds();
+  new_accounts_.Step(
+      leader, [&](AccountId account) { return submit(commands.CreateAccount(account.value())); });
+}
+
+void NodeKeys::Stop() {
+  if (handler_ != nullptr) {
+    handler_->Stop();
+  }
+  if (feed_ != nullptr) {
+    feed_->Stop();
+  }
+}
+
+NodeKeys::~NodeKeys() { Stop(); }
+
+}  // namespace lockstep

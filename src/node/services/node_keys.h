@@ -1,0 +1,96 @@
+// The API keys that a node accepts: those of its own sealed file and those of the Auth service,
+// except keys that an operator has revoked on this node. The service may be in this process,
+// elsewhere, or absent.
+//
+// Lifetime: outlives the gateways; Stop ends its threads.
+// Threads: any thread may call store(); the other methods belong to the owner.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+
+#include "auth/embedded_key_store.h"
+#include "auth/feed/key_feed.h"
+#include "auth/feed/unopened_accounts.h"
+#include "auth/key_store.h"
+#include "auth/revoked_keys.h"
+#include "auth_service/auth_service.h"
+#include "auth_service/http/auth_handler.h"
+#include "base/clock.h"
+#include "base/os/posix_file.h"
+#include "base/smooth_clock.h"
+#include "base/status.h"
+#include "net/io_thread.h"
+#include "net/web/metrics.h"
+#include "node/config/exchange_config.h"
+#include "node/services/exchange_dev.h"
+
+namespace lockstep {
+
+class NodeKeys {
+ public:
+  // Waits for the first answer of the Auth service, but works without one. With --dev it writes
+  // missing key files, and in a new market, where no account exists, it creates the keys.
+  [[nodiscard]] static Result<std::unique_ptr<NodeKeys>> Open(const ExchangeConfig& config,
+                                                              bool is_new_market = false);
+  ~NodeKeys();
+  NodeKeys(const NodeKeys&) = delete;
+  NodeKeys& operator=(const NodeKeys&) = delete;
+
+  [[nodiscard]] const KeyStore& store() const { return *revoked_; }
+  // An ADMIN key of this node's own file.
+  [[nodiscard]] std::optional<NamedKey> OperatorKey() const {
+    return local_->FindWith(kPermissionAdmin);
+  }
+  [[nodiscard]] RevokedKeys& revoked() { return *revoked_; }
+  [[nodiscard]] static std::string DirectoryOf(const ExchangeConfig& config);
+  // The file with the key that the web page gives to visitors of a --dev exchange.
+  [[nodiscard]] static std::string VisitorKeyPath(const ExchangeConfig& config);
+
+  // The accounts that belong to --dev (exchange_dev.h).
+  [[nodiscard]] const AccountNumbers& dev_accounts() const { return dev_accounts_; }
+  // Reads the keys that other nodes have added to the directory, then calls EnsureDevKeys. An error
+  // leaves dev_accounts unchanged.
+  [[nodiscard]] Status EnsureDevAccounts(const AccountNumbers& absent);
+
+  // The service's HTTP handler for clients; null: the service is not in this process.
+  [[nodiscard]] HttpHandler* MakeHandler(IoThread& loop);
+  void AddMetrics(Metrics& metrics) const;
+
+  // Call this regularly. Passes commands that open the accounts of new users to `submit`, until
+  // that returns false.
+  void OpenAccounts(MarketLeader leader,
+                    const std::function<bool(std::span<const std::byte>)>& submit);
+  void Stop();
+
+ private:
+  NodeKeys(const ExchangeConfig& config, std::unique_ptr<EmbeddedKeyStore> local)
+      : directory_(DirectoryOf(config)), dev_feeds_(config.dev_feeds), local_(std::move(local)) {}
+  [[nodiscard]] Status Connect(const ExchangeConfig& config);
+  [[nodiscard]] Result<std::unique_ptr<KeySource>> MakeSource(const ExchangeConfig& config);
+  // Until the gateways know all keys of the service in this process, and the market its accounts;
+  // not longer than a second.
+  void AwaitKnown() const;
+
+  // For the Auth service: other machines compare its times with their own clocks.
+  const SystemClock clock_;
+  const SmoothClock feed_clock_;
+  const std::string directory_;
+  const bool dev_feeds_;
+  AccountNumbers dev_accounts_;
+  std::unique_ptr<EmbeddedKeyStore> local_;
+  FileDescriptor service_lock_;           // on the service's directory
+  std::unique_ptr<AuthService> service_;  // null: elsewhere, or absent
+  std::optional<MasterKey> feed_secret_;
+  std::unique_ptr<AuthHandler> handler_;
+  UnopenedAccounts new_accounts_{clock_};
+  std::unique_ptr<KeyFeed> feed_;  // null: there are only local keys
+  std::unique_ptr<LayeredKeyStore> layers_;
+  std::unique_ptr<RevokedKeys> revoked_;  // on top of all other stores
+};
+
+}  // namespace lockstep

@@ -1,0 +1,60 @@
+#include "protocol/text/exchange_info_parts.h"
+
+#include <rapidjson/document.h>
+#include <rapidjson/stringbuffer.h>
+#include <rapidjson/writer.h>
+
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+namespace {
+
+std::string TextOf(const rapidjson::Value& value) {
+  rapidjson::StringBuffer buffer;
+  rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);
+  value.Accept(writer);
+  return {buffer.GetString(), buffer.GetSize()};
+}
+
+}  // namespace
+
+Result<ExchangeInfoParts> SplitExchangeInfo(std::string_view json) {
+  rapidjson::Document document;
+  document.Parse(json.data(), json.size());
+  if (document.HasParseError() || !document.IsObject()) {
+    return Error(StatusCode::kCorruption, "exchangeInfo is not a JSON object");
+  }
+  JsonReader reader(document);
+  const rapidjson::Value* const limits = reader.Find("rateLimits");
+  const rapidjson::Value* const symbols = reader.Find("symbols");
+  if (limits == nullptr || symbols == nullptr || !symbols->IsArray()) {
+    return Error(StatusCode::kCorruption, "exchangeInfo has no rateLimits or symbols");
+  }
+  ExchangeInfoParts parts{.rate_limits = TextOf(*limits), .symbols = {}};
+  parts.symbols.reserve(symbols->Size());
+  for (const rapidjson::Value& one : symbols->GetArray()) {
+    JsonReader symbol(one);
+    parts.symbols.push_back(
+        {.symbol = symbol.Text("symbol"), .status = symbol.Text("status"), .json = TextOf(one)});
+    if (!symbol.wrong().empty()) {
+      return Error(StatusCode::kCorruption, "exchangeInfo: a symbol has no " + symbol.wrong());
+    }
+  }
+  return parts;
+}
+
+std::string JoinExchangeInfo(const ExchangeInfoParts& parts, std::int64_t now_ns) {
+  return JsonObject([&](JsonWriter& json) {
+    json.Field("timezone", "UTC");
+    json.TimeField("serverTime", now_ns);
+    json.Key("rateLimits");
+    json.Raw(parts.rate_limits.empty() ? "[]" : parts.rate_limits);
+    json.Key("exchangeFilters");
+    json.Raw("[]");
+    json.ListField("symbols", parts.symbols,
+                   [&](const ListedSymbol& symbol) { json.Raw(symbol.json); });
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,67 @@
+#include "protocol/text/migration_state.h"
+
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+namespace {
+
+MoveState ReadState(const JsonReader& from) {
+  MoveState state;
+  from.Take("role", state.role);
+  from.Take("move", state.number);
+  from.Take("hash", state.hash);
+  from.Take("parts", state.parts);
+  from.Take("copied", state.copied);
+  from.Take("copier", state.copier);
+  from.Take("reason", state.reason);
+  from.Take("cluster", state.cluster);
+  return state;
+}
+
+}  // namespace
+
+void WriteMoveState(JsonWriter& json, const MoveState& state) {
+  json.Field("role", state.role);
+  json.Field("move", state.number);
+  json.Field("hash", state.hash);
+  json.Field("parts", state.parts);
+  json.Field("copied", state.copied);
+  json.Field("copier", state.copier);
+  json.Field("reason", state.reason);
+  json.Field("cluster", state.cluster);
+}
+
+std::string ToJson(const MoveRows& rows) {
+  return JsonObject([&](JsonWriter& json) {
+    WriteMoveState(json, rows.state);
+    json.Field("position", rows.position);
+    json.ListField("rows", rows.rows);
+    json.Field("after", rows.after);
+    json.Field("place", rows.place);
+    json.Field("more", rows.more);
+    json.Field("process", rows.process);
+  });
+}
+
+Result<MoveState> ParseMoveState(std::string_view json) {
+  return ReadJson<MoveState>(json, "the answer", [](JsonReader& from, MoveState& state) {
+    state = ReadState(from);
+    return Status::Ok();
+  });
+}
+
+Result<MoveRows> ParseMoveRows(std::string_view json) {
+  return ReadJson<MoveRows>(json, "the answer", [](JsonReader& from, MoveRows& rows) {
+    rows.state = ReadState(from);
+    from.Take("position", rows.position);
+    from.Take("rows", rows.rows);
+    from.Take("after", rows.after);
+    from.Take("place", rows.place);
+    rows.more = from.Flag("more");
+    from.Take("process", rows.process);
+    return Status::Ok();
+  });
+}
+
+}  // namespace lockstep

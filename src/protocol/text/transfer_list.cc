@@ -1,0 +1,85 @@
+#include "protocol/text/transfer_list.h"
+
+#include "protocol/text/json_reader.h"
+#include "protocol/text/json_writer.h"
+
+namespace lockstep {
+
+std::string ToJson(const TransferList& list) {
+  std::string text;
+  JsonWriter json(text);
+  json.BeginObject();
+  json.ListField("clusters", list.clusters, [&](const ClusterPair& pair) {
+    json.BeginObject();
+    json.Field("cluster", pair.cluster);
+    json.Field("lastSent", pair.last_sent);
+    json.Field("settledSent", pair.settled_sent);
+    json.Field("lastReceived", pair.last_received);
+    json.Field("settledReceived", pair.settled_received);
+    json.Field("open", pair.open);
+    json.Field("refused", pair.refused);
+    json.EndObject();
+  });
+  json.ListField("transfers", list.transfers, [&](const ListedTransfer& transfer) {
+    json.BeginObject();
+    json.Field("cluster", transfer.cluster);
+    json.Field("number", transfer.number);
+    json.Field("accountId", transfer.account);
+    json.Field("assetId", transfer.asset);
+    json.Field("asset", transfer.asset_name);
+    json.Field("scale", transfer.asset_scale);
+    json.Field("units", transfer.amount);
+    json.Field("accountIsDisabled", transfer.is_disabled);
+    json.Field("wasRefused", transfer.was_refused);
+    json.TimeField("time", transfer.sent_ns);
+    json.EndObject();
+  });
+  json.Field("more", list.more);
+  json.EndObject();
+  return text;
+}
+
+Result<TransferList> ParseTransferList(std::string_view json) {
+  return ReadJson<TransferList>(
+      json, "the list of transfers", [](JsonReader& from, TransferList& list) {
+        from.ForEach("clusters", [&](JsonReader& one) {
+          ClusterPair& pair = list.clusters.emplace_back();
+          pair.cluster = one.Text("cluster");
+          one.Take("lastSent", pair.last_sent);
+          one.Take("settledSent", pair.settled_sent);
+          one.Take("lastReceived", pair.last_received);
+          one.Take("settledReceived", pair.settled_received);
+          one.Take("open", pair.open);
+          one.Take("refused", pair.refused);
+        });
+        from.ForEach("transfers", [&](JsonReader& one) {
+          ListedTransfer& transfer = list.transfers.emplace_back();
+          transfer.cluster = one.Text("cluster");
+          transfer.number = static_cast<std::uint64_t>(one.Number("number"));
+          transfer.account = static_cast<std::uint64_t>(one.Number("accountId"));
+          one.Take("assetId", transfer.asset);
+          transfer.asset_name = one.Text("asset");
+          transfer.asset_scale = one.Number("scale");
+          transfer.amount = one.Number("units");
+          transfer.is_disabled = one.Flag("accountIsDisabled");
+          transfer.was_refused = one.Flag("wasRefused");
+        });
+        list.more = from.Flag("more");
+        return Status::Ok();
+      });
+}
+
+Result<std::vector<TransferResult>> ParseTransferResults(std::string_view json) {
+  using Results = std::vector<TransferResult>;
+  return ReadJson<Results>(json, "the answer", [](JsonReader& from, Results& results) {
+    from.ForEach("results", [&](JsonReader& one) {
+      TransferResult& result = results.emplace_back();
+      result.number = static_cast<std::uint64_t>(one.Number("number"));
+      one.Take("next", result.next);
+      result.state = one.Text("state");
+    });
+    return Status::Ok();
+  });
+}
+
+}  // namespace lockstep

@@ -1,0 +1,121 @@
+// What a client learns about its order when nodes fail at each step. Uses real sockets.
+#include "relay/cluster_calls.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <chrono>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "base/clock.h"
+#include "net/client/http_client.h"
+#include "net/io_thread.h"
+#include "net/web_handler.h"
+#include "testing/support/two_web_nodes.h"
+#include "testing/support/web_node.h"
+
+namespace lockstep {
+namespace {
+
+using std::chrono::milliseconds;
+using testing::HasSubstr;
+using testing_support::TwoWebNodes;
+using testing_support::WebNode;
+
+constexpr const char* kNothingDone = R"({"code":-1001,"msg":"Nothing was done: no leader"})";
+
+HttpReply NothingDone() { return {.status = 503, .body = kNothingDone}; }
+
+class ClusterCallsTest : public ::testing::Test {
+ protected:
+  // Runs the loop until there is an answer.
+  HttpResult Ask(const std::string& cluster) {
+    std::optional<HttpResult> answer;
+    calls_.Send(
+        cluster, ClusterCalls::Whom::kLeader,
+        std::make_shared<const RelayedRequest>(RelayedRequest{
+            .method = HttpMethod::kPost, .target = "/api/v3/order", .headers = {}, .body = {}}),
+        [&](HttpResult result) { answer = std::move(result); });
+    while (!answer) {
+      loop_.Turn(true);
+    }
+    return std::move(*answer);
+  }
+
+  SystemClock clock_;
+  IoThread loop_;
+  HttpClient client_{loop_};
+  std::shared_ptr<const PartitionState> state_;
+  ClusterCalls calls_{loop_,
+                      client_,
+                      clock_,
+                      [this] { return state_; },
+                      {.deadline = milliseconds(500),
+                       .away_deadline = milliseconds(200),
+                       .attempt = milliseconds(60)}};
+};
+
+TEST_F(ClusterCallsTest, TheSameRequestIsSentUntilItIsServed) {
+  int asked = 0;
+  WebNode node(
+      [&](const HttpRequest&) { return ++asked < 3 ? NothingDone() : HttpReply{.body = "done"}; });
+  state_ = TwoWebNodes(node.port(), 1);
+  const HttpResult answer = Ask("A");
+  EXPECT_EQ(answer.status, 200U);
+  EXPECT_EQ(answer.body, "done");
+  EXPECT_EQ(node.asked().size(), 3U);
+}
+
+TEST_F(ClusterCallsTest, WhoIsToldThatNothingWasDoneCanBelieveIt) {
+  WebNode node([](const HttpRequest&) { return NothingDone(); });
+  state_ = TwoWebNodes(node.port(), 1);
+  EXPECT_EQ(Ask("A").body, kNothingDone);
+  EXPECT_FALSE(calls_.IsSilent("A"));
+  EXPECT_THAT(Ask("B").body, HasSubstr("Cluster B does not answer at present: nothing was done"));
+  EXPECT_TRUE(calls_.IsSilent("B"));
+}
+
+TEST_F(ClusterCallsTest, ANodeThatFellSilentMayHaveDoneIt) {
+  int asked = 0;
+  WebNode node([&](const HttpRequest&) {
+    return ++asked == 1 ? std::nullopt : std::optional(NothingDone());
+  });
+  state_ = TwoWebNodes(node.port(), 1);
+  const HttpResult answer = Ask("A");
+  EXPECT_EQ(answer.status, 503U);
+  EXPECT_THAT(answer.body, HasSubstr(R"({"code":-1007,)"));
+  EXPECT_GT(node.asked().size(), 1U);
+}
+
+TEST_F(ClusterCallsTest, ANodeThatDoesNotKnowMayHaveDoneIt) {
+  int asked = 0;
+  WebNode node([&](const HttpRequest&) {
+    return ++asked == 1 ? HttpReply{.status = 503, .body = R"({"code":-1007,"msg":"unknown"})"}
+                        : NothingDone();
+  });
+  state_ = TwoWebNodes(node.port(), 1);
+  EXPECT_THAT(Ask("A").body, HasSubstr(R"({"code":-1007,)"));
+  EXPECT_GT(node.asked().size(), 1U);
+}
+
+TEST_F(ClusterCallsTest, ARedirectIsFollowedToNodesAlone) {
+  WebNode leader([](const HttpRequest&) { return HttpReply{.body = "done"}; });
+  WebNode stranger([](const HttpRequest&) { return HttpReply{.body = "stolen"}; });
+  int asked = 0;
+  WebNode follower([&](const HttpRequest& request) {
+    const std::uint16_t port = ++asked == 1 ? stranger.port() : leader.port();
+    return HttpReply{
+        .status = 307,
+        .body = {},
+        .headers = {{"Location", "http://127.0.0.1:" + std::to_string(port) + TargetOf(request)}}};
+  });
+  state_ = TwoWebNodes(follower.port(), leader.port());
+  EXPECT_EQ(Ask("A").body, "done");
+  EXPECT_TRUE(stranger.asked().empty());
+}
+
+}  // namespace
+}  // namespace lockstep

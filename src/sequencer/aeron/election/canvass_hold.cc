@@ -1,0 +1,28 @@
+#include "sequencer/aeron/election/canvass_hold.h"
+
+#include <cstdint>
+
+#include "sequencer/aeron/jvm/aeron_natives.h"
+
+namespace lockstep {
+
+void CanvassHold::OnTurn(const AeronBlock& block, std::int64_t now_ns) {
+  if (block.election == kAeronElectionCanvass) {
+    if (canvasses_since_ns_ == kNot) {
+      canvasses_since_ns_ = now_ns;
+    }
+    must_ask_ = led_ || now_ns - canvasses_since_ns_ >= kPatienceNs;
+  } else if (block.election != kAeronElectionInit) {
+    led_ = block.election == kAeronElectionClosed && block.role == kAeronLeaderRole;
+    must_ask_ = false;
+    canvasses_since_ns_ = kNot;
+  }
+}
+
+void CanvassHold::Release(std::int64_t now_ns) {
+  led_ = false;
+  must_ask_ = false;
+  canvasses_since_ns_ = now_ns;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,83 @@
+#include "sequencer/aeron/election/election_pacer.h"
+
+#include <algorithm>
+#include <bit>
+
+namespace lockstep {
+namespace {
+
+// A normal election may stumble once: over a split vote, or a tail that must be removed.
+constexpr std::int64_t kFreeFailures = 1;
+constexpr std::int64_t kMaxFailures =
+    kFreeFailures + std::countr_zero(static_cast<std::uint64_t>(ElectionPacer::kMaxBackoff));
+// To join a log, the members exchange a request, a set-up frame and a status.
+constexpr std::int64_t kRoundTripsOfAStep = 4;
+
+}  // namespace
+
+std::int64_t ElectionPacer::StepTimeoutNs() const {
+  // The canvass ends this long after the last heartbeat, which needs no round trip.
+  const std::int64_t trips = last_.election == kAeronElectionCanvass ? 0 : kRoundTripsOfAStep;
+  const std::int64_t usual_ns = timeouts_.heartbeat_timeout_ns * backoff_ + trips * round_trip_ns_;
+  return is_slow_start_ ? std::max(usual_ns, timeouts_.canvass_timeout_ns) : usual_ns;
+}
+
+void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
+  const std::int64_t ballot_ns =
+      std::max(timeouts_.election_timeout_ns, round_trip_ns_ + timeouts_.election_timeout_ns / 2);
+  turn.election_timeout_ns = ballot_ns * backoff_;
+  turn.step_timeout_ns = StepTimeoutNs();
+  turn.heartbeat_timeout_ns = timeouts_.heartbeat_timeout_ns * backoff_;
+  const std::int64_t patience_ns = std::max(kLeaderPatienceNs, turn.step_timeout_ns * 3 / 2);
+  const bool gives_up = waits_since_ns_ != kNotWaiting && now_ns - waits_since_ns_ >= patience_ns;
+  turn.gives_up = gives_up ? 1 : 0;
+  if (gives_up) {
+    waits_since_ns_ = kNotWaiting;
+    yields_until_ns_ = now_ns + kYieldNs;
+  }
+}
+
+void ElectionPacer::OnTurn(const AeronBlock& block, std::int64_t now_ns) {
+  WatchLeader(block, now_ns);
+  AdjustBackoff(block, now_ns);
+  last_ = block;
+}
+
+void ElectionPacer::WatchLeader(const AeronBlock& block, std::int64_t now_ns) {
+  const bool waits_for_commit =
+      block.election == kAeronElectionClosed && block.log_position > block.commit_position;
+  const bool waits = block.role == kAeronLeaderRole &&
+                     (waits_for_commit || block.election == kAeronElectionLeaderLogReplication ||
+                      block.election == kAeronElectionLeaderReady);
+  const bool has_progressed =
+      block.election != last_.election || block.commit_position != last_.commit_position;
+  if (!waits) {
+    waits_since_ns_ = kNotWaiting;
+  } else if (has_progressed || waits_since_ns_ == kNotWaiting) {
+    waits_since_ns_ = now_ns;
+  }
+}
+
+void ElectionPacer::AdjustBackoff(const AeronBlock& block, std::int64_t now_ns) {
+  const bool is_closed = block.election == kAeronElectionClosed;
+  if (block.election == last_.election) {
+    if (is_closed && failures_ > 0 && now_ns - relaxed_ns_ >= kStableNs) {
+      --failures_;
+      relaxed_ns_ = now_ns;
+    }
+  } else if (is_closed) {
+    is_slow_start_ = false;
+    term_began_ns_ = now_ns;
+    relaxed_ns_ = now_ns;
+  } else if (last_.election == kAeronElectionClosed) {
+    failures_ += now_ns - term_began_ns_ < kStableNs ? 1 : 0;
+  } else if (block.election == kAeronElectionInit ||
+             (block.election == kAeronElectionCanvass &&
+              last_.election == kAeronElectionCandidateBallot)) {
+    ++failures_;
+  }
+  failures_ = std::min(failures_, kMaxFailures);
+  backoff_ = std::int64_t{1} << std::max<std::int64_t>(failures_ - kFreeFailures, 0);
+}
+
+}  // namespace lockstep

@@ -1,0 +1,63 @@
+// Gives every wait of a leader an end, and fits the time-outs of elections to the network and to the
+// machines.
+//
+// - A leader gives up if no majority follows it, or if its entries are not committed. It then stays
+//   silent for a moment, so that another member can win: its own log may be what does not arrive.
+// - The time-outs grow with the round trip between the members. They double while elections fail or
+//   terms are short, and halve again while a term lasts.
+//
+// Threads: the sequencer's. Times are monotonic, and count only while the node listens (listening_clock.h).
+#pragma once
+
+#include <cstdint>
+
+#include "sequencer/aeron/jvm/aeron_natives.h"
+#include "sequencer/aeron/jvm/aeron_options.h"
+
+namespace lockstep {
+
+class ElectionPacer {
+ public:
+  // A new leader usually needs a tenth of this time until a majority follows it.
+  static constexpr std::int64_t kLeaderPatienceNs = 1'500'000'000;
+  static constexpr std::int64_t kYieldNs = 700'000'000;
+  // A term that lasts this long is a success.
+  static constexpr std::int64_t kStableNs = 1'000'000'000;
+  static constexpr std::int64_t kMaxBackoff = 8;
+
+  explicit ElectionPacer(const AeronTimeouts& timeouts) : timeouts_(timeouts) {}
+
+  // Members that start together first replay their logs, and some need longer than others. So each
+  // step of the first election may take as long as the canvass at the start.
+  void ExpectSlowStart() { is_slow_start_ = true; }
+  void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_ = round_trip_ns; }
+
+  // Sets the time-outs and `gives_up` of the next turn of the consensus module.
+  void Prepare(AeronTurn& turn, std::int64_t now_ns);
+  // Call this after each turn.
+  void OnTurn(const AeronBlock& block, std::int64_t now_ns);
+  // The module gets no turn now.
+  [[nodiscard]] bool Yields(std::int64_t now_ns) const {
+    return last_.election == kAeronElectionCanvass && now_ns < yields_until_ns_;
+  }
+
+ private:
+  static constexpr std::int64_t kNotWaiting = -1;
+
+  [[nodiscard]] std::int64_t StepTimeoutNs() const;
+  void WatchLeader(const AeronBlock& block, std::int64_t now_ns);
+  void AdjustBackoff(const AeronBlock& block, std::int64_t now_ns);
+
+  const AeronTimeouts timeouts_;
+  AeronBlock last_;
+  bool is_slow_start_ = false;
+  std::int64_t round_trip_ns_ = 0;
+  std::int64_t waits_since_ns_ = kNotWaiting;  // as a leader
+  std::int64_t yields_until_ns_ = 0;
+  std::int64_t failures_ = 0;
+  std::int64_t backoff_ = 1;
+  std::int64_t term_began_ns_ = 0;
+  std::int64_t relaxed_ns_ = 0;  // when the term began, or a failure was last forgotten
+};
+
+}  // namespace lockstep

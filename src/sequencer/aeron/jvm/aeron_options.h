@@ -1,0 +1,121 @@
+// Settings of the Aeron sequencer: one member of a cluster of 1, 3 or 5.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "base/clock.h"
+#include "base/threads/thread_kind.h"
+#include "sequencer/aeron/jvm/admission.h"
+#include "sequencer/aeron/jvm/java_machine.h"
+#include "sequencer/snapshot_gate.h"
+#include "sequencer/snapshot_store.h"
+
+namespace lockstep {
+
+// How many ports a member uses, starting at its base port. Only other members need to reach them.
+inline constexpr std::uint16_t kAeronPortsPerMember = 6;
+
+// Size of what Aeron writes before an entry: the header of the frame and that of the session.
+inline constexpr std::size_t kAeronHeaderBytes = 64;
+
+struct AeronMember {
+  std::int32_t id = 0;
+  // Name or address at which the other members reach this one.
+  std::string host;
+  // The first of kAeronPortsPerMember UDP ports: archive, ingress (no other member uses it),
+  // consensus, log, catch-up, spare.
+  std::uint16_t base_port = 0;
+};
+
+// With the defaults, another node takes over within half a second.
+struct AeronTimeouts {
+  // A follower starts an election if it receives nothing from its leader for this long.
+  std::int64_t heartbeat_timeout_ns = 150'000'000;
+  std::int64_t heartbeat_interval_ns = 15'000'000;
+  // If a member is missing, a candidate always waits this long.
+  std::int64_t election_timeout_ns = 30'000'000;
+  std::int64_t election_status_ns = 5'000'000;
+  // Members become candidates one after the other, at this distance, beginning with the member
+  // after the last leader in the list. The distance must be longer than the way of a message. When
+  // all members start at the same time, the longer distance is used.
+  std::int64_t nomination_step_ns = 40'000'000;
+  std::int64_t nomination_step_at_start_ns = 400'000'000;
+  // How long a starting node waits for missing members; at least twice the heartbeat's timeout.
+  std::int64_t canvass_timeout_ns = 2'000'000'000;
+  std::int64_t session_timeout_ns = 10'000'000'000;
+  std::int64_t driver_timer_ns = 10'000'000;
+  std::int64_t driver_status_ns = 50'000'000;
+  std::int64_t driver_receiver_ns = 2'000'000'000;
+};
+
+// The cores for the threads that process an order. A thread with its own core never sleeps. If one
+// core is named twice, its threads take turns.
+struct AeronCores {
+  int driver = kNoCore;  // media driver and archive
+  int consensus = kNoCore;
+  int engine = kNoCore;
+};
+
+struct AeronOptions {
+  std::int32_t member = 0;
+  // All members, in the same order on every node. Their ids are 0, 1, 2….
+  std::vector<AeronMember> members;
+  // The data directory; `lock`, `archive/`, `cluster/` and `snapshots/` are created in it.
+  std::string directory;
+  // The directory for the media driver's shared memory, which is created at each start. Empty: a
+  // directory below /dev/shm whose name is derived from the data directory.
+  std::string driver_directory;
+  AeronTimeouts timeouts;
+  // Size of the datagrams between members; a multiple of 32. The longest entry is kAeronHeaderBytes
+  // smaller, so that an entry is never divided into fragments.
+  std::size_t mtu = 8'192;
+  std::size_t log_term_bytes = std::size_t{16} << 20U;
+  std::size_t segment_bytes = std::size_t{64} << 20U;
+  std::size_t ipc_term_bytes = std::size_t{8} << 20U;
+  // 0: an entry is acknowledged when a majority has recorded it. It survives kill -9 of all nodes,
+  // and the loss of a minority. 1: the nodes also sync it, so it survives a loss of power on all
+  // nodes.
+  int file_sync_level = 0;
+  // The leader asks all nodes for a snapshot when the log has grown by this size since the last
+  // one, or has grown at all and this time has passed.
+  std::int64_t snapshot_log_bytes = std::int64_t{1} << 30;
+  std::int64_t snapshot_interval_ns = 600'000'000'000;
+  // The position of an entry that is not applied; -1: none. An operator sets it, with the same
+  // value on all nodes, if an entry stops every node.
+  std::int64_t skip_entry = -1;
+  // How long a start waits for the directory's lock.
+  std::int64_t lock_wait_ns = 3'000'000'000;
+  AeronCores cores;
+  // The longest sleep of a thread that has no work and no core of its own:
+  std::int64_t idle_ns = 5'000'000;          // the consensus module
+  std::int64_t io_idle_ns = 8'000'000;       // media driver and archive
+  std::int64_t engine_idle_ns = 10'000'000;  // the engine
+  // The same for each of them during an election, which consists of many small steps.
+  std::int64_t election_idle_ns = 500'000;
+  // The same during the first election of a process: other nodes that start on the same machine
+  // need the cores.
+  std::int64_t start_idle_ns = 2'000'000;
+  // `jars` begins with lockstep-aeron.jar, then aeron-all.
+  JavaMachineOptions java;
+  // Must outlive the sequencer.
+  const Clock* clock = nullptr;
+  DurabilityGate snapshot_gate;
+  // Called during Recover with the end of the recorded log. Returns when it is known whether this
+  // node may take part in elections. Unset: it may take part at once.
+  std::function<Admission(std::int64_t recorded_position)> await_admission;
+  // Whether this node may take part now. Called later, on the sequencer's thread; must not wait.
+  // Unset: always.
+  std::function<bool(std::int64_t recorded_position)> may_take_part;
+  // Called when an entry of this node's log or one of Aeron's files is damaged. Nothing damaged was
+  // executed, and the node ends when this function returns. `why` names the place and the kind of
+  // damage. Called on any thread.
+  std::function<void(const std::string& why)> on_damaged_log;
+  // Unset: writes a line to stderr.
+  WarningHandler warn;
+};
+
+}  // namespace lockstep

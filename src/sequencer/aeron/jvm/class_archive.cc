@@ -1,0 +1,95 @@
+#include "sequencer/aeron/jvm/class_archive.h"
+
+#include <fcntl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <cstdio>
+#include <filesystem>
+#include <functional>
+#include <initializer_list>
+#include <system_error>
+
+#include "base/os/posix_file.h"
+#include "sequencer/aeron/jvm/aeron_natives.h"
+#include "sequencer/aeron/jvm/aeron_options.h"
+#include "sequencer/aeron/jvm/aeron_settings.h"
+
+namespace lockstep {
+namespace {
+
+// More than any of these processes needs beside a build.
+constexpr unsigned kLimitSeconds = 180;
+
+// Runs `work` in a child process, because a process can create only one Java virtual machine, which
+// writes its classes when it ends. False: it failed.
+bool InChild(const std::function<Status()>& work) {
+  const pid_t child = fork();
+  if (child == 0) {
+    alarm(kLimitSeconds);
+    // Java reports there which classes it omits.
+    const FileDescriptor nowhere(open("/dev/null", O_WRONLY | O_CLOEXEC));
+    dup2(nowhere.get(), STDOUT_FILENO);
+    const Status done = work();
+    if (!done.ok()) {
+      std::fprintf(stderr, "%s\n", done.message().c_str());
+    }
+    _exit(done.ok() ? 0 : 1);
+  }
+  int outcome = 0;
+  return child > 0 && waitpid(child, &outcome, 0) == child && outcome == 0;
+}
+
+JavaMachineOptions With(JavaMachineOptions java, std::initializer_list<std::string> options) {
+  java.extra_options.insert(java.extra_options.end(), options);
+  return java;
+}
+
+// Leads a one-node cluster, while Java records the classes that are used.
+Status Rehearse(const JavaMachineOptions& java, const std::string& directory) {
+  Status status = JavaMachine::Create(java);
+  if (!status.ok()) {
+    return status;
+  }
+  AeronOptions options;
+  options.members = {{.id = 0, .host = "127.0.0.1", .base_port = 0}};
+  options.directory = directory;  // the rehearsal's own is in the driver's
+  status = AeronNode::Rehearse(AeronSettingsText(options));
+  JavaMachine::Destroy();
+  return status;
+}
+
+}  // namespace
+
+Status WriteClassArchive(JavaMachineOptions java, const std::string& path) {
+  const std::string unfinished = path + ".tmp";
+  const std::string seen = path + ".seen";
+  java.class_archive.clear();
+  // From Java 24 on, two steps are necessary. Older versions ignore the unknown options.
+  const bool has_run = InChild([&] {
+    return Rehearse(With(java, {"-XX:+IgnoreUnrecognizedVMOptions", "-XX:AOTMode=record",
+                                "-XX:AOTConfiguration=" + seen}),
+                    unfinished);
+  });
+  const bool has_written =
+      has_run && InChild([&] {
+        return std::filesystem::exists(seen)
+                   ? JavaMachine::Create(
+                         With(java, {"-XX:AOTMode=create", "-XX:AOTConfiguration=" + seen,
+                                     "-XX:AOTCache=" + unfinished}))
+                   : Rehearse(With(java, {"-XX:ArchiveClassesAtExit=" + unfinished}), unfinished);
+      });
+  std::error_code error;
+  if (has_written) {
+    std::filesystem::rename(unfinished, path, error);
+  }
+  std::error_code ignored;
+  std::filesystem::remove(seen, ignored);
+  std::filesystem::remove(unfinished, ignored);
+  if (!has_written || error) {
+    return {StatusCode::kIoError, "Java has not written its classes to " + path};
+  }
+  return Status::Ok();
+}
+
+}  // namespace lockstep

@@ -1,0 +1,42 @@
+#include "sequencer/aeron/jvm/socket_buffers.h"
+
+#include <sys/socket.h>
+
+#include <algorithm>
+#include <string>
+
+#include "base/os/posix_file.h"
+
+namespace lockstep {
+namespace {
+
+int Given(int socket, int which, int wanted_bytes) {
+  int given_bytes = 0;
+  socklen_t size = sizeof(given_bytes);
+  if (setsockopt(socket, SOL_SOCKET, which, &wanted_bytes, sizeof(wanted_bytes)) != 0 ||
+      getsockopt(socket, SOL_SOCKET, which, &given_bytes, &size) != 0) {
+    return 0;
+  }
+  return given_bytes / 2;  // Linux doubles the size for its own data (socket(7))
+}
+
+}  // namespace
+
+int GivenSocketBytes(int wanted_bytes) {
+  const FileDescriptor socket(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  return std::min(Given(socket.get(), SO_RCVBUF, wanted_bytes),
+                  Given(socket.get(), SO_SNDBUF, wanted_bytes));
+}
+
+Status CheckSocketBuffers() {
+  const int given = GivenSocketBytes(kWantedSocketBytes);
+  return given >= kWantedSocketBytes
+             ? Status::Ok()
+             : Status(StatusCode::kUnavailable, "the kernel gives the sockets between members " +
+                                                    std::to_string(given) + " of " +
+                                                    std::to_string(kWantedSocketBytes) +
+                                                    " bytes: set net.core.rmem_max and wmem_max "
+                                                    "(deploy/sysctl-lockstep.conf)");
+}
+
+}  // namespace lockstep

@@ -1,0 +1,270 @@
+#include "sequencer/aeron/recording/log_guard.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <expected>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "base/os/posix_file.h"
+#include "sequencer/aeron/recording/log_base.h"
+#include "sequencer/aeron/recording/snapshot_checksums.h"
+
+namespace lockstep {
+namespace {
+
+// A file that is gone meanwhile needs no sync.
+Status SyncFile(const std::string& path) {
+  const auto file = OpenFile(path, O_RDONLY);
+  if (!file) {
+    return file.error().code() == StatusCode::kNotFound ? Status::Ok() : file.error();
+  }
+  return SyncData(file->get(), path);
+}
+
+SnapshotStore SnapshotsIn(const std::string& data_directory) {
+  return {data_directory + "/snapshots", nullptr};
+}
+
+}  // namespace
+
+LogGuard::LogGuard(std::string data_directory, bool syncs, WarningHandler warn)
+    : directory_(std::move(data_directory)), syncs_(syncs), warn_(std::move(warn)) {}
+
+Result<LogState> LogGuard::Open(std::int64_t wall_ns) {
+  const auto log_base = ReadLogBase(directory_);
+  if (!log_base) {
+    return std::unexpected(log_base.error());
+  }
+  log_base_ = *log_base;
+  if (Status read = ReadMarker(); !read.ok()) {
+    return std::unexpected(read);
+  }
+  auto terms = RecordingLog::Read(directory_);
+  if (!terms) {
+    return std::unexpected(terms.error());
+  }
+  if (terms->last_term() < marker_.term) {
+    return Error(StatusCode::kCorruption,
+                 fmt::format("{}/cluster/recording.log lacks term {}", directory_, marker_.term));
+  }
+  const auto end = FindEnd(*terms, wall_ns);
+  if (!end) {
+    return std::unexpected(end.error());
+  }
+  const auto vote = NewestVote(terms->last_term());
+  if (!vote) {
+    return std::unexpected(vote.error());
+  }
+  // The last run may not have synced what this one promises to be durable.
+  Status status = Sync();
+  marker_.is_synced = syncs_;
+  marker_.has_log = end->term >= 0;
+  marker_.term = end->term;
+  marker_.committed = std::min(marker_.committed, end->position);
+  marker_.mount = MountIdOf(directory_);
+  status = status.ok() ? WriteLogMarker(directory_, marker_, MarkerSync::kYes) : status;
+  status = status.ok() ? SyncTerms() : status;
+  status = status.ok() ? Repair(*terms, *end) : status;
+  status = status.ok() ? ChecksumSnapshots() : status;
+  if (!status.ok()) {
+    return std::unexpected(status);
+  }
+  doubt_.store(marker_.doubt);
+  return LogState{.end = *end, .newest_term = std::max(*vote, terms->last_term())};
+}
+
+void LogGuard::Doubt(LogDoubt doubt) {
+  if (marker_.doubt == LogDoubt::kNone) {
+    marker_.doubt = doubt;
+  }
+}
+
+// Data of an earlier version have no marker, and are trusted.
+Status LogGuard::ReadMarker() {
+  for (const char* folder : {"/archive", "/cluster"}) {
+    if (Status made = MakeDirectories(directory_ + folder); !made.ok()) {
+      return made;
+    }
+  }
+  const auto read = ReadLogMarker(directory_);
+  if (!read && read.error().code() == StatusCode::kCorruption) {
+    warn_(read.error().message());
+    Doubt(LogDoubt::kDamage);
+    return Status::Ok();
+  }
+  if (!read) {
+    return read.error().code() == StatusCode::kNotFound ? Status::Ok() : read.error();
+  }
+  marker_ = *read;
+  if (marker_.is_synced || IsSameMount(marker_.mount, MountIdOf(directory_))) {
+    return Status::Ok();
+  }
+  Doubt(LogDoubt::kPowerLoss);
+  return marker_.has_log ? Status::Ok() : RemoveUnfinishedFiles();
+}
+
+// The power failed while Aeron was creating its files.
+Status LogGuard::RemoveUnfinishedFiles() const {
+  for (const char* name : {"/archive", "/cluster/recording.log", "/cluster/node-state.dat"}) {
+    std::error_code error;
+    std::filesystem::remove_all(directory_ + name, error);
+    if (error) {
+      return {StatusCode::kIoError, directory_ + name + ": " + error.message()};
+    }
+  }
+  return MakeDirectories(directory_ + "/archive");
+}
+
+Result<std::int64_t> LogGuard::NewestVote(std::int64_t last_term) {
+  auto vote = ReadNewestVote(directory_, last_term);
+  if (vote || vote.error().code() == StatusCode::kIoError) {
+    return vote;
+  }
+  if (vote.error().code() == StatusCode::kNotFound) {
+    Doubt(LogDoubt::kNewData);
+    return -1;
+  }
+  warn_(vote.error().message());
+  Doubt(LogDoubt::kDamage);
+  const Status removed = RemoveFile(directory_ + "/cluster/node-state.dat");
+  return removed.ok() ? Result<std::int64_t>(-1) : std::unexpected(removed);
+}
+
+Result<LastEntry> LogGuard::FindEnd(const RecordingLog& terms, std::int64_t wall_ns) {
+  const auto snapshots = SnapshotsIn(directory_).Positions().value_or(std::vector<std::int64_t>());
+  GapSearch gaps{.from = snapshots.empty() ? 0 : snapshots.front() - log_base_};
+  const Status closed = CloseRecordings(directory_ + "/archive", wall_ns, warn_, &gaps);
+  auto recordings = closed.ok() ? ListRecordings(directory_ + "/archive") : std::unexpected(closed);
+  if (!recordings) {
+    return std::unexpected(recordings.error());
+  }
+  recordings_ = std::move(*recordings);
+  if (terms.log_recording() < 0) {
+    Doubt(LogDoubt::kNewData);
+    return LastEntry{.position = log_base_};
+  }
+  const auto log = std::ranges::find(recordings_, terms.log_recording(), &RecordingExtent::id);
+  if (log == recordings_.end()) {
+    return Error(StatusCode::kCorruption, directory_ + "/archive/archive.catalog lacks the log");
+  }
+  const LastEntry end{.term = terms.LastTermUpTo(log->end), .position = log_base_ + log->end};
+  if (std::ranges::count(gaps.found, log->id) != 0 || end.position < marker_.committed) {
+    warn_(fmt::format("the log has lost its entries after position {}", end.position));
+    Doubt(LogDoubt::kDamage);
+  }
+  if (end.term < terms.last_term() && marker_.doubt == LogDoubt::kNone) {
+    return Error(StatusCode::kCorruption,
+                 directory_ + "/cluster/recording.log has a term after the end of the log");
+  }
+  std::vector<std::int64_t> unusable = std::move(gaps.found);
+  for (const std::int64_t id : FindDamagedSnapshots(directory_, terms.SnapshotRecordings())) {
+    warn_(
+        fmt::format("{}/archive/{}-0.rec is damaged, so its snapshot is skipped", directory_, id));
+    unusable.push_back(id);
+  }
+  std::erase_if(recordings_, [&](const RecordingExtent& recording) {
+    return std::ranges::count(unusable, recording.id) != 0;
+  });
+  return end;
+}
+
+// Aeron cannot start from a snapshot that is newer than its log.
+Status LogGuard::Repair(RecordingLog& terms, const LastEntry& end) const {
+  Status status = terms.FitTo(end.position - log_base_, recordings_);
+  const SnapshotStore snapshots = SnapshotsIn(directory_);
+  for (const std::int64_t position : snapshots.Positions().value_or(std::vector<std::int64_t>())) {
+    if (status.ok() && position > end.position) {
+      status = RemoveFile(snapshots.PathOf(position));
+    }
+  }
+  return status;
+}
+
+Status LogGuard::Update(std::int64_t term, std::int64_t committed) {
+  const std::scoped_lock lock(mutex_);
+  LogMarker next = marker_;
+  next.doubt = doubt_.load();
+  next.has_log = next.has_log || term >= 0;
+  next.term = term;
+  next.committed = std::max(next.committed, committed);
+  const bool must_sync = next.term != marker_.term || next.doubt != marker_.doubt;
+  if (!must_sync && next.committed == marker_.committed) {
+    return Status::Ok();
+  }
+  Status status = must_sync ? SyncTerms() : Status::Ok();
+  if (status.ok()) {
+    status = WriteLogMarker(directory_, next, must_sync ? MarkerSync::kYes : MarkerSync::kNo);
+  }
+  if (status.ok()) {
+    marker_ = next;
+  }
+  return status;
+}
+
+Status LogGuard::SyncTerms() const {
+  for (const char* name :
+       {"/archive/archive.catalog", "/cluster/recording.log", "/cluster/node-state.dat"}) {
+    if (Status synced = SyncFile(directory_ + name); !synced.ok()) {
+      return synced;
+    }
+  }
+  for (const char* folder : {"/archive", "/cluster", ""}) {
+    if (Status synced = SyncDirectory(directory_ + folder); !synced.ok()) {
+      return synced;
+    }
+  }
+  return Status::Ok();
+}
+
+Status LogGuard::Sync() const {
+  const auto names = ListFiles(directory_ + "/archive");
+  if (!names) {
+    return names.error();
+  }
+  for (const std::string& name : *names) {
+    if (Status synced =
+            name.ends_with(".rec") ? SyncFile(directory_ + "/archive/" + name) : Status::Ok();
+        !synced.ok()) {
+      return synced;
+    }
+  }
+  return SyncTerms();
+}
+
+Status LogGuard::ChecksumSnapshots() const {
+  // If Aeron is just changing the list, the next snapshot or start adds the checksums.
+  const auto terms = RecordingLog::Read(directory_);
+  return terms ? StoreSnapshotChecksums(directory_, terms->SnapshotRecordings()) : Status::Ok();
+}
+
+Status LogGuard::Close() {
+  if (Status synced = Sync(); !synced.ok()) {
+    return synced;
+  }
+  const std::scoped_lock lock(mutex_);
+  marker_.doubt = doubt_.load();
+  marker_.is_synced = true;
+  return WriteLogMarker(directory_, marker_, MarkerSync::kYes);
+}
+
+Result<RecordingExtent> FindLogRecording(const std::string& data_directory) {
+  const auto terms = RecordingLog::Read(data_directory);
+  if (!terms) {
+    return std::unexpected(terms.error());
+  }
+  const auto recordings = ListRecordings(data_directory + "/archive");
+  if (!recordings) {
+    return std::unexpected(recordings.error());
+  }
+  const auto log = std::ranges::find(*recordings, terms->log_recording(), &RecordingExtent::id);
+  if (log == recordings->end()) {
+    return Error(StatusCode::kNotFound, data_directory + " has no log");
+  }
+  return *log;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,622 @@
+#include "sequencer/aeron/recording/open_recordings.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <bit>
+#include <cerrno>
+#include <charconv>
+#include <cstddef>
+#include <cstdint>
+#include <cstring>
+#include <expected>
+#include <memory>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "base/os/posix_file.h"
+#include "sequencer/aeron/jvm/aeron_options.h"
+#include "sequencer/aeron/recording/entry_packing.h"
+
+namespace lockstep {
+namespace {
+
+// ---- Aeron's formats: Catalog.java, RecordingDescriptor, DataHeaderFlyweight.java ----
+
+constexpr const char* kCatalogName = "archive.catalog";
+constexpr std::int64_t kNullPosition = -1;
+constexpr std::int32_t kValidRecording = 1;
+constexpr int kCatalogMajorVersion = 3;
+constexpr std::int64_t kFrameAlignment = 32;
+// The unit in which the kernel writes. Larger pages are multiples of it.
+constexpr std::int64_t kPageBytes = 4'096;
+constexpr std::uint16_t kPaddingFrame = 0;
+constexpr std::uint16_t kDataFrame = 1;
+constexpr std::int32_t kMaxUdpBytes = 65'504;
+
+struct CatalogHeader {
+  std::int32_t version;
+  std::int32_t length;
+  std::int64_t next_recording;
+  std::int32_t alignment;
+  std::array<std::byte, 12> reserved;
+};
+static_assert(sizeof(CatalogHeader) == 32);
+
+struct Descriptor {
+  std::int32_t length;  // without the first 32 bytes
+  std::int32_t state;
+  std::array<std::byte, 24> checksum_and_reserved;
+  std::int64_t control_session;
+  std::int64_t correlation;
+  std::int64_t recording;
+  std::int64_t start_ms;
+  std::int64_t stop_ms;
+  std::int64_t start_position;
+  std::int64_t stop_position;
+  std::int32_t initial_term;
+  std::int32_t segment_bytes;
+  std::int32_t term_bytes;
+  std::int32_t mtu;
+  std::int32_t session;
+  std::int32_t stream;
+};
+static_assert(sizeof(Descriptor) == 112);
+constexpr std::int64_t kDescriptorHeaderBytes = 32;
+
+struct FrameHeader {
+  std::int32_t length;  // 0: nothing was written here
+  std::uint8_t version;
+  std::uint8_t flags;
+  std::uint16_t type;
+  std::int32_t term_offset;
+  std::int32_t session;
+  std::int32_t stream;
+  std::int32_t term;
+  std::int64_t reserved;
+};
+static_assert(sizeof(FrameHeader) == 32);
+
+// Whether the frame contains a whole log entry after a SessionMessageHeader.
+bool IsEntryFrame(const FrameHeader& header, std::span<const std::byte> frame) {
+  constexpr std::uint8_t kUnfragmented = 0xC0;
+  constexpr std::uint16_t kSessionMessage = 1;
+  return header.flags == kUnfragmented && frame.size() >= kAeronHeaderBytes &&
+         ReadMessageHeader(frame.subspan(sizeof(header))).template_id == kSessionMessage;
+}
+
+bool IsZero(std::span<const std::byte> bytes) {
+  return std::ranges::all_of(bytes, [](std::byte byte) { return byte == std::byte{0}; });
+}
+
+constexpr std::int64_t AlignedUp(std::int64_t bytes, std::int64_t alignment) {
+  return (bytes + alignment - 1) / alignment * alignment;
+}
+
+// ---- one file of a recording ----
+
+class Segment {
+ public:
+  // `base`: the position of its first byte.
+  static Result<Segment> Open(const std::string& directory, const Descriptor& recording,
+                              std::int64_t base) {
+    std::string path = fmt::format("{}/{}-{}.rec", directory, recording.recording, base);
+    auto file = OpenFile(path, O_RDWR);
+    if (!file) {
+      return std::unexpected(file.error());
+    }
+    const auto bytes = FileBytes(file->get(), path);
+    if (!bytes) {
+      return std::unexpected(bytes.error());
+    }
+    return Segment(std::move(path), std::move(*file), *bytes, recording, base);
+  }
+
+  [[nodiscard]] const std::string& path() const { return path_; }
+
+  // Returns the position after the last complete frame; `base` or the recording's start: there is
+  // none.
+  Result<std::int64_t> FindEnd(const WarningHandler& warn) {
+    std::int64_t at = std::max<std::int64_t>(recording_.start_position - base_, 0);
+    std::int64_t last = at;
+    FrameHeader header{};
+    FrameHeader next{};
+    bool is_readable = true;
+    while (at < recording_.segment_bytes) {
+      if (const Status read = ReadHeader(at, next); !read.ok()) {
+        return std::unexpected(read);
+      }
+      is_readable = IsInPlace(next, at);
+      if (!is_readable) {
+        break;
+      }
+      header = next;
+      last = at;
+      at += AlignedUp(header.length, kFrameAlignment);
+    }
+    if (at != last) {
+      // If the next header is invalid, the length of this frame may be damaged.
+      const auto is_whole = IsWhole(header, last);
+      if (!is_whole || !*is_whole) {
+        return !is_whole ? std::unexpected(is_whole.error()) : EndBefore(last, warn);
+      }
+    }
+    return is_readable || IsZero(std::as_bytes(std::span(&next, 1)))
+               ? Result<std::int64_t>(base_ + at)
+               : EndBefore(at, warn);
+  }
+
+  // Follows the frames from the first one. Returns `until`, or the end of the last whole frame before
+  // a header of zeros or the file's end. kCorruption: another header is wrong.
+  Result<std::int64_t> FindGap(std::int64_t until) {
+    std::int64_t at = std::max<std::int64_t>(recording_.start_position - base_, 0);
+    FrameHeader last{};
+    for (FrameHeader header{}; base_ + at < until;
+         at += AlignedUp(header.length, kFrameAlignment)) {
+      if (const Status read = ReadHeader(at, header); !read.ok()) {
+        return std::unexpected(read);
+      }
+      if (header.length == 0) {
+        // The gap may begin within the frame before.
+        const std::int64_t last_at = at - AlignedUp(last.length, kFrameAlignment);
+        const auto is_whole = IsWhole(last, last_at);
+        if (!is_whole) {
+          return std::unexpected(is_whole.error());
+        }
+        return base_ + (*is_whole ? at : last_at);
+      }
+      if (!IsInPlace(header, at)) {
+        return Damaged(at);
+      }
+      if (IsCutOff(header, at)) {
+        return base_ + at;
+      }
+      last = header;
+    }
+    return base_ + at == until ? Result<std::int64_t>(until) : Damaged(until - base_);
+  }
+
+  // Whether a frame begins anywhere after this position.
+  Result<bool> HasFrameAfter(std::int64_t position) {
+    FrameHeader header{};
+    for (std::int64_t at = std::max<std::int64_t>(position + kFrameAlignment - base_, 0);
+         at < recording_.segment_bytes; at += kFrameAlignment) {
+      if (at % static_cast<std::int64_t>(kPieceBytes) == 0 &&
+          lseek(file_.get(), at, SEEK_DATA) < 0 && errno == ENXIO) {
+        break;
+      }
+      if (const Status read = ReadHeader(at, header); !read.ok()) {
+        return std::unexpected(read);
+      }
+      if (IsInPlace(header, at)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  // Removes all bytes from this position on, so that the file has a hole there.
+  [[nodiscard]] Status CutAt(std::int64_t position) const {
+    const std::int64_t offset = position - base_;
+    const std::int64_t page = AlignedUp(offset, kPageBytes);
+    std::vector<std::byte> rest(static_cast<std::size_t>(page - offset));
+    if (const Status read = Read(rest, offset); !read.ok()) {
+      return read;
+    }
+    if (IsZero(rest) && lseek(file_.get(), page, SEEK_DATA) < 0 && errno == ENXIO) {
+      return Status::Ok();
+    }
+    for (const std::int64_t bytes : {offset, std::int64_t{recording_.segment_bytes}}) {
+      if (ftruncate(file_.get(), bytes) != 0) {
+        return IoError(path_, "ftruncate", errno);
+      }
+    }
+    return Status::Ok();
+  }
+
+ private:
+  static constexpr std::size_t kPieceBytes = std::size_t{1} << 20U;
+
+  Segment(std::string path, FileDescriptor file, std::int64_t file_bytes,
+          const Descriptor& recording, std::int64_t base)
+      : path_(std::move(path)),
+        file_(std::move(file)),
+        file_bytes_(file_bytes),
+        recording_(recording),
+        base_(base) {}
+
+  // Returns zeros for bytes after the end of the file: a copy may end with its last frame.
+  Status Read(std::span<std::byte> bytes, std::int64_t offset) const {
+    const auto got = ReadAt(file_.get(), path_, bytes, offset);
+    if (!got) {
+      return got.error();
+    }
+    std::ranges::fill(bytes.subspan(*got), std::byte{0});
+    return Status::Ok();
+  }
+
+  Status ReadHeader(std::int64_t offset, FrameHeader& header) {
+    if (piece_.empty() || offset - piece_at_ > std::ssize(piece_) - std::int64_t{sizeof(header)}) {
+      piece_.resize(kPieceBytes);
+      piece_at_ = offset;
+      if (const Status read = Read(piece_, offset); !read.ok()) {
+        return read;
+      }
+    }
+    std::memcpy(&header, &piece_[static_cast<std::size_t>(offset - piece_at_)], sizeof(header));
+    return Status::Ok();
+  }
+
+  [[nodiscard]] bool IsInPlace(const FrameHeader& header, std::int64_t offset) const {
+    const std::int64_t position = base_ + offset;
+    const std::int64_t term_offset = position % recording_.term_bytes;
+    const std::int64_t longest = recording_.term_bytes - term_offset;
+    // The archive's replay would never get past a frame of another type.
+    return (header.type == kDataFrame || header.type == kPaddingFrame) &&
+           header.length >= std::int32_t{sizeof(FrameHeader)} &&
+           header.length <= (header.type == kPaddingFrame
+                                 ? longest
+                                 : std::min<std::int64_t>(longest, recording_.mtu)) &&
+           header.term_offset == term_offset &&
+           header.term - recording_.initial_term == position / recording_.term_bytes;
+  }
+
+  [[nodiscard]] bool IsCutOff(const FrameHeader& header, std::int64_t offset) const {
+    return header.type != kPaddingFrame && offset + header.length > file_bytes_;
+  }
+
+  // Whether the last frame is complete: see open_recordings.h.
+  [[nodiscard]] Result<bool> IsWhole(const FrameHeader& header, std::int64_t offset) const {
+    // For padding, the archive writes only the header.
+    if (header.type == kPaddingFrame) {
+      return true;
+    }
+    if (IsCutOff(header, offset)) {
+      return false;
+    }
+    std::vector<std::byte> bytes(static_cast<std::size_t>(header.length));
+    if (const Status read = Read(bytes, offset); !read.ok()) {
+      return std::unexpected(read);
+    }
+    const std::span<const std::byte> frame(bytes);
+    const bool is_entry = IsEntryFrame(header, frame);
+    const auto logged = is_entry ? frame.subspan(kAeronHeaderBytes) : frame.first(0);
+    const auto unpacker = std::make_unique<EntryUnpacker>();
+    const auto entry = unpacker->Unpack(logged);
+    if (is_entry && (!entry || HasChecksum(logged))) {
+      // Treat an entry of a newer program as complete, because this program cannot check it.
+      return entry || entry.error().code() != StatusCode::kCorruption;
+    }
+    const std::int64_t border = (offset + header.length - 1) / kPageBytes * kPageBytes;
+    if (border <= offset || !IsZero(frame.subspan(static_cast<std::size_t>(border - offset)))) {
+      return true;
+    }
+    if (IsHole(border) || IsZero(frame.subspan(sizeof(FrameHeader)))) {
+      return false;
+    }
+    // An entry that is not packed, and a message of Aeron's, may really end with zeros.
+    return !is_entry || entry->data() == logged.data() ||
+           std::ranges::equal(std::make_unique<EntryPacker>()->Pack(*entry, 0), logged);
+  }
+
+  // Called when the frame at `offset` is damaged or incomplete. Returns this offset as the end of
+  // the recording. If another frame follows where this one may have ended, returns an error
+  // instead, so that the following frames are not lost.
+  Result<std::int64_t> EndBefore(std::int64_t offset, const WarningHandler& warn) const {
+    const std::int64_t term_end = offset - offset % recording_.term_bytes + recording_.term_bytes;
+    std::vector<std::byte> bytes(static_cast<std::size_t>(recording_.mtu) + sizeof(FrameHeader));
+    std::array<std::byte, sizeof(FrameHeader)> next_term{};
+    for (const Status& read : {Read(bytes, offset), Read(next_term, term_end)}) {
+      if (!read.ok()) {
+        return std::unexpected(read);
+      }
+    }
+    const std::span<const std::byte> behind(bytes);
+    // Padding may be longer than any other frame.
+    bool is_followed = !IsFrame(behind, offset) && IsFrame(next_term, term_end);
+    for (std::int64_t at = kFrameAlignment; at <= recording_.mtu && offset + at <= term_end;
+         at += kFrameAlignment) {
+      const auto length = static_cast<std::size_t>(at);
+      if (IsFrame(behind.subspan(length), offset + at)) {
+        is_followed = !HasMissingPage(behind.first(length), offset);
+        break;
+      }
+    }
+    if (is_followed) {
+      return Damaged(offset);
+    }
+    warn(fmt::format("the last write to {} was cut short: it is left out, from offset {} on", path_,
+                     offset));
+    return base_ + offset;
+  }
+
+  [[nodiscard]] Result<std::int64_t> Damaged(std::int64_t offset) const {
+    return Error(StatusCode::kCorruption,
+                 fmt::format("{}: the frame at offset {} is not what was written", path_, offset));
+  }
+
+  [[nodiscard]] bool IsFrame(std::span<const std::byte> bytes, std::int64_t offset) const {
+    FrameHeader header{};
+    std::memcpy(&header, bytes.data(), sizeof(header));
+    return offset < recording_.segment_bytes && IsInPlace(header, offset);
+  }
+
+  // Whether a whole page is zero, as after a loss of power.
+  static bool HasMissingPage(std::span<const std::byte> bytes, std::int64_t offset) {
+    for (std::int64_t at = AlignedUp(offset, kPageBytes) - offset;
+         at + kPageBytes <= std::ssize(bytes); at += kPageBytes) {
+      if (IsZero(bytes.subspan(static_cast<std::size_t>(at), std::size_t{kPageBytes}))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  [[nodiscard]] bool IsHole(std::int64_t offset) const {
+    const off_t data = lseek(file_.get(), offset, SEEK_DATA);
+    return data < 0 ? errno == ENXIO : data != offset;
+  }
+
+  std::string path_;
+  FileDescriptor file_;
+  std::int64_t file_bytes_;
+  Descriptor recording_;
+  std::int64_t base_;
+  std::vector<std::byte> piece_;
+  std::int64_t piece_at_ = 0;
+};
+
+// ---- a recording ----
+
+class Recording {
+ public:
+  // `files`: the names in the archive's directory.
+  Recording(const std::string& directory, const std::vector<std::string>& files,
+            const Descriptor& descriptor)
+      : directory_(directory), descriptor_(descriptor) {
+    const std::string beginning = std::to_string(descriptor.recording) + "-";
+    constexpr std::string_view kEnding = ".rec";
+    for (const std::string& name : files) {
+      if (name.starts_with(beginning) && name.ends_with(kEnding)) {
+        std::int64_t base = 0;
+        const char* const end = name.data() + name.size() - kEnding.size();
+        if (std::from_chars(name.data() + beginning.size(), end, base).ptr == end) {
+          bases_.push_back(base);
+        }
+      }
+    }
+    std::ranges::sort(bases_);
+  }
+
+  [[nodiscard]] Result<std::int64_t> FindEnd(const WarningHandler& warn) const {
+    std::int64_t end = descriptor_.start_position;
+    for (auto base = bases_.rbegin(); base != bases_.rend(); ++base) {
+      auto segment = Segment::Open(directory_, descriptor_, *base);
+      if (!segment) {
+        return std::unexpected(segment.error());
+      }
+      const auto found = segment->FindEnd(warn);
+      if (!found) {
+        return found;
+      }
+      end = *found;
+      // The archive creates the next file as soon as the previous one is full, so the last file may
+      // be empty.
+      if (end > *base) {
+        break;
+      }
+    }
+    return end;
+  }
+
+  // The position of the first gap between `from` and `end`; `end`: there is none.
+  [[nodiscard]] Result<std::int64_t> FindGap(std::int64_t from, std::int64_t end) const {
+    const std::int64_t bytes = descriptor_.segment_bytes;
+    const std::int64_t start = descriptor_.start_position;
+    const std::int64_t first = start - start % descriptor_.term_bytes;
+    const std::int64_t skipped = std::max<std::int64_t>(std::min(from, end - 1) - first, 0) / bytes;
+    for (std::int64_t base = first + skipped * bytes; base < end && start < end; base += bytes) {
+      if (std::ranges::count(bases_, base) == 0) {
+        return std::max(base, start);
+      }
+      auto segment = Segment::Open(directory_, descriptor_, base);
+      const std::int64_t until = std::min(base + bytes, end);
+      auto reached = segment ? segment->FindGap(until) : std::unexpected(segment.error());
+      if (!reached || *reached < until) {
+        return reached;
+      }
+    }
+    return end;
+  }
+
+  [[nodiscard]] Result<bool> HasFrameAfter(std::int64_t position) const {
+    for (const std::int64_t base : bases_) {
+      if (base + descriptor_.segment_bytes <= position) {
+        continue;
+      }
+      auto segment = Segment::Open(directory_, descriptor_, base);
+      auto has = segment ? segment->HasFrameAfter(position) : std::unexpected(segment.error());
+      if (!has || *has) {
+        return has;
+      }
+    }
+    return false;
+  }
+
+  // Removes everything after this position.
+  [[nodiscard]] Status CutAt(std::int64_t end) const {
+    for (const std::int64_t base : bases_) {
+      if (base + descriptor_.segment_bytes <= end) {
+        continue;
+      }
+      const auto segment = Segment::Open(directory_, descriptor_, base);
+      if (!segment) {
+        return segment.error();
+      }
+      const Status cut = base > end ? RemoveFile(segment->path()) : segment->CutAt(end);
+      if (!cut.ok()) {
+        return cut;
+      }
+    }
+    return Status::Ok();
+  }
+
+ private:
+  const std::string& directory_;
+  const Descriptor& descriptor_;
+  std::vector<std::int64_t> bases_;  // the first position of each file, ascending
+};
+
+// Returns where the recording really ends, and notes if that is a gap.
+Result<std::int64_t> EndAtGap(const Recording& recording, const Descriptor& descriptor,
+                              std::int64_t end, GapSearch& gaps) {
+  auto gap = recording.FindGap(gaps.from, end);
+  if (!gap) {
+    return gap;
+  }
+  const bool is_open = descriptor.stop_position == kNullPosition;
+  const auto has_lost = *gap == end && is_open ? recording.HasFrameAfter(end) : *gap < end;
+  if (!has_lost) {
+    return std::unexpected(has_lost.error());
+  }
+  if (*has_lost) {
+    gaps.found.push_back(descriptor.recording);
+  }
+  return gap;
+}
+
+// Returns the recording's end, after removing everything behind it.
+Result<std::int64_t> Close(const std::string& directory, const std::vector<std::string>& files,
+                           const Descriptor& descriptor, const WarningHandler& warn,
+                           GapSearch* gaps) {
+  const Recording recording(directory, files, descriptor);
+  auto end = descriptor.stop_position == kNullPosition
+                 ? recording.FindEnd(warn)
+                 : Result<std::int64_t>(descriptor.stop_position);
+  if (end && gaps != nullptr) {
+    end = EndAtGap(recording, descriptor, *end, *gaps);
+  }
+  const Status cut = end ? recording.CutAt(*end) : Status::Ok();
+  return cut.ok() ? end : std::unexpected(cut);
+}
+
+// ---- the catalog ----
+
+Result<std::vector<std::byte>> ReadWhole(const FileDescriptor& file, const std::string& path) {
+  const auto size = FileBytes(file.get(), path);
+  if (!size) {
+    return std::unexpected(size.error());
+  }
+  std::vector<std::byte> bytes(static_cast<std::size_t>(*size));
+  const auto got = ReadAt(file.get(), path, bytes, 0);
+  return got ? Result<std::vector<std::byte>>(std::move(bytes)) : std::unexpected(got.error());
+}
+
+bool IsPlausible(const Descriptor& recording) {
+  const auto is_power_of_two = [](std::int32_t bytes) {
+    return bytes > 0 && std::has_single_bit(static_cast<std::uint32_t>(bytes));
+  };
+  return is_power_of_two(recording.term_bytes) && is_power_of_two(recording.segment_bytes) &&
+         recording.segment_bytes >= recording.term_bytes && recording.mtu > 0 &&
+         recording.mtu <= kMaxUdpBytes && recording.start_position >= 0 &&
+         (recording.stop_position == kNullPosition ||
+          recording.stop_position >= recording.start_position);
+}
+
+struct CatalogEntry {
+  std::int64_t offset = 0;
+  Descriptor recording{};
+};
+
+// The valid recordings; none if the file does not exist.
+Result<std::vector<CatalogEntry>> ReadCatalog(const std::string& path) {
+  std::vector<CatalogEntry> entries;
+  const auto file = OpenFile(path, O_RDONLY);
+  if (!file && file.error().code() == StatusCode::kNotFound) {
+    return entries;
+  }
+  const auto catalog = file ? ReadWhole(*file, path) : std::unexpected(file.error());
+  if (!catalog) {
+    return std::unexpected(catalog.error());
+  }
+  CatalogHeader header{};
+  std::ranges::copy_n(catalog->begin(), std::min(std::ssize(*catalog), std::ptrdiff_t{32}),
+                      std::as_writable_bytes(std::span(&header, 1)).begin());
+  if (header.version >> 16 != kCatalogMajorVersion || header.alignment <= 0) {
+    return Error(StatusCode::kCorruption, path + " is damaged");
+  }
+  Descriptor recording{};
+  for (std::int64_t at = sizeof(header);
+       at + std::int64_t{sizeof(recording)} <= std::ssize(*catalog);
+       at += AlignedUp(recording.length + kDescriptorHeaderBytes, header.alignment)) {
+    std::memcpy(&recording, &(*catalog)[static_cast<std::size_t>(at)], sizeof(recording));
+    if (recording.length == 0) {
+      break;
+    }
+    const bool is_valid = recording.state == kValidRecording;
+    if (recording.length < 0 || at + recording.length > std::ssize(*catalog) ||
+        (is_valid && !IsPlausible(recording))) {
+      return Error(StatusCode::kCorruption,
+                   fmt::format("{}: recording {} is damaged", path, recording.recording));
+    }
+    if (is_valid) {
+      entries.push_back({.offset = at, .recording = recording});
+    }
+  }
+  return entries;
+}
+
+}  // namespace
+
+Result<std::vector<RecordingExtent>> ListRecordings(const std::string& directory) {
+  const auto catalog = ReadCatalog(fmt::format("{}/{}", directory, kCatalogName));
+  if (!catalog) {
+    return std::unexpected(catalog.error());
+  }
+  std::vector<RecordingExtent> recordings;
+  for (const CatalogEntry& entry : *catalog) {
+    recordings.push_back({.id = entry.recording.recording,
+                          .start = entry.recording.start_position,
+                          .end = entry.recording.stop_position,
+                          .mtu = entry.recording.mtu});
+  }
+  return recordings;
+}
+
+Status CloseRecordings(const std::string& directory, std::int64_t wall_ns,
+                       const WarningHandler& warn, GapSearch* gaps) {
+  const std::string path = fmt::format("{}/{}", directory, kCatalogName);
+  auto catalog = ReadCatalog(path);
+  if (!catalog || catalog->empty()) {
+    return catalog ? Status::Ok() : catalog.error();
+  }
+  const auto file = OpenFile(path, O_WRONLY);
+  const auto files = ListFiles(directory);
+  if (!file || !files) {
+    return !file ? file.error() : files.error();
+  }
+  for (auto& [offset, recording] : *catalog) {
+    const auto end = Close(directory, *files, recording, warn, gaps);
+    if (!end) {
+      return end.error();
+    }
+    if (recording.stop_position != *end) {
+      recording.stop_position = *end;
+      recording.stop_ms = wall_ns / 1'000'000;
+      const Status written =
+          WriteAt(file->get(), path, std::as_bytes(std::span(&recording, 1)), offset);
+      if (!written.ok()) {
+        return written;
+      }
+    }
+  }
+  return Status::Ok();
+}
+
+}  // namespace lockstep

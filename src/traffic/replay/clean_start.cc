@@ -1,0 +1,208 @@
+#include "traffic/replay/clean_start.h"
+
+#include <sys/socket.h>
+#include <sys/un.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstddef>
+#include <cstring>
+#include <functional>
+#include <map>
+#include <set>
+#include <span>
+#include <utility>
+
+#include "client/wire.h"
+#include "lockstep_sbe/BalanceRow.h"
+#include "lockstep_sbe/BalanceUpdate.h"
+#include "lockstep_sbe/CancelAllReport.h"
+#include "lockstep_sbe/DepthUpdate.h"
+#include "lockstep_sbe/MarketDataKind.h"
+#include "lockstep_sbe/QueryEnd.h"
+#include "lockstep_sbe/Withdraw.h"
+#include "protocol/entry.h"
+#include "traffic/single_request.h"
+
+namespace lockstep {
+namespace {
+
+// Whole units of each asset: more than any tape needs.
+constexpr std::int64_t kFunds = 1'000'000'000;
+// The exchange identifies a deposit by its source and number; the numbers of a source grow. Each
+// account has its own source, which no other tool uses. As number, use the sequence of the
+// account's private events: it grows with each deposit, and it is the same whenever the same
+// commands were sent.
+constexpr std::uint64_t kFirstSource = 1'000'000'000;
+// Market data comes from another thread than the answers, and may arrive later.
+constexpr std::int64_t kBookLagMs = 2'000;
+
+struct Funds {
+  std::map<std::uint32_t, std::int64_t> free;  // by asset
+  std::uint64_t last_number = 0;
+};
+
+Result<Funds> QueryFunds(SbeClient& client, CommandBuilder& commands) {
+  Funds funds;
+  Status status = Ask(client, commands.Query(QueryKind::kBalances),
+                      [&funds](std::span<const std::byte> message) {
+                        if (auto row = As<sbe::BalanceRow>(message)) {
+                          funds.free[row->asset()] = row->free();
+                        }
+                        auto end = As<sbe::QueryEnd>(message);
+                        funds.last_number = end ? end->reply().privateSequence() : 0;
+                        return end.has_value();
+                      });
+  return status.ok() ? Result<Funds>(std::move(funds)) : std::unexpected(status);
+}
+
+// Its source and number identify a withdrawal, so it needs no request id.
+auto Withdrawal(std::uint64_t account, std::uint32_t asset, std::int64_t amount,
+                std::uint64_t source, std::uint64_t number) {
+  std::array<std::byte, kMessageHeaderBytes + sbe::Withdraw::sbeBlockLength()> bytes{};
+  auto codec = Encode<sbe::Withdraw>(bytes.data(), bytes.size());
+  codec.targetAccount(account).amount(amount).source(source).number(number).asset(asset);
+  return bytes;
+}
+
+// Sends a deposit or a withdrawal and waits for the result.
+Status Move(SbeClient& admin, std::span<const std::byte> command) {
+  bool was_applied_before = false;
+  Status status = Ask(admin, command, [&](std::span<const std::byte> message) {
+    auto update = As<sbe::BalanceUpdate>(message);
+    was_applied_before = update && update->alreadyApplied() != 0;
+    return update.has_value();
+  });
+  return status.ok() && was_applied_before
+             ? Status(StatusCode::kInvalidArgument,
+                      "the accounts cannot be funded: another tool has used the replay's source of "
+                      "deposits")
+             : status;
+}
+
+// Whether the book is empty after all events up to `position`.
+Result<bool> IsBookEmpty(SbeClient& client, CommandBuilder& commands, std::uint32_t symbol,
+                         std::int64_t position) {
+  std::set<std::pair<std::uint8_t, std::int64_t>> levels;  // by side and price
+  const Status status = Ask(
+      client, commands.Subscribe(symbol, sbe::MarketDataKind::DEPTH),
+      [&](std::span<const std::byte> message) {
+        auto update = As<sbe::DepthUpdate>(message);
+        if (!update || update->symbol() != symbol) {
+          return false;
+        }
+        const bool goes_on = update->more() != 0;
+        const bool is_new = update->position() >= position;
+        auto& rows = update->levels();
+        while (rows.hasNext()) {
+          rows.next();
+          const std::pair level(rows.sideRaw(), rows.price());
+          rows.quantity() == 0 ? static_cast<void>(levels.erase(level))
+                               : static_cast<void>(levels.insert(level));
+        }
+        return !goes_on && (levels.empty() || is_new);
+      },
+      kBookLagMs);
+  if (!status.ok() && status.code() != StatusCode::kUnavailable) {
+    return std::unexpected(status);
+  }
+  return levels.empty();
+}
+
+}  // namespace
+
+Result<FileDescriptor> ClaimMarket(const Credentials& maker, const std::string& symbol) {
+  FileDescriptor claim(socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+  if (!claim.IsOpen()) {
+    return std::unexpected(IoError(symbol, "socket", errno));
+  }
+  // A socket's name that is not a file: the kernel frees it when the process ends, even after a
+  // crash.
+  sockaddr_un address{};
+  address.sun_family = AF_UNIX;
+  const std::string name =
+      "lockstep-replay-" + std::to_string(std::hash<std::string>{}(maker.api_key + "/" + symbol));
+  std::memcpy(address.sun_path + 1, name.data(), name.size());
+  const auto length = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + 1 + name.size());
+  if (bind(claim.get(), reinterpret_cast<const sockaddr*>(&address), length) == 0) {
+    return claim;
+  }
+  if (errno == EADDRINUSE) {
+    return Error(StatusCode::kAlreadyExists,
+                 "another replay is sending into " + symbol +
+                     ": wait until it ends, or choose another --symbol");
+  }
+  return std::unexpected(IoError(name, "bind", errno));
+}
+
+Status EmptyBook(std::array<ReplayTrader, 2>& traders, CommandBuilder& commands,
+                 const TapeMarket& market, const std::string& symbol, bool may_be_shared) {
+  std::int64_t position = 0;
+  for (const ReplayTrader& trader : traders) {
+    Status status = Ask(*trader.client, commands.CancelAll(market.symbol),
+                        [&position](std::span<const std::byte> message) {
+                          auto report = As<sbe::CancelAllReport>(message);
+                          position = report ? report->header().position() : position;
+                          return report.has_value();
+                        });
+    if (!status.ok()) {
+      return status;
+    }
+  }
+  if (may_be_shared) {
+    return Status::Ok();
+  }
+  const auto is_empty = IsBookEmpty(*traders.front().client, commands, market.symbol, position);
+  if (!is_empty) {
+    return is_empty.error();
+  }
+  return *is_empty
+             ? Status::Ok()
+             : Status(StatusCode::kAlreadyExists,
+                      "other accounts have open orders in " + symbol +
+                          ", and the result would depend on them: choose another --symbol, or "
+                          "accept that with --shared");
+}
+
+Status FundTraders(SbeClient& admin, std::array<ReplayTrader, 2>& traders, CommandBuilder& commands,
+                   const TapeMarket& market) {
+  std::array<Funds, 2> funds;
+  for (std::size_t i = 0; i < traders.size(); ++i) {
+    auto known = QueryFunds(*traders[i].client, commands);
+    if (!known) {
+      return known.error();
+    }
+    funds[i] = std::move(*known);
+  }
+  for (const auto& [asset, scale] : {std::pair(market.base_asset, market.base_scale),
+                                     std::pair(market.quote_asset, market.quote_scale)}) {
+    const std::int64_t wanted = kFunds * PowerOfTen(scale);
+    for (std::size_t i = 0; i < traders.size(); ++i) {
+      const std::size_t other = 1 - i;
+      const std::int64_t lacking = wanted - funds[i].free[asset];
+      if (lacking <= 0) {
+        continue;
+      }
+      const std::int64_t taken = std::min(lacking, funds[other].free[asset] - wanted);
+      if (taken > 0) {
+        const std::uint64_t account = traders[other].account;
+        Status status = Move(admin, Withdrawal(account, asset, taken, kFirstSource + account,
+                                               ++funds[other].last_number));
+        if (!status.ok()) {
+          return status;
+        }
+        funds[other].free[asset] -= taken;
+      }
+      const std::uint64_t account = traders[i].account;
+      Status status = Move(admin, commands.Deposit(account, asset, lacking, kFirstSource + account,
+                                                   ++funds[i].last_number));
+      if (!status.ok()) {
+        return status;
+      }
+      funds[i].free[asset] = wanted;
+    }
+  }
+  return Status::Ok();
+}
+
+}  // namespace lockstep

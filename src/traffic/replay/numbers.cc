@@ -1,0 +1,163 @@
+#include "traffic/replay/numbers.h"
+
+#include <algorithm>
+#include <charconv>
+#include <cstddef>
+#include <string>
+#include <system_error>
+
+namespace lockstep {
+namespace {
+
+// Numbers of up to 17 digits fit easily into int64.
+constexpr int kMaxDigits = 17;
+constexpr std::size_t kThousandsDigits = 3;
+constexpr std::string_view kNoNumber = "is not a number such as 236.47";
+constexpr std::string_view kThousands = "may have thousands separators: write numbers as 1234.50";
+
+bool IsDigit(char c) { return c >= '0' && c <= '9'; }
+bool AreDigits(std::string_view text) { return std::ranges::all_of(text, IsDigit); }
+
+struct Written {
+  std::string_view whole;
+  std::string_view fraction;
+  int exponent = 0;
+  bool has_exponent = false;
+  bool may_have_lost_digits = false;
+};
+
+// Reads an exponent such as "E+12" at the end of a number. Returns false if it is invalid.
+bool TakeExponent(std::string_view& text, Written& number) {
+  const std::size_t at = text.find_first_of("eE");
+  if (at == std::string_view::npos) {
+    return true;
+  }
+  std::string_view exponent = text.substr(at + 1);
+  exponent.remove_prefix(exponent.starts_with('+') ? 1U : 0U);
+  const char* const end = exponent.data() + exponent.size();
+  const auto [stop, error] = std::from_chars(exponent.data(), end, number.exponent);
+  if (error != std::errc() || stop != end || number.exponent < -kMaxDigits ||
+      number.exponent > kMaxDigits) {
+    return false;
+  }
+  number.has_exponent = true;
+  // Spreadsheets save long numbers with only six digits: 1.43044E+12. Other programs omit only
+  // zeros.
+  constexpr int kFirstLost = 11;
+  number.may_have_lost_digits = text[at] == 'E' && number.exponent >= kFirstLost;
+  text = text.substr(0, at);
+  return true;
+}
+
+// Divides "1234.50" at its decimal sign. Returns the error; empty: none.
+std::string_view Divide(std::string_view text, DecimalSign sign, Written& number) {
+  const std::size_t at = text.find_first_of(".,");
+  number.whole = text.substr(0, at);
+  if (at == std::string_view::npos) {
+    return {};
+  }
+  number.fraction = text.substr(at + 1);
+  if (number.fraction.find_first_of(".,") != std::string_view::npos) {
+    return AreDigits(number.whole) ? kThousands : kNoNumber;
+  }
+  // 1.234 and 1,234 may mean one thousand and more.
+  const bool may_be_thousands =
+      !number.has_exponent && number.fraction.size() == kThousandsDigits && !number.whole.empty() &&
+      number.whole.size() <= kThousandsDigits && number.whole != "0";
+  return may_be_thousands && (text[at] == ',' || sign == DecimalSign::kEither) ? kThousands
+                                                                               : std::string_view();
+}
+
+}  // namespace
+
+bool ParseInteger(std::string_view text, std::int64_t& value) {
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
+  return error == std::errc() && end == text.data() + text.size() && value >= 0;
+}
+
+std::string_view ParseNumber(std::string_view text, int scale, DecimalSign sign,
+                             std::int64_t& value) {
+  Written number;
+  if (text.empty()) {
+    return "is empty";
+  }
+  if (text.starts_with('-') && text.size() > 1 && IsDigit(text[1])) {
+    return "is below 0";
+  }
+  if (!TakeExponent(text, number)) {
+    return kNoNumber;
+  }
+  if (const std::string_view wrong = Divide(text, sign, number); !wrong.empty()) {
+    return wrong;
+  }
+  if (number.whole.empty() || !AreDigits(number.whole) || !AreDigits(number.fraction)) {
+    return kNoNumber;
+  }
+  if (number.may_have_lost_digits &&
+      number.fraction.size() < static_cast<std::size_t>(number.exponent)) {
+    return "has lost digits in a spreadsheet: show the column as numbers without decimals there, "
+           "and save again";
+  }
+  // Some programs write whole numbers as 12.0 or 12.00. More zeros indicate another unit, such as
+  // bitcoin instead of satoshi.
+  constexpr std::size_t kZerosOfWhole = 2;
+  if (scale == 0 && number.exponent == 0 && number.fraction.size() > kZerosOfWhole) {
+    return "is not a whole number";
+  }
+  while (number.fraction.ends_with('0')) {
+    number.fraction.remove_suffix(1);
+  }
+  std::string digits(number.whole);
+  digits.append(number.fraction);
+  int zeros = scale + number.exponent - static_cast<int>(number.fraction.size());
+  for (; zeros < 0 && digits.size() > 1 && digits.ends_with('0'); ++zeros) {
+    digits.pop_back();
+  }
+  digits.erase(0, std::min(digits.find_first_not_of('0'), digits.size() - 1));
+  if (digits == "0") {
+    value = 0;
+    return {};
+  }
+  if (zeros < 0) {
+    return scale == 0 ? "is not a whole number" : "has too many decimals";
+  }
+  if (static_cast<int>(digits.size()) + zeros > kMaxDigits) {
+    return "has too many digits";
+  }
+  digits.append(static_cast<std::size_t>(zeros), '0');
+  return ParseInteger(digits, value) ? std::string_view() : kNoNumber;
+}
+
+std::string_view ParseTime(std::string_view text, DecimalSign sign, std::int64_t& timestamp_ns) {
+  constexpr std::int64_t kFirstSeconds = 1'000'000'000;  // the year 2001
+  constexpr std::int64_t kBehindSeconds = 10 * kFirstSeconds;
+  // Larger values would be milliseconds or microseconds after the year 2255, which do not fit into
+  // int64 as nanoseconds.
+  constexpr std::int64_t kFirstMicroseconds = 9'000'000'000'000;
+  constexpr std::int64_t kFirstNanoseconds = 9'000'000'000'000'000;
+  std::int64_t value = 0;
+  if (!ParseInteger(text, value)) {
+    std::string_view wrong = ParseNumber(text, 0, sign, value);
+    if (!wrong.empty()) {
+      // Seconds with a fraction.
+      const std::string_view as_seconds = ParseNumber(text, 6, sign, value);
+      if (!as_seconds.empty()) {
+        return as_seconds;
+      }
+      timestamp_ns = value * 1'000;
+      return value / 1'000'000 >= kFirstSeconds ? std::string_view() : wrong;
+    }
+  }
+  if (value >= kFirstNanoseconds) {
+    timestamp_ns = value;
+  } else if (value >= kFirstMicroseconds) {
+    timestamp_ns = value * 1'000;
+  } else if (value >= kFirstSeconds && value < kBehindSeconds) {
+    timestamp_ns = value * 1'000'000'000;
+  } else {
+    timestamp_ns = value * 1'000'000;
+  }
+  return {};
+}
+
+}  // namespace lockstep

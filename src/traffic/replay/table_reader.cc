@@ -1,0 +1,306 @@
+#include "traffic/replay/table_reader.h"
+
+#include <algorithm>
+#include <cstring>
+#include <utility>
+
+#include "base/letter_case.h"
+#include "base/os/text_encoding.h"
+
+namespace lockstep {
+namespace {
+
+// Try them in this order: names and titles may contain blanks.
+constexpr std::array<char, 5> kSeparators = {',', ';', '\t', '|', ' '};
+// A title and some lines about the export may stand above the table.
+constexpr std::size_t kMaxTitleRows = 20;
+
+bool IsDigit(char c) { return c >= '0' && c <= '9'; }
+
+std::string_view Trimmed(std::string_view text) {
+  while (text.starts_with(' ') || text.starts_with('\t')) {
+    text.remove_prefix(1);
+  }
+  while (text.ends_with(' ') || text.ends_with('\t')) {
+    text.remove_suffix(1);
+  }
+  return text;
+}
+
+// Programs write "exchange.timestamp", "exchange_timestamp" or "Exchange Timestamp".
+bool IsSameName(std::string_view written, std::string_view name) {
+  const auto essence = [](std::string_view text) {
+    std::string letters;
+    for (const char c : text) {
+      if (c != ' ' && c != '_' && c != '.' && c != '-') {
+        letters.push_back(LowerCase(c));
+      }
+    }
+    return letters;
+  };
+  return essence(written) == essence(name);
+}
+
+}  // namespace
+
+TableReader::TableReader(LineReader& lines, std::string_view format,
+                         std::span<const TableColumn> columns)
+    : lines_(lines), format_(format), columns_(columns), places_(columns.size()) {}
+
+std::size_t TableReader::Divide(std::string_view line, char separator) {
+  std::size_t count = 0;
+  std::size_t last = 0;  // the position after the last field that is not empty
+  const bool has_quotes = std::memchr(line.data(), '"', line.size()) != nullptr;
+  for (bool more = !line.empty(); more && count < kMaxFields; ++count) {
+    std::size_t end = 0;
+    bool is_in_quotes = false;
+    if (has_quotes) {
+      for (; end < line.size() && (is_in_quotes || line[end] != separator); ++end) {
+        is_in_quotes ^= line[end] == '"';
+      }
+    } else {
+      const void* const found = std::memchr(line.data(), separator, line.size());
+      end = found == nullptr
+                ? line.size()
+                : static_cast<std::size_t>(static_cast<const char*>(found) - line.data());
+    }
+    std::string_view field = Trimmed(line.substr(0, end));
+    if (field.size() > 1 && field.front() == '"' && field.back() == '"') {
+      field = Trimmed(field.substr(1, field.size() - 2));
+    }
+    fields_[count] = field;
+    last = field.empty() ? last : count + 1;
+    more = end < line.size();
+    line.remove_prefix(std::min(end + 1, line.size()));
+  }
+  // Clear the fields that only the previous line had.
+  std::fill(fields_.begin() + static_cast<std::ptrdiff_t>(count),
+            fields_.begin() + static_cast<std::ptrdiff_t>(std::max(count, used_)),
+            std::string_view());
+  used_ = count;
+  return last;
+}
+
+Result<bool> TableReader::Next() {
+  if (!has_begun_) {
+    if (Status begun = Begin(); !begun.ok()) {
+      return std::unexpected(begun);
+    }
+    has_begun_ = true;
+  }
+  std::string_view line;
+  for (;;) {
+    const auto more = lines_.Next(line);
+    if (!more || !*more) {
+      return more;
+    }
+    const std::size_t count = Divide(line, separator_);
+    if (count == 0) {
+      continue;
+    }
+    if (count > most_fields_) {
+      return std::unexpected(lines_.LineError("the row has " + std::to_string(count) +
+                                              " columns; expected " + Names()));
+    }
+    // The header appears again where several files were joined.
+    const std::string_view first = Field(0);
+    if (first.empty() || IsDigit(first.front()) || !IsSameName(first, columns_[0].name) ||
+        !IsSameName(Field(1), columns_[1].name)) {
+      return true;
+    }
+  }
+}
+
+Status TableReader::Begin() {
+  std::string_view line;
+  Status first;  // error of the first line that is neither header nor row
+  Status doubt;  // error of the first such line that may be a damaged row and not a title
+  for (std::size_t titles = 0; titles < kMaxTitleRows;) {
+    const auto more = lines_.Next(line);
+    if (!more) {
+      return more.error();
+    }
+    if (!*more) {
+      return first;
+    }
+    std::string wrong;
+    std::size_t widest = 0;
+    for (const char separator : kSeparators) {
+      const std::size_t count = Divide(line, separator);
+      const auto is_header = TakeHeader(count);
+      if (!is_header) {
+        return is_header.error();
+      }
+      if (*is_header) {
+        separator_ = separator;
+        return SkipRowNumbers(count);
+      }
+      std::string why = TakeFirstRow(count);
+      if (why.empty()) {
+        separator_ = separator;
+        lines_.Repeat();
+        return doubt;
+      }
+      if (count > widest && separator != ' ') {
+        widest = count;
+        wrong = std::move(why);
+      }
+    }
+    if (widest == 0) {
+      continue;
+    }
+    ++titles;
+    const Status error = lines_.LineError(wrong);
+    first = first.ok() ? error : first;
+    constexpr std::size_t kMaxTitleFields = 2;  // "Exported;2024-05-01"
+    if (doubt.ok() && (widest > kMaxTitleFields || IsDigit(Trimmed(line).front()))) {
+      doubt = error;
+    }
+  }
+  return first;
+}
+
+Result<bool> TableReader::TakeHeader(std::size_t count) {
+  most_fields_ = count;
+  if (TakeCountedHeader(count)) {
+    return true;
+  }
+  std::size_t found = 0;
+  std::string_view missing;
+  for (std::size_t column = 0; column < columns_.size(); ++column) {
+    std::size_t field = 0;
+    while (field < count && !IsSameName(fields_[field], columns_[column].name)) {
+      ++field;
+    }
+    // A missing column refers to the field after the last one, which is always empty.
+    places_[column] = field < count ? field : kMaxFields;
+    found += field < count ? 1U : 0U;
+    if (field == count && !columns_[column].may_be_missing && missing.empty()) {
+      missing = columns_[column].name;
+    }
+  }
+  if (found * 2 <= columns_.size()) {
+    return false;
+  }
+  if (!missing.empty()) {
+    return std::unexpected(lines_.LineError("the table has no column '" + std::string(missing) +
+                                            "'; expected " + Names()));
+  }
+  return true;
+}
+
+bool TableReader::TakeCountedHeader(std::size_t count) {
+  const std::size_t before = fields_[0].empty() ? 1 : 0;  // the column of row numbers
+  if (count != columns_.size() + before) {
+    return false;
+  }
+  for (std::size_t column = 0; column < columns_.size(); ++column) {
+    const std::string_view name = fields_[column + before];
+    if (name != std::to_string(column) && name != "V" + std::to_string(column + 1)) {
+      return false;
+    }
+    places_[column] = column + before;
+  }
+  return true;
+}
+
+Status TableReader::SkipRowNumbers(std::size_t header_fields) {
+  std::string_view line;
+  std::size_t count = 0;
+  while (count == 0) {
+    const auto more = lines_.Next(line);
+    if (!more || !*more) {
+      return more ? Status::Ok() : more.error();
+    }
+    count = Divide(line, separator_);
+  }
+  lines_.Repeat();
+  if (count == header_fields + 1) {
+    most_fields_ = count;
+    for (std::size_t& place : places_) {
+      place = std::min(place + 1, kMaxFields);
+    }
+  }
+  return Status::Ok();
+}
+
+std::string TableReader::TakeFirstRow(std::size_t count) {
+  std::string wrong;
+  // The rows may begin with row numbers.
+  for (const std::size_t before : {std::size_t{0}, std::size_t{1}}) {
+    const bool has_number = before == 0 || (!fields_[0].empty() && IsDigit(fields_[0].front()));
+    std::string why = count > columns_.size() + before || !has_number
+                          ? "the row has " + std::to_string(count) + " columns"
+                          : std::string();
+    for (std::size_t column = 0; column < columns_.size() && why.empty(); ++column) {
+      places_[column] = column + before;
+      why = WhatIsWrong(fields_[column + before], column);
+    }
+    if (why.empty()) {
+      most_fields_ = columns_.size() + before;
+      return {};
+    }
+    wrong = before == 0 ? why + "; expected " + Names() : wrong;
+  }
+  return wrong;
+}
+
+std::string TableReader::WhatIsWrong(std::string_view field, std::size_t column) const {
+  const TableColumn& expected = columns_[column];
+  if (field.empty() && expected.may_be_missing) {
+    return {};
+  }
+  const bool fits = expected.words.empty()
+                        ? !field.empty() && IsDigit(field.front())
+                        : std::ranges::any_of(expected.words, [field](std::string_view word) {
+                            return EqualsIgnoringCase(field, word);
+                          });
+  return fits ? std::string() : std::string(expected.name) + " is '" + ShownText(field) + "'";
+}
+
+Status TableReader::TakeNumber(std::size_t column, int scale, std::int64_t& value) const {
+  const std::string_view field = Field(column);
+  if (scale == 0 && ParseInteger(field, value)) {
+    return Status::Ok();
+  }
+  const std::string_view wrong = ParseNumber(field, scale, sign(), value);
+  return wrong.empty() ? Status::Ok() : FieldError(column, wrong);
+}
+
+Status TableReader::TakeTime(std::size_t column, std::int64_t& timestamp_ns) const {
+  const std::string_view wrong = ParseTime(Field(column), sign(), timestamp_ns);
+  return wrong.empty() ? Status::Ok() : FieldError(column, wrong);
+}
+
+Status TableReader::TakeWord(std::size_t column, std::size_t& word) const {
+  const std::string_view field = Field(column);
+  const std::span<const std::string_view> words = columns_[column].words;
+  const auto found = std::ranges::find_if(
+      words, [field](std::string_view allowed) { return EqualsIgnoringCase(field, allowed); });
+  if (found != words.end()) {
+    word = static_cast<std::size_t>(found - words.begin());
+    return Status::Ok();
+  }
+  std::string all;
+  for (const std::string_view allowed : words) {
+    all.append(all.empty() ? "" : ", ").append(allowed);
+  }
+  return FieldError(column, "is not one of " + all);
+}
+
+Status TableReader::FieldError(std::size_t column, std::string_view why) const {
+  const std::string name(columns_[column].name);
+  return lines_.LineError(Field(column).empty()
+                              ? "the row has no " + name + "; expected " + Names()
+                              : name + " '" + ShownText(Field(column)) + "' " + std::string(why));
+}
+
+std::string TableReader::Names() const {
+  std::string names;
+  for (const TableColumn& column : columns_) {
+    names.append(names.empty() ? "" : ",").append(column.name);
+  }
+  return names + " (" + std::string(format_) + ")";
+}
+
+}  // namespace lockstep

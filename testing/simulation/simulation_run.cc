@@ -1,0 +1,487 @@
+#include "testing/simulation/simulation_run.h"
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <ranges>
+#include <utility>
+
+#include "base/time_units.h"
+#include "protocol/order_attributes.h"
+#include "protocol/query_kind.h"
+
+namespace lockstep::simulation {
+namespace {
+
+constexpr std::uint64_t kOperator = 60;
+constexpr std::uint32_t kSymbols = 2;
+constexpr std::array kNames = {"BTCUSDT", "BTCUSDX", "BTCUSDY"};
+static_assert(kNames.size() == kMovingSymbol);
+constexpr std::uint64_t kSource = 1;  // of deposits
+constexpr std::size_t kCoordinators = 2;
+// After repairs, a world must be whole again within this time.
+// A call lasts up to 45 seconds. Until then, a member that has started again has no book by price.
+constexpr std::int64_t kRecoveryNs = 60'000 * kNsPerMs;
+
+std::string NameOf(std::int32_t cluster) {
+  return std::string(1, static_cast<char>('A' + cluster));
+}
+
+}  // namespace
+
+World::World(const WorldOptions& options)
+    : options_(options),
+      timeline_(options.seed),
+      money_(verdict_),
+      moves_(verdict_, NameOf(0)),
+      network_(timeline_) {
+  for (std::int32_t number = 0; number < options.clusters; ++number) {
+    markets_.push_back(
+        {.cluster = std::make_unique<SimulatedCluster>(
+             ClusterSetup{.name = NameOf(number),
+                          .number = number,
+                          .members = options.members,
+                          .loses_disks = options.loses_disks,
+                          .planted = options.planted,
+                          .prints_events = options.prints_events,
+                          .map = options.clusters > 1 ? MapFor(NameOf(number)) : nullptr,
+                          .pace = options.pace},
+             keys_, timeline_, network_, verdict_,
+             Chronicle::Books{.money = money_, .moves = moves_, .requests = requests_})});
+  }
+  for (Market& market : markets_) {
+    AddClients(market);
+  }
+  for (const Market& market : markets_) {
+    timeline_.After(timeline_.Between(0, 5'000 * kNsPerMs),
+                    [&cluster = *market.cluster] { cluster.ActivateRules(); });
+  }
+  if (options.has_contract) {
+    perpetual_ =
+        std::make_unique<PerpetualMarket>(*markets_.back().cluster, timeline_, options.pace);
+  }
+  CallSome();
+  GroupSome();
+  if (markets_.size() > 1) {
+    for (std::size_t i = 0; i < kCoordinators; ++i) {
+      coordinators_.push_back(std::make_unique<SimulatedCoordinator>(
+          *markets_[0].cluster, *markets_[1].cluster, money_, timeline_, options.planted));
+      movers_.push_back(std::make_unique<SymbolMover>(*markets_[0].cluster, *markets_[1].cluster,
+                                                      moves_, timeline_, options.planted));
+    }
+    moves_.OnOwner([this] { PublishMap(); });
+    for (std::size_t i = 1; i < markets_[0].clients.size(); ++i) {
+      for (const std::size_t other : {std::size_t{0}, std::size_t{1}}) {
+        markets_[1 - other].clients[i]->SetPeer(
+            *markets_[other].clients[i],
+            [this, name = NameOf(static_cast<std::int32_t>(other))](std::uint32_t symbol) {
+              return symbol == kMovingSymbol && moves_.listed().owner == name;
+            });
+      }
+    }
+    TransferSome();
+  }
+}
+
+WorldReport World::Run() {
+  for (const Market& market : markets_) {
+    market.cluster->BeginFaults();
+  }
+  while (verdict_.fault().empty() && timeline_.now_ns() < options_.duration_ns) {
+    timeline_.Step();
+  }
+  if (verdict_.fault().empty()) {
+    Repair();
+    for (std::string missing = Missing(); verdict_.fault().empty() && !missing.empty();
+         missing = Missing()) {
+      if (timeline_.now_ns() > options_.duration_ns + kRecoveryNs) {
+        verdict_.Fail("after all faults have ended, there is still missing: " + missing);
+      }
+      timeline_.Step();
+    }
+  }
+  WorldReport report = {.fault = {},
+                        .ended_ns = timeline_.now_ns(),
+                        .transfers = money_.transfers(),
+                        .moves = moves_.listed().number,
+                        .events = timeline_.events()};
+  for (const Market& market : markets_) {
+    if (verdict_.fault().empty()) {
+      market.cluster->Audit();
+    }
+    const Chronicle& chronicle = market.cluster->chronicle();
+    report.hash ^= chronicle.hash();
+    report.commands += chronicle.commands();
+    report.trades += chronicle.trades();
+    const HoldingBook& holdings = chronicle.holdings();
+    report.liquidations += holdings.CountOf(sbe::HoldingChange::LIQUIDATION_FEE) +
+                           holdings.CountOf(sbe::HoldingChange::TAKEOVER);
+    report.deleveragings += holdings.CountOf(sbe::HoldingChange::DELEVERAGING);
+    report.fundings += holdings.CountOf(sbe::HoldingChange::FUNDING);
+    report.crashes += market.cluster->crashes();
+    for (const auto& client : market.clients) {
+      report.answers += client->answered();
+      report.repeated += client->repeated();
+      report.sent_again += client->counters().sent_again;
+    }
+  }
+  report.fault = verdict_.fault();
+  return report;
+}
+
+void World::Repair() {
+  is_repaired_ = true;
+  for (const auto& mover : movers_) {
+    mover->Finish();
+  }
+  for (const Market& market : markets_) {
+    market.cluster->Repair();
+    for (const auto& trader : market.clients | std::views::drop(1)) {
+      trader->Finish();
+    }
+  }
+}
+
+std::string World::Missing() {
+  for (const Market& market : markets_) {
+    const std::string& name = market.cluster->name();
+    if (const auto open = money_.OpenFrom(name); !open.empty()) {
+      return "transfer " + std::to_string(open.front().number) + " of cluster " + name;
+    }
+    if (std::string missing = moves_.Missing(); !missing.empty()) {
+      return missing;
+    }
+    if (market.steps < StepsToOpen(market)) {
+      return "the opening of cluster " + name;
+    }
+    if (!market.cluster->IsWhole()) {
+      return "entries of the log at a member of cluster " + name;
+    }
+    for (const auto& client : market.clients) {
+      if (!client->IsIdle()) {
+        return "an answer of cluster " + name;
+      }
+      if (!client->HasBooksOf(*market.cluster)) {
+        return "the right book at a subscriber of cluster " + name;
+      }
+    }
+  }
+  return {};
+}
+
+// ---- clients ----
+
+Credentials World::AddKey(const std::string& name, AccountId account, std::uint32_t permissions) {
+  const std::string secret = "secret" + name;
+  keys_.Put(name, std::make_shared<const KeyRecord>(account, permissions, true, secret));
+  return {.api_key = name, .api_secret = secret};
+}
+
+void World::AddClients(Market& market) {
+  std::vector<NodeAddresses> nodes;
+  for (const MemberAddress& member : market.cluster->addresses().members()) {
+    nodes.emplace_back(member.SbeAddress());
+  }
+  Chronicle& chronicle = market.cluster->chronicle();
+  Pace operators = options_.pace;
+  operators.longest_pause_ns = 2 * kNsPerMs;
+  market.clients.push_back(std::make_unique<SimulatedClient>(
+      ClientSetup{.account = AccountId(kOperator),
+                  .credentials =
+                      AddKey("operator", AccountId(kOperator), kPermissionRead | kPermissionAdmin),
+                  .nodes = nodes,
+                  .most_in_flight = 1,
+                  .pace = operators},
+      ClientWork{.next =
+                     [this, &market](SimulatedClient& /*client*/, CommandBuilder& commands) {
+                       return OperatorsRequest(market, commands);
+                     },
+                 .on_answer =
+                     [&market](Outcome outcome) {
+                       market.steps += outcome == Outcome::kNeverExecuted ? 0U : 1U;
+                     }},
+      timeline_, network_, chronicle, verdict_));
+  for (std::int32_t trader = 1; trader <= options_.traders; ++trader) {
+    const AccountId account(static_cast<std::uint64_t>(trader));
+    market.clients.push_back(std::make_unique<SimulatedClient>(
+        ClientSetup{.account = account,
+                    .credentials = AddKey("trader" + std::to_string(trader), account,
+                                          kPermissionRead | kPermissionTrade),
+                    .nodes = nodes,
+                    .counts_requests = trader % 2 == 0,
+                    .pace = options_.pace,
+                    .watched_symbols = kSymbols},
+        ClientWork{.next =
+                       [this, &market](SimulatedClient& client, CommandBuilder& commands) {
+                         return TradersRequest(market, client, commands);
+                       }},
+        timeline_, network_, chronicle, verdict_));
+  }
+}
+
+std::size_t World::AssetsOf(const Market& market) const {
+  return &market == &markets_.front() ? kAssets.size() : kAssets.size() - 1;
+}
+
+std::uint32_t World::SymbolsOf(const Market& market) const {
+  return markets_.size() > 1 && &market == &markets_.front() ? kMovingSymbol : kSymbols;
+}
+
+// Each cluster has markets of its own, which are not in the map of the other one.
+std::shared_ptr<const PartitionState> World::MapFor(const std::string& cluster) {
+  PartitionMap map;
+  map.epoch = ++epoch_;
+  for (std::int32_t number = 0; number < options_.clusters; ++number) {
+    const std::string host = "10.0." + std::to_string(number) + ".1:";
+    map.clusters.push_back({.name = NameOf(number),
+                            .nodes = {{.node = 0,
+                                       .rest = "http://" + host + "8080",
+                                       .web_socket = "ws://" + host + "8080",
+                                       .sbe = host + "9090"}}});
+  }
+  for (std::uint32_t symbol = 1; symbol <= kMovingSymbol; ++symbol) {
+    map.symbols.push_back({.symbol = kNames[symbol - 1],
+                           .market = "SPOT",
+                           .id = symbol,
+                           .cluster = symbol == kMovingSymbol ? moves_.listed().owner : cluster});
+  }
+  if (options_.has_contract) {
+    map.symbols.push_back({.symbol = kContractSymbolName,
+                           .market = "PERPETUAL",
+                           .id = kContractSymbol,
+                           .cluster = NameOf(options_.clusters - 1)});
+  }
+  return std::make_shared<const PartitionState>(
+      PartitionState::Parts{.map = std::move(map), .nodes = {}, .info = {}});
+}
+
+void World::PublishMap() {
+  for (const Market& market : markets_) {
+    market.cluster->SetMap(MapFor(market.cluster->name()));
+  }
+}
+
+// The assets, the symbols, and for each trader an account and a deposit of each asset.
+std::size_t World::StepsToOpen(const Market& market) const {
+  return AssetsOf(market) + SymbolsOf(market) +
+         (1 + AssetsOf(market)) * static_cast<std::size_t>(options_.traders);
+}
+
+std::span<const std::byte> World::OperatorsRequest(Market& market, CommandBuilder& commands) {
+  const std::size_t assets = AssetsOf(market);
+  const std::size_t symbols = SymbolsOf(market);
+  if (market.steps < assets) {
+    const Asset& asset = kAssets[market.steps];
+    return commands.CreateAsset(asset.id, asset.name, asset.scale);
+  }
+  if (market.steps < assets + symbols) {
+    const auto symbol = static_cast<std::uint32_t>(market.steps - assets + 1);
+    return commands.CreateSymbol({.symbol = symbol,
+                                  .name = kNames[symbol - 1],
+                                  .base_asset = kAssets[0].id,
+                                  .quote_asset = kAssets[1].id,
+                                  .price_scale = 2,
+                                  .quantity_scale = 5,
+                                  .maker_fee_ppm = kMakerFeePpm,
+                                  .taker_fee_ppm = kTakerFeePpm});
+  }
+  if (market.steps < StepsToOpen(market)) {
+    const std::size_t step = market.steps - assets - symbols;
+    const std::uint64_t account = 1 + step / (1 + assets);
+    if (step % (1 + assets) == 0) {
+      return commands.CreateAccount(account);
+    }
+    // Large enough for all orders of a run.
+    return commands.Deposit(account, kAssets[step % (1 + assets) - 1].id, 1'000'000'000'000'000,
+                            kSource, ++market.deposits);
+  }
+  // Later deposits are rare.
+  if (is_repaired_ || !timeline_.OneIn(3)) {
+    return {};
+  }
+  return commands.Deposit(1 + timeline_.Below(static_cast<std::uint64_t>(options_.traders)),
+                          kAssets[timeline_.Below(assets)].id, timeline_.Between(1, 1'000'000),
+                          kSource, ++market.deposits);
+}
+
+std::span<const std::byte> World::TradersRequest(const Market& market,
+                                                 const SimulatedClient& client,
+                                                 CommandBuilder& commands) {
+  if (market.steps < StepsToOpen(market)) {
+    return {};
+  }
+  if (market.cluster->chronicle().holdings().has_contract() && timeline_.OneIn(2)) {
+    return perpetual_->Request(client.account().value(), commands);
+  }
+  const std::uint32_t symbols = markets_.size() > 1 ? kMovingSymbol : kSymbols;
+  const auto symbol = static_cast<std::uint32_t>(1 + timeline_.Below(symbols));
+  if (timeline_.OneIn(20)) {
+    return commands.Query(QueryKind::kBalances);
+  }
+  const std::int64_t price = timeline_.Between(9'900, 10'100);
+  const std::int64_t quantity = timeline_.Between(1, 1'000);
+  constexpr std::size_t kMostOpen = 30;
+  const auto& open = client.open_orders();
+  if (!open.empty() && (open.size() > kMostOpen || timeline_.OneIn(4))) {
+    const auto [of, order] =
+        *std::next(open.begin(), static_cast<std::ptrdiff_t>(timeline_.Below(open.size())));
+    switch (timeline_.Below(8)) {
+      case 0:
+        return commands.AmendOrder(of, {.order_id = order}, quantity);
+      case 1:
+        return commands.ReplaceOrder(of, {.order_id = order}, price, quantity);
+      case 2:
+        return commands.CancelAll(symbol);
+      default:
+        return commands.CancelOrder(of, {.order_id = order});
+    }
+  }
+  if (timeline_.OneIn(40) && HasRules(kRulesOfCountdowns)) {
+    return commands.CancelAllAfter(static_cast<std::uint32_t>(timeline_.Between(0, 3'000)));
+  }
+  if (timeline_.OneIn(12) && HasRules(kRulesOfLists)) {
+    return ListOfOrders(symbol, price, quantity, commands);
+  }
+  if (timeline_.OneIn(8) && HasRules(kRulesOfIcebergs)) {
+    return commands.NewOrder({.symbol = symbol,
+                              .side = timeline_.OneIn(2) ? sbe::Side::BUY : sbe::Side::SELL,
+                              .price_ticks = price,
+                              .quantity_lots = quantity,
+                              .display_lots = 1 + quantity / timeline_.Between(2, 6)});
+  }
+  if (timeline_.OneIn(10) && HasRules(kRulesOfPegs)) {
+    const bool waits = timeline_.OneIn(2);
+    const Peg peg{.is_opposite = timeline_.OneIn(2),
+                  .offset = static_cast<std::uint8_t>(timeline_.Below(3))};
+    return commands.NewOrder(
+        {.symbol = symbol,
+         .side = timeline_.OneIn(2) ? sbe::Side::BUY : sbe::Side::SELL,
+         .order_type = waits ? sbe::OrderType::STOP_LOSS_LIMIT : sbe::OrderType::LIMIT,
+         .price_ticks = timeline_.OneIn(2) ? 0 : price,
+         .quantity_lots = quantity,
+         .stop_price_ticks = waits ? timeline_.Between(9'900, 10'100) : 0,
+         .peg = peg.Byte()});
+  }
+  if (timeline_.OneIn(6)) {
+    const bool is_stop = timeline_.OneIn(2);
+    return commands.NewOrder(
+        {.symbol = symbol,
+         .side = timeline_.OneIn(2) ? sbe::Side::BUY : sbe::Side::SELL,
+         .order_type = is_stop ? sbe::OrderType::STOP_LOSS : sbe::OrderType::TAKE_PROFIT_LIMIT,
+         .price_ticks = is_stop ? 0 : price,
+         .quantity_lots = quantity,
+         .stop_price_ticks = timeline_.Between(9'900, 10'100),
+         .trailing_delta =
+             timeline_.OneIn(2) ? 0 : static_cast<std::uint32_t>(timeline_.Between(10, 200))});
+  }
+  return commands.NewOrder(
+      {.symbol = symbol,
+       .side = timeline_.OneIn(2) ? sbe::Side::BUY : sbe::Side::SELL,
+       .time_in_force = timeline_.OneIn(5) ? sbe::TimeInForce::IOC : sbe::TimeInForce::GTC,
+       .price_ticks = price,
+       .quantity_lots = quantity,
+       .self_trade_prevention = timeline_.OneIn(2) && HasRules(kRulesOfAccountTerms)
+                                    ? sbe::SelfTradePrevention::TRANSFER
+                                    : sbe::SelfTradePrevention::NONE});
+}
+
+bool World::HasRules(std::uint32_t rules) const {
+  return std::ranges::all_of(
+      markets_, [rules](const Market& any) { return any.cluster->chronicle().rules() >= rules; });
+}
+
+// A position that is protected from both sides, and sometimes has still to be bought.
+std::span<const std::byte> World::ListOfOrders(std::uint32_t symbol, std::int64_t price,
+                                               std::int64_t quantity, CommandBuilder& commands) {
+  OrderListFields fields{.symbol = symbol};
+  if (timeline_.OneIn(2)) {
+    fields.working =
+        NewOrderFields{.side = sbe::Side::BUY, .price_ticks = price, .quantity_lots = quantity};
+  }
+  fields.first = {.side = sbe::Side::SELL,
+                  .order_type = sbe::OrderType::STOP_LOSS,
+                  .quantity_lots = quantity,
+                  .stop_price_ticks = price - timeline_.Between(10, 100)};
+  if (!fields.working || timeline_.OneIn(2)) {
+    fields.second = NewOrderFields{.side = sbe::Side::SELL,
+                                   .order_type = sbe::OrderType::LIMIT_MAKER,
+                                   .price_ticks = price + timeline_.Between(10, 100),
+                                   .quantity_lots = quantity};
+  }
+  if (fields.working && !fields.second && HasRules(kRulesOfMarketLegs) && timeline_.OneIn(2)) {
+    fields.first = {.side = sbe::Side::SELL,
+                    .order_type = sbe::OrderType::MARKET,
+                    .time_in_force = sbe::TimeInForce::IOC,
+                    .quantity_lots = quantity};
+  }
+  if (fields.working && HasRules(kRulesOfPayments) && timeline_.OneIn(2)) {
+    fields.first.quantity_lots = 0;  // they sell what comes in
+    if (fields.second) {
+      fields.second->quantity_lots = 0;
+    }
+  }
+  return commands.PlaceOrderList(fields);
+}
+
+// The trades of a symbol stand still for an auction, which an operator ends, or time. Nobody waits for the
+// answers.
+void World::CallSome() {
+  const Market& market = markets_[timeline_.Below(markets_.size())];
+  const auto symbol = static_cast<std::uint32_t>(1 + timeline_.Below(SymbolsOf(market)));
+  market.cluster->SetStatus(symbol, sbe::TradingStatus::AUCTION);
+  if (!timeline_.OneIn(4)) {
+    timeline_.After(timeline_.Between(kNsPerMs, 500 * kNsPerMs), [&market, symbol] {
+      market.cluster->SetStatus(symbol, sbe::TradingStatus::TRADING);
+    });
+  }
+  timeline_.After(timeline_.Between(kNsPerMs, 5'000 * kNsPerMs), [this] {
+    if (!is_repaired_) {
+      CallSome();
+    }
+  });
+}
+
+// Accounts come into a group, or leave it, and volume counts in one asset or another. Nobody waits for the
+// answers.
+void World::GroupSome() {
+  const Market& market = markets_[timeline_.Below(markets_.size())];
+  market.cluster->SetTradeGroup(1 + timeline_.Below(static_cast<std::uint64_t>(options_.traders)),
+                                static_cast<std::uint32_t>(timeline_.Below(2)));
+  if (timeline_.OneIn(3)) {
+    market.cluster->CountVolume(kAssets[timeline_.Below(2)].id);
+  }
+  if (timeline_.OneIn(3)) {
+    // Near to what traders have.
+    constexpr std::int64_t kHeldLots = 1'000'000'000'000;
+    market.cluster->SetLimits(
+        static_cast<std::uint32_t>(1 + timeline_.Below(SymbolsOf(market))),
+        {.max_position = timeline_.OneIn(3) ? 0 : kHeldLots + timeline_.Between(0, 20'000),
+         .max_trigger_orders = static_cast<std::uint32_t>(timeline_.Below(10)),
+         .max_icebergs = static_cast<std::uint32_t>(timeline_.Below(10)),
+         .max_order_lists = static_cast<std::uint32_t>(timeline_.Below(10)),
+         .reserved = 0});
+  }
+  timeline_.After(timeline_.Between(kNsPerMs, 1'000 * kNsPerMs), [this] {
+    if (!is_repaired_) {
+      GroupSome();
+    }
+  });
+}
+
+// Traders move money between their wallets. Nobody waits for the answers.
+void World::TransferSome() {
+  const std::size_t from = timeline_.Below(markets_.size());
+  const Market& source = markets_[from];
+  const Market& target = markets_[1 - from];
+  source.cluster->Submit(
+      MakeTransferOut(1 + timeline_.Below(static_cast<std::uint64_t>(options_.traders)),
+                      kAssets[timeline_.Below(AssetsOf(source))].id,
+                      timeline_.Between(1, 1'000'000'000), target.cluster->name()));
+  timeline_.After(timeline_.Between(kNsPerMs, 200 * kNsPerMs), [this] {
+    if (!is_repaired_) {
+      TransferSome();
+    }
+  });
+}
+
+}  // namespace lockstep::simulation

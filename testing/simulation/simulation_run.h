@@ -1,0 +1,123 @@
+// A simulated world: one cluster or two, their clients, and everything that can go wrong. It runs
+// the product's engine, gateway and client code on one thread, in virtual time, from one seed.
+//
+// After each step it checks what docs/simulation.md lists. The first fault ends the run.
+// Threads: one.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "auth/key_table.h"
+#include "client/credentials.h"
+#include "testing/simulation/client.h"
+#include "testing/simulation/cluster.h"
+#include "testing/simulation/coordinator.h"
+#include "testing/simulation/migration_book.h"
+#include "testing/simulation/money_book.h"
+#include "testing/simulation/network.h"
+#include "testing/simulation/pace.h"
+#include "testing/simulation/perpetual_market.h"
+#include "testing/simulation/planted.h"
+#include "testing/simulation/symbol_migrator.h"
+#include "testing/simulation/timeline.h"
+#include "testing/simulation/verdict.h"
+
+namespace lockstep::simulation {
+
+struct WorldOptions {
+  std::uint64_t seed = 1;
+  // How long things go wrong, in virtual time. Then the world is repaired and must recover.
+  std::int64_t duration_ns = 20'000'000'000;
+  std::int32_t clusters = 1;  // 1 or 2
+  Pace pace = {};
+  std::int32_t members = 3;   // of each
+  std::int32_t traders = 4;   // at each; they have the same accounts everywhere
+  bool has_contract = false;  // a perpetual one, on the last cluster
+  bool loses_disks = false;
+  Planted planted = Planted::kNothing;
+  bool prints_events = false;  // on stderr
+};
+
+struct WorldReport {
+  std::string fault;  // empty: there was none
+  std::int64_t ended_ns = 0;
+  std::uint64_t hash = 0;  // equal in every run with the same options
+  std::uint64_t commands = 0;
+  std::uint64_t trades = 0;
+  std::uint64_t transfers = 0;
+  std::uint64_t moves = 0;         // of a symbol
+  std::uint64_t liquidations = 0;  // with takeovers
+  std::uint64_t deleveragings = 0;
+  std::uint64_t fundings = 0;  // of a holding
+  std::uint64_t answers = 0;
+  std::uint64_t repeated = 0;
+  std::uint64_t sent_again = 0;
+  std::uint64_t crashes = 0;
+  std::uint64_t events = 0;
+};
+
+class World {
+ public:
+  explicit World(const WorldOptions& options);
+  World(const World&) = delete;
+  World& operator=(const World&) = delete;
+
+  [[nodiscard]] WorldReport Run();
+
+ private:
+  // A cluster and everybody who trades there.
+  struct Market {
+    std::unique_ptr<SimulatedCluster> cluster;
+    std::vector<std::unique_ptr<SimulatedClient>> clients = {};  // the operator is the first
+    std::size_t steps = 0;                                       // of the operator's, that are done
+    std::uint64_t deposits = 0;
+  };
+
+  void AddClients(Market& market);
+  [[nodiscard]] Credentials AddKey(const std::string& name, AccountId account,
+                                   std::uint32_t permissions);
+  [[nodiscard]] std::size_t AssetsOf(const Market& market) const;
+  [[nodiscard]] std::size_t StepsToOpen(const Market& market) const;
+  [[nodiscard]] std::span<const std::byte> OperatorsRequest(Market& market,
+                                                            CommandBuilder& commands);
+  [[nodiscard]] std::span<const std::byte> TradersRequest(const Market& market,
+                                                          const SimulatedClient& client,
+                                                          CommandBuilder& commands);
+  [[nodiscard]] std::span<const std::byte> ListOfOrders(std::uint32_t symbol, std::int64_t price,
+                                                        std::int64_t quantity,
+                                                        CommandBuilder& commands);
+  // Whether all clusters have these rules.
+  [[nodiscard]] bool HasRules(std::uint32_t rules) const;
+  // The symbols that a market has of its own, and the one that moves.
+  [[nodiscard]] std::uint32_t SymbolsOf(const Market& market) const;
+  [[nodiscard]] std::shared_ptr<const PartitionState> MapFor(const std::string& cluster);
+  void PublishMap();
+  void TransferSome();
+  void CallSome();
+  void GroupSome();
+  void Repair();
+  // What the repaired world has not caught up with. Empty: it is whole again.
+  [[nodiscard]] std::string Missing();
+
+  const WorldOptions options_;
+  Timeline timeline_;
+  Verdict verdict_;
+  MoneyBook money_;
+  MoveBook moves_;
+  RequestBook requests_;
+  Network network_;
+  KeyTable keys_;
+  std::vector<Market> markets_;
+  std::vector<std::unique_ptr<SimulatedCoordinator>> coordinators_;
+  std::vector<std::unique_ptr<SymbolMover>> movers_;
+  std::unique_ptr<PerpetualMarket> perpetual_;  // null: there is none
+  std::uint64_t epoch_ = 0;                     // of the last map
+  bool is_repaired_ = false;
+};
+
+}  // namespace lockstep::simulation
