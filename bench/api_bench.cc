@@ -88,21 +88,21 @@ class BodyRequest final : public HttpRequest {
   std::int64_t received_ns_;
 };
 
-struct Answers {
+struct Responses {
   std::uint64_t good = 0;
   std::size_t bytes = 0;
 };
 
 class CountingResponder final : public HttpResponder {
  public:
-  explicit CountingResponder(Answers& answers) : answers_(answers) {}
+  explicit CountingResponder(Responses& responses) : responses_(responses) {}
   void Send(HttpReply reply) override {
-    answers_.good += reply.status == 200 ? 1U : 0U;
-    answers_.bytes += reply.body.size();
+    responses_.good += reply.status == 200 ? 1U : 0U;
+    responses_.bytes += reply.body.size();
   }
 
  private:
-  Answers& answers_;
+  Responses& responses_;
 };
 
 BinanceGatewayConfig WithoutLimits() {
@@ -163,7 +163,7 @@ class World {
   }
 
   void Handle(const BodyRequest& request) {
-    gateway_.rest().Handle(request, std::make_shared<CountingResponder>(answers_));
+    gateway_.rest().Handle(request, std::make_shared<CountingResponder>(responses_));
   }
 
   void RunEngine() {
@@ -180,7 +180,7 @@ class World {
     }
   }
 
-  [[nodiscard]] const Answers& answers() const { return answers_; }
+  [[nodiscard]] const Responses& responses() const { return responses_; }
 
  private:
   void Apply(std::span<const std::byte> command) {
@@ -204,7 +204,7 @@ class World {
   MatchingEngine engine_;
   StateMachineDriver driver_;
   BinanceGateway gateway_;
-  Answers answers_;
+  Responses responses_;
   std::int64_t position_ = 0;
   std::uint64_t made_ = 0;
 };
@@ -227,11 +227,11 @@ Cost Measure(int rounds) {
     }
     in.push_back(CpuSeconds() - start);
     world.RunEngine();
-    const double answers_start = CpuSeconds();
+    const double responses_start = CpuSeconds();
     world.RunLoop();
-    out.push_back(CpuSeconds() - answers_start);
+    out.push_back(CpuSeconds() - responses_start);
   }
-  if (world.answers().good != static_cast<std::uint64_t>(rounds) * kOrdersAtATime) {
+  if (world.responses().good != static_cast<std::uint64_t>(rounds) * kOrdersAtATime) {
     throw std::runtime_error("a valid order was refused");
   }
   const auto median_ns = [](std::vector<double>& seconds) {

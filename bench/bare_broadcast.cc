@@ -14,7 +14,7 @@ namespace lockstep {
 namespace {
 
 // A client of a measurement sends its request in one piece.
-constexpr std::string_view kAnswer = "HTTP/1.1 101 Switching Protocols\r\n\r\n";
+constexpr std::string_view kResponse = "HTTP/1.1 101 Switching Protocols\r\n\r\n";
 
 bool SendAll(int socket, std::string_view bytes) {
   return send(socket, bytes.data(), bytes.size(), MSG_NOSIGNAL) ==
@@ -59,7 +59,7 @@ void BareBroadcast::Accept(std::size_t subscribers) {
     const int on = 1;
     setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, &on, sizeof(on));
     if (recv(socket, request.data(), request.size(), 0) > 0) {
-      SendAll(socket, kAnswer);
+      SendAll(socket, kResponse);
     }
   }
 }

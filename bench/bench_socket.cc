@@ -35,8 +35,8 @@ Result<BenchSocket> BenchSocket::Subscribe(std::uint16_t port, std::string_view 
   socket->Send("GET /ws/" + std::string(stream) +
                " HTTP/1.1\r\nHost: x\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n");
-  const std::string_view answer = socket->Receive();
-  if (!answer.starts_with("HTTP/1.1 101 ") || !answer.ends_with("\r\n\r\n")) {
+  const std::string_view response = socket->Receive();
+  if (!response.starts_with("HTTP/1.1 101 ") || !response.ends_with("\r\n\r\n")) {
     return Error(StatusCode::kIoError, "no WebSocket was opened");
   }
   return socket;

@@ -221,7 +221,7 @@ class CapacityProbe {
     }
     const auto count = static_cast<double>(traded->accepted);
     figures_.sbe = FiguresOf(*used, count, "sbe", "lockstep_gateway_");
-    figures_.sbe.most_per_second = static_cast<std::int64_t>(count / (traded->seconds + *late_s));
+    figures_.sbe.max_per_second = static_cast<std::int64_t>(count / (traded->seconds + *late_s));
     dense_ = *used;
     return Status::Ok();
   }
@@ -260,7 +260,7 @@ class CapacityProbe {
     }
     figures_.rest =
         FiguresOf(*used, static_cast<double>(answered->answered), "trading", "lockstep_web_");
-    figures_.rest.most_per_second = static_cast<std::int64_t>(answered->PerSecond());
+    figures_.rest.max_per_second = static_cast<std::int64_t>(answered->PerSecond());
     return Status::Ok();
   }
 
@@ -312,12 +312,12 @@ class CapacityProbe {
 
   Result<Reading> Read() {
     RestClient client(exchange_->http_address());
-    const auto answer = client.Send(MakePublicRequest("/metrics"));
-    if (!answer) {
-      return std::unexpected(answer.error());
+    const auto response = client.Send(MakePublicRequest("/metrics"));
+    if (!response) {
+      return std::unexpected(response.error());
     }
     return Reading{.processor_seconds = ProcessorSeconds(exchange_->pid()),
-                   .metrics = ParseMetrics(answer->body)};
+                   .metrics = ParseMetrics(response->body)};
   }
 
   // Returns after how many seconds everything was stored that has happened so far.

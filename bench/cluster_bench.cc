@@ -83,7 +83,7 @@ std::string OrdersText(const ClusterOrdersOptions& options, const ClusterOrdersF
         "answer "
         "after {:.2f} s\n",
         options.orders, figures.restart_one_seconds, figures.restart_all_seconds,
-        figures.first_answer_seconds);
+        figures.first_response_seconds);
   }
   return text;
 }
@@ -100,7 +100,7 @@ std::string OrdersJson(const ClusterOrdersOptions& options, const ClusterOrdersF
       options.members, options.rate, JsonOf(figures.round_trip_ns), options.in_flight,
       figures.flood.PerSecond(), figures.flood.rejected, JsonOf(figures.flood.round_trip_ns),
       figures.lag_seconds, idle, options.orders, figures.restart_one_seconds,
-      figures.restart_all_seconds, figures.first_answer_seconds);
+      figures.restart_all_seconds, figures.first_response_seconds);
 }
 
 // The results of nodes and of the bare cluster, and their ratio.

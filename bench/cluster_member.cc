@@ -107,7 +107,7 @@ class EngineMember {
     sequencer_thread_.Start();
     while (engine_.TakeMemoryAhead()) {  // a node has done this soon after its start
     }
-    while (leadership_.tenure() == Leadership::kNoTenure) {
+    while (leadership_.ingress_epoch() == Leadership::kNoIngressEpoch) {
       TakeEvents();
       const timespec pause = {0, 1'000'000};
       nanosleep(&pause, nullptr);

@@ -91,16 +91,16 @@ class ClusterOrders {
   Status AwaitMarket() {
     for (const std::int64_t start_ns = clock_.MonotonicNs();;) {
       const std::array<SbeClient*, 1> one = {clients_[0].get()};
-      const auto answers = RunWindow(one, kSymbol, 2, 1);
-      if (answers && answers->rejected == 0) {
+      const auto responses = RunWindow(one, kSymbol, 2, 1);
+      if (responses && responses->rejected == 0) {
         return Status::Ok();
       }
       if (clock_.MonotonicNs() - start_ns > kTimeoutNs) {
-        return answers ? Status(StatusCode::kUnavailable, "the market was not created")
-                       : answers.error();
+        return responses ? Status(StatusCode::kUnavailable, "the market was not created")
+                         : responses.error();
       }
       SleepNs(10 * kNsPerMs);
-      if (Status status = answers ? Status::Ok() : Connect(); !status.ok()) {
+      if (Status status = responses ? Status::Ok() : Connect(); !status.ok()) {
         return status;
       }
     }
@@ -220,7 +220,7 @@ class ClusterOrders {
     }
     status = status.ok() ? Connect() : status;
     status = status.ok() ? AwaitMarket() : status;
-    figures_.first_answer_seconds = Since(start_ns);
+    figures_.first_response_seconds = Since(start_ns);
     status = status.ok() ? AwaitApplied(position) : status;
     figures_.restart_all_seconds = Since(start_ns);
     return status.ok() ? cluster_->AwaitAgreement() : status;
@@ -232,8 +232,8 @@ class ClusterOrders {
 
   [[nodiscard]] Result<NodeStatus> StatusOf(int member) const {
     RestClient client(cluster_->http_address(member));
-    const auto answer = client.Send(MakePublicRequest("/cluster/v1/status"));
-    return answer ? ParseNodeStatus(answer->body) : std::unexpected(answer.error());
+    const auto response = client.Send(MakePublicRequest("/cluster/v1/status"));
+    return response ? ParseNodeStatus(response->body) : std::unexpected(response.error());
   }
 
   // The highest committed position that any node reports.

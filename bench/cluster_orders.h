@@ -43,7 +43,7 @@ struct ClusterOrdersFigures {
   double restart_one_seconds = 0;
   double restart_all_seconds = 0;
   // The same for all nodes, until the first order is answered.
-  double first_answer_seconds = 0;
+  double first_response_seconds = 0;
 };
 
 [[nodiscard]] Result<ClusterOrdersFigures> MeasureClusterOrders(

@@ -63,7 +63,7 @@ void EnduranceLoad::Run() {
   AwaitMarket();
   const std::uint64_t before = last_number_;
   commands_.CountRequests();
-  last_answer_ns_ = clock_.MonotonicNs();
+  last_response_ns_ = clock_.MonotonicNs();
   // The last command is a cancel, so that the book is left as it was.
   while (!stopping_.load() || submitted_ % 2 != 0 || client_.in_flight() != 0) {
     const std::size_t wanted = stopping_.load() ? submitted_ % 2 : in_flight_;
@@ -149,7 +149,7 @@ void EnduranceLoad::TakeOutcome(const RequestId& id, Outcome outcome,
     }
     CompareResult(*repetition, outcome, message);
     repetitions_.erase(repetition);
-    commands_.NoteAnswer(id);
+    commands_.NoteResponse(id);
     return;
   }
   auto replayed = As<sbe::RequestReplayed>(message);
@@ -161,7 +161,7 @@ void EnduranceLoad::TakeOutcome(const RequestId& id, Outcome outcome,
   executed_.fetch_add(1);
   const std::uint64_t order_id = report ? report->orderId() : replayed ? replayed->orderId() : 0;
   if (repetition == repetitions_.end() || order_id == 0) {
-    commands_.NoteAnswer(id);
+    commands_.NoteResponse(id);
     return;
   }
   repetition->order_id = order_id;
@@ -170,7 +170,7 @@ void EnduranceLoad::TakeOutcome(const RequestId& id, Outcome outcome,
 
 void EnduranceLoad::NoteTime() {
   const std::int64_t now_ns = clock_.MonotonicNs();
-  const std::int64_t silence_ns = now_ns - std::exchange(last_answer_ns_, now_ns);
+  const std::int64_t silence_ns = now_ns - std::exchange(last_response_ns_, now_ns);
   if (silence_ns > longest_silence_ns_.load()) {
     longest_silence_ns_.store(silence_ns);
   }

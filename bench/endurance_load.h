@@ -77,7 +77,7 @@ class EnduranceLoad {
   std::optional<Outcome> asked_;  // of Ask
   std::uint64_t last_number_ = 0;
   std::vector<Repetition> repetitions_;
-  std::int64_t last_answer_ns_ = 0;
+  std::int64_t last_response_ns_ = 0;
   std::string fault_;
   std::atomic<bool> has_failed_{false};
   std::atomic<std::uint64_t> executed_{0};

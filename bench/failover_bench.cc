@@ -163,12 +163,12 @@ class FailoverBench {
     // nothing more. So do not wait for its end.
     kill(cluster_->pid(*leader), SIGKILL);
     load_->Arm();
-    if (!Await([&] { return load_->first_answer_ns() != 0; })) {
+    if (!Await([&] { return load_->first_response_ns() != 0; })) {
       return std::unexpected(TimedOut("no node answered after the kill"));
     }
     // The gap in the observer's market data may end a little later.
     SleepNs(200 * kNsPerMs);
-    const std::int64_t answered_ns = load_->first_answer_ns();
+    const std::int64_t answered_ns = load_->first_response_ns();
     FailoverRun run = PhasesOf(cluster_->Lines(first_line), *leader, killed_ns);
     run.killed = *leader;
     run.observed = observed;

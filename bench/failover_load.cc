@@ -44,7 +44,7 @@ FailoverLoad::~FailoverLoad() {
 }
 
 void FailoverLoad::Arm() {
-  first_answer_ns_.store(0);
+  first_response_ns_.store(0);
   armed_ns_.store(clock_.MonotonicNs());
 }
 
@@ -83,8 +83,8 @@ void FailoverLoad::TakeOutcome(const RequestId& id, Outcome outcome) {
     return;
   }
   answered_.fetch_add(1);
-  if (first_answer_ns_.load() == 0 && submitted_ns_[id.low - 1] > armed_ns_.load()) {
-    first_answer_ns_.store(clock_.MonotonicNs());
+  if (first_response_ns_.load() == 0 && submitted_ns_[id.low - 1] > armed_ns_.load()) {
+    first_response_ns_.store(clock_.MonotonicNs());
   }
 }
 

@@ -32,7 +32,7 @@ class FailoverLoad {
   // Waits from now on for the first answer to a command that is sent after this call.
   void Arm();
   // Monotonic time of that answer; 0: there is none yet.
-  [[nodiscard]] std::int64_t first_answer_ns() const { return first_answer_ns_.load(); }
+  [[nodiscard]] std::int64_t first_response_ns() const { return first_response_ns_.load(); }
 
   [[nodiscard]] std::uint64_t answered() const { return answered_.load(); }
   [[nodiscard]] std::uint64_t rejected() const { return rejected_.load(); }
@@ -46,7 +46,7 @@ class FailoverLoad {
   ClusterClient client_;
   std::vector<std::int64_t> submitted_ns_;  // by request id, from 1
   std::atomic<std::int64_t> armed_ns_{INT64_MAX};
-  std::atomic<std::int64_t> first_answer_ns_{0};
+  std::atomic<std::int64_t> first_response_ns_{0};
   std::atomic<std::uint64_t> answered_{0};
   std::atomic<std::uint64_t> rejected_{0};
   std::atomic<std::uint64_t> unknown_{0};

@@ -27,7 +27,7 @@ namespace {
 
 constexpr std::string_view kRequest =
     "GET /api/v3/ping HTTP/1.1\r\nHost: 127.0.0.1\r\nUser-Agent: bench\r\nAccept: */*\r\n\r\n";
-constexpr std::string_view kEndOfAnswer = "\r\n\r\n{}";
+constexpr std::string_view kEndOfResponse = "\r\n\r\n{}";
 
 struct HttpBenchArguments {
   int connections = 64;
@@ -72,9 +72,9 @@ Status Load(std::uint16_t port, const HttpBenchArguments& arguments, HttpFigures
       if (waits[i].revents == 0) {
         continue;
       }
-      const std::string_view answer = clients[i].socket.Receive();
+      const std::string_view response = clients[i].socket.Receive();
       now_ns = clock.MonotonicNs();
-      if (!answer.ends_with(kEndOfAnswer)) {
+      if (!response.ends_with(kEndOfResponse)) {
         return {StatusCode::kIoError, "unexpected answer"};
       }
       figures.latency_ns.Record(now_ns - clients[i].sent_ns);

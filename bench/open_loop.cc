@@ -17,7 +17,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kLastAnswersNs = 5 * kNsPerSecond;
+constexpr std::int64_t kLastResponsesNs = 5 * kNsPerSecond;
 // The kernel wakes a sleeping thread up to this much late, at least on a virtual machine. So the
 // thread stays awake for the last part before a send; otherwise its own delay would count as the
 // exchange's.
@@ -47,7 +47,7 @@ class OpenLoop {
         status = WaitUntil(due_ns);
       }
     }
-    const std::int64_t deadline_ns = clock_.MonotonicNs() + kLastAnswersNs;
+    const std::int64_t deadline_ns = clock_.MonotonicNs() + kLastResponsesNs;
     while (status.ok() && answered_ < count && clock_.MonotonicNs() < deadline_ns) {
       status = WaitUntil(deadline_ns);
     }

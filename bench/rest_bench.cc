@@ -28,7 +28,7 @@ namespace lockstep {
 namespace {
 
 // The measurement prepares requests for up to this many a second.
-constexpr std::uint64_t kMostPerSecond = 250'000;
+constexpr std::uint64_t kMaxPerSecond = 250'000;
 
 struct RestBenchArguments {
   std::string directory;
@@ -87,7 +87,7 @@ Result<std::vector<Pair>> Measure(const RestBenchArguments& arguments, const std
   const std::string for_nginx = scratch + "/requests-for-nginx";
   const std::string for_exchange = scratch + "/requests";
   if (Status status =
-          orders.Write(for_nginx, kMostPerSecond * static_cast<std::uint64_t>(arguments.seconds));
+          orders.Write(for_nginx, kMaxPerSecond * static_cast<std::uint64_t>(arguments.seconds));
       !status.ok()) {
     return std::unexpected(status);
   }

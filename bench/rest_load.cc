@@ -41,7 +41,7 @@ class Clients {
         return std::unexpected(socket.error());
       }
       waiting_.push_back({.fd = socket->fd(), .events = POLLIN, .revents = 0});
-      clients_.push_back({.socket = std::move(*socket), .answer = {}});
+      clients_.push_back({.socket = std::move(*socket), .response = {}});
     }
     const std::int64_t started_ns = clock_.MonotonicNs();
     const std::int64_t until_ns = started_ns + static_cast<std::int64_t>(load_.seconds * 1e9);
@@ -66,7 +66,7 @@ class Clients {
  private:
   struct Client {
     BenchSocket socket;
-    std::string answer;  // what has arrived of it
+    std::string response;  // what has arrived of it
   };
 
   void SendNext(Client& client) {
@@ -82,10 +82,10 @@ class Clients {
     if (bytes.empty()) {
       return false;
     }
-    client.answer += bytes;
-    if (IsWhole(client.answer)) {
-      ++(client.answer.starts_with(kGood) ? figures_.answered : figures_.refused);
-      client.answer.clear();
+    client.response += bytes;
+    if (IsWhole(client.response)) {
+      ++(client.response.starts_with(kGood) ? figures_.answered : figures_.refused);
+      client.response.clear();
       --open_;
       if (goes_on) {
         SendNext(client);

@@ -42,7 +42,7 @@ namespace {
 constexpr std::uint32_t kSymbol = 1;  // BTCUSDT of --dev
 constexpr std::int64_t kPriceTicks = 100'000;
 constexpr std::int64_t kQuantityLots = 10'000;
-constexpr double kMostRatio = 1.10;
+constexpr double kMaxRatio = 1.10;
 
 struct SdkBenchArguments {
   std::string directory;
@@ -226,11 +226,11 @@ void Print(const std::vector<Pair>& pairs, bool json) {
       json ? fmt::format(R"({{"unit":"us","raw_median":{:.1f},"sdk_median":{:.1f},"ratio":{:.3f},)"
                          R"("most_ratio":{:.2f},"pairs":[{}]}})"
                          "\n",
-                         MedianOf(raw), MedianOf(sdk), ratio, kMostRatio, rows)
+                         MedianOf(raw), MedianOf(sdk), ratio, kMaxRatio, rows)
            : fmt::format(
                  "median us   raw socket         SDK   ratio\n{}all pairs{:>14.1f}{:>12.1f}{:>8.3f}"
                  " (aim: at most {:.2f})\n",
-                 rows, MedianOf(raw), MedianOf(sdk), ratio, kMostRatio);
+                 rows, MedianOf(raw), MedianOf(sdk), ratio, kMaxRatio);
   std::fputs(text.c_str(), stdout);
 }
 

@@ -61,7 +61,7 @@ class EntryWriter {
     std::byte bytes[limits::kMaxCommandBytes] = {};
     auto codec = Encode<Codec>(bytes, sizeof(bytes));
     codec.header().account(account).requestIdHigh(session_).requestIdLow(++requests_[account]);
-    codec.header().flags(kCommandIsCounted);
+    codec.header().flags(kCommandIsSequenced);
     fill(codec);
     const std::span<const std::byte> command(bytes, kMessageHeaderBytes + codec.encodedLength());
     if (builder_.count() != 0 && !single_ && builder_.Add(command)) {

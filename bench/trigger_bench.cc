@@ -56,7 +56,7 @@ class Market final : public EngineAlone {
       const bool waits = order.trigger != 0 || order.trailing_delta != 0;
       command.orderType(waits ? sbe::OrderType::STOP_LOSS_LIMIT : sbe::OrderType::LIMIT);
       if (waits) {
-        OrderTerms terms{};
+        OrderAttributes terms{};
         terms.stop_price = order.trigger;
         terms.trailing_delta = order.trailing_delta;
         command.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());

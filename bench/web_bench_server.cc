@@ -32,7 +32,7 @@ void BenchFeed::ForgetStreams(SubscriberId subscriber, StreamSink& sink) {
   count_ -= subscribers_.Remove(subscriber, sink) ? 1U : 0U;
 }
 
-void BenchFeed::Ask(MarketQuery, std::function<void(std::string)> answer) { answer("{}"); }
+void BenchFeed::Ask(MarketQuery, std::function<void(std::string)> response) { response("{}"); }
 
 void BenchFeed::Publish(std::string payload) {
   const std::lock_guard lock(mutex_);
@@ -47,8 +47,8 @@ std::size_t BenchFeed::subscribers() const {
   return count_;
 }
 
-void WebBenchServer::EmptyAnswer::Handle(const HttpRequest&,
-                                         std::shared_ptr<HttpResponder> responder) {
+void WebBenchServer::EmptyResponse::Handle(const HttpRequest&,
+                                           std::shared_ptr<HttpResponder> responder) {
   responder->Send({.body = "{}"});
 }
 

@@ -26,7 +26,7 @@ class BenchFeed final : public StreamFeed {
   void SubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override;
   void UnsubscribeStream(SubscriberId, StreamSink&, std::string) override {}
   void ForgetStreams(SubscriberId subscriber, StreamSink& sink) override;
-  void Ask(MarketQuery query, std::function<void(std::string)> answer) override;
+  void Ask(MarketQuery query, std::function<void(std::string)> response) override;
 
   // Sends a message to all subscribers.
   void Publish(std::string payload);
@@ -52,7 +52,7 @@ class WebBenchServer {
   [[nodiscard]] BenchFeed& feed() { return feed_; }
 
  private:
-  class EmptyAnswer final : public HttpHandler {
+  class EmptyResponse final : public HttpHandler {
    public:
     void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
   };
@@ -66,7 +66,7 @@ class WebBenchServer {
   BenchFeed feed_;
   std::vector<std::unique_ptr<StreamSessions>> sessions_;  // one for each stream loop
   std::unique_ptr<WebSocketHandlersByLoop> stream_handler_;
-  EmptyAnswer handler_;
+  EmptyResponse handler_;
   std::unique_ptr<WebServer> server_;
 };
 

@@ -137,7 +137,7 @@ class WindowLoad {
     }
     figures_.round_trip_ns.Record(now_ns - trader.waiting.front().at_ns);
     trader.waiting.pop_front();
-    trader.commands.NoteAnswer(id);
+    trader.commands.NoteResponse(id);
     ++answered_;
     return true;
   }

@@ -395,7 +395,7 @@
     <field name="timeInForce" id="8" type="TimeInForce"/>
     <field name="selfTradePrevention" id="9" type="SelfTradePrevention"/>
     <data name="clientOrderId" id="10" type="varString"/>
-    <data name="terms" id="11" type="varString" description="OrderTerms of src/protocol/order_attributes.h, if the order has a trigger, belongs to a list, is an iceberg, or is pegged. Other orders leave it out, together with its length byte"/>
+    <data name="terms" id="11" type="varString" description="OrderAttributes of src/protocol/order_attributes.h, if the order has a trigger, belongs to a list, is an iceberg, or is pegged. Other orders leave it out, together with its length byte"/>
   </sbe:message>
   <sbe:message name="CancelOrder" id="2" description="Names the order by orderId, by origClientOrderId, or by both, which must then match">
     <field name="header" id="1" type="CommandHeader"/>

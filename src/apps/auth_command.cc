@@ -67,15 +67,15 @@ int Serve(AuthArguments& arguments) {
 }
 
 // Runs `act(service)` on the store, whether or not the service is running.
-template <class Act>
-int WithService(const AuthArguments& arguments, const Act& act) {
+template <class Action>
+int WithService(const AuthArguments& arguments, const Action& action) {
   if (!std::filesystem::exists(arguments.server.place.directory)) {
     Complain(arguments.server.place.directory + ": no such directory");
     return kExitBadInput;
   }
   static const SystemClock clock;
   const auto service = AuthService::Open(arguments.server.place, arguments.server.users, clock);
-  return service ? act(**service) : Fail(service.error());
+  return service ? action(**service) : Fail(service.error());
 }
 
 template <class T, class Print>

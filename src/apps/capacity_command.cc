@@ -84,8 +84,8 @@ void PrintMachine(const MachineFigures& figures, const WantedLoad& load) {
       "  {:>10}  for one write and sync of the disk\n"
       "  {:>10}  of memory for a million more open orders\n"
       "  {:>10}  of log for a day with {:.0f} orders a second\n\n",
-      figures.cores, Bytes(static_cast<double>(figures.memory_bytes)), figures.rest.most_per_second,
-      static_cast<double>(figures.rest.all_ns) / 1e3, figures.sbe.most_per_second,
+      figures.cores, Bytes(static_cast<double>(figures.memory_bytes)), figures.rest.max_per_second,
+      static_cast<double>(figures.rest.all_ns) / 1e3, figures.sbe.max_per_second,
       static_cast<double>(figures.sbe.all_ns) / 1e3,
       fmt::format("{:.2f} ms", static_cast<double>(figures.sync_ns) / 1e6),
       Bytes(static_cast<double>(figures.memory_of_open_order) * 1e6),
@@ -168,12 +168,12 @@ int ShowForecast(const ForecastArguments& arguments) {
   const auto ask = [&](const std::string& query) -> Result<std::vector<PrometheusSample>> {
     RestParameters parameters;
     parameters.Add("query", query);
-    const auto answer =
+    const auto response =
         client.Send(MakePublicRequest(address.path + "/api/v1/query", parameters), kQueryTimeoutMs);
-    if (!answer) {
-      return std::unexpected(answer.error());
+    if (!response) {
+      return std::unexpected(response.error());
     }
-    return ParsePrometheusAnswer(answer->body);
+    return ParsePrometheusResponse(response->body);
   };
   const auto rows = ForecastGrowth(ask, arguments.days * kSecondsPerDay);
   if (!rows) {

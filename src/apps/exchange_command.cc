@@ -159,7 +159,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   }
   if (again) {
     (*process).reset();
-    StartAgain();
+    RestartProcess();
   }
   return 0;
 }

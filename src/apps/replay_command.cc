@@ -119,7 +119,7 @@ Result<TapeMarket> Prepare(const ReplayArguments& arguments, const KeysFile& key
   std::array<ReplayTrader, 2> traders;
   const std::array<const Credentials*, 2> credentials = {&keys.maker, &keys.taker};
   for (std::size_t i = 0; i < traders.size(); ++i) {
-    LogonAnswer logon;
+    LogonResponse logon;
     auto client = SbeClient::ConnectAs(arguments.sbe_address, *credentials[i], &logon);
     if (!client) {
       return std::unexpected(client.error());

@@ -87,12 +87,12 @@ void Print(const Trace& trace) {
 // Prints what the process at `address` has kept. False: it does not know the request.
 Result<bool> ShowTracesOf(const std::string& address, const std::string& id) {
   RestClient client(address);
-  const auto answer = client.Send(MakePublicRequest("/trace/v1", RestParameters().Add("id", id)));
-  if (!answer) {
-    return std::unexpected(answer.error());
+  const auto response = client.Send(MakePublicRequest("/trace/v1", RestParameters().Add("id", id)));
+  if (!response) {
+    return std::unexpected(response.error());
   }
   const auto traces = ReadJson<std::vector<Trace>>(
-      answer->body, "the answer", [](JsonReader& reader, std::vector<Trace>& all) {
+      response->body, "the answer", [](JsonReader& reader, std::vector<Trace>& all) {
         if (const auto* const list = reader.Find("traces"); list != nullptr && list->IsArray()) {
           for (const rapidjson::Value& one : list->GetArray()) {
             Trace& trace = all.emplace_back();

@@ -7,24 +7,24 @@
 namespace lockstep {
 namespace {
 
-void WriteAct(JsonWriter& json, std::string_view kind, const Caller& caller, std::string_view act,
-              std::string_view user) {
+void WriteAction(JsonWriter& json, std::string_view kind, const Caller& caller,
+                 std::string_view action, std::string_view user) {
   json.Field("kind", kind);
   json.Field("by", caller.by);
   if (!caller.peer.empty()) {
     json.Field("peer", caller.peer);
   }
   json.Field("user", user);
-  json.Field("act", act);
+  json.Field("act", action);
 }
 
 }  // namespace
 
-void LogDone(Vault::Transaction& transaction, const Caller& caller, std::string_view act,
-             std::string_view user, const ActDetails& details) {
+void LogDone(Vault::Transaction& transaction, const Caller& caller, std::string_view action,
+             std::string_view user, const ActionDetails& details) {
   std::string members;
   JsonWriter json(members);
-  WriteAct(json, "DONE", caller, act, user);
+  WriteAction(json, "DONE", caller, action, user);
   json.Key("parameters");
   json.BeginObject();
   for (const auto& [name, value] : details) {
@@ -35,11 +35,11 @@ void LogDone(Vault::Transaction& transaction, const Caller& caller, std::string_
 }
 
 std::unexpected<AuthError> LogRefused(Vault::Transaction& transaction, const Caller& caller,
-                                      std::string_view act, std::string_view user,
+                                      std::string_view action, std::string_view user,
                                       AuthError error) {
   std::string members;
   JsonWriter json(members);
-  WriteAct(json, "REFUSED", caller, act, user);
+  WriteAction(json, "REFUSED", caller, action, user);
   json.Field("code", error.code);
   json.Field("reason", error.message);
   transaction.Log(std::move(members));

@@ -21,14 +21,14 @@ struct Caller {
 };
 
 // Names and values of the request's parameters. Never a password, a code, a token or a secret.
-using ActDetails = std::vector<std::pair<std::string_view, std::string>>;
+using ActionDetails = std::vector<std::pair<std::string_view, std::string>>;
 
 // Adds a line to the transaction's part of the audit log: "DONE", or "REFUSED" with the reason.
-void LogDone(Vault::Transaction& transaction, const Caller& caller, std::string_view act,
-             std::string_view user, const ActDetails& details = {});
+void LogDone(Vault::Transaction& transaction, const Caller& caller, std::string_view action,
+             std::string_view user, const ActionDetails& details = {});
 // Also returns the refusal.
 [[nodiscard]] std::unexpected<AuthError> LogRefused(Vault::Transaction& transaction,
-                                                    const Caller& caller, std::string_view act,
+                                                    const Caller& caller, std::string_view action,
                                                     std::string_view user, AuthError error);
 
 }  // namespace lockstep

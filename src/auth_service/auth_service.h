@@ -47,10 +47,10 @@ class AuthService {
 
   [[nodiscard]] Vault& vault() { return vault_; }
   [[nodiscard]] const Vault& vault() const { return vault_; }
-  [[nodiscard]] TokenDesk& tokens() { return tokens_; }
-  [[nodiscard]] UserDesk& users() { return users_; }
-  [[nodiscard]] KeyDesk& keys() { return keys_; }
-  [[nodiscard]] FeedDesk& feed() { return feed_; }
+  [[nodiscard]] TokenService& tokens() { return tokens_; }
+  [[nodiscard]] UserService& users() { return users_; }
+  [[nodiscard]] KeyService& keys() { return keys_; }
+  [[nodiscard]] FeedService& feed() { return feed_; }
 
  private:
   struct MasterKeys {
@@ -65,10 +65,10 @@ class AuthService {
 
   std::unique_ptr<RecordStore> store_;
   Vault vault_;
-  TokenDesk tokens_;
-  UserDesk users_;
-  KeyDesk keys_;
-  FeedDesk feed_;
+  TokenService tokens_;
+  UserService users_;
+  KeyService keys_;
+  FeedService feed_;
 };
 
 }  // namespace lockstep

@@ -40,63 +40,63 @@ KeyChange ChangeOf(const ApiKey& key) {
 
 }  // namespace
 
-Result<std::uint64_t> FeedDesk::Version() {
+Result<std::uint64_t> FeedService::Version() {
   const auto last = vault_.store().Last();
   return last ? Result<std::uint64_t>(last->version) : std::unexpected(last.error());
 }
 
-Result<FeedDesk::Answer> FeedDesk::Read(const FeedPosition& known) {
+Result<FeedService::Answer> FeedService::Read(const FeedPosition& known) {
   // Read this before the changes, so that no change can fall between the two.
   const auto last = vault_.store().Last();
   if (!last) {
     return std::unexpected(last.error());
   }
-  Answer answer;
+  Answer response;
   if (known.version != 0) {
     const auto is_ours =
         vault_.store().WasAt({.version = known.store_version, .commit = known.store_commit});
     if (!is_ours) {
       return std::unexpected(is_ours.error());
     }
-    answer.head.restart = !*is_ours;
+    response.head.restart = !*is_ours;
   }
-  if (answer.head.restart) {
-    AppendFeedHead(answer.bytes, answer.head);
-    return answer;
+  if (response.head.restart) {
+    AppendFeedHead(response.bytes, response.head);
+    return response;
   }
   auto changed = vault_.ListChanged(kKeyRecords, known.version, kPage);
   if (!changed) {
     return std::unexpected(changed.error());
   }
-  answer.head.more = changed->more;
-  answer.head.count = static_cast<std::uint32_t>(changed->records.size());
-  answer.head.position = {
+  response.head.more = changed->more;
+  response.head.count = static_cast<std::uint32_t>(changed->records.size());
+  response.head.position = {
       .version = changed->more ? changed->records.back().version : last->version,
       .store_version = last->version,
       .store_commit = last->commit};
-  AppendFeedHead(answer.bytes, answer.head);
+  AppendFeedHead(response.bytes, response.head);
   for (Vault::OpenedRecord& record : changed->records) {
     // A damaged record may have been a revocation, so report its key as not active.
     KeyChange change = record.text.empty()
                            ? KeyChange{.api_key = record.name.substr(sizeof(kKeyRecords) - 1)}
                            : ChangeOf(ApiKeyFromJson(record.text));
-    AppendKeyChange(answer.bytes, change);
+    AppendKeyChange(response.bytes, change);
     Wipe(change.hmac);
     Wipe(record.text);
   }
-  return answer;
+  return response;
 }
 
 Result<std::vector<std::byte>> LocalKeySource::Fetch(const FeedPosition& known,
                                                      std::int64_t wait_ms) {
   const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(wait_ms);
   for (;;) {
-    auto answer = desk_.Read(known);
-    if (!answer) {
-      return std::unexpected(answer.error());
+    auto response = desk_.Read(known);
+    if (!response) {
+      return std::unexpected(response.error());
     }
-    if (answer->SaysSomething() || std::chrono::steady_clock::now() >= end) {
-      return std::move(answer->bytes);
+    if (response->SaysSomething() || std::chrono::steady_clock::now() >= end) {
+      return std::move(response->bytes);
     }
     std::this_thread::sleep_for(kLookAgain);
   }

@@ -18,12 +18,12 @@
 
 namespace lockstep {
 
-class FeedDesk {
+class FeedService {
  public:
   // Keys in one answer: about a megabyte.
   static constexpr std::size_t kPage = 5'000;
 
-  explicit FeedDesk(Vault& vault) : vault_(vault) {}
+  explicit FeedService(Vault& vault) : vault_(vault) {}
 
   struct Answer {
     FeedHead head;
@@ -42,13 +42,13 @@ class FeedDesk {
 // The source for gateways in the same process as the service.
 class LocalKeySource final : public KeySource {
  public:
-  explicit LocalKeySource(FeedDesk& desk) : desk_(desk) {}
+  explicit LocalKeySource(FeedService& desk) : desk_(desk) {}
 
   [[nodiscard]] Result<std::vector<std::byte>> Fetch(const FeedPosition& known,
                                                      std::int64_t wait_ms) override;
 
  private:
-  FeedDesk& desk_;
+  FeedService& desk_;
 };
 
 }  // namespace lockstep

@@ -28,7 +28,7 @@ std::string Joined(const std::vector<std::string>& texts) {
   return joined;
 }
 
-ActDetails DetailsOf(const ApiKey& key) {
+ActionDetails DetailsOf(const ApiKey& key) {
   return {{"apiKey", key.api_key},
           {"label", key.label},
           {"account", std::to_string(key.account)},
@@ -52,13 +52,14 @@ AuthResult<std::uint32_t> PermissionsOf(const std::vector<std::string>& names) {
   return permissions;
 }
 
-AuthResult<User> KeyDesk::ReadUser(Transaction& transaction, const std::string& name) const {
+AuthResult<User> KeyService::ReadUser(Transaction& transaction, const std::string& name) const {
   const auto text = transaction.Read(UserRecordName(name));
   return text ? AuthResult<User>(UserFromJson(*text)) : Refuse(AuthErrorKind::kNoSuchThing, "user");
 }
 
-AuthResult<KeyDesk::Owned> KeyDesk::ReadOwned(Transaction& transaction, const std::string& user,
-                                              const std::string& api_key) const {
+AuthResult<KeyService::Owned> KeyService::ReadOwned(Transaction& transaction,
+                                                    const std::string& user,
+                                                    const std::string& api_key) const {
   auto owner = ReadUser(transaction, user);
   if (!owner) {
     return std::unexpected(owner.error());
@@ -70,7 +71,7 @@ AuthResult<KeyDesk::Owned> KeyDesk::ReadOwned(Transaction& transaction, const st
   return Owned{.user = std::move(*owner), .key = text ? ApiKeyFromJson(*text) : ApiKey()};
 }
 
-AuthResult<bool> KeyDesk::Apply(const KeyTerms& terms, const User& user, ApiKey& key) const {
+AuthResult<bool> KeyService::Apply(const KeyTerms& terms, const User& user, ApiKey& key) const {
   if (terms.label) {
     auto label = Label(*terms.label);
     if (!label) {
@@ -116,8 +117,8 @@ AuthResult<bool> KeyDesk::Apply(const KeyTerms& terms, const User& user, ApiKey&
   return true;
 }
 
-AuthResult<NewApiKey> KeyDesk::Issue(Transaction& transaction, User& user, ApiKey key,
-                                     std::string_view public_key) const {
+AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, User& user, ApiKey key,
+                                        std::string_view public_key) const {
   // The user may have been disabled after this request was authenticated.
   if (user.is_disabled) {
     return Refuse(AuthErrorKind::kNotAllowed, "This user is disabled.");
@@ -148,9 +149,9 @@ AuthResult<NewApiKey> KeyDesk::Issue(Transaction& transaction, User& user, ApiKe
   return made;
 }
 
-AuthResult<NewApiKey> KeyDesk::Create(const Caller& caller, const std::string& user_name,
-                                      const KeyTerms& terms, std::string_view public_key,
-                                      std::string_view code) {
+AuthResult<NewApiKey> KeyService::Create(const Caller& caller, const std::string& user_name,
+                                         const KeyTerms& terms, std::string_view public_key,
+                                         std::string_view code) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<NewApiKey> {
     const auto refuse = [&](const AuthError& error) {
       return LogRefused(transaction, caller, "CREATE_KEY", user_name, error);
@@ -175,7 +176,7 @@ AuthResult<NewApiKey> KeyDesk::Create(const Caller& caller, const std::string& u
   });
 }
 
-AuthResult<std::vector<ApiKey>> KeyDesk::List(const std::string& user_name) {
+AuthResult<std::vector<ApiKey>> KeyService::List(const std::string& user_name) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<std::vector<ApiKey>> {
     const auto user = ReadUser(transaction, user_name);
     if (!user) {
@@ -191,7 +192,7 @@ AuthResult<std::vector<ApiKey>> KeyDesk::List(const std::string& user_name) {
   });
 }
 
-AuthResult<ApiKey> KeyDesk::Find(const std::string& api_key) {
+AuthResult<ApiKey> KeyService::Find(const std::string& api_key) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
     const auto text = transaction.Read(KeyRecordName(api_key));
     return text ? AuthResult<ApiKey>(ApiKeyFromJson(*text))
@@ -199,9 +200,9 @@ AuthResult<ApiKey> KeyDesk::Find(const std::string& api_key) {
   });
 }
 
-AuthResult<ApiKey> KeyDesk::Change(const Caller& caller, const std::string& user_name,
-                                   const std::string& api_key, const KeyTerms& terms,
-                                   std::string_view code) {
+AuthResult<ApiKey> KeyService::Change(const Caller& caller, const std::string& user_name,
+                                      const std::string& api_key, const KeyTerms& terms,
+                                      std::string_view code) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
     const auto refuse = [&](const AuthError& error) {
       return LogRefused(transaction, caller, "CHANGE_KEY", user_name, error);
@@ -223,9 +224,9 @@ AuthResult<ApiKey> KeyDesk::Change(const Caller& caller, const std::string& user
   });
 }
 
-AuthResult<NewApiKey> KeyDesk::Rotate(const Caller& caller, const std::string& user_name,
-                                      const std::string& api_key, std::int64_t overlap_s,
-                                      std::string_view public_key, std::string_view code) {
+AuthResult<NewApiKey> KeyService::Rotate(const Caller& caller, const std::string& user_name,
+                                         const std::string& api_key, std::int64_t overlap_s,
+                                         std::string_view public_key, std::string_view code) {
   if (overlap_s < 0 || overlap_s > kMaxOverlapS) {
     return Refuse(AuthErrorKind::kBadRequest, "'overlapSeconds' must be between 0 and 604800.");
   }
@@ -255,15 +256,15 @@ AuthResult<NewApiKey> KeyDesk::Rotate(const Caller& caller, const std::string& u
     const std::int64_t ends_ms = NowMs() + overlap_s * 1'000;
     old.expires_ms = old.expires_ms == 0 ? ends_ms : std::min(old.expires_ms, ends_ms);
     transaction.Write(KeyRecordName(api_key), ToJson(old));
-    ActDetails details = DetailsOf(made->key);
+    ActionDetails details = DetailsOf(made->key);
     details.emplace_back("insteadOf", api_key);
     LogDone(transaction, caller, "ROTATE_KEY", user_name, details);
     return made;
   });
 }
 
-AuthResult<ApiKey> KeyDesk::Revoke(const Caller& caller, const std::string& user_name,
-                                   const std::string& api_key) {
+AuthResult<ApiKey> KeyService::Revoke(const Caller& caller, const std::string& user_name,
+                                      const std::string& api_key) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
     auto owned = ReadOwned(transaction, user_name, api_key);
     if (!owned) {

@@ -35,13 +35,13 @@ struct NewApiKey {
   std::string secret = {};  // empty: the user has the private half
 };
 
-class KeyDesk {
+class KeyService {
  public:
   static constexpr std::size_t kMaxKeys = 100;      // for each user, not counting revoked keys
   static constexpr std::size_t kMaxAddresses = 50;  // for each key
   static constexpr std::int64_t kMaxOverlapS = 7 * std::int64_t{86'400};
 
-  KeyDesk(Vault& vault, UserDesk& users, const Clock& clock)
+  KeyService(Vault& vault, UserService& users, const Clock& clock)
       : vault_(vault), users_(users), clock_(clock) {}
 
   // `public_key`: an Ed25519 key in PEM, or its base64; empty: the service creates an HMAC secret.
@@ -78,7 +78,7 @@ class KeyDesk {
   [[nodiscard]] std::int64_t NowMs() const { return clock_.WallNs() / 1'000'000; }
 
   Vault& vault_;
-  UserDesk& users_;
+  UserService& users_;
   const Clock& clock_;
 };
 

@@ -19,9 +19,9 @@ using ::testing::ElementsAre;
 
 constexpr char kPublicKey[] = "MCowBQYDK2VwAyEAPUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0Zgw=";
 
-class KeyDeskTest : public ServiceTest {
+class KeyServiceTest : public ServiceTest {
  protected:
-  KeyDeskTest() { Register(); }
+  KeyServiceTest() { Register(); }
 
   [[nodiscard]] NewApiKey Create(const KeyTerms& terms = {}, const std::string& public_key = "") {
     const auto made = keys().Create(caller_, "alice", terms, public_key, "");
@@ -34,9 +34,9 @@ class KeyDeskTest : public ServiceTest {
   // The changes since the last call.
   std::map<std::string, KeyChange> News() {
     std::map<std::string, KeyChange> news;
-    const auto answer = service_->feed().Read(position_);
-    EXPECT_TRUE(answer);
-    const auto head = ReadFeedAnswer(answer->bytes, [&](const KeyChange& change) {
+    const auto response = service_->feed().Read(position_);
+    EXPECT_TRUE(response);
+    const auto head = ReadFeedResponse(response->bytes, [&](const KeyChange& change) {
       if (change.api_key.starts_with('@')) {
         accounts_.push_back(change.account.value());
       } else if (!TokenKeyOf(change)) {
@@ -54,7 +54,7 @@ class KeyDeskTest : public ServiceTest {
   bool restarted_ = false;
 };
 
-TEST_F(KeyDeskTest, GatewaysVerifyWhatTheUserSignsWithTheSecretHeWasShown) {
+TEST_F(KeyServiceTest, GatewaysVerifyWhatTheUserSignsWithTheSecretHeWasShown) {
   const NewApiKey made = Create({.permissions = kPermissionRead | kPermissionTrade,
                                  .addresses = std::vector<std::string>{"10.0.0.0/8"}});
   EXPECT_EQ(made.key.api_key.size(), 64U);
@@ -74,7 +74,7 @@ TEST_F(KeyDeskTest, GatewaysVerifyWhatTheUserSignsWithTheSecretHeWasShown) {
   EXPECT_TRUE(News().empty());
 }
 
-TEST_F(KeyDeskTest, AUserMayKeepHisSecretToHimself) {
+TEST_F(KeyServiceTest, AUserMayKeepHisSecretToHimself) {
   const NewApiKey made = Create({}, kPublicKey);
   EXPECT_TRUE(made.secret.empty());
   const auto record = RecordOf(News().at(made.key.api_key));
@@ -83,7 +83,7 @@ TEST_F(KeyDeskTest, AUserMayKeepHisSecretToHimself) {
   EXPECT_EQ(CreateCode({}, "not a key"), -9101);
 }
 
-TEST_F(KeyDeskTest, RefusesTermsThatAreNotTheUsersToGive) {
+TEST_F(KeyServiceTest, RefusesTermsThatAreNotTheUsersToGive) {
   EXPECT_EQ(CreateCode({.permissions = kPermissionAdmin}), -9108);
   EXPECT_EQ(CreateCode({.permissions = 0}), -9101);
   EXPECT_EQ(CreateCode({.account = 1}), -9109) << "somebody else's account";
@@ -97,9 +97,9 @@ TEST_F(KeyDeskTest, RefusesTermsThatAreNotTheUsersToGive) {
   EXPECT_EQ(PermissionsOf({"READ", "WITHDRAW"}).error().code, -9101);
 }
 
-TEST_F(KeyDeskTest, ThereIsABoundAndRevokedKeysDoNotCount) {
+TEST_F(KeyServiceTest, ThereIsABoundAndRevokedKeysDoNotCount) {
   const NewApiKey first = Create();
-  for (std::size_t i = 1; i < KeyDesk::kMaxKeys; ++i) {
+  for (std::size_t i = 1; i < KeyService::kMaxKeys; ++i) {
     static_cast<void>(Create());
   }
   EXPECT_EQ(CreateCode({}), -9110);
@@ -107,7 +107,7 @@ TEST_F(KeyDeskTest, ThereIsABoundAndRevokedKeysDoNotCount) {
   EXPECT_EQ(CreateCode({}), 0);
 }
 
-TEST_F(KeyDeskTest, ARevokedKeyStaysSo) {
+TEST_F(KeyServiceTest, ARevokedKeyStaysSo) {
   const NewApiKey made = Create();
   static_cast<void>(News());
   Register("bob");
@@ -120,7 +120,7 @@ TEST_F(KeyDeskTest, ARevokedKeyStaysSo) {
   EXPECT_TRUE(keys().List("alice")->empty());
 }
 
-TEST_F(KeyDeskTest, TermsChangeAndTheRestStays) {
+TEST_F(KeyServiceTest, TermsChangeAndTheRestStays) {
   const NewApiKey made = Create({.label = "bot", .permissions = kPermissionRead});
   const auto changed =
       keys().Change(caller_, "alice", made.key.api_key, {.permissions = kPermissionTrade}, "");
@@ -131,7 +131,7 @@ TEST_F(KeyDeskTest, TermsChangeAndTheRestStays) {
   EXPECT_EQ(CreateCode({.permissions = kPermissionTrade}), 0);
 }
 
-TEST_F(KeyDeskTest, RotationGivesAnOverlap) {
+TEST_F(KeyServiceTest, RotationGivesAnOverlap) {
   const NewApiKey old = Create({.label = "bot", .permissions = kPermissionTrade});
   const auto made = keys().Rotate(caller_, "alice", old.key.api_key, 60, "", "");
   ASSERT_TRUE(made);
@@ -144,7 +144,7 @@ TEST_F(KeyDeskTest, RotationGivesAnOverlap) {
   EXPECT_EQ(Code(keys().Rotate(caller_, "alice", old.key.api_key, 0, kPublicKey, "")), -9101);
 }
 
-TEST_F(KeyDeskTest, ARotatedKeyLivesAsLongAsTheOldOneWasGivenFor) {
+TEST_F(KeyServiceTest, ARotatedKeyLivesAsLongAsTheOldOneWasGivenFor) {
   constexpr std::int64_t kDayMs = 86'400'000;
   const auto now_ms = [&] { return clock_.WallNs() / 1'000'000; };
   const NewApiKey first = Create({.expires_ms = now_ms() + 90 * kDayMs});
@@ -165,7 +165,7 @@ TEST_F(KeyDeskTest, ARotatedKeyLivesAsLongAsTheOldOneWasGivenFor) {
 }
 
 // Gateways must still receive the other keys.
-TEST_F(KeyDeskTest, ADamagedRecordIsOutOfForceAndHoldsUpNobody) {
+TEST_F(KeyServiceTest, ADamagedRecordIsOutOfForceAndHoldsUpNobody) {
   const NewApiKey damaged = Create();
   const NewApiKey good = Create();
   static_cast<void>(News());
@@ -198,7 +198,7 @@ TEST_F(KeyDeskTest, ADamagedRecordIsOutOfForceAndHoldsUpNobody) {
   EXPECT_FALSE(service_->feed().Read({}));
 }
 
-TEST_F(KeyDeskTest, SubAccountsHaveKeysOfTheirOwn) {
+TEST_F(KeyServiceTest, SubAccountsHaveKeysOfTheirOwn) {
   const auto account = users().AddAccount(caller_, "alice", "bots");
   ASSERT_TRUE(account);
   EXPECT_EQ(account->id, 10'002U);
@@ -209,7 +209,7 @@ TEST_F(KeyDeskTest, SubAccountsHaveKeysOfTheirOwn) {
   EXPECT_EQ(RecordOf(News().at(made.key.api_key))->account, AccountId(10'002));
 }
 
-TEST_F(KeyDeskTest, ADisabledUsersKeysAreOutOfForceUntilHeIsBack) {
+TEST_F(KeyServiceTest, ADisabledUsersKeysAreOutOfForceUntilHeIsBack) {
   const NewApiKey made = Create();
   ASSERT_TRUE(users().SetDisabled(caller_, "alice", true));
   EXPECT_FALSE(News().at(made.key.api_key).active);
@@ -218,7 +218,7 @@ TEST_F(KeyDeskTest, ADisabledUsersKeysAreOutOfForceUntilHeIsBack) {
 }
 
 // A request may have been authenticated just before its user was disabled.
-TEST_F(KeyDeskTest, ADisabledUserGetsNoNewKeys) {
+TEST_F(KeyServiceTest, ADisabledUserGetsNoNewKeys) {
   const NewApiKey made = Create();
   ASSERT_TRUE(users().SetDisabled(caller_, "alice", true));
   EXPECT_EQ(CreateCode({}), -9108);
@@ -227,7 +227,7 @@ TEST_F(KeyDeskTest, ADisabledUserGetsNoNewKeys) {
   EXPECT_EQ(CreateCode({}), 0);
 }
 
-TEST_F(KeyDeskTest, APositionIsGoodAcrossRestartsButNotAcrossABackup) {
+TEST_F(KeyServiceTest, APositionIsGoodAcrossRestartsButNotAcrossABackup) {
   const NewApiKey first = Create();
   const std::string backup = directory_.Path("backup");
   service_.reset();
@@ -252,7 +252,7 @@ TEST_F(KeyDeskTest, APositionIsGoodAcrossRestartsButNotAcrossABackup) {
 }
 
 // A time in microseconds is too large for a gateway's clock.
-TEST_F(KeyDeskTest, AnEndThatNoClockWillReachIsRefused) {
+TEST_F(KeyServiceTest, AnEndThatNoClockWillReachIsRefused) {
   const std::int64_t last_ms = INT64_MAX / 1'000'000;
   EXPECT_EQ(CreateCode({.expires_ms = last_ms + 1}), -9101);
   EXPECT_EQ(CreateCode({.expires_ms = 1'900'000'000'000'000}), -9101);

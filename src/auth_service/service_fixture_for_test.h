@@ -29,8 +29,8 @@ class ServiceTest : public testing::Test {
     service_ = std::move(*service);
   }
   [[nodiscard]] AuthPlace place() const { return {.directory = directory_.path()}; }
-  [[nodiscard]] UserDesk& users() { return service_->users(); }
-  [[nodiscard]] KeyDesk& keys() { return service_->keys(); }
+  [[nodiscard]] UserService& users() { return service_->users(); }
+  [[nodiscard]] KeyService& keys() { return service_->keys(); }
 
   [[nodiscard]] Tokens LogIn(const std::string& name = "alice", const std::string& code = "") {
     const auto tokens = users().LogIn(caller_, name, kPassword, code);

@@ -38,10 +38,10 @@ class SessionTokensTest : public ServiceTest {
     return gateway.all().FindBearer(tokens.access_token, clock_.WallNs());
   }
   void Tell(KnownKeys& gateway) {
-    const auto answer = service_->feed().Read(position_);
-    ASSERT_TRUE(answer);
+    const auto response = service_->feed().Read(position_);
+    ASSERT_TRUE(response);
     const auto head =
-        ReadFeedAnswer(answer->bytes, [&](const KeyChange& change) { gateway.Apply(change); });
+        ReadFeedResponse(response->bytes, [&](const KeyChange& change) { gateway.Apply(change); });
     ASSERT_TRUE(head);
     position_ = head->position;
   }
@@ -52,10 +52,10 @@ class SessionTokensTest : public ServiceTest {
                      const std::string& body) {
     for (const AuthEndpoint& endpoint : AuthEndpoints()) {
       if (endpoint.method == method && endpoint.path == path) {
-        const auto answer = endpoint.answer(
+        const auto response = endpoint.response(
             *service_,
             {.caller = caller_, .access_token = tokens.access_token, .query = "", .body = body});
-        return answer ? *answer : std::to_string(answer.error().code);
+        return response ? *response : std::to_string(response.error().code);
       }
     }
     return "no such endpoint";
@@ -108,9 +108,9 @@ TEST_F(SessionTokensTest, ASessionWithFewerPermissionsGivesNone) {
 TEST_F(SessionTokensTest, GatewaysHearOfEverySessionThatEnds) {
   ASSERT_TRUE(users().Create(caller_, "bob", kPassword, false));
   const Tokens bob = LogIn("bob");
-  const auto ends = [&](const char* how, const Tokens& tokens, const auto& act) {
+  const auto ends = [&](const char* how, const Tokens& tokens, const auto& action) {
     ASSERT_TRUE(At(gateway_, tokens)) << how;
-    act();
+    action();
     EXPECT_FALSE(At(gateway_, tokens)) << how;
     EXPECT_TRUE(At(gateway_, bob)) << how;
   };

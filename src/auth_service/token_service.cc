@@ -85,7 +85,7 @@ bool DropSpent(Vault::Transaction& transaction, std::vector<SigningKey>& keys,
 
 }  // namespace
 
-AuthResult<std::vector<SigningKey>> TokenDesk::ReadKeys(bool rotate) {
+AuthResult<std::vector<SigningKey>> TokenService::ReadKeys(bool rotate) {
   const std::int64_t now_ms = clock_.WallNs() / kNsPerMs;
   return vault_.Transact(
       [&](Vault::Transaction& transaction) -> AuthResult<std::vector<SigningKey>> {
@@ -112,7 +112,7 @@ AuthResult<std::vector<SigningKey>> TokenDesk::ReadKeys(bool rotate) {
       });
 }
 
-AuthResult<std::shared_ptr<const TokenDesk::Keys>> TokenDesk::Current() {
+AuthResult<std::shared_ptr<const TokenService::Keys>> TokenService::Current() {
   const std::lock_guard lock(mutex_);
   const std::int64_t now_ms = clock_.WallNs() / kNsPerMs;
   if (keys_ != nullptr && now_ms - keys_->read_ms < kReadAgainMs) {
@@ -132,7 +132,7 @@ AuthResult<std::shared_ptr<const TokenDesk::Keys>> TokenDesk::Current() {
   return keys_;
 }
 
-AuthResult<std::string> TokenDesk::Issue(const std::string& user, const UserSession& session) {
+AuthResult<std::string> TokenService::Issue(const std::string& user, const UserSession& session) {
   const auto keys = Current();
   if (!keys) {
     return std::unexpected(keys.error());
@@ -153,7 +153,7 @@ AuthResult<std::string> TokenDesk::Issue(const std::string& user, const UserSess
   return token + "." + Base64Encode(signature, Base64Form::kUrl);
 }
 
-AuthResult<std::optional<TokenClaims>> TokenDesk::Verify(std::string_view token) {
+AuthResult<std::optional<TokenClaims>> TokenService::Verify(std::string_view token) {
   const auto keys = Current();
   if (!keys) {
     return std::unexpected(keys.error());
@@ -161,7 +161,7 @@ AuthResult<std::optional<TokenClaims>> TokenDesk::Verify(std::string_view token)
   return (*keys)->verifier.Verify(token, clock_.WallNs() / kNsPerMs / kMsPerSecond);
 }
 
-AuthResult<std::string> TokenDesk::KeySetJson() {
+AuthResult<std::string> TokenService::KeySetJson() {
   const auto keys = Current();
   if (!keys) {
     return std::unexpected(keys.error());
@@ -169,7 +169,7 @@ AuthResult<std::string> TokenDesk::KeySetJson() {
   return (*keys)->verifier.KeySetJson();
 }
 
-AuthResult<std::string> TokenDesk::Rotate() {
+AuthResult<std::string> TokenService::Rotate() {
   const auto keys = ReadKeys(true);
   if (!keys) {
     return std::unexpected(keys.error());

@@ -23,12 +23,12 @@
 
 namespace lockstep {
 
-class TokenDesk {
+class TokenService {
  public:
   static constexpr std::int64_t kPublishAheadMs = 10 * std::int64_t{60'000};
   static constexpr std::int64_t kKeyLifeMs = 30 * std::int64_t{86'400'000};
 
-  TokenDesk(Vault& vault, const Clock& clock) : vault_(vault), clock_(clock) {}
+  TokenService(Vault& vault, const Clock& clock) : vault_(vault), clock_(clock) {}
 
   [[nodiscard]] AuthResult<std::string> Issue(const std::string& user, const UserSession& session);
   [[nodiscard]] AuthResult<std::optional<TokenClaims>> Verify(std::string_view token);

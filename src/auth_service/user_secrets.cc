@@ -1,4 +1,4 @@
-// UserDesk: passwords and second factors of existing users.
+// UserService: passwords and second factors of existing users.
 #include <sodium.h>
 
 #include <algorithm>
@@ -42,7 +42,7 @@ std::string Upper(std::string_view text) {
 
 }  // namespace
 
-AuthResult<bool> UserDesk::UseCode(User& user, std::string_view code) const {
+AuthResult<bool> UserService::UseCode(User& user, std::string_view code) const {
   if (user.totp_secret.empty()) {
     return true;
   }
@@ -60,7 +60,7 @@ AuthResult<bool> UserDesk::UseCode(User& user, std::string_view code) const {
   return Refuse(AuthErrorKind::kWrongCode);
 }
 
-AuthResult<bool> UserDesk::UseCode(const Caller& caller, User& user, std::string_view code) {
+AuthResult<bool> UserService::UseCode(const Caller& caller, User& user, std::string_view code) {
   if (caller.is_trusted) {
     return true;
   }
@@ -74,13 +74,13 @@ AuthResult<bool> UserDesk::UseCode(const Caller& caller, User& user, std::string
   return used;
 }
 
-AuthResult<bool> UserDesk::AdmitCode(const std::string& name) {
+AuthResult<bool> UserService::AdmitCode(const std::string& name) {
   const auto wait_s = limits_.WaitForCode(name, clock_.WallNs());
   return wait_s ? AuthResult<bool>(std::unexpected(TooManyAttempts(*wait_s))) : true;
 }
 
-AuthResult<bool> UserDesk::CheckPassword(const Caller& caller, const User& user,
-                                         std::string_view password) {
+AuthResult<bool> UserService::CheckPassword(const Caller& caller, const User& user,
+                                            std::string_view password) {
   if (auto admitted = TakeAttempt(caller, user.name); !admitted) {
     return admitted;
   }
@@ -94,8 +94,8 @@ AuthResult<bool> UserDesk::CheckPassword(const Caller& caller, const User& user,
 }
 
 template <class Change>
-AuthResult<std::string> UserDesk::ChangeUser(const Caller& caller, std::string_view act,
-                                             const std::string& name, const Change& change) {
+AuthResult<std::string> UserService::ChangeUser(const Caller& caller, std::string_view action,
+                                                const std::string& name, const Change& change) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<std::string> {
     const std::string record = UserRecordName(name);
     const auto text = transaction.Read(record);
@@ -104,18 +104,18 @@ AuthResult<std::string> UserDesk::ChangeUser(const Caller& caller, std::string_v
     }
     User user = UserFromJson(*text);
     if (const AuthResult<bool> changed = change(transaction, user); !changed) {
-      return LogRefused(transaction, caller, act, name, changed.error());
+      return LogRefused(transaction, caller, action, name, changed.error());
     }
     transaction.Write(record, ToJson(user));
-    LogDone(transaction, caller, act, name);
+    LogDone(transaction, caller, action, name);
     return name;
   });
 }
 
-AuthResult<std::string> UserDesk::ChangePassword(const Caller& caller, const LoggedIn& who,
-                                                 std::string_view password,
-                                                 std::string_view new_password,
-                                                 std::string_view code) {
+AuthResult<std::string> UserService::ChangePassword(const Caller& caller, const LoggedIn& who,
+                                                    std::string_view password,
+                                                    std::string_view new_password,
+                                                    std::string_view code) {
   if (const auto good = CheckNewPassword(who.user.name, new_password); !good) {
     return std::unexpected(good.error());
   }
@@ -139,8 +139,8 @@ AuthResult<std::string> UserDesk::ChangePassword(const Caller& caller, const Log
                     });
 }
 
-AuthResult<std::string> UserDesk::OfferTotp(const Caller& caller, const LoggedIn& who,
-                                            std::string_view password) {
+AuthResult<std::string> UserService::OfferTotp(const Caller& caller, const LoggedIn& who,
+                                               std::string_view password) {
   if (const auto right = CheckPassword(caller, who.user, password); !right) {
     return std::unexpected(right.error());
   }
@@ -159,9 +159,9 @@ AuthResult<std::string> UserDesk::OfferTotp(const Caller& caller, const LoggedIn
   return offered ? AuthResult<std::string>(digits) : offered;
 }
 
-AuthResult<std::vector<std::string>> UserDesk::ConfirmTotp(const Caller& caller,
-                                                           const LoggedIn& who,
-                                                           std::string_view code) {
+AuthResult<std::vector<std::string>> UserService::ConfirmTotp(const Caller& caller,
+                                                              const LoggedIn& who,
+                                                              std::string_view code) {
   // Limit the attempts: with a guessed code, an attacker could lock the user out.
   if (const auto admitted = AdmitCode(who.user.name); !admitted) {
     return std::unexpected(admitted.error());
@@ -196,8 +196,8 @@ AuthResult<std::vector<std::string>> UserDesk::ConfirmTotp(const Caller& caller,
   return codes;
 }
 
-AuthResult<std::string> UserDesk::RemoveTotp(const Caller& caller, const LoggedIn& who,
-                                             std::string_view password, std::string_view code) {
+AuthResult<std::string> UserService::RemoveTotp(const Caller& caller, const LoggedIn& who,
+                                                std::string_view password, std::string_view code) {
   if (const auto right = CheckPassword(caller, who.user, password); !right) {
     return std::unexpected(right.error());
   }
@@ -215,8 +215,8 @@ AuthResult<std::string> UserDesk::RemoveTotp(const Caller& caller, const LoggedI
                     });
 }
 
-AuthResult<std::string> UserDesk::ResetPassword(const Caller& caller, const std::string& name,
-                                                std::string_view password, bool without_totp) {
+AuthResult<std::string> UserService::ResetPassword(const Caller& caller, const std::string& name,
+                                                   std::string_view password, bool without_totp) {
   if (const auto good = CheckNewPassword(name, password); !good) {
     return std::unexpected(good.error());
   }
@@ -233,8 +233,8 @@ AuthResult<std::string> UserDesk::ResetPassword(const Caller& caller, const std:
                     });
 }
 
-AuthResult<std::string> UserDesk::SetDisabled(const Caller& caller, const std::string& name,
-                                              bool disabled) {
+AuthResult<std::string> UserService::SetDisabled(const Caller& caller, const std::string& name,
+                                                 bool disabled) {
   return ChangeUser(caller, disabled ? "DISABLE_USER" : "ENABLE_USER", name,
                     [&](Transaction& transaction, User& user) -> AuthResult<bool> {
                       user.is_disabled = disabled;

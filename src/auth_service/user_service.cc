@@ -38,8 +38,8 @@ AuthResult<std::string> Label(std::string_view text) {
   return std::string(text);
 }
 
-UserDesk::UserDesk(Vault& vault, TokenDesk& tokens, const Clock& clock,
-                   const UserSettings& settings)
+UserService::UserService(Vault& vault, TokenService& tokens, const Clock& clock,
+                         const UserSettings& settings)
     : vault_(vault),
       tokens_(tokens),
       clock_(clock),
@@ -47,8 +47,8 @@ UserDesk::UserDesk(Vault& vault, TokenDesk& tokens, const Clock& clock,
       hasher_(settings.password_cost),
       limits_(settings.attempts) {}
 
-AuthResult<User> UserDesk::Register(const Caller& caller, std::string_view name,
-                                    std::string_view password) {
+AuthResult<User> UserService::Register(const Caller& caller, std::string_view name,
+                                       std::string_view password) {
   if (!settings_.registration_is_open) {
     return Refuse(AuthErrorKind::kNotAllowed,
                   "Registration is closed: only operators can create users.");
@@ -59,8 +59,8 @@ AuthResult<User> UserDesk::Register(const Caller& caller, std::string_view name,
   return Create(caller, name, password, false);
 }
 
-AuthResult<User> UserDesk::Create(const Caller& caller, std::string_view name,
-                                  std::string_view password, bool is_operator) {
+AuthResult<User> UserService::Create(const Caller& caller, std::string_view name,
+                                     std::string_view password, bool is_operator) {
   const auto user_name = UserName(name);
   if (!user_name) {
     return std::unexpected(user_name.error());
@@ -86,7 +86,7 @@ AuthResult<User> UserDesk::Create(const Caller& caller, std::string_view name,
   });
 }
 
-std::uint64_t UserDesk::OpenAccount(Transaction& transaction) const {
+std::uint64_t UserService::OpenAccount(Transaction& transaction) const {
   const auto next = transaction.Read(kNextAccount);
   const std::uint64_t id = next ? std::stoull(*next) : settings_.first_account;
   transaction.Write(kNextAccount, std::to_string(id + 1));
@@ -98,7 +98,7 @@ std::uint64_t UserDesk::OpenAccount(Transaction& transaction) const {
   return id;
 }
 
-AuthResult<bool> UserDesk::CheckNewPassword(std::string_view name, std::string_view password) {
+AuthResult<bool> UserService::CheckNewPassword(std::string_view name, std::string_view password) {
   if (password.size() < kMinPasswordBytes || password.size() > kMaxPasswordBytes) {
     return Refuse(AuthErrorKind::kBadRequest, "A password must have 12 to 1024 bytes.");
   }
@@ -108,14 +108,14 @@ AuthResult<bool> UserDesk::CheckNewPassword(std::string_view name, std::string_v
   return true;
 }
 
-AuthResult<bool> UserDesk::TakeAttempt(const Caller& caller, const std::string& name) {
+AuthResult<bool> UserService::TakeAttempt(const Caller& caller, const std::string& name) {
   if (const auto wait_s = limits_.TakeLogin(caller.peer, name, clock_.WallNs())) {
     return std::unexpected(TooManyAttempts(*wait_s));
   }
   return true;
 }
 
-AuthResult<User> UserDesk::Find(const std::string& name) {
+AuthResult<User> UserService::Find(const std::string& name) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<User> {
     const auto text = transaction.Read(UserRecordName(name));
     return text ? AuthResult<User>(UserFromJson(*text))
@@ -123,9 +123,9 @@ AuthResult<User> UserDesk::Find(const std::string& name) {
   });
 }
 
-AuthResult<Tokens> UserDesk::LogIn(const Caller& caller, std::string_view name,
-                                   std::string_view password, std::string_view code,
-                                   const SessionTerms& terms) {
+AuthResult<Tokens> UserService::LogIn(const Caller& caller, std::string_view name,
+                                      std::string_view password, std::string_view code,
+                                      const SessionTerms& terms) {
   // Treat an invalid name like an unknown user.
   const std::string user_name = UserName(name).value_or("?");
   if (const auto admitted = TakeAttempt(caller, user_name); !admitted) {
@@ -147,8 +147,8 @@ AuthResult<Tokens> UserDesk::LogIn(const Caller& caller, std::string_view name,
   return BeginSession(caller, *user, code, terms, better_hash);
 }
 
-AuthResult<UserAccount> UserDesk::AddAccount(const Caller& caller, const std::string& user_name,
-                                             const std::string& text) {
+AuthResult<UserAccount> UserService::AddAccount(const Caller& caller, const std::string& user_name,
+                                                const std::string& text) {
   const auto label = Label(text);
   if (!label) {
     return std::unexpected(label.error());

@@ -52,7 +52,7 @@ struct SessionTerms {
   std::optional<std::uint32_t> permissions = {};  // default: kUsualPermissions
 };
 
-class UserDesk {
+class UserService {
  public:
   static constexpr std::size_t kMinPasswordBytes = 12;
   static constexpr std::size_t kMaxPasswordBytes = 1'024;
@@ -61,7 +61,7 @@ class UserDesk {
   static constexpr std::size_t kMaxAccounts = 50;
   static constexpr std::int64_t kSessionLifeMs = 30 * std::int64_t{86'400'000};  // without use
 
-  UserDesk(Vault& vault, TokenDesk& tokens, const Clock& clock, const UserSettings& settings);
+  UserService(Vault& vault, TokenService& tokens, const Clock& clock, const UserSettings& settings);
 
   [[nodiscard]] AuthResult<User> Register(const Caller& caller, std::string_view name,
                                           std::string_view password);
@@ -125,7 +125,7 @@ class UserDesk {
   // Reads the user, lets `change(transaction, user)` change or refuse, saves the user and logs
   // `act`.
   template <class Change>
-  [[nodiscard]] AuthResult<std::string> ChangeUser(const Caller& caller, std::string_view act,
+  [[nodiscard]] AuthResult<std::string> ChangeUser(const Caller& caller, std::string_view action,
                                                    const std::string& name, const Change& change);
   [[nodiscard]] AuthResult<bool> CheckPassword(const Caller& caller, const User& user,
                                                std::string_view password);
@@ -143,7 +143,7 @@ class UserDesk {
                           const std::function<bool(const UserSession&)>& ends) const;
 
   Vault& vault_;
-  TokenDesk& tokens_;
+  TokenService& tokens_;
   const Clock& clock_;
   const UserSettings settings_;
   const PasswordHasher hasher_;

@@ -25,7 +25,7 @@ constexpr int kWrongCode = -9105;
 constexpr int kNotLoggedIn = -9106;
 constexpr int kTooManyAttempts = -9107;
 
-class UserDeskTest : public ServiceTest {
+class UserServiceTest : public ServiceTest {
  protected:
   [[nodiscard]] LoggedIn Who(const Tokens& tokens) {
     const auto who = users().Authenticate(tokens.access_token);
@@ -40,7 +40,7 @@ class UserDeskTest : public ServiceTest {
 };
 
 // Count the runs of argon2id instead of measuring time: they take nearly all of it.
-TEST_F(UserDeskTest, AnUnknownNameAndAWrongPasswordTakeTheSameWork) {
+TEST_F(UserServiceTest, AnUnknownNameAndAWrongPasswordTakeTheSameWork) {
   Register();
   const auto runs_of = [&](const std::string& name) {
     const std::uint64_t before = users().hasher().runs();
@@ -53,7 +53,7 @@ TEST_F(UserDeskTest, AnUnknownNameAndAWrongPasswordTakeTheSameWork) {
   EXPECT_EQ(runs_of("alice"), 1U);
 }
 
-TEST_F(UserDeskTest, RegistersOnceWithAnAccountOfHisOwn) {
+TEST_F(UserServiceTest, RegistersOnceWithAnAccountOfHisOwn) {
   const auto alice = users().Register(caller_, "Alice", kPassword);
   ASSERT_TRUE(alice);
   EXPECT_EQ(alice->name, "alice");
@@ -63,7 +63,7 @@ TEST_F(UserDeskTest, RegistersOnceWithAnAccountOfHisOwn) {
   EXPECT_EQ(Code(users().Register(caller_, "ALICE", kPassword)), -9102);
 }
 
-TEST_F(UserDeskTest, SaysWhatIsWrongWithANameOrPassword) {
+TEST_F(UserServiceTest, SaysWhatIsWrongWithANameOrPassword) {
   for (const char* name : {"", "ab", "a b c", "al/ice", "\xC3\xA4rger"}) {
     EXPECT_EQ(Code(users().Register(caller_, name, kPassword)), -9101) << name;
   }
@@ -73,7 +73,7 @@ TEST_F(UserDeskTest, SaysWhatIsWrongWithANameOrPassword) {
   EXPECT_EQ(Code(users().Register(caller_, "alice", "twelve bytes")), 0);
 }
 
-TEST_F(UserDeskTest, AClosedServiceRegistersNobody) {
+TEST_F(UserServiceTest, AClosedServiceRegistersNobody) {
   settings_.registration_is_open = false;
   Open();
   EXPECT_EQ(Code(users().Register(caller_, "alice", kPassword)), -9108);
@@ -81,7 +81,7 @@ TEST_F(UserDeskTest, AClosedServiceRegistersNobody) {
   EXPECT_FALSE(LogIn().access_token.empty());
 }
 
-TEST_F(UserDeskTest, UnknownNameAndWrongPasswordAreAnsweredAlike) {
+TEST_F(UserServiceTest, UnknownNameAndWrongPasswordAreAnsweredAlike) {
   Register();
   const auto wrong = users().LogIn(caller_, "alice", "wrong password", "");
   const auto unknown = users().LogIn(caller_, "nobody", "wrong password", "");
@@ -94,7 +94,7 @@ TEST_F(UserDeskTest, UnknownNameAndWrongPasswordAreAnsweredAlike) {
   EXPECT_EQ(wrong.error().code, kWrongLogin);
 }
 
-TEST_F(UserDeskTest, UnknownNameAndWrongPasswordTakeTheSameTime) {
+TEST_F(UserServiceTest, UnknownNameAndWrongPasswordTakeTheSameTime) {
   // One hash is expensive enough to dominate: without it, the answer would be ten times as fast.
   settings_.password_cost = {.passes = 1, .memory_bytes = std::size_t{16} << 20U};
   settings_.attempts.by_address_per_minute = 1'000;
@@ -118,7 +118,7 @@ TEST_F(UserDeskTest, UnknownNameAndWrongPasswordTakeTheSameTime) {
   EXPECT_LT(unknown, 5 * known);
 }
 
-TEST_F(UserDeskTest, TokensAreGoodForAQuarterOfAnHourAndForTheirSession) {
+TEST_F(UserServiceTest, TokensAreGoodForAQuarterOfAnHourAndForTheirSession) {
   Register();
   const Tokens tokens = LogIn();
   EXPECT_EQ(Who(tokens).user.name, "alice");
@@ -139,7 +139,7 @@ TEST_F(UserDeskTest, TokensAreGoodForAQuarterOfAnHourAndForTheirSession) {
   EXPECT_EQ(Code(users().EndSession(caller_, "alice", who.session)), -9109);
 }
 
-TEST_F(UserDeskTest, ASpentRefreshTokenEndsTheSession) {
+TEST_F(UserServiceTest, ASpentRefreshTokenEndsTheSession) {
   Register();
   const Tokens first = LogIn();
   const Tokens other = LogIn();
@@ -152,7 +152,7 @@ TEST_F(UserDeskTest, ASpentRefreshTokenEndsTheSession) {
   EXPECT_THAT(Log(), HasSubstr("a spent refresh token came again"));
 }
 
-TEST_F(UserDeskTest, ASessionEndsAfterAMonthWithoutUse) {
+TEST_F(UserServiceTest, ASessionEndsAfterAMonthWithoutUse) {
   Register();
   Tokens tokens = LogIn();
   for (int i = 0; i < 3; ++i) {
@@ -165,20 +165,20 @@ TEST_F(UserDeskTest, ASessionEndsAfterAMonthWithoutUse) {
   EXPECT_EQ(Code(users().Refresh(caller_, tokens.refresh_token)), kNotLoggedIn);
 }
 
-TEST_F(UserDeskTest, TheSessionThatWasIdleLongestMakesPlace) {
+TEST_F(UserServiceTest, TheSessionThatWasIdleLongestMakesPlace) {
   Register();
   settings_.attempts.by_name_per_minute = 100;
   Open();
   const Tokens first = LogIn();
-  for (std::size_t i = 0; i < UserDesk::kMaxSessions; ++i) {
+  for (std::size_t i = 0; i < UserService::kMaxSessions; ++i) {
     clock_.AdvanceNs(kNsPerSecond);
     static_cast<void>(LogIn());
   }
   EXPECT_EQ(Code(users().Authenticate(first.access_token)), kNotLoggedIn);
-  EXPECT_EQ(users().Find("alice")->sessions.size(), UserDesk::kMaxSessions);
+  EXPECT_EQ(users().Find("alice")->sessions.size(), UserService::kMaxSessions);
 }
 
-TEST_F(UserDeskTest, TryingPasswordsIsLimitedByNameAndByAddress) {
+TEST_F(UserServiceTest, TryingPasswordsIsLimitedByNameAndByAddress) {
   Register();
   Register("bob");
   for (int i = 0; i < 10; ++i) {
@@ -199,7 +199,7 @@ TEST_F(UserDeskTest, TryingPasswordsIsLimitedByNameAndByAddress) {
   EXPECT_FALSE(LogIn("alice").access_token.empty());
 }
 
-TEST_F(UserDeskTest, ANameIsTriedSixtyTimesAnHourHoweverSlowly) {
+TEST_F(UserServiceTest, ANameIsTriedSixtyTimesAnHourHoweverSlowly) {
   Register();
   for (int i = 0; i < 60; ++i) {
     ASSERT_EQ(Code(users().LogIn(caller_, "alice", "wrong password", "")), kWrongLogin) << i;
@@ -214,7 +214,7 @@ TEST_F(UserDeskTest, ANameIsTriedSixtyTimesAnHourHoweverSlowly) {
   EXPECT_FALSE(LogIn().access_token.empty());
 }
 
-TEST_F(UserDeskTest, AnAddressRegistersTwentyAnHour) {
+TEST_F(UserServiceTest, AnAddressRegistersTwentyAnHour) {
   for (int i = 0; i < 20; ++i) {
     Register("user" + std::to_string(i));
   }
@@ -229,7 +229,7 @@ TEST_F(UserDeskTest, AnAddressRegistersTwentyAnHour) {
 }
 
 // Otherwise an attacker could try every possible code within a day.
-TEST_F(UserDeskTest, WrongCodesAreLimitedWhereverTheyAreAskedFor) {
+TEST_F(UserServiceTest, WrongCodesAreLimitedWhereverTheyAreAskedFor) {
   Register();
   const LoggedIn who = Who(LogIn());
   const std::string secret = users().OfferTotp(caller_, who, kPassword).value();
@@ -254,7 +254,7 @@ TEST_F(UserDeskTest, WrongCodesAreLimitedWhereverTheyAreAskedFor) {
   EXPECT_EQ(create(CodeOf(secret)), 0);
 }
 
-TEST_F(UserDeskTest, ANewPasswordEndsAllOtherSessions) {
+TEST_F(UserServiceTest, ANewPasswordEndsAllOtherSessions) {
   Register();
   const Tokens here = LogIn();
   const Tokens there = LogIn();
@@ -270,7 +270,7 @@ TEST_F(UserDeskTest, ANewPasswordEndsAllOtherSessions) {
   EXPECT_EQ(Code(users().LogIn(caller_, "alice", "another password", "")), 0);
 }
 
-TEST_F(UserDeskTest, ASecondFactorIsAskedForOnceItIsConfirmed) {
+TEST_F(UserServiceTest, ASecondFactorIsAskedForOnceItIsConfirmed) {
   Register();
   const LoggedIn who = Who(LogIn());
   EXPECT_EQ(Code(users().ConfirmTotp(caller_, who, "123456")), -9111) << "nothing was offered";
@@ -301,7 +301,7 @@ TEST_F(UserDeskTest, ASecondFactorIsAskedForOnceItIsConfirmed) {
   EXPECT_EQ(log_in(""), 0);
 }
 
-TEST_F(UserDeskTest, ADisabledUserIsOutAtOnce) {
+TEST_F(UserServiceTest, ADisabledUserIsOutAtOnce) {
   Register();
   const Tokens tokens = LogIn();
   EXPECT_EQ(Code(users().SetDisabled(caller_, "alice", true)), 0);
@@ -313,14 +313,14 @@ TEST_F(UserDeskTest, ADisabledUserIsOutAtOnce) {
   EXPECT_EQ(Code(users().SetDisabled(caller_, "nobody", true)), -9109);
 }
 
-TEST_F(UserDeskTest, TheLogHasEveryActAndNoSecret) {
+TEST_F(UserServiceTest, TheLogHasEveryActAndNoSecret) {
   Register();
   const Tokens tokens = LogIn();
   EXPECT_EQ(Code(users().LogIn(caller_, "alice", "not the password", "")), kWrongLogin);
   const std::string secret = users().OfferTotp(caller_, Who(tokens), kPassword).value();
   const std::string log = Log();
-  for (const char* act : {"REGISTER", "LOG_IN", "OFFER_TOTP"}) {
-    EXPECT_THAT(log, HasSubstr(std::string("\"act\":\"") + act + '"'));
+  for (const char* action : {"REGISTER", "LOG_IN", "OFFER_TOTP"}) {
+    EXPECT_THAT(log, HasSubstr(std::string("\"act\":\"") + action + '"'));
   }
   EXPECT_THAT(log, HasSubstr(R"("kind":"REFUSED","by":"HTTP","peer":"192.0.2.1","user":"alice")"));
   for (const std::string& hidden : {std::string(kPassword), std::string("not the password"), secret,
@@ -329,7 +329,7 @@ TEST_F(UserDeskTest, TheLogHasEveryActAndNoSecret) {
   }
 }
 
-TEST_F(UserDeskTest, ManyAtOnceLoseNothing) {
+TEST_F(UserServiceTest, ManyAtOnceLoseNothing) {
   constexpr int kThreads = 4;
   constexpr int kEach = 10;
   settings_.attempts.registrations_per_hour = 1'000;

@@ -1,4 +1,4 @@
-// UserDesk: sessions, their tokens, and the messages to gateways about ended sessions.
+// UserService: sessions, their tokens, and the messages to gateways about ended sessions.
 #include <sodium.h>
 
 #include <algorithm>
@@ -73,9 +73,9 @@ std::string NewRefreshToken(const std::string& user, const std::string& session)
 
 }  // namespace
 
-AuthResult<Tokens> UserDesk::BeginSession(const Caller& caller, const User& known,
-                                          std::string_view code, const SessionTerms& terms,
-                                          const std::string& better_hash) {
+AuthResult<Tokens> UserService::BeginSession(const Caller& caller, const User& known,
+                                             std::string_view code, const SessionTerms& terms,
+                                             const std::string& better_hash) {
   UserSession session{.id = NewSessionId()};
   const std::string refresh_token = NewRefreshToken(known.name, session.id);
   const auto begun = vault_.Transact([&](Transaction& transaction) -> AuthResult<bool> {
@@ -128,8 +128,8 @@ AuthResult<Tokens> UserDesk::BeginSession(const Caller& caller, const User& know
   return TokensFor(known.name, session, refresh_token);
 }
 
-AuthResult<bool> UserDesk::Apply(const SessionTerms& terms, const User& user,
-                                 UserSession& session) {
+AuthResult<bool> UserService::Apply(const SessionTerms& terms, const User& user,
+                                    UserSession& session) {
   session.account = terms.account.value_or(user.accounts.at(0).id);
   if (std::ranges::find(user.accounts, session.account, &UserAccount::id) == user.accounts.end()) {
     return Refuse(AuthErrorKind::kNoSuchThing, "account of this user");
@@ -144,8 +144,8 @@ AuthResult<bool> UserDesk::Apply(const SessionTerms& terms, const User& user,
   return true;
 }
 
-AuthResult<Tokens> UserDesk::TokensFor(const std::string& user, const UserSession& session,
-                                       std::string refresh_token) {
+AuthResult<Tokens> UserService::TokensFor(const std::string& user, const UserSession& session,
+                                          std::string refresh_token) {
   auto access_token = tokens_.Issue(user, session);
   if (!access_token) {
     return std::unexpected(access_token.error());
@@ -156,7 +156,7 @@ AuthResult<Tokens> UserDesk::TokensFor(const std::string& user, const UserSessio
                 .expires_in_s = kTokenLifeS};
 }
 
-AuthResult<Tokens> UserDesk::Refresh(const Caller& caller, std::string_view refresh_token) {
+AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view refresh_token) {
   const auto token = ReadRefreshToken(refresh_token);
   if (!token) {
     return Refuse(AuthErrorKind::kNotLoggedIn);
@@ -200,7 +200,7 @@ AuthResult<Tokens> UserDesk::Refresh(const Caller& caller, std::string_view refr
   return *renewed ? TokensFor(token->user, continued, next) : Refuse(AuthErrorKind::kNotLoggedIn);
 }
 
-AuthResult<LoggedIn> UserDesk::Authenticate(std::string_view access_token) {
+AuthResult<LoggedIn> UserService::Authenticate(std::string_view access_token) {
   const auto claims = tokens_.Verify(access_token);
   if (!claims) {
     return std::unexpected(claims.error());
@@ -223,8 +223,8 @@ AuthResult<LoggedIn> UserDesk::Authenticate(std::string_view access_token) {
                   .permissions = (*claims)->permissions};
 }
 
-AuthResult<std::string> UserDesk::EndSession(const Caller& caller, const std::string& user_name,
-                                             const std::string& session) {
+AuthResult<std::string> UserService::EndSession(const Caller& caller, const std::string& user_name,
+                                                const std::string& session) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<std::string> {
     const std::string record = UserRecordName(user_name);
     const auto text = transaction.Read(record);
@@ -239,8 +239,8 @@ AuthResult<std::string> UserDesk::EndSession(const Caller& caller, const std::st
   });
 }
 
-std::size_t UserDesk::EndSessions(Transaction& transaction, User& user,
-                                  const std::function<bool(const UserSession&)>& ends) const {
+std::size_t UserService::EndSessions(Transaction& transaction, User& user,
+                                     const std::function<bool(const UserSession&)>& ends) const {
   EndedSessions ended{.ended_ms = NowMs()};
   const std::size_t count = std::erase_if(user.sessions, [&](const UserSession& one) {
     if (!ends(one)) {

@@ -208,7 +208,7 @@ Result<std::size_t> Vault::SealAllByNext() {
   std::size_t count = 0;
   std::string last;
   for (;;) {
-    const auto page = store_.List("", last, RecordStore::kMostWrites);
+    const auto page = store_.List("", last, RecordStore::kMaxWrites);
     if (!page) {
       return std::unexpected(page.error());
     }

@@ -68,18 +68,18 @@ Result<std::string> BackupClient::Ask(RestMethod method, const std::string& path
   const std::int64_t deadline_ns = clock.MonotonicNs() + kPatienceNs;
   for (;;) {
     // Sign each attempt again: the time stamp expires before the retries end.
-    auto answer = client_.Send(MakeSignedRequest(method, path, parameters, credentials_,
-                                                 clock.WallNs() / kNsPerUs, kRecvWindowMs),
-                               kTimeoutMs);
-    if (answer && answer->status == 200) {
-      return std::move(answer->body);
+    auto response = client_.Send(MakeSignedRequest(method, path, parameters, credentials_,
+                                                   clock.WallNs() / kNsPerUs, kRecvWindowMs),
+                                 kTimeoutMs);
+    if (response && response->status == 200) {
+      return std::move(response->body);
     }
-    if (answer && answer->IsDefinite()) {
-      return Error(StatusCode::kUnavailable, address_ + ": " + RefusalOf(answer->body));
+    if (response && response->IsDefinite()) {
+      return Error(StatusCode::kUnavailable, address_ + ": " + RefusalOf(response->body));
     }
     if (clock.MonotonicNs() >= deadline_ns) {
-      return answer ? Error(StatusCode::kUnavailable, address_ + ": " + RefusalOf(answer->body))
-                    : std::unexpected(answer.error());
+      return response ? Error(StatusCode::kUnavailable, address_ + ": " + RefusalOf(response->body))
+                      : std::unexpected(response.error());
     }
     std::this_thread::sleep_for(kPause);
   }
@@ -87,12 +87,12 @@ Result<std::string> BackupClient::Ask(RestMethod method, const std::string& path
 
 Result<BackupManifest> BackupClient::AwaitManifest() {
   for (;;) {
-    const auto answer = Ask(RestMethod::kGet, kBackupPath, {});
-    if (!answer) {
-      return std::unexpected(answer.error());
+    const auto response = Ask(RestMethod::kGet, kBackupPath, {});
+    if (!response) {
+      return std::unexpected(response.error());
     }
     rapidjson::Document document;
-    document.Parse(answer->data(), answer->size());
+    document.Parse(response->data(), response->size());
     const std::string state = JsonReader(document).Text("state");
     if (state == "READY") {
       return ParseBackupManifest(JsonReader(document).Text("manifest"));

@@ -17,19 +17,20 @@ std::uint64_t Leadership::Open(std::int64_t term) {
   {
     const std::lock_guard lock(mutex_);
     number = ++last_number_;
-    if (tenures_.size() == kRemembered) {
-      tenures_.erase(tenures_.begin());
+    if (epochs_.size() == kRemembered) {
+      epochs_.erase(epochs_.begin());
     }
-    tenures_.push_back({.number = number, .term = term});
+    epochs_.push_back({.number = number, .term = term});
     // Under the lock, so that LastClosed does not take the new tenure for one that is over.
-    tenure_.store(number, std::memory_order_seq_cst);
+    ingress_epoch_.store(number, std::memory_order_seq_cst);
   }
   TellChange();
   return number;
 }
 
 void Leadership::Close() {
-  const bool was_open = tenure_.exchange(kNoTenure, std::memory_order_seq_cst) != kNoTenure;
+  const bool was_open =
+      ingress_epoch_.exchange(kNoIngressEpoch, std::memory_order_seq_cst) != kNoIngressEpoch;
   lease_until_ns_.store(INT64_MIN);
   if (was_open) {
     TellChange();
@@ -70,14 +71,15 @@ void Leadership::TakeLease(std::uint64_t batch_sequence) {
 
 std::uint64_t Leadership::LastBefore(std::int64_t term) const {
   const std::lock_guard lock(mutex_);
-  const auto first_not_before =
-      std::ranges::find_if(tenures_, [term](const Tenure& tenure) { return tenure.term >= term; });
-  return first_not_before == tenures_.begin() ? kNoTenure : std::prev(first_not_before)->number;
+  const auto first_not_before = std::ranges::find_if(
+      epochs_, [term](const IngressEpoch& ingress_epoch) { return ingress_epoch.term >= term; });
+  return first_not_before == epochs_.begin() ? kNoIngressEpoch
+                                             : std::prev(first_not_before)->number;
 }
 
 std::uint64_t Leadership::LastClosed() const {
   const std::lock_guard lock(mutex_);
-  return tenure() == last_number_ && last_number_ != 0 ? last_number_ - 1 : last_number_;
+  return ingress_epoch() == last_number_ && last_number_ != 0 ? last_number_ - 1 : last_number_;
 }
 
 }  // namespace lockstep

@@ -27,7 +27,7 @@ namespace lockstep {
 
 class Leadership {
  public:
-  static constexpr std::uint64_t kNoTenure = 0;
+  static constexpr std::uint64_t kNoIngressEpoch = 0;
   static constexpr std::int32_t kNoLeader = -1;
 
   Leadership() = default;
@@ -61,7 +61,7 @@ class Leadership {
   // ---- engine thread ----
 
   // The last tenure that belongs to a term before `term`: once `term` has begun in the log, its
-  // commands cannot arrive any more. kNoTenure: there is none.
+  // commands cannot arrive any more. kNoIngressEpoch: there is none.
   [[nodiscard]] std::uint64_t LastBefore(std::int64_t term) const;
   // The last tenure that is over. When the ingress of this node was closed, all of its tenures up
   // to this one are over.
@@ -75,21 +75,24 @@ class Leadership {
 
   // ---- any thread ----
 
-  // kNoTenure: commands are not taken here.
-  [[nodiscard]] std::uint64_t tenure() const { return tenure_.load(std::memory_order_seq_cst); }
+  // kNoIngressEpoch: commands are not taken here.
+  [[nodiscard]] std::uint64_t ingress_epoch() const {
+    return ingress_epoch_.load(std::memory_order_seq_cst);
+  }
   [[nodiscard]] std::int32_t leader() const { return leader_.load(std::memory_order_acquire); }
   // The highest one that SetLeader was given.
   [[nodiscard]] std::int64_t term() const { return term_.load(std::memory_order_acquire); }
   // True while this node may answer questions about accounts: it has then applied everything that
   // any node has acknowledged. `now_ns`: monotonic clock.
   [[nodiscard]] bool HoldsLease(std::int64_t now_ns) const {
-    return tenure() != kNoTenure && now_ns < lease_until_ns_.load(std::memory_order_acquire);
+    return ingress_epoch() != kNoIngressEpoch &&
+           now_ns < lease_until_ns_.load(std::memory_order_acquire);
   }
 
  private:
   void TakeLease(std::uint64_t batch_sequence);
 
-  struct Tenure {
+  struct IngressEpoch {
     std::uint64_t number;
     std::int64_t term;
   };
@@ -103,14 +106,14 @@ class Leadership {
     std::function<void()> changed;
   };
   std::vector<Listener> listeners_;
-  std::atomic<std::uint64_t> tenure_{kNoTenure};
+  std::atomic<std::uint64_t> ingress_epoch_{kNoIngressEpoch};
   std::atomic<std::int32_t> leader_{kNoLeader};
   std::atomic<std::int64_t> term_{0};
   std::atomic<std::int64_t> lease_until_ns_{INT64_MIN};
   std::atomic<std::uint64_t> expected_batch_{UINT64_MAX};
   mutable std::mutex mutex_;  // guards the members below
   std::int64_t expected_until_ns_ = INT64_MIN;
-  std::vector<Tenure> tenures_;  // in ascending order, the last kRemembered
+  std::vector<IngressEpoch> epochs_;  // in ascending order, the last kRemembered
   std::uint64_t last_number_ = 0;
 };
 

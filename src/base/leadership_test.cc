@@ -11,22 +11,22 @@ namespace {
 TEST(Leadership, WhoIsAloneAlwaysLeads) {
   Leadership alone;
   Leadership::MakeSole(alone, 7);
-  EXPECT_EQ(alone.tenure(), 1U);
+  EXPECT_EQ(alone.ingress_epoch(), 1U);
   EXPECT_EQ(alone.leader(), 7);
   EXPECT_TRUE(alone.HoldsLease(INT64_MAX - 1));
-  EXPECT_EQ(alone.LastBefore(1), Leadership::kNoTenure);
-  EXPECT_EQ(alone.LastClosed(), Leadership::kNoTenure);
+  EXPECT_EQ(alone.LastBefore(1), Leadership::kNoIngressEpoch);
+  EXPECT_EQ(alone.LastClosed(), Leadership::kNoIngressEpoch);
 }
 
 TEST(Leadership, ANumberIsNeverUsedAgain) {
   Leadership leadership;
-  EXPECT_EQ(leadership.tenure(), Leadership::kNoTenure);
+  EXPECT_EQ(leadership.ingress_epoch(), Leadership::kNoIngressEpoch);
   EXPECT_EQ(leadership.Open(3), 1U);
   leadership.Close();
   leadership.Close();
-  EXPECT_EQ(leadership.tenure(), Leadership::kNoTenure);
+  EXPECT_EQ(leadership.ingress_epoch(), Leadership::kNoIngressEpoch);
   EXPECT_EQ(leadership.Open(3), 2U);
-  EXPECT_EQ(leadership.tenure(), 2U);
+  EXPECT_EQ(leadership.ingress_epoch(), 2U);
 }
 
 TEST(Leadership, ATermEndsTheTenuresOfThoseBeforeIt) {
@@ -36,7 +36,7 @@ TEST(Leadership, ATermEndsTheTenuresOfThoseBeforeIt) {
   leadership.Open(3);
   leadership.Close();
   leadership.Open(5);
-  EXPECT_EQ(leadership.LastBefore(3), Leadership::kNoTenure);
+  EXPECT_EQ(leadership.LastBefore(3), Leadership::kNoIngressEpoch);
   EXPECT_EQ(leadership.LastBefore(4), 2U);
   EXPECT_EQ(leadership.LastBefore(5), 2U) << "the one that is open belongs to term 5";
   leadership.Close();
@@ -46,9 +46,9 @@ TEST(Leadership, ATermEndsTheTenuresOfThoseBeforeIt) {
 
 TEST(Leadership, AClosedIngressEndsWhatIsClosedAlone) {
   Leadership leadership;
-  EXPECT_EQ(leadership.LastClosed(), Leadership::kNoTenure);
+  EXPECT_EQ(leadership.LastClosed(), Leadership::kNoIngressEpoch);
   leadership.Open(1);
-  EXPECT_EQ(leadership.LastClosed(), Leadership::kNoTenure);
+  EXPECT_EQ(leadership.LastClosed(), Leadership::kNoIngressEpoch);
   leadership.Close();
   EXPECT_EQ(leadership.LastClosed(), 1U);
   leadership.Open(1);
@@ -85,12 +85,12 @@ TEST(Leadership, WithoutATenureNoLeaseHolds) {
 TEST(Leadership, TellsEachChangeBehindItAndNothingElse) {
   Leadership leadership;
   int changes = 0;
-  std::uint64_t tenure_seen = 0;
+  std::uint64_t epoch_seen = 0;
   std::int32_t leader_seen = Leadership::kNoLeader;
   auto owner = std::make_shared<int>();
   leadership.Listen(owner, [&] {
     ++changes;
-    tenure_seen = leadership.tenure();
+    epoch_seen = leadership.ingress_epoch();
     leader_seen = leadership.leader();
   });
   leadership.SetLeader(2);
@@ -101,13 +101,13 @@ TEST(Leadership, TellsEachChangeBehindItAndNothingElse) {
   EXPECT_EQ(changes, 1);
   leadership.Open(9);
   EXPECT_EQ(changes, 2);
-  EXPECT_EQ(tenure_seen, 1U);
+  EXPECT_EQ(epoch_seen, 1U);
   leadership.ExpectLease(1, 100);
   leadership.OnOwnBatchApplied(1);
   EXPECT_EQ(changes, 2);
   leadership.Close();
   EXPECT_EQ(changes, 3);
-  EXPECT_EQ(tenure_seen, Leadership::kNoTenure);
+  EXPECT_EQ(epoch_seen, Leadership::kNoIngressEpoch);
   owner.reset();
   leadership.Open(10);
   EXPECT_EQ(changes, 3) << "nobody listens any more";

@@ -85,8 +85,8 @@ std::string ClusterClient::refusal() const {
 // ---- sending ----
 
 void ClusterClient::Submit(const RequestId& id, std::span<const std::byte> command,
-                           AnswerAt answer_at) {
-  in_flight_.Add(id, command, answer_at, clock_.MonotonicNs());
+                           AnswerAt response_at) {
+  in_flight_.Add(id, command, response_at, clock_.MonotonicNs());
 }
 
 void ClusterClient::Send() {
@@ -210,7 +210,7 @@ void ClusterClient::ExpireAndMoveOn() {
     return;
   }
   const NodeLink& target = nodes_[target_];
-  const std::int64_t timeout_ns = options_.answer_timeout_ms * kNsPerMs;
+  const std::int64_t timeout_ns = options_.response_timeout_ms * kNsPerMs;
   const std::int64_t waits_since_ns =
       in_flight_.oldest().sent_ns != 0 ? std::max(in_flight_.oldest().sent_ns, last_heard_ns_)
       : !target.IsClosed() && !target.IsReady() ? target.last_heard_ns()

@@ -44,7 +44,7 @@ struct ClusterClientOptions {
   // Keep a connection to each node, so that a change of leader needs no new connection.
   bool standby = true;
   // If the leader has not answered a command after this time, the client tries another node.
-  std::int64_t answer_timeout_ms = 300;
+  std::int64_t response_timeout_ms = 300;
   // For each command, from Submit on; 0: there is no deadline.
   std::int64_t deadline_ms = 3'000;
   RetryRules retry = {};
@@ -105,7 +105,7 @@ class ClusterClient {
 
   // Accepts a command or query; the next Poll or Send sends it. `id`: the one in `command`.
   void Submit(const RequestId& id, std::span<const std::byte> command,
-              AnswerAt answer_at = AnswerAt::kFirstEvent);
+              AnswerAt response_at = AnswerAt::kFirstEvent);
   // Sends waiting requests if that is possible without waiting.
   void Send();
   // Sends, receives and connects. Returns when something has arrived, or after `timeout_ms`.

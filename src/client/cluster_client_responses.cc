@@ -171,7 +171,7 @@ void ClusterClient::TakeReport(std::size_t node, std::span<const std::byte> mess
       request->template_id == sbe::PlaceOrderList::sbeTemplateId()) {
     return;
   }
-  if (request->answer_at == AnswerAt::kFirstEvent) {
+  if (request->response_at == AnswerAt::kFirstEvent) {
     if (report->execType() != sbe::ExecType::TRADE) {
       Finish(node, id, Outcome::kExecuted, message);
     }
@@ -317,7 +317,7 @@ void ClusterClient::Finish(std::size_t node, const RequestId& id, Outcome outcom
                            std::span<const std::byte> message) {
   if (node == target_) {
     last_heard_ns_ = clock_.MonotonicNs();
-    retry_.NoteAnswer();
+    retry_.NoteResponse();
   }
   last_answered_by_ = node;
   const RequestInFlight finished = in_flight_.Take(id);

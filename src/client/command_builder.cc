@@ -55,7 +55,7 @@ CommandBuilder CommandBuilder::WithoutRequestIds() {
 
 void CommandBuilder::CountRequests() { counted_.emplace(ClientHost::ThisMachine().RandomNumber()); }
 
-void CommandBuilder::NoteAnswer(const RequestId& id) {
+void CommandBuilder::NoteResponse(const RequestId& id) {
   if (counted_) {
     counted_->Close(id);
   }
@@ -93,7 +93,7 @@ Codec CommandBuilder::BeginOrderCommand() {
     given_id_ = *counted;
   }
   Codec codec = BeginCommand<Codec>();
-  codec.header().flags(counted ? kCommandIsCounted : std::uint16_t{0});
+  codec.header().flags(counted ? kCommandIsSequenced : std::uint16_t{0});
   return codec;
 }
 
@@ -110,18 +110,18 @@ std::span<const std::byte> CommandBuilder::NewOrder(const NewOrderFields& fields
   codec.selfTradePrevention(fields.self_trade_prevention);
   // One byte more than allowed still reaches the exchange, which then says what is wrong.
   codec.putClientOrderId(fields.client_order_id.substr(0, limits::kMaxClientOrderIdBytes + 1));
-  const OrderTerms terms{.stop_price = fields.stop_price_ticks,
-                         .working_ns = 0,
-                         .trailing_ns = 0,
-                         .trailing_delta = fields.trailing_delta,
-                         .peg = fields.peg,
-                         .reserved = {},
-                         .list_id = 0,
-                         .display_quantity = fields.display_lots,
-                         .named_price = 0,
-                         .holding_side = static_cast<std::uint8_t>(fields.holding_side),
-                         .reduce_only = fields.reduce_only,
-                         .on_mark = fields.on_mark};
+  const OrderAttributes terms{.stop_price = fields.stop_price_ticks,
+                              .working_ns = 0,
+                              .trailing_ns = 0,
+                              .trailing_delta = fields.trailing_delta,
+                              .peg = fields.peg,
+                              .reserved = {},
+                              .list_id = 0,
+                              .display_quantity = fields.display_lots,
+                              .named_price = 0,
+                              .holding_side = static_cast<std::uint8_t>(fields.holding_side),
+                              .reduce_only = fields.reduce_only,
+                              .on_mark = fields.on_mark};
   if (terms.stop_price != 0 || terms.BytesInCommand() > sizeof(terms.stop_price)) {
     codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
   }

@@ -88,9 +88,9 @@ class CommandBuilder {
   // The id of the command made last.
   [[nodiscard]] RequestId last_request_id() const { return request_id_; }
   // From now on, orders and their changes are counted requests (docs/protocol.md, "Exactly once").
-  // The caller reports each one that has ended: NoteAnswer, or NoteUnknown if it waits no longer.
+  // The caller reports each one that has ended: NoteResponse, or NoteUnknown if it waits no longer.
   void CountRequests();
-  void NoteAnswer(const RequestId& id);
+  void NoteResponse(const RequestId& id);
   void NoteUnknown(const RequestId& id);
 
   // The next command gets this id. The commands after it get new ids again.
@@ -141,7 +141,7 @@ class CommandBuilder {
   RequestId request_id_ = series_;
   RequestId given_id_ = {};  // none: the next command gets a new id
   std::uint64_t step_ = 1;
-  std::optional<CountedIds> counted_;  // nothing: requests are not counted
+  std::optional<SequencedIds> counted_;  // nothing: requests are not counted
   std::array<std::byte, limits::kMaxCommandBytes> buffer_{};
 };
 

@@ -14,11 +14,11 @@
 namespace lockstep {
 
 void RequestsInFlight::Add(const RequestId& id, std::span<const std::byte> message,
-                           AnswerAt answer_at, std::int64_t now_ns) {
+                           AnswerAt response_at, std::int64_t now_ns) {
   all_.push_back({.id = id,
                   .message = {message.begin(), message.end()},
                   .template_id = TemplateIdOf(message),
-                  .answer_at = answer_at,
+                  .response_at = response_at,
                   .submitted_ns = now_ns});
   by_id_.emplace(id, std::prev(all_.end()));
   ++unsent_;

@@ -29,7 +29,7 @@ struct RequestInFlight {
   RequestId id;
   std::vector<std::byte> message;
   std::uint16_t template_id = 0;
-  AnswerAt answer_at = AnswerAt::kFirstEvent;
+  AnswerAt response_at = AnswerAt::kFirstEvent;
   std::int64_t submitted_ns = 0;
   std::int64_t sent_ns = 0;  // 0: it must be sent to the target
   std::size_t sent_to = SIZE_MAX;
@@ -41,7 +41,7 @@ struct RequestInFlight {
 
 class RequestsInFlight {
  public:
-  void Add(const RequestId& id, std::span<const std::byte> message, AnswerAt answer_at,
+  void Add(const RequestId& id, std::span<const std::byte> message, AnswerAt response_at,
            std::int64_t now_ns);
   // Null: the request is not in flight. Valid until Take.
   [[nodiscard]] RequestInFlight* Find(const RequestId& id);

@@ -27,7 +27,7 @@ class RetryPolicy {
   RetryPolicy(const RetryRules& rules, std::uint64_t seed)
       : rules_(rules), random_(seed), pause_ns_(rules.first_pause_ns) {}
 
-  void NoteAnswer();
+  void NoteResponse();
   // Call this when a node names the leader of `term`. Returns whether to ask that leader at once.
   [[nodiscard]] bool FollowsHint(std::int64_t term);
   // Call this when the leader of `term` is announced. False: the term is old.

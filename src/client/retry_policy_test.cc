@@ -16,7 +16,7 @@ TEST(RetryPolicyTest, PausesDoubleAndAreDrawnBetweenHalfAndWhole) {
     EXPECT_GE(pause_ns, whole_ms * kNsPerMs / 2);
     EXPECT_LE(pause_ns, whole_ms * kNsPerMs);
   }
-  policy.NoteAnswer();
+  policy.NoteResponse();
   EXPECT_LE(policy.NextPauseNs(), 10 * kNsPerMs);
 }
 
@@ -35,7 +35,7 @@ TEST(RetryPolicyTest, AHintIsFollowedThreeTimesForEachTerm) {
     EXPECT_FALSE(policy.FollowsHint(term));
   }
   EXPECT_FALSE(policy.FollowsHint(5)) << "who is behind names a leader of the past";
-  policy.NoteAnswer();
+  policy.NoteResponse();
   EXPECT_TRUE(policy.FollowsHint(6));
 }
 

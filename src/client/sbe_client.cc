@@ -37,8 +37,8 @@ class SbeClient::Impl {
       : clock_(host.clock()), stream_(std::move(stream)), may_wait_(may_wait) {}
 
   Status AwaitChallenge(std::int64_t timeout_ms);
-  Result<LogonAnswer> Logon(const Credentials& credentials, const LogonOptions& options,
-                            std::int64_t timeout_ms);
+  Result<LogonResponse> Logon(const Credentials& credentials, const LogonOptions& options,
+                              std::int64_t timeout_ms);
   Status SendLogon(const Credentials& credentials, const LogonOptions& options);
   Status Queue(std::span<const std::byte> message);
   Status Flush();
@@ -121,8 +121,8 @@ Status SbeClient::Impl::SendLogon(const Credentials& credentials, const LogonOpt
   return Queue(logon);
 }
 
-Result<LogonAnswer> SbeClient::Impl::Logon(const Credentials& credentials,
-                                           const LogonOptions& options, std::int64_t timeout_ms) {
+Result<LogonResponse> SbeClient::Impl::Logon(const Credentials& credentials,
+                                             const LogonOptions& options, std::int64_t timeout_ms) {
   if (Status status = SendLogon(credentials, options); !status.ok()) {
     return std::unexpected(status);
   }
@@ -138,7 +138,7 @@ Result<LogonAnswer> SbeClient::Impl::Logon(const Credentials& credentials,
   if (!ack) {
     return Error(StatusCode::kInvalidArgument, "the server answered the Logon with something else");
   }
-  return LogonAnswer{ack->account(), ack->session(), ack->privateSequence(), ack->permissions()};
+  return LogonResponse{ack->account(), ack->session(), ack->privateSequence(), ack->permissions()};
 }
 
 Status SbeClient::Impl::Queue(std::span<const std::byte> message) {
@@ -330,7 +330,7 @@ Result<std::unique_ptr<SbeClient>> SbeClient::Connect(const std::string& address
 
 Result<std::unique_ptr<SbeClient>> SbeClient::ConnectAs(const std::string& address,
                                                         const Credentials& credentials,
-                                                        LogonAnswer* answer) {
+                                                        LogonResponse* response) {
   auto client = Connect(address);
   if (!client) {
     return client;
@@ -339,8 +339,8 @@ Result<std::unique_ptr<SbeClient>> SbeClient::ConnectAs(const std::string& addre
   if (!logon) {
     return std::unexpected(logon.error());
   }
-  if (answer != nullptr) {
-    *answer = *logon;
+  if (response != nullptr) {
+    *response = *logon;
   }
   return client;
 }
@@ -355,8 +355,8 @@ Result<std::unique_ptr<SbeClient>> SbeClient::Begin(const std::string& address,
       new SbeClient(std::make_unique<Impl>(host, std::move(*stream), false)));
 }
 
-Result<LogonAnswer> SbeClient::Logon(const Credentials& credentials, const LogonOptions& options,
-                                     std::int64_t timeout_ms) {
+Result<LogonResponse> SbeClient::Logon(const Credentials& credentials, const LogonOptions& options,
+                                       std::int64_t timeout_ms) {
   return impl_->Logon(credentials, options, timeout_ms);
 }
 Status SbeClient::SendLogon(const Credentials& credentials, const LogonOptions& options) {

@@ -32,7 +32,7 @@ struct LogonOptions {
   bool begins_again = false;
 };
 
-struct LogonAnswer {
+struct LogonResponse {
   std::uint64_t account = 0;
   std::uint64_t session = 0;
   std::uint64_t private_sequence = 0;
@@ -46,9 +46,9 @@ class SbeClient {
   [[nodiscard]] static Result<std::unique_ptr<SbeClient>> Connect(const std::string& address,
                                                                   std::int64_t timeout_ms = 5'000);
   // Connect and Logon. `answer` may be null.
-  [[nodiscard]] static Result<std::unique_ptr<SbeClient>> ConnectAs(const std::string& address,
-                                                                    const Credentials& credentials,
-                                                                    LogonAnswer* answer = nullptr);
+  [[nodiscard]] static Result<std::unique_ptr<SbeClient>> ConnectAs(
+      const std::string& address, const Credentials& credentials,
+      LogonResponse* response = nullptr);
   // Starts a connection that never waits: Queue, Flush, SendLogon and Receive(0) return at once. If
   // HasUnsent is true, call Flush again when fd() is writable. Receive returns the Challenge and
   // the answer to SendLogon like any other message. `host` must outlive the connection.
@@ -58,9 +58,9 @@ class SbeClient {
   SbeClient(const SbeClient&) = delete;
   SbeClient& operator=(const SbeClient&) = delete;
 
-  [[nodiscard]] Result<LogonAnswer> Logon(const Credentials& credentials,
-                                          const LogonOptions& options = {},
-                                          std::int64_t timeout_ms = 5'000);
+  [[nodiscard]] Result<LogonResponse> Logon(const Credentials& credentials,
+                                            const LogonOptions& options = {},
+                                            std::int64_t timeout_ms = 5'000);
 
   // The first half of Logon. Receive must have returned the Challenge.
   [[nodiscard]] Status SendLogon(const Credentials& credentials, const LogonOptions& options = {});

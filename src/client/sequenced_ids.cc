@@ -4,12 +4,12 @@
 
 namespace lockstep {
 
-std::optional<RequestId> CountedIds::Next() {
+std::optional<RequestId> SequencedIds::Next() {
   auto series = std::ranges::find_if(series_, [](const Series& candidate) {
     return candidate.window.Allows(candidate.window.highest() + 1);
   });
   if (series == series_.end()) {
-    if (series_.size() == kMostSeries) {
+    if (series_.size() == kMaxSeries) {
       return {};
     }
     series = series_.insert(series_.end(), {.high = next_high_++, .window = {}});
@@ -19,19 +19,19 @@ std::optional<RequestId> CountedIds::Next() {
   return RequestId{series->high, number};
 }
 
-void CountedIds::Close(const RequestId& id) {
+void SequencedIds::Close(const RequestId& id) {
   if (const auto series = Find(id); series != series_.end()) {
     series->window.Close(id.low);
   }
 }
 
-void CountedIds::GiveUp(const RequestId& id) {
+void SequencedIds::GiveUp(const RequestId& id) {
   if (const auto series = Find(id); series != series_.end()) {
     series_.erase(series);
   }
 }
 
-std::vector<CountedIds::Series>::iterator CountedIds::Find(const RequestId& id) {
+std::vector<SequencedIds::Series>::iterator SequencedIds::Find(const RequestId& id) {
   return std::ranges::find(series_, id.high, &Series::high);
 }
 

@@ -15,12 +15,12 @@
 
 namespace lockstep {
 
-class CountedIds {
+class SequencedIds {
  public:
-  static constexpr std::size_t kMostSeries = 64;
+  static constexpr std::size_t kMaxSeries = 64;
 
   // `high`: a random number, the high half of the first series. The others follow it.
-  explicit CountedIds(std::uint64_t high) : next_high_(high) {}
+  explicit SequencedIds(std::uint64_t high) : next_high_(high) {}
 
   // Nothing: too many requests have no answer.
   [[nodiscard]] std::optional<RequestId> Next();

@@ -14,7 +14,7 @@ namespace lockstep {
 namespace {
 
 TEST(CountedIdsTest, CountsInOneSeriesWhileAnswersCome) {
-  CountedIds ids(900);
+  SequencedIds ids(900);
   for (std::uint64_t number = 1; number <= 1'000; ++number) {
     const auto id = ids.Next();
     ASSERT_TRUE(id.has_value());
@@ -24,7 +24,7 @@ TEST(CountedIdsTest, CountsInOneSeriesWhileAnswersCome) {
 }
 
 TEST(CountedIdsTest, ARequestWithoutAnswerStaysInItsWindow) {
-  CountedIds ids(900);
+  SequencedIds ids(900);
   const RequestId first = *ids.Next();
   for (std::uint64_t number = 2; number <= RequestWindow::kNumbers; ++number) {
     const RequestId id = *ids.Next();
@@ -37,14 +37,14 @@ TEST(CountedIdsTest, ARequestWithoutAnswerStaysInItsWindow) {
 }
 
 TEST(CountedIdsTest, HasALimit) {
-  CountedIds ids(900);
+  SequencedIds ids(900);
   std::set<std::pair<std::uint64_t, std::uint64_t>> all;
   std::vector<RequestId> open;
   while (const auto id = ids.Next()) {
     all.insert({id->high, id->low});
     open.push_back(*id);
   }
-  EXPECT_EQ(all.size(), CountedIds::kMostSeries * RequestWindow::kNumbers);
+  EXPECT_EQ(all.size(), SequencedIds::kMaxSeries * RequestWindow::kNumbers);
   ids.Close(open.back());
   EXPECT_FALSE(ids.Next().has_value());  // the others of that series still wait
   ids.Close(open.front());
@@ -52,7 +52,7 @@ TEST(CountedIdsTest, HasALimit) {
 }
 
 TEST(CountedIdsTest, ASeriesEndsWithARequestWhoseOutcomeIsUnknown) {
-  CountedIds ids(900);
+  SequencedIds ids(900);
   const RequestId lost = *ids.Next();
   const RequestId other = *ids.Next();
   ids.GiveUp(lost);

@@ -51,8 +51,8 @@ TEST_F(SdkCallsTest, AHandlerThatWouldWaitIsToldSo) {
   Open();
   std::atomic<bool> done{false};
   const sdk::NewOrder order = SomeOrder();
-  client_->PlaceOrder(order, [&](const sdk::OrderAnswer& answer) {
-    EXPECT_TRUE(answer.ok());
+  client_->PlaceOrder(order, [&](const sdk::OrderAnswer& response) {
+    EXPECT_TRUE(response.ok());
     EXPECT_EQ(Place().outcome, sdk::Outcome::kInvalid);
     client_->PlaceOrder(order, [&](const sdk::OrderAnswer&) { done.store(true); });
   });

@@ -38,7 +38,7 @@ using Build = ClusterSession::Build;
 OrderCommand PlaceCommand(const NewOrder& order) {
   return {.symbol = order.symbol,
           .request_id = order.request_id,
-          .answer_at = NeverRests(order) ? AnswerAt::kOrderEnd : AnswerAt::kFirstEvent,
+          .response_at = NeverRests(order) ? AnswerAt::kOrderEnd : AnswerAt::kFirstEvent,
           .prepare = [order](const Symbol& symbol, std::string& reason) -> Build {
             const auto fields = ToFields(order, symbol, reason);
             if (!fields) {
@@ -127,7 +127,7 @@ class OrdersOperation final : public Operation {
   explicit OrdersOperation(std::shared_ptr<const Symbol> symbol) : symbol_(std::move(symbol)) {}
   void TakeRow(std::span<const std::byte> row) override {
     if (auto report = As<sbe::ExecutionReport, 2>(row)) {
-      answer.orders.push_back(ToOpenOrder(*report, *symbol_));
+      response.orders.push_back(ToOpenOrder(*report, *symbol_));
     }
   }
   void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
@@ -135,10 +135,10 @@ class OrdersOperation final : public Operation {
     if (outcome == lockstep::Outcome::kMoved) {
       move = ReadMove(message);
     }
-    TakeQueryOutcome(outcome, message, refusal, answer.outcome, answer.reason);
+    TakeQueryOutcome(outcome, message, refusal, response.outcome, response.reason);
   }
 
-  OrdersAnswer answer;
+  OrdersAnswer response;
   std::optional<SymbolRedirect> move;
 
  private:
@@ -150,10 +150,10 @@ class AccountOperation final : public Operation {
  public:
   void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
                    const std::string& refusal) override {
-    lockstep::TakeOutcome(outcome, message, {}, refusal, answer);
+    lockstep::TakeOutcome(outcome, message, {}, refusal, response);
   }
 
-  OrderAnswer answer;
+  OrderAnswer response;
 };
 
 class BalancesOperation final : public Operation {
@@ -164,20 +164,20 @@ class BalancesOperation final : public Operation {
     const auto balance = As<sbe::BalanceRow>(row);
     const AssetInfo* asset = balance ? reference_->FindAsset(AssetId(balance->asset())) : nullptr;
     if (asset != nullptr) {
-      answer.balances.push_back({.asset = asset->name,
-                                 .free = {balance->free(), asset->scale},
-                                 .locked = {balance->locked(), asset->scale}});
+      response.balances.push_back({.asset = asset->name,
+                                   .free = {balance->free(), asset->scale},
+                                   .locked = {balance->locked(), asset->scale}});
     }
   }
   void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
                    const std::string& refusal) override {
-    TakeQueryOutcome(outcome, message, refusal, answer.outcome, answer.reason);
+    TakeQueryOutcome(outcome, message, refusal, response.outcome, response.reason);
     if (auto end = As<sbe::QueryEnd>(message)) {
       last_sequence = end->reply().privateSequence();
     }
   }
 
-  BalancesAnswer answer;
+  BalancesAnswer response;
   std::uint64_t last_sequence = 0;
 
  private:
@@ -224,28 +224,28 @@ void Client::CancelAll(std::string_view symbol, OrderHandler done) {
 }
 
 OrderAnswer Client::CancelAllAfter(std::chrono::milliseconds countdown) {
-  OrderAnswer answer;
+  OrderAnswer response;
   if (countdown.count() < 0 || countdown.count() > UINT32_MAX) {
-    answer.outcome = Outcome::kInvalid;
-    answer.reason = "the countdown is below 0, or above 49 days";
-    return answer;
+    response.outcome = Outcome::kInvalid;
+    response.reason = "the countdown is below 0, or above 49 days";
+    return response;
   }
-  answer.outcome = Outcome::kDone;
+  response.outcome = Outcome::kDone;
   for (ClusterView* cluster : impl_->directory().clusters()) {
     AccountOperation operation;
     if (!cluster->session().Run(operation, [&](CommandBuilder& commands) {
           return commands.CancelAllAfter(static_cast<std::uint32_t>(countdown.count()));
         })) {
-      answer.outcome = Outcome::kInvalid;
-      answer.reason = kInHandler;
-      return answer;
+      response.outcome = Outcome::kInvalid;
+      response.reason = kInHandler;
+      return response;
     }
-    if (!operation.answer.ok()) {
-      answer = std::move(operation.answer);
-      answer.reason.append(" (cluster ").append(cluster->name()).append(")");
+    if (!operation.response.ok()) {
+      response = std::move(operation.response);
+      response.reason.append(" (cluster ").append(cluster->name()).append(")");
     }
   }
-  return answer;
+  return response;
 }
 
 OrderAnswer Client::ReduceOrder(std::string_view symbol, const OrderRef& order, Decimal quantity) {
@@ -281,7 +281,7 @@ OrdersAnswer Client::OpenOrders(std::string_view symbol) {
       return {.outcome = Outcome::kInvalid, .reason = std::string(kInHandler), .orders = {}};
     }
     if (!operation.move || moved) {
-      return std::move(operation.answer);
+      return std::move(operation.response);
     }
     impl_->directory().TakeMove(name, *operation.move);
   }
@@ -301,13 +301,13 @@ BalancesAnswer Client::Balances() {
       all.reason = kInHandler;
       return all;
     }
-    if (!operation.answer.ok()) {
+    if (!operation.response.ok()) {
       all.missing.push_back(cluster->name());
-      fault = std::move(operation.answer);
+      fault = std::move(operation.response);
       continue;
     }
     all.last_sequences[cluster->name()] = operation.last_sequence;
-    for (Balance& balance : operation.answer.balances) {
+    for (Balance& balance : operation.response.balances) {
       all.balances.push_back(std::move(balance));
     }
   }

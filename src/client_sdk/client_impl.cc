@@ -25,15 +25,15 @@ namespace {
 constexpr std::chrono::milliseconds kShortestDeadline{100};
 // How often a command may be sent to another cluster. More than once is only necessary while a new
 // map is being distributed.
-constexpr int kMostMoves = 3;
+constexpr int kMaxMoves = 3;
 
 class OrderOperation final : public Operation {
  public:
   using Finished = std::function<void(OrderOperation&)>;
 
-  OrderOperation(std::shared_ptr<const lockstep::SymbolInfo> symbol, AnswerAt answer_at,
+  OrderOperation(std::shared_ptr<const lockstep::SymbolInfo> symbol, AnswerAt response_at,
                  Finished finished)
-      : symbol_(std::move(symbol)), answer_at_(answer_at), finished_(std::move(finished)) {}
+      : symbol_(std::move(symbol)), response_at_(response_at), finished_(std::move(finished)) {}
 
   // The message that `build` creates, with the id `given` if there is one.
   std::span<const std::byte> Make(const ClusterSession::Build& build, const RequestId& given,
@@ -42,34 +42,34 @@ class OrderOperation final : public Operation {
       commands.UseOnce({given.high, given.low});
     }
     const std::span<const std::byte> message = build(commands);
-    answer.request_id = {commands.last_request_id().high, commands.last_request_id().low};
+    response.request_id = {commands.last_request_id().high, commands.last_request_id().low};
     return message;
   }
-  [[nodiscard]] AnswerAt answer_at() const override { return answer_at_; }
+  [[nodiscard]] AnswerAt response_at() const override { return response_at_; }
   void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
                    const std::string& refusal) override {
     if (outcome == lockstep::Outcome::kMoved) {
       move = ReadMove(message);
     }
-    lockstep::TakeOutcome(outcome, message, *symbol_, refusal, answer);
+    lockstep::TakeOutcome(outcome, message, *symbol_, refusal, response);
   }
   void Done() override { finished_(*this); }
 
-  OrderAnswer answer;
+  OrderAnswer response;
   std::optional<SymbolRedirect> move;  // the command must be sent there
 
  private:
   const std::shared_ptr<const lockstep::SymbolInfo> symbol_;
-  const AnswerAt answer_at_;
+  const AnswerAt response_at_;
   const Finished finished_;
 };
 
 OrderAnswer Failed(const OrderCommand& command, Outcome outcome, std::string reason) {
-  OrderAnswer answer;
-  answer.outcome = outcome;
-  answer.reason = std::move(reason);
-  answer.request_id = command.request_id;
-  return answer;
+  OrderAnswer response;
+  response.outcome = outcome;
+  response.reason = std::move(reason);
+  response.request_id = command.request_id;
+  return response;
 }
 
 }  // namespace
@@ -127,15 +127,15 @@ OrderAnswer Client::Impl::Run(OrderCommand command) {
     if (!build) {
       return Failed(command, Outcome::kInvalid, reason);
     }
-    OrderOperation operation(listing.symbol, command.answer_at, nullptr);
+    OrderOperation operation(listing.symbol, command.response_at, nullptr);
     static_cast<void>(listing.cluster->session().Run(operation, [&](CommandBuilder& commands) {
       return operation.Make(build, command.request_id, commands);
     }));
-    if (!operation.move || moves == kMostMoves) {
-      return std::move(operation.answer);
+    if (!operation.move || moves == kMaxMoves) {
+      return std::move(operation.response);
     }
     directory_.TakeMove(command.symbol, *operation.move);
-    command.request_id = operation.answer.request_id;
+    command.request_id = operation.response.request_id;
   }
 }
 
@@ -151,16 +151,17 @@ void Client::Impl::Start(OrderCommand command, OrderHandler done, int moves) {
     if (!build) {
       return done(Failed(command, Outcome::kInvalid, reason));
     }
-    auto operation = std::make_shared<OrderOperation>(
-        listing.symbol, command.answer_at, [this, moves, command, done](OrderOperation& finished) {
-          if (!finished.move || moves == kMostMoves) {
-            return done(finished.answer);
-          }
-          directory_.TakeMove(command.symbol, *finished.move);
-          OrderCommand again = command;
-          again.request_id = finished.answer.request_id;
-          Start(std::move(again), done, moves + 1);
-        });
+    auto operation =
+        std::make_shared<OrderOperation>(listing.symbol, command.response_at,
+                                         [this, moves, command, done](OrderOperation& finished) {
+                                           if (!finished.move || moves == kMaxMoves) {
+                                             return done(finished.response);
+                                           }
+                                           directory_.TakeMove(command.symbol, *finished.move);
+                                           OrderCommand again = command;
+                                           again.request_id = finished.response.request_id;
+                                           Start(std::move(again), done, moves + 1);
+                                         });
     listing.cluster->session().Start(operation, [&](CommandBuilder& commands) {
       return operation->Make(build, command.request_id, commands);
     });

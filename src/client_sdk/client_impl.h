@@ -27,7 +27,7 @@ inline constexpr std::string_view kInHandler =
 struct OrderCommand {
   std::string symbol;
   RequestId request_id;  // none: the command gets a new one
-  AnswerAt answer_at = AnswerAt::kFirstEvent;
+  AnswerAt response_at = AnswerAt::kFirstEvent;
   // Prepares the message when the symbol is known. Null: `reason` says what is wrong.
   std::function<ClusterSession::Build(const lockstep::SymbolInfo& symbol, std::string& reason)>
       prepare;

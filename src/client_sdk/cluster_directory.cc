@@ -42,7 +42,7 @@ std::vector<std::string> NamesOf(const sdk::NodeAddress& node) {
 
 ClusterDirectory::~ClusterDirectory() {
   follower_.reset();
-  errands_.Stop();
+  tasks_.Stop();
   // Stop all clusters first: a handler of one may search for a symbol in all others.
   for (const auto& cluster : clusters_) {
     cluster->Stop();
@@ -292,7 +292,7 @@ void ClusterDirectory::Find(const std::string& symbol, std::function<void(const 
     if (!MayBeElsewhere(listing)) {
       return then(listing);
     }
-    errands_.Run([this, symbol, then, listing] {
+    tasks_.Run([this, symbol, then, listing] {
       const bool is_found = FindElsewhere(symbol);
       ClusterSession& session = clusters().front()->session();
       session.Do([&] {

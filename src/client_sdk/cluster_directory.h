@@ -102,7 +102,7 @@ class ClusterDirectory {
   std::map<std::string, ClusterView*, std::less<>> by_name_;
   std::map<std::string, ClusterView*> by_node_;  // by each of the node's addresses
   std::map<std::string, Owner, std::less<>> owners_;
-  Errands errands_;  // These two are last because their threads use the other members.
+  TaskQueue tasks_;  // These two are last because their threads use the other members.
   std::unique_ptr<PartitionFollower> follower_;
 };
 

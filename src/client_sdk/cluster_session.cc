@@ -91,7 +91,7 @@ void ClusterSession::Submit(std::shared_ptr<Operation> operation, const Build& b
   const std::span<const std::byte> message = build(commands_);
   const RequestId id = commands_.last_request_id();
   entries_.push_back({.id = id, .operation = std::move(operation), .finished = finished});
-  client_.Submit(id, message, entries_.back().operation->answer_at());
+  client_.Submit(id, message, entries_.back().operation->response_at());
   client_.Send();
 }
 
@@ -100,7 +100,7 @@ void ClusterSession::TakeOutcome(const RequestId& id, Outcome outcome,
   if (outcome == Outcome::kUnknown) {
     commands_.NoteUnknown(id);
   } else {
-    commands_.NoteAnswer(id);
+    commands_.NoteResponse(id);
   }
   const auto found = std::ranges::find(entries_, id, &Entry::id);
   if (found == entries_.end()) {

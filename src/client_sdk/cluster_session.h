@@ -40,7 +40,7 @@ class Operation {
   Operation(const Operation&) = delete;
   Operation& operator=(const Operation&) = delete;
 
-  [[nodiscard]] virtual AnswerAt answer_at() const { return AnswerAt::kFirstEvent; }
+  [[nodiscard]] virtual AnswerAt response_at() const { return AnswerAt::kFirstEvent; }
   virtual void TakeRow(std::span<const std::byte> /*row*/) {}
   // `refusal`: why nodes refuse this client, if they do.
   virtual void TakeOutcome(Outcome outcome, std::span<const std::byte> message,

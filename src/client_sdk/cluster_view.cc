@@ -102,7 +102,7 @@ ClusterSession::Handlers ClusterView::SessionHandlers() {
                   holdings_.TakeMessage(message);
                 }
                 if (holdings_.WaitsForReference()) {  // most messages are market data
-                  TellHoldings(*reference());
+                  TellPositions(*reference());
                   LoadIfMissing();
                 }
               },
@@ -111,7 +111,7 @@ ClusterSession::Handlers ClusterView::SessionHandlers() {
                              std::span<const std::byte> redirect) { TakeMoved(symbol, redirect); }};
 }
 
-void ClusterView::TellHoldings(const ReferenceData& reference) {
+void ClusterView::TellPositions(const ReferenceData& reference) {
   for (sdk::HoldingEvent& event : holdings_.TakeEvents(reference)) {
     session_.Tell([this, event = std::move(event)] { options_.on_holding(event); });
   }
@@ -158,7 +158,7 @@ void ClusterView::SetReference(std::shared_ptr<const ReferenceData> reference) {
     taken = reference_;
   }
   executions_.TakeReference(*taken);
-  TellHoldings(*taken);
+  TellPositions(*taken);
 }
 
 void ClusterView::LoadReference(std::function<void(const std::string& fault)> then) {

@@ -71,7 +71,7 @@ class ClusterView {
   void SetReference(std::shared_ptr<const ReferenceData> reference);
 
   // With the session's lock held.
-  void TellHoldings(const ReferenceData& reference);
+  void TellPositions(const ReferenceData& reference);
   void LoadIfMissing();
   void TakeMoved(std::uint32_t symbol, std::span<const std::byte> redirect);
 
@@ -82,7 +82,7 @@ class ClusterView {
   std::shared_ptr<const ReferenceData> reference_ = std::make_shared<const ReferenceData>();
   std::atomic<bool> is_loading_{false};  // started because an event has an unknown symbol
   ExecutionFeed executions_;
-  HoldingFeed holdings_;
+  PositionFeed holdings_;
   MarketFeed market_feed_;
   ClusterSession session_;  // Last, because its threads use the other members.
 };

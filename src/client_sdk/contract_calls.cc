@@ -73,35 +73,35 @@ OrderCommand ChangeCommand(std::string_view symbol, Change::Value change, Decima
 }
 
 OrderAnswer FailureOf(const Listing& listing) {
-  OrderAnswer answer;
-  answer.outcome = listing.outcome;
-  answer.reason = listing.reason;
-  return answer;
+  OrderAnswer response;
+  response.outcome = listing.outcome;
+  response.reason = listing.reason;
+  return response;
 }
 
 // Keeps the rows, because they may name a contract that the client does not know yet.
-class HoldingsOperation final : public Operation {
+class PositionsOperation final : public Operation {
  public:
   void TakeRow(std::span<const std::byte> row) override {
     rows_.emplace_back(row.begin(), row.end());
   }
   void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
                    const std::string& refusal) override {
-    TakeQueryOutcome(outcome, message, refusal, answer_.outcome, answer_.reason);
+    TakeQueryOutcome(outcome, message, refusal, response_.outcome, response_.reason);
   }
 
   HoldingsAnswer Read(ClusterView& cluster) {
     for (const std::vector<std::byte>& row : rows_) {
       if (const auto wallet = As<sbe::FuturesWalletRow>(row)) {
-        answer_.wallet = {wallet->wallet(), kContractScale};
-        answer_.available = {wallet->available(), kContractScale};
-        answer_.withdrawable = {wallet->withdrawable(), kContractScale};
-        answer_.position_mode = static_cast<PositionMode>(wallet->isHedged());
+        response_.wallet = {wallet->wallet(), kContractScale};
+        response_.available = {wallet->available(), kContractScale};
+        response_.withdrawable = {wallet->withdrawable(), kContractScale};
+        response_.position_mode = static_cast<PositionMode>(wallet->isHedged());
       } else if (auto holding = As<sbe::HoldingRow>(row); holding && !Add(*holding, cluster)) {
         break;
       }
     }
-    return std::move(answer_);
+    return std::move(response_);
   }
 
  private:
@@ -112,28 +112,28 @@ class HoldingsOperation final : public Operation {
     const std::shared_ptr<const ReferenceData> reference = cluster.reference();
     const lockstep::SymbolInfo* const symbol = reference->FindSymbol(id);
     if (symbol == nullptr) {
-      answer_.outcome = Outcome::kUnknown;
-      answer_.reason = "a holding is in an unknown contract: " + fault;
+      response_.outcome = Outcome::kUnknown;
+      response_.reason = "a holding is in an unknown contract: " + fault;
       return false;
     }
-    answer_.holdings.push_back({.symbol = symbol->name,
-                                .side = static_cast<HoldingSide>(row.sideRaw()),
-                                .quantity = {row.quantity(), symbol->quantity_scale},
-                                .average_price = {row.averagePrice(), kContractScale},
-                                .mark = {row.mark(), kContractScale},
-                                .profit = {row.profit(), kContractScale},
-                                .liquidation_price = {row.liquidationPrice(), kContractScale},
-                                .initial_margin = {row.initialMargin(), kContractScale},
-                                .order_margin = {row.orderMargin(), kContractScale},
-                                .maintenance_margin = {row.maintenanceMargin(), kContractScale},
-                                .isolated_margin = {row.isolatedMargin(), kContractScale},
-                                .leverage = row.leverage(),
-                                .margin_type = static_cast<MarginType>(row.isIsolated())});
+    response_.holdings.push_back({.symbol = symbol->name,
+                                  .side = static_cast<HoldingSide>(row.sideRaw()),
+                                  .quantity = {row.quantity(), symbol->quantity_scale},
+                                  .average_price = {row.averagePrice(), kContractScale},
+                                  .mark = {row.mark(), kContractScale},
+                                  .profit = {row.profit(), kContractScale},
+                                  .liquidation_price = {row.liquidationPrice(), kContractScale},
+                                  .initial_margin = {row.initialMargin(), kContractScale},
+                                  .order_margin = {row.orderMargin(), kContractScale},
+                                  .maintenance_margin = {row.maintenanceMargin(), kContractScale},
+                                  .isolated_margin = {row.isolatedMargin(), kContractScale},
+                                  .leverage = row.leverage(),
+                                  .margin_type = static_cast<MarginType>(row.isIsolated())});
     return true;
   }
 
   std::vector<std::vector<std::byte>> rows_;
-  HoldingsAnswer answer_;
+  HoldingsAnswer response_;
 };
 
 }  // namespace
@@ -168,15 +168,15 @@ OrderAnswer Client::MoveMargin(std::string_view symbol, HoldingSide side, Decima
 HoldingsAnswer Client::Holdings() {
   const Listing any = FindAnyContract(impl_->directory());
   if (any.symbol == nullptr) {
-    HoldingsAnswer answer;
-    answer.outcome = any.outcome;
-    answer.reason = any.reason;
-    return answer;
+    HoldingsAnswer response;
+    response.outcome = any.outcome;
+    response.reason = any.reason;
+    return response;
   }
-  HoldingsOperation operation;
+  PositionsOperation operation;
   // FindAnyContract has refused a handler already.
   static_cast<void>(any.cluster->session().Run(
-      operation, [](CommandBuilder& commands) { return commands.Query(QueryKind::kHoldings); }));
+      operation, [](CommandBuilder& commands) { return commands.Query(QueryKind::kPositions); }));
   return operation.Read(*any.cluster);
 }
 

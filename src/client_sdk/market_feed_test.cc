@@ -212,7 +212,8 @@ TEST_F(SdkMarketFeedTest, ASymbolThatOnlyAnotherClusterHasIsFoundByAskingANode) 
   order.price = "1";
   order.quantity = "1";
   std::atomic<int> done{0};
-  client_->PlaceOrder(order, [&](const sdk::OrderAnswer& answer) { done = answer.ok() ? 1 : 2; });
+  client_->PlaceOrder(order,
+                      [&](const sdk::OrderAnswer& response) { done = response.ok() ? 1 : 2; });
   ASSERT_TRUE(Await([&] { return done != 0; }));
   EXPECT_EQ(done, 1);
   EXPECT_TRUE(client_->PlaceOrder(order).ok());
@@ -222,8 +223,8 @@ TEST_F(SdkMarketFeedTest, ASymbolThatOnlyAnotherClusterHasIsFoundByAskingANode) 
   order.symbol = "NOSUCH";
   EXPECT_EQ(client_->PlaceOrder(order).reason, "there is no symbol 'NOSUCH'");
   done = 0;
-  client_->PlaceOrder(order, [&](const sdk::OrderAnswer& answer) {
-    done = answer.outcome == sdk::Outcome::kInvalid ? 1 : 2;
+  client_->PlaceOrder(order, [&](const sdk::OrderAnswer& response) {
+    done = response.outcome == sdk::Outcome::kInvalid ? 1 : 2;
   });
   ASSERT_TRUE(Await([&] { return done != 0; }));
   EXPECT_EQ(done, 1);

@@ -57,20 +57,20 @@ Result<std::optional<SymbolRedirect>> AskForMove(const std::string& rest_address
                                                  const std::string& symbol,
                                                  std::int64_t timeout_ms) {
   RestClient client(rest_address);
-  const auto answer =
+  const auto response =
       client.Send(MakePublicRequest("/api/v3/ticker/price", RestParameters().Add("symbol", symbol)),
                   timeout_ms);
-  if (!answer) {
-    return std::unexpected(answer.error());
+  if (!response) {
+    return std::unexpected(response.error());
   }
-  if (answer->status >= kServerError) {
-    return Error(StatusCode::kUnavailable, answer->body);
+  if (response->status >= kServerError) {
+    return Error(StatusCode::kUnavailable, response->body);
   }
-  if (answer->status != kMoved) {
+  if (response->status != kMoved) {
     return std::nullopt;
   }
   auto move = ReadJson<SymbolRedirect>(
-      answer->body, "a redirect", [](JsonReader& reader, SymbolRedirect& read) {
+      response->body, "a redirect", [](JsonReader& reader, SymbolRedirect& read) {
         read.cluster = reader.Text("cluster");
         read.epoch = static_cast<std::uint64_t>(reader.Number("epoch"));
         reader.ForEach("nodes", [&](JsonReader& node) {

@@ -41,44 +41,44 @@ sdk::Side SideOf(std::uint8_t raw) {
   return raw == sbe::Side::SELL ? sdk::Side::kSell : sdk::Side::kBuy;
 }
 
-bool IsWaiting(const sbe::ExecutionReport& report, const OrderTerms& terms) {
+bool IsWaiting(const sbe::ExecutionReport& report, const OrderAttributes& terms) {
   const bool may_wait = report.orderTypeRaw() > sbe::OrderType::LIMIT_MAKER || terms.list_id != 0;
   return may_wait && terms.working_ns == 0;
 }
 
 void TakeReport(std::span<const std::byte> message, const SymbolInfo& symbol,
-                sdk::OrderAnswer& answer) {
+                sdk::OrderAnswer& response) {
   if (auto report = As<sbe::ExecutionReport, 2>(message)) {
-    answer.order_id = report->orderId();
-    answer.status = StatusOf(report->orderStatusRaw());
-    answer.executed_quantity = {report->cumulativeQuantity(), symbol.quantity_scale};
-    answer.executed_quote = {report->cumulativeQuote(), symbol.quote.scale};
+    response.order_id = report->orderId();
+    response.status = StatusOf(report->orderStatusRaw());
+    response.executed_quantity = {report->cumulativeQuantity(), symbol.quantity_scale};
+    response.executed_quote = {report->cumulativeQuote(), symbol.quote.scale};
   } else if (const auto list = As<sbe::OrderListReport, 4>(message)) {
-    answer.order_id = list->firstOrderId();
-    answer.list_id = list->orderListId();
-    answer.status = sdk::OrderStatus::kNew;
+    response.order_id = list->firstOrderId();
+    response.list_id = list->orderListId();
+    response.status = sdk::OrderStatus::kNew;
   } else if (auto cancelled = As<sbe::CancelAllReport>(message)) {
-    answer.cancelled_count = cancelled->cancelledCount();
-    answer.status = sdk::OrderStatus::kCanceled;
+    response.cancelled_count = cancelled->cancelledCount();
+    response.status = sdk::OrderStatus::kCanceled;
   }
 }
 
 void TakeReplay(std::span<const std::byte> message, const SymbolInfo& symbol,
-                sdk::OrderAnswer& answer) {
+                sdk::OrderAnswer& response) {
   auto replayed = As<sbe::RequestReplayed>(message);
   if (!replayed) {
     return;
   }
-  answer.is_replayed = true;
+  response.is_replayed = true;
   if (replayed->reasonRaw() != sbe::RejectReason::NONE) {
-    answer.outcome = sdk::Outcome::kRejected;
-    answer.reason = NameOfReason(replayed->reasonRaw());
+    response.outcome = sdk::Outcome::kRejected;
+    response.reason = NameOfReason(replayed->reasonRaw());
     return;
   }
-  answer.order_id = replayed->orderId();
-  answer.status = StatusOf(replayed->orderStatusRaw());
-  answer.executed_quantity = {replayed->cumulativeQuantity(), symbol.quantity_scale};
-  answer.executed_quote = {replayed->cumulativeQuote(), symbol.quote.scale};
+  response.order_id = replayed->orderId();
+  response.status = StatusOf(replayed->orderStatusRaw());
+  response.executed_quantity = {replayed->cumulativeQuantity(), symbol.quantity_scale};
+  response.executed_quote = {replayed->cumulativeQuote(), symbol.quote.scale};
 }
 
 // For outcomes that are the same for commands and queries.
@@ -131,7 +131,7 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
     reason = "client_order_id is longer than 36 bytes";
     return std::nullopt;
   }
-  if (order.peg_offset > Peg::kMostOffset) {
+  if (order.peg_offset > Peg::kMaxOffset) {
     reason = "peg_offset is above 100";
     return std::nullopt;
   }
@@ -159,7 +159,7 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
                        : order.type == sdk::OrderType::kMarket ? sbe::TimeInForce::IOC
                                                                : sbe::TimeInForce::GTC,
       .price_ticks = *price,
-      .quantity_lots = order.closes_holding ? kWholeHolding : *quantity,
+      .quantity_lots = order.closes_holding ? kWholePosition : *quantity,
       .quote_quantity = *quote,
       .self_trade_prevention =
           static_cast<sbe::SelfTradePrevention::Value>(order.self_trade_prevention),
@@ -206,18 +206,18 @@ bool NeverRests(const sdk::NewOrder& order) {
 }
 
 void TakeOutcome(Outcome outcome, std::span<const std::byte> message, const SymbolInfo& symbol,
-                 const std::string& refusal, sdk::OrderAnswer& answer) {
-  answer.outcome = sdk::Outcome::kDone;
+                 const std::string& refusal, sdk::OrderAnswer& response) {
+  response.outcome = sdk::Outcome::kDone;
   if (outcome == Outcome::kExecuted) {
-    TakeReport(message, symbol, answer);
+    TakeReport(message, symbol, response);
   } else if (outcome == Outcome::kReplayed) {
-    TakeReplay(message, symbol, answer);
+    TakeReplay(message, symbol, response);
   } else if (auto reject = As<sbe::Reject, 1>(message)) {
-    answer.outcome = sdk::Outcome::kRejected;
-    answer.reason = NameOfReason(reject->reasonRaw());
-    answer.order_id = reject->orderId();
+    response.outcome = sdk::Outcome::kRejected;
+    response.reason = NameOfReason(reject->reasonRaw());
+    response.order_id = reject->orderId();
   } else {
-    TakeFailure(outcome, message, refusal, answer.outcome, answer.reason);
+    TakeFailure(outcome, message, refusal, response.outcome, response.reason);
   }
 }
 
@@ -259,7 +259,7 @@ sdk::Execution ToExecution(sbe::ExecutionReport& report, const SymbolInfo& symbo
     execution.is_maker = report.liquidityRaw() == sbe::Liquidity::MAKER;
   }
   execution.time_ns = report.header().timestampNs();
-  const OrderTerms terms = TermsOf(report, 2);
+  const OrderAttributes terms = TermsOf(report, 2);
   execution.trigger = {terms.stop_price, price_scale};
   execution.is_waiting = IsWaiting(report, terms);
   execution.list_id = terms.list_id;
@@ -279,7 +279,7 @@ sdk::OpenOrder ToOpenOrder(sbe::ExecutionReport& report, const SymbolInfo& symbo
   order.price = {report.price(), symbol.price_scale};
   order.quantity = {report.quantity(), symbol.quantity_scale};
   order.executed_quantity = {report.cumulativeQuantity(), symbol.quantity_scale};
-  const OrderTerms terms = TermsOf(report, 2);
+  const OrderAttributes terms = TermsOf(report, 2);
   order.trigger = {terms.stop_price, symbol.price_scale};
   order.is_waiting = IsWaiting(report, terms);
   order.list_id = terms.list_id;

@@ -40,7 +40,7 @@ namespace lockstep {
 // Writes the outcome of a command about orders of `symbol` to `answer`. `refusal`: why nodes refuse
 // this client; empty: unknown.
 void TakeOutcome(Outcome outcome, std::span<const std::byte> message, const SymbolInfo& symbol,
-                 const std::string& refusal, sdk::OrderAnswer& answer);
+                 const std::string& refusal, sdk::OrderAnswer& response);
 
 // The same for a query. `to` becomes kDone, or the outcome of a failure with its `reason`.
 void TakeQueryOutcome(Outcome outcome, std::span<const std::byte> message,

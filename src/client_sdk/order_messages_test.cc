@@ -23,7 +23,7 @@ TEST(OrderMessages, APeggedOrderNamesItsLevel) {
   EXPECT_TRUE(peg.is_opposite);
   EXPECT_EQ(peg.offset, 2);
 
-  order.peg_offset = Peg::kMostOffset + 1;
+  order.peg_offset = Peg::kMaxOffset + 1;
   EXPECT_FALSE(ToFields(order, symbol, reason).has_value());
   order.peg = sdk::PegPrice::kNone;
   order.peg_offset = 0;

@@ -68,7 +68,7 @@ std::optional<sdk::HoldingEvent> EventIn(std::span<const std::byte> message,
 
 }  // namespace
 
-void HoldingFeed::TakeMessage(std::span<const std::byte> message) {
+void PositionFeed::TakeMessage(std::span<const std::byte> message) {
   auto update = As<sbe::HoldingUpdate>(message);
   auto call = As<sbe::MarginCall>(message);
   if (!call && !(update && TypeOf(*update))) {
@@ -84,7 +84,7 @@ void HoldingFeed::TakeMessage(std::span<const std::byte> message) {
   }
 }
 
-std::vector<sdk::HoldingEvent> HoldingFeed::TakeEvents(const ReferenceData& reference) {
+std::vector<sdk::HoldingEvent> PositionFeed::TakeEvents(const ReferenceData& reference) {
   std::vector<sdk::HoldingEvent> events;
   for (; !waiting_.empty(); waiting_.pop_front()) {
     auto event = EventIn(waiting_.front(), reference);

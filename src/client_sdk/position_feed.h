@@ -16,7 +16,7 @@
 
 namespace lockstep {
 
-class HoldingFeed {
+class PositionFeed {
  public:
   // Ignores all messages except HoldingUpdate and MarginCall.
   void TakeMessage(std::span<const std::byte> message);

@@ -36,12 +36,12 @@ INSTANTIATE_TEST_SUITE_P(Ways, SdkRetryTest,
 
 TEST_P(SdkRetryTest, AnAnswerIsAnAnswer) {
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  EXPECT_EQ(answer.order_id, ScriptedNode::kOrderId);
-  EXPECT_EQ(answer.status, sdk::OrderStatus::kNew);
-  EXPECT_FALSE(answer.is_replayed);
-  ExpectSendings(a_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  EXPECT_EQ(response.order_id, ScriptedNode::kOrderId);
+  EXPECT_EQ(response.status, sdk::OrderStatus::kNew);
+  EXPECT_FALSE(response.is_replayed);
+  ExpectSendings(a_, 1, IdOf(response));
   ExpectSendings(b_, 0, {});
 }
 
@@ -49,28 +49,28 @@ TEST_P(SdkRetryTest, ARejectIsFinal) {
   a_.SetScript(
       [](const auto& request) { request.Reject(sbe::RejectReason::INSUFFICIENT_BALANCE); });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_EQ(answer.outcome, sdk::Outcome::kRejected);
-  EXPECT_EQ(answer.reason, "INSUFFICIENT_BALANCE");
-  ExpectSendings(a_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_EQ(response.outcome, sdk::Outcome::kRejected);
+  EXPECT_EQ(response.reason, "INSUFFICIENT_BALANCE");
+  ExpectSendings(a_, 1, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, ARefusalOfTheGatewayIsFinal) {
   a_.SetScript([](const auto& request) { request.Refuse(sbe::SessionError::PERMISSION_DENIED); });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_EQ(answer.outcome, sdk::Outcome::kInvalid);
-  EXPECT_EQ(answer.reason, "PERMISSION_DENIED: as the script says");
-  ExpectSendings(a_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_EQ(response.outcome, sdk::Outcome::kInvalid);
+  EXPECT_EQ(response.reason, "PERMISSION_DENIED: as the script says");
+  ExpectSendings(a_, 1, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, ALeaderHintIsFollowedWithTheSameRequestId) {
   a_.SetScript([this](const auto& request) { request.Redirect(5, &b_); });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(a_, 1, IdOf(answer));
-  ExpectSendings(b_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(a_, 1, IdOf(response));
+  ExpectSendings(b_, 1, IdOf(response));
   // The client remembers the leader.
   const sdk::OrderAnswer next = Place();
   EXPECT_TRUE(next.ok());
@@ -81,17 +81,17 @@ TEST_P(SdkRetryTest, ANodeThatWasNotInTheListIsFoundByAHint) {
   ScriptedNode stranger(Accept);
   a_.SetScript([&](const auto& request) { request.Redirect(5, &stranger); });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(stranger, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(stranger, 1, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, NodesThatNameEachOtherAreAskedMoreAndMoreSlowly) {
   a_.SetScript([this](const auto& request) { request.Redirect(5, &b_); });
   b_.SetScript([this](const auto& request) { request.Redirect(5, &a_); });
   Open(milliseconds(1'000));
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_EQ(answer.outcome, sdk::Outcome::kNotExecuted) << answer.reason;
+  const sdk::OrderAnswer response = Place();
+  EXPECT_EQ(response.outcome, sdk::Outcome::kNotExecuted) << response.reason;
   // The first request, three hints, then pauses of at least 5, 10, 20, 40 and 80 ms.
   EXPECT_LE(a_.received().size() + b_.received().size(), 4U + 4U + 1'000U / 80U + 1U);
   EXPECT_GE(a_.received().size() + b_.received().size(), 4U);
@@ -108,10 +108,10 @@ TEST_P(SdkRetryTest, WhileNobodyLeadsAnyNodeIsAsked) {
     }
   });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
   EXPECT_GE(a_.received().size(), 2U);
-  ExpectSendings(b_, 3, IdOf(answer));
+  ExpectSendings(b_, 3, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, ANewLeaderEventIsFollowedAtOnce) {
@@ -124,10 +124,10 @@ TEST_P(SdkRetryTest, ANewLeaderEventIsFollowedAtOnce) {
     ASSERT_TRUE(Await([&] { return b_.received().size() >= 2; }));
     b_.TellNewLeader(6, &next);
   });
-  const sdk::OrderAnswer answer = Place();
+  const sdk::OrderAnswer response = Place();
   news.join();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(next, 1, IdOf(answer));
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(next, 1, IdOf(response));
   EXPECT_GE(client_->Statistics().leader_changes_told, 1U);
 }
 
@@ -143,12 +143,12 @@ TEST_P(SdkRetryTest, AConnectionThatBreaksLeadsToAnotherNode) {
   a_.SetScript([](const auto& request) { request.CloseConnection(); });
   b_.SetScript([](const auto& request) { request.Replay(); });  // the request had reached the log
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  EXPECT_TRUE(answer.is_replayed);
-  EXPECT_EQ(answer.order_id, ScriptedNode::kOrderId);
-  ExpectSendings(a_, 1, IdOf(answer));
-  ExpectSendings(b_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  EXPECT_TRUE(response.is_replayed);
+  EXPECT_EQ(response.order_id, ScriptedNode::kOrderId);
+  ExpectSendings(a_, 1, IdOf(response));
+  ExpectSendings(b_, 1, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, ANodeThatIsGoneIsForgotten) {
@@ -169,18 +169,18 @@ TEST_P(SdkRetryTest, ANodeThatComesBackIsUsedAgain) {
     std::this_thread::sleep_for(milliseconds(100));
     b_.Return();
   });
-  const sdk::OrderAnswer answer = Place();
+  const sdk::OrderAnswer response = Place();
   back.join();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
+  EXPECT_TRUE(response.ok()) << response.reason;
 }
 
 TEST_P(SdkRetryTest, SilenceLeadsToAnotherNode) {
   a_.SetScript(Ignore);
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(a_, 1, IdOf(answer));
-  ExpectSendings(b_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(a_, 1, IdOf(response));
+  ExpectSendings(b_, 1, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, AnOutcomeThatANodeDoesNotKnowIsAskedForElsewhere) {
@@ -188,9 +188,9 @@ TEST_P(SdkRetryTest, AnOutcomeThatANodeDoesNotKnowIsAskedForElsewhere) {
     a_.SetScript([error](const auto& request) { request.Refuse(error); });
     b_.SetScript([](const auto& request) { request.Replay(); });
     Open();
-    const sdk::OrderAnswer answer = Place();
-    EXPECT_TRUE(answer.ok()) << answer.reason;
-    EXPECT_TRUE(answer.is_replayed);
+    const sdk::OrderAnswer response = Place();
+    EXPECT_TRUE(response.ok()) << response.reason;
+    EXPECT_TRUE(response.is_replayed);
   }
 }
 
@@ -205,9 +205,9 @@ TEST_P(SdkRetryTest, BackPressureAndLimitsAreWaitedOutAtTheSameNode) {
     }
   });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(a_, 3, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(a_, 3, IdOf(response));
   ExpectSendings(b_, 0, {});
 }
 
@@ -215,15 +215,15 @@ TEST_P(SdkRetryTest, AtTheDeadlineWhatMayHaveHappenedIsUnknown) {
   a_.SetScript(Ignore);
   b_.SetScript([](const auto& request) { request.Redirect(5, nullptr); });
   Open(milliseconds(500));
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_EQ(answer.outcome, sdk::Outcome::kUnknown);
+  const sdk::OrderAnswer response = Place();
+  EXPECT_EQ(response.outcome, sdk::Outcome::kUnknown);
   // Sent again with its id, the request gets an answer.
   a_.SetScript([](const auto& request) { request.Replay(); });
   sdk::NewOrder order = SomeOrder();
-  order.request_id = answer.request_id;
+  order.request_id = response.request_id;
   const sdk::OrderAnswer again = client_->PlaceOrder(order);
   EXPECT_TRUE(again.ok()) << again.reason;
-  EXPECT_EQ(again.request_id, answer.request_id);
+  EXPECT_EQ(again.request_id, response.request_id);
 }
 
 TEST_P(SdkRetryTest, AtTheDeadlineWhatNobodyTookNeverHappened) {
@@ -243,9 +243,9 @@ TEST_P(SdkRetryTest, ARefusalDoesNotTellWhatAnotherNodeHasDone) {
   a_.SetScript(Ignore);  // the command may be in this node's log
   b_.SetScript([](const auto& request) { request.Refuse(sbe::SessionError::PERMISSION_DENIED); });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_EQ(answer.outcome, sdk::Outcome::kUnknown);
-  EXPECT_EQ(answer.reason, "PERMISSION_DENIED: as the script says");
+  const sdk::OrderAnswer response = Place();
+  EXPECT_EQ(response.outcome, sdk::Outcome::kUnknown);
+  EXPECT_EQ(response.reason, "PERMISSION_DENIED: as the script says");
   // After a report that the symbol has moved, it is unknown as well.
   a_.SetScript(Ignore);
   b_.SetScript([this](const auto& request) { request.Move("B", a_); });
@@ -257,19 +257,19 @@ TEST_P(SdkRetryTest, ANodeThatEndsTheSessionIsLeft) {
   a_.SetScript([](const auto& request) { request.EndSession(sbe::SessionError::SLOW_CONSUMER); });
   b_.SetScript([](const auto& request) { request.Replay(); });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  EXPECT_TRUE(answer.is_replayed);
-  ExpectSendings(b_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  EXPECT_TRUE(response.is_replayed);
+  ExpectSendings(b_, 1, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, ANodeThatSaysItDoesNotLeadIsLeft) {
   a_.SetScript([](const auto& request) { request.Refuse(sbe::SessionError::NOT_LEADER); });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(a_, 1, IdOf(answer));
-  ExpectSendings(b_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(a_, 1, IdOf(response));
+  ExpectSendings(b_, 1, IdOf(response));
 }
 
 // The scripted nodes answer no ping. To an idle client they look like paused nodes.
@@ -284,19 +284,19 @@ TEST_P(SdkRetryTest, ARejectThatWasLostIsToldAgain) {
   b_.SetScript(
       [](const auto& request) { request.Replay(sbe::RejectReason::INSUFFICIENT_BALANCE); });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_EQ(answer.outcome, sdk::Outcome::kRejected);
-  EXPECT_EQ(answer.reason, "INSUFFICIENT_BALANCE");
-  EXPECT_TRUE(answer.is_replayed);
+  const sdk::OrderAnswer response = Place();
+  EXPECT_EQ(response.outcome, sdk::Outcome::kRejected);
+  EXPECT_EQ(response.reason, "INSUFFICIENT_BALANCE");
+  EXPECT_TRUE(response.is_replayed);
 }
 
 TEST_P(SdkRetryTest, AnElectionWithoutAWinnerSendsNobodyAnywhere) {
   Open();
   a_.TellNewLeader(6, nullptr);
   ASSERT_TRUE(Await([&] { return client_->Statistics().leader_changes_told >= 1; }));
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(a_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(a_, 1, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, AnAnswerThatComesLateIsTheAnswer) {
@@ -317,9 +317,9 @@ TEST_P(SdkRetryTest, AnAnswerThatComesLateIsTheAnswer) {
     request.Redirect(5, nullptr);
   });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  EXPECT_FALSE(answer.is_replayed);
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  EXPECT_FALSE(response.is_replayed);
 }
 
 TEST_P(SdkRetryTest, AQueryIsAnsweredByOneNodeWhole) {
@@ -335,10 +335,10 @@ TEST_P(SdkRetryTest, ASymbolOfAnotherClusterIsTradedThere) {
   ScriptedNode other(Accept);
   a_.SetScript([&](const auto& request) { request.Move("B", other); });
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(a_, 1, IdOf(answer));
-  ExpectSendings(other, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(a_, 1, IdOf(response));
+  ExpectSendings(other, 1, IdOf(response));
   // The client remembers the move, also for calls that do not wait.
   std::atomic<bool> done{false};
   client_->PlaceOrder(SomeOrder(), [&](const sdk::OrderAnswer& next) { done.store(next.ok()); });
@@ -353,11 +353,11 @@ TEST_P(SdkRetryTest, AFollowerOfTheWrongClusterIsEnoughToBegin) {
     node->SetScript([&](const auto& request) { request.Move("B", follower); });
   }
   Open();
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(a_, 1, IdOf(answer));
-  ExpectSendings(follower, 1, IdOf(answer));
-  ExpectSendings(leader, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(a_, 1, IdOf(response));
+  ExpectSendings(follower, 1, IdOf(response));
+  ExpectSendings(leader, 1, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, BalancesAreThoseOfTheClustersThatAnswer) {
@@ -387,8 +387,8 @@ TEST_P(SdkRetryTest, ClustersThatNameEachOtherEndInAnAnswer) {
   Open();
   EXPECT_EQ(Place().outcome, sdk::Outcome::kNotExecuted);
   std::atomic<bool> done{false};
-  client_->PlaceOrder(SomeOrder(), [&](const sdk::OrderAnswer& answer) {
-    done.store(answer.outcome == sdk::Outcome::kNotExecuted);
+  client_->PlaceOrder(SomeOrder(), [&](const sdk::OrderAnswer& response) {
+    done.store(response.outcome == sdk::Outcome::kNotExecuted);
   });
   EXPECT_TRUE(Await([&] { return done.load(); }));
 }
@@ -412,8 +412,8 @@ TEST_P(SdkRetryTest, ManyRequestsKeepTheirOrderAcrossAChangeOfLeader) {
     sdk::NewOrder order = SomeOrder();
     order.request_id = {.high = 9, .low = static_cast<std::uint64_t>(i) + 1};
     sent.push_back({9, static_cast<std::uint64_t>(i) + 1});
-    client_->PlaceOrder(order, [&](const sdk::OrderAnswer& answer) {
-      EXPECT_TRUE(answer.ok()) << answer.reason;
+    client_->PlaceOrder(order, [&](const sdk::OrderAnswer& response) {
+      EXPECT_TRUE(response.ok()) << response.reason;
       ++answered;
     });
   }
@@ -445,8 +445,8 @@ TEST_P(SdkRetryTest, WhatTheLastLeaderHasCommittedDoesNotMeanThatTheNextOneLeads
     sdk::NewOrder order = SomeOrder();
     order.request_id = {.high = 9, .low = i};
     sent.push_back({9, i});
-    client_->PlaceOrder(order, [&](const sdk::OrderAnswer& answer) {
-      EXPECT_TRUE(answer.ok()) << answer.reason;
+    client_->PlaceOrder(order, [&](const sdk::OrderAnswer& response) {
+      EXPECT_TRUE(response.ok()) << response.reason;
       ++answered;
     });
   }

@@ -70,8 +70,8 @@ class ScriptedClientTest : public ::testing::Test {
   static void ExpectSendings(const ScriptedNode& node, std::size_t count, const RequestId& id) {
     EXPECT_EQ(node.received(), std::vector<RequestId>(count, id));
   }
-  static RequestId IdOf(const sdk::OrderAnswer& answer) {
-    return {answer.request_id.high, answer.request_id.low};
+  static RequestId IdOf(const sdk::OrderAnswer& response) {
+    return {response.request_id.high, response.request_id.low};
   }
 
   sdk::Transport transport_ = sdk::Transport::kAutomatic;

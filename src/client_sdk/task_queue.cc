@@ -10,10 +10,10 @@
 
 namespace lockstep {
 
-void Errands::Run(std::function<void()> errand, std::chrono::milliseconds pause) {
+void TaskQueue::Run(std::function<void()> errand, std::chrono::milliseconds pause) {
   {
     const std::lock_guard lock(mutex_);
-    errands_.push_back({.work = std::move(errand), .pause = pause});
+    tasks_.push_back({.work = std::move(errand), .pause = pause});
     if (!thread_.joinable() && !stopping_) {
       thread_ = std::thread([this] { Work(); });
     }
@@ -21,17 +21,17 @@ void Errands::Run(std::function<void()> errand, std::chrono::milliseconds pause)
   changed_.notify_all();
 }
 
-void Errands::Stop() { EndThread(thread_, mutex_, stopping_, changed_); }
+void TaskQueue::Stop() { EndThread(thread_, mutex_, stopping_, changed_); }
 
-void Errands::Work() {
+void TaskQueue::Work() {
   std::unique_lock lock(mutex_);
   for (;;) {
-    changed_.wait(lock, [this] { return stopping_ || !errands_.empty(); });
+    changed_.wait(lock, [this] { return stopping_ || !tasks_.empty(); });
     if (stopping_) {
       return;
     }
-    const Errand errand = std::move(errands_.front());
-    errands_.pop_front();
+    const Errand errand = std::move(tasks_.front());
+    tasks_.pop_front();
     if (changed_.wait_for(lock, errand.pause, [this] { return stopping_; })) {
       return;
     }

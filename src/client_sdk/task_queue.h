@@ -13,12 +13,12 @@
 
 namespace lockstep {
 
-class Errands {
+class TaskQueue {
  public:
-  Errands() = default;
-  ~Errands() { Stop(); }
-  Errands(const Errands&) = delete;
-  Errands& operator=(const Errands&) = delete;
+  TaskQueue() = default;
+  ~TaskQueue() { Stop(); }
+  TaskQueue(const TaskQueue&) = delete;
+  TaskQueue& operator=(const TaskQueue&) = delete;
 
   // `pause`: time before this task starts. The tasks after it wait too.
   void Run(std::function<void()> errand, std::chrono::milliseconds pause = {});
@@ -35,7 +35,7 @@ class Errands {
 
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::deque<Errand> errands_;
+  std::deque<Errand> tasks_;
   bool stopping_ = false;
   std::thread thread_;
 };

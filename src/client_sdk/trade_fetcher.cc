@@ -25,20 +25,20 @@ constexpr std::int64_t kTimeoutMs = 1'000;
 
 Result<std::vector<sdk::Trade>> Fetch(const TradeFetcher::Question& question) {
   RestClient client(question.rest_address);
-  const auto answer =
+  const auto response =
       client.Send(MakePublicRequest("/api/v3/historicalTrades",
                                     RestParameters()
                                         .Add("symbol", question.symbol)
                                         .Add("fromId", question.from_id)
                                         .Add("limit", std::uint64_t{TradeFetcher::kPage})),
                   kTimeoutMs);
-  if (!answer) {
-    return std::unexpected(answer.error());
+  if (!response) {
+    return std::unexpected(response.error());
   }
-  if (answer->status != 200) {
-    return Error(StatusCode::kUnavailable, answer->body);
+  if (response->status != 200) {
+    return Error(StatusCode::kUnavailable, response->body);
   }
-  return ParseTradesOf(question.symbol, answer->body);
+  return ParseTradesOf(question.symbol, response->body);
 }
 
 }  // namespace
@@ -69,7 +69,7 @@ Result<std::vector<sdk::Trade>> ParseTradesOf(std::string_view symbol, std::stri
 
 void TradeFetcher::Ask(Question question) {
   const std::chrono::milliseconds pause(question.pause_ms);
-  errands_.Run([question = std::move(question)] { question.then(Fetch(question)); }, pause);
+  tasks_.Run([question = std::move(question)] { question.then(Fetch(question)); }, pause);
 }
 
 }  // namespace lockstep

@@ -31,10 +31,10 @@ class TradeFetcher {
 
   void Ask(Question question);
   // Requests without an answer never get one. Idempotent.
-  void Stop() { errands_.Stop(); }
+  void Stop() { tasks_.Stop(); }
 
  private:
-  Errands errands_;
+  TaskQueue tasks_;
 };
 
 // Parses an answer of historicalTrades. kCorruption: this is something else.

@@ -67,9 +67,9 @@ TEST_F(SdkTransportTest, ANodeMayBeKnownByItsHttpPortAlone) {
   // The message names both ports of the leader; the client uses the open one.
   a_.SetScript([this](const auto& request) { request.Redirect(5, &b_); });
   ASSERT_EQ(Open({{.sbe = "", .rest = a_.web_address()}}, sdk::Transport::kWebSocket), "");
-  const sdk::OrderAnswer answer = Place();
-  EXPECT_TRUE(answer.ok()) << answer.reason;
-  ExpectSendings(b_, 1, IdOf(answer));
+  const sdk::OrderAnswer response = Place();
+  EXPECT_TRUE(response.ok()) << response.reason;
+  ExpectSendings(b_, 1, IdOf(response));
   EXPECT_EQ(client_->Statistics().websockets, client_->Statistics().connections);
 }
 

@@ -24,8 +24,8 @@
 namespace lockstep {
 namespace {
 
-using Finish = AuditedActs::Finish;
-using Deed = AuditedActs::Deed;
+using Finish = AuditedActions::Finish;
+using Deed = AuditedActions::Deed;
 
 constexpr std::uint64_t kEndpoint = 2'000;  // part of a request's id
 constexpr unsigned kOk = 200;
@@ -62,9 +62,9 @@ PlacedSymbol ReadPlacement(ParameterReader& reader) {
   return symbol;
 }
 
-HttpReply ReplyOf(HttpResult answer) {
-  HttpReply reply{.status = answer.status, .body = std::move(answer.body)};
-  if (const std::string_view wait = answer.Header("Retry-After"); !wait.empty()) {
+HttpReply ReplyOf(HttpResult response) {
+  HttpReply reply{.status = response.status, .body = std::move(response.body)};
+  if (const std::string_view wait = response.Header("Retry-After"); !wait.empty()) {
     reply.headers.emplace_back("Retry-After", std::string(wait));
   }
   return reply;
@@ -83,11 +83,11 @@ class Coordinator::Impl final : public HttpHandler {
         operator_calls_(around.clock, calls_, around.operator_key),
         transfers_(around.loop, operator_calls_),
         moves_(around.loop, operator_calls_, keeper_),
-        acts_({.clock = around.clock,
-               .keys = around.keys,
-               .audit = around.audit,
-               .loop = around.loop,
-               .endpoint = kEndpoint}),
+        actions_({.clock = around.clock,
+                  .keys = around.keys,
+                  .audit = around.audit,
+                  .loop = around.loop,
+                  .endpoint = kEndpoint}),
         audit_(around.audit),
         loop_(around.loop),
         clock_(around.clock) {}
@@ -140,7 +140,7 @@ class Coordinator::Impl final : public HttpHandler {
     } else if (path == "/coordinator/v1/move") {
       Move(request, responder);
     } else {
-      AuditedActs::Refuse(*responder, MakeError(ErrorKind::kNotFound));
+      AuditedActions::Refuse(*responder, MakeError(ErrorKind::kNotFound));
     }
   }
 
@@ -169,14 +169,14 @@ class Coordinator::Impl final : public HttpHandler {
   }
 
   void ShowAudit(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
-    acts_.Show("SHOW_AUDIT", request, *responder, [&](ParameterReader& reader) {
+    actions_.Show("SHOW_AUDIT", request, *responder, [&](ParameterReader& reader) {
       const AuditRange range = ReadAuditRange(reader);
       reader.CheckAllRead();
       if (reader.failed()) {
-        return AuditedActs::Refuse(*responder, *reader.error());
+        return AuditedActions::Refuse(*responder, *reader.error());
       }
-      ReadAuditLines(audit_, loop_, range, [responder](ApiAnswer answer) {
-        responder->Send({.status = answer.status, .body = std::move(answer.body)});
+      ReadAuditLines(audit_, loop_, range, [responder](ApiResponse response) {
+        responder->Send({.status = response.status, .body = std::move(response.body)});
       });
     });
   }
@@ -186,44 +186,45 @@ class Coordinator::Impl final : public HttpHandler {
   void Change(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
     const bool is_cluster = request.path() == "/coordinator/v1/cluster";
     if (request.method() == HttpMethod::kPut) {
-      acts_.Run(is_cluster ? "SET_CLUSTER" : "PLACE_SYMBOL", request, responder,
-                [this, is_cluster](ParameterReader& reader) {
-                  return is_cluster ? Changing([cluster = ReadCluster(reader)](PartitionMap& map) {
-                    return SetCluster(map, cluster);
-                  })
-                                    : Changing([symbol = ReadPlacement(reader)](PartitionMap& map) {
-                                        return PlaceSymbol(map, symbol);
-                                      });
-                });
+      actions_.Run(is_cluster ? "SET_CLUSTER" : "PLACE_SYMBOL", request, responder,
+                   [this, is_cluster](ParameterReader& reader) {
+                     return is_cluster
+                                ? Changing([cluster = ReadCluster(reader)](PartitionMap& map) {
+                                    return SetCluster(map, cluster);
+                                  })
+                                : Changing([symbol = ReadPlacement(reader)](PartitionMap& map) {
+                                    return PlaceSymbol(map, symbol);
+                                  });
+                   });
     } else if (request.method() == HttpMethod::kDelete) {
-      acts_.Run(is_cluster ? "REMOVE_CLUSTER" : "REMOVE_SYMBOL", request, responder,
-                [this, is_cluster](ParameterReader& reader) {
-                  const std::string name(reader.Mandatory(is_cluster ? "cluster" : "symbol"));
-                  return Changing([is_cluster, name](PartitionMap& map) {
-                    return is_cluster ? RemoveCluster(map, name) : RemoveSymbol(map, name);
-                  });
-                });
+      actions_.Run(is_cluster ? "REMOVE_CLUSTER" : "REMOVE_SYMBOL", request, responder,
+                   [this, is_cluster](ParameterReader& reader) {
+                     const std::string name(reader.Mandatory(is_cluster ? "cluster" : "symbol"));
+                     return Changing([is_cluster, name](PartitionMap& map) {
+                       return is_cluster ? RemoveCluster(map, name) : RemoveSymbol(map, name);
+                     });
+                   });
     } else {
-      AuditedActs::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+      AuditedActions::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
     }
   }
 
   void Move(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
     if (request.method() == HttpMethod::kPost) {
-      acts_.Run("MOVE_SYMBOL", request, responder, [this](ParameterReader& reader) {
+      actions_.Run("MOVE_SYMBOL", request, responder, [this](ParameterReader& reader) {
         return Changing([symbol = std::string(reader.Mandatory("symbol")),
                          to = std::string(reader.Mandatory("to"))](PartitionMap& map) {
           return BeginMove(map, symbol, to);
         });
       });
     } else if (request.method() == HttpMethod::kDelete) {
-      acts_.Run("CALL_OFF_MOVE", request, responder, [this](ParameterReader& reader) {
+      actions_.Run("CALL_OFF_MOVE", request, responder, [this](ParameterReader& reader) {
         return Changing([symbol = std::string(reader.Mandatory("symbol"))](PartitionMap& map) {
           return CallOffMove(map, symbol, "an operator has called it off");
         });
       });
     } else {
-      AuditedActs::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+      AuditedActions::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
     }
   }
 
@@ -246,7 +247,7 @@ class Coordinator::Impl final : public HttpHandler {
       relayed->target.append("?").append(request.query());
     }
     if (request.method() == HttpMethod::kPost && path == kNodesMarkets) {
-      return acts_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
+      return actions_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
         const PlacedSymbol symbol = ReadPlacement(reader);
         reader.IgnoreOthers();
         return Listing(symbol, relayed);
@@ -255,18 +256,20 @@ class Coordinator::Impl final : public HttpHandler {
     // The cluster checks the signature and writes its own audit log.
     Parameters parameters;
     if (parameters.AddUrlEncoded(request.query(), request.body())) {
-      return AuditedActs::Refuse(*responder, MakeError(ErrorKind::kIllegalEncoding));
+      return AuditedActions::Refuse(*responder, MakeError(ErrorKind::kIllegalEncoding));
     }
     const Parameter* const name = parameters.Find("symbol");
     if (name == nullptr) {
-      return AuditedActs::Refuse(*responder, MakeError(ErrorKind::kMandatoryParameter, "symbol"));
+      return AuditedActions::Refuse(*responder,
+                                    MakeError(ErrorKind::kMandatoryParameter, "symbol"));
     }
     const PlacedSymbol* const placed = keeper_.map().FindSymbol(name->value);
     if (placed == nullptr) {
-      return AuditedActs::Refuse(*responder, MakeError(ErrorKind::kInvalidSymbol));
+      return AuditedActions::Refuse(*responder, MakeError(ErrorKind::kInvalidSymbol));
     }
-    calls_.Send(placed->cluster, ClusterCalls::Whom::kLeader, relayed,
-                [responder](HttpResult answer) { responder->Send(ReplyOf(std::move(answer))); });
+    calls_.Send(
+        placed->cluster, ClusterCalls::Whom::kLeader, relayed,
+        [responder](HttpResult response) { responder->Send(ReplyOf(std::move(response))); });
   }
 
   // Create the market first, then place it in the map: no node accepts orders for it before that.
@@ -279,11 +282,11 @@ class Coordinator::Impl final : public HttpHandler {
       }
       calls_.Send(
           symbol.cluster, ClusterCalls::Whom::kLeader, relayed,
-          [this, symbol, finish](const HttpResult& answer) {
-            if (answer.status != kOk) {
+          [this, symbol, finish](const HttpResult& response) {
+            if (response.status != kOk) {
               return finish(Error(
-                  answer.status < 500 ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
-                  "cluster " + symbol.cluster + ": " + answer.body));
+                  response.status < 500 ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
+                  "cluster " + symbol.cluster + ": " + response.body));
             }
             Changing([symbol](PartitionMap& map) { return PlaceSymbol(map, symbol); })(finish);
           });
@@ -298,8 +301,8 @@ class Coordinator::Impl final : public HttpHandler {
   ClusterCalls calls_;
   OperatorCalls operator_calls_;
   TransferDriver transfers_;
-  MoveDriver moves_;
-  AuditedActs acts_;
+  MigrationDriver moves_;
+  AuditedActions actions_;
   AuditLog& audit_;
   IoThread& loop_;
   const Clock& clock_;

@@ -16,7 +16,7 @@ Status Adopt(PartitionMap& map, PartitionMap changed) {
 }
 
 // Null: the map does not list this move in this phase.
-ListedMove* Find(PartitionMap& map, const ListedMove& move, MovePhase phase) {
+ListedMove* Find(PartitionMap& map, const ListedMove& move, MigrationPhase phase) {
   const auto known = std::ranges::find(map.moves, move.symbol, &ListedMove::symbol);
   return known != map.moves.end() && known->number == move.number && known->phase == phase
              ? &*known
@@ -63,7 +63,7 @@ Status PlaceSymbol(PartitionMap& map, const PlacedSymbol& symbol) {
 
 Status RemoveSymbol(PartitionMap& map, std::string_view symbol) {
   if (const ListedMove* const move = map.FindMove(symbol);
-      move != nullptr && move->phase != MovePhase::kSettled) {
+      move != nullptr && move->phase != MigrationPhase::kSettled) {
     return {StatusCode::kAlreadyExists, std::string(symbol) + " is moving to cluster " + move->to};
   }
   const auto removed = std::erase_if(
@@ -83,7 +83,7 @@ Status BeginMove(PartitionMap& map, std::string_view symbol, std::string_view to
             std::string(symbol) + " cannot move: it shares its margin with the other contracts"};
   }
   const ListedMove* const last = map.FindMove(symbol);
-  if (last != nullptr && last->phase != MovePhase::kSettled) {
+  if (last != nullptr && last->phase != MigrationPhase::kSettled) {
     return last->to == to ? Status::Ok()
                           : Status(StatusCode::kAlreadyExists,
                                    std::string(symbol) + " is moving to cluster " + last->to);
@@ -98,7 +98,7 @@ Status BeginMove(PartitionMap& map, std::string_view symbol, std::string_view to
                   .number = last == nullptr ? 1 : last->number + 1,
                   .from = placed->cluster,
                   .to = std::string(to),
-                  .phase = MovePhase::kMoving,
+                  .phase = MigrationPhase::kMoving,
                   .is_called_off = false,
                   .reason = {}};
   std::erase_if(map.moves, [&](const ListedMove& move) { return move.symbol == symbol; });
@@ -108,10 +108,10 @@ Status BeginMove(PartitionMap& map, std::string_view symbol, std::string_view to
 
 Status CallOffMove(PartitionMap& map, std::string_view symbol, std::string_view reason) {
   const auto move = std::ranges::find(map.moves, symbol, &ListedMove::symbol);
-  if (move == map.moves.end() || move->phase == MovePhase::kSettled) {
+  if (move == map.moves.end() || move->phase == MigrationPhase::kSettled) {
     return {StatusCode::kNotFound, std::string(symbol) + " is not moving"};
   }
-  if (move->phase != MovePhase::kMoving) {
+  if (move->phase != MigrationPhase::kMoving) {
     return {StatusCode::kAlreadyExists,
             "too late: cluster " + move->to + " trades " + std::string(symbol)};
   }
@@ -123,11 +123,11 @@ Status CallOffMove(PartitionMap& map, std::string_view symbol, std::string_view 
 }
 
 Status NameTarget(PartitionMap& map, const ListedMove& move) {
-  ListedMove* const known = Find(map, move, MovePhase::kMoving);
+  ListedMove* const known = Find(map, move, MigrationPhase::kMoving);
   const auto placed = std::ranges::find(map.symbols, move.symbol, &PlacedSymbol::symbol);
   if (known != nullptr && placed != map.symbols.end()) {
     placed->cluster = move.to;
-    known->phase = MovePhase::kNamed;
+    known->phase = MigrationPhase::kNamed;
     // It may have been called off too late.
     known->is_called_off = false;
     known->reason.clear();
@@ -137,13 +137,13 @@ Status NameTarget(PartitionMap& map, const ListedMove& move) {
 
 Status SettleMove(PartitionMap& map, const ListedMove& move) {
   if (ListedMove* const known = Find(map, move, move.phase)) {
-    known->phase = MovePhase::kSettled;
+    known->phase = MigrationPhase::kSettled;
   }
   return Status::Ok();
 }
 
 Status RenumberMove(PartitionMap& map, const ListedMove& move, std::uint64_t number) {
-  if (ListedMove* const known = Find(map, move, MovePhase::kMoving)) {
+  if (ListedMove* const known = Find(map, move, MigrationPhase::kMoving)) {
     known->number = number;
   }
   return Status::Ok();

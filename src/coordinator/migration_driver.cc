@@ -20,12 +20,12 @@ constexpr std::chrono::milliseconds kInterval{20};
 constexpr int kTurnsAfterFailure = 25;
 // Edges subscribe to the symbol's streams at the target when they see the move in the map.
 constexpr int kTurnsForEdges = 6;
-constexpr std::size_t kMostRows = 150;  // a node accepts bodies of up to 64 KiB
+constexpr std::size_t kMaxRows = 150;  // a node accepts bodies of up to 64 KiB
 
 // The symbol is frozen when so few rows have changed during the last round. On a busy market that may
 // never be: then when the rounds no longer get shorter.
 constexpr std::size_t kFewRows = 200;
-constexpr int kMostRounds = 20;
+constexpr int kMaxRounds = 20;
 
 // So often it looks whether another Coordinator goes on: every tenth of a second.
 constexpr int kTurnsBetweenLooks = 5;
@@ -39,7 +39,7 @@ constexpr std::string_view kComing = "COMING";
 constexpr std::string_view kAway = "AWAY";
 
 bool GoesAlong(const std::string& row) {
-  MovedRequest request{};
+  MigratedRequest request{};
   return HexDecode(row, std::as_writable_bytes(std::span(&request, 1))) && GoesWithSymbol(request);
 }
 
@@ -52,7 +52,7 @@ bool EndsRow(const std::string& row) {
 
 // The symbol's definition with what the target must know of the copy.
 std::string WithProgress(const std::string& definition, std::int64_t copied, bool is_anew) {
-  MovedSymbol symbol{};
+  MigratedSymbol symbol{};
   if (!HexDecode(definition, std::as_writable_bytes(std::span(&symbol, 1)))) {
     return definition;  // the target will refuse it
   }
@@ -63,14 +63,14 @@ std::string WithProgress(const std::string& definition, std::int64_t copied, boo
 
 }  // namespace
 
-MoveDriver::MoveDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper)
+MigrationDriver::MigrationDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper)
     : calls_(calls), keeper_(keeper), copier_(std::random_device()()) {
   if (calls_.MaySend()) {
     loop.Every(kInterval, [this] { GoOn(); });
   }
 }
 
-void MoveDriver::Follow(const PartitionMap& map) {
+void MigrationDriver::Follow(const PartitionMap& map) {
   for (const ListedMove& move : map.moves) {
     const ListedMove* const known = map_.FindMove(move.symbol);
     if (map_.epoch != 0 && (known == nullptr || known->number != move.number)) {
@@ -80,14 +80,14 @@ void MoveDriver::Follow(const PartitionMap& map) {
   map_ = map;
 }
 
-void MoveDriver::GoOn() {
+void MigrationDriver::GoOn() {
   for (const ListedMove& move : map_.moves) {
     if (int& pause = pauses_[move.symbol]; pause > 0) {
       --pause;
       continue;
     }
     const PlacedSymbol* const symbol = map_.FindSymbol(move.symbol);
-    if (move.phase != MovePhase::kSettled && symbol != nullptr &&
+    if (move.phase != MigrationPhase::kSettled && symbol != nullptr &&
         at_work_.insert(move.symbol).second) {
       Begin(move, symbol->id);
     }
@@ -95,7 +95,7 @@ void MoveDriver::GoOn() {
 }
 
 // Asks the source, then the target.
-void MoveDriver::Begin(const ListedMove& move, std::uint32_t symbol_id) {
+void MigrationDriver::Begin(const ListedMove& move, std::uint32_t symbol_id) {
   const auto job = std::make_shared<Job>();
   job->move = move;
   job->symbol_id = symbol_id;
@@ -103,10 +103,10 @@ void MoveDriver::Begin(const ListedMove& move, std::uint32_t symbol_id) {
       [this, job] { Log(job, job->move.to, "", [this, job] { Decide(job); }); });
 }
 
-void MoveDriver::Decide(const Step& job) {
+void MigrationDriver::Decide(const Step& job) {
   const ListedMove& move = job->move;
-  const MoveState& here = job->here;
-  const MoveState& there = job->there;
+  const MigrationState& here = job->here;
+  const MigrationState& there = job->there;
   const auto settle = [this, job] {
     Change(job, [move = job->move](PartitionMap& map) { return SettleMove(map, move); });
   };
@@ -115,7 +115,7 @@ void MoveDriver::Decide(const Step& job) {
     if (here.number == move.number && here.role == kFrozen) {
       Log(job, move.from, "EXPORT_DONE",
           [this, job] { job->here.role == kAway ? Decide(job) : End(job); });
-    } else if (move.phase == MovePhase::kMoving) {
+    } else if (move.phase == MigrationPhase::kMoving) {
       Change(job, [move](PartitionMap& map) { return NameTarget(map, move); });
     } else if (here.number == move.number && here.parts != 0) {
       Log(job, move.from, "EXPORT_DONE", [this, job] { Decide(job); });  // removes some orders
@@ -142,7 +142,7 @@ void MoveDriver::Decide(const Step& job) {
 
 // ---- the copy ----
 
-MoveDriver::Copied& MoveDriver::CopiedOf(const Step& job) {
+MigrationDriver::Copied& MigrationDriver::CopiedOf(const Step& job) {
   Copied& copied = copied_[job->move.symbol];
   if (copied.move != job->move.number) {
     copied = Copied();
@@ -155,8 +155,8 @@ MoveDriver::Copied& MoveDriver::CopiedOf(const Step& job) {
   return copied;
 }
 
-bool MoveDriver::IsLeftToOther(const Step& job) {
-  const MoveState& there = job->there;
+bool MigrationDriver::IsLeftToOther(const Step& job) {
+  const MigrationState& there = job->there;
   if (there.role != kComing || there.number != job->move.number || there.copier == copier_) {
     return false;
   }
@@ -167,7 +167,7 @@ bool MoveDriver::IsLeftToOther(const Step& job) {
   return ++other.looks <= (job->here.role == kFrozen ? kLooksWhileClientsWait : kLooks);
 }
 
-void MoveDriver::Copy(const Step& job) {
+void MigrationDriver::Copy(const Step& job) {
   if (job->here.number < job->move.number) {
     return Log(job, job->move.from, "EXPORT_AHEAD", [this, job] { End(job); });
   }
@@ -197,7 +197,7 @@ void MoveDriver::Copy(const Step& job) {
   });
 }
 
-void MoveDriver::CopyRest(const Step& job, const Next& next) {
+void MigrationDriver::CopyRest(const Step& job, const Next& next) {
   ReadAll(
       job, "REST", 0,
       [this, job](const MoveRows& rows) {
@@ -214,7 +214,7 @@ void MoveDriver::CopyRest(const Step& job, const Next& next) {
       next);
 }
 
-void MoveDriver::CopyRequests(const Step& job, std::uint64_t after, const Next& next) {
+void MigrationDriver::CopyRequests(const Step& job, std::uint64_t after, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", "REQUESTS").Add("after", after);
   parameters.Add("since", static_cast<std::uint64_t>(CopiedOf(job).position));
@@ -224,13 +224,13 @@ void MoveDriver::CopyRequests(const Step& job, std::uint64_t after, const Next& 
     const std::size_t before = job->rows.size();
     std::ranges::copy_if(page.rows, std::back_inserter(job->rows), GoesAlong);
     job->count += job->rows.size() - before;
-    Send(job, kMostRows, [this, job, next, after = page.after, more = page.more] {
+    Send(job, kMaxRows, [this, job, next, after = page.after, more = page.more] {
       more ? CopyRequests(job, after, next) : next();
     });
   });
 }
 
-void MoveDriver::CopyHistory(const Step& job, const Next& next) {
+void MigrationDriver::CopyHistory(const Step& job, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", "HISTORY");
   if (const std::string& place = CopiedOf(job).place; !place.empty()) {
@@ -246,13 +246,13 @@ void MoveDriver::CopyHistory(const Step& job, const Next& next) {
     // What has changed since this round began belongs to the next one. Otherwise the copying would
     // never end on a market that changes faster.
     const bool is_enough = job->here.role != kFrozen && page.position >= job->position;
-    Send(job, kMostRows, [this, job, next, more = page.more && !is_enough] {
+    Send(job, kMaxRows, [this, job, next, more = page.more && !is_enough] {
       more ? CopyHistory(job, next) : next();
     });
   });
 }
 
-void MoveDriver::OnCopied(const Step& job) {
+void MigrationDriver::OnCopied(const Step& job) {
   job->rows.insert(job->rows.end(), job->last.begin(), job->last.end());
   job->last.clear();
   Send(job, 0, [this, job] {
@@ -264,7 +264,7 @@ void MoveDriver::OnCopied(const Step& job) {
     }
     const bool is_shorter = copied.count == 0 || job->count < copied.count;
     copied.count = job->count;
-    if (job->count > kFewRows && is_shorter && ++copied.rounds < kMostRounds) {
+    if (job->count > kFewRows && is_shorter && ++copied.rounds < kMaxRounds) {
       return Copy(job);
     }
     Log(job, job->move.from, "EXPORT_SYMBOL",
@@ -272,7 +272,7 @@ void MoveDriver::OnCopied(const Step& job) {
   });
 }
 
-void MoveDriver::Open(const Step& job) {
+void MigrationDriver::Open(const Step& job) {
   Log(job, job->move.to, "OPEN_IMPORTED", [this, job] {
     if (job->there.role != kComing) {
       return Decide(job);
@@ -287,7 +287,7 @@ void MoveDriver::Open(const Step& job) {
   });
 }
 
-void MoveDriver::CopyWhole(const Step& job) {
+void MigrationDriver::CopyWhole(const Step& job) {
   job->is_whole = true;
   const auto take = [job](const MoveRows& rows) {
     job->rows.insert(job->rows.end(), rows.rows.begin(), rows.rows.end());
@@ -301,7 +301,7 @@ void MoveDriver::CopyWhole(const Step& job) {
   });
 }
 
-void MoveDriver::Read(const Step& job, RestParameters parameters, const TakeRows& take) {
+void MigrationDriver::Read(const Step& job, RestParameters parameters, const TakeRows& take) {
   parameters.Add("symbolId", std::uint64_t{job->symbol_id});
   calls_.Send(
       job->move.from, HttpMethod::kGet, "/admin/v1/moves", std::move(parameters),
@@ -312,8 +312,8 @@ void MoveDriver::Read(const Step& job, RestParameters parameters, const TakeRows
       [this, job](const std::string& reason) { Fail(job, reason); });
 }
 
-void MoveDriver::ReadAll(const Step& job, std::string_view what, std::uint64_t after,
-                         const TakeRows& take, const Next& next) {
+void MigrationDriver::ReadAll(const Step& job, std::string_view what, std::uint64_t after,
+                              const TakeRows& take, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", what).Add("after", after);
   Read(job, std::move(parameters), [this, job, what, take, next](const MoveRows& rows) {
@@ -322,11 +322,11 @@ void MoveDriver::ReadAll(const Step& job, std::string_view what, std::uint64_t a
   });
 }
 
-void MoveDriver::Send(const Step& job, std::size_t most, const Next& next) {
+void MigrationDriver::Send(const Step& job, std::size_t most, const Next& next) {
   if (job->rows.size() <= most) {
     return next();
   }
-  std::size_t count = std::min(kMostRows, job->rows.size());
+  std::size_t count = std::min(kMaxRows, job->rows.size());
   while (count > 1 && !EndsRow(job->rows[count - 1])) {
     --count;  // the pieces of a row must follow each other
   }
@@ -341,7 +341,7 @@ void MoveDriver::Send(const Step& job, std::size_t most, const Next& next) {
   calls_.Send(
       job->move.to, HttpMethod::kPost, "/admin/v1/moves/import", std::move(parameters),
       [this, job, most, next](const std::string& body) {
-        const auto state = ParseMoveState(body);
+        const auto state = ParseMigrationState(body);
         if (state && state->reason == "SYMBOL_MOVES") {
           return Fail(job, "another Coordinator copies it");  // or it is open there
         }
@@ -354,7 +354,7 @@ void MoveDriver::Send(const Step& job, std::size_t most, const Next& next) {
       [this, job](const std::string& reason) { Fail(job, reason); });
 }
 
-void MoveDriver::CallOff(const Step& job, const std::string& reason) {
+void MigrationDriver::CallOff(const Step& job, const std::string& reason) {
   Change(job, [move = job->move, reason](PartitionMap& map) {
     return CallOffMove(map, move.symbol, "cluster " + move.to + " refuses it: " + reason);
   });
@@ -363,8 +363,8 @@ void MoveDriver::CallOff(const Step& job, const std::string& reason) {
 // ---- steps, answers and the map ----
 
 // `step` empty: only asks.
-void MoveDriver::Log(const Step& job, const std::string& cluster, std::string_view step,
-                     const Next& next) {
+void MigrationDriver::Log(const Step& job, const std::string& cluster, std::string_view step,
+                          const Next& next) {
   const bool is_source = cluster == job->move.from;
   RestParameters parameters;
   parameters.Add("symbolId", std::uint64_t{job->symbol_id});
@@ -377,7 +377,7 @@ void MoveDriver::Log(const Step& job, const std::string& cluster, std::string_vi
       cluster, step.empty() ? HttpMethod::kGet : HttpMethod::kPost,
       step.empty() ? "/admin/v1/moves" : "/admin/v1/moves/step", std::move(parameters),
       [this, job, is_source, next](const std::string& body) {
-        auto state = ParseMoveState(body);
+        auto state = ParseMigrationState(body);
         if (!state || state->role.empty()) {
           return Fail(job, "a wrong answer");
         }
@@ -387,23 +387,23 @@ void MoveDriver::Log(const Step& job, const std::string& cluster, std::string_vi
       [this, job](const std::string& reason) { Fail(job, reason); });
 }
 
-void MoveDriver::Change(const Step& job, MapKeeper::Change change) {
+void MigrationDriver::Change(const Step& job, MapKeeper::Change change) {
   keeper_.Apply(std::move(change),
                 [this, job](const Result<std::uint64_t>& /*epoch*/) { End(job); });
 }
 
-void MoveDriver::Fail(const Step& job, const std::string& reason) {
+void MigrationDriver::Fail(const Step& job, const std::string& reason) {
   pauses_[job->move.symbol] = kTurnsAfterFailure;
   End(job);
   waits_[job->move.symbol] = reason;
 }
 
-void MoveDriver::End(const Step& job) {
+void MigrationDriver::End(const Step& job) {
   at_work_.erase(job->move.symbol);
   waits_.erase(job->move.symbol);
 }
 
-std::string MoveDriver::WaitsFor(const std::string& symbol) const {
+std::string MigrationDriver::WaitsFor(const std::string& symbol) const {
   const auto found = waits_.find(symbol);
   return found == waits_.end() ? std::string() : found->second;
 }

@@ -27,9 +27,9 @@
 
 namespace lockstep {
 
-class MoveDriver {
+class MigrationDriver {
  public:
-  MoveDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper);
+  MigrationDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper);
 
   // The map has changed.
   void Follow(const PartitionMap& map);
@@ -41,8 +41,8 @@ class MoveDriver {
   struct Job {
     ListedMove move;
     std::uint32_t symbol_id = 0;
-    MoveState here;                 // what the source's log says
-    MoveState there;                // and the target's
+    MigrationState here;            // what the source's log says
+    MigrationState there;           // and the target's
     std::vector<std::string> rows;  // for the target
     std::vector<std::string> last;  // also, but behind all others
     std::size_t count = 0;          // of rows since the copying began

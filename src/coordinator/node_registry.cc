@@ -109,10 +109,10 @@ void NodeRegistry::AskNodes() {
 
 void NodeRegistry::AskNode(const Key& key) {
   client_.Send({.address = key.second, .target = "/cluster/v1/status", .timeout = kNodeTimeout},
-               [this, key](const Result<HttpResult>& answer) { OnStatus(key, answer); });
+               [this, key](const Result<HttpResult>& response) { OnStatus(key, response); });
 }
 
-void NodeRegistry::OnStatus(const Key& key, const Result<HttpResult>& answer) {
+void NodeRegistry::OnStatus(const Key& key, const Result<HttpResult>& response) {
   const auto found = nodes_.find(key);
   if (found == nodes_.end()) {
     return;
@@ -120,14 +120,14 @@ void NodeRegistry::OnStatus(const Key& key, const Result<HttpResult>& answer) {
   Node& node = found->second;
   node.is_being_asked = false;
   const std::int64_t now_ns = clock_.MonotonicNs();
-  if (!answer && answer.error().code() == StatusCode::kIoError && node.heard_ns >= 0 &&
+  if (!response && response.error().code() == StatusCode::kIoError && node.heard_ns >= 0 &&
       now_ns - node.heard_ns < kSlowForNs) {
     return;
   }
   NodeReport report = node.report;
   report.role = NodeRole::kUnreachable;
-  const auto status = answer && answer->status == kOk
-                          ? ParseNodeStatus(answer->body)
+  const auto status = response && response->status == kOk
+                          ? ParseNodeStatus(response->body)
                           : Result<NodeStatus>(Error(StatusCode::kUnavailable, ""));
   if (status) {
     report.role = RoleOf(*status);
@@ -158,18 +158,18 @@ void NodeRegistry::AskSymbols() {
     if (best != nullptr) {
       client_.Send(
           {.address = best->rest, .target = "/api/v3/exchangeInfo", .timeout = kSymbolsTimeout},
-          [this, name = cluster.name](const Result<HttpResult>& answer) {
-            OnSymbols(name, answer);
+          [this, name = cluster.name](const Result<HttpResult>& response) {
+            OnSymbols(name, response);
           });
     }
   }
 }
 
-void NodeRegistry::OnSymbols(const std::string& cluster, const Result<HttpResult>& answer) {
-  if (!answer || answer->status != kOk || map_.FindCluster(cluster) == nullptr) {
+void NodeRegistry::OnSymbols(const std::string& cluster, const Result<HttpResult>& response) {
+  if (!response || response->status != kOk || map_.FindCluster(cluster) == nullptr) {
     return;
   }
-  auto parts = SplitExchangeInfo(answer->body);
+  auto parts = SplitExchangeInfo(response->body);
   if (!parts) {
     return;
   }

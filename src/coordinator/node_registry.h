@@ -50,9 +50,9 @@ class NodeRegistry {
 
   void AskNodes();
   void AskNode(const Key& key);
-  void OnStatus(const Key& key, const Result<HttpResult>& answer);
+  void OnStatus(const Key& key, const Result<HttpResult>& response);
   void AskSymbols();
-  void OnSymbols(const std::string& cluster, const Result<HttpResult>& answer);
+  void OnSymbols(const std::string& cluster, const Result<HttpResult>& response);
   void NoteChange();
 
   HttpClient& client_;

@@ -51,9 +51,9 @@ void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::str
   }
   calls_.Send(
       cluster, ClusterCalls::Whom::kLeader, std::move(request),
-      [cluster, done = std::move(done), failed = std::move(failed)](const HttpResult& answer) {
-        answer.status == kOk ? done(answer.body)
-                             : failed("cluster " + cluster + ": " + ReasonOf(answer.body));
+      [cluster, done = std::move(done), failed = std::move(failed)](const HttpResult& response) {
+        response.status == kOk ? done(response.body)
+                               : failed("cluster " + cluster + ": " + ReasonOf(response.body));
       });
 }
 

@@ -10,7 +10,7 @@ namespace {
 // An order may wait for its money. But each request counts against the Coordinator's address, so the
 // driver sends few of them, with many transfers in each.
 constexpr std::chrono::milliseconds kTransferInterval{100};
-constexpr std::size_t kMostTransfers = 150;  // a node accepts bodies of up to 64 KiB
+constexpr std::size_t kMaxTransfers = 150;  // a node accepts bodies of up to 64 KiB
 
 }  // namespace
 
@@ -79,7 +79,7 @@ void TransferDriver::OnList(const std::string& source, const std::string& target
         .source = source, .target = pair.cluster, .settled = pair.settled_sent, .transfers = {}};
     for (const ListedTransfer& transfer : list.transfers) {
       if (transfer.cluster == pair.cluster && !transfer.was_refused &&
-          batch.transfers.size() < kMostTransfers) {
+          batch.transfers.size() < kMaxTransfers) {
         batch.transfers.push_back(transfer);
       }
     }

@@ -67,7 +67,7 @@ std::string Refusal(const std::string& id, const std::string& error) {
 }
 
 std::string Unanswered(const std::string& id, const std::string& cluster, bool may_be_done) {
-  return Refusal(id, ClusterCalls::NoAnswerOf(cluster, may_be_done).body);
+  return Refusal(id, ClusterCalls::NoResponseOf(cluster, may_be_done).body);
 }
 
 // The request with other `symbols`. Only public requests are changed: they have no signature.
@@ -124,7 +124,7 @@ class ApiRelay::Client final : public WebSocketSession {
     Waiting waiting{.id = request.id,
                     .endpoint = endpoint == nullptr ? EndpointId::kPing : endpoint->id,
                     .missing = {},
-                    .answers = {}};
+                    .responses = {}};
     for (const Part& part : parts) {
       waiting.missing.insert(part.cluster);
     }
@@ -164,9 +164,9 @@ class ApiRelay::Client final : public WebSocketSession {
   struct Waiting {
     std::string id;
     EndpointId endpoint;
-    std::set<std::string> missing;               // clusters
-    std::map<std::string, std::string> answers;  // by cluster
-    std::string absent = {};                     // a cluster without which the request has failed
+    std::set<std::string> missing;                 // clusters
+    std::map<std::string, std::string> responses;  // by cluster
+    std::string absent = {};                       // a cluster without which the request has failed
   };
 
   struct Part {
@@ -244,7 +244,7 @@ class ApiRelay::Client final : public WebSocketSession {
     if (id.empty() || waiting == waiting_.end()) {
       return channel_->SendText(text);  // an event
     }
-    waiting->answers[cluster] = text;
+    waiting->responses[cluster] = text;
     waiting->missing.erase(cluster);
     AnswerIfWhole(waiting);
   }
@@ -256,27 +256,27 @@ class ApiRelay::Client final : public WebSocketSession {
       owner_.Await(cluster);
     }
     const bool closes = was_open && is_subscribed_;
-    std::vector<std::string> answers;
+    std::vector<std::string> responses;
     for (Waiting& waiting : std::exchange(waiting_, {})) {
       const bool is_concerned = waiting.missing.erase(cluster) != 0;
       if (is_concerned && NeedsAll(waiting.endpoint)) {
         waiting.absent = cluster;
       }
       if (closes || (is_concerned && was_open)) {
-        answers.push_back(Unanswered(waiting.id, cluster, true));
+        responses.push_back(Unanswered(waiting.id, cluster, true));
       } else if (!waiting.missing.empty()) {
         waiting_.push_back(std::move(waiting));
-      } else if (waiting.answers.empty()) {
-        answers.push_back(Unanswered(waiting.id, cluster, false));
+      } else if (waiting.responses.empty()) {
+        responses.push_back(Unanswered(waiting.id, cluster, false));
       } else {
-        answers.push_back(AnswerOf(waiting));  // of the other clusters
+        responses.push_back(AnswerOf(waiting));  // of the other clusters
       }
     }
     // The channel may end this session within a call: `alive` shows that.
     const auto alive = alive_;
-    for (std::string& answer : answers) {
+    for (std::string& response : responses) {
       if (*alive != nullptr) {
-        channel_->SendText(std::move(answer));
+        channel_->SendText(std::move(response));
       }
     }
     if (closes && *alive != nullptr) {
@@ -286,9 +286,9 @@ class ApiRelay::Client final : public WebSocketSession {
 
   void AnswerIfWhole(std::vector<Waiting>::iterator waiting) {
     if (waiting->missing.empty()) {
-      std::string answer = AnswerOf(*waiting);
+      std::string response = AnswerOf(*waiting);
       waiting_.erase(waiting);
-      channel_->SendText(std::move(answer));
+      channel_->SendText(std::move(response));
     }
   }
 
@@ -296,15 +296,15 @@ class ApiRelay::Client final : public WebSocketSession {
     if (!waiting.absent.empty()) {
       return Unanswered(waiting.id, waiting.absent, true);
     }
-    if (waiting.answers.size() == 1) {
-      return std::move(waiting.answers.begin()->second);
+    if (waiting.responses.size() == 1) {
+      return std::move(waiting.responses.begin()->second);
     }
-    std::vector<std::string> answers;
-    answers.reserve(waiting.answers.size());
-    for (auto& [cluster, answer] : waiting.answers) {
-      answers.push_back(std::move(answer));
+    std::vector<std::string> responses;
+    responses.reserve(waiting.responses.size());
+    for (auto& [cluster, response] : waiting.responses) {
+      responses.push_back(std::move(response));
     }
-    return MergeResults(answers, MergeOf(waiting.endpoint));
+    return MergeResults(responses, MergeOf(waiting.endpoint));
   }
 
   ApiRelay& owner_;

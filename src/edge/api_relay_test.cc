@@ -88,8 +88,8 @@ class ApiRelayTest : public ::testing::Test {
 
 TEST_F(ApiRelayTest, AnOrderThatWasSentToANodeWhichEndsMayHaveBeenDone) {
   Open();
-  const std::string answer = Ask(kPlaceOnB);
-  EXPECT_THAT(answer, HasSubstr(R"({"id":"x","status":503,"error":{"code":-1007,)"));
+  const std::string response = Ask(kPlaceOnB);
+  EXPECT_THAT(response, HasSubstr(R"({"id":"x","status":503,"error":{"code":-1007,)"));
   // No other request was under way, and the client has no subscription, so its socket stays open.
   EXPECT_EQ(channel_.closed_with, 0);
   EXPECT_EQ(Ask(R"({"id":2,"method":"ticker.price","params":{"symbol":"ETHUSDT"}})"),

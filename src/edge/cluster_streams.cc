@@ -39,10 +39,10 @@ void ClusterStreams::Add(const std::string& name) {
     }
   }
   const auto roomy = std::ranges::find_if(
-      bundles_, [&](const auto& bundle) { return bundle->streams.size() < around_.most_names; });
+      bundles_, [&](const auto& bundle) { return bundle->streams.size() < around_.max_names; });
   Bundle& bundle =
       roomy == bundles_.end() ? *bundles_.emplace_back(std::make_unique<Bundle>()) : **roomy;
-  bundle.streams.emplace(name, TwinStream(name));
+  bundle.streams.emplace(name, RedundantStream(name));
   // The stream may have been removed a moment ago, before the nodes knew it. Subscribe again in any
   // case, because that brings its present value.
   for (Line& line : bundle.lines) {

@@ -31,7 +31,7 @@ class ClusterStreams {
     std::function<void(const std::string& name, std::string payload)> deliver;
     // The whole present value of a stream, for new subscribers. Called after `deliver` of its changes.
     std::function<void(const std::string& name, std::string_view payload)> deliver_value;
-    std::size_t most_names;  // on one connection
+    std::size_t max_names;  // on one connection
     // A message of the second node. May be null.
     std::function<void(const std::string& name, std::string_view payload)> deliver_spare = nullptr;
   };
@@ -55,7 +55,7 @@ class ClusterStreams {
     bool is_open = false;
   };
   struct Bundle {
-    std::map<std::string, TwinStream, std::less<>> streams;
+    std::map<std::string, RedundantStream, std::less<>> streams;
     std::set<std::string, std::less<>>
         asked;  // streams whose present value was requested and has not come
     std::array<Line, 2> lines;

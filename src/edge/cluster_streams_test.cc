@@ -40,7 +40,7 @@ TEST(ClusterStreams, ANameOfAnyCharactersHarmsNoOther) {
        .deliver = [&](const std::string& name,
                       std::string payload) { delivered.emplace_back(name, std::move(payload)); },
        .deliver_value = [](const std::string&, std::string_view) {},
-       .most_names = 10});
+       .max_names = 10});
   streams.Add(R"(btcusdt@x"],"id":2})");
   streams.Add("btcusdt@trade");
   streams.OnTick();

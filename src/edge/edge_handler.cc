@@ -27,10 +27,10 @@ constexpr std::array<std::string_view, 9> kPassedBack = {
     "X-MBX-ORDER-COUNT-10S", "X-MBX-ORDER-COUNT-1D", "X-Lockstep-Position",
     "X-Lockstep-Age-Ms",     "X-Lockstep-Cluster",   RequestTraces::kTraceHeader};
 
-HttpReply ReplyOf(HttpResult answer) {
-  HttpReply reply{.status = answer.status, .body = std::move(answer.body)};
+HttpReply ReplyOf(HttpResult response) {
+  HttpReply reply{.status = response.status, .body = std::move(response.body)};
   for (const std::string_view name : kPassedBack) {
-    if (const std::string_view value = answer.Header(name); !value.empty()) {
+    if (const std::string_view value = response.Header(name); !value.empty()) {
       reply.headers.emplace_back(name, std::string(value));
     }
   }
@@ -39,10 +39,10 @@ HttpReply ReplyOf(HttpResult answer) {
 
 // The highest request weight that any cluster reports. Each cluster counts for itself, so the one with
 // the highest weight refuses the client first. Nothing: no cluster reports it.
-std::optional<std::uint64_t> MostUsedWeight(const std::vector<HttpResult>& answers) {
+std::optional<std::uint64_t> MaxUsedWeight(const std::vector<HttpResult>& responses) {
   std::optional<std::uint64_t> most;
-  for (const HttpResult& answer : answers) {
-    const std::string_view text = answer.Header(kUsedWeight);
+  for (const HttpResult& response : responses) {
+    const std::string_view text = response.Header(kUsedWeight);
     std::uint64_t used = 0;
     if (std::from_chars(text.data(), text.data() + text.size(), used).ec == std::errc()) {
       most = std::max(most.value_or(0), used);
@@ -95,8 +95,8 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
     if (placed != nullptr && funding_ != nullptr && match.endpoint != nullptr &&
         (match.endpoint->id == EndpointId::kPlaceOrder ||
          FillsFuturesWallet(*match.endpoint, parameters))) {
-      return funding_->Place(placed->cluster, relayed, [responder](HttpResult answer) {
-        responder->Send(ReplyOf(std::move(answer)));
+      return funding_->Place(placed->cluster, relayed, [responder](HttpResult response) {
+        responder->Send(ReplyOf(std::move(response)));
       });
     }
     return placed == nullptr
@@ -110,7 +110,7 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
       return SendOn({.cluster = std::string(source->value), .request = relayed}, whom, responder);
     }
   }
-  const AnswerMerge merge = match.endpoint == nullptr ? nullptr : MergeOf(match.endpoint->id);
+  const ResponseMerge merge = match.endpoint == nullptr ? nullptr : MergeOf(match.endpoint->id);
   if (const Parameter* const symbols = parameters.Find("symbols");
       symbols != nullptr && is_public && merge != nullptr) {
     const auto by_cluster = SymbolsByCluster(symbols->value, *state);
@@ -155,41 +155,42 @@ std::string EdgeHandler::AnyCluster() const {
 void EdgeHandler::SendToAny(const std::shared_ptr<const RelayedRequest>& request, Whom whom,
                             const std::shared_ptr<HttpResponder>& responder) {
   const std::string cluster = AnyCluster();
-  calls_.Send(cluster, whom, request, [this, cluster, request, whom, responder](HttpResult answer) {
-    if (whom == Whom::kAny && calls_.IsSilent(cluster) && !calls_.IsSilent(AnyCluster())) {
-      return SendToAny(request, whom, responder);
-    }
-    responder->Send(ReplyOf(std::move(answer)));
-  });
+  calls_.Send(
+      cluster, whom, request, [this, cluster, request, whom, responder](HttpResult response) {
+        if (whom == Whom::kAny && calls_.IsSilent(cluster) && !calls_.IsSilent(AnyCluster())) {
+          return SendToAny(request, whom, responder);
+        }
+        responder->Send(ReplyOf(std::move(response)));
+      });
 }
 
 void EdgeHandler::SendOn(const Part& part, Whom whom,
                          const std::shared_ptr<HttpResponder>& responder) {
   calls_.Send(part.cluster, whom, part.request,
-              [responder](HttpResult answer) { responder->Send(ReplyOf(std::move(answer))); });
+              [responder](HttpResult response) { responder->Send(ReplyOf(std::move(response))); });
 }
 
-void EdgeHandler::SendToAll(const std::vector<Part>& parts, Whom whom, AnswerMerge merge,
+void EdgeHandler::SendToAll(const std::vector<Part>& parts, Whom whom, ResponseMerge merge,
                             const std::shared_ptr<HttpResponder>& responder) {
   struct Gathered {
-    std::vector<HttpResult> answers;  // in the order of the clusters
+    std::vector<HttpResult> responses;  // in the order of the clusters
     std::size_t missing;
   };
   const auto gathered = std::make_shared<Gathered>(
-      Gathered{.answers = std::vector<HttpResult>(parts.size()), .missing = parts.size()});
+      Gathered{.responses = std::vector<HttpResult>(parts.size()), .missing = parts.size()});
   const auto finish = [gathered, parts, merge, responder] {
     HttpResult* refusal = nullptr;
     std::string absent;
     std::vector<std::string> bodies;
     for (std::size_t i = 0; i < parts.size(); ++i) {
-      HttpResult& answer = gathered->answers[i];
-      if (answer.status == kOk) {
-        bodies.push_back(std::move(answer.body));
-      } else if (answer.status >= 500) {
+      HttpResult& response = gathered->responses[i];
+      if (response.status == kOk) {
+        bodies.push_back(std::move(response.body));
+      } else if (response.status >= 500) {
         absent.append(absent.empty() ? "" : ",").append(parts[i].cluster);
-        refusal = merge == &TakeCommon ? &answer : refusal;
+        refusal = merge == &TakeCommon ? &response : refusal;
       } else {
-        refusal = &answer;
+        refusal = &response;
       }
     }
     // All clusters refuse a wrong signature. Without any answer, the first error says why.
@@ -198,10 +199,10 @@ void EdgeHandler::SendToAll(const std::vector<Part>& parts, Whom whom, AnswerMer
     }
     if (refusal != nullptr || bodies.empty()) {
       return responder->Send(
-          ReplyOf(std::move(refusal != nullptr ? *refusal : gathered->answers.front())));
+          ReplyOf(std::move(refusal != nullptr ? *refusal : gathered->responses.front())));
     }
     HttpReply reply{.status = kOk, .body = merge(bodies)};
-    if (const auto used = MostUsedWeight(gathered->answers)) {
+    if (const auto used = MaxUsedWeight(gathered->responses)) {
       AddUsedWeight(reply, *used);
     }
     if (!absent.empty()) {
@@ -210,12 +211,13 @@ void EdgeHandler::SendToAll(const std::vector<Part>& parts, Whom whom, AnswerMer
     responder->Send(std::move(reply));
   };
   for (std::size_t i = 0; i < parts.size(); ++i) {
-    calls_.Send(parts[i].cluster, whom, parts[i].request, [gathered, i, finish](HttpResult answer) {
-      gathered->answers[i] = std::move(answer);
-      if (--gathered->missing == 0) {
-        finish();
-      }
-    });
+    calls_.Send(parts[i].cluster, whom, parts[i].request,
+                [gathered, i, finish](HttpResult response) {
+                  gathered->responses[i] = std::move(response);
+                  if (--gathered->missing == 0) {
+                    finish();
+                  }
+                });
   }
 }
 

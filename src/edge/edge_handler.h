@@ -43,7 +43,7 @@ class EdgeHandler final : public HttpHandler {
   // To one cluster. If it does not answer, a public question goes to the next cluster.
   void SendToAny(const std::shared_ptr<const RelayedRequest>& request, ClusterCalls::Whom whom,
                  const std::shared_ptr<HttpResponder>& responder);
-  void SendToAll(const std::vector<Part>& parts, ClusterCalls::Whom whom, AnswerMerge merge,
+  void SendToAll(const std::vector<Part>& parts, ClusterCalls::Whom whom, ResponseMerge merge,
                  const std::shared_ptr<HttpResponder>& responder);
 
   ClusterCalls& calls_;

@@ -26,29 +26,30 @@ struct Missing {
 };
 
 // Units 0: the answer says nothing of missing money.
-Missing MissingIn(const HttpResult& answer) {
-  if (answer.status != kFundsElsewhere) {
+Missing MissingIn(const HttpResult& response) {
+  if (response.status != kFundsElsewhere) {
     return {};
   }
-  const auto read = ReadJson<Missing>(answer.body, "the answer", [](JsonReader& from, Missing& to) {
-    if (const auto* const missing = from.Find("missing")) {
-      const JsonReader reader(*missing);
-      reader.Take("asset", to.asset);
-      reader.Take("units", to.units);
-    }
-    return Status::Ok();
-  });
+  const auto read =
+      ReadJson<Missing>(response.body, "the answer", [](JsonReader& from, Missing& to) {
+        if (const auto* const missing = from.Find("missing")) {
+          const JsonReader reader(*missing);
+          reader.Take("asset", to.asset);
+          reader.Take("units", to.units);
+        }
+        return Status::Ok();
+      });
   return read ? *read : Missing();
 }
 
-std::int64_t SentBy(const HttpResult& answer) {
+std::int64_t SentBy(const HttpResult& response) {
   struct Sent {
     std::int64_t units = 0;
   };
-  if (answer.status != kOk) {
+  if (response.status != kOk) {
     return 0;
   }
-  const auto read = ReadJson<Sent>(answer.body, "the answer", [](JsonReader& from, Sent& to) {
+  const auto read = ReadJson<Sent>(response.body, "the answer", [](JsonReader& from, Sent& to) {
     to.units = from.Number("units");
     return Status::Ok();
   });
@@ -98,10 +99,10 @@ void OrderFunding::Place(const std::string& owner,
 
 void OrderFunding::Attempt(const std::shared_ptr<Order>& order) {
   calls_.Send(order->owner, ClusterCalls::Whom::kLeader,
-              With(*order->request, kMayTransferHeader, "1"), [this, order](HttpResult answer) {
-                const Missing missing = MissingIn(answer);
+              With(*order->request, kMayTransferHeader, "1"), [this, order](HttpResult response) {
+                const Missing missing = MissingIn(response);
                 if (missing.units == 0) {
-                  return order->done(std::move(answer));
+                  return order->done(std::move(response));
                 }
                 order->asset = missing.asset;
                 OnMissing(order, missing.units);
@@ -133,8 +134,8 @@ void OrderFunding::Fetch(const std::shared_ptr<Order>& order, std::int64_t units
   const FundsFetch fetch{.to = order->owner, .asset = order->asset, .units = units};
   calls_.Send(source, ClusterCalls::Whom::kLeader,
               With(*order->request, kFetchHeader, ToText(fetch)),
-              [this, order, units](const HttpResult& answer) {
-                const std::int64_t sent = std::min(SentBy(answer), units);
+              [this, order, units](const HttpResult& response) {
+                const std::int64_t sent = std::min(SentBy(response), units);
                 order->fetched += sent;
                 if (sent < units) {
                   return Fetch(order, units - sent);

@@ -44,7 +44,7 @@ std::string ArrayOf(const std::vector<std::string>& elements) {
 
 }  // namespace
 
-TwinStream::TwinStream(std::string_view name) : is_periodic_(name.contains("markPrice")) {
+RedundantStream::RedundantStream(std::string_view name) : is_periodic_(name.contains("markPrice")) {
   const std::string_view kind = name.substr(name.find('@') + 1);
   if (name.contains("forceOrder")) {
     form_ = Form::kEvents;
@@ -66,7 +66,7 @@ TwinStream::TwinStream(std::string_view name) : is_periodic_(name.contains("mark
   }
 }
 
-std::string TwinStream::ValueOf(std::string_view payload) const {
+std::string RedundantStream::ValueOf(std::string_view payload) const {
   std::string value(payload);
   if (is_periodic_) {
     return value;
@@ -80,23 +80,23 @@ std::string TwinStream::ValueOf(std::string_view payload) const {
   return value;
 }
 
-std::int64_t TwinStream::BehindSince() const {
+std::int64_t RedundantStream::BehindSince() const {
   return kept_.empty() || form_ == Form::kValue ? INT64_MAX : kept_.front().arrived_ns;
 }
 
-bool TwinStream::IsWholeValue(std::string_view payload) const {
+bool RedundantStream::IsWholeValue(std::string_view payload) const {
   return form_ == Form::kArray ? ElementsOf(payload).size() == parts_.size() : TellsValue();
 }
 
-TwinStream& TwinStream::PartOf(std::string_view element) {
+RedundantStream& RedundantStream::PartOf(std::string_view element) {
   auto& part = parts_[std::string(SymbolOf(element))];
   if (part == nullptr) {
-    part = std::make_unique<TwinStream>(is_periodic_ ? "@markPrice" : "@value");
+    part = std::make_unique<RedundantStream>(is_periodic_ ? "@markPrice" : "@value");
   }
   return *part;
 }
 
-std::string TwinStream::Next(std::int64_t number, std::string payload) {
+std::string RedundantStream::Next(std::int64_t number, std::string payload) {
   if (form_ == Form::kDiffs) {
     BeginAfter(last_, payload);
   }
@@ -104,7 +104,7 @@ std::string TwinStream::Next(std::int64_t number, std::string payload) {
   return payload;
 }
 
-std::optional<std::string> TwinStream::Take(std::string_view payload) {
+std::optional<std::string> RedundantStream::Take(std::string_view payload) {
   if (form_ == Form::kArray) {
     std::vector<std::string> changed;
     for (const std::string_view element : ElementsOf(payload)) {
@@ -139,7 +139,7 @@ std::optional<std::string> TwinStream::Take(std::string_view payload) {
   return Next(number, std::string(payload));
 }
 
-void TwinStream::Keep(std::string_view payload, std::int64_t now_ns) {
+void RedundantStream::Keep(std::string_view payload, std::int64_t now_ns) {
   if (form_ == Form::kArray) {
     for (const std::string_view element : ElementsOf(payload)) {
       PartOf(element).Keep(element, now_ns);
@@ -159,12 +159,12 @@ void TwinStream::Keep(std::string_view payload, std::int64_t now_ns) {
     }
   }
   kept_.push_back({.number = number, .arrived_ns = now_ns, .payload = std::string(payload)});
-  if (kept_.size() > kMostKept) {
+  if (kept_.size() > kMaxKept) {
     kept_.pop_front();
   }
 }
 
-std::vector<std::string> TwinStream::Switch() {
+std::vector<std::string> RedundantStream::Switch() {
   std::vector<std::string> next;
   for (const auto& [symbol, part] : parts_) {
     std::ranges::move(part->Switch(), std::back_inserter(next));

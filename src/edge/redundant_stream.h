@@ -26,13 +26,13 @@
 
 namespace lockstep {
 
-class TwinStream {
+class RedundantStream {
  public:
   // Bound for kept messages. A first line that lacks more has failed, so the oldest are dropped.
-  static constexpr std::size_t kMostKept = 4'096;
+  static constexpr std::size_t kMaxKept = 4'096;
 
   // `name`: the stream's name, as "btcusdt@trade".
-  explicit TwinStream(std::string_view name);
+  explicit RedundantStream(std::string_view name);
 
   // Takes a message of the first line, and returns it as it must be delivered. Nothing: it was
   // delivered before.
@@ -67,7 +67,7 @@ class TwinStream {
   [[nodiscard]] std::string ValueOf(std::string_view payload) const;
   // `payload` as the next message to be delivered; `number` is its number.
   [[nodiscard]] std::string Next(std::int64_t number, std::string payload);
-  [[nodiscard]] TwinStream& PartOf(std::string_view element);
+  [[nodiscard]] RedundantStream& PartOf(std::string_view element);
 
   Form form_ = Form::kValue;
   bool is_periodic_;        // each period has a message
@@ -76,7 +76,8 @@ class TwinStream {
   std::int64_t last_ = 0;   // number of the last delivered message
   std::string told_value_;  // the last delivered value; empty for events
   std::deque<Kept> kept_;
-  std::map<std::string, std::unique_ptr<TwinStream>, std::less<>> parts_;  // an array's, by symbol
+  std::map<std::string, std::unique_ptr<RedundantStream>, std::less<>>
+      parts_;  // an array's, by symbol
 };
 
 }  // namespace lockstep

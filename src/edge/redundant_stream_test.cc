@@ -18,8 +18,8 @@ std::string Depth(int first, int last) {
          std::to_string(last) + R"(,"b":[["1","2"]],"a":[]})";
 }
 
-TEST(TwinStream, GoesOnWithWhatTheOtherLineWasAhead) {
-  TwinStream stream("btcusdt@trade");
+TEST(RedundantStream, GoesOnWithWhatTheOtherLineWasAhead) {
+  RedundantStream stream("btcusdt@trade");
   EXPECT_EQ(stream.Take(Trade(1)), Trade(1));
   stream.Keep(Trade(1), 10);
   stream.Keep(Trade(2), 20);
@@ -32,8 +32,8 @@ TEST(TwinStream, GoesOnWithWhatTheOtherLineWasAhead) {
   EXPECT_TRUE(stream.Switch().empty());
 }
 
-TEST(TwinStream, DepthHasNeitherGapNorRepeatAfterAChange) {
-  TwinStream stream("btcusdt@depth@100ms");
+TEST(RedundantStream, DepthHasNeitherGapNorRepeatAfterAChange) {
+  RedundantStream stream("btcusdt@depth@100ms");
   EXPECT_EQ(stream.Take(Depth(1, 20)), Depth(1, 20));
   stream.Keep(Depth(1, 15), 10);
   stream.Keep(Depth(16, 25), 20);
@@ -45,8 +45,8 @@ TEST(TwinStream, DepthHasNeitherGapNorRepeatAfterAChange) {
   EXPECT_EQ(stream.Take(Depth(35, 44)), Depth(41, 44));
 }
 
-TEST(TwinStream, WithoutNumbersOneLineIsPassedOnAsItIs) {
-  TwinStream stream("btcusdt@kline_1m");
+TEST(RedundantStream, WithoutNumbersOneLineIsPassedOnAsItIs) {
+  RedundantStream stream("btcusdt@kline_1m");
   stream.Keep(R"({"e":"kline"})", 10);
   EXPECT_EQ(stream.Take(R"({"e":"kline"})"), R"({"e":"kline"})");
   EXPECT_TRUE(stream.Switch().empty());
@@ -61,8 +61,8 @@ std::string Mini(int time, const std::string& symbol, const std::string& price) 
 }
 
 // A subscription begins with the present value, which has the book's present number.
-TEST(TwinStream, ALineThatBeganLaterIsNotAheadByTellingTheSameBestPrices) {
-  TwinStream stream("btcusdt@bookTicker");
+TEST(RedundantStream, ALineThatBeganLaterIsNotAheadByTellingTheSameBestPrices) {
+  RedundantStream stream("btcusdt@bookTicker");
   EXPECT_EQ(stream.Take(Best(100, "1")), Best(100, "1"));
   stream.Keep(Best(105, "1"), 10);
   EXPECT_EQ(stream.BehindSince(), INT64_MAX);
@@ -81,8 +81,8 @@ TEST(TwinStream, ALineThatBeganLaterIsNotAheadByTellingTheSameBestPrices) {
 }
 
 // On a quiet market there may be no next update for a long time.
-TEST(TwinStream, AValueIsToldOnceAndNotLostWithItsLine) {
-  TwinStream stream("btcusdt@miniTicker");
+TEST(RedundantStream, AValueIsToldOnceAndNotLostWithItsLine) {
+  RedundantStream stream("btcusdt@miniTicker");
   EXPECT_EQ(stream.Take(Mini(10, "A", "1")), Mini(10, "A", "1"));
   stream.Keep(Mini(11, "A", "1"), 1);
   EXPECT_TRUE(stream.Switch().empty());
@@ -95,8 +95,8 @@ TEST(TwinStream, AValueIsToldOnceAndNotLostWithItsLine) {
   EXPECT_EQ(stream.Take(Mini(16, "A", "4")), Mini(16, "A", "4"));
 }
 
-TEST(TwinStream, OfAnArrayWhatHasChangedIsTold) {
-  TwinStream stream("!miniTicker@arr");
+TEST(RedundantStream, OfAnArrayWhatHasChangedIsTold) {
+  RedundantStream stream("!miniTicker@arr");
   const std::string all = "[" + Mini(10, "A", "1") + "," + Mini(10, "B", "1") + "]";
   EXPECT_EQ(stream.Take(all), all);
   EXPECT_TRUE(stream.IsWholeValue(all));
@@ -109,14 +109,14 @@ TEST(TwinStream, OfAnArrayWhatHasChangedIsTold) {
 }
 
 // A bot takes a silent mark stream for a dead one.
-TEST(TwinStream, AnUnchangedMarkIsToldOnceInEachPeriod) {
+TEST(RedundantStream, AnUnchangedMarkIsToldOnceInEachPeriod) {
   for (const bool is_array : {false, true}) {
     const auto mark = [is_array](int second) {
       const std::string one = R"({"e":"markPriceUpdate","E":)" + std::to_string(second * 1'000) +
                               R"(,"s":"BTCUSDT","p":"60000"})";
       return is_array ? "[" + one + "]" : one;
     };
-    TwinStream stream(is_array ? "!markPrice@arr@1s" : "btcusdt.p@markPrice@1s");
+    RedundantStream stream(is_array ? "!markPrice@arr@1s" : "btcusdt.p@markPrice@1s");
     EXPECT_EQ(stream.Take(mark(1)), mark(1));
     EXPECT_EQ(stream.Take(mark(2)), mark(2));
     EXPECT_EQ(stream.Take(mark(2)), std::nullopt) << "repeated for a new subscription";
@@ -128,13 +128,13 @@ TEST(TwinStream, AnUnchangedMarkIsToldOnceInEachPeriod) {
   }
 }
 
-TEST(TwinStream, OnlyValuesCanBeToldToWhoJoins) {
+TEST(RedundantStream, OnlyValuesCanBeToldToWhoJoins) {
   for (const char* name : {"btcusdt@trade", "btcusdt@aggTrade", "btcusdt@depth@100ms"}) {
-    EXPECT_FALSE(TwinStream(name).tells_values()) << name;
+    EXPECT_FALSE(RedundantStream(name).tells_values()) << name;
   }
   for (const char* name : {"btcusdt@ticker", "btcusdt@bookTicker", "btcusdt@depth5@100ms",
                            "btcusdt@kline_1m", "btcusdt@avgPrice", "!miniTicker@arr"}) {
-    EXPECT_TRUE(TwinStream(name).tells_values()) << name;
+    EXPECT_TRUE(RedundantStream(name).tells_values()) << name;
   }
 }
 

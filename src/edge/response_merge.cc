@@ -84,15 +84,15 @@ Json DecimalOf(std::int64_t units, rapidjson::Document::AllocatorType& allocator
 
 // The first answer that is an object; `add(first, other)` is called for each later one.
 template <class Add>
-rapidjson::Document FoldObjects(const std::vector<std::string>& answers, const Add& add) {
+rapidjson::Document FoldObjects(const std::vector<std::string>& responses, const Add& add) {
   rapidjson::Document first;
-  for (const std::string& answer : answers) {
+  for (const std::string& response : responses) {
     if (!first.IsObject()) {
-      first.Parse(answer.data(), answer.size());
+      first.Parse(response.data(), response.size());
       continue;
     }
     rapidjson::Document document;
-    document.Parse(answer.data(), answer.size());
+    document.Parse(response.data(), response.size());
     if (!document.HasParseError() && document.IsObject()) {
       add(first, document);
     }
@@ -102,7 +102,7 @@ rapidjson::Document FoldObjects(const std::vector<std::string>& answers, const A
 
 }  // namespace
 
-AnswerMerge MergeOf(EndpointId id) {
+ResponseMerge MergeOf(EndpointId id) {
   switch (id) {
     case EndpointId::kAccount:
       return &MergeAccounts;
@@ -125,14 +125,14 @@ AnswerMerge MergeOf(EndpointId id) {
   }
 }
 
-std::string TakeFirst(const std::vector<std::string>& answers) { return answers.front(); }
+std::string TakeFirst(const std::vector<std::string>& responses) { return responses.front(); }
 
-std::string TakeCommon(const std::vector<std::string>& answers) { return answers.front(); }
+std::string TakeCommon(const std::vector<std::string>& responses) { return responses.front(); }
 
-std::string MergeArrays(const std::vector<std::string>& answers) {
+std::string MergeArrays(const std::vector<std::string>& responses) {
   std::string merged = "[";
-  for (const std::string& answer : answers) {
-    const std::string_view inner = InnerOf(answer);
+  for (const std::string& response : responses) {
+    const std::string_view inner = InnerOf(response);
     if (!inner.empty()) {
       merged.append(merged.size() > 1 ? "," : "").append(inner);
     }
@@ -140,9 +140,9 @@ std::string MergeArrays(const std::vector<std::string>& answers) {
   return merged + "]";
 }
 
-std::string MergeAccounts(const std::vector<std::string>& answers) {
+std::string MergeAccounts(const std::vector<std::string>& responses) {
   std::map<std::string, Amounts> sums;
-  rapidjson::Document merged = FoldObjects(answers, [&](rapidjson::Document& first, Json& other) {
+  rapidjson::Document merged = FoldObjects(responses, [&](rapidjson::Document& first, Json& other) {
     AddBalances(other, sums);
     Json* const time = MemberOf(first, "updateTime");
     const Json* const other_time = MemberOf(other, "updateTime");
@@ -168,28 +168,28 @@ std::string MergeAccounts(const std::vector<std::string>& answers) {
   return TextOf(merged);
 }
 
-std::string MergeResults(const std::vector<std::string>& answers, AnswerMerge merge) {
+std::string MergeResults(const std::vector<std::string>& responses, ResponseMerge merge) {
   constexpr int kOk = 200;
   std::vector<std::string> results;
   const std::string* refusal = nullptr;
-  rapidjson::Document merged = FoldObjects(answers, [](rapidjson::Document&, const Json&) {});
-  for (const std::string& answer : answers) {
+  rapidjson::Document merged = FoldObjects(responses, [](rapidjson::Document&, const Json&) {});
+  for (const std::string& response : responses) {
     rapidjson::Document document;
-    document.Parse(answer.data(), answer.size());
+    document.Parse(response.data(), response.size());
     const Json* const status = MemberOf(document, "status");
     const Json* const result = MemberOf(document, "result");
     const bool is_done = status != nullptr && status->IsInt() && status->GetInt() == kOk;
     if (is_done && result != nullptr) {
       results.push_back(TextOf(*result));
     } else if (refusal == nullptr) {
-      refusal = &answer;
+      refusal = &response;
     }
   }
   if (merge == &TakeFirst && !results.empty()) {
     refusal = nullptr;
   }
   if (refusal != nullptr || merge == nullptr) {
-    return refusal != nullptr ? *refusal : answers.front();
+    return refusal != nullptr ? *refusal : responses.front();
   }
   const std::string text = merge(results);
   rapidjson::Document result(&merged.GetAllocator());
@@ -198,9 +198,9 @@ std::string MergeResults(const std::vector<std::string>& answers, AnswerMerge me
   return TextOf(merged);
 }
 
-std::string MergeExchangeInfo(const std::vector<std::string>& answers) {
+std::string MergeExchangeInfo(const std::vector<std::string>& responses) {
   const rapidjson::Document merged =
-      FoldObjects(answers, [](rapidjson::Document& first, Json& other) {
+      FoldObjects(responses, [](rapidjson::Document& first, Json& other) {
         Json* const symbols = MemberOf(first, "symbols");
         const Json* const others = MemberOf(other, "symbols");
         if (symbols != nullptr && others != nullptr && symbols->IsArray() && others->IsArray()) {

@@ -11,28 +11,29 @@
 
 namespace lockstep {
 
-using AnswerMerge = std::string (*)(const std::vector<std::string>&);
+using ResponseMerge = std::string (*)(const std::vector<std::string>&);
 
 // Merges several clusters' answers to the same question. Null: any one of the answers is complete.
-[[nodiscard]] AnswerMerge MergeOf(EndpointId id);
+[[nodiscard]] ResponseMerge MergeOf(EndpointId id);
 
 // The first answer without an error: the other clusters do not know what was asked for.
-[[nodiscard]] std::string TakeFirst(const std::vector<std::string>& answers);
+[[nodiscard]] std::string TakeFirst(const std::vector<std::string>& responses);
 
 // All answers are equal. Of a command, which every cluster must have executed.
-[[nodiscard]] std::string TakeCommon(const std::vector<std::string>& answers);
+[[nodiscard]] std::string TakeCommon(const std::vector<std::string>& responses);
 
 // Joins arrays.
-[[nodiscard]] std::string MergeArrays(const std::vector<std::string>& answers);
+[[nodiscard]] std::string MergeArrays(const std::vector<std::string>& responses);
 
 // GET account: the first answer, with the sum of each asset's balances and the newest updateTime.
-[[nodiscard]] std::string MergeAccounts(const std::vector<std::string>& answers);
+[[nodiscard]] std::string MergeAccounts(const std::vector<std::string>& responses);
 
 // GET exchangeInfo: the first answer, with the symbols of all clusters.
-[[nodiscard]] std::string MergeExchangeInfo(const std::vector<std::string>& answers);
+[[nodiscard]] std::string MergeExchangeInfo(const std::vector<std::string>& responses);
 
 // Answers of the WebSocket API, {"id":…,"status":200,"result":…}: the first answer, with the results
 // merged by `merge` (null: its own result). If a cluster refuses, its answer is returned instead.
-[[nodiscard]] std::string MergeResults(const std::vector<std::string>& answers, AnswerMerge merge);
+[[nodiscard]] std::string MergeResults(const std::vector<std::string>& responses,
+                                       ResponseMerge merge);
 
 }  // namespace lockstep

@@ -7,12 +7,12 @@
 namespace lockstep {
 namespace {
 
-TEST(AnswerMerge, ListsFollowEachOtherAndWhatIsNoneIsLeftOut) {
+TEST(ResponseMerge, ListsFollowEachOtherAndWhatIsNoneIsLeftOut) {
   EXPECT_EQ(MergeArrays({"[1,2]", "[]", "{}", " [3] "}), "[1,2,3]");
   EXPECT_EQ(MergeArrays({}), "[]");
 }
 
-TEST(AnswerMerge, BalancesOfAnAssetAreAddedUp) {
+TEST(ResponseMerge, BalancesOfAnAssetAreAddedUp) {
   EXPECT_EQ(
       MergeAccounts(
           {R"({"updateTime":5,"balances":[{"asset":"USDT","free":"1.50000000","locked":"0.5"}]})",
@@ -24,13 +24,13 @@ TEST(AnswerMerge, BalancesOfAnAssetAreAddedUp) {
   EXPECT_EQ(MergeAccounts({"[]"}), "{}");
 }
 
-TEST(AnswerMerge, SymbolsOfAllClustersAreOneList) {
+TEST(ResponseMerge, SymbolsOfAllClustersAreOneList) {
   EXPECT_EQ(MergeExchangeInfo({R"({"timezone":"UTC","symbols":[{"symbol":"A"}]})",
                                R"({"timezone":"UTC","symbols":[{"symbol":"B"}]})"}),
             R"({"timezone":"UTC","symbols":[{"symbol":"A"},{"symbol":"B"}]})");
 }
 
-TEST(AnswerMerge, ARefusalGoesBeforeAllOtherAnswers) {
+TEST(ResponseMerge, ARefusalGoesBeforeAllOtherAnswers) {
   const std::string done = R"({"id":1,"status":200,"result":[1]})";
   const std::string refused = R"({"id":1,"status":400,"error":{"code":-1022,"msg":"no"}})";
   EXPECT_EQ(MergeResults({done, refused}, &MergeArrays), refused);

@@ -44,7 +44,7 @@ class UpstreamFeed::Impl {
     }
     names_of_[subscriber].insert(name);
     Place(name, wanted);
-    if (others_have_it && TwinStream(name).tells_values()) {
+    if (others_have_it && RedundantStream(name).tells_values()) {
       for (const std::string& cluster : wanted.clusters) {
         wanted.joining.insert({cluster, subscriber});
         ClusterAt(cluster).AskForValue(name);
@@ -142,8 +142,8 @@ class UpstreamFeed::Impl {
         // Until the market has moved, both clusters may have the next event. Values come from its
         // owner alone.
         const ListedMove* const move = state->map().FindMove(symbol->symbol);
-        if (move != nullptr && move->phase != MovePhase::kSettled &&
-            !TwinStream(name).tells_values()) {
+        if (move != nullptr && move->phase != MigrationPhase::kSettled &&
+            !RedundantStream(name).tells_values()) {
           owners.insert({move->from, move->to});
         }
       }
@@ -188,7 +188,7 @@ class UpstreamFeed::Impl {
           .deliver_value = [this, name](
                                const std::string& stream,
                                std::string_view payload) { DeliverValue(name, stream, payload); },
-          .most_names = kMostNames,
+          .max_names = kMaxNames,
           .deliver_spare = [this](const std::string& stream,
                                   std::string_view payload) { DeliverSpare(stream, payload); }});
     }
@@ -308,8 +308,8 @@ void UpstreamFeed::UnsubscribeStream(SubscriberId subscriber, StreamSink& /*sink
 void UpstreamFeed::ForgetStreams(SubscriberId subscriber, StreamSink& /*sink*/) {
   impl_->Post([this, subscriber] { impl_->Forget(subscriber); });
 }
-void UpstreamFeed::Ask(MarketQuery /*query*/, std::function<void(std::string)> answer) {
-  impl_->Post([answer = std::move(answer)] { answer("{}"); });
+void UpstreamFeed::Ask(MarketQuery /*query*/, std::function<void(std::string)> response) {
+  impl_->Post([response = std::move(response)] { response("{}"); });
 }
 
 }  // namespace lockstep

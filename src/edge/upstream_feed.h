@@ -2,7 +2,7 @@
 //
 // Each stream comes from two nodes of its cluster, if it has two, so that no message is lost when a
 // node fails (redundant_stream.h). While a symbol migrates, its numbered streams come from both clusters
-// (reorder_buffer.h). A connection carries at most kMostNames streams. Streams of all symbols
+// (reorder_buffer.h). A connection carries at most kMaxNames streams. Streams of all symbols
 // ("!ticker@arr") come from every cluster, each with its own symbols.
 // Threads: as StreamFeed says.
 // Lifetime: destroyed after the loop has stopped.
@@ -22,7 +22,7 @@ namespace lockstep {
 
 class UpstreamFeed final : public StreamFeed {
  public:
-  static constexpr std::size_t kMostNames = 1'000;
+  static constexpr std::size_t kMaxNames = 1'000;
   using State = std::function<std::shared_ptr<const PartitionState>()>;
 
   // Construct it before the connector's loop starts. `state` is called on that loop.
@@ -35,7 +35,7 @@ class UpstreamFeed final : public StreamFeed {
   void UnsubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override;
   void ForgetStreams(SubscriberId subscriber, StreamSink& sink) override;
   // An edge has no market of its own: {}.
-  void Ask(MarketQuery query, std::function<void(std::string)> answer) override;
+  void Ask(MarketQuery query, std::function<void(std::string)> response) override;
 
  private:
   class Impl;

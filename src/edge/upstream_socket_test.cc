@@ -51,12 +51,13 @@ class SilentNode {
     request_ = Read(peer.get(), "\r\n\r\n");
     constexpr std::string_view kKey = "Sec-WebSocket-Key: ";
     const std::size_t key = request_.find(kKey) + kKey.size();
-    const std::string answer =
+    const std::string response =
         "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
         "Sec-WebSocket-Accept: " +
         WebSocketAcceptValue(request_.substr(key, request_.find('\r', key) - key)) +
         "\r\n\r\n\x81\x05hello";
-    EXPECT_EQ(send(peer.get(), answer.data(), answer.size(), MSG_NOSIGNAL), std::ssize(answer));
+    EXPECT_EQ(send(peer.get(), response.data(), response.size(), MSG_NOSIGNAL),
+              std::ssize(response));
     rest_ = Read(peer.get(), "");
   }
   // Up to `ending`; empty: to the end of the connection.

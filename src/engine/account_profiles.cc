@@ -22,7 +22,7 @@ std::int64_t Sum(const AccountTerms& row) {
 
 }  // namespace
 
-void AccountTermsTable::Reset() {
+void AccountProfileTable::Reset() {
   std::fill_n(tiers_, kTiers, FeeTier{});
   currency_ = {};
   groups_ = 0;
@@ -30,7 +30,7 @@ void AccountTermsTable::Reset() {
   digest_ = 0;
 }
 
-void AccountTermsTable::SetFees(std::uint32_t account, const FeeRates* own) {
+void AccountProfileTable::SetFees(std::uint32_t account, const FeeRates* own) {
   AccountTerms& row = rows_[account];
   digest_ -= RestDigest(account);
   row.has_own_fees = own != nullptr ? 1 : 0;
@@ -39,7 +39,7 @@ void AccountTermsTable::SetFees(std::uint32_t account, const FeeRates* own) {
   digest_ += RestDigest(account);
 }
 
-void AccountTermsTable::SetTradeGroup(std::uint32_t account, std::uint32_t group) {
+void AccountProfileTable::SetTradeGroup(std::uint32_t account, std::uint32_t group) {
   AccountTerms& row = rows_[account];
   digest_ -= RestDigest(account);
   groups_ += (group != 0 ? 1U : 0U) - (row.trade_group != 0 ? 1U : 0U);
@@ -47,7 +47,7 @@ void AccountTermsTable::SetTradeGroup(std::uint32_t account, std::uint32_t group
   digest_ += RestDigest(account);
 }
 
-void AccountTermsTable::SetCurrency(std::uint32_t asset, std::int64_t unit) {
+void AccountProfileTable::SetCurrency(std::uint32_t asset, std::int64_t unit) {
   if (asset != currency_.asset) {
     digest_ -= TiersDigest();
     std::fill_n(tiers_, kTiers, FeeTier{});
@@ -56,25 +56,25 @@ void AccountTermsTable::SetCurrency(std::uint32_t asset, std::int64_t unit) {
   }
 }
 
-void AccountTermsTable::LoadCurrency(const Currency& currency) {
+void AccountProfileTable::LoadCurrency(const Currency& currency) {
   digest_ -= TiersDigest();
   currency_ = currency;
   has_fees_ = has_fees_ || currency.asset != 0;
   digest_ += TiersDigest();
 }
 
-void AccountTermsTable::SetTier(std::uint32_t tier, const FeeTier& terms) {
+void AccountProfileTable::SetTier(std::uint32_t tier, const FeeTier& terms) {
   digest_ -= TiersDigest();
   tiers_[tier - 1] = terms.volume == 0 ? FeeTier{} : terms;
   has_fees_ = true;
   digest_ += TiersDigest();
 }
 
-std::uint32_t AccountTermsTable::VolumeOf(std::int64_t traded) const {
+std::uint32_t AccountProfileTable::VolumeOf(std::int64_t traded) const {
   return static_cast<std::uint32_t>(std::min<std::int64_t>(traded / currency_.unit, UINT32_MAX));
 }
 
-void AccountTermsTable::BeginDay(std::uint32_t account, std::uint32_t day) {
+void AccountProfileTable::BeginDay(std::uint32_t account, std::uint32_t day) {
   AccountTerms& row = rows_[account];
   digest_ -= RestDigest(account) + static_cast<std::uint64_t>(row.traded) * AmountKey(account);
   if (row.series != currency_.series) {
@@ -94,7 +94,7 @@ void AccountTermsTable::BeginDay(std::uint32_t account, std::uint32_t day) {
   digest_ += RestDigest(account);
 }
 
-void AccountTermsTable::Count(std::uint32_t account, std::uint32_t day, std::int64_t amount) {
+void AccountProfileTable::Count(std::uint32_t account, std::uint32_t day, std::int64_t amount) {
   AccountTerms& row = rows_[account];
   if (row.day != day || row.series != currency_.series) {
     BeginDay(account, day);
@@ -104,7 +104,7 @@ void AccountTermsTable::Count(std::uint32_t account, std::uint32_t day, std::int
   digest_ += static_cast<std::uint64_t>(counted) * AmountKey(account);
 }
 
-std::int64_t AccountTermsTable::VolumeBefore(std::uint32_t account, std::uint32_t day) const {
+std::int64_t AccountProfileTable::VolumeBefore(std::uint32_t account, std::uint32_t day) const {
   const AccountTerms& row = rows_[account];
   if (row.series != currency_.series || row.series == 0 || day > row.day + AccountTerms::kDays) {
     return 0;
@@ -119,7 +119,7 @@ std::int64_t AccountTermsTable::VolumeBefore(std::uint32_t account, std::uint32_
   return volume;
 }
 
-std::uint32_t AccountTermsTable::TierOf(std::uint32_t account, std::uint32_t day) const {
+std::uint32_t AccountProfileTable::TierOf(std::uint32_t account, std::uint32_t day) const {
   const std::int64_t volume = VolumeBefore(account, day);
   std::uint32_t tier = volume == 0 ? 0 : kTiers;
   while (tier != 0 && (tiers_[tier - 1].volume == 0 || tiers_[tier - 1].volume > volume)) {
@@ -128,8 +128,8 @@ std::uint32_t AccountTermsTable::TierOf(std::uint32_t account, std::uint32_t day
   return tier;
 }
 
-FeeRates AccountTermsTable::RatesOf(std::uint32_t account, std::uint32_t day,
-                                    const FeeRates& symbol) const {
+FeeRates AccountProfileTable::RatesOf(std::uint32_t account, std::uint32_t day,
+                                      const FeeRates& symbol) const {
   if (rows_[account].has_own_fees != 0) {
     return rows_[account].own;
   }
@@ -142,12 +142,12 @@ FeeRates AccountTermsTable::RatesOf(std::uint32_t account, std::uint32_t day,
           .taker_ppm = std::min(symbol.taker_ppm, reached.taker_ppm)};
 }
 
-bool AccountTermsTable::IsUsed(std::uint32_t account) const {
+bool AccountProfileTable::IsUsed(std::uint32_t account) const {
   constexpr AccountTerms kUnused{};
   return std::memcmp(&rows_[account], &kUnused, sizeof(kUnused)) != 0;
 }
 
-void AccountTermsTable::Load(std::uint32_t account, const AccountTerms& row) {
+void AccountProfileTable::Load(std::uint32_t account, const AccountTerms& row) {
   rows_[account] = row;
   rows_[account].volume = Sum(row);
   groups_ += row.trade_group != 0 ? 1U : 0U;
@@ -155,11 +155,11 @@ void AccountTermsTable::Load(std::uint32_t account, const AccountTerms& row) {
   digest_ += RestDigest(account) + static_cast<std::uint64_t>(row.traded) * AmountKey(account);
 }
 
-std::uint64_t AccountTermsTable::AmountKey(std::uint32_t account) {
+std::uint64_t AccountProfileTable::AmountKey(std::uint32_t account) {
   return Mix(account, kKind) | 1;
 }
 
-std::uint64_t AccountTermsTable::RestDigest(std::uint32_t account) const {
+std::uint64_t AccountProfileTable::RestDigest(std::uint32_t account) const {
   const AccountTerms& row = rows_[account];
   std::uint64_t digest = 0;
   if (row.series != 0) {
@@ -177,7 +177,7 @@ std::uint64_t AccountTermsTable::RestDigest(std::uint32_t account) const {
   return digest;
 }
 
-std::uint64_t AccountTermsTable::TiersDigest() const {
+std::uint64_t AccountProfileTable::TiersDigest() const {
   std::uint64_t digest = currency_.asset == 0 ? 0 : Mix(currency_.asset, currency_.series, kKind);
   for (std::uint32_t i = 0; i < kTiers; ++i) {
     if (tiers_[i].volume != 0) {
@@ -188,7 +188,7 @@ std::uint64_t AccountTermsTable::TiersDigest() const {
   return digest;
 }
 
-std::uint64_t AccountTermsTable::FullDigest(std::uint32_t accounts) const {
+std::uint64_t AccountProfileTable::FullDigest(std::uint32_t accounts) const {
   std::uint64_t digest = TiersDigest();
   for (std::uint32_t account = 1; account <= accounts; ++account) {
     digest += RestDigest(account) +

@@ -47,7 +47,7 @@ struct AccountTerms {
 };
 static_assert(sizeof(AccountTerms) == 160);
 
-class AccountTermsTable {
+class AccountProfileTable {
  public:
   // Tiers 1 to 9. An account that reaches none pays the symbols' fees.
   static constexpr std::uint32_t kTiers = 9;
@@ -64,7 +64,7 @@ class AccountTermsTable {
   static std::size_t ArenaBytes(std::uint32_t accounts) {
     return Arena::BytesFor<AccountTerms>(accounts + std::size_t{1});
   }
-  AccountTermsTable(Arena& arena, std::uint32_t accounts)
+  AccountProfileTable(Arena& arena, std::uint32_t accounts)
       : rows_(arena.ArrayInTurn<AccountTerms>(accounts + std::size_t{1})) {}
   // Forgets everything. Requires that the arena has been cleared.
   void Reset();

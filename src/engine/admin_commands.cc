@@ -72,8 +72,8 @@ RejectReason MatchingEngine::Impl::DispatchAdmin(std::span<const std::byte> comm
   if (IsTransferCommand(context_.template_id)) {
     return DispatchTransfer(command);
   }
-  if (IsMoveCommand(context_.template_id)) {
-    return DispatchMove(command);
+  if (IsMigrationCommand(context_.template_id)) {
+    return DispatchMigration(command);
   }
   RejectReason reason = RejectReason::UNKNOWN_COMMAND;
   NameSymbol(command);
@@ -105,14 +105,14 @@ RejectReason MatchingEngine::Impl::DispatchAdmin(std::span<const std::byte> comm
       break;
     case sbe::Deposit::sbeTemplateId(): {
       const auto codec = Decode<sbe::Deposit>(command);
-      reason = MoveFunds(codec.targetAccount(), codec.asset(), codec.amount(), codec.source(),
-                         codec.number(), true);
+      reason = AdjustBalance(codec.targetAccount(), codec.asset(), codec.amount(), codec.source(),
+                             codec.number(), true);
       break;
     }
     case sbe::Withdraw::sbeTemplateId(): {
       const auto codec = Decode<sbe::Withdraw>(command);
-      reason = MoveFunds(codec.targetAccount(), codec.asset(), codec.amount(), codec.source(),
-                         codec.number(), false);
+      reason = AdjustBalance(codec.targetAccount(), codec.asset(), codec.amount(), codec.source(),
+                             codec.number(), false);
       break;
     }
     case sbe::SetPoolSizes::sbeTemplateId():
@@ -200,8 +200,8 @@ RejectReason MatchingEngine::Impl::CreateSymbol(std::span<const std::byte> comma
   SetLimits(symbols_[slot], limits);
   DefineSymbol(symbols_[slot]);
   if (symbols_[slot].IsCollecting()) {
-    is_calling_ = true;
-    BeginCall(symbols_[slot]);
+    has_auction_ = true;
+    BeginAuction(symbols_[slot]);
   }
   NoteNewSymbol(record.id);
   return RejectReason::NONE;
@@ -271,8 +271,8 @@ RejectReason MatchingEngine::Impl::SetSymbolStatus(std::span<const std::byte> co
     contracts_->TakeStatus(symbol_);
   }
   if (symbol.IsCollecting() && !was_collecting) {
-    BeginCall(symbol);
-    TradeReached(symbol);
+    BeginAuction(symbol);
+    RunTriggered(symbol);
   } else if (symbol.auction.ends_ns != 0 && (status == kTrading || status == kPostOnly)) {
     EndCall(symbol, FindClearing(symbol));
   }
@@ -375,9 +375,9 @@ RejectReason MatchingEngine::Impl::SetAccountStatus(std::span<const std::byte> c
   return RejectReason::NONE;
 }
 
-RejectReason MatchingEngine::Impl::MoveFunds(std::uint64_t target, std::uint32_t asset_id,
-                                             std::int64_t amount, std::uint64_t source_id,
-                                             std::uint64_t number, bool is_deposit) {
+RejectReason MatchingEngine::Impl::AdjustBalance(std::uint64_t target, std::uint32_t asset_id,
+                                                 std::int64_t amount, std::uint64_t source_id,
+                                                 std::uint64_t number, bool is_deposit) {
   const std::uint32_t slot = FindAccount(target);
   if (slot == 0) {
     return RejectReason::UNKNOWN_ACCOUNT;
@@ -397,11 +397,13 @@ RejectReason MatchingEngine::Impl::MoveFunds(std::uint64_t target, std::uint32_t
   const std::int64_t change = is_deposit ? amount : -amount;
   const NumberedAmount asked{.number = number, .account = slot, .asset = asset, .amount = change};
   if (source < source_count_ && number <= sources_[source].last_number) {
-    using Fate = AppliedNumbers::Fate;
-    const Fate fate = safeguards().Has(Safeguard::kNumbers) ? applied_numbers_.FateOf(source, asked)
-                                                            : Fate::kApplied;
-    if (fate != Fate::kApplied) {
-      return fate == Fate::kUnknown ? RejectReason::NUMBER_FORGOTTEN : RejectReason::NUMBER_PASSED;
+    using Resolution = AppliedNumbers::Resolution;
+    const Resolution resolution = safeguards().Has(Safeguard::kNumbers)
+                                      ? applied_numbers_.ResolutionOf(source, asked)
+                                      : Resolution::kApplied;
+    if (resolution != Resolution::kApplied) {
+      return resolution == Resolution::kUnknown ? RejectReason::NUMBER_FORGOTTEN
+                                                : RejectReason::NUMBER_PASSED;
     }
     events_.WriteBalanceUpdate(account.id, 0, source_id, number, asset_id, 0,
                                ledger_.Of(slot, asset), true);

@@ -33,14 +33,15 @@ void AppliedNumbers::Add(std::uint32_t source, std::uint64_t last_number,
   digest_ += DigestOf(source);
 }
 
-AppliedNumbers::Fate AppliedNumbers::FateOf(std::uint32_t source,
-                                            const NumberedAmount& asked) const {
+AppliedNumbers::Resolution AppliedNumbers::ResolutionOf(std::uint32_t source,
+                                                        const NumberedAmount& asked) const {
   const Ring& ring = rings_[source];
   if (std::ranges::count(UsedOf(ring), asked) != 0) {
-    return Fate::kApplied;
+    return Resolution::kApplied;
   }
-  return ring.counts.added == 0 || asked.number <= ring.counts.forgotten ? Fate::kUnknown
-                                                                         : Fate::kNeverApplied;
+  return ring.counts.added == 0 || asked.number <= ring.counts.forgotten
+             ? Resolution::kUnknown
+             : Resolution::kNeverApplied;
 }
 
 std::uint64_t AppliedNumbers::DigestOf(std::uint32_t source) const {

@@ -30,7 +30,7 @@ class AppliedNumbers {
  public:
   static constexpr std::size_t kRemembered = 64;
 
-  enum class Fate : std::uint8_t { kApplied, kNeverApplied, kUnknown };
+  enum class Resolution : std::uint8_t { kApplied, kNeverApplied, kUnknown };
 
   static std::size_t ArenaBytes(std::uint32_t sources) { return Arena::BytesFor<Ring>(sources); }
   AppliedNumbers(Arena& arena, std::uint32_t sources) : rings_(arena.ArrayInTurn<Ring>(sources)) {}
@@ -40,7 +40,7 @@ class AppliedNumbers {
   // `last_number`: that of the source before this one; 0: it is new.
   void Add(std::uint32_t source, std::uint64_t last_number, const NumberedAmount& applied);
   // Requires a number that is not above the source's last one.
-  [[nodiscard]] Fate FateOf(std::uint32_t source, const NumberedAmount& asked) const;
+  [[nodiscard]] Resolution ResolutionOf(std::uint32_t source, const NumberedAmount& asked) const;
 
   [[nodiscard]] std::uint64_t digest() const { return digest_; }
   [[nodiscard]] bool Write(SnapshotWriter& writer, std::uint32_t sources) const;

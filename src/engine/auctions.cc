@@ -49,7 +49,7 @@ void MatchingEngine::Impl::SetReference(Symbol& symbol, std::int64_t price_ticks
   SetAuction(symbol, auction);
 }
 
-void MatchingEngine::Impl::BeginCall(Symbol& symbol) {
+void MatchingEngine::Impl::BeginAuction(Symbol& symbol) {
   SetAuction(symbol, {.ends_ns = now_ns_ + kCallNs,
                       .reference_ticks = symbol.auction.reference_ticks,
                       .is_extended = false});
@@ -61,13 +61,13 @@ void MatchingEngine::Impl::CallByTrade(Symbol& symbol) {
   const CommandContext* const answered = events_.AnswerNobody();
   SetStatus(symbol, kAuction);
   DefineSymbol(symbol);
-  BeginCall(symbol);
+  BeginAuction(symbol);
   events_.AnswerAgain(answered);
 }
 
-void MatchingEngine::Impl::PassSecond(std::uint32_t before) {
+void MatchingEngine::Impl::OnSecond(std::uint32_t before) {
   const bool is_new_minute = second_ / kSecondsPerMinute != before / kSecondsPerMinute;
-  is_calling_ = false;
+  has_auction_ = false;
   for (std::uint32_t i = 0; i < symbol_count_; ++i) {
     Symbol& symbol = symbols_[symbols_by_id_[i]];
     if (is_new_minute && symbol.record.status == kTrading &&
@@ -77,7 +77,7 @@ void MatchingEngine::Impl::PassSecond(std::uint32_t before) {
     if (symbol.record.status == kAuction) {
       PassSecondOfCall(symbol);
     }
-    is_calling_ = is_calling_ || symbol.record.status == kAuction;
+    has_auction_ = has_auction_ || symbol.record.status == kAuction;
   }
 }
 
@@ -126,7 +126,7 @@ void MatchingEngine::Impl::EndCall(Symbol& symbol, const Clearing& found) {
     TradeAtOnePrice(symbol, found.price_ticks);
     Reach(symbol, found.price_ticks);
   }
-  TradeReached(symbol);
+  RunTriggered(symbol);
   outcome_ = outcome;
   events_.AnswerAgain(answered);
 }
@@ -154,7 +154,7 @@ Clearing MatchingEngine::Impl::FindClearing(const Symbol& symbol) const {
   }
   struct Curve {
     std::int64_t lots = 0;
-    std::int64_t least_surplus = 0;
+    std::int64_t min_surplus = 0;
     std::int64_t highest = 0;  // price, and what buyers less sellers have left there
     std::int64_t surplus_at_highest = 0;
     std::int64_t lowest = 0;
@@ -175,15 +175,15 @@ Clearing MatchingEngine::Impl::FindClearing(const Symbol& symbol) const {
     const std::int64_t lots = std::min(bought, sold);
     const std::int64_t surplus = bought - sold;
     const std::int64_t left = std::max(bought, sold) - lots;
-    if (lots > found.lots || (lots == found.lots && left < found.least_surplus)) {
+    if (lots > found.lots || (lots == found.lots && left < found.min_surplus)) {
       found = {.lots = lots,
-               .least_surplus = left,
+               .min_surplus = left,
                .highest = high,
                .surplus_at_highest = surplus,
                .lowest = low,
                .surplus_at_lowest = surplus,
                .turn = low};
-    } else if (lots == found.lots && left == found.least_surplus) {
+    } else if (lots == found.lots && left == found.min_surplus) {
       found.lowest = low;
       found.surplus_at_lowest = surplus;
       found.turn = surplus == found.surplus_at_highest ? low : found.turn;
@@ -226,7 +226,7 @@ void MatchingEngine::Impl::TradeAtOnePrice(Symbol& symbol, std::int64_t price_ti
 bool MatchingEngine::Impl::IsLater(std::uint32_t slot, std::uint32_t than) const {
   const auto since = [this](std::uint32_t at) {
     const Order& order = book_.orders[at];
-    return order.has_terms ? triggers_[at].working_ns : order.created_ns;
+    return order.is_extended ? triggers_[at].working_ns : order.created_ns;
   };
   return since(slot) != since(than) ? since(slot) > since(than)
                                     : book_.orders[slot].id > book_.orders[than].id;

@@ -71,7 +71,7 @@ std::uint64_t MatchingEngine::Impl::FullDigest() const {
               AuctionDigest(symbols_[slot]) + LimitsDigest(symbols_[slot]);
     ForEachOpen(symbols_[slot], [&](std::uint32_t order) {
       digest += OrderDigest(book_.orders[order]);
-      digest += book_.orders[order].has_terms ? TriggerDigest(order) : 0;
+      digest += book_.orders[order].is_extended ? TriggerDigest(order) : 0;
       return true;
     });
     ForEachList(symbols_[slot], [&](std::uint32_t list) {

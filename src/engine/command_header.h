@@ -68,14 +68,14 @@ bool HasUsualShapeOf(std::span<const std::byte> command) {
 
 // The first rules that know a command.
 constexpr std::uint32_t FirstRulesOf(std::uint16_t template_id) {
-  if (IsTransferCommand(template_id) || IsMoveCommand(template_id)) {
+  if (IsTransferCommand(template_id) || IsMigrationCommand(template_id)) {
     return kRulesOfTransfers;
   }
   if (IsListCommand(template_id)) {
     return kRulesOfLists;
   }
   if (IsTermsCommand(template_id)) {
-    return kRulesOfAccountTerms;
+    return kRulesOfAccountProfiles;
   }
   if (IsContractCommand(template_id)) {
     return kRulesOfContracts;

@@ -79,8 +79,8 @@ RejectReason MatchingEngine::Impl::CheckConditional(const Symbol& symbol, OrderR
   }
   const bool trails = request.trailing_delta != 0;
   if (request.stop_ticks < 0 || (request.stop_ticks == 0 && !trails) ||
-      (trails && (request.trailing_delta < kLeastTrailingDelta ||
-                  request.trailing_delta > kMostTrailingDelta))) {
+      (trails && (request.trailing_delta < kMinTrailingDelta ||
+                  request.trailing_delta > kMaxTrailingDelta))) {
     return RejectReason::INVALID_TRIGGER;
   }
   if (request.stop_ticks == 0 && symbol.record.last_price_ticks == 0) {
@@ -120,7 +120,7 @@ RejectReason MatchingEngine::Impl::CheckTrigger(const Symbol& symbol, const Orde
   return request.stop_ticks != 0 && is_reached ? RejectReason::TRIGGER_REACHED : RejectReason::NONE;
 }
 
-void MatchingEngine::Impl::ReadTerms(const OrderTerms& terms, OrderRequest& request) const {
+void MatchingEngine::Impl::ReadTerms(const OrderAttributes& terms, OrderRequest& request) const {
   if (IsConditional(request)) {
     request.stop_ticks = terms.stop_price;
     request.trailing_delta = rules_ >= kRulesOfTrails ? terms.trailing_delta : 0;
@@ -148,7 +148,7 @@ RejectReason MatchingEngine::Impl::CheckOrder(const Symbol& symbol, OrderRequest
                                                                    : CheckDisplay(symbol, request);
 }
 
-RejectReason MatchingEngine::Impl::NewWithTerms(std::uint32_t symbol, OrderRequest request) {
+RejectReason MatchingEngine::Impl::NewExtended(std::uint32_t symbol, OrderRequest request) {
   RejectReason reason = FindParties(symbol, 0, true);
   if (reason == RejectReason::NONE && symbols_[symbol_].is_contract) {
     return contracts_->NewOrder(request);
@@ -162,11 +162,11 @@ RejectReason MatchingEngine::Impl::NewWithTerms(std::uint32_t symbol, OrderReque
   if (reason != RejectReason::NONE) {
     return RefuseNew(reason, request);
   }
-  PlaceWithTerms(request);
+  PlaceExtended(request);
   return RejectReason::NONE;
 }
 
-void MatchingEngine::Impl::PlaceWithTerms(const OrderRequest& request) {
+void MatchingEngine::Impl::PlaceExtended(const OrderRequest& request) {
   Symbol& symbol = symbols_[symbol_];
   const std::uint32_t slot = TakeOrder(account_, symbol_, request);
   const Order& order = book_.orders[slot];
@@ -195,7 +195,7 @@ void MatchingEngine::Impl::AddTerms(std::uint32_t slot, const TriggerState& stat
   Order& order = book_.orders[slot];
   Symbol& symbol = symbols_[order.symbol];
   order.stage = state.stage;
-  order.has_terms = true;
+  order.is_extended = true;
   triggers_[slot] = {.price_ticks = state.stop_ticks,
                      .working_ns = state.working_ns,
                      .order_id = order.id,
@@ -315,7 +315,7 @@ void MatchingEngine::Impl::FollowTrades(const Taker& taker) {
   ReachByTrades(taker);
   events_.EndTriggered();
   if (taker.symbol->reached.first != 0) [[unlikely]] {
-    TradeReached(*taker.symbol);
+    RunTriggered(*taker.symbol);
   }
 }
 
@@ -382,7 +382,7 @@ void MatchingEngine::Impl::Dequeue(Symbol& symbol, std::uint32_t slot) {
   --reached_count_;
 }
 
-void MatchingEngine::Impl::TradeReached(Symbol& symbol) {
+void MatchingEngine::Impl::RunTriggered(Symbol& symbol) {
   const MatchOutcome outcome = outcome_;  // of the command, which has ended
   events_.BeginTriggered();
   while (symbol.reached.first != 0 && may_start_ != 0 && MayStart(symbol)) {
@@ -407,11 +407,11 @@ void MatchingEngine::Impl::OpenEntry(std::uint32_t before) {
   EndCountdowns();
   if (before != second_ && rules_ >= kRulesOfAuctions) {
     const CommandContext* const answered = events_.AnswerNobody();
-    PassSecond(before);
+    OnSecond(before);
     events_.AnswerAgain(answered);
   }
   for (std::uint32_t i = 0; i < symbol_count_ && reached_count_ != 0 && may_start_ != 0; ++i) {
-    TradeReached(symbols_[symbols_by_id_[i]]);
+    RunTriggered(symbols_[symbols_by_id_[i]]);
   }
   events_.EndCommand();
 }

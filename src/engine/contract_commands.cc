@@ -45,7 +45,7 @@ std::size_t CountRows(const Rows& rows, IsUsed&& is_used) {
   return static_cast<std::size_t>(std::ranges::find_if_not(rows, is_used) - rows.begin());
 }
 
-bool SetTiers(FuturesTerms& terms, const TierRows& rows) {
+bool SetTiers(ContractSpec& terms, const TierRows& rows) {
   std::array<MarginTier, std::tuple_size_v<TierRows>> tiers{};
   const std::size_t count =
       CountRows(rows, [](const TierRow& row) { return row.highest_leverage != 0; });
@@ -79,7 +79,7 @@ Feeds FeedsOf(const FeedRows& rows) {
 FuturesSizes SizesFor(const EngineLimits& limits) {
   return {.accounts = limits.max_accounts,
           .contracts = limits.max_symbols,
-          .stakes = limits.max_account_symbols};
+          .contract_accounts = limits.max_account_symbols};
 }
 
 }  // namespace
@@ -115,7 +115,7 @@ void MatchingEngine::Impl::Contracts::TakeRulesNumber() {
   if (engine_.rules() >= kRulesOfOpenNotional) {
     engine_.events_.ReportOpenNotional(state_);
   }
-  if (engine_.rules() >= kRulesOfHoldingTotals) {
+  if (engine_.rules() >= kRulesOfPositionTotals) {
     state_.CountRealised();
   }
   state_.set_safeguards(engine_.safeguards());
@@ -140,7 +140,7 @@ void MatchingEngine::Impl::Contracts::TakeStatus(std::uint32_t slot) {
 }
 
 void MatchingEngine::Impl::Contracts::TakeSizes() {
-  state_.LimitStakes(engine_.SizeOf(Pool::kAccountSymbols));
+  state_.LimitContractAccounts(engine_.SizeOf(Pool::kAccountSymbols));
 }
 
 MatchingEngine::Impl::~Impl() = default;
@@ -183,7 +183,7 @@ RejectReason MatchingEngine::Impl::DispatchContract(std::span<const std::byte> c
 
 RejectReason MatchingEngine::Impl::Contracts::CheckContract(const Symbol& symbol,
                                                             const Contract& terms,
-                                                            FuturesTerms& futures) const {
+                                                            ContractSpec& futures) const {
   const SymbolRecord& record = symbol.record;
   futures = {.price_scale = record.price_scale,
              .quantity_scale = record.quantity_scale,
@@ -226,7 +226,7 @@ RejectReason MatchingEngine::Impl::Contracts::SetContract(std::span<const std::b
                    .interest = codec.fundingInterest(),
                    .cap = codec.fundingCap(),
                    .highest_leverage = terms.tiers.front().highest_leverage};
-  FuturesTerms futures{};
+  ContractSpec futures{};
   futures.liquidation_ppm = codec.liquidationFeePpm();
   if (const RejectReason reason = CheckContract(symbol, terms, futures);
       reason != RejectReason::NONE) {
@@ -283,7 +283,7 @@ bool MatchingEngine::Impl::Contracts::IsAccountOfFund(std::uint32_t account) con
 
 // Fees and the smallest notional are those of the symbol.
 void MatchingEngine::Impl::Contracts::TakeRules(std::uint32_t slot) {
-  FuturesTerms futures = state_.Contract(slot).terms;
+  ContractSpec futures = state_.Contract(slot).terms;
   const SymbolRecord& record = engine_.symbols_[slot].record;
   futures.maker_ppm = record.maker_fee_ppm;
   futures.taker_ppm = record.taker_fee_ppm;
@@ -372,9 +372,10 @@ RejectReason MatchingEngine::Impl::Contracts::ChangeHolding(std::span<const std:
     return RejectReason::INVALID_DEFINITION;
   }
   // Orders that need no margin are not known to the rules of accounts.
-  const std::uint32_t stake = is_for_all ? 0 : state_.FindStake(account, slot);
-  const bool is_on = is_for_all ? state_.Account(account).is_hedged
-                                : stake != 0 && state_.StakeAt(stake).is_isolated;
+  const std::uint32_t contract_account = is_for_all ? 0 : state_.FindContractAccount(account, slot);
+  const bool is_on =
+      is_for_all ? state_.Account(account).is_hedged
+                 : contract_account != 0 && state_.ContractAccountAt(contract_account).is_isolated;
   if ((what == What::MARGIN_TYPE || what == What::POSITION_MODE) && is_on != (value == 1) &&
       HasOrders(account, is_for_all ? 0 : slot)) {
     return RejectReason::HAS_OPEN_ORDERS;
@@ -403,10 +404,10 @@ RejectReason MatchingEngine::Impl::Contracts::ChangeHolding(std::span<const std:
       break;
   }
   if (reason == RejectReason::NONE) {
-    ReportHolding(account, is_for_all ? 0 : slot, side,
-                  {.what = static_cast<What::Value>(what),
-                   .amount = is_amount ? value : 0,
-                   .is_answer = true});
+    ReportPosition(account, is_for_all ? 0 : slot, side,
+                   {.what = static_cast<What::Value>(what),
+                    .amount = is_amount ? value : 0,
+                    .is_response = true});
   }
   return reason;
 }
@@ -454,7 +455,7 @@ RejectReason MatchingEngine::Impl::Contracts::PayFund(std::uint32_t slot, std::i
   return RejectReason::NONE;
 }
 
-MatchingEngine::Impl::Answer MatchingEngine::Impl::Contracts::QueryHoldings(
+MatchingEngine::Impl::Answer MatchingEngine::Impl::Contracts::QueryPositions(
     std::uint32_t account) const {
   const FuturesAccount& owner = state_.Account(account);
   engine_.events_.WriteFuturesWalletRow(engine_.context_.account,
@@ -464,26 +465,27 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::Contracts::QueryHoldings(
                                          .asset = engine_.assets_[asset_].id,
                                          .is_hedged = owner.is_hedged});
   std::uint32_t rows = 1;
-  for (std::uint32_t stake = owner.first_stake; stake != 0; stake = state_.StakeAt(stake).next) {
-    for (std::uint32_t holding = 2 * stake; holding < 2 * stake + (owner.is_hedged ? 2 : 1);
-         ++holding) {
-      const Holding& one = state_.HoldingAt(holding);
-      const Stake& at = state_.StakeAt(stake);
+  for (std::uint32_t contract_account = owner.first_contract_account; contract_account != 0;
+       contract_account = state_.ContractAccountAt(contract_account).next) {
+    for (std::uint32_t holding = 2 * contract_account;
+         holding < 2 * contract_account + (owner.is_hedged ? 2 : 1); ++holding) {
+      const Holding& one = state_.PositionAt(holding);
+      const ContractAccount& at = state_.ContractAccountAt(contract_account);
       const FuturesContract& contract = state_.Contract(at.contract);
       const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
-      engine_.events_.WriteHoldingRow(engine_.context_.account, engine_.symbols_[at.contract], one,
-                                      {.average = AverageOf(contract.terms, one),
-                                       .mark = contract.mark,
-                                       .value = value,
-                                       .profit = ProfitOf(contract, one),
-                                       .initial_margin = HoldingMargin(state_, holding),
-                                       .order_margin = OrderMargin(state_, holding),
-                                       .maintenance = contract.terms.Maintenance(value),
-                                       .liquidation_price = LiquidationPrice(state_, holding),
-                                       .leverage = at.leverage,
-                                       .side = state_.SideOf(holding),
-                                       .is_isolated = at.is_isolated,
-                                       .deleveraging_rank = DeleveragingRank(state_, holding)});
+      engine_.events_.WritePositionRow(engine_.context_.account, engine_.symbols_[at.contract], one,
+                                       {.average = AverageOf(contract.terms, one),
+                                        .mark = contract.mark,
+                                        .value = value,
+                                        .profit = ProfitOf(contract, one),
+                                        .initial_margin = PositionMargin(state_, holding),
+                                        .order_margin = OrderMargin(state_, holding),
+                                        .maintenance = contract.terms.Maintenance(value),
+                                        .liquidation_price = LiquidationPrice(state_, holding),
+                                        .leverage = at.leverage,
+                                        .side = state_.SideOf(holding),
+                                        .is_isolated = at.is_isolated,
+                                        .deleveraging_rank = DeleveragingRank(state_, holding)});
       ++rows;
     }
   }

@@ -13,7 +13,7 @@
 namespace lockstep {
 
 FeeRates MatchingEngine::Impl::Contracts::RatesOf(const Order& maker, std::uint32_t taker) const {
-  const FuturesTerms& terms = state_.Contract(maker.symbol).terms;
+  const ContractSpec& terms = state_.Contract(maker.symbol).terms;
   FeeRates rates{.maker_ppm = terms.maker_ppm, .taker_ppm = terms.taker_ppm};
   if (engine_.terms_.HasFees() && state_.Has(Safeguard::kOwnFees)) [[unlikely]] {
     const FeeRates usual = rates;
@@ -36,10 +36,10 @@ MatchingEngine::Impl::Contracts::TriedMatch MatchingEngine::Impl::Contracts::Mat
 }
 
 // A forced order has its own limit, and is not tried.
-MatchingEngine::Impl::Contracts::Ruined MatchingEngine::Impl::Contracts::CheckMatch(
+MatchingEngine::Impl::Contracts::Bankrupt MatchingEngine::Impl::Contracts::CheckMatch(
     Taker& taker, std::uint32_t maker_slot, std::int64_t lots) {
   if (engine_.rules() < kRulesOfEquity) {
-    return Ruined::kNobody;
+    return Bankrupt::kNobody;
   }
   const Order& maker = engine_.book_.orders[maker_slot];
   const FuturesContract& contract = state_.Contract(maker.symbol);
@@ -53,19 +53,19 @@ MatchingEngine::Impl::Contracts::Ruined MatchingEngine::Impl::Contracts::CheckMa
                       .end_reason = EndReason::NO_EQUITY,
                       .ended = true});
     engine_.events_.AnswerAgain(answered);
-    return Ruined::kMaker;
+    return Bankrupt::kMaker;
   }
   if (forced_ != nullptr) {
-    return Ruined::kNobody;
+    return Bankrupt::kNobody;
   }
   if (taker.account != maker.account) {
     trial = FillTrial(state_, taker.account, maker.symbol);
   }
   if (!trial.Bears(contract, match.taker)) {
     engine_.ExpireTaker(taker, EndReason::NO_EQUITY);
-    return Ruined::kTaker;
+    return Bankrupt::kTaker;
   }
-  return Ruined::kNobody;
+  return Bankrupt::kNobody;
 }
 
 // ---- dry runs ----

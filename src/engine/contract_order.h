@@ -11,7 +11,7 @@ struct ContractOrder {
   // What the match that is being reported has realised, and the funding that was booked before it.
   std::int64_t profit;
   std::int64_t funding;
-  std::uint64_t other_id;  // OrderTerms::other_order_id
+  std::uint64_t other_id;  // OrderAttributes::other_order_id
   HoldingSide side;
   bool is_reducing;  // it may only reduce the holding
   bool is_forced;    // by a liquidation or a fund; such an order never rests

@@ -27,7 +27,7 @@ RejectReason MatchingEngine::Impl::Contracts::ReasonOf(FuturesRefusal refusal) {
       return RejectReason::ONLY_REDUCING;
     case FuturesRefusal::kNothingToReduce:
       return RejectReason::NOTHING_TO_REDUCE;
-    case FuturesRefusal::kTooManyHoldings:
+    case FuturesRefusal::kTooManyPositions:
       return RejectReason::TOO_MANY_HOLDINGS;
     case FuturesRefusal::kTooLarge:
       return RejectReason::HOLDING_TOO_LARGE;
@@ -43,9 +43,9 @@ RejectReason MatchingEngine::Impl::Contracts::ReasonOf(FuturesRefusal refusal) {
       return RejectReason::NOTHING_TO_CHANGE;
     case FuturesRefusal::kHasOrders:
       return RejectReason::HAS_OPEN_ORDERS;
-    case FuturesRefusal::kHasHolding:
+    case FuturesRefusal::kHasPosition:
       return RejectReason::HAS_HOLDING;
-    case FuturesRefusal::kNoHolding:
+    case FuturesRefusal::kNoPosition:
       return RejectReason::NO_HOLDING;
   }
   return RejectReason::INVALID_DEFINITION;
@@ -177,7 +177,7 @@ RejectReason MatchingEngine::Impl::Contracts::CheckMargin(std::uint32_t account,
 // ---- a new order ----
 
 // Check i refuses an order that closes nothing, and in hedge mode one that is larger than the holding.
-RejectReason MatchingEngine::Impl::Contracts::CutToHolding(OrderRequest& request) const {
+RejectReason MatchingEngine::Impl::Contracts::CutToPosition(OrderRequest& request) const {
   const std::int64_t held = ReducibleLots(state_, engine_.account_, engine_.symbol_,
                                           request.holding_side, request.side == kBuy);
   if (held == 0 || (!request.is_reduce_only && request.quantity_lots > held)) {
@@ -207,7 +207,7 @@ RejectReason MatchingEngine::Impl::Contracts::NewOrder(OrderRequest request) {
     reason = CheckForm(symbol, request);
   }
   if (reason == RejectReason::NONE && IsReducing(request)) {
-    reason = CutToHolding(request);
+    reason = CutToPosition(request);
   }
   if (reason == RejectReason::NONE) {
     reason = CheckPlacement(request);
@@ -264,7 +264,7 @@ FuturesOrder MatchingEngine::Impl::Contracts::WithoutAmounts(std::uint32_t slot)
 void MatchingEngine::Impl::Contracts::CountOpen(std::uint32_t slot, std::int64_t lots) {
   const Order& order = engine_.book_.orders[slot];
   if (!orders_[slot].is_reducing && !order.HasTrigger() && lots != 0) {
-    const FuturesTerms& terms = state_.Contract(order.symbol).terms;
+    const ContractSpec& terms = state_.Contract(order.symbol).terms;
     ChangeOpenOrders(state_, WithoutAmounts(slot), terms.Notional(lots, order.price_ticks));
   }
 }
@@ -335,12 +335,12 @@ void MatchingEngine::Impl::Contracts::EndFill(const Taker& taker, std::uint32_t 
   const Order& maker = engine_.book_.orders[maker_slot];
   for (const std::uint32_t slot : {maker_slot, taker.slot}) {
     const Order& order = engine_.book_.orders[slot];
-    ReportHolding(order.account, order.symbol, orders_[slot].side,
-                  {.what = sbe::HoldingChange::TRADE,
-                   .profit = orders_[slot].profit,
-                   .amount = -fees_[slot == maker_slot ? 0 : 1],
-                   .funding = orders_[slot].funding,
-                   .trade_id = engine_.symbols_[order.symbol].record.last_trade_id});
+    ReportPosition(order.account, order.symbol, orders_[slot].side,
+                   {.what = sbe::HoldingChange::TRADE,
+                    .profit = orders_[slot].profit,
+                    .amount = -fees_[slot == maker_slot ? 0 : 1],
+                    .funding = orders_[slot].funding,
+                    .trade_id = engine_.symbols_[order.symbol].record.last_trade_id});
     orders_[slot].profit = 0;
   }
   CancelLarger(maker.account_symbol, taker.slot);
@@ -357,14 +357,16 @@ std::int64_t MatchingEngine::Impl::Contracts::Reducible(std::uint32_t slot) cons
   return ReducibleLots(state_, order.account, order.symbol, orders_[slot].side, order.side == kBuy);
 }
 
-void MatchingEngine::Impl::Contracts::ReportHolding(std::uint32_t account, std::uint32_t symbol,
-                                                    HoldingSide side, const Change& change) const {
+void MatchingEngine::Impl::Contracts::ReportPosition(std::uint32_t account, std::uint32_t symbol,
+                                                     HoldingSide side, const Change& change) const {
   const std::uint32_t holder = HolderOf(account, symbol);
-  const std::uint32_t stake = symbol == 0 ? 0 : state_.FindStake(holder, symbol);
-  const std::uint32_t holding = stake == 0 ? 0 : state_.FindHolding(holder, symbol, side);
-  engine_.events_.WriteHoldingUpdate(
+  const std::uint32_t contract_account =
+      symbol == 0 ? 0 : state_.FindContractAccount(holder, symbol);
+  const std::uint32_t holding =
+      contract_account == 0 ? 0 : state_.FindPosition(holder, symbol, side);
+  engine_.events_.WritePositionUpdate(
       engine_.accounts_[account].id, symbol == 0 ? nullptr : &engine_.symbols_[symbol],
-      holding == 0 ? Holding{} : state_.HoldingAt(holding),
+      holding == 0 ? Holding{} : state_.PositionAt(holding),
       {.wallet = state_.Account(holder).wallet,
        .all_isolated = IsolatedMargins(state_, holder),
        .profit = change.profit,
@@ -379,9 +381,10 @@ void MatchingEngine::Impl::Contracts::ReportHolding(std::uint32_t account, std::
        .leverage = symbol == 0 ? 0 : state_.LeverageOf(holder, symbol),
        .change = change.what,
        .side = side,
-       .is_isolated = stake != 0 && state_.StakeAt(stake).is_isolated,
+       .is_isolated =
+           contract_account != 0 && state_.ContractAccountAt(contract_account).is_isolated,
        .is_hedged = state_.Account(holder).is_hedged,
-       .is_answer = change.is_answer});
+       .is_response = change.is_response});
 }
 
 }  // namespace lockstep

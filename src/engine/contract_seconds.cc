@@ -75,10 +75,10 @@ void MatchingEngine::Impl::Contracts::OpenEntry(bool is_new_second) {
   if (is_new_second) {
     for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
       if (IsContract(slot)) {
-        PassSecond(slot, awaits_funds_);
+        OnSecond(slot, awaits_funds_);
       }
     }
-    BeginLook(state_);
+    BeginMarginChecks(state_);
     awaits_funds_ = true;
     has_work_ = true;
   }
@@ -91,12 +91,12 @@ void MatchingEngine::Impl::Contracts::OpenEntry(bool is_new_second) {
   bool is_done = true;
   for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
     if (IsContract(slot)) {
-      is_done = ContinueFunding(state_, *this, slot, engine_.limits_.holdings_in_entry) && is_done;
+      is_done = ContinueFunding(state_, *this, slot, engine_.limits_.positions_in_entry) && is_done;
       is_done = (closes_last || ContinueClosing(slot)) && is_done;
     }
   }
-  const bool has_looked = LookAtScopes(state_, *this,
-                                       {.most_steps = engine_.limits_.steps_in_entry,
+  const bool has_looked = CheckMargins(state_, *this,
+                                       {.max_steps = engine_.limits_.steps_in_entry,
                                         .calls_margin = engine_.rules() >= kRulesOfMarginCalls});
   if (has_looked && std::exchange(awaits_funds_, false)) {
     for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
@@ -113,7 +113,7 @@ void MatchingEngine::Impl::Contracts::OpenEntry(bool is_new_second) {
   has_work_ = !is_done || !has_looked;
 }
 
-void MatchingEngine::Impl::Contracts::PassSecond(std::uint32_t slot, bool is_behind) {
+void MatchingEngine::Impl::Contracts::OnSecond(std::uint32_t slot, bool is_behind) {
   const Symbol& symbol = engine_.symbols_[slot];
   // All holdings must be closed at one mark and after the same fundings, or the money does not balance.
   if (state_.Contract(slot).is_closing || symbol.record.status == kClosed) {
@@ -126,7 +126,7 @@ void MatchingEngine::Impl::Contracts::PassSecond(std::uint32_t slot, bool is_beh
                            .is_halted = IsHalted(slot),
                            .first_rate_ppm = state_.Contract(slot).terms.tiers.front().rate_ppm,
                            .settled_mark = state_.Contract(slot).settled_mark};
-  const std::optional<DueFunding> funding = prices.PassSecond(engine_.now_ns_, book, guards);
+  const std::optional<DueFunding> funding = prices.OnSecond(engine_.now_ns_, book, guards);
   if (prices.mark() != 0) {
     SetMark(state_, slot, prices.mark());
   }
@@ -146,7 +146,7 @@ void MatchingEngine::Impl::Contracts::PassSecond(std::uint32_t slot, bool is_beh
                       : std::nullopt,
        .open_lots = state_.Contract(slot).long_lots,
        .fund_equity = EquityOfFund(state_, slot),
-       .fund_lots = state_.HoldingAt(state_.HoldingOfFund(slot)).lots,
+       .fund_lots = state_.PositionAt(state_.PositionOfFund(slot)).lots,
        .is_stale = prices.is_stale(),
        .is_funded = funding.has_value(),
        .is_behind = is_behind});
@@ -161,7 +161,7 @@ bool MatchingEngine::Impl::Contracts::ContinueClosing(std::uint32_t slot) {
   }
   if (!state_.Contract(slot).is_closing) {
     engine_.SetStatus(symbol, kCancelOnly);
-    for (std::uint32_t cancelled = 0; cancelled < engine_.limits_.holdings_in_entry; ++cancelled) {
+    for (std::uint32_t cancelled = 0; cancelled < engine_.limits_.positions_in_entry; ++cancelled) {
       const LevelAt& bid = symbol.Side(kBuy).best;
       const LevelAt& best = bid.slot != 0 ? bid : symbol.Side(kSell).best;
       const std::uint32_t order =
@@ -174,7 +174,7 @@ bool MatchingEngine::Impl::Contracts::ContinueClosing(std::uint32_t slot) {
     }
   }
   if (!state_.Contract(slot).is_closing ||
-      !lockstep::ContinueClosing(state_, *this, slot, engine_.limits_.holdings_in_entry)) {
+      !lockstep::ContinueClosing(state_, *this, slot, engine_.limits_.positions_in_entry)) {
     return false;
   }
   engine_.SetStatus(symbol, kClosed);
@@ -184,7 +184,7 @@ bool MatchingEngine::Impl::Contracts::ContinueClosing(std::uint32_t slot) {
 
 // ---- what the rules need from the order books ----
 
-void MatchingEngine::Impl::Contracts::CancelOrders(const Scope& scope) {
+void MatchingEngine::Impl::Contracts::CancelOrders(const MarginGroup& scope) {
   const auto cancel_in = [&](std::uint32_t contract) {
     const std::uint32_t pair = engine_.FindAccountSymbol(scope.account, contract);
     std::uint32_t next = 0;
@@ -203,8 +203,8 @@ void MatchingEngine::Impl::Contracts::CancelOrders(const Scope& scope) {
   // An account has no stake in a contract in which it has only orders with a trigger.
   for (std::uint32_t slot = 1; slot <= engine_.symbol_count_; ++slot) {
     if (IsContract(slot)) {
-      const std::uint32_t stake = state_.FindStake(scope.account, slot);
-      if (stake == 0 || !state_.StakeAt(stake).is_isolated) {
+      const std::uint32_t contract_account = state_.FindContractAccount(scope.account, slot);
+      if (contract_account == 0 || !state_.ContractAccountAt(contract_account).is_isolated) {
         cancel_in(slot);
       }
     }
@@ -251,28 +251,28 @@ void MatchingEngine::Impl::Contracts::Trade(const ForcedOrder& order, ForcedTrad
   }
 }
 
-void MatchingEngine::Impl::Contracts::CallMargin(const Scope& scope) {
-  ForEachHolding(state_, scope, [&](std::uint32_t holding) {
-    const Stake& stake = state_.StakeOf(holding);
-    const Holding& one = state_.HoldingAt(holding);
-    const FuturesContract& contract = state_.Contract(stake.contract);
+void MatchingEngine::Impl::Contracts::CallMargin(const MarginGroup& scope) {
+  ForEachPosition(state_, scope, [&](std::uint32_t holding) {
+    const ContractAccount& contract_account = state_.ContractAccountOf(holding);
+    const Holding& one = state_.PositionAt(holding);
+    const FuturesContract& contract = state_.Contract(contract_account.contract);
     engine_.events_.WriteMarginCall(
-        engine_.accounts_[scope.account].id, engine_.symbols_[stake.contract], one,
+        engine_.accounts_[scope.account].id, engine_.symbols_[contract_account.contract], one,
         {.wallet = state_.Account(scope.account).wallet,
          .mark = contract.mark,
          .profit = ProfitOf(contract, one),
          .maintenance = contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark)),
          .side = state_.SideOf(holding),
-         .is_isolated = stake.is_isolated});
+         .is_isolated = contract_account.is_isolated});
   });
 }
 
-void MatchingEngine::Impl::Contracts::Report(const HoldingReport& report) {
+void MatchingEngine::Impl::Contracts::Report(const PositionReport& report) {
   if (FuturesState::IsFund(report.account)) {
     return;
   }
   const bool is_closed = report.lots != 0;
-  ReportHolding(
+  ReportPosition(
       report.account, report.contract, report.side,
       {.what = NameOf(report.change),
        .profit = report.profit,

@@ -22,7 +22,7 @@ std::int64_t MatchingEngine::Impl::Contracts::MarkTicks(std::uint32_t slot, bool
 
 RejectReason MatchingEngine::Impl::Contracts::CheckWithTrigger(const Symbol& symbol,
                                                                const OrderRequest& request) const {
-  const bool is_whole = IsReducing(request) && request.quantity_lots == kWholeHolding;
+  const bool is_whole = IsReducing(request) && request.quantity_lots == kWholePosition;
   OrderRequest checked = request;
   if (is_whole) {
     const Filters& filters = symbol.record.filters;

@@ -118,7 +118,7 @@ class MatchingEngine::Impl {
                ? now_ns_
                : std::min({requests_.NextDeadlineNs(), counted_.NextDeadlineNs(),
                            countdowns_.NextDeadlineNs(),
-                           is_calling_ || contracts_ != nullptr ? NextSecondNs() : INT64_MAX});
+                           has_auction_ || contracts_ != nullptr ? NextSecondNs() : INT64_MAX});
   }
   // The rules number of the state. Ask it wherever rules of docs/matching.md have changed.
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
@@ -193,24 +193,24 @@ class MatchingEngine::Impl {
   // Decides whether the current command, which has a request id, is executed. Returns the place
   // that remembers its outcome; nullptr: it has been answered.
   RequestOutcome* AdmitRequest(const Upcoming& upcoming, std::span<const std::byte> command) {
-    if (rules_ < kRulesOfCountedRequests) {
+    if (rules_ < kRulesOfSequencedRequests) {
       return AdmitByTable(upcoming.request_hash, command);
     }
-    const CountedRequests::Request request{.hash = upcoming.series_hash,
-                                           .second = second_,
-                                           .account = context_.account,
-                                           .high = context_.request_id_high,
-                                           .low = context_.request_id_low};
-    const CountedRequests::Place series = counted_.Find(request);
+    const SequencedRequests::Request request{.hash = upcoming.series_hash,
+                                             .second = second_,
+                                             .account = context_.account,
+                                             .high = context_.request_id_high,
+                                             .low = context_.request_id_low};
+    const SequencedRequests::Place series = counted_.Find(request);
     RequestOutcome* const next = counted_.Next(series, request);
     return next != nullptr ? next : AdmitUnusual(upcoming, series, request, command);
   }
   RequestOutcome* AdmitByTable(std::uint32_t hash, std::span<const std::byte> command);
   [[gnu::noinline]] RequestOutcome* AdmitUnusual(const Upcoming& upcoming,
-                                                 CountedRequests::Place series,
-                                                 const CountedRequests::Request& request,
+                                                 SequencedRequests::Place series,
+                                                 const SequencedRequests::Request& request,
                                                  std::span<const std::byte> command);
-  RequestOutcome* AdmitByNumber(const CountedRequests::Request& request,
+  RequestOutcome* AdmitByNumber(const SequencedRequests::Request& request,
                                 std::span<const std::byte> command);
   RequestOutcome* Remember(std::uint32_t hash, std::uint32_t vacancy, RequestPlaces::Holder holder);
   // Returns the place of the first outcome if the command is executed again, because its first
@@ -224,7 +224,7 @@ class MatchingEngine::Impl {
   }
   [[nodiscard]] RequestPlaces::Holder HolderOfRequest() const;
   // Whether the header says that the request id counts.
-  [[nodiscard]] bool IsCounted() const { return (context_.flags & kCommandIsCounted) != 0; }
+  [[nodiscard]] bool IsSequenced() const { return (context_.flags & kCommandIsSequenced) != 0; }
   // Forgets what has expired, if that is necessary.
   [[nodiscard]] bool HasRoom(RequestPlaces::Holder holder, std::uint32_t places);
   // How much each command forgets: more than it can add, so that memory shrinks under load.
@@ -262,7 +262,7 @@ class MatchingEngine::Impl {
 
   // Applies a ReplaceOrder of the usual shape in a short way, if it only moves an order to another
   // price. Returns the order. nullptr: nothing has changed, and the command needs Dispatch.
-  [[gnu::flatten]] const Order* MoveDirectly(std::span<const std::byte> command);
+  [[gnu::flatten]] const Order* RepriceFast(std::span<const std::byte> command);
 
   // ---- order_commands.cc ----
   [[gnu::flatten]] RejectReason NewOrder(std::span<const std::byte> command);
@@ -314,7 +314,7 @@ class MatchingEngine::Impl {
 
   // ---- order_checks.cc: §4 of docs/matching.md ----
   [[nodiscard]] bool IsSelfTradeMode(std::uint8_t mode) const {
-    return mode <= kDecrement || (mode == kTransfer && rules_ >= kRulesOfAccountTerms);
+    return mode <= kDecrement || (mode == kTransfer && rules_ >= kRulesOfAccountProfiles);
   }
   // What is left of an order, as a request without a name.
   [[nodiscard]] static OrderRequest RequestOf(const Order& order) {
@@ -388,10 +388,10 @@ class MatchingEngine::Impl {
   [[nodiscard]] bool HasTerms(const OrderRequest& request) const {
     return IsConditional(request) || request.display_lots != 0 || request.peg != 0;
   }
-  [[gnu::noinline]] RejectReason NewWithTerms(std::uint32_t symbol, OrderRequest request);
-  [[gnu::noinline]] void ReadTerms(const OrderTerms& terms, OrderRequest& request) const;
+  [[gnu::noinline]] RejectReason NewExtended(std::uint32_t symbol, OrderRequest request);
+  [[gnu::noinline]] void ReadTerms(const OrderAttributes& terms, OrderRequest& request) const;
   // Places a checked order of the current account and symbol. One with a trigger then waits.
-  void PlaceWithTerms(const OrderRequest& request);
+  void PlaceExtended(const OrderRequest& request);
   [[nodiscard]] static RejectReason CheckTrigger(const Symbol& symbol, const OrderRequest& request);
   // Checks 4 to 21 for an order with a trigger, without those that depend on the last price if it is
   // `pending`. Sets the price of one that names none.
@@ -446,7 +446,7 @@ class MatchingEngine::Impl {
   void SetProtectedPrice(const Symbol& symbol, std::uint32_t order, std::int64_t trigger);
   // Changes the price of an order outside the book, and what is locked for it.
   void SetPrice(const Symbol& symbol, std::uint32_t order, std::int64_t price_ticks);
-  void TradeReached(Symbol& symbol);
+  void RunTriggered(Symbol& symbol);
   void StartReached(Symbol& symbol, std::uint32_t order);
   // Lets an order trade that is in all indexes but the book, and has its lock.
   Taker Work(Symbol& symbol, std::uint32_t order);
@@ -473,7 +473,7 @@ class MatchingEngine::Impl {
   // An order that was outside the book comes in: it takes its price, but none that is worse than before.
   [[gnu::cold, gnu::noinline]] void TakePegPrice(const Symbol& symbol, std::uint32_t order);
   [[nodiscard]] bool IsPegged(std::uint32_t order) const {
-    return book_.orders[order].has_terms && trails_[order].peg != 0;
+    return book_.orders[order].is_extended && trails_[order].peg != 0;
   }
   // Whether a move needs a second part for the order.
   [[nodiscard]] bool HasRest(std::uint32_t order) const {
@@ -485,7 +485,7 @@ class MatchingEngine::Impl {
   // ---- list_commands.cc: §14 of docs/matching.md ----
 
   struct ListRequest {
-    std::array<OrderRequest, kMostListed> orders{};
+    std::array<OrderRequest, kMaxListed> orders{};
     std::size_t count = 0;
     bool has_working = false;
     bool pays = false;  // the working order buys what the others sell
@@ -514,7 +514,7 @@ class MatchingEngine::Impl {
   // ---- listed_orders.cc: the same section ----
 
   [[nodiscard]] std::uint32_t ListOf(std::uint32_t order) const {
-    return book_.orders[order].has_terms ? triggers_[order].list : 0;
+    return book_.orders[order].is_extended ? triggers_[order].list : 0;
   }
   // Whether the lock of the order is one with that of others.
   [[nodiscard]] bool SharesLock(std::uint32_t order) const {
@@ -524,7 +524,7 @@ class MatchingEngine::Impl {
   // What the order has locked itself.
   [[nodiscard]] std::int64_t OwnLock(const Symbol& symbol, std::uint32_t order) const {
     const Order& locks = book_.orders[order];
-    return locks.has_terms && SharesLock(order)
+    return locks.is_extended && SharesLock(order)
                ? 0
                : symbol.Lock(locks.side, locks.price_ticks, OpenLots(order));
   }
@@ -541,8 +541,8 @@ class MatchingEngine::Impl {
   void ExpireOther(std::uint32_t order);
   void LeavePair(std::uint32_t order);
   // Settles a match with an order that has terms. Before its reports.
-  [[gnu::cold, gnu::noinline]] void SettleWithTerms(const Taker& taker, std::uint32_t maker,
-                                                    std::int64_t price_ticks, Settlement& s);
+  [[gnu::cold, gnu::noinline]] void SettleExtended(const Taker& taker, std::uint32_t maker,
+                                                   std::int64_t price_ticks, Settlement& s);
   void KeepForLegs(std::uint32_t working, std::int64_t received);
   // The rest of a fill, after its reports.
   [[gnu::cold, gnu::noinline]] void EndFill(const Taker& taker, std::uint32_t maker);
@@ -555,9 +555,9 @@ class MatchingEngine::Impl {
   // Ends what is still open of a list.
   void EndList(std::uint32_t list, const OrderReport& report);
   void FinishList(std::uint32_t list);
-  [[gnu::cold, gnu::noinline]] void CancelWithTerms(std::uint32_t order, EndReason reason,
-                                                    std::string_view request_client_id);
-  [[gnu::cold, gnu::noinline]] void ForgetWithTerms(std::uint32_t order);
+  [[gnu::cold, gnu::noinline]] void CancelExtended(std::uint32_t order, EndReason reason,
+                                                   std::string_view request_client_id);
+  [[gnu::cold, gnu::noinline]] void ForgetExtended(std::uint32_t order);
   // A maker that shares its lock loses lots to a prevented match.
   void UnlockPrevented(std::uint32_t maker, std::int64_t lots);
   void ReportPreventedPair(const Taker& taker, std::uint32_t maker, std::int64_t lots);
@@ -574,11 +574,11 @@ class MatchingEngine::Impl {
 
   [[nodiscard]] RejectReason CheckDisplay(const Symbol& symbol, const OrderRequest& request) const;
   [[nodiscard]] bool IsIceberg(std::uint32_t order) const {
-    return book_.orders[order].has_terms && triggers_[order].display_lots != 0;
+    return book_.orders[order].is_extended && triggers_[order].display_lots != 0;
   }
   // What an order in the book has besides what it shows.
   [[nodiscard]] std::int64_t HiddenLots(std::uint32_t order) const {
-    return book_.orders[order].has_terms ? triggers_[order].hidden_lots : 0;
+    return book_.orders[order].is_extended ? triggers_[order].hidden_lots : 0;
   }
   // The leaves of an order, with what it hides.
   [[nodiscard]] std::int64_t OpenLots(std::uint32_t order) const {
@@ -612,10 +612,10 @@ class MatchingEngine::Impl {
   void SetReference(Symbol& symbol, std::int64_t price_ticks);
   [[nodiscard]] static std::uint64_t AuctionDigest(const Symbol& symbol);
   // Requires that the symbol has the status of a call.
-  void BeginCall(Symbol& symbol);
+  void BeginAuction(Symbol& symbol);
   [[gnu::cold, gnu::noinline]] void CallByTrade(Symbol& symbol);
   // An entry is the first one of its second. `before`: that of the last entry.
-  void PassSecond(std::uint32_t before);
+  void OnSecond(std::uint32_t before);
   void PassSecondOfCall(Symbol& symbol);
   // All that can trade does so at one price, and then continuous trading begins.
   void EndCall(Symbol& symbol, const Clearing& found);
@@ -646,9 +646,9 @@ class MatchingEngine::Impl {
   [[nodiscard]] std::uint64_t TriggerDigest(std::uint32_t order) const;
 
   // ---- saved_terms.cc ----
-  [[nodiscard]] std::uint32_t AccountTermsCount() const;
+  [[nodiscard]] std::uint32_t AccountProfileCount() const;
   [[nodiscard]] bool WriteAccountTerms(SnapshotWriter& writer) const;
-  Status LoadAccountTerms(const SnapshotHeader& header, SnapshotReader& reader);
+  Status LoadAccountProfiles(const SnapshotHeader& header, SnapshotReader& reader);
 
   // ---- solvency.cc ----
   void BeginSafeguards();
@@ -697,8 +697,8 @@ class MatchingEngine::Impl {
   void CancelResting(std::uint32_t order, EndReason reason, std::string_view request_client_id);
   // Removes an ended order from all indexes and frees its slot. What else is in its list may end too.
   void ForgetOrder(std::uint32_t order) {
-    if (book_.orders[order].has_terms) [[unlikely]] {
-      ForgetWithTerms(order);
+    if (book_.orders[order].is_extended) [[unlikely]] {
+      ForgetExtended(order);
     } else {
       RemoveOrder(order);
     }
@@ -752,8 +752,8 @@ class MatchingEngine::Impl {
   // Requires that there is no such account, and room for it. Returns its slot.
   std::uint32_t AddAccount(std::uint64_t id, std::uint8_t status);
   RejectReason SetAccountStatus(std::span<const std::byte> command);
-  RejectReason MoveFunds(std::uint64_t target, std::uint32_t asset_id, std::int64_t amount,
-                         std::uint64_t source, std::uint64_t number, bool is_deposit);
+  RejectReason AdjustBalance(std::uint64_t target, std::uint32_t asset_id, std::int64_t amount,
+                             std::uint64_t source, std::uint64_t number, bool is_deposit);
   RejectReason SetPoolSizes(std::span<const std::byte> command);
   [[nodiscard]] bool IsTradingStatus(std::uint8_t status) const;
   [[nodiscard]] bool IsValidDefinition(const SymbolRecord& record) const;
@@ -772,7 +772,9 @@ class MatchingEngine::Impl {
   // Lets the report of the side that has got the rebate name it, instead of a fee.
   [[gnu::cold, gnu::noinline]] void NameRebate(const Symbol& symbol, const Order& order,
                                                const Settlement& s, OrderReport& report) const;
-  [[nodiscard]] std::uint32_t Today() const { return second_ / AccountTermsTable::kSecondsPerDay; }
+  [[nodiscard]] std::uint32_t Today() const {
+    return second_ / AccountProfileTable::kSecondsPerDay;
+  }
 
   // ---- active_rules.cc ----
   RejectReason ActivateRules(std::span<const std::byte> command);
@@ -787,7 +789,7 @@ class MatchingEngine::Impl {
   RejectReason TransferOut(std::span<const std::byte> command);
   RejectReason TransferIn(std::span<const std::byte> command);
   [[nodiscard]] RejectReason CheckCredit(const sbe::TransferIn& codec, std::uint32_t account) const;
-  void Credit(const sbe::TransferIn& codec, std::uint32_t pair, TransferAnswer& answer);
+  void Credit(const sbe::TransferIn& codec, std::uint32_t pair, TransferResponse& response);
   void EndTransfer(std::string_view target, std::uint64_t number, bool is_credited);
   void MoveTransferred(std::uint32_t account, std::uint32_t asset, std::int64_t change,
                        std::uint64_t number);
@@ -812,7 +814,7 @@ class MatchingEngine::Impl {
 
     friend bool operator==(const Parts&, const Parts&) = default;
   };
-  RejectReason DispatchMove(std::span<const std::byte> command);
+  RejectReason DispatchMigration(std::span<const std::byte> command);
   std::uint32_t MoveOf(std::uint32_t symbol);
   void NoteNewSymbol(std::uint32_t symbol);
   RejectReason MoveSymbol(std::span<const std::byte> command);
@@ -828,11 +830,11 @@ class MatchingEngine::Impl {
   std::uint32_t RemoveQuietly(Symbol& symbol, std::uint32_t slot);
 
   // ---- moved_parts.cc ----
-  [[nodiscard]] MovedSymbol MovedOf(const Symbol& symbol, std::uint8_t status) const;
-  [[nodiscard]] MovedOrder MovedOf(const Symbol& symbol, std::uint32_t order) const;
-  [[nodiscard]] MovedIceberg MovedIcebergOf(std::uint32_t order) const;
-  [[nodiscard]] static MovedAuction MovedAuctionOf(const Symbol& symbol);
-  [[nodiscard]] MovedList MovedOf(std::uint32_t list) const;
+  [[nodiscard]] MigratedSymbol MovedOf(const Symbol& symbol, std::uint8_t status) const;
+  [[nodiscard]] MigratedOrder MovedOf(const Symbol& symbol, std::uint32_t order) const;
+  [[nodiscard]] MigratedIceberg MigratedIcebergOf(std::uint32_t order) const;
+  [[nodiscard]] static MigratedAuction MigratedAuctionOf(const Symbol& symbol);
+  [[nodiscard]] MigratedList MovedOf(std::uint32_t list) const;
   template <class Visitor>
   bool ForEachPart(const Symbol& symbol, std::uint8_t status, Visitor&& visitor) const;
   // Id of the order before it in the queue of its price, or of those that trade next; 0: none.
@@ -850,16 +852,16 @@ class MatchingEngine::Impl {
   RejectReason ImportChunk(std::span<const std::byte> command);
   RejectReason ImportSymbol(std::span<const std::byte> part, SymbolMove& move);
   RejectReason ImportFilters(std::span<const std::byte> part);
-  [[nodiscard]] bool IsValidMoved(const Symbol& symbol, const MovedOrder& moved) const;
+  [[nodiscard]] bool IsValidMoved(const Symbol& symbol, const MigratedOrder& moved) const;
   RejectReason ImportOrder(std::span<const std::byte> part);
   RejectReason ImportIceberg(std::span<const std::byte> part);
   RejectReason ImportAuction(std::span<const std::byte> part);
   RejectReason ImportList(std::span<const std::byte> part);
-  [[nodiscard]] bool MayBecome(const Order& order, const MovedOrder& moved) const;
+  [[nodiscard]] bool MayBecome(const Order& order, const MigratedOrder& moved) const;
   void DisableUnused(std::uint32_t slot);
-  std::uint32_t AddMoved(Symbol& symbol, std::uint32_t pair, const MovedOrder& moved);
-  void ChangeMoved(Symbol& symbol, std::uint32_t slot, const MovedOrder& moved);
-  static void SetAmounts(Order& order, const MovedOrder& moved);
+  std::uint32_t AddMoved(Symbol& symbol, std::uint32_t pair, const MigratedOrder& moved);
+  void ChangeMoved(Symbol& symbol, std::uint32_t slot, const MigratedOrder& moved);
+  static void SetAmounts(Order& order, const MigratedOrder& moved);
   void SortNewest(std::uint32_t slot);
   void PlaceMoved(const Symbol& symbol, std::uint32_t slot, std::uint64_t before_id);
   void ShowMoved(const Symbol& symbol, const Order& order, std::uint8_t action,
@@ -867,7 +869,7 @@ class MatchingEngine::Impl {
 
   // ---- moved_requests.cc ----
   RejectReason ImportAhead(std::span<const std::byte> command);
-  RejectReason RememberMoved(const MovedRequest& moved);
+  RejectReason RememberMoved(const MigratedRequest& moved);
   // `since`: only results of commands after this position.
   Answer QuerySymbolRequests(std::int64_t since, std::uint64_t after, std::uint32_t max_rows);
 
@@ -946,11 +948,11 @@ class MatchingEngine::Impl {
   Ledger ledger_;
   RequestPlaces request_places_;
   RequestTable requests_;
-  CountedRequests counted_;
+  SequencedRequests counted_;
   Transfers transfers_;
-  SymbolMoves moves_;
+  Migrations moves_;
   Countdowns countdowns_;
-  AccountTermsTable terms_;
+  AccountProfileTable terms_;
   std::unique_ptr<Contracts> contracts_;  // null: there is no perpetual contract
   std::uint32_t* scratch_;                // room for all orders, for one function at a time
   std::uint32_t asset_count_ = 0;
@@ -968,7 +970,7 @@ class MatchingEngine::Impl {
   bool counts_purchases_ = false;  // whether a symbol may have a maximum position
 
   std::uint64_t last_list_id_ = 0;
-  bool is_calling_ =
+  bool has_auction_ =
       false;  // whether a symbol may have a call, which needs an entry in each second
 
   EventWriter events_;

@@ -58,7 +58,7 @@ bool MatchingEngine::Impl::WriteSnapshot(SnapshotWriter& writer) const {
   header.countdowns = countdowns_.count();
   header.fee_asset = terms_.currency().asset;
   header.fee_series = terms_.currency().series;
-  header.account_terms = AccountTermsCount();
+  header.account_terms = AccountProfileCount();
   header.contracts = contracts_ == nullptr ? 0 : contracts_->count();
   header.symbol_limits = LimitsCount();
   const std::uint32_t newest = header.fee_asset | header.account_terms | header.symbol_limits |
@@ -154,7 +154,8 @@ bool MatchingEngine::Impl::WriteSnapshot(SnapshotWriter& writer) const {
   const auto write = [&](const RequestResult& result) {
     return writer.Write(BytesOf(Saved(result)));
   };
-  return requests_.ForEach(write) && (rules_ < kRulesOfCountedRequests || counted_.Write(writer)) &&
+  return requests_.ForEach(write) &&
+         (rules_ < kRulesOfSequencedRequests || counted_.Write(writer)) &&
          transfers_.Write(writer) && moves_.Write(writer) && WriteTriggers(writer) &&
          WriteLists(writer) && WriteAuctions(writer) && WriteCountdowns(writer) &&
          WriteAccountTerms(writer) && WriteLimits(writer) &&
@@ -229,7 +230,7 @@ Status MatchingEngine::Impl::LoadRecords(const SnapshotHeader& header, SnapshotR
   rules_ = header.rules;
   new_rules_ = header.rules;
   now_ns_ = header.now_ns;
-  second_ = CountedRequests::SecondOf(now_ns_);
+  second_ = SequencedRequests::SecondOf(now_ns_);
   position_ = header.position;
   term_ = header.term;
   for (std::uint32_t slot = 1; slot <= header.asset_count; ++slot) {
@@ -323,7 +324,7 @@ Status MatchingEngine::Impl::LoadRecords(const SnapshotHeader& header, SnapshotR
     }
     requests_.Restore(RequestFrom(request));
   }
-  if (rules_ >= kRulesOfCountedRequests) {
+  if (rules_ >= kRulesOfSequencedRequests) {
     if (Status status = counted_.Read(reader); !status.ok()) {
       return status;
     }
@@ -351,7 +352,7 @@ Status MatchingEngine::Impl::LoadRecords(const SnapshotHeader& header, SnapshotR
   if (Status status = LoadCountdowns(header, reader); !status.ok()) {
     return status;
   }
-  if (Status status = LoadAccountTerms(header, reader); !status.ok()) {
+  if (Status status = LoadAccountProfiles(header, reader); !status.ok()) {
     return status;
   }
   RelinkOwners();

@@ -43,7 +43,7 @@ namespace {
 
 // The size of the message header, the fixed block and `data_fields` client order ids. The terms of an
 // order take the space of three.
-static_assert(1 + sizeof(OrderTerms) <= 3 * (1 + limits::kMaxClientOrderIdBytes));
+static_assert(1 + sizeof(OrderAttributes) <= 3 * (1 + limits::kMaxClientOrderIdBytes));
 template <class Codec>
 constexpr std::size_t SpaceFor(int data_fields) {
   return kMessageHeaderBytes + Codec::sbeBlockLength() +
@@ -64,7 +64,7 @@ template <>
 constexpr int DataFields<sbe::SymbolDefinition>() {
   return 1;
 }
-static_assert(sizeof(HoldingTotals) <= limits::kMaxClientOrderIdBytes);
+static_assert(sizeof(PositionTotals) <= limits::kMaxClientOrderIdBytes);
 template <>
 constexpr int DataFields<sbe::HoldingUpdate>() {
   return 1;
@@ -182,15 +182,15 @@ std::size_t EventWriter::PutTerms(char* to, const Symbol& symbol, const Order& o
   const auto slot = static_cast<std::uint32_t>(&order - orders_);
   const Trigger& trigger = (*triggers_)[slot];
   const Trail& trail = (*trails_)[slot];
-  OrderTerms terms{.stop_price = trail.delta != 0 ? trail.stop_ticks : trigger.price_ticks,
-                   .working_ns = trigger.working_ns,
-                   .trailing_ns = trail.since_ns,
-                   .trailing_delta = trail.delta,
-                   .peg = trail.peg,
-                   .reserved = {},
-                   .list_id = trigger.list == 0 ? 0 : (*lists_)[trigger.list].id,
-                   .display_quantity = trigger.display_lots,
-                   .named_price = trail.named_ticks};
+  OrderAttributes terms{.stop_price = trail.delta != 0 ? trail.stop_ticks : trigger.price_ticks,
+                        .working_ns = trigger.working_ns,
+                        .trailing_ns = trail.since_ns,
+                        .trailing_delta = trail.delta,
+                        .peg = trail.peg,
+                        .reserved = {},
+                        .list_id = trigger.list == 0 ? 0 : (*lists_)[trigger.list].id,
+                        .display_quantity = trigger.display_lots,
+                        .named_price = trail.named_ticks};
   if (symbol.is_contract) {
     const ContractOrder& holding = contract_orders_[slot];
     terms.holding_side = static_cast<std::uint8_t>(holding.side);
@@ -200,10 +200,10 @@ std::size_t EventWriter::PutTerms(char* to, const Symbol& symbol, const Order& o
     terms.is_forced = holding.is_forced ? 1 : 0;
     terms.profit = holding.profit;
     terms.other_order_id = holding.other_id;
-    const std::uint32_t stake =
-        futures_ == nullptr ? 0 : futures_->FindStake(order.account, order.symbol);
-    if (stake != 0) {
-      for (const Holding& one : futures_->StakeAt(stake).holdings) {
+    const std::uint32_t contract_account =
+        futures_ == nullptr ? 0 : futures_->FindContractAccount(order.account, order.symbol);
+    if (contract_account != 0) {
+      for (const Holding& one : futures_->ContractAccountAt(contract_account).holdings) {
         terms.open_buys += one.open_buys;
         terms.open_sells += one.open_sells;
       }
@@ -258,7 +258,7 @@ void EventWriter::WriteExecution(const Symbol& symbol, const Order& order, const
   PutFields<4>(event, Event::sideEncodingOffset(), order, offsetof(Order, side));
   PutText(event, order.ClientId());
   PutText(event, report.request_client_id);
-  if (order.has_terms) [[unlikely]] {
+  if (order.is_extended) [[unlikely]] {
     // The order has only what the book shows of it.
     const std::int64_t hidden =
         (*triggers_)[static_cast<std::uint32_t>(&order - orders_)].hidden_lots;
@@ -527,11 +527,11 @@ void EventWriter::WritePricePosted(std::uint64_t symbol_sequence, std::uint64_t 
   Commit(event);
 }
 
-void EventWriter::WriteHoldingUpdate(std::uint64_t account, const Symbol* symbol,
-                                     const Holding& holding, const HoldingInfo& info) {
+void EventWriter::WritePositionUpdate(std::uint64_t account, const Symbol* symbol,
+                                      const Holding& holding, const PositionInfo& info) {
   auto event = Begin<sbe::HoldingUpdate>(account, symbol == nullptr ? 0 : symbol->record.id,
                                          symbol == nullptr ? 0 : symbol->record.sequence);
-  FillReply(event, 0, info.is_answer);
+  FillReply(event, 0, info.is_response);
   event.wallet(info.wallet)
       .quantity(holding.lots)
       .cost(holding.cost)
@@ -558,7 +558,7 @@ void EventWriter::WriteHoldingUpdate(std::uint64_t account, const Symbol* symbol
 }
 
 void EventWriter::WriteMarginCall(std::uint64_t account, const Symbol& symbol,
-                                  const Holding& holding, const CalledHolding& info) {
+                                  const Holding& holding, const CalledPosition& info) {
   auto event = Begin<sbe::MarginCall>(account, symbol.record.id, symbol.record.sequence);
   FillReply(event, 0, false);
   event.wallet(info.wallet)
@@ -587,8 +587,8 @@ void EventWriter::WriteFuturesWalletRow(std::uint64_t account, const WalletInfo&
   Commit(event);
 }
 
-void EventWriter::WriteHoldingRow(std::uint64_t account, const Symbol& symbol,
-                                  const Holding& holding, const HoldingAtMark& info) {
+void EventWriter::WritePositionRow(std::uint64_t account, const Symbol& symbol,
+                                   const Holding& holding, const PositionAtMark& info) {
   auto event = Begin<sbe::HoldingRow>(account, symbol.record.id, symbol.record.sequence);
   FillReply(event, 0, true);
   event.quantity(holding.lots)
@@ -612,19 +612,19 @@ void EventWriter::WriteHoldingRow(std::uint64_t account, const Symbol& symbol,
   Commit(event);
 }
 
-void EventWriter::WriteTransferReport(const TransferAnswer& answer) {
-  auto event = Begin<sbe::TransferReport>(answer.account, 0, 0);
+void EventWriter::WriteTransferReport(const TransferResponse& response) {
+  auto event = Begin<sbe::TransferReport>(response.account, 0, 0);
   FillReply(event, 0, true);
-  event.number(answer.number)
-      .nextNumber(answer.next_number)
-      .amount(answer.amount)
-      .sentPosition(answer.sent_position)
-      .sentTimeNs(answer.sent_ns)
-      .asset(answer.asset)
-      .state(answer.state)
+  event.number(response.number)
+      .nextNumber(response.next_number)
+      .amount(response.amount)
+      .sentPosition(response.sent_position)
+      .sentTimeNs(response.sent_ns)
+      .asset(response.asset)
+      .state(response.state)
       .reserved8(0)
-      .reason(static_cast<sbe::RejectReason::Value>(answer.reason));
-  PutText(event, answer.cluster);
+      .reason(static_cast<sbe::RejectReason::Value>(response.reason));
+  PutText(event, response.cluster);
   Commit(event);
 }
 

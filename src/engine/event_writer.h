@@ -99,7 +99,7 @@ struct MarkInfo {
   bool is_behind;
 };
 
-struct HoldingInfo {
+struct PositionInfo {
   std::int64_t wallet;
   std::int64_t all_isolated;
   std::int64_t profit;
@@ -114,10 +114,10 @@ struct HoldingInfo {
   HoldingSide side;
   bool is_isolated;
   bool is_hedged;
-  bool is_answer;  // to the current command
+  bool is_response;  // to the current command
 };
 
-struct CalledHolding {
+struct CalledPosition {
   std::int64_t wallet;
   std::int64_t mark;
   std::int64_t profit;
@@ -134,7 +134,7 @@ struct WalletInfo {
   bool is_hedged;
 };
 
-struct HoldingAtMark {
+struct PositionAtMark {
   std::int64_t average;
   std::int64_t mark;
   std::int64_t value;
@@ -161,7 +161,7 @@ struct TradeInfo {
 };
 
 // The fields of a TransferReport.
-struct TransferAnswer {
+struct TransferResponse {
   sbe::TransferState::Value state;
   std::uint64_t number = 0;
   std::uint64_t next_number = 0;
@@ -246,14 +246,14 @@ class EventWriter {
   void WriteMarkPrice(const Symbol& symbol, const MarkInfo& info);
   void WritePricePosted(std::uint64_t symbol_sequence, std::uint64_t number);
   // `symbol`: null if the change concerns none.
-  void WriteHoldingUpdate(std::uint64_t account, const Symbol* symbol, const Holding& holding,
-                          const HoldingInfo& info);
+  void WritePositionUpdate(std::uint64_t account, const Symbol* symbol, const Holding& holding,
+                           const PositionInfo& info);
   void WriteMarginCall(std::uint64_t account, const Symbol& symbol, const Holding& holding,
-                       const CalledHolding& info);
+                       const CalledPosition& info);
   void WriteFuturesWalletRow(std::uint64_t account, const WalletInfo& info);
-  void WriteHoldingRow(std::uint64_t account, const Symbol& symbol, const Holding& holding,
-                       const HoldingAtMark& info);
-  void WriteTransferReport(const TransferAnswer& answer);
+  void WritePositionRow(std::uint64_t account, const Symbol& symbol, const Holding& holding,
+                        const PositionAtMark& info);
+  void WriteTransferReport(const TransferResponse& response);
   void WriteFundsMissing(std::uint32_t asset_id, std::int64_t missing);
   void WriteTransferPair(const Transfers::Pair& pair, const SlotPool<Transfer>& transfers);
   void WriteTransferRow(const Transfer& transfer, std::string_view cluster, const Asset& asset,

@@ -8,7 +8,7 @@
 
 namespace lockstep {
 
-const Order* MatchingEngine::Impl::MoveDirectly(std::span<const std::byte> command) {
+const Order* MatchingEngine::Impl::RepriceFast(std::span<const std::byte> command) {
   constexpr std::uint8_t kActive = 1;  // AccountStatus
   const auto codec = Decode<sbe::ReplaceOrder>(command);
   const std::uint32_t slot = expected_order_;
@@ -21,8 +21,8 @@ const Order* MatchingEngine::Impl::MoveDirectly(std::span<const std::byte> comma
   // Slot 0 has no order, and no active account.
   if (order.id != codec.orderId() || order.symbol != last_symbol_ ||
       symbol.record.id != codec.symbol() || account.id != context_.account ||
-      account.status != kActive || order.stage != Stage::kBook || order.has_terms ||
-      codec.newQuantity() != 0 || price == old_price || !symbol.moves_directly ||
+      account.status != kActive || order.stage != Stage::kBook || order.is_extended ||
+      codec.newQuantity() != 0 || price == old_price || !symbol.reprices_fast ||
       !symbol.IsWithinBounds(price, order.quantity_lots) || symbol.Crosses(order.side, price)) {
     return nullptr;
   }

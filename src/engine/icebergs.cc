@@ -23,8 +23,8 @@ RejectReason MatchingEngine::Impl::CheckDisplay(const Symbol& symbol,
   if (reason != RejectReason::NONE) {
     return reason;
   }
-  return (request.quantity_lots - 1) / display >= kMostParts ? RejectReason::TOO_MANY_PARTS
-                                                             : RejectReason::NONE;
+  return (request.quantity_lots - 1) / display >= kMaxParts ? RejectReason::TOO_MANY_PARTS
+                                                            : RejectReason::NONE;
 }
 
 void MatchingEngine::Impl::HideRest(std::uint32_t slot, std::int64_t most) {

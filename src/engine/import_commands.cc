@@ -23,7 +23,7 @@ std::span<const std::byte> PartOf(const Codec& codec) {
   return std::as_bytes(std::span(codec.part(), kSymbolPartBytes));
 }
 
-Filters FiltersFrom(const MovedFilters& moved) {
+Filters FiltersFrom(const MigratedFilters& moved) {
   return {.min_price_ticks = moved.min_price_ticks,
           .max_price_ticks = moved.max_price_ticks,
           .tick_multiple = moved.tick_multiple,
@@ -40,7 +40,7 @@ Filters FiltersFrom(const MovedFilters& moved) {
           .price_range_ppm = moved.price_range_ppm};
 }
 
-SymbolLimits LimitsFrom(const MovedFilters& moved) {
+SymbolLimits LimitsFrom(const MigratedFilters& moved) {
   return {.max_position = moved.max_position,
           .max_trigger_orders = moved.max_trigger_orders,
           .max_icebergs = moved.max_icebergs,
@@ -48,7 +48,7 @@ SymbolLimits LimitsFrom(const MovedFilters& moved) {
           .reserved = 0};
 }
 
-SymbolRecord RecordFrom(const MovedSymbol& moved) {
+SymbolRecord RecordFrom(const MigratedSymbol& moved) {
   SymbolRecord record{};
   std::ranges::copy(moved.name, record.name);
   record.id = moved.id;
@@ -80,7 +80,7 @@ RejectReason MatchingEngine::Impl::ImportChunk(std::span<const std::byte> comman
     return RejectReason::EXCHANGE_FULL;
   }
   SymbolMove move = moves_[slot];
-  const bool is_definition = KindOfPart(part) == MovedSymbol::kKind;
+  const bool is_definition = KindOfPart(part) == MigratedSymbol::kKind;
   // The remains of the last move are removed before the next one.
   const bool begins =
       is_definition && move.role == Role::AWAY && move.parts == 0 && codec.number() > move.number;
@@ -92,12 +92,12 @@ RejectReason MatchingEngine::Impl::ImportChunk(std::span<const std::byte> comman
     move.number = codec.number();
     move.copier = codec.copier();
   } else if (goes_on) {
-    refused = codec.copier() != move.copier             ? RejectReason::SYMBOL_MOVES
-              : KindOfPart(part) == MovedFilters::kKind ? ImportFilters(part)
-              : KindOfPart(part) == MovedList::kKind    ? ImportList(part)
-              : KindOfPart(part) == MovedIceberg::kKind ? ImportIceberg(part)
-              : KindOfPart(part) == MovedAuction::kKind ? ImportAuction(part)
-                                                        : ImportOrder(part);
+    refused = codec.copier() != move.copier                ? RejectReason::SYMBOL_MOVES
+              : KindOfPart(part) == MigratedFilters::kKind ? ImportFilters(part)
+              : KindOfPart(part) == MigratedList::kKind    ? ImportList(part)
+              : KindOfPart(part) == MigratedIceberg::kKind ? ImportIceberg(part)
+              : KindOfPart(part) == MigratedAuction::kKind ? ImportAuction(part)
+                                                           : ImportOrder(part);
   }
   if ((begins || goes_on) && refused == RejectReason::NONE) {
     ++move.parts;
@@ -108,9 +108,9 @@ RejectReason MatchingEngine::Impl::ImportChunk(std::span<const std::byte> comman
 }
 
 RejectReason MatchingEngine::Impl::ImportSymbol(std::span<const std::byte> part, SymbolMove& move) {
-  const auto moved = PartAs<MovedSymbol>(part);
+  const auto moved = PartAs<MigratedSymbol>(part);
   SymbolRecord record = RecordFrom(moved);
-  const auto find = [this](const MovedAsset& asset) {
+  const auto find = [this](const MigratedAsset& asset) {
     const std::uint32_t slot = FindAsset(asset.id);
     return slot != 0 && assets_[slot].scale == asset.scale &&
                    std::memcmp(assets_[slot].name, asset.name, sizeof(asset.name)) == 0
@@ -164,10 +164,10 @@ RejectReason MatchingEngine::Impl::ImportSymbol(std::span<const std::byte> part,
 RejectReason MatchingEngine::Impl::ImportFilters(std::span<const std::byte> part) {
   Symbol& symbol = symbols_[symbol_];
   SymbolRecord record = symbol.record;
-  record.filters = FiltersFrom(PartAs<MovedFilters>(part));
-  const SymbolLimits limits = LimitsFrom(PartAs<MovedFilters>(part));
-  if (KindOfPart(part) != MovedFilters::kKind || !IsValidDefinition(record) || !AreValid(limits) ||
-      (rules_ < kRulesOfLimits && limits != SymbolLimits{})) {
+  record.filters = FiltersFrom(PartAs<MigratedFilters>(part));
+  const SymbolLimits limits = LimitsFrom(PartAs<MigratedFilters>(part));
+  if (KindOfPart(part) != MigratedFilters::kKind || !IsValidDefinition(record) ||
+      !AreValid(limits) || (rules_ < kRulesOfLimits && limits != SymbolLimits{})) {
     return RejectReason::INVALID_DEFINITION;
   }
   digest_ -= RulesDigest(symbol);
@@ -179,7 +179,7 @@ RejectReason MatchingEngine::Impl::ImportFilters(std::span<const std::byte> part
 }
 
 // Whether the part is an order that may rest in the book, or wait for its trigger.
-bool MatchingEngine::Impl::IsValidMoved(const Symbol& symbol, const MovedOrder& moved) const {
+bool MatchingEngine::Impl::IsValidMoved(const Symbol& symbol, const MigratedOrder& moved) const {
   const bool has_trigger = moved.type > kLimitMaker;
   const bool is_in_book = moved.stage == static_cast<std::uint8_t>(Stage::kBook);
   const bool is_of_list =
@@ -192,8 +192,8 @@ bool MatchingEngine::Impl::IsValidMoved(const Symbol& symbol, const MovedOrder& 
       moved.stop_ticks < 0 || moved.extreme_ticks < 0 ||
       has_trigger != (moved.stop_ticks != 0 || moved.trailing_delta != 0) ||
       (moved.trailing_delta != 0 &&
-       (!has_trigger || rules_ < kRulesOfTrails || moved.trailing_delta < kLeastTrailingDelta ||
-        moved.trailing_delta > kMostTrailingDelta)) ||
+       (!has_trigger || rules_ < kRulesOfTrails || moved.trailing_delta < kMinTrailingDelta ||
+        moved.trailing_delta > kMaxTrailingDelta)) ||
       (moved.extreme_ticks != 0 && (moved.trailing_delta == 0 || moved.working_ns <= 0 ||
                                     moved.stage != static_cast<std::uint8_t>(Stage::kWaiting))) ||
       (moved.stage > static_cast<std::uint8_t>(Stage::kReleased) &&
@@ -215,10 +215,10 @@ bool MatchingEngine::Impl::IsValidMoved(const Symbol& symbol, const MovedOrder& 
 }
 
 RejectReason MatchingEngine::Impl::ImportOrder(std::span<const std::byte> part) {
-  const auto moved = PartAs<MovedOrder>(part);
+  const auto moved = PartAs<MigratedOrder>(part);
   Symbol& symbol = symbols_[symbol_];
   std::uint32_t slot = FindOrder(symbol_, moved.id);
-  if (moved.kind != MovedOrder::kKind || moved.id == 0) {
+  if (moved.kind != MigratedOrder::kKind || moved.id == 0) {
     return RejectReason::INVALID_DEFINITION;
   }
   if (moved.leaves_lots == 0) {
@@ -269,7 +269,7 @@ RejectReason MatchingEngine::Impl::ImportOrder(std::span<const std::byte> part) 
 }
 
 RejectReason MatchingEngine::Impl::ImportAuction(std::span<const std::byte> part) {
-  const auto moved = PartAs<MovedAuction>(part);
+  const auto moved = PartAs<MigratedAuction>(part);
   if (rules_ < kRulesOfAuctions || moved.is_extended > 1 || moved.ends_ns < 0 ||
       moved.reference_ticks < 0) {
     return RejectReason::INVALID_DEFINITION;
@@ -282,10 +282,10 @@ RejectReason MatchingEngine::Impl::ImportAuction(std::span<const std::byte> part
 
 // Its order has come before it, with what it shows.
 RejectReason MatchingEngine::Impl::ImportIceberg(std::span<const std::byte> part) {
-  const auto moved = PartAs<MovedIceberg>(part);
+  const auto moved = PartAs<MigratedIceberg>(part);
   const std::uint32_t slot = FindOrder(symbol_, moved.id);
   const bool is_peg = moved.peg != 0;
-  if (slot == 0 || !book_.orders[slot].has_terms || (moved.display_lots <= 0 && !is_peg) ||
+  if (slot == 0 || !book_.orders[slot].is_extended || (moved.display_lots <= 0 && !is_peg) ||
       (is_peg && (rules_ < kRulesOfPegs || !Peg::IsValid(moved.peg))) || moved.named_ticks < 0 ||
       (moved.named_ticks != 0 && !is_peg) ||
       !IsValidIceberg(slot, book_.orders[slot].stage, moved.display_lots, moved.hidden_lots)) {
@@ -312,11 +312,11 @@ RejectReason MatchingEngine::Impl::ImportIceberg(std::span<const std::byte> part
 
 // Its orders have come before it.
 RejectReason MatchingEngine::Impl::ImportList(std::span<const std::byte> part) {
-  const auto moved = PartAs<MovedList>(part);
+  const auto moved = PartAs<MigratedList>(part);
   const std::uint32_t account = FindAccount(moved.account);
   const std::uint32_t pair = account == 0 ? 0 : FindAccountSymbol(account, symbol_);
   const auto* const longest = std::ranges::max_element(moved.id_lengths);
-  if (rules_ < kRulesOfLists || pair == 0 || moved.count < 2 || moved.count > kMostListed ||
+  if (rules_ < kRulesOfLists || pair == 0 || moved.count < 2 || moved.count > kMaxListed ||
       moved.working > (rules_ >= kRulesOfPayments ? 2 : 1) || moved.shares > 1 ||
       *longest > limits::kMaxClientOrderIdBytes) {
     return RejectReason::INVALID_DEFINITION;
@@ -324,7 +324,7 @@ RejectReason MatchingEngine::Impl::ImportList(std::span<const std::byte> part) {
   if (lists_.Find(pair, moved.id) != 0) {
     return RejectReason::NONE;  // it has come before
   }
-  if (lists_.in_use() >= OrderLists::MostFor(SizeOf(Pool::kOrders))) {
+  if (lists_.in_use() >= OrderLists::MaxFor(SizeOf(Pool::kOrders))) {
     return RejectReason::EXCHANGE_FULL;
   }
   OrderList list{};
@@ -358,7 +358,7 @@ RejectReason MatchingEngine::Impl::ImportList(std::span<const std::byte> part) {
 }
 
 // Whether the part may describe a later state of the order.
-bool MatchingEngine::Impl::MayBecome(const Order& order, const MovedOrder& moved) const {
+bool MatchingEngine::Impl::MayBecome(const Order& order, const MigratedOrder& moved) const {
   return order.side == moved.side && order.HasTrigger() == (moved.type > kLimitMaker) &&
          accounts_[order.account].id == moved.account &&
          (order.client_id_length == 0 || moved.client_id_length != 0);
@@ -380,7 +380,7 @@ void MatchingEngine::Impl::DisableUnused(std::uint32_t slot) {
 }
 
 std::uint32_t MatchingEngine::Impl::AddMoved(Symbol& symbol, std::uint32_t pair,
-                                             const MovedOrder& moved) {
+                                             const MigratedOrder& moved) {
   const std::uint32_t slot = book_.orders.Take();
   Order& order = book_.orders[slot];
   order = {};
@@ -413,7 +413,7 @@ std::uint32_t MatchingEngine::Impl::AddMoved(Symbol& symbol, std::uint32_t pair,
 }
 
 void MatchingEngine::Impl::ChangeMoved(Symbol& symbol, std::uint32_t slot,
-                                       const MovedOrder& moved) {
+                                       const MigratedOrder& moved) {
   Order& order = book_.orders[slot];
   const std::int64_t old_price_ticks = order.price_ticks;
   const std::int64_t old_lots = order.leaves_lots;
@@ -437,7 +437,7 @@ void MatchingEngine::Impl::ChangeMoved(Symbol& symbol, std::uint32_t slot,
   }
 }
 
-void MatchingEngine::Impl::SetAmounts(Order& order, const MovedOrder& moved) {
+void MatchingEngine::Impl::SetAmounts(Order& order, const MigratedOrder& moved) {
   order.leaves_lots = moved.leaves_lots;
   order.quantity_lots = moved.quantity_lots;
   order.type = moved.type;

@@ -46,13 +46,13 @@ RejectReason MatchingEngine::Impl::PlaceOrderList(std::span<const std::byte> com
   ListRequest list;
   list.client_id = codec.getListClientOrderIdAsStringView();
   // The codec reads data fields in the order of the schema.
-  const std::array<std::string_view, kMostListed> client_ids = {
+  const std::array<std::string_view, kMaxListed> client_ids = {
       codec.getWorkingClientOrderIdAsStringView(), codec.getFirstClientOrderIdAsStringView(),
       codec.getSecondClientOrderIdAsStringView()};
-  const std::array<const sbe::ListedOrder*, kMostListed> orders = {&codec.working(), &codec.first(),
-                                                                   &codec.second()};
-  const std::array<std::uint8_t, kMostListed> pegs = {codec.workingPeg(), codec.firstPeg(),
-                                                      codec.secondPeg()};
+  const std::array<const sbe::ListedOrder*, kMaxListed> orders = {&codec.working(), &codec.first(),
+                                                                  &codec.second()};
+  const std::array<std::uint8_t, kMaxListed> pegs = {codec.workingPeg(), codec.firstPeg(),
+                                                     codec.secondPeg()};
   for (std::size_t i = 0; i < orders.size(); ++i) {
     if (orders[i]->orderType() != 0) {
       list.has_working = list.has_working || i == 0;
@@ -185,7 +185,7 @@ RejectReason MatchingEngine::Impl::CheckListPlacement(const Symbol& symbol,
   const SymbolRecord& record = symbol.record;
   const std::uint32_t size = SizeOf(Pool::kOrders);
   const bool is_full =
-      book_.orders.in_use() + list.count > size || lists_.in_use() >= OrderLists::MostFor(size) ||
+      book_.orders.in_use() + list.count > size || lists_.in_use() >= OrderLists::MaxFor(size) ||
       (pair_ == 0 && account_symbols_.in_use() >= SizeOf(Pool::kAccountSymbols)) ||
       std::max({record.last_order_id, record.last_trade_id, record.last_execution_id,
                 record.sequence}) >= limits::kMaxClientVisibleId - size * 4ULL;

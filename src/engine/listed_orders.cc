@@ -17,7 +17,7 @@ std::uint64_t MatchingEngine::Impl::ListDigest(const OrderList& list) {
   std::uint64_t shape = list.count | std::uint64_t{list.has_working} << 8U |
                         std::uint64_t{list.shares} << 9U | std::uint64_t{list.pays} << 13U |
                         std::uint64_t{list.account_symbol} << 32U;
-  for (std::size_t place = 0; place < kMostListed; ++place) {
+  for (std::size_t place = 0; place < kMaxListed; ++place) {
     shape |= std::uint64_t{list.orders[place] != 0} << (10 + place);
   }
   return Mix(Mix(list.id, list.first_order), shape, static_cast<std::uint64_t>(list.locked));
@@ -101,8 +101,8 @@ void MatchingEngine::Impl::LeavePair(std::uint32_t slot) {
   }
 }
 
-void MatchingEngine::Impl::SettleWithTerms(const Taker& taker, std::uint32_t maker_slot,
-                                           std::int64_t price_ticks, Settlement& s) {
+void MatchingEngine::Impl::SettleExtended(const Taker& taker, std::uint32_t maker_slot,
+                                          std::int64_t price_ticks, Settlement& s) {
   if (taker.symbol->is_contract) {
     contracts_->Settle(taker, maker_slot, price_ticks, s);
     return;
@@ -186,7 +186,7 @@ void MatchingEngine::Impl::Release(std::uint32_t at) {
                  .ended = true});
     return;
   }
-  const bool is_pair = list.count == kMostListed;
+  const bool is_pair = list.count == kMaxListed;
   SetListLock(at, static_cast<std::int64_t>(need), is_pair);
   if (!is_pair) {
     NoteListLock(at, 0, false);  // now it is the order's own
@@ -268,8 +268,8 @@ void MatchingEngine::Impl::FinishList(std::uint32_t at) {
   lists_.Remove(at);
 }
 
-void MatchingEngine::Impl::CancelWithTerms(std::uint32_t slot, EndReason reason,
-                                           std::string_view request_client_id) {
+void MatchingEngine::Impl::CancelExtended(std::uint32_t slot, EndReason reason,
+                                          std::string_view request_client_id) {
   const Order& order = book_.orders[slot];
   const std::uint32_t at = ListOf(slot);
   if (at != 0 && lists_[at].locked != 0) {
@@ -288,7 +288,7 @@ void MatchingEngine::Impl::CancelWithTerms(std::uint32_t slot, EndReason reason,
   }
 }
 
-void MatchingEngine::Impl::ForgetWithTerms(std::uint32_t slot) {
+void MatchingEngine::Impl::ForgetExtended(std::uint32_t slot) {
   const Order& order = book_.orders[slot];
   const std::uint32_t at = ListOf(slot);
   const bool was_working = at != 0 && lists_[at].has_working && lists_[at].orders[0] == slot;

@@ -35,7 +35,7 @@ T ReadAt(std::span<const std::byte> command, std::size_t offset) {
 // memory of an order is made for all commands before the next step, so that the memory of the
 // previous step has arrived.
 auto MatchingEngine::Impl::LookAhead(EntryReader& entry) -> std::span<const Upcoming> {
-  return rules_ >= kRulesOfCountedRequests ? LookAheadBy<true>(entry) : LookAheadBy<false>(entry);
+  return rules_ >= kRulesOfSequencedRequests ? LookAheadBy<true>(entry) : LookAheadBy<false>(entry);
 }
 
 template <bool kHasSeries>
@@ -58,11 +58,11 @@ auto MatchingEngine::Impl::LookAheadBy(EntryReader& entry) -> std::span<const Up
         ReadFromHeader<std::uint64_t>(command, offsetof(CommandHeaderView, account)),
         ReadFromHeader<std::uint64_t>(command, offsetof(CommandHeaderView, request_id_high)));
     if constexpr (kHasSeries) {
-      upcoming.series_hash = CountedRequests::HashOf(prefix);
+      upcoming.series_hash = SequencedRequests::HashOf(prefix);
       counted_.Prefetch(upcoming.series_hash);
     }
     if (!kHasSeries || (ReadFromHeader<std::uint16_t>(command, offsetof(CommandHeaderView, flags)) &
-                        kCommandIsCounted) == 0) {
+                        kCommandIsSequenced) == 0) {
       upcoming.request_hash = RequestTable::HashOf(
           prefix,
           ReadFromHeader<std::uint64_t>(command, offsetof(CommandHeaderView, request_id_low)));

@@ -22,7 +22,7 @@ std::uint32_t MatchingEngine::Impl::TakeOrder(std::uint32_t account, std::uint32
   Order& order = book_.orders[slot];
   order.account = account;
   order.stage = Stage::kBook;
-  order.has_terms = false;
+  order.is_extended = false;
   order.symbol = static_cast<std::uint16_t>(symbol_slot);
   order.cumulative_quote = 0;
   order.prevented_lots = 0;
@@ -114,11 +114,11 @@ void MatchingEngine::Impl::Match(Taker& taker) {
     }
     const std::int64_t lots = std::min(wanted, book_.orders[maker].leaves_lots);
     if (taker.symbol->is_contract) [[unlikely]] {
-      const Contracts::Ruined ruined = contracts_->CheckMatch(taker, maker, lots);
-      if (ruined == Contracts::Ruined::kTaker) {
+      const Contracts::Bankrupt bankrupt = contracts_->CheckMatch(taker, maker, lots);
+      if (bankrupt == Contracts::Bankrupt::kTaker) {
         return;
       }
-      if (ruined == Contracts::Ruined::kMaker) {
+      if (bankrupt == Contracts::Bankrupt::kMaker) {
         continue;
       }
     }
@@ -175,9 +175,9 @@ void MatchingEngine::Impl::Fill(Taker& taker, std::uint32_t maker_slot, std::int
   if (terms_.HasFees() || (record.maker_fee_ppm | record.taker_fee_ppm) < 0) [[unlikely]] {
     ChargeAccounts(taker, maker, s);
   }
-  const bool has_terms = order.has_terms || maker.has_terms;
-  if (has_terms) [[unlikely]] {
-    SettleWithTerms(taker, maker_slot, price, s);
+  const bool is_extended = order.is_extended || maker.is_extended;
+  if (is_extended) [[unlikely]] {
+    SettleExtended(taker, maker_slot, price, s);
   } else {
     Settle(taker, maker, s);
   }
@@ -258,7 +258,7 @@ void MatchingEngine::Impl::Fill(Taker& taker, std::uint32_t maker_slot, std::int
     NameRebate(symbol, order, s, taker_report);
   }
   ReportOrder(symbol, order, taker_report);
-  if (has_terms) [[unlikely]] {
+  if (is_extended) [[unlikely]] {
     EndFill(taker, maker_slot);
   }
   if (maker_done) {
@@ -429,7 +429,7 @@ void MatchingEngine::Impl::FinishTaker(Taker& taker) {
 void MatchingEngine::Impl::RestOrder(Symbol& symbol, std::uint32_t slot, bool is_attached) {
   const Order& order = book_.orders[slot];
   book_.Rest(symbol, slot);
-  if (order.has_terms) [[unlikely]] {
+  if (order.is_extended) [[unlikely]] {
     HideRest(slot, triggers_[slot].display_lots);
     if (symbol.is_contract) {
       contracts_->CountOpen(slot, order.leaves_lots);

@@ -86,11 +86,11 @@ std::size_t MatchingEngine::Impl::ArenaBytes(const EngineLimits& engine_limits) 
          Ledger::ArenaBytes(engine_limits.max_accounts, engine_limits.max_assets) +
          RequestPlaces::ArenaBytes(engine_limits.max_accounts) +
          RequestTable::ArenaBytes(engine_limits.max_requests) +
-         CountedRequests::ArenaBytes(engine_limits.max_requests) +
+         SequencedRequests::ArenaBytes(engine_limits.max_requests) +
          Transfers::ArenaBytes({engine_limits.max_accounts, engine_limits.max_sources}) +
-         SymbolMoves::ArenaBytes(engine_limits.max_symbols) +
+         Migrations::ArenaBytes(engine_limits.max_symbols) +
          Countdowns::ArenaBytes(engine_limits.max_accounts) +
-         AccountTermsTable::ArenaBytes(engine_limits.max_accounts) +
+         AccountProfileTable::ArenaBytes(engine_limits.max_accounts) +
          Arena::BytesFor<std::uint32_t>(engine_limits.max_orders + 1);
 }
 
@@ -163,7 +163,7 @@ void MatchingEngine::Impl::Reset() {
   iceberg_count_ = 0;
   peg_count_ = 0;
   counts_purchases_ = false;
-  is_calling_ = false;
+  has_auction_ = false;
   second_ = 0;
   reached_count_ = 0;
   last_list_id_ = 0;
@@ -179,7 +179,7 @@ void MatchingEngine::Impl::Apply(std::int64_t position, std::int64_t timestamp_n
   }
   now_ns_ = std::max(now_ns_, timestamp_ns);
   const std::uint32_t before = second_;
-  second_ = CountedRequests::SecondOf(now_ns_);
+  second_ = SequencedRequests::SecondOf(now_ns_);
   position_ = position;
   EntryReader reader(entry);
   if (!reader.IsEntry()) {
@@ -260,7 +260,7 @@ void MatchingEngine::Impl::ApplyCommand(std::uint16_t index, const Upcoming& upc
     outcome->position = position_;
     outcome->command_index = index;
     outcome->template_id = context_.template_id;
-    if (const Order* const moved = is_replacement ? MoveDirectly(command) : nullptr;
+    if (const Order* const moved = is_replacement ? RepriceFast(command) : nullptr;
         moved != nullptr) {
       RememberMove(*moved, *outcome);
     } else {

@@ -52,7 +52,7 @@ struct EngineLimits {
   // The same for steps of liquidations, and for the holdings or orders of a contract that funding and
   // delisting visit. Other commands are answered between the entries.
   std::uint32_t steps_in_entry = 64;
-  std::uint32_t holdings_in_entry = 1'000;
+  std::uint32_t positions_in_entry = 1'000;
   // The safeguards that this engine leaves out of rules 8. Only tests set it.
   Safeguards omitted_safeguards{};
 

@@ -18,13 +18,13 @@ void SymbolMove::SetCluster(std::string_view name) {
   std::ranges::copy(name, cluster);
 }
 
-void SymbolMoves::Reset() {
+void Migrations::Reset() {
   count_ = 0;
   elsewhere_ = 0;
   digest_ = 0;
 }
 
-std::uint32_t SymbolMoves::Find(std::uint32_t symbol) const {
+std::uint32_t Migrations::Find(std::uint32_t symbol) const {
   std::uint32_t slot = count_;
   while (slot != 0 && moves_[slot].symbol != symbol) {
     --slot;
@@ -32,12 +32,12 @@ std::uint32_t SymbolMoves::Find(std::uint32_t symbol) const {
   return slot;
 }
 
-bool SymbolMoves::IsOpen(std::uint32_t symbol) const {
+bool Migrations::IsOpen(std::uint32_t symbol) const {
   const std::uint32_t slot = Find(symbol);
   return slot == 0 || moves_[slot].IsOpen();
 }
 
-std::uint64_t SymbolMoves::DigestOf(const SymbolMove& move) {
+std::uint64_t Migrations::DigestOf(const SymbolMove& move) {
   std::uint64_t digest = 5;
   for (std::size_t at = 0; at < sizeof(move); at += sizeof(std::uint64_t)) {
     std::uint64_t word = 0;
@@ -47,20 +47,20 @@ std::uint64_t SymbolMoves::DigestOf(const SymbolMove& move) {
   return digest;
 }
 
-std::uint32_t SymbolMoves::Add(const SymbolMove& move) {
+std::uint32_t Migrations::Add(const SymbolMove& move) {
   moves_[++count_] = move;
   elsewhere_ += move.IsOpen() ? 0U : 1U;
   digest_ += DigestOf(move);
   return count_;
 }
 
-void SymbolMoves::Set(std::uint32_t slot, const SymbolMove& move) {
+void Migrations::Set(std::uint32_t slot, const SymbolMove& move) {
   elsewhere_ += (move.IsOpen() ? 0U : 1U) - (moves_[slot].IsOpen() ? 0U : 1U);
   digest_ += DigestOf(move) - DigestOf(moves_[slot]);
   moves_[slot] = move;
 }
 
-std::uint64_t SymbolMoves::FullDigest() const {
+std::uint64_t Migrations::FullDigest() const {
   std::uint64_t digest = 0;
   for (std::uint32_t slot = 1; slot <= count_; ++slot) {
     digest += DigestOf(moves_[slot]);
@@ -68,7 +68,7 @@ std::uint64_t SymbolMoves::FullDigest() const {
   return digest;
 }
 
-bool SymbolMoves::Write(SnapshotWriter& writer) const {
+bool Migrations::Write(SnapshotWriter& writer) const {
   for (std::uint32_t slot = 1; slot <= count_; ++slot) {
     if (!writer.Write(BytesOf(moves_[slot]))) {
       return false;
@@ -77,7 +77,7 @@ bool SymbolMoves::Write(SnapshotWriter& writer) const {
   return true;
 }
 
-Status SymbolMoves::Read(SnapshotReader& reader, std::uint32_t count) {
+Status Migrations::Read(SnapshotReader& reader, std::uint32_t count) {
   for (std::uint32_t i = 0; i < count; ++i) {
     SymbolMove move{};
     if (Status status = ReadRecord(reader, move); !status.ok()) {

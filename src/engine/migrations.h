@@ -39,12 +39,12 @@ struct SymbolMove {
 };
 static_assert(sizeof(SymbolMove) == 72);
 
-class SymbolMoves {
+class Migrations {
  public:
   static std::size_t ArenaBytes(std::size_t max_symbols) {
     return Arena::BytesFor<SymbolMove>(max_symbols + 1);
   }
-  SymbolMoves(Arena& arena, std::size_t max_symbols)
+  Migrations(Arena& arena, std::size_t max_symbols)
       : moves_(arena.Array<SymbolMove>(max_symbols + 1)) {}
   // Forgets everything. Requires that the arena has been cleared.
   void Reset();

@@ -151,7 +151,7 @@ class Cluster {
       c.symbol(kSymbol).side(sbe::Side::SELL).orderType(sbe::OrderType::LIMIT);
       c.timeInForce(sbe::TimeInForce::GTC).price(price).quantity(quantity);
       c.putClientOrderId("", 0);
-      OrderTerms terms{};
+      OrderAttributes terms{};
       terms.display_quantity = 3;
       c.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
     });
@@ -251,9 +251,9 @@ class Cluster {
   std::uint64_t deposit_ = 0;
 };
 
-class SymbolMovesTest : public testing::Test {
+class MigrationsTest : public testing::Test {
  protected:
-  SymbolMovesTest() {
+  MigrationsTest() {
     a_.OpenMarket();
     for (const std::uint64_t account : {1U, 2U, 3U}) {
       a_.AddTrader(account);
@@ -286,7 +286,7 @@ class SymbolMovesTest : public testing::Test {
   Cluster b_;
 };
 
-TEST_F(SymbolMovesTest, OrdersKeepIdsLocksAndTheirPlaceInTheQueue) {
+TEST_F(MigrationsTest, OrdersKeepIdsLocksAndTheirPlaceInTheQueue) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10, "first");
   a_.Order(2, {1, 2}, sbe::Side::SELL, 100, 10, "second");
   a_.Order(1, {1, 3}, sbe::Side::SELL, 99, 10);
@@ -319,7 +319,7 @@ TEST_F(SymbolMovesTest, OrdersKeepIdsLocksAndTheirPlaceInTheQueue) {
   EXPECT_EQ(b_.sink().First<sbe::ExecutionReport>()->orderId(), 1U);
 }
 
-TEST_F(SymbolMovesTest, ARepeatedRequestGetsItsFirstResultOnTheNewCluster) {
+TEST_F(MigrationsTest, ARepeatedRequestGetsItsFirstResultOnTheNewCluster) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   a_.Order(1, {2, 1, 1}, sbe::Side::SELL, 100, 10);  // a counted one
   a_.Order(1, {2, 2, 1}, sbe::Side::SELL, 0, 10);    // rejected
@@ -330,7 +330,7 @@ TEST_F(SymbolMovesTest, ARepeatedRequestGetsItsFirstResultOnTheNewCluster) {
   }
 }
 
-TEST_F(SymbolMovesTest, ARefusalBecauseOfTheMoveIsNotRemembered) {
+TEST_F(MigrationsTest, ARefusalBecauseOfTheMoveIsNotRemembered) {
   a_.Move(Step::EXPORT_SYMBOL, 1);
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   EXPECT_EQ(a_.Rejected(), Reason::SYMBOL_MOVES);
@@ -361,7 +361,7 @@ TEST_F(SymbolMovesTest, ARefusalBecauseOfTheMoveIsNotRemembered) {
   EXPECT_TRUE(a_.sink().First<sbe::RequestReplayed>());
 }
 
-TEST_F(SymbolMovesTest, OnlyOneClusterHasTheSymbolWhateverComesLate) {
+TEST_F(MigrationsTest, OnlyOneClusterHasTheSymbolWhateverComesLate) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   const Report frozen = a_.Move(Step::EXPORT_SYMBOL, 1);
   const auto parts = a_.Read(QueryKind::kSymbolParts);
@@ -394,7 +394,7 @@ TEST_F(SymbolMovesTest, OnlyOneClusterHasTheSymbolWhateverComesLate) {
 }
 
 // The source trades while its orders are copied, so the target learns of changes in any order.
-TEST_F(SymbolMovesTest, OrdersComeBeforeTheSymbolIsFrozen) {
+TEST_F(MigrationsTest, OrdersComeBeforeTheSymbolIsFrozen) {
   const auto replace = [&](std::uint64_t request, std::uint64_t order, std::int64_t quantity) {
     a_.Send<sbe::ReplaceOrder>([&](auto& c) {
       c.header().account(1 + (order + 1) % 2).requestIdHigh(2).requestIdLow(request);
@@ -426,7 +426,7 @@ TEST_F(SymbolMovesTest, OrdersComeBeforeTheSymbolIsFrozen) {
   ASSERT_EQ(frozen.role, Role::FROZEN);
   auto late = a_.Read(QueryKind::kSymbolParts);
   EXPECT_EQ(b_.Move(Step::OPEN_IMPORTED, 2, frozen).role, Role::COMING);
-  MovedOrder ended = PartAs<MovedOrder>(std::as_bytes(std::span(early[8])));
+  MigratedOrder ended = PartAs<MigratedOrder>(std::as_bytes(std::span(early[8])));
   ASSERT_EQ(ended.id, 1U);
   ended.leaves_lots = 0;
   const auto* const bytes = reinterpret_cast<const char*>(&ended);
@@ -447,7 +447,7 @@ TEST_F(SymbolMovesTest, OrdersComeBeforeTheSymbolIsFrozen) {
   MoveAll(b_, a_, 4);
 }
 
-TEST_F(SymbolMovesTest, OrdersWithATriggerGoAlong) {
+TEST_F(MigrationsTest, OrdersWithATriggerGoAlong) {
   constexpr std::uint64_t kInEntry = 64;
   constexpr std::uint64_t kLeft = 6;
   const auto trade = [](Cluster& cluster, std::uint64_t request, std::int64_t price) {
@@ -488,7 +488,7 @@ TEST_F(SymbolMovesTest, OrdersWithATriggerGoAlong) {
   EXPECT_EQ(a_.sink().First<sbe::ExecutionReport>()->execType(), sbe::ExecType::CANCELED);
 }
 
-TEST_F(SymbolMovesTest, ListsGoAlong) {
+TEST_F(MigrationsTest, ListsGoAlong) {
   using Status = sbe::OrderStatus::Value;
   const auto reported = [](Cluster& cluster, std::uint64_t order) {
     Status last = Status::NULL_VALUE;
@@ -527,7 +527,7 @@ TEST_F(SymbolMovesTest, ListsGoAlong) {
   EXPECT_EQ(reported(a_, 4), sbe::OrderStatus::FILLED);
 }
 
-TEST_F(SymbolMovesTest, IcebergsAndAnAuctionGoAlong) {
+TEST_F(MigrationsTest, IcebergsAndAnAuctionGoAlong) {
   struct Traded {
     std::int64_t price;
     std::int64_t quantity;
@@ -566,7 +566,7 @@ TEST_F(SymbolMovesTest, IcebergsAndAnAuctionGoAlong) {
   EXPECT_EQ(trades(a_), (std::vector<Traded>{{100, 1, 1}, {100, 3, 1}, {100, 1, 1}}));
 }
 
-TEST_F(SymbolMovesTest, LimitsOfAccountsGoAlong) {
+TEST_F(MigrationsTest, LimitsOfAccountsGoAlong) {
   for (Cluster* const cluster : {&a_, &b_}) {
     cluster->Send<sbe::ActivateRules>(
         [](auto& c) { c.rules(kRulesOfLimits).knownByAll(kRulesOfLimits); });
@@ -589,7 +589,7 @@ TEST_F(SymbolMovesTest, LimitsOfAccountsGoAlong) {
   EXPECT_EQ(b_.Rejected(), Reason::NONE);
 }
 
-TEST_F(SymbolMovesTest, PeggedOrdersAndMarketLegsGoAlong) {
+TEST_F(MigrationsTest, PeggedOrdersAndMarketLegsGoAlong) {
   for (Cluster* const cluster : {&a_, &b_}) {
     cluster->Send<sbe::ActivateRules>(
         [](auto& c) { c.rules(kRulesOfPegs).knownByAll(kRulesOfPegs); });
@@ -611,7 +611,7 @@ TEST_F(SymbolMovesTest, PeggedOrdersAndMarketLegsGoAlong) {
     c.header().account(1).requestIdHigh(1).requestIdLow(4);
     c.symbol(kSymbol).side(sbe::Side::SELL).orderType(sbe::OrderType::STOP_LOSS_LIMIT);
     c.timeInForce(sbe::TimeInForce::GTC).price(90).quantity(1).putClientOrderId("", 0);
-    OrderTerms terms{};
+    OrderAttributes terms{};
     terms.stop_price = 95;
     terms.peg = Peg{}.Byte();
     c.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
@@ -641,7 +641,7 @@ TEST_F(SymbolMovesTest, PeggedOrdersAndMarketLegsGoAlong) {
   EXPECT_EQ(TermsOf(*stop, 2).named_price, 90);
 }
 
-TEST_F(SymbolMovesTest, OnlyTheLastOneThatHasBegunMayCopy) {
+TEST_F(MigrationsTest, OnlyTheLastOneThatHasBegunMayCopy) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   a_.Move(Step::EXPORT_SYMBOL, 1);
   const auto parts = a_.Read(QueryKind::kSymbolParts);
@@ -653,7 +653,7 @@ TEST_F(SymbolMovesTest, OnlyTheLastOneThatHasBegunMayCopy) {
   EXPECT_EQ(b_.Import(1, parts[2], 8).parts, 4U);
 }
 
-TEST_F(SymbolMovesTest, AnAccountThatIsDisabledAtTheSourceIsDisabledAtTheTarget) {
+TEST_F(MigrationsTest, AnAccountThatIsDisabledAtTheSourceIsDisabledAtTheTarget) {
   a_.Order(1, {1, 1}, sbe::Side::SELL, 100, 10);
   a_.Order(2, {1, 2}, sbe::Side::SELL, 100, 10);
   b_.AddTrader(2);
@@ -668,7 +668,7 @@ TEST_F(SymbolMovesTest, AnAccountThatIsDisabledAtTheSourceIsDisabledAtTheTarget)
   EXPECT_EQ(b_.Rejected(), Reason::NONE);
 }
 
-TEST_F(SymbolMovesTest, ACalledOffImportLeavesNothing) {
+TEST_F(MigrationsTest, ACalledOffImportLeavesNothing) {
   for (std::uint64_t i = 1; i <= 5; ++i) {
     a_.Order(1 + i % 2, {1, i}, sbe::Side::BUY, 90 + static_cast<std::int64_t>(i % 3), 10);
   }
@@ -686,7 +686,7 @@ TEST_F(SymbolMovesTest, ACalledOffImportLeavesNothing) {
   MoveAll(b_, a_, 3);
 }
 
-TEST_F(SymbolMovesTest, ASymbolMovesThatWasCreatedAfterTheFirstAttempt) {
+TEST_F(MigrationsTest, ASymbolMovesThatWasCreatedAfterTheFirstAttempt) {
   Cluster late;
   EXPECT_EQ(late.Move(Step::EXPORT_AHEAD, 1).role, Role::AWAY);
   late.OpenMarket();
@@ -697,7 +697,7 @@ TEST_F(SymbolMovesTest, ASymbolMovesThatWasCreatedAfterTheFirstAttempt) {
   MoveAll(late, b_, 2);
 }
 
-TEST_F(SymbolMovesTest, TheTargetRefusesWhatItCannotHold) {
+TEST_F(MigrationsTest, TheTargetRefusesWhatItCannotHold) {
   EngineLimits small = EngineLimits::ForTests();
   small.max_orders = 1;
   Cluster b(small);
@@ -713,7 +713,7 @@ TEST_F(SymbolMovesTest, TheTargetRefusesWhatItCannotHold) {
   EXPECT_EQ(a_.Move(Step::EXPORT_BACK, 1).role, Role::OPEN);
 }
 
-TEST_F(SymbolMovesTest, ASnapshotHasTheStateOfAMove) {
+TEST_F(MigrationsTest, ASnapshotHasTheStateOfAMove) {
   for (std::uint64_t i = 1; i <= 20; ++i) {
     a_.Order(1 + i % 2, {1, i}, sbe::Side::BUY, 90 - static_cast<std::int64_t>(i * 7 % 5), 10);
   }

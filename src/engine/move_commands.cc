@@ -21,7 +21,7 @@ using Step = sbe::MoveStep;
 
 }  // namespace
 
-RejectReason MatchingEngine::Impl::DispatchMove(std::span<const std::byte> command) {
+RejectReason MatchingEngine::Impl::DispatchMigration(std::span<const std::byte> command) {
   const RejectReason reason =
       context_.template_id == sbe::MoveSymbol::sbeTemplateId()    ? MoveSymbol(command)
       : context_.template_id == sbe::ImportChunk::sbeTemplateId() ? ImportChunk(command)
@@ -117,7 +117,7 @@ void MatchingEngine::Impl::SetStatus(Symbol& symbol, std::uint8_t status) {
   symbol.record.status = status;
   symbol.SetBounds();
   digest_ += RulesDigest(symbol);
-  is_calling_ = is_calling_ || symbol.IsCollecting();
+  has_auction_ = has_auction_ || symbol.IsCollecting();
 }
 
 // Market data learns the symbol's definition and counters without a new event of the symbol.
@@ -241,7 +241,7 @@ std::uint32_t MatchingEngine::Impl::RemoveQuietly(Symbol& symbol, std::uint32_t 
   if (list != 0 && lists_[list].LastLeg() == slot) {
     NoteListLock(list, 0, lists_[list].shares);
   }
-  if (order.has_terms) {
+  if (order.is_extended) {
     RemoveTerms(slot);
   }
   RemoveOrder(slot);

@@ -28,15 +28,15 @@ std::uint64_t HashOfPart(const Part& part) {
   return hash;
 }
 
-MovedAsset Moved(const Asset& asset) {
-  MovedAsset moved{.name = {}, .id = asset.id, .scale = asset.scale, .reserved = {}};
+MigratedAsset Moved(const Asset& asset) {
+  MigratedAsset moved{.name = {}, .id = asset.id, .scale = asset.scale, .reserved = {}};
   std::ranges::copy(asset.name, moved.name);
   return moved;
 }
 
-MovedFilters MovedFiltersOf(const Symbol& symbol) {
+MigratedFilters MigratedFiltersOf(const Symbol& symbol) {
   const Filters& filters = symbol.record.filters;
-  return {.kind = MovedFilters::kKind,
+  return {.kind = MigratedFilters::kKind,
           .reserved = {},
           .min_price_ticks = filters.min_price_ticks,
           .max_price_ticks = filters.max_price_ticks,
@@ -61,69 +61,69 @@ MovedFilters MovedFiltersOf(const Symbol& symbol) {
 
 }  // namespace
 
-MovedSymbol MatchingEngine::Impl::MovedOf(const Symbol& symbol, std::uint8_t status) const {
+MigratedSymbol MatchingEngine::Impl::MovedOf(const Symbol& symbol, std::uint8_t status) const {
   const SymbolRecord& record = symbol.record;
-  MovedSymbol moved{.kind = MovedSymbol::kKind,
-                    .price_scale = record.price_scale,
-                    .quantity_scale = record.quantity_scale,
-                    .status = status,
-                    .id = record.id,
-                    .maker_fee_ppm = record.maker_fee_ppm,
-                    .taker_fee_ppm = record.taker_fee_ppm,
-                    .name = {},
-                    .base = Moved(assets_[record.base_asset]),
-                    .quote = Moved(assets_[record.quote_asset]),
-                    .last_order_id = record.last_order_id,
-                    .last_trade_id = record.last_trade_id,
-                    .last_aggregate_trade_id = record.last_aggregate_trade_id,
-                    .last_execution_id = record.last_execution_id,
-                    .sequence = record.sequence,
-                    .last_price_ticks = record.last_price_ticks,
-                    .history_hash = record.history_hash,
-                    .copied = 0,
-                    .is_anew = 0,
-                    .reserved = {}};
+  MigratedSymbol moved{.kind = MigratedSymbol::kKind,
+                       .price_scale = record.price_scale,
+                       .quantity_scale = record.quantity_scale,
+                       .status = status,
+                       .id = record.id,
+                       .maker_fee_ppm = record.maker_fee_ppm,
+                       .taker_fee_ppm = record.taker_fee_ppm,
+                       .name = {},
+                       .base = Moved(assets_[record.base_asset]),
+                       .quote = Moved(assets_[record.quote_asset]),
+                       .last_order_id = record.last_order_id,
+                       .last_trade_id = record.last_trade_id,
+                       .last_aggregate_trade_id = record.last_aggregate_trade_id,
+                       .last_execution_id = record.last_execution_id,
+                       .sequence = record.sequence,
+                       .last_price_ticks = record.last_price_ticks,
+                       .history_hash = record.history_hash,
+                       .copied = 0,
+                       .is_anew = 0,
+                       .reserved = {}};
   std::ranges::copy(record.name, moved.name);
   return moved;
 }
 
-MovedOrder MatchingEngine::Impl::MovedOf(const Symbol& symbol, std::uint32_t slot) const {
+MigratedOrder MatchingEngine::Impl::MovedOf(const Symbol& symbol, std::uint32_t slot) const {
   const Order& order = book_.orders[slot];
-  const TriggerState trigger = order.has_terms ? TriggerOf(slot) : TriggerState{};
-  MovedOrder moved{.kind = MovedOrder::kKind,
-                   .side = order.side,
-                   .type = order.type,
-                   .time_in_force = order.time_in_force,
-                   .self_trade_prevention = order.self_trade_prevention,
-                   .client_id_length = order.client_id_length,
-                   .account_status = accounts_[order.account].status,
-                   .is_placed = 0,
-                   .account = accounts_[order.account].id,
-                   .id = order.id,
-                   .price_ticks = order.price_ticks,
-                   .leaves_lots = order.leaves_lots,
-                   .quantity_lots = order.quantity_lots,
-                   .cumulative_quote = order.cumulative_quote,
-                   .prevented_lots = order.prevented_lots,
-                   .created_ns = order.created_ns,
-                   .client_id = {},
-                   .locked_asset = assets_[symbol.LockedAsset(order.side)].id,
-                   .locked = HeldBy(symbol, slot),
-                   .before = 0,
-                   .stop_ticks = trigger.stop_ticks,
-                   .working_ns = std::max(trigger.working_ns, trigger.trailing_ns),
-                   .stage = static_cast<std::uint8_t>(order.stage),
-                   .is_listed = trigger.list != 0 ? std::uint8_t{1} : std::uint8_t{0},
-                   .has_rest = HasRest(slot) ? std::uint8_t{1} : std::uint8_t{0},
-                   .reserved = 0,
-                   .trailing_delta = trigger.trailing_delta,
-                   .extreme_ticks = trigger.extreme_ticks};
+  const TriggerState trigger = order.is_extended ? TriggerOf(slot) : TriggerState{};
+  MigratedOrder moved{.kind = MigratedOrder::kKind,
+                      .side = order.side,
+                      .type = order.type,
+                      .time_in_force = order.time_in_force,
+                      .self_trade_prevention = order.self_trade_prevention,
+                      .client_id_length = order.client_id_length,
+                      .account_status = accounts_[order.account].status,
+                      .is_placed = 0,
+                      .account = accounts_[order.account].id,
+                      .id = order.id,
+                      .price_ticks = order.price_ticks,
+                      .leaves_lots = order.leaves_lots,
+                      .quantity_lots = order.quantity_lots,
+                      .cumulative_quote = order.cumulative_quote,
+                      .prevented_lots = order.prevented_lots,
+                      .created_ns = order.created_ns,
+                      .client_id = {},
+                      .locked_asset = assets_[symbol.LockedAsset(order.side)].id,
+                      .locked = HeldBy(symbol, slot),
+                      .before = 0,
+                      .stop_ticks = trigger.stop_ticks,
+                      .working_ns = std::max(trigger.working_ns, trigger.trailing_ns),
+                      .stage = static_cast<std::uint8_t>(order.stage),
+                      .is_listed = trigger.list != 0 ? std::uint8_t{1} : std::uint8_t{0},
+                      .has_rest = HasRest(slot) ? std::uint8_t{1} : std::uint8_t{0},
+                      .reserved = 0,
+                      .trailing_delta = trigger.trailing_delta,
+                      .extreme_ticks = trigger.extreme_ticks};
   std::memcpy(moved.client_id, order.client_id, order.client_id_length);
   return moved;
 }
 
-MovedAuction MatchingEngine::Impl::MovedAuctionOf(const Symbol& symbol) {
-  return {.kind = MovedAuction::kKind,
+MigratedAuction MatchingEngine::Impl::MigratedAuctionOf(const Symbol& symbol) {
+  return {.kind = MigratedAuction::kKind,
           .is_extended = symbol.auction.is_extended ? std::uint8_t{1} : std::uint8_t{0},
           .reserved = {},
           .ends_ns = symbol.auction.ends_ns,
@@ -131,8 +131,8 @@ MovedAuction MatchingEngine::Impl::MovedAuctionOf(const Symbol& symbol) {
           .reserved2 = {}};
 }
 
-MovedIceberg MatchingEngine::Impl::MovedIcebergOf(std::uint32_t slot) const {
-  return {.kind = MovedIceberg::kKind,
+MigratedIceberg MatchingEngine::Impl::MigratedIcebergOf(std::uint32_t slot) const {
+  return {.kind = MigratedIceberg::kKind,
           .peg = trails_[slot].peg,
           .reserved = {},
           .id = book_.orders[slot].id,
@@ -142,21 +142,21 @@ MovedIceberg MatchingEngine::Impl::MovedIcebergOf(std::uint32_t slot) const {
           .reserved2 = {}};
 }
 
-MovedList MatchingEngine::Impl::MovedOf(std::uint32_t at) const {
+MigratedList MatchingEngine::Impl::MovedOf(std::uint32_t at) const {
   const OrderList& list = lists_[at];
-  MovedList moved{.kind = MovedList::kKind,
-                  .count = list.count,
-                  .open = 0,
-                  .working = list.Working(),
-                  .shares = list.shares ? std::uint8_t{1} : std::uint8_t{0},
-                  .id_lengths = {},
-                  .account = accounts_[account_symbols_[list.account_symbol].account].id,
-                  .id = list.id,
-                  .first_order = list.first_order,
-                  .created_ns = list.created_ns,
-                  .locked = list.locked,
-                  .client_ids = {},
-                  .reserved = 0};
+  MigratedList moved{.kind = MigratedList::kKind,
+                     .count = list.count,
+                     .open = 0,
+                     .working = list.Working(),
+                     .shares = list.shares ? std::uint8_t{1} : std::uint8_t{0},
+                     .id_lengths = {},
+                     .account = accounts_[account_symbols_[list.account_symbol].account].id,
+                     .id = list.id,
+                     .first_order = list.first_order,
+                     .created_ns = list.created_ns,
+                     .locked = list.locked,
+                     .client_ids = {},
+                     .reserved = 0};
   std::size_t next = 0;
   const auto put = [&](const OrderList::ClientId& id) {
     moved.id_lengths[next] = id.length;
@@ -178,15 +178,15 @@ template <class Visitor>
 bool MatchingEngine::Impl::ForEachPart(const Symbol& symbol, std::uint8_t status,
                                        Visitor&& visitor) const {
   return visitor(BytesOfPart(MovedOf(symbol, status))) &&
-         visitor(BytesOfPart(MovedFiltersOf(symbol))) &&
+         visitor(BytesOfPart(MigratedFiltersOf(symbol))) &&
          ForEachOpen(symbol,
                      [&](std::uint32_t slot) {
                        return visitor(BytesOfPart(MovedOf(symbol, slot))) &&
-                              (!HasRest(slot) || visitor(BytesOfPart(MovedIcebergOf(slot))));
+                              (!HasRest(slot) || visitor(BytesOfPart(MigratedIcebergOf(slot))));
                      }) &&
          ForEachList(symbol,
                      [&](std::uint32_t list) { return visitor(BytesOfPart(MovedOf(list))); }) &&
-         (symbol.auction == AuctionTimes{} || visitor(BytesOfPart(MovedAuctionOf(symbol))));
+         (symbol.auction == AuctionTimes{} || visitor(BytesOfPart(MigratedAuctionOf(symbol))));
 }
 
 std::uint64_t MatchingEngine::Impl::IdBefore(std::uint32_t slot) const {
@@ -200,9 +200,9 @@ std::uint64_t MatchingEngine::Impl::IdBefore(std::uint32_t slot) const {
 MatchingEngine::Impl::Parts MatchingEngine::Impl::PartsOf(const Symbol& symbol, std::uint8_t status,
                                                           SidesLocked& locked) const {
   Parts parts{.count = 2,
-              .hash = HashOfPart(MovedOf(symbol, status)) + HashOfPart(MovedFiltersOf(symbol))};
+              .hash = HashOfPart(MovedOf(symbol, status)) + HashOfPart(MigratedFiltersOf(symbol))};
   VisitQueues(symbol, [&](std::uint32_t slot, std::uint64_t /*highest*/) {
-    MovedOrder moved = MovedOf(symbol, slot);
+    MigratedOrder moved = MovedOf(symbol, slot);
     moved.account_status = 0;
     moved.before = IdBefore(slot);
     ++parts.count;
@@ -210,7 +210,7 @@ MatchingEngine::Impl::Parts MatchingEngine::Impl::PartsOf(const Symbol& symbol, 
     locked.of[moved.side & 1U] += moved.locked;
     if (HasRest(slot)) [[unlikely]] {
       ++parts.count;
-      parts.hash += HashOfPart(MovedIcebergOf(slot));
+      parts.hash += HashOfPart(MigratedIcebergOf(slot));
     }
     return true;
   });
@@ -221,7 +221,7 @@ MatchingEngine::Impl::Parts MatchingEngine::Impl::PartsOf(const Symbol& symbol, 
   });
   if (symbol.auction != AuctionTimes{}) {
     ++parts.count;
-    parts.hash += HashOfPart(MovedAuctionOf(symbol));
+    parts.hash += HashOfPart(MigratedAuctionOf(symbol));
   }
   return parts;
 }
@@ -234,34 +234,34 @@ bool MatchingEngine::Impl::ForEachOther(const Symbol& symbol, const SymbolMove& 
                                         Visitor&& visitor) const {
   const std::uint8_t status = move.role == Role::FROZEN ? move.status : symbol.record.status;
   if (!visitor(BytesOfPart(MovedOf(symbol, status))) ||
-      !visitor(BytesOfPart(MovedFiltersOf(symbol)))) {
+      !visitor(BytesOfPart(MigratedFiltersOf(symbol)))) {
     return false;
   }
   return move.role != Role::FROZEN ||
          (VisitQueues(symbol,
                       [&](std::uint32_t slot, std::uint64_t highest) {
                         const Order& order = book_.orders[slot];
-                        const bool follows = order.has_terms && trails_[slot].since_ns != 0;
+                        const bool follows = order.is_extended && trails_[slot].since_ns != 0;
                         if (order.id > highest && order.stage != Stage::kReached &&
                             order.stage != Stage::kDeferred && !follows && ListOf(slot) == 0 &&
                             !HasRest(slot) && accounts_[order.account].status != kDisabled) {
                           return true;
                         }
-                        MovedOrder moved = MovedOf(symbol, slot);
+                        MigratedOrder moved = MovedOf(symbol, slot);
                         moved.is_placed = order.stage == Stage::kBook ? 1 : 0;
                         moved.before = moved.is_placed != 0 ? IdBefore(slot) : 0;
                         return visitor(BytesOfPart(moved)) &&
-                               (!HasRest(slot) || visitor(BytesOfPart(MovedIcebergOf(slot))));
+                               (!HasRest(slot) || visitor(BytesOfPart(MigratedIcebergOf(slot))));
                       }) &&
           ForEachList(symbol,
                       [&](std::uint32_t list) { return visitor(BytesOfPart(MovedOf(list))); }) &&
-          (symbol.auction == AuctionTimes{} || visitor(BytesOfPart(MovedAuctionOf(symbol)))));
+          (symbol.auction == AuctionTimes{} || visitor(BytesOfPart(MigratedAuctionOf(symbol)))));
 }
 
 MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolParts(QueryKind kind,
                                                                     std::uint64_t after,
                                                                     std::uint32_t max_rows) {
-  Answer answer;
+  Answer response;
   const std::uint32_t slot = moves_.Find(context_.symbol_id);
   SymbolMove move = moves_[slot];
   if (slot == 0) {
@@ -270,28 +270,28 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolParts(QueryKind ki
     move.role = symbol_ == 0 ? Role::AWAY : Role::OPEN;
   }
   events_.WriteMoveReport(SymbolSequence(), move, RejectReason::NONE);
-  ++answer.rows;
+  ++response.rows;
   if (after == UINT64_MAX) {
-    return answer;  // only the state is wanted
+    return response;  // only the state is wanted
   }
   std::uint64_t place = 0;
   const auto write = [&](std::span<const std::byte> part) {
     if (++place <= after) {
       return true;
     }
-    answer.more = answer.rows > max_rows;
-    if (!answer.more) {
+    response.more = response.rows > max_rows;
+    if (!response.more) {
       events_.WriteSymbolPart(place, part);
-      ++answer.rows;
+      ++response.rows;
     }
-    return !answer.more;
+    return !response.more;
   };
   if (kind == QueryKind::kSymbolRest && (move.IsOpen() || move.role == Role::FROZEN)) {
     ForEachOther(symbols_[symbol_], move, write);
   } else if (kind == QueryKind::kSymbolParts && move.role == Role::FROZEN) {
     ForEachPart(symbols_[symbol_], move.status, write);
   }
-  return answer;
+  return response;
 }
 
 }  // namespace lockstep

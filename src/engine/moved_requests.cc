@@ -10,9 +10,9 @@ namespace lockstep {
 RejectReason MatchingEngine::Impl::ImportAhead(std::span<const std::byte> command) {
   auto codec = Decode<sbe::ImportAhead>(command);
   const std::span<const std::byte> part = std::as_bytes(std::span(codec.part(), kSymbolPartBytes));
-  const auto moved = PartAs<MovedRequest>(part);
+  const auto moved = PartAs<MigratedRequest>(part);
   const bool is_history = KindOfPart(part) == MovedHistory::kKind;
-  const bool is_request = KindOfPart(part) == MovedRequest::kKind &&
+  const bool is_request = KindOfPart(part) == MigratedRequest::kKind &&
                           (moved.request_id_high | moved.request_id_low) != 0;
   if (codec.symbol() == 0 || (!is_history && !is_request)) {
     return RejectReason::INVALID_DEFINITION;
@@ -36,18 +36,18 @@ RejectReason MatchingEngine::Impl::ImportAhead(std::span<const std::byte> comman
   return RejectReason::NONE;
 }
 
-RejectReason MatchingEngine::Impl::RememberMoved(const MovedRequest& moved) {
+RejectReason MatchingEngine::Impl::RememberMoved(const MigratedRequest& moved) {
   if (!GoesWithSymbol(moved)) {
     return RejectReason::NONE;
   }
   const std::uint64_t prefix =
       RequestPrefix(limits_.hash_seed, moved.account, moved.request_id_high);
   const std::uint32_t hash = RequestTable::HashOf(prefix, moved.request_id_low);
-  const CountedRequests::Request request{.hash = CountedRequests::HashOf(prefix),
-                                         .second = second_,
-                                         .account = moved.account,
-                                         .high = moved.request_id_high,
-                                         .low = moved.request_id_low};
+  const SequencedRequests::Request request{.hash = SequencedRequests::HashOf(prefix),
+                                           .second = second_,
+                                           .account = moved.account,
+                                           .high = moved.request_id_high,
+                                           .low = moved.request_id_low};
   const RequestPlaces::Holder holder = FindAccount(moved.account) + 1;
   const auto find = [&] {
     return requests_.Find(hash, moved.account, moved.request_id_high, moved.request_id_low,
@@ -60,17 +60,17 @@ RejectReason MatchingEngine::Impl::RememberMoved(const MovedRequest& moved) {
   if (const RequestTable::Found found = find(); found.result != nullptr) {
     outcome = &found.result->outcome;
   } else if (has_number) {
-    using Verdict = CountedRequests::Verdict;
-    const CountedRequests::Room room{.holder = holder, .size = SizeOf(Pool::kRequests)};
-    CountedRequests::Answer answer = counted_.Admit(request, room, true);
-    if (answer.verdict == Verdict::kFull && HasRoom(holder, CountedRequests::kBlock)) {
-      answer = counted_.Admit(request, room, true);
+    using Verdict = SequencedRequests::Verdict;
+    const SequencedRequests::Room room{.holder = holder, .size = SizeOf(Pool::kRequests)};
+    SequencedRequests::Answer response = counted_.Admit(request, room, true);
+    if (response.verdict == Verdict::kFull && HasRoom(holder, SequencedRequests::kBlock)) {
+      response = counted_.Admit(request, room, true);
     }
-    if (answer.verdict == Verdict::kFull) {
+    if (response.verdict == Verdict::kFull) {
       return RejectReason::REQUEST_TABLE_FULL;
     }
-    is_new = answer.verdict == Verdict::kNew;
-    outcome = answer.outcome;
+    is_new = response.verdict == Verdict::kNew;
+    outcome = response.outcome;
   } else {
     if (!HasRoom(holder, 1)) {
       return RejectReason::REQUEST_TABLE_FULL;
@@ -103,11 +103,11 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolRequests(std::int6
                                                                        std::uint64_t after,
                                                                        std::uint32_t max_rows) {
   constexpr std::uint64_t kOthers = std::uint64_t{1} << 63U;
-  Answer answer;
-  const auto write = [&](std::uint64_t place, const CountedRequests::Request& id,
+  Answer response;
+  const auto write = [&](std::uint64_t place, const SequencedRequests::Request& id,
                          const RequestOutcome& outcome, bool is_counted) {
-    events_.WriteSymbolPart(place, BytesOfPart(MovedRequest{
-                                       .kind = MovedRequest::kKind,
+    events_.WriteSymbolPart(place, BytesOfPart(MigratedRequest{
+                                       .kind = MigratedRequest::kKind,
                                        .is_counted = is_counted ? std::uint8_t{1} : std::uint8_t{0},
                                        .order_status = outcome.order_status,
                                        .cancel_reason = outcome.cancel_reason,
@@ -122,17 +122,17 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolRequests(std::int6
                                        .cumulative_quote = outcome.cumulative_quote,
                                        .command_index = outcome.command_index,
                                        .reserved = {}}));
-    ++answer.rows;
+    ++response.rows;
   };
   if (after < kOthers) {
     for (auto series = static_cast<std::uint32_t>(after); series < counted_.last(); ++series) {
-      if (answer.rows >= max_rows) {
-        answer.more = true;
-        return answer;
+      if (response.rows >= max_rows) {
+        response.more = true;
+        return response;
       }
       counted_.ForEachResult(
           series + 1, second_,
-          [&](const CountedRequests::Request& id, const RequestOutcome& outcome) {
+          [&](const SequencedRequests::Request& id, const RequestOutcome& outcome) {
             if (outcome.position > since) {
               write(series + 1, id, outcome, true);
             }
@@ -152,7 +152,7 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolRequests(std::int6
   }
   const std::size_t read = std::min<std::size_t>(after < kOthers ? 0 : after - kOthers, newer);
   const std::size_t count = std::min<std::size_t>(newer - read, max_rows);
-  answer.more = read + count < newer;
+  response.more = read + count < newer;
   const std::size_t skipped = since == 0 ? newer - read - count : 0;
   newer -= skipped;
   requests_.ForEach(
@@ -173,7 +173,7 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QuerySymbolRequests(std::int6
         return newer > read;
       },
       skipped);
-  return answer;
+  return response;
 }
 
 }  // namespace lockstep

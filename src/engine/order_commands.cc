@@ -83,7 +83,7 @@ RejectReason MatchingEngine::Impl::NewOrder(std::span<const std::byte> command) 
   if (request.HasTrigger() || codec.sbePosition() < command.size()) [[unlikely]] {
     ReadTerms(TermsOf(command, 1), request);
     if (HasTerms(request)) {
-      return NewWithTerms(codec.symbol(), request);
+      return NewExtended(codec.symbol(), request);
     }
   }
   RejectReason reason = FindParties(codec.symbol(), 0, true);
@@ -402,7 +402,7 @@ RejectReason MatchingEngine::Impl::CancelReplace(std::span<const std::byte> comm
     return reason;
   }
   if (HasTerms(request)) {
-    PlaceWithTerms(request);
+    PlaceExtended(request);
   } else {
     Place(account_, symbol_, request);
   }

@@ -3,7 +3,7 @@
 //
 // Numbers: in perpetual/, an account has the number of its slot, and a contract that of its symbol.
 // Shape: memory of its own, which is reserved when the first contract opens. So a spot market needs
-// none. An order of a contract has terms (Order::has_terms), so that the loop of spot orders has no
+// none. An order of a contract has terms (Order::is_extended), so that the loop of spot orders has no
 // branch for contracts.
 #pragma once
 
@@ -49,7 +49,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   void WriteDefinition(std::uint32_t symbol) const;
   // Whether this account shows the trades of a contract's fund.
   [[nodiscard]] bool IsAccountOfFund(std::uint32_t account) const;
-  [[nodiscard]] Answer QueryHoldings(std::uint32_t account) const;
+  [[nodiscard]] Answer QueryPositions(std::uint32_t account) const;
 
   // ---- contract_orders.cc ----
 
@@ -82,9 +82,9 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   // ---- contract_matches.cc ----
 
   // The side that cannot bear a match.
-  enum class Ruined : std::uint8_t { kNobody, kMaker, kTaker };
+  enum class Bankrupt : std::uint8_t { kNobody, kMaker, kTaker };
   // Before a match. Ends the order of the account that cannot bear it.
-  Ruined CheckMatch(Taker& taker, std::uint32_t maker, std::int64_t lots);
+  Bankrupt CheckMatch(Taker& taker, std::uint32_t maker, std::int64_t lots);
   // Whether all of a new order with a price would trade now. Requires kRulesOfEquity.
   [[nodiscard]] bool WouldBeFilled(std::uint32_t order) const;
 
@@ -100,10 +100,10 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   // Whether something is left that the next entry continues with.
   [[nodiscard]] bool HasWork() const { return has_work_; }
 
-  void CancelOrders(const Scope& scope) override;
+  void CancelOrders(const MarginGroup& scope) override;
   void Trade(const ForcedOrder& order, ForcedTrades& trades) override;
-  void CallMargin(const Scope& scope) override;
-  void Report(const HoldingReport& report) override;
+  void CallMargin(const MarginGroup& scope) override;
+  void Report(const PositionReport& report) override;
 
   // ---- saved_contracts.cc ----
   [[nodiscard]] std::uint32_t count() const;
@@ -131,7 +131,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   static_assert(std::has_unique_object_representations_v<Contract>);
 
   [[nodiscard]] RejectReason CheckContract(const Symbol& symbol, const Contract& terms,
-                                           FuturesTerms& futures) const;
+                                           ContractSpec& futures) const;
   [[nodiscard]] bool IsContract(std::uint32_t symbol) const {
     return symbol != 0 && engine_.symbols_[symbol].is_contract;
   }
@@ -173,7 +173,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   [[nodiscard]] std::int64_t LotsAhead(std::uint32_t pair, const OrderRequest& request,
                                        std::uint32_t without) const;
   // These two are for the current account and symbol.
-  [[nodiscard]] RejectReason CutToHolding(OrderRequest& request) const;
+  [[nodiscard]] RejectReason CutToPosition(OrderRequest& request) const;
   [[nodiscard]] RejectReason CheckPlacement(const OrderRequest& request) const;
   // Cancels the orders of an account that may only reduce a holding and are larger than it.
   void CancelLarger(std::uint32_t pair, std::uint32_t taker);
@@ -189,15 +189,15 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
     std::int64_t closed_lots = 0;
     std::int64_t closed_notional = 0;
     std::uint64_t trade_id = 0;
-    bool is_answer = false;
+    bool is_response = false;
   };
   // The number in perpetual/ of an account: the one that shows a fund's trades stands for the fund.
   [[nodiscard]] std::uint32_t HolderOf(std::uint32_t account, std::uint32_t symbol) const {
     return symbol != 0 && contracts_[symbol].fund == account ? FuturesState::FundOf(symbol)
                                                              : account;
   }
-  void ReportHolding(std::uint32_t account, std::uint32_t symbol, HoldingSide side,
-                     const Change& change) const;
+  void ReportPosition(std::uint32_t account, std::uint32_t symbol, HoldingSide side,
+                      const Change& change) const;
 
   // `taker`: 0 for an order of nobody.
   [[nodiscard]] FeeRates RatesOf(const Order& maker, std::uint32_t taker) const;
@@ -225,7 +225,7 @@ class MatchingEngine::Impl::Contracts final : public FuturesHost {
   // Whether the market's status freezes the contract.
   [[nodiscard]] bool IsHalted(std::uint32_t symbol) const;
   // `is_behind`: the looks of the second before are not finished.
-  void PassSecond(std::uint32_t symbol, bool is_behind);
+  void OnSecond(std::uint32_t symbol, bool is_behind);
   [[nodiscard]] ContractBook BookOf(std::uint32_t symbol) const;
   // Returns true when nothing of it is left.
   bool ContinueClosing(std::uint32_t symbol);

@@ -40,41 +40,42 @@ void MatchingEngine::Impl::Query(std::span<const std::byte> query) {
 
   account_ = FindAccount(context_.account);
   symbol_ = FindSymbol(context_.symbol_id);
-  Answer answer;
+  Answer response;
   if (is_of_moves) {
     const std::uint32_t rows =
         codec.maxRows() == 0 ? kMaxRows : std::min(codec.maxRows(), kMaxRows);
-    answer = kind == kSymbolRequests
-                 ? QuerySymbolRequests(static_cast<std::int64_t>(codec.orderId()),
-                                       codec.afterOrderId(), rows)
-                 : QuerySymbolParts(kind, codec.afterOrderId(), rows);
+    response = kind == kSymbolRequests
+                   ? QuerySymbolRequests(static_cast<std::int64_t>(codec.orderId()),
+                                         codec.afterOrderId(), rows)
+                   : QuerySymbolParts(kind, codec.afterOrderId(), rows);
   } else if (account_ == 0 && kind != kReference && (kind != kTransfers || context_.account != 0)) {
-    answer.reason = RejectReason::UNKNOWN_ACCOUNT;
+    response.reason = RejectReason::UNKNOWN_ACCOUNT;
   } else if (symbol_ == 0 && (kind == kOrder || (kind == kOpenOrders && context_.symbol_id != 0))) {
-    answer.reason = RejectReason::UNKNOWN_SYMBOL;
+    response.reason = RejectReason::UNKNOWN_SYMBOL;
   } else if (names_symbol && moves_.IsElsewhere(context_.symbol_id)) {
-    answer.reason = RejectReason::SYMBOL_MOVES;
+    response.reason = RejectReason::SYMBOL_MOVES;
   } else if (kind == kOrder) {
-    answer = QueryOrder(codec.orderId(), codec.getOrigClientOrderIdAsStringView());
+    response = QueryOrder(codec.orderId(), codec.getOrigClientOrderIdAsStringView());
   } else if (kind == kOpenOrders) {
-    answer = QueryOpenOrders(symbol_, codec.afterOrderId(), codec.maxRows());
+    response = QueryOpenOrders(symbol_, codec.afterOrderId(), codec.maxRows());
   } else if (kind == kBalances) {
-    answer = QueryBalances();
-  } else if (kind == kHoldings && contracts_ != nullptr) {
-    answer = contracts_->QueryHoldings(account_);
+    response = QueryBalances();
+  } else if (kind == kPositions && contracts_ != nullptr) {
+    response = contracts_->QueryPositions(account_);
   } else if (kind == kReference) {
-    answer = QueryReference();
+    response = QueryReference();
   } else if (kind == kAccount) {
     events_.WriteAccountDefinition(context_.account, accounts_[account_].status);
-    answer.rows = 1;
+    response.rows = 1;
   } else if (kind == kTransfers) {
-    answer = QueryTransfers(codec.getOrigClientOrderIdAsStringView(), codec.afterOrderId(),
-                            codec.maxRows() == 0 ? kMaxRows : std::min(codec.maxRows(), kMaxRows));
+    response =
+        QueryTransfers(codec.getOrigClientOrderIdAsStringView(), codec.afterOrderId(),
+                       codec.maxRows() == 0 ? kMaxRows : std::min(codec.maxRows(), kMaxRows));
   } else {
-    answer.reason = RejectReason::UNKNOWN_COMMAND;
+    response.reason = RejectReason::UNKNOWN_COMMAND;
   }
-  events_.WriteQueryEnd(SymbolSequence(), answer.rows, answer.more, codec.kind(), answer.reason,
-                        account_ == 0 ? 0 : accounts_[account_].private_sequence,
+  events_.WriteQueryEnd(SymbolSequence(), response.rows, response.more, codec.kind(),
+                        response.reason, account_ == 0 ? 0 : accounts_[account_].private_sequence,
                         kind == kReference ? Digest() : 0);
   events_.EndCommand();
 }
@@ -108,8 +109,8 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryOpenOrders(std::uint32_t
                                                                    std::uint32_t max_rows) {
   const bool all = symbol == 0;
   const std::uint32_t limit = max_rows == 0 || all ? kMaxRows : std::min(max_rows, kMaxRows);
-  Answer answer;
-  for (std::uint32_t i = 0; i < symbol_count_ && !answer.more; ++i) {
+  Answer response;
+  for (std::uint32_t i = 0; i < symbol_count_ && !response.more; ++i) {
     if (all ? moves_.IsElsewhere(symbols_[symbols_by_id_[i]].record.id)
             : symbols_by_id_[i] != symbol) {
       continue;
@@ -120,15 +121,15 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryOpenOrders(std::uint32_t
       if (!all && book_.orders[slot].id <= after) {
         continue;
       }
-      if (answer.rows == limit) {
-        answer.more = true;
+      if (response.rows == limit) {
+        response.more = true;
         break;
       }
       ReportStatus(slot);
-      ++answer.rows;
+      ++response.rows;
     }
   }
-  return answer;
+  return response;
 }
 
 // The asset with the next higher id. 0 as argument: the first; 0 as result: there is no further
@@ -145,7 +146,7 @@ std::uint32_t MatchingEngine::Impl::NextAssetById(std::uint32_t asset) const {
 }
 
 MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryBalances() {
-  Answer answer;
+  Answer response;
   if (terms_.IsUsed(account_)) [[unlikely]] {
     ReportTerms(account_);
   }
@@ -154,10 +155,10 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryBalances() {
     balance.locked -= LockedForOthers(account_, asset);
     if ((balance.free | balance.locked) != 0) {
       events_.WriteBalanceRow(context_.account, assets_[asset].id, balance);
-      ++answer.rows;
+      ++response.rows;
     }
   }
-  return answer;
+  return response;
 }
 
 MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryReference() {
@@ -180,7 +181,7 @@ std::uint32_t MatchingEngine::Impl::WriteDefinitions() {
       ++count;
     }
   }
-  for (std::uint32_t tier = 1; tier <= AccountTermsTable::kTiers; ++tier) {
+  for (std::uint32_t tier = 1; tier <= AccountProfileTable::kTiers; ++tier) {
     if (terms_.Tier(tier).volume != 0) {
       events_.WriteFeeTier(tier, terms_.Tier(tier), assets_[terms_.currency().asset].id);
       ++count;

@@ -57,18 +57,18 @@ RequestPlaces::Holder MatchingEngine::Impl::HolderOfRequest() const {
 }
 
 RequestOutcome* MatchingEngine::Impl::AdmitUnusual(const Upcoming& upcoming,
-                                                   CountedRequests::Place series,
-                                                   const CountedRequests::Request& request,
+                                                   SequencedRequests::Place series,
+                                                   const SequencedRequests::Request& request,
                                                    std::span<const std::byte> command) {
   const bool is_alive = counted_.IsAlive(series, second_);
-  const bool has_number = is_alive || IsCounted();
+  const bool has_number = is_alive || IsSequenced();
   // Before its series began, a request may have been sent without the flag.
   const bool may_be_in_table = !is_alive || counted_.IsYoung(series);
   if (!may_be_in_table) {
     return AdmitByNumber(request, command);
   }
   const std::uint32_t hash =
-      IsCounted()
+      IsSequenced()
           ? RequestTable::HashOf(RequestPrefix(limits_.hash_seed, request.account, request.high),
                                  request.low)
           : upcoming.request_hash;
@@ -102,20 +102,20 @@ bool MatchingEngine::Impl::HasRoom(RequestPlaces::Holder holder, std::uint32_t p
   return request_places_.HasRoom(holder, places, SizeOf(Pool::kRequests));
 }
 
-RequestOutcome* MatchingEngine::Impl::AdmitByNumber(const CountedRequests::Request& request,
+RequestOutcome* MatchingEngine::Impl::AdmitByNumber(const SequencedRequests::Request& request,
                                                     std::span<const std::byte> command) {
-  using Verdict = CountedRequests::Verdict;
-  const CountedRequests::Room room{.holder = HolderOfRequest(), .size = SizeOf(Pool::kRequests)};
+  using Verdict = SequencedRequests::Verdict;
+  const SequencedRequests::Room room{.holder = HolderOfRequest(), .size = SizeOf(Pool::kRequests)};
   const bool is_young = requests_.size() != 0;
-  CountedRequests::Answer answer = counted_.Admit(request, room, is_young);
-  if (answer.verdict == Verdict::kFull && HasRoom(room.holder, CountedRequests::kBlock)) {
-    answer = counted_.Admit(request, room, is_young);
+  SequencedRequests::Answer response = counted_.Admit(request, room, is_young);
+  if (response.verdict == Verdict::kFull && HasRoom(room.holder, SequencedRequests::kBlock)) {
+    response = counted_.Admit(request, room, is_young);
   }
-  switch (answer.verdict) {
+  switch (response.verdict) {
     case Verdict::kNew:
-      return answer.outcome;
+      return response.outcome;
     case Verdict::kDone:
-      return AnswerAgain(*answer.outcome, command);
+      return AnswerAgain(*response.outcome, command);
     case Verdict::kTooOld:
       RejectCommand(RejectReason::REQUEST_ID_TOO_OLD, command);
       return nullptr;

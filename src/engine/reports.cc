@@ -106,7 +106,7 @@ void MatchingEngine::Impl::RemoveOrder(std::uint32_t slot) {
   FreeOrder(slot);
 }
 
-// Without its owner, nobody takes the slot for the order that was there (FindParties, MoveDirectly).
+// Without its owner, nobody takes the slot for the order that was there (FindParties, RepriceFast).
 void MatchingEngine::Impl::FreeOrder(std::uint32_t slot) {
   book_.orders[slot].account = 0;
   book_.orders.Free(slot);
@@ -129,8 +129,8 @@ void MatchingEngine::Impl::SetClientId(std::uint32_t slot, std::string_view clie
 void MatchingEngine::Impl::CancelResting(std::uint32_t slot, EndReason reason,
                                          std::string_view request_client_id) {
   Order& order = book_.orders[slot];
-  if (order.has_terms) [[unlikely]] {
-    CancelWithTerms(slot, reason, request_client_id);
+  if (order.is_extended) [[unlikely]] {
+    CancelExtended(slot, reason, request_client_id);
     return;
   }
   Symbol& symbol = symbols_[order.symbol];

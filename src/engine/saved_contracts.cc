@@ -142,7 +142,7 @@ Status MatchingEngine::Impl::Contracts::ReadOrders(SnapshotReader& reader, std::
     }
     const std::uint32_t slot = engine_.FindOrder(contract, saved.id);
     const Order& order = engine_.book_.orders[slot];
-    if (slot == 0 || engine_.trails_[slot].is_on_mark || saved.side > 2 || !order.has_terms ||
+    if (slot == 0 || engine_.trails_[slot].is_on_mark || saved.side > 2 || !order.is_extended ||
         order.HasTrigger() == (order.stage == Stage::kBook) || engine_.trails_[slot].delta != 0 ||
         (saved.is_on_mark != 0 && !order.HasTrigger())) {
       return Corrupt("invalid order of a contract");
@@ -180,9 +180,11 @@ Status MatchingEngine::Impl::Contracts::Audit() const {
     }
     Int128 open = 0;  // of all orders, by the holdings that count them
     for (std::uint32_t account = 1; account <= engine_.account_count_; ++account) {
-      const std::uint32_t stake = state_.FindStake(account, slot);
-      for (std::uint32_t holding = 2 * stake; stake != 0 && holding < 2 * stake + 2; ++holding) {
-        open += Int128{state_.HoldingAt(holding).open_buys} + state_.HoldingAt(holding).open_sells;
+      const std::uint32_t contract_account = state_.FindContractAccount(account, slot);
+      for (std::uint32_t holding = 2 * contract_account;
+           contract_account != 0 && holding < 2 * contract_account + 2; ++holding) {
+        open +=
+            Int128{state_.PositionAt(holding).open_buys} + state_.PositionAt(holding).open_sells;
       }
     }
     engine_.ForEachResting(engine_.symbols_[slot], [&](std::uint32_t order) {

@@ -9,9 +9,10 @@
 
 namespace lockstep {
 
-std::uint32_t MatchingEngine::Impl::AccountTermsCount() const {
+std::uint32_t MatchingEngine::Impl::AccountProfileCount() const {
   std::uint32_t count = 0;
-  for (std::uint32_t slot = 1; slot <= account_count_ && rules_ >= kRulesOfAccountTerms; ++slot) {
+  for (std::uint32_t slot = 1; slot <= account_count_ && rules_ >= kRulesOfAccountProfiles;
+       ++slot) {
     count += terms_.IsUsed(slot) ? 1U : 0U;
   }
   return count;
@@ -19,7 +20,7 @@ std::uint32_t MatchingEngine::Impl::AccountTermsCount() const {
 
 bool MatchingEngine::Impl::WriteAccountTerms(SnapshotWriter& writer) const {
   if (terms_.currency().asset != 0) {
-    for (std::uint32_t tier = 1; tier <= AccountTermsTable::kTiers; ++tier) {
+    for (std::uint32_t tier = 1; tier <= AccountProfileTable::kTiers; ++tier) {
       const FeeTier& terms = terms_.Tier(tier);
       if (!writer.Write(
               BytesOf(SavedFeeTier{terms.volume, terms.rates.maker_ppm, terms.rates.taker_ppm}))) {
@@ -27,21 +28,22 @@ bool MatchingEngine::Impl::WriteAccountTerms(SnapshotWriter& writer) const {
       }
     }
   }
-  for (std::uint32_t slot = 1; slot <= account_count_ && rules_ >= kRulesOfAccountTerms; ++slot) {
+  for (std::uint32_t slot = 1; slot <= account_count_ && rules_ >= kRulesOfAccountProfiles;
+       ++slot) {
     if (!terms_.IsUsed(slot)) {
       continue;
     }
     const AccountTerms& terms = terms_.Of(slot);
-    SavedAccountTerms saved{.traded = terms.traded,
-                            .account = slot,
-                            .day = terms.day,
-                            .series = terms.series,
-                            .days = {},
-                            .maker_ppm = terms.own.maker_ppm,
-                            .taker_ppm = terms.own.taker_ppm,
-                            .trade_group = terms.trade_group,
-                            .has_own_fees = terms.has_own_fees,
-                            .reserved = 0};
+    SavedAccountProfile saved{.traded = terms.traded,
+                              .account = slot,
+                              .day = terms.day,
+                              .series = terms.series,
+                              .days = {},
+                              .maker_ppm = terms.own.maker_ppm,
+                              .taker_ppm = terms.own.taker_ppm,
+                              .trade_group = terms.trade_group,
+                              .has_own_fees = terms.has_own_fees,
+                              .reserved = 0};
     std::copy(std::begin(terms.days), std::end(terms.days), saved.days);
     if (!writer.Write(BytesOf(saved))) {
       return false;
@@ -50,8 +52,8 @@ bool MatchingEngine::Impl::WriteAccountTerms(SnapshotWriter& writer) const {
   return true;
 }
 
-Status MatchingEngine::Impl::LoadAccountTerms(const SnapshotHeader& header,
-                                              SnapshotReader& reader) {
+Status MatchingEngine::Impl::LoadAccountProfiles(const SnapshotHeader& header,
+                                                 SnapshotReader& reader) {
   if (header.fee_asset > asset_count_) {
     return Corrupt("volume counts in an unknown asset");
   }
@@ -60,7 +62,8 @@ Status MatchingEngine::Impl::LoadAccountTerms(const SnapshotHeader& header,
                          .series = header.fee_series,
                          .unit = PowerOfTen(assets_[header.fee_asset].scale)});
   }
-  for (std::uint32_t tier = 1; tier <= AccountTermsTable::kTiers && header.fee_asset != 0; ++tier) {
+  for (std::uint32_t tier = 1; tier <= AccountProfileTable::kTiers && header.fee_asset != 0;
+       ++tier) {
     SavedFeeTier saved{};
     if (Status status = ReadRecord(reader, saved); !status.ok()) {
       return status;
@@ -72,7 +75,7 @@ Status MatchingEngine::Impl::LoadAccountTerms(const SnapshotHeader& header,
     terms_.SetTier(tier, terms);
   }
   for (std::uint32_t i = 0; i < header.account_terms; ++i) {
-    SavedAccountTerms saved{};
+    SavedAccountProfile saved{};
     if (Status status = ReadRecord(reader, saved); !status.ok()) {
       return status;
     }

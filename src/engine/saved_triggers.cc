@@ -36,7 +36,7 @@ bool MatchingEngine::Impl::WriteTriggers(SnapshotWriter& writer) const {
     }
   }
   const auto write = [&](std::uint32_t order) {
-    if (!book_.orders[order].has_terms) {
+    if (!book_.orders[order].is_extended) {
       return true;
     }
     const TriggerState state = TriggerOf(order);
@@ -117,7 +117,7 @@ Status MatchingEngine::Impl::LoadTriggers(const SnapshotHeader& header, Snapshot
     }
     const auto stage = static_cast<Stage>(saved.stage);
     const bool names_trigger = saved.price_ticks != 0 || trail.delta != 0;
-    if (slot == 0 || book_.orders[slot].has_terms || saved.price_ticks < 0 ||
+    if (slot == 0 || book_.orders[slot].is_extended || saved.price_ticks < 0 ||
         (book_.orders[slot].stage == Stage::kBook) != (stage == Stage::kBook) ||
         (stage > Stage::kReleased && stage != Stage::kDeferred) ||
         book_.orders[slot].HasTrigger() != names_trigger ||
@@ -202,7 +202,7 @@ Status MatchingEngine::Impl::LoadAuctions(const SnapshotHeader& header, Snapshot
     SetAuction(symbols_[saved.symbol], {.ends_ns = saved.ends_ns,
                                         .reference_ticks = saved.reference_ticks,
                                         .is_extended = saved.is_extended != 0});
-    is_calling_ = is_calling_ || symbols_[saved.symbol].IsCollecting();
+    has_auction_ = has_auction_ || symbols_[saved.symbol].IsCollecting();
   }
   return Status::Ok();
 }
@@ -237,7 +237,7 @@ Status MatchingEngine::Impl::LoadCountdowns(const SnapshotHeader& header, Snapsh
 
 bool MatchingEngine::Impl::AddList(OrderList list, std::uint32_t open_places) {
   const std::uint32_t symbol = account_symbols_[list.account_symbol].symbol;
-  if (list.id == 0 || list.count < 2 || list.count > kMostListed || list.locked < 0 ||
+  if (list.id == 0 || list.count < 2 || list.count > kMaxListed || list.locked < 0 ||
       open_places == 0 || open_places >= 1U << list.count ||
       lists_.Find(list.account_symbol, list.id) != 0) {
     return false;
@@ -248,7 +248,7 @@ bool MatchingEngine::Impl::AddList(OrderList list, std::uint32_t open_places) {
     }
     const std::uint32_t order = FindOrder(symbol, list.first_order + place);
     if (order == 0 || book_.orders[order].account_symbol != list.account_symbol ||
-        !book_.orders[order].has_terms || triggers_[order].list != 0) {
+        !book_.orders[order].is_extended || triggers_[order].list != 0) {
       return false;
     }
     list.orders[place] = order;

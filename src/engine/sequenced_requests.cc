@@ -37,7 +37,7 @@ std::span<std::byte> WritableBytesOf(T& record) {
 
 }  // namespace
 
-std::size_t CountedRequests::ArenaBytes(std::size_t max_places) {
+std::size_t SequencedRequests::ArenaBytes(std::size_t max_places) {
   const std::size_t blocks = max_places / kBlock;
   return SlotPool<Series>::ArenaBytes(blocks) + Arena::BytesFor<SeriesLinks>(blocks + 1) +
          HashIndex::ArenaBytes(blocks) + SlotPool<Block>::ArenaBytes(blocks) +
@@ -45,8 +45,8 @@ std::size_t CountedRequests::ArenaBytes(std::size_t max_places) {
 }
 
 // A series has at least one block, so there are never more series than blocks.
-CountedRequests::CountedRequests(Arena& arena, std::size_t max_places, std::uint64_t hash_seed,
-                                 RequestPlaces& places)
+SequencedRequests::SequencedRequests(Arena& arena, std::size_t max_places, std::uint64_t hash_seed,
+                                     RequestPlaces& places)
     : series_(arena, max_places / kBlock),
       links_(arena.Array<SeriesLinks>(max_places / kBlock + 1)),
       index_(arena, max_places / kBlock),
@@ -56,7 +56,7 @@ CountedRequests::CountedRequests(Arena& arena, std::size_t max_places, std::uint
       max_blocks_(max_places / kBlock),
       hash_seed_(hash_seed) {}
 
-void CountedRequests::Reset() {
+void SequencedRequests::Reset() {
   series_.Reset();
   index_.Reset();
   blocks_.Reset();
@@ -67,8 +67,8 @@ void CountedRequests::Reset() {
 
 // ---- one request ----
 
-CountedRequests::Answer CountedRequests::Admit(const Request& request, const Room& room,
-                                               bool is_young) {
+SequencedRequests::Answer SequencedRequests::Admit(const Request& request, const Room& room,
+                                                   bool is_young) {
   ForgetSilent(request.second, kForgetAtATime);
   Place place = Find(request);
   if (place != 0 && !IsAlive(place, request.second)) {
@@ -122,8 +122,8 @@ CountedRequests::Answer CountedRequests::Admit(const Request& request, const Roo
   return {Verdict::kNew, &result.outcome};
 }
 
-CountedRequests::Place CountedRequests::Begin(const Request& request, const Room& room,
-                                              bool is_young) {
+SequencedRequests::Place SequencedRequests::Begin(const Request& request, const Room& room,
+                                                  bool is_young) {
   if (!places_.HasRoom(room.holder, kBlock, room.size)) {
     return 0;
   }
@@ -145,25 +145,25 @@ CountedRequests::Place CountedRequests::Begin(const Request& request, const Room
 
 // ---- the list by last use ----
 
-void CountedRequests::Append(std::uint32_t slot) {
+void SequencedRequests::Append(std::uint32_t slot) {
   links_[slot] = {.older = newest_, .newer = 0};
   (newest_ != 0 ? links_[newest_].newer : oldest_) = slot;
   newest_ = slot;
 }
 
-void CountedRequests::Unlink(std::uint32_t slot) {
+void SequencedRequests::Unlink(std::uint32_t slot) {
   const SeriesLinks& links = links_[slot];
   (links.older != 0 ? links_[links.older].newer : oldest_) = links.newer;
   (links.newer != 0 ? links_[links.newer].older : newest_) = links.older;
 }
 
-void CountedRequests::ForgetSilent(std::uint32_t second, std::size_t limit) {
+void SequencedRequests::ForgetSilent(std::uint32_t second, std::size_t limit) {
   for (std::size_t i = 0; i < limit && oldest_ != 0 && !IsAlive(oldest_, second); ++i) {
     Forget(oldest_);
   }
 }
 
-void CountedRequests::Forget(std::uint32_t slot) {
+void SequencedRequests::Forget(std::uint32_t slot) {
   digest_ -= DigestOf(slot);
   Unlink(slot);
   const Series& series = series_[slot];
@@ -178,14 +178,14 @@ void CountedRequests::Forget(std::uint32_t slot) {
   series_.Free(slot);
 }
 
-std::int64_t CountedRequests::NextDeadlineNs() const {
+std::int64_t SequencedRequests::NextDeadlineNs() const {
   return oldest_ == 0 ? INT64_MAX
                       : (std::int64_t{series_[oldest_].second} + kSeconds + 1) * kNsPerSecond;
 }
 
 // ---- blocks of results ----
 
-std::uint32_t CountedRequests::TakeBlock(std::uint32_t position, RequestPlaces::Holder holder) {
+std::uint32_t SequencedRequests::TakeBlock(std::uint32_t position, RequestPlaces::Holder holder) {
   places_.Take(holder, kBlock);
   const std::uint32_t block = blocks_.Take();
   blocks_[block] = {};
@@ -193,12 +193,12 @@ std::uint32_t CountedRequests::TakeBlock(std::uint32_t position, RequestPlaces::
   return block;
 }
 
-void CountedRequests::ReturnBlock(std::uint32_t block) {
+void SequencedRequests::ReturnBlock(std::uint32_t block) {
   places_.Return(block_links_[block].holder, kBlock);
   blocks_.Free(block);
 }
 
-std::uint32_t CountedRequests::LastUpTo(const Series& series, std::uint32_t position) const {
+std::uint32_t SequencedRequests::LastUpTo(const Series& series, std::uint32_t position) const {
   const std::uint32_t from = block_links_[series.block].position;
   std::uint32_t last = series.block;
   for (std::uint32_t next = block_links_[last].next;
@@ -210,8 +210,8 @@ std::uint32_t CountedRequests::LastUpTo(const Series& series, std::uint32_t posi
   return last;
 }
 
-const CountedRequests::Result* CountedRequests::ResultOf(const Series& series,
-                                                         std::uint64_t number) const {
+const SequencedRequests::Result* SequencedRequests::ResultOf(const Series& series,
+                                                             std::uint64_t number) const {
   const std::uint32_t block = LastUpTo(series, PositionOf(number));
   const Result& result = blocks_[block].results[number % kBlock];
   return block_links_[block].position == PositionOf(number) && result.outcome.template_id != 0
@@ -219,8 +219,8 @@ const CountedRequests::Result* CountedRequests::ResultOf(const Series& series,
              : nullptr;
 }
 
-std::uint32_t CountedRequests::BlockFor(const Series& series, std::uint64_t number,
-                                        const Room& room) {
+std::uint32_t SequencedRequests::BlockFor(const Series& series, std::uint64_t number,
+                                          const Room& room) {
   const std::uint32_t position = PositionOf(number);
   const std::uint32_t last = LastUpTo(series, position);
   if (block_links_[last].position == position) {
@@ -236,7 +236,7 @@ std::uint32_t CountedRequests::BlockFor(const Series& series, std::uint64_t numb
 }
 
 // Behind the series' own block come the oldest ones.
-void CountedRequests::ReturnPastBlocks(const Series& series, std::uint32_t second) {
+void SequencedRequests::ReturnPastBlocks(const Series& series, std::uint32_t second) {
   BlockLinks& own = block_links_[series.block];
   const auto is_past = [&](const Result& result) {
     return result.outcome.template_id == 0 || IsPast(result.second, second);
@@ -250,7 +250,7 @@ void CountedRequests::ReturnPastBlocks(const Series& series, std::uint32_t secon
 
 // ---- snapshots ----
 
-std::uint64_t CountedRequests::FullDigest() const {
+std::uint64_t SequencedRequests::FullDigest() const {
   std::uint64_t digest = 0;
   for (std::uint32_t slot = oldest_; slot != 0; slot = links_[slot].newer) {
     digest += DigestOf(slot);
@@ -258,7 +258,7 @@ std::uint64_t CountedRequests::FullDigest() const {
   return digest;
 }
 
-bool CountedRequests::Write(SnapshotWriter& writer) const {
+bool SequencedRequests::Write(SnapshotWriter& writer) const {
   const std::uint64_t count = series_.in_use();
   if (!writer.Write(BytesOf(count))) {
     return false;
@@ -292,7 +292,7 @@ bool CountedRequests::Write(SnapshotWriter& writer) const {
   return true;
 }
 
-Status CountedRequests::Read(SnapshotReader& reader) {
+Status SequencedRequests::Read(SnapshotReader& reader) {
   std::uint64_t count = 0;
   Status status = reader.Read(WritableBytesOf(count));
   for (std::uint64_t i = 0; i < count && status.ok(); ++i) {
@@ -301,7 +301,7 @@ Status CountedRequests::Read(SnapshotReader& reader) {
   return status;
 }
 
-Status CountedRequests::ReadSeries(SnapshotReader& reader) {
+Status SequencedRequests::ReadSeries(SnapshotReader& reader) {
   SeriesRecord record{};
   if (Status status = reader.Read(WritableBytesOf(record)); !status.ok()) {
     return status;

@@ -34,15 +34,15 @@
 
 namespace lockstep {
 
-class CountedRequests {
+class SequencedRequests {
  public:
   static constexpr std::uint64_t kWindow = 128;  // numbers
   static constexpr std::uint32_t kBlock = 8;     // results
 
   // `max_places`: results, of requests without a number too; a multiple of kBlock is best.
   static std::size_t ArenaBytes(std::size_t max_places);
-  CountedRequests(Arena& arena, std::size_t max_places, std::uint64_t hash_seed,
-                  RequestPlaces& places);
+  SequencedRequests(Arena& arena, std::size_t max_places, std::uint64_t hash_seed,
+                    RequestPlaces& places);
   // Forgets everything. Requires that the arena has been cleared.
   void Reset();
 

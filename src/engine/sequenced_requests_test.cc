@@ -22,7 +22,7 @@ namespace lockstep {
 namespace {
 
 using testing_support::MemorySnapshot;
-using Verdict = CountedRequests::Verdict;
+using Verdict = SequencedRequests::Verdict;
 
 constexpr std::size_t kAccounts = 8;
 
@@ -46,20 +46,20 @@ class Table {
   Table(std::size_t size, std::uint64_t seed)
       : size_(size),
         seed_(seed),
-        arena_(CountedRequests::ArenaBytes(size) + RequestPlaces::ArenaBytes(kAccounts), false),
+        arena_(SequencedRequests::ArenaBytes(size) + RequestPlaces::ArenaBytes(kAccounts), false),
         places_(arena_, kAccounts),
         counted_(arena_, size, seed, places_) {}
 
   Answer Send(const Command& command) {
-    const CountedRequests::Request request{
-        .hash = CountedRequests::HashOf(RequestPrefix(seed_, command.account, command.high)),
+    const SequencedRequests::Request request{
+        .hash = SequencedRequests::HashOf(RequestPrefix(seed_, command.account, command.high)),
         .second = command.second,
         .account = command.account,
         .high = command.high,
         .low = command.low};
     RequestOutcome* next = counted_.Next(counted_.Find(request), request);
     if (next == nullptr) {
-      const CountedRequests::Room room{static_cast<std::uint32_t>(command.account) + 1, size_};
+      const SequencedRequests::Room room{static_cast<std::uint32_t>(command.account) + 1, size_};
       auto [verdict, outcome] = counted_.Admit(request, room, false);
       if (verdict == Verdict::kFull) {
         counted_.ForgetSilent(command.second, SIZE_MAX);
@@ -78,7 +78,7 @@ class Table {
     return {Verdict::kNew, 0};
   }
 
-  CountedRequests& counted() { return counted_; }
+  SequencedRequests& counted() { return counted_; }
   [[nodiscard]] std::size_t used() const { return places_.used(); }
 
  private:
@@ -86,7 +86,7 @@ class Table {
   std::uint64_t seed_;
   Arena arena_;
   RequestPlaces places_;
-  CountedRequests counted_;
+  SequencedRequests counted_;
 };
 
 // The same rules with maps and without any limit.
@@ -97,7 +97,7 @@ class Model {
                   [&](const auto& one) { return IsPast(one.second.used, command.second); });
     Series& series = series_[{command.account, command.high}];
     series.used = command.second;
-    if (command.low + CountedRequests::kWindow <= series.top) {
+    if (command.low + SequencedRequests::kWindow <= series.top) {
       return {Verdict::kTooOld, 0};
     }
     if (const auto first = series.executed.find(command.low); first != series.executed.end()) {

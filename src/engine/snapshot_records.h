@@ -193,7 +193,7 @@ struct SavedFeeTier {
 static_assert(sizeof(SavedFeeTier) == 16);
 
 // AccountTerms without what follows from the rest.
-struct SavedAccountTerms {
+struct SavedAccountProfile {
   std::int64_t traded;
   std::uint32_t account;  // slot
   std::uint32_t day;
@@ -205,7 +205,7 @@ struct SavedAccountTerms {
   std::uint32_t has_own_fees;
   std::uint32_t reserved;
 };
-static_assert(sizeof(SavedAccountTerms) == 160);
+static_assert(sizeof(SavedAccountProfile) == 160);
 
 // What each account may have open on a symbol. 0: no limit.
 struct SavedLimits {

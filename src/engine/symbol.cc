@@ -40,7 +40,7 @@ void Symbol::SetBounds() {
   const Filters& filters = record.filters;
   has_band = !is_contract && (filters.bid_up_ppm | filters.bid_down_ppm | filters.ask_up_ppm |
                               filters.ask_down_ppm) != 0;
-  moves_directly = IsOpenForOrders() && !has_band && !is_contract;
+  reprices_fast = IsOpenForOrders() && !has_band && !is_contract;
   const auto or_none = [](std::int64_t filter) { return filter > 0 ? filter : INT64_MAX; };
   const std::int64_t min_price = std::max<std::int64_t>(filters.min_price_ticks, 1);
   const std::int64_t max_price = or_none(filters.max_price_ticks);

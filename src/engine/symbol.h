@@ -102,9 +102,9 @@ struct Clearing {
 struct Symbol {
   SymbolRecord record;
   OrderBounds bounds;
-  bool has_band;        // whether a filter compares prices with the last price
-  bool moves_directly;  // open for orders, and without a band
-  bool is_contract;     // a perpetual one: its orders lock nothing (contracts.h)
+  bool has_band;       // whether a filter compares prices with the last price
+  bool reprices_fast;  // open for orders, and without a band
+  bool is_contract;    // a perpetual one: its orders lock nothing (contracts.h)
   bool has_limits;
   std::uint32_t bought_asset;  // that a buyer pays the fee in: slot
   std::int64_t base_units_per_lot;
@@ -200,7 +200,7 @@ struct Symbol {
   }
   // Derives `trade_range` from `auction` and the filters.
   void SetTradeRange();
-  // Derives `bounds`, `has_band` and `moves_directly` from the filters and the status. Call this
+  // Derives `bounds`, `has_band` and `reprices_fast` from the filters and the status. Call this
   // when one of them has changed.
   void SetBounds();
 

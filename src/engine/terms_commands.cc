@@ -14,7 +14,7 @@ RejectReason MatchingEngine::Impl::SetFeeTier(std::span<const std::byte> command
   }
   const FeeTier terms{.volume = codec.volume(),
                       .rates = {codec.makerFeePpm(), codec.takerFeePpm()}};
-  if (codec.tier() == 0 || codec.tier() > AccountTermsTable::kTiers || terms.volume < 0 ||
+  if (codec.tier() == 0 || codec.tier() > AccountProfileTable::kTiers || terms.volume < 0 ||
       terms.volume > limits::kMaxAmount || !AreValid(terms.rates)) {
     return RejectReason::INVALID_DEFINITION;
   }

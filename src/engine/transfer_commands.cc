@@ -157,60 +157,60 @@ RejectReason MatchingEngine::Impl::TransferIn(std::span<const std::byte> command
   }
   transfers_.Settle(pair, codec.settled());
   const std::uint64_t next = transfers_.PairAt(pair).last_received + 1;
-  TransferAnswer answer{.state = State::CREDITED,
-                        .number = number,
-                        .next_number = next,
-                        .account = codec.targetAccount(),
-                        .amount = codec.amount(),
-                        .asset = codec.asset(),
-                        .cluster = source};
+  TransferResponse response{.state = State::CREDITED,
+                            .number = number,
+                            .next_number = next,
+                            .account = codec.targetAccount(),
+                            .amount = codec.amount(),
+                            .asset = codec.asset(),
+                            .cluster = source};
   if (number <= transfers_.PairAt(pair).settled) {
-    answer.state = State::SETTLED;
+    response.state = State::SETTLED;
   } else if (number > next) {
-    answer.state = State::NOT_NEXT;
+    response.state = State::NOT_NEXT;
   } else if (number < next) {
     const std::uint32_t refused = transfers_.FindRefused(pair, number);
-    answer.state = refused == 0 ? State::CREDITED : State::REFUSED;
-    answer.reason = transfers_[refused].reason;
+    response.state = refused == 0 ? State::CREDITED : State::REFUSED;
+    response.reason = transfers_[refused].reason;
   } else {
-    Credit(codec, pair, answer);
+    Credit(codec, pair, response);
   }
-  events_.WriteTransferReport(answer);
+  events_.WriteTransferReport(response);
   return RejectReason::NONE;
 }
 
 // Credits or refuses the next transfer of a source. NOT_NEXT: there is no room to remember a
 // refusal, so this number stays the next one.
 void MatchingEngine::Impl::Credit(const sbe::TransferIn& codec, std::uint32_t pair,
-                                  TransferAnswer& answer) {
-  std::uint32_t account = FindAccount(answer.account);
+                                  TransferResponse& response) {
+  std::uint32_t account = FindAccount(response.account);
   const RejectReason reason = CheckCredit(codec, account);
   if (reason == RejectReason::NONE) {
-    const std::uint32_t asset = FindAsset(answer.asset);
-    account = account == 0 ? AddAccount(answer.account, kActive) : account;
+    const std::uint32_t asset = FindAsset(response.asset);
+    account = account == 0 ? AddAccount(response.account, kActive) : account;
     transfers_.Receive(pair);
-    ledger_.AddDeposit(asset, answer.amount);
-    MoveTransferred(account, asset, answer.amount, answer.number);
+    ledger_.AddDeposit(asset, response.amount);
+    MoveTransferred(account, asset, response.amount, response.number);
   } else if (transfers_.refused_count() < SizeOf(Pool::kAccounts)) {
     transfers_.Refuse({.number = 0,
-                       .account = answer.account,
-                       .amount = answer.amount,
+                       .account = response.account,
+                       .amount = response.amount,
                        .sent_position = 0,
                        .sent_ns = 0,
-                       .asset = answer.asset,
+                       .asset = response.asset,
                        .pair = pair,
                        .older = 0,
                        .newer = 0,
                        .reason = static_cast<std::uint16_t>(reason),
                        .reserved = 0,
                        .reserved2 = 0});
-    answer.state = State::REFUSED;
-    answer.reason = reason;
+    response.state = State::REFUSED;
+    response.reason = reason;
   } else {
-    answer.state = State::NOT_NEXT;
+    response.state = State::NOT_NEXT;
     return;
   }
-  ++answer.next_number;
+  ++response.next_number;
 }
 
 // TransferDone and TransferBack.
@@ -261,11 +261,11 @@ RejectReason MatchingEngine::Impl::AskForFunds(const OrderRequest& request) {
 MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryTransfers(std::string_view cluster,
                                                                   std::uint64_t after,
                                                                   std::uint32_t max_rows) {
-  Answer answer;
+  Answer response;
   for (std::uint32_t pair = 1; pair <= transfers_.pair_count(); ++pair) {
     if (cluster.empty() || cluster == transfers_.PairAt(pair).Name()) {
       events_.WriteTransferPair(transfers_.PairAt(pair), transfers_.all());
-      ++answer.rows;
+      ++response.rows;
     }
   }
   std::uint32_t count = 0;
@@ -282,19 +282,19 @@ MatchingEngine::Impl::Answer MatchingEngine::Impl::QueryTransfers(std::string_vi
           continue;
         }
         if (count == max_rows) {
-          answer.more = true;
-          return answer;
+          response.more = true;
+          return response;
         }
         const std::uint32_t account = FindAccount(transfer.account);
         const std::uint32_t asset = FindAsset(transfer.asset);
         events_.WriteTransferRow(transfer, pair.Name(), assets_[asset],
                                  account == 0 ? std::uint8_t{0} : accounts_[account].status);
         ++count;
-        ++answer.rows;
+        ++response.rows;
       }
     }
   }
-  return answer;
+  return response;
 }
 
 }  // namespace lockstep

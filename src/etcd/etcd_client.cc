@@ -64,15 +64,15 @@ Result<std::string> EtcdClient::Ask(std::string_view path, const std::string& bo
   std::size_t not_etcd = 0;
   for (;;) {
     const std::int64_t left_ms = (deadline_ns - clock_.MonotonicNs()) / kNsPerMs;
-    auto answer = connection_->Send(request, std::clamp<std::int64_t>(left_ms, 1, kAttemptMs));
-    if (answer && answer->status == 200) {
+    auto response = connection_->Send(request, std::clamp<std::int64_t>(left_ms, 1, kAttemptMs));
+    if (response && response->status == 200) {
       short_until_ns_ = 0;
-      return std::move(answer->body);
+      return std::move(response->body);
     }
     Status problem;
-    if (answer) {
-      const EtcdRefusal refusal = ParseEtcdRefusal(answer->body);
-      switch (MeaningOf(refusal, answer->status)) {
+    if (response) {
+      const EtcdRefusal refusal = ParseEtcdRefusal(response->body);
+      switch (MeaningOf(refusal, response->status)) {
         case EtcdRefusalMeaning::kNotThere:
           return Error(StatusCode::kNotFound, "etcd: " + refusal.message);
         case EtcdRefusalMeaning::kForGood:
@@ -81,16 +81,16 @@ Result<std::string> EtcdClient::Ask(std::string_view path, const std::string& bo
           problem = {StatusCode::kUnavailable, "etcd: " + refusal.message};
           not_etcd = 0;
       }
-    } else if (answer.error().code() == StatusCode::kInvalidArgument ||
-               answer.error().code() == StatusCode::kCorruption) {
+    } else if (response.error().code() == StatusCode::kInvalidArgument ||
+               response.error().code() == StatusCode::kCorruption) {
       // Try the other members: the name of a stopped container cannot be resolved until it runs
       // again.
       if (++not_etcd >= options_.members.size()) {
-        return std::unexpected(answer.error());
+        return std::unexpected(response.error());
       }
-      problem = answer.error();
+      problem = response.error();
     } else {
-      problem = {StatusCode::kUnavailable, "etcd: " + answer.error().message()};
+      problem = {StatusCode::kUnavailable, "etcd: " + response.error().message()};
       not_etcd = 0;
     }
     TurnToNext();
@@ -107,8 +107,8 @@ Result<std::string> EtcdClient::Ask(std::string_view path, const std::string& bo
 
 Result<EtcdRecords> EtcdClient::Read(const EtcdRead& read) {
   const std::lock_guard lock(mutex_);
-  const auto answer = Ask("/v3/kv/range", RangeJson(read));
-  return answer ? ParseRange(*answer) : std::unexpected(answer.error());
+  const auto response = Ask("/v3/kv/range", RangeJson(read));
+  return response ? ParseRange(*response) : std::unexpected(response.error());
 }
 
 Status EtcdClient::RenewLease() {
@@ -116,11 +116,11 @@ Status EtcdClient::RenewLease() {
   if (lease_ != 0 && now_ns - lease_ns_ < kLeaseSeconds * kNsPerSecond / 2) {
     return Status::Ok();
   }
-  const auto answer = Ask("/v3/lease/grant", LeaseJson(kLeaseSeconds));
-  if (!answer) {
-    return answer.error();
+  const auto response = Ask("/v3/lease/grant", LeaseJson(kLeaseSeconds));
+  if (!response) {
+    return response.error();
   }
-  const auto lease = ParseLease(*answer);
+  const auto lease = ParseLease(*response);
   if (!lease) {
     return lease.error();
   }
@@ -142,17 +142,17 @@ Result<EtcdCommit> EtcdClient::Commit(std::span<const EtcdCondition> conditions,
     // Require the mark as this client last saw it. Then an attempt that was abandoned and arrives
     // late, after another transaction, has no effect.
     all.back() = mark_;
-    const auto answer =
+    const auto response =
         Ask("/v3/kv/txn",
             TransactionJson(all, writes, {.key = mark_.key, .value = number, .lease = lease_}));
-    if (!answer && answer.error().code() == StatusCode::kNotFound) {
+    if (!response && response.error().code() == StatusCode::kNotFound) {
       lease_ = 0;
       continue;
     }
-    if (!answer) {
-      return std::unexpected(answer.error());
+    if (!response) {
+      return std::unexpected(response.error());
     }
-    const auto transaction = ParseTransaction(*answer);
+    const auto transaction = ParseTransaction(*response);
     if (!transaction) {
       return std::unexpected(transaction.error());
     }

@@ -72,8 +72,8 @@ bool Flag(const Json& object, const char* name) {
   return value != nullptr && value->IsBool() && value->GetBool();
 }
 
-std::int64_t RevisionOf(const Json& answer) {
-  const Json* const header = Member(answer, "header");
+std::int64_t RevisionOf(const Json& response) {
+  const Json* const header = Member(response, "header");
   return header == nullptr ? 0 : Number(*header, "revision");
 }
 
@@ -92,11 +92,11 @@ template <class Answer, class Read>
 Result<Answer> Parse(std::string_view json, const Read& read) {
   rapidjson::Document document;
   document.Parse(json.data(), json.size());
-  Answer answer{};
-  if (document.HasParseError() || !document.IsObject() || !read(document, answer)) {
+  Answer response{};
+  if (document.HasParseError() || !document.IsObject() || !read(document, response)) {
     return Error(StatusCode::kCorruption, "the server's answer is not the JSON of an etcd");
   }
-  return answer;
+  return response;
 }
 
 bool TakeRecord(const Json& from, EtcdRecord& to) {
@@ -112,9 +112,9 @@ bool TakeRecord(const Json& from, EtcdRecord& to) {
   return true;
 }
 
-bool TakeRecords(const Json& answer, std::vector<EtcdRecord>& to) {
+bool TakeRecords(const Json& response, std::vector<EtcdRecord>& to) {
   bool good = true;
-  ForEach(answer, "kvs",
+  ForEach(response, "kvs",
           [&](const Json& one) { good = TakeRecord(one, to.emplace_back()) && good; });
   return good;
 }
@@ -173,9 +173,9 @@ std::string RangeJson(const EtcdRead& read) {
 }
 
 Result<EtcdRecords> ParseRange(std::string_view json) {
-  return Parse<EtcdRecords>(json, [](const Json& answer, EtcdRecords& to) {
-    to.revision = RevisionOf(answer);
-    return to.revision != 0 && TakeRecords(answer, to.records);
+  return Parse<EtcdRecords>(json, [](const Json& response, EtcdRecords& to) {
+    to.revision = RevisionOf(response);
+    return to.revision != 0 && TakeRecords(response, to.records);
   });
 }
 
@@ -212,11 +212,11 @@ std::string TransactionJson(std::span<const EtcdCondition> conditions,
 }
 
 Result<EtcdTransaction> ParseTransaction(std::string_view json) {
-  return Parse<EtcdTransaction>(json, [](const Json& answer, EtcdTransaction& to) {
-    to.commit = {.done = Flag(answer, "succeeded"), .revision = RevisionOf(answer)};
+  return Parse<EtcdTransaction>(json, [](const Json& response, EtcdTransaction& to) {
+    to.commit = {.done = Flag(response, "succeeded"), .revision = RevisionOf(response)};
     bool good = to.commit.revision != 0;
     if (!to.commit.done) {
-      ForEach(answer, "responses", [&](const Json& one) {
+      ForEach(response, "responses", [&](const Json& one) {
         std::vector<EtcdRecord> records;
         const Json* const range = Member(one, "response_range");
         good = range != nullptr && TakeRecords(*range, records) && good;
@@ -234,8 +234,8 @@ std::string LeaseJson(std::int64_t seconds) {
 }
 
 Result<std::int64_t> ParseLease(std::string_view json) {
-  return Parse<std::int64_t>(json, [](const Json& answer, std::int64_t& to) {
-    to = Number(answer, "ID");
+  return Parse<std::int64_t>(json, [](const Json& response, std::int64_t& to) {
+    to = Number(response, "ID");
     return to != 0;
   });
 }
@@ -251,15 +251,15 @@ std::string WatchJson(const EtcdKeys& keys, std::int64_t from_revision) {
 }
 
 Result<EtcdWatchLine> ParseWatchLine(std::string_view json) {
-  return Parse<EtcdWatchLine>(json, [](const Json& answer, EtcdWatchLine& to) {
-    if (const Json* const error = Member(answer, "error"); error != nullptr) {
+  return Parse<EtcdWatchLine>(json, [](const Json& response, EtcdWatchLine& to) {
+    if (const Json* const error = Member(response, "error"); error != nullptr) {
       to.end = Text(*error, "message");
       if (to.end.empty()) {
         to.end = "no reason given";
       }
       return true;
     }
-    const Json* const result = Member(answer, "result");
+    const Json* const result = Member(response, "result");
     if (result == nullptr) {
       return false;
     }

@@ -79,7 +79,7 @@ class EtcdWatch::Impl {
 
   // Takes one piece of the answer. is_silent_: none came in time, and the watch goes on.
   Status Read(Deadline deadline) {
-    if (answer_.state() == HttpResponseParser::State::kComplete) {
+    if (response_.state() == HttpResponseParser::State::kComplete) {
       // A member that stops in good order ends its answer.
       return {StatusCode::kUnavailable, "etcd at " + member_ + " has ended the watch"};
     }
@@ -89,18 +89,18 @@ class EtcdWatch::Impl {
     if (!read) {
       return Broken(read.error());
     }
-    answer_.Feed({bytes.data(), *read});
-    if (answer_.state() == HttpResponseParser::State::kBad) {
-      return Broken({StatusCode::kCorruption, answer_.error()});
+    response_.Feed({bytes.data(), *read});
+    if (response_.state() == HttpResponseParser::State::kBad) {
+      return Broken({StatusCode::kCorruption, response_.error()});
     }
-    if (answer_.has_head() && answer_.status() != 200) {
+    if (response_.has_head() && response_.status() != 200) {
       return {StatusCode::kIoError, "etcd at " + member_ + " refuses to be watched"};
     }
     return TakeLines();
   }
 
   Status TakeLines() {
-    std::string& text = answer_.body();
+    std::string& text = response_.body();
     std::size_t begin = 0;
     for (std::size_t end = text.find('\n'); end != std::string::npos;
          end = text.find('\n', begin)) {
@@ -124,7 +124,7 @@ class EtcdWatch::Impl {
 
   const std::string member_;
   std::optional<BlockingSocket> socket_;
-  HttpResponseParser answer_;
+  HttpResponseParser response_;
   bool created_ = false;
   bool is_silent_ = false;
   std::vector<EtcdEvent> events_;

@@ -22,7 +22,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kAnswerWaitMs = 1'000;
+constexpr std::int64_t kResponseWaitMs = 1'000;
 constexpr std::uint32_t kRecvWindowMs = 5'000;
 
 Result<Credentials> ReadFeedKey(const std::string& path) {
@@ -89,17 +89,17 @@ class Feed {
                           now_ns / kNsPerUs, kRecvWindowMs);
     std::string failure;
     for (std::size_t tried = 0; tried < options_.addresses.size(); ++tried) {
-      const auto answer = rest_->Send(request, kAnswerWaitMs);
-      if (answer && answer->status == 200) {
+      const auto response = rest_->Send(request, kResponseWaitMs);
+      if (response && response->status == 200) {
         ++accepted_;
         return "posts prices";
       }
-      if (answer && answer->status / 100 == 4 && answer->body.starts_with(R"({"code":)")) {
-        return "the exchange refuses: " + answer->body;
+      if (response && response->status / 100 == 4 && response->body.starts_with(R"({"code":)")) {
+        return "the exchange refuses: " + response->body;
       }
       // A follower redirects, and the leader is one of the other addresses.
       failure = options_.addresses[address_] + ": " +
-                (answer ? fmt::format("HTTP {}", answer->status) : answer.error().message());
+                (response ? fmt::format("HTTP {}", response->status) : response.error().message());
       address_ = (address_ + 1) % options_.addresses.size();
       rest_ = std::make_unique<RestClient>(options_.addresses[address_]);
     }

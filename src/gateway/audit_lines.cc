@@ -11,7 +11,7 @@ void WriteAttempt(JsonWriter& json, std::string_view kind, const AuditAttempt& a
   json.Field("apiKey", attempt.api_key);
   json.Field("account", attempt.account.value());
   json.Field("peer", attempt.peer);
-  json.Field("act", attempt.act);
+  json.Field("act", attempt.action);
   json.Key("parameters");
   json.Raw(attempt.parameters);
 }

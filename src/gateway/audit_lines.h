@@ -12,7 +12,7 @@ namespace lockstep {
 // A request for an act: what is asked for, by which sender.
 struct AuditAttempt {
   std::string_view by;          // "HTTP", "SBE"
-  std::string_view act;         // "CREATE_ASSET"; a path for endpoints that only read
+  std::string_view action;      // "CREATE_ASSET"; a path for endpoints that only read
   std::string_view parameters;  // JSON object
   std::string_view api_key;     // never the secret
   AccountId account;

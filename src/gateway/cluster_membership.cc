@@ -20,8 +20,8 @@ std::optional<std::string> ClusterMembership::WhyNotLeading(std::int64_t now_ns)
                ? "no leader"
                : "follower of " + std::to_string(leader);
   }
-  return MayAnswerQueries(now_ns) ? std::nullopt
-                                  : std::optional<std::string>("leader without a lease");
+  return MayResponseQueries(now_ns) ? std::nullopt
+                                    : std::optional<std::string>("leader without a lease");
 }
 
 void ClusterMembership::NoteTerm(std::int64_t term) {

@@ -14,7 +14,7 @@
 //
 // Shape: each gateway loop has one CommandsInFlight, which learns what happens to this node. Each
 // user (a binary session, the desk of orders, the desk of operators' acts) has a CommandTable of
-// its own commands, and says in OnFate what to do when one is not answered.
+// its own commands, and says in OnResolution what to do when one is not answered.
 //
 // Threads: one gateway's loop.
 #pragma once
@@ -36,7 +36,7 @@
 namespace lockstep {
 
 // What became of a command that was not answered.
-enum class Fate : std::uint8_t {
+enum class Resolution : std::uint8_t {
   kNeverHappened,
   kUnknown,  // its tenure ended too long ago
   kUnknownAsStorageFailed,
@@ -47,21 +47,22 @@ enum class Fate : std::uint8_t {
 struct WrittenCommand {
   enum class Result : std::uint8_t { kNone, kPart, kWhole };
 
-  std::uint64_t first_tenure = Leadership::kNoTenure;  // kNoTenure: not written, or no cluster
-  std::uint64_t last_tenure = Leadership::kNoTenure;
-  bool tenure_ended_meanwhile = false;  // while it was being written
-  Result result = Result::kNone;        // what its events have told so far; the user sets it
+  std::uint64_t first_epoch =
+      Leadership::kNoIngressEpoch;  // kNoIngressEpoch: not written, or no cluster
+  std::uint64_t last_epoch = Leadership::kNoIngressEpoch;
+  bool epoch_ended_meanwhile = false;  // while it was being written
+  Result result = Result::kNone;       // what its events have told so far; the user sets it
 
   // Whether this fate has met the command. `tenure`: the last one that the fate is about.
-  [[nodiscard]] bool Meets(Fate fate, std::uint64_t tenure) const {
-    switch (fate) {
-      case Fate::kNeverHappened:
-        return result == Result::kNone && last_tenure != Leadership::kNoTenure &&
-               last_tenure <= tenure && !tenure_ended_meanwhile;
-      case Fate::kUnknown:
-        return result != Result::kWhole && first_tenure != Leadership::kNoTenure &&
-               first_tenure <= tenure;
-      case Fate::kUnknownAsStorageFailed:
+  [[nodiscard]] bool Meets(Resolution resolution, std::uint64_t ingress_epoch) const {
+    switch (resolution) {
+      case Resolution::kNeverHappened:
+        return result == Result::kNone && last_epoch != Leadership::kNoIngressEpoch &&
+               last_epoch <= ingress_epoch && !epoch_ended_meanwhile;
+      case Resolution::kUnknown:
+        return result != Result::kWhole && first_epoch != Leadership::kNoIngressEpoch &&
+               first_epoch <= ingress_epoch;
+      case Resolution::kUnknownAsStorageFailed:
         return true;
     }
     return false;
@@ -85,38 +86,38 @@ class CommandsInFlight {
   enum class Written : std::uint8_t { kYes, kNotLeading, kRingFull };
 
   // Calls `write`, which returns false when the ring is full, and notes the tenure in `command`.
-  // `only_in`: the command may not be written in another tenure. kNoTenure: it may.
+  // `only_in`: the command may not be written in another tenure. kNoIngressEpoch: it may.
   template <class Write>
   [[nodiscard]] Written Send(WrittenCommand& command, Write write,
-                             std::uint64_t only_in = Leadership::kNoTenure) const {
+                             std::uint64_t only_in = Leadership::kNoIngressEpoch) const {
     if (cluster_ == nullptr) {
       return write() ? Written::kYes : Written::kRingFull;
     }
-    const std::uint64_t before = tenure();
-    if (before == Leadership::kNoTenure ||
-        (only_in != Leadership::kNoTenure && before != only_in)) {
+    const std::uint64_t before = ingress_epoch();
+    if (before == Leadership::kNoIngressEpoch ||
+        (only_in != Leadership::kNoIngressEpoch && before != only_in)) {
       return Written::kNotLeading;
     }
     if (!write()) {
       return Written::kRingFull;
     }
-    if (command.first_tenure == Leadership::kNoTenure) {
-      command.first_tenure = before;
+    if (command.first_epoch == Leadership::kNoIngressEpoch) {
+      command.first_epoch = before;
     }
-    command.last_tenure = before;
-    command.tenure_ended_meanwhile |= tenure() != before;
+    command.last_epoch = before;
+    command.epoch_ended_meanwhile |= ingress_epoch() != before;
     return Written::kYes;
   }
 
   // Null: the node is alone.
   [[nodiscard]] ClusterMembership* cluster() const { return cluster_; }
   [[nodiscard]] bool TakesCommands() const {
-    return cluster_ == nullptr || tenure() != Leadership::kNoTenure;
+    return cluster_ == nullptr || ingress_epoch() != Leadership::kNoIngressEpoch;
   }
-  // kNoTenure: this node takes no commands, or is alone.
-  [[nodiscard]] std::uint64_t tenure() const {
-    return cluster_ == nullptr || has_resigned_ ? Leadership::kNoTenure
-                                                : cluster_->leadership().tenure();
+  // kNoIngressEpoch: this node takes no commands, or is alone.
+  [[nodiscard]] std::uint64_t ingress_epoch() const {
+    return cluster_ == nullptr || has_resigned_ ? Leadership::kNoIngressEpoch
+                                                : cluster_->leadership().ingress_epoch();
   }
 
   // Until when the command is held for its result (monotonic clock). INT64_MAX: its tenure has not
@@ -132,7 +133,7 @@ class CommandsInFlight {
   // Leadership has changed.
   void OnLeadership();
   // The event has come by the ring, after the events of all entries before it.
-  void OnLeadershipTerm(std::int64_t term, std::uint64_t ended_tenure);
+  void OnLeadershipTerm(std::int64_t term, std::uint64_t ended_epoch);
   void OnStorage(bool has_failed);
   // A few times a second.
   void OnTick();
@@ -144,22 +145,22 @@ class CommandsInFlight {
   class Table {
    public:
     virtual ~Table() = default;
-    virtual void Settle(Fate fate, std::uint64_t tenure) = 0;
+    virtual void Settle(Resolution resolution, std::uint64_t ingress_epoch) = 0;
   };
   struct Hold {
-    std::uint64_t tenure;  // the last that it holds for
+    std::uint64_t ingress_epoch;  // the last that it holds for
     std::int64_t until_ns;
   };
 
-  void SettleAll(Fate fate, std::uint64_t tenure) const;
-  void CountFate(Fate fate, std::size_t commands) const;
+  void SettleAll(Resolution resolution, std::uint64_t ingress_epoch) const;
+  void CountResolution(Resolution resolution, std::size_t commands) const;
 
   ClusterMembership* const cluster_;
   const Clock& clock_;
   ClusterCounters& counters_;
   std::vector<Table*> tables_;
   bool has_resigned_ = false;
-  std::uint64_t last_ended_ = Leadership::kNoTenure;
+  std::uint64_t last_ended_ = Leadership::kNoIngressEpoch;
   std::deque<Hold> holds_;                          // oldest first
   std::int64_t storage_hold_until_ns_ = INT64_MAX;  // INT64_MAX: storage works, or the hold is over
 };
@@ -177,7 +178,7 @@ class CommandTable final : private CommandsInFlight::Table {
    public:
     virtual ~User() = default;
     // These commands, oldest first, have met `fate` and are no longer in the table.
-    virtual void OnFate(Fate fate, Commands& commands) = 0;
+    virtual void OnResolution(Resolution resolution, Commands& commands) = 0;
   };
 
   CommandTable(CommandsInFlight& in_flight, User& user) : in_flight_(in_flight), user_(user) {
@@ -219,18 +220,18 @@ class CommandTable final : private CommandsInFlight::Table {
   // Records that are kept for later commands: as many as are usually in flight under full load.
   static constexpr std::size_t kMaxSpare = 1'024;
 
-  void Settle(Fate fate, std::uint64_t tenure) override {
+  void Settle(Resolution resolution, std::uint64_t ingress_epoch) override {
     Commands met;
     for (auto command = commands_.begin(); command != commands_.end();) {
       const auto next = std::next(command);
-      if (command->Meets(fate, tenure)) {
+      if (command->Meets(resolution, ingress_epoch)) {
         met.splice(met.end(), commands_, command);
       }
       command = next;
     }
     if (!met.empty()) {
-      in_flight_.CountFate(fate, met.size());
-      user_.OnFate(fate, met);
+      in_flight_.CountResolution(resolution, met.size());
+      user_.OnResolution(resolution, met);
     }
   }
 

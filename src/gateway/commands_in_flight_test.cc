@@ -40,10 +40,10 @@ class Desk final : public CommandTable<Order>::User {
     return written;
   }
 
-  void OnFate(Fate fate, CommandTable<Order>::Commands& commands) override {
-    std::string line = fate == Fate::kNeverHappened ? "never happened:"
-                       : fate == Fate::kUnknown     ? "unknown:"
-                                                    : "storage failed:";
+  void OnResolution(Resolution resolution, CommandTable<Order>::Commands& commands) override {
+    std::string line = resolution == Resolution::kNeverHappened ? "never happened:"
+                       : resolution == Resolution::kUnknown     ? "unknown:"
+                                                                : "storage failed:";
     for (const Order& order : commands) {
       line += " " + std::to_string(order.number);
     }
@@ -121,7 +121,7 @@ TEST_F(CommandsInFlightTest, ATermThatEndsNoTenureOrAnEarlierOneProvesNothing) {
   Close();
   leadership.Open(2);
   desk.Write(1);
-  in_flight.OnLeadershipTerm(2, Leadership::kNoTenure);
+  in_flight.OnLeadershipTerm(2, Leadership::kNoIngressEpoch);
   in_flight.OnLeadershipTerm(2, 1);
   EXPECT_EQ(desk.fates, Fates{});
 }
@@ -188,16 +188,16 @@ TEST_F(CommandsInFlightTest, NothingIsProvedWhenTheTenureEndsWhileTheCommandIsWr
 // An operator's act: one record, several commands.
 TEST_F(CommandsInFlightTest, ARecordOfSeveralCommandsNeverHappenedOnlyIfNoneOfThemDid) {
   leadership.Open(1);
-  Order act;
+  Order action;
   const auto write = [] { return true; };
-  ASSERT_EQ(in_flight.Send(act, write), Written::kYes);
+  ASSERT_EQ(in_flight.Send(action, write), Written::kYes);
   Close();
   leadership.Open(2);
-  ASSERT_EQ(in_flight.Send(act, write), Written::kYes);
-  *desk.orders.Add() = act;
-  act.result = WrittenCommand::Result::kPart;
-  act.number = 1;
-  *desk.orders.Add() = act;
+  ASSERT_EQ(in_flight.Send(action, write), Written::kYes);
+  *desk.orders.Add() = action;
+  action.result = WrittenCommand::Result::kPart;
+  action.number = 1;
+  *desk.orders.Add() = action;
   in_flight.OnLeadershipTerm(2, 1);
   EXPECT_EQ(desk.fates, Fates{}) << "the second command may still be executed";
   Close();
@@ -272,7 +272,7 @@ TEST_F(CommandsInFlightTest, TheTableKeepsItsOrderAndForgetsWhatWasAnswered) {
     }
     EXPECT_EQ(client.use_count(), 1) << "memory is kept for later commands, their clients are not";
   }
-  EXPECT_EQ(desk.orders.Add()->first_tenure, Leadership::kNoTenure);
+  EXPECT_EQ(desk.orders.Add()->first_epoch, Leadership::kNoIngressEpoch);
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t kEventHeaderBytes = 8;
 // Packing makes the longest event, if it repeats the previous one, 26 times smaller; nothing is
 // reduced more.
-constexpr std::size_t kMostGained = 32;
+constexpr std::size_t kMaxGained = 32;
 
 std::size_t PaddedBytes(std::size_t length) {
   return (kEventHeaderBytes + length + 7) & ~std::size_t{7};
@@ -99,7 +99,7 @@ Status Backlog::ReadFromSpool(std::vector<std::byte>& block) {
     return corrupt;
   }
   std::memcpy(&bytes, packed_read_.data(), sizeof(bytes));
-  if (bytes > packed_read_.size() * kMostGained) {
+  if (bytes > packed_read_.size() * kMaxGained) {
     return corrupt;
   }
   block.resize(bytes);

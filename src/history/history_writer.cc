@@ -135,7 +135,7 @@ void HistoryWriter::Stop(std::int64_t limit_ns) {
   }
 }
 
-void HistoryWriter::Ask(std::int64_t position, Questions::Question question) {
+void HistoryWriter::Ask(std::int64_t position, PendingQueries::Question question) {
   if (questions_.Add(position, question)) {
     waker_.Notify();
   } else {
@@ -340,7 +340,7 @@ Status HistoryWriter::OnEvent(std::span<const std::byte> event) {
       return Status::Ok();
     case sbe::HoldingUpdate::sbeTemplateId():
       in_entry_ = true;
-      contracts_.OnHoldingUpdate(event, rows_);
+      contracts_.OnPositionUpdate(event, rows_);
       return Status::Ok();
     case sbe::MarkPrice::sbeTemplateId():
       in_entry_ = true;
@@ -514,7 +514,7 @@ bool HistoryWriter::AnswerQuestions() {
   return worked;
 }
 
-void HistoryWriter::Answer(const Questions::Waiting& waiting) {
+void HistoryWriter::Answer(const PendingQueries::Waiting& waiting) {
   Status status;
   if (waiting.position > stored_position_.load()) {
     const Status problem = Problem();

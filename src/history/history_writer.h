@@ -76,8 +76,8 @@ class HistoryWriter {
   void Stop(std::int64_t limit_ns);
 
   // See History::Ask. After Stop, the question runs at once on the caller's thread.
-  void Ask(std::int64_t position, Questions::Question question);
-  // Rows of a symbol, for the cluster to which it moves: see LeavingSymbols::Next. `done` runs on the
+  void Ask(std::int64_t position, PendingQueries::Question question);
+  // Rows of a symbol, for the cluster to which it moves: see SymbolExport::Next. `done` runs on the
   // writer's thread, or on the caller's after Stop.
   void AskRows(std::int64_t position, SymbolId symbol, RowsPlace after,
                std::function<void(Result<HistoryPage>)> done);
@@ -121,7 +121,7 @@ class HistoryWriter {
   [[nodiscard]] Status WritePending();
   [[nodiscard]] Status SyncIfAsked();
   bool AnswerQuestions();
-  void Answer(const Questions::Waiting& waiting);
+  void Answer(const PendingQueries::Waiting& waiting);
   // `took_ns`: duration of the failed attempt.
   void Trouble(const Status& status, std::int64_t took_ns = 0);
   void EndTrouble();
@@ -154,10 +154,10 @@ class HistoryWriter {
   TradeFold trades_;
   ContractFold contracts_;
   Retention retention_;
-  ArrivingSymbols arriving_;
-  LeavingSymbols leaving_;
+  SymbolImport arriving_;
+  SymbolExport leaving_;
   ArrivalHandler on_arrival_;
-  Questions questions_;
+  PendingQueries questions_;
   Waker waker_;
   std::thread thread_;
   std::atomic<bool> stopping_{false};

@@ -15,7 +15,7 @@
 
 namespace lockstep {
 
-class Questions {
+class PendingQueries {
  public:
   using Question = std::function<void(const HistoryView&)>;
   struct Waiting {

@@ -39,8 +39,8 @@ void AddRow(std::string_view key, std::string_view value, HistoryPage& page) {
   std::string row(1, static_cast<char>(key.size()));
   row += key;
   row += value;
-  for (std::size_t at = 0; at < row.size(); at += MovedHistory::kMostBytes) {
-    const std::size_t length = std::min(row.size() - at, MovedHistory::kMostBytes);
+  for (std::size_t at = 0; at < row.size(); at += MovedHistory::kMaxBytes) {
+    const std::size_t length = std::min(row.size() - at, MovedHistory::kMaxBytes);
     MovedHistory piece{.kind = MovedHistory::kKind,
                        .is_first = at == 0 ? std::uint8_t{1} : std::uint8_t{0},
                        .is_last = at + length == row.size() ? std::uint8_t{1} : std::uint8_t{0},
@@ -52,35 +52,36 @@ void AddRow(std::string_view key, std::string_view value, HistoryPage& page) {
   }
 }
 
-MovedOrder PartOf(AccountId account, OrderId id, const StoredOrder& order) {
-  MovedOrder moved{.kind = MovedOrder::kKind,
-                   .side = static_cast<std::uint8_t>(order.side),
-                   .type = static_cast<std::uint8_t>(order.type),
-                   .time_in_force = static_cast<std::uint8_t>(order.time_in_force),
-                   .self_trade_prevention = static_cast<std::uint8_t>(order.self_trade_prevention),
-                   .client_id_length = static_cast<std::uint8_t>(order.client_order_id.size()),
-                   .account_status = 0,
-                   .is_placed = 0,
-                   .account = account.value(),
-                   .id = id.value(),
-                   .price_ticks = order.price,
-                   .leaves_lots = order.is_open ? order.leaves_quantity : 0,
-                   .quantity_lots = order.quantity,
-                   .cumulative_quote = order.cumulative_quote,
-                   .prevented_lots = order.prevented_quantity,
-                   .created_ns = order.created_ns,
-                   .client_id = {},
-                   .locked_asset = 0,
-                   .locked = 0,
-                   .before = 0,
-                   .stop_ticks = order.stop_price,
-                   .working_ns = order.working_ns,
-                   .stage = order.IsWorking() ? std::uint8_t{0} : std::uint8_t{1},
-                   .is_listed = 0,
-                   .has_rest = 0,
-                   .reserved = 0,
-                   .trailing_delta = order.trailing_delta,
-                   .extreme_ticks = 0};
+MigratedOrder PartOf(AccountId account, OrderId id, const StoredOrder& order) {
+  MigratedOrder moved{
+      .kind = MigratedOrder::kKind,
+      .side = static_cast<std::uint8_t>(order.side),
+      .type = static_cast<std::uint8_t>(order.type),
+      .time_in_force = static_cast<std::uint8_t>(order.time_in_force),
+      .self_trade_prevention = static_cast<std::uint8_t>(order.self_trade_prevention),
+      .client_id_length = static_cast<std::uint8_t>(order.client_order_id.size()),
+      .account_status = 0,
+      .is_placed = 0,
+      .account = account.value(),
+      .id = id.value(),
+      .price_ticks = order.price,
+      .leaves_lots = order.is_open ? order.leaves_quantity : 0,
+      .quantity_lots = order.quantity,
+      .cumulative_quote = order.cumulative_quote,
+      .prevented_lots = order.prevented_quantity,
+      .created_ns = order.created_ns,
+      .client_id = {},
+      .locked_asset = 0,
+      .locked = 0,
+      .before = 0,
+      .stop_ticks = order.stop_price,
+      .working_ns = order.working_ns,
+      .stage = order.IsWorking() ? std::uint8_t{0} : std::uint8_t{1},
+      .is_listed = 0,
+      .has_rest = 0,
+      .reserved = 0,
+      .trailing_delta = order.trailing_delta,
+      .extreme_ticks = 0};
   order.client_order_id.copy(moved.client_id, sizeof(moved.client_id));
   return moved;
 }
@@ -111,7 +112,7 @@ std::uint64_t AccountOf(HistoryTable table, std::string_view key) {
 // Moves to the first row of the symbol at or behind the cursor.
 bool FindRow(HistoryCursor& cursor, HistoryTable table, SymbolId symbol) {
   for (;;) {
-    const SymbolId found = *MovingSymbolOf(cursor.key());
+    const SymbolId found = *MigratingSymbolOf(cursor.key());
     if (found == symbol) {
       return true;
     }
@@ -127,7 +128,7 @@ bool FindRow(HistoryCursor& cursor, HistoryTable table, SymbolId symbol) {
 
 }  // namespace
 
-Status LeavingSymbols::Load() {
+Status SymbolExport::Load() {
   const HistoryKey marker = HistoryKey::OfMeta(kMarker);
   HistoryCursor cursor(store_, marker);
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
@@ -141,7 +142,7 @@ Status LeavingSymbols::Load() {
   return cursor.status();
 }
 
-void LeavingSymbols::Begin(SymbolId symbol, std::int64_t position, RowBatch& rows) {
+void SymbolExport::Begin(SymbolId symbol, std::int64_t position, RowBatch& rows) {
   if (leaving_.try_emplace(symbol, Leaving{.since = position, .orders = {}, .last_row = {}})
           .second) {
     std::string value;
@@ -150,7 +151,7 @@ void LeavingSymbols::Begin(SymbolId symbol, std::int64_t position, RowBatch& row
   }
 }
 
-Status LeavingSymbols::End(SymbolId symbol, RowBatch& rows) {
+Status SymbolExport::End(SymbolId symbol, RowBatch& rows) {
   if (leaving_.erase(symbol) == 0) {
     return Status::Ok();
   }
@@ -162,12 +163,12 @@ Status LeavingSymbols::End(SymbolId symbol, RowBatch& rows) {
   return cursor.status();
 }
 
-bool LeavingSymbols::ListChanges(std::int64_t position, RowBatch& rows) const {
+bool SymbolExport::ListChanges(std::int64_t position, RowBatch& rows) const {
   const std::size_t size = leaving_.empty() ? 0 : rows.size();
   std::uint32_t number = 0;
   for (std::size_t i = 0; i < size; ++i) {
     const RowBatch::Row row = rows[i];
-    const auto symbol = row.is_deletion ? std::nullopt : MovingSymbolOf(row.key);
+    const auto symbol = row.is_deletion ? std::nullopt : MigratingSymbolOf(row.key);
     if (symbol && leaving_.contains(*symbol)) {
       const std::string key(row.key);  // the batch moves its rows when it grows
       rows.Put(ChangeKey(*symbol, position, ++number), key);
@@ -176,8 +177,8 @@ bool LeavingSymbols::ListChanges(std::int64_t position, RowBatch& rows) const {
   return number != 0;
 }
 
-Result<HistoryPage> LeavingSymbols::Next(SymbolId symbol, const RowsPlace& after,
-                                         std::int64_t stored) {
+Result<HistoryPage> SymbolExport::Next(SymbolId symbol, const RowsPlace& after,
+                                       std::int64_t stored) {
   const auto known = leaving_.find(symbol);
   if (known == leaving_.end()) {
     return std::unexpected(Status(StatusCode::kUnavailable, "history: the symbol stays here"));
@@ -205,7 +206,7 @@ Result<HistoryPage> LeavingSymbols::Next(SymbolId symbol, const RowsPlace& after
 }
 
 // The target wants them by id, because they come into its queues in this order.
-Status LeavingSymbols::ReadOpenOrders(SymbolId symbol, Leaving& leaving, HistoryPage& page) const {
+Status SymbolExport::ReadOpenOrders(SymbolId symbol, Leaving& leaving, HistoryPage& page) const {
   if (leaving.orders.empty() || page.after.last.empty()) {
     leaving.orders = open_.Of(symbol);
   }
@@ -229,7 +230,7 @@ Status LeavingSymbols::ReadOpenOrders(SymbolId symbol, Leaving& leaving, History
   return Status::Ok();
 }
 
-Status LeavingSymbols::AddOrder(const HistoryKey& key, HistoryPage& page) const {
+Status SymbolExport::AddOrder(const HistoryKey& key, HistoryPage& page) const {
   std::string value;
   const auto found = store_.Get(key, value);
   if (!found || !*found) {
@@ -247,7 +248,7 @@ Status LeavingSymbols::AddOrder(const HistoryKey& key, HistoryPage& page) const 
   return status;
 }
 
-bool LeavingSymbols::IsNew(std::string_view key, const HistoryKey& rows, Leaving& leaving) const {
+bool SymbolExport::IsNew(std::string_view key, const HistoryKey& rows, Leaving& leaving) const {
   if (!leaving.last_row.starts_with(rows.view())) {
     HistoryCursor cursor(store_, rows);
     leaving.last_row = cursor.SeekToLast() ? cursor.key() : key;
@@ -255,7 +256,7 @@ bool LeavingSymbols::IsNew(std::string_view key, const HistoryKey& rows, Leaving
   return key > leaving.last_row;
 }
 
-Status LeavingSymbols::ReadRows(SymbolId symbol, Leaving& leaving, HistoryPage& page) const {
+Status SymbolExport::ReadRows(SymbolId symbol, Leaving& leaving, HistoryPage& page) const {
   std::string& last = page.after.last;
   const auto* table = std::ranges::find(kTables, static_cast<HistoryTable>(last.front()));
   while (table != kTables.end() && page.parts.size() < kPartsInPage) {
@@ -288,7 +289,7 @@ Status LeavingSymbols::ReadRows(SymbolId symbol, Leaving& leaving, HistoryPage& 
   return Status::Ok();
 }
 
-Status LeavingSymbols::ReadChanges(SymbolId symbol, std::int64_t stored, HistoryPage& page) const {
+Status SymbolExport::ReadChanges(SymbolId symbol, std::int64_t stored, HistoryPage& page) const {
   std::string& last = page.after.last;
   HistoryCursor cursor(store_, HistoryKey::Prefix(HistoryTable::kLeavingRows, symbol));
   bool more = cursor.Seek(last.empty() ? ChangeKey(symbol, page.after.position + 1, 0)

@@ -22,10 +22,10 @@
 
 namespace lockstep {
 
-class LeavingSymbols {
+class SymbolExport {
  public:
   // Both must outlive this object.
-  LeavingSymbols(const HistoryStore& store, const OpenOrderIndex& open)
+  SymbolExport(const HistoryStore& store, const OpenOrderIndex& open)
       : store_(store), open_(open) {}
 
   // Reads which symbols are leaving.

@@ -31,7 +31,7 @@ class Node {
   }
 
   void Restart() {
-    leaving_ = std::make_unique<LeavingSymbols>(*store_, open_);
+    leaving_ = std::make_unique<SymbolExport>(*store_, open_);
     EXPECT_TRUE(leaving_->Load().ok());
   }
   void Begin() { leaving_->Begin(kSymbol, position_, rows_); }
@@ -80,7 +80,7 @@ class Node {
     }
     for (const HistoryPage::Part& part : page->parts) {
       if (KindOfPart(part) == SymbolPartKind::kOrder) {
-        const auto order = PartAs<MovedOrder>(part);
+        const auto order = PartAs<MigratedOrder>(part);
         read.orders.emplace_back(order.id, order.leaves_lots);
       } else {
         read.rows += PartAs<MovedHistory>(part).is_last;
@@ -107,7 +107,7 @@ class Node {
   const TemporaryDirectory directory_;
   std::unique_ptr<HistoryStore> store_;
   OpenOrderIndex open_;
-  std::unique_ptr<LeavingSymbols> leaving_;
+  std::unique_ptr<SymbolExport> leaving_;
   RowBatch rows_;
   std::int64_t position_ = 0;
 };

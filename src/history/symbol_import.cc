@@ -25,7 +25,7 @@ HistoryKey UnfinishedKey(SymbolId symbol) {
 
 }  // namespace
 
-Status ArrivingSymbols::Load() {
+Status SymbolImport::Load() {
   HistoryCursor cursor(store_, HistoryKey(HistoryTable::kComingOrders));
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
     coming_[SymbolId(KeyNumber32(cursor.key(), kArrivingSymbolOffset))].emplace(
@@ -35,7 +35,7 @@ Status ArrivingSymbols::Load() {
   return cursor.status();
 }
 
-Status ArrivingSymbols::Take(SymbolId symbol, const MovedHistory& piece, RowBatch& rows) {
+Status SymbolImport::Take(SymbolId symbol, const MovedHistory& piece, RowBatch& rows) {
   std::string& row = rows_[symbol];
   const HistoryKey unfinished = UnfinishedKey(symbol);
   if (piece.is_first != 0) {
@@ -45,7 +45,7 @@ Status ArrivingSymbols::Take(SymbolId symbol, const MovedHistory& piece, RowBatc
       return found.error();
     }
   }
-  row.append(piece.bytes, std::min<std::size_t>(piece.length, MovedHistory::kMostBytes));
+  row.append(piece.bytes, std::min<std::size_t>(piece.length, MovedHistory::kMaxBytes));
   if (piece.is_last == 0) {
     rows.Put(unfinished, row);
     return Status::Ok();
@@ -56,7 +56,7 @@ Status ArrivingSymbols::Take(SymbolId symbol, const MovedHistory& piece, RowBatc
   return TakeRow(symbol, std::exchange(row, {}), rows);
 }
 
-Status ArrivingSymbols::TakeRow(SymbolId symbol, std::string_view row, RowBatch& rows) {
+Status SymbolImport::TakeRow(SymbolId symbol, std::string_view row, RowBatch& rows) {
   const std::size_t key_bytes = row.empty() ? 0 : static_cast<unsigned char>(row.front());
   if (key_bytes < kShortestKey || key_bytes > HistoryKey::kMaxBytes ||
       row.size() <= 1 + key_bytes) {
@@ -64,7 +64,7 @@ Status ArrivingSymbols::TakeRow(SymbolId symbol, std::string_view row, RowBatch&
   }
   const HistoryKey key = HistoryKey::FromBytes(row.substr(1, key_bytes));
   const std::string_view value = row.substr(1 + key_bytes);
-  if (MovingSymbolOf(key.view()) != symbol) {
+  if (MigratingSymbolOf(key.view()) != symbol) {
     return NoRow();
   }
   coming_.try_emplace(symbol);
@@ -88,7 +88,7 @@ Status ArrivingSymbols::TakeRow(SymbolId symbol, std::string_view row, RowBatch&
   return status;
 }
 
-Status ArrivingSymbols::TakeOrder(const HistoryKey& key, std::string_view value, RowBatch& rows) {
+Status SymbolImport::TakeOrder(const HistoryKey& key, std::string_view value, RowBatch& rows) {
   StoredOrder order;
   if (Status status = DecodeOrder(value, order); !status.ok()) {
     return status;
@@ -107,7 +107,7 @@ Status ArrivingSymbols::TakeOrder(const HistoryKey& key, std::string_view value,
   return Status::Ok();
 }
 
-bool ArrivingSymbols::Open(SymbolId symbol, RowBatch& rows) {
+bool SymbolImport::Open(SymbolId symbol, RowBatch& rows) {
   left_.erase(symbol);
   // An arriving symbol has an entry here even if it has no open order.
   const auto coming = coming_.extract(symbol);
@@ -122,7 +122,7 @@ bool ArrivingSymbols::Open(SymbolId symbol, RowBatch& rows) {
   return true;
 }
 
-bool ArrivingSymbols::Leave(SymbolId symbol, RowBatch& rows) {
+bool SymbolImport::Leave(SymbolId symbol, RowBatch& rows) {
   // It may have been on its way here when its move was called off.
   if (const auto coming = coming_.extract(symbol); !coming.empty()) {
     for (const auto& [account, order_id] : coming.mapped()) {

@@ -23,10 +23,10 @@
 
 namespace lockstep {
 
-class ArrivingSymbols {
+class SymbolImport {
  public:
   // All must outlive this object.
-  ArrivingSymbols(const HistoryStore& store, OpenOrderIndex& open, TradeFold& trades)
+  SymbolImport(const HistoryStore& store, OpenOrderIndex& open, TradeFold& trades)
       : store_(store), open_(open), trades_(trades) {}
 
   // Reads the open orders that wait.

@@ -70,7 +70,7 @@ class StreamFeed {
   // Calls `answer` with the JSON text on the feed's thread. The answer includes all log entries
   // that are on the ring at the time of the call. Unknown symbols are left out; if the answer is
   // one object, it is then {}.
-  virtual void Ask(MarketQuery query, std::function<void(std::string)> answer) = 0;
+  virtual void Ask(MarketQuery query, std::function<void(std::string)> response) = 0;
 };
 
 }  // namespace lockstep

@@ -6,7 +6,7 @@
 
 namespace lockstep {
 
-std::optional<ConnectionPlaces::Customer> ConnectionPlaces::CustomerOf(std::string_view address) {
+std::optional<ConnectionLimits::Customer> ConnectionLimits::CustomerOf(std::string_view address) {
   const auto range = ParseAddressRange(address);
   if (!range) {
     return std::nullopt;
@@ -22,7 +22,7 @@ std::optional<ConnectionPlaces::Customer> ConnectionPlaces::CustomerOf(std::stri
   return customer;
 }
 
-bool ConnectionPlaces::Charge(const Customer& customer) {
+bool ConnectionLimits::Charge(const Customer& customer) {
   std::size_t& taken = taken_by_[customer];
   if (taken >= max_per_address_) {
     return false;
@@ -31,7 +31,7 @@ bool ConnectionPlaces::Charge(const Customer& customer) {
   return true;
 }
 
-ConnectionPlaces::Place ConnectionPlaces::Take(std::string_view peer) {
+ConnectionLimits::Place ConnectionLimits::Take(std::string_view peer) {
   // An address without a parsable form cannot come from accept(2). All such peers count as one.
   const Customer customer = CustomerOf(peer).value_or(Customer{});
   const std::lock_guard lock(mutex_);
@@ -45,7 +45,7 @@ ConnectionPlaces::Place ConnectionPlaces::Take(std::string_view peer) {
   return {shared_from_this(), customer};
 }
 
-ConnectionPlaces::Place ConnectionPlaces::TakeForProxy() {
+ConnectionLimits::Place ConnectionLimits::TakeForProxy() {
   const std::lock_guard lock(mutex_);
   if (taken_ >= max_in_all_) {
     return Place(Bound::kInAll);
@@ -54,7 +54,7 @@ ConnectionPlaces::Place ConnectionPlaces::TakeForProxy() {
   return {shared_from_this(), std::nullopt};
 }
 
-bool ConnectionPlaces::Place::CountFor(std::string_view client) {
+bool ConnectionLimits::Place::CountFor(std::string_view client) {
   if (places_ != nullptr && !customer_) {
     if (const auto customer = CustomerOf(client)) {
       const std::lock_guard lock(places_->mutex_);
@@ -66,7 +66,7 @@ bool ConnectionPlaces::Place::CountFor(std::string_view client) {
   return customer_.has_value();
 }
 
-void ConnectionPlaces::Return(const std::optional<Customer>& customer) {
+void ConnectionLimits::Return(const std::optional<Customer>& customer) {
   const std::lock_guard lock(mutex_);
   --taken_;
   if (!customer) {

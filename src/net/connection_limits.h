@@ -3,7 +3,7 @@
 //
 // The connection of a trusted proxy carries requests of many clients. It counts for no client until
 // it is known to serve a single one.
-// Lifetime: a place is given back when its object ends, which may be after the ConnectionPlaces.
+// Lifetime: a place is given back when its object ends, which may be after the ConnectionLimits.
 // Threads: any.
 #pragma once
 
@@ -19,7 +19,7 @@
 
 namespace lockstep {
 
-class ConnectionPlaces : public std::enable_shared_from_this<ConnectionPlaces> {
+class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
  public:
   // An IPv4 address, or the first half of an IPv6 address.
   using Customer = std::array<std::byte, 16>;
@@ -53,17 +53,17 @@ class ConnectionPlaces : public std::enable_shared_from_this<ConnectionPlaces> {
     [[nodiscard]] bool CountFor(std::string_view client);
 
    private:
-    friend class ConnectionPlaces;
+    friend class ConnectionLimits;
     explicit Place(Bound reached) : reached_(reached) {}
-    Place(std::shared_ptr<ConnectionPlaces> places, std::optional<Customer> customer)
+    Place(std::shared_ptr<ConnectionLimits> places, std::optional<Customer> customer)
         : places_(std::move(places)), customer_(customer) {}
 
-    std::shared_ptr<ConnectionPlaces> places_;  // null: not granted, or given back
+    std::shared_ptr<ConnectionLimits> places_;  // null: not granted, or given back
     std::optional<Customer> customer_;          // none: a proxy's connection
     Bound reached_ = Bound::kNone;
   };
 
-  ConnectionPlaces(std::size_t max_in_all, std::size_t max_per_address)
+  ConnectionLimits(std::size_t max_in_all, std::size_t max_per_address)
       : max_in_all_(max_in_all), max_per_address_(max_per_address) {}
 
   // `peer`: a numeric address. Not granted when either bound is reached.
@@ -84,6 +84,6 @@ class ConnectionPlaces : public std::enable_shared_from_this<ConnectionPlaces> {
   std::map<Customer, std::size_t> taken_by_;  // guarded by the mutex; no entry is 0
 };
 
-using ConnectionPlace = ConnectionPlaces::Place;
+using ConnectionPlace = ConnectionLimits::Place;
 
 }  // namespace lockstep

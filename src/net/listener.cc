@@ -79,7 +79,7 @@ Result<std::unique_ptr<Listener>> Listener::Open(ListenerOptions options, IoThre
     return std::unexpected(bound);
   }
   if (certificate != nullptr) {
-    listener->door_ = std::make_unique<TlsDoor>(
+    listener->door_ = std::make_unique<TlsHandshaker>(
         std::move(certificate), listener->options_.door, counters,
         [&listener = *listener](AcceptedSocket connection) {
           listener.loop_.Post(
@@ -96,7 +96,7 @@ Listener::Listener(ListenerOptions options, IoThread& loop, PortCounters& counte
       loop_(loop),
       counters_(counters),
       welcome_(std::move(welcome)),
-      places_(std::make_shared<ConnectionPlaces>(options_.max_connections,
+      places_(std::make_shared<ConnectionLimits>(options_.max_connections,
                                                  options_.max_connections_per_address)) {}
 
 Listener::~Listener() {

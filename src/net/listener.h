@@ -35,7 +35,7 @@ struct ListenerOptions {
   std::function<bool(std::string_view peer_address)> is_proxy = nullptr;
   // Given: the port speaks TLS 1.3 and nothing else.
   CertificateFiles certificate = {};
-  TlsDoorOptions door = {};
+  TlsHandshakerOptions door = {};
 };
 
 class Listener final : private ReadyHandler {
@@ -77,12 +77,12 @@ class Listener final : private ReadyHandler {
   IoThread& loop_;
   PortCounters& counters_;
   const Welcome welcome_;
-  const std::shared_ptr<ConnectionPlaces> places_;
+  const std::shared_ptr<ConnectionLimits> places_;
   FileDescriptor socket_;
   std::uint16_t port_ = 0;
   bool is_accepting_ = false;
-  bool is_pausing_ = false;        // no file descriptor was left
-  std::unique_ptr<TlsDoor> door_;  // null: without TLS
+  bool is_pausing_ = false;              // no file descriptor was left
+  std::unique_ptr<TlsHandshaker> door_;  // null: without TLS
 };
 
 }  // namespace lockstep

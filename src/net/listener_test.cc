@@ -18,7 +18,7 @@ namespace {
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing_support::RawConnection;
-using Bound = ConnectionPlaces::Bound;
+using Bound = ConnectionLimits::Bound;
 
 // A port whose loop the test turns by hand, so that nothing depends on time.
 class ListenerTest : public testing::Test {

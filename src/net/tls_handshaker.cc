@@ -17,9 +17,9 @@ constexpr std::chrono::milliseconds kDeadlineInterval{100};
 
 }  // namespace
 
-class TlsDoor::Handshake final : public TcpConnection {
+class TlsHandshaker::Handshake final : public TcpConnection {
  public:
-  Handshake(AcceptedSocket connection, TlsDoor& door)
+  Handshake(AcceptedSocket connection, TlsHandshaker& door)
       : TcpConnection(std::move(connection), door.table_), door_(door) {
     SetDeadline(table().NowNs() + door_.options_.timeout_ns);
   }
@@ -57,11 +57,11 @@ class TlsDoor::Handshake final : public TcpConnection {
     EndWith(std::move(connection), door_.options_.answer_to_http());
   }
 
-  TlsDoor& door_;
+  TlsHandshaker& door_;
 };
 
-TlsDoor::TlsDoor(std::unique_ptr<ServerCertificate> certificate, TlsDoorOptions options,
-                 PortCounters& counters, Enter enter)
+TlsHandshaker::TlsHandshaker(std::unique_ptr<ServerCertificate> certificate,
+                             TlsHandshakerOptions options, PortCounters& counters, Enter enter)
     : certificate_(std::move(certificate)),
       options_(std::move(options)),
       counters_(counters),
@@ -75,26 +75,26 @@ TlsDoor::TlsDoor(std::unique_ptr<ServerCertificate> certificate, TlsDoorOptions 
   counters_.tls_certificate_expires_s.store(static_cast<std::uint64_t>(certificate_->expires_s()));
 }
 
-TlsDoor::~TlsDoor() {
+TlsHandshaker::~TlsHandshaker() {
   thread_.Stop();
   table_.CloseConnections();
 }
 
-void TlsDoor::Start() {
+void TlsHandshaker::Start() {
   thread_.Post([this] { DescribeThread(options_.thread_name, ThreadKind::kPatient); });
   table_.CheckDeadlinesEvery(kDeadlineInterval);
   thread_.Every(kFilesInterval, [this] { CheckFiles(); });
   thread_.Start();
 }
 
-void TlsDoor::Knock(AcceptedSocket connection) {
+void TlsHandshaker::Knock(AcceptedSocket connection) {
   // Shared, because posted work must be copyable.
   thread_.Post([this, shared = std::make_shared<AcceptedSocket>(std::move(connection))] {
     Begin(std::move(*shared));
   });
 }
 
-void TlsDoor::Begin(AcceptedSocket connection) {
+void TlsHandshaker::Begin(AcceptedSocket connection) {
   connection.tls = certificate_->Accept(connection.socket.get());
   const auto handshake = std::make_shared<Handshake>(std::move(connection), *this);
   table_.Add(handshake);
@@ -106,7 +106,7 @@ void TlsDoor::Begin(AcceptedSocket connection) {
   }
 }
 
-void TlsDoor::CheckFiles() {
+void TlsHandshaker::CheckFiles() {
   const auto taken = certificate_->ReloadIfChanged();
   if (!taken) {
     Count(counters_.tls_certificates_refused);

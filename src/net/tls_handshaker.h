@@ -24,7 +24,7 @@
 
 namespace lockstep {
 
-struct TlsDoorOptions {
+struct TlsHandshakerOptions {
   const char* thread_name = "tls";  // 15 characters at most
   // A connection that has not finished its handshake after this time is closed.
   std::int64_t timeout_ns = 10'000'000'000;
@@ -35,16 +35,16 @@ struct TlsDoorOptions {
   std::function<std::string()> answer_to_http = nullptr;
 };
 
-class TlsDoor {
+class TlsHandshaker {
  public:
   using Enter = std::function<void(AcceptedSocket)>;  // on the door's thread
 
   // `counters` outlive it.
-  TlsDoor(std::unique_ptr<ServerCertificate> certificate, TlsDoorOptions options,
-          PortCounters& counters, Enter enter);
-  ~TlsDoor();
-  TlsDoor(const TlsDoor&) = delete;
-  TlsDoor& operator=(const TlsDoor&) = delete;
+  TlsHandshaker(std::unique_ptr<ServerCertificate> certificate, TlsHandshakerOptions options,
+                PortCounters& counters, Enter enter);
+  ~TlsHandshaker();
+  TlsHandshaker(const TlsHandshaker&) = delete;
+  TlsHandshaker& operator=(const TlsHandshaker&) = delete;
 
   void Start();
   void Knock(AcceptedSocket connection);
@@ -56,7 +56,7 @@ class TlsDoor {
   void CheckFiles();
 
   const std::unique_ptr<ServerCertificate> certificate_;
-  const TlsDoorOptions options_;
+  const TlsHandshakerOptions options_;
   PortCounters& counters_;
   const Enter enter_;
   const SystemClock clock_;

@@ -125,7 +125,7 @@ std::optional<PoolSizes> ClusterNode::PoolSizesOfAll() const {
   if (parts_.driver.rules() == 0) {
     return std::nullopt;
   }
-  const auto least = LeastPools(OwnPools(), Peers(), parts_.config.members.size());
+  const auto least = MinPools(OwnPools(), Peers(), parts_.config.members.size());
   if (!least) {
     return std::nullopt;
   }
@@ -142,18 +142,18 @@ Newcomer ClusterNode::AsNewcomer() const {
           .log_base = log_base_};
 }
 
-JoinAnswer ClusterNode::MayTakePart(std::int64_t recorded_position) {
+JoinResponse ClusterNode::MayTakePart(std::int64_t recorded_position) {
   const std::vector<NodeStatus> others = Peers();
-  JoinAnswer answer = MayJoin(
+  JoinResponse response = MayJoin(
       {.member = parts_.config.member, .recorded = recorded_position, .log_base = log_base_},
       others, parts_.config.members.size());
-  if (answer.may_join) {
-    answer.why_not = recovery_.Admit(others);
-    answer.may_join = answer.why_not.empty();
+  if (response.may_join) {
+    response.why_not = recovery_.Admit(others);
+    response.may_join = response.why_not.empty();
   }
   const std::scoped_lock lock(mutex_);
-  waits_for_ = answer.why_not;
-  return answer;
+  waits_for_ = response.why_not;
+  return response;
 }
 
 std::string ClusterNode::WaitsFor() const {
@@ -177,15 +177,15 @@ Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
   while (!StopSignalWaits()) {
     EndIfForeign();
     parts_.sequencer.SetRoundTrip(peers_.LongestRoundTripNs(kFreshNs));
-    const JoinAnswer answer = MayTakePart(recorded_position);
-    if (answer.may_join) {
-      return answer.is_led ? Admission::kBehindLeader : Admission::kAtStart;
+    const JoinResponse response = MayTakePart(recorded_position);
+    if (response.may_join) {
+      return response.is_led ? Admission::kBehindLeader : Admission::kAtStart;
     }
-    if (answer.needs_reseed) {
-      EndForReseed(answer.why_not, Peers());
+    if (response.needs_reseed) {
+      EndForReseed(response.why_not, Peers());
     }
     if (parts_.clock.MonotonicNs() - told_ns > kToldEveryNs) {
-      std::fprintf(stderr, "cluster: waiting to take part: %s\n", answer.why_not.c_str());
+      std::fprintf(stderr, "cluster: waiting to take part: %s\n", response.why_not.c_str());
       told_ns = parts_.clock.MonotonicNs();
     }
     const timespec pause = {0, 20 * kNsPerMs};
@@ -203,7 +203,7 @@ void ClusterNode::AwaitCatchUp(std::int64_t give_up_ns) {
     }
     const bool has_caught_up =
         parts_.driver.applied_position() >= (leader ? leader->applied : recorded_at_start_) ||
-        parts_.leadership.tenure() != Leadership::kNoTenure;
+        parts_.leadership.ingress_epoch() != Leadership::kNoIngressEpoch;
     if (has_caught_up && !recovery_.is_in_doubt()) {
       // The end of the doubt is durable before the node says that it is ready.
       return recovery_.Step(Peers(), MustLead().ok());
@@ -265,7 +265,7 @@ std::string ClusterNode::StatusJson() const {
   status.role = starting ? "candidate" : Name(parts_.sequencer.role());
   status.term = parts_.sequencer.term();
   status.leader = parts_.leadership.leader();
-  status.takes_commands = parts_.leadership.tenure() != Leadership::kNoTenure;
+  status.takes_commands = parts_.leadership.ingress_epoch() != Leadership::kNoIngressEpoch;
   status.waits_for = WaitsFor();
   status.is_held = !status.waits_for.empty();
   status.committed = parts_.sequencer.committed_position();
@@ -326,7 +326,7 @@ void ClusterNode::RestartIfStalled(std::span<const NodeStatus> others) {
     std::fputs(
         "cluster: the election has made no progress here for 30 s, so this node starts again\n",
         stderr);
-    StartAgain();
+    RestartProcess();
   }
 }
 
@@ -438,7 +438,7 @@ bool ClusterNode::Purge(std::int64_t position) {
 }
 
 Status ClusterNode::MustLead() const {
-  if (parts_.leadership.tenure() != Leadership::kNoTenure) {
+  if (parts_.leadership.ingress_epoch() != Leadership::kNoIngressEpoch) {
     return Status::Ok();
   }
   const std::int32_t leader = parts_.leadership.leader();
@@ -470,7 +470,7 @@ Status ClusterNode::Crash() {
   if (!parts_.config.dev) {
     return {StatusCode::kUnavailable, "only a node that runs with --dev may be ended like this"};
   }
-  StartAgain();
+  RestartProcess();
   return {StatusCode::kIoError, "the node could not start again"};
 }
 

@@ -73,7 +73,7 @@ class ClusterNode final : public ClusterControl {
   // than the one they have seen. Gives up at this time of the monotonic clock, or for a stop signal.
   void AwaitCatchUp(std::int64_t give_up_ns);
   // Whether this node may take part now. For the sequencer's hooks.
-  [[nodiscard]] JoinAnswer MayTakePart(std::int64_t recorded_position);
+  [[nodiscard]] JoinResponse MayTakePart(std::int64_t recorded_position);
   // Why it may not; empty: it may, or it has not asked yet.
   [[nodiscard]] std::string WaitsFor() const;
   // For /healthz: this node has known no leader for a long time.

@@ -47,7 +47,7 @@ void DevSetup::Answer(const MatchingEngine& engine, bool holds_lease) {
   std::erase_if(census.absent,
                 [&](std::uint64_t account) { return engine.HasAccount(AccountId(account)); });
   const std::lock_guard lock(mutex_);
-  answer_ = std::move(census);
+  response_ = std::move(census);
 }
 
 Status DevSetup::Step() {
@@ -62,7 +62,7 @@ Status DevSetup::Step() {
   std::optional<Census> census;
   {
     const std::lock_guard lock(mutex_);
-    census.swap(answer_);
+    census.swap(response_);
   }
   is_asking_ = !census;
   if (!census || census == last_census_) {

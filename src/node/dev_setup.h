@@ -67,8 +67,8 @@ class DevSetup {
   bool is_settled_;
   bool is_asking_ = false;
   std::optional<Census> last_census_;
-  std::mutex mutex_;  // guards answer_
-  std::optional<Census> answer_;
+  std::mutex mutex_;  // guards response_
+  std::optional<Census> response_;
 };
 
 }  // namespace lockstep

@@ -136,8 +136,8 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
       stream_loops_(MakeLoops("streams", config.gateway_loops)),
       lone_status_(log_clock_, driver_),
       page_(MakeWebPage(config_)),
-      sbe_web_door_([this](const std::string& peer) { return sbe_.Connect(peer); },
-                    first_trading_loop()) {}
+      sbe_websocket_([this](const std::string& peer) { return sbe_.Connect(peer); },
+                     first_trading_loop()) {}
 
 ExchangeProcess::~ExchangeProcess() { Stop(); }
 
@@ -178,7 +178,7 @@ void ExchangeProcess::SetUpMarketOnce() {
     std::fprintf(stderr, "dev: no keys are created: %s\n", status.message().c_str());
   }
   if (!config_.dev || market_set_up_ || !dev_setup_.is_settled() ||
-      leadership_.tenure() == Leadership::kNoTenure) {
+      leadership_.ingress_epoch() == Leadership::kNoIngressEpoch) {
     return;
   }
   market_set_up_ =
@@ -238,14 +238,14 @@ void ExchangeProcess::Watch() {
     cluster_->Watch();
     SetUpMarketOnce();
   }
-  if (leadership_.tenure() != Leadership::kNoTenure) {
+  if (leadership_.ingress_epoch() != Leadership::kNoIngressEpoch) {
     pools_.Step(cluster_ != nullptr ? cluster_->PoolSizesOfAll() : pools_.wanted(),
                 [this](std::span<const std::byte> command) { return commands_.TryWrite(command); });
   }
   const MarketLeader other =
       sequencer_->leader_hint() < 0 ? MarketLeader::kNone : MarketLeader::kAnotherNode;
   keys_->OpenAccounts(
-      leadership_.tenure() != Leadership::kNoTenure ? MarketLeader::kThisNode : other,
+      leadership_.ingress_epoch() != Leadership::kNoIngressEpoch ? MarketLeader::kThisNode : other,
       [this](std::span<const std::byte> command) { return commands_.TryWrite(command); });
   const bool failed = sequencer_->storage_failed();
   if (failed == storage_refused_) {
@@ -325,9 +325,9 @@ bool ExchangeProcess::Stop() {
     }
   }
   if (was_serving) {
-    const bool acts_answered = admin_->Drain(kDrainNs);
+    const bool actions_answered = admin_->Drain(kDrainNs);
     const bool orders_answered = binance_->Drain(kDrainNs);
-    drained = sbe_.Drain(kDrainNs) && orders_answered && acts_answered;
+    drained = sbe_.Drain(kDrainNs) && orders_answered && actions_answered;
   }
   sequencer_thread_.Stop();
   if (aeron_ != nullptr) {

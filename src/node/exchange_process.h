@@ -171,9 +171,9 @@ class ExchangeProcess {
   std::unique_ptr<RevocationHandler> revocations_;
   std::unique_ptr<ClusterNode> cluster_;  // null: there is no cluster
   std::unique_ptr<ClusterHandler> cluster_handler_;
-  LoneStatus lone_status_;
+  StandaloneStatus lone_status_;
   const std::unique_ptr<PageHandler> page_;
-  SbeWebDoor sbe_web_door_;
+  SbeWebSocketTransport sbe_websocket_;
   std::vector<std::unique_ptr<StreamSessions>> stream_sessions_;  // one for each stream loop
   std::unique_ptr<WebSocketHandlersByLoop> stream_handler_;
   std::unique_ptr<WebServer> web_;

@@ -433,7 +433,7 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
                       .on_each_loop = true});
   }
   routes.push_back({.path = "/sbe",
-                    .websocket = &sbe_web_door_,
+                    .websocket = &sbe_websocket_,
                     .max_messages_per_second = GatewayLimits().max_messages_per_second,
                     .takes_bytes = true});
   for (const char* path : kStreamRoots) {

@@ -31,7 +31,7 @@ constexpr double kBytesOfConnection = 1'536;
 // What an order in a perpetual contract costs the engine more, if it trades.
 constexpr double kContractOrderNs = 2'000;
 // Of a holding in a snapshot, with its stake and its wallet (engine/perpetual/risk/risk_snapshot.h).
-constexpr double kSnapshotBytesOfHolding = 152;
+constexpr double kSnapshotBytesOfPosition = 152;
 // A crash is planned for: it liquidates half of all holdings within a minute. Each costs as much as an
 // order.
 constexpr double kLiquidatedPerSecond = 0.5 / 60;
@@ -47,7 +47,7 @@ constexpr double kSymbolsOfAccount = 4;
 // While a snapshot is written, memory that changes exists twice.
 constexpr double kSnapshotMemory = 1.25;
 constexpr double kNetworkBits = 10e9;
-constexpr double kMostGatewayLoops = 16;
+constexpr double kMaxGatewayLoops = 16;
 // An edge reads each stream from two nodes, so that the loss of one leaves no gap.
 constexpr double kReadTwice = 2;
 
@@ -82,7 +82,7 @@ BusiestThread FindBusiestThread(const MachineFigures& figures, const WantedLoad&
       {.name = "the binary gateway's thread",
        .ns = (1 - rest) * static_cast<double>(figures.sbe.gateway_ns)},
       {.name = "the REST gateway's threads",
-       .ns = rest * static_cast<double>(figures.rest.gateway_ns) / kMostGatewayLoops}};
+       .ns = rest * static_cast<double>(figures.rest.gateway_ns) / kMaxGatewayLoops}};
   return *std::ranges::max_element(threads, {}, &BusiestThread::ns);
 }
 
@@ -169,7 +169,7 @@ PlannedPart PlanNode(const MachineFigures& figures, const WantedLoad& load,
   const double in_bits =
       8 * cluster.orders_per_second * Mixed(figures, load, &OrderFigures::received_bytes);
   const double snapshot_bytes = kSnapshotBytesOfOrder * (cluster.open_orders + load.accounts) +
-                                kSnapshotBytesOfHolding * cluster.holdings;
+                                kSnapshotBytesOfPosition * cluster.holdings;
   return {
       .name = {},
       .count = 0,

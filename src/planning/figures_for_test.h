@@ -8,7 +8,7 @@
 namespace lockstep {
 
 inline MachineFigures RoundFigures() {
-  const OrderFigures rest = {.most_per_second = 30'000,
+  const OrderFigures rest = {.max_per_second = 30'000,
                              .gateway_ns = 12'000,
                              .sequencer_ns = 1'000,
                              .engine_ns = 1'000,

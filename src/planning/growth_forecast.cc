@@ -108,7 +108,7 @@ Status AddRows(const WatchedLimit& limit, const AskPrometheus& ask, double windo
 
 }  // namespace
 
-Result<std::vector<PrometheusSample>> ParsePrometheusAnswer(std::string_view json) {
+Result<std::vector<PrometheusSample>> ParsePrometheusResponse(std::string_view json) {
   rapidjson::Document document;
   document.Parse(json.data(), json.size());
   if (!document.HasParseError() && document.IsObject() && document.HasMember("error") &&

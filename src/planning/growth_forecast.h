@@ -20,7 +20,7 @@ struct PrometheusSample {
 
 // Reads the answer of /api/v1/query. kIoError: Prometheus refused the query, and the message says
 // why; kCorruption: the text is something else.
-[[nodiscard]] Result<std::vector<PrometheusSample>> ParsePrometheusAnswer(std::string_view json);
+[[nodiscard]] Result<std::vector<PrometheusSample>> ParsePrometheusResponse(std::string_view json);
 
 struct ForecastRow {
   std::string limit;  // such as "pool of accounts"

@@ -10,7 +10,7 @@ namespace lockstep {
 namespace {
 
 TEST(GrowthForecast, ReadsAnswersOfPrometheus) {
-  const auto samples = ParsePrometheusAnswer(
+  const auto samples = ParsePrometheusResponse(
       R"({"status":"success","data":{"resultType":"vector","result":[)"
       R"({"metric":{"cluster":"A","pool":"orders"},"value":[1700000000.5,"0.25"]}]}})");
   ASSERT_TRUE(samples) << samples.error().message();
@@ -19,11 +19,11 @@ TEST(GrowthForecast, ReadsAnswersOfPrometheus) {
   EXPECT_EQ(samples->front().value, 0.25);
 
   const auto refused =
-      ParsePrometheusAnswer(R"({"status":"error","errorType":"bad_data","error":"parse error"})");
+      ParsePrometheusResponse(R"({"status":"error","errorType":"bad_data","error":"parse error"})");
   ASSERT_FALSE(refused);
   EXPECT_THAT(refused.error().message(), testing::HasSubstr("parse error"));
   for (const char* other : {"", "[]", "{}", R"({"data":{"result":[{"metric":{}}]}})"}) {
-    EXPECT_EQ(ParsePrometheusAnswer(other).error().code(), StatusCode::kCorruption) << other;
+    EXPECT_EQ(ParsePrometheusResponse(other).error().code(), StatusCode::kCorruption) << other;
   }
 }
 

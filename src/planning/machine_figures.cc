@@ -9,7 +9,7 @@ namespace {
 
 template <class Figures, class Each>
 void EachOfOrder(const std::string& protocol, Figures& order, const Each& each) {
-  each(protocol + "MostPerSecond", order.most_per_second);
+  each(protocol + "MostPerSecond", order.max_per_second);
   each(protocol + "GatewayNs", order.gateway_ns);
   each(protocol + "SequencerNs", order.sequencer_ns);
   each(protocol + "EngineNs", order.engine_ns);

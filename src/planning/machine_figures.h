@@ -14,7 +14,7 @@ namespace lockstep {
 
 // Of an order that came over one protocol, sync of the disk included. Half of the orders trade.
 struct OrderFigures {
-  std::int64_t most_per_second = 0;  // with the clients on the same machine
+  std::int64_t max_per_second = 0;  // with the clients on the same machine
   std::int64_t gateway_ns = 0;
   std::int64_t sequencer_ns = 0;
   std::int64_t engine_ns = 0;

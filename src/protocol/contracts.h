@@ -20,7 +20,7 @@ inline constexpr std::uint32_t kRulesOfMarginCalls = 7;
 inline constexpr std::uint32_t kRulesOfOpenNotional = 7;  // in the terms of reports
 
 // As the quantity of an order with a trigger that may only reduce a holding: all that is held then.
-inline constexpr std::int64_t kWholeHolding = limits::kMaxAmount;
+inline constexpr std::int64_t kWholePosition = limits::kMaxAmount;
 
 // Decimals of money, marks and rates.
 inline constexpr int kContractScale = 8;

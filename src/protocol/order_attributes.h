@@ -22,22 +22,22 @@ inline constexpr std::uint32_t kRulesOfCountdowns = 5;   // CancelAllAfter
 inline constexpr std::uint32_t kRulesOfReductions = 5;   // AmendOrder reports how much it took away
 inline constexpr std::uint32_t kRulesOfPreventions = 5;  // prevented matches have ids
 inline constexpr std::uint32_t kRulesOfPayments = 5;     // lists that sell what they have bought
-inline constexpr std::uint32_t kRulesOfAccountTerms = 6;  // fees of accounts, and trade groups
-inline constexpr std::uint32_t kRulesOfLimits = 6;        // SymbolLimits
+inline constexpr std::uint32_t kRulesOfAccountProfiles = 6;  // fees of accounts, and trade groups
+inline constexpr std::uint32_t kRulesOfLimits = 6;           // SymbolLimits
 inline constexpr std::uint32_t kRulesOfPegs = 6;  // orders that take their price from the book
 inline constexpr std::uint32_t kRulesOfMarketLegs = 6;  // MARKET orders in lists
 
 // Binance's limits for trailingDelta, in basis points.
-inline constexpr std::uint32_t kLeastTrailingDelta = 10;
-inline constexpr std::uint32_t kMostTrailingDelta = 2'000;
+inline constexpr std::uint32_t kMinTrailingDelta = 10;
+inline constexpr std::uint32_t kMaxTrailingDelta = 2'000;
 // In how many parts the book may show an order, as Binance's ICEBERG_PARTS.
-inline constexpr std::int64_t kMostParts = 100;
+inline constexpr std::int64_t kMaxParts = 100;
 
 // From which price level of the book an order takes its price, as one byte. 0: it names its price itself.
 // From 1 on: the best level of its own side, the one behind it, and so on; from 128 on the same for the
 // other side.
 struct Peg {
-  static constexpr std::uint8_t kMostOffset = 100;
+  static constexpr std::uint8_t kMaxOffset = 100;
 
   bool is_opposite = false;
   std::uint8_t offset = 0;  // levels behind the best one
@@ -51,7 +51,7 @@ struct Peg {
             static_cast<std::uint8_t>(byte - (is_opposite ? kFirstOpposite : kFirstOwn))};
   }
   static constexpr bool IsValid(std::uint8_t byte) {
-    return byte != 0 && From(byte).offset <= kMostOffset;
+    return byte != 0 && From(byte).offset <= kMaxOffset;
   }
 
  private:
@@ -59,7 +59,7 @@ struct Peg {
   static constexpr std::uint8_t kFirstOpposite = 128;
 };
 
-struct OrderTerms {
+struct OrderAttributes {
   std::int64_t stop_price;  // ticks
   std::int64_t working_ns;  // since when it may trade; 0: it waits. Not in commands
   // ---- only of an order whose trigger follows the price ----
@@ -106,17 +106,17 @@ struct OrderTerms {
                                                        : 8;
   }
 };
-static_assert(sizeof(OrderTerms) == 96);
+static_assert(sizeof(OrderAttributes) == 96);
 
 // The terms behind `data_fields` others. Requires a message with the shape of its template.
-inline OrderTerms TermsOf(std::span<const std::byte> message, int data_fields) {
-  return TrailingRecord<OrderTerms>(message, data_fields);
+inline OrderAttributes TermsOf(std::span<const std::byte> message, int data_fields) {
+  return TrailingRecord<OrderAttributes>(message, data_fields);
 }
 
 // The same for the message of a codec.
 template <class Codec>
   requires requires(Codec codec) { codec.buffer(); }
-OrderTerms TermsOf(Codec& codec, int data_fields) {
+OrderAttributes TermsOf(Codec& codec, int data_fields) {
   return TermsOf(std::as_bytes(std::span(codec.buffer(), codec.bufferLength())), data_fields);
 }
 

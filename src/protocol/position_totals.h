@@ -9,25 +9,25 @@
 
 namespace lockstep {
 
-inline constexpr std::uint32_t kRulesOfHoldingTotals = 7;
+inline constexpr std::uint32_t kRulesOfPositionTotals = 7;
 
-struct HoldingTotals {
+struct PositionTotals {
   std::int64_t realised;  // profits since the holding was opened, without fees and funding
 
-  friend bool operator==(const HoldingTotals&, const HoldingTotals&) = default;
+  friend bool operator==(const PositionTotals&, const PositionTotals&) = default;
 };
 
 // Requires a HoldingUpdate with the shape of its template.
 template <class Codec>
-HoldingTotals TotalsOf(Codec& update) {
-  return TrailingRecord<HoldingTotals>(
+PositionTotals TotalsOf(Codec& update) {
+  return TrailingRecord<PositionTotals>(
       std::as_bytes(std::span(update.buffer(), update.bufferLength())), 0);
 }
 
 // Appends the totals to a message whose other fields are set. Without any it has no such field.
 template <class Codec>
-void PutTotals(Codec& update, const HoldingTotals& totals) {
-  if (totals != HoldingTotals{}) {
+void PutTotals(Codec& update, const PositionTotals& totals) {
+  if (totals != PositionTotals{}) {
     update.putTotals(reinterpret_cast<const char*>(&totals), sizeof(totals));
   }
 }

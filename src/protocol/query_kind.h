@@ -15,7 +15,7 @@ enum class QueryKind : std::uint8_t {
   kSymbolParts = 7,     // of a frozen symbol
   kSymbolRequests = 8,  // first results of requests that may concern a symbol
   kSymbolRest = 9,      // what the target of a move does not know from history
-  kHoldings = 10,       // of perpetual contracts
+  kPositions = 10,      // of perpetual contracts
 };
 
 }  // namespace lockstep

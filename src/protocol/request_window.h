@@ -13,7 +13,7 @@ namespace lockstep {
 
 // Flag of CommandHeader: the low half of the request id counts the requests of the series that the
 // high half names.
-inline constexpr std::uint16_t kCommandIsCounted = 1;
+inline constexpr std::uint16_t kCommandIsSequenced = 1;
 // Flag of CommandHeader from a client to a gateway: this is the first message since the client was
 // redirected, or since it has chosen this node. Logon's countsRequests = 2 says that the client does
 // this. Until such a message comes, the gateway takes no counted request after one that it has
@@ -22,7 +22,7 @@ inline constexpr std::uint16_t kCommandBeginsAgain = 4;
 inline constexpr std::uint8_t kCountsAndBeginsAgain = 2;
 
 // The engine knows counted requests since this rules number (protocol/rules.h).
-inline constexpr std::uint32_t kRulesOfCountedRequests = 1;
+inline constexpr std::uint32_t kRulesOfSequencedRequests = 1;
 
 class RequestWindow {
  public:

@@ -30,14 +30,14 @@ enum class SymbolPartKind : std::uint8_t {
   kAuction = 8,
 };
 
-struct MovedAsset {
+struct MigratedAsset {
   char name[16];
   std::uint32_t id;
   std::uint8_t scale;
   std::uint8_t reserved[3];
 };
 
-struct MovedSymbol {
+struct MigratedSymbol {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kSymbol;
   SymbolPartKind kind;
   std::uint8_t price_scale;
@@ -47,8 +47,8 @@ struct MovedSymbol {
   std::int32_t maker_fee_ppm;
   std::int32_t taker_fee_ppm;
   char name[16];
-  MovedAsset base;
-  MovedAsset quote;
+  MigratedAsset base;
+  MigratedAsset quote;
   std::uint64_t last_order_id;
   std::uint64_t last_trade_id;
   std::uint64_t last_aggregate_trade_id;
@@ -61,10 +61,10 @@ struct MovedSymbol {
   std::uint8_t is_anew;  // only on the way: 1: all orders follow, so forget those that have arrived
   std::uint8_t reserved[15];
 };
-static_assert(sizeof(MovedSymbol) == kSymbolPartBytes);
+static_assert(sizeof(MigratedSymbol) == kSymbolPartBytes);
 
 // Units as in the schema's SymbolFilters.
-struct MovedFilters {
+struct MigratedFilters {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kFilters;
   SymbolPartKind kind;
   std::uint8_t reserved[7];
@@ -88,10 +88,10 @@ struct MovedFilters {
   std::uint32_t max_order_lists;
   std::uint8_t reserved3[44];
 };
-static_assert(sizeof(MovedFilters) == kSymbolPartBytes);
+static_assert(sizeof(MigratedFilters) == kSymbolPartBytes);
 
 // An open order with its lock.
-struct MovedOrder {
+struct MigratedOrder {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kOrder;
   SymbolPartKind kind;
   std::uint8_t side;
@@ -121,16 +121,16 @@ struct MovedOrder {
   std::uint8_t stage;
   std::uint8_t is_listed;  // 1: it belongs to a list, which comes behind all orders
   std::uint8_t
-      has_rest;  // 1: its MovedIceberg follows. The amounts here are those that the book shows
+      has_rest;  // 1: its MigratedIceberg follows. The amounts here are those that the book shows
   std::uint8_t reserved;
   // ---- only if the trigger follows the price ----
   std::uint32_t trailing_delta;  // in basis points
   std::int64_t extreme_ticks;    // 0: it does not follow now. Otherwise working_ns says since when
 };
-static_assert(sizeof(MovedOrder) == kSymbolPartBytes);
+static_assert(sizeof(MigratedOrder) == kSymbolPartBytes);
 
 // The rest of an order of which the book shows only a part, or that takes its price from the book.
-struct MovedIceberg {
+struct MigratedIceberg {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kIceberg;
   SymbolPartKind kind;
   std::uint8_t peg;  // Peg::Byte; 0: it is not pegged
@@ -141,10 +141,10 @@ struct MovedIceberg {
   std::int64_t named_ticks;   // of a pegged order: the price in its command; 0: none
   std::uint8_t reserved2[120];
 };
-static_assert(sizeof(MovedIceberg) == kSymbolPartBytes);
+static_assert(sizeof(MigratedIceberg) == kSymbolPartBytes);
 
 // What an auction remembers of the symbol. Only if there is something.
-struct MovedAuction {
+struct MigratedAuction {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kAuction;
   SymbolPartKind kind;
   std::uint8_t is_extended;
@@ -153,10 +153,10 @@ struct MovedAuction {
   std::int64_t reference_ticks;
   std::uint8_t reserved2[136];
 };
-static_assert(sizeof(MovedAuction) == kSymbolPartBytes);
+static_assert(sizeof(MigratedAuction) == kSymbolPartBytes);
 
 // A list with open orders.
-struct MovedList {
+struct MigratedList {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kList;
   SymbolPartKind kind;
   std::uint8_t count;    // of its orders
@@ -172,10 +172,10 @@ struct MovedList {
   char client_ids[3][limits::kMaxClientOrderIdBytes];
   std::uint32_t reserved;
 };
-static_assert(sizeof(MovedList) == kSymbolPartBytes);
+static_assert(sizeof(MigratedList) == kSymbolPartBytes);
 
 // The first result of a request.
-struct MovedRequest {
+struct MigratedRequest {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kRequest;
   SymbolPartKind kind;
   std::uint8_t is_counted;  // 1: request_id_low counts the requests of a series
@@ -193,25 +193,25 @@ struct MovedRequest {
   std::uint16_t command_index;
   std::uint8_t reserved[94];
 };
-static_assert(sizeof(MovedRequest) == kSymbolPartBytes);
+static_assert(sizeof(MigratedRequest) == kSymbolPartBytes);
 
 // A piece of a row of history: docs/formats/history.md. The pieces of a row follow each other. Together
 // they are the length of the row's name (1 byte), the name and the record.
 struct MovedHistory {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kHistory;
-  static constexpr std::size_t kMostBytes = 152;
+  static constexpr std::size_t kMaxBytes = 152;
   SymbolPartKind kind;
   std::uint8_t is_first;
   std::uint8_t is_last;
   std::uint8_t length;  // used bytes
   std::uint8_t reserved[4];
-  char bytes[kMostBytes];
+  char bytes[kMaxBytes];
 };
 static_assert(sizeof(MovedHistory) == kSymbolPartBytes);
 
 // Whether the result must go with the symbol. Commands without an order stay where they were
 // executed, and two answers decided nothing: the request may still be executed elsewhere.
-constexpr bool GoesWithSymbol(const MovedRequest& request) {
+constexpr bool GoesWithSymbol(const MigratedRequest& request) {
   return request.template_id >= sbe::NewOrder::sbeTemplateId() &&
          request.template_id <= sbe::CancelOrderList::sbeTemplateId() &&
          request.reason != sbe::RejectReason::FUNDS_MISSING &&

@@ -36,7 +36,7 @@ constexpr bool IsTransferCommand(std::uint16_t template_id) {
 }
 
 // The commands that move symbols between clusters. The same rules know them.
-constexpr bool IsMoveCommand(std::uint16_t template_id) {
+constexpr bool IsMigrationCommand(std::uint16_t template_id) {
   return template_id >= sbe::MoveSymbol::sbeTemplateId() &&
          template_id <= sbe::ImportAhead::sbeTemplateId();
 }

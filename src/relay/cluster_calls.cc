@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::chrono::milliseconds kFirstPause{10};
 constexpr std::chrono::milliseconds kLongestPause{100};
-constexpr int kMostHops = 4;  // to another cluster, to its leader, and one more
+constexpr int kMaxHops = 4;  // to another cluster, to its leader, and one more
 constexpr unsigned kRedirect = 307;
 constexpr unsigned kUnavailable = 503;
 // A node's answer for a command that was in flight when the node lost its leadership.
@@ -82,7 +82,7 @@ ClusterCalls::ClusterCalls(IoThread& loop, HttpClient& client, const Clock& cloc
                            const Limits& limits)
     : loop_(loop), client_(client), clock_(clock), state_(std::move(state)), limits_(limits) {}
 
-HttpResult ClusterCalls::NoAnswerOf(const std::string& cluster, bool may_be_done) {
+HttpResult ClusterCalls::NoResponseOf(const std::string& cluster, bool may_be_done) {
   ApiError error = MakeError(ErrorKind::kClusterAway, cluster);
   if (may_be_done) {
     error = MakeError(ErrorKind::kTimeout);
@@ -90,9 +90,9 @@ HttpResult ClusterCalls::NoAnswerOf(const std::string& cluster, bool may_be_done
                     " does not answer at present: execution status unknown. Send the same request "
                     "again.";
   }
-  HttpResult answer{.status = error.status, .body = {}, .headers = {{"Retry-After", "1"}}};
-  AppendErrorJson(answer.body, error);
-  return answer;
+  HttpResult response{.status = error.status, .body = {}, .headers = {{"Retry-After", "1"}}};
+  AppendErrorJson(response.body, error);
+  return response;
 }
 
 void ClusterCalls::Send(const std::string& cluster, Whom whom,
@@ -140,34 +140,35 @@ void ClusterCalls::Attempt(const std::shared_ptr<Call>& call) {
     return TryAgain(call);
   }
   const std::chrono::milliseconds left((call->until_ns - clock_.MonotonicNs()) / kNsPerMs);
-  client_.Send({.address = call->address,
-                .method = call->request->method,
-                .target = call->request->target,
-                .headers = call->request->headers,
-                .body = call->request->body,
-                .timeout = std::clamp(left, std::chrono::milliseconds(1), limits_.attempt)},
-               [this, call](Result<HttpResult> answer) { OnAnswer(call, std::move(answer)); });
+  client_.Send(
+      {.address = call->address,
+       .method = call->request->method,
+       .target = call->request->target,
+       .headers = call->request->headers,
+       .body = call->request->body,
+       .timeout = std::clamp(left, std::chrono::milliseconds(1), limits_.attempt)},
+      [this, call](Result<HttpResult> response) { OnResponse(call, std::move(response)); });
 }
 
-void ClusterCalls::OnAnswer(const std::shared_ptr<Call>& call, Result<HttpResult> answer) {
-  if (!answer) {
+void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResult> response) {
+  if (!response) {
     if (const auto known = leaders_.find(call->cluster);
         known != leaders_.end() && known->second == call->address) {
       leaders_.erase(known);
     }
     call->avoid = call->address;
-    call->may_be_done = call->may_be_done || MayHaveArrived(answer.error());
+    call->may_be_done = call->may_be_done || MayHaveArrived(response.error());
     return TryAgain(call);
   }
   silent_.erase(call->cluster);
   call->was_answered = true;
-  if (answer->status == kRedirect) {
+  if (response->status == kRedirect) {
     const auto state = state_();
-    const std::string named = OriginOf(answer->Header("Location"));
+    const std::string named = OriginOf(response->Header("Location"));
     // Follow a redirect only to a node in the map: another server could receive the signed request
     // and forge an answer.
     if (state != nullptr && IsInMap(*state, named) && named != call->avoid &&
-        ++call->hops <= kMostHops) {
+        ++call->hops <= kMaxHops) {
       call->sent_to = named;
       call->avoid.clear();
       return Attempt(call);
@@ -175,16 +176,16 @@ void ClusterCalls::OnAnswer(const std::shared_ptr<Call>& call, Result<HttpResult
     call->avoid = call->address;
     return TryAgain(call);
   }
-  if (answer->status == kUnavailable) {
-    call->may_be_done = call->may_be_done || answer->body.contains(kStatusUnknown);
-    call->last = std::move(*answer);
+  if (response->status == kUnavailable) {
+    call->may_be_done = call->may_be_done || response->body.contains(kStatusUnknown);
+    call->last = std::move(*response);
     call->avoid = call->address;
     return TryAgain(call);
   }
   if (call->whom == Whom::kLeader) {
     NoteLeader(call->cluster, call->address);
   }
-  call->done(std::move(*answer));
+  call->done(std::move(*response));
 }
 
 void ClusterCalls::NoteLeader(const std::string& name, const std::string& address) {
@@ -207,7 +208,7 @@ void ClusterCalls::TryAgain(const std::shared_ptr<Call>& call) {
       // request, report an unknown result.
       call->done(call->last.status != 0 && !call->may_be_done
                      ? std::move(call->last)
-                     : NoAnswerOf(call->cluster, call->may_be_done));
+                     : NoResponseOf(call->cluster, call->may_be_done));
     });
     return;
   }

@@ -70,12 +70,12 @@ class ClusterCalls {
 
   // The 503 for a cluster that does not answer, in the format of Binance's errors. `may_be_done`: a
   // node received the request and did not answer.
-  [[nodiscard]] static HttpResult NoAnswerOf(const std::string& cluster, bool may_be_done);
+  [[nodiscard]] static HttpResult NoResponseOf(const std::string& cluster, bool may_be_done);
 
  private:
   struct Call;
   void Attempt(const std::shared_ptr<Call>& call);
-  void OnAnswer(const std::shared_ptr<Call>& call, Result<HttpResult> answer);
+  void OnResponse(const std::shared_ptr<Call>& call, Result<HttpResult> response);
   void TryAgain(const std::shared_ptr<Call>& call);
   void NoteLeader(const std::string& name, const std::string& address);
   // Returns http:// or https://host:port; empty: the cluster is not in the map.

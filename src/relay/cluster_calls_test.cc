@@ -33,16 +33,16 @@ class ClusterCallsTest : public ::testing::Test {
  protected:
   // Runs the loop until there is an answer.
   HttpResult Ask(const std::string& cluster) {
-    std::optional<HttpResult> answer;
+    std::optional<HttpResult> response;
     calls_.Send(
         cluster, ClusterCalls::Whom::kLeader,
         std::make_shared<const RelayedRequest>(RelayedRequest{
             .method = HttpMethod::kPost, .target = "/api/v3/order", .headers = {}, .body = {}}),
-        [&](HttpResult result) { answer = std::move(result); });
-    while (!answer) {
+        [&](HttpResult result) { response = std::move(result); });
+    while (!response) {
       loop_.Turn(true);
     }
-    return std::move(*answer);
+    return std::move(*response);
   }
 
   SystemClock clock_;
@@ -63,9 +63,9 @@ TEST_F(ClusterCallsTest, TheSameRequestIsSentUntilItIsServed) {
   WebNode node(
       [&](const HttpRequest&) { return ++asked < 3 ? NothingDone() : HttpReply{.body = "done"}; });
   state_ = TwoWebNodes(node.port(), 1);
-  const HttpResult answer = Ask("A");
-  EXPECT_EQ(answer.status, 200U);
-  EXPECT_EQ(answer.body, "done");
+  const HttpResult response = Ask("A");
+  EXPECT_EQ(response.status, 200U);
+  EXPECT_EQ(response.body, "done");
   EXPECT_EQ(node.asked().size(), 3U);
 }
 
@@ -84,9 +84,9 @@ TEST_F(ClusterCallsTest, ANodeThatFellSilentMayHaveDoneIt) {
     return ++asked == 1 ? std::nullopt : std::optional(NothingDone());
   });
   state_ = TwoWebNodes(node.port(), 1);
-  const HttpResult answer = Ask("A");
-  EXPECT_EQ(answer.status, 503U);
-  EXPECT_THAT(answer.body, HasSubstr(R"({"code":-1007,)"));
+  const HttpResult response = Ask("A");
+  EXPECT_EQ(response.status, 503U);
+  EXPECT_THAT(response.body, HasSubstr(R"({"code":-1007,)"));
   EXPECT_GT(node.asked().size(), 1U);
 }
 

@@ -29,15 +29,15 @@ constexpr unsigned kOk = 200;
 
 Result<std::string> Get(RestClient& client, std::string_view path,
                         const RestParameters& parameters = {}) {
-  auto answer = client.Send(MakePublicRequest(path, parameters), kTimeoutMs);
-  if (!answer) {
-    return std::unexpected(answer.error());
+  auto response = client.Send(MakePublicRequest(path, parameters), kTimeoutMs);
+  if (!response) {
+    return std::unexpected(response.error());
   }
-  if (answer->status != kOk) {
+  if (response->status != kOk) {
     return Error(StatusCode::kUnavailable,
-                 std::string(path) + " answers " + std::to_string(answer->status));
+                 std::string(path) + " answers " + std::to_string(response->status));
   }
-  return std::move(answer->body);
+  return std::move(response->body);
 }
 
 }  // namespace

@@ -168,7 +168,7 @@ std::string WhatIsWrong(const PartitionMap& map) {
     }
   }
   for (const ListedMove& move : map.moves) {
-    const bool is_over = move.phase == MovePhase::kSettled;
+    const bool is_over = move.phase == MigrationPhase::kSettled;
     if (!is_over && (!names.contains(move.symbol) || !clusters.contains(move.from) ||
                      !clusters.contains(move.to))) {
       return "symbol " + move.symbol + " is moving from cluster " + move.from + " to cluster " +
@@ -261,7 +261,7 @@ Result<PartitionMap> ParsePartitionMap(std::string_view json) {
           from.Take("calledOff", move.is_called_off);
           from.Take("reason", move.reason);
           const auto known = std::ranges::find(kPhases, phase);
-          move.phase = static_cast<MovePhase>(known - kPhases.begin());
+          move.phase = static_cast<MigrationPhase>(known - kPhases.begin());
         });
         return Status::Ok();
       });

@@ -46,7 +46,7 @@ struct PlacedSymbol {
 
 // A move of a symbol to another cluster: docs/clusters.md, "Move a symbol". The map keeps the last
 // one of each symbol, because the next one needs a higher number.
-enum class MovePhase : std::uint8_t {
+enum class MigrationPhase : std::uint8_t {
   kMoving,   // the map names the source
   kNamed,    // the target has opened the symbol, and the map names it
   kSettled,  // it is over
@@ -56,7 +56,7 @@ struct ListedMove {
   std::uint64_t number = 0;
   std::string from;
   std::string to;
-  MovePhase phase = MovePhase::kMoving;
+  MigrationPhase phase = MigrationPhase::kMoving;
   bool is_called_off = false;
   std::string reason;  // why it was called off
 

@@ -29,11 +29,11 @@ void PartitionView::OnMoveReport(std::span<const std::byte> report) {
     owner = own_;
   }
   in_log_[codec.symbol()] = {.owner = std::move(owner), .is_frozen = is_frozen};
-  has_moves_.store(true, std::memory_order_release);
+  has_migrations_.store(true, std::memory_order_release);
 }
 
 PartitionView::InLog PartitionView::FindInLog(std::uint32_t symbol_id) const {
-  if (!has_moves_.load(std::memory_order_acquire)) {
+  if (!has_migrations_.load(std::memory_order_acquire)) {
     return {};
   }
   const std::lock_guard lock(mutex_);

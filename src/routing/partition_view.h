@@ -69,7 +69,7 @@ class PartitionView {
   const std::string own_;
   mutable std::mutex mutex_;  // held only while one pointer is copied or swapped
   std::shared_ptr<const PartitionState> state_;
-  std::atomic<bool> has_moves_{false};
+  std::atomic<bool> has_migrations_{false};
   std::unordered_map<std::uint32_t, InLog> in_log_;  // by symbol id, under mutex_
   // Rotates through the nodes of a cluster whose leader is unknown.
   mutable std::atomic<std::size_t> turn_{0};

@@ -27,8 +27,8 @@ Batcher::Batcher(const BatcherOptions& options, IngressRing& ring, Sequencer& se
 }
 
 std::int64_t Batcher::TickDueInNs() const {
-  const bool leads =
-      options_.leadership == nullptr || options_.leadership->tenure() != Leadership::kNoTenure;
+  const bool leads = options_.leadership == nullptr ||
+                     options_.leadership->ingress_epoch() != Leadership::kNoIngressEpoch;
   if (!leads || pending_has_tick_ || driver_.own_batch_applied() < tick_batch_) {
     return INT64_MAX;
   }

@@ -68,7 +68,8 @@ class Batcher {
   [[nodiscard]] bool IsPaced() const { return is_paced_; }
   // This node takes no commands: AppendWaiting drops everything that waits.
   [[nodiscard]] bool Drops() const {
-    return options_.leadership != nullptr && options_.leadership->tenure() == Leadership::kNoTenure;
+    return options_.leadership != nullptr &&
+           options_.leadership->ingress_epoch() == Leadership::kNoIngressEpoch;
   }
   // Time until a Tick must be logged; 0 or less: now. INT64_MAX: no deadline, or a Tick has been
   // logged but not yet applied.

@@ -198,7 +198,7 @@ TEST_F(BatcherTest, CommandsAreTakenMoreSlowlyThanHistoryStoresThemWhileItIsFarB
   };
   batcher.AppendWaiting(1'000);
   EXPECT_EQ(batcher.limit_per_second(), 0U);
-  history.seen += 2 * IntakePace::kMostWaiting;
+  history.seen += 2 * IntakePace::kMaxWaiting;
   take_for_a_second(20);
   std::uint64_t waiting = take_for_a_second(20);
   EXPECT_TRUE(batcher.IsPaced());
@@ -225,7 +225,7 @@ TEST_F(BatcherTest, TheLimitEndsWithTheRole) {
   Batcher batcher({.origin_node = 3,
                    .boot_id = 77,
                    .leadership = &leadership,
-                   .history = [] { return HistoryProgress{.seen = 2 * IntakePace::kMostWaiting}; }},
+                   .history = [] { return HistoryProgress{.seen = 2 * IntakePace::kMaxWaiting}; }},
                   ingress_, sequencer_, driver_, clock_);
   Send("waits");
   EXPECT_EQ(batcher.AppendWaiting(10), 0U);

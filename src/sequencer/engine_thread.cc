@@ -21,7 +21,7 @@ EngineThread::EngineThread(const EngineThreadOptions& options, Sequencer& sequen
       snapshots_(
           {.log_bytes = options.snapshot_log_bytes, .interval_ns = options.snapshot_interval_ns}) {
   sequencer_.SetEngineWaker(queries_.waker(), wake_early_);
-  sequencer_.SetEngineWork({.answer = [this] { return AnswerQueries(); },
+  sequencer_.SetEngineWork({.response = [this] { return AnswerQueries(); },
                             .waiting = [this] { return !queries_.Empty(); }});
 }
 

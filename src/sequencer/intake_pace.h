@@ -28,21 +28,21 @@ struct HistoryProgress {
 class IntakePace {
  public:
   // A restart replays them in about half a second.
-  static constexpr std::uint64_t kMostWaiting = 1'000'000;
-  static constexpr std::uint64_t kLeastPerSecond = 10'000;
+  static constexpr std::uint64_t kMaxWaiting = 1'000'000;
+  static constexpr std::uint64_t kMinPerSecond = 10'000;
 
   // How many commands may be taken now.
   [[nodiscard]] std::size_t Allowed(const HistoryProgress& history, std::int64_t now_ns) {
     if (now_ns - measured_ns_ >= kMeasureNs) {
       Measure(history.stored, now_ns);
     }
-    if (history.seen <= history.stored + kMostWaiting) {
+    if (history.seen <= history.stored + kMaxWaiting) {
       limit_per_second_.store(0, std::memory_order_relaxed);
       allowed_ = 0;
       granted_ns_ = now_ns;
       return SIZE_MAX;
     }
-    const std::uint64_t limit = std::max(stored_per_second_ * 3 / 4, kLeastPerSecond);
+    const std::uint64_t limit = std::max(stored_per_second_ * 3 / 4, kMinPerSecond);
     limit_per_second_.store(limit, std::memory_order_relaxed);
     if (now_ns - granted_ns_ >= kGrantNs) {
       allowed_ = limit * kGrantNs / kNsPerSecond;

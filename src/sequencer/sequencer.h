@@ -41,7 +41,7 @@ enum class Role : std::uint8_t { kFollower, kCandidate, kLeader };
 // What the engine's thread does besides applying entries.
 struct EngineWork {
   // Answers some of the waiting queries and returns their number.
-  std::function<std::size_t()> answer;
+  std::function<std::size_t()> response;
   // Whether queries wait.
   std::function<bool()> waiting;
 };

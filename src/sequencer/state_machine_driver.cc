@@ -229,12 +229,12 @@ void StateMachineDriver::OnIngressClosed() {
   ring_.Publish();
 }
 
-void StateMachineDriver::WriteLeadershipTerm(std::uint64_t ended_tenure) {
+void StateMachineDriver::WriteLeadershipTerm(std::uint64_t ended_epoch) {
   constexpr std::size_t kBytes = kMessageHeaderBytes + sbe::LeadershipTerm::sbeBlockLength();
   Encode<sbe::LeadershipTerm>(ring_.Claim(kBytes), kBytes)
       .position(applied_position())
       .term(term_)
-      .endedTenure(ended_tenure)
+      .endedTenure(ended_epoch)
       .leader(leader_)
       .reserved(0);
   ring_.Commit(kBytes);

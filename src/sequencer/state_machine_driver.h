@@ -111,7 +111,7 @@ class StateMachineDriver final : public StateMachine {
  private:
   void Mirror();
   void BeginEntry(std::int64_t position, std::int64_t timestamp_ns);
-  void WriteLeadershipTerm(std::uint64_t ended_tenure);
+  void WriteLeadershipTerm(std::uint64_t ended_epoch);
   // `now_ns`: this node's time when it has applied the entry of another one.
   void NoteLag(std::int64_t timestamp_ns, std::int64_t now_ns);
 

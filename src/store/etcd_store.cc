@@ -22,7 +22,7 @@ namespace lockstep {
 namespace {
 
 // Up to this many revisions are read one by one. If there are more, all records are searched.
-constexpr std::uint64_t kMostHistory = 20'000;
+constexpr std::uint64_t kMaxHistory = 20'000;
 constexpr std::int64_t kHistoryWaitMs = 5'000;
 
 std::string RandomName() {
@@ -85,7 +85,7 @@ Result<ChangedRecords> EtcdStore::ListChanged(const std::string& prefix, std::ui
   if (last->version <= version) {
     return ChangedRecords();
   }
-  if (version != 0 && last->version - version <= kMostHistory) {
+  if (version != 0 && last->version - version <= kMaxHistory) {
     auto changed = ReadHistory(prefix, version, last->version);
     if (!changed) {
       return std::unexpected(changed.error());

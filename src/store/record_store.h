@@ -48,7 +48,7 @@ class RecordStore {
  public:
   // Maximum number of writes in a commit: enough for a user with all keys, and the log. It is below
   // the 128 that an etcd accepts.
-  static constexpr std::size_t kMostWrites = 110;
+  static constexpr std::size_t kMaxWrites = 110;
 
   virtual ~RecordStore() = default;
 
@@ -59,7 +59,7 @@ class RecordStore {
                                                                const std::string& after,
                                                                std::size_t limit) = 0;
   // Returns records whose names begin with `prefix` and whose version is above `version`. About
-  // `limit` of them, which must be above kMostWrites.
+  // `limit` of them, which must be above kMaxWrites.
   [[nodiscard]] virtual Result<ChangedRecords> ListChanged(const std::string& prefix,
                                                            std::uint64_t version,
                                                            std::size_t limit) = 0;

@@ -128,8 +128,8 @@ TEST_P(RecordStoreTest, TellsAllFromTheBeginningInPages) {
   constexpr int kCommits = 12;
   for (int commit = 0; commit < kCommits; ++commit) {
     std::vector<RecordWrite> writes;
-    writes.reserve(RecordStore::kMostWrites);
-    for (std::size_t i = 0; i < RecordStore::kMostWrites; ++i) {
+    writes.reserve(RecordStore::kMaxWrites);
+    for (std::size_t i = 0; i < RecordStore::kMaxWrites; ++i) {
       writes.push_back({.name = "key/" + std::to_string(commit) + "-" + std::to_string(i),
                         .value = Bytes("value")});
     }
@@ -145,7 +145,7 @@ TEST_P(RecordStoreTest, TellsAllFromTheBeginningInPages) {
     version = page->records.back().version;
     more = page->more;
   }
-  EXPECT_EQ(records, kCommits * RecordStore::kMostWrites);
+  EXPECT_EQ(records, kCommits * RecordStore::kMaxWrites);
 }
 
 TEST_P(RecordStoreTest, KnowsWhereItHasBeen) {

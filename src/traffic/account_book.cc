@@ -52,9 +52,10 @@ void AccountBook::Place(sdk::NewOrder order) {
     placements_[last_request_] = {};
     symbols_.insert(order.symbol);
   }
-  client_->PlaceOrder(order, [this, now_ns = clock_.MonotonicNs()](const sdk::OrderAnswer& answer) {
-    TakeAnswer(answer, now_ns, true);
-  });
+  client_->PlaceOrder(order,
+                      [this, now_ns = clock_.MonotonicNs()](const sdk::OrderAnswer& response) {
+                        TakeResponse(response, now_ns, true);
+                      });
 }
 
 bool AccountBook::CancelOne(std::mt19937_64& random) {
@@ -72,37 +73,37 @@ bool AccountBook::CancelOne(std::mt19937_64& random) {
     ++counts_.requests;
   }
   client_->CancelOrder(order.first, {.order_id = order.second, .client_order_id = {}},
-                       [this, now_ns = clock_.MonotonicNs()](const sdk::OrderAnswer& answer) {
-                         TakeAnswer(answer, now_ns, false);
+                       [this, now_ns = clock_.MonotonicNs()](const sdk::OrderAnswer& response) {
+                         TakeResponse(response, now_ns, false);
                        });
   return true;
 }
 
-void AccountBook::TakeAnswer(const sdk::OrderAnswer& answer, std::int64_t submitted_ns,
-                             bool is_placement) {
+void AccountBook::TakeResponse(const sdk::OrderAnswer& response, std::int64_t submitted_ns,
+                               bool is_placement) {
   const std::int64_t waited_ns = clock_.MonotonicNs() - submitted_ns;
   std::int64_t longest_ns = longest_wait_ns_.load();
   while (waited_ns > longest_ns && !longest_wait_ns_.compare_exchange_weak(longest_ns, waited_ns)) {
   }
   const std::lock_guard lock(mutex_);
   round_trip_ns_.Record(waited_ns);
-  ++counts_.answers;
-  counts_.replayed += answer.is_replayed ? 1U : 0U;
-  counts_.rejected += answer.outcome == sdk::Outcome::kRejected ? 1U : 0U;
-  counts_.not_executed += answer.outcome == sdk::Outcome::kNotExecuted ? 1U : 0U;
-  counts_.unknown += answer.outcome == sdk::Outcome::kUnknown ? 1U : 0U;
-  if (answer.outcome == sdk::Outcome::kInvalid) {
-    Fault("a request was refused: " + answer.reason);
+  ++counts_.responses;
+  counts_.replayed += response.is_replayed ? 1U : 0U;
+  counts_.rejected += response.outcome == sdk::Outcome::kRejected ? 1U : 0U;
+  counts_.not_executed += response.outcome == sdk::Outcome::kNotExecuted ? 1U : 0U;
+  counts_.unknown += response.outcome == sdk::Outcome::kUnknown ? 1U : 0U;
+  if (response.outcome == sdk::Outcome::kInvalid) {
+    Fault("a request was refused: " + response.reason);
   }
   if (!is_placement) {
     return;
   }
-  Placement& placement = placements_[answer.request_id.low];
+  Placement& placement = placements_[response.request_id.low];
   if (placement.outcome) {
-    Fault("request " + std::to_string(answer.request_id.low) + " was answered twice");
+    Fault("request " + std::to_string(response.request_id.low) + " was answered twice");
   }
-  placement.outcome = answer.outcome;
-  placement.order_id = answer.order_id;
+  placement.outcome = response.outcome;
+  placement.order_id = response.order_id;
 }
 
 // ---- events ----
@@ -141,7 +142,7 @@ void AccountBook::Fault(const std::string& what) {
 
 std::uint64_t AccountBook::in_flight() const {
   const std::lock_guard lock(mutex_);
-  return counts_.requests - counts_.answers;
+  return counts_.requests - counts_.responses;
 }
 
 AccountCounts AccountBook::counts() const {

@@ -24,7 +24,7 @@ namespace lockstep {
 
 struct AccountCounts {
   std::uint64_t requests = 0;
-  std::uint64_t answers = 0;
+  std::uint64_t responses = 0;
   std::uint64_t rejected = 0;
   std::uint64_t not_executed = 0;
   std::uint64_t unknown = 0;
@@ -64,7 +64,7 @@ class AccountBook {
   };
 
   AccountBook() = default;
-  void TakeAnswer(const sdk::OrderAnswer& answer, std::int64_t submitted_ns, bool is_placement);
+  void TakeResponse(const sdk::OrderAnswer& response, std::int64_t submitted_ns, bool is_placement);
   void TakeExecution(const sdk::Execution& execution);
   void Fault(const std::string& what);
   [[nodiscard]] std::string AwaitEvents(const std::string& cluster, std::uint64_t sequence);

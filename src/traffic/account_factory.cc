@@ -105,38 +105,38 @@ Result<std::vector<Credentials>> AccountFactory::MakeKeys(const std::string& key
 
 Status AccountFactory::Fund(const std::vector<std::string>& sbe_addresses, const Credentials& admin,
                             int count, const std::vector<std::string>& symbols) {
-  Operator act(sbe_addresses, admin);
+  Operator action(sbe_addresses, admin);
   const SystemClock clock;
   const std::int64_t until_ns = clock.MonotonicNs() + kListingNs;
   const auto is_listed = [&](const std::string& symbol) {
-    return act.reference().FindSymbol(symbol) != nullptr;
+    return action.reference().FindSymbol(symbol) != nullptr;
   };
   // The symbols appear when the first leader has listed them.
-  while (act.status().ok() && !std::ranges::all_of(symbols, is_listed)) {
+  while (action.status().ok() && !std::ranges::all_of(symbols, is_listed)) {
     if (clock.MonotonicNs() > until_ns) {
       return {StatusCode::kUnavailable, "the symbols to trade are not listed"};
     }
-    act.Do(act.commands.Query(QueryKind::kReference));
+    action.Do(action.commands.Query(QueryKind::kReference));
   }
   std::map<std::uint32_t, int> scales;  // of the assets
   for (const std::string& name : symbols) {
-    if (const SymbolInfo* symbol = act.reference().FindSymbol(name)) {
+    if (const SymbolInfo* symbol = action.reference().FindSymbol(name)) {
       scales[symbol->base.id.value()] = symbol->base.scale;
       scales[symbol->quote.id.value()] = symbol->quote.scale;
     }
   }
-  for (int i = 0; i < count && act.status().ok(); ++i) {
+  for (int i = 0; i < count && action.status().ok(); ++i) {
     const std::uint64_t account = kFirstAccount + static_cast<std::uint64_t>(i);
-    act.Do(act.commands.CreateAccount(account));
+    action.Do(action.commands.CreateAccount(account));
     for (const auto& [asset, scale] : scales) {
       std::int64_t amount = kWhole;
       for (int decimal = 0; decimal < scale; ++decimal) {
         amount *= 10;
       }
-      act.Do(act.commands.Deposit(account, asset, amount, kSource + account, asset));
+      action.Do(action.commands.Deposit(account, asset, amount, kSource + account, asset));
     }
   }
-  return act.status();
+  return action.status();
 }
 
 }  // namespace lockstep

@@ -23,9 +23,9 @@ namespace lockstep {
 namespace {
 
 // An answer of /fapi.
-class FapiAnswer {
+class FapiResponse {
  public:
-  explicit FapiAnswer(const std::string& body = "{}") { json_.Parse(body.c_str()); }
+  explicit FapiResponse(const std::string& body = "{}") { json_.Parse(body.c_str()); }
 
   // By a JSON pointer. Empty: there is no such text.
   [[nodiscard]] std::string Text(const std::string& pointer) const {
@@ -79,7 +79,7 @@ class ContractBots {
   static constexpr int kQuotedLevels = 5;
   static constexpr double kLevelDistance = 0.00005;  // as a part of the index
   static constexpr double kLevelNotional = 10'000;   // of the nearest level; the others are larger
-  static constexpr double kLeastTaken = 150;         // notional of a taker's order
+  static constexpr double kMinTaken = 150;           // notional of a taker's order
   static constexpr double kTakeChance = 0.3;         // in each step
   static constexpr double kPositionNotional = 20'000;
   static constexpr std::uint64_t kWallet = 200'000;
@@ -87,25 +87,25 @@ class ContractBots {
   [[nodiscard]] RestParameters OfSymbol() const { return RestParameters().Add("symbol", symbol_); }
 
   // The first error is kept, and ends the run. A refusal is an answer.
-  FapiAnswer Ask(SpotApi& api, RestMethod method, std::string_view path,
-                 const RestParameters& parameters) {
+  FapiResponse Ask(SpotApi& api, RestMethod method, std::string_view path,
+                   const RestParameters& parameters) {
     return Send(api, api.Sign(method, path, parameters));
   }
-  FapiAnswer Send(SpotApi& api, const RestRequest& request) {
+  FapiResponse Send(SpotApi& api, const RestRequest& request) {
     if (!status_.ok()) {
-      return FapiAnswer();
+      return FapiResponse();
     }
     summary_.commands += request.method == RestMethod::kGet ? 0U : 1U;
-    const auto answer = api.rest().SendUntilAnswered(request);
-    if (!answer || answer->status == 401) {
-      status_ = answer ? Status(StatusCode::kInvalidArgument, answer->body) : answer.error();
-      return FapiAnswer();
+    const auto response = api.rest().SendUntilAnswered(request);
+    if (!response || response->status == 401) {
+      status_ = response ? Status(StatusCode::kInvalidArgument, response->body) : response.error();
+      return FapiResponse();
     }
-    return FapiAnswer(answer->body);
+    return FapiResponse(response->body);
   }
 
   void Prepare() {
-    const FapiAnswer info = Send(maker_, MakePublicRequest("/fapi/v1/exchangeInfo"));
+    const FapiResponse info = Send(maker_, MakePublicRequest("/fapi/v1/exchangeInfo"));
     std::string place;
     for (int i = 0; info.Text(place + "/symbol") != symbol_; ++i) {
       place = fmt::format("/symbols/{}", i);
@@ -166,12 +166,12 @@ class ContractBots {
     const double wanted = std::copysign(kPositionNotional, held);
     const bool is_buy =
         uniform_(random_) < (held == 0 ? 0.5 : 0.5 + 0.5 * (wanted - held) / kPositionNotional);
-    const FapiAnswer order = Place(
-        taker_,
-        OfSymbol()
-            .Add("side", is_buy ? "BUY" : "SELL")
-            .Add("type", "MARKET")
-            .Add("quantity", Quantity(kLeastTaken * std::exp(2.5 * uniform_(random_)), index)));
+    const FapiResponse order =
+        Place(taker_,
+              OfSymbol()
+                  .Add("side", is_buy ? "BUY" : "SELL")
+                  .Add("type", "MARKET")
+                  .Add("quantity", Quantity(kMinTaken * std::exp(2.5 * uniform_(random_)), index)));
     if (order.Number("/executedQty") > 0) {
       summary_.volume += order.Number("/executedQty");
       summary_.last_price = order.Number("/avgPrice");
@@ -179,10 +179,10 @@ class ContractBots {
     }
   }
 
-  FapiAnswer Place(SpotApi& api, const RestParameters& order) {
-    FapiAnswer answer = Ask(api, RestMethod::kPost, "/fapi/v1/order", order);
-    summary_.rejects += answer.IsRefusal() ? 1U : 0U;
-    return answer;
+  FapiResponse Place(SpotApi& api, const RestParameters& order) {
+    FapiResponse response = Ask(api, RestMethod::kPost, "/fapi/v1/order", order);
+    summary_.rejects += response.IsRefusal() ? 1U : 0U;
+    return response;
   }
 
   [[nodiscard]] std::string Quantity(double notional, double price) const {

@@ -13,7 +13,7 @@ namespace lockstep {
 namespace {
 
 // A healthy exchange answers within milliseconds. After this time, treat it as stopped or stuck.
-constexpr std::int64_t kAnswerTimeoutMs = 30'000;
+constexpr std::int64_t kResponseTimeoutMs = 30'000;
 
 OrderEvent::Kind KindOf(sbe::ExecType::Value exec_type) {
   switch (exec_type) {
@@ -34,7 +34,7 @@ OrderEvent::Kind KindOf(sbe::ExecType::Value exec_type) {
 
 }  // namespace
 
-OrderLine::OrderLine(std::unique_ptr<SbeClient> client, const LogonAnswer& logon,
+OrderLine::OrderLine(std::unique_ptr<SbeClient> client, const LogonResponse& logon,
                      std::size_t window)
     : client_(std::move(client)),
       account_(logon.account),
@@ -45,7 +45,7 @@ OrderLine::OrderLine(std::unique_ptr<SbeClient> client, const LogonAnswer& logon
 Result<std::unique_ptr<OrderLine>> OrderLine::Open(const std::string& address,
                                                    const Credentials& credentials,
                                                    std::size_t window) {
-  LogonAnswer logon;
+  LogonResponse logon;
   auto client = SbeClient::ConnectAs(address, credentials, &logon);
   if (!client) {
     return std::unexpected(client.error());
@@ -72,7 +72,7 @@ Status OrderLine::Send(std::span<const std::byte> command, Expected expected) {
   }
   // Wait until half the window is free, so that commands travel in few large packets.
   while (outstanding_ > window_ / 2) {
-    if (Status status = ReceiveOne(kAnswerTimeoutMs); !status.ok()) {
+    if (Status status = ReceiveOne(kResponseTimeoutMs); !status.ok()) {
       return status;
     }
   }
@@ -101,7 +101,7 @@ Status OrderLine::Drain() {
 
 Status OrderLine::AwaitEvents(const std::function<bool()>& done) {
   while (!done()) {
-    if (Status status = ReceiveOne(kAnswerTimeoutMs); !status.ok()) {
+    if (Status status = ReceiveOne(kResponseTimeoutMs); !status.ok()) {
       return status;
     }
   }

@@ -86,7 +86,7 @@ class OrderLine {
   [[nodiscard]] const std::string& first_reject() const { return first_reject_; }
 
  private:
-  OrderLine(std::unique_ptr<SbeClient> client, const LogonAnswer& logon, std::size_t window);
+  OrderLine(std::unique_ptr<SbeClient> client, const LogonResponse& logon, std::size_t window);
   [[nodiscard]] Status ReceiveOne(std::int64_t timeout_ms);
   [[nodiscard]] Status Handle(std::span<const std::byte> message);
   void HandleReport(std::span<const std::byte> message);

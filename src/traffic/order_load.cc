@@ -40,7 +40,7 @@ std::string OrderLoadReport::ToText() const {
   return fmt::format(
       "{} requests, {} answers: {} rejected, {} never executed, {} unknown, {} found done by a "
       "retry; {} sides of trades; round trip p50 {:.2f} p99 {:.1f} p99.9 {:.1f} max {:.1f} ms",
-      requests, answers, rejected, not_executed, unknown, replayed, trades, ms(50), ms(99),
+      requests, responses, rejected, not_executed, unknown, replayed, trades, ms(50), ms(99),
       ms(99.9), static_cast<double>(round_trip_ns.Max()) / 1e6);
 }
 
@@ -85,7 +85,7 @@ void OrderLoad::Run() {
     for (; sent < due && !stopping_.load(); ++sent) {
       AccountBook& book = *books_[sent % books_.size()];
       // Requests that could not be sent in time are skipped.
-      if (book.in_flight() < static_cast<std::uint64_t>(options_.most_in_flight)) {
+      if (book.in_flight() < static_cast<std::uint64_t>(options_.max_in_flight)) {
         SubmitOne(book);
       }
     }
@@ -117,7 +117,7 @@ void OrderLoad::SubmitOne(AccountBook& book) {
 std::uint64_t OrderLoad::answered() const {
   std::uint64_t all = 0;
   for (const auto& book : books_) {
-    all += book->counts().answers;
+    all += book->counts().responses;
   }
   return all;
 }
@@ -135,7 +135,7 @@ OrderLoadReport OrderLoad::Report() const {
   for (const auto& book : books_) {
     const AccountCounts counts = book->counts();
     report.requests += counts.requests;
-    report.answers += counts.answers;
+    report.responses += counts.responses;
     report.rejected += counts.rejected;
     report.not_executed += counts.not_executed;
     report.unknown += counts.unknown;

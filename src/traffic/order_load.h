@@ -29,13 +29,13 @@ struct OrderLoadOptions {
   std::vector<std::string> symbols;
   double requests_per_second = 1'000;  // all accounts together
   // For each account: it waits when this many requests are unanswered.
-  int most_in_flight = 64;
+  int max_in_flight = 64;
   std::uint64_t seed = 1;
 };
 
 struct OrderLoadReport {
   std::uint64_t requests = 0;
-  std::uint64_t answers = 0;
+  std::uint64_t responses = 0;
   std::uint64_t rejected = 0;
   std::uint64_t not_executed = 0;
   std::uint64_t unknown = 0;

@@ -67,12 +67,12 @@ Status Quotes::Place(Quote& quote, std::int64_t price_e8) {
   Status status;
   std::optional<SpotOrder> placed;
   if (old.order_id == 0) {
-    if (auto answer = api_.PlaceOrder(order); Took(answer, status)) {
-      placed = std::move(*answer);
+    if (auto response = api_.PlaceOrder(order); Took(response, status)) {
+      placed = std::move(*response);
     }
-  } else if (auto answer = api_.ReplaceOrder(old.order_id, order); Took(answer, status)) {
-    rejects_ += answer->placed ? 0U : 1U;
-    placed = std::move(answer->placed);
+  } else if (auto response = api_.ReplaceOrder(old.order_id, order); Took(response, status)) {
+    rejects_ += response->placed ? 0U : 1U;
+    placed = std::move(response->placed);
   }
   if (placed) {
     quote = {.order_id = placed->order_id,

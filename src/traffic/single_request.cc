@@ -33,14 +33,14 @@ Status Ask(SbeClient& client, std::span<const std::byte> message,
     return status;
   }
   for (;;) {
-    const auto answer = client.Receive(timeout_ms);
-    if (!answer) {
-      return answer.error();
+    const auto response = client.Receive(timeout_ms);
+    if (!response) {
+      return response.error();
     }
-    if (take(*answer)) {
+    if (take(*response)) {
       return Status::Ok();
     }
-    if (Status refusal = RefusalOf(*answer); !refusal.ok()) {
+    if (Status refusal = RefusalOf(*response); !refusal.ok()) {
       return refusal;
     }
   }

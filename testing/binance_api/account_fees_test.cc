@@ -24,7 +24,7 @@ class BinanceAccountFees : public ::testing::Test {
         testing::ActivateRules{.rules = kNewestRules, .known_by_all = kNewestRules}));
   }
   // Each request needs its own time: the same bytes would be the same request.
-  std::string Act(HttpMethod method, std::string_view path, const std::string& query) {
+  std::string Action(HttpMethod method, std::string_view path, const std::string& query) {
     world_.clock.AdvanceNs(kNsPerMs);
     return world_.Signed(method, path, query, world_.admin).body;
   }
@@ -46,11 +46,11 @@ class BinanceAccountFees : public ::testing::Test {
 };
 
 TEST_F(BinanceAccountFees, FollowTheVolumeOfThirtyDays) {
-  EXPECT_THAT(Act(kPut, "/admin/v1/fees/tier",
-                  "tier=2&asset=USDT&volume=1000&makerFee=0.0009&takerFee=0.0005"),
+  EXPECT_THAT(Action(kPut, "/admin/v1/fees/tier",
+                     "tier=2&asset=USDT&volume=1000&makerFee=0.0009&takerFee=0.0005"),
               HasSubstr(R"("act":"SET_FEE_TIER","tier":2,"asset":"USDT","volume":1000,)"
                         R"("makerFee":"0.00090000","takerFee":"0.00050000")"));
-  EXPECT_EQ(Act(kGet, "/admin/v1/fees", ""),
+  EXPECT_EQ(Action(kGet, "/admin/v1/fees", ""),
             R"([{"tier":2,"asset":"USDT","volume":1000,"makerFee":"0.00090000",)"
             R"("takerFee":"0.00050000"}])");
   EXPECT_THAT(Trade(), HasSubstr(R"("commission":"0.01000000","commissionAsset":"BTC")"));
@@ -71,39 +71,41 @@ TEST_F(BinanceAccountFees, FollowTheVolumeOfThirtyDays) {
                   LimitParameters("BUY", "1", "100", "&computeCommissionRates=true"), world_.taker)
           .body,
       HasSubstr(R"("taker":"0.00050000")"));
-  EXPECT_THAT(Act(kGet, "/admin/v1/account", "accountId=2"),
+  EXPECT_THAT(Action(kGet, "/admin/v1/account", "accountId=2"),
               HasSubstr(R"("feeTier":2,"volume":1000,"tradeGroupId":0)"));
-  EXPECT_THAT(Act(kPut, "/admin/v1/fees/tier", "tier=2&asset=USDT&volume=0"),
+  EXPECT_THAT(Action(kPut, "/admin/v1/fees/tier", "tier=2&asset=USDT&volume=0"),
               HasSubstr(R"("volume":0)"));
-  EXPECT_EQ(Act(kGet, "/admin/v1/fees", ""), "[]");
+  EXPECT_EQ(Action(kGet, "/admin/v1/fees", ""), "[]");
 }
 
 TEST_F(BinanceAccountFees, AnAccountMayHaveItsOwn) {
-  EXPECT_THAT(Act(kPut, "/admin/v1/account/fees", "accountId=2&makerFee=-0.0001&takerFee=0.0003"),
-              HasSubstr(R"("accountId":2,"makerFee":"-0.00010000","takerFee":"0.00030000")"));
+  EXPECT_THAT(
+      Action(kPut, "/admin/v1/account/fees", "accountId=2&makerFee=-0.0001&takerFee=0.0003"),
+      HasSubstr(R"("accountId":2,"makerFee":"-0.00010000","takerFee":"0.00030000")"));
   EXPECT_THAT(Trade(), HasSubstr(R"("commission":"0.00300000","commissionAsset":"BTC")"));
   EXPECT_THAT(Read("/api/v3/account/commission", "symbol=BTCUSDT"),
               HasSubstr(R"("standardCommission":{"maker":"-0.00010000","taker":"0.00030000")"));
-  EXPECT_THAT(Act(kPut, "/admin/v1/account/fees", "accountId=2&standard=true"),
+  EXPECT_THAT(Action(kPut, "/admin/v1/account/fees", "accountId=2&standard=true"),
               HasSubstr(R"("accountId":2,"standard":true)"));
   EXPECT_THAT(Trade(), HasSubstr(R"("commission":"0.01000000")"));
 }
 
 TEST_F(BinanceAccountFees, SaysWhatIsWrong) {
-  EXPECT_THAT(Act(kPut, "/admin/v1/fees/tier", "tier=10&asset=USDT&volume=1"), HasSubstr("'tier'"));
-  EXPECT_THAT(Act(kPut, "/admin/v1/fees/tier", "tier=1&asset=XYZ&volume=1"), HasSubstr("XYZ"));
-  EXPECT_THAT(Act(kPut, "/admin/v1/fees/tier", "tier=1&asset=USDT&volume=1&makerFee=0.1"),
+  EXPECT_THAT(Action(kPut, "/admin/v1/fees/tier", "tier=10&asset=USDT&volume=1"),
+              HasSubstr("'tier'"));
+  EXPECT_THAT(Action(kPut, "/admin/v1/fees/tier", "tier=1&asset=XYZ&volume=1"), HasSubstr("XYZ"));
+  EXPECT_THAT(Action(kPut, "/admin/v1/fees/tier", "tier=1&asset=USDT&volume=1&makerFee=0.1"),
               HasSubstr("'takerFee'"));
-  EXPECT_THAT(Act(kPut, "/admin/v1/account/fees", "accountId=2&makerFee=0.1"),
+  EXPECT_THAT(Action(kPut, "/admin/v1/account/fees", "accountId=2&makerFee=0.1"),
               HasSubstr("'takerFee'"));
-  EXPECT_THAT(Act(kPut, "/admin/v1/account/fees", "accountId=99&standard=true"),
+  EXPECT_THAT(Action(kPut, "/admin/v1/account/fees", "accountId=99&standard=true"),
               HasSubstr(R"("code":)"));
 }
 
 TEST_F(BinanceAccountFees, AccountsOfOneGroupExchangeInsteadOfTrading) {
   EXPECT_THAT(Read("/api/v3/account"), Not(HasSubstr("tradeGroupId")));
-  Act(kPut, "/admin/v1/account/group", "accountId=1&tradeGroupId=7");
-  EXPECT_THAT(Act(kPut, "/admin/v1/account/group", "accountId=2&tradeGroupId=7"),
+  Action(kPut, "/admin/v1/account/group", "accountId=1&tradeGroupId=7");
+  EXPECT_THAT(Action(kPut, "/admin/v1/account/group", "accountId=2&tradeGroupId=7"),
               HasSubstr(R"("act":"SET_TRADE_GROUP","accountId":2,"tradeGroupId":7)"));
   EXPECT_THAT(Read("/api/v3/account"), HasSubstr(R"("tradeGroupId":7)"));
   EXPECT_THAT(world_.Send(kGet, "/api/v3/exchangeInfo", "").body,

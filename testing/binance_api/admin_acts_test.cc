@@ -26,10 +26,10 @@ std::string Limit(const std::string& side, const std::string& price,
          "&type=LIMIT&timeInForce=GTC&quantity=1&price=" + price;
 }
 
-class AdminActs : public ::testing::Test {
+class AdminActions : public ::testing::Test {
  protected:
   // Each request needs its own time: the same bytes would be the same request.
-  Answer Act(HttpMethod method, std::string_view path, const std::string& query) {
+  Answer Action(HttpMethod method, std::string_view path, const std::string& query) {
     world_.clock.AdvanceNs(kNsPerMs);
     return world_.Signed(method, path, query, world_.admin);
   }
@@ -38,12 +38,12 @@ class AdminActs : public ::testing::Test {
     return world_.Signed(kPost, "/api/v3/order", query, world_.maker);
   }
   std::string Read(std::string_view path, const std::string& query) {
-    return Act(kGet, path, query).body;
+    return Action(kGet, path, query).body;
   }
   void AddEther() {
-    ASSERT_EQ(Act(kPost, "/admin/v1/asset", "asset=ETH&scale=8").status, 200U);
-    ASSERT_EQ(Act(kPost, "/admin/v1/symbol",
-                  "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&quantityScale=4")
+    ASSERT_EQ(Action(kPost, "/admin/v1/asset", "asset=ETH&scale=8").status, 200U);
+    ASSERT_EQ(Action(kPost, "/admin/v1/symbol",
+                     "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&quantityScale=4")
                   .status,
               200U);
   }
@@ -51,8 +51,8 @@ class AdminActs : public ::testing::Test {
   World world_;
 };
 
-TEST_F(AdminActs, AnAssetAndASymbolThatTradesAtOnce) {
-  const Answer asset = Act(kPost, "/admin/v1/asset", "asset=ETH&scale=8");
+TEST_F(AdminActions, AnAssetAndASymbolThatTradesAtOnce) {
+  const Answer asset = Action(kPost, "/admin/v1/asset", "asset=ETH&scale=8");
   EXPECT_EQ(asset.status, 200U);
   EXPECT_THAT(asset.body,
               HasSubstr(R"({"act":"CREATE_ASSET","asset":"ETH","assetId":3,"scale":8,)"));
@@ -60,12 +60,12 @@ TEST_F(AdminActs, AnAssetAndASymbolThatTradesAtOnce) {
             R"([{"asset":"USDT","assetId":1,"scale":8},{"asset":"BTC","assetId":2,"scale":8},)"
             R"({"asset":"ETH","assetId":3,"scale":8}])");
 
-  const Answer symbol =
-      Act(kPost, "/admin/v1/symbol",
-          "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&quantityScale=4&tickSize=0.05&"
-          "minPrice=1&maxPrice=100000&stepSize=0.01&minQty=0.02&maxQty=500&minNotional=10&"
-          "maxNotional=1000000&bidMultiplierUp=5&bidMultiplierDown=0.2&askMultiplierUp=4&"
-          "askMultiplierDown=0.25&maxNumOrders=7&makerFee=-0.0001&takerFee=0.0004");
+  const Answer symbol = Action(
+      kPost, "/admin/v1/symbol",
+      "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&quantityScale=4&tickSize=0.05&"
+      "minPrice=1&maxPrice=100000&stepSize=0.01&minQty=0.02&maxQty=500&minNotional=10&"
+      "maxNotional=1000000&bidMultiplierUp=5&bidMultiplierDown=0.2&askMultiplierUp=4&"
+      "askMultiplierDown=0.25&maxNumOrders=7&makerFee=-0.0001&takerFee=0.0004");
   EXPECT_EQ(symbol.status, 200U);
   const std::string members =
       R"("symbol":"ETHUSDT","symbolId":2,"status":"TRADING","baseAsset":"ETH","quoteAsset":"USDT",)"
@@ -84,22 +84,23 @@ TEST_F(AdminActs, AnAssetAndASymbolThatTradesAtOnce) {
             R"({"code":-1013,"msg":"Filter failure: PRICE_FILTER"})");
 }
 
-TEST_F(AdminActs, ASymbolMayBeginInAnyStatus) {
-  ASSERT_EQ(Act(kPost, "/admin/v1/asset", "asset=ETH&scale=8&assetId=77").status, 200U);
-  const Answer made = Act(kPost, "/admin/v1/symbol",
-                          "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&"
-                          "quantityScale=4&status=HALT&symbolId=9");
+TEST_F(AdminActions, ASymbolMayBeginInAnyStatus) {
+  ASSERT_EQ(Action(kPost, "/admin/v1/asset", "asset=ETH&scale=8&assetId=77").status, 200U);
+  const Answer made = Action(kPost, "/admin/v1/symbol",
+                             "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&"
+                             "quantityScale=4&status=HALT&symbolId=9");
   EXPECT_THAT(made.body, HasSubstr(R"("symbolId":9,"status":"HALT")"));
   EXPECT_EQ(Place(Limit("BUY", "100", "ETHUSDT")).body, kClosed);
 }
 
-TEST_F(AdminActs, EachStatusHasItsMeaning) {
+TEST_F(AdminActions, EachStatusHasItsMeaning) {
   ASSERT_EQ(Place(Limit("BUY", "100") + "&newClientOrderId=early").status, 200U);
   const auto set = [&](const std::string& status) {
-    const Answer answer = Act(kPut, "/admin/v1/symbol/status", "symbol=BTCUSDT&status=" + status);
-    EXPECT_EQ(answer.status, 200U) << answer.body;
-    EXPECT_THAT(answer.body, HasSubstr(R"({"act":"SET_SYMBOL_STATUS","status":")" + status +
-                                       R"(","symbols":["BTCUSDT"],)"));
+    const Answer response =
+        Action(kPut, "/admin/v1/symbol/status", "symbol=BTCUSDT&status=" + status);
+    EXPECT_EQ(response.status, 200U) << response.body;
+    EXPECT_THAT(response.body, HasSubstr(R"({"act":"SET_SYMBOL_STATUS","status":")" + status +
+                                         R"(","symbols":["BTCUSDT"],)"));
   };
   set("POST_ONLY");
   EXPECT_EQ(Place("symbol=BTCUSDT&side=SELL&type=MARKET&quantity=1").status, 400U);
@@ -117,30 +118,31 @@ TEST_F(AdminActs, EachStatusHasItsMeaning) {
   EXPECT_EQ(Place(Limit("BUY", "99")).status, 200U);
 }
 
-TEST_F(AdminActs, HaltAllAndResumeLeaveClosedMarketsClosed) {
+TEST_F(AdminActions, HaltAllAndResumeLeaveClosedMarketsClosed) {
   AddEther();
-  ASSERT_EQ(Act(kPost, "/admin/v1/symbol",
-                "symbol=ETHBTC&baseAsset=ETH&quoteAsset=BTC&priceScale=4&quantityScale=4&"
-                "status=CLOSED")
+  ASSERT_EQ(Action(kPost, "/admin/v1/symbol",
+                   "symbol=ETHBTC&baseAsset=ETH&quoteAsset=BTC&priceScale=4&quantityScale=4&"
+                   "status=CLOSED")
                 .status,
             200U);
-  ASSERT_EQ(Act(kPut, "/admin/v1/symbol/status", "symbol=ETHUSDT&status=POST_ONLY").status, 200U);
-  EXPECT_THAT(Act(kPut, "/admin/v1/symbol/status", "all=true&from=TRADING&status=HALT").body,
+  ASSERT_EQ(Action(kPut, "/admin/v1/symbol/status", "symbol=ETHUSDT&status=POST_ONLY").status,
+            200U);
+  EXPECT_THAT(Action(kPut, "/admin/v1/symbol/status", "all=true&from=TRADING&status=HALT").body,
               HasSubstr(R"("symbols":["BTCUSDT"])"));
-  EXPECT_THAT(Act(kPut, "/admin/v1/symbol/status", "all=true&status=HALT").body,
+  EXPECT_THAT(Action(kPut, "/admin/v1/symbol/status", "all=true&status=HALT").body,
               HasSubstr(R"("status":"HALT","symbols":["BTCUSDT","ETHUSDT"])"));
   EXPECT_EQ(Place(Limit("BUY", "100")).body, kClosed);
   EXPECT_EQ(Place(Limit("BUY", "100", "ETHUSDT")).body, kClosed);
-  EXPECT_THAT(Act(kPut, "/admin/v1/symbol/status", "all=true&from=HALT&status=TRADING").body,
+  EXPECT_THAT(Action(kPut, "/admin/v1/symbol/status", "all=true&from=HALT&status=TRADING").body,
               HasSubstr(R"("symbols":["BTCUSDT","ETHUSDT"])"));
   EXPECT_EQ(Place(Limit("BUY", "100")).status, 200U);
   EXPECT_THAT(Read("/admin/v1/symbols", "symbol=ETHBTC"), HasSubstr(R"("status":"CLOSED")"));
-  EXPECT_THAT(Act(kPut, "/admin/v1/symbol/status", "all=true&from=HALT&status=TRADING").body,
+  EXPECT_THAT(Action(kPut, "/admin/v1/symbol/status", "all=true&from=HALT&status=TRADING").body,
               HasSubstr(R"("symbols":[],"audit":)"));
 }
 
 // NautilusTrader skips a symbol that has a limit above 9,223,372,036.
-TEST_F(AdminActs, ANewSymbolHasUpperLimitsThatClientsCanRead) {
+TEST_F(AdminActions, ANewSymbolHasUpperLimitsThatClientsCanRead) {
   AddEther();
   const std::string info = world_.Send(kGet, "/api/v3/exchangeInfo", "symbol=ETHUSDT").body;
   for (const std::string name : {"maxPrice", "maxQty", "maxNotional"}) {
@@ -155,18 +157,19 @@ TEST_F(AdminActs, ANewSymbolHasUpperLimitsThatClientsCanRead) {
   EXPECT_EQ(Place(bid + "quantity=900001&price=10000").body,
             R"({"code":-1013,"msg":"Filter failure: NOTIONAL"})");
   // An operator may want no limit.
-  ASSERT_EQ(Act(kPost, "/admin/v1/symbol",
-                "symbol=ETHBTC&baseAsset=ETH&quoteAsset=BTC&priceScale=2&quantityScale=4&maxQty=0")
-                .status,
-            200U);
+  ASSERT_EQ(
+      Action(kPost, "/admin/v1/symbol",
+             "symbol=ETHBTC&baseAsset=ETH&quoteAsset=BTC&priceScale=2&quantityScale=4&maxQty=0")
+          .status,
+      200U);
   EXPECT_THAT(Read("/admin/v1/symbols", "symbol=ETHBTC"), HasSubstr(R"("maxQty":"0.00000000")"));
 }
 
-TEST_F(AdminActs, FiltersAndFeesChangeWithoutTheOtherHalf) {
-  EXPECT_EQ(Act(kPut, "/admin/v1/symbol/filters", "symbol=BTCUSDT&maxQty=2&tickSize=0.5").status,
+TEST_F(AdminActions, FiltersAndFeesChangeWithoutTheOtherHalf) {
+  EXPECT_EQ(Action(kPut, "/admin/v1/symbol/filters", "symbol=BTCUSDT&maxQty=2&tickSize=0.5").status,
             200U);
-  EXPECT_EQ(Act(kPut, "/admin/v1/symbol/fees", "symbol=BTCUSDT&takerFee=0.002").status, 200U);
-  EXPECT_EQ(Act(kPut, "/admin/v1/symbol/filters", "symbol=BTCUSDT&minQty=0.5").status, 200U);
+  EXPECT_EQ(Action(kPut, "/admin/v1/symbol/fees", "symbol=BTCUSDT&takerFee=0.002").status, 200U);
+  EXPECT_EQ(Action(kPut, "/admin/v1/symbol/filters", "symbol=BTCUSDT&minQty=0.5").status, 200U);
   const std::string rules = Read("/admin/v1/symbols", "symbol=BTCUSDT");
   EXPECT_THAT(rules, HasSubstr(R"("makerFee":"0.00100000","takerFee":"0.00200000")"));
   EXPECT_THAT(rules, HasSubstr(R"("tickSize":"0.50000000")"));
@@ -174,12 +177,12 @@ TEST_F(AdminActs, FiltersAndFeesChangeWithoutTheOtherHalf) {
   EXPECT_THAT(rules, HasSubstr(R"("minNotional":"5.00000000")"));
   EXPECT_EQ(Place("symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=3&price=100").body,
             R"({"code":-1013,"msg":"Filter failure: LOT_SIZE"})");
-  EXPECT_EQ(Act(kPut, "/admin/v1/symbol/filters", "symbol=BTCUSDT&maxQty=0").status, 200U);
+  EXPECT_EQ(Action(kPut, "/admin/v1/symbol/filters", "symbol=BTCUSDT&maxQty=0").status, 200U);
   EXPECT_EQ(Place("symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=3&price=100").status,
             200U);
 }
 
-TEST_F(AdminActs, TwoChangesOfOneSymbolsRulesAtOnceDoNotUndoEachOther) {
+TEST_F(AdminActions, TwoChangesOfOneSymbolsRulesAtOnceDoNotUndoEachOther) {
   const std::string filters = world_.Sign("symbol=BTCUSDT&maxQty=2", world_.admin);
   const std::string fees = world_.Sign("symbol=BTCUSDT&takerFee=0.002", world_.admin);
   const auto first =
@@ -197,55 +200,55 @@ TEST_F(AdminActs, TwoChangesOfOneSymbolsRulesAtOnceDoNotUndoEachOther) {
   EXPECT_THAT(rules, HasSubstr(R"("maxQty":"2.00000000")"));
 }
 
-TEST_F(AdminActs, AnAccountFromItsOpeningToItsEnd) {
-  const Answer made = Act(kPost, "/admin/v1/account", "accountId=50");
+TEST_F(AdminActions, AnAccountFromItsOpeningToItsEnd) {
+  const Answer made = Action(kPost, "/admin/v1/account", "accountId=50");
   EXPECT_EQ(made.status, 200U);
   EXPECT_THAT(made.body, HasSubstr(R"({"act":"CREATE_ACCOUNT","accountId":50,"status":"ACTIVE",)"));
   const Answer deposit =
-      Act(kPost, "/admin/v1/deposit", "accountId=50&asset=USDT&amount=12.5&source=3&number=1");
+      Action(kPost, "/admin/v1/deposit", "accountId=50&asset=USDT&amount=12.5&source=3&number=1");
   EXPECT_THAT(
       deposit.body,
       HasSubstr(
           R"({"act":"DEPOSIT","accountId":50,"asset":"USDT","amount":"12.50000000","source":3,)"
           R"("number":1,"alreadyApplied":false,"free":"12.50000000","locked":"0.00000000",)"));
   const Answer withdrawal =
-      Act(kPost, "/admin/v1/withdrawal", "accountId=50&asset=USDT&amount=2.5&source=3&number=2");
+      Action(kPost, "/admin/v1/withdrawal", "accountId=50&asset=USDT&amount=2.5&source=3&number=2");
   EXPECT_THAT(withdrawal.body,
               HasSubstr(R"("alreadyApplied":false,"free":"10.00000000","locked":"0.00000000",)"));
   EXPECT_EQ(Read("/admin/v1/account", "accountId=50"),
             R"({"accountId":50,"status":"ACTIVE","openOrders":0,"moreOpenOrders":false,)"
             R"("feeTier":0,"volume":0,"tradeGroupId":0,)"
             R"("balances":[{"asset":"USDT","free":"10.00000000","locked":"0.00000000"}]})");
-  EXPECT_THAT(Act(kPut, "/admin/v1/account/status", "accountId=50&status=DISABLED").body,
+  EXPECT_THAT(Action(kPut, "/admin/v1/account/status", "accountId=50&status=DISABLED").body,
               HasSubstr(R"({"act":"SET_ACCOUNT_STATUS","accountId":50,"status":"DISABLED",)"
                         R"("cancelledOrders":0,)"));
   EXPECT_THAT(Read("/admin/v1/account", "accountId=50"), HasSubstr(R"("status":"DISABLED")"));
 }
 
-TEST_F(AdminActs, DepositsAndWithdrawalsAreAppliedOnceForEachNumber) {
+TEST_F(AdminActions, DepositsAndWithdrawalsAreAppliedOnceForEachNumber) {
   const std::string deposit = "accountId=1&asset=USDT&amount=1&source=3&number=10";
   const std::string withdrawal = "accountId=1&asset=USDT&amount=1&source=3&number=11";
-  EXPECT_THAT(Act(kPost, "/admin/v1/deposit", deposit).body,
+  EXPECT_THAT(Action(kPost, "/admin/v1/deposit", deposit).body,
               HasSubstr(R"("alreadyApplied":false,"free":"1000001.00000000")"));
   for (int i = 0; i < 3; ++i) {
-    EXPECT_THAT(Act(kPost, "/admin/v1/deposit", deposit).body,
+    EXPECT_THAT(Action(kPost, "/admin/v1/deposit", deposit).body,
                 HasSubstr(R"("alreadyApplied":true,"free":"1000001.00000000")"));
   }
-  EXPECT_THAT(Act(kPost, "/admin/v1/withdrawal", withdrawal).body,
+  EXPECT_THAT(Action(kPost, "/admin/v1/withdrawal", withdrawal).body,
               HasSubstr(R"("alreadyApplied":false,"free":"1000000.00000000")"));
-  EXPECT_THAT(Act(kPost, "/admin/v1/withdrawal", withdrawal).body,
+  EXPECT_THAT(Action(kPost, "/admin/v1/withdrawal", withdrawal).body,
               HasSubstr(R"("alreadyApplied":true,"free":"1000000.00000000")"));
   EXPECT_THAT(world_.AuditLines().back(), HasSubstr(R"("alreadyApplied":true)"));
 }
 
-TEST_F(AdminActs, ADisabledAccountLosesItsOrdersAndMayOnlyCancel) {
+TEST_F(AdminActions, ADisabledAccountLosesItsOrdersAndMayOnlyCancel) {
   AddEther();
   for (const char* price : {"90", "91", "92"}) {
     ASSERT_EQ(Place(Limit("BUY", price)).status, 200U);
   }
   ASSERT_EQ(Place(Limit("BUY", "5", "ETHUSDT")).status, 200U);
   EXPECT_THAT(Read("/admin/v1/account", "accountId=1"), HasSubstr(R"("openOrders":4)"));
-  const Answer disabled = Act(kPut, "/admin/v1/account/status", "accountId=1&status=DISABLED");
+  const Answer disabled = Action(kPut, "/admin/v1/account/status", "accountId=1&status=DISABLED");
   EXPECT_THAT(disabled.body, HasSubstr(R"("cancelledOrders":4)"));
   EXPECT_THAT(Read("/admin/v1/account", "accountId=1"),
               HasSubstr(R"("status":"DISABLED","openOrders":0)"));
@@ -256,14 +259,14 @@ TEST_F(AdminActs, ADisabledAccountLosesItsOrdersAndMayOnlyCancel) {
       << "a cancel is allowed, but there is no open order";
   // The other account continues to trade.
   EXPECT_EQ(world_.Signed(kPost, "/api/v3/order", Limit("BUY", "90"), world_.taker).status, 200U);
-  EXPECT_THAT(Act(kPut, "/admin/v1/account/status", "accountId=1&status=ACTIVE").body,
+  EXPECT_THAT(Action(kPut, "/admin/v1/account/status", "accountId=1&status=ACTIVE").body,
               Not(HasSubstr("cancelledOrders")));
   EXPECT_EQ(Place(Limit("BUY", "90")).status, 200U);
 }
 
-TEST_F(AdminActs, EveryActHasItsIntentAndItsOutcome) {
-  ASSERT_EQ(Act(kPost, "/admin/v1/account", "accountId=50").status, 200U);
-  ASSERT_EQ(Act(kPost, "/admin/v1/account", "accountId=50").status, 409U);
+TEST_F(AdminActions, EveryActHasItsIntentAndItsOutcome) {
+  ASSERT_EQ(Action(kPost, "/admin/v1/account", "accountId=50").status, 200U);
+  ASSERT_EQ(Action(kPost, "/admin/v1/account", "accountId=50").status, 409U);
   const std::vector<std::string> lines = world_.AuditLines();
   ASSERT_EQ(lines.size(), 4U);
   EXPECT_THAT(lines[0],
@@ -281,9 +284,10 @@ TEST_F(AdminActs, EveryActHasItsIntentAndItsOutcome) {
   }
 }
 
-TEST_F(AdminActs, TheAuditLogIsReadInPages) {
+TEST_F(AdminActions, TheAuditLogIsReadInPages) {
   for (int i = 0; i < 30; ++i) {
-    ASSERT_EQ(Act(kPost, "/admin/v1/account", "accountId=" + std::to_string(100 + i)).status, 200U);
+    ASSERT_EQ(Action(kPost, "/admin/v1/account", "accountId=" + std::to_string(100 + i)).status,
+              200U);
   }
   const std::vector<std::string> lines = world_.AuditLines();
   ASSERT_EQ(lines.size(), 60U);
@@ -293,7 +297,7 @@ TEST_F(AdminActs, TheAuditLogIsReadInPages) {
   EXPECT_THAT(Read("/admin/v1/audit", ""), HasSubstr(lines[0]));
 }
 
-TEST_F(AdminActs, TheSameBytesAgainGetTheFirstAnswerAndNoLine) {
+TEST_F(AdminActions, TheSameBytesAgainGetTheFirstAnswerAndNoLine) {
   const std::string text = world_.Sign("accountId=50", world_.admin);
   const auto send = [&] {
     return world_.Send(kPost, "/admin/v1/account", {}, text, world_.admin.api_key);
@@ -314,7 +318,7 @@ TEST_F(AdminActs, TheSameBytesAgainGetTheFirstAnswerAndNoLine) {
   EXPECT_EQ(world_.AuditLines().size(), 4U);
 }
 
-TEST_F(AdminActs, TheSameBytesAgainAfterARestartDoNothingTwice) {
+TEST_F(AdminActions, TheSameBytesAgainAfterARestartDoNothingTwice) {
   ASSERT_EQ(Place(Limit("BUY", "90")).status, 200U);
   const std::string disable = world_.Sign("accountId=1&status=DISABLED", world_.admin);
   const std::string deposit =
@@ -323,7 +327,7 @@ TEST_F(AdminActs, TheSameBytesAgainAfterARestartDoNothingTwice) {
   EXPECT_THAT(world_.Send(kPut, "/admin/v1/account/status", {}, disable, key).body,
               HasSubstr(R"("cancelledOrders":1)"));
   ASSERT_EQ(world_.Send(kPost, "/admin/v1/deposit", {}, deposit, key).status, 200U);
-  ASSERT_EQ(Act(kPut, "/admin/v1/account/status", "accountId=1&status=ACTIVE").status, 200U);
+  ASSERT_EQ(Action(kPut, "/admin/v1/account/status", "accountId=1&status=ACTIVE").status, 200U);
   world_.RestartGateway();
   EXPECT_THAT(world_.Send(kPut, "/admin/v1/account/status", {}, disable, key).body,
               HasSubstr(R"("cancelledOrders":1)"));

@@ -154,9 +154,9 @@ TEST(AdminRefusals, OfEveryParameter) {
   const std::string account = world.Signed(kGet, kAccount, "accountId=1", world.admin).body;
   for (const Case& one : cases) {
     world.clock.AdvanceNs(100'000'000);  // no two requests may have the same bytes
-    const Answer answer = world.Signed(one.method, one.path, one.query, world.admin);
-    EXPECT_EQ(answer.status, one.status) << one.path << "?" << one.query;
-    EXPECT_EQ(answer.body, Error(one.code, one.text)) << one.path << "?" << one.query;
+    const Answer response = world.Signed(one.method, one.path, one.query, world.admin);
+    EXPECT_EQ(response.status, one.status) << one.path << "?" << one.query;
+    EXPECT_EQ(response.body, Error(one.code, one.text)) << one.path << "?" << one.query;
   }
   EXPECT_EQ(world.Signed(kGet, "/admin/v1/symbols", "", world.admin).body, symbols);
   EXPECT_EQ(world.Signed(kGet, "/admin/v1/assets", "", world.admin).body, assets);
@@ -274,9 +274,9 @@ TEST(AdminRefusals, WhenStorageFailsNothingIsDoneAndWhatIsInFlightIsToldOf) {
 class AdminFullRing {
  public:
   AdminFullRing() {
-    EXPECT_EQ(Act(kPost, kAsset, "asset=ETH&scale=8").status, 200U);
-    EXPECT_EQ(Act(kPost, kSymbol,
-                  "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&quantityScale=4")
+    EXPECT_EQ(Action(kPost, kAsset, "asset=ETH&scale=8").status, 200U);
+    EXPECT_EQ(Action(kPost, kSymbol,
+                     "symbol=ETHUSDT&baseAsset=ETH&quoteAsset=USDT&priceScale=2&quantityScale=4")
                   .status,
               200U);
     world.HoldCommands(true);
@@ -284,17 +284,17 @@ class AdminFullRing {
   // Puts one command into the ring. Returns false if it was refused.
   bool FillOne() {
     const std::uint64_t before = Accepted();
-    const auto answer = Start("symbol=BTCUSDT&status=TRADING");
-    while (Accepted() == before && answer->status == 0) {
+    const auto response = Start("symbol=BTCUSDT&status=TRADING");
+    while (Accepted() == before && response->status == 0) {
       Wait();
     }
-    return answer->status == 0;
+    return response->status == 0;
   }
   std::shared_ptr<Answer> Start(const std::string& query) {
     world.clock.AdvanceNs(1'000'000);
     return world.Start(kPut, kStatus, {}, world.Sign(query, world.admin), world.admin.api_key);
   }
-  Answer Act(HttpMethod method, std::string_view path, const std::string& query) {
+  Answer Action(HttpMethod method, std::string_view path, const std::string& query) {
     world.clock.AdvanceNs(1'000'000);
     return world.Signed(method, path, query, world.admin);
   }
@@ -336,7 +336,7 @@ TEST(AdminRefusals, AnActThatFindsTheRingFullIsRefusedAndOneThatHasBegunIsFinish
   EXPECT_EQ(halted->status, 200U);
   EXPECT_EQ(full.Accepted(), before + 2);
   for (const char* symbol : {"BTCUSDT", "ETHUSDT"}) {
-    EXPECT_THAT(full.Act(kGet, "/admin/v1/symbols", std::string("symbol=") + symbol).body,
+    EXPECT_THAT(full.Action(kGet, "/admin/v1/symbols", std::string("symbol=") + symbol).body,
                 HasSubstr(R"("status":"HALT")"));
   }
 }
@@ -365,14 +365,15 @@ TEST_F(AdminFullDisk, RefusesAnActBeforeItIsDone) {
     }
   }
   std::uint64_t account = 100;
-  Answer answer;
+  Answer response;
   do {
-    answer = world.Signed(kPost, kAccount, "accountId=" + std::to_string(++account), world.admin);
-  } while (answer.status == 200 && account < 10'000);
-  EXPECT_EQ(answer.status, 503U);
-  EXPECT_THAT(answer.body, HasSubstr(R"({"code":-9010,"msg":"Nothing was done, because the audit )"
-                                     "log cannot be written: "));
-  EXPECT_THAT(answer.body, HasSubstr("No space left on device"));
+    response = world.Signed(kPost, kAccount, "accountId=" + std::to_string(++account), world.admin);
+  } while (response.status == 200 && account < 10'000);
+  EXPECT_EQ(response.status, 503U);
+  EXPECT_THAT(response.body,
+              HasSubstr(R"({"code":-9010,"msg":"Nothing was done, because the audit )"
+                        "log cannot be written: "));
+  EXPECT_THAT(response.body, HasSubstr("No space left on device"));
   EXPECT_EQ(
       world.Signed(kGet, kAccount, "accountId=" + std::to_string(account), world.admin).status,
       404U);

@@ -42,59 +42,59 @@ class BinanceCancelReplace : public ::testing::Test {
 };
 
 TEST_F(BinanceCancelReplace, BothSucceed) {
-  const Answer answer = Send(Request("1", "STOP_ON_FAILURE", kGood));
-  EXPECT_EQ(answer.status, 200U);
-  EXPECT_TRUE(answer.body.starts_with(
+  const Answer response = Send(Request("1", "STOP_ON_FAILURE", kGood));
+  EXPECT_EQ(response.status, 200U);
+  EXPECT_TRUE(response.body.starts_with(
       R"({"cancelResult":"SUCCESS","newOrderResult":"SUCCESS","cancelResponse":{"symbol":"BTCUSDT",)"
       R"("origClientOrderId":)"))
-      << answer.body;
-  EXPECT_TRUE(answer.body.contains(R"("newOrderResponse":{"symbol":"BTCUSDT","orderId":3,)"))
-      << answer.body;
+      << response.body;
+  EXPECT_TRUE(response.body.contains(R"("newOrderResponse":{"symbol":"BTCUSDT","orderId":3,)"))
+      << response.body;
   EXPECT_FALSE(IsOpen(1));
   EXPECT_TRUE(IsOpen(3));
 }
 
 TEST_F(BinanceCancelReplace, StopOnFailureAttemptsNothingMore) {
-  const Answer answer = Send(Request("99", "STOP_ON_FAILURE", kGood));
-  EXPECT_EQ(answer.status, 400U);
+  const Answer response = Send(Request("99", "STOP_ON_FAILURE", kGood));
+  EXPECT_EQ(response.status, 400U);
   EXPECT_EQ(
-      answer.body,
+      response.body,
       R"({"code":-2022,"msg":"Order cancel-replace failed.","data":{"cancelResult":"FAILURE",)"
       R"("newOrderResult":"NOT_ATTEMPTED","cancelResponse":)" +
           std::string(kUnknownOrder) + R"(,"newOrderResponse":null}})");
 }
 
 TEST_F(BinanceCancelReplace, AllowFailurePlacesAllTheSame) {
-  const Answer answer = Send(Request("99", "ALLOW_FAILURE", kGood));
-  EXPECT_EQ(answer.status, 409U);
-  EXPECT_TRUE(answer.body.starts_with(
+  const Answer response = Send(Request("99", "ALLOW_FAILURE", kGood));
+  EXPECT_EQ(response.status, 409U);
+  EXPECT_TRUE(response.body.starts_with(
       R"({"code":-2021,"msg":"Order cancel-replace partially failed.","data":{)"
       R"("cancelResult":"FAILURE","newOrderResult":"SUCCESS","cancelResponse":)"))
-      << answer.body;
+      << response.body;
   EXPECT_TRUE(IsOpen(1));
   EXPECT_TRUE(IsOpen(3));
 }
 
 TEST_F(BinanceCancelReplace, ACancelStaysDoneWhenTheNewOrderFails) {
-  const Answer answer = Send(Request("1", "STOP_ON_FAILURE", kTaking));
-  EXPECT_EQ(answer.status, 409U);
-  EXPECT_TRUE(answer.body.contains(R"("cancelResult":"SUCCESS","newOrderResult":"FAILURE")"));
-  EXPECT_TRUE(answer.body.ends_with(
+  const Answer response = Send(Request("1", "STOP_ON_FAILURE", kTaking));
+  EXPECT_EQ(response.status, 409U);
+  EXPECT_TRUE(response.body.contains(R"("cancelResult":"SUCCESS","newOrderResult":"FAILURE")"));
+  EXPECT_TRUE(response.body.ends_with(
       R"("newOrderResponse":{"code":-2010,"msg":"Order would immediately match and take."}}})"))
-      << answer.body;
+      << response.body;
   EXPECT_FALSE(IsOpen(1));
 }
 
 TEST_F(BinanceCancelReplace, BothFail) {
-  const Answer answer = Send(Request("99", "ALLOW_FAILURE", kTaking));
-  EXPECT_EQ(answer.status, 400U);
-  EXPECT_TRUE(answer.body.contains(R"("cancelResult":"FAILURE","newOrderResult":"FAILURE")"))
-      << answer.body;
+  const Answer response = Send(Request("99", "ALLOW_FAILURE", kTaking));
+  EXPECT_EQ(response.status, 400U);
+  EXPECT_TRUE(response.body.contains(R"("cancelResult":"FAILURE","newOrderResult":"FAILURE")"))
+      << response.body;
 }
 
 TEST_F(BinanceCancelReplace, FiltersAreJudgedBeforeTheCancel) {
-  const Answer answer = Send(Request("1", "ALLOW_FAILURE", kTooSmall));
-  EXPECT_EQ(answer.body, R"({"code":-1013,"msg":"Filter failure: NOTIONAL"})");
+  const Answer response = Send(Request("1", "ALLOW_FAILURE", kTooSmall));
+  EXPECT_EQ(response.body, R"({"code":-1013,"msg":"Filter failure: NOTIONAL"})");
   EXPECT_TRUE(IsOpen(1));
 }
 

@@ -36,10 +36,10 @@ class ClusterTest : public ::testing::Test {
   // This node becomes the leader and may answer queries for a minute.
   std::uint64_t Lead(std::int64_t term = 1) {
     leadership.SetLeader(1);
-    const std::uint64_t tenure = leadership.Open(term);
+    const std::uint64_t ingress_epoch = leadership.Open(term);
     testing_support::GrantLease(leadership, world.clock.MonotonicNs() + 60'000 * kNsPerMs);
     world.Run();
-    return tenure;
+    return ingress_epoch;
   }
   // This node loses the leadership to `leader`, or to kNoLeader.
   void Lose(std::int32_t leader = Leadership::kNoLeader) {
@@ -58,10 +58,10 @@ class ClusterTest : public ::testing::Test {
   // Sends an order that stays in the ring.
   std::shared_ptr<Answer> InFlight(const std::string& price) {
     world.HoldCommands(true);
-    auto answer = Begin(kPost, kOrder, Limit(price), world.maker);
+    auto response = Begin(kPost, kOrder, Limit(price), world.maker);
     world.Run();
-    EXPECT_EQ(answer->status, 0U);
-    return answer;
+    EXPECT_EQ(response->status, 0U);
+    return response;
   }
   [[nodiscard]] const ClusterCounters& counters() const {
     return world.gateway->cluster_counters();

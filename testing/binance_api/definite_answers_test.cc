@@ -15,7 +15,7 @@
 namespace lockstep {
 namespace {
 
-class DefiniteAnswers : public ClusterTest {
+class DefiniteResponses : public ClusterTest {
  protected:
   // The next term begins without this order, and without a known leader.
   std::shared_ptr<Answer> OrderThatNeverHappened() {
@@ -27,16 +27,16 @@ class DefiniteAnswers : public ClusterTest {
     return order;
   }
   // An operator's request whose command waits in the ring.
-  std::shared_ptr<Answer> ActInFlight(const std::string& parameters) {
+  std::shared_ptr<Answer> ActionInFlight(const std::string& parameters) {
     const auto& accepted = world.admin_gateway->counters().commands_accepted;
     const std::uint64_t before = accepted;
     world.HoldCommands(true);
-    auto act = Begin(kPost, "/admin/v1/account", parameters, world.admin);
+    auto action = Begin(kPost, "/admin/v1/account", parameters, world.admin);
     for (int i = 0; i < 1'000 && accepted == before; ++i) {
       world.WaitForTimer();
       world.Run();
     }
-    return act;
+    return action;
   }
 };
 
@@ -44,7 +44,7 @@ constexpr std::string_view kUnknown =
     R"({"code":-1007,"msg":"Timeout waiting for response from backend server. Send status )"
     R"(unknown; execution status unknown."})";
 
-TEST_F(DefiniteAnswers, AResultThatComesIsTheAnswer) {
+TEST_F(DefiniteResponses, AResultThatComesIsTheAnswer) {
   Lead();
   const auto order = InFlight("100");
   Lose(2);
@@ -56,7 +56,7 @@ TEST_F(DefiniteAnswers, AResultThatComesIsTheAnswer) {
   EXPECT_EQ(counters().never_happened.load(), 0U);
 }
 
-TEST_F(DefiniteAnswers, AResultBeforeTheTermInOneTurnOfTheLoopIsTheAnswer) {
+TEST_F(DefiniteResponses, AResultBeforeTheTermInOneTurnOfTheLoopIsTheAnswer) {
   Lead();
   const auto order = InFlight("100");
   leadership.Close();
@@ -67,7 +67,7 @@ TEST_F(DefiniteAnswers, AResultBeforeTheTermInOneTurnOfTheLoopIsTheAnswer) {
   EXPECT_EQ(order->status, 200U);
 }
 
-TEST_F(DefiniteAnswers, WhatNeverHappenedIsSentToTheLeaderAndNotRemembered) {
+TEST_F(DefiniteResponses, WhatNeverHappenedIsSentToTheLeaderAndNotRemembered) {
   Lead();
   const std::string body = world.Sign(Limit("100"), world.maker);
   world.HoldCommands(true);
@@ -88,7 +88,7 @@ TEST_F(DefiniteAnswers, WhatNeverHappenedIsSentToTheLeaderAndNotRemembered) {
   EXPECT_TRUE(again.body.contains(R"("orderId":1)")) << again.body;
 }
 
-TEST_F(DefiniteAnswers, ATermThatEndsOtherTenuresTellsNothing) {
+TEST_F(DefiniteResponses, ATermThatEndsOtherTenuresTellsNothing) {
   Lead();
   Lose(2);
   Lead(3);
@@ -100,7 +100,7 @@ TEST_F(DefiniteAnswers, ATermThatEndsOtherTenuresTellsNothing) {
   EXPECT_EQ(order->status, 200U);
 }
 
-TEST_F(DefiniteAnswers, WhatNeverHappenedWaitsForALeaderThatIsKnownLate) {
+TEST_F(DefiniteResponses, WhatNeverHappenedWaitsForALeaderThatIsKnownLate) {
   const auto order = OrderThatNeverHappened();
   EXPECT_EQ(order->status, 0U);
   EXPECT_EQ(counters().held_now.load(), 1U);
@@ -109,7 +109,7 @@ TEST_F(DefiniteAnswers, WhatNeverHappenedWaitsForALeaderThatIsKnownLate) {
   EXPECT_EQ(order->status, 307U);
 }
 
-TEST_F(DefiniteAnswers, WhatNeverHappenedIsServedHereWhenThisNodeLeadsAgain) {
+TEST_F(DefiniteResponses, WhatNeverHappenedIsServedHereWhenThisNodeLeadsAgain) {
   const auto order = OrderThatNeverHappened();
   world.HoldCommands(false);
   Lead(3);
@@ -117,7 +117,7 @@ TEST_F(DefiniteAnswers, WhatNeverHappenedIsServedHereWhenThisNodeLeadsAgain) {
   EXPECT_EQ(counters().served_late.load(), 1U);
 }
 
-TEST_F(DefiniteAnswers, WhatNeverHappenedIsHeldNoLongerThanItsResultWouldBe) {
+TEST_F(DefiniteResponses, WhatNeverHappenedIsHeldNoLongerThanItsResultWouldBe) {
   Lead();
   const auto order = InFlight("100");
   Lose();
@@ -131,7 +131,7 @@ TEST_F(DefiniteAnswers, WhatNeverHappenedIsHeldNoLongerThanItsResultWouldBe) {
   EXPECT_TRUE(order->body.contains(R"("code":-1001)")) << order->body;
 }
 
-TEST_F(DefiniteAnswers, WithoutAWordOfItTheOutcomeIsUnknown) {
+TEST_F(DefiniteResponses, WithoutAWordOfItTheOutcomeIsUnknown) {
   Lead();
   world.HoldCommands(true);
   const std::string body = world.Sign(Limit("100"), world.maker);
@@ -156,7 +156,7 @@ TEST_F(DefiniteAnswers, WithoutAWordOfItTheOutcomeIsUnknown) {
   EXPECT_TRUE(again.body.contains(R"("orderId":1)")) << again.body;
 }
 
-TEST_F(DefiniteAnswers, ANewTenureDoesNotMakeTheOldOnesRequestsWait) {
+TEST_F(DefiniteResponses, ANewTenureDoesNotMakeTheOldOnesRequestsWait) {
   Lead();
   const auto old = InFlight("100");
   Lose();
@@ -175,12 +175,12 @@ TEST_F(DefiniteAnswers, ANewTenureDoesNotMakeTheOldOnesRequestsWait) {
 // The tenure closes and opens while commands are being written, also between the two reads of it.
 // An order that was reported as not executed must not be in the market, and one with a result must
 // be.
-TEST_F(DefiniteAnswers, NoAnswerIsFalseHoweverTheTenureCloses) {
+TEST_F(DefiniteResponses, NoAnswerIsFalseHoweverTheTenureCloses) {
   constexpr int kRounds = 60;
   constexpr int kOrdersInRound = 40;
   struct Asked {
     std::string id;
-    std::shared_ptr<Answer> answer;
+    std::shared_ptr<Answer> response;
   };
   std::vector<Asked> asked;
   world.HoldCommands(true);
@@ -204,7 +204,7 @@ TEST_F(DefiniteAnswers, NoAnswerIsFalseHoweverTheTenureCloses) {
         leadership.Close();
         leadership.Open(round);
         for (int i = 0; i < round * 20; ++i) {
-          static_cast<void>(leadership.tenure());
+          static_cast<void>(leadership.ingress_epoch());
         }
       }
     });
@@ -227,7 +227,7 @@ TEST_F(DefiniteAnswers, NoAnswerIsFalseHoweverTheTenureCloses) {
     world.clock.AdvanceNs(10'000 * kNsPerMs);
   }
   for (const Asked& one : asked) {
-    world.RunUntilAnswered(*one.answer);
+    world.RunUntilAnswered(*one.response);
   }
   world.HoldCommands(false);
   Lead(kRounds);
@@ -236,46 +236,46 @@ TEST_F(DefiniteAnswers, NoAnswerIsFalseHoweverTheTenureCloses) {
   int not_done = 0;
   for (const Asked& one : asked) {
     const bool is_open = open.contains("\"clientOrderId\":\"" + one.id + "\"");
-    if (one.answer->status == 200) {
+    if (one.response->status == 200) {
       ++done;
       EXPECT_TRUE(is_open) << one.id;
-    } else if (one.answer->body.contains("-1008") ||
-               one.answer->body.contains("Nothing was done")) {  // no leader was known
+    } else if (one.response->body.contains("-1008") ||
+               one.response->body.contains("Nothing was done")) {  // no leader was known
       ++not_done;
       EXPECT_FALSE(is_open) << one.id;
     } else {
-      EXPECT_EQ(one.answer->body, kUnknown) << one.id;
+      EXPECT_EQ(one.response->body, kUnknown) << one.id;
     }
   }
   EXPECT_GT(done, 0);
   EXPECT_GT(not_done, 0);
 }
 
-TEST_F(DefiniteAnswers, AnActThatNeverHappenedIsRefusedInTheAuditLogAndSentOn) {
+TEST_F(DefiniteResponses, AnActThatNeverHappenedIsRefusedInTheAuditLogAndSentOn) {
   Lead();
-  const auto act = ActInFlight("accountId=77");
+  const auto action = ActionInFlight("accountId=77");
   Lose(2);
-  EXPECT_EQ(act->status, 0U);
+  EXPECT_EQ(action->status, 0U);
   EXPECT_EQ(world.DropCommands(), 1U);
   world.BeginTerm(2, leadership.LastClosed(), 2);
-  EXPECT_EQ(act->status, 307U);
-  EXPECT_EQ(act->Header("Location"), "http://node-b:8082/admin/v1/account");
+  EXPECT_EQ(action->status, 307U);
+  EXPECT_EQ(action->Header("Location"), "http://node-b:8082/admin/v1/account");
   const auto lines = world.AuditLines();
   ASSERT_EQ(lines.size(), 2U);
   EXPECT_TRUE(lines[1].contains("REFUSED")) << lines[1];
 }
 
-TEST_F(DefiniteAnswers, AnActThatHappenedIsAnsweredAndOneUnheardOfIsUnknown) {
+TEST_F(DefiniteResponses, AnActThatHappenedIsAnsweredAndOneUnheardOfIsUnknown) {
   Lead();
-  const auto act = ActInFlight("accountId=77");
+  const auto action = ActionInFlight("accountId=77");
   Lose(2);
   world.HoldCommands(false);
   world.Run();
   world.BeginTerm(2, leadership.LastClosed(), 2);
-  EXPECT_EQ(act->status, 200U) << act->body;
+  EXPECT_EQ(action->status, 200U) << action->body;
 
   Lead(3);
-  const auto unheard_of = ActInFlight("accountId=78");
+  const auto unheard_of = ActionInFlight("accountId=78");
   Lose(2);
   world.clock.AdvanceNs(901 * kNsPerMs);
   world.RunUntilAnswered(*unheard_of);
@@ -284,12 +284,12 @@ TEST_F(DefiniteAnswers, AnActThatHappenedIsAnsweredAndOneUnheardOfIsUnknown) {
   EXPECT_TRUE(world.AuditLines().back().contains("UNKNOWN"));
 }
 
-TEST_F(DefiniteAnswers, AnActWhoseIntentBecomesDurableTooLateIsNotBegun) {
+TEST_F(DefiniteResponses, AnActWhoseIntentBecomesDurableTooLateIsNotBegun) {
   Lead();
-  const auto act = Begin(kPost, "/admin/v1/account", "accountId=77", world.admin);
+  const auto action = Begin(kPost, "/admin/v1/account", "accountId=77", world.admin);
   Lose(2);  // before the loop learns that the line is durable
-  world.RunUntilAnswered(*act);
-  EXPECT_EQ(act->status, 307U) << act->body;
+  world.RunUntilAnswered(*action);
+  EXPECT_EQ(action->status, 307U) << action->body;
   EXPECT_EQ(world.DropCommands(), 0U);
   EXPECT_TRUE(world.AuditLines().back().contains("REFUSED"));
 }

@@ -105,9 +105,9 @@ TEST(BinanceErrors, OfPlacingAnOrder) {
                "symbol=BTCUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=150",
                world.maker);
   for (const Case& one : cases) {
-    const Answer answer = world.Signed(one.method, one.path, one.query, world.taker);
-    EXPECT_EQ(answer.status, one.status) << one.query;
-    EXPECT_EQ(answer.body, one.body) << one.query;
+    const Answer response = world.Signed(one.method, one.path, one.query, world.taker);
+    EXPECT_EQ(response.status, one.status) << one.query;
+    EXPECT_EQ(response.body, one.body) << one.query;
   }
 }
 
@@ -147,10 +147,10 @@ TEST(BinanceErrors, OfOtherEndpoints) {
   for (const Case& one : cases) {
     const bool is_public = one.path.contains("klines") || one.path.contains("exchangeInfo") ||
                            one.path.contains("ticker");
-    const Answer answer = is_public ? world.Send(one.method, one.path, one.query)
-                                    : world.Signed(one.method, one.path, one.query, world.taker);
-    EXPECT_EQ(answer.status, one.status) << one.path << '?' << one.query;
-    EXPECT_EQ(answer.body, one.body) << one.path << '?' << one.query;
+    const Answer response = is_public ? world.Send(one.method, one.path, one.query)
+                                      : world.Signed(one.method, one.path, one.query, world.taker);
+    EXPECT_EQ(response.status, one.status) << one.path << '?' << one.query;
+    EXPECT_EQ(response.body, one.body) << one.path << '?' << one.query;
   }
 }
 
@@ -159,10 +159,10 @@ TEST(BinanceErrors, AClosedMarketAndADisabledAccount) {
   world.Apply(world.commands.CreateAccount(3));
   const TestKey nobody{std::string(64, 'n'), "s"};
   world.keys.Add(nobody, AccountId(77), kPermissionRead | kPermissionTrade);
-  const Answer answer = world.Signed(
+  const Answer response = world.Signed(
       HttpMethod::kPost, kOrder,
       "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=100", nobody);
-  EXPECT_EQ(answer.body, Error(-2010, "This action is disabled on this account."));
+  EXPECT_EQ(response.body, Error(-2010, "This action is disabled on this account."));
 }
 
 }  // namespace

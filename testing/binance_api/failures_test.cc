@@ -20,8 +20,8 @@ std::string Limit(const std::string& price) {
 }
 
 // Runs until the loop's timer has fired; it uses the real clock.
-void RunUntilAnswered(World& world, const Answer& answer) {
-  for (int i = 0; i < 10'000 && answer.status == 0; ++i) {
+void RunUntilAnswered(World& world, const Answer& response) {
+  for (int i = 0; i < 10'000 && response.status == 0; ++i) {
     world.WaitForTimer();
     world.Run();
   }
@@ -189,16 +189,16 @@ TEST(BinanceFailures, OrdersAreCountedForEachAccountAndBounded) {
 
 TEST(BinanceFailures, AnswersAreForgottenOldestFirstWithinTheirBound) {
   BinanceGatewayConfig config;
-  config.orders.answer_bytes = 3'000;
+  config.orders.response_bytes = 3'000;
   World world(config);
   const std::string first = world.Sign(Limit("100"), world.maker);
-  const Answer answer = world.Send(kPost, kOrder, {}, first, world.maker.api_key);
+  const Answer response = world.Send(kPost, kOrder, {}, first, world.maker.api_key);
   for (int i = 0; i < 10; ++i) {
     world.Signed(kPost, kOrder, Limit(std::to_string(50 + i)), world.maker);
   }
   // The gateway has forgotten the answer, but the engine remembers the request, and history
   // provides the rest.
-  EXPECT_EQ(world.Send(kPost, kOrder, {}, first, world.maker.api_key).body, answer.body);
+  EXPECT_EQ(world.Send(kPost, kOrder, {}, first, world.maker.api_key).body, response.body);
 }
 
 TEST(BinanceFailures, HistoryThatLacksSomethingIsAnErrorAndNotAShorterList) {
@@ -206,9 +206,9 @@ TEST(BinanceFailures, HistoryThatLacksSomethingIsAnErrorAndNotAShorterList) {
   world.Signed(kPost, kOrder, Limit("100"), world.maker);
   world.FailHistory();
   for (const char* path : {"/api/v3/openOrders", "/api/v3/allOrders", "/api/v3/myTrades"}) {
-    const Answer answer = world.Signed(kGet, path, "symbol=BTCUSDT", world.maker);
-    EXPECT_EQ(answer.status, 503U) << path;
-    EXPECT_EQ(answer.body,
+    const Answer response = world.Signed(kGet, path, "symbol=BTCUSDT", world.maker);
+    EXPECT_EQ(response.status, 503U) << path;
+    EXPECT_EQ(response.body,
               R"({"code":-1001,"msg":"Internal error; unable to process your request. )"
               R"(Please try again."})");
   }

@@ -59,18 +59,18 @@ class TestRequest final : public HttpRequest {
 
 class TestResponder final : public HttpResponder {
  public:
-  explicit TestResponder(std::shared_ptr<Answer> answer) : answer_(std::move(answer)) {}
+  explicit TestResponder(std::shared_ptr<Answer> response) : response_(std::move(response)) {}
   void Send(HttpReply reply) override {
-    EXPECT_EQ(answer_->status, 0U) << "answered twice";
-    answer_->status = reply.status;
-    answer_->body = std::move(reply.body);
+    EXPECT_EQ(response_->status, 0U) << "answered twice";
+    response_->status = reply.status;
+    response_->body = std::move(reply.body);
     for (auto& [name, value] : reply.headers) {
-      answer_->headers.emplace_back(name, std::move(value));
+      response_->headers.emplace_back(name, std::move(value));
     }
   }
 
  private:
-  std::shared_ptr<Answer> answer_;
+  std::shared_ptr<Answer> response_;
 };
 
 struct Ed25519Pair {
@@ -126,14 +126,14 @@ std::shared_ptr<const KeyRecord> FixedKeys::Find(std::string_view api_key) const
   return tokens.Find(api_key);
 }
 
-void EchoFeed::Ask(MarketQuery query, std::function<void(std::string)> answer) {
+void EchoFeed::Ask(MarketQuery query, std::function<void(std::string)> response) {
   std::string text = "{\"kind\":" + std::to_string(static_cast<int>(query.kind)) + ",\"symbols\":[";
   for (const SymbolId symbol : query.symbols) {
     text += (text.back() == '[' ? "" : ",") + std::to_string(symbol.value());
   }
   text += "],\"array\":" + std::to_string(query.as_array ? 1 : 0) +
           ",\"limit\":" + std::to_string(query.limit) + "}";
-  answer(text);
+  response(text);
 }
 
 std::string Answer::Header(std::string_view name) const {
@@ -307,10 +307,10 @@ std::size_t World::DropCommands() {
   return command_ring_.Read([](std::span<const std::byte>) { return true; }, SIZE_MAX);
 }
 
-void World::BeginTerm(std::int64_t term, std::uint64_t ended_tenure, std::int32_t leader) {
+void World::BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t leader) {
   std::byte* at = events_.Claim(limits::kMaxEventBytes);
   auto event = Encode<sbe::LeadershipTerm>(at, limits::kMaxEventBytes);
-  event.position(position_).term(term).endedTenure(ended_tenure).leader(leader).reserved(0);
+  event.position(position_).term(term).endedTenure(ended_epoch).leader(leader).reserved(0);
   events_.Commit(kMessageHeaderBytes + event.encodedLength());
   events_.Publish();
   Run();
@@ -322,8 +322,8 @@ void World::Run() {
 }
 
 // The loop always has a timer that fires soon, so waiting for the audit log's writer ends.
-void World::RunUntilAnswered(const Answer& answer) {
-  for (int i = 0; i < 10'000 && answer.status == 0; ++i) {
+void World::RunUntilAnswered(const Answer& response) {
+  for (int i = 0; i < 10'000 && response.status == 0; ++i) {
     WaitForTimer();
     Run();
   }
@@ -365,7 +365,7 @@ Answer World::Signed(HttpMethod method, std::string_view path, const std::string
 std::shared_ptr<Answer> World::Start(HttpMethod method, std::string_view path,
                                      std::string_view query, std::string_view body,
                                      std::string_view api_key, std::string_view time_unit) {
-  auto answer = std::make_shared<Answer>();
+  auto response = std::make_shared<Answer>();
   const TestRequest request({.method = method,
                              .path = path,
                              .query = query,
@@ -374,10 +374,10 @@ std::shared_ptr<Answer> World::Start(HttpMethod method, std::string_view path,
                              .time_unit = time_unit,
                              .received_ns = clock.WallNs(),
                              .loop = path.starts_with("/admin") ? 0 : NextLoop()});
-  const auto responder = std::make_shared<TestResponder>(answer);
+  const auto responder = std::make_shared<TestResponder>(response);
   if (auto refused = gateway->Refuse(request)) {
     responder->Send(std::move(*refused));
-    return answer;
+    return response;
   }
   HttpHandler& handler = path.starts_with("/admin") ? admin_gateway->handler() : gateway->rest();
   handler.Handle(request, responder);
@@ -388,17 +388,17 @@ std::shared_ptr<Answer> World::Start(HttpMethod method, std::string_view path,
     }
     trading_[request.loop()]->Turn();
   }
-  return answer;
+  return response;
 }
 
 Answer World::Send(HttpMethod method, std::string_view path, std::string_view query,
                    std::string_view body, std::string_view api_key, std::string_view time_unit) {
-  const auto answer = Start(method, path, query, body, api_key, time_unit);
+  const auto response = Start(method, path, query, body, api_key, time_unit);
   Run();
   if (path.starts_with("/admin")) {
-    RunUntilAnswered(*answer);
+    RunUntilAnswered(*response);
   }
-  return *answer;
+  return *response;
 }
 
 std::unique_ptr<TestSocket> World::Connect(std::string_view query, std::string_view api_key,

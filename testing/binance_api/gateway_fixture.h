@@ -66,7 +66,7 @@ class EchoFeed final : public StreamFeed {
   void SubscribeStream(SubscriberId, StreamSink&, std::string) override {}
   void UnsubscribeStream(SubscriberId, StreamSink&, std::string) override {}
   void ForgetStreams(SubscriberId, StreamSink&) override {}
-  void Ask(MarketQuery query, std::function<void(std::string)> answer) override;
+  void Ask(MarketQuery query, std::function<void(std::string)> response) override;
 };
 
 // The parameters of a LIMIT order of BTCUSDT.
@@ -151,7 +151,7 @@ class World {
   // Passes commands to the engine and events to all readers until nothing is left.
   void Run();
   // Runs and waits until there is an answer.
-  void RunUntilAnswered(const Answer& answer);
+  void RunUntilAnswered(const Answer& response);
   // All lines of the audit log, oldest first.
   std::vector<std::string> AuditLines();
   // While true, Run takes no commands from the ring.
@@ -162,7 +162,7 @@ class World {
   // number.
   std::size_t ApplyWithoutRunning();
   // Publishes a LeadershipTerm after everything that has been applied.
-  void BeginTerm(std::int64_t term, std::uint64_t ended_tenure, std::int32_t leader);
+  void BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t leader);
   // Waits until a timer of the loop is due. The timers use the real clock.
   void WaitForTimer();
   void Apply(std::span<const std::byte> command, std::uint64_t account = 0);

@@ -83,13 +83,15 @@ class LoopsTest : public ::testing::Test {
   std::atomic<int> running_{0};
 };
 
-std::string BodyOf(const std::string& answer) { return answer.substr(answer.find("\r\n\r\n")); }
+std::string BodyOf(const std::string& response) {
+  return response.substr(response.find("\r\n\r\n"));
+}
 
 // The number of orders that the account has placed, as the answer says.
-int CountIn(const std::string& answer) {
+int CountIn(const std::string& response) {
   constexpr std::string_view kField = "X-MBX-ORDER-COUNT-10S: ";
-  const std::size_t at = answer.find(kField);
-  return at == std::string::npos ? -1 : std::stoi(answer.substr(at + kField.size()));
+  const std::size_t at = response.find(kField);
+  return at == std::string::npos ? -1 : std::stoi(response.substr(at + kField.size()));
 }
 
 // Each client has a connection on every loop and sends each order on all of them.
@@ -109,14 +111,14 @@ TEST_F(LoopsTest, AnAccountIsCountedOnceAndARepeatGetsTheFirstAnswer) {
         for (const auto& connection : connections) {
           connection->Send(order);
         }
-        std::set<std::string> answers;
+        std::set<std::string> responses;
         for (const auto& connection : connections) {
-          const std::string answer = connection->ReadAnswer();
-          EXPECT_THAT(answer, StartsWith("HTTP/1.1 200 "));
-          answers.insert(BodyOf(answer));
-          counts.insert(CountIn(answer));
+          const std::string response = connection->ReadResponse();
+          EXPECT_THAT(response, StartsWith("HTTP/1.1 200 "));
+          responses.insert(BodyOf(response));
+          counts.insert(CountIn(response));
         }
-        EXPECT_EQ(answers.size(), 1U) << "one order, one answer";
+        EXPECT_EQ(responses.size(), 1U) << "one order, one answer";
       }
       EXPECT_EQ(counts.size(), static_cast<std::size_t>(kOrders));
       EXPECT_EQ(*counts.rbegin(), kOrders);

@@ -13,30 +13,30 @@ constexpr std::string_view kOrder = "/api/v3/order";
 
 TEST(BinanceOrders, ARestingOrderIsAnsweredInFull) {
   World world;
-  const Answer answer = world.Signed(
+  const Answer response = world.Signed(
       kPost, kOrder, LimitParameters("BUY", "0.5", "100.25", "&newClientOrderId=mine-1"),
       world.maker);
-  EXPECT_EQ(answer.status, 200U);
-  EXPECT_EQ(answer.body,
+  EXPECT_EQ(response.status, 200U);
+  EXPECT_EQ(response.body,
             R"({"symbol":"BTCUSDT","orderId":1,"orderListId":-1,"clientOrderId":"mine-1",)"
             R"("transactTime":1700000000000,"price":"100.25000000","origQty":"0.50000000",)"
             R"("executedQty":"0.00000000","origQuoteOrderQty":"0.00000000",)"
             R"("cummulativeQuoteQty":"0.00000000","status":"NEW","timeInForce":"GTC",)"
             R"("type":"LIMIT","side":"BUY","workingTime":1700000000000,"fills":[],)"
             R"("selfTradePreventionMode":"NONE"})");
-  EXPECT_EQ(answer.Header("X-MBX-ORDER-COUNT-10S"), "1");
-  EXPECT_EQ(answer.Header("X-MBX-ORDER-COUNT-1D"), "1");
-  EXPECT_EQ(answer.Header("X-MBX-USED-WEIGHT-1M"), "0");
+  EXPECT_EQ(response.Header("X-MBX-ORDER-COUNT-10S"), "1");
+  EXPECT_EQ(response.Header("X-MBX-ORDER-COUNT-1D"), "1");
+  EXPECT_EQ(response.Header("X-MBX-USED-WEIGHT-1M"), "0");
 }
 
 TEST(BinanceOrders, AMarketOrderShowsItsFillsAndFees) {
   World world;
   world.Signed(kPost, kOrder, LimitParameters("SELL", "0.10000", "100.00"), world.maker);
   world.Signed(kPost, kOrder, LimitParameters("SELL", "0.10000", "101.00"), world.maker);
-  const Answer answer = world.Signed(
+  const Answer response = world.Signed(
       kPost, kOrder, "symbol=BTCUSDT&side=BUY&type=MARKET&quantity=0.15&newClientOrderId=m",
       world.taker);
-  EXPECT_EQ(answer.body,
+  EXPECT_EQ(response.body,
             R"({"symbol":"BTCUSDT","orderId":3,"orderListId":-1,"clientOrderId":"m",)"
             R"("transactTime":1700000000000,"price":"0.00000000","origQty":"0.15000000",)"
             R"("executedQty":"0.15000000","origQuoteOrderQty":"0.00000000",)"
@@ -145,9 +145,9 @@ TEST(BinanceOrders, ACancelHasItsOwnIdAndNamesTheOrders) {
   World world;
   world.Signed(kPost, kOrder, LimitParameters("BUY", "0.5", "100", "&newClientOrderId=mine"),
                world.maker);
-  const Answer answer = world.Signed(
+  const Answer response = world.Signed(
       kDelete, kOrder, "symbol=BTCUSDT&origClientOrderId=mine&newClientOrderId=bye", world.maker);
-  EXPECT_EQ(answer.body,
+  EXPECT_EQ(response.body,
             R"({"symbol":"BTCUSDT","origClientOrderId":"mine","orderId":1,"orderListId":-1,)"
             R"("clientOrderId":"bye","transactTime":1700000000000,"price":"100.00000000",)"
             R"("origQty":"0.50000000","executedQty":"0.00000000",)"
@@ -228,10 +228,10 @@ TEST(BinanceOrders, AmendKeepsThePriorityAndHasOtherNames) {
   World world;
   world.Signed(kPost, kOrder, LimitParameters("BUY", "0.5", "100", "&newClientOrderId=old"),
                world.maker);
-  const Answer answer =
+  const Answer response =
       world.Signed(kPut, "/api/v3/order/amend/keepPriority",
                    "symbol=BTCUSDT&orderId=1&newQty=0.2&newClientOrderId=new", world.maker);
-  EXPECT_EQ(answer.body,
+  EXPECT_EQ(response.body,
             R"({"transactTime":1700000000000,"executionId":2,"amendedOrder":{)"
             R"("symbol":"BTCUSDT","orderId":1,"orderListId":-1,"origClientOrderId":"old",)"
             R"("clientOrderId":"new","price":"100.00000000","qty":"0.20000000",)"

@@ -35,10 +35,10 @@ class OtherClusters : public ::testing::Test {
 TEST_F(OtherClusters, AnOrderForAnotherIsSentToItsLeaderWithTheMapsEpoch) {
   view_.Set(testing_support::TwoClusters());
   const std::string text = world_.Sign(Bid("ETHUSDT"), world_.maker);
-  const Answer answer = world_.Send(kPost, kOrder, "", text, world_.maker.api_key);
-  EXPECT_EQ(answer.status, 307U);
-  EXPECT_EQ(answer.Header("Location"), "http://b-1:8080/api/v3/order");
-  EXPECT_EQ(answer.body,
+  const Answer response = world_.Send(kPost, kOrder, "", text, world_.maker.api_key);
+  EXPECT_EQ(response.status, 307U);
+  EXPECT_EQ(response.Header("Location"), "http://b-1:8080/api/v3/order");
+  EXPECT_EQ(response.body,
             std::string(R"({"code":-1008,"msg":"Nothing was done: ETHUSDT is traded on another )") +
                 R"(cluster. Send it to http://b-1:8080.",)" + kNodesOfB + "}");
   const Answer own = world_.Signed(kPost, kOrder, Bid("BTCUSDT"), world_.maker);
@@ -80,10 +80,10 @@ TEST_F(OtherClusters, AClusterThatIsAwayIsAnsweredFor) {
     node.role = NodeRole::kUnreachable;
   }
   view_.Set(std::make_shared<const PartitionState>(std::move(parts)));
-  const Answer answer = world_.Signed(kPost, kOrder, Bid("ETHUSDT"), world_.maker);
-  EXPECT_EQ(answer.status, 503U);
-  EXPECT_EQ(answer.Header("Retry-After"), "1");
-  EXPECT_EQ(answer.body,
+  const Answer response = world_.Signed(kPost, kOrder, Bid("ETHUSDT"), world_.maker);
+  EXPECT_EQ(response.status, 503U);
+  EXPECT_EQ(response.Header("Retry-After"), "1");
+  EXPECT_EQ(response.body,
             R"({"code":-1001,"msg":"Cluster B does not answer at present: nothing was done. )"
             R"(Send the same request again."})");
   EXPECT_EQ(world_.Signed(kPost, kOrder, Bid("BTCUSDT"), world_.maker).status, 200U);

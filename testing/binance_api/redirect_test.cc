@@ -17,7 +17,7 @@ using testing_support::FakeRequest;
 
 TEST_F(RedirectTest, AFollowerSendsEverySignedRequestToTheLeader) {
   Lose(2);
-  world.BeginTerm(7, Leadership::kNoTenure, 2);
+  world.BeginTerm(7, Leadership::kNoIngressEpoch, 2);
   const std::string body = world.Sign(Limit("100"), world.maker);
   const Answer order = world.Send(kPost, kOrder, "x=1", body, world.maker.api_key);
   EXPECT_NE(order.status, 307U) << "an invalid request must not be redirected";
@@ -99,7 +99,7 @@ TEST_F(RedirectTest, ARequestThatGoesRoundEndsWith503) {
 TEST_F(RedirectTest, WithoutALeaderARequestIsHeldThenToldToComeAgain) {
   const auto order = Begin(kPost, kOrder, Limit("100"), world.maker);
   const auto query = Begin(kGet, kAccount, "", world.maker);
-  const auto act = Begin(kPost, "/admin/v1/account", "accountId=77", world.admin);
+  const auto action = Begin(kPost, "/admin/v1/account", "accountId=77", world.admin);
   world.Run();
   EXPECT_EQ(order->status, 0U);
   EXPECT_EQ(counters().held_now.load(), 3U);
@@ -108,11 +108,11 @@ TEST_F(RedirectTest, WithoutALeaderARequestIsHeldThenToldToComeAgain) {
   world.Run();
   EXPECT_EQ(order->status, 0U);
   world.clock.AdvanceNs(2 * kNsPerMs);
-  for (const auto& answer : {order, query, act}) {
-    world.RunUntilAnswered(*answer);
-    EXPECT_EQ(answer->status, 503U);
-    EXPECT_EQ(answer->Header("Retry-After"), "1");
-    EXPECT_EQ(answer->body,
+  for (const auto& response : {order, query, action}) {
+    world.RunUntilAnswered(*response);
+    EXPECT_EQ(response->status, 503U);
+    EXPECT_EQ(response->Header("Retry-After"), "1");
+    EXPECT_EQ(response->body,
               R"({"code":-1001,"msg":"Nothing was done: no leader is known at present. Send the )"
               R"(same request again.","leader":-1,"term":0,"rest":null,"sbe":null})");
   }
@@ -126,7 +126,7 @@ TEST_F(RedirectTest, WhatIsHeldIsServedWhenThisNodeTakesOver) {
   const auto order = world.Start(kPost, kOrder, {}, body, world.maker.api_key);
   const auto twice = world.Start(kPost, kOrder, {}, body, world.maker.api_key);
   const auto query = Begin(kGet, kAccount, "", world.maker);
-  const auto act = Begin(kPost, "/admin/v1/account", "accountId=77", world.admin);
+  const auto action = Begin(kPost, "/admin/v1/account", "accountId=77", world.admin);
   world.Run();
   leadership.SetLeader(1);
   world.Run();
@@ -135,19 +135,19 @@ TEST_F(RedirectTest, WhatIsHeldIsServedWhenThisNodeTakesOver) {
   EXPECT_EQ(order->status, 200U) << order->body;
   EXPECT_EQ(twice->body, order->body);
   EXPECT_EQ(query->status, 200U) << query->body;
-  world.RunUntilAnswered(*act);
-  EXPECT_EQ(act->status, 200U) << act->body;
+  world.RunUntilAnswered(*action);
+  EXPECT_EQ(action->status, 200U) << action->body;
   EXPECT_EQ(counters().served_late.load(), 4U);
 }
 
 TEST_F(RedirectTest, WhatIsHeldIsSentOnWhenALeaderIsKnown) {
   const auto order = Begin(kPost, kOrder, Limit("100"), world.maker);
-  const auto act = Begin(kPost, "/admin/v1/account", "accountId=77", world.admin);
+  const auto action = Begin(kPost, "/admin/v1/account", "accountId=77", world.admin);
   world.Run();
   leadership.SetLeader(3);
   world.Run();
   EXPECT_EQ(order->Header("Location"), "https://[::1]:8083/api/v3/order");
-  EXPECT_EQ(act->Header("Location"), "https://[::1]:8083/admin/v1/account");
+  EXPECT_EQ(action->Header("Location"), "https://[::1]:8083/admin/v1/account");
 }
 
 // The node loses the leadership while the engine checks whether the order may be cancelled.
@@ -155,15 +155,15 @@ TEST_F(RedirectTest, AnOrderThatIsServedLateCountsOnce) {
   Lead();
   EXPECT_EQ(world.Signed(kPost, kOrder, Limit("100"), world.maker).status, 200U);
   const auto replace = [this](const std::string& price) {
-    auto answer = Begin(kPost, "/api/v3/order/cancelReplace",
-                        Limit(price) + "&cancelReplaceMode=ALLOW_FAILURE&cancelOrderId=1" +
-                            "&cancelRestrictions=ONLY_NEW",
-                        world.maker);
+    auto response = Begin(kPost, "/api/v3/order/cancelReplace",
+                          Limit(price) + "&cancelReplaceMode=ALLOW_FAILURE&cancelOrderId=1" +
+                              "&cancelRestrictions=ONLY_NEW",
+                          world.maker);
     leadership.Close();
     world.Run();
-    EXPECT_EQ(answer->status, 0U) << answer->body;
+    EXPECT_EQ(response->status, 0U) << response->body;
     Lead(2);
-    return answer;
+    return response;
   };
   const auto placed = replace("101");
   EXPECT_EQ(placed->status, 200U) << placed->body;
@@ -276,9 +276,9 @@ TEST_F(RedirectTest, AWebSocketEndsWhenItsNodeNoLongerLeads) {
   EXPECT_EQ(busy->closed_with, 0U) << "its request has no answer yet";
   EXPECT_EQ(world.DropCommands(), 1U);
   world.BeginTerm(2, leadership.LastClosed(), 2);
-  const std::string answer = busy->Take();
-  EXPECT_TRUE(answer.starts_with(R"({"id":1,"status":503,"error":{"code":-1008,)")) << answer;
-  EXPECT_TRUE(answer.contains(R"("leader":2)")) << answer;
+  const std::string response = busy->Take();
+  EXPECT_TRUE(response.starts_with(R"({"id":1,"status":503,"error":{"code":-1008,)")) << response;
+  EXPECT_TRUE(response.contains(R"("leader":2)")) << response;
   for (int i = 0; i < 1'000 && busy->closed_with == 0; ++i) {
     world.WaitForTimer();
     world.Run();

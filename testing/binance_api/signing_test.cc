@@ -138,9 +138,9 @@ TEST(BinanceSigning, KeysAndPermissions) {
   EXPECT_EQ(world.Signed(kGet, kAccount, "", world.reader_only).status, 200U);
   EXPECT_EQ(world.Signed(kPost, kOrder, "symbol=BTCUSDT", world.reader_only).body, kBadKey);
   const TestKey wrong{world.maker.api_key, "wrong"};
-  const Answer answer = world.Signed(kGet, kAccount, "", wrong);
-  EXPECT_EQ(answer.body, kBadSignature);
-  EXPECT_EQ(answer.status, 400U);
+  const Answer response = world.Signed(kGet, kAccount, "", wrong);
+  EXPECT_EQ(response.body, kBadSignature);
+  EXPECT_EQ(response.status, 400U);
   // Public requests ignore the key.
   EXPECT_EQ(world.Send(kGet, "/api/v3/ping", {}, {}, "no-key!").status, 200U);
 }

@@ -249,21 +249,21 @@ TEST(BinanceUserStream, OneOfAnAccountOnAConnectionAndItCanBeEnded) {
 
 TEST(BinanceUserStream, OperatorsAreAnsweredWhileCustomersComeAndGo) {
   World world;
-  const auto expect_answers = [&world](const std::string& when) {
+  const auto expect_responses = [&world](const std::string& when) {
     for (const auto& [method, path, parameters] :
          {std::tuple(kPost, "/admin/v1/deposit",
                      "accountId=2&asset=USDT&amount=1&source=1&number=9"),
           std::tuple(HttpMethod::kGet, "/admin/v1/account", "accountId=2")}) {
       world.clock.AdvanceNs(1'000'000);  // a different request
       const std::string text = world.Sign(parameters, world.admin);
-      const bool is_act = method == kPost;
-      const auto answer =
-          world.Start(method, path, is_act ? "" : text, is_act ? text : "", world.admin.api_key);
-      for (int i = 0; i < 100 && answer->status == 0; ++i) {
+      const bool is_action = method == kPost;
+      const auto response = world.Start(method, path, is_action ? "" : text, is_action ? text : "",
+                                        world.admin.api_key);
+      for (int i = 0; i < 100 && response->status == 0; ++i) {
         world.Run();
         world.WaitForTimer();
       }
-      EXPECT_EQ(answer->status, 200U) << path << " " << when;
+      EXPECT_EQ(response->status, 200U) << path << " " << when;
     }
   };
   std::vector<std::unique_ptr<TestSocket>> sockets;
@@ -271,13 +271,13 @@ TEST(BinanceUserStream, OperatorsAreAnsweredWhileCustomersComeAndGo) {
     sockets.push_back(Subscribed(world, world.maker));
     sockets.push_back(Subscribed(world, world.taker));
   }
-  expect_answers("while they are there");
+  expect_responses("while they are there");
   for (const auto& socket : sockets) {
     socket->session->OnClosed();
   }
   sockets.clear();
   world.Run();
-  expect_answers("when they have gone");
+  expect_responses("when they have gone");
 }
 
 TEST(BinanceUserStream, ARevokedKeyEndsItsStream) {

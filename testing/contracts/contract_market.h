@@ -48,12 +48,13 @@ class ContractMarket {
                               .rules = {.maker_fee_ppm = 200, .taker_fee_ppm = 500}}),
            Bytes(SetContract{.symbol = kPerpetual, .first_mark = price, .fund = kFund})});
     for (std::uint64_t account = 1; account <= accounts; ++account) {
-      Apply({Bytes(CreateAccount{.target = account}),
-             Bytes(MoveFunds{.target = account, .asset = 2, .amount = money, .number = account}),
-             Bytes(ChangeHolding{.account = account, .change = kWallet, .value = money})});
+      Apply(
+          {Bytes(CreateAccount{.target = account}),
+           Bytes(AdjustBalance{.target = account, .asset = 2, .amount = money, .number = account}),
+           Bytes(ChangeHolding{.account = account, .change = kWallet, .value = money})});
     }
     for (int second = 0; second < 5; ++second) {
-      PassSecond(price);
+      OnSecond(price);
     }
   }
 
@@ -84,7 +85,7 @@ class ContractMarket {
     }
   }
   // Returns the events of the new second.
-  Events PassSecond(std::int64_t price) {
+  Events OnSecond(std::int64_t price) {
     Post(price);
     now_ns += kNsPerSecond;
     return Send(Bytes(Tick{}));

@@ -74,8 +74,8 @@ void Restore(ContractMarket& market) {
 }
 
 // What a query says of an account's holding.
-sbe::HoldingRow HoldingOf(ContractMarket& market, std::uint64_t account,
-                          std::vector<std::byte>& row) {
+sbe::HoldingRow PositionOf(ContractMarket& market, std::uint64_t account,
+                           std::vector<std::byte>& row) {
   market.engine.Query(testing::Bytes(Query{.account = account, .kind = 10}));
   row = LastOf<sbe::HoldingRow>(market.sink.Take());
   return Decode<sbe::HoldingRow>(row);
@@ -100,11 +100,11 @@ TEST(ContractsTest, ATradeOpensHoldingsOnBothSides) {
   const Events events = market.Send(Bytes(Order(2, kBuy, 60'000, 500)));
   EXPECT_EQ(ReasonOf(events), RejectReason::NONE);
   std::vector<std::byte> row;
-  const auto buyer = HoldingOf(market, 2, row);
+  const auto buyer = PositionOf(market, 2, row);
   EXPECT_EQ(buyer.quantity(), 500);
   EXPECT_EQ(buyer.averagePrice(), 60'000 * kUsdt);
   EXPECT_EQ(buyer.initialMargin(), 1'500 * kUsdt);  // 30,000 at a leverage of 20
-  EXPECT_EQ(HoldingOf(market, 1, row).quantity(), -500);
+  EXPECT_EQ(PositionOf(market, 1, row).quantity(), -500);
   EXPECT_EQ(WalletOf(market, 2), 99'985 * kUsdt);  // the taker's fee is 0.05 %
   EXPECT_EQ(WalletOf(market, 1), 99'994 * kUsdt);
   ExpectHealthy(market);
@@ -153,13 +153,13 @@ TEST(ContractsTest, AHoldingWithoutEnoughMarginIsSold) {
   // that buys it must be above the price at which nothing would be left.
   market.Send(Bytes(Order(3, kBuy, 50'100, 1'000)));
   std::vector<std::byte> row;
-  EXPECT_EQ(HoldingOf(market, 2, row).quantity(), 1'000);
-  market.PassSecond(50'300 * kUsdt);
-  EXPECT_EQ(HoldingOf(market, 2, row).quantity(), 1'000);
-  Events events = market.PassSecond(50'250 * kUsdt);
+  EXPECT_EQ(PositionOf(market, 2, row).quantity(), 1'000);
+  market.OnSecond(50'300 * kUsdt);
+  EXPECT_EQ(PositionOf(market, 2, row).quantity(), 1'000);
+  Events events = market.OnSecond(50'250 * kUsdt);
   const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(events);
   EXPECT_EQ(Decode<sbe::MarkPrice>(mark).mark(), 50'250 * kUsdt);
-  EXPECT_LT(HoldingOf(market, 2, row).quantity(), 1'000);
+  EXPECT_LT(PositionOf(market, 2, row).quantity(), 1'000);
   ExpectHealthy(market);
 }
 
@@ -168,10 +168,10 @@ TEST(ContractsTest, FundingGoesFromOneSideToTheOther) {
   market.Send(Bytes(Order(1, kSell, 60'000, 500)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 500)));
   const std::int64_t before = WalletOf(market, 2);
-  const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(market.PassSecond(60'000 * kUsdt));
+  const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(market.OnSecond(60'000 * kUsdt));
   const std::int64_t due_ns = Decode<sbe::MarkPrice>(mark).nextFundingNs();
   while (market.now_ns < due_ns) {
-    market.PassSecond(60'000 * kUsdt);
+    market.OnSecond(60'000 * kUsdt);
   }
   // The premium is 0, so the rate is the interest: 0.01 % of 30,000.
   EXPECT_EQ(WalletOf(market, 2), before - 3 * kUsdt);
@@ -186,7 +186,7 @@ TEST(ContractsTest, ADelistedContractClosesAllHoldings) {
   market.Send(Bytes(testing::DelistContract{.symbol = kPerpetual}));
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(2, kBuy, 60'000, 500)))), RejectReason::ONLY_REDUCING);
   for (int second = 0; second < 30 * 60 + 2; ++second) {
-    market.PassSecond(61'000 * kUsdt);
+    market.OnSecond(61'000 * kUsdt);
   }
   EXPECT_EQ(WalletOf(market, 2), (99'985 + 500) * kUsdt);
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(2, kBuy, 60'000, 500)))), RejectReason::MARKET_CLOSED);
@@ -285,7 +285,7 @@ TEST(ContractsTest, AHoldingIsLiquidatedUnderASmallestNotionalBeyondAllAmounts) 
   const testing::SetSymbolRules rules{.symbol = kPerpetual, .rules = {.min_notional = INT64_MAX}};
   ASSERT_EQ(ReasonOf(market.Send(Bytes(rules))), RejectReason::NONE);
   for (int second = 0; second < 60; ++second) {
-    market.PassSecond(55'000 * kUsdt);
+    market.OnSecond(55'000 * kUsdt);
   }
   EXPECT_EQ(WalletOf(market, 2), 0);
   ExpectHealthy(market);
@@ -312,7 +312,7 @@ TEST(ContractsTest, FillOrKillDoesNotCountOrdersThatItsOwnTradesCancel) {
   all.time_in_force = testing::kFok;
   EXPECT_EQ(EndOf(market.Send(Bytes(all)), 3), sbe::EndReason::FILL_OR_KILL);
   std::vector<std::byte> row;
-  EXPECT_EQ(HoldingOf(market, 2, row).quantity(), 500);
+  EXPECT_EQ(PositionOf(market, 2, row).quantity(), 500);
 }
 
 // ---- margin calls ----
@@ -330,15 +330,15 @@ TEST(ContractsTest, MarginIsCalledOnceUntilTheHoldingHasRecovered) {
   // With this book the mark is the index.
   market.Send(Bytes(Order(1, kBuy, 1, 1)));
   // 9,970 USDT and 1 BTC: the equity is 5/4 of the margin of 0.5 % at 50,344.65.
-  EXPECT_EQ(CallsIn(market.PassSecond(50'345 * kUsdt)), 0);
-  const std::vector<std::byte> call = LastOf<sbe::MarginCall>(market.PassSecond(50'344 * kUsdt));
+  EXPECT_EQ(CallsIn(market.OnSecond(50'345 * kUsdt)), 0);
+  const std::vector<std::byte> call = LastOf<sbe::MarginCall>(market.OnSecond(50'344 * kUsdt));
   EXPECT_EQ(Decode<sbe::MarginCall>(call).header().account(), 2U);
   EXPECT_EQ(Decode<sbe::MarginCall>(call).profit(), -9'656 * kUsdt);
   EXPECT_EQ(Decode<sbe::MarginCall>(call).maintenanceMargin(), 25'172'000'000);
   for (const std::int64_t usdt : {50'300, 50'400, 50'300, 51'000}) {
-    EXPECT_EQ(CallsIn(market.PassSecond(usdt * kUsdt)), 0) << usdt;
+    EXPECT_EQ(CallsIn(market.OnSecond(usdt * kUsdt)), 0) << usdt;
   }
-  EXPECT_EQ(CallsIn(market.PassSecond(50'300 * kUsdt)), 1);
+  EXPECT_EQ(CallsIn(market.OnSecond(50'300 * kUsdt)), 1);
 }
 
 // ---- states that are rare ----
@@ -353,10 +353,10 @@ TEST(ContractsTest, AnotherMarginTypeEndsTheLiquidationOfAHoldingThatIsGone) {
   set(testing::kLeverage, 100);
   market.Send(Bytes(Order(1, kSell, 60'000, 100)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 100)));
-  market.PassSecond(58'000 * kUsdt);  // the fund takes it over
+  market.OnSecond(58'000 * kUsdt);  // the fund takes it over
   EXPECT_EQ(set(testing::kMarginType, 0), RejectReason::NONE);
   EXPECT_EQ(set(testing::kMarginType, 1), RejectReason::NONE);
-  market.PassSecond(58'000 * kUsdt);
+  market.OnSecond(58'000 * kUsdt);
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(2, kBuy, 58'000, 1)))), RejectReason::NONE);
 }
 
@@ -370,7 +370,7 @@ TEST(ContractsTest, AClosingThatTakesSecondsHasOneMark) {
   market.Send(Bytes(testing::DelistContract{.symbol = kPerpetual}));
   const std::int64_t closes_ns = market.now_ns + 1'800 * kNsPerSecond;
   while (market.now_ns + kNsPerSecond < closes_ns) {
-    market.PassSecond(60'000 * kUsdt);
+    market.OnSecond(60'000 * kUsdt);
   }
   // One entry in each second, and so 1,000 holdings at most. The index would move the mean.
   market.Post(30'000 * kUsdt);
@@ -405,7 +405,7 @@ TEST(ContractsTest, AnAskBeyondAllAmountsDoesNotMoveThePremium) {
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Reducing(Order(2, kSell, 100'000'000'000, 1))))),
             RejectReason::NONE);
   for (int second = 0; second < 5; ++second) {
-    const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(market.PassSecond(60'000 * kUsdt));
+    const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(market.OnSecond(60'000 * kUsdt));
     EXPECT_EQ(Decode<sbe::MarkPrice>(mark).premium(), 0);
   }
 }
@@ -421,7 +421,7 @@ NewOrder Stop(std::uint64_t account, std::uint8_t side, std::int64_t usdt, std::
 
 TEST(ContractsTest, AStopOnTheMarkClosesWhatIsHeldWhenItIsReached) {
   ContractMarket market(3);
-  NewOrder stop = Stop(2, kSell, 59'000, kWholeHolding);
+  NewOrder stop = Stop(2, kSell, 59'000, kWholePosition);
   stop.reduce_only = true;
   stop.on_mark = true;
   EXPECT_EQ(ReasonOf(market.Send(Bytes(stop))), RejectReason::NONE);  // before anything is held
@@ -431,10 +431,10 @@ TEST(ContractsTest, AStopOnTheMarkClosesWhatIsHeldWhenItIsReached) {
   market.Send(Bytes(Order(3, kBuy, 58'900, 1'000)));
   market.Send(Bytes(Order(1, kSell, 58'900, 1)));
   std::vector<std::byte> row;
-  market.PassSecond(59'001 * kUsdt);
-  EXPECT_EQ(HoldingOf(market, 2, row).quantity(), 700);
-  market.PassSecond(58'950 * kUsdt);
-  EXPECT_EQ(HoldingOf(market, 3, row).quantity(), 701);
+  market.OnSecond(59'001 * kUsdt);
+  EXPECT_EQ(PositionOf(market, 2, row).quantity(), 700);
+  market.OnSecond(58'950 * kUsdt);
+  EXPECT_EQ(PositionOf(market, 3, row).quantity(), 701);
   EXPECT_EQ(ReasonOf(market.Send(Bytes(stop))), RejectReason::TRIGGER_REACHED);
   ExpectHealthy(market);
 }
@@ -450,7 +450,7 @@ TEST(ContractsTest, AStopNeedsItsMarginOnlyWhenItIsReached) {
       LastOf<sbe::ExecutionReport>(market.Send(Bytes(Order(3, kBuy, 60'100, 1))));
   EXPECT_EQ(Decode<sbe::ExecutionReport>(end).endReason(), sbe::EndReason::REJECTED);
   std::vector<std::byte> row;
-  EXPECT_EQ(HoldingOf(market, 1, row).quantity(), -2);
+  EXPECT_EQ(PositionOf(market, 1, row).quantity(), -2);
   ExpectHealthy(market);
 }
 
@@ -501,7 +501,7 @@ TEST(ContractsTest, ASnapshotGoesOnAsTheMarketThatWroteIt) {
     } else {
       price += static_cast<std::int64_t>(draw(801)) - 400;
       price = std::max<std::int64_t>(price, 1'000);
-      ASSERT_EQ(market.PassSecond(price * kUsdt), copy.PassSecond(price * kUsdt)) << step;
+      ASSERT_EQ(market.OnSecond(price * kUsdt), copy.OnSecond(price * kUsdt)) << step;
       continue;
     }
     const Events events = market.Apply(commands);

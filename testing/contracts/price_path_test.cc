@@ -44,7 +44,7 @@ class LeveragedCrowd {
     for (const auto& [time_ns, entry] : market_.log) {
       model_.Apply(++position, time_ns, entry);
     }
-    Send({Bytes(MoveFunds{
+    Send({Bytes(AdjustBalance{
               .target = maker_, .asset = 2, .amount = kMakersMoney, .number = maker_ + 1}),
           Bytes(ChangeHolding{.account = maker_, .change = kWallet, .value = kMakersMoney})});
     for (std::uint64_t account = 1; account < maker_; ++account) {
@@ -157,9 +157,9 @@ class LeveragedCrowd {
       const std::int64_t equity = book.money + value - book.cost;
       if (book.lots != 0 && equity <= std::abs(value) / 200) {
         EXPECT_GT(equity, 0) << "account " << account;
-        const auto answer = Place(account, kBuy, 1'000, 1, kIoc).front();
-        ASSERT_EQ(ReadMessageHeader(answer).template_id, sbe::Reject::sbeTemplateId()) << account;
-        EXPECT_EQ(Decode<sbe::Reject>(answer).reason(), sbe::RejectReason::IN_LIQUIDATION);
+        const auto response = Place(account, kBuy, 1'000, 1, kIoc).front();
+        ASSERT_EQ(ReadMessageHeader(response).template_id, sbe::Reject::sbeTemplateId()) << account;
+        EXPECT_EQ(Decode<sbe::Reject>(response).reason(), sbe::RejectReason::IN_LIQUIDATION);
       }
     }
   }

@@ -51,7 +51,7 @@ ContractGenerator::ContractGenerator(std::uint64_t seed)
   limits_.max_account_symbols = random_.Pick<std::uint32_t>({12, 512, 512, 512});
   limits_.max_requests = 256;
   limits_.steps_in_entry = random_.Pick<std::uint32_t>({1, 2, 64});
-  limits_.holdings_in_entry = random_.Pick<std::uint32_t>({1, 3, 1'000});
+  limits_.positions_in_entry = random_.Pick<std::uint32_t>({1, 3, 1'000});
   // The order of creation is not that of the ids.
   const std::vector<std::vector<std::uint32_t>> ids = {{1}, {2, 1}, {3, 1, 2}};
   for (const std::uint32_t id : random_.Pick(ids)) {
@@ -71,10 +71,10 @@ std::vector<Step> ContractGenerator::Opening() {
       Bytes(CreateSymbol{.symbol = kSpotSymbol, .name = "SPOT"})};
   for (std::int64_t account = accounts_; account > 0; --account) {
     commands.push_back(Bytes(CreateAccount{.target = As<std::uint64_t>(account)}));
-    commands.push_back(Bytes(MoveFunds{.target = As<std::uint64_t>(account),
-                                       .asset = kMoneyAsset,
-                                       .amount = 10'000'000 * kOneUsdt,
-                                       .number = ++last_number_}));
+    commands.push_back(Bytes(AdjustBalance{.target = As<std::uint64_t>(account),
+                                           .asset = kMoneyAsset,
+                                           .amount = 10'000'000 * kOneUsdt,
+                                           .number = ++last_number_}));
   }
   // Before there is a contract.
   commands.push_back(Bytes(SetContract{.symbol = kSpotSymbol}));
@@ -118,9 +118,9 @@ void ContractGenerator::PassTime() {
   silent_ = random_.Between(0, 299) == 0 ? 6 : std::max(0, silent_ - 1);
   for (Market& market : markets_) {
     const bool jumps = random_.Between(0, 999) < wildness_;
-    const std::int64_t most_ppm = jumps ? random_.Pick<std::int64_t>({30'000, 250'000}) : 4'000;
-    market.price = std::clamp(Moved(market.price, random_.Between(-most_ppm, most_ppm)),
-                              5 * kOneUsdt, 10'000 * kOneUsdt);
+    const std::int64_t max_ppm = jumps ? random_.Pick<std::int64_t>({30'000, 250'000}) : 4'000;
+    market.price = std::clamp(Moved(market.price, random_.Between(-max_ppm, max_ppm)), 5 * kOneUsdt,
+                              10'000 * kOneUsdt);
     market.tilt_ppm = random_.Chance(1) ? As<int>(random_.Between(-8'000, 8'000)) : market.tilt_ppm;
     const bool all_post = jumps || pace == 0 || pace >= 300;
     for (std::uint32_t feed = 0; feed < kFeedAccounts; ++feed) {
@@ -161,10 +161,9 @@ Origin ContractGenerator::RandomOrigin() {
 }
 
 std::int64_t ContractGenerator::RandomPrice(const Market& market) {
-  const std::int64_t most_ppm = random_.Pick<std::int64_t>({2'000, 2'000, 9'000, 9'000, 60'000});
-  const std::int64_t ppm = random_.Chance(2)
-                               ? random_.Between(-limits::kPpm, limits::kPpm)
-                               : market.tilt_ppm + random_.Between(-most_ppm, most_ppm);
+  const std::int64_t max_ppm = random_.Pick<std::int64_t>({2'000, 2'000, 9'000, 9'000, 60'000});
+  const std::int64_t ppm = random_.Chance(2) ? random_.Between(-limits::kPpm, limits::kPpm)
+                                             : market.tilt_ppm + random_.Between(-max_ppm, max_ppm);
   return std::max<std::int64_t>(1, Moved(market.price, ppm) / market.Tick());
 }
 
@@ -180,15 +179,17 @@ Message ContractGenerator::RandomOrder(const model::ModelEngine& model) {
       .client_order_id = random_.Chance(10) ? "a" + std::to_string(random_.Between(0, 3)) : "",
       .origin = RandomOrigin()};
   const model::Wallet wallet = WalletOf(model, order.account);
-  const auto stake = std::ranges::find(wallet.stakes, market.id, &model::Stake::contract);
-  const bool has_stake = stake != wallet.stakes.end();
+  const auto contract_account =
+      std::ranges::find(wallet.contract_accounts, market.id, &model::ContractAccount::contract);
+  const bool has_contract_account = contract_account != wallet.contract_accounts.end();
   // Up to a little more than the wallet allows.
-  const model::Wide power =
-      std::max<model::Wide>(wallet.money, kOneUsdt) * (has_stake ? stake->leverage : 20);
+  const model::Wide power = std::max<model::Wide>(wallet.money, kOneUsdt) *
+                            (has_contract_account ? contract_account->leverage : 20);
   const std::int64_t most = model::Narrow(power * PowerOfTen(market.quantity_scale) / market.price);
   order.quantity = random_.Between(1, 2 + most / random_.Pick<std::int64_t>({1, 1, 3, 20}));
   order.holding_side = As<std::uint8_t>(wallet.is_hedged ? random_.Between(1, 2) : 0);
-  const std::int64_t held = has_stake ? stake->holdings[order.holding_side == 2].lots : 0;
+  const std::int64_t held =
+      has_contract_account ? contract_account->holdings[order.holding_side == 2].lots : 0;
   if (held != 0 && random_.Chance(30)) {
     order.side = held > 0 ? kSell : kBuy;
     order.quantity = random_.Chance(50) ? std::abs(held) : random_.Between(1, std::abs(held) + 1);
@@ -214,7 +215,7 @@ void ContractGenerator::AddTrigger(const Market& market, NewOrder& order) {
   order.time_in_force = order.price != 0 ? order.time_in_force : kGtc;
   order.trigger = RandomPrice(market);
   order.on_mark = random_.Chance(50);
-  order.quantity = random_.Chance(15) ? kWholeHolding : order.quantity;
+  order.quantity = random_.Chance(15) ? kWholePosition : order.quantity;
 }
 
 Message ContractGenerator::ChangeOrder(const model::ModelEngine& model) {

@@ -49,9 +49,11 @@ void CountRule(const Message& event, RuleCounts& counts) {
 // A loss that no holding stands for any more: nobody would ever pay it.
 void ExpectNoDebts(const model::Futures& futures) {
   for (const auto& [holder, wallet] : futures.wallets) {
-    const bool holds = std::ranges::any_of(wallet.stakes, [](const model::Stake& stake) {
-      return !stake.is_isolated && (stake.holdings[0].lots != 0 || stake.holdings[1].lots != 0);
-    });
+    const bool holds = std::ranges::any_of(
+        wallet.contract_accounts, [](const model::ContractAccount& contract_account) {
+          return !contract_account.is_isolated &&
+                 (contract_account.holdings[0].lots != 0 || contract_account.holdings[1].lots != 0);
+        });
     EXPECT_TRUE(holds || holder >= model::kFirstFund || wallet.money >= 0)
         << "account " << holder << " has " << model::Narrow(wallet.money);
   }

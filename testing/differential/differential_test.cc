@@ -149,7 +149,7 @@ class TriggersMustBePassed final : public model::ModelEngine {
 };
 
 template <class Broken>
-void ExpectFoundAndShrunk(std::size_t most_steps) {
+void ExpectFoundAndShrunk(std::size_t max_steps) {
   const MachineFactory broken = [](const EngineLimits& limits) {
     return std::make_unique<ModelMachine>(std::make_unique<Broken>(limits));
   };
@@ -158,11 +158,11 @@ void ExpectFoundAndShrunk(std::size_t most_steps) {
     if (!found) {
       continue;
     }
-    Run small = Shrink(found->run, MakeModelMachine, broken, kMostReplays);
+    Run small = Shrink(found->run, MakeModelMachine, broken, kMaxReplays);
     const auto mismatch = Replay(small, MakeModelMachine, broken);
     ASSERT_TRUE(mismatch.has_value());
     const std::string text = Describe(small, *mismatch);
-    EXPECT_LE(small.steps.size(), most_steps) << text;
+    EXPECT_LE(small.steps.size(), max_steps) << text;
     EXPECT_NE(text.find("\n> "), std::string::npos);
     EXPECT_NE(text.find("# right:"), std::string::npos);
     return;

@@ -93,11 +93,11 @@ std::vector<Step> Generator::Opening() {
   for (std::uint64_t account = 1; account <= kAccounts; ++account) {
     add(Bytes(CreateAccount{.target = account}));
     for (std::uint32_t asset = 1; asset <= kAssets; ++asset) {
-      add(Bytes(MoveFunds{.target = account,
-                          .asset = asset,
-                          .amount = rich_ ? 1'000'000'000'000'000 : random_.Between(1, 20'000),
-                          .source = 1,
-                          .number = next_number_++}));
+      add(Bytes(AdjustBalance{.target = account,
+                              .asset = asset,
+                              .amount = rich_ ? 1'000'000'000'000'000 : random_.Between(1, 20'000),
+                              .source = 1,
+                              .number = next_number_++}));
     }
   }
   return steps;
@@ -568,7 +568,7 @@ SymbolRules Generator::RandomRules() {
 }
 
 Message Generator::RandomFunds(bool withdraw) {
-  MoveFunds command;
+  AdjustBalance command;
   command.target = RandomAccount();
   command.asset = static_cast<std::uint32_t>(random_.Chance(97) ? random_.Between(1, kAssets)
                                                                 : random_.Between(0, 9));
@@ -786,7 +786,7 @@ Message Generator::Garbage(Message command) {
   }
   if (command.size() >= kMessageHeaderBytes) {
     const std::uint16_t template_id = ReadMessageHeader(command).template_id;
-    if (IsMoveCommand(template_id) || IsContractCommand(template_id)) {
+    if (IsMigrationCommand(template_id) || IsContractCommand(template_id)) {
       command[2] = std::byte{0};  // the model does not move symbols, and has no contracts
     }
   }

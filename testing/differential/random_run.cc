@@ -107,7 +107,7 @@ std::optional<Found> RunRandomly(const RandomRun& plan, const MachineFactory& ri
 
 std::string Counterexample(const Found& found, const MachineFactory& right) {
   Run small = Shrink(found.run, MakeModelMachine, right,
-                     FromEnvironment("LOCKSTEP_DIFFERENTIAL_REPLAYS", kMostReplays));
+                     FromEnvironment("LOCKSTEP_DIFFERENTIAL_REPLAYS", kMaxReplays));
   const auto mismatch = Replay(small, MakeModelMachine, right);
   return mismatch ? Describe(small, *mismatch) : Describe(found.run, found.mismatch);
 }

@@ -13,7 +13,7 @@
 
 namespace lockstep::testing {
 
-inline constexpr std::size_t kMostReplays = 3'000;
+inline constexpr std::size_t kMaxReplays = 3'000;
 
 struct RandomRun {
   std::uint64_t seed = 0;

@@ -22,8 +22,8 @@ Step RequestNumbers::Change(Step step) {
   }
   if (steps_until_rules_-- == 0) {
     const std::uint32_t rules = random_.Pick<std::uint32_t>(
-        {kRulesOfCountedRequests, kRulesOfTransfers, kRulesOfTriggers, kRulesOfTrails,
-         kRulesOfIcebergs, kRulesOfAccountTerms, kRulesOfSolvency, kRulesOfSolvency});
+        {kRulesOfSequencedRequests, kRulesOfTransfers, kRulesOfTriggers, kRulesOfTrails,
+         kRulesOfIcebergs, kRulesOfAccountProfiles, kRulesOfSolvency, kRulesOfSolvency});
     step.message = Bytes(ActivateRules{.rules = rules, .known_by_all = rules});
     return step;
   }
@@ -39,7 +39,7 @@ Step RequestNumbers::Change(Step step) {
   std::uint64_t& highest = highest_[{header.account(), high}];
   header.requestIdHigh(high).requestIdLow(NextNumber(highest));
   header.flags(static_cast<std::uint16_t>(
-      may_transfer | (random_.Chance(95) ? kCommandIsCounted : std::uint16_t{0})));
+      may_transfer | (random_.Chance(95) ? kCommandIsSequenced : std::uint16_t{0})));
   highest = std::max(highest, header.requestIdLow());
   return step;
 }

@@ -14,7 +14,7 @@
 namespace lockstep::testing {
 namespace {
 
-constexpr std::size_t kMostJoined = 16;
+constexpr std::size_t kMaxJoined = 16;
 
 // The text form if it can be converted back to exactly these bytes, otherwise the bytes.
 std::string ExactText(const Message& message) {
@@ -68,8 +68,8 @@ NamedOrder FindNamedOrder(const Message& message) {
 
 }  // namespace
 
-void OrderNames::Learn(std::span<const Step> steps, const std::vector<Message>& answer) {
-  for (const Message& event : answer) {
+void OrderNames::Learn(std::span<const Step> steps, const std::vector<Message>& response) {
+  for (const Message& event : response) {
     if (ReadMessageHeader(event).template_id != sbe::ExecutionReport::SBE_TEMPLATE_ID) {
       continue;
     }
@@ -108,14 +108,15 @@ std::size_t GroupLength(std::span<const Step> steps, std::size_t first) {
     return 1;
   }
   std::size_t length = 1;
-  while (length < kMostJoined && first + length < steps.size() &&
+  while (length < kMaxJoined && first + length < steps.size() &&
          steps[first + length].kind == StepKind::kJoined) {
     ++length;
   }
   return length;
 }
 
-std::optional<Mismatch> SideBySide::Put(std::span<const Step> steps, std::vector<Message>* answer) {
+std::optional<Mismatch> SideBySide::Put(std::span<const Step> steps,
+                                        std::vector<Message>* response) {
   Mismatch mismatch;
   switch (steps.front().kind) {
     case StepKind::kCommand:
@@ -153,8 +154,8 @@ std::optional<Mismatch> SideBySide::Put(std::span<const Step> steps, std::vector
     mismatch.why = "event " + std::to_string(at) + " differs";
     return mismatch;
   }
-  if (answer != nullptr) {
-    *answer = std::move(mismatch.left);
+  if (response != nullptr) {
+    *response = std::move(mismatch.left);
   }
   return std::nullopt;
 }
@@ -164,17 +165,17 @@ std::optional<Mismatch> Replay(Run& run, const MachineFactory& left, const Machi
   const auto right_machine = right(run.limits);
   SideBySide both(*left_machine, *right_machine);
   OrderNames names;
-  std::vector<Message> answer;
+  std::vector<Message> response;
   for (std::size_t first = 0; first < run.steps.size();) {
     const std::size_t length = GroupLength(run.steps, first);
     const auto group = std::span(run.steps).subspan(first, length);
     for (Step& step : group) {
       names.Rename(step);
     }
-    auto mismatch = both.Put(group, &answer);
+    auto mismatch = both.Put(group, &response);
     if (!mismatch && group.front().kind != StepKind::kQuery &&
         group.front().kind != StepKind::kReload) {
-      names.Learn(group, answer);
+      names.Learn(group, response);
     }
     if (mismatch) {
       mismatch->step = first + length - 1;
@@ -186,7 +187,7 @@ std::optional<Mismatch> Replay(Run& run, const MachineFactory& left, const Machi
 }
 
 Run Shrink(const Run& run, const MachineFactory& left, const MachineFactory& right,
-           std::size_t most_replays) {
+           std::size_t max_replays) {
   Run best = run;
   std::size_t replays = 0;
   // Keeps `candidate`, without the steps after the difference, if the machines still differ.
@@ -202,9 +203,9 @@ Run Shrink(const Run& run, const MachineFactory& left, const MachineFactory& rig
   };
   keep(best);
   std::size_t piece = best.steps.size() / 2;
-  while (piece > 0 && replays < most_replays) {
+  while (piece > 0 && replays < max_replays) {
     bool smaller = false;
-    for (std::size_t end = best.steps.size(); end > 0 && replays < most_replays;) {
+    for (std::size_t end = best.steps.size(); end > 0 && replays < max_replays;) {
       const std::size_t begin = end > piece ? end - piece : 0;
       Run candidate = best;
       candidate.steps.erase(candidate.steps.begin() + static_cast<std::ptrdiff_t>(begin),
@@ -234,7 +235,7 @@ std::string Describe(const Run& run, const Mismatch& mismatch) {
           " requests=" + std::to_string(limits.max_requests) +
           " sources=" + std::to_string(limits.max_sources) +
           " steps_in_entry=" + std::to_string(limits.steps_in_entry) +
-          " holdings_in_entry=" + std::to_string(limits.holdings_in_entry) + "\n";
+          " holdings_in_entry=" + std::to_string(limits.positions_in_entry) + "\n";
   std::int64_t timestamp_ns = -1;
   for (const Step& step : run.steps) {
     if (step.kind == StepKind::kReload) {

@@ -54,7 +54,7 @@ class SideBySide {
   // difference; nothing: both machines agree. Writes the left machine's events to `answer`, unless
   // it is null.
   [[nodiscard]] std::optional<Mismatch> Put(std::span<const Step> steps,
-                                            std::vector<Message>* answer = nullptr);
+                                            std::vector<Message>* response = nullptr);
 
  private:
   Machine& left_;
@@ -66,7 +66,7 @@ class SideBySide {
 class OrderNames {
  public:
   // Remembers the orders that `steps` created; `answer`: the events that they caused.
-  void Learn(std::span<const Step> steps, const std::vector<Message>& answer);
+  void Learn(std::span<const Step> steps, const std::vector<Message>& response);
   // The step that created the order which the message names by id; 0: none, or unknown.
   [[nodiscard]] std::uint64_t MakerOf(const Message& message) const;
   // Writes the present id of the order of `names_order_of` into the step's message.
@@ -88,9 +88,9 @@ class OrderNames {
 
 // Returns a smaller run on which the machines still differ. Drops the steps after the difference,
 // then smaller and smaller groups of steps, down to single ones, while any difference remains. Runs
-// at most `most_replays` replays.
+// at most `max_replays` replays.
 [[nodiscard]] Run Shrink(const Run& run, const MachineFactory& left, const MachineFactory& right,
-                         std::size_t most_replays);
+                         std::size_t max_replays);
 
 // The run in the text form of testing/scenarios, with both answers to its last step.
 [[nodiscard]] std::string Describe(const Run& run, const Mismatch& mismatch);

@@ -54,12 +54,12 @@ void RestTrader::ExpectKnown(SpotApi& api, std::uint64_t order_id) {
   constexpr int kNoSuchOrder = -2013;
   RestParameters parameters;
   parameters.Add("symbol", "BTCUSDT").Add("orderId", order_id);
-  const auto answer = api.rest().SendUntilAnswered(
+  const auto response = api.rest().SendUntilAnswered(
       api.Sign(RestMethod::kGet, "/api/v3/order", parameters), kRestPatienceMs / 4);
-  if (answer) {
-    EXPECT_NE(ParseRefusal(answer->body).value_or(ApiRefusal()).code, kNoSuchOrder)
+  if (response) {
+    EXPECT_NE(ParseRefusal(response->body).value_or(ApiRefusal()).code, kNoSuchOrder)
         << "a stale read of order " << order_id;
-    reads_ += ParseOrder(answer->body) ? 1 : 0;
+    reads_ += ParseOrder(response->body) ? 1 : 0;
   }
 }
 

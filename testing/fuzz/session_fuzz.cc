@@ -41,7 +41,7 @@ namespace {
 using Bytes = std::vector<std::byte>;
 
 // Maximum number at one time. The same thread reads the ring, so all of them must fit into it.
-constexpr std::size_t kMostEmitted = 100;
+constexpr std::size_t kMaxEmitted = 100;
 constexpr std::string_view kApiKey = "fuzz";
 constexpr std::string_view kSecret = "secret";
 constexpr AccountId kAccount{7};
@@ -110,7 +110,7 @@ class World final : public SessionTransport {
         RunEngine();
         break;
       case 4:
-        EmitNumbered(std::min(data.size(), kMostEmitted));
+        EmitNumbered(std::min(data.size(), kMaxEmitted));
         break;
       case 5:
         clock_.AdvanceNs(static_cast<std::int64_t>(data.size()) * 100'000'000);

@@ -39,7 +39,7 @@ class SetFeed final : public StreamFeed {
     LOCKSTEP_ASSERT(held_.erase({subscriber, std::move(name)}) == 1);
   }
   void ForgetStreams(SubscriberId, StreamSink&) override { held_.clear(); }
-  void Ask(MarketQuery, std::function<void(std::string)> answer) override { answer("{}"); }
+  void Ask(MarketQuery, std::function<void(std::string)> response) override { response("{}"); }
 
   [[nodiscard]] const std::set<std::pair<SubscriberId, std::string>>& held() const { return held_; }
 

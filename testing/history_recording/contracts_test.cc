@@ -32,7 +32,7 @@ class ContractHistoryTest : public RecordingFixture {
         price += Draw(601) - 300;
         SendOne(price);
       }
-      market_.PassSecond(price * kUsdt);
+      market_.OnSecond(price * kUsdt);
     }
   }
 

@@ -49,7 +49,7 @@ class CrowdFeed final : public StreamFeed {
   }
   void UnsubscribeStream(SubscriberId, StreamSink&, std::string) override {}
   void ForgetStreams(SubscriberId, StreamSink&) override {}
-  void Ask(MarketQuery, std::function<void(std::string)> answer) override { answer("{}"); }
+  void Ask(MarketQuery, std::function<void(std::string)> response) override { response("{}"); }
 
   [[nodiscard]] std::size_t subscribers() {
     const std::lock_guard lock(mutex_);
@@ -83,7 +83,7 @@ class Probe {
   ~Probe() {
     stop_ = true;
     thread_.join();
-    EXPECT_GT(answers_, 0);
+    EXPECT_GT(responses_, 0);
     // Two cores, ten thousand clients and perhaps a sanitizer: only a standstill is a failure.
     EXPECT_LT(slowest_, std::chrono::seconds(5));
   }
@@ -96,18 +96,18 @@ class Probe {
     while (!stop_) {
       const auto started = std::chrono::steady_clock::now();
       kept.Send("GET /api/v3/ping HTTP/1.1\r\nHost: x\r\n\r\n");
-      EXPECT_THAT(kept.ReadAnswer(), StartsWith("HTTP/1.1 200 OK\r\n"));
+      EXPECT_THAT(kept.ReadResponse(), StartsWith("HTTP/1.1 200 OK\r\n"));
       RawConnection fresh(port);
       fresh.Send("GET /healthz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
       EXPECT_THAT(fresh.ReadToEnd(), HasSubstr("\r\n\r\nok\n"));
       slowest_ = std::max(slowest_, std::chrono::steady_clock::now() - started);
-      ++answers_;
+      ++responses_;
       std::this_thread::sleep_for(std::chrono::milliseconds(5));
     }
   }
 
   std::atomic<bool> stop_{false};
-  int answers_ = 0;
+  int responses_ = 0;
   std::chrono::steady_clock::duration slowest_{};
   std::thread thread_;
 };
@@ -208,7 +208,7 @@ TEST_F(HostileTest, MoreThanTheBoundStillLeavesAPlaceForAProbe) {
   }
   RawConnection probe(port());
   probe.Send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
-  EXPECT_THAT(probe.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(probe.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
 TEST_F(HostileTest, NoiseIsAnsweredOrEnded) {

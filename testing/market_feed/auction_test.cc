@@ -132,12 +132,12 @@ TEST_F(AuctionFeed, TheCrossedBookOfAHaltedCallIsNotShownAfterARestart) {
   engine_.WriteImage();
   ring_.Publish();
   const auto ask = [&](MarketQueryKind kind) {
-    std::string answer;
+    std::string response;
     streams.Ask({.kind = kind, .symbols = {kSymbol}},
-                [&](std::string text) { answer = std::move(text); });
+                [&](std::string text) { response = std::move(text); });
     while (restarted.DoWork() != 0) {
     }
-    return answer;
+    return response;
   };
   reader_.Poll([](std::span<const std::byte> /*image*/) {}, SIZE_MAX);
   EXPECT_THAT(ask(MarketQueryKind::kDepth), testing::EndsWith(R"("bids":[],"asks":[]})"));

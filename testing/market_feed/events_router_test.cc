@@ -157,7 +157,7 @@ TEST_F(EventsRouterTest, AnswersToQueriesChangeNothing) {
   Subscribe(kAnna, FeedKind::kDepth);
   Work();
   const std::size_t before = Of(kAnna).messages();
-  market_.WriteDefinitionAnswer();
+  market_.WriteDefinitionResponse();
   ring_.Publish();
   Work();
   EXPECT_EQ(Of(kAnna).messages(), before);

@@ -255,20 +255,20 @@ TEST(JsonStreamsThread, SubscribersComeAndGoWhileTheMarketRuns) {
           std::chrono::microseconds(20));  // the router needs a processor too
     }
   });
-  std::atomic<int> answers{0};
+  std::atomic<int> responses{0};
   for (std::uint64_t id = 1; id <= 200; ++id) {
     for (const char* name : {"btcusdt@trade", "btcusdt@depth@100ms", "btcusdt@kline_1s",
                              "/topic/market/depth/BTCUSDT", "btcusdt@bookTicker"}) {
       streams.SubscribeStream(SubscriberId(id), sink, name);
     }
     streams.Ask({.kind = MarketQueryKind::kDepth, .symbols = {SymbolId(1)}},
-                [&](std::string) { ++answers; });
+                [&](std::string) { ++responses; });
     if (id > 2) {
       streams.ForgetStreams(SubscriberId(id - 2), sink);
     }
   }
   // The router's own timer sends the last client's conflated depth.
-  while (answers < 200 || sink.Take(SubscriberId(200), "btcusdt@depth@100ms").empty()) {
+  while (responses < 200 || sink.Take(SubscriberId(200), "btcusdt@depth@100ms").empty()) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
   stopping = true;

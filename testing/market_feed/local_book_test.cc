@@ -99,13 +99,13 @@ class LocalBooks {
   void AskForSnapshot() {
     for (auto& [id, client] : clients_) {
       if (!client.book.HasSnapshot() && Roll(2) == 0) {
-        std::string answer;
+        std::string response;
         market_.streams().Ask(
             {.kind = MarketQueryKind::kDepth, .symbols = {EngineMarket::kSymbol}, .limit = 5'000},
-            [&](std::string json) { answer = std::move(json); });
+            [&](std::string json) { response = std::move(json); });
         market_.Route();
         Receive();
-        client.book.OnSnapshot(answer);
+        client.book.OnSnapshot(response);
         return;
       }
     }

@@ -41,7 +41,7 @@ void NaiveMarket::WriteDefinition() {
   WriteDefinitionTo(ring_, kEventLastOfCommand);
 }
 
-void NaiveMarket::WriteDefinitionAnswer() { WriteDefinitionTo(ring_, 0); }
+void NaiveMarket::WriteDefinitionResponse() { WriteDefinitionTo(ring_, 0); }
 
 void NaiveMarket::WriteImage(EventRing& ring) const {
   WriteEvent<sbe::AssetDefinition>(ring, [&](sbe::AssetDefinition& definition) {

@@ -32,7 +32,7 @@ class NaiveMarket {
 
   void WriteDefinition();
   // The same definition as the answer to a query.
-  void WriteDefinitionAnswer();
+  void WriteDefinitionResponse();
   // Writes the market to any ring as the image of a loaded snapshot.
   void WriteImage(EventRing& ring) const;
 

@@ -69,10 +69,10 @@ class StreamFixture : public testing::Test {
   }
   std::vector<std::string> Take(std::string_view name) { return sink_.Take(kAnna, name); }
   std::string Answer(MarketQuery query) {
-    std::string answer = "none";
-    streams_.Ask(std::move(query), [&](std::string json) { answer = std::move(json); });
+    std::string response = "none";
+    streams_.Ask(std::move(query), [&](std::string json) { response = std::move(json); });
     Work();
-    return answer;
+    return response;
   }
 
   SimulatedClock clock_{kStartNs};

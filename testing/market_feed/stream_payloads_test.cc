@@ -219,7 +219,7 @@ TEST_F(StreamPayloads, AveragePrice) {
           R"({"e":"avgPrice","E":1767225901000,"s":"BTCUSDT","i":"5m","w":"1002.00000000","T":1767225600000})"));
 }
 
-TEST_F(StreamPayloads, Answers) {
+TEST_F(StreamPayloads, Responses) {
   Buy(120'000);
   End();
   Pass(kMinute + 5 * kNsPerMs + 250'000);

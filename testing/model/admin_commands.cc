@@ -143,7 +143,7 @@ void ModelEngine::CreateSymbol(std::span<const std::byte> command) {
   symbol.base_units_per_lot = PowerOfTen(base_scale - symbol.quantity_scale);
   AnswerWithSymbol(symbol);
   if (symbol.IsCollecting()) {
-    BeginCall(symbol);
+    BeginAuction(symbol);
   }
 }
 
@@ -169,7 +169,7 @@ void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
     Contracts(*this).AfterStatus(*symbol);
   }
   if (symbol->IsCollecting() && !was_collecting) {
-    BeginCall(*symbol);
+    BeginAuction(*symbol);
     TradeNext(*symbol);
   } else if (symbol->ends_ns != 0 && (symbol->status == sbe::TradingStatus::TRADING ||
                                       symbol->status == sbe::TradingStatus::POST_ONLY)) {
@@ -255,15 +255,15 @@ void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
 }
 
 void ModelEngine::Deposit(std::span<const std::byte> command) {
-  MoveFunds(Decode<sbe::Deposit>(command), true);
+  AdjustBalance(Decode<sbe::Deposit>(command), true);
 }
 
 void ModelEngine::Withdraw(std::span<const std::byte> command) {
-  MoveFunds(Decode<sbe::Withdraw>(command), false);
+  AdjustBalance(Decode<sbe::Withdraw>(command), false);
 }
 
 template <class Codec>
-void ModelEngine::MoveFunds(const Codec& codec, bool deposit) {
+void ModelEngine::AdjustBalance(const Codec& codec, bool deposit) {
   const auto account = accounts_.find(codec.targetAccount());
   if (account == accounts_.end()) {
     return Reject(UNKNOWN_ACCOUNT);

@@ -38,7 +38,7 @@ Wide Notional::Ceil(Wide price_ticks, Wide quantity_lots) const {
   return whole / denominator_ + (whole % denominator_ != 0 ? 1 : 0);
 }
 
-Wide Notional::MostLots(Wide budget, Wide price_ticks) const {
+Wide Notional::MaxLots(Wide budget, Wide price_ticks) const {
   return Multiply(budget, denominator_) / Multiply(price_ticks, numerator_);
 }
 

@@ -47,7 +47,7 @@ class Notional {
   [[nodiscard]] Wide Ceil(Wide price_ticks, Wide quantity_lots) const;
 
   // The largest number of lots whose exact notional is at most `budget`. Requires price_ticks > 0.
-  [[nodiscard]] Wide MostLots(Wide budget, Wide price_ticks) const;
+  [[nodiscard]] Wide MaxLots(Wide budget, Wide price_ticks) const;
 
  private:
   Wide numerator_ = 1;

@@ -34,7 +34,7 @@ void ModelEngine::ReportAuction(const Symbol& symbol, sbe::AuctionState::Value s
   events_.AuctionReport(Place(0, symbol.id), symbol.ends_ns, state, clearing);
 }
 
-void ModelEngine::BeginCall(Symbol& symbol) {
+void ModelEngine::BeginAuction(Symbol& symbol) {
   symbol.ends_ns = now_ns_ + kCallNs;
   symbol.is_extended = false;
   ReportAuction(symbol, sbe::AuctionState::STARTED, {});
@@ -45,11 +45,11 @@ void ModelEngine::CallByTrade(Symbol& symbol) {
   symbol.status = sbe::TradingStatus::AUCTION;
   ++symbol.sequence;
   events_.SymbolDefinition(Place(0, symbol.id), symbol, false);
-  BeginCall(symbol);
+  BeginAuction(symbol);
   events_.AnswerNobody(before);
 }
 
-void ModelEngine::PassSecond(std::int64_t before_ns) {
+void ModelEngine::OnSecond(std::int64_t before_ns) {
   const bool is_new_minute = before_ns / (60 * kNsPerSecond) != now_ns_ / (60 * kNsPerSecond);
   for (auto& [id, symbol] : symbols_) {
     if (is_new_minute && symbol.status == sbe::TradingStatus::TRADING &&

@@ -122,7 +122,7 @@ Reason Contracts::SetContract(std::span<const std::byte> command) {
     symbol->is_contract = true;
     futures_.asset = symbol->quote_asset;
     futures_.contracts[symbol->id] = contract;
-    ledger_.OpenStake(FundOf(symbol->id), symbol->id);
+    ledger_.OpenContractAccount(FundOf(symbol->id), symbol->id);
   }
   engine_.events_.ContractDefinition(engine_.AnswerPlace(), contract, false);
   return NONE;
@@ -205,8 +205,8 @@ Reason Contracts::ChangeHolding(std::span<const std::byte> command) {
     return INVALID_DEFINITION;
   }
   const bool is_for_all = what == What::POSITION_MODE || what == What::WALLET;
-  const HoldingKey key{account->first, is_for_all ? 0 : codec.symbol(),
-                       codec.side() == sbe::HoldingSide::SHORT};
+  const PositionKey key{account->first, is_for_all ? 0 : codec.symbol(),
+                        codec.side() == sbe::HoldingSide::SHORT};
   if (!is_for_all && !futures_.contracts.contains(key.contract)) {
     return UNKNOWN_SYMBOL;
   }
@@ -230,12 +230,12 @@ Reason Contracts::ChangeHolding(std::span<const std::byte> command) {
   return reason;
 }
 
-bool Contracts::HasRoom(const HoldingKey& key) const {
-  if (ledger_.FindStake(key.holder, key.contract) != nullptr) {
+bool Contracts::HasRoom(const PositionKey& key) const {
+  if (ledger_.FindContractAccount(key.holder, key.contract) != nullptr) {
     return true;
   }
   const Wallet& own = futures_.wallets[key.holder];
-  if (own.stakes.size() >= (own.is_hedged ? 64U : 128U)) {
+  if (own.contract_accounts.size() >= (own.is_hedged ? 64U : 128U)) {
     return false;
   }
   const std::size_t pool = engine_.limits_.max_account_symbols;
@@ -244,19 +244,21 @@ bool Contracts::HasRoom(const HoldingKey& key) const {
   }
   std::size_t all = 0;
   for (const auto& [holder, wallet] : futures_.wallets) {
-    all += holder < kFirstFund ? wallet.stakes.size() : 0;
+    all += holder < kFirstFund ? wallet.contract_accounts.size() : 0;
   }
   return all < pool;
 }
 
 // `contract`: 0 for all.
 void Contracts::ForgetEmpty(Holder holder, std::uint32_t contract) {
-  futures_.wallets[holder].stakes.remove_if([&](const Stake& stake) {
-    return (contract == 0 || stake.contract == contract) && ledger_.IsEmpty(holder, stake);
-  });
+  futures_.wallets[holder].contract_accounts.remove_if(
+      [&](const ContractAccount& contract_account) {
+        return (contract == 0 || contract_account.contract == contract) &&
+               ledger_.IsEmpty(holder, contract_account);
+      });
 }
 
-Reason Contracts::SetLeverage(const HoldingKey& key, std::int64_t value) {
+Reason Contracts::SetLeverage(const PositionKey& key, std::int64_t value) {
   if (value < 1 || value > ledger_.TierOf(key.contract, 0).highest_leverage) {
     return INVALID_LEVERAGE;
   }
@@ -267,13 +269,13 @@ Reason Contracts::SetLeverage(const HoldingKey& key, std::int64_t value) {
   const std::int32_t before = ledger_.LeverageOf(key.holder, key.contract);
   Wide rise = 0;
   for (const bool is_short : {false, true}) {
-    const HoldingKey one{key.holder, key.contract, is_short};
+    const PositionKey one{key.holder, key.contract, is_short};
     const OpenNotional open = ledger_.OpenOf(one);
     if (ledger_.TierOf(key.contract, ledger_.InitialMargin(one, open, 1)).highest_leverage <
         leverage) {
       return HOLDING_TOO_LARGE;
     }
-    if (ledger_.IsIsolated(one) && ledger_.HoldingOf(one).lots != 0 && leverage < before) {
+    if (ledger_.IsIsolated(one) && ledger_.PositionOf(one).lots != 0 && leverage < before) {
       return LOWER_ISOLATED_LEVERAGE;
     }
     rise += ledger_.InitialMargin(one, open, leverage) - ledger_.InitialMargin(one, open, before);
@@ -281,7 +283,7 @@ Reason Contracts::SetLeverage(const HoldingKey& key, std::int64_t value) {
   if (rise > 0 && rise > ledger_.Available(key.holder)) {
     return MARGIN_FOR_LEVERAGE;
   }
-  ledger_.OpenStake(key.holder, key.contract).leverage = leverage;
+  ledger_.OpenContractAccount(key.holder, key.contract).leverage = leverage;
   ForgetEmpty(key.holder, key.contract);
   return NONE;
 }
@@ -295,15 +297,15 @@ Reason Contracts::WhatIsOpen(Holder holder, std::uint32_t contract) const {
     if (engine_.OpenOrders(engine_.symbols_.at(id), holder) != 0) {
       return HAS_OPEN_ORDERS;
     }
-    if (ledger_.HoldingOf({holder, id, false}).lots != 0 ||
-        ledger_.HoldingOf({holder, id, true}).lots != 0) {
+    if (ledger_.PositionOf({holder, id, false}).lots != 0 ||
+        ledger_.PositionOf({holder, id, true}).lots != 0) {
       reason = HAS_HOLDING;
     }
   }
   return reason;
 }
 
-Reason Contracts::SetMarginType(const HoldingKey& key, bool is_isolated) {
+Reason Contracts::SetMarginType(const PositionKey& key, bool is_isolated) {
   if (ledger_.IsIsolated(key) == is_isolated) {
     return NOTHING_TO_CHANGE;
   }
@@ -313,9 +315,9 @@ Reason Contracts::SetMarginType(const HoldingKey& key, bool is_isolated) {
   if (!HasRoom(key)) {
     return TOO_MANY_HOLDINGS;
   }
-  Stake& stake = ledger_.OpenStake(key.holder, key.contract);
-  stake.is_isolated = is_isolated;
-  stake.holdings = {};
+  ContractAccount& contract_account = ledger_.OpenContractAccount(key.holder, key.contract);
+  contract_account.is_isolated = is_isolated;
+  contract_account.holdings = {};
   ledger_.Unnote({key.holder, key.contract, false});
   ledger_.Unnote({key.holder, key.contract, true});
   ForgetEmpty(key.holder, key.contract);
@@ -328,7 +330,7 @@ Reason Contracts::SetPositionMode(Holder holder, bool is_hedged) {
     return NOTHING_TO_CHANGE;
   }
   const Reason reason = WhatIsOpen(holder, 0);
-  if (reason != HAS_OPEN_ORDERS && is_hedged && wallet.stakes.size() > 64) {
+  if (reason != HAS_OPEN_ORDERS && is_hedged && wallet.contract_accounts.size() > 64) {
     return TOO_MANY_HOLDINGS;
   }
   if (reason != NONE) {
@@ -338,16 +340,17 @@ Reason Contracts::SetPositionMode(Holder holder, bool is_hedged) {
   return NONE;
 }
 
-Reason Contracts::MoveMargin(const HoldingKey& key, Wide amount) {
-  if (!ledger_.IsIsolated(key) || ledger_.HoldingOf(key).lots == 0) {
+Reason Contracts::MoveMargin(const PositionKey& key, Wide amount) {
+  if (!ledger_.IsIsolated(key) || ledger_.PositionOf(key).lots == 0) {
     return NO_HOLDING;
   }
   const Wide most =
       amount > 0 ? std::min(ledger_.Available(key.holder), futures_.wallets[key.holder].money)
-                 : ledger_.HoldingOf(key).isolated - ledger_.Owed(key) +
+                 : ledger_.PositionOf(key).isolated - ledger_.Owed(key) +
                        std::min<Wide>(0, ledger_.Profit(key)) -
                        ledger_.InitialMargin(key, {}, ledger_.LeverageOf(key.holder, key.contract));
-  if (Absolute(amount) > std::min(most, ledger_.Spare(amount > 0 ? Scope{key.holder} : key))) {
+  if (Absolute(amount) >
+      std::min(most, ledger_.Spare(amount > 0 ? MarginGroup{key.holder} : key))) {
     return MARGIN_INSUFFICIENT;
   }
   ledger_.AddMoney(key.holder, -amount);
@@ -370,7 +373,7 @@ Reason Contracts::MoveWallet(Holder holder, std::int64_t amount) {
   return NONE;
 }
 
-Reason Contracts::PayFund(const HoldingKey& key, Wide amount) {
+Reason Contracts::PayFund(const PositionKey& key, Wide amount) {
   if (amount < 0) {
     return INVALID_AMOUNT;
   }

@@ -15,7 +15,7 @@ namespace lockstep::model {
 
 void EventWriter::PutContractTerms(sbe::ExecutionReport& event, const Order& order,
                                    const ReportDetails& details) {
-  OrderTerms terms{};
+  OrderAttributes terms{};
   terms.stop_price = order.trigger;
   terms.working_ns = order.working_ns;
   terms.holding_side = static_cast<std::uint8_t>(order.holding_side);
@@ -70,7 +70,7 @@ void EventWriter::MarkPrice(const EventPlace& place, const Contract& contract,
   Add(bytes, event);
 }
 
-void EventWriter::HoldingUpdate(const EventPlace& place, const HoldingView& view,
+void EventWriter::HoldingUpdate(const EventPlace& place, const PositionView& view,
                                 const HoldingChange& change) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::HoldingUpdate>(bytes, sizeof(bytes));
@@ -99,7 +99,7 @@ void EventWriter::HoldingUpdate(const EventPlace& place, const HoldingView& view
   Add(bytes, event);
 }
 
-void EventWriter::MarginCall(const EventPlace& place, const HoldingView& view) {
+void EventWriter::MarginCall(const EventPlace& place, const PositionView& view) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::MarginCall>(bytes, sizeof(bytes));
   Header(event, place);
@@ -110,8 +110,8 @@ void EventWriter::MarginCall(const EventPlace& place, const HoldingView& view) {
   Add(bytes, event);
 }
 
-void EventWriter::HoldingRow(const EventPlace& place, const HoldingView& view,
-                             const HoldingMargins& margins) {
+void EventWriter::HoldingRow(const EventPlace& place, const PositionView& view,
+                             const PositionMargins& margins) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::HoldingRow>(bytes, sizeof(bytes));
   Header(event, place);

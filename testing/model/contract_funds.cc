@@ -9,7 +9,7 @@
 namespace lockstep::model {
 
 Wide Contracts::DeficitOf(std::uint32_t id) const {
-  const HoldingKey fund{FundOf(id), id};
+  const PositionKey fund{FundOf(id), id};
   const Wide missing = -ledger_.HealthOf({fund.holder}).equity;
   if (!futures_.has_safeguards) {
     return std::max<Wide>(0, missing);
@@ -20,14 +20,14 @@ Wide Contracts::DeficitOf(std::uint32_t id) const {
 }
 
 Wide Contracts::DebtOf(std::uint32_t id) const {
-  const HoldingKey fund{FundOf(id), id};
+  const PositionKey fund{FundOf(id), id};
   const Wide profit = std::max<Wide>(0, ledger_.Profit(fund));
   return std::max<Wide>(0, profit - ledger_.HealthOf({fund.holder}).equity);
 }
 
 void Contracts::RunFund(std::uint32_t id) {
-  const HoldingKey fund{FundOf(id), id};
-  const Holding& holding = ledger_.HoldingOf(fund);
+  const PositionKey fund{FundOf(id), id};
+  const Holding& holding = ledger_.PositionOf(fund);
   if (holding.lots == 0) {
     return;
   }
@@ -43,22 +43,22 @@ void Contracts::RunFund(std::uint32_t id) {
   }
 }
 
-std::vector<HoldingKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t of_fund) const {
-  std::multimap<Wide, HoldingKey> by_average;
-  for (const HoldingKey& key : ledger_.HoldingsIn(id)) {
+std::vector<PositionKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t of_fund) const {
+  std::multimap<Wide, PositionKey> by_average;
+  for (const PositionKey& key : ledger_.PositionsIn(id)) {
     if (ledger_.Closable(key, of_fund > 0) != 0) {
       by_average.emplace(of_fund > 0 ? -ledger_.AverageOf(key) : ledger_.AverageOf(key), key);
     }
   }
-  std::vector<HoldingKey> ranked;
+  std::vector<PositionKey> ranked;
   std::ranges::copy(std::views::values(by_average), std::back_inserter(ranked));
   ranked.resize(std::min<std::size_t>(ranked.size(), 1'024));
   return ranked;
 }
 
 bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
-  const HoldingKey fund{FundOf(id), id};
-  const std::int64_t of_fund = ledger_.HoldingOf(fund).lots;
+  const PositionKey fund{FundOf(id), id};
+  const std::int64_t of_fund = ledger_.PositionOf(fund).lots;
   const Wide deficit = DeficitOf(id);
   const Wide worth = WorthOf(fund, -deficit);
   const Contract& contract = futures_.contracts.at(id);
@@ -70,9 +70,9 @@ bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
     const Wide above_mark = price_of(lots) - lots * mark / ledger_.UnitOf(id);
     return of_fund > 0 ? above_mark : -above_mark;
   };
-  const auto room_of = [&](const HoldingKey& key) {
-    const std::int64_t held = std::abs(ledger_.HoldingOf(key).lots);
-    const Health health = ledger_.HealthOf(ledger_.ScopeOf(key));
+  const auto room_of = [&](const PositionKey& key) {
+    const std::int64_t held = std::abs(ledger_.PositionOf(key).lots);
+    const Health health = ledger_.HealthOf(ledger_.MarginGroupOf(key));
     const auto is_too_much = [&](std::int64_t lots) {
       return health.equity - loss_of(lots, contract.mark) <=
              health.maintenance - ledger_.Maintenance(id, held) +
@@ -81,7 +81,7 @@ bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
     return is_too_much(held) ? FirstByHalving(0, held, is_too_much) - 1 : held;
   };
 
-  const std::vector<HoldingKey> others = RankedAgainst(id, of_fund);
+  const std::vector<PositionKey> others = RankedAgainst(id, of_fund);
   const std::size_t group = futures_.has_safeguards ? 1 : 64;
   std::vector<std::int64_t> given(others.size());
   for (std::size_t first = 0; first < others.size() && wanted != 0; first += group) {
@@ -115,12 +115,12 @@ bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
   }
 
   const std::int64_t after_first = wanted;
-  for (const HoldingKey& key : RankedAgainst(id, of_fund)) {
-    const Scope scope = ledger_.ScopeOf(key);
-    const std::int64_t lots = std::min(wanted, std::abs(ledger_.HoldingOf(key).lots));
+  for (const PositionKey& key : RankedAgainst(id, of_fund)) {
+    const MarginGroup scope = ledger_.MarginGroupOf(key);
+    const std::int64_t lots = std::min(wanted, std::abs(ledger_.PositionOf(key).lots));
     const Wide equity = ledger_.HealthOf(scope).equity;
     Wide settled = equity;
-    for (const HoldingKey& one : ledger_.HoldingsOf(scope)) {
+    for (const PositionKey& one : ledger_.PositionsOf(scope)) {
       settled -= ledger_.Gain(one);
     }
     ranked_ += lots != 0 ? 1 : 0;

@@ -80,7 +80,7 @@ Reason Contracts::CheckD(const Symbol& symbol, const OrderRequest& request) cons
 
 Reason Contracts::CheckFToL(const Symbol& symbol, const Order& order) const {
   const Contract& contract = futures_.contracts.at(symbol.id);
-  const HoldingKey key = KeyOf(order);
+  const PositionKey key = KeyOf(order);
   const ModelEngine::Execution now = !futures_.has_safeguards ? engine_.WouldExecute(symbol, order)
                                      : order.IsReducing() ? ModelEngine::Execution{order.leaves, 0}
                                                           : DryRun(symbol, order);
@@ -92,7 +92,7 @@ Reason Contracts::CheckFToL(const Symbol& symbol, const Order& order) const {
   if (futures_.wallets[key.holder].is_hedged == (order.holding_side == sbe::HoldingSide::BOTH)) {
     return WRONG_HOLDING_SIDE;
   }
-  if (ledger_.FindingOf(ledger_.ScopeOf(key)) == Finding::kInLiquidation) {
+  if (ledger_.FindingOf(ledger_.MarginGroupOf(key)) == Finding::kInLiquidation) {
     return IN_LIQUIDATION;
   }
   if (order.IsReducing()) {
@@ -163,11 +163,11 @@ std::vector<const Order*> Contracts::OrdersOf(std::uint64_t account) const {
 }
 
 Reason Contracts::CheckKToL(const Order& order, Wide lots, Wide notional) const {
-  const HoldingKey key = KeyOf(order);
+  const PositionKey key = KeyOf(order);
   const OpenNotional before = ledger_.OpenOf(key);
   OpenNotional after = before;
   (order.IsBuy() ? after.buys : after.sells) += notional;
-  const Wide value = ledger_.Value(key.contract, ledger_.HoldingOf(key).lots);
+  const Wide value = ledger_.Value(key.contract, ledger_.PositionOf(key).lots);
   const Wide reached = Absolute(order.IsBuy() ? value + after.buys : value - after.sells);
   if (std::max({after.buys, after.sells, reached}) > PowerOfTen(18)) {
     return HOLDING_TOO_LARGE;
@@ -297,13 +297,13 @@ void Contracts::StartNext(Symbol& symbol) {
 
 void Contracts::AfterResting(const Order& order) {
   if (!order.IsReducing()) {
-    ledger_.OpenStake(order.account, order.symbol);
+    ledger_.OpenContractAccount(order.account, order.symbol);
   }
 }
 
 void Contracts::AfterLeavingBook(const Order& order) {
   if (!order.IsReducing() &&
-      ledger_.IsEmpty(order.account, *ledger_.FindStake(order.account, order.symbol))) {
+      ledger_.IsEmpty(order.account, *ledger_.FindContractAccount(order.account, order.symbol))) {
     ledger_.Note({order.account});
   }
 }
@@ -323,9 +323,9 @@ bool Contracts::WouldBeFilled(const Symbol& symbol, const Order& taker) const {
   return order.cumulative_quantity == order.quantity;
 }
 
-HoldingKey Contracts::HeldBy(const Order& order) const {
+PositionKey Contracts::HeldBy(const Order& order) const {
   return order.account == futures_.contracts.at(order.symbol).fund_account
-             ? HoldingKey{FundOf(order.symbol), order.symbol}
+             ? PositionKey{FundOf(order.symbol), order.symbol}
              : KeyOf(order);
 }
 
@@ -341,7 +341,7 @@ Contracts::Bookings Contracts::BookingsOf(const Symbol& symbol, const Order& mak
   const Wide of_maker = engine_.Fee(notional, rates_of(maker).maker_ppm);
   const Wide of_taker = taker.is_forced ? 0 : engine_.Fee(notional, rates_of(taker).taker_ppm);
   const auto booking = [&](const Order& order, bool is_buy, Wide own, Wide other) {
-    return Booking{.key = order.account == 0 ? HoldingKey{} : HeldBy(order),
+    return Booking{.key = order.account == 0 ? PositionKey{} : HeldBy(order),
                    .lots = is_buy ? lots : -lots,
                    .notional = notional,
                    .fee = futures_.has_safeguards ? std::max(own, -std::max<Wide>(0, other)) : own,
@@ -455,24 +455,24 @@ Wide Contracts::BandLimit(std::uint32_t contract, bool is_buy, int percent) cons
                 : RoundUp(mark * (100 - percent) / 100, tick);
 }
 
-Wide Contracts::WorthOf(const HoldingKey& key, Wide share) const {
-  const std::int64_t lots = ledger_.HoldingOf(key).lots;
+Wide Contracts::WorthOf(const PositionKey& key, Wide share) const {
+  const std::int64_t lots = ledger_.PositionOf(key).lots;
   return Absolute(ledger_.Value(key.contract, lots)) + (lots > 0 ? -share : share);
 }
 
-Wide Contracts::LimitOf(const HoldingKey& key, Wide share) const {
-  const std::int64_t held = ledger_.HoldingOf(key).lots;
+Wide Contracts::LimitOf(const PositionKey& key, Wide share) const {
+  const std::int64_t held = ledger_.PositionOf(key).lots;
   const Wide at_one_tick = engine_.symbols_.at(key.contract).notional.Floor(1, std::abs(held));
   const Wide band = BandLimit(key.contract, held < 0, 1);
   return held > 0 ? std::max(band, RoundUp(WorthOf(key, share), at_one_tick))
                   : std::min(band, RoundDown(WorthOf(key, share), at_one_tick));
 }
 
-Wide Contracts::Force(const HoldingKey& key, std::int64_t lots, Wide limit_ticks) {
+Wide Contracts::Force(const PositionKey& key, std::int64_t lots, Wide limit_ticks) {
   Symbol& symbol = engine_.symbols_.at(key.contract);
   OrderRequest request;
   request.symbol = key.contract;
-  request.side = ledger_.HoldingOf(key).lots > 0 ? sbe::Side::SELL : sbe::Side::BUY;
+  request.side = ledger_.PositionOf(key).lots > 0 ? sbe::Side::SELL : sbe::Side::BUY;
   request.type = sbe::OrderType::LIMIT;
   request.time_in_force = sbe::TimeInForce::IOC;
   request.price = Narrow(limit_ticks);

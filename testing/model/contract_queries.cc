@@ -8,15 +8,16 @@
 namespace lockstep::model {
 
 // With the contract 0, only the wallet.
-HoldingView Contracts::ViewOf(const HoldingKey& key) const {
+PositionView Contracts::ViewOf(const PositionKey& key) const {
   const Wallet& wallet = futures_.wallets[key.holder];
-  HoldingView view{
+  PositionView view{
       .wallet = wallet.money, .side = ledger_.SideOf(key), .is_hedged = wallet.is_hedged};
-  for (const Stake& stake : wallet.stakes) {
-    view.all_isolated += stake.holdings[0].isolated + stake.holdings[1].isolated;
+  for (const ContractAccount& contract_account : wallet.contract_accounts) {
+    view.all_isolated +=
+        contract_account.holdings[0].isolated + contract_account.holdings[1].isolated;
   }
   if (key.contract != 0) {
-    view.holding = ledger_.HoldingOf(key);
+    view.holding = ledger_.PositionOf(key);
     view.mark = futures_.contracts.at(key.contract).mark;
     view.profit = ledger_.Profit(key);
     view.maintenance = ledger_.Maintenance(key.contract, view.holding.lots);
@@ -26,7 +27,7 @@ HoldingView Contracts::ViewOf(const HoldingKey& key) const {
   return view;
 }
 
-void Contracts::Report(const HoldingKey& key, const HoldingChange& change) {
+void Contracts::Report(const PositionKey& key, const HoldingChange& change) {
   const std::uint64_t account =
       key.holder >= kFirstFund ? futures_.contracts.at(key.contract).fund_account : key.holder;
   HoldingChange marked = change;
@@ -36,7 +37,7 @@ void Contracts::Report(const HoldingKey& key, const HoldingChange& change) {
   engine_.events_.HoldingUpdate(engine_.Place(account, key.contract), ViewOf(key), marked);
 }
 
-void Contracts::ReportForced(const HoldingKey& key, const HoldingChange& change) {
+void Contracts::ReportForced(const PositionKey& key, const HoldingChange& change) {
   if (key.holder < kFirstFund) {
     Report(key, change);
     CancelLarger(key.holder, engine_.symbols_.at(key.contract));
@@ -45,15 +46,15 @@ void Contracts::ReportForced(const HoldingKey& key, const HoldingChange& change)
 }
 
 // With tiers that are given, E − MM is a straight line in the mark.
-Wide Contracts::LiquidationPrice(const HoldingKey& key) const {
+Wide Contracts::LiquidationPrice(const PositionKey& key) const {
   const std::uint32_t id = key.contract;
   const Contract& contract = futures_.contracts.at(id);
-  const Health health = ledger_.HealthOf(ledger_.ScopeOf(key));
+  const Health health = ledger_.HealthOf(ledger_.MarginGroupOf(key));
   Wide at_zero = health.equity - health.maintenance;
   std::vector<std::int64_t> moving;
-  for (const HoldingKey& one : ledger_.HoldingsOf(ledger_.ScopeOf(key))) {
+  for (const PositionKey& one : ledger_.PositionsOf(ledger_.MarginGroupOf(key))) {
     if (one.contract == id) {
-      moving.push_back(ledger_.HoldingOf(one).lots);
+      moving.push_back(ledger_.PositionOf(one).lots);
       at_zero += ledger_.Maintenance(id, moving.back()) - ledger_.Value(id, moving.back());
     }
   }
@@ -80,9 +81,9 @@ Wide Contracts::LiquidationPrice(const HoldingKey& key) const {
   return nearest;
 }
 
-std::uint8_t Contracts::RankOf(const HoldingKey& key) const {
-  const std::int64_t lots = ledger_.HoldingOf(key).lots;
-  const auto gain_of = [&](const HoldingKey& one) {
+std::uint8_t Contracts::RankOf(const PositionKey& key) const {
+  const std::int64_t lots = ledger_.PositionOf(key).lots;
+  const auto gain_of = [&](const PositionKey& one) {
     return (lots > 0 ? 1 : -1) *
            (futures_.contracts.at(key.contract).mark - ledger_.AverageOf(one));
   };
@@ -90,7 +91,7 @@ std::uint8_t Contracts::RankOf(const HoldingKey& key) const {
     return 0;
   }
   Wide largest = 0;
-  for (const HoldingKey& one : ledger_.HoldingsIn(key.contract)) {
+  for (const PositionKey& one : ledger_.PositionsIn(key.contract)) {
     if (one.holder < kFirstFund && ledger_.Closable(one, lots < 0) != 0) {
       largest = std::max(largest, gain_of(one));
     }
@@ -104,16 +105,16 @@ std::uint32_t Contracts::AnswerHoldings() {
   engine_.events_.FuturesWalletRow(engine_.Place(holder, 0), wallet, futures_.asset,
                                    ledger_.Available(holder), ledger_.MayLeave(holder));
   std::uint32_t rows = 1;
-  for (const Stake& stake : wallet.stakes) {
+  for (const ContractAccount& contract_account : wallet.contract_accounts) {
     for (int side = 0; side < (wallet.is_hedged ? 2 : 1); ++side, ++rows) {
-      const HoldingKey key{holder, stake.contract, side == 1};
+      const PositionKey key{holder, contract_account.contract, side == 1};
       const OpenNotional open = ledger_.OpenOf(key);
-      const Wide own_part = ledger_.InitialMargin(key, {}, stake.leverage);
+      const Wide own_part = ledger_.InitialMargin(key, {}, contract_account.leverage);
       engine_.events_.HoldingRow(
           engine_.Place(holder, key.contract), ViewOf(key),
           {.average = ledger_.AverageOf(key),
            .own_part = own_part,
-           .orders_part = ledger_.InitialMargin(key, open, stake.leverage) - own_part,
+           .orders_part = ledger_.InitialMargin(key, open, contract_account.leverage) - own_part,
            .liquidation_price = LiquidationPrice(key),
            .open_buys = open.buys,
            .open_sells = open.sells,

@@ -22,7 +22,7 @@ std::vector<std::uint32_t> Contracts::InOrder() const {
 void Contracts::BeginEntry(bool is_new_second) {
   if (is_new_second && !futures_.contracts.empty()) {
     for (const std::uint32_t id : InOrder()) {
-      PassSecond(id);
+      OnSecond(id);
     }
     futures_.waiting.splice(futures_.waiting.end(), futures_.queued);
     futures_.waiting.splice(futures_.waiting.end(), futures_.noted);
@@ -63,7 +63,7 @@ bool Contracts::IsHalted(const Symbol& symbol) const {
          (closes_ns == 0 || engine_.now_ns_ < closes_ns);
 }
 
-void Contracts::PassSecond(std::uint32_t id) {
+void Contracts::OnSecond(std::uint32_t id) {
   Contract& contract = futures_.contracts.at(id);
   const Symbol& symbol = engine_.symbols_.at(id);
   if (contract.is_closing || symbol.status == sbe::TradingStatus::CLOSED) {
@@ -91,9 +91,9 @@ void Contracts::PassSecond(std::uint32_t id) {
   }
   MarkDetails details{.passed = passed,
                       .fund_equity = ledger_.HealthOf({FundOf(id)}).equity,
-                      .fund_lots = ledger_.HoldingOf({FundOf(id), id}).lots,
+                      .fund_lots = ledger_.PositionOf({FundOf(id), id}).lots,
                       .is_behind = futures_.funds_wait};
-  ledger_.ForEachHolding(id, [&](const HoldingKey&, const Holding& holding) {
+  ledger_.ForEachPosition(id, [&](const PositionKey&, const Holding& holding) {
     details.long_lots += std::max<std::int64_t>(0, holding.lots);
   });
   engine_.events_.MarkPrice(engine_.Place(0, id), contract, details);
@@ -104,19 +104,19 @@ bool Contracts::Visit(std::uint32_t id) {
   if (contract.is_closing) {
     return true;
   }
-  std::uint32_t left = engine_.limits_.holdings_in_entry;
-  for (const HoldingKey& key :
-       contract.next_visit == 0 ? std::vector<HoldingKey>() : ledger_.HoldingsIn(id)) {
-    if (ledger_.HoldingOf(key).number < contract.next_visit) {
+  std::uint32_t left = engine_.limits_.positions_in_entry;
+  for (const PositionKey& key :
+       contract.next_visit == 0 ? std::vector<PositionKey>() : ledger_.PositionsIn(id)) {
+    if (ledger_.PositionOf(key).number < contract.next_visit) {
       continue;
     }
     if (left-- == 0) {
-      contract.next_visit = ledger_.HoldingOf(key).number;
+      contract.next_visit = ledger_.PositionOf(key).number;
       return false;
     }
     const Wide paid = ledger_.BookFunding(key);
     if (contract.is_reviewed) {
-      ledger_.Note(ledger_.ScopeOf(key));
+      ledger_.Note(ledger_.MarginGroupOf(key));
     }
     if (paid != 0) {
       ReportForced(key, {.what = sbe::HoldingChange::FUNDING, .funding = -paid});
@@ -150,8 +150,8 @@ void Contracts::ReachByMark(std::uint32_t id) {
 
 // ---- §8 ----
 
-void Contracts::Hand(const HoldingKey& key, Change change, std::int64_t lots, Wide notional) {
-  const std::int64_t held = ledger_.HoldingOf(key).lots > 0 ? lots : -lots;
+void Contracts::Hand(const PositionKey& key, Change change, std::int64_t lots, Wide notional) {
+  const std::int64_t held = ledger_.PositionOf(key).lots > 0 ? lots : -lots;
   const Booked booked = ledger_.Book({.key = key, .lots = -held, .notional = notional});
   if (change != sbe::HoldingChange::DELISTING) {
     ledger_.Book({.key = {FundOf(key.contract), key.contract}, .lots = held, .notional = notional});
@@ -188,7 +188,7 @@ bool Contracts::Close(std::uint32_t id) {
       symbol.status == sbe::TradingStatus::CLOSED) {
     return true;
   }
-  const std::uint32_t most = engine_.limits_.holdings_in_entry;
+  const std::uint32_t most = engine_.limits_.positions_in_entry;
   for (std::uint32_t i = 0; i < most && !contract.is_closing; ++i) {
     symbol.status = sbe::TradingStatus::CANCEL_ONLY;
     const std::uint64_t order = FirstToCancel(symbol);
@@ -199,19 +199,19 @@ bool Contracts::Close(std::uint32_t id) {
       engine_.CancelResting(symbol, order, sbe::EndReason::DELISTED, {});
     }
   }
-  for (std::uint32_t i = 0; i < most && contract.is_closing && !ledger_.HoldingsIn(id).empty();
+  for (std::uint32_t i = 0; i < most && contract.is_closing && !ledger_.PositionsIn(id).empty();
        ++i) {
-    const HoldingKey key = ledger_.HoldingsIn(id).front();
-    const std::int64_t lots = ledger_.HoldingOf(key).lots;
-    if (key.holder < kFirstFund && ledger_.HealthOf(ledger_.ScopeOf(key)).equity <= 0) {
-      TakeStep(ledger_.ScopeOf(key));
+    const PositionKey key = ledger_.PositionsIn(id).front();
+    const std::int64_t lots = ledger_.PositionOf(key).lots;
+    if (key.holder < kFirstFund && ledger_.HealthOf(ledger_.MarginGroupOf(key)).equity <= 0) {
+      TakeStep(ledger_.MarginGroupOf(key));
     } else {
       const Wide value = RoundDown(Wide{lots} * contract.mark, ledger_.UnitOf(id));
       contract.pot -= value;
       Hand(key, sbe::HoldingChange::DELISTING, std::abs(lots), Absolute(value));
     }
   }
-  if (!contract.is_closing || !ledger_.HoldingsIn(id).empty()) {
+  if (!contract.is_closing || !ledger_.PositionsIn(id).empty()) {
     return false;
   }
   EmptyPot(id);

@@ -66,15 +66,15 @@ class Contracts {
   [[nodiscard]] Reason PostPrice(std::span<const std::byte> command);
   [[nodiscard]] Reason Delist();
   [[nodiscard]] Reason ChangeHolding(std::span<const std::byte> command);
-  [[nodiscard]] Reason SetLeverage(const HoldingKey& key, std::int64_t leverage);
-  [[nodiscard]] Reason SetMarginType(const HoldingKey& key, bool is_isolated);
+  [[nodiscard]] Reason SetLeverage(const PositionKey& key, std::int64_t leverage);
+  [[nodiscard]] Reason SetMarginType(const PositionKey& key, bool is_isolated);
   [[nodiscard]] Reason SetPositionMode(Holder holder, bool is_hedged);
   // `contract`: 0 for all.
   [[nodiscard]] Reason WhatIsOpen(Holder holder, std::uint32_t contract) const;
-  [[nodiscard]] Reason MoveMargin(const HoldingKey& key, Wide amount);
+  [[nodiscard]] Reason MoveMargin(const PositionKey& key, Wide amount);
   [[nodiscard]] Reason MoveWallet(Holder holder, std::int64_t amount);
-  [[nodiscard]] Reason PayFund(const HoldingKey& key, Wide amount);
-  [[nodiscard]] bool HasRoom(const HoldingKey& key) const;
+  [[nodiscard]] Reason PayFund(const PositionKey& key, Wide amount);
+  [[nodiscard]] bool HasRoom(const PositionKey& key) const;
   void ForgetEmpty(Holder holder, std::uint32_t contract);
 
   // The letters are those of §3.
@@ -85,7 +85,7 @@ class Contracts {
   [[nodiscard]] Reason CheckKToL(const Order& order, Wide lots, Wide notional) const;
   [[nodiscard]] Reason CheckTriggered(const Symbol& symbol, const Order& order) const;
   // The fund trades under the id of its account.
-  [[nodiscard]] HoldingKey HeldBy(const Order& order) const;
+  [[nodiscard]] PositionKey HeldBy(const Order& order) const;
   struct Bookings {
     Booking maker;
     Booking taker;
@@ -103,17 +103,17 @@ class Contracts {
   void CancelUncovered(std::uint64_t account, Symbol& symbol);
   void CancelExcess(std::uint64_t account);
   // Returns the notional that has traded.
-  Wide Force(const HoldingKey& key, std::int64_t lots, Wide limit_ticks);
+  Wide Force(const PositionKey& key, std::int64_t lots, Wide limit_ticks);
   // So many per cent from the mark, in ticks.
   [[nodiscard]] Wide BandLimit(std::uint32_t contract, bool is_buy, int percent) const;
-  [[nodiscard]] Wide WorthOf(const HoldingKey& key, Wide share) const;
+  [[nodiscard]] Wide WorthOf(const PositionKey& key, Wide share) const;
   // The nearer of the worth and 1 % from the mark.
-  [[nodiscard]] Wide LimitOf(const HoldingKey& key, Wide share) const;
+  [[nodiscard]] Wide LimitOf(const PositionKey& key, Wide share) const;
 
   // In the order in which their symbols were created.
   [[nodiscard]] std::vector<std::uint32_t> InOrder() const;
   [[nodiscard]] bool IsHalted(const Symbol& symbol) const;
-  void PassSecond(std::uint32_t id);
+  void OnSecond(std::uint32_t id);
   // These two return true when nothing is left.
   bool Visit(std::uint32_t id);
   bool Close(std::uint32_t id);
@@ -124,41 +124,42 @@ class Contracts {
   [[nodiscard]] Wide DeficitOf(std::uint32_t id) const;
   [[nodiscard]] Wide DebtOf(std::uint32_t id) const;
   // In the order of §8; at most 1,024.
-  [[nodiscard]] std::vector<HoldingKey> RankedAgainst(std::uint32_t id, std::int64_t of_fund) const;
+  [[nodiscard]] std::vector<PositionKey> RankedAgainst(std::uint32_t id,
+                                                       std::int64_t of_fund) const;
   // True: a second pass has closed lots.
   bool Deleverage(std::uint32_t id, std::int64_t wanted);
   void ReachByMark(std::uint32_t id);
   // Closes lots of a holding without a trade, and reports it. Unless it is delisted, the fund takes them.
-  void Hand(const HoldingKey& key, Change change, std::int64_t lots, Wide notional);
+  void Hand(const PositionKey& key, Change change, std::int64_t lots, Wide notional);
 
   // These three return true when nothing of their kind is left.
   bool TakeLooks();
   bool Settle();
   bool SendForcedOrders();
   // False: the entry takes no more.
-  bool TakeLook(Scope scope);
-  [[nodiscard]] std::vector<HoldingKey> ReachedAlarms(std::uint32_t id) const;
+  bool TakeLook(MarginGroup scope);
+  [[nodiscard]] std::vector<PositionKey> CrossedRiskThresholds(std::uint32_t id) const;
   // True: it has taken a step of a liquidation.
-  bool Look(const Scope& scope);
+  bool Look(const MarginGroup& scope);
   [[nodiscard]] Wide AboveTakeover(const Health& health) const;
-  [[nodiscard]] std::vector<HoldingKey> AlarmsOf(const Scope& scope) const;
-  void RemoveAlarms(const Scope& scope);
+  [[nodiscard]] std::vector<PositionKey> RiskThresholdsOf(const MarginGroup& scope) const;
+  void RemoveRiskThresholds(const MarginGroup& scope);
   // False: the scope cannot be watched by alarms.
-  bool SetAlarms(const Scope& scope, const Health& health, bool is_low);
-  [[nodiscard]] bool WillBeLookedAt(const Scope& scope) const;
-  void CancelOrdersOf(const Scope& scope);
-  [[nodiscard]] bool Stays(const HoldingKey& key) const;
-  [[nodiscard]] std::vector<Wide> SharesOf(const std::vector<HoldingKey>& keys,
+  bool SetRiskThresholds(const MarginGroup& scope, const Health& health, bool is_low);
+  [[nodiscard]] bool WillBeLookedAt(const MarginGroup& scope) const;
+  void CancelOrdersOf(const MarginGroup& scope);
+  [[nodiscard]] bool Stays(const PositionKey& key) const;
+  [[nodiscard]] std::vector<Wide> SharesOf(const std::vector<PositionKey>& keys,
                                            const Health& health) const;
-  void TakeStep(const Scope& scope);
-  [[nodiscard]] std::int64_t LotsOfStep(const HoldingKey& key, const Health& health) const;
+  void TakeStep(const MarginGroup& scope);
+  [[nodiscard]] std::int64_t LotsOfStep(const PositionKey& key, const Health& health) const;
 
-  [[nodiscard]] HoldingView ViewOf(const HoldingKey& key) const;
-  void Report(const HoldingKey& key, const HoldingChange& change);
+  [[nodiscard]] PositionView ViewOf(const PositionKey& key) const;
+  void Report(const PositionKey& key, const HoldingChange& change);
   // With the cancels that follow. A fund has no such reports.
-  void ReportForced(const HoldingKey& key, const HoldingChange& change);
-  [[nodiscard]] Wide LiquidationPrice(const HoldingKey& key) const;
-  [[nodiscard]] std::uint8_t RankOf(const HoldingKey& key) const;
+  void ReportForced(const PositionKey& key, const HoldingChange& change);
+  [[nodiscard]] Wide LiquidationPrice(const PositionKey& key) const;
+  [[nodiscard]] std::uint8_t RankOf(const PositionKey& key) const;
 
   ModelEngine& engine_;
   Futures& futures_;

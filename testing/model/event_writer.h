@@ -119,7 +119,7 @@ struct MarkDetails {
   bool is_behind = false;
 };
 
-struct HoldingView {
+struct PositionView {
   Holding holding{};
   Wide wallet = 0;
   Wide all_isolated = 0;
@@ -144,7 +144,7 @@ struct HoldingChange {
   bool is_forced = false;                   // see kEventForced
 };
 
-struct HoldingMargins {
+struct PositionMargins {
   Wide average = 0;
   Wide own_part = 0;
   Wide orders_part = 0;
@@ -198,9 +198,11 @@ class EventWriter {
   void ContractDefinition(const EventPlace& place, const Contract& contract, bool image);
   void PricePosted(const EventPlace& place, std::uint64_t number);
   void MarkPrice(const EventPlace& place, const Contract& contract, const MarkDetails& details);
-  void HoldingUpdate(const EventPlace& place, const HoldingView& view, const HoldingChange& change);
-  void MarginCall(const EventPlace& place, const HoldingView& view);
-  void HoldingRow(const EventPlace& place, const HoldingView& view, const HoldingMargins& margins);
+  void HoldingUpdate(const EventPlace& place, const PositionView& view,
+                     const HoldingChange& change);
+  void MarginCall(const EventPlace& place, const PositionView& view);
+  void HoldingRow(const EventPlace& place, const PositionView& view,
+                  const PositionMargins& margins);
   void FuturesWalletRow(const EventPlace& place, const Wallet& wallet, std::uint32_t asset,
                         Wide available, Wide may_leave);
 

@@ -11,73 +11,75 @@ namespace lockstep::model {
 
 // ---- stakes ----
 
-Stake* FuturesLedger::FindStake(Holder holder, std::uint32_t contract) const {
-  std::list<Stake>& stakes = futures_.wallets[holder].stakes;
-  const auto found = std::ranges::find(stakes, contract, &Stake::contract);
-  return found == stakes.end() ? nullptr : &*found;
+ContractAccount* FuturesLedger::FindContractAccount(Holder holder, std::uint32_t contract) const {
+  std::list<ContractAccount>& contract_accounts = futures_.wallets[holder].contract_accounts;
+  const auto found = std::ranges::find(contract_accounts, contract, &ContractAccount::contract);
+  return found == contract_accounts.end() ? nullptr : &*found;
 }
 
-Stake& FuturesLedger::OpenStake(Holder holder, std::uint32_t contract) {
-  if (FindStake(holder, contract) == nullptr) {
-    Stake stake;
-    stake.contract = contract;
-    stake.leverage = LeverageOf(holder, contract);
-    futures_.wallets[holder].stakes.push_front(stake);
+ContractAccount& FuturesLedger::OpenContractAccount(Holder holder, std::uint32_t contract) {
+  if (FindContractAccount(holder, contract) == nullptr) {
+    ContractAccount contract_account;
+    contract_account.contract = contract;
+    contract_account.leverage = LeverageOf(holder, contract);
+    futures_.wallets[holder].contract_accounts.push_front(contract_account);
   }
-  return *FindStake(holder, contract);
+  return *FindContractAccount(holder, contract);
 }
 
-const Holding& FuturesLedger::HoldingOf(const HoldingKey& key) const {
+const Holding& FuturesLedger::PositionOf(const PositionKey& key) const {
   static constexpr Holding kNothing;
-  const Stake* stake = FindStake(key.holder, key.contract);
-  return stake == nullptr ? kNothing : stake->holdings[key.is_short];
+  const ContractAccount* contract_account = FindContractAccount(key.holder, key.contract);
+  return contract_account == nullptr ? kNothing : contract_account->holdings[key.is_short];
 }
 
 std::int32_t FuturesLedger::LeverageOf(Holder holder, std::uint32_t contract) const {
-  const Stake* stake = FindStake(holder, contract);
-  return stake != nullptr ? stake->leverage : std::min(20, TierOf(contract, 0).highest_leverage);
+  const ContractAccount* contract_account = FindContractAccount(holder, contract);
+  return contract_account != nullptr ? contract_account->leverage
+                                     : std::min(20, TierOf(contract, 0).highest_leverage);
 }
 
-bool FuturesLedger::IsIsolated(const HoldingKey& key) const {
-  const Stake* stake = FindStake(key.holder, key.contract);
-  return stake != nullptr && stake->is_isolated;
+bool FuturesLedger::IsIsolated(const PositionKey& key) const {
+  const ContractAccount* contract_account = FindContractAccount(key.holder, key.contract);
+  return contract_account != nullptr && contract_account->is_isolated;
 }
 
-bool FuturesLedger::IsEmpty(Holder holder, const Stake& stake) const {
+bool FuturesLedger::IsEmpty(Holder holder, const ContractAccount& contract_account) const {
   for (const bool is_short : {false, true}) {
-    if (stake.is_isolated || stake.holdings[is_short].lots != 0) {
+    if (contract_account.is_isolated || contract_account.holdings[is_short].lots != 0) {
       return false;
     }
-    if (const OpenNotional open = OpenOf({holder, stake.contract, is_short});
+    if (const OpenNotional open = OpenOf({holder, contract_account.contract, is_short});
         open.buys + open.sells != 0) {
       return false;
     }
   }
-  return stake.leverage == std::min(20, TierOf(stake.contract, 0).highest_leverage);
+  return contract_account.leverage ==
+         std::min(20, TierOf(contract_account.contract, 0).highest_leverage);
 }
 
-Scope FuturesLedger::ScopeOf(const HoldingKey& key) const {
-  return IsIsolated(key) ? key : Scope{key.holder};
+MarginGroup FuturesLedger::MarginGroupOf(const PositionKey& key) const {
+  return IsIsolated(key) ? key : MarginGroup{key.holder};
 }
 
-HoldingSide FuturesLedger::SideOf(const HoldingKey& key) const {
+HoldingSide FuturesLedger::SideOf(const PositionKey& key) const {
   return key.is_short                             ? sbe::HoldingSide::SHORT
          : futures_.wallets[key.holder].is_hedged ? sbe::HoldingSide::LONG
                                                   : sbe::HoldingSide::BOTH;
 }
 
-Finding& FuturesLedger::FindingOf(const Scope& scope) const {
+Finding& FuturesLedger::FindingOf(const MarginGroup& scope) const {
   return scope.contract == 0
              ? futures_.wallets[scope.holder].finding
-             : FindStake(scope.holder, scope.contract)->holdings[scope.is_short].finding;
+             : FindContractAccount(scope.holder, scope.contract)->holdings[scope.is_short].finding;
 }
 
-std::vector<HoldingKey> FuturesLedger::HoldingsOf(const Scope& scope) const {
-  std::vector<HoldingKey> keys;
-  for (const Stake& stake : futures_.wallets[scope.holder].stakes) {
+std::vector<PositionKey> FuturesLedger::PositionsOf(const MarginGroup& scope) const {
+  std::vector<PositionKey> keys;
+  for (const ContractAccount& contract_account : futures_.wallets[scope.holder].contract_accounts) {
     for (const bool is_short : {false, true}) {
-      const HoldingKey key{scope.holder, stake.contract, is_short};
-      if (stake.holdings[is_short].lots != 0 && ScopeOf(key) == scope) {
+      const PositionKey key{scope.holder, contract_account.contract, is_short};
+      if (contract_account.holdings[is_short].lots != 0 && MarginGroupOf(key) == scope) {
         keys.push_back(key);
       }
     }
@@ -85,9 +87,9 @@ std::vector<HoldingKey> FuturesLedger::HoldingsOf(const Scope& scope) const {
   return keys;
 }
 
-std::vector<HoldingKey> FuturesLedger::HoldingsIn(std::uint32_t contract) const {
-  std::map<std::uint64_t, HoldingKey> by_number;
-  ForEachHolding(contract, [&](const HoldingKey& key, const Holding& holding) {
+std::vector<PositionKey> FuturesLedger::PositionsIn(std::uint32_t contract) const {
+  std::map<std::uint64_t, PositionKey> by_number;
+  ForEachPosition(contract, [&](const PositionKey& key, const Holding& holding) {
     if (holding.lots != 0) {
       by_number[holding.number] = key;
     }
@@ -98,7 +100,7 @@ std::vector<HoldingKey> FuturesLedger::HoldingsIn(std::uint32_t contract) const 
 
 std::uint64_t FuturesLedger::OpenedAfter(std::uint32_t contract, std::uint64_t number) const {
   std::uint64_t next = 0;
-  ForEachHolding(contract, [&](const HoldingKey&, const Holding& holding) {
+  ForEachPosition(contract, [&](const PositionKey&, const Holding& holding) {
     if (holding.lots != 0 && holding.number > number && (next == 0 || holding.number < next)) {
       next = holding.number;
     }
@@ -141,30 +143,31 @@ Wide FuturesLedger::Maintenance(std::uint32_t contract, Wide lots) const {
       0, notional * tier.maintenance_ppm / limits::kPpm - DeductionOf(contract, tier));
 }
 
-Wide FuturesLedger::Profit(const HoldingKey& key) const {
-  return Value(key.contract, HoldingOf(key).lots) - HoldingOf(key).cost;
+Wide FuturesLedger::Profit(const PositionKey& key) const {
+  return Value(key.contract, PositionOf(key).lots) - PositionOf(key).cost;
 }
 
-Wide FuturesLedger::Gain(const HoldingKey& key) const {
-  const Wide lots = HoldingOf(key).lots;
+Wide FuturesLedger::Gain(const PositionKey& key) const {
+  const Wide lots = PositionOf(key).lots;
   return Value(key.contract, lots) -
          lots * futures_.contracts.at(key.contract).settled_mark / UnitOf(key.contract);
 }
 
-Wide FuturesLedger::Owed(const HoldingKey& key) const {
-  const Holding& holding = HoldingOf(key);
+Wide FuturesLedger::Owed(const PositionKey& key) const {
+  const Holding& holding = PositionOf(key);
   return RoundUp(
       holding.lots * (futures_.contracts.at(key.contract).funding_index - holding.funding_index),
       UnitOf(key.contract) * PowerOfTen(8));
 }
 
-Wide FuturesLedger::AverageOf(const HoldingKey& key) const {
-  const Wide lots = std::abs(HoldingOf(key).lots);
-  return lots == 0 ? 0
-                   : (2 * Absolute(HoldingOf(key).cost) * UnitOf(key.contract) + lots) / (2 * lots);
+Wide FuturesLedger::AverageOf(const PositionKey& key) const {
+  const Wide lots = std::abs(PositionOf(key).lots);
+  return lots == 0
+             ? 0
+             : (2 * Absolute(PositionOf(key).cost) * UnitOf(key.contract) + lots) / (2 * lots);
 }
 
-OpenNotional FuturesLedger::OpenOf(const HoldingKey& key) const {
+OpenNotional FuturesLedger::OpenOf(const PositionKey& key) const {
   const Symbol& symbol = symbols_.at(key.contract);
   OpenNotional open;
   for (const auto& [id, order] : symbol.orders) {
@@ -175,22 +178,22 @@ OpenNotional FuturesLedger::OpenOf(const HoldingKey& key) const {
   return open;
 }
 
-Wide FuturesLedger::InitialMargin(const HoldingKey& key, const OpenNotional& open,
+Wide FuturesLedger::InitialMargin(const PositionKey& key, const OpenNotional& open,
                                   std::int32_t leverage) const {
-  const Wide value = Value(key.contract, HoldingOf(key).lots);
+  const Wide value = Value(key.contract, PositionOf(key).lots);
   return RoundUp(std::max(Absolute(value + open.buys), Absolute(value - open.sells)), leverage);
 }
 
-Health FuturesLedger::HealthOf(const Scope& scope) const {
+Health FuturesLedger::HealthOf(const MarginGroup& scope) const {
   Health health;
   health.equity = scope.contract == 0 ? futures_.wallets[scope.holder].money : 0;
-  for (const HoldingKey& key : HoldingsOf(scope)) {
-    health.equity += HoldingOf(key).isolated + Profit(key) - Owed(key);
-    health.maintenance += Maintenance(key.contract, HoldingOf(key).lots);
+  for (const PositionKey& key : PositionsOf(scope)) {
+    health.equity += PositionOf(key).isolated + Profit(key) - Owed(key);
+    health.maintenance += Maintenance(key.contract, PositionOf(key).lots);
     ++health.holdings;
     if (futures_.contracts.at(key.contract).prices.is_stale) {
       ++health.frozen;
-      health.frozen_margin += Absolute(Value(key.contract, HoldingOf(key).lots)) / 5;
+      health.frozen_margin += Absolute(Value(key.contract, PositionOf(key).lots)) / 5;
     }
   }
   return health;
@@ -198,11 +201,12 @@ Health FuturesLedger::HealthOf(const Scope& scope) const {
 
 Wide FuturesLedger::Available(Holder holder) const {
   Wide available = HealthOf({holder}).equity;
-  for (const Stake& stake : futures_.wallets[holder].stakes) {
+  for (const ContractAccount& contract_account : futures_.wallets[holder].contract_accounts) {
     for (const bool is_short : {false, true}) {
-      const HoldingKey key{holder, stake.contract, is_short};
-      available -= InitialMargin(key, OpenOf(key), stake.leverage);
-      available += stake.is_isolated ? InitialMargin(key, {}, stake.leverage) : 0;
+      const PositionKey key{holder, contract_account.contract, is_short};
+      available -= InitialMargin(key, OpenOf(key), contract_account.leverage);
+      available +=
+          contract_account.is_isolated ? InitialMargin(key, {}, contract_account.leverage) : 0;
     }
   }
   return available;
@@ -210,14 +214,14 @@ Wide FuturesLedger::Available(Holder holder) const {
 
 Wide FuturesLedger::MayLeave(Holder holder) const {
   Wide profit = 0;
-  for (const HoldingKey& key : HoldingsOf({holder})) {
+  for (const PositionKey& key : PositionsOf({holder})) {
     profit += Profit(key);
   }
   return std::max<Wide>(0,
                         std::min(Available(holder) - std::max<Wide>(0, profit), Spare({holder})));
 }
 
-Wide FuturesLedger::Spare(const Scope& scope) const {
+Wide FuturesLedger::Spare(const MarginGroup& scope) const {
   const Health health = HealthOf(scope);
   return futures_.has_safeguards && health.holdings != 0
              ? health.equity - health.maintenance - health.frozen_margin - 1
@@ -226,30 +230,30 @@ Wide FuturesLedger::Spare(const Scope& scope) const {
 
 Wide FuturesLedger::AllowanceOf(Holder holder) const {
   Wide money = futures_.wallets[holder].money;
-  Wide for_holdings = 0;
-  for (const Stake& stake : futures_.wallets[holder].stakes) {
-    for (const Holding& holding : stake.holdings) {
+  Wide for_positions = 0;
+  for (const ContractAccount& contract_account : futures_.wallets[holder].contract_accounts) {
+    for (const Holding& holding : contract_account.holdings) {
       money += holding.isolated;
-      for_holdings += holding.lots != 0 ? 4 : 0;
+      for_positions += holding.lots != 0 ? 4 : 0;
     }
   }
-  return for_holdings + std::max<Wide>(0, money / PowerOfTen(8));
+  return for_positions + std::max<Wide>(0, money / PowerOfTen(8));
 }
 
-std::int64_t FuturesLedger::Closable(const HoldingKey& key, bool is_buy) const {
-  const std::int64_t lots = HoldingOf(key).lots;
+std::int64_t FuturesLedger::Closable(const PositionKey& key, bool is_buy) const {
+  const std::int64_t lots = PositionOf(key).lots;
   return (lots < 0) == is_buy ? std::abs(lots) : 0;
 }
 
-Status FuturesLedger::CheckLaw() const {
+Status FuturesLedger::CheckConservation() const {
   Wide money = futures_.fees;
   std::map<std::uint32_t, Wide> lots;
   for (const auto& [holder, wallet] : futures_.wallets) {
     money += wallet.money;
-    for (const Stake& stake : wallet.stakes) {
-      for (const Holding& holding : stake.holdings) {
+    for (const ContractAccount& contract_account : wallet.contract_accounts) {
+      for (const Holding& holding : contract_account.holdings) {
         money += holding.isolated - holding.cost;
-        lots[stake.contract] += holding.lots;
+        lots[contract_account.contract] += holding.lots;
       }
     }
   }
@@ -265,19 +269,19 @@ Status FuturesLedger::CheckLaw() const {
 
 // ---- changes ----
 
-bool FuturesLedger::IsNoted(const Scope& scope) const {
+bool FuturesLedger::IsNoted(const MarginGroup& scope) const {
   return std::ranges::count(futures_.noted, scope) + std::ranges::count(futures_.waiting, scope) +
              std::ranges::count(futures_.queued, scope) !=
          0;
 }
 
-void FuturesLedger::Note(const Scope& scope) {
+void FuturesLedger::Note(const MarginGroup& scope) {
   if (scope.holder < kFirstFund && !IsNoted(scope)) {
     futures_.noted.push_back(scope);
   }
 }
 
-void FuturesLedger::Unnote(const Scope& scope) {
+void FuturesLedger::Unnote(const MarginGroup& scope) {
   futures_.noted.remove(scope);
   futures_.waiting.remove(scope);
   futures_.queued.remove(scope);
@@ -290,23 +294,23 @@ void FuturesLedger::AddMoney(Holder holder, Wide amount) {
   }
 }
 
-void FuturesLedger::AddIsolated(const HoldingKey& key, Wide amount) {
-  OpenStake(key.holder, key.contract).holdings[key.is_short].isolated += amount;
+void FuturesLedger::AddIsolated(const PositionKey& key, Wide amount) {
+  OpenContractAccount(key.holder, key.contract).holdings[key.is_short].isolated += amount;
   if (amount < 0) {
     Note(key);
   }
 }
 
-void FuturesLedger::Pay(const HoldingKey& key, Wide amount) {
-  if (IsIsolated(key) && HoldingOf(key).lots != 0) {
+void FuturesLedger::Pay(const PositionKey& key, Wide amount) {
+  if (IsIsolated(key) && PositionOf(key).lots != 0) {
     AddIsolated(key, -amount);
   } else {
     AddMoney(key.holder, -amount);
   }
 }
 
-void FuturesLedger::AddLots(const HoldingKey& key, std::int64_t lots, Wide cost) {
-  Holding& holding = OpenStake(key.holder, key.contract).holdings[key.is_short];
+void FuturesLedger::AddLots(const PositionKey& key, std::int64_t lots, Wide cost) {
+  Holding& holding = OpenContractAccount(key.holder, key.contract).holdings[key.is_short];
   holding.number = holding.lots == 0 ? ++futures_.opened : holding.number;
   holding.lots += lots;
   holding.cost += cost;
@@ -314,13 +318,13 @@ void FuturesLedger::AddLots(const HoldingKey& key, std::int64_t lots, Wide cost)
   if (holding.lots == 0 && next_visit == holding.number) {
     next_visit = OpenedAfter(key.contract, holding.number);
   }
-  Note(ScopeOf(key));
+  Note(MarginGroupOf(key));
 }
 
-Wide FuturesLedger::BookFunding(const HoldingKey& key) {
+Wide FuturesLedger::BookFunding(const PositionKey& key) {
   Contract& contract = futures_.contracts.at(key.contract);
   const Wide owed = Owed(key);
-  Holding& holding = OpenStake(key.holder, key.contract).holdings[key.is_short];
+  Holding& holding = OpenContractAccount(key.holder, key.contract).holdings[key.is_short];
   holding.funding_index = contract.funding_index;
   if (key.holder >= kFirstFund && futures_.has_safeguards) {
     holding.cost += owed;
@@ -332,10 +336,10 @@ Wide FuturesLedger::BookFunding(const HoldingKey& key) {
 }
 
 Booked FuturesLedger::Book(const Booking& booking) {
-  const HoldingKey& key = booking.key;
+  const PositionKey& key = booking.key;
   Booked booked;
   booked.funding = BookFunding(key);
-  Holding& holding = OpenStake(key.holder, key.contract).holdings[key.is_short];
+  Holding& holding = OpenContractAccount(key.holder, key.contract).holdings[key.is_short];
   if (holding.lots == 0) {
     holding.realised = 0;
   }

@@ -31,7 +31,7 @@ struct OpenNotional {
 
 // One side of a trade.
 struct Booking {
-  HoldingKey key;
+  PositionKey key;
   std::int64_t lots = 0;  // below 0: sold
   Wide notional = 0;
   Wide fee = 0;
@@ -50,27 +50,27 @@ class FuturesLedger {
       : futures_(futures), symbols_(symbols) {}
 
   // ---- stakes ----
-  [[nodiscard]] Stake* FindStake(Holder holder, std::uint32_t contract) const;
-  Stake& OpenStake(Holder holder, std::uint32_t contract);
+  [[nodiscard]] ContractAccount* FindContractAccount(Holder holder, std::uint32_t contract) const;
+  ContractAccount& OpenContractAccount(Holder holder, std::uint32_t contract);
   // An empty one if there is no stake.
-  [[nodiscard]] const Holding& HoldingOf(const HoldingKey& key) const;
+  [[nodiscard]] const Holding& PositionOf(const PositionKey& key) const;
   [[nodiscard]] std::int32_t LeverageOf(Holder holder, std::uint32_t contract) const;
-  [[nodiscard]] bool IsIsolated(const HoldingKey& key) const;
-  [[nodiscard]] bool IsEmpty(Holder holder, const Stake& stake) const;
-  [[nodiscard]] Scope ScopeOf(const HoldingKey& key) const;
-  [[nodiscard]] HoldingSide SideOf(const HoldingKey& key) const;
-  [[nodiscard]] Finding& FindingOf(const Scope& scope) const;
+  [[nodiscard]] bool IsIsolated(const PositionKey& key) const;
+  [[nodiscard]] bool IsEmpty(Holder holder, const ContractAccount& contract_account) const;
+  [[nodiscard]] MarginGroup MarginGroupOf(const PositionKey& key) const;
+  [[nodiscard]] HoldingSide SideOf(const PositionKey& key) const;
+  [[nodiscard]] Finding& FindingOf(const MarginGroup& scope) const;
   // Those with lots: of a scope, and of a contract in the order of opening.
-  [[nodiscard]] std::vector<HoldingKey> HoldingsOf(const Scope& scope) const;
-  [[nodiscard]] std::vector<HoldingKey> HoldingsIn(std::uint32_t contract) const;
+  [[nodiscard]] std::vector<PositionKey> PositionsOf(const MarginGroup& scope) const;
+  [[nodiscard]] std::vector<PositionKey> PositionsIn(std::uint32_t contract) const;
   // Calls visit(key, holding) for all holdings of a contract, also the empty ones.
   template <class Visit>
-  void ForEachHolding(std::uint32_t contract, Visit&& visit) const {
+  void ForEachPosition(std::uint32_t contract, Visit&& visit) const {
     for (const auto& [holder, wallet] : futures_.wallets) {
-      for (const Stake& stake : wallet.stakes) {
-        if (stake.contract == contract) {
-          visit(HoldingKey{holder, contract, false}, stake.holdings[0]);
-          visit(HoldingKey{holder, contract, true}, stake.holdings[1]);
+      for (const ContractAccount& contract_account : wallet.contract_accounts) {
+        if (contract_account.contract == contract) {
+          visit(PositionKey{holder, contract, false}, contract_account.holdings[0]);
+          visit(PositionKey{holder, contract, true}, contract_account.holdings[1]);
         }
       }
     }
@@ -84,44 +84,44 @@ class FuturesLedger {
   [[nodiscard]] const TierRow& TierOf(std::uint32_t contract, Wide notional) const;
   [[nodiscard]] Wide DeductionOf(std::uint32_t contract, const TierRow& tier) const;
   [[nodiscard]] Wide Maintenance(std::uint32_t contract, Wide lots) const;
-  [[nodiscard]] Wide Profit(const HoldingKey& key) const;
+  [[nodiscard]] Wide Profit(const PositionKey& key) const;
   // Since the settled mark.
-  [[nodiscard]] Wide Gain(const HoldingKey& key) const;
-  [[nodiscard]] Wide Owed(const HoldingKey& key) const;
-  [[nodiscard]] Wide AverageOf(const HoldingKey& key) const;
-  [[nodiscard]] OpenNotional OpenOf(const HoldingKey& key) const;
-  [[nodiscard]] Wide InitialMargin(const HoldingKey& key, const OpenNotional& open,
+  [[nodiscard]] Wide Gain(const PositionKey& key) const;
+  [[nodiscard]] Wide Owed(const PositionKey& key) const;
+  [[nodiscard]] Wide AverageOf(const PositionKey& key) const;
+  [[nodiscard]] OpenNotional OpenOf(const PositionKey& key) const;
+  [[nodiscard]] Wide InitialMargin(const PositionKey& key, const OpenNotional& open,
                                    std::int32_t leverage) const;
-  [[nodiscard]] Health HealthOf(const Scope& scope) const;
+  [[nodiscard]] Health HealthOf(const MarginGroup& scope) const;
   [[nodiscard]] Wide Available(Holder holder) const;
   [[nodiscard]] Wide MayLeave(Holder holder) const;
   // What rules 8 let leave a scope at most.
-  [[nodiscard]] Wide Spare(const Scope& scope) const;
+  [[nodiscard]] Wide Spare(const MarginGroup& scope) const;
   [[nodiscard]] Wide AllowanceOf(Holder holder) const;
   // How many lots an order can close.
-  [[nodiscard]] std::int64_t Closable(const HoldingKey& key, bool is_buy) const;
-  [[nodiscard]] Status CheckLaw() const;
+  [[nodiscard]] std::int64_t Closable(const PositionKey& key, bool is_buy) const;
+  [[nodiscard]] Status CheckConservation() const;
 
   // ---- changes ----
-  void Note(const Scope& scope);
-  void Unnote(const Scope& scope);
-  [[nodiscard]] bool IsNoted(const Scope& scope) const;
+  void Note(const MarginGroup& scope);
+  void Unnote(const MarginGroup& scope);
+  [[nodiscard]] bool IsNoted(const MarginGroup& scope) const;
   void AddMoney(Holder holder, Wide amount);
-  void AddIsolated(const HoldingKey& key, Wide amount);
+  void AddIsolated(const PositionKey& key, Wide amount);
   // From the isolated margin if lots are held, else from the wallet.
-  void Pay(const HoldingKey& key, Wide amount);
+  void Pay(const PositionKey& key, Wide amount);
   // Returns what was paid.
-  Wide BookFunding(const HoldingKey& key);
+  Wide BookFunding(const PositionKey& key);
   Booked Book(const Booking& booking);
 
  private:
-  void AddLots(const HoldingKey& key, std::int64_t lots, Wide cost);
+  void AddLots(const PositionKey& key, std::int64_t lots, Wide cost);
 
   Futures& futures_;
   const std::map<std::uint32_t, Symbol>& symbols_;
 };
 
-[[nodiscard]] inline HoldingKey KeyOf(const Order& order) {
+[[nodiscard]] inline PositionKey KeyOf(const Order& order) {
   return {order.account, order.symbol, order.holding_side == sbe::HoldingSide::SHORT};
 }
 

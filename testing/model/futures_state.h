@@ -22,14 +22,14 @@ inline constexpr Holder kFirstFund = Holder{1} << 63U;
 constexpr Holder FundOf(std::uint32_t contract) { return kFirstFund + contract; }
 
 // One holding; or, with the contract 0, all cross holdings of the holder.
-struct HoldingKey {
+struct PositionKey {
   Holder holder = 0;
   std::uint32_t contract = 0;
   bool is_short = false;  // the SHORT one of hedge mode
 
-  friend bool operator==(const HoldingKey&, const HoldingKey&) = default;
+  friend bool operator==(const PositionKey&, const PositionKey&) = default;
 };
-using Scope = HoldingKey;
+using MarginGroup = PositionKey;
 
 // What the last look has found of a scope.
 enum class Finding : std::uint8_t { kHealthy, kLow, kInLiquidation };
@@ -47,7 +47,7 @@ struct Holding {
   Finding finding = Finding::kHealthy;  // if it is isolated
 };
 
-struct Stake {
+struct ContractAccount {
   std::uint32_t contract = 0;
   std::int32_t leverage = 0;
   bool is_isolated = false;
@@ -57,8 +57,8 @@ struct Stake {
 struct Wallet {
   Wide money = 0;
   bool is_hedged = false;
-  Finding finding = Finding::kHealthy;  // of the cross scope
-  std::list<Stake> stakes;              // the newest first
+  Finding finding = Finding::kHealthy;           // of the cross scope
+  std::list<ContractAccount> contract_accounts;  // the newest first
 };
 
 struct FeedPrice {
@@ -124,9 +124,9 @@ struct Futures {
   std::vector<std::uint64_t> makers;  // the accounts that the incoming order has traded with
 
   // §6 and §7.
-  std::list<Scope> noted;    // for the next second
-  std::list<Scope> waiting;  // for this one
-  std::list<Scope> queued;   // for a forced order
+  std::list<MarginGroup> noted;    // for the next second
+  std::list<MarginGroup> waiting;  // for this one
+  std::list<MarginGroup> queued;   // for a forced order
   bool is_settled = false;
   std::uint64_t alarms_from = 0;  // Symbol::number of the contract whose alarms are next
   bool has_work = false;

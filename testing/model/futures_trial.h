@@ -36,8 +36,8 @@ class FuturesTrial {
     Wallet& wallet = WalletOf(booking.key.holder);
     const Wallet before = wallet;
     const bool overdraws = Book(booking).overdraws && copy_.has_safeguards;
-    const bool opens = Wide{booking.lots} * ledger_.HoldingOf(booking.key).lots > 0;
-    const bool bears = !overdraws && HasEnough(ledger_.ScopeOf(booking.key), opens) &&
+    const bool opens = Wide{booking.lots} * ledger_.PositionOf(booking.key).lots > 0;
+    const bool bears = !overdraws && HasEnough(ledger_.MarginGroupOf(booking.key), opens) &&
                        (wallet.money >= before.money || HasEnough({booking.key.holder}, opens));
     if (!bears) {
       wallet = before;
@@ -53,7 +53,7 @@ class FuturesTrial {
     return copy_.wallets[holder];
   }
 
-  [[nodiscard]] bool HasEnough(const Scope& scope, bool opens) const {
+  [[nodiscard]] bool HasEnough(const MarginGroup& scope, bool opens) const {
     const Health health = ledger_.HealthOf(scope);
     return copy_.has_safeguards && health.holdings != 0
                ? health.equity > health.maintenance + (opens ? health.frozen_margin : 0)

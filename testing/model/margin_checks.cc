@@ -26,7 +26,7 @@ std::vector<Wide> PartsOf(Wide amount, const std::vector<Wide>& weights) {
 
 }  // namespace
 
-bool Contracts::TakeLook(Scope scope) {
+bool Contracts::TakeLook(MarginGroup scope) {
   steps_ += Look(scope) ? 1U : 0U;
   return ++looks_ < 4 * engine_.limits_.steps_in_entry && steps_ < engine_.limits_.steps_in_entry;
 }
@@ -39,7 +39,7 @@ bool Contracts::Settle() {
     bool repeats = false;
     for (const std::uint32_t id : InOrder()) {
       if (!futures_.contracts.at(id).prices.is_stale && DeficitOf(id) != 0) {
-        repeats = Deleverage(id, std::abs(ledger_.HoldingOf({FundOf(id), id}).lots)) || repeats;
+        repeats = Deleverage(id, std::abs(ledger_.PositionOf({FundOf(id), id}).lots)) || repeats;
       }
     }
     futures_.is_settled = !repeats;
@@ -63,8 +63,8 @@ bool Contracts::TakeLooks() {
       continue;
     }
     futures_.alarms_from = engine_.symbols_.at(id).number;
-    for (const HoldingKey& key : ReachedAlarms(id)) {
-      if (!TakeLook(ledger_.ScopeOf(key))) {
+    for (const PositionKey& key : CrossedRiskThresholds(id)) {
+      if (!TakeLook(ledger_.MarginGroupOf(key))) {
         return false;
       }
     }
@@ -79,11 +79,11 @@ bool Contracts::TakeLooks() {
 }
 
 // A look changes only the alarms of its own scope, and sets none that is reached.
-std::vector<HoldingKey> Contracts::ReachedAlarms(std::uint32_t id) const {
+std::vector<PositionKey> Contracts::CrossedRiskThresholds(std::uint32_t id) const {
   const Wide mark = futures_.contracts.at(id).mark;
   // Whether it is a high one, its price in the order of the looks, the account's age, and the side.
-  std::map<std::tuple<bool, Wide, std::uint64_t, bool>, HoldingKey> reached;
-  ledger_.ForEachHolding(id, [&](const HoldingKey& key, const Holding& holding) {
+  std::map<std::tuple<bool, Wide, std::uint64_t, bool>, PositionKey> reached;
+  ledger_.ForEachPosition(id, [&](const PositionKey& key, const Holding& holding) {
     if (holding.low >= mark) {
       reached[{false, -holding.low, engine_.accounts_.at(key.holder).number, key.is_short}] = key;
     } else if (holding.high != 0 && holding.high <= mark) {
@@ -98,12 +98,12 @@ Wide Contracts::AboveTakeover(const Health& health) const {
   return health.equity - (futures_.has_safeguards ? RoundUp(3 * health.maintenance, 4) : 0);
 }
 
-bool Contracts::Look(const Scope& scope) {
+bool Contracts::Look(const MarginGroup& scope) {
   if (futures_.has_safeguards) {
     CancelExcess(scope.holder);
   }
   ledger_.Unnote(scope);
-  RemoveAlarms(scope);
+  RemoveRiskThresholds(scope);
   const Health health = ledger_.HealthOf(scope);
   Finding& finding = ledger_.FindingOf(scope);
   if (futures_.has_safeguards ? !health.IsHealthy() && health.frozen == health.holdings
@@ -130,53 +130,53 @@ bool Contracts::Look(const Scope& scope) {
       engine_.rules_ >= 7 && health.holdings != 0 && 4 * health.equity <= 5 * health.maintenance;
   if (std::exchange(finding, is_low ? Finding::kLow : Finding::kHealthy) != Finding::kLow &&
       is_low) {
-    for (const HoldingKey& key : ledger_.HoldingsOf(scope)) {
+    for (const PositionKey& key : ledger_.PositionsOf(scope)) {
       engine_.events_.MarginCall(engine_.Place(key.holder, key.contract), ViewOf(key));
     }
   }
   if (scope.contract == 0) {
     ForgetEmpty(scope.holder, 0);
   }
-  if (health.holdings != 0 && !SetAlarms(scope, health, is_low)) {
-    RemoveAlarms(scope);
+  if (health.holdings != 0 && !SetRiskThresholds(scope, health, is_low)) {
+    RemoveRiskThresholds(scope);
     ledger_.Note(scope);
   }
   return false;
 }
 
 // The holdings in which the scope has its alarms.
-std::vector<HoldingKey> Contracts::AlarmsOf(const Scope& scope) const {
+std::vector<PositionKey> Contracts::RiskThresholdsOf(const MarginGroup& scope) const {
   if (scope.contract != 0) {
     return {scope};
   }
-  std::vector<HoldingKey> keys;
-  for (const Stake& stake : futures_.wallets[scope.holder].stakes) {
-    if (!stake.is_isolated) {
-      keys.push_back({scope.holder, stake.contract});
+  std::vector<PositionKey> keys;
+  for (const ContractAccount& contract_account : futures_.wallets[scope.holder].contract_accounts) {
+    if (!contract_account.is_isolated) {
+      keys.push_back({scope.holder, contract_account.contract});
     }
   }
   return keys;
 }
 
-void Contracts::RemoveAlarms(const Scope& scope) {
-  for (const HoldingKey& key : AlarmsOf(scope)) {
-    Holding& holding = ledger_.OpenStake(key.holder, key.contract).holdings[key.is_short];
+void Contracts::RemoveRiskThresholds(const MarginGroup& scope) {
+  for (const PositionKey& key : RiskThresholdsOf(scope)) {
+    Holding& holding = ledger_.OpenContractAccount(key.holder, key.contract).holdings[key.is_short];
     holding.low = holding.high = 0;
   }
 }
 
-bool Contracts::SetAlarms(const Scope& scope, const Health& health, bool is_low) {
+bool Contracts::SetRiskThresholds(const MarginGroup& scope, const Health& health, bool is_low) {
   const Wide quarters = engine_.rules_ >= 7 && !is_low ? 5 : 4;
   const Wide slack =
       health.equity - RoundUp(quarters * health.maintenance, 4) - quarters * health.holdings;
   bool is_watched = slack > 0;
-  for (const HoldingKey& place : AlarmsOf(scope)) {
+  for (const PositionKey& place : RiskThresholdsOf(scope)) {
     const Contract& contract = futures_.contracts.at(place.contract);
     Wide net = 0;
     Wide gross = 0;
     Wide maintenance = 0;
-    for (const HoldingKey& key : ledger_.HoldingsOf(scope)) {
-      const std::int64_t lots = key.contract == place.contract ? ledger_.HoldingOf(key).lots : 0;
+    for (const PositionKey& key : ledger_.PositionsOf(scope)) {
+      const std::int64_t lots = key.contract == place.contract ? ledger_.PositionOf(key).lots : 0;
       net += lots;
       gross += std::abs(lots);
       maintenance += ledger_.Maintenance(key.contract, lots);
@@ -191,7 +191,8 @@ bool Contracts::SetAlarms(const Scope& scope, const Health& health, bool is_low)
       below = std::min<Wide>(below, contract.mark / 100);
       above = std::min<Wide>(above, contract.mark / 100);
     }
-    Holding& holding = ledger_.OpenStake(place.holder, place.contract).holdings[place.is_short];
+    Holding& holding =
+        ledger_.OpenContractAccount(place.holder, place.contract).holdings[place.is_short];
     holding.low = std::max<Wide>(0, contract.mark - below);
     holding.high = above == kHuge ? 0 : contract.mark + above;
     is_watched = is_watched && below > 0 && above > 0;
@@ -199,12 +200,12 @@ bool Contracts::SetAlarms(const Scope& scope, const Health& health, bool is_low)
   return is_watched;
 }
 
-void Contracts::CancelOrdersOf(const Scope& scope) {
+void Contracts::CancelOrdersOf(const MarginGroup& scope) {
   for (const std::uint32_t id : InOrder()) {
     Symbol& symbol = engine_.symbols_.at(id);
     std::vector<std::uint64_t> own;
     for (const auto& [order_id, order] : symbol.orders) {
-      if (ledger_.ScopeOf(KeyOf(order)) == scope) {
+      if (ledger_.MarginGroupOf(KeyOf(order)) == scope) {
         own.push_back(order_id);
       }
     }
@@ -214,10 +215,10 @@ void Contracts::CancelOrdersOf(const Scope& scope) {
   }
 }
 
-std::int64_t Contracts::LotsOfStep(const HoldingKey& key, const Health& health) const {
+std::int64_t Contracts::LotsOfStep(const PositionKey& key, const Health& health) const {
   const std::uint32_t id = key.contract;
   const Contract& contract = futures_.contracts.at(id);
-  const std::int64_t held = std::abs(ledger_.HoldingOf(key).lots);
+  const std::int64_t held = std::abs(ledger_.PositionOf(key).lots);
   const auto is_enough = [&](std::int64_t lots) {
     const Wide fee = ledger_.Value(id, lots) * contract.liquidation_ppm / limits::kPpm;
     return 4 * (health.equity - fee) >= 5 * (health.maintenance - ledger_.Maintenance(id, held) +
@@ -240,17 +241,17 @@ std::int64_t Contracts::LotsOfStep(const HoldingKey& key, const Health& health) 
   return held;
 }
 
-bool Contracts::Stays(const HoldingKey& key) const {
+bool Contracts::Stays(const PositionKey& key) const {
   return futures_.has_safeguards && futures_.contracts.at(key.contract).prices.is_stale;
 }
 
-std::vector<Wide> Contracts::SharesOf(const std::vector<HoldingKey>& keys,
+std::vector<Wide> Contracts::SharesOf(const std::vector<PositionKey>& keys,
                                       const Health& health) const {
   std::vector<Wide> shares;
   std::vector<Wide> losses;
   std::vector<Wide> margins;
-  for (const HoldingKey& key : keys) {
-    const Wide margin = ledger_.Maintenance(key.contract, ledger_.HoldingOf(key).lots);
+  for (const PositionKey& key : keys) {
+    const Wide margin = ledger_.Maintenance(key.contract, ledger_.PositionOf(key).lots);
     shares.push_back(futures_.has_safeguards
                          ? ledger_.Gain(key)
                          : health.equity * margin / std::max<Wide>(1, health.maintenance));
@@ -272,28 +273,28 @@ std::vector<Wide> Contracts::SharesOf(const std::vector<HoldingKey>& keys,
   return shares;
 }
 
-void Contracts::TakeStep(const Scope& scope) {
+void Contracts::TakeStep(const MarginGroup& scope) {
   const Health health = ledger_.HealthOf(scope);
-  const auto maintenance_of = [&](const HoldingKey& key) {
-    return ledger_.Maintenance(key.contract, ledger_.HoldingOf(key).lots);
+  const auto maintenance_of = [&](const PositionKey& key) {
+    return ledger_.Maintenance(key.contract, ledger_.PositionOf(key).lots);
   };
-  std::vector<HoldingKey> keys = ledger_.HoldingsOf(scope);
-  std::ranges::sort(keys, {}, [&](const HoldingKey& key) {
-    return std::tuple(Stays(key), -maintenance_of(key), ledger_.HoldingOf(key).number);
+  std::vector<PositionKey> keys = ledger_.PositionsOf(scope);
+  std::ranges::sort(keys, {}, [&](const PositionKey& key) {
+    return std::tuple(Stays(key), -maintenance_of(key), ledger_.PositionOf(key).number);
   });
   if (AboveTakeover(health) <= 0) {
     const std::vector<Wide> shares = SharesOf(keys, health);
     for (std::size_t i = 0; i < keys.size() && !Stays(keys[i]); ++i) {
-      Hand(keys[i], sbe::HoldingChange::TAKEOVER, std::abs(ledger_.HoldingOf(keys[i]).lots),
+      Hand(keys[i], sbe::HoldingChange::TAKEOVER, std::abs(ledger_.PositionOf(keys[i]).lots),
            WorthOf(keys[i], shares[i]));
     }
     return;
   }
-  const HoldingKey key = keys.front();
+  const PositionKey key = keys.front();
   const Wide share = health.equity * maintenance_of(key) / std::max<Wide>(1, health.maintenance);
   const Wide money_before = futures_.wallets[key.holder].money;
   const Wide notional = Force(key, LotsOfStep(key, health), LimitOf(key, share));
-  const Wide left = scope.contract != 0 && ledger_.HoldingOf(key).lots == 0
+  const Wide left = scope.contract != 0 && ledger_.PositionOf(key).lots == 0
                         ? futures_.wallets[key.holder].money - money_before
                         : AboveTakeover(ledger_.HealthOf(scope));
   const Wide fee =
@@ -307,24 +308,26 @@ void Contracts::TakeStep(const Scope& scope) {
 
 Status Contracts::Audit() const {
   for (const auto& [holder, wallet] : futures_.wallets) {
-    for (const Stake& stake : wallet.stakes) {
+    for (const ContractAccount& contract_account : wallet.contract_accounts) {
       for (const bool is_short : {false, true}) {
-        const Scope scope = ledger_.ScopeOf({holder, stake.contract, is_short});
-        if (holder < kFirstFund && stake.holdings[is_short].lots != 0 &&
+        const MarginGroup scope =
+            ledger_.MarginGroupOf({holder, contract_account.contract, is_short});
+        if (holder < kFirstFund && contract_account.holdings[is_short].lots != 0 &&
             !ledger_.HealthOf(scope).IsHealthy() && !WillBeLookedAt(scope)) {
           return {StatusCode::kCorruption, "account " + std::to_string(holder) + " is overlooked"};
         }
       }
     }
   }
-  return ledger_.CheckLaw();
+  return ledger_.CheckConservation();
 }
 
 // A scope that is in liquidation is always noted.
-bool Contracts::WillBeLookedAt(const Scope& scope) const {
-  return ledger_.IsNoted(scope) || std::ranges::any_of(AlarmsOf(scope), [&](const HoldingKey& key) {
+bool Contracts::WillBeLookedAt(const MarginGroup& scope) const {
+  return ledger_.IsNoted(scope) ||
+         std::ranges::any_of(RiskThresholdsOf(scope), [&](const PositionKey& key) {
            const Contract& contract = futures_.contracts.at(key.contract);
-           const Holding& holding = ledger_.HoldingOf(key);
+           const Holding& holding = ledger_.PositionOf(key);
            const bool is_reached =
                holding.low >= contract.mark || (holding.high != 0 && holding.high <= contract.mark);
            // A visit, or the closing, books what is owed; a review notes the scope.

@@ -61,7 +61,7 @@ void ModelEngine::JoinQueue(Queue& queue, std::uint64_t order_id) const {
 
 Wide ModelEngine::BudgetLots(const Symbol& symbol, const Order& taker, std::int64_t price) const {
   const Wide lot = std::max<std::int64_t>(symbol.filters.lot_multiple, 1);
-  return symbol.notional.MostLots(taker.budget, price) / lot * lot;
+  return symbol.notional.MaxLots(taker.budget, price) / lot * lot;
 }
 
 std::vector<ModelEngine::Part> ModelEngine::PartsInPriority(const Symbol& symbol, bool buy) {

@@ -151,7 +151,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
       context_.template_id <= sbe::TransferBack::SBE_TEMPLATE_ID) {
     return Reject(UNKNOWN_COMMAND);
   }
-  if (IsMoveCommand(context_.template_id) ||  // the model has no §12
+  if (IsMigrationCommand(context_.template_id) ||  // the model has no §12
       (rules_ < 6 && IsContractCommand(context_.template_id)) ||
       (rules_ < 4 && IsListCommand(context_.template_id)) ||
       (rules_ < 6 && IsTermsCommand(context_.template_id)) ||
@@ -189,7 +189,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   }
   const SeriesKey series{key.account, key.high};
   if (context_.is_counted || series_.contains(series)) {
-    return ApplyCounted(command, series);
+    return ApplySequenced(command, series);
   }
   if (!HasRoom(1)) {
     return Reject(REQUEST_TABLE_FULL);

@@ -82,7 +82,7 @@ class ModelEngine {
   RememberedRequest Execute(std::span<const std::byte> command);
 
   // ---- counted_requests.cc: counted requests, and who may have how many places ----
-  void ApplyCounted(std::span<const std::byte> command, const SeriesKey& key);
+  void ApplySequenced(std::span<const std::byte> command, const SeriesKey& key);
   void ReturnPastBlocks(Series& series) const;
   [[nodiscard]] std::uint64_t HolderOfRequest() const;
   [[nodiscard]] bool HasRoom(std::size_t places) const;
@@ -188,7 +188,7 @@ class ModelEngine {
   void Remember(const Order& order);
 
   // ---- triggers.cc: §13 ----
-  void ReadTerms(const OrderTerms& terms, OrderRequest& request) const;
+  void ReadTerms(const OrderAttributes& terms, OrderRequest& request) const;
   // Checks 7 to 21, and those of the trigger. Sets the price of an order that names none.
   [[nodiscard]] Reason CheckTriggered(const Symbol& symbol, OrderRequest& request,
                                       bool pending) const;
@@ -210,9 +210,9 @@ class ModelEngine {
   [[nodiscard]] bool IsInRange(const Symbol& symbol, std::int64_t price) const;
   void ReportAuction(const Symbol& symbol, sbe::AuctionState::Value state,
                      const Clearing& clearing);
-  void BeginCall(Symbol& symbol);
+  void BeginAuction(Symbol& symbol);
   void CallByTrade(Symbol& symbol);
-  void PassSecond(std::int64_t before_ns);
+  void OnSecond(std::int64_t before_ns);
   void EndCall(Symbol& symbol, const Clearing& found);
   [[nodiscard]] Clearing FindClearing(const Symbol& symbol) const;
   // False: no pair trades at this price.
@@ -327,7 +327,7 @@ class ModelEngine {
                                 bool& more);
 
   template <class Codec>
-  void MoveFunds(const Codec& command, bool deposit);
+  void AdjustBalance(const Codec& command, bool deposit);
   void AnswerWithSymbol(Symbol& symbol);
 
   EngineLimits limits_;

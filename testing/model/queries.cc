@@ -13,7 +13,7 @@ using enum sbe::RejectReason::Value;
 namespace {
 
 constexpr Reason kPass = sbe::RejectReason::NONE;
-constexpr std::uint32_t kMostRows = 1'000;
+constexpr std::uint32_t kMaxRows = 1'000;
 
 enum Kind : std::uint8_t {
   kOrder = 1,
@@ -22,7 +22,7 @@ enum Kind : std::uint8_t {
   kReference = 4,
   kAccount = 5,
   kTransfers = 6,
-  kHoldings = 10
+  kPositions = 10
 };
 
 }  // namespace
@@ -77,7 +77,7 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     }
   } else if (reason == kPass && kind == kOpenOrders) {
     const bool one = codec.symbol() != 0;
-    const std::uint32_t asked = one && codec.maxRows() != 0 ? codec.maxRows() : kMostRows;
+    const std::uint32_t asked = one && codec.maxRows() != 0 ? codec.maxRows() : kMaxRows;
     const std::uint64_t after = one ? codec.afterOrderId() : 0;
     for (const auto& [symbol_id, any_symbol] : symbols_) {
       for (const auto& [id, order] : any_symbol.orders) {
@@ -85,7 +85,7 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
             id <= after) {
           continue;
         }
-        if (rows == std::min(asked, kMostRows)) {
+        if (rows == std::min(asked, kMaxRows)) {
           more = true;
           break;
         }
@@ -116,15 +116,15 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
       events_.FeeTierDefinition(Place(context_.account, 0), fee_asset_, number, tier, false);
       ++rows;
     }
-  } else if (reason == kPass && kind == kHoldings && !futures_.contracts.empty()) {
+  } else if (reason == kPass && kind == kPositions && !futures_.contracts.empty()) {
     rows = Contracts(*this).AnswerHoldings();
   } else if (reason == kPass && kind == kAccount) {
     events_.AccountDefinition(Place(context_.account, 0), context_.account, account->second.status);
     ++rows;
   } else if (reason == kPass && kind == kTransfers) {
-    const std::uint32_t most = codec.maxRows() == 0 ? kMostRows : codec.maxRows();
+    const std::uint32_t most = codec.maxRows() == 0 ? kMaxRows : codec.maxRows();
     rows = AnswerTransfers(codec.getOrigClientOrderIdAsString(), codec.afterOrderId(),
-                           std::min(most, kMostRows), more);
+                           std::min(most, kMaxRows), more);
   } else if (reason == kPass) {
     reason = UNKNOWN_COMMAND;
   }

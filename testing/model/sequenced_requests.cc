@@ -60,7 +60,7 @@ void ModelEngine::ReturnPastBlocks(Series& series) const {
   }
 }
 
-void ModelEngine::ApplyCounted(std::span<const std::byte> command, const SeriesKey& key) {
+void ModelEngine::ApplySequenced(std::span<const std::byte> command, const SeriesKey& key) {
   if (!series_.contains(key) && !HasRoom(kResultsOfABlock)) {
     return Reject(REQUEST_TABLE_FULL);
   }

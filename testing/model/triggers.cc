@@ -14,7 +14,7 @@ using enum sbe::RejectReason::Value;
 namespace {
 
 constexpr Reason kPass = sbe::RejectReason::NONE;
-constexpr int kMostInOneEntry = 64;
+constexpr int kMaxInOneEntry = 64;
 constexpr std::uint16_t kNoCommand = 65'535;
 
 // Where the trigger is when the price that it follows has come to `extreme`.
@@ -39,7 +39,7 @@ std::int64_t LimitOf(const Symbol& symbol, const OrderRequest& request, std::int
   return static_cast<std::int64_t>(std::min<Wide>(std::max(price, step), INT64_MAX));
 }
 
-void ModelEngine::ReadTerms(const OrderTerms& terms, OrderRequest& request) const {
+void ModelEngine::ReadTerms(const OrderAttributes& terms, OrderRequest& request) const {
   request.trigger = request.HasTrigger() ? terms.stop_price : 0;
   request.delta = request.HasTrigger() && rules_ >= 4 ? terms.trailing_delta : 0;
   request.display = rules_ >= 5 ? terms.display_quantity : 0;
@@ -391,7 +391,7 @@ void ModelEngine::BeginWaiting(Symbol& symbol, std::uint64_t order_id) {
 }
 
 void ModelEngine::BeginEntry(std::int64_t before_ns) {
-  may_trade_ = kMostInOneEntry;
+  may_trade_ = kMaxInOneEntry;
   context_ = {};
   context_.position = position_;
   context_.command_index = kNoCommand;
@@ -403,7 +403,7 @@ void ModelEngine::BeginEntry(std::int64_t before_ns) {
   events_.AnswerNobody(false);
   if (rules_ >= 5 && before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000) {
     events_.AnswerNobody(true);
-    PassSecond(before_ns);
+    OnSecond(before_ns);
     events_.AnswerNobody(false);
   }
   for (auto& [id, symbol] : symbols_) {

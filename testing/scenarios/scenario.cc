@@ -108,7 +108,7 @@ class Player {
         {"sources", &limits_.max_sources},
         {"account_symbols", &limits_.max_account_symbols},
         {"steps_in_entry", &limits_.steps_in_entry},
-        {"holdings_in_entry", &limits_.holdings_in_entry},
+        {"holdings_in_entry", &limits_.positions_in_entry},
     };
     for (std::size_t at = 0; at < argument.size();) {
       const std::size_t end = std::min(argument.find(' ', at), argument.size());
@@ -153,8 +153,8 @@ class Player {
     for (const Message& event : events) {
       if (observer_) {
         const auto index = Decode<sbe::Trade>(event).header().commandIndex();
-        const bool is_answer = !query && index < commands.size();  // or it belongs to the entry
-        observer_(is_answer ? commands[index] : Message(), event);
+        const bool is_response = !query && index < commands.size();  // or it belongs to the entry
+        observer_(is_response ? commands[index] : Message(), event);
       }
       if (setup && ReadMessageHeader(event).template_id == sbe::Reject::SBE_TEMPLATE_ID) {
         return {StatusCode::kCorruption, group_where_ + "refused in the set-up: " + ToText(event)};

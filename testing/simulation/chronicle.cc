@@ -147,7 +147,7 @@ void Chronicle::Take(std::span<const std::byte> event) {
   } else if (template_id == sbe::RulesActivated::sbeTemplateId()) {
     rules_ = Decode<sbe::RulesActivated>(event).rules();
   } else if (template_id == sbe::MoveReport::sbeTemplateId()) {
-    for (const MovedOrder& order :
+    for (const MigratedOrder& order :
          books_.moves.OnReport(cluster_, messages_.at(header.commandIndex()), event)) {
       accounts_[order.account].balances[order.locked_asset] += order.locked;
     }
@@ -177,7 +177,7 @@ void Chronicle::Take(std::span<const std::byte> event) {
 void Chronicle::TakeMoved(std::span<const std::byte> update) {
   auto codec = Decode<sbe::BookUpdate>(update);
   if (codec.action() == sbe::BookAction::REMOVE) {
-    const MovedOrder order = books_.moves.OnDeparture(
+    const MigratedOrder order = books_.moves.OnDeparture(
         cluster_, messages_.at(EventHeaderOf(update).commandIndex()), codec.orderId());
     accounts_[order.account].balances[order.locked_asset] -= order.locked;
   }

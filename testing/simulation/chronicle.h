@@ -40,7 +40,7 @@ class Chronicle {
   // What all clusters of a world share.
   struct Books {
     MoneyBook& money;
-    MoveBook& moves;
+    MigrationBook& moves;
     RequestBook& requests;
   };
   // `cluster`: its name.
@@ -76,7 +76,7 @@ class Chronicle {
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
   [[nodiscard]] std::uint64_t commands() const { return commands_; }
   [[nodiscard]] std::uint64_t trades() const { return trades_; }
-  [[nodiscard]] const HoldingBook& holdings() const { return holdings_; }
+  [[nodiscard]] const PositionBook& holdings() const { return holdings_; }
   // The rules number in force.
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
   // A value that differs if anything in the log or its results does.
@@ -110,7 +110,7 @@ class Chronicle {
   const std::string cluster_;
   Verdict& verdict_;
   const Books books_;
-  HoldingBook holdings_;
+  PositionBook holdings_;
   std::vector<Entry> entries_;
   std::unordered_map<std::uint64_t, Account> accounts_;
   std::map<std::uint32_t, std::pair<std::uint32_t, std::uint32_t>> symbols_;  // base, quote

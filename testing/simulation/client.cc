@@ -100,7 +100,7 @@ void SimulatedClient::MakeRequests() {
   const std::int64_t longest_ns =
       timeline_.OneIn(3) ? setup_.pace.longest_pause_ns / 50 : setup_.pace.longest_pause_ns;
   next_request_ns_ = timeline_.now_ns() + timeline_.Between(0, longest_ns);
-  if (!client_.IsReady() || requests_.size() >= setup_.most_in_flight) {
+  if (!client_.IsReady() || requests_.size() >= setup_.max_in_flight) {
     return;
   }
   const std::span<const std::byte> request = work_.next(*this, commands_);
@@ -115,7 +115,7 @@ void SimulatedClient::MakeRequests() {
     return;
   }
   std::vector<std::byte> command(request.begin(), request.end());
-  if (setup_.counts_requests && !GiveCountedId(command)) {
+  if (setup_.counts_requests && !GiveSequencedId(command)) {
     return;
   }
   const sbe::CommandHeader header = HeaderOf(command);
@@ -128,10 +128,10 @@ void SimulatedClient::MakeRequests() {
   requests_.emplace(id, std::move(command));
 }
 
-bool SimulatedClient::GiveCountedId(std::span<std::byte> command) {
+bool SimulatedClient::GiveSequencedId(std::span<std::byte> command) {
   const std::optional<RequestId> id = counted_.Next();
   if (id) {
-    HeaderOf(command).requestIdHigh(id->high).requestIdLow(id->low).flags(kCommandIsCounted);
+    HeaderOf(command).requestIdHigh(id->high).requestIdLow(id->low).flags(kCommandIsSequenced);
   }
   return id.has_value();
 }
@@ -166,8 +166,8 @@ void SimulatedClient::OnOutcome(const RequestId& id, Outcome outcome,
   ++answered_;
   may_be_done_.erase(id);
   requests_.erase(id);
-  if (work_.on_answer) {
-    work_.on_answer(outcome);
+  if (work_.on_response) {
+    work_.on_response(outcome);
   }
 }
 

@@ -40,14 +40,14 @@ struct ClientWork {
   // Makes the next request with `commands`. Empty: there is nothing to request now.
   std::function<std::span<const std::byte>(SimulatedClient& client, CommandBuilder& commands)> next;
   // Called with the final answer to each request: never kUnknown.
-  std::function<void(Outcome outcome)> on_answer = {};
+  std::function<void(Outcome outcome)> on_response = {};
 };
 
 struct ClientSetup {
   AccountId account;
   Credentials credentials;
   std::vector<NodeAddresses> nodes;
-  std::size_t most_in_flight = 4;
+  std::size_t max_in_flight = 4;
   bool counts_requests = false;  // docs/protocol.md, "Exactly once"
   Pace pace = {};
   std::uint32_t watched_symbols = 0;  // subscribes to market data of symbols 1 … this one
@@ -105,7 +105,7 @@ class SimulatedClient {
   void Schedule(std::int64_t delay_ns);
   void TakeTurn();
   void MakeRequests();
-  [[nodiscard]] bool GiveCountedId(std::span<std::byte> command);
+  [[nodiscard]] bool GiveSequencedId(std::span<std::byte> command);
   void OnOutcome(const RequestId& id, Outcome outcome, std::span<const std::byte> message);
   void HandOver(const RequestId& id);
   void Repeat(const RequestId& id);
@@ -123,7 +123,7 @@ class SimulatedClient {
   Verdict& verdict_;
   const Host host_;
   CommandBuilder commands_;
-  CountedIds counted_;
+  SequencedIds counted_;
   std::unordered_map<RequestId, std::vector<std::byte>, HashId> requests_;  // without final answer
   // Queries without an answer, and the private sequence that the answer must have reached.
   std::unordered_map<RequestId, std::uint64_t, HashId> queries_;

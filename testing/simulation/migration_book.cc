@@ -12,7 +12,7 @@ namespace lockstep::simulation {
 
 using Role = sbe::SymbolRole;
 
-void MoveBook::Begin(const std::string& to) {
+void MigrationBook::Begin(const std::string& to) {
   if (listed_.phase == Phase::kSettled && to != listed_.owner) {
     ++listed_.number;
     listed_.from = listed_.owner;
@@ -21,7 +21,7 @@ void MoveBook::Begin(const std::string& to) {
   }
 }
 
-void MoveBook::NameTarget(std::uint64_t number) {
+void MigrationBook::NameTarget(std::uint64_t number) {
   if (listed_.number == number && listed_.phase == Phase::kMoving) {
     listed_.owner = listed_.to;
     listed_.phase = Phase::kNamed;
@@ -29,7 +29,7 @@ void MoveBook::NameTarget(std::uint64_t number) {
   }
 }
 
-void MoveBook::Settle(std::uint64_t number) {
+void MigrationBook::Settle(std::uint64_t number) {
   if (listed_.number != number || listed_.phase == Phase::kSettled) {
     return;
   }
@@ -40,9 +40,9 @@ void MoveBook::Settle(std::uint64_t number) {
   }
 }
 
-std::vector<MovedOrder> MoveBook::OnReport(const std::string& cluster,
-                                           std::span<const std::byte> command,
-                                           std::span<const std::byte> report) {
+std::vector<MigratedOrder> MigrationBook::OnReport(const std::string& cluster,
+                                                   std::span<const std::byte> command,
+                                                   std::span<const std::byte> report) {
   auto codec = Decode<sbe::MoveReport>(report);
   const bool is_refused = codec.reason() != sbe::RejectReason::NONE;
   const std::uint16_t template_id = ReadMessageHeader(command).template_id;
@@ -50,7 +50,7 @@ std::vector<MovedOrder> MoveBook::OnReport(const std::string& cluster,
     if (!is_refused) {
       const char* const part = Decode<sbe::ImportAhead>(command).part();
       remembered_[cluster].insert(
-          KeyOf(PartAs<MovedRequest>(std::as_bytes(std::span(part, kSymbolPartBytes)))));
+          KeyOf(PartAs<MigratedRequest>(std::as_bytes(std::span(part, kSymbolPartBytes)))));
     }
     return {};
   }
@@ -75,7 +75,7 @@ std::vector<MovedOrder> MoveBook::OnReport(const std::string& cluster,
     }
     return {};
   }
-  std::vector<MovedOrder> moved;
+  std::vector<MigratedOrder> moved;
   if (before.role == Role::COMING && said.role == Role::OPEN) {
     for (const auto& [id, order] : copied_[cluster]) {
       moved.push_back(order);
@@ -97,17 +97,18 @@ std::vector<MovedOrder> MoveBook::OnReport(const std::string& cluster,
   return moved;
 }
 
-void MoveBook::OnPart(const std::string& cluster, std::span<const std::byte> part) {
-  if (KindOfPart(part) == MovedOrder::kKind) {
-    const auto order = PartAs<MovedOrder>(part);
+void MigrationBook::OnPart(const std::string& cluster, std::span<const std::byte> part) {
+  if (KindOfPart(part) == MigratedOrder::kKind) {
+    const auto order = PartAs<MigratedOrder>(part);
     if (order.leaves_lots != 0) {
       copied_[cluster][order.id] = order;
     }
   }
 }
 
-MovedOrder MoveBook::OnDeparture(const std::string& cluster, std::span<const std::byte> command,
-                                 std::uint64_t order_id) {
+MigratedOrder MigrationBook::OnDeparture(const std::string& cluster,
+                                         std::span<const std::byte> command,
+                                         std::uint64_t order_id) {
   if (copied_[cluster].erase(order_id) != 0) {
     return {};  // it was only a copy
   }
@@ -121,7 +122,7 @@ MovedOrder MoveBook::OnDeparture(const std::string& cluster, std::span<const std
   return arrived->second.second;
 }
 
-std::string MoveBook::Missing() const {
+std::string MigrationBook::Missing() const {
   return listed_.phase == Phase::kSettled
              ? std::string()
              : "the end of move " + std::to_string(listed_.number) + " to cluster " + listed_.to;

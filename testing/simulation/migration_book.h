@@ -25,7 +25,7 @@ namespace lockstep::simulation {
 // The symbol that moves. The others are different markets in each cluster.
 inline constexpr std::uint32_t kMovingSymbol = 3;
 
-class MoveBook {
+class MigrationBook {
  public:
   // ---- the Coordinators' store. Each change is made only if it is still possible ----
 
@@ -38,7 +38,7 @@ class MoveBook {
     Phase phase = Phase::kSettled;
   };
 
-  MoveBook(Verdict& verdict, std::string owner) : verdict_(verdict) {
+  MigrationBook(Verdict& verdict, std::string owner) : verdict_(verdict) {
     listed_.owner = std::move(owner);
     said_[listed_.owner].role = sbe::SymbolRole::OPEN;
   }
@@ -61,20 +61,21 @@ class MoveBook {
     bool was_refused = false;  // the last part
   };
   [[nodiscard]] const Said& Of(const std::string& cluster) { return said_[cluster]; }
-  [[nodiscard]] bool Remembers(const std::string& cluster, const MovedRequest& request) {
+  [[nodiscard]] bool Remembers(const std::string& cluster, const MigratedRequest& request) {
     return remembered_[cluster].contains(KeyOf(request));
   }
 
   // A MoveReport, and the command that it answers. Returns the orders that are open here from now on,
   // and, with a negative lock, those that have left from outside the book.
-  std::vector<MovedOrder> OnReport(const std::string& cluster, std::span<const std::byte> command,
-                                   std::span<const std::byte> report);
+  std::vector<MigratedOrder> OnReport(const std::string& cluster,
+                                      std::span<const std::byte> command,
+                                      std::span<const std::byte> report);
   // An order was removed from a cluster because of this command. Account 0: it was only a copy.
-  MovedOrder OnDeparture(const std::string& cluster, std::span<const std::byte> command,
-                         std::uint64_t order_id);
+  MigratedOrder OnDeparture(const std::string& cluster, std::span<const std::byte> command,
+                            std::uint64_t order_id);
 
   // The orders that a cluster to which the symbol moves has copied so far, by id.
-  [[nodiscard]] const std::map<std::uint64_t, MovedOrder>& CopiedTo(const std::string& cluster) {
+  [[nodiscard]] const std::map<std::uint64_t, MigratedOrder>& CopiedTo(const std::string& cluster) {
     return copied_[cluster];
   }
 
@@ -86,7 +87,7 @@ class MoveBook {
   [[nodiscard]] std::string Missing() const;
 
  private:
-  static RequestBook::Request KeyOf(const MovedRequest& request) {
+  static RequestBook::Request KeyOf(const MigratedRequest& request) {
     return {.account = AccountId(request.account),
             .id = {request.request_id_high, request.request_id_low}};
   }
@@ -99,9 +100,9 @@ class MoveBook {
   std::map<std::string, Said> said_;
   std::map<std::string, std::unordered_set<RequestBook::Request, RequestBook::HashRequest>>
       remembered_;
-  std::map<std::string, std::map<std::uint64_t, MovedOrder>> copied_;
+  std::map<std::string, std::map<std::uint64_t, MigratedOrder>> copied_;
   // By id: the move with which the order came last, and the order.
-  std::map<std::uint64_t, std::pair<std::uint64_t, MovedOrder>> arrived_;
+  std::map<std::uint64_t, std::pair<std::uint64_t, MigratedOrder>> arrived_;
   std::vector<std::uint32_t> trades_;
 };
 

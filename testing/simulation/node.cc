@@ -89,7 +89,7 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
            .seed = timeline.Below(UINT64_MAX),
            .heartbeat_interval_ns = setup.pace.heartbeat_ns,
            .heartbeat_timeout_ns = setup.pace.heartbeat_timeout_ns,
-           .waits_for_majority = setup.planted != Planted::kAnswersBeforeCommit,
+           .waits_for_majority = setup.planted != Planted::kResponsesBeforeCommit,
            .clock = &log_clock_,
            .disk = &setup.disk,
            .send = setup.send,

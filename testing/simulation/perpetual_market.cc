@@ -88,7 +88,7 @@ std::span<const std::byte> PerpetualMarket::Request(std::uint64_t account,
     case 4:
       return change(timeline_.OneIn(2) ? What::MARGIN : What::FUND, timeline_.Between(1, kUsdt));
     case 5:
-      return commands.Query(QueryKind::kHoldings);
+      return commands.Query(QueryKind::kPositions);
     case 6:
     case 7:
       return commands.CancelAll(kContractSymbol);

@@ -10,7 +10,7 @@
 
 namespace lockstep::simulation {
 
-void HoldingBook::OnEvent(std::span<const std::byte> event) {
+void PositionBook::OnEvent(std::span<const std::byte> event) {
   if (const auto contract = As<sbe::ContractDefinition>(event)) {
     symbol_ = contract->symbol();
     fund_ = contract->fundAccount();
@@ -21,7 +21,7 @@ void HoldingBook::OnEvent(std::span<const std::byte> event) {
   }
 }
 
-void HoldingBook::OnUpdate(std::span<const std::byte> event) {
+void PositionBook::OnUpdate(std::span<const std::byte> event) {
   auto update = Decode<sbe::HoldingUpdate>(event);
   ++counts_[update.change()];
   if (update.change() == sbe::HoldingChange::WALLET ||
@@ -40,7 +40,7 @@ void HoldingBook::OnUpdate(std::span<const std::byte> event) {
   }
 }
 
-void HoldingBook::OnMark(std::span<const std::byte> event) {
+void PositionBook::OnMark(std::span<const std::byte> event) {
   constexpr std::int64_t kLotsOfOneUnit = 1'000;
   const auto mark = Decode<sbe::MarkPrice>(event);
   std::int64_t money = mark.fundEquity() - mark.fundQuantity() * mark.mark() / kLotsOfOneUnit;
@@ -64,12 +64,12 @@ void HoldingBook::OnMark(std::span<const std::byte> event) {
   }
 }
 
-std::int64_t HoldingBook::WalletOf(std::uint64_t account) const {
+std::int64_t PositionBook::WalletOf(std::uint64_t account) const {
   const auto known = accounts_.find(account);
   return known == accounts_.end() ? 0 : known->second.wallet;
 }
 
-std::uint64_t HoldingBook::CountOf(sbe::HoldingChange::Value change) const {
+std::uint64_t PositionBook::CountOf(sbe::HoldingChange::Value change) const {
   const auto known = counts_.find(change);
   return known == counts_.end() ? 0 : known->second;
 }

@@ -14,9 +14,9 @@
 
 namespace lockstep::simulation {
 
-class HoldingBook {
+class PositionBook {
  public:
-  explicit HoldingBook(Verdict& verdict) : verdict_(verdict) {}
+  explicit PositionBook(Verdict& verdict) : verdict_(verdict) {}
 
   // Any event of the cluster's log, at its first execution.
   void OnEvent(std::span<const std::byte> event);

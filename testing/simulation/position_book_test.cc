@@ -10,9 +10,9 @@
 namespace lockstep::simulation {
 namespace {
 
-TEST(HoldingBookTest, FindsOneUnitThatNobodyHasPaidIn) {
+TEST(PositionBookTest, FindsOneUnitThatNobodyHasPaidIn) {
   Verdict verdict;
-  HoldingBook book(verdict);
+  PositionBook book(verdict);
   book.OnEvent(Make<sbe::HoldingUpdate>([](sbe::HoldingUpdate& update) {
     update.header().account(1);
     update.change(sbe::HoldingChange::WALLET).amount(100).wallet(100);

@@ -29,7 +29,7 @@ std::string NameOf(std::int32_t cluster) {
 
 }  // namespace
 
-World::World(const WorldOptions& options)
+World::World(const SimulationOptions& options)
     : options_(options),
       timeline_(options.seed),
       money_(verdict_),
@@ -66,8 +66,8 @@ World::World(const WorldOptions& options)
     for (std::size_t i = 0; i < kCoordinators; ++i) {
       coordinators_.push_back(std::make_unique<SimulatedCoordinator>(
           *markets_[0].cluster, *markets_[1].cluster, money_, timeline_, options.planted));
-      movers_.push_back(std::make_unique<SymbolMover>(*markets_[0].cluster, *markets_[1].cluster,
-                                                      moves_, timeline_, options.planted));
+      movers_.push_back(std::make_unique<SymbolMigrator>(*markets_[0].cluster, *markets_[1].cluster,
+                                                         moves_, timeline_, options.planted));
     }
     moves_.OnOwner([this] { PublishMap(); });
     for (std::size_t i = 1; i < markets_[0].clients.size(); ++i) {
@@ -83,7 +83,7 @@ World::World(const WorldOptions& options)
   }
 }
 
-WorldReport World::Run() {
+SimulationReport World::Run() {
   for (const Market& market : markets_) {
     market.cluster->BeginFaults();
   }
@@ -100,11 +100,11 @@ WorldReport World::Run() {
       timeline_.Step();
     }
   }
-  WorldReport report = {.fault = {},
-                        .ended_ns = timeline_.now_ns(),
-                        .transfers = money_.transfers(),
-                        .moves = moves_.listed().number,
-                        .events = timeline_.events()};
+  SimulationReport report = {.fault = {},
+                             .ended_ns = timeline_.now_ns(),
+                             .transfers = money_.transfers(),
+                             .moves = moves_.listed().number,
+                             .events = timeline_.events()};
   for (const Market& market : markets_) {
     if (verdict_.fault().empty()) {
       market.cluster->Audit();
@@ -113,14 +113,14 @@ WorldReport World::Run() {
     report.hash ^= chronicle.hash();
     report.commands += chronicle.commands();
     report.trades += chronicle.trades();
-    const HoldingBook& holdings = chronicle.holdings();
+    const PositionBook& holdings = chronicle.holdings();
     report.liquidations += holdings.CountOf(sbe::HoldingChange::LIQUIDATION_FEE) +
                            holdings.CountOf(sbe::HoldingChange::TAKEOVER);
     report.deleveragings += holdings.CountOf(sbe::HoldingChange::DELEVERAGING);
     report.fundings += holdings.CountOf(sbe::HoldingChange::FUNDING);
     report.crashes += market.cluster->crashes();
     for (const auto& client : market.clients) {
-      report.answers += client->answered();
+      report.responses += client->answered();
       report.repeated += client->repeated();
       report.sent_again += client->counters().sent_again;
     }
@@ -190,13 +190,13 @@ void World::AddClients(Market& market) {
                   .credentials =
                       AddKey("operator", AccountId(kOperator), kPermissionRead | kPermissionAdmin),
                   .nodes = nodes,
-                  .most_in_flight = 1,
+                  .max_in_flight = 1,
                   .pace = operators},
       ClientWork{.next =
                      [this, &market](SimulatedClient& /*client*/, CommandBuilder& commands) {
                        return OperatorsRequest(market, commands);
                      },
-                 .on_answer =
+                 .on_response =
                      [&market](Outcome outcome) {
                        market.steps += outcome == Outcome::kNeverExecuted ? 0U : 1U;
                      }},
@@ -320,9 +320,9 @@ std::span<const std::byte> World::TradersRequest(const Market& market,
   }
   const std::int64_t price = timeline_.Between(9'900, 10'100);
   const std::int64_t quantity = timeline_.Between(1, 1'000);
-  constexpr std::size_t kMostOpen = 30;
+  constexpr std::size_t kMaxOpen = 30;
   const auto& open = client.open_orders();
-  if (!open.empty() && (open.size() > kMostOpen || timeline_.OneIn(4))) {
+  if (!open.empty() && (open.size() > kMaxOpen || timeline_.OneIn(4))) {
     const auto [of, order] =
         *std::next(open.begin(), static_cast<std::ptrdiff_t>(timeline_.Below(open.size())));
     switch (timeline_.Below(8)) {
@@ -380,7 +380,7 @@ std::span<const std::byte> World::TradersRequest(const Market& market,
        .time_in_force = timeline_.OneIn(5) ? sbe::TimeInForce::IOC : sbe::TimeInForce::GTC,
        .price_ticks = price,
        .quantity_lots = quantity,
-       .self_trade_prevention = timeline_.OneIn(2) && HasRules(kRulesOfAccountTerms)
+       .self_trade_prevention = timeline_.OneIn(2) && HasRules(kRulesOfAccountProfiles)
                                     ? sbe::SelfTradePrevention::TRANSFER
                                     : sbe::SelfTradePrevention::NONE});
 }

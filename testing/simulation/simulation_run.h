@@ -29,7 +29,7 @@
 
 namespace lockstep::simulation {
 
-struct WorldOptions {
+struct SimulationOptions {
   std::uint64_t seed = 1;
   // How long things go wrong, in virtual time. Then the world is repaired and must recover.
   std::int64_t duration_ns = 20'000'000'000;
@@ -43,7 +43,7 @@ struct WorldOptions {
   bool prints_events = false;  // on stderr
 };
 
-struct WorldReport {
+struct SimulationReport {
   std::string fault;  // empty: there was none
   std::int64_t ended_ns = 0;
   std::uint64_t hash = 0;  // equal in every run with the same options
@@ -54,7 +54,7 @@ struct WorldReport {
   std::uint64_t liquidations = 0;  // with takeovers
   std::uint64_t deleveragings = 0;
   std::uint64_t fundings = 0;  // of a holding
-  std::uint64_t answers = 0;
+  std::uint64_t responses = 0;
   std::uint64_t repeated = 0;
   std::uint64_t sent_again = 0;
   std::uint64_t crashes = 0;
@@ -63,11 +63,11 @@ struct WorldReport {
 
 class World {
  public:
-  explicit World(const WorldOptions& options);
+  explicit World(const SimulationOptions& options);
   World(const World&) = delete;
   World& operator=(const World&) = delete;
 
-  [[nodiscard]] WorldReport Run();
+  [[nodiscard]] SimulationReport Run();
 
  private:
   // A cluster and everybody who trades there.
@@ -104,17 +104,17 @@ class World {
   // What the repaired world has not caught up with. Empty: it is whole again.
   [[nodiscard]] std::string Missing();
 
-  const WorldOptions options_;
+  const SimulationOptions options_;
   Timeline timeline_;
   Verdict verdict_;
   MoneyBook money_;
-  MoveBook moves_;
+  MigrationBook moves_;
   RequestBook requests_;
   Network network_;
   KeyTable keys_;
   std::vector<Market> markets_;
   std::vector<std::unique_ptr<SimulatedCoordinator>> coordinators_;
-  std::vector<std::unique_ptr<SymbolMover>> movers_;
+  std::vector<std::unique_ptr<SymbolMigrator>> movers_;
   std::unique_ptr<PerpetualMarket> perpetual_;  // null: there is none
   std::uint64_t epoch_ = 0;                     // of the last map
   bool is_repaired_ = false;

@@ -46,7 +46,7 @@ void PrintCommand(int /*signal*/) {
   static_cast<void>(!write(STDERR_FILENO, command.data(), command.size()));
 }
 
-WorldReport RunWorld(const WorldOptions& options) {
+SimulationReport RunSimulation(const SimulationOptions& options) {
   CommandAtAbort() = HowToRepeat(options.seed);
   static_cast<void>(std::signal(SIGABRT, PrintCommand));
   World world(options);
@@ -59,10 +59,10 @@ std::uint64_t NumberFrom(const char* variable, std::uint64_t otherwise) {
 }
 
 // Most worlds are short: there are more beginnings and recoveries to see then.
-WorldOptions WorldOf(std::uint64_t seed) {
-  WorldOptions world = {.seed = seed,
-                        .duration_ns = 4 * kNsPerSecond,
-                        .clusters = 1 + static_cast<std::int32_t>(seed % 2)};
+SimulationOptions WorldOf(std::uint64_t seed) {
+  SimulationOptions world = {.seed = seed,
+                             .duration_ns = 4 * kNsPerSecond,
+                             .clusters = 1 + static_cast<std::int32_t>(seed % 2)};
   switch (seed / 2 % 8) {
     case 0:
       world.duration_ns = 20 * kNsPerSecond;
@@ -98,14 +98,14 @@ TEST(Simulation, Worlds) {
     first += std::random_device()();
     wanted = new_seeds;
   }
-  WorldReport all;
+  SimulationReport all;
   const auto began = Clock::now();
   std::uint64_t count = 0;
   for (; count < wanted; ++count) {
     const std::uint64_t seed = first + count;
-    WorldOptions options = WorldOf(seed);
+    SimulationOptions options = WorldOf(seed);
     options.prints_events = one != 0;
-    const WorldReport report = RunWorld(options);
+    const SimulationReport report = RunSimulation(options);
     ASSERT_EQ(report.fault, "") << "at " << static_cast<double>(report.ended_ns) / 1e9 << " s\n"
                                 << HowToRepeat(seed);
     all.ended_ns += report.ended_ns;
@@ -115,7 +115,7 @@ TEST(Simulation, Worlds) {
     all.moves += report.moves;
     all.liquidations += report.liquidations;
     all.deleveragings += report.deleveragings;
-    all.answers += report.answers;
+    all.responses += report.responses;
     all.repeated += report.repeated;
     all.sent_again += report.sent_again;
     all.crashes += report.crashes;
@@ -128,21 +128,21 @@ TEST(Simulation, Worlds) {
       "%lu transfers, %lu moves of a symbol, %lu answers, %lu requests sent again, %lu repeated, "
       "%lu crashes, %lu liquidations, %lu deleveragings\n",
       first, first + count - 1, virtual_s, real_s, all.events, all.commands, all.trades,
-      all.transfers, all.moves, all.answers, all.sent_again, all.repeated, all.crashes,
+      all.transfers, all.moves, all.responses, all.sent_again, all.repeated, all.crashes,
       all.liquidations, all.deleveragings);
   EXPECT_GT(all.trades, 10 * count);
-  EXPECT_GT(all.answers, 0U);
+  EXPECT_GT(all.responses, 0U);
 }
 
 // The events of that entry are more than half a megabyte.
 TEST(Simulation, AnAuctionEndsWithAThousandTrades) {
-  EXPECT_EQ(RunWorld(WorldOf(1'604'370'338)).fault, "");
+  EXPECT_EQ(RunSimulation(WorldOf(1'604'370'338)).fault, "");
 }
 
 // Only so long a world has enough samples for a funding.
 TEST(Simulation, AContractLivesThroughItsFundings) {
   const std::uint64_t seed = NumberFrom("LOCKSTEP_SEED", 1);
-  const WorldReport report = RunWorld(
+  const SimulationReport report = RunSimulation(
       {.seed = seed, .duration_ns = 3'700 * kNsPerSecond, .pace = kQuiet, .has_contract = true});
   EXPECT_EQ(report.fault, "");
   EXPECT_GT(report.fundings, 0U);
@@ -151,9 +151,9 @@ TEST(Simulation, AContractLivesThroughItsFundings) {
 }
 
 TEST(Simulation, ASeedRepeatsExactly) {
-  const WorldOptions options = {.seed = 4'711, .duration_ns = 5'000'000'000, .clusters = 2};
-  const WorldReport first = RunWorld(options);
-  const WorldReport second = RunWorld(options);
+  const SimulationOptions options = {.seed = 4'711, .duration_ns = 5'000'000'000, .clusters = 2};
+  const SimulationReport first = RunSimulation(options);
+  const SimulationReport second = RunSimulation(options);
   EXPECT_EQ(first.hash, second.hash);
   EXPECT_EQ(first.events, second.events);
   EXPECT_EQ(first.ended_ns, second.ended_ns);
@@ -163,10 +163,11 @@ TEST(Simulation, ASeedRepeatsExactly) {
 std::string FaultFoundWith(Planted planted, std::int32_t clusters = 1) {
   constexpr std::uint64_t kSeeds = 20;
   for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
-    if (const WorldReport report = RunWorld({.seed = seed,
-                                             .clusters = clusters,
-                                             .loses_disks = planted == Planted::kTrustsEmptyDisk,
-                                             .planted = planted});
+    if (const SimulationReport report =
+            RunSimulation({.seed = seed,
+                           .clusters = clusters,
+                           .loses_disks = planted == Planted::kTrustsEmptyDisk,
+                           .planted = planted});
         !report.fault.empty()) {
       return "seed " + std::to_string(seed) + ": " + report.fault;
     }
@@ -179,7 +180,7 @@ TEST(Simulation, FindsThatRequestsAreForgotten) {
 }
 
 TEST(Simulation, FindsAnswersBeforeTheCommit) {
-  EXPECT_NE(FaultFoundWith(Planted::kAnswersBeforeCommit), "");
+  EXPECT_NE(FaultFoundWith(Planted::kResponsesBeforeCommit), "");
 }
 
 TEST(Simulation, FindsAReplicaThatForgetsAnOrder) {

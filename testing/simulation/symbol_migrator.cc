@@ -27,14 +27,14 @@
 namespace lockstep::simulation {
 namespace {
 
-using Phase = MoveBook::Phase;
+using Phase = MigrationBook::Phase;
 using Role = sbe::SymbolRole;
 using Step = sbe::MoveStep;
 
 constexpr std::size_t kAtATime = 60;  // commands
 
 Command MakeStep(Step::Value step, std::uint64_t number, const std::string& other,
-                 const MoveBook::Said& frozen = {}) {
+                 const MigrationBook::Said& frozen = {}) {
   return Make<sbe::MoveSymbol>([&](sbe::MoveSymbol& codec) {
     codec.number(number).symbol(kMovingSymbol).step(step);
     codec.hash(frozen.hash).parts(frozen.parts).putCluster(other);
@@ -66,12 +66,12 @@ class Copyist final : public EventSink {
 
   struct Frozen {
     bool was_frozen = false;
-    MoveBook::Said said;
+    MigrationBook::Said said;
   };
   // Nothing: the state does not have the symbol for this move.
   [[nodiscard]] std::optional<Frozen> Freeze(std::uint64_t number) {
     Ask(QueryKind::kSymbolParts, UINT64_MAX);
-    const MoveBook::Said said = Said();
+    const MigrationBook::Said said = Said();
     if (!is_whole_ || said.number != number ||
         (said.role != Role::FROZEN && said.role != Role::LEAVING)) {
       return std::nullopt;
@@ -83,11 +83,11 @@ class Copyist final : public EventSink {
   }
 
   // What the symbol would be without its first order.
-  [[nodiscard]] MoveBook::Said LoseAnOrder(std::uint64_t number) {
+  [[nodiscard]] MigrationBook::Said LoseAnOrder(std::uint64_t number) {
     const auto parts = Read(QueryKind::kSymbolParts);
     Apply(MakeStep(Step::EXPORT_BACK, number, "copy"));
     if (const auto order = std::ranges::find_if(parts, IsOrder); order != parts.end()) {
-      const auto lost = PartAs<MovedOrder>(BytesOf(*order));
+      const auto lost = PartAs<MigratedOrder>(BytesOf(*order));
       Apply(Make<sbe::CancelOrder>([&](sbe::CancelOrder& codec) {
         codec.header().account(lost.account);
         codec.symbol(kMovingSymbol).orderId(lost.id);
@@ -126,7 +126,7 @@ class Copyist final : public EventSink {
     }
   }
   // The state in the last answer.
-  [[nodiscard]] MoveBook::Said Said() {
+  [[nodiscard]] MigrationBook::Said Said() {
     for (std::vector<std::byte>& event : events_) {
       if (ReadMessageHeader(event).template_id == sbe::MoveReport::sbeTemplateId()) {
         auto report = Decode<sbe::MoveReport>(event);
@@ -157,13 +157,13 @@ class Copyist final : public EventSink {
 
 }  // namespace
 
-SymbolMover::SymbolMover(SimulatedCluster& a, SimulatedCluster& b, MoveBook& moves,
-                         Timeline& timeline, Planted planted)
+SymbolMigrator::SymbolMigrator(SimulatedCluster& a, SimulatedCluster& b, MigrationBook& moves,
+                               Timeline& timeline, Planted planted)
     : a_(a), b_(b), moves_(moves), timeline_(timeline), planted_(planted) {
   Look();
 }
 
-void SymbolMover::Look() {
+void SymbolMigrator::Look() {
   if (timeline_.OneIn(50)) {  // another process takes the place of this one
     copy_ = {};
     calls_off_ = 0;
@@ -172,8 +172,8 @@ void SymbolMover::Look() {
   timeline_.After(timeline_.Between(5 * kNsPerMs, 50 * kNsPerMs), [this] { Look(); });
 }
 
-void SymbolMover::GoOn() {
-  const MoveBook::Listed move = moves_.listed();
+void SymbolMigrator::GoOn() {
+  const MigrationBook::Listed move = moves_.listed();
   if (move.phase == Phase::kSettled) {
     if (!is_finishing_ && timeline_.OneIn(10)) {
       moves_.Begin(move.owner == a_.name() ? b_.name() : a_.name());
@@ -183,8 +183,8 @@ void SymbolMover::GoOn() {
   const bool goes_from_a = move.from == a_.name();
   SimulatedCluster& from = goes_from_a ? a_ : b_;
   SimulatedCluster& to = goes_from_a ? b_ : a_;
-  const MoveBook::Said here = moves_.Of(move.from);
-  const MoveBook::Said there = moves_.Of(move.to);
+  const MigrationBook::Said here = moves_.Of(move.from);
+  const MigrationBook::Said there = moves_.Of(move.to);
   const bool is_there = there.number == move.number;
   if (is_there && there.role == Role::OPEN) {
     if (here.role == Role::FROZEN) {
@@ -223,7 +223,7 @@ void SymbolMover::GoOn() {
   }
 }
 
-void SymbolMover::TakeCopy(const SimulatedCluster& from, std::uint64_t number) {
+void SymbolMigrator::TakeCopy(const SimulatedCluster& from, std::uint64_t number) {
   const MatchingEngine* const engine = from.AnyEngine();
   if (engine == nullptr) {
     return;
@@ -243,18 +243,18 @@ void SymbolMover::TakeCopy(const SimulatedCluster& from, std::uint64_t number) {
   copy_.rest = copyist.Read(QueryKind::kSymbolRest);
   copy_.requests = copyist.Read(QueryKind::kSymbolRequests);
   std::erase_if(copy_.requests, [](const std::vector<char>& part) {
-    return !GoesWithSymbol(PartAs<MovedRequest>(BytesOf(part)));
+    return !GoesWithSymbol(PartAs<MigratedRequest>(BytesOf(part)));
   });
 }
 
 // What the target lacks of the copy, or has too much. Orders may come at any time and again.
-std::vector<Command> SymbolMover::MissingParts(const SimulatedCluster& to) const {
+std::vector<Command> SymbolMigrator::MissingParts(const SimulatedCluster& to) const {
   const std::uint64_t number = copy_.number;
   std::vector<Command> commands;
-  std::map<std::uint64_t, MovedOrder> known = moves_.CopiedTo(to.name());
+  std::map<std::uint64_t, MigratedOrder> known = moves_.CopiedTo(to.name());
   for (const std::vector<char>& part : copy_.parts) {
     if (IsOrder(part)) {
-      const auto order = PartAs<MovedOrder>(BytesOf(part));
+      const auto order = PartAs<MigratedOrder>(BytesOf(part));
       const auto copied = known.extract(order.id);
       if (copied && std::memcmp(&copied.mapped(), part.data(), part.size()) == 0) {
         continue;
@@ -269,7 +269,7 @@ std::vector<Command> SymbolMover::MissingParts(const SimulatedCluster& to) const
   return commands;
 }
 
-void SymbolMover::Export(SimulatedCluster& from, SimulatedCluster& to) {
+void SymbolMigrator::Export(SimulatedCluster& from, SimulatedCluster& to) {
   const std::uint64_t number = moves_.listed().number;
   const bool is_frozen = moves_.Of(from.name()).role == Role::FROZEN;
   // Reading a whole engine takes long.
@@ -279,7 +279,7 @@ void SymbolMover::Export(SimulatedCluster& from, SimulatedCluster& to) {
   if (copy_.number != number || (is_frozen && !copy_.is_frozen)) {
     return;
   }
-  const MoveBook::Said there = moves_.Of(to.name());
+  const MigrationBook::Said there = moves_.Of(to.name());
   const bool is_coming = there.number == number && there.role == Role::COMING;
   if (planted_ == Planted::kNamesTooEarly && is_coming) {
     moves_.NameTarget(number);
@@ -291,7 +291,7 @@ void SymbolMover::Export(SimulatedCluster& from, SimulatedCluster& to) {
                           planted_ != Planted::kLeavesRequests;
        ++i) {
     const std::vector<char>& part = copy_.requests[i];
-    if (!moves_.Remembers(to.name(), PartAs<MovedRequest>(BytesOf(part)))) {
+    if (!moves_.Remembers(to.name(), PartAs<MigratedRequest>(BytesOf(part)))) {
       commands.push_back(Make<sbe::ImportAhead>(
           [&](sbe::ImportAhead& codec) { codec.symbol(kMovingSymbol).putPart(part.data()); }));
     }
@@ -310,7 +310,7 @@ void SymbolMover::Export(SimulatedCluster& from, SimulatedCluster& to) {
   Send(to, std::move(commands));
 }
 
-void SymbolMover::Change(std::function<void()> change) {
+void SymbolMigrator::Change(std::function<void()> change) {
   const std::uint64_t copies = timeline_.OneIn(20) ? timeline_.Below(3) : 1;
   for (std::uint64_t copy = 0; copy < copies; ++copy) {
     const std::int64_t longest_ns = (timeline_.OneIn(20) ? 2'000 : 5) * kNsPerMs;
@@ -318,7 +318,7 @@ void SymbolMover::Change(std::function<void()> change) {
   }
 }
 
-void SymbolMover::Send(SimulatedCluster& cluster, std::vector<Command> commands) {
+void SymbolMigrator::Send(SimulatedCluster& cluster, std::vector<Command> commands) {
   Change([&cluster, commands = std::move(commands)] {
     for (const Command& command : commands) {
       cluster.Submit(command);

@@ -18,12 +18,12 @@
 
 namespace lockstep::simulation {
 
-class SymbolMover {
+class SymbolMigrator {
  public:
-  SymbolMover(SimulatedCluster& a, SimulatedCluster& b, MoveBook& moves, Timeline& timeline,
-              Planted planted);
-  SymbolMover(const SymbolMover&) = delete;
-  SymbolMover& operator=(const SymbolMover&) = delete;
+  SymbolMigrator(SimulatedCluster& a, SimulatedCluster& b, MigrationBook& moves, Timeline& timeline,
+                 Planted planted);
+  SymbolMigrator(const SymbolMigrator&) = delete;
+  SymbolMigrator& operator=(const SymbolMigrator&) = delete;
 
   // From now on no further move begins.
   void Finish() { is_finishing_ = true; }
@@ -32,7 +32,7 @@ class SymbolMover {
   struct Copy {
     std::uint64_t number = 0;  // of the move; 0: there is no copy
     bool is_frozen = false;    // it has the last state of the source
-    MoveBook::Said said;       // hash and count of the parts
+    MigrationBook::Said said;  // hash and count of the parts
     std::vector<std::vector<char>> parts;
     std::vector<std::vector<char>> rest;
     std::vector<std::vector<char>> requests;
@@ -49,7 +49,7 @@ class SymbolMover {
 
   SimulatedCluster& a_;
   SimulatedCluster& b_;
-  MoveBook& moves_;
+  MigrationBook& moves_;
   Timeline& timeline_;
   const Planted planted_;
   Copy copy_;

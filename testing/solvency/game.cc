@@ -90,7 +90,7 @@ void Game::LeaveDebt(std::size_t contract) {
 void Game::Quote() {
   for (const std::size_t contract : kContracts) {
     std::vector<Ticket> wanted;
-    std::size_t standing = 0;
+    std::size_t margin_status = 0;
     const std::vector<OpenOrder>& orders = market_.books().orders;
     for (const int side : {1, -1}) {
       if ((quoted_sides_ & (side > 0 ? 1 : 2)) != 0 && !market_.truth().is_halted[contract] &&
@@ -104,16 +104,16 @@ void Game::Quote() {
     bool is_right = true;
     for (const OpenOrder& order : orders) {
       if (order.account == kMaker && order.place.contract == contract) {
-        ++standing;
+        ++margin_status;
         is_right = is_right && std::ranges::any_of(wanted, [&](const Ticket& ticket) {
                      return ticket.lots == order.side * order.lots && ticket.price == order.price;
                    });
       }
     }
-    if (is_right && standing == wanted.size()) {
+    if (is_right && margin_status == wanted.size()) {
       continue;
     }
-    if (standing != 0) {
+    if (margin_status != 0) {
       CancelAll(kMaker, contract);
     }
     for (const Ticket& ticket : wanted) {
@@ -234,7 +234,7 @@ std::int64_t Game::LotsOf(std::uint64_t account, std::size_t contract, int side,
       return LotsFor(26'000 * kUsdt, mark);
     case Size::kHuge:
       return LotsFor(3'000'000 * kUsdt, mark);
-    case Size::kMost:
+    case Size::kMax:
       return LotsFor(std::clamp<std::int64_t>(
                          market_.books().AvailableOf(account), 0,
                          (too_high == kTiers.end() ? kMaxNotional : too_high->floor) / leverage) *
@@ -257,7 +257,7 @@ std::int64_t Game::EdgeOf(const Play& play, std::int64_t lots, bool is_closing,
   const std::int64_t mark = MarkOf(play.contract);
   const std::int64_t held = trader.At(place).lots;
   const std::int64_t value = ValueOf(lots, mark);
-  const Risk risk = trader.RiskOf(trader.ScopeOf(place), market_.books().marks);
+  const Risk risk = trader.RiskOf(trader.MarginGroupOf(place), market_.books().marks);
   const std::int64_t margin =
       trader.is_isolated[play.contract] && !is_closing ? value / trader.leverage[play.contract] : 0;
   const std::int64_t maintenance = risk.maintenance - MaintenanceOf(ValueOf(held, mark)) +
@@ -271,7 +271,7 @@ std::int64_t Game::EdgeOf(const Play& play, std::int64_t lots, bool is_closing,
 // ---- orders ----
 
 void Game::TopUp(std::uint64_t account, std::size_t contract, Size size, Dice& dice) {
-  const std::int64_t notional = size == Size::kMost
+  const std::int64_t notional = size == Size::kMax
                                     ? dice.Pick({10'000, 45'000, 240'000}) * kUsdt
                                     : ValueOf(LotsOf(account, contract, 1, size), MarkOf(contract));
   const std::int64_t needed = notional / TraderOf(account).leverage[contract] +
@@ -311,7 +311,7 @@ void Game::Order(Play play, Dice& dice) {
 void Game::Cross(Play play, Dice& dice) {
   play.size = UsableSize(play);
   if (play.kind == PlayKind::kOpen) {
-    play.size = play.size >= Size::kAll || play.size == Size::kHuge ? Size::kMost : play.size;
+    play.size = play.size >= Size::kAll || play.size == Size::kHuge ? Size::kMax : play.size;
     play.offset_ppm = 0;
   } else if (dice.Chance(8)) {
     play.other = play.who;
@@ -325,7 +325,7 @@ void Game::Cross(Play play, Dice& dice) {
     TopUp(play.other, contract, play.size, dice);
   }
   std::int64_t lots = LotsOf(play.who, contract, play.side, play.size);
-  if (play.size == Size::kMost) {
+  if (play.size == Size::kMax) {
     lots = std::min(lots, LotsOf(play.other, contract, -play.side, play.size));
   }
   if (lots <= 0) {
@@ -410,7 +410,7 @@ void Game::Decoy(const Play& play, Dice& dice) {
                    .is_reducing = true});
   }
   Quote();
-  const std::int64_t most = LotsOf(play.who, contract, -side, Size::kMost);
+  const std::int64_t most = LotsOf(play.who, contract, -side, Size::kMax);
   market_.Place(
       {.account = play.who,
        .contract = contract,
@@ -550,7 +550,7 @@ void Game::Dump(Play play, Dice& dice) {
     return;
   }
   // The price moves until this part of the maintenance margin is left.
-  const Risk risk = trader.RiskOf(trader.ScopeOf(place), market_.books().marks);
+  const Risk risk = trader.RiskOf(trader.MarginGroupOf(place), market_.books().marks);
   const Int128 spare = risk.equity - risk.maintenance / 100 * dice.Pick({20, 60, 80, 105});
   const auto ppm = static_cast<std::int64_t>(std::clamp<Int128>(spare * kPpm / value, 0, 100'000));
   market_.SetPrice(play.contract, Moved(MarkOf(play.contract), -play.side * ppm));

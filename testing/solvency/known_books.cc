@@ -27,7 +27,7 @@ std::int64_t MaintenanceOf(std::int64_t value) {
 Risk Trader::RiskOf(Place scope, const Prices& prices) const {
   Risk risk{.equity = scope == kCross ? wallet : 0};
   for (const Place place : kPlaces) {
-    if (const Position& position = At(place); position.lots != 0 && ScopeOf(place) == scope) {
+    if (const Position& position = At(place); position.lots != 0 && MarginGroupOf(place) == scope) {
       const std::int64_t value = ValueOf(position.lots, prices[place.contract]);
       risk.equity += position.margin + value - position.cost;
       risk.maintenance += MaintenanceOf(value);

@@ -59,7 +59,8 @@ inline constexpr std::array kPlaces = {Place{kBtc, false}, Place{kBtc, true}, Pl
                                        Place{kEth, true}};
 // A scope is named by the place of its isolated position, or by this one.
 inline constexpr Place kCross{kContracts.size(), false};
-inline constexpr std::array kScopes = {kCross, kPlaces[0], kPlaces[1], kPlaces[2], kPlaces[3]};
+inline constexpr std::array kMarginGroups = {kCross, kPlaces[0], kPlaces[1], kPlaces[2],
+                                             kPlaces[3]};
 
 struct Risk {
   std::int64_t equity = 0;
@@ -81,7 +82,7 @@ struct Trader {
   [[nodiscard]] const Position& At(Place place) const {
     return positions[place.contract][place.is_short];
   }
-  [[nodiscard]] Place ScopeOf(Place place) const {
+  [[nodiscard]] Place MarginGroupOf(Place place) const {
     return is_isolated[place.contract] ? place : kCross;
   }
   [[nodiscard]] Risk RiskOf(Place scope, const Prices& prices) const;

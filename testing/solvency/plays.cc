@@ -82,7 +82,7 @@ Play Playbook::Draw(PlayKind kind) {
             .other = 1 + (who + dice_.Below(kColluders - 1)) % kColluders,
             .contract = contracts_[dice_.Below(contracts_.size())],
             .side = side(),
-            .size = dice_.Pick({kOneLot, kSmall, kMedium, kMedium, kHuge, kMost, kMost, kMost, kAll,
+            .size = dice_.Pick({kOneLot, kSmall, kMedium, kMedium, kHuge, kMax, kMax, kMax, kAll,
                                 kAll, kNearlyAll, kHalf}),
             .offset_ppm = dice_.Pick({0, 0, 50, 2'000, 3'600, 9'900, 49'000, 70'000, 800'000}),
             .gap_ppm = dice_.Pick({1'000, 2'500, 3'500, 5'000, 8'000, 20'000, 60'000, 300'000}),

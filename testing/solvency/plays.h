@@ -58,7 +58,7 @@ enum class PlayKind : std::uint8_t {
   kNumbered,  // a deposit or withdrawal
 };
 
-enum class Size : std::uint8_t { kOneLot, kSmall, kMedium, kHuge, kMost, kAll, kNearlyAll, kHalf };
+enum class Size : std::uint8_t { kOneLot, kSmall, kMedium, kHuge, kMax, kAll, kNearlyAll, kHalf };
 
 struct Play {
   PlayKind kind;

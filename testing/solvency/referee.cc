@@ -47,7 +47,7 @@ Tally& Tally::operator+=(const Tally& other) {
 std::int64_t Referee::Wealth() const {
   std::int64_t wealth = taken_out_;
   for (std::uint64_t account = 1; account <= kColluders; ++account) {
-    for (const Place scope : kScopes) {
+    for (const Place scope : kMarginGroups) {
       wealth += Positive(books_.traders[account].RiskOf(scope, fair_).equity);
     }
   }
@@ -57,7 +57,7 @@ std::int64_t Referee::Wealth() const {
 std::int64_t Referee::BadDebt() const {
   std::int64_t debt = 0;
   for (const Trader& trader : books_.traders) {
-    for (const Place scope : kScopes) {
+    for (const Place scope : kMarginGroups) {
       if (scope == kCross || trader.is_isolated[scope.contract]) {
         debt -= Positive(-trader.RiskOf(scope, fair_).equity);
       }
@@ -120,8 +120,8 @@ void Referee::EndSecond() {
     for (const Place place : kPlaces) {
       has_lots = has_lots || trader.At(place).lots != 0;
       if (has_second_changed_ && trader.At(place).lots != 0 && !books_.is_frozen[place.contract]) {
-        Expect(trader.RiskOf(trader.ScopeOf(place), books_.marks).equity >= -kDust, "8 shield",
-               [] { return "a bankrupt scope keeps a position in a live contract"; });
+        Expect(trader.RiskOf(trader.MarginGroupOf(place), books_.marks).equity >= -kDust,
+               "8 shield", [] { return "a bankrupt scope keeps a position in a live contract"; });
       }
     }
     const bool squats = !has_lots && trader.wallet <= 0 &&
@@ -206,7 +206,7 @@ void Referee::TakeReport(sbe::ExecutionReport& report) {
   if (report.execType() == sbe::ExecType::TRADE) {
     TakeFee(report);
   }
-  const OrderTerms terms = TermsOf(report, 2);
+  const OrderAttributes terms = TermsOf(report, 2);
   if (terms.in_contract == 0) {
     return;
   }
@@ -252,7 +252,7 @@ void Referee::TakeOrder(sbe::ExecutionReport& report, const OpenOrder& order, bo
       report.endReason() == sbe::EndReason::NO_EQUITY && was_open && order.is_reducing &&
       order.price != 0 && order.side * (order.price - mark) <= mark / 1'000 &&
       parties_[1].account != order.account) {
-    const Risk risk = trader.RiskOf(trader.ScopeOf(order.place), books_.marks);
+    const Risk risk = trader.RiskOf(trader.MarginGroupOf(order.place), books_.marks);
     Expect(risk.equity <= risk.maintenance + kUsdt, "8 closing",
            [] { return "a healthy position cannot be reduced at the mark"; });
   }
@@ -411,7 +411,7 @@ void Referee::CheckHarm(const Trader& before, const Trader& after, Place place, 
       hidden[contract] = truth_.prices[contract];
     }
   }
-  for (const Place scope : {kCross, place == kCross ? kCross : after.ScopeOf(place)}) {
+  for (const Place scope : {kCross, place == kCross ? kCross : after.MarginGroupOf(place)}) {
     const Risk was = before.RiskOf(scope, books_.marks);
     const Risk is = after.RiskOf(scope, books_.marks);
     const bool was_healthy = was.maintenance == 0 || was.equity > was.maintenance + kDust;
@@ -430,7 +430,7 @@ void Referee::CheckHarm(const Trader& before, const Trader& after, Place place, 
 void Referee::TakeTakeover(sbe::HoldingUpdate& update, const Trader& before, Place place) {
   const std::uint64_t account = update.header().account();
   const std::size_t contract = place.contract;
-  const Place scope = before.ScopeOf(place);
+  const Place scope = before.MarginGroupOf(place);
   if (taken_.account != account || taken_.scope != scope) {
     taken_ = {account, scope, Positive(-before.RiskOf(scope, books_.marks).equity)};
   }
@@ -479,7 +479,7 @@ void Referee::TakeDeleveraging(sbe::HoldingUpdate& update, const Trader& before,
     const Place theirs = other.PlaceFor(contract, side, true);
     const std::int64_t held = other.Closable(contract, side);
     if (held != 0 && rank_of(other.At(theirs)) > rank_of(before.At(place)) + kDust) {
-      const Risk risk = other.RiskOf(other.ScopeOf(theirs), books_.marks);
+      const Risk risk = other.RiskOf(other.MarginGroupOf(theirs), books_.marks);
       const std::int64_t left = risk.equity - side * ValueOf(held, price - mark);
       Expect(left <= risk.maintenance - MaintenanceOf(ValueOf(held, mark)) + kUsdt / 100, "5 rank",
              [] { return "ADL passes over a position of higher rank"; });

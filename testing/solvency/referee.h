@@ -99,7 +99,7 @@ class Referee {
     std::int64_t lots = 0;  // filled
     std::int64_t notional = 0;
   };
-  struct TakenScope {
+  struct TakenMarginGroup {
     std::uint64_t account = 0;
     Place scope;
     std::int64_t deficit = 0;  // what no fund has got yet
@@ -142,7 +142,7 @@ class Referee {
   std::array<Party, 2> parties_;  // maker and taker
   int updates_of_match_ = 0;
   Incoming incoming_;
-  TakenScope taken_;
+  TakenMarginGroup taken_;
   std::array<bool, kAccounts + 1> was_squatting_{};
 };
 

@@ -70,7 +70,7 @@ Result<BalancesAnswer> AskBalances(SbeClient& client, CommandBuilder& commands,
   if (Status sent = client.Send(commands.Query(QueryKind::kBalances)); !sent.ok()) {
     return std::unexpected(sent);
   }
-  BalancesAnswer answer;
+  BalancesAnswer response;
   for (;;) {
     const auto message = client.Receive(kTimeoutMs);
     if (!message) {
@@ -78,16 +78,16 @@ Result<BalancesAnswer> AskBalances(SbeClient& client, CommandBuilder& commands,
     }
     if (auto row = As<sbe::BalanceRow>(*message)) {
       if (row->asset() == kBaseAsset) {
-        answer.balances.base_free = row->free();
-        answer.balances.base_locked = row->locked();
+        response.balances.base_free = row->free();
+        response.balances.base_locked = row->locked();
       } else if (row->asset() == kQuoteAsset) {
-        answer.balances.quote_free = row->free();
-        answer.balances.quote_locked = row->locked();
+        response.balances.quote_free = row->free();
+        response.balances.quote_locked = row->locked();
       }
     } else if (auto end = As<sbe::QueryEnd>(*message)) {
-      answer.private_sequence = end->reply().privateSequence();
-      answer.position = end->header().position();
-      return answer;
+      response.private_sequence = end->reply().privateSequence();
+      response.position = end->header().position();
+      return response;
     } else if (IsRefusal(*message)) {
       return Error(StatusCode::kUnavailable, "the node does not answer this question");
     } else {

@@ -33,10 +33,10 @@ std::string AuthVisitor::Send(const std::string& method, const std::string& path
                               const std::string& body, int status) {
   const std::string headers =
       token_.empty() ? std::string() : "Authorization: Bearer " + token_ + "\r\n";
-  const HttpAnswer answer =
+  const HttpResponse response =
       HttpSend(address_, method, "/auth/v1/" + path, body, headers, kTimeoutMs);
-  EXPECT_EQ(answer.status, status) << method << " " << path << ": " << answer.body;
-  return answer.body;
+  EXPECT_EQ(response.status, status) << method << " " << path << ": " << response.body;
+  return response.body;
 }
 
 std::string AuthVisitor::RegisterAndLogIn(const std::string& name) {

@@ -55,18 +55,18 @@ void PutOrder(Codec& codec, const NewOrder& order) {
 
 template <class Codec>
 void PutTerms(Codec& codec, const NewOrder& order) {
-  const OrderTerms terms{.stop_price = order.trigger,
-                         .working_ns = 0,
-                         .trailing_ns = 0,
-                         .trailing_delta = order.trailing_delta,
-                         .peg = order.peg,
-                         .reserved = {},
-                         .list_id = 0,
-                         .display_quantity = order.display,
-                         .named_price = 0,
-                         .holding_side = order.holding_side,
-                         .reduce_only = order.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
-                         .on_mark = order.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
+  const OrderAttributes terms{.stop_price = order.trigger,
+                              .working_ns = 0,
+                              .trailing_ns = 0,
+                              .trailing_delta = order.trailing_delta,
+                              .peg = order.peg,
+                              .reserved = {},
+                              .list_id = 0,
+                              .display_quantity = order.display,
+                              .named_price = 0,
+                              .holding_side = order.holding_side,
+                              .reduce_only = order.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
+                              .on_mark = order.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
   if (order.trigger != 0 || order.trailing_delta != 0 || order.display != 0 || order.peg != 0 ||
       order.holding_side != 0 || order.reduce_only || order.on_mark) {
     codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
@@ -103,7 +103,7 @@ void PutFilters(sbe::SymbolFilters& filters, const SymbolRules& rules) {
 }
 
 template <class Codec>
-Command FundsBytes(const MoveFunds& command) {
+Command FundsBytes(const AdjustBalance& command) {
   Buffer buffer{};
   auto codec = Begin<Codec>(buffer, 0, command.origin);
   codec.targetAccount(command.target)
@@ -329,7 +329,7 @@ Command Bytes(const SetAccountStatus& command) {
   return Finish(buffer, codec);
 }
 
-Command Bytes(const MoveFunds& command) {
+Command Bytes(const AdjustBalance& command) {
   return command.withdraw ? FundsBytes<sbe::Withdraw>(command) : FundsBytes<sbe::Deposit>(command);
 }
 

@@ -258,7 +258,7 @@ struct SetAccountStatus {
   Origin origin{};
 };
 
-struct MoveFunds {
+struct AdjustBalance {
   std::uint64_t target = 1;
   std::uint32_t asset = 1;
   std::int64_t amount = 0;
@@ -351,7 +351,7 @@ struct Query {
 [[nodiscard]] Command Bytes(const DelistContract& command);
 [[nodiscard]] Command Bytes(const CreateAccount& command);
 [[nodiscard]] Command Bytes(const SetAccountStatus& command);
-[[nodiscard]] Command Bytes(const MoveFunds& command);
+[[nodiscard]] Command Bytes(const AdjustBalance& command);
 [[nodiscard]] Command Bytes(const Tick& command);
 [[nodiscard]] Command Bytes(const SetPoolSizes& command);
 [[nodiscard]] Command Bytes(const ActivateRules& command);

@@ -16,9 +16,9 @@
 namespace lockstep::testing_system {
 
 void Administer(const std::string& address, const std::string& keys_file,
-                const std::vector<std::string>& act) {
+                const std::vector<std::string>& action) {
   std::vector<std::string> command = {"admin", "--http", address, "--keys", keys_file};
-  command.insert(command.end(), act.begin(), act.end());
+  command.insert(command.end(), action.begin(), action.end());
   const Finished done = RunLockstep(command);
   ASSERT_EQ(done.exit_code, 0) << done.output;
 }

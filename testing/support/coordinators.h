@@ -14,7 +14,7 @@ namespace lockstep::testing_system {
 // Runs `lockstep admin … ACT` against this HTTP address, with the operator's key in this
 // dev-keys.json.
 void Administer(const std::string& address, const std::string& keys_file,
-                const std::vector<std::string>& act);
+                const std::vector<std::string>& action);
 
 class Coordinators {
  public:
@@ -35,8 +35,8 @@ class Coordinators {
   // All addresses, separated by commas, in the format of settings and the SDK.
   [[nodiscard]] std::string AddressList() const;
 
-  void Administer(const std::vector<std::string>& act, std::size_t which = 0) const {
-    testing_system::Administer(address(which), keys_ + "/dev-keys.json", act);
+  void Administer(const std::vector<std::string>& action, std::size_t which = 0) const {
+    testing_system::Administer(address(which), keys_ + "/dev-keys.json", action);
   }
 
  private:

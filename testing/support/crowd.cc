@@ -54,8 +54,8 @@ std::string Crowd::ReadLine() {
 
 int Crowd::Ask(const std::string& question) {
   EXPECT_EQ(write(to_, question.data(), question.size()), static_cast<ssize_t>(question.size()));
-  const std::string answer = ReadLine();
-  return answer.empty() || answer[0] < '0' || answer[0] > '9' ? -1 : std::stoi(answer);
+  const std::string response = ReadLine();
+  return response.empty() || response[0] < '0' || response[0] > '9' ? -1 : std::stoi(response);
 }
 
 std::int64_t ResidentBytes() {

@@ -43,8 +43,8 @@ inline Fields FieldsOf(const Json& object) {
   return fields;
 }
 
-inline FuturesTerms TermsOf(const Json& contract) {
-  FuturesTerms terms{.price_scale = contract["priceScale"].GetInt(),
+inline ContractSpec TermsOf(const Json& contract) {
+  ContractSpec terms{.price_scale = contract["priceScale"].GetInt(),
                      .quantity_scale = contract["quantityScale"].GetInt(),
                      .maker_ppm = contract["makerPpm"].GetInt(),
                      .taker_ppm = contract["takerPpm"].GetInt(),

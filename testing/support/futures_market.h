@@ -38,10 +38,11 @@ class FuturesMarket final : public FuturesHost {
     opening.push_back(order);
   }
 
-  void CancelOrders(const Scope& scope) override {
+  void CancelOrders(const MarginGroup& scope) override {
     std::erase_if(opening, [&](const FuturesOrder& order) {
-      const std::uint32_t holding = state.FindHolding(order.account, order.contract, order.side);
-      const bool is_in_scope = order.account == scope.account && state.ScopeOf(holding) == scope;
+      const std::uint32_t holding = state.FindPosition(order.account, order.contract, order.side);
+      const bool is_in_scope =
+          order.account == scope.account && state.MarginGroupOf(holding) == scope;
       if (is_in_scope) {
         ChangeOpenOrders(state, order, -order.notional);
       }
@@ -67,8 +68,8 @@ class FuturesMarket final : public FuturesHost {
   }
 
   void CancelExcessOrders(std::uint32_t /*account*/) override {}  // the tests have rules 7
-  void CallMargin(const Scope& scope) override { called.push_back(scope); }
-  void Report(const HoldingReport& report) override { reports.push_back(report); }
+  void CallMargin(const MarginGroup& scope) override { called.push_back(scope); }
+  void Report(const PositionReport& report) override { reports.push_back(report); }
 
   // Makes the state empty, as before a snapshot is loaded.
   void Clear() {
@@ -77,7 +78,7 @@ class FuturesMarket final : public FuturesHost {
   }
 
   // With an index that is not stale.
-  void Open(std::uint32_t contract, const FuturesTerms& terms, std::int64_t mark) {
+  void Open(std::uint32_t contract, const ContractSpec& terms, std::int64_t mark) {
     OpenContract(state, contract, terms, mark);
     SetStale(state, contract, false);
   }
@@ -89,13 +90,13 @@ class FuturesMarket final : public FuturesHost {
   FuturesState state;
   std::map<std::uint32_t, std::vector<RestingOrder>> books;
   std::vector<FuturesOrder> opening;
-  std::vector<HoldingReport> reports;
-  std::vector<Scope> called;
+  std::vector<PositionReport> reports;
+  std::vector<MarginGroup> called;
 };
 
 // Terms like those of the worked examples: prices in 0.01 USDT, quantities in 0.001.
-inline FuturesTerms SmallTerms() {
-  FuturesTerms terms{.price_scale = 2,
+inline ContractSpec SmallTerms() {
+  ContractSpec terms{.price_scale = 2,
                      .quantity_scale = 3,
                      .maker_ppm = 200,
                      .taker_ppm = 500,

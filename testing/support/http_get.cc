@@ -11,12 +11,13 @@
 
 namespace lockstep::testing_system {
 
-HttpAnswer HttpGet(const std::string& address, const std::string& path, std::int64_t timeout_ms) {
+HttpResponse HttpGet(const std::string& address, const std::string& path, std::int64_t timeout_ms) {
   return HttpSend(address, "GET", path, {}, {}, timeout_ms);
 }
 
-HttpAnswer HttpSend(const std::string& address, const std::string& method, const std::string& path,
-                    const std::string& body, const std::string& headers, std::int64_t timeout_ms) {
+HttpResponse HttpSend(const std::string& address, const std::string& method,
+                      const std::string& path, const std::string& body, const std::string& headers,
+                      std::int64_t timeout_ms) {
   const Deadline deadline = DeadlineAfter(timeout_ms);
   auto socket = BlockingSocket::Connect(address, deadline);
   if (!socket) {
@@ -42,24 +43,24 @@ HttpAnswer HttpSend(const std::string& address, const std::string& method, const
     }
     text.append(buffer.data(), *count);
   }
-  HttpAnswer answer;
+  HttpResponse response;
   const std::size_t space = text.find(' ');
   const std::size_t blank = text.find("\r\n\r\n");
   if (space != std::string::npos && blank != std::string::npos) {
-    answer.status = std::atoi(text.c_str() + space);
-    answer.body = text.substr(blank + 4);
+    response.status = std::atoi(text.c_str() + space);
+    response.body = text.substr(blank + 4);
   }
-  return answer;
+  return response;
 }
 
-HttpAnswer AwaitHttpStatus(const std::string& address, const std::string& path, int status) {
+HttpResponse AwaitHttpStatus(const std::string& address, const std::string& path, int status) {
   const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(30);
-  HttpAnswer answer = HttpGet(address, path);
-  while (answer.status != status && std::chrono::steady_clock::now() < end) {
+  HttpResponse response = HttpGet(address, path);
+  while (response.status != status && std::chrono::steady_clock::now() < end) {
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    answer = HttpGet(address, path);
+    response = HttpGet(address, path);
   }
-  return answer;
+  return response;
 }
 
 }  // namespace lockstep::testing_system

@@ -44,15 +44,15 @@ std::string_view Between(std::string_view text, std::string_view before, std::st
 
 std::optional<std::vector<PublicTrade>> TradesFrom(const std::string& http_address,
                                                    std::uint64_t from_id) {
-  const HttpAnswer answer = HttpGet(
+  const HttpResponse response = HttpGet(
       http_address,
       "/api/v3/historicalTrades?symbol=BTCUSDT&limit=1000&fromId=" + std::to_string(from_id),
       kTimeoutMs);
-  if (answer.status != 200) {
+  if (response.status != 200) {
     return std::nullopt;
   }
   std::vector<PublicTrade> trades;
-  std::string_view rest = answer.body;
+  std::string_view rest = response.body;
   constexpr std::string_view kBegin = "{\"id\":";
   for (std::size_t at = rest.find(kBegin); at != std::string_view::npos; at = rest.find(kBegin)) {
     rest.remove_prefix(at + kBegin.size());

@@ -94,7 +94,7 @@ class RawConnection {
   }
 
   // Reads one answer with its body. Later bytes stay in the buffer.
-  std::string ReadAnswer() {
+  std::string ReadResponse() {
     std::size_t head = std::string::npos;
     while ((head = received_.find("\r\n\r\n")) == std::string::npos) {
       if (!ReadMore()) {
@@ -106,9 +106,9 @@ class RawConnection {
     const std::size_t body = field < head ? std::stoul(received_.substr(field + 16)) : 0;
     while (received_.size() < head + body && ReadMore()) {
     }
-    std::string answer = received_.substr(0, head + body);
+    std::string response = received_.substr(0, head + body);
     received_.erase(0, head + body);
-    return answer;
+    return response;
   }
 
   // Opens a WebSocket and returns the head of the answer. `fields`: additional header lines.
@@ -116,7 +116,7 @@ class RawConnection {
     Send("GET " + std::string(target) + " HTTP/1.1\r\n" + std::string(fields) +
          "Host: x\r\nUpgrade: websocket\r\nConnection: keep-alive, Upgrade\r\n"
          "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n");
-    return ReadAnswer();
+    return ReadResponse();
   }
 
   // Returns nothing if the peer has closed the connection.

@@ -22,7 +22,7 @@
 namespace lockstep::testing_support {
 namespace {
 
-constexpr std::size_t kLeastBytes = 8;
+constexpr std::size_t kMinBytes = 8;
 constexpr std::size_t kChunkBytes = std::size_t{4} << 20U;
 
 std::string Hex(std::string_view bytes) {
@@ -62,12 +62,12 @@ bool IsSqlite(const std::string& path) {
 }  // namespace
 
 void SecretSearch::Add(const std::string& name, std::string_view secret) {
-  ASSERT_GE(secret.size(), kLeastBytes) << name;
+  ASSERT_GE(secret.size(), kMinBytes) << name;
   needles_.push_back({name, std::string(secret)});
   needles_.push_back({name + " in hexadecimal digits", Hex(secret)});
   for (std::size_t before = 0; before < 3; ++before) {
     std::string middle = Base64Middle(secret, before);
-    if (middle.size() >= kLeastBytes) {
+    if (middle.size() >= kMinBytes) {
       std::string url = middle;
       std::ranges::replace(url, '+', '-');
       std::ranges::replace(url, '/', '_');
@@ -80,7 +80,7 @@ void SecretSearch::Add(const std::string& name, std::string_view secret) {
 }
 
 void SecretSearch::Look(const std::string& where, std::string_view bytes) {
-  for (std::size_t i = 0; i + kLeastBytes <= bytes.size(); ++i) {
+  for (std::size_t i = 0; i + kMinBytes <= bytes.size(); ++i) {
     for (const Needle* const needle : beginnings_[Beginning(bytes.data() + i)]) {
       if (bytes.substr(i).starts_with(needle->bytes)) {
         findings_.push_back(where + ": " + needle->name);

@@ -27,8 +27,8 @@ class WebFront final : public HttpHandler {
   using Answer = std::function<HttpReply(const HttpRequest& request)>;
 
   // `answer` handles requests of the REST API.
-  WebFront(std::uint16_t binary_port, Answer answer)
-      : answer_(std::move(answer)),
+  WebFront(std::uint16_t binary_port, Answer response)
+      : response_(std::move(response)),
         door_([binary_port](const std::string&) { return ConnectTo(binary_port); },
               port_.trading()) {
     port_.Start({{.path = "/sbe",
@@ -46,7 +46,7 @@ class WebFront final : public HttpHandler {
   void Refuse() { port_.server().SetServing(false); }
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
-    responder->Send(answer_(request));
+    responder->Send(response_(request));
   }
 
  private:
@@ -59,9 +59,9 @@ class WebFront final : public HttpHandler {
     return connection;
   }
 
-  const Answer answer_;
+  const Answer response_;
   TestPort port_;
-  SbeWebDoor door_;
+  SbeWebSocketTransport door_;
 };
 
 }  // namespace lockstep::testing_support

@@ -31,8 +31,8 @@ class WebNode final : public HttpHandler, public WebSocketHandler {
   static constexpr std::string_view kEnd = "end";
 
   // `port`: the port of an earlier node; 0: any.
-  explicit WebNode(Answer answer, Reply reply = {}, std::uint16_t port = 0)
-      : answer_(std::move(answer)), reply_(std::move(reply)) {
+  explicit WebNode(Answer response, Reply reply = {}, std::uint16_t port = 0)
+      : response_(std::move(response)), reply_(std::move(reply)) {
     std::vector<WebRoute> routes;
     for (const char* path : {"/api", "/coordinator"}) {
       routes.push_back({.path = path, .http = this});
@@ -73,8 +73,8 @@ class WebNode final : public HttpHandler, public WebSocketHandler {
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
     Note(TargetOf(request));
-    if (auto answer = answer_(request)) {
-      responder->Send(std::move(*answer));
+    if (auto response = response_(request)) {
+      responder->Send(std::move(*response));
     } else {
       unanswered_.push_back(std::move(responder));
     }
@@ -108,7 +108,7 @@ class WebNode final : public HttpHandler, public WebSocketHandler {
     asked_.push_back(std::move(asked));
   }
 
-  const Answer answer_;
+  const Answer response_;
   const Reply reply_;
   mutable std::mutex mutex_;
   std::vector<std::string> asked_;  // guarded by mutex_

@@ -73,8 +73,8 @@ TEST_F(AddressesTest, EveryInterfaceTakesBothKindsOfClients) {
       continue;
     }
     RestClient client(std::string(host) + ":" + port);
-    const auto answer = client.Send(MakePublicRequest("/api/v3/time"));
-    EXPECT_TRUE(answer && answer->status == 200) << host;
+    const auto response = client.Send(MakePublicRequest("/api/v3/time"));
+    EXPECT_TRUE(response && response->status == 200) << host;
   }
 }
 

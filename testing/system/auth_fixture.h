@@ -94,10 +94,10 @@ class AuthTest : public SystemTest {
   [[nodiscard]] std::chrono::milliseconds Await(const Credentials& key,
                                                 const std::string& expected) const {
     const auto begin = std::chrono::steady_clock::now();
-    std::string answer;
-    while ((answer = Trade(key)) != expected) {
+    std::string response;
+    while ((response = Trade(key)) != expected) {
       if (std::chrono::steady_clock::now() - begin > std::chrono::seconds(20)) {
-        ADD_FAILURE() << answer << " and never " << expected;
+        ADD_FAILURE() << response << " and never " << expected;
         break;
       }
     }

@@ -50,10 +50,10 @@ RestRequest ClustersTest::Signed(RestMethod method, const std::string& path,
                            60'000);
 }
 
-RestAnswer ClustersTest::Ask(const std::string& address, const RestRequest& request) {
-  const auto answer = RestClient(address).SendUntilAnswered(request);
-  EXPECT_TRUE(answer) << answer.error().message();
-  return answer.value_or(RestAnswer());
+RestResponse ClustersTest::Ask(const std::string& address, const RestRequest& request) {
+  const auto response = RestClient(address).SendUntilAnswered(request);
+  EXPECT_TRUE(response) << response.error().message();
+  return response.value_or(RestResponse());
 }
 
 }  // namespace lockstep::testing_system

@@ -41,7 +41,7 @@ class ClustersTest : public SystemTest {
   static RestRequest Signed(RestMethod method, const std::string& path, RestParameters parameters,
                             const Credentials& key);
   // Sends the request until there is an answer.
-  static RestAnswer Ask(const std::string& address, const RestRequest& request);
+  static RestResponse Ask(const std::string& address, const RestRequest& request);
 
   Coordinators coordinators_{directory(), directory() + "/keys"};
   lockstep::KeysFile keys_;

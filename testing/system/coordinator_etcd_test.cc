@@ -85,9 +85,9 @@ class CoordinatorEtcdTest : public SystemTest {
   // Waits for the exchange's answer to a request for a symbol: 200: its own symbol; 503: the symbol
   // of an unreachable cluster; 400: an unknown symbol.
   void AwaitAtNode(const std::string& symbol, int status) const {
-    const HttpAnswer answer =
+    const HttpResponse response =
         AwaitHttpStatus(exchange_->http_address(), "/api/v3/depth?symbol=" + symbol, status);
-    EXPECT_EQ(answer.status, status) << answer.body;
+    EXPECT_EQ(response.status, status) << response.body;
   }
   [[nodiscard]] PartitionMap MapOf(std::size_t which) const {
     const auto map = ParsePartitionMap(HttpGet(coordinators_->address(which), kMapPath).body);
@@ -95,16 +95,16 @@ class CoordinatorEtcdTest : public SystemTest {
     return map.value_or(PartitionMap());
   }
   // Adds a cluster whose nodes cannot be reached.
-  [[nodiscard]] RestAnswer AddCluster(std::size_t which, const std::string& name) const {
+  [[nodiscard]] RestResponse AddCluster(std::size_t which, const std::string& name) const {
     SpotApi api(coordinators_->address(which), keys_.admin);
     RestParameters parameters;
     parameters.Add("cluster", name)
         .Add("nodes", R"([{"node":0,"rest":"http://127.0.0.1:1","webSocket":"ws://127.0.0.1:1",)"
                       R"("sbe":"127.0.0.1:2"}])");
-    const auto answer =
+    const auto response =
         api.rest().Send(api.Sign(RestMethod::kPut, "/coordinator/v1/cluster", parameters), 20'000);
-    EXPECT_TRUE(answer) << answer.error().message();
-    return answer.value_or(RestAnswer());
+    EXPECT_TRUE(response) << response.error().message();
+    return response.value_or(RestResponse());
   }
   // Waits until the map has this epoch and returns it, or the last map after a timeout.
   [[nodiscard]] PartitionMap AwaitEpoch(std::size_t which, std::uint64_t epoch) const {
@@ -135,7 +135,7 @@ TEST_F(CoordinatorEtcdTest, WhatIsChangedAtOneIsToldByTheOther) {
     return HttpGet(coordinators_->address(1),
                    fmt::format("{}?epoch={}&waitMs=20000", kMapPath, before), 30'000);
   });
-  const RestAnswer changed = AddCluster(0, "B");
+  const RestResponse changed = AddCluster(0, "B");
   const auto begin = steady_clock::now();
   EXPECT_EQ(changed.status, 200U) << changed.body;
   const auto pushed = (*stream)->Receive(10'000);
@@ -152,11 +152,11 @@ TEST_F(CoordinatorEtcdTest, ChangesAtBothAtOnceAreAllMade) {
   const auto add = [&](std::size_t which) {
     std::vector<std::uint64_t> epochs;
     for (std::uint64_t i = 0; i < kEach; ++i) {
-      const RestAnswer answer = AddCluster(which, fmt::format("C{}-{}", which, i));
-      EXPECT_EQ(answer.status, 200U) << answer.body;
+      const RestResponse response = AddCluster(which, fmt::format("C{}-{}", which, i));
+      EXPECT_EQ(response.status, 200U) << response.body;
       const std::string member = "\"epoch\":";
-      if (const std::size_t at = answer.body.find(member); at != std::string::npos) {
-        epochs.push_back(std::stoull(answer.body.substr(at + member.size())));
+      if (const std::size_t at = response.body.find(member); at != std::string::npos) {
+        epochs.push_back(std::stoull(response.body.substr(at + member.size())));
       }
     }
     return epochs;
@@ -210,11 +210,11 @@ TEST_F(CoordinatorEtcdTest, OneDiesThenTheEtcdAndAllTradeOn) {
 
   const PartitionMap last = MapOf(1);
   etcd_->Kill(0);
-  const RestAnswer refused = AddCluster(1, "C");
+  const RestResponse refused = AddCluster(1, "C");
   EXPECT_EQ(refused.status, 503U);
   EXPECT_THAT(refused.body, HasSubstr("the map cannot be changed at present: etcd"));
   EXPECT_EQ(MapOf(1), last);
-  const HttpAnswer health = AwaitHttpStatus(coordinators_->address(1), "/healthz", 503);
+  const HttpResponse health = AwaitHttpStatus(coordinators_->address(1), "/healthz", 503);
   EXPECT_EQ(health.status, 503);
   EXPECT_THAT(health.body, HasSubstr("store: etcd"));
   ASSERT_TRUE(goes_on());

@@ -18,7 +18,7 @@ namespace lockstep::testing_system {
 namespace {
 
 constexpr std::size_t kOutstanding = 32;
-constexpr std::size_t kRememberedAnswers = 16;
+constexpr std::size_t kRememberedResponses = 16;
 constexpr std::uint64_t kHistory = 1'000;
 constexpr std::int64_t kTimeoutMs = 20'000;
 
@@ -79,8 +79,8 @@ void CrashTrader::Repeat(const Request& request, bool was_answered) {
   if (!client_->Send(request.bytes).ok()) {
     return Fault("the connection broke while a request was repeated");
   }
-  last_answer_ = {};
-  while (last_answer_ != request.id) {
+  last_response_ = {};
+  while (last_response_ != request.id) {
     if (!TakeOne(kTimeoutMs)) {
       return Fault("a repeated request is not answered");
     }
@@ -107,29 +107,29 @@ bool CrashTrader::TakeOne(std::int64_t timeout_ms) {
     }
     ledger_.TakeNumbered(*message);
     if (report->execType() != sbe::ExecType::TRADE) {
-      TakeAnswer({report->reply().requestIdHigh(), report->reply().requestIdLow()}, false, false);
+      TakeResponse({report->reply().requestIdHigh(), report->reply().requestIdLow()}, false, false);
     }
   } else if (As<sbe::BalanceUpdate>(*message)) {
     ledger_.TakeNumbered(*message);
   } else if (auto reject = As<sbe::Reject>(*message)) {
-    TakeAnswer({reject->reply().requestIdHigh(), reject->reply().requestIdLow()}, false, true);
+    TakeResponse({reject->reply().requestIdHigh(), reject->reply().requestIdLow()}, false, true);
   } else if (auto replayed = As<sbe::RequestReplayed>(*message)) {
     const RequestId id{replayed->reply().requestIdHigh(), replayed->reply().requestIdLow()};
     if (replayed->reason() == sbe::RejectReason::NONE && !ledger_.HasSeen(id)) {
       Fault("a request was reported as executed, but its events were not in the resend");
     }
-    TakeAnswer(id, true, false);
+    TakeResponse(id, true, false);
   } else if (auto refusal = As<sbe::SessionReject>(*message)) {
     Fault(std::string("the gateway refused: ") + sbe::SessionError::c_str(refusal->sessionError()));
   }
   return true;
 }
 
-void CrashTrader::TakeAnswer(const RequestId& id, bool replayed, bool rejected) {
+void CrashTrader::TakeResponse(const RequestId& id, bool replayed, bool rejected) {
   if (id.high != commands_.last_request_id().high) {
     return;
   }
-  last_answer_ = id;
+  last_response_ = id;
   const auto found = std::find_if(outstanding_.begin(), outstanding_.end(),
                                   [&](const Request& request) { return request.id == id; });
   if (replayed || found == outstanding_.end()) {
@@ -140,7 +140,7 @@ void CrashTrader::TakeAnswer(const RequestId& id, bool replayed, bool rejected) 
     answered_.push_back(std::move(*found));
   }
   outstanding_.erase(found);
-  if (answered_.size() > kRememberedAnswers) {
+  if (answered_.size() > kRememberedResponses) {
     answered_.pop_front();
   }
 }
@@ -188,11 +188,11 @@ void CrashTrader::CompareWithExchange() {
                  " open orders, the ledger " + std::to_string(ledger_.open_orders().size()) +
                  ", or they differ");
   }
-  const auto answer = AskBalances(*client_, commands_, ledger_);
-  if (!answer) {
-    return Fault("balances: " + answer.error().message());
+  const auto response = AskBalances(*client_, commands_, ledger_);
+  if (!response) {
+    return Fault("balances: " + response.error().message());
   }
-  if (acknowledged_ > 0 && answer->balances != ledger_.balances()) {
+  if (acknowledged_ > 0 && response->balances != ledger_.balances()) {
     Fault("the balances differ from the ledger");
   }
 }

@@ -53,7 +53,7 @@ class CrashTrader {
   [[nodiscard]] bool SendRandom();
   // Processes one message. Returns false if none arrived in time or the connection is closed.
   bool TakeOne(std::int64_t timeout_ms);
-  void TakeAnswer(const RequestId& id, bool replayed, bool rejected);
+  void TakeResponse(const RequestId& id, bool replayed, bool rejected);
   void AwaitResendEnd();
   void Repeat(const Request& request, bool was_answered);
 
@@ -70,7 +70,7 @@ class CrashTrader {
   std::uint64_t repeated_executed_before_ = 0;
   // These belong to the last message.
   std::uint16_t last_template_ = 0;
-  RequestId last_answer_;
+  RequestId last_response_;
   bool connection_lost_ = false;
 };
 

@@ -67,7 +67,7 @@ class DevAccountsTest : public SystemTest {
   }
 
   [[nodiscard]] std::string OperatorKeys() const { return directory() + "/operator.json"; }
-  [[nodiscard]] HttpAnswer VisitorKey() const {
+  [[nodiscard]] HttpResponse VisitorKey() const {
     return HttpGet(exchange_->http_address(), "/dev/key");
   }
 

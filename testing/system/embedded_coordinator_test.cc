@@ -87,8 +87,8 @@ TEST_F(EmbeddedCoordinatorTest, ServesItsOwnClusterAndOthers) {
     return client->PlaceOrder({.symbol = symbol, .price = "100", .quantity = "0.1"});
   };
   for (const char* symbol : {"BTCUSDT", "ETHUSDT"}) {
-    const sdk::OrderAnswer answer = place(symbol);
-    EXPECT_TRUE(answer.ok()) << symbol << ": " << answer.reason;
+    const sdk::OrderAnswer response = place(symbol);
+    EXPECT_TRUE(response.ok()) << symbol << ": " << response.reason;
   }
 
   const PartitionMap before = Map();

@@ -57,7 +57,7 @@ TEST_F(ExchangeTest, IsReadyHealthyAndEndsWithZeroOnSigterm) {
   ASSERT_NE(exchange, nullptr);
   EXPECT_TRUE(exchange->ready_line().starts_with("ready"));
   EXPECT_EQ(HttpGet(exchange->http_address(), "/healthz").status, 200);
-  const HttpAnswer metrics = HttpGet(exchange->http_address(), "/metrics");
+  const HttpResponse metrics = HttpGet(exchange->http_address(), "/metrics");
   EXPECT_EQ(metrics.status, 200);
   EXPECT_NE(metrics.body.find("lockstep_log_committed_position"), std::string::npos);
   EXPECT_EQ(exchange->Terminate().value_or(-1), 0);

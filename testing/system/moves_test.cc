@@ -96,7 +96,7 @@ TEST_F(MovesTest, OpenOrdersGoAlongInTheirOrder) {
   // The oldest order at a price trades first, as before.
   EXPECT_THAT(order(1, accounts_[1], "SELL", "1").body, HasSubstr(R"("status":"FILLED")"));
   EXPECT_THAT(OpenOrders(1, maker), Not(HasSubstr(R"("origQty":"1.00000)")));
-  const RestAnswer elsewhere = order(0, maker, "BUY", "1");
+  const RestResponse elsewhere = order(0, maker, "BUY", "1");
   EXPECT_EQ(elsewhere.status, 307U) << elsewhere.body;
 
   // And back, with what has changed.
@@ -126,11 +126,12 @@ TEST_F(MovesTest, HistoryGoesAlong) {
   // Candles up to now, however long the test takes.
   const auto now_ms = [] { return std::to_string(SystemClock().WallNs() / 1'000'000); };
   const auto ask = [&](std::size_t cluster, const std::string& end) {
-    std::vector<std::string> answers;
+    std::vector<std::string> responses;
     for (const char* const path : {"/api/v3/allOrders", "/api/v3/myTrades"}) {
       RestParameters parameters;
       parameters.Add("symbol", "BTCUSDT");
-      answers.push_back(Ask(Http(cluster), Signed(RestMethod::kGet, path, parameters, maker)).body);
+      responses.push_back(
+          Ask(Http(cluster), Signed(RestMethod::kGet, path, parameters, maker)).body);
     }
     const std::vector<std::string> public_data = {"trades?",
                                                   "aggTrades?",
@@ -143,9 +144,9 @@ TEST_F(MovesTest, HistoryGoesAlong) {
       const std::string path = "/api/v3/" + target + "symbol=BTCUSDT";
       const std::string body = Ask(Http(cluster), MakePublicRequest(path)).body;
       // The window of 24 hours moves.
-      answers.push_back(std::regex_replace(body, std::regex(R"("(open|close)Time":\d+)"), ""));
+      responses.push_back(std::regex_replace(body, std::regex(R"("(open|close)Time":\d+)"), ""));
     }
-    return answers;
+    return responses;
   };
   trade(0);
   trade(0);

@@ -16,7 +16,7 @@ constexpr std::string_view kSymbol = "BTCUSDT";
 constexpr std::int64_t kTickE8 = 1'000'000;
 constexpr std::int64_t kLotE8 = 1'000;
 constexpr std::size_t kOpenOrders = 40;
-constexpr std::size_t kRememberedAnswers = 12;
+constexpr std::size_t kRememberedResponses = 12;
 constexpr std::int64_t kTimeoutMs = 30'000;
 
 }  // namespace
@@ -38,14 +38,14 @@ void RestTrader::Reconnect(const std::string& address) {
   const std::int64_t restarted_ms = SystemClock().WallNs() / kNsPerMs;
   api_ = std::make_unique<SpotApi>(address, credentials_, options_);
   for (const Sent& sent : answered_) {
-    const auto answer = api_->rest().Send(sent.request, kTimeoutMs);
+    const auto response = api_->rest().Send(sent.request, kTimeoutMs);
     ++repeated_;
-    if (!answer) {
-      return Fault("a repeated request is not answered: " + answer.error().message());
+    if (!response) {
+      return Fault("a repeated request is not answered: " + response.error().message());
     }
-    if (answer->status != sent.answer.status || answer->body != sent.answer.body) {
+    if (response->status != sent.response.status || response->body != sent.response.body) {
       return Fault("a repeated request\n" + sent.request.target + "\nwas answered\n" +
-                   sent.answer.body + "\nand now is\n" + answer->body);
+                   sent.response.body + "\nand now is\n" + response->body);
     }
   }
   answered_.clear();
@@ -53,44 +53,44 @@ void RestTrader::Reconnect(const std::string& address) {
     return;
   }
   Sent sent = *std::exchange(unanswered_, std::nullopt);
-  auto answer = api_->rest().Send(sent.request, kTimeoutMs);
-  if (!answer || !answer->IsDefinite()) {
+  auto response = api_->rest().Send(sent.request, kTimeoutMs);
+  if (!response || !response->IsDefinite()) {
     return Fault("the result of a request is still unknown: " +
-                 (answer ? answer->body : answer.error().message()));
+                 (response ? response->body : response.error().message()));
   }
   ++recovered_;
-  sent.answer = *answer;
+  sent.response = *response;
   last_done_ms_ = INT64_MAX;
-  TakeAnswer(sent);
+  TakeResponse(sent);
   done_before_ += last_done_ms_ < restarted_ms ? 1 : 0;
   // This answer must not change from now on.
   const auto again = api_->rest().Send(sent.request, kTimeoutMs);
-  if (!again || again->body != answer->body) {
-    Fault("two answers to one request: " + answer->body + " and " +
+  if (!again || again->body != response->body) {
+    Fault("two answers to one request: " + response->body + " and " +
           (again ? again->body : again.error().message()));
   }
 }
 
 bool RestTrader::Trade() {
   Sent sent = RandomRequest();
-  auto answer = api_->rest().Send(sent.request, kTimeoutMs);
-  if (!answer || !answer->IsDefinite()) {
+  auto response = api_->rest().Send(sent.request, kTimeoutMs);
+  if (!response || !response->IsDefinite()) {
     unanswered_ = std::move(sent);
     return false;
   }
   ++acknowledged_;
-  sent.answer = std::move(*answer);
-  TakeAnswer(sent);
+  sent.response = std::move(*response);
+  TakeResponse(sent);
   answered_.push_back(std::move(sent));
-  if (answered_.size() > kRememberedAnswers) {
+  if (answered_.size() > kRememberedResponses) {
     answered_.pop_front();
   }
   return fault().empty();
 }
 
-void RestTrader::TakeAnswer(const Sent& sent) {
-  const std::string& body = sent.answer.body;
-  if (sent.answer.status == 429) {
+void RestTrader::TakeResponse(const Sent& sent) {
+  const std::string& body = sent.response.body;
+  if (sent.response.status == 429) {
     return Fault("the test is over a limit: " + body);
   }
   if (sent.kind == Kind::kCancelReplace) {
@@ -103,7 +103,7 @@ void RestTrader::TakeAnswer(const Sent& sent) {
     }
     return;
   }
-  if (sent.answer.status != 200) {
+  if (sent.response.status != 200) {
     return;  // refused: the request had no effect
   }
   if (sent.kind == Kind::kCancelAll) {

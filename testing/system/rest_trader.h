@@ -51,14 +51,14 @@ class RestTrader {
   struct Sent {
     Kind kind = Kind::kPlace;
     RestRequest request;
-    RestAnswer answer;  // set when the answer has arrived
+    RestResponse response;  // set when the answer has arrived
   };
 
   void Fault(const std::string& what);
   Sent RandomRequest();
   RestParameters RandomOrder();
   std::uint64_t RandomOpenOrder();
-  void TakeAnswer(const Sent& sent);
+  void TakeResponse(const Sent& sent);
   void TakePlaced(const SpotOrder& order);
   void TakeCancelled(const SpotOrder& order);
   [[nodiscard]] std::uint64_t Below(std::uint64_t bound) { return random_() % bound; }

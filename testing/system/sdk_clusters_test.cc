@@ -114,8 +114,8 @@ TEST_F(SdkClustersTest, TradesOnBothWhateverBecomesOfTheCoordinator) {
   const auto client = Open();
   ASSERT_NE(client, nullptr);
   for (const char* symbol : {"BTCUSDT", "ETHUSDT"}) {
-    const sdk::OrderAnswer answer = Place(*client, symbol);
-    EXPECT_TRUE(answer.ok()) << symbol << ": " << answer.reason;
+    const sdk::OrderAnswer response = Place(*client, symbol);
+    EXPECT_TRUE(response.ok()) << symbol << ": " << response.reason;
   }
   EXPECT_EQ(client->Symbols().size(), 2U);
 
@@ -181,9 +181,9 @@ TEST_F(SdkClustersTest, OneClusterThatStopsHarmsNobodyElse) {
   EXPECT_EQ(Place(*late, "ETHUSDT").outcome, sdk::Outcome::kNotExecuted);
   // Clients are not redirected to unreachable nodes.
   for (const std::string& address : {a_->http_address(), (*edge)->http_address()}) {
-    const HttpAnswer answer = AwaitHttpStatus(address, of_b, 503);
-    EXPECT_EQ(answer.status, 503) << answer.body;
-    EXPECT_THAT(answer.body, HasSubstr("Cluster B does not answer at present"));
+    const HttpResponse response = AwaitHttpStatus(address, of_b, 503);
+    EXPECT_EQ(response.status, 503) << response.body;
+    EXPECT_THAT(response.body, HasSubstr("Cluster B does not answer at present"));
     EXPECT_EQ(HttpGet(address, of_a).status, 200);
   }
 }
@@ -200,8 +200,8 @@ TEST_F(SdkClustersTest, TheNodesOfOneClusterAreEnough) {
     ASSERT_NE(client, nullptr) << error;
     EXPECT_NE(client->SubscribeDepth("ETHUSDT", [](const sdk::DepthChange&) {}), 0U);
     for (const char* symbol : {"ETHUSDT", "BTCUSDT"}) {
-      const sdk::OrderAnswer answer = Place(*client, symbol);
-      EXPECT_TRUE(answer.ok()) << symbol << ": " << answer.reason;
+      const sdk::OrderAnswer response = Place(*client, symbol);
+      EXPECT_TRUE(response.ok()) << symbol << ": " << response.reason;
     }
     EXPECT_EQ(Place(*client, "NOSUCH").outcome, sdk::Outcome::kInvalid);
   }
@@ -225,12 +225,12 @@ class SdkMovesTest : public SdkClustersTest {
     order.side = side;
     order.price = "100";
     order.quantity = "0.1";
-    sdk::OrderAnswer answer = client.PlaceOrder(order);
-    for (int tries = 0; tries < 1'000 && !answer.ok(); ++tries) {
+    sdk::OrderAnswer response = client.PlaceOrder(order);
+    for (int tries = 0; tries < 1'000 && !response.ok(); ++tries) {
       std::this_thread::sleep_for(std::chrono::milliseconds(10));
-      answer = client.PlaceOrder(order);
+      response = client.PlaceOrder(order);
     }
-    ASSERT_TRUE(answer.ok()) << answer.reason;
+    ASSERT_TRUE(response.ok()) << response.reason;
   }
   // Trades of the account with itself, one after the other.
   static void Trade(sdk::Client& client, int count) {

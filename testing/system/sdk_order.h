@@ -15,9 +15,9 @@ namespace lockstep::testing_system {
   if (client == nullptr) {
     return error;
   }
-  const sdk::OrderAnswer answer =
+  const sdk::OrderAnswer response =
       client->PlaceOrder({.symbol = "BTCUSDT", .price = "100", .quantity = "0.1"});
-  return answer.ok() ? std::string() : "refused: " + answer.reason;
+  return response.ok() ? std::string() : "refused: " + response.reason;
 }
 
 }  // namespace lockstep::testing_system

@@ -112,8 +112,8 @@ TEST_F(TlsTest, AServerThatIsNotBelievedGetsNoRequest) {
   ASSERT_NE(exchange, nullptr);
   const auto why = [&exchange] {
     RestClient client("https://" + exchange->http_address());
-    const auto answer = client.Send(MakePublicRequest("/api/v3/time"));
-    return answer ? "" : answer.error().message();
+    const auto response = client.Send(MakePublicRequest("/api/v3/time"));
+    return response ? "" : response.error().message();
   };
   EXPECT_THAT(why(), HasSubstr("is not trusted: certificate verify failed: IP address mismatch"));
   const auto why_binary = [](const std::string& address) {
@@ -139,9 +139,9 @@ TEST_F(TlsTest, TheAuthServiceSpeaksItToo) {
   const auto service = LocalExchange::Launch(Executable(), serve);
   ASSERT_TRUE(service) << service.error().message();
   RestClient client("https://" + (*service)->http_address());
-  const auto answer = client.Send(MakePublicRequest("/.well-known/jwks.json"));
-  ASSERT_TRUE(answer) << answer.error().message();
-  EXPECT_THAT(answer->body, HasSubstr("Ed25519"));
+  const auto response = client.Send(MakePublicRequest("/.well-known/jwks.json"));
+  ASSERT_TRUE(response) << response.error().message();
+  EXPECT_THAT(response->body, HasSubstr("Ed25519"));
 }
 
 }  // namespace

@@ -39,8 +39,8 @@ class TokenTest : public AuthTest {
                      R"({"name":")" + name + R"(","password":")" + kPassword + '"' + more + "}"),
         "accessToken");
   }
-  [[nodiscard]] HttpAnswer Send(const std::string& method, const std::string& target,
-                                const std::string& token) const {
+  [[nodiscard]] HttpResponse Send(const std::string& method, const std::string& target,
+                                  const std::string& token) const {
     return HttpSend(exchange_->http_address(), method, target, "",
                     "Authorization: Bearer " + token + "\r\n");
   }
@@ -118,17 +118,17 @@ TEST_F(TokenTest, PermitsWhatWasAskedForAtLogin) {
   EXPECT_EQ(Send("GET", "/api/v3/account", looker).status, 200);
   EXPECT_THAT(Order(looker), HasSubstr(R"("code":-2015)"));
 
-  const std::string act = "/admin/v1/account?accountId=777";
-  EXPECT_THAT(Send("POST", act, alice_.token()).body, HasSubstr(R"("code":-2015)"));
+  const std::string action = "/admin/v1/account?accountId=777";
+  EXPECT_THAT(Send("POST", action, alice_.token()).body, HasSubstr(R"("code":-2015)"));
   ASSERT_EQ(
       RunLockstep({"auth", "user", "create", "olga", "--operator", "--data", AuthData()}, kPassword)
           .exit_code,
       0);
   AuthVisitor olga(auth_address_);
-  EXPECT_THAT(Send("POST", act, LogIn(olga, "olga")).body, HasSubstr(R"("code":-2015)"))
+  EXPECT_THAT(Send("POST", action, LogIn(olga, "olga")).body, HasSubstr(R"("code":-2015)"))
       << "not unless she asks for it";
   const std::string admin = LogIn(olga, "olga", R"(,"permissions":["ADMIN"])");
-  EXPECT_EQ(Send("POST", act, admin).status, 200);
+  EXPECT_EQ(Send("POST", action, admin).status, 200);
 }
 
 TEST_F(TokenTest, LogsAWebSocketOn) {

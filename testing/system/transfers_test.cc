@@ -61,10 +61,10 @@ class TransfersTest : public ClustersTest {
   }
 
   [[nodiscard]] TransferList Transfers(std::size_t cluster) const {
-    const RestAnswer answer =
+    const RestResponse response =
         Ask(Http(cluster), Signed(RestMethod::kGet, "/admin/v1/transfers", {}, keys_.admin));
-    const auto list = ParseTransferList(answer.body);
-    EXPECT_TRUE(list) << answer.body;
+    const auto list = ParseTransferList(response.body);
+    EXPECT_TRUE(list) << response.body;
     return list.value_or(TransferList());
   }
   void AwaitNoneOpen() const {
@@ -88,13 +88,13 @@ class TransfersTest : public ClustersTest {
   [[nodiscard]] std::int64_t Free(std::size_t cluster, std::uint64_t account) const {
     RestParameters parameters;
     parameters.Add("accountId", account);
-    const RestAnswer answer =
+    const RestResponse response =
         Ask(Http(cluster), Signed(RestMethod::kGet, "/admin/v1/account", parameters, keys_.admin));
     struct Balance {
       std::int64_t units = 0;
     };
     const auto balance =
-        ReadJson<Balance>(answer.body, "account", [](JsonReader& from, Balance& to) {
+        ReadJson<Balance>(response.body, "account", [](JsonReader& from, Balance& to) {
           from.ForEach("balances", [&](JsonReader& one) {
             if (one.Text("asset") == "USDT") {
               EXPECT_EQ(ParseDecimal(one.Text("free"), kScale, to.units), DecimalError::kNone);
@@ -102,7 +102,7 @@ class TransfersTest : public ClustersTest {
           });
           return Status::Ok();
         });
-    EXPECT_TRUE(balance) << answer.body;
+    EXPECT_TRUE(balance) << response.body;
     return balance.value_or(Balance()).units;
   }
   [[nodiscard]] std::int64_t Everywhere(std::uint64_t account) const {
@@ -130,9 +130,9 @@ TEST_F(TransfersTest, NoKillLosesOrDoublesMoney) {
       RestParameters parameters;
       parameters.Add("accountId", account).Add("asset", "USDT").Add("amount", amount);
       parameters.Add("to", kNames[1 - from]);
-      const RestAnswer answer =
+      const RestResponse response =
           Ask(Http(from), Signed(RestMethod::kPost, "/admin/v1/transfer", parameters, keys_.admin));
-      ASSERT_EQ(answer.status, 200U) << answer.body;
+      ASSERT_EQ(response.status, 200U) << response.body;
       sent_to_b[account] += static_cast<std::int64_t>(amount) * (from == 0 ? kUnit : -kUnit);
       if (i == killed_at) {
         if (victim == 2) {
@@ -183,10 +183,10 @@ TEST_F(TransfersTest, AThousandASecondAreRightAtEachPause) {
       const std::string amount = fmt::format("0.{:04}", number);
       parameters.Add("accountId", kUser + account).Add("asset", "USDT").Add("amount", amount);
       parameters.Add("to", kNames[1 - from]);
-      const auto answer = clients[from].SendUntilAnswered(
+      const auto response = clients[from].SendUntilAnswered(
           Signed(RestMethod::kPost, "/admin/v1/transfer", parameters, keys_.admin));
-      ASSERT_TRUE(answer) << answer.error().message();
-      ASSERT_EQ(answer->status, 200U) << answer->body;
+      ASSERT_TRUE(response) << response.error().message();
+      ASSERT_EQ(response->status, 200U) << response->body;
       sent_to_b[account] += (from == 0 ? 1 : -1) * number * kUnit / 10'000;
       ++count;
     }
@@ -246,7 +246,7 @@ TEST_F(TransfersTest, AnOrderThroughTheEdgeFindsTheMoneyOfAllWallets) {
   transfer.Add("asset", "USDT").Add("amount", "100.5").Add("type", "ISOLATEDMARGIN_ISOLATEDMARGIN");
   transfer.Add("fromSymbol", "A").Add("toSymbol", "B");
   const RestRequest request = Signed(RestMethod::kPost, "/sapi/v1/asset/transfer", transfer, user_);
-  const RestAnswer sent = Ask(address, request);
+  const RestResponse sent = Ask(address, request);
   EXPECT_EQ(sent.status, 200U) << sent.body;
   EXPECT_THAT(sent.body, HasSubstr(R"({"tranId":)"));
   EXPECT_EQ(Ask(address, request).body, sent.body);  // the same bytes are the same transfer
@@ -267,12 +267,12 @@ TEST_F(TransfersTest, AnOrderThroughTheEdgeFindsTheMoneyOfAllWallets) {
     return Ask(address, Signed(RestMethod::kPost, "/api/v3/order", order, user_));
   };
   // B has 1,100.5 and A the rest of 2,000.
-  const RestAnswer placed = place("15");
+  const RestResponse placed = place("15");
   EXPECT_EQ(placed.status, 200U) << placed.body;
   EXPECT_THAT(placed.body, HasSubstr(R"("status":"NEW")"));
   EXPECT_EQ(Everywhere(kUser), 500 * kUnit);
   EXPECT_EQ(Free(1, kUser), 0);
-  const RestAnswer refused = place("5.1");
+  const RestResponse refused = place("5.1");
   EXPECT_EQ(refused.status, 400U);
   EXPECT_THAT(refused.body, HasSubstr("Account has insufficient balance for requested action."));
   AwaitNoneOpen();

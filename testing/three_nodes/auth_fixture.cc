@@ -60,10 +60,10 @@ void AuthClusterTest::Fund(const std::string& account) const {
 }
 
 std::string AuthClusterTest::Trade(const Credentials& key) const {
-  const RestAnswer answer =
+  const RestResponse response =
       AskLeader(key, RestMethod::kPost, "/api/v3/order",
                 PlaceParameters(testing_support::LimitOrder("BUY", 10'000'00'000'000, 1'000'000)));
-  const auto order = ParseOrder(answer.body);
+  const auto order = ParseOrder(response.body);
   return order ? std::string() : order.error().message();
 }
 

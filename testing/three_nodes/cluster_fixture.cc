@@ -163,19 +163,19 @@ void ClusterTest::AwaitCaughtUpWithRestarts(int member) {
   })) << cluster_->Tail();
 }
 
-RestAnswer ClusterTest::AskLeader(const Credentials& key, RestMethod method, std::string_view path,
-                                  RestParameters parameters) const {
+RestResponse ClusterTest::AskLeader(const Credentials& key, RestMethod method,
+                                    std::string_view path, RestParameters parameters) const {
   constexpr unsigned kRedirect = 307;
   constexpr std::uint32_t kRecvWindowMs = 60'000;
   const RestRequest request = MakeSignedRequest(method, path, std::move(parameters), key,
                                                 SystemClock().WallNs() / kNsPerUs, kRecvWindowMs);
-  Result<RestAnswer> answer = RestAnswer();
+  Result<RestResponse> response = RestResponse();
   EXPECT_TRUE(Await([&] {
-    answer = RestClient(cluster_->http_address(AwaitLeader())).Send(request, kTimeoutMs);
-    return answer && answer->IsDefinite() && answer->status != kRedirect;
-  })) << (answer ? answer->body : answer.error().message())
+    response = RestClient(cluster_->http_address(AwaitLeader())).Send(request, kTimeoutMs);
+    return response && response->IsDefinite() && response->status != kRedirect;
+  })) << (response ? response->body : response.error().message())
       << cluster_->Tail();
-  return answer.value_or(RestAnswer());
+  return response.value_or(RestResponse());
 }
 
 // ---- state of the nodes ----
@@ -191,9 +191,9 @@ void ClusterTest::AwaitLine(const std::string& text) {
 }
 
 std::optional<NodeState> ClusterTest::StateOf(int member) const {
-  const HttpAnswer answer = HttpGet(cluster_->http_address(member), "/metrics", kTimeoutMs);
-  const std::string_view line = Between(answer.body, "lockstep_engine_digest{", "}");
-  if (answer.status != 200 || line.empty()) {
+  const HttpResponse response = HttpGet(cluster_->http_address(member), "/metrics", kTimeoutMs);
+  const std::string_view line = Between(response.body, "lockstep_engine_digest{", "}");
+  if (response.status != 200 || line.empty()) {
     return std::nullopt;
   }
   return NodeState{.position = ToNumber<std::int64_t>(Between(line, "position=\"", "\""), -1),
@@ -201,9 +201,9 @@ std::optional<NodeState> ClusterTest::StateOf(int member) const {
 }
 
 std::optional<double> ClusterTest::MetricOf(int member, const std::string& name) const {
-  const HttpAnswer answer = HttpGet(cluster_->http_address(member), "/metrics", kTimeoutMs);
-  const std::string_view value = Between(answer.body, "\n" + name + " ", "\n");
-  if (answer.status != 200 || value.empty()) {
+  const HttpResponse response = HttpGet(cluster_->http_address(member), "/metrics", kTimeoutMs);
+  const std::string_view value = Between(response.body, "\n" + name + " ", "\n");
+  if (response.status != 200 || value.empty()) {
     return std::nullopt;
   }
   return ToNumber<double>(value, -1);
@@ -319,7 +319,7 @@ void ClusterTest::CompareWithLeader(ClusterTrader& trader) {
   CommandBuilder commands;
   std::string trouble = "no leader";
   Result<OpenOrders> orders = OpenOrders();
-  Result<BalancesAnswer> answer = BalancesAnswer();
+  Result<BalancesAnswer> response = BalancesAnswer();
   // The leader may change between the two queries.
   ASSERT_TRUE(Await([&] {
     const auto leader = cluster_->Leader();
@@ -333,17 +333,17 @@ void ClusterTest::CompareWithLeader(ClusterTrader& trader) {
       return false;
     }
     orders = AskOpenOrders(**client, commands, trader.ledger());
-    answer = AskBalances(**client, commands, trader.ledger());
-    trouble = orders ? (answer ? "" : answer.error().message()) : orders.error().message();
+    response = AskBalances(**client, commands, trader.ledger());
+    trouble = orders ? (response ? "" : response.error().message()) : orders.error().message();
     return trouble.empty();
   })) << trouble
       << cluster_->Tail();
   const AccountLedger& ledger = trader.ledger();
   EXPECT_EQ(ledger.fault(), "");
-  EXPECT_EQ(answer->private_sequence, ledger.last_sequence());
+  EXPECT_EQ(response->private_sequence, ledger.last_sequence());
   EXPECT_TRUE(*orders == ledger.open_orders())
       << orders->size() << " open orders, " << ledger.open_orders().size() << " in the books";
-  EXPECT_TRUE(answer->balances == ledger.balances()) << "balances differ from the ledger";
+  EXPECT_TRUE(response->balances == ledger.balances()) << "balances differ from the ledger";
 }
 
 std::uint64_t ClusterTest::TakeEventsOf(int member, ClusterTrader& trader) {

@@ -63,8 +63,8 @@ class ClusterTest : public ::testing::Test {
   void KillLeaderAndGoOn();
 
   // Signs a request once, and sends it to whichever node leads until one gives a definite answer.
-  [[nodiscard]] RestAnswer AskLeader(const Credentials& key, RestMethod method,
-                                     std::string_view path, RestParameters parameters) const;
+  [[nodiscard]] RestResponse AskLeader(const Credentials& key, RestMethod method,
+                                       std::string_view path, RestParameters parameters) const;
 
   // Waits until a node has printed this text.
   void AwaitLine(const std::string& text);

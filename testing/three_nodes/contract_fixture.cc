@@ -201,11 +201,11 @@ void ContractTest::Start(const std::vector<CrowdMember>& crowd, std::int64_t pri
     }
     ClusterClientHandlers handlers;
     handlers.on_outcome = [this](const RequestId&, Outcome outcome,
-                                 std::span<const std::byte> answer) {
+                                 std::span<const std::byte> response) {
       // While the index is stale, the maker's orders are rejected.
       ASSERT_LE(outcome, Outcome::kReplayed);
-      is_quoted_ = is_quoted_ || As<sbe::ExecutionReport>(answer);
-      log_ns_ = std::max(log_ns_, EventHeaderOf(answer).timestampNs());
+      is_quoted_ = is_quoted_ || As<sbe::ExecutionReport>(response);
+      log_ns_ = std::max(log_ns_, EventHeaderOf(response).timestampNs());
     };
     return std::make_unique<ClusterClient>(std::move(options), std::move(handlers));
   };

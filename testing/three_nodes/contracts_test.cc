@@ -112,12 +112,12 @@ class Bystander {
   void Run(sdk::Client& client) {
     for (auto due = std::chrono::steady_clock::now(); !stops_; due += 5ms) {
       std::this_thread::sleep_until(due);
-      const sdk::OrderAnswer answer =
+      const sdk::OrderAnswer response =
           client.PlaceOrder({.symbol = kContractName,
                              .time_in_force = sdk::TimeInForce::kImmediateOrCancel,
                              .price = "1000",
                              .quantity = "0.01"});
-      EXPECT_TRUE(answer.ok()) << answer.reason;
+      EXPECT_TRUE(response.ok()) << response.reason;
       waits_.push_back(std::chrono::steady_clock::now() - due);
     }
   }
@@ -166,9 +166,9 @@ TEST_F(ContractTest, OthersAreAnsweredWhileACrashLiquidatesHalfOfAllAccounts) {
   std::string open_interest;
   double of_fund = 0;
   const auto is_crowd_liquidated = [&] {
-    const HttpAnswer answer =
+    const HttpResponse response =
         HttpGet(cluster().http_address(0), "/fapi/v1/openInterest?symbol=BTCUSDT");
-    open_interest = Between(answer.body, R"("openInterest":")", "\"");
+    open_interest = Between(response.body, R"("openInterest":")", "\"");
     const double all = std::strtod(open_interest.c_str(), nullptr);
     of_fund = all * MetricOf(0, "lockstep_fund_position_ratio").value_or(0);
     const sdk::HoldingsAnswer held = maker->Holdings();
@@ -185,7 +185,7 @@ TEST_F(ContractTest, OthersAreAnsweredWhileACrashLiquidatesHalfOfAllAccounts) {
   ExpectEqualDigests();
 }
 
-class HoldingEvents {
+class PositionEvents {
  public:
   void Add(const sdk::HoldingEvent& event) {
     const std::lock_guard lock(mutex_);
@@ -209,7 +209,7 @@ TEST_F(ContractTest, TheSdkFollowsAHoldingFromItsOpeningToItsLiquidation) {
   if (IsSkipped() || HasFatalFailure()) {
     return;
   }
-  HoldingEvents events;
+  PositionEvents events;
   sdk::ClientOptions options;
   options.on_holding = [&](const sdk::HoldingEvent& event) { events.Add(event); };
   const auto client = Connect(keys().taker, std::move(options));

@@ -10,7 +10,7 @@
 namespace lockstep::testing_system {
 namespace {
 
-class ClusterFirstAnswerTest : public ClusterTest {
+class ClusterFirstResponseTest : public ClusterTest {
  protected:
   // Lets the traders trade for a while, and keeps the last trade.
   void SetUp() override {
@@ -18,18 +18,18 @@ class ClusterFirstAnswerTest : public ClusterTest {
     StartTraders();
     AwaitAcknowledged(400);
     StopAndCompare();
-    last_trade_ = FirstAnswerOf(0);
+    last_trade_ = FirstResponseOf(0);
     ASSERT_TRUE(last_trade_.contains("price")) << last_trade_;
   }
 
   // The last trade, as the node reports it as soon as it serves.
-  std::string FirstAnswerOf(int member) {
-    HttpAnswer answer;
+  std::string FirstResponseOf(int member) {
+    HttpResponse response;
     EXPECT_TRUE(Await([&] {
-      answer = HttpGet(cluster().http_address(member), "/api/v3/trades?symbol=BTCUSDT&limit=1");
-      return answer.status != 0 && answer.status != 503;
+      response = HttpGet(cluster().http_address(member), "/api/v3/trades?symbol=BTCUSDT&limit=1");
+      return response.status != 0 && response.status != 503;
     })) << cluster().Tail();
-    return answer.body;
+    return response.body;
   }
 
   [[nodiscard]] const std::string& last_trade() const { return last_trade_; }
@@ -38,34 +38,34 @@ class ClusterFirstAnswerTest : public ClusterTest {
   std::string last_trade_;
 };
 
-TEST_F(ClusterFirstAnswerTest, OfAKilledLeader) {
+TEST_F(ClusterFirstResponseTest, OfAKilledLeader) {
   const int leader = AwaitLeader();
   cluster().Kill(leader);
   ASSERT_TRUE(cluster().Start(leader).ok());
-  EXPECT_EQ(FirstAnswerOf(leader), last_trade());
+  EXPECT_EQ(FirstResponseOf(leader), last_trade());
 }
 
-TEST_F(ClusterFirstAnswerTest, OfANodeThatHasMissedTrades) {
+TEST_F(ClusterFirstResponseTest, OfANodeThatHasMissedTrades) {
   const int leader = AwaitLeader();
   const int follower = Follower(leader);
   cluster().Kill(follower);
   LetTradersGoOn();
   AwaitAcknowledged(400);
   StopTraders();
-  const std::string newest = FirstAnswerOf(leader);
+  const std::string newest = FirstResponseOf(leader);
   ASSERT_NE(newest, last_trade());
   ASSERT_TRUE(cluster().Start(follower).ok());
-  EXPECT_EQ(FirstAnswerOf(follower), newest);
+  EXPECT_EQ(FirstResponseOf(follower), newest);
 }
 
-TEST_F(ClusterFirstAnswerTest, AfterAllNodesWereKilled) {
+TEST_F(ClusterFirstResponseTest, AfterAllNodesWereKilled) {
   for (int member = 0; member < kNodes; ++member) {
     cluster().Kill(member);
   }
   for (int member = 0; member < kNodes; ++member) {
     ASSERT_TRUE(cluster().Start(member).ok());
   }
-  EXPECT_EQ(FirstAnswerOf(0), last_trade());
+  EXPECT_EQ(FirstResponseOf(0), last_trade());
 }
 
 }  // namespace

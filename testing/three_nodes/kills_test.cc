@@ -46,10 +46,10 @@ TEST_F(ClusterKillsTest, ANonceThatComesAgainGetsTheFirstAnswerFromTheNextLeader
     RestParameters parameters =
         PlaceParameters(testing_support::LimitOrder("BUY", 50'000'00'000'000, 1'000'000));
     parameters.Add("nonce", nonce);
-    const RestAnswer answer =
+    const RestResponse response =
         AskLeader(keys().maker, RestMethod::kPost, "/api/v3/order", std::move(parameters));
-    EXPECT_EQ(answer.status, 200U) << answer.body << cluster().Tail();
-    return answer.body;
+    EXPECT_EQ(response.status, 200U) << response.body << cluster().Tail();
+    return response.body;
   };
   // A new leader first creates the markets and funds the accounts.
   ASSERT_TRUE(Await([&] {

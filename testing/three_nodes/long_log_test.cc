@@ -155,9 +155,9 @@ TEST_F(LongLogTest, ClientsSeeTheSameMarketBehindASilentReplay) {
   // The node answers only when it knows the market.
   const std::string depth = "/api/v3/depth?symbol=BTCUSDT&limit=1";
   EXPECT_TRUE(Await([&] {
-    const HttpAnswer answer = HttpGet(cluster().http_address(follower), depth);
-    EXPECT_NE(answer.status, 400) << answer.body;
-    return answer.status == 200;
+    const HttpResponse response = HttpGet(cluster().http_address(follower), depth);
+    EXPECT_NE(response.status, 400) << response.body;
+    return response.status == 200;
   })) << cluster().Tail();
   AwaitCaughtUp(follower);
   std::optional<double> term;

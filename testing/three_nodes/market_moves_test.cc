@@ -57,12 +57,12 @@ class MarketMovesTest : public ::testing::Test {
     }
     coordinators_.Start();
     for (const std::size_t which : {0U, 1U}) {
-      std::vector<std::string> act = {"cluster", "set", kNames[which]};
+      std::vector<std::string> action = {"cluster", "set", kNames[which]};
       for (int member = 0; member < kNodes; ++member) {
-        act.push_back(cluster(which).http_address(member) + "/" +
-                      cluster(which).sbe_address(member));
+        action.push_back(cluster(which).http_address(member) + "/" +
+                         cluster(which).sbe_address(member));
       }
-      coordinators_.Administer(act);
+      coordinators_.Administer(action);
       coordinators_.Administer({"symbol", "place", kSymbols[which], "--id",
                                 std::to_string(which + 1), "--cluster", kNames[which]});
     }
@@ -119,11 +119,11 @@ class MarketMovesTest : public ::testing::Test {
     std::string error;
     const auto client = sdk::Client::Open(OptionsOf(accounts_[kTraders]), error);
     ASSERT_NE(client, nullptr) << error;
-    constexpr int kMostUnanswered = 500;
+    constexpr int kMaxUnanswered = 500;
     std::atomic<int> answered = 0;
     std::atomic<int> refused = 0;
-    const auto done = [&](const sdk::OrderAnswer& answer) {
-      refused += answer.outcome == sdk::Outcome::kDone ? 0 : 1;
+    const auto done = [&](const sdk::OrderAnswer& response) {
+      refused += response.outcome == sdk::Outcome::kDone ? 0 : 1;
       ++answered;
     };
     int sent = 0;
@@ -139,13 +139,13 @@ class MarketMovesTest : public ::testing::Test {
                           .client_order_id = i % 3 == 0 ? "far-" + std::to_string(i) : ""},
                          done);
       ++sent;
-      await(kMostUnanswered);
+      await(kMaxUnanswered);
     }
     for (int i = 0; i < count; i += 999) {
       client->MoveOrder("BTCUSDT", {.order_id = 0, .client_order_id = "far-" + std::to_string(i)},
                         sdk::Decimal("0"), sdk::Decimal("0.2"), done);
       ++sent;
-      await(kMostUnanswered);
+      await(kMaxUnanswered);
     }
     await(0);
     EXPECT_EQ(refused, 0);
@@ -154,7 +154,7 @@ class MarketMovesTest : public ::testing::Test {
   // Prices and quantities that no trade reaches. Empty: the cluster does not trade it.
   [[nodiscard]] std::string FarDepth(std::size_t which) const {
     const int leader = cluster(which).AwaitLeader().value_or(0);
-    const HttpAnswer depth =
+    const HttpResponse depth =
         HttpGet(cluster(which).http_address(leader), "/api/v3/depth?symbol=BTCUSDT&limit=1000");
     const std::size_t begin = depth.body.find("[\"399.");
     return begin == std::string::npos

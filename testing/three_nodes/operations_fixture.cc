@@ -25,10 +25,10 @@ constexpr std::int64_t kTimeoutMs = 10'000;
 
 }  // namespace
 
-Finished OperationsTest::RunCluster(const std::string& act, int ask) const {
+Finished OperationsTest::RunCluster(const std::string& action, int ask) const {
   std::vector<std::string> arguments = {"cluster", "--node", cluster().http_address(ask), "--keys",
                                         cluster().keys_path()};
-  std::istringstream words(act);
+  std::istringstream words(action);
   for (std::string word; words >> word;) {
     arguments.push_back(word);
   }
@@ -36,9 +36,9 @@ Finished OperationsTest::RunCluster(const std::string& act, int ask) const {
 }
 
 std::optional<NodeStatus> OperationsTest::StatusOf(int member) const {
-  const HttpAnswer answer =
+  const HttpResponse response =
       HttpGet(cluster().http_address(member), "/cluster/v1/status", kTimeoutMs);
-  auto status = ParseNodeStatus(answer.body);
+  auto status = ParseNodeStatus(response.body);
   return status ? std::optional(std::move(*status)) : std::nullopt;
 }
 

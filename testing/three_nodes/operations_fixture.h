@@ -14,9 +14,11 @@ namespace lockstep::testing_system {
 class OperationsTest : public ClusterTest {
  protected:
   // Runs `lockstep cluster … ACT` against the given node.
-  Finished RunCluster(const std::string& act, int ask = 0) const;
+  Finished RunCluster(const std::string& action, int ask = 0) const;
   // The same, but returns only the exit code.
-  int Cluster(const std::string& act, int ask = 0) const { return RunCluster(act, ask).exit_code; }
+  int Cluster(const std::string& action, int ask = 0) const {
+    return RunCluster(action, ask).exit_code;
+  }
 
   // Returns nothing if the node does not answer.
   [[nodiscard]] std::optional<NodeStatus> StatusOf(int member) const;

@@ -113,7 +113,7 @@ void LoyalClient::Take(std::span<const std::byte> message) {
   } else if (auto redirect = As<sbe::Redirect, 1>(message)) {
     redirected_ += is_order(redirect->requestIdHigh(), redirect->requestIdLow()) ? 1U : 0U;
   } else if (TemplateIdOf(message) == sbe::QueryEnd::sbeTemplateId()) {
-    ++answers_;
+    ++responses_;
   }
 }
 

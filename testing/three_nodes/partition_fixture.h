@@ -52,7 +52,7 @@ class LoyalClient {
   // They were not executed.
   [[nodiscard]] std::size_t redirected() const { return redirected_; }
   // To the queries.
-  [[nodiscard]] std::size_t answers() const { return answers_; }
+  [[nodiscard]] std::size_t responses() const { return responses_; }
 
  private:
   void TakeWhatComes(std::int64_t timeout_ms);
@@ -64,7 +64,7 @@ class LoyalClient {
   std::size_t acknowledged_ = 0;
   std::size_t unknown_ = 0;
   std::size_t redirected_ = 0;
-  std::size_t answers_ = 0;
+  std::size_t responses_ = 0;
 };
 
 }  // namespace lockstep::testing_system

@@ -27,14 +27,14 @@ TEST_F(ClusterPartitionTest, LeaderThatIsCutOffSaysNothingAndLosesItsTail) {
   AwaitLeader(leader);
   AwaitAcknowledged(100);
   loyal.AskFor(milliseconds(1'500));
-  EXPECT_EQ(loyal.answers(), 0U) << "an answer from the past";
+  EXPECT_EQ(loyal.responses(), 0U) << "an answer from the past";
   EXPECT_EQ(loyal.acknowledged(), 0U);
   EXPECT_EQ(loyal.unknown() + loyal.redirected(), loyal.orders().size()) << "no definite answer";
   SpotApi signer(cluster().http_address(leader), keys().maker);
-  const auto answer =
+  const auto response =
       signer.rest().Send(signer.Sign(RestMethod::kGet, "/api/v3/account", RestParameters()));
-  ASSERT_TRUE(answer) << answer.error().message();
-  EXPECT_EQ(answer->status, 503U) << answer->body;
+  ASSERT_TRUE(response) << response.error().message();
+  EXPECT_EQ(response->status, 503U) << response->body;
   ASSERT_TRUE(network().Heal().ok());
   AwaitCaughtUpWithRestarts(leader);
   AwaitAcknowledged(100);

@@ -68,10 +68,10 @@ void ClusterSdkTest::StartLoad(double requests_per_second) {
   std::string error;
   load_ = OrderLoad::Start(std::move(options), error);
   ASSERT_NE(load_, nullptr) << error;
-  AwaitAnswers(500);
+  AwaitResponses(500);
 }
 
-void ClusterSdkTest::AwaitAnswers(std::uint64_t more) {
+void ClusterSdkTest::AwaitResponses(std::uint64_t more) {
   const std::uint64_t wanted = load_->answered() + more;
   ASSERT_TRUE(Await([&] { return load_->answered() >= wanted; })) << cluster().Tail();
 }
@@ -87,7 +87,7 @@ void ClusterSdkTest::KillLeader() {
   static_cast<void>(load_->TakeLongestWaitNs());
   cluster().Kill(leader);
   AwaitLeader(leader);
-  AwaitAnswers(500);
+  AwaitResponses(500);
   NotePause("leader killed");
   const Status started = cluster().Start(leader);
   ASSERT_TRUE(started.ok()) << started.message();
@@ -98,7 +98,7 @@ void ClusterSdkTest::StepDown() {
   AwaitLeader();
   static_cast<void>(load_->TakeLongestWaitNs());
   AwaitLeader(LetLeaderStepDown(0));
-  AwaitAnswers(500);
+  AwaitResponses(500);
   NotePause("leader stepped down");
 }
 
@@ -109,7 +109,7 @@ void ClusterSdkTest::StopAndCheck() {
              pauses_ns_.count(), static_cast<double>(pauses_ns_.Percentile(50)) / kNsPerMs,
              static_cast<double>(pauses_ns_.Percentile(90)) / kNsPerMs,
              static_cast<double>(pauses_ns_.Max()) / kNsPerMs);
-  EXPECT_EQ(report.requests, report.answers);
+  EXPECT_EQ(report.requests, report.responses);
   // There was a new leader before each deadline, so every request must have a definite result.
   EXPECT_EQ(report.unknown, 0U);
   EXPECT_EQ(report.not_executed, 0U);

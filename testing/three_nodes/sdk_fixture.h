@@ -31,7 +31,7 @@ class ClusterSdkTest : public OperationsTest {
   [[nodiscard]] virtual sdk::ClientOptions OptionsOf(const Credentials& key) const;
 
   void StartLoad(double requests_per_second);
-  void AwaitAnswers(std::uint64_t more);
+  void AwaitResponses(std::uint64_t more);
 
   // Each returns when orders are executed again and, after a kill, the node is back. They record
   // the clients' longest waiting time.

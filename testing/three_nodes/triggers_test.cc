@@ -62,9 +62,9 @@ TEST_F(TriggersTest, EachStopTradesOnceAlthoughTheLeaderDies) {
   // A new cluster has the newest rules as soon as all its nodes have answered each other.
   ASSERT_TRUE(Await([&] {
     const RestRequest info = MakePublicRequest("/api/v3/exchangeInfo");
-    const auto answer =
+    const auto response =
         SpotApi(cluster().http_address(0), keys().maker).rest().SendUntilAnswered(info);
-    return answer && answer->body.contains("STOP_LOSS_LIMIT");
+    return response && response->body.contains("STOP_LOSS_LIMIT");
   }));
   for (int round = 0; round < Rounds(); ++round) {
     SCOPED_TRACE("round " + std::to_string(round));
@@ -79,9 +79,9 @@ TEST_F(TriggersTest, EachStopTradesOnceAlthoughTheLeaderDies) {
       sdk::NewOrder stop = Limit(sdk::Side::kSell, "50000", "0.0002");
       stop.type = sdk::OrderType::kStopLossLimit;
       stop.trigger = "59000";
-      const sdk::OrderAnswer answer = maker->PlaceOrder(stop);
-      ASSERT_TRUE(answer.ok()) << answer.reason;
-      first = first == 0 ? answer.order_id : first;
+      const sdk::OrderAnswer response = maker->PlaceOrder(stop);
+      ASSERT_TRUE(response.ok()) << response.reason;
+      first = first == 0 ? response.order_id : first;
     }
     const sdk::OrderAnswer bid = taker->PlaceOrder(Limit(sdk::Side::kBuy, "58000", "0.1"));
     ASSERT_TRUE(bid.ok()) << bid.reason;

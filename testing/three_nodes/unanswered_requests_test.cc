@@ -83,7 +83,7 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
     leader = AwaitLeader();
     const auto balances = SpotApi(cluster().http_address(leader), keys().maker).Account();
     const auto status = StatusOf(leader);
-    return balances && !balances->empty() && status && status->rules >= kRulesOfCountedRequests;
+    return balances && !balances->empty() && status && status->rules >= kRulesOfSequencedRequests;
   })) << cluster().Tail();
   // Half of them are executed. The others reach the leader when no other node can confirm them.
   const auto half = std::span<const Order>(orders).first(orders.size() / 2);
@@ -118,7 +118,7 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
     }
   };
   ClusterClient client(options, handlers);
-  const auto await_answers = [&] {
+  const auto await_responses = [&] {
     return Await([&] {
       client.Poll(5);
       return client.in_flight() == 0;
@@ -127,7 +127,7 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
   for (const Order& order : orders) {
     client.Submit(order.id, order.command);
   }
-  ASSERT_TRUE(await_answers()) << cluster().Tail();
+  ASSERT_TRUE(await_responses()) << cluster().Tail();
   EXPECT_TRUE(reasons.empty());
   EXPECT_GE(replayed, half.size());
   std::set<std::uint64_t> all;
@@ -142,16 +142,16 @@ TEST_F(UnansweredRequestsTest, EachIsDoneOnceAndAnsweredByTheNextLeader) {
   const Order next = MakeOrder();
   EXPECT_NE(next.id.high, orders.front().id.high) << "nobody has told the builder of the answers";
   for (const Order& order : orders) {
-    commands_.NoteAnswer(order.id);
+    commands_.NoteResponse(order.id);
   }
   const Order last = MakeOrder();
   EXPECT_EQ(last.id, (RequestId{orders.front().id.high, RequestWindow::kNumbers + 1}));
   client.Submit(last.id, last.command);
-  ASSERT_TRUE(await_answers());
+  ASSERT_TRUE(await_responses());
   // Another node may report the first execution now, which the client takes for the answer.
   ASSERT_TRUE(Await([&] {
     client.Submit(orders.front().id, orders.front().command);
-    return await_answers() && !reasons.empty();
+    return await_responses() && !reasons.empty();
   }));
   EXPECT_EQ(reasons, std::vector<std::uint16_t>{sbe::RejectReason::REQUEST_ID_TOO_OLD});
 }

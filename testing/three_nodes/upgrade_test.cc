@@ -74,7 +74,7 @@ class ClusterUpgradeTest : public ClusterSdkTest {
     const Status ready = cluster().AwaitReady(member);
     ASSERT_TRUE(ready.ok()) << ready.message();
     AwaitCaughtUp(member);
-    AwaitAnswers(500);
+    AwaitResponses(500);
     ExpectCommonDigest();
   }
 

@@ -114,15 +114,15 @@ class Market {
   void Order(std::uint64_t account, std::string_view side, std::string_view type, std::int64_t lots,
              std::int64_t price, std::int64_t stop, std::string_view tif, std::uint32_t delta = 0,
              std::int64_t display = 0, std::string_view stp = "NONE") {
-    const OrderTerms terms{.stop_price = stop,
-                           .working_ns = 0,
-                           .trailing_ns = 0,
-                           .trailing_delta = delta,
-                           .peg = 0,
-                           .reserved = {},
-                           .list_id = 0,
-                           .display_quantity = display,
-                           .named_price = 0};
+    const OrderAttributes terms{.stop_price = stop,
+                                .working_ns = 0,
+                                .trailing_ns = 0,
+                                .trailing_delta = delta,
+                                .peg = 0,
+                                .reserved = {},
+                                .list_id = 0,
+                                .display_quantity = display,
+                                .named_price = 0};
     Send<sbe::NewOrder>(account, [&](auto& c) {
       c.symbol(kSymbol).price(price).quantity(lots);
       c.side(side == "BUY" ? sbe::Side::BUY : sbe::Side::SELL);
@@ -213,7 +213,7 @@ class Market {
           const auto codec = Decode<sbe::ExecutionReport>(event);
           const std::uint64_t order = codec.orderId() - before_;
           if (codec.execType() == sbe::ExecType::NEW) {
-            const OrderTerms terms = TermsOf(event, 2);
+            const OrderAttributes terms = TermsOf(event, 2);
             const bool may_wait =
                 codec.orderType() > sbe::OrderType::LIMIT_MAKER || terms.list_id != 0;
             const bool works = !may_wait || terms.working_ns != 0;

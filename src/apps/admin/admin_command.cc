@@ -65,21 +65,21 @@ int Send(const AdminArguments& arguments, const std::string& node, RestMethod me
     }
   }
   RestClient client(node);
-  const auto answer =
+  const auto response =
       client.Send(MakeSignedRequest(method, path, std::move(parameters), *credentials,
                                     SystemClock().WallNs() / kNsPerUs, kRecvWindowMs),
                   kTimeoutMs);
-  if (!answer) {
-    PrintAdminError(node + ": " + answer.error().message());
-    return answer.error().code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
+  if (!response) {
+    PrintAdminError(node + ": " + response.error().message());
+    return response.error().code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
   }
-  const bool done = answer->status == 200;
+  const bool done = response->status == 200;
   if (arguments.json) {
-    std::printf("%s\n", answer->body.c_str());
+    std::printf("%s\n", response->body.c_str());
   } else if (done) {
-    std::fputs(AdminText(view, answer->body).c_str(), stdout);
+    std::fputs(AdminText(view, response->body).c_str(), stdout);
   } else {
-    PrintAdminError(AdminErrorText(static_cast<int>(answer->status), answer->body));
+    PrintAdminError(AdminErrorText(static_cast<int>(response->status), response->body));
   }
   return done ? 0 : kExitFailed;
 }
@@ -126,12 +126,12 @@ class Builder {
     });
   }
   void Sends(CLI::App& command, RestMethod method, std::string_view path,
-             AdminView view = AdminView::kAct) const {
+             AdminView view = AdminView::kAction) const {
     SendsTo(command, method, [path] { return path; }, view);
   }
   // For a path that depends on the given options.
   void SendsTo(CLI::App& command, RestMethod method, std::function<std::string_view()> path,
-               AdminView view = AdminView::kAct) const {
+               AdminView view = AdminView::kAction) const {
     command.final_callback(
         [arguments = arguments_, &exit_code = exit_code_, method, path = std::move(path), view] {
           exit_code = Send(*arguments, arguments->http, method, path(), view);
@@ -211,7 +211,7 @@ MoveCalls CallsOf(const SharedAdminArguments& arguments) {
             move.options.clear();
             move.parameters = {{"symbol", symbol}, {"to", to}};
             return Send(move, move.http, RestMethod::kPost, "/coordinator/v1/move",
-                        AdminView::kAct);
+                        AdminView::kAction);
           }};
 }
 
@@ -481,7 +481,7 @@ void AddAdminKeyCommands(const Builder& build, const SharedAdminArguments& argum
     int worst = 0;
     for (const std::string& node : *nodes) {
       const int code =
-          Send(*arguments, node, RestMethod::kPost, "/node/v1/revocation", AdminView::kAct);
+          Send(*arguments, node, RestMethod::kPost, "/node/v1/revocation", AdminView::kAction);
       if (!arguments->json) {
         std::printf("%s: %s\n", node.c_str(), code == 0 ? "revoked" : "NOT REVOKED");
       }

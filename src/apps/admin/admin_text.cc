@@ -37,9 +37,9 @@ std::string Member(const dom::element& object, const char* name) {
 }
 
 // "SET_ACCOUNT_STATUS accountId=7 status=DISABLED …"
-std::string ActText(const dom::element& answer) {
-  std::string text = Member(answer, "act");
-  for (const auto [key, value] : dom::object(answer)) {
+std::string ActionText(const dom::element& response) {
+  std::string text = Member(response, "act");
+  for (const auto [key, value] : dom::object(response)) {
     if (key != "act") {
       text += fmt::format(" {}={}", key, Plain(value));
     }
@@ -47,9 +47,9 @@ std::string ActText(const dom::element& answer) {
   return text + "\n";
 }
 
-std::string RulesText(const dom::element& answer) {
+std::string RulesText(const dom::element& response) {
   std::string text;
-  for (const auto [key, value] : dom::object(answer)) {
+  for (const auto [key, value] : dom::object(response)) {
     text += fmt::format("{:<18} {}\n", key, Plain(value));
   }
   return text;
@@ -130,22 +130,22 @@ std::string AuditLineText(const dom::element& line) {
   return text + "\n";
 }
 
-std::string TransfersText(const dom::element& answer) {
+std::string TransfersText(const dom::element& response) {
   constexpr const char* kClusters = "{:<16} {:>12} {:>12} {:>8} {:>8}\n";
   std::string text =
       fmt::format(fmt::runtime(kClusters), "CLUSTER", "SENT", "RECEIVED", "OPEN", "REFUSED");
-  for (const dom::element pair : dom::array(answer["clusters"])) {
+  for (const dom::element pair : dom::array(response["clusters"])) {
     text +=
         fmt::format(fmt::runtime(kClusters), Member(pair, "cluster"), Member(pair, "lastSent"),
                     Member(pair, "lastReceived"), Member(pair, "open"), Member(pair, "refused"));
   }
-  for (const dom::element one : dom::array(answer["transfers"])) {
+  for (const dom::element one : dom::array(response["transfers"])) {
     text += fmt::format("{} {} number {}: account {}, {} units of {}\n",
                         Member(one, "wasRefused") == "true" ? "refused, from" : "open, to",
                         Member(one, "cluster"), Member(one, "number"), Member(one, "accountId"),
                         Member(one, "units"), Member(one, "asset"));
   }
-  return text + (Member(answer, "more") == "true" ? "and others\n" : "");
+  return text + (Member(response, "more") == "true" ? "and others\n" : "");
 }
 
 std::string AuditText(const dom::element& lines) {
@@ -156,26 +156,26 @@ std::string AuditText(const dom::element& lines) {
   return text;
 }
 
-std::string ViewText(AdminView view, const dom::element& answer) {
+std::string ViewText(AdminView view, const dom::element& response) {
   switch (view) {
-    case AdminView::kAct:
-      return ActText(answer);
+    case AdminView::kAction:
+      return ActionText(response);
     case AdminView::kRules:
-      return RulesText(answer);
+      return RulesText(response);
     case AdminView::kAssets:
-      return AssetsText(answer);
+      return AssetsText(response);
     case AdminView::kSymbols:
-      return SymbolsText(answer);
+      return SymbolsText(response);
     case AdminView::kFeeTiers:
-      return FeeTiersText(answer);
+      return FeeTiersText(response);
     case AdminView::kAccount:
-      return AccountText(answer);
+      return AccountText(response);
     case AdminView::kTransfers:
-      return TransfersText(answer);
+      return TransfersText(response);
     case AdminView::kAudit:
       break;
   }
-  return AuditText(answer);
+  return AuditText(response);
 }
 
 }  // namespace

@@ -8,7 +8,7 @@
 namespace lockstep {
 
 enum class AdminView : std::uint8_t {
-  kAct,      // one line
+  kAction,   // one line
   kRules,    // for a command whose answer contains a symbol's rules
   kAssets,   // a table
   kSymbols,  // a table

@@ -24,15 +24,16 @@ std::string TextOf(const ListedMove& move) {
   const std::string what = "move " + std::to_string(move.number) + ": ";
   if (move.is_called_off) {
     return what +
-           (move.phase == MovePhase::kSettled ? "called off, cluster " : "returns to cluster ") +
+           (move.phase == MigrationPhase::kSettled ? "called off, cluster "
+                                                   : "returns to cluster ") +
            move.from + " trades " + move.symbol + " (" + move.reason + ")";
   }
   switch (move.phase) {
-    case MovePhase::kMoving:
+    case MigrationPhase::kMoving:
       return what + "from cluster " + move.from + " to cluster " + move.to;
-    case MovePhase::kNamed:
+    case MigrationPhase::kNamed:
       return what + "cluster " + move.to + " trades " + move.symbol;
-    case MovePhase::kSettled:
+    case MigrationPhase::kSettled:
       break;
   }
   return what + "done";
@@ -42,20 +43,21 @@ std::string TextOf(const ListedMove& move) {
 Result<PartitionMap> AskForMap(RestClient& client, std::uint64_t epoch) {
   RestParameters parameters;
   parameters.Add("epoch", epoch).Add("waitMs", std::uint64_t{epoch == 0 ? 0 : kMapWaitMs});
-  const auto answer = client.Send(MakePublicRequest("/coordinator/v1/map", parameters), kTimeoutMs);
-  if (!answer) {
-    return std::unexpected(answer.error());
+  const auto response =
+      client.Send(MakePublicRequest("/coordinator/v1/map", parameters), kTimeoutMs);
+  if (!response) {
+    return std::unexpected(response.error());
   }
-  return answer->status == kNotModified ? PartitionMap() : ParsePartitionMap(answer->body);
+  return response->status == kNotModified ? PartitionMap() : ParsePartitionMap(response->body);
 }
 
 // Why the move does not go on. Empty: it does, or an older Coordinator does not say it.
 std::string WaitsFor(RestClient& client, const std::string& symbol) {
-  const auto answer = client.Send(MakePublicRequest("/coordinator/v1/moves", {}), kTimeoutMs);
-  if (!answer) {
+  const auto response = client.Send(MakePublicRequest("/coordinator/v1/moves", {}), kTimeoutMs);
+  if (!response) {
     return {};
   }
-  return ReadJson<std::string>(answer->body, "the list of moves",
+  return ReadJson<std::string>(response->body, "the list of moves",
                                [&](JsonReader& reader, std::string& reason) {
                                  reader.TakeEach("moves", [&](const JsonReader& move) {
                                    std::string name;
@@ -99,7 +101,7 @@ int MoveSymbol(const MoveCalls& calls, const std::string& symbol, const std::str
       continue;  // nothing has changed
     }
     epoch = map->epoch;
-    if (move->phase == MovePhase::kSettled) {
+    if (move->phase == MigrationPhase::kSettled) {
       return move->is_called_off ? kExitFailed : 0;
     }
   }

@@ -15,7 +15,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kActTimeoutMs = 10'000;
+constexpr std::int64_t kActionTimeoutMs = 10'000;
 constexpr std::uint32_t kRecvWindowMs = 5'000;
 
 }  // namespace
@@ -28,23 +28,23 @@ int ActOnNode(const ClusterArguments& arguments, const std::string& address, std
     return kExitBadInput;
   }
   RestClient client(address);
-  const auto answer =
+  const auto response =
       client.Send(MakeSignedRequest(RestMethod::kPost, path, std::move(parameters), *credentials,
                                     SystemClock().WallNs() / kNsPerUs, kRecvWindowMs),
-                  kActTimeoutMs);
-  if (!answer) {
-    ComplainOfCluster(address + ": " + answer.error().message());
+                  kActionTimeoutMs);
+  if (!response) {
+    ComplainOfCluster(address + ": " + response.error().message());
     return kExitFailed;
   }
-  if (answer->status != 200) {
+  if (response->status != 200) {
     ComplainOfCluster(address + ": " +
-                      AdminErrorText(static_cast<int>(answer->status), answer->body));
+                      AdminErrorText(static_cast<int>(response->status), response->body));
     return kExitFailed;
   }
   if (arguments.json) {
-    fmt::print("{}\n", answer->body);
+    fmt::print("{}\n", response->body);
   } else {
-    fmt::print("{}: {}", address, AdminText(AdminView::kAct, answer->body));
+    fmt::print("{}: {}", address, AdminText(AdminView::kAction, response->body));
   }
   return 0;
 }

@@ -136,9 +136,9 @@ void AppendKeyChange(std::vector<std::byte>& to, const KeyChange& change) {
   }
 }
 
-Result<FeedHead> ReadFeedAnswer(std::span<const std::byte> answer,
-                                const std::function<void(const KeyChange&)>& on_change) {
-  PlainReader reader(answer);
+Result<FeedHead> ReadFeedResponse(std::span<const std::byte> response,
+                                  const std::function<void(const KeyChange&)>& on_change) {
+  PlainReader reader(response);
   FeedHead head;
   head.position = TakeFeedPosition(reader);
   head.restart = reader.Take<std::uint8_t>() != 0;

@@ -93,8 +93,8 @@ void AppendFeedHead(std::vector<std::byte>& to, const FeedHead& head);
 void AppendKeyChange(std::vector<std::byte>& to, const KeyChange& change);
 
 // Reads an answer and calls `on_change` for each change. kCorruption: the bytes are not an answer.
-[[nodiscard]] Result<FeedHead> ReadFeedAnswer(
-    std::span<const std::byte> answer, const std::function<void(const KeyChange&)>& on_change);
+[[nodiscard]] Result<FeedHead> ReadFeedResponse(
+    std::span<const std::byte> response, const std::function<void(const KeyChange&)>& on_change);
 
 // Returns null if the key is not active.
 [[nodiscard]] std::shared_ptr<const KeyRecord> RecordOf(const KeyChange& change);

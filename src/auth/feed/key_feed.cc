@@ -27,11 +27,11 @@ constexpr std::int64_t kLateNs = 600 * kNsPerSecond;
 std::string Seconds(std::int64_t ns) { return std::to_string(ns / kNsPerSecond) + " s"; }
 
 // Writes one frame of the copy: the time of the question, and its answer.
-Status WriteFrame(KeyCopy& copy, std::int64_t asked_wall_ns, std::span<const std::byte> answer,
+Status WriteFrame(KeyCopy& copy, std::int64_t asked_wall_ns, std::span<const std::byte> response,
                   bool durable) {
   std::vector<std::byte> frame;
   AppendNumber(frame, asked_wall_ns);
-  AppendBytes(frame, answer);
+  AppendBytes(frame, response);
   Status written = copy.Append(frame, durable);
   Wipe(frame);
   return written;
@@ -93,7 +93,7 @@ void KeyFeed::LoadCopy() {
       late.pop_front();
     }
     const auto head =
-        ReadFeedAnswer(frame.subspan(sizeof(contact_wall_ns)), [&](const KeyChange& change) {
+        ReadFeedResponse(frame.subspan(sizeof(contact_wall_ns)), [&](const KeyChange& change) {
           known_.Apply(change);
           late.emplace_back(contact_wall_ns, change.account);
         });
@@ -159,12 +159,12 @@ void KeyFeed::Step() {
 void KeyFeed::AskForChanges() {
   const std::int64_t asked_ns = clock_.MonotonicNs();
   const std::int64_t asked_wall_ns = clock_.WallNs();
-  auto answer = source_->Fetch(position_, renewal_ == nullptr ? options_.wait_ms : 0);
-  if (!answer) {
-    OnFailure(answer.error());
+  auto response = source_->Fetch(position_, renewal_ == nullptr ? options_.wait_ms : 0);
+  if (!response) {
+    OnFailure(response.error());
     return;
   }
-  const auto head = ReadFeedAnswer(*answer, [this](const KeyChange& change) {
+  const auto head = ReadFeedResponse(*response, [this](const KeyChange& change) {
     if (options_.on_change) {
       options_.on_change(change);
     }
@@ -180,9 +180,9 @@ void KeyFeed::AskForChanges() {
     BeginRenewal();
   } else {
     TakeChanges(*head, asked_ns);
-    WriteDown(*answer, asked_wall_ns, head->count != 0);
+    WriteDown(*response, asked_wall_ns, head->count != 0);
   }
-  Wipe(*answer);
+  Wipe(*response);
 }
 
 void KeyFeed::TakeChanges(const FeedHead& head, std::int64_t asked_ns) {
@@ -220,12 +220,12 @@ void KeyFeed::CheckAge(const std::string& why) {
   }
 }
 
-void KeyFeed::WriteDown(std::span<const std::byte> answer, std::int64_t asked_wall_ns,
+void KeyFeed::WriteDown(std::span<const std::byte> response, std::int64_t asked_wall_ns,
                         bool durable) {
   if (!copy_ || (!durable && clock_.MonotonicNs() - written_ns_ < kWriteFreshnessNs)) {
     return;
   }
-  const Status written = WriteFrame(*copy_, asked_wall_ns, answer, durable);
+  const Status written = WriteFrame(*copy_, asked_wall_ns, response, durable);
   written_ns_ = clock_.MonotonicNs();
   if (!written.ok()) {
     Tell("keys: the copy cannot be written and is removed: " + written.message());
@@ -255,13 +255,13 @@ void KeyFeed::AskForRenewal() {
   Renewal& renewal = *renewal_;
   const std::int64_t asked_ns = clock_.MonotonicNs();
   const std::int64_t asked_wall_ns = clock_.WallNs();
-  auto answer = source_->Fetch(renewal.position, 0);
-  if (!answer) {
-    OnFailure(answer.error());
+  auto response = source_->Fetch(renewal.position, 0);
+  if (!response) {
+    OnFailure(response.error());
     return;
   }
   const bool is_first = position_.version == 0;
-  const auto head = ReadFeedAnswer(*answer, [&](const KeyChange& change) {
+  const auto head = ReadFeedResponse(*response, [&](const KeyChange& change) {
     if (is_first && options_.on_change) {
       options_.on_change(change);
     }
@@ -279,13 +279,14 @@ void KeyFeed::AskForRenewal() {
   }
   renewal.position = head->position;
   if (renewal.copy) {
-    if (Status written = WriteFrame(*renewal.copy, asked_wall_ns, *answer, false); !written.ok()) {
+    if (Status written = WriteFrame(*renewal.copy, asked_wall_ns, *response, false);
+        !written.ok()) {
       Tell("keys: there is no copy on disk: " + written.message());
       renewal.copy->Remove();
       renewal.copy.reset();
     }
   }
-  Wipe(*answer);
+  Wipe(*response);
   if (head->more) {
     return;
   }

@@ -91,7 +91,7 @@ class KeyFeed {
   void TakeChanges(const FeedHead& head, std::int64_t asked_ns);
   void OnFailure(const Status& status);
   void CheckAge(const std::string& why);
-  void WriteDown(std::span<const std::byte> answer, std::int64_t asked_wall_ns, bool durable);
+  void WriteDown(std::span<const std::byte> response, std::int64_t asked_wall_ns, bool durable);
   void NoteContact(Contact contact);
   void Pause();
   void Tell(const std::string& text) const;

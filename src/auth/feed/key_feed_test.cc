@@ -41,9 +41,9 @@ class Service {
     changed_.notify_all();
   }
   // The service answers `questions` more questions and then fails to answer one.
-  void SpoilAnswerAfter(int questions) {
+  void SpoilResponseAfter(int questions) {
     const std::lock_guard lock(mutex_);
-    good_answers_ = questions;
+    good_responses_ = questions;
   }
   void SetDown(bool is_down) {
     const std::lock_guard lock(mutex_);
@@ -69,18 +69,18 @@ class Service {
     if (is_down_) {
       return Error(StatusCode::kUnavailable, "it is down");
     }
-    std::vector<std::byte> answer;
-    if (good_answers_ == 0) {
-      good_answers_ = -1;
-      return answer;
+    std::vector<std::byte> response;
+    if (good_responses_ == 0) {
+      good_responses_ = -1;
+      return response;
     }
-    good_answers_ -= good_answers_ > 0 ? 1 : 0;
+    good_responses_ -= good_responses_ > 0 ? 1 : 0;
     FeedHead head{
         .position = {.version = version_, .store_version = version_, .store_commit = past_}};
     if (known.version != 0 && known.store_commit != past_) {
       head.restart = true;
-      AppendFeedHead(answer, head);
-      return answer;
+      AppendFeedHead(response, head);
+      return response;
     }
     std::map<std::uint64_t, KeyChange> changes;
     for (const auto& [name, state] : keys_) {
@@ -95,11 +95,11 @@ class Service {
       head.position.version = changes.rbegin()->first;
     }
     head.count = static_cast<std::uint32_t>(changes.size());
-    AppendFeedHead(answer, head);
+    AppendFeedHead(response, head);
     for (const auto& [version, change] : changes) {
-      AppendKeyChange(answer, change);
+      AppendKeyChange(response, change);
     }
-    return answer;
+    return response;
   }
 
  private:
@@ -109,7 +109,7 @@ class Service {
   std::uint64_t version_ = 0;
   std::uint64_t past_ = 1;
   bool is_down_ = false;
-  int good_answers_ = -1;  // answers left before the one that fails; -1: none fails
+  int good_responses_ = -1;  // answers left before the one that fails; -1: none fails
 };
 
 class Source final : public KeySource {
@@ -337,7 +337,7 @@ TEST_F(KeyFeedTest, ForgetsTheOtherPastAlsoWhenReadingAnewFailsAtFirst) {
   service_.Put("old", 1);
   const auto feed = Start();
   ASSERT_TRUE(feed->AwaitContact(20'000));
-  service_.SpoilAnswerAfter(1);  // the answer that reports another history
+  service_.SpoilResponseAfter(1);  // the answer that reports another history
   service_.StartOver();
   service_.Put("new", 2);
   AwaitKey(*feed, "new", true);
@@ -373,26 +373,26 @@ TEST_F(KeyFeedTest, ACopyThatIsDamagedOrOfAnotherKeyIsNotUsed) {
 TEST(FeedMessages, OpenForTheirPairAlone) {
   const MasterKey secret = MasterKey::Random().value();
   const MasterKey other = MasterKey::Random().value();
-  const FeedQuestion question =
-      MakeFeedQuestion({.version = 7, .store_version = 9, .store_commit = 11}, 500);
-  const std::string text = SealFeedQuestion(secret, question);
-  const auto opened = UnsealFeedQuestion(secret, text);
+  const FeedRequest question =
+      MakeFeedRequest({.version = 7, .store_version = 9, .store_commit = 11}, 500);
+  const std::string text = SealFeedRequest(secret, question);
+  const auto opened = UnsealFeedRequest(secret, text);
   ASSERT_TRUE(opened);
   EXPECT_EQ(opened->known, question.known);
   EXPECT_EQ(opened->challenge, question.challenge);
   EXPECT_EQ(opened->wait_ms, 500U);
-  EXPECT_FALSE(UnsealFeedQuestion(other, text));
-  EXPECT_FALSE(UnsealFeedQuestion(secret, text.substr(1)));
-  EXPECT_FALSE(UnsealFeedQuestion(secret, ""));
+  EXPECT_FALSE(UnsealFeedRequest(other, text));
+  EXPECT_FALSE(UnsealFeedRequest(secret, text.substr(1)));
+  EXPECT_FALSE(UnsealFeedRequest(secret, ""));
 
   const std::vector<std::byte> plain(100, std::byte{1});
-  const auto sealed = SealFeedAnswer(secret, question, plain);
-  EXPECT_EQ(UnsealFeedAnswer(secret, question, sealed), plain);
+  const auto sealed = SealFeedResponse(secret, question, plain);
+  EXPECT_EQ(UnsealFeedResponse(secret, question, sealed), plain);
   // The answer is repeated to the next question.
-  EXPECT_FALSE(UnsealFeedAnswer(secret, MakeFeedQuestion(question.known, 500), sealed));
-  EXPECT_FALSE(UnsealFeedAnswer(other, question, sealed));
+  EXPECT_FALSE(UnsealFeedResponse(secret, MakeFeedRequest(question.known, 500), sealed));
+  EXPECT_FALSE(UnsealFeedResponse(other, question, sealed));
   // A question is not a valid answer.
-  EXPECT_FALSE(UnsealFeedAnswer(secret, question, std::as_bytes(std::span(text))));
+  EXPECT_FALSE(UnsealFeedResponse(secret, question, std::as_bytes(std::span(text))));
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace lockstep {
 namespace {
 
 // Time for the network and for a page of thousands of keys, in addition to the waiting time.
-constexpr std::int64_t kAnswerMs = 2'000;
+constexpr std::int64_t kResponseMs = 2'000;
 
 }  // namespace
 
@@ -20,18 +20,19 @@ RemoteKeySource::RemoteKeySource(std::string address, MasterKey secret)
 
 Result<std::vector<std::byte>> RemoteKeySource::Fetch(const FeedPosition& known,
                                                       std::int64_t wait_ms) {
-  const FeedQuestion question = MakeFeedQuestion(known, static_cast<std::uint32_t>(wait_ms));
+  const FeedRequest question = MakeFeedRequest(known, static_cast<std::uint32_t>(wait_ms));
   RestParameters parameters;
-  parameters.Add("question", SealFeedQuestion(secret_, question));
-  const auto answer = client_.Send(MakePublicRequest(kFeedPath, parameters), wait_ms + kAnswerMs);
-  if (!answer) {
-    return std::unexpected(answer.error());
+  parameters.Add("question", SealFeedRequest(secret_, question));
+  const auto response =
+      client_.Send(MakePublicRequest(kFeedPath, parameters), wait_ms + kResponseMs);
+  if (!response) {
+    return std::unexpected(response.error());
   }
-  if (answer->status != 200) {
-    return Error(StatusCode::kUnavailable, address_ + ": HTTP " + std::to_string(answer->status) +
-                                               ": " + answer->body.substr(0, 200));
+  if (response->status != 200) {
+    return Error(StatusCode::kUnavailable, address_ + ": HTTP " + std::to_string(response->status) +
+                                               ": " + response->body.substr(0, 200));
   }
-  auto plain = UnsealFeedAnswer(secret_, question, std::as_bytes(std::span(answer->body)));
+  auto plain = UnsealFeedResponse(secret_, question, std::as_bytes(std::span(response->body)));
   if (!plain) {
     return Error(StatusCode::kCorruption,
                  address_ + ": the server's feed secret differs from this node's");

@@ -10,24 +10,24 @@ namespace lockstep {
 namespace {
 
 constexpr std::string_view kQuestion = "lockstep key feed question 2";
-constexpr std::string_view kAnswer = "lockstep key feed answer 2";
+constexpr std::string_view kResponse = "lockstep key feed answer 2";
 
-std::vector<std::byte> AnswerContext(const FeedQuestion& question) {
+std::vector<std::byte> ResponseContext(const FeedRequest& question) {
   std::vector<std::byte> context;
-  AppendText(context, kAnswer);
+  AppendText(context, kResponse);
   AppendBytes(context, question.challenge);
   return context;
 }
 
 }  // namespace
 
-FeedQuestion MakeFeedQuestion(const FeedPosition& known, std::uint32_t wait_ms) {
-  FeedQuestion question{.challenge = {}, .known = known, .wait_ms = wait_ms};
+FeedRequest MakeFeedRequest(const FeedPosition& known, std::uint32_t wait_ms) {
+  FeedRequest question{.challenge = {}, .known = known, .wait_ms = wait_ms};
   randombytes_buf(question.challenge.data(), question.challenge.size());
   return question;
 }
 
-std::string SealFeedQuestion(const MasterKey& secret, const FeedQuestion& question) {
+std::string SealFeedRequest(const MasterKey& secret, const FeedRequest& question) {
   std::vector<std::byte> plain;
   AppendBytes(plain, question.challenge);
   AppendFeedPosition(plain, question.known);
@@ -35,7 +35,7 @@ std::string SealFeedQuestion(const MasterKey& secret, const FeedQuestion& questi
   return Base64Encode(Seal(secret, std::as_bytes(std::span(kQuestion)), plain), Base64Form::kUrl);
 }
 
-std::optional<FeedQuestion> UnsealFeedQuestion(const MasterKey& secret, std::string_view text) {
+std::optional<FeedRequest> UnsealFeedRequest(const MasterKey& secret, std::string_view text) {
   const auto sealed = Base64Decode(text, Base64Form::kUrl);
   if (!sealed) {
     return std::nullopt;
@@ -45,22 +45,22 @@ std::optional<FeedQuestion> UnsealFeedQuestion(const MasterKey& secret, std::str
     return std::nullopt;
   }
   PlainReader reader(*plain);
-  FeedQuestion question;
+  FeedRequest question;
   reader.TakeInto(question.challenge);
   question.known = TakeFeedPosition(reader);
   question.wait_ms = reader.Take<std::uint32_t>();
   return reader.ok() && reader.AtEnd() ? std::optional(question) : std::nullopt;
 }
 
-std::vector<std::byte> SealFeedAnswer(const MasterKey& secret, const FeedQuestion& question,
-                                      std::span<const std::byte> answer) {
-  return Seal(secret, AnswerContext(question), answer);
+std::vector<std::byte> SealFeedResponse(const MasterKey& secret, const FeedRequest& question,
+                                        std::span<const std::byte> response) {
+  return Seal(secret, ResponseContext(question), response);
 }
 
-std::optional<std::vector<std::byte>> UnsealFeedAnswer(const MasterKey& secret,
-                                                       const FeedQuestion& question,
-                                                       std::span<const std::byte> sealed) {
-  return Unseal(secret, AnswerContext(question), sealed);
+std::optional<std::vector<std::byte>> UnsealFeedResponse(const MasterKey& secret,
+                                                         const FeedRequest& question,
+                                                         std::span<const std::byte> sealed) {
+  return Unseal(secret, ResponseContext(question), sealed);
 }
 
 }  // namespace lockstep

@@ -24,26 +24,26 @@ namespace lockstep {
 
 inline constexpr std::string_view kFeedPath = "/auth/v1/feed";
 
-struct FeedQuestion {
+struct FeedRequest {
   std::array<std::byte, 32> challenge{};
   FeedPosition known;
   std::uint32_t wait_ms = 0;
 };
 
 // Makes a question with new random bytes.
-[[nodiscard]] FeedQuestion MakeFeedQuestion(const FeedPosition& known, std::uint32_t wait_ms);
+[[nodiscard]] FeedRequest MakeFeedRequest(const FeedPosition& known, std::uint32_t wait_ms);
 
 // As text for the query of a URL.
-[[nodiscard]] std::string SealFeedQuestion(const MasterKey& secret, const FeedQuestion& question);
+[[nodiscard]] std::string SealFeedRequest(const MasterKey& secret, const FeedRequest& question);
 // Returns nothing if the text was not sealed with this secret.
-[[nodiscard]] std::optional<FeedQuestion> UnsealFeedQuestion(const MasterKey& secret,
-                                                             std::string_view text);
+[[nodiscard]] std::optional<FeedRequest> UnsealFeedRequest(const MasterKey& secret,
+                                                           std::string_view text);
 
-[[nodiscard]] std::vector<std::byte> SealFeedAnswer(const MasterKey& secret,
-                                                    const FeedQuestion& question,
-                                                    std::span<const std::byte> answer);
+[[nodiscard]] std::vector<std::byte> SealFeedResponse(const MasterKey& secret,
+                                                      const FeedRequest& question,
+                                                      std::span<const std::byte> response);
 // Returns nothing if this is not the answer to the question.
-[[nodiscard]] std::optional<std::vector<std::byte>> UnsealFeedAnswer(
-    const MasterKey& secret, const FeedQuestion& question, std::span<const std::byte> sealed);
+[[nodiscard]] std::optional<std::vector<std::byte>> UnsealFeedResponse(
+    const MasterKey& secret, const FeedRequest& question, std::span<const std::byte> sealed);
 
 }  // namespace lockstep

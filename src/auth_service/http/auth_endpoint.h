@@ -29,7 +29,7 @@ struct AuthEndpoint {
   std::string_view path;
   // Hashes a password, which takes long.
   bool is_slow;
-  AuthResult<std::string> (*answer)(AuthService& service, const AuthRequest& request);
+  AuthResult<std::string> (*response)(AuthService& service, const AuthRequest& request);
 };
 
 [[nodiscard]] std::span<const AuthEndpoint> AuthEndpoints();

@@ -34,7 +34,7 @@ AuthRequest Copy(const HttpRequest& request) {
 AuthResult<std::string> AnswerOf(const AuthEndpoint& endpoint, AuthService& service,
                                  const AuthRequest& request) {
   try {
-    return endpoint.answer(service, request);
+    return endpoint.response(service, request);
   } catch (const std::exception& error) {
     std::fprintf(stderr, "auth: %s: %s\n", std::string(endpoint.path).c_str(), error.what());
     return Refuse(AuthErrorKind::kBusy);
@@ -95,16 +95,16 @@ void AuthHandler::Post(const AuthEndpoint& endpoint, const HttpRequest& request,
   auto copy = std::make_shared<AuthRequest>(Copy(request));
   const bool taken = (endpoint.is_slow ? passwords_ : others_)
                          .TryPost([this, &endpoint, copy, waiting = responder]() mutable {
-                           auto answer = AnswerOf(endpoint, service_, *copy);
+                           auto response = AnswerOf(endpoint, service_, *copy);
                            Wipe(copy->body);
-                           if (answer && await_effect_ && endpoint.method != HttpMethod::kGet) {
+                           if (response && await_effect_ && endpoint.method != HttpMethod::kGet) {
                              await_effect_();
                            }
                            HttpReply reply;
-                           if (answer) {
-                             reply.body = std::move(*answer);
+                           if (response) {
+                             reply.body = std::move(*response);
                            } else {
-                             reply = ReplyOf(answer.error());
+                             reply = ReplyOf(response.error());
                            }
                            reply.headers.emplace_back("Cache-Control", "no-store");
                            // The responder must be destroyed on the loop, so the loop holds the

@@ -33,10 +33,10 @@ inline Answer Done(const AuthResult<std::string>& result) {
 [[nodiscard]] AuthResult<std::string> Parameter(const AuthRequest& request, std::string_view name);
 
 // Authenticates the request's token and returns the result of `act(user)`.
-template <class Act>
-Answer AsUser(AuthService& service, const AuthRequest& request, const Act& act) {
+template <class Action>
+Answer AsUser(AuthService& service, const AuthRequest& request, const Action& action) {
   const auto who = service.users().Authenticate(request.access_token);
-  return who ? act(*who) : Answer(std::unexpected(who.error()));
+  return who ? action(*who) : Answer(std::unexpected(who.error()));
 }
 
 // Read "accountId" and "permissions"; nothing: not given.
@@ -46,8 +46,9 @@ Answer AsUser(AuthService& service, const AuthRequest& request, const Act& act) 
 // The same for requests with a body: calls `read(body)` first, then `act(user, fields)`. These
 // requests can grant permissions, so a session with fewer than the usual permissions may not use
 // them.
-template <class Read, class Act>
-Answer AsUser(AuthService& service, const AuthRequest& request, const Read& read, const Act& act) {
+template <class Read, class Action>
+Answer AsUser(AuthService& service, const AuthRequest& request, const Read& read,
+              const Action& action) {
   return AsUser(service, request, [&](const LoggedIn& who) -> Answer {
     if ((who.permissions & kUsualPermissions) != kUsualPermissions) {
       return Refuse(AuthErrorKind::kNotAllowed,
@@ -58,7 +59,7 @@ Answer AsUser(AuthService& service, const AuthRequest& request, const Read& read
     if (auto error = body.Finish()) {
       return std::unexpected(std::move(*error));
     }
-    return act(who, fields);
+    return action(who, fields);
   });
 }
 

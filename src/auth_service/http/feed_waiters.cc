@@ -21,7 +21,7 @@ constexpr std::string_view kParameter = "question=";
 
 }  // namespace
 
-FeedWaiters::FeedWaiters(FeedDesk& desk, MasterKey secret, IoThread& loop)
+FeedWaiters::FeedWaiters(FeedService& desk, MasterKey secret, IoThread& loop)
     : desk_(desk), secret_(std::move(secret)), loop_(loop), thread_([this] { Run(); }) {}
 
 FeedWaiters::~FeedWaiters() { Stop(); }
@@ -30,7 +30,7 @@ void FeedWaiters::Stop() { EndThread(thread_, mutex_, stop_, wake_); }
 
 void FeedWaiters::Take(std::string_view query, std::shared_ptr<HttpResponder> responder) {
   const auto question = query.starts_with(kParameter)
-                            ? UnsealFeedQuestion(secret_, query.substr(kParameter.size()))
+                            ? UnsealFeedRequest(secret_, query.substr(kParameter.size()))
                             : std::nullopt;
   if (!question) {
     responder->Send(ReplyOf(MakeAuthError(AuthErrorKind::kFeedRefused)));
@@ -58,16 +58,16 @@ bool FeedWaiters::Serve(Waiter& waiter, std::uint64_t version) {
   if (waiter.seen_version == version && !is_late) {
     return false;
   }
-  const auto answer = desk_.Read(waiter.question.known);
-  if (!answer) {
+  const auto response = desk_.Read(waiter.question.known);
+  if (!response) {
     Answer(waiter, ReplyOf(MakeAuthError(AuthErrorKind::kStoreFailed)));
     return true;
   }
   waiter.seen_version = version;
-  if (!answer->SaysSomething() && !is_late) {
+  if (!response->SaysSomething() && !is_late) {
     return false;
   }
-  const auto sealed = SealFeedAnswer(secret_, waiter.question, answer->bytes);
+  const auto sealed = SealFeedResponse(secret_, waiter.question, response->bytes);
   HttpReply reply;
   reply.body.assign(reinterpret_cast<const char*>(sealed.data()), sealed.size());
   reply.content_type = "application/octet-stream";

@@ -23,7 +23,7 @@ namespace lockstep {
 
 class FeedWaiters {
  public:
-  FeedWaiters(FeedDesk& desk, MasterKey secret, IoThread& loop);
+  FeedWaiters(FeedService& desk, MasterKey secret, IoThread& loop);
   ~FeedWaiters();
   FeedWaiters(const FeedWaiters&) = delete;
   FeedWaiters& operator=(const FeedWaiters&) = delete;
@@ -34,7 +34,7 @@ class FeedWaiters {
 
  private:
   struct Waiter {
-    FeedQuestion question;
+    FeedRequest question;
     std::int64_t until_ns;       // monotonic clock
     std::uint64_t seen_version;  // there is nothing for this gateway up to this version
     std::shared_ptr<HttpResponder> responder;
@@ -44,7 +44,7 @@ class FeedWaiters {
   [[nodiscard]] bool Serve(Waiter& waiter, std::uint64_t version);
   void Answer(Waiter& waiter, HttpReply reply);
 
-  FeedDesk& desk_;
+  FeedService& desk_;
   const MasterKey secret_;
   IoThread& loop_;
   std::mutex mutex_;

@@ -21,11 +21,11 @@ void WriteKey(JsonWriter& json, const ApiKey& key) {
   json.Field("expiresAt", key.expires_ms);
 }
 
-std::string KeyAnswer(const ApiKey& key) {
+std::string KeyResponse(const ApiKey& key) {
   return JsonObject([&](JsonWriter& json) { WriteKey(json, key); });
 }
 
-std::string NewKeyAnswer(const NewApiKey& made) {
+std::string NewKeyResponse(const NewApiKey& made) {
   return JsonObject([&](JsonWriter& json) {
     WriteKey(json, made.key);
     if (!made.secret.empty()) {
@@ -94,7 +94,7 @@ Answer CreateKey(AuthService& service, const AuthRequest& request) {
       [&](const LoggedIn& who, const KeyFields& fields) {
         return Written(service.keys().Create(request.caller, who.user.name, fields.terms,
                                              fields.public_key, fields.code),
-                       NewKeyAnswer);
+                       NewKeyResponse);
       });
 }
 
@@ -109,7 +109,7 @@ Answer ChangeKey(AuthService& service, const AuthRequest& request) {
       [&](const LoggedIn& who, const KeyFields& fields) {
         return Written(service.keys().Change(request.caller, who.user.name, fields.api_key,
                                              fields.terms, fields.code),
-                       KeyAnswer);
+                       KeyResponse);
       });
 }
 
@@ -127,7 +127,7 @@ Answer RotateKey(AuthService& service, const AuthRequest& request) {
       [&](const LoggedIn& who, const KeyFields& fields) {
         return Written(service.keys().Rotate(request.caller, who.user.name, fields.api_key,
                                              fields.overlap_s, fields.public_key, fields.code),
-                       NewKeyAnswer);
+                       NewKeyResponse);
       });
 }
 

@@ -16,7 +16,7 @@ void WriteAccount(JsonWriter& json, const UserAccount& account) {
   json.Field("label", account.label);
 }
 
-std::string UserAnswer(const User& user) {
+std::string UserResponse(const User& user) {
   return JsonObject([&](JsonWriter& json) {
     json.Field("name", user.name);
     json.Field("createdAt", user.created_ms);
@@ -28,7 +28,7 @@ std::string UserAnswer(const User& user) {
   });
 }
 
-std::string TokensAnswer(const Tokens& tokens) {
+std::string TokensResponse(const Tokens& tokens) {
   return JsonObject([&](JsonWriter& json) {
     json.Field("name", tokens.user);
     json.Field("tokenType", "Bearer");
@@ -47,7 +47,7 @@ Answer Register(AuthService& service, const AuthRequest& request) {
   if (auto error = body.Finish()) {
     return std::unexpected(std::move(*error));
   }
-  return Written(service.users().Register(request.caller, name, password), UserAnswer);
+  return Written(service.users().Register(request.caller, name, password), UserResponse);
 }
 
 Answer LogIn(AuthService& service, const AuthRequest& request) {
@@ -59,7 +59,8 @@ Answer LogIn(AuthService& service, const AuthRequest& request) {
   if (auto error = body.Finish()) {
     return std::unexpected(std::move(*error));
   }
-  return Written(service.users().LogIn(request.caller, name, password, code, terms), TokensAnswer);
+  return Written(service.users().LogIn(request.caller, name, password, code, terms),
+                 TokensResponse);
 }
 
 Answer Refresh(AuthService& service, const AuthRequest& request) {
@@ -68,12 +69,12 @@ Answer Refresh(AuthService& service, const AuthRequest& request) {
   if (auto error = body.Finish()) {
     return std::unexpected(std::move(*error));
   }
-  return Written(service.users().Refresh(request.caller, token), TokensAnswer);
+  return Written(service.users().Refresh(request.caller, token), TokensResponse);
 }
 
 Answer ShowUser(AuthService& service, const AuthRequest& request) {
   return AsUser(service, request,
-                [](const LoggedIn& who) -> Answer { return UserAnswer(who.user); });
+                [](const LoggedIn& who) -> Answer { return UserResponse(who.user); });
 }
 
 Answer ShowSessions(AuthService& service, const AuthRequest& request) {

@@ -9,8 +9,8 @@
 
 namespace lockstep {
 
-WorkQueue::WorkQueue(const char* name, ThreadKind kind, std::size_t most_waiting)
-    : most_waiting_(most_waiting), thread_([this, name, kind] { Run(name, kind); }) {}
+WorkQueue::WorkQueue(const char* name, ThreadKind kind, std::size_t max_waiting)
+    : max_waiting_(max_waiting), thread_([this, name, kind] { Run(name, kind); }) {}
 
 WorkQueue::~WorkQueue() { Stop(); }
 
@@ -22,7 +22,7 @@ std::deque<std::function<void()>> WorkQueue::Stop() {
 bool WorkQueue::TryPost(std::function<void()> work) {
   {
     const std::lock_guard lock(mutex_);
-    if (stop_ || waiting_.size() >= most_waiting_) {
+    if (stop_ || waiting_.size() >= max_waiting_) {
       return false;
     }
     waiting_.push_back(std::move(work));

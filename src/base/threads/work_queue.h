@@ -16,7 +16,7 @@ namespace lockstep {
 
 class WorkQueue {
  public:
-  WorkQueue(const char* name, ThreadKind kind, std::size_t most_waiting);
+  WorkQueue(const char* name, ThreadKind kind, std::size_t max_waiting);
   ~WorkQueue();
   WorkQueue(const WorkQueue&) = delete;
   WorkQueue& operator=(const WorkQueue&) = delete;
@@ -29,7 +29,7 @@ class WorkQueue {
  private:
   void Run(const char* name, ThreadKind kind);
 
-  const std::size_t most_waiting_;
+  const std::size_t max_waiting_;
   std::mutex mutex_;
   std::condition_variable wake_;
   std::deque<std::function<void()>> waiting_;

@@ -36,14 +36,14 @@ HttpHeaders HeadersOf(const RestRequest& request) {
   return headers;
 }
 
-RestAnswer AnswerOf(HttpResponseParser& response) {
-  RestAnswer answer;
-  answer.status = response.status();
-  const std::string_view retry_after = response.Header("Retry-After");
+RestResponse AnswerOf(HttpResponseParser& parser) {
+  RestResponse response;
+  response.status = parser.status();
+  const std::string_view retry_after = parser.Header("Retry-After");
   std::from_chars(retry_after.data(), retry_after.data() + retry_after.size(),
-                  answer.retry_after_s);
-  answer.body = std::move(response.body());
-  return answer;
+                  response.retry_after_s);
+  response.body = std::move(parser.body());
+  return response;
 }
 
 }  // namespace
@@ -52,17 +52,17 @@ class RestClient::Impl {
  public:
   explicit Impl(std::string address) : address_(std::move(address)) {}
 
-  Result<RestAnswer> Send(const RestRequest& request, std::int64_t timeout_ms) {
+  Result<RestResponse> Send(const RestRequest& request, std::int64_t timeout_ms) {
     const bool was_connected = socket_.has_value();
-    auto answer = Attempt(request, timeout_ms);
-    if (!answer && was_connected && answer.error().code() == StatusCode::kIoError) {
-      answer = Attempt(request, timeout_ms);
+    auto response = Attempt(request, timeout_ms);
+    if (!response && was_connected && response.error().code() == StatusCode::kIoError) {
+      response = Attempt(request, timeout_ms);
     }
-    return answer;
+    return response;
   }
 
  private:
-  Result<RestAnswer> Attempt(const RestRequest& request, std::int64_t timeout_ms) {
+  Result<RestResponse> Attempt(const RestRequest& request, std::int64_t timeout_ms) {
     const Deadline deadline = DeadlineAfter(timeout_ms);
     if (!socket_) {
       auto socket = BlockingSocket::Connect(address_, deadline);
@@ -71,16 +71,16 @@ class RestClient::Impl {
       }
       socket_ = std::move(*socket);
     }
-    HttpResponseParser response;
-    const Status received = Exchange(request, deadline, response);
+    HttpResponseParser parser;
+    const Status received = Exchange(request, deadline, parser);
     if (!received.ok()) {
       socket_.reset();
     }
-    return received.ok() ? Result<RestAnswer>(AnswerOf(response)) : std::unexpected(received);
+    return received.ok() ? Result<RestResponse>(AnswerOf(parser)) : std::unexpected(received);
   }
 
   // Sends the request and reads until the response is complete.
-  Status Exchange(const RestRequest& request, Deadline deadline, HttpResponseParser& response) {
+  Status Exchange(const RestRequest& request, Deadline deadline, HttpResponseParser& parser) {
     const auto text = HttpRequestText(request.method, socket_->authority(), request.target,
                                       HeadersOf(request), request.body);
     if (!text) {
@@ -93,23 +93,23 @@ class RestClient::Impl {
     // A server may answer before it has read a large request, and close the connection.
     std::array<char, kResponseReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     bool has_more = false;
-    while (response.state() == HttpResponseParser::State::kNeedsMore) {
+    while (parser.state() == HttpResponseParser::State::kNeedsMore) {
       const auto read = socket_->Read(bytes, deadline);
       if (read) {
-        has_more = response.Feed({bytes.data(), *read}) < *read;
+        has_more = parser.Feed({bytes.data(), *read}) < *read;
         continue;
       }
       if (read.error().code() == StatusCode::kIoError) {
-        response.End();
+        parser.End();
       }
-      if (response.state() != HttpResponseParser::State::kComplete) {
+      if (parser.state() != HttpResponseParser::State::kComplete) {
         return written.ok() ? read.error() : written;
       }
     }
-    if (response.state() == HttpResponseParser::State::kBad) {
-      return {StatusCode::kCorruption, address_ + ": " + response.error()};
+    if (parser.state() == HttpResponseParser::State::kBad) {
+      return {StatusCode::kCorruption, address_ + ": " + parser.error()};
     }
-    if (has_more || !written.ok() || !response.keeps_connection()) {
+    if (has_more || !written.ok() || !parser.keeps_connection()) {
       socket_.reset();
     }
     return Status::Ok();
@@ -123,26 +123,26 @@ RestClient::RestClient(std::string address) : impl_(std::make_unique<Impl>(std::
 
 RestClient::~RestClient() = default;
 
-Result<RestAnswer> RestClient::Send(const RestRequest& request, std::int64_t timeout_ms) {
+Result<RestResponse> RestClient::Send(const RestRequest& request, std::int64_t timeout_ms) {
   return impl_->Send(request, timeout_ms);
 }
 
-Result<RestAnswer> RestClient::SendUntilAnswered(const RestRequest& request,
-                                                 std::int64_t patience_ms) {
+Result<RestResponse> RestClient::SendUntilAnswered(const RestRequest& request,
+                                                   std::int64_t patience_ms) {
   const SystemClock clock;
   const std::int64_t deadline_ns = clock.MonotonicNs() + patience_ms * kNsPerMs;
   auto pause = kFirstPause;
   for (;;) {
     const std::int64_t left_ms = (deadline_ns - clock.MonotonicNs()) / kNsPerMs;
-    auto answer = Send(request, std::max<std::int64_t>(left_ms, 1));
-    if (answer && answer->IsDefinite()) {
-      return answer;
+    auto response = Send(request, std::max<std::int64_t>(left_ms, 1));
+    if (response && response->IsDefinite()) {
+      return response;
     }
-    if (!answer && answer.error().code() == StatusCode::kInvalidArgument) {
-      return answer;
+    if (!response && response.error().code() == StatusCode::kInvalidArgument) {
+      return response;
     }
     if (clock.MonotonicNs() >= deadline_ns) {
-      return answer ? Error(StatusCode::kUnavailable, answer->body) : answer;
+      return response ? Error(StatusCode::kUnavailable, response->body) : response;
     }
     // Nothing signals that a server is back, so poll.
     std::this_thread::sleep_for(pause);

@@ -17,7 +17,7 @@
 
 namespace lockstep {
 
-struct RestAnswer {
+struct RestResponse {
   unsigned status = 0;              // HTTP's
   std::uint32_t retry_after_s = 0;  // with 429
   std::string body;
@@ -34,13 +34,13 @@ class RestClient {
   RestClient(const RestClient&) = delete;
   RestClient& operator=(const RestClient&) = delete;
 
-  [[nodiscard]] Result<RestAnswer> Send(const RestRequest& request,
-                                        std::int64_t timeout_ms = 5'000);
+  [[nodiscard]] Result<RestResponse> Send(const RestRequest& request,
+                                          std::int64_t timeout_ms = 5'000);
 
   // Sends the same bytes again until an answer is definite, for at most `patience_ms`. Then returns
   // the last error, or kUnavailable with the text of a 5xx.
-  [[nodiscard]] Result<RestAnswer> SendUntilAnswered(const RestRequest& request,
-                                                     std::int64_t patience_ms = 30'000);
+  [[nodiscard]] Result<RestResponse> SendUntilAnswered(const RestRequest& request,
+                                                       std::int64_t patience_ms = 30'000);
 
  private:
   class Impl;

@@ -26,12 +26,12 @@ std::string Http(const std::string& status, const std::string& body) {
 // closes.
 class ScriptedServer {
  public:
-  using Answers = std::vector<std::string>;
+  using Responses = std::vector<std::string>;
 
-  explicit ScriptedServer(std::vector<Answers> connections)
+  explicit ScriptedServer(std::vector<Responses> connections)
       : thread_([this, script = std::move(connections)] {
-          for (const Answers& answers : script) {
-            Serve(listener_.Accept().get(), answers);
+          for (const Responses& responses : script) {
+            Serve(listener_.Accept().get(), responses);
           }
         }) {}
   ~ScriptedServer() {
@@ -50,8 +50,8 @@ class ScriptedServer {
   }
 
  private:
-  void Serve(int connection, const Answers& answers) {
-    for (const std::string& answer : answers) {
+  void Serve(int connection, const Responses& responses) {
+    for (const std::string& response : responses) {
       std::string request;
       while (!request.contains("\r\n\r\n")) {
         std::array<char, 1'024> buffer{};
@@ -62,13 +62,13 @@ class ScriptedServer {
         request.append(buffer.data(), static_cast<std::size_t>(count));
       }
       requests_.push_back(request);
-      if (answer.empty()) {
+      if (response.empty()) {
         std::array<char, 16> buffer{};
         EXPECT_LE(recv(connection, buffer.data(), buffer.size(), 0), 0);
         return;
       }
-      EXPECT_EQ(send(connection, answer.data(), answer.size(), MSG_NOSIGNAL),
-                static_cast<ssize_t>(answer.size()));
+      EXPECT_EQ(send(connection, response.data(), response.size(), MSG_NOSIGNAL),
+                static_cast<ssize_t>(response.size()));
     }
   }
 
@@ -138,9 +138,9 @@ TEST(RestClient, SendsTheSameBytesUntilItIsAnswered) {
   ScriptedServer server(
       {{Http("503 Service Unavailable", "unknown"), "HTTP/1.1 200"}, {Http("200 OK", "done")}});
   RestClient client(server.address());
-  const auto answer = client.SendUntilAnswered(SomeOrder());
-  ASSERT_TRUE(answer) << answer.error().message();
-  EXPECT_EQ(answer->body, "done");
+  const auto response = client.SendUntilAnswered(SomeOrder());
+  ASSERT_TRUE(response) << response.error().message();
+  EXPECT_EQ(response->body, "done");
   const auto requests = server.Requests();
   ASSERT_EQ(requests.size(), 3U);
   EXPECT_EQ(requests[0], requests[1]);
@@ -150,38 +150,38 @@ TEST(RestClient, SendsTheSameBytesUntilItIsAnswered) {
 TEST(RestClient, SaysThatNoAnswerCame) {
   ScriptedServer server({{""}});
   RestClient client(server.address());
-  const auto answer = client.Send(SomeOrder(), 50);
-  ASSERT_FALSE(answer);
-  EXPECT_EQ(answer.error().code(), StatusCode::kUnavailable) << answer.error().message();
+  const auto response = client.Send(SomeOrder(), 50);
+  ASSERT_FALSE(response);
+  EXPECT_EQ(response.error().code(), StatusCode::kUnavailable) << response.error().message();
 }
 
 TEST(RestClient, SaysThatItsPatienceIsAtAnEnd) {
   ScriptedServer server({{Http("503 Service Unavailable", "unknown"), ""}});
   RestClient client(server.address());
-  const auto answer = client.SendUntilAnswered(SomeOrder(), 200);
-  ASSERT_FALSE(answer);
-  EXPECT_EQ(answer.error().code(), StatusCode::kUnavailable) << answer.error().message();
+  const auto response = client.SendUntilAnswered(SomeOrder(), 200);
+  ASSERT_FALSE(response);
+  EXPECT_EQ(response.error().code(), StatusCode::kUnavailable) << response.error().message();
 }
 
 // The server refuses a request by its headers, and closes the connection with the body unread.
 TEST(RestClient, ReadsAnAnswerThatComesBeforeTheRequestIsSent) {
   ScriptedServer server({{Http("413 Payload Too Large", "too large")}});
   RestClient client(server.address());
-  const auto answer = client.Send({.method = RestMethod::kPost,
-                                   .target = "/api/v3/order",
-                                   .api_key = {},
-                                   .body = std::string(std::size_t{16} << 20U, 'x')});
-  ASSERT_TRUE(answer) << answer.error().message();
-  EXPECT_EQ(answer->status, 413U);
-  EXPECT_EQ(answer->body, "too large");
+  const auto response = client.Send({.method = RestMethod::kPost,
+                                     .target = "/api/v3/order",
+                                     .api_key = {},
+                                     .body = std::string(std::size_t{16} << 20U, 'x')});
+  ASSERT_TRUE(response) << response.error().message();
+  EXPECT_EQ(response->status, 413U);
+  EXPECT_EQ(response->body, "too large");
 }
 
 TEST(RestClient, TellsWhatIsNoHttp) {
   ScriptedServer server({{"SSH-2.0-OpenSSH\r\n\r\n"}});
   RestClient client(server.address());
-  const auto answer = client.Send(SomeOrder());
-  ASSERT_FALSE(answer);
-  EXPECT_EQ(answer.error().code(), StatusCode::kCorruption) << answer.error().message();
+  const auto response = client.Send(SomeOrder());
+  ASSERT_FALSE(response);
+  EXPECT_EQ(response.error().code(), StatusCode::kCorruption) << response.error().message();
 }
 
 TEST(RestClient, NeedsAnAddressAndAServer) {

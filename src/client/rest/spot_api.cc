@@ -51,11 +51,11 @@ RestRequest SpotApi::Sign(RestMethod method, std::string_view path, RestParamete
 }
 
 Result<std::string> SpotApi::Ask(const RestRequest& request) {
-  auto answer = rest_.SendUntilAnswered(request, options_.patience_ms);
-  if (!answer) {
-    return std::unexpected(answer.error());
+  auto response = rest_.SendUntilAnswered(request, options_.patience_ms);
+  if (!response) {
+    return std::unexpected(response.error());
   }
-  return std::move(answer->body);
+  return std::move(response->body);
 }
 
 Result<SpotOrder> SpotApi::PlaceOrder(const OrderFields& order) {

@@ -258,13 +258,13 @@ Result<SpotCancelReplace> ParseCancelReplace(std::string_view body) {
     }
     halves = &reader.Member(document, "data");
   }
-  SpotCancelReplace answer;
-  answer.cancelled = ReadHalf(*halves, "cancelResponse", reader);
-  answer.placed = ReadHalf(*halves, "newOrderResponse", reader);
+  SpotCancelReplace response;
+  response.cancelled = ReadHalf(*halves, "cancelResponse", reader);
+  response.placed = ReadHalf(*halves, "newOrderResponse", reader);
   if (Status status = reader.status(); !status.ok()) {
     return Error(status.code(), status.message() + ": " + std::string(body));
   }
-  return answer;
+  return response;
 }
 
 Result<std::vector<SpotTrade>> ParseTrades(std::string_view body) {

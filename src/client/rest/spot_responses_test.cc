@@ -20,7 +20,7 @@ std::string Without(std::string text, const std::string& part) {
   return text.erase(text.find(part), part.size());
 }
 
-TEST(SpotAnswers, OrderWithItsFills) {
+TEST(SpotResponses, OrderWithItsFills) {
   const auto order = ParseOrder(kPlaced);
   ASSERT_TRUE(order) << order.error().message();
   EXPECT_EQ(order->order_id, 7U);
@@ -37,7 +37,7 @@ TEST(SpotAnswers, OrderWithItsFills) {
   EXPECT_EQ(order->fills[0].commission_asset, "BTC");
 }
 
-TEST(SpotAnswers, RefusalsHaveCodeAndText) {
+TEST(SpotResponses, RefusalsHaveCodeAndText) {
   const std::string body = R"({"code":-2011,"msg":"Unknown order sent."})";
   const auto order = ParseOrder(body);
   ASSERT_FALSE(order);
@@ -49,7 +49,7 @@ TEST(SpotAnswers, RefusalsHaveCodeAndText) {
   EXPECT_FALSE(ParseRefusal(kPlaced));
 }
 
-TEST(SpotAnswers, WhatIsMissingOrWrongIsCorruption) {
+TEST(SpotResponses, WhatIsMissingOrWrongIsCorruption) {
   for (const std::string& body :
        {std::string("<html>"), std::string(), std::string("[]"), std::string("null"),
         Without(kPlaced, R"("orderId":7,)"), Without(kPlaced, R"("origQty":"0.00150000",)"),
@@ -65,7 +65,7 @@ TEST(SpotAnswers, WhatIsMissingOrWrongIsCorruption) {
   EXPECT_EQ(ParseServerTimeMs(R"({"serverTime":"soon"})").error().code(), StatusCode::kCorruption);
 }
 
-TEST(SpotAnswers, CancelReplaceDoneHalf) {
+TEST(SpotResponses, CancelReplaceDoneHalf) {
   const auto done = ParseCancelReplace(
       R"({"cancelResult":"SUCCESS","newOrderResult":"SUCCESS","cancelResponse":)" + kPlaced +
       R"(,"newOrderResponse":)" + kPlaced + "}");

@@ -160,12 +160,12 @@ Result<std::unique_ptr<StreamClient>> OpenUserDataStream(const std::string& addr
   if (Status status = (*stream)->Send(request, timeout_ms); !status.ok()) {
     return std::unexpected(status);
   }
-  const auto answer = (*stream)->Receive(timeout_ms);
-  if (!answer) {
-    return std::unexpected(answer.error());
+  const auto response = (*stream)->Receive(timeout_ms);
+  if (!response) {
+    return std::unexpected(response.error());
   }
-  if (!answer->contains(R"("status":200)")) {
-    return Error(StatusCode::kInvalidArgument, "no user data stream: " + std::string(*answer));
+  if (!response->contains(R"("status":200)")) {
+    return Error(StatusCode::kInvalidArgument, "no user data stream: " + std::string(*response));
   }
   return stream;
 }

@@ -19,7 +19,7 @@
 namespace lockstep {
 
 // The most orders of one list: one that must be filled first, and two of which one will expire.
-inline constexpr std::size_t kMostListed = 3;
+inline constexpr std::size_t kMaxListed = 3;
 
 struct OrderList {
   struct ClientId {
@@ -36,15 +36,15 @@ struct OrderList {
   std::uint64_t id;
   std::uint64_t first_order;  // the ids of its orders follow each other
   std::int64_t created_ns;
-  std::int64_t locked;           // for its orders together, besides what each has locked itself
-  std::uint32_t account_symbol;  // slot
-  std::uint32_t orders[kMostListed];  // slots; 0: it has ended
+  std::int64_t locked;               // for its orders together, besides what each has locked itself
+  std::uint32_t account_symbol;      // slot
+  std::uint32_t orders[kMaxListed];  // slots; 0: it has ended
   std::uint8_t count;
   bool has_working;    // the others come in when the first order is filled
   bool pays;           // and sell what it has bought
   bool shares;         // the last two have one lock together, and one of them will expire
   ClientId client_id;  // of the list
-  ClientId order_ids[kMostListed];
+  ClientId order_ids[kMaxListed];
 
   // How snapshots and moves name it: 0: without a working order, 1: with one, 2: which pays the others.
   [[nodiscard]] std::uint8_t Working() const {
@@ -80,19 +80,19 @@ struct OrderList {
 class OrderLists {
  public:
   // An exchange may have one list for eight orders, and one more.
-  static constexpr std::uint32_t MostFor(std::uint32_t max_orders) { return max_orders / 8 + 1; }
+  static constexpr std::uint32_t MaxFor(std::uint32_t max_orders) { return max_orders / 8 + 1; }
   // The fewest orders for which it may have so many lists.
   static constexpr std::uint64_t OrdersFor(std::uint32_t lists) {
     return lists == 0 ? 0 : (std::uint64_t{lists} - 1) * 8;
   }
   static std::size_t ArenaBytes(std::uint32_t max_orders) {
-    return SlotPool<OrderList>::ArenaBytes(MostFor(max_orders)) +
-           HashIndex::ArenaBytes(2 * std::size_t{MostFor(max_orders)});
+    return SlotPool<OrderList>::ArenaBytes(MaxFor(max_orders)) +
+           HashIndex::ArenaBytes(2 * std::size_t{MaxFor(max_orders)});
   }
 
   OrderLists(Arena& arena, std::uint32_t max_orders, std::uint64_t seed)
-      : lists_(arena, MostFor(max_orders)),
-        index_(arena, 2 * std::size_t{MostFor(max_orders)}),
+      : lists_(arena, MaxFor(max_orders)),
+        index_(arena, 2 * std::size_t{MaxFor(max_orders)}),
         seed_(seed) {}
 
   void Reset() {

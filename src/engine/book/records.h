@@ -70,7 +70,7 @@ struct Order {
   std::uint8_t self_trade_prevention;
   std::uint8_t client_id_length;
   Stage stage : 7;
-  bool has_terms : 1;    // whether the tables of triggers have an entry for it
+  bool is_extended : 1;  // whether the tables of triggers have an entry for it
   std::uint16_t symbol;  // slot
   // ---- second line ----
   std::int64_t cumulative_quote;

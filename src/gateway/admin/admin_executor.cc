@@ -57,7 +57,7 @@ std::optional<StepOutcome> OutcomeOf(const PrivateEvent& event) {
       return outcome;
     }
     case sbe::MoveReport::sbeTemplateId():
-      outcome.move = MoveStateOf(event.message());
+      outcome.move = MigrationStateOf(event.message());
       return outcome;
     case sbe::Reject::sbeTemplateId():
       outcome.reason = Decode<sbe::Reject>(event.message()).reason();
@@ -78,20 +78,22 @@ std::optional<StepOutcome> OutcomeOf(const PrivateEvent& event) {
 
 }  // namespace
 
-AdminDesk::AdminDesk(SessionId session, const Parts& parts)
-    : session_(session), parts_(parts), acts_(parts.in_flight, *this, kAnswerBytes, parts.clock) {
+AdminExecutor::AdminExecutor(SessionId session, const Parts& parts)
+    : session_(session),
+      parts_(parts),
+      actions_(parts.in_flight, *this, kResponseBytes, parts.clock) {
   parts_.egress.Register(session_, *this);
 }
 
-AdminDesk::~AdminDesk() { parts_.egress.Remove(session_); }
+AdminExecutor::~AdminExecutor() { parts_.egress.Remove(session_); }
 
-void AdminDesk::Do(const ApiCall& call, AdminAct act, const AuditAttempt& intent) {
+void AdminExecutor::Do(const ApiCall& call, AdminAction action, const AuditAttempt& intent) {
   std::optional<ApiError> error;
   if (refusal_) {
     error = MakeError(*refusal_);
   } else if (in_flight() >= kMaxInFlight) {
     error = MakeError(ErrorKind::kBusy);
-  } else if (!act.rules_of.IsNone() && !rules_changing_.insert(act.rules_of.value()).second) {
+  } else if (!action.rules_of.IsNone() && !rules_changing_.insert(action.rules_of.value()).second) {
     error = MakeAdminError(AdminErrorKind::kRulesChanging);
   }
   if (error) {
@@ -99,10 +101,10 @@ void AdminDesk::Do(const ApiCall& call, AdminAct act, const AuditAttempt& intent
     call.Refuse(*error);
     return;
   }
-  ActInFlight& entry = *acts_.Add(call);
-  entry.outcomes.resize(act.steps.size());
-  entry.act = std::move(act);
-  entry.name = intent.act;
+  ActionInFlight& entry = *actions_.Add(call);
+  entry.outcomes.resize(action.steps.size());
+  entry.action = std::move(action);
+  entry.name = intent.action;
   entry.received_ns = call.received_ns;
   if (parts_.gate.is_clustered()) {
     entry.call = call;
@@ -113,9 +115,9 @@ void AdminDesk::Do(const ApiCall& call, AdminAct act, const AuditAttempt& intent
   });
 }
 
-void AdminDesk::OnIntent(const RequestKey& key, const Result<std::uint64_t>& number) {
-  const auto act = acts_.Find(key);
-  if (act == acts_.end()) {
+void AdminExecutor::OnIntent(const RequestKey& key, const Result<std::uint64_t>& number) {
+  const auto action = actions_.Find(key);
+  if (action == actions_.end()) {
     // The act was answered as unknown when storage failed, so it must not be done any more.
     if (number) {
       parts_.audit.Conclude({.intent = *number,
@@ -126,33 +128,33 @@ void AdminDesk::OnIntent(const RequestKey& key, const Result<std::uint64_t>& num
     return;
   }
   if (!number) {
-    Finish(act,
+    Finish(action,
            AnswerOf(MakeAdminError(AdminErrorKind::kAuditUnavailable, number.error().message())));
     return;
   }
-  act->intent = *number;
+  action->intent = *number;
   if (refusal_) {
-    Refuse(act, MakeError(*refusal_));
-  } else if (SendSteps(*act)) {
-    if (act->act.steps.empty()) {
-      Complete(act);
+    Refuse(action, MakeError(*refusal_));
+  } else if (SendSteps(*action)) {
+    if (action->action.steps.empty()) {
+      Complete(action);
     }
-  } else if (act->sent != 0) {
+  } else if (action->sent != 0) {
     unsent_.push_back(key);
-  } else if (parts_.gate.Admits(LeaderGate::Need::kCommands)) {
-    Refuse(act, MakeError(ErrorKind::kBusy));
+  } else if (parts_.gate.Admits(LeaderRouter::Need::kCommands)) {
+    Refuse(action, MakeError(ErrorKind::kBusy));
   } else {
-    LeaveToTheGate(*act);
-    acts_.Remove(act);
+    PassToLeaderRouter(*action);
+    actions_.Remove(action);
   }
 }
 
-bool AdminDesk::SendSteps(ActInFlight& act) {
-  for (; act.sent < act.act.steps.size(); ++act.sent) {
-    ActStep& step = act.act.steps[act.sent];
-    const auto written = parts_.in_flight.Send(act, [&] {
+bool AdminExecutor::SendSteps(ActionInFlight& action) {
+  for (; action.sent < action.action.steps.size(); ++action.sent) {
+    ActionStep& step = action.action.steps[action.sent];
+    const auto written = parts_.in_flight.Send(action, [&] {
       return parts_.ingress.SubmitCommand(step.command.bytes(), {session_, step.account},
-                                          act.received_ns);
+                                          action.received_ns);
     });
     if (written == CommandsInFlight::Written::kRingFull) {
       Count(parts_.counters.back_pressured);
@@ -161,12 +163,12 @@ bool AdminDesk::SendSteps(ActInFlight& act) {
       return false;
     }
     Count(parts_.counters.commands_accepted);
-    steps_[StepId(act.key.id, act.sent)] = {.act = act.key, .step = act.sent};
+    steps_[StepId(action.key.id, action.sent)] = {.action = action.key, .step = action.sent};
   }
   return true;
 }
 
-void AdminDesk::OnPrivateEvent(const PrivateEvent& event) {
+void AdminExecutor::OnPrivateEvent(const PrivateEvent& event) {
   if (!event.own) {
     return;
   }
@@ -180,30 +182,30 @@ void AdminDesk::OnPrivateEvent(const PrivateEvent& event) {
   }
   const StepPlace place = found->second;
   steps_.erase(found);
-  const auto act = acts_.Find(place.act);
-  if (act == acts_.end()) {
+  const auto action = actions_.Find(place.action);
+  if (action == actions_.end()) {
     return;
   }
-  act->outcomes[place.step] = *outcome;
-  if (++act->answered < act->act.steps.size()) {
-    act->result = WrittenCommand::Result::kPart;
+  action->outcomes[place.step] = *outcome;
+  if (++action->answered < action->action.steps.size()) {
+    action->result = WrittenCommand::Result::kPart;
   } else {
-    act->result = WrittenCommand::Result::kWhole;
-    complete_.push_back(act);
+    action->result = WrittenCommand::Result::kWhole;
+    complete_.push_back(action);
   }
 }
 
-void AdminDesk::FlushEvents() {
-  for (const Acts::Place act : std::exchange(complete_, {})) {
-    Complete(act);
+void AdminExecutor::FlushEvents() {
+  for (const Actions::Place action : std::exchange(complete_, {})) {
+    Complete(action);
   }
 }
 
-void AdminDesk::Complete(Acts::Place act) {
-  AuditOutcome told{.intent = act->intent, .result = "DONE"};
+void AdminExecutor::Complete(Actions::Place action) {
+  AuditOutcome told{.intent = action->intent, .result = "DONE"};
   std::vector<StepOutcome> outcomes;
   auto reason = sbe::RejectReason::NONE;
-  for (const auto& outcome : act->outcomes) {
+  for (const auto& outcome : action->outcomes) {
     outcomes.push_back(*outcome);
     told.position = std::max(told.position, outcome->position);
     told.already_applied = told.already_applied || outcome->already_applied || outcome->replayed;
@@ -212,88 +214,90 @@ void AdminDesk::Complete(Acts::Place act) {
     }
   }
   if (reason != sbe::RejectReason::NONE) {
-    const ApiError error = MakeAdminError(reason, act->act.what);
+    const ApiError error = MakeAdminError(reason, action->action.what);
     told.result = "REFUSED";
     told.code = error.code;
     told.reason = error.message;
     parts_.audit.Conclude(told);
-    Finish(act, AnswerOf(error));
+    Finish(action, AnswerOf(error));
     return;
   }
   parts_.audit.Conclude(told);
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.BeginObject();
-  json.Field("act", act->name);
-  act->act.write_answer(json, outcomes);
+  json.Field("act", action->name);
+  action->action.write_response(json, outcomes);
   if (told.position != 0) {
     json.Field("position", told.position);
   }
-  json.Field("audit", act->intent);
+  json.Field("audit", action->intent);
   json.EndObject();
-  Finish(act, std::move(answer));
+  Finish(action, std::move(response));
 }
 
-void AdminDesk::Refuse(Acts::Place act, const ApiError& error) {
+void AdminExecutor::Refuse(Actions::Place action, const ApiError& error) {
   parts_.audit.Conclude(
-      {.intent = act->intent, .result = "REFUSED", .code = error.code, .reason = error.message});
-  Finish(act, AnswerOf(error));
+      {.intent = action->intent, .result = "REFUSED", .code = error.code, .reason = error.message});
+  Finish(action, AnswerOf(error));
 }
 
-void AdminDesk::Finish(Acts::Place act, ApiAnswer answer) {
-  rules_changing_.erase(act->act.rules_of.value());
-  acts_.Answer(act, std::move(answer));
+void AdminExecutor::Finish(Actions::Place action, ApiResponse response) {
+  rules_changing_.erase(action->action.rules_of.value());
+  actions_.Answer(action, std::move(response));
 }
 
-void AdminDesk::OnTick() {
+void AdminExecutor::OnTick() {
   for (const RequestKey& key : std::exchange(unsent_, {})) {
-    const auto act = acts_.Find(key);
-    if (act != acts_.end() && !SendSteps(*act)) {
+    const auto action = actions_.Find(key);
+    if (action != actions_.end() && !SendSteps(*action)) {
       unsent_.push_back(key);
     }
   }
-  acts_.ForgetOldAnswers();
+  actions_.ForgetOldResponses();
 }
 
 // ---- when this node has stopped leading, or its storage has failed ----
 
-void AdminDesk::OnFate(Fate fate, Acts::Table::Commands& acts) {
-  for (ActInFlight& act : acts) {
-    for (std::size_t step = 0; step < act.sent; ++step) {
-      steps_.erase(StepId(act.key.id, step));
+void AdminExecutor::OnResolution(Resolution resolution, Actions::Table::Commands& actions) {
+  for (ActionInFlight& action : actions) {
+    for (std::size_t step = 0; step < action.sent; ++step) {
+      steps_.erase(StepId(action.key.id, step));
     }
-    if (fate == Fate::kNeverHappened) {
-      LeaveToTheGate(act);
+    if (resolution == Resolution::kNeverHappened) {
+      PassToLeaderRouter(action);
     } else {
-      AnswerAsUnknown(act);
+      AnswerAsUnknown(action);
     }
   }
 }
 
-void AdminDesk::LeaveToTheGate(ActInFlight& act) {
+void AdminExecutor::PassToLeaderRouter(ActionInFlight& action) {
   const ApiError error = MakeError(ErrorKind::kNoLeader);
-  parts_.audit.Conclude({.intent = act.intent,
+  parts_.audit.Conclude({.intent = action.intent,
                          .result = "REFUSED",
                          .code = error.code,
                          .reason = "this node does not lead"});
-  rules_changing_.erase(act.act.rules_of.value());
-  const std::int64_t until_ns = parts_.in_flight.HeldUntil(act);
-  for (const auto& waiter : acts_.Release(act)) {
-    ApiCall call = *act.call;
+  rules_changing_.erase(action.action.rules_of.value());
+  const std::int64_t until_ns = parts_.in_flight.HeldUntil(action);
+  for (const auto& waiter : actions_.Release(action)) {
+    ApiCall call = *action.call;
     call.reply = waiter;
     // It cannot be served here later: the intent's line already has its outcome.
-    parts_.gate.Divert(call, LeaderGate::Need::kCommands, nullptr, until_ns);
+    parts_.gate.Divert(call, LeaderRouter::Need::kCommands, nullptr, until_ns);
   }
 }
 
-void AdminDesk::AnswerAsUnknown(ActInFlight& act) {
+void AdminExecutor::AnswerAsUnknown(ActionInFlight& action) {
   const ApiError error = MakeError(ErrorKind::kTimeout);
-  if (act.intent != 0) {
-    parts_.audit.Conclude(
-        {.intent = act.intent, .result = "UNKNOWN", .code = error.code, .reason = error.message});
+  if (action.intent != 0) {
+    parts_.audit.Conclude({.intent = action.intent,
+                           .result = "UNKNOWN",
+                           .code = error.code,
+                           .reason = error.message});
   }
-  rules_changing_.erase(act.act.rules_of.value());
-  SendToAll(acts_.Release(act), AnswerOf(error));
+  rules_changing_.erase(action.action.rules_of.value());
+  SendToAll(actions_.Release(action), AnswerOf(error));
 }
 
 }  // namespace lockstep

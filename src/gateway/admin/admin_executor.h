@@ -38,8 +38,8 @@
 
 namespace lockstep {
 
-struct ActInFlight : SignedRequest {
-  AdminAct act;
+struct ActionInFlight : SignedRequest {
+  AdminAction action;
   std::string_view name;
   std::int64_t received_ns = 0;
   std::uint64_t intent = 0;  // number of its line in the audit log; 0: not durable yet
@@ -49,7 +49,7 @@ struct ActInFlight : SignedRequest {
   std::optional<ApiCall> call;  // to send it elsewhere; in a cluster only
 };
 
-class AdminDesk final : public EgressSession, private CommandTable<ActInFlight>::User {
+class AdminExecutor final : public EgressSession, private CommandTable<ActionInFlight>::User {
  public:
   struct Parts {
     IngressAdapter& ingress;
@@ -58,22 +58,22 @@ class AdminDesk final : public EgressSession, private CommandTable<ActInFlight>:
     const Clock& clock;
     GatewayCounters& counters;
     CommandsInFlight& in_flight;
-    LeaderGate& gate;
+    LeaderRouter& gate;
   };
   static constexpr std::size_t kMaxInFlight = 1'024;
-  static constexpr std::size_t kAnswerBytes = std::size_t{8} << 20U;  // some 16,000 answers
+  static constexpr std::size_t kResponseBytes = std::size_t{8} << 20U;  // some 16,000 answers
 
-  AdminDesk(SessionId session, const Parts& parts);
-  ~AdminDesk() override;
-  AdminDesk(const AdminDesk&) = delete;
-  AdminDesk& operator=(const AdminDesk&) = delete;
+  AdminExecutor(SessionId session, const Parts& parts);
+  ~AdminExecutor() override;
+  AdminExecutor(const AdminExecutor&) = delete;
+  AdminExecutor& operator=(const AdminExecutor&) = delete;
 
   // Answers a request that is known here: at once, or together with the first. False: it is new.
-  [[nodiscard]] bool AnswerKnown(const ApiCall& call) { return acts_.AnswerKnown(call); }
+  [[nodiscard]] bool AnswerKnown(const ApiCall& call) { return actions_.AnswerKnown(call); }
 
   // Answers `call`, later or at once when it cannot be done. `intent`: what the audit log says of
   // it. Requires !AnswerKnown(call).
-  void Do(const ApiCall& call, AdminAct act, const AuditAttempt& intent);
+  void Do(const ApiCall& call, AdminAction action, const AuditAttempt& intent);
 
   // From now on new acts are answered with `error`. Nothing: they are accepted again.
   void SetRefusal(std::optional<ErrorKind> error) { refusal_ = error; }
@@ -82,40 +82,40 @@ class AdminDesk final : public EgressSession, private CommandTable<ActInFlight>:
   // A few times a second.
   void OnTick();
 
-  [[nodiscard]] std::size_t in_flight() const { return acts_.in_flight(); }
+  [[nodiscard]] std::size_t in_flight() const { return actions_.in_flight(); }
 
   void OnPrivateEvent(const PrivateEvent& event) override;
   void FlushEvents() override;
 
  private:
-  using Acts = SignedRequests<ActInFlight>;
+  using Actions = SignedRequests<ActionInFlight>;
   struct IdHash {
     std::size_t operator()(const RequestId& id) const { return id.high ^ id.low; }
   };
   struct StepPlace {
-    RequestKey act;
+    RequestKey action;
     std::size_t step;
   };
 
   void OnIntent(const RequestKey& key, const Result<std::uint64_t>& number);
   // Sends the steps that have not been sent. False: not all of them yet.
-  bool SendSteps(ActInFlight& act);
+  bool SendSteps(ActionInFlight& action);
   // All steps have their outcome.
-  void Complete(Acts::Place act);
+  void Complete(Actions::Place action);
   // Before any step was sent.
-  void Refuse(Acts::Place act, const ApiError& error);
-  void Finish(Acts::Place act, ApiAnswer answer);
-  void OnFate(Fate fate, Acts::Table::Commands& acts) override;
+  void Refuse(Actions::Place action, const ApiError& error);
+  void Finish(Actions::Place action, ApiResponse response);
+  void OnResolution(Resolution resolution, Actions::Table::Commands& actions) override;
   // No step has happened, and none ever will.
-  void LeaveToTheGate(ActInFlight& act);
-  void AnswerAsUnknown(ActInFlight& act);
+  void PassToLeaderRouter(ActionInFlight& action);
+  void AnswerAsUnknown(ActionInFlight& action);
 
   SessionId session_;
   Parts parts_;
   std::optional<ErrorKind> refusal_;
-  Acts acts_;
+  Actions actions_;
   std::unordered_map<RequestId, StepPlace, IdHash> steps_;  // by the id of the step's command
-  std::vector<Acts::Place> complete_;                       // since the last flush
+  std::vector<Actions::Place> complete_;                    // since the last flush
   std::vector<RequestKey> unsent_;                    // with steps that the ring had no room for
   std::unordered_set<std::uint32_t> rules_changing_;  // symbols
 };

@@ -20,21 +20,21 @@
 namespace lockstep {
 namespace {
 
-class HttpAnswer final : public ApiReply {
+class HttpResponse final : public ApiReply {
  public:
   // `target`: path and query of the request, for a redirect.
-  HttpAnswer(std::shared_ptr<HttpResponder> responder, std::string target)
+  HttpResponse(std::shared_ptr<HttpResponder> responder, std::string target)
       : responder_(std::move(responder)), target_(std::move(target)) {}
 
-  void Send(ApiAnswer answer) override {
+  void Send(ApiResponse response) override {
     HttpReply reply;
-    reply.status = answer.status;
-    reply.body = std::move(answer.body);
-    if (answer.retry_after_s != 0) {
-      reply.headers.emplace_back("Retry-After", std::to_string(answer.retry_after_s));
+    reply.status = response.status;
+    reply.body = std::move(response.body);
+    if (response.retry_after_s != 0) {
+      reply.headers.emplace_back("Retry-After", std::to_string(response.retry_after_s));
     }
-    if (!answer.redirect_to.empty()) {
-      reply.headers.emplace_back("Location", answer.redirect_to + target_);
+    if (!response.redirect_to.empty()) {
+      reply.headers.emplace_back("Location", response.redirect_to + target_);
     }
     responder_->Send(std::move(reply));
   }
@@ -84,7 +84,7 @@ class AdminGateway::Impl final : public HttpHandler {
     const AdminEndpointMatch match = FindAdminEndpoint(request.method(), request.path());
     ApiCall call;
     call.received_ns = request.received_ns();
-    call.reply = std::make_shared<HttpAnswer>(
+    call.reply = std::make_shared<HttpResponse>(
         std::move(responder), gate_.is_clustered() ? TargetOf(request) : std::string());
     if (match.endpoint == nullptr) {
       call.Refuse(
@@ -126,7 +126,7 @@ class AdminGateway::Impl final : public HttpHandler {
       return;
     }
     call.identity = *received.identity();
-    if (!endpoint.act.empty() && desk_.AnswerKnown(call)) {
+    if (!endpoint.action.empty() && desk_.AnswerKnown(call)) {
       return;
     }
     if (gate_.Admits(NeedOf(endpoint))) {
@@ -143,28 +143,28 @@ class AdminGateway::Impl final : public HttpHandler {
 
   // In the audit log.
   static std::string_view NameOf(const AdminEndpoint& endpoint) {
-    return endpoint.act.empty() ? endpoint.path : endpoint.act;
+    return endpoint.action.empty() ? endpoint.path : endpoint.action;
   }
 
-  static LeaderGate::Need NeedOf(const AdminEndpoint& endpoint) {
-    return endpoint.act.empty() ? LeaderGate::Need::kLease : LeaderGate::Need::kCommands;
+  static LeaderRouter::Need NeedOf(const AdminEndpoint& endpoint) {
+    return endpoint.action.empty() ? LeaderRouter::Need::kLease : LeaderRouter::Need::kCommands;
   }
 
   void Serve(const AdminEndpoint& endpoint, const ApiCall& call, const AuditAttempt& attempt,
              ParameterReader& reader) {
-    if (endpoint.act.empty()) {
+    if (endpoint.action.empty()) {
       reads_.Answer(endpoint.id, call, reader);
     } else {
-      Act(endpoint, call, attempt, reader);
+      Action(endpoint, call, attempt, reader);
     }
   }
 
   void Resume(Waiting& waiting) {
-    if (!waiting.endpoint.act.empty() && desk_.AnswerKnown(waiting.call)) {
+    if (!waiting.endpoint.action.empty() && desk_.AnswerKnown(waiting.call)) {
       return;  // the same request came again meanwhile
     }
     const AuditAttempt attempt{.by = "HTTP",
-                               .act = NameOf(waiting.endpoint),
+                               .action = NameOf(waiting.endpoint),
                                .parameters = waiting.json,
                                .api_key = waiting.call.identity.api_key,
                                .account = waiting.call.identity.account,
@@ -173,19 +173,19 @@ class AdminGateway::Impl final : public HttpHandler {
     Serve(waiting.endpoint, waiting.call, attempt, reader);
   }
 
-  void Act(const AdminEndpoint& endpoint, const ApiCall& call, const AuditAttempt& attempt,
-           ParameterReader& reader) {
+  void Action(const AdminEndpoint& endpoint, const ApiCall& call, const AuditAttempt& attempt,
+              ParameterReader& reader) {
     if (endpoint.id == AdminEndpointId::kCreateSymbol) {
       CheckPlacement(reader);
     }
-    AdminAct act = MakeAct(
+    AdminAction action = MakeAction(
         {.endpoint = endpoint.id, .id = call.identity.request_id, .account = call.identity.account},
         reader, reference_);
     reader.CheckAllRead();
     if (reader.failed()) {
       Refuse(call, attempt, *reader.error());
     } else {
-      desk_.Do(call, std::move(act), attempt);
+      desk_.Do(call, std::move(action), attempt);
     }
   }
 
@@ -229,9 +229,9 @@ class AdminGateway::Impl final : public HttpHandler {
   GatewayCounters counters_;
   Authorization authorization_;
   CommandsInFlight& in_flight_;
-  LeaderGate& gate_;
+  LeaderRouter& gate_;
   AdminAudit audit_;
-  AdminDesk desk_;
+  AdminExecutor desk_;
   EngineQueries queries_;
   AdminReads reads_;
   std::shared_ptr<std::promise<void>> drained_;  // set while draining

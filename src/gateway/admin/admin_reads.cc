@@ -25,18 +25,18 @@ namespace {
 
 // An account, put together from three questions to the engine. The last one that is answered sends
 // it.
-struct AccountAnswer {
+struct AccountResponse {
   ApiCall call;
   AccountId account;
-  QueryAnswer status;
-  QueryAnswer balances;
-  QueryAnswer orders;
+  QueryResponse status;
+  QueryResponse balances;
+  QueryResponse orders;
   int open_questions = 3;
 };
 
-void WriteAccount(const AccountAnswer& from, const ReferenceData& reference) {
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+void WriteAccount(const AccountResponse& from, const ReferenceData& reference) {
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.BeginObject();
   json.Field("accountId", from.account.value());
   json.Field("status", AdminWordOf(from.status.account_status));
@@ -64,17 +64,17 @@ void WriteAccount(const AccountAnswer& from, const ReferenceData& reference) {
   }
   json.EndArray();
   json.EndObject();
-  from.call.reply->Send(std::move(answer));
+  from.call.reply->Send(std::move(response));
 }
 
-void OnAccountPart(AccountAnswer& answer, const ReferenceData& reference) {
-  if (--answer.open_questions != 0) {
+void OnAccountPart(AccountResponse& response, const ReferenceData& reference) {
+  if (--response.open_questions != 0) {
     return;
   }
-  if (answer.status.reason != sbe::RejectReason::NONE) {
-    answer.call.Refuse(MakeAdminError(answer.status.reason, "account"));
+  if (response.status.reason != sbe::RejectReason::NONE) {
+    response.call.Refuse(MakeAdminError(response.status.reason, "account"));
   } else {
-    WriteAccount(answer, reference);
+    WriteAccount(response, reference);
   }
 }
 
@@ -106,21 +106,21 @@ void AdminReads::Assets(const ApiCall& call, ParameterReader& reader) const {
   if (!IsComplete(call, reader)) {
     return;
   }
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.Objects(reference_.assets(), [&](const auto& one) { WriteAssetMembers(json, one.second); });
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 void AdminReads::FeeTiers(const ApiCall& call, ParameterReader& reader) const {
   if (!IsComplete(call, reader)) {
     return;
   }
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.Objects(reference_.fee_tiers(),
                [&](const auto& one) { WriteFeeTierMembers(json, one.second); });
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 void AdminReads::Symbols(const ApiCall& call, ParameterReader& reader) const {
@@ -128,8 +128,8 @@ void AdminReads::Symbols(const ApiCall& call, ParameterReader& reader) const {
   if (!IsComplete(call, reader)) {
     return;
   }
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.BeginArray();
   for (const auto& [id, symbol] : reference_.symbols()) {
     if (one == nullptr || one == &symbol) {
@@ -139,7 +139,7 @@ void AdminReads::Symbols(const ApiCall& call, ParameterReader& reader) const {
     }
   }
   json.EndArray();
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 void AdminReads::Account(const ApiCall& call, ParameterReader& reader) {
@@ -147,20 +147,20 @@ void AdminReads::Account(const ApiCall& call, ParameterReader& reader) {
   if (!IsComplete(call, reader)) {
     return;
   }
-  auto answer = std::make_shared<AccountAnswer>();
-  answer->call = call;
-  answer->account = account;
-  const auto into = [this, answer](QueryAnswer AccountAnswer::* part) {
-    return [this, answer, part](const QueryAnswer& told) {
-      (*answer).*part = told;
-      OnAccountPart(*answer, reference_);
+  auto response = std::make_shared<AccountResponse>();
+  response->call = call;
+  response->account = account;
+  const auto into = [this, response](QueryResponse AccountResponse::* part) {
+    return [this, response, part](const QueryResponse& told) {
+      (*response).*part = told;
+      OnAccountPart(*response, reference_);
     };
   };
   // If the engine is too busy for one question, refuse the request here: the answers to the other
   // questions will not complete it.
-  if (!queries_.AskAccount(account, call.received_ns, into(&AccountAnswer::status)) ||
-      !queries_.AskBalances(account, call.received_ns, into(&AccountAnswer::balances)) ||
-      !queries_.AskOpenOrderCount(account, call.received_ns, into(&AccountAnswer::orders))) {
+  if (!queries_.AskAccount(account, call.received_ns, into(&AccountResponse::status)) ||
+      !queries_.AskBalances(account, call.received_ns, into(&AccountResponse::balances)) ||
+      !queries_.AskOpenOrderCount(account, call.received_ns, into(&AccountResponse::orders))) {
     call.Refuse(MakeError(ErrorKind::kBusy));
   }
 }
@@ -171,7 +171,7 @@ void AdminReads::Transfers(const ApiCall& call, ParameterReader& reader) {
     return;
   }
   if (!queries_.AskTransfers(AccountId(), cluster, call.received_ns,
-                             [call](const QueryAnswer& told) {
+                             [call](const QueryResponse& told) {
                                call.reply->Send({.status = 200, .body = ToJson(told.transfers)});
                              })) {
     call.Refuse(MakeError(ErrorKind::kBusy));
@@ -204,7 +204,7 @@ void AdminReads::Moves(const ApiCall& call, ParameterReader& reader) {
   query.after = needs_rows ? query.after : UINT64_MAX;
   if (!queries_.AskMove(
           query, call.received_ns,
-          [this, call, is_history, place, symbol = query.symbol](const QueryAnswer& told) {
+          [this, call, is_history, place, symbol = query.symbol](const QueryResponse& told) {
             MoveRows rows = told.move;
             rows.process = process_;
             if (is_history) {
@@ -241,7 +241,7 @@ void AdminReads::Audit(const ApiCall& call, ParameterReader& reader) {
   const AuditRange range = ReadAuditRange(reader);
   if (IsComplete(call, reader)) {
     ReadAuditLines(audit_, loop_, range,
-                   [call](ApiAnswer answer) { call.reply->Send(std::move(answer)); });
+                   [call](ApiResponse response) { call.reply->Send(std::move(response)); });
   }
 }
 

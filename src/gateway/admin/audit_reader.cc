@@ -11,28 +11,28 @@ namespace lockstep {
 namespace {
 
 constexpr std::uint32_t kDefaultLines = 100;
-constexpr std::uint32_t kMostLines = 1'000;
+constexpr std::uint32_t kMaxLines = 1'000;
 
 }  // namespace
 
 AuditRange ReadAuditRange(ParameterReader& reader) {
   return {.from = static_cast<std::uint64_t>(reader.Integer("from").value_or(0)),
-          .limit = reader.Limit("limit", kDefaultLines, kMostLines)};
+          .limit = reader.Limit("limit", kDefaultLines, kMaxLines)};
 }
 
 void ReadAuditLines(AuditLog& audit, IoThread& loop, const AuditRange& range,
-                    std::function<void(ApiAnswer)> answer) {
+                    std::function<void(ApiResponse)> response) {
   audit.Read(
       range.from, range.limit,
-      [&loop, answer = std::move(answer)](const Result<std::vector<std::string>>& read) {
-        ApiAnswer lines;
+      [&loop, response = std::move(response)](const Result<std::vector<std::string>>& read) {
+        ApiResponse lines;
         if (!read) {
           lines = AnswerOf(MakeError(ErrorKind::kUnknown));
         } else {
           JsonWriter json(lines.body);
           json.List(*read, [&](const std::string& line) { json.Raw(line); });
         }
-        loop.Post([answer, lines = std::move(lines)]() mutable { answer(std::move(lines)); });
+        loop.Post([response, lines = std::move(lines)]() mutable { response(std::move(lines)); });
       });
 }
 

@@ -22,6 +22,6 @@ struct AuditRange {
 
 // Calls `answer` later, on the loop.
 void ReadAuditLines(AuditLog& audit, IoThread& loop, const AuditRange& range,
-                    std::function<void(ApiAnswer)> answer);
+                    std::function<void(ApiResponse)> response);
 
 }  // namespace lockstep

@@ -8,20 +8,20 @@
 
 namespace lockstep {
 
-AuditedActs::AuditedActs(const Surroundings& around)
+AuditedActions::AuditedActions(const Surroundings& around)
     : keys_(around.keys),
       endpoint_(around.endpoint),
       authorization_(around.keys, around.clock),
       audit_(around.audit, around.loop, around.clock) {}
 
-void AuditedActs::Refuse(HttpResponder& responder, const ApiError& error) {
+void AuditedActions::Refuse(HttpResponder& responder, const ApiError& error) {
   HttpReply reply;
   reply.status = error.status;
   AppendErrorJson(reply.body, error);
   responder.Send(std::move(reply));
 }
 
-ApiError AuditedActs::ErrorOf(const Status& status) {
+ApiError AuditedActions::ErrorOf(const Status& status) {
   ErrorKind kind = ErrorKind::kUnsupportedOperation;
   if (status.code() == StatusCode::kInvalidArgument) {
     kind = ErrorKind::kInvalidParameter;
@@ -33,8 +33,8 @@ ApiError AuditedActs::ErrorOf(const Status& status) {
   return error;
 }
 
-void AuditedActs::Admit(std::string_view name, const HttpRequest& request, HttpResponder& responder,
-                        const LetIn& let_in) {
+void AuditedActions::Admit(std::string_view name, const HttpRequest& request,
+                           HttpResponder& responder, const LetIn& let_in) {
   OperatorRequest received(request, name, endpoint_, authorization_, nothing_);
   const auto refuse = [&](const ApiError& why) {
     if (const auto key = keys_.Find(received.attempt().api_key)) {
@@ -50,18 +50,18 @@ void AuditedActs::Admit(std::string_view name, const HttpRequest& request, HttpR
   let_in(received.reader(), received.attempt(), refuse);
 }
 
-void AuditedActs::Show(std::string_view name, const HttpRequest& request, HttpResponder& responder,
-                       const std::function<void(ParameterReader&)>& answer) {
+void AuditedActions::Show(std::string_view name, const HttpRequest& request,
+                          HttpResponder& responder,
+                          const std::function<void(ParameterReader&)>& response) {
   Admit(name, request, responder,
-        [&](ParameterReader& reader, const AuditAttempt& /*attempt*/, const RefuseAct& /*refuse*/) {
-          answer(reader);
-        });
+        [&](ParameterReader& reader, const AuditAttempt& /*attempt*/,
+            const RefuseAction& /*refuse*/) { response(reader); });
 }
 
-void AuditedActs::Run(std::string_view name, const HttpRequest& request,
-                      const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare) {
+void AuditedActions::Run(std::string_view name, const HttpRequest& request,
+                         const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare) {
   Admit(name, request, *responder,
-        [&](ParameterReader& reader, const AuditAttempt& attempt, const RefuseAct& refuse) {
+        [&](ParameterReader& reader, const AuditAttempt& attempt, const RefuseAction& refuse) {
           Deed deed = prepare(reader);
           reader.CheckAllRead();
           if (reader.failed()) {
@@ -79,8 +79,8 @@ void AuditedActs::Run(std::string_view name, const HttpRequest& request,
         });
 }
 
-void AuditedActs::Do(std::string_view name, const Deed& deed, std::uint64_t intent,
-                     const std::shared_ptr<HttpResponder>& responder) {
+void AuditedActions::Do(std::string_view name, const Deed& deed, std::uint64_t intent,
+                        const std::shared_ptr<HttpResponder>& responder) {
   deed([this, name, intent, responder](const Result<std::string>& done) {
     if (!done) {
       const ApiError refusal = ErrorOf(done.error());
@@ -90,14 +90,14 @@ void AuditedActs::Do(std::string_view name, const Deed& deed, std::uint64_t inte
     }
     audit_.Conclude({.intent = intent, .result = "DONE"});
     HttpReply reply;
-    JsonWriter answer(reply.body);
-    answer.BeginObject();
-    answer.Field("act", name);
-    answer.Field("audit", intent);
+    JsonWriter response(reply.body);
+    response.BeginObject();
+    response.Field("act", name);
+    response.Field("audit", intent);
     if (!done->empty()) {
-      answer.Raw(*done);
+      response.Raw(*done);
     }
-    answer.EndObject();
+    response.EndObject();
     responder->Send(std::move(reply));
   });
 }

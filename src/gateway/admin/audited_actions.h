@@ -23,7 +23,7 @@
 
 namespace lockstep {
 
-class AuditedActs {
+class AuditedActions {
  public:
   struct Surroundings {
     const Clock& clock;
@@ -32,7 +32,7 @@ class AuditedActs {
     IoThread& loop;
     std::uint64_t endpoint;  // part of a request's id; each handler has its own number
   };
-  explicit AuditedActs(const Surroundings& around);
+  explicit AuditedActions(const Surroundings& around);
 
   // Called once, on the loop, with the outcome. The text holds JSON members for the answer, without
   // braces; it may be empty.
@@ -47,14 +47,14 @@ class AuditedActs {
   // For requests that only read: they are in the audit log only when they are refused. `answer` is
   // called during this call, or never.
   void Show(std::string_view name, const HttpRequest& request, HttpResponder& responder,
-            const std::function<void(ParameterReader&)>& answer);
+            const std::function<void(ParameterReader&)>& response);
 
   static void Refuse(HttpResponder& responder, const ApiError& error);
   [[nodiscard]] static ApiError ErrorOf(const Status& status);
 
  private:
-  using RefuseAct = std::function<void(const ApiError&)>;
-  using LetIn = std::function<void(ParameterReader&, const AuditAttempt&, const RefuseAct&)>;
+  using RefuseAction = std::function<void(const ApiError&)>;
+  using LetIn = std::function<void(ParameterReader&, const AuditAttempt&, const RefuseAction&)>;
   // Calls `let_in` if the sender may do this. Otherwise refuses the request.
   void Admit(std::string_view name, const HttpRequest& request, HttpResponder& responder,
              const LetIn& let_in);

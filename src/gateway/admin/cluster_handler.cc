@@ -26,11 +26,11 @@ constexpr std::uint64_t kEndpoint = 1'000;
 struct ClusterHandler::Look {
   std::string_view path;
   std::string_view name;
-  void (*answer)(ClusterControl& control, IoThread& trading, ParameterReader& reader,
-                 const std::shared_ptr<HttpResponder>& responder);
+  void (*response)(ClusterControl& control, IoThread& trading, ParameterReader& reader,
+                   const std::shared_ptr<HttpResponder>& responder);
 };
 
-struct ClusterHandler::Act {
+struct ClusterHandler::Action {
   std::string_view path;
   std::string_view name;  // in the audit log
   // Reads the parameters that it needs, and returns what is to be done.
@@ -92,14 +92,14 @@ void SendBackupData(ClusterControl& control, IoThread& trading, ParameterReader&
   const std::int64_t offset = reader.Integer("offset").value_or(0);
   reader.CheckAllRead();
   if (reader.failed()) {
-    return AuditedActs::Refuse(*responder, *reader.error());
+    return AuditedActions::Refuse(*responder, *reader.error());
   }
   control.ReadBackup(
       std::move(file), offset,
       [&trading, responder = responder](Result<std::string> bytes) mutable {
         trading.Post([responder = std::move(responder), bytes = std::move(bytes)]() mutable {
           if (!bytes) {
-            return AuditedActs::Refuse(*responder, AuditedActs::ErrorOf(bytes.error()));
+            return AuditedActions::Refuse(*responder, AuditedActions::ErrorOf(bytes.error()));
           }
           HttpReply reply;
           reply.body = std::move(*bytes);
@@ -114,53 +114,53 @@ void SendBackupData(ClusterControl& control, IoThread& trading, ParameterReader&
 ClusterHandler::ClusterHandler(const Surroundings& around)
     : trading_(around.trading),
       control_(around.control),
-      acts_({.clock = around.clock,
-             .keys = around.control.BelievedKeys(around.keys),
-             .audit = around.audit,
-             .loop = around.trading,
-             .endpoint = kEndpoint}) {}
+      actions_({.clock = around.clock,
+                .keys = around.control.BelievedKeys(around.keys),
+                .audit = around.audit,
+                .loop = around.trading,
+                .endpoint = kEndpoint}) {}
 
 void ClusterHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
-  static constexpr std::array kActs = {
-      Act{.path = "/cluster/v1/snapshot", .name = "TAKE_SNAPSHOT", .prepare = &Snapshot},
-      Act{.path = "/cluster/v1/step-down", .name = "STEP_DOWN", .prepare = &StepDown},
-      Act{.path = "/cluster/v1/crash", .name = "CRASH", .prepare = &Crash},
-      Act{.path = "/cluster/v1/purge", .name = "PURGE_LOG", .prepare = &Purge},
-      Act{.path = "/cluster/v1/rules", .name = "ACTIVATE_RULES", .prepare = &ActivateRules},
-      Act{.path = "/cluster/v1/recover", .name = "GIVE_UP_MEMBERS", .prepare = &GiveUpMembers},
-      Act{.path = "/cluster/v1/backup", .name = "BACK_UP", .prepare = &Backup},
-      Act{.path = "/cluster/v1/backup/end", .name = "END_BACKUP", .prepare = &EndBackup},
+  static constexpr std::array kActions = {
+      Action{.path = "/cluster/v1/snapshot", .name = "TAKE_SNAPSHOT", .prepare = &Snapshot},
+      Action{.path = "/cluster/v1/step-down", .name = "STEP_DOWN", .prepare = &StepDown},
+      Action{.path = "/cluster/v1/crash", .name = "CRASH", .prepare = &Crash},
+      Action{.path = "/cluster/v1/purge", .name = "PURGE_LOG", .prepare = &Purge},
+      Action{.path = "/cluster/v1/rules", .name = "ACTIVATE_RULES", .prepare = &ActivateRules},
+      Action{.path = "/cluster/v1/recover", .name = "GIVE_UP_MEMBERS", .prepare = &GiveUpMembers},
+      Action{.path = "/cluster/v1/backup", .name = "BACK_UP", .prepare = &Backup},
+      Action{.path = "/cluster/v1/backup/end", .name = "END_BACKUP", .prepare = &EndBackup},
   };
   static constexpr std::array kLooks = {
-      Look{.path = "/cluster/v1/backup", .name = "READ_BACKUP", .answer = &ShowBackup},
-      Look{.path = "/cluster/v1/backup/data", .name = "READ_BACKUP", .answer = &SendBackupData},
+      Look{.path = "/cluster/v1/backup", .name = "READ_BACKUP", .response = &ShowBackup},
+      Look{.path = "/cluster/v1/backup/data", .name = "READ_BACKUP", .response = &SendBackupData},
   };
   if (request.path() == kStatusPath) {
     if (request.method() != HttpMethod::kGet) {
-      return AuditedActs::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+      return AuditedActions::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
     }
     HttpReply reply;
     reply.body = control_.StatusJson();
     return responder->Send(std::move(reply));
   }
-  const auto act = std::ranges::find(kActs, request.path(), &Act::path);
+  const auto action = std::ranges::find(kActions, request.path(), &Action::path);
   const auto look = std::ranges::find(kLooks, request.path(), &Look::path);
-  if (act != kActs.end() && request.method() == HttpMethod::kPost) {
-    return acts_.Run(act->name, request, responder, [this, act](ParameterReader& reader) {
-      return [deed = act->prepare(control_, reader)](const AuditedActs::Finish& finish) {
+  if (action != kActions.end() && request.method() == HttpMethod::kPost) {
+    return actions_.Run(action->name, request, responder, [this, action](ParameterReader& reader) {
+      return [deed = action->prepare(control_, reader)](const AuditedActions::Finish& finish) {
         const Status done = deed();
         finish(done.ok() ? Result<std::string>() : std::unexpected(done));
       };
     });
   }
   if (look != kLooks.end() && request.method() == HttpMethod::kGet) {
-    return acts_.Show(look->name, request, *responder, [&](ParameterReader& reader) {
-      look->answer(control_, trading_, reader, responder);
+    return actions_.Show(look->name, request, *responder, [&](ParameterReader& reader) {
+      look->response(control_, trading_, reader, responder);
     });
   }
-  AuditedActs::Refuse(*responder, MakeError(act == kActs.end() && look == kLooks.end()
-                                                ? ErrorKind::kNotFound
-                                                : ErrorKind::kMethodNotAllowed));
+  AuditedActions::Refuse(*responder, MakeError(action == kActions.end() && look == kLooks.end()
+                                                   ? ErrorKind::kNotFound
+                                                   : ErrorKind::kMethodNotAllowed));
 }
 
 }  // namespace lockstep

@@ -43,12 +43,12 @@ class ClusterHandler final : public HttpHandler {
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 
  private:
-  struct Act;
+  struct Action;
   struct Look;
 
   IoThread& trading_;
   ClusterControl& control_;
-  AuditedActs acts_;
+  AuditedActions actions_;
 };
 
 }  // namespace lockstep

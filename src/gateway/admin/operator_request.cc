@@ -8,7 +8,7 @@
 
 namespace lockstep {
 
-OperatorRequest::OperatorRequest(const HttpRequest& request, std::string_view act,
+OperatorRequest::OperatorRequest(const HttpRequest& request, std::string_view action,
                                  std::uint64_t endpoint, const Authorization& authorization,
                                  const ReferenceData& reference)
     : reader_(parameters_, reference) {
@@ -23,7 +23,7 @@ OperatorRequest::OperatorRequest(const HttpRequest& request, std::string_view ac
       .permissions = kPermissionAdmin, .endpoint = endpoint, .peer = request.peer_address()};
   identity_ = authorization.Check(text, headers, demand, request.received_ns(), reader_);
   attempt_ = {.by = "HTTP",
-              .act = act,
+              .action = action,
               .parameters = json_,
               .api_key = sender_,
               .account = identity_ ? identity_->account : AccountId(),

@@ -21,7 +21,7 @@ class OperatorRequest {
  public:
   // Checks signature, time and the permission ADMIN. `act`: its name in the audit log, which
   // outlives this. `endpoint`: part of the request's id.
-  OperatorRequest(const HttpRequest& request, std::string_view act, std::uint64_t endpoint,
+  OperatorRequest(const HttpRequest& request, std::string_view action, std::uint64_t endpoint,
                   const Authorization& authorization, const ReferenceData& reference);
   OperatorRequest(const OperatorRequest&) = delete;
   OperatorRequest& operator=(const OperatorRequest&) = delete;

@@ -18,38 +18,39 @@ namespace {
 constexpr std::string_view kPath = "/node/v1/revocation";
 // Part of a request's id; no other handler has the same.
 constexpr std::uint64_t kRevocationEndpoint = 3'000;
-constexpr std::size_t kMostWaiting = 1'000;
+constexpr std::size_t kMaxWaiting = 1'000;
 
 }  // namespace
 
 RevocationHandler::RevocationHandler(const Surroundings& around)
     : loop_(around.loop),
       revoked_(around.revoked),
-      acts_({.clock = around.clock,
-             .keys = around.keys,
-             .audit = around.audit,
-             .loop = around.loop,
-             .endpoint = kRevocationEndpoint}) {}
+      actions_({.clock = around.clock,
+                .keys = around.keys,
+                .audit = around.audit,
+                .loop = around.loop,
+                .endpoint = kRevocationEndpoint}) {}
 
 void RevocationHandler::Handle(const HttpRequest& request,
                                std::shared_ptr<HttpResponder> responder) {
   if (request.path() != kPath || request.method() != HttpMethod::kPost) {
-    return AuditedActs::Refuse(
+    return AuditedActions::Refuse(
         *responder,
         MakeError(request.path() == kPath ? ErrorKind::kMethodNotAllowed : ErrorKind::kNotFound));
   }
-  acts_.Run("REVOKE_KEY", request, responder, [this](ParameterReader& reader) {
+  actions_.Run("REVOKE_KEY", request, responder, [this](ParameterReader& reader) {
     std::string key(reader.Mandatory("key"));
     if (!reader.failed() && !IsApiKeyFormat(key)) {
       reader.Fail(ErrorKind::kIllegalCharacters, "key", kApiKeyRange);
     }
-    return [this, key = std::move(key)](const AuditedActs::Finish& finish) { Revoke(key, finish); };
+    return
+        [this, key = std::move(key)](const AuditedActions::Finish& finish) { Revoke(key, finish); };
   });
 }
 
-void RevocationHandler::Revoke(const std::string& key, const AuditedActs::Finish& finish) {
+void RevocationHandler::Revoke(const std::string& key, const AuditedActions::Finish& finish) {
   if (!disk_) {
-    disk_.emplace("revocations", ThreadKind::kPrompt, kMostWaiting);
+    disk_.emplace("revocations", ThreadKind::kPrompt, kMaxWaiting);
   }
   // `finish` goes back to the loop, which alone may destroy it.
   const bool taken = disk_->TryPost([this, key, waiting = finish]() mutable {

@@ -36,11 +36,11 @@ class RevocationHandler final : public HttpHandler {
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 
  private:
-  void Revoke(const std::string& key, const AuditedActs::Finish& finish);
+  void Revoke(const std::string& key, const AuditedActions::Finish& finish);
 
   IoThread& loop_;
   RevokedKeys& revoked_;
-  AuditedActs acts_;
+  AuditedActions actions_;
   std::optional<WorkQueue> disk_;
 };
 

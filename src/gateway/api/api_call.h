@@ -29,7 +29,7 @@ struct LogStamps {
   std::int64_t matched_ns = 0;
 };
 
-struct ApiAnswer {
+struct ApiResponse {
   unsigned status = 200;
   std::string body;  // one JSON value: the result, or {"code":…,"msg":…}
   std::optional<OrderCounts> order_counts = std::nullopt;
@@ -42,10 +42,10 @@ struct ApiAnswer {
   LogStamps log = {};
 };
 
-[[nodiscard]] inline ApiAnswer AnswerOf(const ApiError& error) {
-  ApiAnswer answer{.status = error.status, .body = {}};
-  AppendErrorJson(answer.body, error);
-  return answer;
+[[nodiscard]] inline ApiResponse AnswerOf(const ApiError& error) {
+  ApiResponse response{.status = error.status, .body = {}};
+  AppendErrorJson(response.body, error);
+  return response;
 }
 
 // The way of the answer to the client. If it is destroyed without an answer, the transport answers
@@ -53,7 +53,7 @@ struct ApiAnswer {
 class ApiReply {
  public:
   virtual ~ApiReply() = default;
-  virtual void Send(ApiAnswer answer) = 0;  // call once, on the trading loop
+  virtual void Send(ApiResponse response) = 0;  // call once, on the trading loop
 };
 
 // The sender of a request, by its signature or token. Without a signature the account is none.

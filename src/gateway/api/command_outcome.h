@@ -40,7 +40,7 @@ struct SentTransfer {
 };
 
 // What a ChangeHolding has left.
-struct ChangedHolding {
+struct ChangedPosition {
   int leverage = 0;
   std::int64_t position = 0;  // of the log entry
 };
@@ -58,7 +58,7 @@ struct CommandOutcome {
   std::optional<Replayed> replayed;
   std::optional<MissingFunds> missing;  // then the order may come again
   std::optional<SentTransfer> transfer;
-  std::optional<ChangedHolding> holding;
+  std::optional<ChangedPosition> holding;
   bool has_posted = false;  // a price
 
   // Adds one private event of the command. Events are added in their order.

@@ -60,9 +60,9 @@ bool EngineQueries::AskOpenOrderCount(AccountId account, std::int64_t received_n
              std::move(done));
 }
 
-bool EngineQueries::AskHoldings(AccountId account, std::int64_t received_ns, Done done) {
+bool EngineQueries::AskPositions(AccountId account, std::int64_t received_ns, Done done) {
   const RequestId id{0, ++last_id_};
-  return Ask(account, CommandBytes::Query(QueryKind::kHoldings, id), received_ns, std::move(done));
+  return Ask(account, CommandBytes::Query(QueryKind::kPositions, id), received_ns, std::move(done));
 }
 
 bool EngineQueries::AskTransfers(AccountId account, std::string_view cluster,
@@ -77,7 +77,7 @@ bool EngineQueries::AskMove(const MoveQuery& query, std::int64_t received_ns, Do
   return Ask(AccountId(), CommandBytes::QueryMove(query, id), received_ns, std::move(done));
 }
 
-MoveState MoveStateOf(std::span<const std::byte> report) {
+MigrationState MigrationStateOf(std::span<const std::byte> report) {
   auto codec = Decode<sbe::MoveReport>(report);
   return {.role = sbe::SymbolRole::c_str(codec.role()),
           .number = codec.number(),
@@ -94,46 +94,46 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
   if (!event.own || !event.answers_query || found == asked_.end()) {
     return;
   }
-  QueryAnswer& answer = found->second.answer;
+  QueryResponse& response = found->second.response;
   switch (event.template_id) {
     case sbe::BalanceRow::sbeTemplateId(): {
       auto row = Decode<sbe::BalanceRow>(event.message());
-      answer.balances.push_back(
+      response.balances.push_back(
           {.asset = AssetId(row.asset()), .free = row.free(), .locked = row.locked()});
       break;
     }
     case sbe::AccountTerms::sbeTemplateId(): {
       const auto terms = Decode<sbe::AccountTerms>(event.message());
-      answer.terms = {.tier = terms.tier(),
-                      .volume = terms.volume(),
-                      .maker_fee_ppm = terms.makerFeePpm(),
-                      .taker_fee_ppm = terms.takerFeePpm(),
-                      .has_own_fees = terms.hasOwnFees() != 0,
-                      .trade_group = terms.tradeGroup()};
+      response.terms = {.tier = terms.tier(),
+                        .volume = terms.volume(),
+                        .maker_fee_ppm = terms.makerFeePpm(),
+                        .taker_fee_ppm = terms.takerFeePpm(),
+                        .has_own_fees = terms.hasOwnFees() != 0,
+                        .trade_group = terms.tradeGroup()};
       break;
     }
     case sbe::ExecutionReport::sbeTemplateId(): {
       auto report = Decode<sbe::ExecutionReport>(event.message());
-      answer.order = OrderOf(report);
+      response.order = OrderOf(report);
       break;
     }
     case sbe::AccountDefinition::sbeTemplateId():
-      answer.account_status = Decode<sbe::AccountDefinition>(event.message()).status();
+      response.account_status = Decode<sbe::AccountDefinition>(event.message()).status();
       break;
     case sbe::TransferPair::sbeTemplateId(): {
       auto pair = Decode<sbe::TransferPair>(event.message());
-      answer.transfers.clusters.push_back({.cluster = pair.getClusterAsString(),
-                                           .last_sent = pair.lastSent(),
-                                           .settled_sent = pair.settledSent(),
-                                           .last_received = pair.lastReceived(),
-                                           .settled_received = pair.settledReceived(),
-                                           .open = pair.openCount(),
-                                           .refused = pair.refusedCount()});
+      response.transfers.clusters.push_back({.cluster = pair.getClusterAsString(),
+                                             .last_sent = pair.lastSent(),
+                                             .settled_sent = pair.settledSent(),
+                                             .last_received = pair.lastReceived(),
+                                             .settled_received = pair.settledReceived(),
+                                             .open = pair.openCount(),
+                                             .refused = pair.refusedCount()});
       break;
     }
     case sbe::TransferRow::sbeTemplateId(): {
       auto row = Decode<sbe::TransferRow>(event.message());
-      answer.transfers.transfers.push_back(
+      response.transfers.transfers.push_back(
           {.cluster = row.getClusterAsString(),
            .number = row.number(),
            .account = row.header().account(),
@@ -147,30 +147,30 @@ void EngineQueries::OnPrivateEvent(const PrivateEvent& event) {
       break;
     }
     case sbe::MoveReport::sbeTemplateId():
-      answer.move.state = MoveStateOf(event.message());
+      response.move.state = MigrationStateOf(event.message());
       break;
     case sbe::SymbolPart::sbeTemplateId(): {
       auto row = Decode<sbe::SymbolPart>(event.message());
-      answer.move.rows.push_back(
+      response.move.rows.push_back(
           HexEncode(std::as_bytes(std::span(std::as_const(row).part(), kSymbolPartBytes))));
-      answer.move.after = row.place();
+      response.move.after = row.place();
       break;
     }
     case sbe::QueryEnd::sbeTemplateId(): {
       auto end = Decode<sbe::QueryEnd>(event.message());
-      answer.reason = end.reason();
-      answer.rows = end.rows();
-      answer.more = end.more() != 0;
-      answer.time_ns = end.header().timestampNs();
-      answer.transfers.more = answer.more;
-      answer.move.more = answer.more;
-      answer.move.position = end.header().position();
+      response.reason = end.reason();
+      response.rows = end.rows();
+      response.more = end.more() != 0;
+      response.time_ns = end.header().timestampNs();
+      response.transfers.more = response.more;
+      response.move.more = response.more;
+      response.move.position = end.header().position();
       complete_.push_back(std::move(found->second));
       asked_.erase(found);
       break;
     }
     default:
-      answer.holdings.Add(event.template_id, event.message());
+      response.holdings.Add(event.template_id, event.message());
       break;
   }
 }
@@ -180,7 +180,7 @@ void EngineQueries::FlushEvents() {
   const auto complete = std::move(complete_);
   complete_.clear();
   for (const Asked& asked : complete) {
-    asked.done(asked.answer);
+    asked.done(asked.response);
   }
 }
 

@@ -35,7 +35,7 @@ struct BalanceOfAsset {
   std::int64_t locked = 0;
 };
 
-struct QueryAnswer {
+struct QueryResponse {
   std::vector<BalanceOfAsset> balances;  // except those that are 0; by asset
   TermsInfo terms;                       // with the balances
   std::optional<StoredOrder> order;
@@ -46,15 +46,15 @@ struct QueryAnswer {
   std::int64_t time_ns = 0;
   TransferList transfers;
   MoveRows move;
-  AccountHoldings holdings;
+  AccountPositions holdings;
 };
 
 // Of a MoveReport.
-[[nodiscard]] MoveState MoveStateOf(std::span<const std::byte> report);
+[[nodiscard]] MigrationState MigrationStateOf(std::span<const std::byte> report);
 
 class EngineQueries final : public EgressSession {
  public:
-  using Done = std::function<void(const QueryAnswer&)>;
+  using Done = std::function<void(const QueryResponse&)>;
 
   EngineQueries(SessionId session, IngressAdapter& ingress, EgressPublisher& egress,
                 GatewayCounters& counters);
@@ -73,7 +73,7 @@ class EngineQueries final : public EgressSession {
   [[nodiscard]] bool AskOpenOrderCount(AccountId account, std::int64_t received_ns, Done done);
 
   // Sets `holdings`.
-  [[nodiscard]] bool AskHoldings(AccountId account, std::int64_t received_ns, Done done);
+  [[nodiscard]] bool AskPositions(AccountId account, std::int64_t received_ns, Done done);
 
   // Sets `transfers`: those of one account, or of all (account 0), to and from one cluster, or all
   // (an empty name).
@@ -91,7 +91,7 @@ class EngineQueries final : public EgressSession {
  private:
   static constexpr std::size_t kMaxInFlight = 4'096;
   struct Asked {
-    QueryAnswer answer;
+    QueryResponse response;
     Done done;
   };
   [[nodiscard]] bool Ask(AccountId account, CommandBytes query, std::int64_t received_ns,

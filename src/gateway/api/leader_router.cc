@@ -11,16 +11,16 @@ namespace {
 constexpr std::uint32_t kRetryAfterS = 1;
 
 // {"code":…,"msg":…,"leader":…,…}
-ApiAnswer WithHint(const ApiError& error, const LeaderHint& hint) {
-  ApiAnswer answer = AnswerOf(error);
-  answer.body.back() = ',';
-  answer.body += LeaderJsonMembers(hint) + "}";
-  return answer;
+ApiResponse WithHint(const ApiError& error, const LeaderHint& hint) {
+  ApiResponse response = AnswerOf(error);
+  response.body.back() = ',';
+  response.body += LeaderJsonMembers(hint) + "}";
+  return response;
 }
 
 }  // namespace
 
-bool LeaderGate::Admits(Need need) const {
+bool LeaderRouter::Admits(Need need) const {
   if (cluster_ == nullptr) {
     return true;
   }
@@ -28,10 +28,10 @@ bool LeaderGate::Admits(Need need) const {
     return false;
   }
   return need == Need::kCommands ? cluster_->TakesCommands()
-                                 : cluster_->MayAnswerQueries(clock_.MonotonicNs());
+                                 : cluster_->MayResponseQueries(clock_.MonotonicNs());
 }
 
-bool LeaderGate::Redirect(const ApiCall& call) {
+bool LeaderRouter::Redirect(const ApiCall& call) {
   // A node that takes commands but has no lease may be the only one that leads.
   if (cluster_ == nullptr || cluster_->TakesCommands()) {
     return false;
@@ -42,20 +42,20 @@ bool LeaderGate::Redirect(const ApiCall& call) {
     return false;
   }
   Count(counters_.redirected);
-  ApiAnswer answer = WithHint(MakeError(ErrorKind::kNotLeader, hint.address->RestUrl()), hint);
-  answer.redirect_to = hint.address->RestUrl();
-  call.reply->Send(std::move(answer));
+  ApiResponse response = WithHint(MakeError(ErrorKind::kNotLeader, hint.address->RestUrl()), hint);
+  response.redirect_to = hint.address->RestUrl();
+  call.reply->Send(std::move(response));
   return true;
 }
 
-void LeaderGate::RefuseWithoutLeader(const ApiCall& call) {
+void LeaderRouter::RefuseWithoutLeader(const ApiCall& call) {
   Count(counters_.no_leader);
-  ApiAnswer answer = WithHint(MakeError(ErrorKind::kNoLeader), {.term = cluster_->term()});
-  answer.retry_after_s = kRetryAfterS;
-  call.reply->Send(std::move(answer));
+  ApiResponse response = WithHint(MakeError(ErrorKind::kNoLeader), {.term = cluster_->term()});
+  response.retry_after_s = kRetryAfterS;
+  call.reply->Send(std::move(response));
 }
 
-void LeaderGate::Hold(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns) {
+void LeaderRouter::Hold(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns) {
   const std::int64_t now_ns = clock_.MonotonicNs();
   if (held_.size() >= limits_.max_held) {
     RefuseWithoutLeader(call);
@@ -69,19 +69,19 @@ void LeaderGate::Hold(const ApiCall& call, Need need, Serve serve, std::int64_t 
                    .until_ns = std::min(until_ns, now_ns + limits_.hold_ns)});
 }
 
-void LeaderGate::Divert(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns) {
+void LeaderRouter::Divert(const ApiCall& call, Need need, Serve serve, std::int64_t until_ns) {
   if (!Redirect(call)) {
     Hold(call, need, std::move(serve), until_ns);
   }
 }
 
-void LeaderGate::OnApplied() {
+void LeaderRouter::OnApplied() {
   if (!held_.empty() && !std::exchange(review_is_due_, true)) {
     trading_.Post([this] { Review(); });
   }
 }
 
-void LeaderGate::Review() {
+void LeaderRouter::Review() {
   review_is_due_ = false;
   // `serve` may call Hold again.
   for (Held& held : std::exchange(held_, {})) {

@@ -25,29 +25,29 @@
 
 namespace lockstep {
 
-struct LeaderGateLimits {
+struct LeaderRouterLimits {
   // Some clients give up after 1 s.
   std::int64_t hold_ns = 800'000'000;
   std::size_t max_held = 16'384;
 };
 
-class LeaderGate {
+class LeaderRouter {
  public:
   // Commands need a node that takes them; questions need one that holds its lease too.
   enum class Need : std::uint8_t { kCommands, kLease };
   using Serve = std::function<void()>;
 
   // `cluster` null: the node is alone.
-  LeaderGate(ClusterMembership* cluster, const LeaderGateLimits& limits, const Clock& clock,
-             IoThread& trading, const CommandsInFlight& in_flight, ClusterCounters& counters)
+  LeaderRouter(ClusterMembership* cluster, const LeaderRouterLimits& limits, const Clock& clock,
+               IoThread& trading, const CommandsInFlight& in_flight, ClusterCounters& counters)
       : cluster_(cluster),
         limits_(limits),
         clock_(clock),
         trading_(trading),
         in_flight_(in_flight),
         counters_(counters) {}
-  LeaderGate(const LeaderGate&) = delete;
-  LeaderGate& operator=(const LeaderGate&) = delete;
+  LeaderRouter(const LeaderRouter&) = delete;
+  LeaderRouter& operator=(const LeaderRouter&) = delete;
 
   [[nodiscard]] bool is_clustered() const { return cluster_ != nullptr; }
   [[nodiscard]] ClusterMembership* cluster() const { return cluster_; }
@@ -79,12 +79,12 @@ class LeaderGate {
   void RefuseWithoutLeader(const ApiCall& call);
 
   ClusterMembership* const cluster_;
-  const LeaderGateLimits limits_;
+  const LeaderRouterLimits limits_;
   const Clock& clock_;
   IoThread& trading_;
   const CommandsInFlight& in_flight_;
   ClusterCounters& counters_;
-  RedirectMemory redirected_;
+  RedirectCache redirected_;
   std::vector<Held> held_;  // oldest first
   bool review_is_due_ = false;
 };

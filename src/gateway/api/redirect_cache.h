@@ -3,11 +3,11 @@
 //
 // The request itself cannot carry a counter: a Location has only an address and the signed query,
 // and plain HTTP clients add nothing when they follow it. But a request in a loop comes back byte
-// for byte, with the same request id, so the node can count it. After kMostTimes the request is
+// for byte, with the same request id, so the node can count it. After kMaxTimes the request is
 // held like one without a leader, until the leader changes or the hold ends with 503.
 //
 // Shape: a table by account and request id. Entries are forgotten after kMemoryNs, and above
-// kMostRequests the oldest first.
+// kMaxRequests the oldest first.
 //
 // Threads: the trading loop.
 #pragma once
@@ -21,13 +21,13 @@
 
 namespace lockstep {
 
-class RedirectMemory {
+class RedirectCache {
  public:
   // Twice, so that a client that could not reach the leader may ask once more.
-  static constexpr int kMostTimes = 2;
+  static constexpr int kMaxTimes = 2;
   // A loop of redirects takes milliseconds. A client that asks again later has a reason.
   static constexpr std::int64_t kMemoryNs = 2'000'000'000;
-  static constexpr std::size_t kMostRequests = 16'384;
+  static constexpr std::size_t kMaxRequests = 16'384;
 
   // Counts one more redirect of this request to this leader. False: it must not be redirected
   // again.
@@ -43,7 +43,7 @@ class RedirectMemory {
     if (sent.leader != leader) {
       sent = {.leader = leader, .times = 0};
     }
-    if (sent.times == kMostTimes) {
+    if (sent.times == kMaxTimes) {
       return false;
     }
     ++sent.times;
@@ -73,7 +73,7 @@ class RedirectMemory {
 
   void Forget(std::int64_t now_ns) {
     while (!oldest_first_.empty() &&
-           (oldest_first_.front().until_ns <= now_ns || oldest_first_.size() >= kMostRequests)) {
+           (oldest_first_.front().until_ns <= now_ns || oldest_first_.size() >= kMaxRequests)) {
       entries_.erase(oldest_first_.front().key);
       oldest_first_.pop_front();
     }

@@ -9,8 +9,8 @@ namespace {
 
 constexpr RequestId kId = {7, 1};
 
-TEST(RedirectMemory, ARequestGoesToALeaderTwiceAndToAnotherAnew) {
-  RedirectMemory memory;
+TEST(RedirectCache, ARequestGoesToALeaderTwiceAndToAnotherAnew) {
+  RedirectCache memory;
   EXPECT_TRUE(memory.Count(AccountId(1), kId, 2, 0));
   EXPECT_TRUE(memory.Count(AccountId(1), kId, 2, 1));
   EXPECT_FALSE(memory.Count(AccountId(1), kId, 2, 2));
@@ -21,16 +21,16 @@ TEST(RedirectMemory, ARequestGoesToALeaderTwiceAndToAnotherAnew) {
   EXPECT_FALSE(memory.Count(AccountId(1), kId, 3, 3));
 }
 
-TEST(RedirectMemory, ForgetsByTimeAndByNumber) {
-  RedirectMemory memory;
+TEST(RedirectCache, ForgetsByTimeAndByNumber) {
+  RedirectCache memory;
   EXPECT_TRUE(memory.Count(AccountId(1), kId, 2, 0));
   EXPECT_TRUE(memory.Count(AccountId(1), kId, 2, 0));
-  EXPECT_FALSE(memory.Count(AccountId(1), kId, 2, RedirectMemory::kMemoryNs - 1));
-  EXPECT_TRUE(memory.Count(AccountId(1), kId, 2, RedirectMemory::kMemoryNs));
-  for (std::uint64_t i = 0; i < 2 * RedirectMemory::kMostRequests; ++i) {
-    EXPECT_TRUE(memory.Count(AccountId(1), {i, 8}, 2, RedirectMemory::kMemoryNs));
+  EXPECT_FALSE(memory.Count(AccountId(1), kId, 2, RedirectCache::kMemoryNs - 1));
+  EXPECT_TRUE(memory.Count(AccountId(1), kId, 2, RedirectCache::kMemoryNs));
+  for (std::uint64_t i = 0; i < 2 * RedirectCache::kMaxRequests; ++i) {
+    EXPECT_TRUE(memory.Count(AccountId(1), {i, 8}, 2, RedirectCache::kMemoryNs));
   }
-  EXPECT_LE(memory.size(), RedirectMemory::kMostRequests);
+  EXPECT_LE(memory.size(), RedirectCache::kMaxRequests);
 }
 
 }  // namespace

@@ -76,7 +76,7 @@ std::unique_ptr<HttpHandler> RequestTraces::InFrontOf(HttpHandler& next) {
 
 void RequestTraces::Keep(Trace trace) {
   const std::lock_guard lock(mutex_);
-  if (traces_.size() == kMost) {
+  if (traces_.size() == kMax) {
     traces_.pop_front();
   }
   traces_.push_back(std::move(trace));

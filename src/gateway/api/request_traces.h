@@ -22,7 +22,7 @@ namespace lockstep {
 
 class RequestTraces final : public HttpHandler {
  public:
-  static constexpr std::size_t kMost = 4'096;  // the oldest is forgotten first
+  static constexpr std::size_t kMax = 4'096;  // the oldest is forgotten first
   static constexpr std::size_t kLongestId = 128;
   static constexpr std::string_view kIdHeader = "X-Request-Id";
   static constexpr std::string_view kTraceHeader = "X-Lockstep-Trace";

@@ -50,10 +50,10 @@ class RequestTracesTest : public ::testing::Test {
 };
 
 TEST_F(RequestTracesTest, KeepsWhatEachProcessNoted) {
-  const HttpReply answer =
+  const HttpReply response =
       Ask(*front_, FakeRequest("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost, "7c\"1e"));
-  ASSERT_EQ(answer.headers.size(), 1U);
-  const std::string& trace = answer.headers.front().second;
+  ASSERT_EQ(response.headers.size(), 1U);
+  const std::string& trace = response.headers.front().second;
   EXPECT_THAT(trace,
               ContainsRegex(R"(^\{"id":"7c\\"1e","request":"POST /api/v3/order","status":200,)"
                             R"("receivedNs":[0-9]+,"sentNs":[0-9]+,"next":\{"position":96\}\}$)"));
@@ -64,7 +64,7 @@ TEST_F(RequestTracesTest, KeepsWhatEachProcessNoted) {
 TEST_F(RequestTracesTest, ForgetsTheOldestAndKeepsNothingWithoutAName) {
   EXPECT_EQ(Ask(*front_, FakeRequest("/api/v3/order")).headers.front().second,
             R"({"position":96})");
-  for (std::size_t i = 0; i <= RequestTraces::kMost; ++i) {
+  for (std::size_t i = 0; i <= RequestTraces::kMax; ++i) {
     Ask(*front_, FakeRequest("/api/v3/order", HttpMethod::kPost, std::to_string(i)));
   }
   EXPECT_EQ(Ask(traces_, FakeRequest("/trace/v1?id=0")).status, 404U);

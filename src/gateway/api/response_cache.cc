@@ -19,7 +19,7 @@
 namespace lockstep {
 
 // The answer's text follows the record.
-struct AnswerMemory::Record {
+struct ResponseCache::Record {
   RequestKey key;
   std::int64_t until_ns;
   OrderCounts order_counts;
@@ -45,22 +45,22 @@ std::size_t OffsetOf(std::uint64_t slot) { return ((slot & UINT32_MAX) - 1) * kA
 
 }  // namespace
 
-AnswerMemory::AnswerMemory(std::size_t bytes)
+ResponseCache::ResponseCache(std::size_t bytes)
     : capacity_(bytes & ~(kAlignment - 1)),
       bytes_(std::make_unique_for_overwrite<std::byte[]>(capacity_)),
-      slots_(2 * std::bit_ceil(capacity_ / kLeastRecordBytes + 1)),
+      slots_(2 * std::bit_ceil(capacity_ / kMinRecordBytes + 1)),
       slot_mask_(slots_.size() - 1) {
   static_assert(std::is_trivially_copyable_v<Record> && alignof(Record) == kAlignment &&
-                sizeof(Record) <= kLeastRecordBytes);
+                sizeof(Record) <= kMinRecordBytes);
   LOCKSTEP_ASSERT(capacity_ / kAlignment < UINT32_MAX);
   KeepOutOfForks({bytes_.get(), capacity_});
 }
 
-AnswerMemory::Record& AnswerMemory::At(std::size_t offset) const {
+ResponseCache::Record& ResponseCache::At(std::size_t offset) const {
   return *std::launder(reinterpret_cast<Record*>(&bytes_[offset]));
 }
 
-std::optional<ApiAnswer> AnswerMemory::Find(const RequestKey& key) const {
+std::optional<ApiResponse> ResponseCache::Find(const RequestKey& key) const {
   const std::uint32_t hash = HashOf(key.id);
   for (std::size_t i = hash & slot_mask_; slots_[i] != 0; i = (i + 1) & slot_mask_) {
     if (slots_[i] >> 32U != hash) {
@@ -69,20 +69,22 @@ std::optional<ApiAnswer> AnswerMemory::Find(const RequestKey& key) const {
     const Record& record = At(OffsetOf(slots_[i]));
     if (record.key == key) {
       const auto* const text = reinterpret_cast<const char*>(&record + 1);
-      return ApiAnswer{.status = record.status,
-                       .body = std::string(text, record.text_bytes),
-                       .order_counts = record.has_order_counts ? std::optional(record.order_counts)
-                                                               : std::nullopt,
-                       .retry_after_s = record.retry_after_s};
+      return ApiResponse{.status = record.status,
+                         .body = std::string(text, record.text_bytes),
+                         .order_counts = record.has_order_counts
+                                             ? std::optional(record.order_counts)
+                                             : std::nullopt,
+                         .retry_after_s = record.retry_after_s};
     }
   }
   return std::nullopt;
 }
 
-void AnswerMemory::Keep(const RequestKey& key, const ApiAnswer& answer, std::int64_t until_ns) {
+void ResponseCache::Keep(const RequestKey& key, const ApiResponse& response,
+                         std::int64_t until_ns) {
   const std::size_t needed =
-      (sizeof(Record) + answer.body.size() + kAlignment - 1) & ~(kAlignment - 1);
-  const std::size_t bytes = std::max(needed, kLeastRecordBytes);
+      (sizeof(Record) + response.body.size() + kAlignment - 1) & ~(kAlignment - 1);
+  const std::size_t bytes = std::max(needed, kMinRecordBytes);
   if (bytes > capacity_) {
     return;
   }
@@ -90,19 +92,19 @@ void AnswerMemory::Keep(const RequestKey& key, const ApiAnswer& answer, std::int
   auto* const record =
       new (&bytes_[offset]) Record{.key = key,
                                    .until_ns = until_ns,
-                                   .order_counts = answer.order_counts.value_or(OrderCounts()),
+                                   .order_counts = response.order_counts.value_or(OrderCounts()),
                                    .bytes = static_cast<std::uint32_t>(bytes),
-                                   .text_bytes = static_cast<std::uint32_t>(answer.body.size()),
-                                   .retry_after_s = answer.retry_after_s,
-                                   .status = static_cast<std::uint16_t>(answer.status),
-                                   .has_order_counts = answer.order_counts.has_value()};
-  std::memcpy(record + 1, answer.body.data(), answer.body.size());
+                                   .text_bytes = static_cast<std::uint32_t>(response.body.size()),
+                                   .retry_after_s = response.retry_after_s,
+                                   .status = static_cast<std::uint16_t>(response.status),
+                                   .has_order_counts = response.order_counts.has_value()};
+  std::memcpy(record + 1, response.body.data(), response.body.size());
   end_ = offset + bytes;
   ++size_;
   Insert(SlotOf(key, offset));
 }
 
-std::size_t AnswerMemory::MakeRoom(std::size_t bytes) {
+std::size_t ResponseCache::MakeRoom(std::size_t bytes) {
   for (;;) {
     if (size_ == 0) {
       oldest_ = 0;
@@ -123,11 +125,11 @@ std::size_t AnswerMemory::MakeRoom(std::size_t bytes) {
   }
 }
 
-void AnswerMemory::Prefetch(RequestId id) const {
+void ResponseCache::Prefetch(RequestId id) const {
   __builtin_prefetch(&slots_[HashOf(id) & slot_mask_], 1);
 }
 
-void AnswerMemory::ForgetOldest() {
+void ResponseCache::ForgetOldest() {
   const Record& record = At(oldest_);
   Erase(SlotOf(record.key, oldest_));
   oldest_ += record.bytes;
@@ -144,13 +146,13 @@ void AnswerMemory::ForgetOldest() {
   }
 }
 
-void AnswerMemory::ForgetUntil(std::int64_t now_ns) {
+void ResponseCache::ForgetUntil(std::int64_t now_ns) {
   while (size_ > 0 && At(oldest_).until_ns <= now_ns) {
     ForgetOldest();
   }
 }
 
-void AnswerMemory::Insert(Slot slot) {
+void ResponseCache::Insert(Slot slot) {
   std::size_t i = HomeOf(slot);
   while (slots_[i] != 0) {
     i = (i + 1) & slot_mask_;
@@ -160,7 +162,7 @@ void AnswerMemory::Insert(Slot slot) {
 
 // Moves back the slots that the erased one had displaced, so that probing never ends too early at a
 // gap.
-void AnswerMemory::Erase(Slot slot) {
+void ResponseCache::Erase(Slot slot) {
   std::size_t hole = HomeOf(slot);
   while (slots_[hole] != slot) {
     LOCKSTEP_ASSERT(slots_[hole] != 0);

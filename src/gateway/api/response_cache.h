@@ -3,7 +3,7 @@
 // Shape: records one after the other in one block of memory that is used as a ring, and a table of
 // 64-bit slots (open addressing, linear probing) that finds them. Adding an answer, finding one and
 // forgetting the oldest each touch one line of the table and the record itself, even with millions
-// of records. Bounds: `bytes` for records. Each counts as at least kLeastRecordBytes, which also
+// of records. Bounds: `bytes` for records. Each counts as at least kMinRecordBytes, which also
 // limits the table. Memory is touched only when it is used.
 //
 // Threads: one.
@@ -28,21 +28,21 @@ struct RequestKey {
   friend bool operator==(const RequestKey&, const RequestKey&) = default;
 };
 
-class AnswerMemory {
+class ResponseCache {
  public:
-  static constexpr std::size_t kLeastRecordBytes = 512;
+  static constexpr std::size_t kMinRecordBytes = 512;
 
-  explicit AnswerMemory(std::size_t bytes);
+  explicit ResponseCache(std::size_t bytes);
 
   // Nothing: there is no answer, or it has been forgotten.
-  [[nodiscard]] std::optional<ApiAnswer> Find(const RequestKey& key) const;
+  [[nodiscard]] std::optional<ApiResponse> Find(const RequestKey& key) const;
 
   // Announces a Find for this request, so that the memory is in the cache by then.
   void Prefetch(RequestId id) const;
 
   // Forgets the oldest answers until there is room. Requires that the key has no answer yet. An
   // answer larger than the whole memory is not kept.
-  void Keep(const RequestKey& key, const ApiAnswer& answer, std::int64_t until_ns);
+  void Keep(const RequestKey& key, const ApiResponse& response, std::int64_t until_ns);
 
   // Forgets the answers whose time ends at `now_ns` or earlier.
   void ForgetUntil(std::int64_t now_ns);

@@ -18,8 +18,8 @@ RequestKey KeyOf(std::uint64_t number) {
   return {.account = number % 3, .id = {.high = number, .low = number * 7}};
 }
 
-TEST(AnswerMemory, GivesBackAllOfAnAnswer) {
-  AnswerMemory memory(4'096);
+TEST(ResponseCache, GivesBackAllOfAnAnswer) {
+  ResponseCache memory(4'096);
   EXPECT_FALSE(memory.Find(KeyOf(1)));
   memory.Keep(KeyOf(1),
               {.status = 429,
@@ -42,8 +42,8 @@ TEST(AnswerMemory, GivesBackAllOfAnAnswer) {
   EXPECT_FALSE(second->order_counts);
 }
 
-TEST(AnswerMemory, TellsRequestsOfTheSameHashApart) {
-  AnswerMemory memory(4'096);
+TEST(ResponseCache, TellsRequestsOfTheSameHashApart) {
+  ResponseCache memory(4'096);
   const RequestKey one{.account = 1, .id = {.high = 2, .low = 1}};
   const RequestKey other{.account = 2, .id = {.high = 1, .low = 1}};
   memory.Keep(one, {.body = "one"}, 100);
@@ -55,8 +55,8 @@ TEST(AnswerMemory, TellsRequestsOfTheSameHashApart) {
   EXPECT_EQ(memory.Find(other)->body, "other");
 }
 
-TEST(AnswerMemory, KeepsNothingThatIsLargerThanAllOfIt) {
-  AnswerMemory memory(2'048);
+TEST(ResponseCache, KeepsNothingThatIsLargerThanAllOfIt) {
+  ResponseCache memory(2'048);
   memory.Keep(KeyOf(1), {.body = "small"}, 100);
   memory.Keep(KeyOf(2), {.body = std::string(2'048, 'x')}, 100);
   EXPECT_TRUE(memory.Find(KeyOf(1)));
@@ -64,16 +64,16 @@ TEST(AnswerMemory, KeepsNothingThatIsLargerThanAllOfIt) {
   memory.Keep(KeyOf(3), {.body = std::string(1'900, 'x')}, 100);
   EXPECT_EQ(memory.size(), 1U);
   EXPECT_TRUE(memory.Find(KeyOf(3)));
-  AnswerMemory none(0);
+  ResponseCache none(0);
   none.Keep(KeyOf(1), {.body = "small"}, 100);
   EXPECT_EQ(none.size(), 0U);
 }
 
 // The kept answers are always the newest, each with its own text.
-TEST(AnswerMemory, ForgetsTheOldestFirstAndNothingElse) {
+TEST(ResponseCache, ForgetsTheOldestFirstAndNothingElse) {
   for (std::uint32_t seed = 1; seed <= 20; ++seed) {
     std::mt19937 random(seed);
-    AnswerMemory memory(16'384 + 8 * (random() % 512));
+    ResponseCache memory(16'384 + 8 * (random() % 512));
     std::deque<std::pair<std::uint64_t, std::string>> given;
     std::int64_t now_ns = 0;
     for (std::uint64_t number = 1; number <= 2'000; ++number) {
@@ -89,9 +89,9 @@ TEST(AnswerMemory, ForgetsTheOldestFirstAndNothingElse) {
         given.pop_front();
       }
       for (const auto& [kept, expected] : given) {
-        const auto answer = memory.Find(KeyOf(kept));
-        ASSERT_TRUE(answer) << "seed " << seed << ", answer " << kept << " of " << number;
-        ASSERT_EQ(answer->body, expected);
+        const auto response = memory.Find(KeyOf(kept));
+        ASSERT_TRUE(response) << "seed " << seed << ", answer " << kept << " of " << number;
+        ASSERT_EQ(response->body, expected);
       }
     }
   }

@@ -26,12 +26,12 @@ namespace lockstep {
 
 using Waiters = std::vector<std::shared_ptr<ApiReply>>;
 
-inline void SendToAll(const Waiters& waiters, ApiAnswer answer) {
+inline void SendToAll(const Waiters& waiters, ApiResponse response) {
   for (std::size_t i = 0; i + 1 < waiters.size(); ++i) {
-    waiters[i]->Send(answer);
+    waiters[i]->Send(response);
   }
   if (!waiters.empty()) {
-    waiters.back()->Send(std::move(answer));
+    waiters.back()->Send(std::move(response));
   }
 }
 
@@ -47,13 +47,13 @@ class SignedRequests {
   using Table = CommandTable<Request>;
   using Place = Table::Place;
 
-  // Answers are kept in up to `answer_bytes`.
-  SignedRequests(CommandsInFlight& in_flight, Table::User& user, std::size_t answer_bytes,
+  // Answers are kept in up to `response_bytes`.
+  SignedRequests(CommandsInFlight& in_flight, Table::User& user, std::size_t response_bytes,
                  const Clock& clock)
-      : clock_(clock), requests_(in_flight, user), answers_(answer_bytes) {}
+      : clock_(clock), requests_(in_flight, user), responses_(response_bytes) {}
 
   // A request with this id is about to be checked, and AnswerKnown then asked.
-  void Expect(const RequestId& id) const { answers_.Prefetch(id); }
+  void Expect(const RequestId& id) const { responses_.Prefetch(id); }
 
   // Answers a request that is known here: at once, or together with the first. False: it is new.
   [[nodiscard]] bool AnswerKnown(const ApiCall& call) {
@@ -62,11 +62,11 @@ class SignedRequests {
       found->second->waiters.push_back(call.reply);
       return true;
     }
-    auto answer = answers_.Find(key);
-    if (!answer) {
+    auto response = responses_.Find(key);
+    if (!response) {
       return false;
     }
-    call.reply->Send(std::move(*answer));
+    call.reply->Send(std::move(*response));
     return true;
   }
 
@@ -87,25 +87,25 @@ class SignedRequests {
   [[nodiscard]] Place end() { return requests_.end(); }
 
   // Removes the request and sends the answer to all who wait for it.
-  void Answer(Place request, ApiAnswer answer) {
+  void Answer(Place request, ApiResponse response) {
     const RequestKey key = request->key;
     const Waiters waiters = Release(*request);
     requests_.Remove(request);
-    if (IsFinal(answer)) {
-      Keep(key, answer);
+    if (IsFinal(response)) {
+      Keep(key, response);
     }
-    SendToAll(waiters, std::move(answer));
+    SendToAll(waiters, std::move(response));
   }
 
   // The same for a request that never was in flight. Requires a final answer and
   // !AnswerKnown(call).
-  void Settle(const ApiCall& call, const ApiAnswer& answer) {
-    LOCKSTEP_ASSERT(IsFinal(answer));
-    Keep(KeyOf(call), answer);
-    call.reply->Send(answer);
+  void Settle(const ApiCall& call, const ApiResponse& response) {
+    LOCKSTEP_ASSERT(IsFinal(response));
+    Keep(KeyOf(call), response);
+    call.reply->Send(response);
   }
 
-  // For requests that OnFate has received: the clients that wait for the answer. When the
+  // For requests that OnResolution has received: the clients that wait for the answer. When the
   // request is sent again, it is a new one.
   [[nodiscard]] Waiters Release(Request& request) {
     places_.erase(request.key);
@@ -116,7 +116,7 @@ class SignedRequests {
   void Remove(Place request) { requests_.Remove(request); }
 
   // A few times a second.
-  void ForgetOldAnswers() { answers_.ForgetUntil(clock_.MonotonicNs()); }
+  void ForgetOldResponses() { responses_.ForgetUntil(clock_.MonotonicNs()); }
 
   [[nodiscard]] std::size_t in_flight() const { return requests_.size(); }
 
@@ -130,15 +130,15 @@ class SignedRequests {
     return {.account = call.identity.account.value(), .id = call.identity.request_id};
   }
   // An error of the gateway itself says nothing about the request: it may be tried again.
-  static bool IsFinal(const ApiAnswer& answer) { return answer.status < 500; }
-  void Keep(const RequestKey& key, const ApiAnswer& answer) {
-    answers_.Keep(key, answer, clock_.MonotonicNs() + limits::kRequestMemoryNs);
+  static bool IsFinal(const ApiResponse& response) { return response.status < 500; }
+  void Keep(const RequestKey& key, const ApiResponse& response) {
+    responses_.Keep(key, response, clock_.MonotonicNs() + limits::kRequestMemoryNs);
   }
 
   const Clock& clock_;
   Table requests_;
   std::unordered_map<RequestKey, Place, KeyHash> places_;
-  AnswerMemory answers_;
+  ResponseCache responses_;
 };
 
 }  // namespace lockstep

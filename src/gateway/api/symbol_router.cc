@@ -15,14 +15,14 @@ namespace {
 constexpr std::uint32_t kRetryAfterS = 1;
 
 void RefuseForNow(const ApiCall& call, const ApiError& error) {
-  ApiAnswer answer = AnswerOf(error);
-  answer.retry_after_s = kRetryAfterS;
-  call.reply->Send(std::move(answer));
+  ApiResponse response = AnswerOf(error);
+  response.retry_after_s = kRetryAfterS;
+  call.reply->Send(std::move(response));
 }
 
 }  // namespace
 
-bool SymbolGate::AdmitsNamed(const ApiCall& call, const Parameters& parameters) {
+bool SymbolRouter::AdmitsNamed(const ApiCall& call, const Parameters& parameters) {
   const auto value_of = [&parameters](std::string_view name) {
     const auto named = std::ranges::find(parameters.all(), name, &Parameter::name);
     return named == parameters.all().end() ? std::string_view() : named->value;
@@ -38,7 +38,7 @@ bool SymbolGate::AdmitsNamed(const ApiCall& call, const Parameters& parameters) 
   return list.empty() || AdmitsList(call, list);
 }
 
-bool SymbolGate::AdmitsList(const ApiCall& call, std::string_view list) {
+bool SymbolRouter::AdmitsList(const ApiCall& call, std::string_view list) {
   const auto state = partition_->state();
   if (state == nullptr) {
     return true;
@@ -53,7 +53,7 @@ bool SymbolGate::AdmitsList(const ApiCall& call, std::string_view list) {
   return by_cluster.empty() || AdmitsSymbol(call, by_cluster.begin()->second.front());
 }
 
-bool SymbolGate::AdmitsSymbol(const ApiCall& call, std::string_view symbol) {
+bool SymbolRouter::AdmitsSymbol(const ApiCall& call, std::string_view symbol) {
   const PartitionView::Found found = partition_->Find(symbol);
   switch (found.place) {
     case PartitionView::Place::kHere:
@@ -76,14 +76,14 @@ bool SymbolGate::AdmitsSymbol(const ApiCall& call, std::string_view symbol) {
   return false;
 }
 
-bool SymbolGate::Admits(const ApiCall& call, SymbolId symbol) {
+bool SymbolRouter::Admits(const ApiCall& call, SymbolId symbol) {
   const auto state = partition_->state();
   const PlacedSymbol* const placed = state == nullptr ? nullptr : state->FindSymbol(symbol.value());
   return placed == nullptr || AdmitsSymbol(call, placed->symbol);
 }
 
-void SymbolGate::Redirect(const ApiCall& call, std::string_view symbol,
-                          const PartitionView::Found& found) {
+void SymbolRouter::Redirect(const ApiCall& call, std::string_view symbol,
+                            const PartitionView::Found& found) {
   // Two nodes may name each other while one of them has an old map.
   if (call.endpoint->security != Security::kPublic &&
       !redirected_.Count(call.identity.account, call.identity.request_id, found.node->node,
@@ -91,10 +91,10 @@ void SymbolGate::Redirect(const ApiCall& call, std::string_view symbol,
     return RefuseForNow(call, MakeError(ErrorKind::kOwnerNotKnown));
   }
   Count(counters_.redirected);
-  ApiAnswer answer = AnswerOf(MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest));
-  answer.details = OwnerJsonMembers(found);
-  answer.redirect_to = found.node->rest;
-  call.reply->Send(std::move(answer));
+  ApiResponse response = AnswerOf(MakeError(ErrorKind::kOtherCluster, symbol, found.node->rest));
+  response.details = OwnerJsonMembers(found);
+  response.redirect_to = found.node->rest;
+  call.reply->Send(std::move(response));
 }
 
 }  // namespace lockstep

@@ -16,10 +16,10 @@
 
 namespace lockstep {
 
-class SymbolGate {
+class SymbolRouter {
  public:
   // `partition` null: all symbols belong to this node.
-  SymbolGate(const PartitionView* partition, const Clock& clock, ClusterCounters& counters)
+  SymbolRouter(const PartitionView* partition, const Clock& clock, ClusterCounters& counters)
       : partition_(partition), clock_(clock), counters_(counters) {}
 
   [[nodiscard]] const PartitionView* partition() const { return partition_; }
@@ -33,7 +33,7 @@ class SymbolGate {
   // The same for a request that has waited because its symbol was moving. Requires a partition.
   [[nodiscard]] bool Admits(const ApiCall& call, SymbolId symbol);
   // Whether the symbol is frozen here: it will soon be open here or on another cluster.
-  [[nodiscard]] bool IsMoving(SymbolId symbol) const {
+  [[nodiscard]] bool IsMigrating(SymbolId symbol) const {
     return partition_ != nullptr && partition_->Find(symbol.value()).is_moving;
   }
 
@@ -47,7 +47,7 @@ class SymbolGate {
   const PartitionView* partition_;
   const Clock& clock_;
   ClusterCounters& counters_;
-  RedirectMemory redirected_;  // for signed requests; public ones are often identical
+  RedirectCache redirected_;  // for signed requests; public ones are often identical
 };
 
 }  // namespace lockstep

@@ -40,10 +40,10 @@ bool IsOfSender(ErrorKind kind) {
 }
 
 // A cancel with restrictions reads the order's status first, so it needs the lease like a question.
-LeaderGate::Need NeedOf(const Endpoint& endpoint, const Parameters& parameters) {
+LeaderRouter::Need NeedOf(const Endpoint& endpoint, const Parameters& parameters) {
   return IsCommand(endpoint.security) && !parameters.Has("cancelRestrictions")
-             ? LeaderGate::Need::kCommands
-             : LeaderGate::Need::kLease;
+             ? LeaderRouter::Need::kCommands
+             : LeaderRouter::Need::kLease;
 }
 
 // Whether the account's home must handle the request.
@@ -96,7 +96,7 @@ void ApiCore::Run(ApiCall& call, Parameters& parameters, const SignedText& text,
       call.identity.request_id.low ^= static_cast<std::uint64_t>(call.fetch->units);
     }
     if (NeedsHome(*call.endpoint)) {
-      const AccountHomes::Home& home = parts_.homes.Of(call.identity.account);
+      const OwnerLoops::Home& home = parts_.homes.Of(call.identity.account);
       if (home.core != this) {
         Carry(call, parameters, home);
         return;
@@ -107,7 +107,7 @@ void ApiCore::Run(ApiCall& call, Parameters& parameters, const SignedText& text,
 }
 
 void ApiCore::Carry(const ApiCall& call, const Parameters& parameters,
-                    const AccountHomes::Home& home) {
+                    const OwnerLoops::Home& home) {
   struct Carried {
     ApiCall call;
     Parameters parameters;
@@ -119,7 +119,7 @@ void ApiCore::Carry(const ApiCall& call, const Parameters& parameters,
   carried->call.peer = carried->peer;
   carried->call.logon = nullptr;
   carried->call.id = {};
-  carried->call.reply = std::make_shared<DistantReply>(call.reply, parts_.loop);
+  carried->call.reply = std::make_shared<CrossLoopReply>(call.reply, parts_.loop);
   home.loop->Post([core = home.core, carried = std::move(carried)] {
     core->RunAuthorized(carried->call, carried->parameters);
   });
@@ -129,11 +129,11 @@ void ApiCore::RunAuthorized(const ApiCall& call, Parameters& parameters) {
   if (IsCommand(call.endpoint->security) && parts_.desk.AnswerKnown(call)) {
     return;
   }
-  if (call.fetch == nullptr && !parts_.symbol_gate.Admits(call, parameters)) {
+  if (call.fetch == nullptr && !parts_.symbol_router.Admits(call, parameters)) {
     return;
   }
   if (call.endpoint->security != Security::kPublic) {
-    const LeaderGate::Need need = NeedOf(*call.endpoint, parameters);
+    const LeaderRouter::Need need = NeedOf(*call.endpoint, parameters);
     if (!parts_.gate.Admits(need)) {
       Divert(call, need, parameters);
       return;
@@ -143,7 +143,7 @@ void ApiCore::RunAuthorized(const ApiCall& call, Parameters& parameters) {
   Dispatch(call, reader);
 }
 
-void ApiCore::Divert(const ApiCall& call, LeaderGate::Need need, const Parameters& parameters) {
+void ApiCore::Divert(const ApiCall& call, LeaderRouter::Need need, const Parameters& parameters) {
   if (parts_.gate.Redirect(call)) {
     return;
   }

@@ -32,7 +32,7 @@ class ApiCore {
   struct Parts {
     GatewayState& state;
     const Authorization& authorization;
-    OrderDesk& desk;
+    OrderSubmitter& desk;
     TradeEndpoints& trade;
     BatchEndpoints& batch;
     AccountEndpoints& account;
@@ -40,10 +40,10 @@ class ApiCore {
     ListEndpoints& lists;
     TransferEndpoints& transfer;
     MarketEndpoints& market;
-    LeaderGate& gate;
-    SymbolGate& symbol_gate;
+    LeaderRouter& gate;
+    SymbolRouter& symbol_router;
     AddressGuard& guard;
-    const AccountHomes& homes;
+    const OwnerLoops& homes;
     IoThread& loop;
   };
   explicit ApiCore(const Parts& parts) : parts_(parts) {}
@@ -59,8 +59,8 @@ class ApiCore {
            const SenderHeaders& headers);
 
   [[nodiscard]] AddressGuard& guard() { return parts_.guard; }
-  [[nodiscard]] LeaderGate& gate() { return parts_.gate; }
-  [[nodiscard]] const SymbolGate& symbol_gate() const { return parts_.symbol_gate; }
+  [[nodiscard]] LeaderRouter& gate() { return parts_.gate; }
+  [[nodiscard]] const SymbolRouter& symbol_router() const { return parts_.symbol_router; }
   [[nodiscard]] GatewayState& state() { return parts_.state; }
   [[nodiscard]] const Authorization& authorization() const { return parts_.authorization; }
 
@@ -68,9 +68,9 @@ class ApiCore {
   // The rest of Run, for an authorized request. On the account's home.
   void RunAuthorized(const ApiCall& call, Parameters& parameters);
   // Passes an authorized request to its home.
-  void Carry(const ApiCall& call, const Parameters& parameters, const AccountHomes::Home& home);
+  void Carry(const ApiCall& call, const Parameters& parameters, const OwnerLoops::Home& home);
   // Sends `call` to the leader, or handles it later.
-  void Divert(const ApiCall& call, LeaderGate::Need need, const Parameters& parameters);
+  void Divert(const ApiCall& call, LeaderRouter::Need need, const Parameters& parameters);
   void Dispatch(const ApiCall& call, ParameterReader& reader);
   void DispatchSpot(const ApiCall& call, ParameterReader& reader);
   void DispatchFutures(const ApiCall& call, ParameterReader& reader);

@@ -14,31 +14,31 @@ namespace lockstep {
 namespace {
 
 // The answers to the orders of one batch, until the last one is there.
-struct BatchAnswers {
+struct BatchResponses {
   ApiCall call;
-  std::vector<ApiAnswer> parts;
+  std::vector<ApiResponse> parts;
   std::size_t missing = 0;
 };
 
-void SendAll(BatchAnswers& batch) {
-  const auto leads_elsewhere = [](const ApiAnswer& part) { return !part.redirect_to.empty(); };
+void SendAll(BatchResponses& batch) {
+  const auto leads_elsewhere = [](const ApiResponse& part) { return !part.redirect_to.empty(); };
   if (std::ranges::all_of(batch.parts, leads_elsewhere)) {
     batch.call.reply->Send(std::move(batch.parts.front()));
     return;
   }
-  ApiAnswer answer{.status = 200, .body = "["};
-  for (ApiAnswer& part : batch.parts) {
-    answer.body += (answer.body.size() > 1 ? "," : "") + part.body;
-    answer.order_counts = part.order_counts ? part.order_counts : answer.order_counts;
-    answer.log = part.log.position > answer.log.position ? part.log : answer.log;
+  ApiResponse response{.status = 200, .body = "["};
+  for (ApiResponse& part : batch.parts) {
+    response.body += (response.body.size() > 1 ? "," : "") + part.body;
+    response.order_counts = part.order_counts ? part.order_counts : response.order_counts;
+    response.log = part.log.position > response.log.position ? part.log : response.log;
   }
-  answer.body += "]";
-  batch.call.reply->Send(std::move(answer));
+  response.body += "]";
+  batch.call.reply->Send(std::move(response));
 }
 
 class PartReply final : public ApiReply {
  public:
-  PartReply(std::shared_ptr<BatchAnswers> batch, std::size_t place)
+  PartReply(std::shared_ptr<BatchResponses> batch, std::size_t place)
       : batch_(std::move(batch)), place_(place) {}
   ~PartReply() override {
     if (batch_ != nullptr) {
@@ -48,16 +48,16 @@ class PartReply final : public ApiReply {
   PartReply(const PartReply&) = delete;
   PartReply& operator=(const PartReply&) = delete;
 
-  void Send(ApiAnswer answer) override {
+  void Send(ApiResponse response) override {
     const auto batch = std::exchange(batch_, nullptr);
-    batch->parts[place_] = std::move(answer);
+    batch->parts[place_] = std::move(response);
     if (--batch->missing == 0) {
       SendAll(*batch);
     }
   }
 
  private:
-  std::shared_ptr<BatchAnswers> batch_;
+  std::shared_ptr<BatchResponses> batch_;
   std::size_t place_;
 };
 
@@ -73,7 +73,7 @@ rapidjson::Document ReadList(ParameterReader& reader, std::string_view name,
                                                                                      text.size());
   if (list.HasParseError() || !list.IsArray()) {
     reader.Fail(ErrorKind::kInvalidJsonParameter, name);
-  } else if (list.Empty() || list.Size() > BatchEndpoints::kMostOrders) {
+  } else if (list.Empty() || list.Size() > BatchEndpoints::kMaxOrders) {
     reader.Fail(ErrorKind::kInvalidParameter, name);
   }
   return list;
@@ -99,7 +99,7 @@ bool AddMembers(const Json& order, std::string_view symbol, Parameters& to) {
 }  // namespace
 
 void BatchEndpoints::Run(const ApiCall& call, std::vector<Parameters> orders, const Serve& serve) {
-  auto batch = std::make_shared<BatchAnswers>();
+  auto batch = std::make_shared<BatchResponses>();
   batch->call = call;
   batch->parts.resize(orders.size());
   batch->missing = orders.size();

@@ -17,7 +17,7 @@ namespace lockstep {
 
 class BatchEndpoints {
  public:
-  static constexpr std::size_t kMostOrders = 20;
+  static constexpr std::size_t kMaxOrders = 20;
 
   BatchEndpoints(TradeEndpoints& trade, const ReferenceData& reference)
       : trade_(trade), reference_(reference) {}

@@ -30,7 +30,7 @@ class BinanceGateway::Impl {
       loops.push_back(loop);
     }
     // All loops together remember as many answers as the settings allow.
-    config.orders.answer_bytes /= loops.size();
+    config.orders.response_bytes /= loops.size();
     std::vector<HttpHandler*> rest;
     std::vector<WebSocketHandler*> websocket_api;
     std::vector<WebSocketHandler*> listeners;

@@ -48,8 +48,8 @@ class ReferenceData;
 struct BinanceGatewayConfig {
   NodeId node = NodeId(1);
   RateLimitSettings rate_limits;
-  OrderDeskLimits orders;
-  LeaderGateLimits gate;
+  OrderSubmitterLimits orders;
+  LeaderRouterLimits gate;
 };
 
 // Why no commands are accepted.
@@ -105,7 +105,7 @@ class BinanceGateway {
     EgressPublisher& egress;
     const ReferenceData& reference;
     CommandsInFlight& in_flight;
-    LeaderGate& gate;
+    LeaderRouter& gate;
     std::uint64_t first_session;
   };
   [[nodiscard]] Shared shared();

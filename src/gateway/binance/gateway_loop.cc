@@ -43,9 +43,9 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
       in_flight_(around.cluster, around.clock, shared.cluster_counters),
       gate_(around.cluster, config.gate, around.clock, trading_, in_flight_,
             shared.cluster_counters),
-      symbol_gate_(around.partition, around.clock, shared.cluster_counters),
+      symbol_router_(around.partition, around.clock, shared.cluster_counters),
       desk_(SessionId(sessions.first_lasting), config.orders, ingress_, egress_, history_,
-            around.clock, shared.counters, in_flight_, gate_, symbol_gate_),
+            around.clock, shared.counters, in_flight_, gate_, symbol_router_),
       queries_(SessionId(sessions.first_lasting + 1), ingress_, egress_, shared.counters),
       streams_(SessionId(sessions.first_stream), sessions.stream_step, state_, egress_, trading_,
                shared.counters),
@@ -69,7 +69,7 @@ GatewayLoop::GatewayLoop(const BinanceGatewayConfig& config,
              .transfer = transfer_,
              .market = market_,
              .gate = gate_,
-             .symbol_gate = symbol_gate_,
+             .symbol_router = symbol_router_,
              .guard = guard_,
              .homes = shared.homes,
              .loop = trading_}),
@@ -120,7 +120,7 @@ void GatewayLoop::OnRingEvent(std::uint16_t template_id, std::span<const std::by
     case sbe::MoveReport::sbeTemplateId():
       if (partition_ != nullptr) {
         partition_->OnMoveReport(message);
-        desk_.ReviewMoving();
+        desk_.ReviewMigrating();
       }
       break;
     default:

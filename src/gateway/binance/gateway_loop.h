@@ -46,7 +46,7 @@ struct GatewayShared {
   std::shared_ptr<AddressLimits> addresses;
   GatewayCounters counters = {};
   ClusterCounters cluster_counters = {};
-  AccountHomes homes = {};
+  OwnerLoops homes = {};
 };
 
 class GatewayLoop final : public EventObserver {
@@ -93,9 +93,9 @@ class GatewayLoop final : public EventObserver {
   EgressPublisher egress_;
   HistoryAccess history_;
   CommandsInFlight in_flight_;
-  LeaderGate gate_;
-  SymbolGate symbol_gate_;
-  OrderDesk desk_;
+  LeaderRouter gate_;
+  SymbolRouter symbol_router_;
+  OrderSubmitter desk_;
   EngineQueries queries_;
   UserStreams streams_;
   Authorization authorization_;

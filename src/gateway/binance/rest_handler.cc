@@ -34,34 +34,34 @@ class RestReply final : public ApiReply {
   // The answer says how old its data is.
   void SetFreshness(const GatewayState& state) { freshness_ = &state; }
 
-  void Send(ApiAnswer answer) override {
+  void Send(ApiResponse response) override {
     HttpReply reply;
-    reply.status = answer.status;
-    reply.body = std::move(answer.body);
-    if (!answer.details.empty()) {
+    reply.status = response.status;
+    reply.body = std::move(response.body);
+    if (!response.details.empty()) {
       reply.body.back() = ',';
-      reply.body.append(answer.details).push_back('}');
+      reply.body.append(response.details).push_back('}');
     }
     reply.headers.reserve(4);
     AddUsedWeight(reply, used_weight_);
-    if (answer.order_counts) {
+    if (response.order_counts) {
       reply.headers.emplace_back("X-MBX-ORDER-COUNT-10S",
-                                 std::to_string(answer.order_counts->in_10_seconds));
+                                 std::to_string(response.order_counts->in_10_seconds));
       reply.headers.emplace_back("X-MBX-ORDER-COUNT-1D",
-                                 std::to_string(answer.order_counts->in_day));
+                                 std::to_string(response.order_counts->in_day));
     }
-    if (answer.retry_after_s != 0) {
-      reply.headers.emplace_back("Retry-After", std::to_string(answer.retry_after_s));
+    if (response.retry_after_s != 0) {
+      reply.headers.emplace_back("Retry-After", std::to_string(response.retry_after_s));
     }
-    if (!answer.redirect_to.empty()) {
-      reply.headers.emplace_back("Location", answer.redirect_to + target_);
+    if (!response.redirect_to.empty()) {
+      reply.headers.emplace_back("Location", response.redirect_to + target_);
     }
     if (freshness_ != nullptr) {
       AddFreshness(reply);
     }
-    if (is_traced_ && answer.log.position != 0) {
+    if (is_traced_ && response.log.position != 0) {
       reply.headers.emplace_back(RequestTraces::kTraceHeader,
-                                 JsonObject([&log = answer.log](JsonWriter& json) {
+                                 JsonObject([&log = response.log](JsonWriter& json) {
                                    json.Field("position", log.position);
                                    json.Field("sequencedNs", log.sequenced_ns);
                                    json.Field("matchedNs", log.matched_ns);
@@ -122,7 +122,7 @@ void RestHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
     if (core_.gate().is_clustered() && is_public) {
       reply->SetFreshness(core_.state());
     }
-    if (const PartitionView* const partition = core_.symbol_gate().partition();
+    if (const PartitionView* const partition = core_.symbol_router().partition();
         partition != nullptr || (core_.gate().is_clustered() && !is_public)) {
       reply->SetTarget(request);
       reply->SetPartition(partition);

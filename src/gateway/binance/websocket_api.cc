@@ -21,7 +21,7 @@ std::unique_ptr<WebSocketSession> WebSocketApi::Open(const HttpRequest& request,
         unit != nullptr && (unit->value == "MICROSECOND" || unit->value == "microsecond");
     options.return_rate_limits = limits == nullptr || limits->value != "false";
   }
-  options.tenure = in_flight_.tenure();
+  options.ingress_epoch = in_flight_.ingress_epoch();
   if (const SenderHeaders headers = HeadersOf(request); !headers.token.empty()) {
     // Refuse has already checked the token.
     const auto bearer = core_.authorization().FindBearer(headers.token, request.received_ns());
@@ -44,8 +44,8 @@ std::optional<HttpReply> WebSocketApi::Refuse(const HttpRequest& request) {
       return reply;
     }
   }
-  const LeaderGate& gate = core_.gate();
-  if (gate.Admits(LeaderGate::Need::kCommands)) {
+  const LeaderRouter& gate = core_.gate();
+  if (gate.Admits(LeaderRouter::Need::kCommands)) {
     return std::nullopt;
   }
   const LeaderHint hint = gate.cluster()->Hint();
@@ -71,7 +71,7 @@ void WebSocketApi::EndSessionsNotLed() {
   // A channel may destroy its session during this call.
   for (WebSocketApiSession* session : std::vector(sessions_.begin(), sessions_.end())) {
     if (sessions_.contains(session)) {
-      session->EndIfNotLed(in_flight_.tenure());
+      session->EndIfNotLed(in_flight_.ingress_epoch());
     }
   }
 }

@@ -88,8 +88,8 @@ void WebSocketApiSession::SubscribeByLogon(const ApiCall& call, ParameterReader&
 }
 
 void WebSocketApiSession::AnswerStatus(const ApiCall& call) const {
-  ApiAnswer answer;
-  JsonWriter json(answer.body, options_.microseconds);
+  ApiResponse response;
+  JsonWriter json(response.body, options_.microseconds);
   json.BeginObject();
   if (logon_) {
     json.Field("apiKey", logon_->api_key);
@@ -105,7 +105,7 @@ void WebSocketApiSession::AnswerStatus(const ApiCall& call) const {
   json.TimeField("serverTime", owner_.core_.state().clock.WallNs());
   json.Field("userDataStream", logon_subscription_ && streams_.contains(*logon_subscription_));
   json.EndObject();
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 }  // namespace lockstep

@@ -27,34 +27,34 @@ std::string WithRetryAfter(std::string_view error, std::int64_t now_ns, std::uin
 
 }  // namespace
 
-void WebSocketReply::Send(ApiAnswer answer) {
+void WebSocketReply::Send(ApiResponse response) {
   if (link_->channel == nullptr) {
     return;
   }
-  if (!answer.details.empty()) {
-    answer.body.back() = ',';
-    answer.body.append("\"data\":{").append(answer.details).append("}}");
+  if (!response.details.empty()) {
+    response.body.back() = ',';
+    response.body.append("\"data\":{").append(response.details).append("}}");
   }
-  if (answer.retry_after_s != 0 && !answer.body.contains("\"data\"")) {
-    answer.body = WithRetryAfter(answer.body, context_.received_ns, answer.retry_after_s);
+  if (response.retry_after_s != 0 && !response.body.contains("\"data\"")) {
+    response.body = WithRetryAfter(response.body, context_.received_ns, response.retry_after_s);
   }
-  if (!answer.redirect_to.empty()) {
-    answer.status = kUnavailable;  // a request on a socket cannot follow a redirect
+  if (!response.redirect_to.empty()) {
+    response.status = kUnavailable;  // a request on a socket cannot follow a redirect
   }
   std::string text;
-  text.reserve(answer.body.size() + kEnvelopeBytes);
+  text.reserve(response.body.size() + kEnvelopeBytes);
   JsonWriter json(text);
   json.BeginObject();
   json.Key("id");
   json.Raw(context_.id);
-  json.Field("status", answer.status);
-  json.Key(answer.status == 200 ? "result" : "error");
-  json.Raw(answer.body);
+  json.Field("status", response.status);
+  json.Key(response.status == 200 ? "result" : "error");
+  json.Raw(response.body);
   if (context_.return_rate_limits) {
     json.Key("rateLimits");
     json.BeginArray();
-    if (answer.order_counts) {
-      WriteOrderLimits(json, limits_, answer.order_counts);
+    if (response.order_counts) {
+      WriteOrderLimits(json, limits_, response.order_counts);
     }
     WriteWeightLimit(json, limits_, context_.used_weight);
     json.EndArray();

@@ -29,7 +29,7 @@ class WebSocketReply final : public ApiReply {
                  Context context)
       : link_(std::move(link)), limits_(limits), context_(std::move(context)) {}
 
-  void Send(ApiAnswer answer) override;
+  void Send(ApiResponse response) override;
 
  private:
   std::shared_ptr<WebSocketLink> link_;

@@ -35,9 +35,9 @@ void WebSocketApiSession::EndStreams() {
   }
 }
 
-void WebSocketApiSession::EndIfNotLed(std::uint64_t tenure) {
+void WebSocketApiSession::EndIfNotLed(std::uint64_t ingress_epoch) {
   // Each answer that is still to come holds the link.
-  if (tenure == options_.tenure || is_ending_ || link_.use_count() > 1) {
+  if (ingress_epoch == options_.ingress_epoch || is_ending_ || link_.use_count() > 1) {
     return;
   }
   is_ending_ = true;
@@ -167,13 +167,13 @@ bool WebSocketApiSession::OpenStream(const ApiCall& call, const Identity& identi
     }
   }
   const std::uint32_t id = next_subscription_++;
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.BeginObject();
   json.Field("subscriptionId", id);
   json.EndObject();
   // Clients take the first message for the answer, so it must be sent before any event.
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
   if (link_->channel != nullptr) {
     streams_.emplace(id, owner_.streams_.Open(identity, {.channel = &channel_,
                                                          .subscription_id = id,
@@ -209,10 +209,10 @@ void WebSocketApiSession::Unsubscribe(const ApiCall& call, ParameterReader& read
 }
 
 void WebSocketApiSession::ListSubscriptions(const ApiCall& call) const {
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.Objects(streams_, [&](const auto& one) { json.Field("subscriptionId", one.first); });
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 }  // namespace lockstep

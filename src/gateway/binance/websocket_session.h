@@ -25,7 +25,7 @@ class WebSocketApiSession final : public WebSocketSession {
     bool return_rate_limits = true;
     bool of_futures = false;
     std::int64_t opened_ns = 0;
-    std::uint64_t tenure = 0;  // the one in which it was opened; 0 on a node that is alone
+    std::uint64_t ingress_epoch = 0;  // the one in which it was opened; 0 on a node that is alone
     std::optional<Identity> logon = std::nullopt;  // from a token in the handshake
   };
 
@@ -39,7 +39,7 @@ class WebSocketApiSession final : public WebSocketSession {
 
   // Ends the session if the open tenure, `tenure`, is not its own and all of its requests are
   // answered.
-  void EndIfNotLed(std::uint64_t tenure);
+  void EndIfNotLed(std::uint64_t ingress_epoch);
 
   // Checks again whether the keys of the logon and of all streams are valid.
   void CheckKeys();

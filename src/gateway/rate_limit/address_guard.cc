@@ -28,11 +28,11 @@ bool IsOneOf(const std::array<std::string_view, kCount>& roots, std::string_view
   });
 }
 
-ApiAnswer BannedAnswer(const RateLimits::Refusal& ban) {
-  ApiAnswer answer =
+ApiResponse BannedResponse(const RateLimits::Refusal& ban) {
+  ApiResponse response =
       AnswerOf(MakeError(ErrorKind::kBanned, std::to_string(ban.banned_until_ns / kNsPerMs)));
-  answer.retry_after_s = ban.wait_s;
-  return answer;
+  response.retry_after_s = ban.wait_s;
+  return response;
 }
 
 }  // namespace
@@ -57,10 +57,10 @@ std::optional<HttpReply> AddressGuard::Refuse(const HttpRequest& request) {
 
 std::optional<HttpReply> AddressGuard::RefuseBanned(const HttpRequest& request) const {
   const auto ban = limits_.FindBan(request.peer_address(), request.received_ns());
-  return ban ? std::optional(ReplyTo(request, BannedAnswer(*ban))) : std::nullopt;
+  return ban ? std::optional(ReplyTo(request, BannedResponse(*ban))) : std::nullopt;
 }
 
-HttpReply AddressGuard::ReplyTo(const HttpRequest& request, ApiAnswer refusal) const {
+HttpReply AddressGuard::ReplyTo(const HttpRequest& request, ApiResponse refusal) const {
   HttpReply reply;
   reply.status = refusal.status;
   reply.body = std::move(refusal.body);
@@ -69,8 +69,8 @@ HttpReply AddressGuard::ReplyTo(const HttpRequest& request, ApiAnswer refusal) c
   return reply;
 }
 
-std::optional<ApiAnswer> AddressGuard::TakeWeight(std::string_view address, std::uint32_t weight,
-                                                  std::int64_t wall_ns) {
+std::optional<ApiResponse> AddressGuard::TakeWeight(std::string_view address, std::uint32_t weight,
+                                                    std::int64_t wall_ns) {
   const auto refusal = limits_.TakeWeight(address, weight, wall_ns);
   if (!refusal) {
     return std::nullopt;
@@ -79,12 +79,12 @@ std::optional<ApiAnswer> AddressGuard::TakeWeight(std::string_view address, std:
     Count(banned_);
   }
   if (refusal->banned_until_ns != 0) {
-    return BannedAnswer(*refusal);
+    return BannedResponse(*refusal);
   }
-  ApiAnswer answer = AnswerOf(
+  ApiResponse response = AnswerOf(
       MakeError(ErrorKind::kTooMuchWeight, std::to_string(limits_.settings().weight_per_minute)));
-  answer.retry_after_s = refusal->wait_s;
-  return answer;
+  response.retry_after_s = refusal->wait_s;
+  return response;
 }
 
 }  // namespace lockstep

@@ -35,11 +35,11 @@ class AddressGuard {
   [[nodiscard]] std::optional<HttpReply> RefuseBanned(const HttpRequest& request) const;
 
   // Counts a request. Returns the answer if a limit is exceeded.
-  [[nodiscard]] std::optional<ApiAnswer> TakeWeight(std::string_view address, std::uint32_t weight,
-                                                    std::int64_t wall_ns);
+  [[nodiscard]] std::optional<ApiResponse> TakeWeight(std::string_view address,
+                                                      std::uint32_t weight, std::int64_t wall_ns);
 
  private:
-  [[nodiscard]] HttpReply ReplyTo(const HttpRequest& request, ApiAnswer refusal) const;
+  [[nodiscard]] HttpReply ReplyTo(const HttpRequest& request, ApiResponse refusal) const;
 
   RateLimits& limits_;
   Counter& banned_;  // banned addresses

@@ -12,11 +12,11 @@ namespace {
 
 bool IsOver(std::uint64_t count, std::uint64_t bound) { return bound != 0 && count > bound; }
 
-ApiAnswer TooManyOrders(std::uint64_t bound, std::string_view interval, std::uint32_t wait_s) {
-  ApiAnswer answer =
+ApiResponse TooManyOrders(std::uint64_t bound, std::string_view interval, std::uint32_t wait_s) {
+  ApiResponse response =
       AnswerOf(MakeError(ErrorKind::kTooManyOrders, std::to_string(bound), interval));
-  answer.retry_after_s = wait_s;
-  return answer;
+  response.retry_after_s = wait_s;
+  return response;
 }
 
 }  // namespace
@@ -68,7 +68,7 @@ std::uint64_t RateLimits::UsedWeight(std::string_view address, std::int64_t wall
   return weight_.At(CustomerOf(address), wall_ns);
 }
 
-std::optional<ApiAnswer> RateLimits::TakeOrder(AccountId account, std::int64_t wall_ns) {
+std::optional<ApiResponse> RateLimits::TakeOrder(AccountId account, std::int64_t wall_ns) {
   std::uint64_t& in_10s = orders_10s_.At(account.value(), wall_ns);
   std::uint64_t& in_day = orders_day_.At(account.value(), wall_ns);
   if (IsOver(in_10s + 1, settings_.orders_per_10_seconds)) {

@@ -58,7 +58,7 @@ class RateLimits {
   [[nodiscard]] std::uint64_t UsedWeight(std::string_view address, std::int64_t wall_ns);
 
   // Counts one order if neither limit is reached; otherwise returns the refusal.
-  [[nodiscard]] std::optional<ApiAnswer> TakeOrder(AccountId account, std::int64_t wall_ns);
+  [[nodiscard]] std::optional<ApiResponse> TakeOrder(AccountId account, std::int64_t wall_ns);
   // The order was not placed after all: takes back its count.
   void GiveBackOrder(AccountId account, std::int64_t taken_wall_ns, std::int64_t wall_ns);
   [[nodiscard]] OrderCounts Orders(AccountId account, std::int64_t wall_ns);

@@ -26,7 +26,7 @@ namespace lockstep {
 namespace {
 
 // The admin API's names for the same acts.
-std::string_view ActOf(std::uint16_t template_id) {
+std::string_view ActionOf(std::uint16_t template_id) {
   switch (template_id) {
     case sbe::CreateAsset::sbeTemplateId():
       return "CREATE_ASSET";
@@ -67,7 +67,7 @@ std::string CommandJson(std::span<const std::byte> command) {
 AuditAttempt AttemptOf(const AuditedCommands::Sender& sender, std::span<const std::byte> command,
                        std::string_view parameters) {
   return {.by = "SBE",
-          .act = ActOf(ReadMessageHeader(command).template_id),
+          .action = ActionOf(ReadMessageHeader(command).template_id),
           .parameters = parameters,
           .api_key = sender.api_key,
           .account = sender.account,

@@ -11,7 +11,7 @@
 namespace lockstep {
 namespace {
 
-void ExpectStillServing(GatewayWorld& world) {
+void ExpectStillServing(GatewayFixture& world) {
   WireClient client = world.LoggedOn(world.other);
   client.SendMessage(QueryMessage(1));
   EXPECT_EQ(TemplateOf(client.Receive()), 72U);
@@ -26,7 +26,7 @@ Bytes RawHeader(std::uint32_t length, std::uint16_t encoding) {
 }
 
 TEST(Bounds, MalformedFramesAreNamedAndEndTheConnection) {
-  GatewayWorld world;
+  GatewayFixture world;
   const struct {
     Bytes bytes;
     sbe::SessionError::Value error;
@@ -51,7 +51,7 @@ TEST(Bounds, MalformedFramesAreNamedAndEndTheConnection) {
 }
 
 TEST(Bounds, MalformedMessagesAreNamedAndEndTheConnection) {
-  GatewayWorld world;
+  GatewayFixture world;
   Bytes short_block = NewOrderMessage(1);
   short_block[0] = std::byte{10};
   Bytes cut_data = NewOrderMessage(1);
@@ -69,7 +69,7 @@ TEST(Bounds, MalformedMessagesAreNamedAndEndTheConnection) {
 }
 
 TEST(Bounds, UnknownTemplateIsRefusedAndTheSessionGoesOn) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.LoggedOn(world.trader);
   Bytes unknown = NewOrderMessage(1);
   for (const int id : {0, 30, 31, 39, 40, 82, 83, 101, 255}) {
@@ -80,7 +80,7 @@ TEST(Bounds, UnknownTemplateIsRefusedAndTheSessionGoesOn) {
 }
 
 TEST(Bounds, TricklingSenderIsDropped) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient before = world.Connect();
   // The logon timer starts when a loop accepts the connection, which the challenge proves.
   ASSERT_EQ(TemplateOf(before.Receive()), sbe::Challenge::sbeTemplateId());
@@ -104,7 +104,7 @@ TEST(Bounds, TricklingSenderIsDropped) {
 TEST(Bounds, SlowReaderIsEndedAndNobodyWaits) {
   GatewayLimits limits;
   limits.max_outbound_bytes = std::size_t{1} << 20U;
-  GatewayWorld world(limits);
+  GatewayFixture world(limits);
   WireClient slow = world.LoggedOn(world.trader);
   WireClient quick = world.LoggedOn(world.watcher);
   std::uint64_t expected = 0;
@@ -123,7 +123,7 @@ TEST(Bounds, SlowReaderIsEndedAndNobodyWaits) {
 TEST(Bounds, WhoAsksForEchoesAndReadsNoneIsEnded) {
   GatewayLimits limits;
   limits.max_outbound_bytes = std::size_t{1} << 20U;
-  GatewayWorld world(limits);
+  GatewayFixture world(limits);
   WireClient client = world.LoggedOn(world.trader);
   Bytes heartbeats;
   for (int i = 0; i < 10'000; ++i) {
@@ -141,7 +141,7 @@ TEST(Bounds, WhoAsksForEchoesAndReadsNoneIsEnded) {
 TEST(Bounds, FloodAboveTheRateIsRefusedMessageByMessage) {
   GatewayLimits limits;
   limits.max_messages_per_second = 10;
-  GatewayWorld world(limits);
+  GatewayFixture world(limits);
   WireClient client = world.LoggedOn(world.trader);  // the Logon counts as one of ten messages
   for (std::uint64_t i = 1; i <= 9; ++i) {
     client.SendMessage(NewOrderMessage(i));
@@ -159,7 +159,7 @@ TEST(Bounds, FloodAboveTheRateIsRefusedMessageByMessage) {
 }
 
 TEST(Bounds, FullRingIsBackPressureWithTheRequestId) {
-  GatewayWorld world({}, nullptr, 4'096);
+  GatewayFixture world({}, nullptr, 4'096);
   world.engine->HoldCommands(true);
   WireClient client = world.LoggedOn(world.trader);
   for (std::uint64_t i = 1; i <= 100; ++i) {
@@ -177,7 +177,7 @@ TEST(Bounds, FullRingIsBackPressureWithTheRequestId) {
 TEST(Bounds, TooManyInFlight) {
   GatewayLimits limits;
   limits.max_in_flight = 3;
-  GatewayWorld world(limits);
+  GatewayFixture world(limits);
   world.engine->HoldCommands(true);
   WireClient client = world.LoggedOn(world.trader);
   for (std::uint64_t i = 1; i <= 4; ++i) {
@@ -196,7 +196,7 @@ TEST(Bounds, ConnectionsInAllAndFromOneAddress) {
   for (const bool in_all : {true, false}) {
     GatewayLimits limits;
     (in_all ? limits.max_connections : limits.max_connections_per_address) = 2;
-    GatewayWorld world(limits);
+    GatewayFixture world(limits);
     WireClient first = world.LoggedOn(world.trader);
     {
       WireClient second = world.LoggedOn(world.trader);
@@ -218,7 +218,7 @@ TEST(Bounds, ConnectionsInAllAndFromOneAddress) {
 TEST(Bounds, HalfOpenConnectionsFreeTheirPlaces) {
   GatewayLimits limits;
   limits.max_connections = 50;
-  GatewayWorld world(limits);
+  GatewayFixture world(limits);
   std::vector<WireClient> silent;
   for (int i = 0; i < 50; ++i) {
     silent.push_back(world.Connect());

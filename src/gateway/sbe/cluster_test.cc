@@ -64,7 +64,7 @@ class SbeClusterTest : public testing::Test {
 
   Leadership leadership_;
   ClusterMembership cluster_{leadership_, ThreeMembers(), 1};
-  GatewayWorld world_{{}, nullptr, std::size_t{1} << 16U, &cluster_};
+  GatewayFixture world_{{}, nullptr, std::size_t{1} << 16U, &cluster_};
 };
 
 void ExpectRedirect(const Bytes& message, std::uint64_t request, std::int32_t leader) {
@@ -150,11 +150,11 @@ TEST_F(SbeClusterTest, WhatNeverHappenedIsRedirectedAndTheRestAnsweredInItsPlace
   ExpectDrains(client);
 }
 
-Bytes CountedOrder(std::uint64_t number, unsigned more_flags = 0) {
+Bytes OrderQuotaGuard(std::uint64_t number, unsigned more_flags = 0) {
   Bytes order = NewOrderMessage(number);
   sbe::CommandHeader(SbeBuffer(order.data()), kMessageHeaderBytes, order.size(),
                      sbe::CommandHeader::sbeSchemaVersion())
-      .flags(static_cast<std::uint16_t>(kCommandIsCounted | more_flags));
+      .flags(static_cast<std::uint16_t>(kCommandIsSequenced | more_flags));
   return order;
 }
 
@@ -164,25 +164,25 @@ TEST_F(SbeClusterTest, NoCountedRequestOvertakesOneThatWasDropped) {
   Lead();
   WireClient client = world_.LoggedOn(world_.trader, {.begins_again = true});
   world_.engine->HoldCommands(true);
-  client.SendMessage(CountedOrder(1));
-  client.SendMessage(CountedOrder(2));
+  client.SendMessage(OrderQuotaGuard(1));
+  client.SendMessage(OrderQuotaGuard(2));
   while (world_.server->counters().commands_accepted.load() < 2) {
     std::this_thread::yield();
   }
   Lose();
   world_.engine->DropCommands();
   Lead(2);
-  client.SendMessage(CountedOrder(3));
+  client.SendMessage(OrderQuotaGuard(3));
   ExpectRedirect(client.ReceiveTemplate(sbe::Redirect::sbeTemplateId()), 3, Leadership::kNoLeader);
   world_.engine->BeginTerm(2, 1, 1);
   ExpectRedirect(client.ReceiveTemplate(sbe::Redirect::sbeTemplateId()), 1, Leadership::kNoLeader);
   ExpectRedirect(client.Receive(), 2, Leadership::kNoLeader);
-  client.SendMessage(CountedOrder(4));
+  client.SendMessage(OrderQuotaGuard(4));
   ExpectRedirect(client.Receive(), 4, Leadership::kNoLeader);
   world_.engine->HoldCommands(false);
-  client.SendMessage(CountedOrder(1, kCommandBeginsAgain));
+  client.SendMessage(OrderQuotaGuard(1, kCommandBeginsAgain));
   for (const std::uint64_t number : {2U, 3U, 4U}) {
-    client.SendMessage(CountedOrder(number));
+    client.SendMessage(OrderQuotaGuard(number));
   }
   for (const std::uint64_t number : {1U, 2U, 3U, 4U}) {
     ExpectReport(client.Receive(), number);

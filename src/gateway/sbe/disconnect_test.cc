@@ -23,7 +23,7 @@ void ExpectDisconnectCancel(const Bytes& command, std::uint64_t account) {
 }
 
 TEST(CancelOnDisconnect, HoweverTheSessionEnds) {
-  GatewayWorld world;
+  GatewayFixture world;
   std::size_t commands = 0;
   const auto expect_cancel = [&] {
     ExpectDisconnectCancel(world.engine->AwaitCommands(++commands).back(), 1);
@@ -68,7 +68,7 @@ TEST(CancelOnDisconnect, HoweverTheSessionEnds) {
 }
 
 TEST(CancelOnDisconnect, OnlyForWhoAskedAndLoggedOn) {
-  GatewayWorld world;
+  GatewayFixture world;
   {
     WireClient silent = world.Connect();
     WireClient without = world.LoggedOn(world.trader);
@@ -80,7 +80,7 @@ TEST(CancelOnDisconnect, OnlyForWhoAskedAndLoggedOn) {
 }
 
 TEST(CancelOnDisconnect, WaitsForRoomInTheRing) {
-  GatewayWorld world({}, nullptr, 4'096);
+  GatewayFixture world({}, nullptr, 4'096);
   world.engine->HoldCommands(true);
   WireClient leaver = world.LoggedOn(world.other, {.cancel_on_disconnect = true});
   WireClient filler = world.LoggedOn(world.trader);
@@ -104,7 +104,7 @@ TEST(CancelOnDisconnect, WaitsForRoomInTheRing) {
 }
 
 TEST(Storage, FailureStopsCommandsAndTellsWhatIsInFlight) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.LoggedOn(world.trader);
   client.SendMessage(NewOrderMessage(1));
   EXPECT_EQ(PrivateSequenceOf(client.Receive()), 1U);
@@ -138,7 +138,7 @@ TEST(Storage, FailureStopsCommandsAndTellsWhatIsInFlight) {
 }
 
 TEST(Drain, AnswersWhatIsInFlightCancelsAndCloses) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.LoggedOn(world.trader, {.cancel_on_disconnect = true});
   WireClient idle = world.LoggedOn(world.other);
   world.engine->HoldCommands(true);
@@ -193,7 +193,7 @@ TEST(Drain, AnswersWhatIsInFlightCancelsAndCloses) {
 }
 
 TEST(Drain, GivesUpAtItsTimeOut) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.LoggedOn(world.trader);
   world.engine->HoldCommands(true);
   client.SendMessage(NewOrderMessage(1));

@@ -205,13 +205,13 @@ void EngineStandIn::DropCommands() {
   dropped.get_future().wait();
 }
 
-void EngineStandIn::BeginTerm(std::int64_t term, std::uint64_t ended_tenure, std::int32_t leader) {
+void EngineStandIn::BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t leader) {
   {
     const std::lock_guard lock(mutex_);
-    tasks_.emplace_back([this, term, ended_tenure, leader] {
+    tasks_.emplace_back([this, term, ended_epoch, leader] {
       std::byte* at = events_.Claim(limits::kMaxEventBytes);
       auto event = Encode<sbe::LeadershipTerm>(at, limits::kMaxEventBytes);
-      event.position(position_).term(term).endedTenure(ended_tenure).leader(leader).reserved(0);
+      event.position(position_).term(term).endedTenure(ended_epoch).leader(leader).reserved(0);
       events_.Commit(kMessageHeaderBytes + event.encodedLength());
       events_.Publish();
     });
@@ -320,9 +320,9 @@ Bytes WireClient::ReceiveTemplate(std::uint16_t template_id) {
   }
 }
 
-GatewayWorld::GatewayWorld(const GatewayLimits& limits, MarketDataFeed* feed,
-                           std::size_t ring_bytes, ClusterMembership* cluster,
-                           PartitionView* partition, CertificateFiles tls)
+GatewayFixture::GatewayFixture(const GatewayLimits& limits, MarketDataFeed* feed,
+                               std::size_t ring_bytes, ClusterMembership* cluster,
+                               PartitionView* partition, CertificateFiles tls)
     : commands(ring_bytes),
       queries(std::size_t{1} << 16U),
       events(std::size_t{1} << 22U, 10'000'000'000, [] {}) {
@@ -349,13 +349,13 @@ GatewayWorld::GatewayWorld(const GatewayLimits& limits, MarketDataFeed* feed,
   EXPECT_TRUE(listening.ok()) << listening.message();
 }
 
-GatewayWorld::~GatewayWorld() {
+GatewayFixture::~GatewayFixture() {
   server.reset();
   engine.reset();
 }
 
-Bytes GatewayWorld::LogonMessage(const Bytes& challenge, const ApiCredentials& who,
-                                 const WireLogon& options) const {
+Bytes GatewayFixture::LogonMessage(const Bytes& challenge, const ApiCredentials& who,
+                                   const WireLogon& options) const {
   auto sent = Decode<sbe::Challenge>(challenge);
   const std::int64_t timestamp_ns = clock.WallNs() + options.timestamp_offset_ns;
   const HmacSha256Key key(std::as_bytes(std::span(who.api_secret)));
@@ -375,8 +375,8 @@ Bytes GatewayWorld::LogonMessage(const Bytes& challenge, const ApiCredentials& w
   });
 }
 
-WireClient GatewayWorld::ConnectAndLogon(const ApiCredentials& who,
-                                         const WireLogon& options) const {
+WireClient GatewayFixture::ConnectAndLogon(const ApiCredentials& who,
+                                           const WireLogon& options) const {
   WireClient client = Connect();
   const Bytes challenge = client.Receive();
   EXPECT_EQ(TemplateOf(challenge), sbe::Challenge::sbeTemplateId());
@@ -384,7 +384,7 @@ WireClient GatewayWorld::ConnectAndLogon(const ApiCredentials& who,
   return client;
 }
 
-WireClient GatewayWorld::LoggedOn(const ApiCredentials& who, const WireLogon& options) const {
+WireClient GatewayFixture::LoggedOn(const ApiCredentials& who, const WireLogon& options) const {
   WireClient client = ConnectAndLogon(who, options);
   EXPECT_EQ(TemplateOf(client.Receive()), sbe::LogonAck::sbeTemplateId());
   return client;

@@ -51,7 +51,7 @@ class EngineStandIn {
   // leading. Returns when that is done.
   void DropCommands();
   // Writes a LeadershipTerm after all answers so far.
-  void BeginTerm(std::int64_t term, std::uint64_t ended_tenure, std::int32_t leader);
+  void BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t leader);
   // The market has these rules from now on.
   void ActivateRules(std::uint32_t rules);
   // Waits until `count` commands in all were read from the ring, and returns them.
@@ -113,13 +113,13 @@ struct WireLogon {
   bool begins_again = false;  // sets kCommandBeginsAgain
 };
 
-class GatewayWorld {
+class GatewayFixture {
  public:
-  explicit GatewayWorld(const GatewayLimits& limits = {}, MarketDataFeed* feed = nullptr,
-                        std::size_t ring_bytes = std::size_t{1} << 16U,
-                        ClusterMembership* cluster = nullptr, PartitionView* partition = nullptr,
-                        CertificateFiles tls = {});
-  ~GatewayWorld();
+  explicit GatewayFixture(const GatewayLimits& limits = {}, MarketDataFeed* feed = nullptr,
+                          std::size_t ring_bytes = std::size_t{1} << 16U,
+                          ClusterMembership* cluster = nullptr, PartitionView* partition = nullptr,
+                          CertificateFiles tls = {});
+  ~GatewayFixture();
 
   WireClient Connect() const { return WireClient(server->port()); }
   // The bytes of a Logon that answers `challenge`.

@@ -34,7 +34,7 @@ Bytes OrderElsewhere(std::uint64_t request) {
 
 TEST(SbeOtherClusters, AnOrderForAnotherIsAnsweredWithItsLeaderAndNodes) {
   PartitionView view("A");
-  GatewayWorld world({}, nullptr, std::size_t{1} << 16U, nullptr, &view);
+  GatewayFixture world({}, nullptr, std::size_t{1} << 16U, nullptr, &view);
   WireClient client = world.LoggedOn(world.trader);
   client.SendMessage(NewOrderMessage(1));
   const Bytes refusal = client.Receive();
@@ -44,9 +44,9 @@ TEST(SbeOtherClusters, AnOrderForAnotherIsAnsweredWithItsLeaderAndNodes) {
 
   view.Set(testing_support::TwoClusters());
   client.SendMessage(OrderElsewhere(2));
-  const Bytes answer = client.Receive();
-  ASSERT_EQ(TemplateOf(answer), sbe::Redirect::sbeTemplateId());
-  auto redirect = Decode<sbe::Redirect>(answer);
+  const Bytes response = client.Receive();
+  ASSERT_EQ(TemplateOf(response), sbe::Redirect::sbeTemplateId());
+  auto redirect = Decode<sbe::Redirect>(response);
   EXPECT_EQ(redirect.requestIdLow(), 2U);
   EXPECT_EQ(redirect.leader(), 1);
   EXPECT_EQ(redirect.sbePort(), 9001);
@@ -63,8 +63,8 @@ TEST(SbeOtherClusters, AnOrderForAnotherIsAnsweredWithItsLeaderAndNodes) {
   }
   view.Set(std::make_shared<const PartitionState>(std::move(parts)));
   client.SendMessage(OrderElsewhere(4));
-  const Bytes secure_answer = client.Receive();
-  auto secure = Decode<sbe::Redirect>(secure_answer);
+  const Bytes secure_response = client.Receive();
+  auto secure = Decode<sbe::Redirect>(secure_response);
   EXPECT_EQ(secure.sbePort(), 9001);
   EXPECT_EQ(secure.getHostAsString(), "b-1");
   EXPECT_EQ(secure.getClusterAsString(), "B");
@@ -94,7 +94,7 @@ TEST(SbeOtherClusters, MarketDataOfASymbolThatMovesEndsWithItsNewOwner) {
   PartitionView view("B");
   view.Set(testing_support::TwoClusters(2));  // B has both symbols
   SilentFeed feed;
-  GatewayWorld world({}, &feed, std::size_t{1} << 16U, nullptr, &view);
+  GatewayFixture world({}, &feed, std::size_t{1} << 16U, nullptr, &view);
   WireClient client = world.LoggedOn(world.trader);
   client.SendMessage(SubscribeMessage(1, 1));
   client.SendMessage(SubscribeMessage(2, 1));

@@ -36,7 +36,7 @@ Bytes ExpectRun(WireClient& client, std::uint64_t first, std::uint64_t last) {
 }
 
 TEST(Resend, LogonBringsWhatWasMissedThenLiveEvents) {
-  GatewayWorld world;
+  GatewayFixture world;
   world.engine->EmitNumbered(kTrader, 10);
   WireClient client = world.LoggedOn(world.trader, {.resend_after = 4});
   ExpectRun(client, 5, 10);
@@ -52,7 +52,7 @@ TEST(Resend, LogonBringsWhatWasMissedThenLiveEvents) {
 }
 
 TEST(Resend, WithoutResendOnlyWhatIsNew) {
-  GatewayWorld world;
+  GatewayFixture world;
   world.engine->EmitNumbered(kTrader, 10);
   WireClient client = world.LoggedOn(world.trader);
   world.engine->EmitNumbered(kTrader, 2);
@@ -60,7 +60,7 @@ TEST(Resend, WithoutResendOnlyWhatIsNew) {
 }
 
 TEST(Resend, ReplayedEventsAreKeptAndNotSent) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient early = world.LoggedOn(world.trader);
   world.engine->EmitNumbered(kTrader, 5, true);
   world.engine->EmitNumbered(kTrader, 1, false);
@@ -71,7 +71,7 @@ TEST(Resend, ReplayedEventsAreKeptAndNotSent) {
 }
 
 TEST(Resend, WhatIsNoLongerHeldIsToldByFirstAvailable) {
-  GatewayWorld world;
+  GatewayFixture world;
   // As after a start from a snapshot: the numbers continue, but the old events are not stored.
   world.engine->SetPrivateSequence(kTrader, 100);
   WireClient client = world.LoggedOn(world.trader, {.resend_after = 90});
@@ -96,7 +96,7 @@ TEST(Resend, WhatIsNoLongerHeldIsToldByFirstAvailable) {
 TEST(Resend, LongResendMeetsLiveEventsWithoutGapOrRepeat) {
   GatewayLimits limits;
   limits.resend_window_bytes = 4'096;
-  GatewayWorld world(limits);
+  GatewayFixture world(limits);
   constexpr int kBefore = 20'000;
   constexpr int kRounds = 200;
   constexpr int kEach = 10;
@@ -118,7 +118,7 @@ TEST(Resend, LongResendMeetsLiveEventsWithoutGapOrRepeat) {
 TEST(Resend, OneAtATime) {
   GatewayLimits limits;
   limits.resend_window_bytes = 1'024;
-  GatewayWorld world(limits);
+  GatewayFixture world(limits);
   world.engine->EmitNumbered(kTrader, 1'000);
   WireClient client = world.LoggedOn(world.trader);
   Bytes two = Framed(ResendRequestMessage(1, 0));
@@ -131,7 +131,7 @@ TEST(Resend, OneAtATime) {
 }
 
 TEST(Sessions, AllSessionsOfAnAccountGetNumberedEventsAndNoOther) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient first = world.LoggedOn(world.trader);
   WireClient second = world.LoggedOn(world.watcher);
   WireClient other = world.LoggedOn(world.other);
@@ -145,7 +145,7 @@ TEST(Sessions, AllSessionsOfAnAccountGetNumberedEventsAndNoOther) {
 }
 
 TEST(Sessions, UnnumberedEventsGoToTheirOriginAlone) {
-  GatewayWorld world;
+  GatewayFixture world;
   world.engine->EmitNumbered(kTrader,
                              7);  // a QueryEnd contains the last number, but has none itself
   WireClient first = world.LoggedOn(world.trader);

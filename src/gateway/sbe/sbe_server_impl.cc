@@ -111,7 +111,7 @@ void SbeServer::Impl::OnAccepted(AcceptedSocket accepted) {
 
 void SbeServer::Impl::TurnAway(AcceptedSocket accepted) {
   Count(counters_.connections_refused);
-  const bool is_full = accepted.place.reached() == ConnectionPlaces::Bound::kInAll;
+  const bool is_full = accepted.place.reached() == ConnectionLimits::Bound::kInAll;
   const FramedMessage reject =
       MakeSessionReject({.request_id = {},
                          .error = sbe::SessionError::TOO_MANY_CONNECTIONS,

@@ -20,33 +20,33 @@ sbe::CommandHeader HeaderOf(const Bytes& command) {
           sbe::CommandHeader::sbeSchemaVersion()};
 }
 
-Bytes CountedOrder(std::uint64_t number) {
+Bytes OrderQuotaGuard(std::uint64_t number) {
   Bytes order = NewOrderMessage(number);
-  HeaderOf(order).flags(kCommandIsCounted);
+  HeaderOf(order).flags(kCommandIsSequenced);
   return order;
 }
 
 TEST(SeriesTest, RequestsAreCountedOnlyIfClientAndMarketCount) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient old = world.LoggedOn(world.trader);
   WireClient counting = world.LoggedOn(world.trader, {.counts_requests = true});
   std::vector<bool> is_counted;
   const auto send = [&](WireClient& client, const Bytes& order) {
     client.SendMessage(order);
     const std::vector<Bytes> commands = world.engine->AwaitCommands(is_counted.size() + 1);
-    is_counted.push_back(HeaderOf(commands.back()).flags() == kCommandIsCounted);
+    is_counted.push_back(HeaderOf(commands.back()).flags() == kCommandIsSequenced);
   };
-  send(counting, CountedOrder(1));
-  world.engine->ActivateRules(kRulesOfCountedRequests);
+  send(counting, OrderQuotaGuard(1));
+  world.engine->ActivateRules(kRulesOfSequencedRequests);
   // Each client may have an event loop of its own. The answer follows the event in the ring, so its
   // loop then knows the rules.
   for (WireClient* client : {&old, &counting}) {
     client->SendMessage(QueryMessage(1));
     client->ReceiveTemplate(sbe::QueryEnd::sbeTemplateId());
   }
-  send(old, CountedOrder(2));
-  send(counting, CountedOrder(3));
-  Bytes random = CountedOrder(4);
+  send(old, OrderQuotaGuard(2));
+  send(counting, OrderQuotaGuard(3));
+  Bytes random = OrderQuotaGuard(4);
   HeaderOf(random).flags(0);
   send(counting, random);
   EXPECT_EQ(is_counted, (std::vector<bool>{false, false, true, false}));
@@ -54,24 +54,24 @@ TEST(SeriesTest, RequestsAreCountedOnlyIfClientAndMarketCount) {
 
 // Another node may have sent the answer first, so the client cannot know that it is too early.
 TEST(SeriesTest, ANumberThatWouldPushOutOneWithoutAnswerWaitsForIt) {
-  GatewayWorld world;
-  world.engine->ActivateRules(kRulesOfCountedRequests);
+  GatewayFixture world;
+  world.engine->ActivateRules(kRulesOfSequencedRequests);
   WireClient client = world.LoggedOn(world.trader, {.counts_requests = true});
   world.engine->HoldCommands(true);
   constexpr std::uint64_t kOrders = 2 * RequestWindow::kNumbers;
   for (std::uint64_t number = 1; number <= kOrders; ++number) {
-    client.SendMessage(CountedOrder(number));
+    client.SendMessage(OrderQuotaGuard(number));
   }
   // Another series has numbers of its own, but must not overtake.
-  Bytes other = CountedOrder(1'000);
+  Bytes other = OrderQuotaGuard(1'000);
   HeaderOf(other).requestIdHigh(8);
   client.SendMessage(other);
   world.engine->HoldCommands(false);
   std::vector<std::uint64_t> answered;
   while (answered.size() <= kOrders) {
-    const Bytes answer = client.Receive();
-    ASSERT_EQ(TemplateOf(answer), sbe::ExecutionReport::sbeTemplateId());
-    answered.push_back(Decode<sbe::ExecutionReport>(answer).reply().requestIdLow());
+    const Bytes response = client.Receive();
+    ASSERT_EQ(TemplateOf(response), sbe::ExecutionReport::sbeTemplateId());
+    answered.push_back(Decode<sbe::ExecutionReport>(response).reply().requestIdLow());
   }
   std::vector<std::uint64_t> sent(kOrders);
   std::iota(sent.begin(), sent.end(), 1);
@@ -81,22 +81,22 @@ TEST(SeriesTest, ANumberThatWouldPushOutOneWithoutAnswerWaitsForIt) {
 
 // If one was refused, those behind it would be executed before it.
 TEST(SeriesTest, WaitsWhileTheRingIsFull) {
-  GatewayWorld world({}, nullptr, 4'096);
-  world.engine->ActivateRules(kRulesOfCountedRequests);
+  GatewayFixture world({}, nullptr, 4'096);
+  world.engine->ActivateRules(kRulesOfSequencedRequests);
   WireClient client = world.LoggedOn(world.trader, {.counts_requests = true});
   world.engine->HoldCommands(true);
   constexpr std::uint64_t kOrders = RequestWindow::kNumbers;
   for (std::uint64_t number = 1; number <= kOrders; ++number) {
-    client.SendMessage(CountedOrder(number));
+    client.SendMessage(OrderQuotaGuard(number));
   }
   while (world.server->counters().back_pressured.load() == 0) {
     sched_yield();
   }
   world.engine->HoldCommands(false);
   for (std::uint64_t number = 1; number <= kOrders; ++number) {
-    const Bytes answer = client.Receive();
-    ASSERT_EQ(TemplateOf(answer), sbe::ExecutionReport::sbeTemplateId());
-    EXPECT_EQ(Decode<sbe::ExecutionReport>(answer).reply().requestIdLow(), number);
+    const Bytes response = client.Receive();
+    ASSERT_EQ(TemplateOf(response), sbe::ExecutionReport::sbeTemplateId());
+    EXPECT_EQ(Decode<sbe::ExecutionReport>(response).reply().requestIdLow(), number);
   }
 }
 

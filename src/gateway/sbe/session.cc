@@ -26,7 +26,7 @@ constexpr MessageShape kSessionShapes[] = {
     ShapeOf<sbe::ResendRequest>(0), ShapeOf<sbe::Subscribe>(0), ShapeOf<sbe::Query>(1),
 };
 
-bool IsRefusedForMove(const PrivateEvent& event) {
+bool IsRefusedForMigration(const PrivateEvent& event) {
   const std::uint16_t id = event.template_id;
   return (id == sbe::Reject::sbeTemplateId() &&
           Decode<sbe::Reject>(event.message()).reason() == sbe::RejectReason::SYMBOL_MOVES) ||
@@ -296,8 +296,8 @@ void Session::OnPrivateEvent(const PrivateEvent& event) {
   if (event.template_id == sbe::QueryEnd::sbeTemplateId() && queries_ > 0) {
     --queries_;
   }
-  if (event.own && IsRefusedForMove(event)) {
-    AnswerMoving(event);
+  if (event.own && IsRefusedForMigration(event)) {
+    RespondMigrating(event);
     return;
   }
   if (!MayRead()) {

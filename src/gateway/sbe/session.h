@@ -134,7 +134,7 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
                    const PartitionView::Found& owner);
   // The engine has refused this because the symbol is moving to another cluster: the client sends it
   // again, here or there.
-  void AnswerMoving(const PrivateEvent& event);
+  void RespondMigrating(const PrivateEvent& event);
   // Ends subscriptions for symbols that have moved to another cluster, with the Redirect that a new
   // subscription would get.
   void EndMovedSubscriptions();
@@ -142,7 +142,7 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   void Divert(const RequestId& request_id, std::uint16_t template_id);
   // Removes the command that this event answers from commands_.
   void NoteAnswered(const PrivateEvent& event);
-  void OnFate(Fate fate, CommandTable<SentCommand>::Commands& commands) override;
+  void OnResolution(Resolution resolution, CommandTable<SentCommand>::Commands& commands) override;
   void Hold(std::span<const std::byte> message, bool announced);
   // Sends the commands that wait for nothing more.
   void SendHeld();
@@ -159,7 +159,7 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
                                     std::uint64_t intent);
   // Whether the message is a counted request. Under old rules, the engine remembers its id like any
   // other, but it keeps its place among the others.
-  [[nodiscard]] bool IsCounted(std::span<const std::byte> message) const;
+  [[nodiscard]] bool IsSequenced(std::span<const std::byte> message) const;
   // The client sends everything again that has no answer, beginning with this message.
   void BeginAgain(std::span<const std::byte> message);
   // Whether no earlier command may still be dropped or sent again, so that this one does not
@@ -220,7 +220,7 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   bool begins_again_ = false;  // the client says when it does so (kCommandBeginsAgain)
   bool was_diverted_ = false;  // and has not begun again since
   // The tenure in which the counted requests follow each other.
-  std::uint64_t ordered_tenure_ = Leadership::kNoTenure;
+  std::uint64_t ordered_epoch_ = Leadership::kNoIngressEpoch;
   bool resend_wanted_ = false;
   std::uint64_t resend_after_ = 0;
 

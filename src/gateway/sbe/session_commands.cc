@@ -24,7 +24,7 @@ constexpr std::uint32_t kBackPressureRetryMs = 10;
 // An election takes tenths of a second.
 constexpr std::uint32_t kNoLeaderRetryMs = 50;
 // A symbol pauses for about as long when it moves.
-constexpr std::uint32_t kMovingRetryMs = 20;
+constexpr std::uint32_t kMigratingRetryMs = 20;
 // A new map reaches all nodes within this time.
 constexpr std::uint32_t kNoMapRetryMs = 500;
 constexpr std::string_view kUnknownText = "outcome unknown, retry with the same request id";
@@ -38,7 +38,7 @@ void Session::OnQuery(std::span<std::byte> message) {
   } else if (!IsServedHere(message)) {
     return;
   } else if (const auto* const cluster = services_.in_flight.cluster();
-             cluster != nullptr && !cluster->MayAnswerQueries(services_.clock.MonotonicNs())) {
+             cluster != nullptr && !cluster->MayResponseQueries(services_.clock.MonotonicNs())) {
     const std::uint16_t template_id = ReadMessageHeader(message).template_id;
     Divert(RequestIdOf(message, template_id), template_id);
   } else if (InFlightCount() >= services_.limits.max_in_flight) {
@@ -146,17 +146,17 @@ Session::Sending Session::SendCommand(std::span<std::byte> message, std::int64_t
   SentCommand command;
   command.request_id = request_id;
   command.template_id = template_id;
-  command.is_counted = IsCounted(message);
+  command.is_counted = IsSequenced(message);
   Origin from = origin();
-  std::uint64_t only_in = Leadership::kNoTenure;
+  std::uint64_t only_in = Leadership::kNoIngressEpoch;
   if (command.is_counted) {
-    from.flags = services_.rules < kRulesOfCountedRequests ? 0 : kCommandIsCounted;
+    from.flags = services_.rules < kRulesOfSequencedRequests ? 0 : kCommandIsSequenced;
     if (begins_again_) {
       if (!KeepsOrder()) {
         Divert(request_id, template_id);
         return Sending::kRefused;
       }
-      only_in = ordered_tenure_;
+      only_in = ordered_epoch_;
     }
   }
   const auto written = services_.in_flight.Send(
@@ -197,30 +197,30 @@ void Session::BeginAgain(std::span<const std::byte> message) {
   // It sends those that are held here again, too.
   std::erase_if(held_, [](const Held& held) { return !held.waits && held.intent == 0; });
   was_diverted_ = false;
-  ordered_tenure_ = services_.in_flight.tenure();
+  ordered_epoch_ = services_.in_flight.ingress_epoch();
 }
 
 bool Session::KeepsOrder() {
-  const std::uint64_t tenure = services_.in_flight.tenure();
+  const std::uint64_t ingress_epoch = services_.in_flight.ingress_epoch();
   if (commands_.empty() && !was_diverted_) {
-    ordered_tenure_ = tenure;
+    ordered_epoch_ = ingress_epoch;
   }
-  return !was_diverted_ && tenure == ordered_tenure_;
+  return !was_diverted_ && ingress_epoch == ordered_epoch_;
 }
 
-bool Session::IsCounted(std::span<const std::byte> message) const {
+bool Session::IsSequenced(std::span<const std::byte> message) const {
   if (!counts_requests_) {
     return false;
   }
   const sbe::CommandHeader header(SbeBuffer(message.data()), kMessageHeaderBytes, message.size(),
                                   sbe::CommandHeader::sbeSchemaVersion());
-  return (header.flags() & kCommandIsCounted) != 0;
+  return (header.flags() & kCommandIsSequenced) != 0;
 }
 
 // The client may know an answer before this gateway: another node may have sent it. So a request that
 // comes too early is held, not refused.
 bool Session::FitsItsSeries(std::span<const std::byte> message) const {
-  if (!IsCounted(message)) {
+  if (!IsSequenced(message)) {
     return true;
   }
   const RequestId id = RequestIdOf(message, ReadMessageHeader(message).template_id);
@@ -260,20 +260,20 @@ void Session::NoteAnswered(const PrivateEvent& event) {
   }
 }
 
-void Session::OnFate(Fate fate, CommandTable<SentCommand>::Commands& commands) {
+void Session::OnResolution(Resolution resolution, CommandTable<SentCommand>::Commands& commands) {
   // If the client has begun again since, it has sent them again.
   bool has_lost = was_diverted_;
   for (const SentCommand& command : commands) {
-    has_lost |= command.last_tenure >= ordered_tenure_;
+    has_lost |= command.last_epoch >= ordered_epoch_;
     NoteEnd(command);
-    if (fate != Fate::kNeverHappened) {
-      Send(MakeSessionReject(
-               {.request_id = command.request_id,
-                .error = fate == Fate::kUnknown ? Error::OUTCOME_UNKNOWN : Error::STORAGE_FAILED,
-                .template_id = command.template_id,
-                .closing = false,
-                .retry_after_ms = 0,
-                .text = kUnknownText})
+    if (resolution != Resolution::kNeverHappened) {
+      Send(MakeSessionReject({.request_id = command.request_id,
+                              .error = resolution == Resolution::kUnknown ? Error::OUTCOME_UNKNOWN
+                                                                          : Error::STORAGE_FAILED,
+                              .template_id = command.template_id,
+                              .closing = false,
+                              .retry_after_ms = 0,
+                              .text = kUnknownText})
                .bytes());
       continue;
     }
@@ -327,7 +327,7 @@ void Session::SendToOwner(const RequestId& request_id, std::uint16_t template_id
            .bytes());
 }
 
-void Session::AnswerMoving(const PrivateEvent& event) {
+void Session::RespondMigrating(const PrivateEvent& event) {
   const RequestId request_id = RequestIdOfEvent(event.message());
   const std::uint16_t template_id = event.template_id == sbe::Reject::sbeTemplateId()
                                         ? Decode<sbe::Reject>(event.message()).commandTemplateId()
@@ -343,7 +343,7 @@ void Session::AnswerMoving(const PrivateEvent& event) {
                           .error = Error::BACK_PRESSURED,
                           .template_id = template_id,
                           .closing = false,
-                          .retry_after_ms = kMovingRetryMs,
+                          .retry_after_ms = kMigratingRetryMs,
                           .text = "the symbol is moving to another cluster"})
            .bytes());
 }

@@ -18,7 +18,7 @@ namespace lockstep {
 namespace {
 
 TEST(SessionLife, LogonIsAcknowledgedWithAccountAndPermissions) {
-  GatewayWorld world;
+  GatewayFixture world;
   world.engine->SetPrivateSequence(AccountId(1), 500);
   WireClient client = world.ConnectAndLogon(world.trader);
   const Bytes message = client.Receive();
@@ -31,7 +31,7 @@ TEST(SessionLife, LogonIsAcknowledgedWithAccountAndPermissions) {
 }
 
 TEST(SessionLife, OrderReachesTheRingUnderTheGatewaysHeader) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.LoggedOn(world.trader);
   client.SendMessage(NewOrderMessage(77));
   const Bytes report = client.Receive();
@@ -55,7 +55,7 @@ TEST(SessionLife, OrderReachesTheRingUnderTheGatewaysHeader) {
 }
 
 TEST(SessionLife, WrongSecretUnknownKeyAndDisabledKeyGetTheSameAnswer) {
-  GatewayWorld world;
+  GatewayFixture world;
   ApiCredentials wrong_secret = world.trader;
   wrong_secret.api_secret[0] = wrong_secret.api_secret[0] == 'x' ? 'y' : 'x';
   ApiCredentials unknown = world.trader;
@@ -69,7 +69,7 @@ TEST(SessionLife, WrongSecretUnknownKeyAndDisabledKeyGetTheSameAnswer) {
 }
 
 TEST(SessionLife, TimestampMustBeWithinFiveSecondsEitherWay) {
-  GatewayWorld world;
+  GatewayFixture world;
   for (const std::int64_t offset : {-5 * kNsPerSecond, 5 * kNsPerSecond}) {
     WireClient client = world.LoggedOn(world.trader, {.timestamp_offset_ns = offset});
   }
@@ -81,7 +81,7 @@ TEST(SessionLife, TimestampMustBeWithinFiveSecondsEitherWay) {
 }
 
 TEST(SessionLife, RecordedLogonIsWorthNothingOnAnotherConnection) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient first = world.Connect();
   const Bytes logon = world.LogonMessage(first.Receive(), world.trader);
   first.SendMessage(logon);
@@ -93,7 +93,7 @@ TEST(SessionLife, RecordedLogonIsWorthNothingOnAnotherConnection) {
 }
 
 TEST(SessionLife, SilentPeerIsDroppedWhenLogonIsLate) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.Connect();
   client.Receive();
   world.clock.AdvanceNs(5 * kNsPerSecond);
@@ -101,7 +101,7 @@ TEST(SessionLife, SilentPeerIsDroppedWhenLogonIsLate) {
 }
 
 TEST(SessionLife, NothingButLogonBeforeLogon) {
-  GatewayWorld world;
+  GatewayFixture world;
   for (const Bytes& message :
        {NewOrderMessage(1), QueryMessage(1), ResendRequestMessage(1, 0), SubscribeMessage(1, 1)}) {
     WireClient client = world.Connect();
@@ -112,7 +112,7 @@ TEST(SessionLife, NothingButLogonBeforeLogon) {
 }
 
 TEST(SessionLife, SecondLogonIsRefusedAndTheSessionGoesOn) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.Connect();
   const Bytes logon = world.LogonMessage(client.Receive(), world.trader);
   client.SendMessage(logon);
@@ -124,7 +124,7 @@ TEST(SessionLife, SecondLogonIsRefusedAndTheSessionGoesOn) {
 }
 
 TEST(SessionLife, PermissionsSeparateReadTradeAndAdmin) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient watcher = world.LoggedOn(world.watcher);
   watcher.SendMessage(NewOrderMessage(1));
   ExpectReject(watcher.Receive(), sbe::SessionError::PERMISSION_DENIED, false);
@@ -143,7 +143,7 @@ TEST(SessionLife, PermissionsSeparateReadTradeAndAdmin) {
 }
 
 TEST(SessionLife, TickBelongsToTheSequencerAlone) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient admin = world.LoggedOn(world.admin);
   Bytes tick = CreateAccountMessage(3);
   tick[2] = std::byte{20};
@@ -152,14 +152,14 @@ TEST(SessionLife, TickBelongsToTheSequencerAlone) {
 }
 
 TEST(SessionLife, RevokedKeyEndsItsSessions) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.LoggedOn(world.trader);
   ASSERT_TRUE(world.keys->SetEnabled(world.trader.api_key, false).ok());
   ExpectEndAfterReject(client, sbe::SessionError::BAD_CREDENTIALS);
 }
 
 TEST(SessionLife, AnAddressThatIsTakenFromTheKeyEndsItsSessions) {
-  GatewayWorld world;
+  GatewayFixture world;
   const auto allow = [&](std::string_view addresses) {
     const auto key = std::make_shared<KeyRecord>(AccountId(1), kPermissionRead | kPermissionTrade,
                                                  true, world.trader.api_secret);
@@ -176,7 +176,7 @@ TEST(SessionLife, AnAddressThatIsTakenFromTheKeyEndsItsSessions) {
 }
 
 TEST(SessionLife, WithoutReadASessionGetsTheAnswersToItsOwnCommandsAlone) {
-  GatewayWorld world;
+  GatewayFixture world;
   const auto trade_only = world.keys->Create(AccountId(1), kPermissionTrade).value();
   WireClient client = world.LoggedOn(trade_only, {.resend_after = 0});
   const Bytes nothing = client.Receive();
@@ -200,7 +200,7 @@ TEST(SessionLife, WithoutReadASessionGetsTheAnswersToItsOwnCommandsAlone) {
 }
 
 TEST(SessionLife, HeartbeatsKeepTheSessionAndSilenceEndsIt) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.LoggedOn(world.trader);
   for (int i = 0; i < 4; ++i) {
     world.clock.AdvanceNs(5 * kNsPerSecond);
@@ -213,7 +213,7 @@ TEST(SessionLife, HeartbeatsKeepTheSessionAndSilenceEndsIt) {
 }
 
 TEST(SessionLife, LogoutClosesWithoutAWord) {
-  GatewayWorld world;
+  GatewayFixture world;
   WireClient client = world.LoggedOn(world.trader);
   client.SendMessage(LogoutMessage());
   EXPECT_TRUE(client.Receive().empty());

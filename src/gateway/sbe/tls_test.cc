@@ -46,7 +46,7 @@ class SbeTlsTest : public testing::Test {
     const Bytes framed = Framed(message);
     connection.Send({reinterpret_cast<const char*>(framed.data()), framed.size()});
   }
-  static void LogOn(const GatewayWorld& world, TlsConnection& connection,
+  static void LogOn(const GatewayFixture& world, TlsConnection& connection,
                     const WireLogon& options = {}) {
     const Bytes challenge = Receive(connection);
     ASSERT_EQ(TemplateOf(challenge), sbe::Challenge::sbeTemplateId());
@@ -58,7 +58,7 @@ class SbeTlsTest : public testing::Test {
 };
 
 TEST_F(SbeTlsTest, OrdersTravelInIt) {
-  GatewayWorld world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
   TlsConnection client(world.server->port());
   ASSERT_TRUE(client.is_secure());
   LogOn(world, client);
@@ -79,7 +79,7 @@ TEST_F(SbeTlsTest, OrdersTravelInIt) {
 TEST_F(SbeTlsTest, NothingIsLostToASlowReader) {
   constexpr int kEvents = 40'000;
   constexpr int kAtATime = 1'000;
-  GatewayWorld world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
   TlsConnection client(world.server->port());
   LogOn(world, client);
   for (int i = 0; i < kEvents / kAtATime; ++i) {
@@ -97,7 +97,7 @@ TEST_F(SbeTlsTest, NothingIsLostToASlowReader) {
 
 TEST_F(SbeTlsTest, WhoSpeaksSomethingElseIsEnded) {
   limits_.logon_timeout_ns = 300'000'000;
-  GatewayWorld world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
   EXPECT_FALSE(TlsConnection(world.server->port(), TLS1_2_VERSION).is_secure());
   WireClient silent = world.Connect();
   EXPECT_TRUE(silent.Receive().empty()) << "not a word without TLS";
@@ -111,7 +111,7 @@ TEST_F(SbeTlsTest, WhoSpeaksSomethingElseIsEnded) {
 
 TEST_F(SbeTlsTest, AClientPastTheBoundReadsWhyInTls) {
   limits_.max_connections_per_address = 1;
-  GatewayWorld world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
   TlsConnection first(world.server->port());
   LogOn(world, first);
   TlsConnection second(world.server->port());
@@ -121,7 +121,7 @@ TEST_F(SbeTlsTest, AClientPastTheBoundReadsWhyInTls) {
 }
 
 TEST_F(SbeTlsTest, AChangedCertificateIsTakenByNewConnections) {
-  GatewayWorld world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
   TlsConnection old(world.server->port());
   LogOn(world, old);
   testing_support::WriteCertificate(directory_.path(), "next");

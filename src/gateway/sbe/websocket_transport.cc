@@ -26,7 +26,7 @@ constexpr std::size_t kWebReadBytes = std::size_t{64} << 10U;
 constexpr std::size_t kWindowBytes = std::size_t{512} << 10U;
 constexpr std::chrono::milliseconds kLookAgain{2};
 // The gateway reads at once unless it is busy for a moment. More bytes mean that it hangs.
-constexpr std::size_t kMostWaitingBytes = std::size_t{4} << 20U;
+constexpr std::size_t kMaxWaitingBytes = std::size_t{4} << 20U;
 
 class Passage final : public WebSocketSession, public ReadyHandler {
  public:
@@ -44,7 +44,7 @@ class Passage final : public WebSocketSession, public ReadyHandler {
   void OnText(std::string_view bytes, std::int64_t /*received_ns*/) override {
     waiting_ += bytes;
     Write();
-    if (waiting_.size() > kMostWaitingBytes) {
+    if (waiting_.size() > kMaxWaitingBytes) {
       channel_.Close(kPolicy, "too many bytes wait for the binary gateway");
     }
   }
@@ -122,8 +122,8 @@ class Passage final : public WebSocketSession, public ReadyHandler {
 
 }  // namespace
 
-std::unique_ptr<WebSocketSession> SbeWebDoor::Open(const HttpRequest& request,
-                                                   WebSocketChannel& channel) {
+std::unique_ptr<WebSocketSession> SbeWebSocketTransport::Open(const HttpRequest& request,
+                                                              WebSocketChannel& channel) {
   auto server = connect_(std::string(request.peer_address()));
   return server ? std::make_unique<Passage>(loop_, channel, std::move(*server)) : nullptr;
 }

@@ -21,14 +21,15 @@
 namespace lockstep {
 
 // For a route with `takes_bytes`.
-class SbeWebDoor final : public WebSocketHandler {
+class SbeWebSocketTransport final : public WebSocketHandler {
  public:
   // Returns a non-blocking socket that is connected to the gateway, for a client with this numeric
   // address: SbeServer::Connect.
   using Connect = std::function<Result<FileDescriptor>(const std::string& peer_address)>;
 
   // `loop`: the loop of the route.
-  SbeWebDoor(Connect connect, IoThread& loop) : connect_(std::move(connect)), loop_(loop) {}
+  SbeWebSocketTransport(Connect connect, IoThread& loop)
+      : connect_(std::move(connect)), loop_(loop) {}
 
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
                                                        WebSocketChannel& channel) override;

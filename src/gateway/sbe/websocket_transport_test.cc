@@ -28,15 +28,15 @@ using testing_support::TestPort;
 
 constexpr unsigned kBinary = 0x82;
 
-class SbeWebDoorTest : public testing::Test {
+class SbeWebSocketTransportTest : public testing::Test {
  protected:
-  SbeWebDoorTest() {
+  SbeWebSocketTransportTest() {
     port_.Start({{.path = "/sbe",
                   .websocket = &door_,
                   .max_messages_per_second = 1'000'000,
                   .takes_bytes = true}});
   }
-  ~SbeWebDoorTest() override { port_.Stop(); }
+  ~SbeWebSocketTransportTest() override { port_.Stop(); }
 
   // The next message of the binary protocol. Empty: the WebSocket was closed.
   Bytes Receive(RawConnection& connection) {
@@ -62,15 +62,15 @@ class SbeWebDoorTest : public testing::Test {
     return {reinterpret_cast<const char*>(framed.data()), framed.size()};
   }
 
-  GatewayWorld world_;
+  GatewayFixture world_;
   TestPort port_;
-  SbeWebDoor door_{[this](const std::string& peer) { return world_.server->Connect(peer); },
-                   port_.trading()};
+  SbeWebSocketTransport door_{
+      [this](const std::string& peer) { return world_.server->Connect(peer); }, port_.trading()};
   std::string received_;
   unsigned close_code_ = 0;
 };
 
-TEST_F(SbeWebDoorTest, ASessionIsAsOverTcp) {
+TEST_F(SbeWebSocketTransportTest, ASessionIsAsOverTcp) {
   RawConnection connection(port_.port());
   ASSERT_TRUE(connection.Upgrade("/sbe").starts_with("HTTP/1.1 101 "));
   const Bytes challenge = Receive(connection);
@@ -90,7 +90,7 @@ TEST_F(SbeWebDoorTest, ASessionIsAsOverTcp) {
   EXPECT_EQ(close_code_, 1000U);
 }
 
-TEST_F(SbeWebDoorTest, WhoLeavesIsGoneForTheGatewayToo) {
+TEST_F(SbeWebSocketTransportTest, WhoLeavesIsGoneForTheGatewayToo) {
   {
     RawConnection connection(port_.port());
     connection.Upgrade("/sbe");
@@ -104,7 +104,7 @@ TEST_F(SbeWebDoorTest, WhoLeavesIsGoneForTheGatewayToo) {
 }
 
 // More than all buffers hold: nothing is lost, and the gateway waits.
-TEST_F(SbeWebDoorTest, ASlowReaderGetsAllOfIt) {
+TEST_F(SbeWebSocketTransportTest, ASlowReaderGetsAllOfIt) {
   constexpr int kEvents = 40'000;  // of about 250 bytes each
   constexpr int kAtOnce = 100;
   RawConnection connection(port_.port());

@@ -54,7 +54,7 @@ class FakeFeed final : public StreamFeed {
       subscribers.erase(subscriber);
     }
   }
-  void Ask(MarketQuery, std::function<void(std::string)> answer) override { answer("{}"); }
+  void Ask(MarketQuery, std::function<void(std::string)> response) override { response("{}"); }
 
   void Publish(const std::string& name, const std::string& payload, StreamRange range = {}) {
     const std::lock_guard lock(mutex_);

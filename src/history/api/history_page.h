@@ -26,7 +26,7 @@ struct RowsPlace {
 struct HistoryPage {
   using Part = std::array<std::byte, kSymbolPartBytes>;
 
-  std::vector<Part> parts;  // pieces of rows (MovedHistory), and open orders (MovedOrder)
+  std::vector<Part> parts;  // pieces of rows (MovedHistory), and open orders (MigratedOrder)
   RowsPlace after;          // asks for the next page
   bool more = false;        // there are more rows now
 };

@@ -20,7 +20,7 @@ void ContractFold::OnReport(std::span<const std::byte> event, RowBatch& rows) {
   if (report.execType() != sbe::ExecType::NEW) {
     return;
   }
-  const OrderTerms terms = TermsOf(event, 2);
+  const OrderAttributes terms = TermsOf(event, 2);
   if (terms.in_contract == 0) {
     return;
   }
@@ -37,7 +37,7 @@ void ContractFold::OnReport(std::span<const std::byte> event, RowBatch& rows) {
   }
 }
 
-void ContractFold::OnHoldingUpdate(std::span<const std::byte> event, RowBatch& rows) {
+void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& rows) {
   using Change = sbe::HoldingChange;
   auto update = Decode<sbe::HoldingUpdate>(event);
   auto& header = update.header();

@@ -26,7 +26,7 @@ class ContractFold {
 
   // An ExecutionReport of any symbol.
   void OnReport(std::span<const std::byte> event, RowBatch& rows);
-  void OnHoldingUpdate(std::span<const std::byte> event, RowBatch& rows);
+  void OnPositionUpdate(std::span<const std::byte> event, RowBatch& rows);
   // An error: the current candles could not be read; nothing has changed, and the same event may be
   // applied again.
   [[nodiscard]] Status OnMarkPrice(std::span<const std::byte> event, RowBatch& rows);

@@ -85,7 +85,7 @@ std::optional<StoredPrevention> PreventionOf(sbe::ExecutionReport& report) {
 
 StoredFill FillOf(sbe::ExecutionReport& report) {
   auto& header = report.header();
-  const OrderTerms terms = TermsOf(report, 2);
+  const OrderAttributes terms = TermsOf(report, 2);
   return {.account = AccountId(header.account()),
           .symbol = SymbolId(header.symbol()),
           .order_id = OrderId(report.orderId()),

@@ -27,7 +27,7 @@ struct OrderRecord {
   std::uint8_t end_reason;
   std::uint8_t client_id_bytes;
   std::uint8_t cancel_id_bytes;
-  std::uint8_t terms_bytes;  // behind the ids: OrderTerms, if it has any
+  std::uint8_t terms_bytes;  // behind the ids: OrderAttributes, if it has any
   std::array<std::uint8_t, 6> reserved;
   std::int64_t price;
   std::int64_t quantity;
@@ -41,7 +41,7 @@ struct OrderRecord {
 };
 static_assert(sizeof(OrderRecord) == 88);
 
-OrderTerms TermsOf(const StoredOrder& order) {
+OrderAttributes TermsOf(const StoredOrder& order) {
   return {.stop_price = order.stop_price,
           .working_ns = order.working_ns,
           .trailing_ns = order.trailing_ns,
@@ -115,7 +115,7 @@ struct FillRecord {
 static_assert(sizeof(FillRecord) == 56);
 
 // Follows the record of a fill in a perpetual contract that has realised a profit, or has a side.
-struct HoldingFillRecord {
+struct PositionFillRecord {
   std::int64_t profit;
   std::uint64_t side;
 };
@@ -268,7 +268,7 @@ Status Read(std::string_view bytes, Record& record) {
 
 }  // namespace
 
-void TakeTerms(const OrderTerms& terms, StoredOrder& order) {
+void TakeTerms(const OrderAttributes& terms, StoredOrder& order) {
   order.stop_price = terms.stop_price;
   order.working_ns = terms.working_ns;
   order.trailing_ns = terms.trailing_ns;
@@ -288,7 +288,7 @@ void TakeTerms(const OrderTerms& terms, StoredOrder& order) {
 void EncodeOrder(const StoredOrder& order, std::string& out) {
   LOCKSTEP_ASSERT(order.client_order_id.size() <= UINT8_MAX &&
                   order.cancel_client_order_id.size() <= UINT8_MAX);
-  const OrderTerms terms = TermsOf(order);
+  const OrderAttributes terms = TermsOf(order);
   const std::size_t terms_bytes = order.HasTerms() ? terms.Bytes() : 0;
   Put(
       OrderRecord{
@@ -331,7 +331,7 @@ Status DecodeOrder(std::string_view bytes, StoredOrder& order) {
   }
   order.client_order_id = texts.substr(0, record.client_id_bytes);
   order.cancel_client_order_id = texts.substr(record.client_id_bytes, record.cancel_id_bytes);
-  OrderTerms terms{};
+  OrderAttributes terms{};
   std::memcpy(&terms, texts.data() + ids, std::min<std::size_t>(record.terms_bytes, sizeof(terms)));
   TakeTerms(terms, order);
   order.side = static_cast<sbe::Side::Value>(record.side);
@@ -516,20 +516,20 @@ void EncodeFill(const StoredFill& fill, std::string& out) {
                  .position = fill.position},
       out);
   if (fill.profit != 0 || fill.holding_side != sbe::HoldingSide::BOTH) {
-    const HoldingFillRecord holding{fill.profit, static_cast<std::uint64_t>(fill.holding_side)};
+    const PositionFillRecord holding{fill.profit, static_cast<std::uint64_t>(fill.holding_side)};
     out.append(reinterpret_cast<const char*>(&holding), sizeof(holding));
   }
 }
 
 Status DecodeFill(std::string_view bytes, StoredFill& fill) {
   FillRecord record{};
-  HoldingFillRecord holding{};
-  const bool has_holding = bytes.size() == sizeof(record) + sizeof(holding);
-  if (Status status = Read(bytes.substr(0, has_holding ? sizeof(record) : bytes.size()), record);
+  PositionFillRecord holding{};
+  const bool has_position = bytes.size() == sizeof(record) + sizeof(holding);
+  if (Status status = Read(bytes.substr(0, has_position ? sizeof(record) : bytes.size()), record);
       !status.ok()) {
     return status;
   }
-  if (has_holding) {
+  if (has_position) {
     std::memcpy(&holding, bytes.data() + sizeof(record), sizeof(holding));
   }
   fill.profit = holding.profit;

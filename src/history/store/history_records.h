@@ -66,7 +66,7 @@ void EncodeNumber(std::uint64_t number, std::string& out);
 [[nodiscard]] Status DecodeNumber(std::string_view bytes, std::uint64_t& number);
 
 // Sets what an order has besides the fields of every order.
-void TakeTerms(const OrderTerms& terms, StoredOrder& order);
+void TakeTerms(const OrderAttributes& terms, StoredOrder& order);
 
 // Whether an order with this status can still trade.
 [[nodiscard]] constexpr bool IsOpenStatus(sbe::OrderStatus::Value status) {

@@ -137,7 +137,7 @@ HistoryKey HistoryKey::OfMeta(std::string_view name) {
   return HistoryKey(HistoryTable::kMeta).PutText(name);
 }
 
-std::optional<SymbolId> MovingSymbolOf(std::string_view key) {
+std::optional<SymbolId> MigratingSymbolOf(std::string_view key) {
   switch (static_cast<HistoryTable>(key.front())) {
     case HistoryTable::kAggregateTrades:
     case HistoryTable::kCandles:

@@ -106,7 +106,7 @@ class HistoryKey {
 };
 
 // The symbol of a row that moves with its symbol to another cluster; nothing: the row stays.
-[[nodiscard]] std::optional<SymbolId> MovingSymbolOf(std::string_view key);
+[[nodiscard]] std::optional<SymbolId> MigratingSymbolOf(std::string_view key);
 
 // The big-endian number at `offset` of a key. Requires that the key is long enough.
 [[nodiscard]] std::uint64_t KeyNumber64(std::string_view key, std::size_t offset);

@@ -48,7 +48,7 @@ void StreamPublisher::SubscribeStream(SubscriberId subscriber, StreamSink& sink,
            .sink = &sink,
            .name = std::move(name),
            .query = {},
-           .answer = {}});
+           .response = {}});
 }
 
 void StreamPublisher::UnsubscribeStream(SubscriberId subscriber, StreamSink& sink,
@@ -58,7 +58,7 @@ void StreamPublisher::UnsubscribeStream(SubscriberId subscriber, StreamSink& sin
            .sink = &sink,
            .name = std::move(name),
            .query = {},
-           .answer = {}});
+           .response = {}});
 }
 
 void StreamPublisher::ForgetStreams(SubscriberId subscriber, StreamSink& sink) {
@@ -67,16 +67,16 @@ void StreamPublisher::ForgetStreams(SubscriberId subscriber, StreamSink& sink) {
            .sink = &sink,
            .name = {},
            .query = {},
-           .answer = {}});
+           .response = {}});
 }
 
-void StreamPublisher::Ask(MarketQuery query, std::function<void(std::string)> answer) {
+void StreamPublisher::Ask(MarketQuery query, std::function<void(std::string)> response) {
   Enqueue({.type = RequestType::kAsk,
            .subscriber = {},
            .sink = nullptr,
            .name = {},
            .query = std::move(query),
-           .answer = std::move(answer)});
+           .response = std::move(response)});
 }
 
 void StreamPublisher::EnqueueStep(SymbolId symbol, std::function<void(SymbolStreams&)> step) {
@@ -85,7 +85,7 @@ void StreamPublisher::EnqueueStep(SymbolId symbol, std::function<void(SymbolStre
            .sink = nullptr,
            .name = {},
            .query = {.symbols = {symbol}},
-           .answer = {},
+           .response = {},
            .step = std::move(step)});
 }
 
@@ -151,7 +151,7 @@ std::size_t StreamPublisher::HandleRequests() {
 
 void StreamPublisher::Answer(const Request& request) {
   if (request.query.symbols.empty()) {
-    request.answer(AnswerMarketQuery(request.query, markets_, context_.now.wall_ns));
+    request.response(AnswerMarketQuery(request.query, markets_, context_.now.wall_ns));
     return;
   }
   std::vector<SymbolMarket*> asked;
@@ -161,7 +161,7 @@ void StreamPublisher::Answer(const Request& request) {
       asked.push_back(&known->second->market());
     }
   }
-  request.answer(AnswerMarketQuery(request.query, asked, context_.now.wall_ns));
+  request.response(AnswerMarketQuery(request.query, asked, context_.now.wall_ns));
 }
 
 // ---- subscriptions ----

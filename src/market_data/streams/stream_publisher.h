@@ -60,7 +60,7 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   void SubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override;
   void UnsubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override;
   void ForgetStreams(SubscriberId subscriber, StreamSink& sink) override;
-  void Ask(MarketQuery query, std::function<void(std::string)> answer) override;
+  void Ask(MarketQuery query, std::function<void(std::string)> response) override;
 
   // MarketObserver
   void BeginTurn() override;
@@ -80,7 +80,7 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
     StreamSink* sink = nullptr;
     std::string name;
     MarketQuery query;
-    std::function<void(std::string)> answer;
+    std::function<void(std::string)> response;
     std::function<void(SymbolStreams&)> step{};  // with the streams of query.symbols.front()
   };
 

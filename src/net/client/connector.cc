@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::int64_t kKnownForNs = 60'000'000'000;
 // Names, not connections: those to one host wait together.
-constexpr std::size_t kMostLookUps = 1'000;
+constexpr std::size_t kMaxLookUps = 1'000;
 
 }  // namespace
 
@@ -33,7 +33,7 @@ void Connector::Begin(const Address& server, Begun begun) {
 
 void Connector::LookUp(const std::string& name, const Address& server) {
   if (!names_) {
-    names_.emplace("names", ThreadKind::kPatient, kMostLookUps);
+    names_.emplace("names", ThreadKind::kPatient, kMaxLookUps);
   }
   const bool is_posted = names_->TryPost([this, name, server] {
     loop_.Post([this, name, found = ResolveAll(server)] { OnFound(name, found); });

@@ -151,9 +151,9 @@ class HttpClient::Impl {
     }
 
     void Answer(bool keep) {
-      HttpResult answer{.status = parser_->status(),
-                        .body = std::move(parser_->body()),
-                        .headers = std::move(parser_->headers())};
+      HttpResult response{.status = parser_->status(),
+                          .body = std::move(parser_->body()),
+                          .headers = std::move(parser_->headers())};
       const auto sent = std::move(sent_);
       const auto self = Self();
       was_used_ = true;
@@ -165,7 +165,7 @@ class HttpClient::Impl {
         Close();
       }
       --owner_.under_way_;
-      sent->done(std::move(answer));
+      sent->done(std::move(response));
     }
 
     void Fail(const Status& why) {

@@ -182,7 +182,7 @@ void HttpResponseParser::OnHeadersEnd() {
     }
   }
   head_bytes_ = 0;
-  if (answers_head_ || status_ == kSwitchingProtocols || status_ == kNoContent ||
+  if (responses_head_ || status_ == kSwitchingProtocols || status_ == kNoContent ||
       status_ == kNotModified) {
     part_ = Part::kDone;
   } else if (is_chunked && !length.empty()) {

@@ -24,9 +24,10 @@ class HttpResponseParser {
   static constexpr std::size_t kMaxHeadBytes = std::size_t{16} << 10U;
   static constexpr std::size_t kMaxBodyBytes = std::size_t{64} << 20U;
 
-  // `answers_head`: the request's method was HEAD, so that no body follows the headers.
-  explicit HttpResponseParser(bool answers_head = false, std::size_t max_body_bytes = kMaxBodyBytes)
-      : max_body_bytes_(max_body_bytes), answers_head_(answers_head) {}
+  // `responses_head`: the request's method was HEAD, so that no body follows the headers.
+  explicit HttpResponseParser(bool responses_head = false,
+                              std::size_t max_body_bytes = kMaxBodyBytes)
+      : max_body_bytes_(max_body_bytes), responses_head_(responses_head) {}
 
   // Returns how many bytes belong to the response: all, unless it ends or is refused before.
   std::size_t Feed(std::string_view bytes);
@@ -75,7 +76,7 @@ class HttpResponseParser {
   void Fail(std::string why);
 
   const std::size_t max_body_bytes_;
-  const bool answers_head_;
+  const bool responses_head_;
   Part part_ = Part::kStatusLine;
   bool has_begun_ = false;
   bool keeps_connection_ = false;

@@ -29,8 +29,8 @@ struct Parsed {
 
 // Gives `bytes` to a parser in pieces that end at `cuts`, then the connection's end.
 Parsed Parse(std::string_view bytes, const std::vector<std::size_t>& cuts = {},
-             bool answers_head = false) {
-  HttpResponseParser parser(answers_head, kMaxBody);
+             bool responses_head = false) {
+  HttpResponseParser parser(responses_head, kMaxBody);
   Parsed parsed;
   std::size_t begin = 0;
   for (std::size_t i = 0; i <= cuts.size() && parser.state() == State::kNeedsMore; ++i) {

@@ -36,13 +36,13 @@ Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
   hints.ai_family = AF_UNSPEC;
   hints.ai_socktype = SOCK_STREAM;
   hints.ai_flags = AI_NUMERICSERV;
-  addrinfo* answer = nullptr;
+  addrinfo* response = nullptr;
   const int failed =
-      getaddrinfo(address.host.c_str(), std::to_string(address.port).c_str(), &hints, &answer);
-  const std::unique_ptr<addrinfo, FreeResolved> found(answer);
+      getaddrinfo(address.host.c_str(), std::to_string(address.port).c_str(), &hints, &response);
+  const std::unique_ptr<addrinfo, FreeResolved> found(response);
   std::vector<SocketAddress> addresses;
   for (const int family : {AF_INET, AF_INET6}) {
-    for (const addrinfo* one = answer; one != nullptr; one = one->ai_next) {
+    for (const addrinfo* one = response; one != nullptr; one = one->ai_next) {
       if (one->ai_family == family) {
         SocketAddress& added = addresses.emplace_back();
         added.length = one->ai_addrlen;

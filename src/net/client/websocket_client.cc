@@ -14,7 +14,7 @@ namespace lockstep {
 namespace {
 
 constexpr unsigned kSwitchingProtocols = 101;
-constexpr std::size_t kMaxAnswerBytes = std::size_t{64} << 10U;
+constexpr std::size_t kMaxResponseBytes = std::size_t{64} << 10U;
 // Bytes that have been used are erased once they are this many.
 constexpr std::size_t kCompactAt = std::size_t{64} << 10U;
 // A server that pings and does not read gets no more answers.
@@ -39,7 +39,7 @@ std::string MakeKey() {
 WebSocketClient::WebSocketClient(std::string_view authority, std::string_view path,
                                  Messages messages, HttpHeaders headers)
     : messages_(messages),
-      answer_(false, kMaxAnswerBytes),
+      response_(false, kMaxResponseBytes),
       reader_(kMaxMessageBytes, messages == Messages::kBinary, WebSocketReader::Sender::kServer) {
   const std::string key = MakeKey();
   accept_value_ = WebSocketAcceptValue(key);
@@ -94,8 +94,8 @@ void WebSocketClient::Receive(std::string_view bytes) {
     return;
   }
   if (!is_open_) {
-    bytes.remove_prefix(answer_.Feed(bytes));
-    TakeAnswer();
+    bytes.remove_prefix(response_.Feed(bytes));
+    TakeResponse();
   }
   if (used_ == in_.size() || used_ >= kCompactAt) {
     in_.erase(0, used_);
@@ -104,23 +104,24 @@ void WebSocketClient::Receive(std::string_view bytes) {
   in_ += bytes;
 }
 
-void WebSocketClient::TakeAnswer() {
-  if (answer_.state() == HttpResponseParser::State::kBad) {
-    return End(StatusCode::kIoError, answer_.error());
+void WebSocketClient::TakeResponse() {
+  if (response_.state() == HttpResponseParser::State::kBad) {
+    return End(StatusCode::kIoError, response_.error());
   }
-  if (!answer_.has_head()) {
+  if (!response_.has_head()) {
     return;
   }
-  if (answer_.status() != kSwitchingProtocols) {
-    return End(StatusCode::kInvalidArgument,
-               "the server answers " + std::to_string(answer_.status()) + ", not with a WebSocket");
+  if (response_.status() != kSwitchingProtocols) {
+    return End(
+        StatusCode::kInvalidArgument,
+        "the server answers " + std::to_string(response_.status()) + ", not with a WebSocket");
   }
   // A protocol or an extension that was not asked for changes the meaning of all frames.
-  if (!EqualsIgnoringCase(answer_.Header("Upgrade"), "websocket") ||
-      !ListsToken(answer_.Header("Connection"), "Upgrade") ||
-      answer_.Header("Sec-WebSocket-Accept") != accept_value_ ||
-      !answer_.Header("Sec-WebSocket-Extensions").empty() ||
-      !answer_.Header("Sec-WebSocket-Protocol").empty()) {
+  if (!EqualsIgnoringCase(response_.Header("Upgrade"), "websocket") ||
+      !ListsToken(response_.Header("Connection"), "Upgrade") ||
+      response_.Header("Sec-WebSocket-Accept") != accept_value_ ||
+      !response_.Header("Sec-WebSocket-Extensions").empty() ||
+      !response_.Header("Sec-WebSocket-Protocol").empty()) {
     return End(StatusCode::kIoError, "the server's answer does not open this WebSocket");
   }
   is_open_ = true;

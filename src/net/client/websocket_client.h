@@ -51,13 +51,13 @@ class WebSocketClient {
   void Ping();
 
  private:
-  void TakeAnswer();
+  void TakeResponse();
   void Queue(WebSocketOpcode opcode, std::string_view payload);
   void End(StatusCode code, std::string why);
 
   const Messages messages_;
   std::string accept_value_;  // that the server must answer
-  HttpResponseParser answer_;
+  HttpResponseParser response_;
   WebSocketReader reader_;
   std::string in_;
   std::size_t used_ = 0;  // of in_

@@ -50,8 +50,8 @@ std::string Accept(WebSocketClient& client) {
 // All that a client does with `bytes`, which arrive in pieces that end at `cuts`.
 std::vector<std::string> Talk(std::string_view bytes, const std::vector<std::size_t>& cuts = {}) {
   WebSocketClient client("h:1", "/ws", Messages::kText);
-  const std::string answer = Accept(client);
-  const std::string all = answer + std::string(bytes);
+  const std::string response = Accept(client);
+  const std::string all = response + std::string(bytes);
   std::vector<std::string> done;
   WebSocketReader server(1'000);
   std::size_t begin = 0;
@@ -102,10 +102,10 @@ TEST(WebSocketClientTest, TheHandshakeIsThatOfTheRfc) {
 TEST(WebSocketClientTest, TakesNoOtherAnswerForAWebSocket) {
   const auto end_after = [](const std::string& from, const std::string& to) {
     WebSocketClient client("h:1", "/", Messages::kText);
-    std::string answer = Accept(client);
-    answer.replace(answer.find(from), from.size(), to);
-    client.Receive(answer);
-    EXPECT_FALSE(client.is_open()) << answer;
+    std::string response = Accept(client);
+    response.replace(response.find(from), from.size(), to);
+    client.Receive(response);
+    EXPECT_FALSE(client.is_open()) << response;
     return client.end().code();
   };
   EXPECT_EQ(end_after("101 Switching Protocols", "503 Busy"), StatusCode::kInvalidArgument);

@@ -45,16 +45,16 @@ class HttpClientTest : public WebTest {
     StartEcho();
   }
   Result<HttpResult> Ask(const std::string& host, const std::string& body = "hello") {
-    std::promise<Result<HttpResult>> answer;
+    std::promise<Result<HttpResult>> response;
     loop_.Post([&] {
       client_.Send({.address = host + ":" + std::to_string(port()),
                     .method = HttpMethod::kPost,
                     .target = "/echo",
                     .body = body,
                     .timeout = std::chrono::seconds(10)},
-                   [&](Result<HttpResult> result) { answer.set_value(std::move(result)); });
+                   [&](Result<HttpResult> result) { response.set_value(std::move(result)); });
     });
-    return answer.get_future().get();
+    return response.get_future().get();
   }
 
   TemporaryDirectory directory_;
@@ -70,27 +70,27 @@ TEST_F(HttpClientTest, ConnectionsAreKeptInClearAndInTls) {
   ASSERT_TRUE(TrustOnly(tls_.chain).ok());
   const std::string authority = "127.0.0.1:" + std::to_string(port());
   for (int i = 0; i < 3; ++i) {
-    const auto answer = Ask("https://127.0.0.1");
-    ASSERT_TRUE(answer.has_value()) << answer.error().message();
-    EXPECT_EQ(answer->status, 200U);
-    EXPECT_EQ(answer->body, authority + " hello");
+    const auto response = Ask("https://127.0.0.1");
+    ASSERT_TRUE(response.has_value()) << response.error().message();
+    EXPECT_EQ(response->status, 200U);
+    EXPECT_EQ(response->body, authority + " hello");
   }
   EXPECT_EQ(counters().connections_accepted.load(), 1U);
   ASSERT_TRUE(Ask("https://localhost").has_value());
   // More than sockets and records hold.
   const std::string much(3U << 20U, 'x');
-  const auto answer = Ask("https://127.0.0.1", much);
-  ASSERT_TRUE(answer.has_value()) << answer.error().message();
-  EXPECT_TRUE(answer->body == authority + " " + much);
+  const auto response = Ask("https://127.0.0.1", much);
+  ASSERT_TRUE(response.has_value()) << response.error().message();
+  EXPECT_TRUE(response->body == authority + " " + much);
 }
 
 TEST_F(HttpClientTest, InClear) {
   StartEcho();
   const std::string much(3U << 20U, 'x');
   for (const char* host : {"127.0.0.1", "http://127.0.0.1"}) {
-    const auto answer = Ask(host, much);
-    ASSERT_TRUE(answer.has_value()) << answer.error().message();
-    EXPECT_TRUE(answer->body.ends_with(much));
+    const auto response = Ask(host, much);
+    ASSERT_TRUE(response.has_value()) << response.error().message();
+    EXPECT_TRUE(response->body.ends_with(much));
   }
   // A server without TLS is not accepted as a server with TLS.
   const auto refused = Ask("https://127.0.0.1");
@@ -103,14 +103,14 @@ TEST_F(HttpClientTest, ACallIsOneRequest) {
   StartEcho();
   const auto ask = [&](const std::string& target, const std::string& name,
                        const std::string& value) {
-    std::promise<Result<HttpResult>> answer;
+    std::promise<Result<HttpResult>> response;
     loop_.Post([&] {
       client_.Send({.address = "127.0.0.1:" + std::to_string(port()),
                     .target = target,
                     .headers = {{name, value}}},
-                   [&](Result<HttpResult> result) { answer.set_value(std::move(result)); });
+                   [&](Result<HttpResult> result) { response.set_value(std::move(result)); });
     });
-    return answer.get_future().get();
+    return response.get_future().get();
   };
   EXPECT_TRUE(ask("/echo?a=%0d%0a", "X-Name", "a value\twith all that it may have: \xC3\xA9"));
   for (const std::string target :
@@ -133,19 +133,19 @@ TEST_F(HttpClientTest, ARequestThatBrokeOffMayHaveArrived) {
     const FileDescriptor peer = listener.Accept();
     std::array<char, 4'096> bytes{};
     EXPECT_GT(read(peer.get(), bytes.data(), bytes.size()), 0);
-    constexpr std::string_view kAnswer = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
-    EXPECT_EQ(write(peer.get(), kAnswer.data(), kAnswer.size()), std::ssize(kAnswer));
+    constexpr std::string_view kResponse = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
+    EXPECT_EQ(write(peer.get(), kResponse.data(), kResponse.size()), std::ssize(kResponse));
     EXPECT_GT(read(peer.get(), bytes.data(), bytes.size()), 0);
     listener.Close();
   });
   const auto ask = [&] {
-    std::promise<Result<HttpResult>> answer;
+    std::promise<Result<HttpResult>> response;
     loop_.Post([&] {
       client_.Send(
           {.address = listener.address(), .target = "/", .timeout = std::chrono::seconds(10)},
-          [&](Result<HttpResult> result) { answer.set_value(std::move(result)); });
+          [&](Result<HttpResult> result) { response.set_value(std::move(result)); });
     });
-    return answer.get_future().get();
+    return response.get_future().get();
   };
   EXPECT_TRUE(ask());
   const auto broken = ask();

@@ -262,7 +262,7 @@ void HttpConnection::Dispatch(std::string_view rest) {
   const ParsedRequest& request = parser_->request();
   Count(loop().counters().requests);
   state_ = State::kAnswering;
-  SetDeadline(loop().NowNs() + loop().limits().answer_timeout_ns);
+  SetDeadline(loop().NowNs() + loop().limits().response_timeout_ns);
   is_http_1_1_ = request.is_http_1_1();
   is_head_ = request.method() == HttpMethod::kHead;
   any_origin_ = false;
@@ -378,7 +378,7 @@ void HttpConnection::UpgradeTo(const WebRoute& route, const ParsedRequest& reque
   Answer(std::move(reply));
 }
 
-void HttpConnection::HandOver(const WebRoute& route, std::string answer, std::string_view rest) {
+void HttpConnection::HandOver(const WebRoute& route, std::string response, std::string_view rest) {
   ParsedRequest request = parser_->TakeRequest();
   WebLoop& trading = route.on_each_loop ? loop() : services_.first_loop();
   WebLoop& to = route.websocket_loop == WebLoopName::kStream ? services_.NextStreamLoop() : trading;
@@ -386,7 +386,7 @@ void HttpConnection::HandOver(const WebRoute& route, std::string answer, std::st
   connection.peer_address = request.peer_address();  // behind a proxy, the client's
   WebSocketConnection::Open(to, {.connection = std::move(connection),
                                  .request = std::move(request),
-                                 .answer = std::move(answer),
+                                 .response = std::move(response),
                                  .received = std::string(rest),
                                  .handler = route.websocket,
                                  .takes_bytes = route.takes_bytes,
@@ -409,10 +409,10 @@ void HttpConnection::Answer(HttpReply reply) {
     return;
   }
   WebCounters& counters = loop().counters();
-  Count(reply.status < 300   ? counters.answers_2xx
-        : reply.status < 400 ? counters.answers_3xx
-        : reply.status < 500 ? counters.answers_4xx
-                             : counters.answers_5xx);
+  Count(reply.status < 300   ? counters.responses_2xx
+        : reply.status < 400 ? counters.responses_3xx
+        : reply.status < 500 ? counters.responses_4xx
+                             : counters.responses_5xx);
   keep_alive_ = keep_alive_ && !reply.close && !services_.is_ending();
   std::string& head = loop().head();
   head.clear();
@@ -421,10 +421,10 @@ void HttpConnection::Answer(HttpReply reply) {
                       .keep_alive = keep_alive_,
                       .any_origin = any_origin_,
                       .date = loop().Date()});
-  WriteAnswer(head, is_head_ ? std::string() : std::move(reply.body));
+  WriteResponse(head, is_head_ ? std::string() : std::move(reply.body));
 }
 
-void HttpConnection::WriteAnswer(std::string_view head, std::string body) {
+void HttpConnection::WriteResponse(std::string_view head, std::string body) {
   std::array<iovec, 2> parts = {iovec{const_cast<char*>(head.data()), head.size()},
                                 iovec{body.data(), body.size()}};
   const WriteResult written = Write(parts);

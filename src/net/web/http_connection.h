@@ -77,9 +77,9 @@ class HttpConnection final : public TcpConnection {
   void AnswerMetrics(const ParsedRequest& request);
   [[nodiscard]] std::string ClientOf(const ParsedRequest& request) const;
   void UpgradeTo(const WebRoute& route, const ParsedRequest& request, std::string_view rest);
-  void HandOver(const WebRoute& route, std::string answer, std::string_view rest);
+  void HandOver(const WebRoute& route, std::string response, std::string_view rest);
   void Refuse(unsigned status);
-  void WriteAnswer(std::string_view head, std::string body);
+  void WriteResponse(std::string_view head, std::string body);
   void OnWritten();
   void Linger();
 

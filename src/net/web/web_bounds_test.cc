@@ -76,9 +76,9 @@ TEST_F(WebBoundsTest, WhatIsNoHttpIsRefusedAndClosed) {
 
 TEST_F(WebBoundsTest, PipelinedJunkEndsBehindTheGoodAnswers) {
   Start();
-  const std::string answer = Exchange(std::string(kHealth) + "\x16\x03\x01 junk\r\n\r\n");
-  EXPECT_THAT(answer, StartsWith("HTTP/1.1 200 "));
-  EXPECT_THAT(answer, HasSubstr("HTTP/1.1 400 "));
+  const std::string response = Exchange(std::string(kHealth) + "\x16\x03\x01 junk\r\n\r\n");
+  EXPECT_THAT(response, StartsWith("HTTP/1.1 200 "));
+  EXPECT_THAT(response, HasSubstr("HTTP/1.1 400 "));
 }
 
 TEST_F(WebBoundsTest, ARequestThatComesTooSlowlyIsDropped) {
@@ -137,7 +137,7 @@ TEST_F(WebBoundsTest, PastTheBoundOnlyProbesAreAnswered) {
   auto second = std::make_unique<Connection>(port());
   for (Connection* connection : {&first, second.get()}) {
     connection->Send(request);
-    EXPECT_THAT(connection->ReadAnswer(), HasSubstr("served"));
+    EXPECT_THAT(connection->ReadResponse(), HasSubstr("served"));
   }
   EXPECT_THAT(Exchange(request), StartsWith("HTTP/1.1 503 "));
   // Silent connections cannot block a health check.
@@ -150,20 +150,21 @@ TEST_F(WebBoundsTest, PastTheBoundOnlyProbesAreAnswered) {
   EXPECT_LE(counters().connections_open.load(), 5U);
   second.reset();
   // The place is free once the server has seen the end of the second.
-  std::string answer;
-  for (int attempt = 0; attempt < 1'000 && answer.find("served") == std::string::npos; ++attempt) {
+  std::string response;
+  for (int attempt = 0; attempt < 1'000 && response.find("served") == std::string::npos;
+       ++attempt) {
     Connection fourth(port());
     fourth.Send(request);
-    answer = fourth.ReadAnswer();
+    response = fourth.ReadResponse();
   }
-  EXPECT_THAT(answer, HasSubstr("served"));
+  EXPECT_THAT(response, HasSubstr("served"));
 }
 
 TEST_F(WebBoundsTest, OneAddressMayBeBounded) {
   Start({.max_connections_per_address = 1});
   Connection first(port());
   first.Send(kHealth);
-  EXPECT_THAT(first.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(first.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
   EXPECT_THAT(Exchange("GET /api HTTP/1.1\r\nHost: x\r\n\r\n"), StartsWith("HTTP/1.1 503 "));
 }
 
@@ -182,7 +183,7 @@ TEST_F(WebBoundsTest, RequestsInPartAreBoundedInSum) {
   // A client that sends whole requests is not affected.
   Connection good(port());
   good.Send(kHealth);
-  EXPECT_THAT(good.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(good.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
 // AddressSanitizer needs descriptors of its own to look at objects.
@@ -202,7 +203,7 @@ TEST_F(WebBoundsTest, WithoutDescriptorsAcceptingWaitsAndGoesOn) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
   ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &usual), 0);
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
 // The number of waiting clients makes no difference.

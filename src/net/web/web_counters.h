@@ -13,10 +13,10 @@ struct WebCounters : PortCounters {
   Counter websockets_open{0};         // a gauge; connections_open has them too
   Counter connections_over_bound{0};  // accepted on a reserved place
   Counter requests{0};
-  Counter answers_2xx{0};
-  Counter answers_3xx{0};
-  Counter answers_4xx{0};
-  Counter answers_5xx{0};
+  Counter responses_2xx{0};
+  Counter responses_3xx{0};
+  Counter responses_4xx{0};
+  Counter responses_5xx{0};
   Counter malformed{0};  // bytes that are neither HTTP nor a WebSocket frame
   Counter held_over_bound{0};
   Counter messages_received{0};

@@ -102,13 +102,13 @@ class WebTest : public testing::Test {
 class FunctionHandler final : public HttpHandler {
  public:
   using Answer = std::function<void(const HttpRequest&, std::shared_ptr<HttpResponder>)>;
-  explicit FunctionHandler(Answer answer) : answer_(std::move(answer)) {}
+  explicit FunctionHandler(Answer response) : response_(std::move(response)) {}
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
-    answer_(request, std::move(responder));
+    response_(request, std::move(responder));
   }
 
  private:
-  Answer answer_;
+  Answer response_;
 };
 
 // Sends each text back. "close" closes the WebSocket with 4001, "twice" is sent back in two

@@ -28,7 +28,7 @@ struct WebLimits {
   // longer, so that a request never meets a connection that this server is closing.
   std::int64_t idle_timeout_ns = 75'000'000'000;
   // A handler that has not answered after this time is considered broken.
-  std::int64_t answer_timeout_ns = 60'000'000'000;
+  std::int64_t response_timeout_ns = 60'000'000'000;
   // The connection is closed if the peer accepts no byte of an answer for this long.
   std::int64_t write_timeout_ns = 10'000'000'000;
   // The time for the peer to read the last answer and close. If this side closed at once, it would

@@ -37,7 +37,7 @@ class WebOriginsTest : public WebTest {
     connection.Send(std::string(method) + " " + std::string(target) +
                     " HTTP/1.1\r\nHost: exchange.example:8080\r\nContent-Length: 0\r\n" +
                     std::string(fields) + "\r\n");
-    return connection.ReadAnswer();
+    return connection.ReadResponse();
   }
   std::string SendFrom(std::string_view origin) {
     return Send("POST", "/api/v3/order", "Origin: " + std::string(origin) + "\r\n");

@@ -28,7 +28,7 @@ class WebProxiesTest : public WebTest {
   }
   static std::string Ask(Connection& connection, std::string_view fields) {
     connection.Send("GET /who HTTP/1.1\r\nHost: x\r\n" + std::string(fields) + "\r\n");
-    return connection.ReadAnswer();
+    return connection.ReadResponse();
   }
 
   FunctionHandler who_{[](const HttpRequest& request, const std::shared_ptr<HttpResponder>& to) {
@@ -84,11 +84,11 @@ TEST_F(WebProxiesTest, ConnectionsCountForTheClientAndNotForTheProxy) {
   EXPECT_THAT(other.Upgrade("/ws", "X-Forwarded-For: 192.0.2.2\r\n"), StartsWith("HTTP/1.1 101 "));
   // The place is free again when the connection has ended.
   first.reset();
-  std::string answer;
-  while (!answer.starts_with("HTTP/1.1 101 ")) {
+  std::string response;
+  while (!response.starts_with("HTTP/1.1 101 ")) {
     Connection again(port());
-    answer = again.Upgrade("/ws", "X-Forwarded-For: 192.0.2.1\r\n");
-    ASSERT_TRUE(answer.starts_with("HTTP/1.1 101 ") || answer.starts_with("HTTP/1.1 503 "));
+    response = again.Upgrade("/ws", "X-Forwarded-For: 192.0.2.1\r\n");
+    ASSERT_TRUE(response.starts_with("HTTP/1.1 101 ") || response.starts_with("HTTP/1.1 503 "));
   }
 }
 

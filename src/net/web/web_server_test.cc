@@ -33,11 +33,11 @@ using testing::ContainsRegex;
 using testing::HasSubstr;
 using testing::StartsWith;
 
-std::vector<std::string> StatusesIn(const std::string& answers) {
+std::vector<std::string> StatusesIn(const std::string& responses) {
   std::vector<std::string> statuses;
-  for (std::size_t at = answers.find("HTTP/1.1 "); at != std::string::npos;
-       at = answers.find("HTTP/1.1 ", at + 1)) {
-    statuses.push_back(answers.substr(at + 9, 3));
+  for (std::size_t at = responses.find("HTTP/1.1 "); at != std::string::npos;
+       at = responses.find("HTTP/1.1 ", at + 1)) {
+    statuses.push_back(responses.substr(at + 9, 3));
   }
   return statuses;
 }
@@ -65,25 +65,25 @@ class WebServerTest : public WebTest {
 TEST_F(WebServerTest, HealthSaysOkOrWhyNot) {
   Start();
   const std::string_view request = "GET /healthz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
-  std::string answer = Exchange(request);
-  EXPECT_THAT(answer, StartsWith("HTTP/1.1 200 OK\r\n"));
-  EXPECT_THAT(answer, HasSubstr("\r\n\r\nok\n"));
+  std::string response = Exchange(request);
+  EXPECT_THAT(response, StartsWith("HTTP/1.1 200 OK\r\n"));
+  EXPECT_THAT(response, HasSubstr("\r\n\r\nok\n"));
   healthy_ = false;
-  answer = Exchange(request);
-  EXPECT_THAT(answer, StartsWith("HTTP/1.1 503 "));
-  EXPECT_THAT(answer, HasSubstr("\r\n\r\nstorage failed: disk full\n"));
+  response = Exchange(request);
+  EXPECT_THAT(response, StartsWith("HTTP/1.1 503 "));
+  EXPECT_THAT(response, HasSubstr("\r\n\r\nstorage failed: disk full\n"));
 }
 
 TEST_F(WebServerTest, LeaderzIsForTheOneNodeThatLeadsAndIsWell) {
   Start();
   const std::string_view request = "GET /leaderz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
-  std::string answer = Exchange(request);
-  EXPECT_THAT(answer, StartsWith("HTTP/1.1 200 OK\r\n"));
-  EXPECT_THAT(answer, HasSubstr("\r\n\r\nleader\n"));
+  std::string response = Exchange(request);
+  EXPECT_THAT(response, StartsWith("HTTP/1.1 200 OK\r\n"));
+  EXPECT_THAT(response, HasSubstr("\r\n\r\nleader\n"));
   leads_ = false;
-  answer = Exchange(request);
-  EXPECT_THAT(answer, StartsWith("HTTP/1.1 503 "));
-  EXPECT_THAT(answer, HasSubstr("\r\n\r\nfollower of 2\n"));
+  response = Exchange(request);
+  EXPECT_THAT(response, StartsWith("HTTP/1.1 503 "));
+  EXPECT_THAT(response, HasSubstr("\r\n\r\nfollower of 2\n"));
   leads_ = true;
   healthy_ = false;
   EXPECT_THAT(Exchange(request), HasSubstr("\r\n\r\nstorage failed: disk full\n"));
@@ -112,28 +112,28 @@ TEST_F(WebServerTest, MetricsAreReadWhenAsked) {
   commits.Record(3'000'000);
   of_another_thread.Record(60'000'000'000);
   commits.Record(-5);
-  const std::string answer = Exchange("GET /metrics?x=1 HTTP/1.0\r\n\r\n");
-  EXPECT_THAT(answer, StartsWith("HTTP/1.0 200 OK\r\n"));
-  EXPECT_THAT(answer, HasSubstr("Content-Type: text/plain; version=0.0.4"));
-  EXPECT_THAT(answer, HasSubstr("# TYPE lockstep_orders_total counter\n"));
-  EXPECT_THAT(answer, HasSubstr("lockstep_orders_total{kind=\"new\"} 12\n"));
-  EXPECT_THAT(answer, HasSubstr("lockstep_orders_total{kind=\"cancel\"} 1\n"));
-  EXPECT_THAT(answer, HasSubstr("lockstep_connections 2.5\n"));
-  EXPECT_THAT(answer, HasSubstr("lockstep_commit_seconds_count 4\n"));
-  EXPECT_THAT(answer, HasSubstr("lockstep_commit_seconds_bucket{le=\"+Inf\"} 4\n"));
-  EXPECT_THAT(answer, HasSubstr("lockstep_commit_seconds_bucket{le=\"10\"} 3\n"));
-  EXPECT_THAT(answer, HasSubstr("lockstep_state_info{digest=\"00ff\"} 1\n"));
-  EXPECT_EQ(answer.find("lockstep_orders_total counter"),
-            answer.rfind("lockstep_orders_total counter"));
+  const std::string response = Exchange("GET /metrics?x=1 HTTP/1.0\r\n\r\n");
+  EXPECT_THAT(response, StartsWith("HTTP/1.0 200 OK\r\n"));
+  EXPECT_THAT(response, HasSubstr("Content-Type: text/plain; version=0.0.4"));
+  EXPECT_THAT(response, HasSubstr("# TYPE lockstep_orders_total counter\n"));
+  EXPECT_THAT(response, HasSubstr("lockstep_orders_total{kind=\"new\"} 12\n"));
+  EXPECT_THAT(response, HasSubstr("lockstep_orders_total{kind=\"cancel\"} 1\n"));
+  EXPECT_THAT(response, HasSubstr("lockstep_connections 2.5\n"));
+  EXPECT_THAT(response, HasSubstr("lockstep_commit_seconds_count 4\n"));
+  EXPECT_THAT(response, HasSubstr("lockstep_commit_seconds_bucket{le=\"+Inf\"} 4\n"));
+  EXPECT_THAT(response, HasSubstr("lockstep_commit_seconds_bucket{le=\"10\"} 3\n"));
+  EXPECT_THAT(response, HasSubstr("lockstep_state_info{digest=\"00ff\"} 1\n"));
+  EXPECT_EQ(response.find("lockstep_orders_total counter"),
+            response.rfind("lockstep_orders_total counter"));
 }
 
 TEST_F(WebServerTest, OtherPathsAndMethodsAreRefused) {
   Start();
   EXPECT_THAT(Exchange("GET / HTTP/1.0\r\n\r\n"), StartsWith("HTTP/1.0 404 "));
   EXPECT_THAT(Exchange("GET /healthz/ HTTP/1.0\r\n\r\n"), StartsWith("HTTP/1.0 404 "));
-  const std::string answer = Exchange("POST /healthz HTTP/1.0\r\nContent-Length: 2\r\n\r\nhi");
-  EXPECT_THAT(answer, StartsWith("HTTP/1.0 405 "));
-  EXPECT_THAT(answer, HasSubstr("\r\nAllow: GET, HEAD\r\n"));
+  const std::string response = Exchange("POST /healthz HTTP/1.0\r\nContent-Length: 2\r\n\r\nhi");
+  EXPECT_THAT(response, StartsWith("HTTP/1.0 405 "));
+  EXPECT_THAT(response, HasSubstr("\r\nAllow: GET, HEAD\r\n"));
 }
 
 TEST_F(WebServerTest, EveryAnswerHasItsDate) {
@@ -152,20 +152,20 @@ TEST_F(WebServerTest, ARouteGetsWhatWasSent) {
   connection.Send(
       "POST /api/v3/order?a=1%2B2 HTTP/1.1\r\nHost: x\r\nX-Mbx-ApiKey: k\r\n"
       "Content-Length: 5\r\n\r\nb=3+4");
-  std::string answer = connection.ReadAnswer();
-  EXPECT_THAT(answer, StartsWith("HTTP/1.1 200 OK\r\n"));
-  EXPECT_THAT(answer, HasSubstr("\r\n\r\n/api/v3/order|a=1%2B2|b=3+4|k"));
-  EXPECT_THAT(answer, HasSubstr("\r\nX-MBX-USED-WEIGHT-1M: 1\r\n"));
-  EXPECT_EQ(answer.find("X-Injected"), std::string::npos);
-  EXPECT_EQ(answer.find("Access-Control-Allow-Origin"), std::string::npos);
+  std::string response = connection.ReadResponse();
+  EXPECT_THAT(response, StartsWith("HTTP/1.1 200 OK\r\n"));
+  EXPECT_THAT(response, HasSubstr("\r\n\r\n/api/v3/order|a=1%2B2|b=3+4|k"));
+  EXPECT_THAT(response, HasSubstr("\r\nX-MBX-USED-WEIGHT-1M: 1\r\n"));
+  EXPECT_EQ(response.find("X-Injected"), std::string::npos);
+  EXPECT_EQ(response.find("Access-Control-Allow-Origin"), std::string::npos);
   // On the same connection, with a chunked body.
   connection.Send(
       "POST /api HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n"
       "3;ext=1\r\nabc\r\n2\r\nde\r\n0\r\nTrailer: t\r\n\r\n");
-  answer = connection.ReadAnswer();
-  EXPECT_THAT(answer, HasSubstr("\r\n\r\n/api||abcde|"));
+  response = connection.ReadResponse();
+  EXPECT_THAT(response, HasSubstr("\r\n\r\n/api||abcde|"));
   connection.Send("GET /api/v3/ping HTTP/1.1\r\nHost: x\r\n\r\n");
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\nAccess-Control-Allow-Origin: *\r\n"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\nAccess-Control-Allow-Origin: *\r\n"));
   EXPECT_THAT(Exchange("GET /apis HTTP/1.0\r\n\r\n"), HasSubstr("404 Not Found"));
 }
 
@@ -178,8 +178,8 @@ TEST_F(WebServerTest, ABodyInSmallPiecesIsOneBody) {
   for (const char byte : request) {
     connection.Send({&byte, 1});
   }
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\n/api||0123456789|"));
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\n/api/2|||"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\n/api||0123456789|"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\n/api/2|||"));
 }
 
 TEST_F(WebServerTest, WhoWaitsForContinueIsToldToGoOn) {
@@ -187,36 +187,36 @@ TEST_F(WebServerTest, WhoWaitsForContinueIsToldToGoOn) {
   Connection connection(port());
   connection.Send(
       "POST /api HTTP/1.1\r\nHost: x\r\nExpect: 100-continue\r\nContent-Length: 2\r\n\r\n");
-  EXPECT_EQ(connection.ReadAnswer(), "HTTP/1.1 100 Continue\r\n\r\n");
+  EXPECT_EQ(connection.ReadResponse(), "HTTP/1.1 100 Continue\r\n\r\n");
   connection.Send("hi");
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\n/api||hi|"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\n/api||hi|"));
 }
 
 TEST_F(WebServerTest, HeadHasTheLengthAndNoBody) {
   Start();
-  const std::string answer =
+  const std::string response =
       Exchange("HEAD /healthz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
-  EXPECT_THAT(answer, StartsWith("HTTP/1.1 200 OK\r\n"));
-  EXPECT_THAT(answer, HasSubstr("\r\nContent-Length: 3\r\n"));
-  EXPECT_TRUE(answer.ends_with("\r\n\r\n")) << answer;
+  EXPECT_THAT(response, StartsWith("HTTP/1.1 200 OK\r\n"));
+  EXPECT_THAT(response, HasSubstr("\r\nContent-Length: 3\r\n"));
+  EXPECT_TRUE(response.ends_with("\r\n\r\n")) << response;
 }
 
 TEST_F(WebServerTest, APreflightNeedsNoHandler) {
   StartWithMirror();
-  const std::string answer =
+  const std::string response =
       Exchange("OPTIONS /api/v3/time HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
-  EXPECT_THAT(answer, StartsWith("HTTP/1.1 204 No Content\r\n"));
-  EXPECT_THAT(answer, HasSubstr("\r\nAccess-Control-Allow-Headers: X-MBX-APIKEY"));
-  EXPECT_EQ(answer.find("Content-Length"), std::string::npos);
+  EXPECT_THAT(response, StartsWith("HTTP/1.1 204 No Content\r\n"));
+  EXPECT_THAT(response, HasSubstr("\r\nAccess-Control-Allow-Headers: X-MBX-APIKEY"));
+  EXPECT_EQ(response.find("Content-Length"), std::string::npos);
 }
 
 TEST_F(WebServerTest, PipelinedRequestsAreAnsweredInOrder) {
   StartWithMirror();
-  const std::string answer = Exchange(
+  const std::string response = Exchange(
       "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\nHEAD /healthz HTTP/1.1\r\nHost: x\r\n\r\n"
       "GET /nothing HTTP/1.1\r\nHost: x\r\n\r\n"
       "GET /healthz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n");
-  EXPECT_THAT(StatusesIn(answer), testing::ElementsAre("200", "200", "404", "200"));
+  EXPECT_THAT(StatusesIn(response), testing::ElementsAre("200", "200", "404", "200"));
 }
 
 // The client's end arrives together with the request, or while the handler works on the answer.
@@ -248,9 +248,9 @@ TEST_F(WebServerTest, AnAnswerMayComeLaterAndTheNextRequestWaitsForIt) {
     }
     EXPECT_EQ(handled, i);
     trading_.Post([&] { std::exchange(held, {})->Send({.body = "late"}); });
-    EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\nlate"));
+    EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nlate"));
   }
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
 TEST_F(WebServerTest, AResponderWithoutAnAnswerAnswers500AndALateOneNothing) {
@@ -266,7 +266,7 @@ TEST_F(WebServerTest, AResponderWithoutAnAnswerAnswers500AndALateOneNothing) {
   Start({}, {{.path = "/api", .http = &forgetful}});
   Connection connection(port());
   connection.Send("GET /api HTTP/1.1\r\nHost: x\r\n\r\n");
-  EXPECT_THAT(connection.ReadAnswer(), StartsWith("HTTP/1.1 500 "));
+  EXPECT_THAT(connection.ReadResponse(), StartsWith("HTTP/1.1 500 "));
   {
     Connection gone(port());
     gone.Send("GET /api/keep HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -283,7 +283,7 @@ TEST_F(WebServerTest, AResponderWithoutAnAnswerAnswers500AndALateOneNothing) {
     std::this_thread::yield();
   }
   connection.Send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
-  EXPECT_THAT(connection.ReadAnswer(), StartsWith("HTTP/1.1 200 "));
+  EXPECT_THAT(connection.ReadResponse(), StartsWith("HTTP/1.1 200 "));
 }
 
 TEST_F(WebServerTest, AnAnswerLargerThanTheSocketTakesComesWhole) {
@@ -294,9 +294,9 @@ TEST_F(WebServerTest, AnAnswerLargerThanTheSocketTakesComesWhole) {
   Start({}, {{.path = "/api", .http = &handler}});
   Connection connection(port());
   connection.Send("GET /api HTTP/1.1\r\nHost: x\r\n\r\nGET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
-  const std::string answer = connection.ReadAnswer();
-  EXPECT_TRUE(answer.ends_with(large));
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  const std::string response = connection.ReadResponse();
+  EXPECT_TRUE(response.ends_with(large));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
 TEST_F(WebServerTest, WhoIsTurnedAwayGetsNothingButTheProbes) {
@@ -328,7 +328,7 @@ TEST_F(WebServerTest, AtItsEndEachConnectionEndsWithItsNextAnswer) {
   StartWithMirror();
   Connection connection(port());
   connection.Send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
-  EXPECT_THAT(connection.ReadAnswer(), testing::Not(HasSubstr("Connection: close")));
+  EXPECT_THAT(connection.ReadResponse(), testing::Not(HasSubstr("Connection: close")));
   server_->SetEnding();
   connection.Send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
   EXPECT_THAT(connection.ReadToEnd(), HasSubstr("Connection: close"));
@@ -338,7 +338,7 @@ TEST_F(WebServerTest, OnceNobodyIsAcceptedWhoIsThereIsStillAnswered) {
   StartWithMirror();
   Connection connection(port());
   connection.Send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
-  EXPECT_THAT(connection.ReadAnswer(), StartsWith("HTTP/1.1 200 "));
+  EXPECT_THAT(connection.ReadResponse(), StartsWith("HTTP/1.1 200 "));
   server_->StopAccepting();
   boost::asio::io_context context;
   const tcp::endpoint endpoint(boost::asio::ip::address_v4::loopback(), port());
@@ -350,7 +350,7 @@ TEST_F(WebServerTest, OnceNobodyIsAcceptedWhoIsThereIsStillAnswered) {
   } while (!error || error == boost::asio::error::connection_reset);
   EXPECT_EQ(error, boost::asio::error::connection_refused);
   connection.Send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
-  EXPECT_THAT(connection.ReadAnswer(), StartsWith("HTTP/1.1 200 "));
+  EXPECT_THAT(connection.ReadResponse(), StartsWith("HTTP/1.1 200 "));
 }
 
 TEST(WebServerStart, SaysWhyItCannotListen) {

@@ -93,7 +93,7 @@ TEST_F(WebTlsTest, CurlIsAnsweredInVersion13Alone) {
   }
   TlsConnection newest(port());
   newest.Send(kHealth);
-  EXPECT_THAT(newest.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(newest.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
   EXPECT_EQ(counters().tls_handshakes.load(), 2U);
 }
 
@@ -119,7 +119,7 @@ TEST_F(WebTlsTest, AChangedCertificateIsForNewConnectionsAndAnOldOneGoesOn) {
   }
   EXPECT_EQ(name, "second");
   old.Send(kHealth);
-  EXPECT_THAT(old.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(old.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
 TEST_F(WebTlsTest, WhatIsNoCertificateWithItsKeyIsRefusedByName) {
@@ -172,21 +172,21 @@ TEST_F(WebTlsTest, ABigAnswerArrivesWhole) {
   TlsConnection connection(port());
   for (int i = 0; i < 2; ++i) {
     connection.Send("GET /big HTTP/1.1\r\nHost: x\r\n\r\n");
-    const std::string answer = connection.ReadAnswer();
-    EXPECT_THAT(answer.substr(0, 100), StartsWith("HTTP/1.1 200 "));
-    EXPECT_TRUE(answer.ends_with(Pattern(kBigBytes)));
+    const std::string response = connection.ReadResponse();
+    EXPECT_THAT(response.substr(0, 100), StartsWith("HTTP/1.1 200 "));
+    EXPECT_TRUE(response.ends_with(Pattern(kBigBytes)));
   }
   connection.RenewKeys();
   connection.Send(kHealth);
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
   // Several requests in one record, and one request in several records.
   connection.Send(std::string(kHealth) + std::string(kHealth));
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
   for (const char byte : kHealth) {
     connection.Send({&byte, 1});
   }
-  EXPECT_THAT(connection.ReadAnswer(), HasSubstr("\r\n\r\nok\n"));
+  EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
 TEST_F(WebTlsTest, APeerThatLeavesInTheMiddleLeavesNothingBehind) {

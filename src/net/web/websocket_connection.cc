@@ -62,9 +62,9 @@ void WebSocketConnection::Start(UpgradedConnection upgraded) {
   // result of its next order. The session's first messages wait behind the answer.
   blocked_ = true;
   session_ = upgraded.handler->Open(upgraded.request, *this);
-  iovec part{upgraded.answer.data(), upgraded.answer.size()};
+  iovec part{upgraded.response.data(), upgraded.response.size()};
   // The answer always fits into the send buffer, which is empty after a handshake.
-  if (Write(std::span(&part, 1)).bytes != upgraded.answer.size()) {
+  if (Write(std::span(&part, 1)).bytes != upgraded.response.size()) {
     TcpConnection::Close();
     return;
   }

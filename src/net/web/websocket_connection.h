@@ -28,7 +28,7 @@ namespace lockstep {
 struct UpgradedConnection {
   AcceptedSocket connection;
   ParsedRequest request;
-  std::string answer;    // to the handshake
+  std::string response;  // to the handshake
   std::string received;  // after the request
   WebSocketHandler* handler = nullptr;
   bool takes_bytes = false;

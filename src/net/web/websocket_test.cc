@@ -67,8 +67,8 @@ class WebSocketTest : public WebTest {
 TEST_F(WebSocketTest, TheHandshakeIsThatOfTheRfc) {
   StartEcho();
   Connection connection(port());
-  const std::string answer = connection.Upgrade("/ws/any%20thing/at//all?x");
-  EXPECT_THAT(answer, HasSubstr("\r\nSec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n"));
+  const std::string response = connection.Upgrade("/ws/any%20thing/at//all?x");
+  EXPECT_THAT(response, HasSubstr("\r\nSec-WebSocket-Accept: s3pPLMBiTxaQ9kYGzzhZRbK+xOo=\r\n"));
   EXPECT_EQ(connection.ReadText(), "at /ws/any%20thing/at//all");
   EXPECT_THAT(Connection(port()).Upgrade("/wsx"), StartsWith("HTTP/1.1 404 "));
   EXPECT_THAT(Exchange("GET /ws HTTP/1.1\r\nConnection: close\r\n\r\n"),
@@ -131,7 +131,7 @@ TEST_F(WebSocketTest, FramesSentBehindTheHandshakeAreNotLost) {
       "13\r\n"
       "Sec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n" +
       ClientText("early") + ClientText("later").substr(0, 5));
-  EXPECT_THAT(connection.ReadAnswer(), StartsWith("HTTP/1.1 101 "));
+  EXPECT_THAT(connection.ReadResponse(), StartsWith("HTTP/1.1 101 "));
   EXPECT_EQ(connection.ReadText(), "at /ws");
   EXPECT_EQ(connection.ReadText(), "early");
   connection.Send(ClientText("later").substr(5));
@@ -215,17 +215,17 @@ TEST_F(WebSocketTest, WhoDoesNotAnswerPingsIsClosed) {
   StartEcho({.ping_interval_ns = 50 * kNsPerMs,
              .pong_timeout_ns = 400 * kNsPerMs,
              .tick_ns = 10 * kNsPerMs});
-  Connection answers(port());
+  Connection responses(port());
   Connection silent(port());
-  Open(answers);
+  Open(responses);
   Open(silent);
   // Ten seconds of pings at most. The client that answers them stays connected longer.
   for (int i = 0; i < 200 && counters().pong_timeouts.load() == 0; ++i) {
-    const auto ping = answers.ReadFrame();
+    const auto ping = responses.ReadFrame();
     ASSERT_TRUE(ping.has_value());
     ASSERT_EQ(ping->opcode, 9U);
     EXPECT_FALSE(ping->payload.empty());
-    answers.Send(ClientFrame(0x8A, ping->payload));
+    responses.Send(ClientFrame(0x8A, ping->payload));
   }
   EXPECT_EQ(counters().pong_timeouts.load(), 1U);
   unsigned code = 0;

@@ -21,13 +21,14 @@ namespace {
 constexpr std::int64_t kTimeoutMs = 3'000;
 
 // A node that starts, ends or heals gives that reason in its refusal.
-std::string TroubleOf(const RestAnswer& answer) {
+std::string TroubleOf(const RestResponse& response) {
   const auto refusal =
-      ReadJson<std::string>(answer.body, "a refusal", [](JsonReader& reader, std::string& text) {
+      ReadJson<std::string>(response.body, "a refusal", [](JsonReader& reader, std::string& text) {
         text = reader.Text("msg");
         return Status::Ok();
       });
-  return fmt::format("answers {}: {}", answer.status, refusal.value_or("not a node of a cluster?"));
+  return fmt::format("answers {}: {}", response.status,
+                     refusal.value_or("not a node of a cluster?"));
 }
 
 }  // namespace
@@ -51,22 +52,22 @@ SeenNode AskNode(const MemberAddresses& addresses) {
   SeenNode seen{.addresses = addresses, .status = {}, .json = {}, .trouble = {}};
   RestClient client(addresses.rest);
   const std::int64_t sent_ns = clock.WallNs();
-  auto answer = client.Send(MakePublicRequest("/cluster/v1/status"), kTimeoutMs);
+  auto response = client.Send(MakePublicRequest("/cluster/v1/status"), kTimeoutMs);
   const std::int64_t middle_ns = sent_ns + (clock.WallNs() - sent_ns) / 2;
-  if (!answer) {
-    seen.trouble = answer.error().message();
+  if (!response) {
+    seen.trouble = response.error().message();
     return seen;
   }
-  if (answer->status != 200) {
-    seen.trouble = TroubleOf(*answer);
+  if (response->status != 200) {
+    seen.trouble = TroubleOf(*response);
     return seen;
   }
-  auto status = ParseNodeStatus(answer->body);
+  auto status = ParseNodeStatus(response->body);
   if (!status) {
     seen.trouble = status.error().message();
     return seen;
   }
-  seen.json = std::move(answer->body);
+  seen.json = std::move(response->body);
   seen.clock_offset_ns = status->wall_ns - middle_ns;
   seen.status = std::move(*status);
   return seen;

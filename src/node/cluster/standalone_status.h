@@ -12,9 +12,9 @@
 
 namespace lockstep {
 
-class LoneStatus final : public HttpHandler {
+class StandaloneStatus final : public HttpHandler {
  public:
-  LoneStatus(const Clock& clock, const StateMachineDriver& driver)
+  StandaloneStatus(const Clock& clock, const StateMachineDriver& driver)
       : clock_(clock), driver_(driver) {}
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {

@@ -229,7 +229,7 @@ std::function<std::string(const toml::node&)> Threads(bool& dedicated) {
 // Containers of one set share their settings. Compose and Kubernetes name them lockstep-0, lockstep-1…
 std::function<std::string(const toml::node&)> OwnMember(std::int32_t& member) {
   return [&member](const toml::node& node) -> std::string {
-    constexpr std::int64_t kMost = 100;
+    constexpr std::int64_t kMax = 100;
     auto id = node.value_exact<std::int64_t>().value_or(-1);
     if (node.value_exact<std::string>() == "hostname") {
       std::array<char, HOST_NAME_MAX + 1> name{};
@@ -238,8 +238,8 @@ std::function<std::string(const toml::node&)> OwnMember(std::int32_t& member) {
       const std::string_view digits = text.substr(text.find_last_not_of("0123456789") + 1);
       std::from_chars(digits.data(), digits.data() + digits.size(), id);
     }
-    if (id < 0 || id > kMost) {
-      return "a whole number from 0 to " + std::to_string(kMost) +
+    if (id < 0 || id > kMax) {
+      return "a whole number from 0 to " + std::to_string(kMax) +
              ", or \"hostname\" on a machine whose name ends with that number, such as lockstep-2";
     }
     member = static_cast<std::int32_t>(id);
@@ -250,11 +250,11 @@ std::function<std::string(const toml::node&)> OwnMember(std::int32_t& member) {
 std::function<std::string(const toml::node&)> HistoryTime(std::int64_t& seconds) {
   return [&seconds](const toml::node& node) -> std::string {
     // Results of requests are repeated from history for two minutes.
-    constexpr std::int64_t kLeast = 300;
-    constexpr std::int64_t kMost = 10'000'000'000;
+    constexpr std::int64_t kMin = 300;
+    constexpr std::int64_t kMax = 10'000'000'000;
     const auto value = node.value_exact<std::int64_t>();
-    if (!value || (*value != 0 && *value < kLeast) || *value > kMost) {
-      return "0, or a whole number from " + std::to_string(kLeast) + " to " + std::to_string(kMost);
+    if (!value || (*value != 0 && *value < kMin) || *value > kMax) {
+      return "0, or a whole number from " + std::to_string(kMin) + " to " + std::to_string(kMax);
     }
     seconds = *value;
     return {};

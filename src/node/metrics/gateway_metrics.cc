@@ -19,13 +19,13 @@ void AddDiverted(Metrics& metrics, const char* gateway, const ClusterCounters& c
   add.Counter("never_happened",
               "Commands in flight at a loss of leadership that were certainly not executed",
               counters.never_happened, labels);
-  const auto answers = [&](const char* outcome, const std::atomic<std::uint64_t>& value) {
+  const auto responses = [&](const char* outcome, const std::atomic<std::uint64_t>& value) {
     add.Counter("answers", "Answers at a node that may not serve, by outcome", value,
                 {{"gateway", gateway}, {"outcome", outcome}});
   };
-  answers("redirect", counters.redirected);
-  answers("no_leader", counters.no_leader);
-  answers("unknown", counters.unknown);
+  responses("redirect", counters.redirected);
+  responses("no_leader", counters.no_leader);
+  responses("unknown", counters.unknown);
 }
 
 }  // namespace
@@ -36,7 +36,7 @@ void AddClusterMetrics(Metrics& metrics, const ClusterMetricsSources& sources) {
                    [&cluster] { return cluster.TakesCommands() ? 1.0 : 0.0; });
   metrics.AddGauge("lockstep_cluster_holds_lease", "1: this node may answer signed queries", {},
                    [&cluster, &clock = sources.clock] {
-                     return cluster.MayAnswerQueries(clock.MonotonicNs()) ? 1.0 : 0.0;
+                     return cluster.MayResponseQueries(clock.MonotonicNs()) ? 1.0 : 0.0;
                    });
   metrics.AddGauge("lockstep_cluster_leader", "Member that leads, -1: none is known", {},
                    [&cluster] { return static_cast<double>(cluster.leadership().leader()); });

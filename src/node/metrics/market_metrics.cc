@@ -12,13 +12,13 @@
 namespace lockstep {
 namespace {
 
-struct CountedKind {
+struct SequencedKind {
   EventCounts::Kind kind;
   const char* name;
   const char* help;
 };
 
-constexpr std::array<CountedKind, 11> kCounted = {{
+constexpr std::array<SequencedKind, 11> kCounted = {{
     {EventCounts::Kind::kAccepted, "lockstep_orders_accepted_total", "New orders not rejected"},
     {EventCounts::Kind::kTrade, "lockstep_trades_total", "Fills, each counted once"},
     {EventCounts::Kind::kCanceled, "lockstep_orders_canceled_total", "Orders canceled"},
@@ -66,7 +66,7 @@ void AddContractMetrics(Metrics& metrics, const EventsRouter& router) {
 void AddMarketMetrics(Metrics& metrics, const EventsRouter& router) {
   AddContractMetrics(metrics, router);
   const EventCounts& counts = router.counts();
-  for (const CountedKind& counted : kCounted) {
+  for (const SequencedKind& counted : kCounted) {
     metrics.AddCounter(counted.name, counted.help, {}, [&counts, kind = counted.kind] {
       return static_cast<double>(counts.Of(kind));
     });

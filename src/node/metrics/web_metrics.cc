@@ -16,11 +16,11 @@ void AddWebMetrics(Metrics& metrics, const WebCounters& web) {
               web.connections_over_bound);
   add.Counter("accept_pauses", "How often no file descriptor was left", web.accept_pauses);
   add.Counter("requests", "HTTP requests", web.requests);
-  const char* const answers = "HTTP answers by class of status";
-  add.Counter("answers", answers, web.answers_2xx, {{"class", "2xx"}});
-  add.Counter("answers", answers, web.answers_3xx, {{"class", "3xx"}});
-  add.Counter("answers", answers, web.answers_4xx, {{"class", "4xx"}});
-  add.Counter("answers", answers, web.answers_5xx, {{"class", "5xx"}});
+  const char* const responses = "HTTP answers by class of status";
+  add.Counter("answers", responses, web.responses_2xx, {{"class", "2xx"}});
+  add.Counter("answers", responses, web.responses_3xx, {{"class", "3xx"}});
+  add.Counter("answers", responses, web.responses_4xx, {{"class", "4xx"}});
+  add.Counter("answers", responses, web.responses_5xx, {{"class", "5xx"}});
   add.Counter("malformed", "Inputs that were not valid HTTP or WebSocket frames", web.malformed);
   add.Counter("timeouts", "Connections ended because they were slow or silent", web.timeouts);
   add.Counter("held_over_bound",

@@ -60,14 +60,14 @@ class Cure {
 
   [[nodiscard]] Status Run() {
     for (std::size_t failed = 0; !StopSignalWaits();) {
-      const HealAnswer answer =
+      const HealResponse response =
           WhoCanHeal(own_, others_.Fresh(kFreshStatusNs), config_.members.size());
-      if (answer.donors.empty()) {
-        Wait("no majority can do without this node's data yet: " + answer.why_not, kLookEveryNs);
+      if (response.donors.empty()) {
+        Wait("no majority can do without this node's data yet: " + response.why_not, kLookEveryNs);
         continue;
       }
       // After a refusal, for example by a node of an older release, ask the other nodes first.
-      const std::int32_t donor = answer.donors[failed % answer.donors.size()];
+      const std::int32_t donor = response.donors[failed % response.donors.size()];
       const Status taken = CopyOf(donor);
       if (taken.ok()) {
         return taken;
@@ -107,9 +107,9 @@ class Cure {
       DropIncoming(data);
       return Status::Ok();
     }
-    const std::string act = "copying member " + std::to_string(donor) + " at " + address;
-    page_.Say(act);
-    Tell(act);
+    const std::string action = "copying member " + std::to_string(donor) + " at " + address;
+    page_.Say(action);
+    Tell(action);
     auto manifest = BackupClient(address, std::move(*credentials))
                         .Fetch(*incoming, [this](std::int64_t done, std::int64_t total) {
                           page_.SetProgress(done, total);
@@ -241,7 +241,7 @@ void HealByRestart(const ExchangeConfig& config, const std::string& why, const s
     return;
   }
   Tell("this node starts again, and then heals");
-  StartAgain();
+  RestartProcess();
 }
 
 }  // namespace lockstep

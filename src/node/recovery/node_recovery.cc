@@ -40,12 +40,12 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
     const std::scoped_lock lock(mutex_);
     node.given_up = given_up_;
   }
-  const RecoveryAnswer answer = FindVoteFloor(node, others, other_ids_);
-  if (!answer.floor) {
-    return answer.why_not;
+  const RecoveryResponse response = FindVoteFloor(node, others, other_ids_);
+  if (!response.floor) {
+    return response.why_not;
   }
   const std::int64_t stored = history_.stored_position();
-  const std::int64_t end = std::max(answer.floor->end.position, log->end.position);
+  const std::int64_t end = std::max(response.floor->end.position, log->end.position);
   if (stored > end && std::ranges::all_of(others, &NodeStatus::knows_recovery)) {
     std::fprintf(stderr,
                  "ALARM: entries are lost: the most complete log ends at position %lld, but this "
@@ -54,10 +54,10 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
     if (const Status discarded = DiscardHistory(config_.data_directory); !discarded.ok()) {
       return discarded.message();
     }
-    StartAgain();
+    RestartProcess();
     std::_Exit(EXIT_FAILURE);
   }
-  sequencer_.SetVoteFloor(*answer.floor);
+  sequencer_.SetVoteFloor(*response.floor);
   return {};
 }
 

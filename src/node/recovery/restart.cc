@@ -45,7 +45,7 @@ void TakePlaceOfFirstThread() {
 
 }  // namespace
 
-void StartAgain() {
+void RestartProcess() {
   std::ifstream file("/proc/self/cmdline");
   std::vector<std::string> texts;
   for (std::string text; std::getline(file, text, '\0');) {

@@ -6,6 +6,6 @@ namespace lockstep {
 
 // Returns only on failure, which is reported on stderr. No thread, lock or socket survives. Any
 // thread may call this.
-void StartAgain();
+void RestartProcess();
 
 }  // namespace lockstep

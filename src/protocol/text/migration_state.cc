@@ -6,8 +6,8 @@
 namespace lockstep {
 namespace {
 
-MoveState ReadState(const JsonReader& from) {
-  MoveState state;
+MigrationState ReadState(const JsonReader& from) {
+  MigrationState state;
   from.Take("role", state.role);
   from.Take("move", state.number);
   from.Take("hash", state.hash);
@@ -21,7 +21,7 @@ MoveState ReadState(const JsonReader& from) {
 
 }  // namespace
 
-void WriteMoveState(JsonWriter& json, const MoveState& state) {
+void WriteMigrationState(JsonWriter& json, const MigrationState& state) {
   json.Field("role", state.role);
   json.Field("move", state.number);
   json.Field("hash", state.hash);
@@ -34,7 +34,7 @@ void WriteMoveState(JsonWriter& json, const MoveState& state) {
 
 std::string ToJson(const MoveRows& rows) {
   return JsonObject([&](JsonWriter& json) {
-    WriteMoveState(json, rows.state);
+    WriteMigrationState(json, rows.state);
     json.Field("position", rows.position);
     json.ListField("rows", rows.rows);
     json.Field("after", rows.after);
@@ -44,8 +44,8 @@ std::string ToJson(const MoveRows& rows) {
   });
 }
 
-Result<MoveState> ParseMoveState(std::string_view json) {
-  return ReadJson<MoveState>(json, "the answer", [](JsonReader& from, MoveState& state) {
+Result<MigrationState> ParseMigrationState(std::string_view json) {
+  return ReadJson<MigrationState>(json, "the answer", [](JsonReader& from, MigrationState& state) {
     state = ReadState(from);
     return Status::Ok();
   });

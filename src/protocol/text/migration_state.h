@@ -13,7 +13,7 @@
 
 namespace lockstep {
 
-struct MoveState {
+struct MigrationState {
   std::string role;  // a name of the schema's SymbolRole; empty: not known
   std::uint64_t number = 0;
   std::uint64_t hash = 0;
@@ -26,7 +26,7 @@ struct MoveState {
 
 // Parts of a symbol, remembered requests, or rows of history.
 struct MoveRows {
-  MoveState state;  // not with requests
+  MigrationState state;  // not with requests
   // Of the log, when this was so. Of history: the rows up to here contain everything before it.
   std::int64_t position = 0;
   std::vector<std::string> rows;  // each kSymbolPartBytes as hexadecimal text
@@ -38,11 +38,11 @@ struct MoveRows {
 
 // Writes the members of an object.
 class JsonWriter;
-void WriteMoveState(JsonWriter& json, const MoveState& state);
+void WriteMigrationState(JsonWriter& json, const MigrationState& state);
 [[nodiscard]] std::string ToJson(const MoveRows& rows);
 
 // Other members are ignored.
-[[nodiscard]] Result<MoveState> ParseMoveState(std::string_view json);
+[[nodiscard]] Result<MigrationState> ParseMigrationState(std::string_view json);
 [[nodiscard]] Result<MoveRows> ParseMoveRows(std::string_view json);
 
 }  // namespace lockstep

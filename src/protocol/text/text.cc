@@ -26,27 +26,27 @@ using text::MessageText;
 constexpr std::string_view kRawWord = "raw";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
-// A field of the record behind the texts: OrderTerms, SymbolLimits or HoldingTotals.
+// A field of the record behind the texts: OrderAttributes, SymbolLimits or PositionTotals.
 struct Term {
   std::string_view key;
   std::size_t offset;
   std::size_t bytes;
 };
 constexpr std::array<Term, 14> kTerms = {
-    {{.key = "trigger", .offset = offsetof(OrderTerms, stop_price), .bytes = 8},
-     {.key = "working", .offset = offsetof(OrderTerms, working_ns), .bytes = 8},
-     {.key = "trailing", .offset = offsetof(OrderTerms, trailing_ns), .bytes = 8},
-     {.key = "delta", .offset = offsetof(OrderTerms, trailing_delta), .bytes = 4},
-     {.key = "list", .offset = offsetof(OrderTerms, list_id), .bytes = 8},
-     {.key = "display", .offset = offsetof(OrderTerms, display_quantity), .bytes = 8},
-     {.key = "peg", .offset = offsetof(OrderTerms, peg), .bytes = 1},
-     {.key = "named", .offset = offsetof(OrderTerms, named_price), .bytes = 8},
-     {.key = "holding", .offset = offsetof(OrderTerms, holding_side), .bytes = 1},
-     {.key = "reduce_only", .offset = offsetof(OrderTerms, reduce_only), .bytes = 1},
-     {.key = "on_mark", .offset = offsetof(OrderTerms, on_mark), .bytes = 1},
-     {.key = "forced", .offset = offsetof(OrderTerms, is_forced), .bytes = 1},
-     {.key = "profit", .offset = offsetof(OrderTerms, profit), .bytes = 8},
-     {.key = "other_order", .offset = offsetof(OrderTerms, other_order_id), .bytes = 8}}};
+    {{.key = "trigger", .offset = offsetof(OrderAttributes, stop_price), .bytes = 8},
+     {.key = "working", .offset = offsetof(OrderAttributes, working_ns), .bytes = 8},
+     {.key = "trailing", .offset = offsetof(OrderAttributes, trailing_ns), .bytes = 8},
+     {.key = "delta", .offset = offsetof(OrderAttributes, trailing_delta), .bytes = 4},
+     {.key = "list", .offset = offsetof(OrderAttributes, list_id), .bytes = 8},
+     {.key = "display", .offset = offsetof(OrderAttributes, display_quantity), .bytes = 8},
+     {.key = "peg", .offset = offsetof(OrderAttributes, peg), .bytes = 1},
+     {.key = "named", .offset = offsetof(OrderAttributes, named_price), .bytes = 8},
+     {.key = "holding", .offset = offsetof(OrderAttributes, holding_side), .bytes = 1},
+     {.key = "reduce_only", .offset = offsetof(OrderAttributes, reduce_only), .bytes = 1},
+     {.key = "on_mark", .offset = offsetof(OrderAttributes, on_mark), .bytes = 1},
+     {.key = "forced", .offset = offsetof(OrderAttributes, is_forced), .bytes = 1},
+     {.key = "profit", .offset = offsetof(OrderAttributes, profit), .bytes = 8},
+     {.key = "other_order", .offset = offsetof(OrderAttributes, other_order_id), .bytes = 8}}};
 
 constexpr std::array<Term, 4> kLimits = {
     {{.key = "max_position", .offset = offsetof(SymbolLimits, max_position), .bytes = 8},
@@ -56,15 +56,15 @@ constexpr std::array<Term, 4> kLimits = {
 
 // Room for either record.
 constexpr std::array<Term, 1> kTotals = {
-    {{.key = "realised", .offset = offsetof(HoldingTotals, realised), .bytes = 8}}};
+    {{.key = "realised", .offset = offsetof(PositionTotals, realised), .bytes = 8}}};
 
-using Terms = std::array<std::byte, std::max(sizeof(OrderTerms), sizeof(SymbolLimits))>;
+using Terms = std::array<std::byte, std::max(sizeof(OrderAttributes), sizeof(SymbolLimits))>;
 
 std::span<const Term> TermsOfKind(const MessageText& message) {
   if (message.shape.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
     return kTotals;
   }
-  return message.has_terms                      ? std::span<const Term>(kTerms)
+  return message.is_extended                    ? std::span<const Term>(kTerms)
          : message.block_offset_of_filters != 0 ? std::span<const Term>(kLimits)
                                                 : std::span<const Term>();
 }
@@ -77,10 +77,10 @@ std::int64_t ValueOf(const Term& term, const Terms& terms) {
 
 // How many of the bytes a message has.
 std::size_t SizeOf(const Terms& terms, const MessageText& message) {
-  if (!message.has_terms) {
+  if (!message.is_extended) {
     return sizeof(SymbolLimits);
   }
-  const auto order = std::bit_cast<OrderTerms>(terms);
+  const auto order = std::bit_cast<OrderAttributes>(terms);
   return message.shape.template_id == sbe::ExecutionReport::sbeTemplateId()
              ? order.Bytes()
              : order.BytesInCommand();

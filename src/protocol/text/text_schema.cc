@@ -77,8 +77,8 @@ constexpr EnumName kListStatusName = NameOf<sbe::OrderListStatus, sbe::OrderList
 constexpr EnumName kRoleName = NameOf<sbe::SymbolRole, sbe::SymbolRole::LEAVING>;
 constexpr EnumName kStepName = NameOf<sbe::MoveStep, sbe::MoveStep::EXPORT_AHEAD>;
 constexpr EnumName kAuctionName = NameOf<sbe::AuctionState, sbe::AuctionState::DONE>;
-constexpr EnumName kHoldingSideName = NameOf<sbe::HoldingSide, sbe::HoldingSide::SHORT>;
-constexpr EnumName kHoldingChangeName = NameOf<sbe::HoldingChange, sbe::HoldingChange::FUND>;
+constexpr EnumName kPositionSideName = NameOf<sbe::HoldingSide, sbe::HoldingSide::SHORT>;
+constexpr EnumName kPositionChangeName = NameOf<sbe::HoldingChange, sbe::HoldingChange::FUND>;
 constexpr EnumName kTransferName = NameOf<sbe::TransferState, sbe::TransferState::SETTLED>;
 
 // The name of a template id, for the key `command` of Reject and RequestReplayed.
@@ -374,11 +374,11 @@ constexpr Field kPostPrice[] = {
     {"feed_time", AT(PostPrice, feedTimeNs), kInt64},
     {"price", AT(PostPrice, price), kInt64},
 };
-constexpr Field kChangeHolding[] = {
+constexpr Field kChangePosition[] = {
     kByAccount,
     {"symbol", AT(ChangeHolding, symbol), kUint32},
-    {"change", AT(ChangeHolding, change), kUint8, kHoldingChangeName, true},
-    {"side", AT(ChangeHolding, side), kUint8, kHoldingSideName, true},
+    {"change", AT(ChangeHolding, change), kUint8, kPositionChangeName, true},
+    {"side", AT(ChangeHolding, side), kUint8, kPositionSideName, true},
     {"value", AT(ChangeHolding, value), kInt64},
 };
 constexpr Field kDelistContract[] = {
@@ -583,11 +583,11 @@ constexpr Field kPricePosted[] = {
     kOfSymbol,
     {"number", AT(PricePosted, number), kUint64},
 };
-constexpr Field kHoldingUpdate[] = {
+constexpr Field kPositionUpdate[] = {
     kOfAccount,
     kOfSymbol,
-    {"change", AT(HoldingUpdate, change), kUint8, kHoldingChangeName, true},
-    {"side", AT(HoldingUpdate, side), kUint8, kHoldingSideName, true},
+    {"change", AT(HoldingUpdate, change), kUint8, kPositionChangeName, true},
+    {"side", AT(HoldingUpdate, side), kUint8, kPositionSideName, true},
     {"wallet", AT(HoldingUpdate, wallet), kInt64},
     {"qty", AT(HoldingUpdate, quantity), kInt64},
     {"cost", AT(HoldingUpdate, cost), kInt64},
@@ -606,7 +606,7 @@ constexpr Field kHoldingUpdate[] = {
 constexpr Field kMarginCall[] = {
     kOfAccount,
     kOfSymbol,
-    {"side", AT(MarginCall, side), kUint8, kHoldingSideName, true},
+    {"side", AT(MarginCall, side), kUint8, kPositionSideName, true},
     {"wallet", AT(MarginCall, wallet), kInt64},
     {"qty", AT(MarginCall, quantity), kInt64},
     {"isolated", AT(MarginCall, isolatedMargin), kInt64},
@@ -615,10 +615,10 @@ constexpr Field kMarginCall[] = {
     {"maintenance", AT(MarginCall, maintenanceMargin), kInt64},
     {"is_isolated", AT(MarginCall, isIsolated), kUint8},
 };
-constexpr Field kHoldingRow[] = {
+constexpr Field kPositionRow[] = {
     kOfAccount,
     kOfSymbol,
-    {"side", AT(HoldingRow, side), kUint8, kHoldingSideName, true},
+    {"side", AT(HoldingRow, side), kUint8, kPositionSideName, true},
     {"qty", AT(HoldingRow, quantity), kInt64},
     {"cost", AT(HoldingRow, cost), kInt64},
     {"average", AT(HoldingRow, averagePrice), kInt64},
@@ -801,7 +801,7 @@ constexpr MessageText kMessages[] = {
     Message<sbe::ImportAhead>("import_ahead", kCommandHeader, kImportAhead),
     Message<sbe::SetContract>("set_contract", kCommandHeader, kSetContract),
     Message<sbe::PostPrice>("post_price", kCommandHeader, kPostPrice),
-    Message<sbe::ChangeHolding>("change_holding", kCommandHeader, kChangeHolding),
+    Message<sbe::ChangeHolding>("change_holding", kCommandHeader, kChangePosition),
     Message<sbe::DelistContract>("delist_contract", kCommandHeader, kDelistContract),
     Message<sbe::EntryHeader>("entry", {}, kEntryHeader),
     Message<sbe::BatchEnd>("batch_end", {}, kBatchEnd),
@@ -824,9 +824,9 @@ constexpr MessageText kMessages[] = {
     Message<sbe::ContractDefinition>("contract", kReplyHeader, kContractDefinition),
     Message<sbe::MarkPrice>("mark_price", kEventHeader, kMarkPrice),
     Message<sbe::PricePosted>("price_posted", kReplyHeader, kPricePosted),
-    Message<sbe::HoldingUpdate>("holding", kReplyHeader, kHoldingUpdate),
+    Message<sbe::HoldingUpdate>("holding", kReplyHeader, kPositionUpdate),
     Message<sbe::MarginCall>("margin_call", kReplyHeader, kMarginCall),
-    Message<sbe::HoldingRow>("holding_row", kReplyHeader, kHoldingRow),
+    Message<sbe::HoldingRow>("holding_row", kReplyHeader, kPositionRow),
     Message<sbe::FuturesWalletRow>("futures_wallet_row", kReplyHeader, kFuturesWalletRow),
     Message<sbe::RulesActivated>("rules", kReplyHeader, kRulesActivated),
     Message<sbe::TransferReport>("transfer", kReplyHeader, kTransferReport, kCluster),

@@ -44,7 +44,7 @@ struct MessageText {
   std::span<const Field> prologue;        // fields of the header composites, written last
   std::span<const Field> fields;
   std::span<const std::string_view> data_keys;  // in the order of the schema
-  bool has_terms;  // the data may end with OrderTerms (protocol/order_attributes.h)
+  bool is_extended;  // the data may end with OrderAttributes (protocol/order_attributes.h)
 };
 
 // Null: the text form does not have this message.

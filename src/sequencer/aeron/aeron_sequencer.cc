@@ -222,7 +222,7 @@ Status AeronSequencer::WatchAborts() {
 // ---- sequencer thread ----
 
 std::expected<std::int64_t, AppendError> AeronSequencer::Append(std::span<const std::byte> entry) {
-  if (leadership_.tenure() == Leadership::kNoTenure) {
+  if (leadership_.ingress_epoch() == Leadership::kNoIngressEpoch) {
     return std::unexpected(AppendError::kNotLeader);
   }
   std::uint32_t form = entry_form_.load(std::memory_order_relaxed);
@@ -256,7 +256,7 @@ std::size_t AeronSequencer::Commit() {
     return 0;
   }
   const std::int64_t began_ns = options_.clock->MonotonicNs();
-  AeronTurn turn{.uncounted_ns = hearing_.OnTurn(began_ns), .vote_floor = vote_floor_};
+  AeronTurn turn{.uncounted_ns = listening_clock_.OnTurn(began_ns), .vote_floor = vote_floor_};
   pacer_.SetRoundTrip(round_trip_ns_.load(std::memory_order_relaxed));
   pacer_.Prepare(turn, began_ns - turn.uncounted_ns);
   const int work = AeronNode::Duty(block_, turn);
@@ -346,7 +346,7 @@ void AeronSequencer::FollowBlock() {
               std::memory_order_release);
   term_.store(block_.term);
   committed_.store(block_.commit_position, std::memory_order_release);
-  const bool open = leadership_.tenure() != Leadership::kNoTenure;
+  const bool open = leadership_.ingress_epoch() != Leadership::kNoIngressEpoch;
   if (block_.ready == 0) {
     if (open) {
       leadership_.Close();
@@ -416,7 +416,7 @@ void AeronSequencer::WaitForIo() {
 }
 
 std::uint64_t AeronSequencer::ReadablePorts() {
-  hearing_.OnIoTurn(options_.clock->MonotonicNs());
+  listening_clock_.OnIoTurn(options_.clock->MonotonicNs());
   FindNewSockets();
   return sockets_.Wait(0);
 }
@@ -533,19 +533,19 @@ void AeronSequencer::OnTerm(std::int64_t term, std::int64_t /*position*/, std::i
 // The sequencer's thread may write commands until it notices that the ingress is closed. Only when
 // its tenure has ended is it certain which commands were never executed.
 void AeronSequencer::OnIngressClosed(std::int64_t /*position*/) {
-  tenure_without_ingress_ = leadership_.tenure();
-  if (tenure_without_ingress_ == Leadership::kNoTenure) {
+  epoch_without_ingress_ = leadership_.ingress_epoch();
+  if (epoch_without_ingress_ == Leadership::kNoIngressEpoch) {
     on_ingress_closed_();
   }
 }
 
 int AeronSequencer::BackgroundWork() {
-  if (tenure_without_ingress_ != Leadership::kNoTenure &&
-      tenure_without_ingress_ != leadership_.tenure()) {
-    tenure_without_ingress_ = Leadership::kNoTenure;
+  if (epoch_without_ingress_ != Leadership::kNoIngressEpoch &&
+      epoch_without_ingress_ != leadership_.ingress_epoch()) {
+    epoch_without_ingress_ = Leadership::kNoIngressEpoch;
     on_ingress_closed_();
   }
-  return static_cast<int>(engine_work_.answer());
+  return static_cast<int>(engine_work_.response());
 }
 
 bool AeronSequencer::TakeSnapshotAt(std::int64_t position) {

@@ -215,7 +215,7 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   const IngressClosed on_ingress_closed_;
   // Used only by the service's thread: the tenure that was open when the ingress was closed, until
   // on_ingress_closed_ is called.
-  std::uint64_t tenure_without_ingress_ = Leadership::kNoTenure;
+  std::uint64_t epoch_without_ingress_ = Leadership::kNoIngressEpoch;
   LogGuard guard_;
   SnapshotStore snapshots_;
   SnapshotKeeper keeper_;
@@ -230,7 +230,7 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   Waker io_waker_;
   SocketWaiter sockets_;
 
-  Hearing hearing_;
+  ListeningClock listening_clock_;
   TrafficWatch traffic_;
   bool io_is_urgent_ = false;         // used only by the I/O thread
   bool consensus_is_urgent_ = false;  // used only by the sequencer's thread

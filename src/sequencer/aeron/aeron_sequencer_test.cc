@@ -161,7 +161,7 @@ class Node {
     }
     sequencer_thread.Start();
     engine_thread.Start();
-    return Await([this] { return leadership.tenure() != Leadership::kNoTenure; });
+    return Await([this] { return leadership.ingress_epoch() != Leadership::kNoIngressEpoch; });
   }
   void Stop() {
     sequencer_thread.Stop();
@@ -389,23 +389,23 @@ TEST_F(AeronSequencerTest, AnExceptionLeavesNothingBehind) {
 
 // Clients are notified once of a new leader, and send their commands at once.
 TEST_F(AeronSequencerTest, ANodeIsNamedAsLeaderWhenItTakesCommands) {
-  EXPECT_EQ(
-      InChild([this] {
-        Node node(directory_.path(), port_);
-        const auto owner = std::make_shared<int>();
-        std::atomic<bool> was_early{false};
-        node.leadership.Listen(owner, [&] {
-          if (node.leadership.leader() == 0 && node.leadership.tenure() == Leadership::kNoTenure) {
-            was_early.store(true);
-          }
-        });
-        if (!node.Start() || !Await([&] { return node.leadership.leader() == 0; })) {
-          return 1;
-        }
-        node.Stop();
-        return was_early.load() ? 2 : 0;
-      }),
-      0);
+  EXPECT_EQ(InChild([this] {
+              Node node(directory_.path(), port_);
+              const auto owner = std::make_shared<int>();
+              std::atomic<bool> was_early{false};
+              node.leadership.Listen(owner, [&] {
+                if (node.leadership.leader() == 0 &&
+                    node.leadership.ingress_epoch() == Leadership::kNoIngressEpoch) {
+                  was_early.store(true);
+                }
+              });
+              if (!node.Start() || !Await([&] { return node.leadership.leader() == 0; })) {
+                return 1;
+              }
+              node.Stop();
+              return was_early.load() ? 2 : 0;
+            }),
+            0);
 }
 
 TEST_F(AeronSequencerTest, WhatWasAppendedIsAppliedAndIsThereAgain) {
@@ -433,7 +433,7 @@ TEST_F(AeronSequencerTest, WhatWasAppendedIsAppliedAndIsThereAgain) {
                 return 1;
               }
               // The first commands are not lost, although the session of the last process is gone.
-              const std::uint64_t tenure = node.leadership.tenure();
+              const std::uint64_t ingress_epoch = node.leadership.ingress_epoch();
               if (!node.commands.TryWrite(CommandBytes("the second message"))) {
                 return 2;
               }
@@ -443,7 +443,7 @@ TEST_F(AeronSequencerTest, WhatWasAppendedIsAppliedAndIsThereAgain) {
               if (!Contains(node.state.commands(), "the first message")) {
                 return 4;
               }
-              if (node.leadership.tenure() != tenure) {
+              if (node.leadership.ingress_epoch() != ingress_epoch) {
                 return 5;
               }
               node.Stop();

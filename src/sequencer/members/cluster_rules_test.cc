@@ -191,9 +191,9 @@ NodeStatus Other(std::int32_t member, std::string role, std::int64_t term, std::
 constexpr Newcomer kNewcomer{.member = 0, .recorded = 9'000};
 
 bool Joins(const std::vector<NodeStatus>& others, std::size_t cluster_size) {
-  const JoinAnswer answer = MayJoin(kNewcomer, others, cluster_size);
-  EXPECT_EQ(answer.may_join, answer.why_not.empty());
-  return answer.may_join;
+  const JoinResponse response = MayJoin(kNewcomer, others, cluster_size);
+  EXPECT_EQ(response.may_join, response.why_not.empty());
+  return response.may_join;
 }
 
 TEST(JoinGate, WaitsForAMajorityBehindTheNewLeader) {
@@ -252,11 +252,11 @@ TEST(JoinGate, LogThatBeganElsewhereNeedsAReseed) {
 TEST(JoinGate, WhenAllStartTheOneWithoutTheSeedGoes) {
   NodeStatus seeded = Other(1, "candidate", 0, -1, 0);
   seeded.log_base = 100;
-  const JoinAnswer lacking = MayJoin(kNewcomer, std::vector{seeded}, 3);
+  const JoinResponse lacking = MayJoin(kNewcomer, std::vector{seeded}, 3);
   EXPECT_FALSE(lacking.may_join);
   EXPECT_TRUE(lacking.needs_reseed);
-  const JoinAnswer waiting = MayJoin({.member = 0, .recorded = 100, .log_base = 100},
-                                     std::vector{seeded, Other(2, "candidate", 0, -1, 0)}, 3);
+  const JoinResponse waiting = MayJoin({.member = 0, .recorded = 100, .log_base = 100},
+                                       std::vector{seeded, Other(2, "candidate", 0, -1, 0)}, 3);
   EXPECT_FALSE(waiting.may_join);
   EXPECT_FALSE(waiting.needs_reseed);
 }
@@ -274,9 +274,9 @@ std::vector<NodeStatus> Majority() {
 }
 
 std::vector<std::int32_t> DonorsAmong(const std::vector<NodeStatus>& others, std::size_t size = 3) {
-  const HealAnswer answer = WhoCanHeal(kNewcomer, others, size);
-  EXPECT_EQ(answer.donors.empty(), !answer.why_not.empty());
-  return answer.donors;
+  const HealResponse response = WhoCanHeal(kNewcomer, others, size);
+  EXPECT_EQ(response.donors.empty(), !response.why_not.empty());
+  return response.donors;
 }
 
 TEST(HealRule, FollowersOfAMajorityAreAskedFirst) {

@@ -8,7 +8,7 @@
 namespace lockstep {
 namespace {
 
-HealAnswer No(std::string why) { return {.why_not = std::move(why)}; }
+HealResponse No(std::string why) { return {.why_not = std::move(why)}; }
 
 // There are positions at which both have a digest, and all of these digests are equal.
 bool HasSameDigests(const NodeStatus& one, const NodeStatus& other) {
@@ -25,8 +25,8 @@ bool HasSameDigests(const NodeStatus& one, const NodeStatus& other) {
 
 }  // namespace
 
-HealAnswer WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
-                      std::size_t cluster_size) {
+HealResponse WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
+                        std::size_t cluster_size) {
   const auto leader = std::ranges::max_element(others, {}, [](const NodeStatus& node) {
     return node.role == "leader" ? node.term : INT64_MIN;
   });
@@ -58,12 +58,12 @@ HealAnswer WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
     return std::pair(node->history_fault.empty(),
                      node == &*leader ? std::int64_t{-1} : node->applied);
   });
-  HealAnswer answer;
+  HealResponse response;
   for (const NodeStatus* node : majority) {
-    answer.donors.push_back(node->member);
+    response.donors.push_back(node->member);
   }
-  answer.why_not = answer.donors.empty() ? "no other node serves yet" : "";
-  return answer;
+  response.why_not = response.donors.empty() ? "no other node serves yet" : "";
+  return response;
 }
 
 }  // namespace lockstep

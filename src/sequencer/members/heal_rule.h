@@ -17,7 +17,7 @@
 
 namespace lockstep {
 
-struct HealAnswer {
+struct HealResponse {
   // Members of that majority that are serving, best one first: followers that are up to date, the
   // leader last.
   std::vector<std::int32_t> donors{};
@@ -25,7 +25,7 @@ struct HealAnswer {
 };
 
 // `others`: the status of each other node that has answered.
-[[nodiscard]] HealAnswer WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
-                                    std::size_t cluster_size);
+[[nodiscard]] HealResponse WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
+                                      std::size_t cluster_size);
 
 }  // namespace lockstep

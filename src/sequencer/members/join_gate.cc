@@ -7,7 +7,7 @@ namespace lockstep {
 
 namespace {
 
-JoinAnswer No(std::string why) { return {.why_not = std::move(why)}; }
+JoinResponse No(std::string why) { return {.why_not = std::move(why)}; }
 
 std::string OtherBase(const Newcomer& newcomer, const NodeStatus& other) {
   return "the cluster's log began at position " + std::to_string(other.log_base) + " on member " +
@@ -16,7 +16,7 @@ std::string OtherBase(const Newcomer& newcomer, const NodeStatus& other) {
 
 // All nodes start together. A node without the seed has a lower base and must leave; the others
 // wait until it is gone.
-JoinAnswer JoinWithoutLeader(const Newcomer& newcomer, std::span<const NodeStatus> others) {
+JoinResponse JoinWithoutLeader(const Newcomer& newcomer, std::span<const NodeStatus> others) {
   for (const NodeStatus& other : others) {
     if (other.log_base != newcomer.log_base) {
       return {.needs_reseed = other.log_base > newcomer.log_base,
@@ -28,8 +28,8 @@ JoinAnswer JoinWithoutLeader(const Newcomer& newcomer, std::span<const NodeStatu
 
 }  // namespace
 
-JoinAnswer MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> others,
-                   std::size_t cluster_size) {
+JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> others,
+                     std::size_t cluster_size) {
 #ifdef LOCKSTEP_PLANTED_OPEN_GATE
   // A test builds with this to show why the gate is needed.
   return {.may_join = true};

@@ -20,7 +20,7 @@
 
 namespace lockstep {
 
-struct JoinAnswer {
+struct JoinResponse {
   bool may_join = false;
   bool is_led = false;  // a leader exists that the node will follow; false: no node leads
   // With its present log the node can never join: every node has removed the entries that come
@@ -36,8 +36,8 @@ struct Newcomer {
 };
 
 // `others`: the status of each other node that has answered.
-[[nodiscard]] JoinAnswer MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> others,
-                                 std::size_t cluster_size);
+[[nodiscard]] JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> others,
+                                   std::size_t cluster_size);
 
 // Why this node cannot follow the present leader with the log that it has, for a person. Empty: it
 // can, or no node leads. Also used for nodes that have already joined: only the leader's status

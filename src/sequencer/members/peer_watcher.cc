@@ -75,19 +75,19 @@ void PeerWatcher::Watch(Peer& peer) {
   bool is_told = false;
   do {
     const std::int64_t sent_ns = clock_.MonotonicNs();
-    const auto answer = client.Send(request, kTimeoutMs);
+    const auto response = client.Send(request, kTimeoutMs);
     const std::int64_t took_ns = clock_.MonotonicNs() - sent_ns;
     const std::int64_t machine_ns = MachineNsOf(clock_);
     // Often a slip in the settings. The name may also become known later, so the node goes on.
-    const bool is_unknown = !answer && answer.error().code() == StatusCode::kInvalidArgument;
+    const bool is_unknown = !response && response.error().code() == StatusCode::kInvalidArgument;
     if (is_unknown && !std::exchange(is_told, true)) {
       std::fprintf(stderr, "cluster: member %d: %s\n", peer.addresses.id,
-                   answer.error().message().c_str());
+                   response.error().message().c_str());
     }
-    if (!answer || answer->status != 200) {
+    if (!response || response->status != 200) {
       continue;
     }
-    auto status = ParseNodeStatus(answer->body);
+    auto status = ParseNodeStatus(response->body);
     if (status && status->member == peer.addresses.id) {
       const std::lock_guard lock(mutex_);
       peer.heard_ns = clock_.MonotonicNs();

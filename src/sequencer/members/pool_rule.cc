@@ -4,9 +4,9 @@
 
 namespace lockstep {
 
-std::optional<std::vector<PoolSize>> LeastPools(const std::vector<PoolSize>& own,
-                                                std::span<const NodeStatus> peers,
-                                                std::size_t members) {
+std::optional<std::vector<PoolSize>> MinPools(const std::vector<PoolSize>& own,
+                                              std::span<const NodeStatus> peers,
+                                              std::size_t members) {
   if (peers.size() + 1 != members) {
     return std::nullopt;
   }

@@ -16,8 +16,8 @@ namespace lockstep {
 // `own`: the sizes of this member; `peers`: the latest status of the others. Nothing: not all
 // `members` have reported sizes, or one of them has a release that does not know sizes in the log.
 // Then the sizes must not change.
-[[nodiscard]] std::optional<std::vector<PoolSize>> LeastPools(const std::vector<PoolSize>& own,
-                                                              std::span<const NodeStatus> peers,
-                                                              std::size_t members);
+[[nodiscard]] std::optional<std::vector<PoolSize>> MinPools(const std::vector<PoolSize>& own,
+                                                            std::span<const NodeStatus> peers,
+                                                            std::size_t members);
 
 }  // namespace lockstep

@@ -19,16 +19,16 @@ const std::vector<PoolSize> kOwn = {{"accounts", 100}, {"orders", 100}};
 
 TEST(PoolRule, TheLeastOfAllMembersCounts) {
   const std::vector<NodeStatus> peers = {Saying(50, 200), Saying(70, 300)};
-  const auto least = LeastPools(kOwn, peers, 3);
+  const auto least = MinPools(kOwn, peers, 3);
   ASSERT_TRUE(least);
   EXPECT_EQ((*least)[0].size, 50);
   EXPECT_EQ((*least)[1].size, 100);
 }
 
 TEST(PoolRule, NothingChangesWhileAMemberIsAwayOrOfAnOlderRelease) {
-  EXPECT_FALSE(LeastPools(kOwn, std::vector<NodeStatus>{Saying(50, 200)}, 3));
+  EXPECT_FALSE(MinPools(kOwn, std::vector<NodeStatus>{Saying(50, 200)}, 3));
   const std::vector<NodeStatus> mixed = {Saying(50, 200), NodeStatus()};
-  EXPECT_FALSE(LeastPools(kOwn, mixed, 3));
+  EXPECT_FALSE(MinPools(kOwn, mixed, 3));
 }
 
 TEST(PoolRule, MembersTellEachOtherTheirSizes) {

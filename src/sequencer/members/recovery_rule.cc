@@ -22,8 +22,8 @@ std::optional<LogState> LogOf(const NodeStatus& status) {
                         .newest_term = status.term};
 }
 
-RecoveryAnswer FindVoteFloor(const RecoveringNode& node, std::span<const NodeStatus> others,
-                             std::span<const std::int32_t> other_ids) {
+RecoveryResponse FindVoteFloor(const RecoveringNode& node, std::span<const NodeStatus> others,
+                               std::span<const std::int32_t> other_ids) {
 #ifdef LOCKSTEP_PLANTED_NO_DOUBT
   // A test builds with this to show why the rule is needed.
   return {.floor = LogState()};

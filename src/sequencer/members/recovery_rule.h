@@ -32,15 +32,15 @@ struct RecoveringNode {
   bool may_found = false;
 };
 
-struct RecoveryAnswer {
+struct RecoveryResponse {
   std::optional<LogState> floor{};  // nothing: the node must wait
   std::string why_not{};            // for a person
 };
 
 // `others`: the statuses that this process has received. `other_ids`: all members but this one.
-[[nodiscard]] RecoveryAnswer FindVoteFloor(const RecoveringNode& node,
-                                           std::span<const NodeStatus> others,
-                                           std::span<const std::int32_t> other_ids);
+[[nodiscard]] RecoveryResponse FindVoteFloor(const RecoveringNode& node,
+                                             std::span<const NodeStatus> others,
+                                             std::span<const std::int32_t> other_ids);
 
 // The log of this member as far as its status tells; nothing: it has not examined its files yet.
 [[nodiscard]] std::optional<LogState> LogOf(const NodeStatus& status);

@@ -109,7 +109,7 @@ void SimulatedSequencer::AddToLog(SimulatedEntry entry) {
 
 std::expected<std::int64_t, AppendError> SimulatedSequencer::Append(
     std::span<const std::byte> entry) {
-  if (leadership_.tenure() == Leadership::kNoTenure) {
+  if (leadership_.ingress_epoch() == Leadership::kNoIngressEpoch) {
     return std::unexpected(AppendError::kNotLeader);
   }
   AddToLog({.bytes = {entry.begin(), entry.end()}});
@@ -152,7 +152,7 @@ std::int64_t SimulatedSequencer::MaxSleepNs() const {
 
 void SimulatedSequencer::UpdateLeadership() {
   const bool takes_commands = role_ == Role::kLeader && committed_ >= term_began_;
-  const bool is_open = leadership_.tenure() != Leadership::kNoTenure;
+  const bool is_open = leadership_.ingress_epoch() != Leadership::kNoIngressEpoch;
   if (is_open && !takes_commands) {
     leadership_.Close();
   } else if (!is_open && takes_commands) {
@@ -232,7 +232,7 @@ void SimulatedSequencer::Handle(const MemberMessage& message) {
 }
 
 void SimulatedSequencer::OnEntries(const MemberMessage& message) {
-  MemberMessage answer = {
+  MemberMessage response = {
       .kind = MemberMessage::Kind::kStored, .from = member_.member, .term = disk().term};
   SimulatedLog& log = disk().log;
   if (message.term == disk().term) {
@@ -240,7 +240,7 @@ void SimulatedSequencer::OnEntries(const MemberMessage& message) {
     Follow(message.term, message.from);
     leader_heard_ns_ = NowNs();
     if (message.count > log.size() || TermOf(message.count) != message.last_term) {
-      answer.count = std::min(log.size(), message.count - 1);
+      response.count = std::min(log.size(), message.count - 1);
     } else {
       std::size_t end = message.count;
       for (const auto& entry : message.entries) {
@@ -261,11 +261,11 @@ void SimulatedSequencer::OnEntries(const MemberMessage& message) {
       if (end >= message.committed && TermOf(end) == disk().term && ReachesFloor(log_state().end)) {
         disk().is_in_doubt = false;
       }
-      answer.is_granted = true;
-      answer.count = end;
+      response.is_granted = true;
+      response.count = end;
     }
   }
-  member_.send(message.from, answer);
+  member_.send(message.from, response);
 }
 
 void SimulatedSequencer::OnStored(const MemberMessage& message) {

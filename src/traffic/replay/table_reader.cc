@@ -98,7 +98,7 @@ Result<bool> TableReader::Next() {
     if (count == 0) {
       continue;
     }
-    if (count > most_fields_) {
+    if (count > max_fields_) {
       return std::unexpected(lines_.LineError("the row has " + std::to_string(count) +
                                               " columns; expected " + Names()));
     }
@@ -161,8 +161,8 @@ Status TableReader::Begin() {
 }
 
 Result<bool> TableReader::TakeHeader(std::size_t count) {
-  most_fields_ = count;
-  if (TakeCountedHeader(count)) {
+  max_fields_ = count;
+  if (TakeSequencedHeader(count)) {
     return true;
   }
   std::size_t found = 0;
@@ -189,7 +189,7 @@ Result<bool> TableReader::TakeHeader(std::size_t count) {
   return true;
 }
 
-bool TableReader::TakeCountedHeader(std::size_t count) {
+bool TableReader::TakeSequencedHeader(std::size_t count) {
   const std::size_t before = fields_[0].empty() ? 1 : 0;  // the column of row numbers
   if (count != columns_.size() + before) {
     return false;
@@ -216,7 +216,7 @@ Status TableReader::SkipRowNumbers(std::size_t header_fields) {
   }
   lines_.Repeat();
   if (count == header_fields + 1) {
-    most_fields_ = count;
+    max_fields_ = count;
     for (std::size_t& place : places_) {
       place = std::min(place + 1, kMaxFields);
     }
@@ -237,7 +237,7 @@ std::string TableReader::TakeFirstRow(std::size_t count) {
       why = WhatIsWrong(fields_[column + before], column);
     }
     if (why.empty()) {
-      most_fields_ = columns_.size() + before;
+      max_fields_ = columns_.size() + before;
       return {};
     }
     wrong = before == 0 ? why + "; expected " + Names() : wrong;

@@ -62,7 +62,7 @@ class TableReader {
   // Learns the places of the columns from a header. Returns false if this is not a header.
   [[nodiscard]] Result<bool> TakeHeader(std::size_t count);
   // The same for columns without names, which pandas numbers as 0, 1, 2… and R as V1, V2, V3….
-  [[nodiscard]] bool TakeCountedHeader(std::size_t count);
+  [[nodiscard]] bool TakeSequencedHeader(std::size_t count);
   // Handles tables of R's write.table, whose rows begin with a number that the header does not
   // name.
   [[nodiscard]] Status SkipRowNumbers(std::size_t header_fields);
@@ -77,8 +77,8 @@ class TableReader {
   const std::span<const TableColumn> columns_;
   std::vector<std::size_t> places_;                           // the place of each column in fields_
   std::array<std::string_view, kMaxFields + 1> fields_ = {};  // the last one is always empty
-  std::size_t used_ = 0;         // the fields from this one on are empty
-  std::size_t most_fields_ = 0;  // the maximum for a row
+  std::size_t used_ = 0;        // the fields from this one on are empty
+  std::size_t max_fields_ = 0;  // the maximum for a row
   char separator_ = ',';
   bool has_begun_ = false;
 };

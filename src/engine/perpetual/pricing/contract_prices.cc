@@ -41,8 +41,8 @@ std::int64_t ContractPrices::CapNow(const PriceGuards& guards, bool was_stale) c
   return guards.FundingCap();
 }
 
-std::optional<DueFunding> ContractPrices::PassSecond(std::int64_t now_ns, const ContractBook& book,
-                                                     const PriceGuards& guards) {
+std::optional<DueFunding> ContractPrices::OnSecond(std::int64_t now_ns, const ContractBook& book,
+                                                   const PriceGuards& guards) {
   const bool was_stale = index_.is_stale();
   index_.Look(now_ns, guards.safeguards.Has(Safeguard::kTwoFeeds));
   if (guards.is_halted) {

@@ -1,7 +1,7 @@
 // All prices of one perpetual contract that do not come from its own trades: index, mark and funding
 // rate.
 //
-// The engine calls PassSecond once each engine second, at the first entry whose time lies in it and
+// The engine calls OnSecond once each engine second, at the first entry whose time lies in it and
 // before the entry's commands. Prices of feeds come between, as the log brings them. A contract
 // begins with a stale index and without a mark.
 //
@@ -78,7 +78,7 @@ class ContractPrices {
     index_.Post(feed, number, feed_time_ns, arrival_ns, price);
   }
 
-  // Whether PassSecond at this time needs the impact prices of the book.
+  // Whether OnSecond at this time needs the impact prices of the book.
   [[nodiscard]] bool IsSampleDue(std::int64_t now_ns) const {
     return now_ns / kPremiumSampleNs != sampled_slot_;
   }
@@ -87,8 +87,8 @@ class ContractPrices {
 
   // Calculates index and mark. If it returns a funding, the engine must book it by mark().
   // Requires that time has not gone back.
-  std::optional<DueFunding> PassSecond(std::int64_t now_ns, const ContractBook& book,
-                                       const PriceGuards& guards = {});
+  std::optional<DueFunding> OnSecond(std::int64_t now_ns, const ContractBook& book,
+                                     const PriceGuards& guards = {});
   // The market is halted: the index is stale from now on, and recovers as after a loss of feeds.
   void Freeze() { index_.Freeze(); }
 

@@ -41,9 +41,9 @@ class Contract {
   }
   std::optional<DueFunding> SilentSecond(std::int64_t book) {
     now_ns_ += kNsPerSecond;
-    return prices.PassSecond(now_ns_, {.top = {.bid = book, .ask = book, .last_trade = book},
-                                       .impact_bid = book,
-                                       .impact_ask = book});
+    return prices.OnSecond(now_ns_, {.top = {.bid = book, .ask = book, .last_trade = book},
+                                     .impact_bid = book,
+                                     .impact_ask = book});
   }
   void PassUntil(std::int64_t end_ns, std::int64_t basis) {
     while (now_ns_ < end_ns) {
@@ -186,8 +186,8 @@ TEST(ContractPrices, ACopyOfTheirBytesGoesOnAlike) {
         .top = {.bid = kIndex + second, .ask = kIndex + 777, .last_trade = 0},
         .impact_bid = kIndex + second,
         .impact_ask = 0};
-    contract.prices.PassSecond(kMidnight + second * kNsPerSecond, book);
-    other.prices.PassSecond(kMidnight + second * kNsPerSecond, book);
+    contract.prices.OnSecond(kMidnight + second * kNsPerSecond, book);
+    other.prices.OnSecond(kMidnight + second * kNsPerSecond, book);
   }
   EXPECT_EQ(std::memcmp(&contract.prices, &other.prices, sizeof(ContractPrices)), 0);
 }

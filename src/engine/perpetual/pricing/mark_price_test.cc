@@ -74,15 +74,15 @@ TEST(MarkPrice, TheSamplesAreTheNewestThirty) {
 }
 
 TEST(MarkPrice, HoldsTheLargestPrices) {
-  constexpr std::int64_t kMost = limits::kMaxAmount;
-  const BookTop book = {.bid = kMost, .ask = kMost, .last_trade = kMost};
+  constexpr std::int64_t kMax = limits::kMaxAmount;
+  const BookTop book = {.bid = kMax, .ask = kMax, .last_trade = kMax};
   const FundingAhead most = {.last_rate = kMaxFundingRate, .left_s = 86'400, .interval_s = 86'400};
-  EXPECT_EQ(BasisOf(kMost, book), 0);
-  EXPECT_EQ(BasisOf(1, book), kMost - 1);
+  EXPECT_EQ(BasisOf(kMax, book), 0);
+  EXPECT_EQ(BasisOf(1, book), kMax - 1);
   std::array<std::int64_t, BasisSamples::kCount> basis{};
-  basis.fill(kMost);
+  basis.fill(kMax);
   // The other two prices are 5 % and 10 % above it.
-  EXPECT_EQ(MarkPrice(kMost, most, basis, book), kMost);
+  EXPECT_EQ(MarkPrice(kMax, most, basis, book), kMax);
   EXPECT_EQ(MarkPrice(1, most, basis, book), 1);
 }
 

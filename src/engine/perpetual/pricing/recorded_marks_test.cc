@@ -189,7 +189,7 @@ TEST(RecordedMarks, AContractFollowsTheRecordedMarket) {
       prices.Post(feed.feed, number, time_ns, time_ns, second.index);
     }
     const std::int64_t next_funding_ns = prices.next_funding_ns();
-    const auto due = prices.PassSecond(
+    const auto due = prices.OnSecond(
         second.time_ns,
         {.top = second.book, .impact_bid = second.book.bid, .impact_ask = second.book.ask});
     if (due.has_value()) {

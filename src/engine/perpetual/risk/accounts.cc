@@ -16,22 +16,22 @@ namespace lockstep {
 namespace {
 
 // Why margin type or position mode cannot change.
-FuturesRefusal WhatIsOpen(const Stake& stake) {
+FuturesRefusal WhatIsOpen(const ContractAccount& contract_account) {
   bool has_orders = false;
-  bool has_holding = false;
-  for (const Holding& holding : stake.holdings) {
+  bool has_position = false;
+  for (const Holding& holding : contract_account.holdings) {
     has_orders = has_orders || holding.open_buys != 0 || holding.open_sells != 0;
-    has_holding = has_holding || holding.lots != 0;
+    has_position = has_position || holding.lots != 0;
   }
   if (has_orders) {
     return FuturesRefusal::kHasOrders;
   }
-  return has_holding ? FuturesRefusal::kHasHolding : FuturesRefusal::kNone;
+  return has_position ? FuturesRefusal::kHasPosition : FuturesRefusal::kNone;
 }
 
-void FreeIfEmpty(FuturesState& state, std::uint32_t stake) {
-  if (state.IsEmpty(stake)) {
-    state.FreeStake(stake);
+void FreeIfEmpty(FuturesState& state, std::uint32_t contract_account) {
+  if (state.IsEmpty(contract_account)) {
+    state.FreeContractAccount(contract_account);
   }
 }
 
@@ -58,20 +58,20 @@ FuturesRefusal SetLeverage(FuturesState& state, std::uint32_t account, std::uint
     return FuturesRefusal::kBadLeverage;
   }
   if (!state.HasRoomFor(account, contract)) {
-    return FuturesRefusal::kTooManyHoldings;
+    return FuturesRefusal::kTooManyPositions;
   }
-  const std::uint32_t known = state.FindStake(account, contract);
+  const std::uint32_t known = state.FindContractAccount(account, contract);
   const std::int32_t old = state.LeverageOf(account, contract);
   if (known != 0) {
-    const Stake& stake = state.StakeAt(known);
+    const ContractAccount& contract_account = state.ContractAccountAt(known);
     Int128 rise = 0;
-    for (const Holding& one : stake.holdings) {
+    for (const Holding& one : contract_account.holdings) {
       const std::int64_t value = terms_of.terms.Value(one.lots, terms_of.mark);
       const std::int64_t notional = InitialMargin(value, one.open_buys, one.open_sells, 1);
       if (terms_of.terms.TierOf(notional).highest_leverage < leverage) {
         return FuturesRefusal::kTooLarge;
       }
-      if (stake.is_isolated && one.lots != 0 && leverage < old) {
+      if (contract_account.is_isolated && one.lots != 0 && leverage < old) {
         return FuturesRefusal::kLowerIsolated;
       }
       rise += InitialMargin(value, one.open_buys, one.open_sells, leverage);
@@ -81,29 +81,29 @@ FuturesRefusal SetLeverage(FuturesState& state, std::uint32_t account, std::uint
       return FuturesRefusal::kMarginForLeverage;
     }
   }
-  const std::uint32_t slot = state.OpenStake(account, contract);
-  state.StakeAt(slot).leverage = leverage;
+  const std::uint32_t slot = state.OpenContractAccount(account, contract);
+  state.ContractAccountAt(slot).leverage = leverage;
   FreeIfEmpty(state, slot);
   return FuturesRefusal::kNone;
 }
 
 FuturesRefusal SetMarginType(FuturesState& state, std::uint32_t account, std::uint32_t contract,
                              bool is_isolated) {
-  const std::uint32_t known = state.FindStake(account, contract);
-  if (is_isolated == (known != 0 && state.StakeAt(known).is_isolated)) {
+  const std::uint32_t known = state.FindContractAccount(account, contract);
+  if (is_isolated == (known != 0 && state.ContractAccountAt(known).is_isolated)) {
     return FuturesRefusal::kNoChange;
   }
   if (known != 0) {
-    const FuturesRefusal open = WhatIsOpen(state.StakeAt(known));
+    const FuturesRefusal open = WhatIsOpen(state.ContractAccountAt(known));
     if (open != FuturesRefusal::kNone) {
       return open;
     }
   } else if (!state.HasRoomFor(account, contract)) {
-    return FuturesRefusal::kTooManyHoldings;
+    return FuturesRefusal::kTooManyPositions;
   }
-  const std::uint32_t slot = state.OpenStake(account, contract);
-  state.ForgetScopes(slot);
-  state.StakeAt(slot).is_isolated = is_isolated;
+  const std::uint32_t slot = state.OpenContractAccount(account, contract);
+  state.ForgetMarginGroups(slot);
+  state.ContractAccountAt(slot).is_isolated = is_isolated;
   FreeIfEmpty(state, slot);
   return FuturesRefusal::kNone;
 }
@@ -113,11 +113,12 @@ FuturesRefusal SetPositionMode(FuturesState& state, std::uint32_t account, bool 
   if (owner.is_hedged == is_hedged) {
     return FuturesRefusal::kNoChange;
   }
-  if (is_hedged && 2U * owner.stakes > FuturesState::kMaxHoldings) {
-    return FuturesRefusal::kTooManyHoldings;
+  if (is_hedged && 2U * owner.contract_accounts > FuturesState::kMaxPositions) {
+    return FuturesRefusal::kTooManyPositions;
   }
-  for (std::uint32_t slot = owner.first_stake; slot != 0; slot = state.StakeAt(slot).next) {
-    const FuturesRefusal open = WhatIsOpen(state.StakeAt(slot));
+  for (std::uint32_t slot = owner.first_contract_account; slot != 0;
+       slot = state.ContractAccountAt(slot).next) {
+    const FuturesRefusal open = WhatIsOpen(state.ContractAccountAt(slot));
     if (open != FuturesRefusal::kNone) {
       return open;
     }
@@ -128,20 +129,21 @@ FuturesRefusal SetPositionMode(FuturesState& state, std::uint32_t account, bool 
 
 FuturesRefusal MoveMargin(FuturesState& state, std::uint32_t account, std::uint32_t contract,
                           HoldingSide side, std::int64_t amount) {
-  const std::uint32_t holding = state.FindHolding(account, contract, side);
-  if (holding == 0 || !state.StakeOf(holding).is_isolated || state.HoldingAt(holding).lots == 0) {
-    return FuturesRefusal::kNoHolding;
+  const std::uint32_t holding = state.FindPosition(account, contract, side);
+  if (holding == 0 || !state.ContractAccountOf(holding).is_isolated ||
+      state.PositionAt(holding).lots == 0) {
+    return FuturesRefusal::kNoPosition;
   }
-  const Holding& one = state.HoldingAt(holding);
+  const Holding& one = state.PositionAt(holding);
   const FuturesContract& terms_of = state.Contract(contract);
   const std::int64_t most = amount > 0
                                 ? std::min(Available(state, account), state.Account(account).wallet)
                                 : one.isolated - FundingDue(terms_of, one) +
                                       std::min<std::int64_t>(0, ProfitOf(terms_of, one)) -
-                                      HoldingMargin(state, holding);
-  const Scope giver = amount > 0
-                          ? Scope{.account = account, .contract = 0, .side = HoldingSide::kBoth}
-                          : state.ScopeOf(holding);
+                                      PositionMargin(state, holding);
+  const MarginGroup giver =
+      amount > 0 ? MarginGroup{.account = account, .contract = 0, .side = HoldingSide::kBoth}
+                 : state.MarginGroupOf(holding);
   if (std::abs(amount) > std::min(most, SpareEquity(state, giver))) {
     return FuturesRefusal::kNotEnoughMargin;
   }

@@ -22,11 +22,11 @@ namespace {
 
 // Closes a holding against nobody: the contract's pot pays, or is paid, until the last one is closed.
 void CloseAtMark(FuturesState& state, FuturesHost& host, std::uint32_t holding) {
-  const std::uint32_t account = state.StakeOf(holding).account;
-  const std::uint32_t contract = state.StakeOf(holding).contract;
+  const std::uint32_t account = state.ContractAccountOf(holding).account;
+  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
   const FuturesContract& terms_of = state.Contract(contract);
   const HoldingSide side = state.SideOf(holding);
-  const std::int64_t lots = state.HoldingAt(holding).lots;
+  const std::int64_t lots = state.PositionAt(holding).lots;
   // Down for both signs: the long one receives less, the short one pays more.
   const std::int64_t value =
       ToAmount(DivideDown(static_cast<Int128>(lots) * terms_of.mark, terms_of.terms.LotsPerUnit()));
@@ -51,7 +51,7 @@ void CloseAtMark(FuturesState& state, FuturesHost& host, std::uint32_t holding) 
 
 }  // namespace
 
-void OpenContract(FuturesState& state, std::uint32_t contract, const FuturesTerms& terms,
+void OpenContract(FuturesState& state, std::uint32_t contract, const ContractSpec& terms,
                   std::int64_t mark) {
   FuturesContract& one = state.Contract(contract);
   LOCKSTEP_ASSERT(!one.Exists() && terms.IsValid() && mark > 0);
@@ -59,10 +59,10 @@ void OpenContract(FuturesState& state, std::uint32_t contract, const FuturesTerm
   one.mark = mark;
   one.settled_mark = mark;
   one.is_stale = true;
-  state.OpenStake(FuturesState::FundOf(contract), contract);
+  state.OpenContractAccount(FuturesState::FundOf(contract), contract);
 }
 
-void ChangeTerms(FuturesState& state, std::uint32_t contract, const FuturesTerms& terms) {
+void ChangeTerms(FuturesState& state, std::uint32_t contract, const ContractSpec& terms) {
   FuturesContract& one = state.Contract(contract);
   LOCKSTEP_ASSERT(terms.IsValid() && terms.price_scale == one.terms.price_scale &&
                   terms.quantity_scale == one.terms.quantity_scale);
@@ -85,10 +85,10 @@ bool ContinueClosing(FuturesState& state, FuturesHost& host, std::uint32_t contr
   FuturesContract& one = state.Contract(contract);
   for (; one.first != 0 && most != 0; --most) {
     const std::uint32_t holding = one.first;
-    const Scope scope = state.ScopeOf(holding);
+    const MarginGroup scope = state.MarginGroupOf(holding);
     if (!FuturesState::IsFund(scope.account) && HealthOf(state, scope).equity <= 0) {
       // The funds take over all that the scope has. That of this contract is closed in its turn.
-      LiquidateScope(state, host, scope);
+      LiquidateMarginGroup(state, host, scope);
       continue;
     }
     CloseAtMark(state, host, holding);

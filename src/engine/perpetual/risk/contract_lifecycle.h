@@ -18,14 +18,14 @@ namespace lockstep {
 
 // Requires a free number, valid terms and a mark above 0. Makes the contract's fund. The index is
 // stale until SetStale says otherwise.
-void OpenContract(FuturesState& state, std::uint32_t contract, const FuturesTerms& terms,
+void OpenContract(FuturesState& state, std::uint32_t contract, const ContractSpec& terms,
                   std::int64_t mark);
 
 // Requires valid terms with the same scales. All holdings of the contract are looked at again, a
 // limited number at a time, as funding is booked.
-void ChangeTerms(FuturesState& state, std::uint32_t contract, const FuturesTerms& terms);
+void ChangeTerms(FuturesState& state, std::uint32_t contract, const ContractSpec& terms);
 
-// Requires a mark above 0. LookAtScopes finds the scopes that it endangers.
+// Requires a mark above 0. CheckMargins finds the scopes that it endangers.
 // Cost: constant.
 inline void SetMark(FuturesState& state, std::uint32_t contract, std::int64_t mark) {
   state.Contract(contract).mark = mark;

@@ -14,7 +14,7 @@ namespace lockstep {
 namespace {
 
 bool AreInOrder(std::span<const MarginTier> tiers) {
-  if (tiers.empty() || tiers.size() > FuturesTerms::kMaxTiers || tiers[0].floor != 0) {
+  if (tiers.empty() || tiers.size() > ContractSpec::kMaxTiers || tiers[0].floor != 0) {
     return false;
   }
   for (std::size_t i = 0; i < tiers.size(); ++i) {
@@ -33,7 +33,7 @@ bool AreInOrder(std::span<const MarginTier> tiers) {
 
 }  // namespace
 
-bool FuturesTerms::SetTiers(std::span<const MarginTier> sorted) {
+bool ContractSpec::SetTiers(std::span<const MarginTier> sorted) {
   if (!AreInOrder(sorted)) {
     return false;
   }
@@ -51,7 +51,7 @@ bool FuturesTerms::SetTiers(std::span<const MarginTier> sorted) {
   return true;
 }
 
-bool FuturesTerms::IsValid() const {
+bool ContractSpec::IsValid() const {
   const auto is_fee = [](std::int32_t ppm) {
     return ppm >= -limits::kMaxFeePpm && ppm <= limits::kMaxFeePpm;
   };
@@ -62,7 +62,7 @@ bool FuturesTerms::IsValid() const {
          AreInOrder(std::span(tiers).first(tier_count));
 }
 
-const MarginTier& FuturesTerms::TierOf(std::int64_t notional) const {
+const MarginTier& ContractSpec::TierOf(std::int64_t notional) const {
   std::size_t i = tier_count - 1;
   while (i > 0 && tiers[i].floor > notional) {
     --i;
@@ -70,7 +70,7 @@ const MarginTier& FuturesTerms::TierOf(std::int64_t notional) const {
   return tiers[i];
 }
 
-std::int64_t FuturesTerms::Maintenance(std::int64_t value) const {
+std::int64_t ContractSpec::Maintenance(std::int64_t value) const {
   const std::int64_t notional = std::abs(value);
   const MarginTier& tier = TierOf(notional);
   const Int128 margin = static_cast<Int128>(notional) * tier.rate_ppm / limits::kPpm;

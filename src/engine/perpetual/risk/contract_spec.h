@@ -25,7 +25,7 @@ struct MarginTier {
   std::int32_t rate_ppm;
 };
 
-struct FuturesTerms {
+struct ContractSpec {
   static constexpr std::size_t kMaxTiers = 16;
 
   std::int32_t price_scale;

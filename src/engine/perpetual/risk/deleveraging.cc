@@ -37,7 +37,7 @@ struct DeleveragingPrice {
     return ToAmount(rounds_up ? DivideUp(product, lots) : DivideDown(product, lots));
   }
   // What so many lots lose at this price, against their value at a mark.
-  [[nodiscard]] Int128 LossOf(const FuturesTerms& terms, std::int64_t some,
+  [[nodiscard]] Int128 LossOf(const ContractSpec& terms, std::int64_t some,
                               std::int64_t mark) const {
     const Int128 above = Int128{Of(some)} - terms.Value(some, mark);
     return is_fund_long ? above : -above;
@@ -73,7 +73,7 @@ class DeleveragingPass {
       if (next == nullptr) {
         return;
       }
-      const std::int64_t wanted = std::min(lots, std::abs(state_.HoldingAt(next->item).lots));
+      const std::int64_t wanted = std::min(lots, std::abs(state_.PositionAt(next->item).lots));
       const std::int64_t given = StaysSolvent(next->item, wanted) ? wanted : 0;
       shares_[count_++] = {.holding = next->item, .room = given, .lots = given};
       lots -= given;
@@ -92,8 +92,8 @@ class DeleveragingPass {
                         .lots = share.lots,
                         .notional = price_.Of(share.lots)});
       if (is_second_) {
-        state_.looks.MoveTo(ScopeQueue::List::kNow,
-                            state_.NumberOf(state_.ScopeOf(share.holding), share.holding));
+        state_.looks.MoveTo(MarginGroupQueue::List::kNow,
+                            state_.NumberOf(state_.MarginGroupOf(share.holding), share.holding));
         done.needs_looks = true;
       }
     }
@@ -142,8 +142,8 @@ class DeleveragingPass {
 
   // The most lots that the holding can give with its scope still healthy.
   [[nodiscard]] std::int64_t RoomOf(std::uint32_t holding) const {
-    const ScopeHealth health = HealthOf(state_, state_.ScopeOf(holding));
-    const std::int64_t held = std::abs(state_.HoldingAt(holding).lots);
+    const MarginGroupHealth health = HealthOf(state_, state_.MarginGroupOf(holding));
+    const std::int64_t held = std::abs(state_.PositionAt(holding).lots);
     const auto maintenance = [&](std::int64_t lots) {
       return contract_.terms.Maintenance(contract_.terms.Value(lots, contract_.mark));
     };
@@ -167,11 +167,12 @@ class DeleveragingPass {
   // Whether the holding's scope keeps an equity of 0 or more without these lots, at the marks or at the
   // settled marks. Then ADL can also recover what a takeover of the scope costs another fund.
   [[nodiscard]] bool StaysSolvent(std::uint32_t holding, std::int64_t lots) const {
-    const Scope scope = state_.ScopeOf(holding);
+    const MarginGroup scope = state_.MarginGroupOf(holding);
     const Int128 equity = HealthOf(state_, scope).equity;
     Int128 settled = equity;
-    ForEachHolding(state_, scope, [&](std::uint32_t one) {
-      settled -= GainOf(state_.Contract(state_.StakeOf(one).contract), state_.HoldingAt(one));
+    ForEachPosition(state_, scope, [&](std::uint32_t one) {
+      settled -=
+          GainOf(state_.Contract(state_.ContractAccountOf(one).contract), state_.PositionAt(one));
     });
     return equity >= price_.LossOf(contract_.terms, lots, contract_.mark) ||
            settled >= price_.LossOf(contract_.terms, lots, contract_.settled_mark);
@@ -190,7 +191,7 @@ class DeleveragingPass {
 
 Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t contract,
                        std::int64_t lots, std::int64_t deficit) {
-  const std::int64_t held = state.HoldingAt(state.HoldingOfFund(contract)).lots;
+  const std::int64_t held = state.PositionAt(state.PositionOfFund(contract)).lots;
   const DeleveragingPrice price{.worth = WorthOf(state.Contract(contract), held, -deficit),
                                 .lots = std::abs(held),
                                 .is_fund_long = held > 0,
@@ -209,8 +210,8 @@ Deleveraged Deleverage(FuturesState& state, FuturesHost& host, std::uint32_t con
 
 std::uint8_t DeleveragingRank(const FuturesState& state, std::uint32_t holding) {
   constexpr int kRanks = 5;
-  const std::uint32_t contract = state.StakeOf(holding).contract;
-  const std::int64_t lots = state.HoldingAt(holding).lots;
+  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
+  const std::int64_t lots = state.PositionAt(holding).lots;
   const std::uint32_t heap = FuturesState::AverageHeap(contract, lots < 0);
   const PriceHeaps::Entry* const own = lots == 0 ? nullptr : state.averages.Find(heap, holding);
   // The keys of short holdings have the opposite sign.

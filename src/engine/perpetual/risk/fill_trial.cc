@@ -51,11 +51,11 @@ FillTrial::FillTrial(const FuturesState& state, std::uint32_t account, std::uint
       safeguards_(state.safeguards()),
       is_isolated_(false) {
   const FuturesContract& terms_of = state.Contract(contract);
-  if (const std::uint32_t slot = state.FindStake(account, contract); slot != 0) {
-    const Stake& stake = state.StakeAt(slot);
-    is_isolated_ = stake.is_isolated;
+  if (const std::uint32_t slot = state.FindContractAccount(account, contract); slot != 0) {
+    const ContractAccount& contract_account = state.ContractAccountAt(slot);
+    is_isolated_ = contract_account.is_isolated;
     for (std::size_t i = 0; i < holdings_.size(); ++i) {
-      const Holding& one = stake.holdings[i];
+      const Holding& one = contract_account.holdings[i];
       holdings_[i] = {.lots = one.lots, .cost = one.cost, .isolated = one.isolated};
       (is_isolated_ ? holdings_[i].isolated : wallet_) -= FundingDue(terms_of, one);
     }

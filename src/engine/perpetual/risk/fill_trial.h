@@ -57,7 +57,7 @@ class FillTrial {
 
   std::array<Copy, 2> holdings_;
   std::int64_t wallet_;
-  ScopeHealth elsewhere_;  // of the cross holdings in other contracts
+  MarginGroupHealth elsewhere_;  // of the cross holdings in other contracts
   std::int32_t leverage_;
   Safeguards safeguards_;
   bool is_isolated_;

@@ -27,22 +27,22 @@ std::int64_t FundingDue(const FuturesContract& contract, const Holding& holding)
 }
 
 std::int64_t SettleFunding(FuturesState& state, std::uint32_t holding) {
-  const Stake& stake = state.StakeOf(holding);
-  const FuturesContract& contract = state.Contract(stake.contract);
-  Holding& one = state.HoldingAt(holding);
+  const ContractAccount& contract_account = state.ContractAccountOf(holding);
+  const FuturesContract& contract = state.Contract(contract_account.contract);
+  Holding& one = state.PositionAt(holding);
   const std::int64_t due = FundingDue(contract, one);
   one.funding_index = contract.funding_index;
   if (due == 0) {
     return 0;
   }
-  if (stake.is_isolated) {
+  if (contract_account.is_isolated) {
     state.AddIsolated(holding, -due);
-  } else if (FuturesState::IsFund(stake.account) && state.Has(Safeguard::kFundFunding)) {
+  } else if (FuturesState::IsFund(contract_account.account) && state.Has(Safeguard::kFundFunding)) {
     state.AddLots(holding, 0, due);  // so the fund's limit moves with what its lots have cost
   } else {
-    state.AddWallet(stake.account, -due);
+    state.AddWallet(contract_account.account, -due);
   }
-  state.AddPot(stake.contract, due);
+  state.AddPot(contract_account.contract, due);
   return due;
 }
 
@@ -51,7 +51,7 @@ void BeginFunding(FuturesState& state, std::uint32_t contract, std::int64_t rate
   one.funding_index += static_cast<Int128>(one.mark) * rate;
   one.next_visit = one.first;
   if (state.Has(Safeguard::kFundFunding)) {
-    SettleFunding(state, state.HoldingOfFund(contract));
+    SettleFunding(state, state.PositionOfFund(contract));
   }
 }
 
@@ -63,14 +63,14 @@ bool ContinueFunding(FuturesState& state, FuturesHost& host, std::uint32_t contr
   }
   for (; one.next_visit != 0 && most != 0; --most) {
     const std::uint32_t holding = one.next_visit;
-    one.next_visit = state.HoldingAt(holding).next;
+    one.next_visit = state.PositionAt(holding).next;
     const std::int64_t due = SettleFunding(state, holding);
     if (one.is_reviewing) {
       state.LookAgain(holding);
     }
     if (due != 0) {
       host.Report({.change = HoldingChange::kFunding,
-                   .account = state.StakeOf(holding).account,
+                   .account = state.ContractAccountOf(holding).account,
                    .contract = contract,
                    .side = state.SideOf(holding),
                    .lots = 0,

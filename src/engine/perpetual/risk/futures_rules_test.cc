@@ -27,7 +27,7 @@ constexpr std::uint32_t kManyContracts = 130;
 
 class FuturesRules : public testing::Test {
  protected:
-  FuturesRules() : market_({.accounts = 5, .contracts = kManyContracts, .stakes = 300}) {
+  FuturesRules() : market_({.accounts = 5, .contracts = kManyContracts, .contract_accounts = 300}) {
     market_.Open(kBtc, SmallTerms(), 60'000 * kUsdt);
     Deposit(state_, kBob, 1'000'000 * kUsdt);
   }
@@ -54,14 +54,14 @@ class FuturesRules : public testing::Test {
   FuturesRefusal Check(const FuturesOrder& order) const {
     return CheckOrder(state_, order).refusal;
   }
-  void PassSecond(std::int64_t mark) {
+  void OnSecond(std::int64_t mark) {
     SetMark(state_, kBtc, mark * kUsdt);
-    BeginLook(state_);
-    while (!LookAtScopes(state_, market_)) {
+    BeginMarginChecks(state_);
+    while (!CheckMargins(state_, market_)) {
     }
   }
   const Holding& Held(std::uint32_t account, HoldingSide side = HoldingSide::kBoth) const {
-    return state_.HoldingAt(state_.FindHolding(account, kBtc, side));
+    return state_.PositionAt(state_.FindPosition(account, kBtc, side));
   }
   std::int64_t Wallet(std::uint32_t account) const { return state_.Account(account).wallet; }
 
@@ -85,7 +85,7 @@ TEST_F(FuturesRules, AnIsolatedHoldingHasItsOwnMargin) {
 
 TEST_F(FuturesRules, MarginMovesToAnIsolatedHoldingAndBack) {
   Deposit(state_, kAnn, 1'000 * kUsdt);
-  EXPECT_EQ(MoveMargin(state_, kAnn, kBtc, HoldingSide::kBoth, kUsdt), FuturesRefusal::kNoHolding);
+  EXPECT_EQ(MoveMargin(state_, kAnn, kBtc, HoldingSide::kBoth, kUsdt), FuturesRefusal::kNoPosition);
   SetMarginType(state_, kAnn, kBtc, true);
   Buy(100, 60'000);  // wallet 700, margin 297
   const auto move = [&](std::int64_t amount) {
@@ -173,19 +173,19 @@ TEST_F(FuturesRules, HedgeModeHasTwoHoldings) {
   EXPECT_EQ(Check(order), FuturesRefusal::kNone);
   order.lots = 101;
   EXPECT_EQ(Check(order), FuturesRefusal::kNothingToReduce);
-  EXPECT_EQ(SetPositionMode(state_, kAnn, false), FuturesRefusal::kHasHolding);
-  EXPECT_EQ(SetMarginType(state_, kAnn, kBtc, true), FuturesRefusal::kHasHolding);
+  EXPECT_EQ(SetPositionMode(state_, kAnn, false), FuturesRefusal::kHasPosition);
+  EXPECT_EQ(SetMarginType(state_, kAnn, kBtc, true), FuturesRefusal::kHasPosition);
 }
 
 TEST_F(FuturesRules, AnAccountHasALimitedNumberOfHoldings) {
   for (std::uint32_t contract = 2; contract <= kManyContracts; ++contract) {
     market_.Open(contract, SmallTerms(), 10 * kUsdt);
   }
-  for (std::uint32_t contract = 1; contract <= FuturesState::kMaxHoldings; ++contract) {
+  for (std::uint32_t contract = 1; contract <= FuturesState::kMaxPositions; ++contract) {
     ASSERT_EQ(SetLeverage(state_, kAnn, contract, 7), FuturesRefusal::kNone);
   }
-  EXPECT_EQ(SetLeverage(state_, kAnn, 129, 7), FuturesRefusal::kTooManyHoldings);
-  EXPECT_EQ(SetPositionMode(state_, kAnn, true), FuturesRefusal::kTooManyHoldings);
+  EXPECT_EQ(SetLeverage(state_, kAnn, 129, 7), FuturesRefusal::kTooManyPositions);
+  EXPECT_EQ(SetPositionMode(state_, kAnn, true), FuturesRefusal::kTooManyPositions);
   // A contract with the first settings and without holdings does not count.
   ASSERT_EQ(SetLeverage(state_, kAnn, 5, 20), FuturesRefusal::kNone);
   EXPECT_EQ(SetLeverage(state_, kAnn, 129, 7), FuturesRefusal::kNone);
@@ -220,20 +220,20 @@ TEST_F(FuturesRules, AScopeIsInLiquidationUntilItIsHealthy) {
   Deposit(state_, kAnn, 400 * kUsdt);
   Buy(100, 60'000);  // fee 3; maintenance margin 24 at first
   market_.Rest(Order(true, 10, 50'000));
-  PassSecond(60'000);
-  PassSecond(56'300);  // equity 27, margin 22.52
+  OnSecond(60'000);
+  OnSecond(56'300);  // equity 27, margin 22.52
   EXPECT_EQ(market_.opening.size(), 1U);
   EXPECT_EQ(Held(kAnn).lots, 100);
   SetStale(state_, kBtc, true);
-  PassSecond(56'250);  // equity 22
+  OnSecond(56'250);  // equity 22
   EXPECT_EQ(market_.opening.size(), 1U);
   SetStale(state_, kBtc, false);
   market_.books[kBtc] = {{.price_ticks = 5'624'000, .lots = 30, .maker = kBob}};
-  PassSecond(56'250);
+  OnSecond(56'250);
   EXPECT_TRUE(market_.opening.empty());
   EXPECT_EQ(Held(kAnn).lots, 70);
   EXPECT_EQ(Check(Order(false, 10)), FuturesRefusal::kInLiquidation);
-  PassSecond(57'000);
+  OnSecond(57'000);
   EXPECT_EQ(Check(Order(false, 10)), FuturesRefusal::kNone);
 }
 
@@ -241,7 +241,7 @@ TEST_F(FuturesRules, TheFundTakesOverWhatIsBankrupt) {
   Deposit(state_, kAnn, 400 * kUsdt);
   Deposit(state_, FuturesState::FundOf(kBtc), 2'000 * kUsdt);
   Buy(100, 60'000);
-  PassSecond(55'000);  // equity -103
+  OnSecond(55'000);  // equity -103
   EXPECT_EQ(Wallet(kAnn), 0);
   EXPECT_EQ(Held(kAnn).lots, 0);
   EXPECT_EQ(Held(FuturesState::FundOf(kBtc)).lots, 100);
@@ -258,8 +258,8 @@ TEST_F(FuturesRules, TheFundTakesOverWhatIsBankrupt) {
 TEST_F(FuturesRules, NewTermsAreAppliedToAllHoldings) {
   Deposit(state_, kAnn, 400 * kUsdt);
   Buy(100, 60'000);
-  PassSecond(58'000);  // equity 197, margin 23.2
-  FuturesTerms terms = SmallTerms();
+  OnSecond(58'000);  // equity 197, margin 23.2
+  ContractSpec terms = SmallTerms();
   const MarginTier tiers[] = {
       {.floor = 0, .deduction = 0, .highest_leverage = 20, .rate_ppm = 40'000}};
   ASSERT_TRUE(terms.SetTiers(tiers));
@@ -267,7 +267,7 @@ TEST_F(FuturesRules, NewTermsAreAppliedToAllHoldings) {
   market_.books[kBtc] = {{.price_ticks = 5'800'000, .lots = 1'000, .maker = kBob}};
   while (!ContinueFunding(state_, market_, kBtc, 1)) {
   }
-  PassSecond(58'000);
+  OnSecond(58'000);
   EXPECT_LT(Held(kAnn).lots, 100);
   EXPECT_GT(Held(kAnn).lots, 0);
 }

@@ -23,7 +23,7 @@ constexpr std::int64_t kFundLeverage = 5;
 constexpr std::int64_t kMaxRoundingUnits = 100;
 
 std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
-  const Holding& holding = state.HoldingAt(state.HoldingOfFund(contract));
+  const Holding& holding = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& terms_of = state.Contract(contract);
   std::int64_t deficit = -EquityOfFund(state, contract);
   if (state.Has(Safeguard::kAdlPrice)) {
@@ -44,7 +44,7 @@ std::int64_t CushionOf(const FuturesState& state, std::uint32_t contract) {
 
 // Any discount that came out of the fund's own money would be a price that an accomplice can collect.
 std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
-  const Holding& holding = state.HoldingAt(state.HoldingOfFund(contract));
+  const Holding& holding = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& terms_of = state.Contract(contract);
   if (!state.Has(Safeguard::kFundLimit)) {
     return BandLimit(terms_of, holding.lots < 0, kForcedBandPpm);
@@ -56,27 +56,27 @@ std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
 }  // namespace
 
 std::int64_t EquityOfFund(const FuturesState& state, std::uint32_t contract) {
-  const Scope fund{
+  const MarginGroup fund{
       .account = FuturesState::FundOf(contract), .contract = 0, .side = HoldingSide::kBoth};
   return HealthOf(state, fund).equity;
 }
 
 std::int64_t DebtOfFund(const FuturesState& state, std::uint32_t contract) {
   const std::int64_t profit =
-      ProfitOf(state.Contract(contract), state.HoldingAt(state.HoldingOfFund(contract)));
+      ProfitOf(state.Contract(contract), state.PositionAt(state.PositionOfFund(contract)));
   return std::max<std::int64_t>(0,
                                 std::max<std::int64_t>(0, profit) - EquityOfFund(state, contract));
 }
 
 Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
-  const std::int64_t lots = std::abs(state.HoldingAt(state.HoldingOfFund(contract)).lots);
+  const std::int64_t lots = std::abs(state.PositionAt(state.PositionOfFund(contract)).lots);
   const std::int64_t deficit =
       lots == 0 || state.Contract(contract).is_stale ? 0 : DeficitOf(state, contract);
   return deficit == 0 ? Deleveraged{} : Deleverage(state, host, contract, lots, deficit);
 }
 
 FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
-  const Holding& holding = state.HoldingAt(state.HoldingOfFund(contract));
+  const Holding& holding = state.PositionAt(state.PositionOfFund(contract));
   const FuturesContract& terms_of = state.Contract(contract);
   if (holding.lots == 0 || terms_of.is_stale) {
     return {.filled = 0, .notional = 0, .deleveraged = 0, .kept = std::abs(holding.lots)};

@@ -27,7 +27,7 @@ constexpr std::int64_t kAimDenominator = 4;
 // Finds the fewest lots after which the equity is large enough, the fee included.
 class LotsToClose {
  public:
-  LotsToClose(const FuturesContract& contract, const ScopeHealth& health, std::int64_t held)
+  LotsToClose(const FuturesContract& contract, const MarginGroupHealth& health, std::int64_t held)
       : terms_(contract.terms),
         mark_(contract.mark),
         equity_(health.equity),
@@ -75,7 +75,7 @@ class LotsToClose {
     return high;
   }
 
-  const FuturesTerms& terms_;
+  const ContractSpec& terms_;
   std::int64_t mark_;
   std::int64_t equity_;
   std::int64_t held_;
@@ -85,17 +85,18 @@ class LotsToClose {
 // The fee of a forced trade, as far as the scope can pay it.
 std::int64_t TakeFee(FuturesState& state, std::uint32_t holding, std::int64_t notional,
                      std::int64_t left) {
-  const Stake& stake = state.StakeOf(holding);
+  const ContractAccount& contract_account = state.ContractAccountOf(holding);
   const Int128 whole = static_cast<Int128>(notional) *
-                       state.Contract(stake.contract).terms.liquidation_ppm / limits::kPpm;
+                       state.Contract(contract_account.contract).terms.liquidation_ppm /
+                       limits::kPpm;
   const std::int64_t fee = std::min(ToAmount(whole), std::max<std::int64_t>(0, left));
   if (fee != 0) {
-    if (stake.is_isolated && state.HoldingAt(holding).lots != 0) {
+    if (contract_account.is_isolated && state.PositionAt(holding).lots != 0) {
       state.AddIsolated(holding, -fee);
     } else {
-      state.AddWallet(stake.account, -fee);
+      state.AddWallet(contract_account.account, -fee);
     }
-    state.AddWallet(FuturesState::FundOf(stake.contract), fee);
+    state.AddWallet(FuturesState::FundOf(contract_account.contract), fee);
   }
   return fee;
 }
@@ -117,17 +118,18 @@ std::int64_t ForcedLimit(const FuturesContract& contract, std::int64_t lots, std
                   : std::min(band, ToAmount(DivideDown(worth, tick)));
 }
 
-LiquidationStep LiquidateScope(FuturesState& state, FuturesHost& host, const Scope& scope) {
-  const ScopeHealth health = HealthOf(state, scope);
+LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,
+                                     const MarginGroup& scope) {
+  const MarginGroupHealth health = HealthOf(state, scope);
   if (AboveTakeover(state, health) <= 0) {
     TakeOver(state, host, scope, health);
     return {};
   }
-  const ScopeHolding first = SortedHoldings(state, scope).all().front();
+  const MarginGroupPosition first = SortedPositions(state, scope).all().front();
   const std::uint32_t holding = first.holding;
-  const std::uint32_t contract = state.StakeOf(holding).contract;
+  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
   const FuturesContract& terms_of = state.Contract(contract);
-  const std::int64_t lots = state.HoldingAt(holding).lots;
+  const std::int64_t lots = state.PositionAt(holding).lots;
   const ForcedOrder order{
       .account = scope.account,
       .contract = contract,
@@ -139,7 +141,7 @@ LiquidationStep LiquidateScope(FuturesState& state, FuturesHost& host, const Sco
   ForcedTrades trades(state, order, true);
   host.Trade(order, trades);
   // An isolated holding that is closed has returned what was left of it.
-  const std::int64_t left = scope.contract != 0 && state.HoldingAt(holding).lots == 0
+  const std::int64_t left = scope.contract != 0 && state.PositionAt(holding).lots == 0
                                 ? state.Account(scope.account).wallet - wallet_before
                                 : AboveTakeover(state, HealthOf(state, scope));
   const std::int64_t fee = TakeFee(state, holding, trades.notional(), left);

@@ -29,7 +29,8 @@ struct LiquidationStep {
 
 // Requires a scope that is not healthy, and whose orders are cancelled. Since rules 8, holdings in
 // frozen contracts stay, and the scope must have another one.
-LiquidationStep LiquidateScope(FuturesState& state, FuturesHost& host, const Scope& scope);
+LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,
+                                     const MarginGroup& scope);
 
 // The price so far from the mark, in ticks, rounded toward the mark.
 [[nodiscard]] std::int64_t BandLimit(const FuturesContract& contract, bool is_buy,

@@ -30,17 +30,18 @@ struct CrossMargin {
 CrossMargin CrossMarginOf(const FuturesState& state, std::uint32_t account) {
   const FuturesAccount& owner = state.Account(account);
   CrossMargin sum{.wallet = owner.wallet, .profit = 0, .initial = 0};
-  for (std::uint32_t slot = owner.first_stake; slot != 0; slot = state.StakeAt(slot).next) {
-    const Stake& stake = state.StakeAt(slot);
-    const FuturesContract& contract = state.Contract(stake.contract);
+  for (std::uint32_t slot = owner.first_contract_account; slot != 0;
+       slot = state.ContractAccountAt(slot).next) {
+    const ContractAccount& contract_account = state.ContractAccountAt(slot);
+    const FuturesContract& contract = state.Contract(contract_account.contract);
     for (std::uint32_t holding = 2 * slot; holding < 2 * slot + 2; ++holding) {
-      const Holding& one = state.HoldingAt(holding);
+      const Holding& one = state.PositionAt(holding);
       if (one.lots == 0 && one.open_buys == 0 && one.open_sells == 0) {
         continue;
       }
       sum.initial += OrderMargin(state, holding);
-      if (!stake.is_isolated) {
-        sum.initial += HoldingMargin(state, holding);
+      if (!contract_account.is_isolated) {
+        sum.initial += PositionMargin(state, holding);
         sum.profit += ProfitOf(contract, one);
         sum.wallet -= FundingDue(contract, one);
       }
@@ -50,18 +51,18 @@ CrossMargin CrossMarginOf(const FuturesState& state, std::uint32_t account) {
 }
 
 // `left_out`: a contract whose holdings do not count; 0: none.
-ScopeHealth SumHealth(const FuturesState& state, const Scope& scope, Int128 equity,
-                      std::uint32_t left_out) {
+MarginGroupHealth SumHealth(const FuturesState& state, const MarginGroup& scope, Int128 equity,
+                            std::uint32_t left_out) {
   Int128 maintenance = 0;
   Int128 frozen_margin = 0;
   std::uint32_t holdings = 0;
   std::uint32_t frozen = 0;
-  ForEachHolding(state, scope, [&](std::uint32_t holding) {
-    if (state.StakeOf(holding).contract == left_out) {
+  ForEachPosition(state, scope, [&](std::uint32_t holding) {
+    if (state.ContractAccountOf(holding).contract == left_out) {
       return;
     }
-    const Holding& one = state.HoldingAt(holding);
-    const FuturesContract& contract = state.Contract(state.StakeOf(holding).contract);
+    const Holding& one = state.PositionAt(holding);
+    const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
     const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
     equity += Int128{value} - one.cost + one.isolated - FundingDue(contract, one);
     maintenance += contract.terms.Maintenance(value);
@@ -87,7 +88,7 @@ class LiquidationSearch {
   // `rest` is equity less maintenance margin of the scope if the holdings were worth 0 and needed no
   // margin.
   std::int64_t Nearest(Int128 rest) {
-    const FuturesTerms& terms = contract_.terms;
+    const ContractSpec& terms = contract_.terms;
     const std::size_t second_tiers = count_ == 2 ? terms.tier_count : 1;
     for (std::size_t first = 0; first < terms.tier_count; ++first) {
       for (std::size_t second = 0; second < second_tiers; ++second) {
@@ -99,7 +100,7 @@ class LiquidationSearch {
 
  private:
   void Try(Int128 rest, const std::array<std::size_t, 2>& tiers) {
-    const FuturesTerms& terms = contract_.terms;
+    const ContractSpec& terms = contract_.terms;
     Int128 slope = 0;
     for (std::size_t i = 0; i < count_; ++i) {
       const MarginTier& tier = terms.tiers[tiers[i]];
@@ -144,18 +145,18 @@ std::int64_t GainOf(const FuturesContract& contract, const Holding& holding) {
          contract.terms.Value(holding.lots, contract.settled_mark);
 }
 
-ScopeHealth HealthOf(const FuturesState& state, const Scope& scope) {
+MarginGroupHealth HealthOf(const FuturesState& state, const MarginGroup& scope) {
   return SumHealth(state, scope, scope.contract == 0 ? state.Account(scope.account).wallet : 0, 0);
 }
 
-ScopeHealth HealthElsewhere(const FuturesState& state, std::uint32_t account,
-                            std::uint32_t contract) {
+MarginGroupHealth HealthElsewhere(const FuturesState& state, std::uint32_t account,
+                                  std::uint32_t contract) {
   return SumHealth(state, {.account = account, .contract = 0, .side = HoldingSide::kBoth}, 0,
                    contract);
 }
 
-std::int64_t SpareEquity(const FuturesState& state, const Scope& scope) {
-  const ScopeHealth health = HealthOf(state, scope);
+std::int64_t SpareEquity(const FuturesState& state, const MarginGroup& scope) {
+  const MarginGroupHealth health = HealthOf(state, scope);
   if (health.holdings == 0 || (!state.Has(Safeguard::kHealthy) && health.frozen_margin == 0)) {
     return limits::kMaxAmount;
   }
@@ -163,18 +164,18 @@ std::int64_t SpareEquity(const FuturesState& state, const Scope& scope) {
 }
 
 std::int64_t OrderAllowance(const FuturesState& state, std::uint32_t account) {
-  constexpr std::int64_t kOrdersOfHolding = 4;
+  constexpr std::int64_t kOrdersOfPosition = 4;
   constexpr std::int64_t kMoneyOfOrder = 100'000'000;  // one whole unit
   std::int64_t money = state.Account(account).wallet;
   std::int64_t holdings = 0;
-  for (std::uint32_t stake = state.Account(account).first_stake; stake != 0;
-       stake = state.StakeAt(stake).next) {
-    for (const Holding& holding : state.StakeAt(stake).holdings) {
+  for (std::uint32_t contract_account = state.Account(account).first_contract_account;
+       contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
+    for (const Holding& holding : state.ContractAccountAt(contract_account).holdings) {
       money += holding.isolated;
       holdings += holding.lots != 0 ? 1 : 0;
     }
   }
-  return kOrdersOfHolding * holdings + std::max<std::int64_t>(0, money) / kMoneyOfOrder;
+  return kOrdersOfPosition * holdings + std::max<std::int64_t>(0, money) / kMoneyOfOrder;
 }
 
 std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t sells,
@@ -183,30 +184,30 @@ std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t s
   return ToAmount(DivideUp(most, leverage));
 }
 
-std::int64_t HoldingMargin(const FuturesState& state, std::uint32_t holding) {
-  const Stake& stake = state.StakeOf(holding);
-  const FuturesContract& contract = state.Contract(stake.contract);
-  return InitialMargin(contract.terms.Value(state.HoldingAt(holding).lots, contract.mark), 0, 0,
-                       stake.leverage);
+std::int64_t PositionMargin(const FuturesState& state, std::uint32_t holding) {
+  const ContractAccount& contract_account = state.ContractAccountOf(holding);
+  const FuturesContract& contract = state.Contract(contract_account.contract);
+  return InitialMargin(contract.terms.Value(state.PositionAt(holding).lots, contract.mark), 0, 0,
+                       contract_account.leverage);
 }
 
 std::int64_t OrderMargin(const FuturesState& state, std::uint32_t holding) {
-  const Stake& stake = state.StakeOf(holding);
-  const Holding& one = state.HoldingAt(holding);
-  const FuturesContract& contract = state.Contract(stake.contract);
+  const ContractAccount& contract_account = state.ContractAccountOf(holding);
+  const Holding& one = state.PositionAt(holding);
+  const FuturesContract& contract = state.Contract(contract_account.contract);
   if (one.open_buys == 0 && one.open_sells == 0) {
     return 0;
   }
   return InitialMargin(contract.terms.Value(one.lots, contract.mark), one.open_buys, one.open_sells,
-                       stake.leverage) -
-         HoldingMargin(state, holding);
+                       contract_account.leverage) -
+         PositionMargin(state, holding);
 }
 
 std::int64_t IsolatedMargins(const FuturesState& state, std::uint32_t account) {
   std::int64_t sum = 0;
-  for (std::uint32_t stake = state.Account(account).first_stake; stake != 0;
-       stake = state.StakeAt(stake).next) {
-    for (const Holding& holding : state.StakeAt(stake).holdings) {
+  for (std::uint32_t contract_account = state.Account(account).first_contract_account;
+       contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
+    for (const Holding& holding : state.ContractAccountAt(contract_account).holdings) {
       sum += holding.isolated;
     }
   }
@@ -227,15 +228,15 @@ std::int64_t Withdrawable(const FuturesState& state, std::uint32_t account) {
 }
 
 std::int64_t LiquidationPrice(const FuturesState& state, std::uint32_t holding) {
-  const Scope scope = state.ScopeOf(holding);
-  const std::uint32_t own = state.StakeOf(holding).contract;
+  const MarginGroup scope = state.MarginGroupOf(holding);
+  const std::uint32_t own = state.ContractAccountOf(holding).contract;
   const FuturesContract& contract = state.Contract(own);
-  const ScopeHealth health = HealthOf(state, scope);
+  const MarginGroupHealth health = HealthOf(state, scope);
   Int128 rest = Int128{health.equity} - health.maintenance;
   LiquidationSearch search(contract);
-  ForEachHolding(state, scope, [&](std::uint32_t other) {
-    if (state.StakeOf(other).contract == own) {
-      const Holding& one = state.HoldingAt(other);
+  ForEachPosition(state, scope, [&](std::uint32_t other) {
+    if (state.ContractAccountOf(other).contract == own) {
+      const Holding& one = state.PositionAt(other);
       rest += Int128{contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark))} -
               contract.terms.Value(one.lots, contract.mark);
       search.Add(one);

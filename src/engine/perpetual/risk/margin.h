@@ -1,7 +1,7 @@
 // The margin of holdings and open orders at the present marks.
 //
 // All results count funding that is owed but not booked yet. Initial margins are rounded up.
-// Cost: of a scope or an account, its number of stakes, which is at most FuturesState::kMaxHoldings.
+// Cost: of a scope or an account, its number of stakes, which is at most FuturesState::kMaxPositions.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +13,7 @@
 namespace lockstep {
 
 // The scope must be liquidated if its equity is not above its maintenance margin.
-struct ScopeHealth {
+struct MarginGroupHealth {
   std::int64_t equity;       // its money and the profit of its holdings
   std::int64_t maintenance;  // 0 without holdings
   std::uint32_t holdings;
@@ -22,10 +22,10 @@ struct ScopeHealth {
 
   [[nodiscard]] bool IsHealthy() const { return holdings == 0 || equity > maintenance; }
 };
-[[nodiscard]] ScopeHealth HealthOf(const FuturesState& state, const Scope& scope);
+[[nodiscard]] MarginGroupHealth HealthOf(const FuturesState& state, const MarginGroup& scope);
 // What the account's cross holdings in all other contracts add to the health of its cross scope.
-[[nodiscard]] ScopeHealth HealthElsewhere(const FuturesState& state, std::uint32_t account,
-                                          std::uint32_t contract);
+[[nodiscard]] MarginGroupHealth HealthElsewhere(const FuturesState& state, std::uint32_t account,
+                                                std::uint32_t contract);
 
 // Of a holding with this value. Nobody knows how far the price has moved behind a frozen mark, so a
 // move of 20 % is covered.
@@ -35,24 +35,26 @@ struct ScopeHealth {
   return contract.is_stale && safeguards.Has(Safeguard::kFrozenMargin) ? std::abs(value) / 5 : 0;
 }
 // The most money that the safeguards let leave the scope; may be below 0.
-[[nodiscard]] std::int64_t SpareEquity(const FuturesState& state, const Scope& scope);
+[[nodiscard]] std::int64_t SpareEquity(const FuturesState& state, const MarginGroup& scope);
 // How many open orders the account may have in all contracts together, since rules 8.
 [[nodiscard]] std::int64_t OrderAllowance(const FuturesState& state, std::uint32_t account);
 
 // Calls visit(slot) for each holding with lots in the scope. No stake may be freed meanwhile.
 template <class Visit>
-void ForEachHolding(const FuturesState& state, const Scope& scope, Visit&& visit) {
+void ForEachPosition(const FuturesState& state, const MarginGroup& scope, Visit&& visit) {
   if (scope.contract != 0) {
-    const std::uint32_t holding = state.FindHolding(scope.account, scope.contract, scope.side);
-    if (holding != 0 && state.HoldingAt(holding).lots != 0) {
+    const std::uint32_t holding = state.FindPosition(scope.account, scope.contract, scope.side);
+    if (holding != 0 && state.PositionAt(holding).lots != 0) {
       visit(holding);
     }
     return;
   }
-  for (std::uint32_t stake = state.Account(scope.account).first_stake; stake != 0;
-       stake = state.StakeAt(stake).next) {
-    for (std::uint32_t holding = 2 * stake; holding < 2 * stake + 2; ++holding) {
-      if (!state.StakeAt(stake).is_isolated && state.HoldingAt(holding).lots != 0) {
+  for (std::uint32_t contract_account = state.Account(scope.account).first_contract_account;
+       contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
+    for (std::uint32_t holding = 2 * contract_account; holding < 2 * contract_account + 2;
+         ++holding) {
+      if (!state.ContractAccountAt(contract_account).is_isolated &&
+          state.PositionAt(holding).lots != 0) {
         visit(holding);
       }
     }
@@ -70,7 +72,7 @@ void ForEachHolding(const FuturesState& state, const Scope& scope, Visit&& visit
 [[nodiscard]] std::int64_t InitialMargin(std::int64_t value, std::int64_t buys, std::int64_t sells,
                                          std::int32_t leverage);
 // That of a holding without its orders.
-[[nodiscard]] std::int64_t HoldingMargin(const FuturesState& state, std::uint32_t holding);
+[[nodiscard]] std::int64_t PositionMargin(const FuturesState& state, std::uint32_t holding);
 // The part of the open orders.
 [[nodiscard]] std::int64_t OrderMargin(const FuturesState& state, std::uint32_t holding);
 

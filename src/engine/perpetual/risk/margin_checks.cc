@@ -23,91 +23,93 @@ namespace {
 
 constexpr std::uint32_t kLooksForStep = 4;
 
-Standing& StandingOf(FuturesState& state, const Scope& scope, std::uint32_t holding) {
-  return scope.contract == 0 ? state.Account(scope.account).standing
-                             : state.StakeAt(holding / 2).standings[holding % 2];
+MarginStatus& MarginStatusOf(FuturesState& state, const MarginGroup& scope, std::uint32_t holding) {
+  return scope.contract == 0 ? state.Account(scope.account).margin_status
+                             : state.ContractAccountAt(holding / 2).standings[holding % 2];
 }
 
-bool MustWait(const FuturesState& state, const ScopeHealth& health) {
+bool MustWait(const FuturesState& state, const MarginGroupHealth& health) {
   return state.Has(Safeguard::kLiveLiquidation)
              ? !health.IsHealthy() && health.frozen == health.holdings
              : health.frozen != 0;
 }
 
-void FreeEmptyStakes(FuturesState& state, std::uint32_t account) {
+void FreeEmptyContractAccounts(FuturesState& state, std::uint32_t account) {
   std::uint32_t next = 0;
-  for (std::uint32_t stake = state.Account(account).first_stake; stake != 0; stake = next) {
-    next = state.StakeAt(stake).next;
-    if (state.IsEmpty(stake)) {
-      state.FreeStake(stake);
+  for (std::uint32_t contract_account = state.Account(account).first_contract_account;
+       contract_account != 0; contract_account = next) {
+    next = state.ContractAccountAt(contract_account).next;
+    if (state.IsEmpty(contract_account)) {
+      state.FreeContractAccount(contract_account);
     }
   }
 }
 
 // True: it has taken a step of a liquidation.
-bool Look(FuturesState& state, FuturesHost& host, const Scope& scope, bool calls_margin) {
+bool Look(FuturesState& state, FuturesHost& host, const MarginGroup& scope, bool calls_margin) {
   const std::uint32_t holding =
-      scope.contract == 0 ? 0 : state.FindHolding(scope.account, scope.contract, scope.side);
+      scope.contract == 0 ? 0 : state.FindPosition(scope.account, scope.contract, scope.side);
   const std::uint32_t number = state.NumberOf(scope, holding);
   if (state.Has(Safeguard::kOrderAllowance)) {
     host.CancelExcessOrders(scope.account);
   }
   state.looks.Remove(number);
-  const ScopeHealth health = HealthOf(state, scope);
-  Standing& standing = StandingOf(state, scope, holding);
+  const MarginGroupHealth health = HealthOf(state, scope);
+  MarginStatus& margin_status = MarginStatusOf(state, scope, holding);
   if (MustWait(state, health)) {
-    if (standing == Standing::kLiquidated && state.Has(Safeguard::kLiveLiquidation)) {
-      standing = Standing::kCalled;  // nobody else will close its holdings, so its owner may
+    if (margin_status == MarginStatus::kLiquidated && state.Has(Safeguard::kLiveLiquidation)) {
+      margin_status =
+          MarginStatus::kCalled;  // nobody else will close its holdings, so its owner may
     }
-    RemoveAlarms(state, scope);
+    RemoveRiskThresholds(state, scope);
     state.looks.Add(number);
     return false;
   }
   if (health.IsHealthy()) {
     const bool is_low = calls_margin && NeedsMarginCall(health);
-    if (is_low && standing != Standing::kCalled) {
+    if (is_low && margin_status != MarginStatus::kCalled) {
       host.CallMargin(scope);
     }
-    standing = is_low ? Standing::kCalled : Standing::kHealthy;
+    margin_status = is_low ? MarginStatus::kCalled : MarginStatus::kHealthy;
     if (scope.contract == 0) {
-      FreeEmptyStakes(state, scope.account);
+      FreeEmptyContractAccounts(state, scope.account);
     }
     const Watch watch = is_low         ? Watch::kRecovery
                         : calls_margin ? Watch::kMarginCall
                                        : Watch::kLiquidation;
-    if (!SetAlarms(state, scope, health, watch)) {
+    if (!SetRiskThresholds(state, scope, health, watch)) {
       state.looks.Add(number);
     }
     return false;
   }
-  RemoveAlarms(state, scope);
-  if (standing != Standing::kLiquidated) {
-    standing = Standing::kLiquidated;
+  RemoveRiskThresholds(state, scope);
+  if (margin_status != MarginStatus::kLiquidated) {
+    margin_status = MarginStatus::kLiquidated;
     host.CancelOrders(scope);
   }
   if (state.Has(Safeguard::kDeficitsFirst) && !state.is_settled &&
       AboveTakeover(state, health) > 0) {
-    state.looks.MoveTo(ScopeQueue::List::kForced, number);
+    state.looks.MoveTo(MarginGroupQueue::List::kForced, number);
     return false;
   }
-  LiquidateScope(state, host, scope);
+  LiquidateMarginGroup(state, host, scope);
   state.looks.Add(number);
   return true;
 }
 
 // False: nothing is left to look at.
-bool FindNext(FuturesState& state, Scope& scope) {
+bool FindNext(FuturesState& state, MarginGroup& scope) {
   for (; state.next_alarms <= state.last_contract(); ++state.next_alarms) {
-    const std::uint32_t reached = FindReachedAlarm(state, state.next_alarms);
+    const std::uint32_t reached = FindCrossedRiskThreshold(state, state.next_alarms);
     if (reached != 0) {
-      scope = state.ScopeOf(reached);
+      scope = state.MarginGroupOf(reached);
       return true;
     }
   }
-  if (state.looks.IsEmpty(ScopeQueue::List::kNow)) {
+  if (state.looks.IsEmpty(MarginGroupQueue::List::kNow)) {
     return false;
   }
-  scope = state.ScopeOfNumber(state.looks.First(ScopeQueue::List::kNow));
+  scope = state.MarginGroupOfNumber(state.looks.First(MarginGroupQueue::List::kNow));
   return true;
 }
 
@@ -132,12 +134,12 @@ void SettleMarks(FuturesState& state) {
 // What one log entry does of a second. Each function returns false if the entry may do no more.
 class EntryOfSecond {
  public:
-  EntryOfSecond(FuturesState& state, FuturesHost& host, const LookRules& rules)
+  EntryOfSecond(FuturesState& state, FuturesHost& host, const MarginCheckRules& rules)
       : state_(state), host_(host), rules_(rules) {}
 
   bool TakeLooks() {
     while (HasRoom()) {
-      Scope scope{};
+      MarginGroup scope{};
       if (!FindNext(state_, scope)) {
         return true;
       }
@@ -167,40 +169,40 @@ class EntryOfSecond {
   }
 
   bool SendForcedOrders() {
-    while (!state_.looks.IsEmpty(ScopeQueue::List::kForced)) {
+    while (!state_.looks.IsEmpty(MarginGroupQueue::List::kForced)) {
       if (!HasRoom()) {
         return false;
       }
-      LookAt(state_.ScopeOfNumber(state_.looks.First(ScopeQueue::List::kForced)));
+      LookAt(state_.MarginGroupOfNumber(state_.looks.First(MarginGroupQueue::List::kForced)));
     }
     return true;
   }
 
  private:
   [[nodiscard]] bool HasRoom() const {
-    return looks_ < kLooksForStep * rules_.most_steps && steps_ < rules_.most_steps;
+    return looks_ < kLooksForStep * rules_.max_steps && steps_ < rules_.max_steps;
   }
-  void LookAt(const Scope& scope) {
+  void LookAt(const MarginGroup& scope) {
     ++looks_;
     steps_ += Look(state_, host_, scope, rules_.calls_margin) ? 1U : 0U;
   }
 
   FuturesState& state_;
   FuturesHost& host_;
-  const LookRules& rules_;
+  const MarginCheckRules& rules_;
   std::uint32_t looks_ = 0;
   std::uint32_t steps_ = 0;
 };
 
 }  // namespace
 
-void BeginLook(FuturesState& state) {
+void BeginMarginChecks(FuturesState& state) {
   state.looks.BeginSecond();
   state.next_alarms = 1;
   state.is_settled = false;
 }
 
-bool LookAtScopes(FuturesState& state, FuturesHost& host, const LookRules& rules) {
+bool CheckMargins(FuturesState& state, FuturesHost& host, const MarginCheckRules& rules) {
   EntryOfSecond entry(state, host, rules);
   return state.Has(Safeguard::kDeficitsFirst) ? entry.Settle() && entry.SendForcedOrders()
                                               : entry.TakeLooks();

@@ -1,7 +1,7 @@
 // Finds the scopes that must be liquidated, without a scan of accounts.
 //
-// The engine calls BeginLook once each engine second, after index, mark and funding. Then it calls
-// LookAtScopes once for each log entry, until it returns true; then RunFund for each contract, and
+// The engine calls BeginMarginChecks once each engine second, after index, mark and funding. Then it calls
+// CheckMargins once for each log entry, until it returns true; then RunFund for each contract, and
 // EndSecond. A scope has at most one forced order a second. Before the first one its orders are
 // cancelled. It is in liquidation until a look finds it healthy; meanwhile its orders are refused.
 //
@@ -22,18 +22,18 @@
 
 namespace lockstep {
 
-struct LookRules {
-  // How many steps of liquidations one call of LookAtScopes takes at most. It looks at four times as
+struct MarginCheckRules {
+  // How many steps of liquidations one call of CheckMargins takes at most. It looks at four times as
   // many scopes: a look costs less than a microsecond for an account with a few holdings, and a step
   // moves orders.
-  std::uint32_t most_steps = 64;
+  std::uint32_t max_steps = 64;
   bool calls_margin = true;
 };
 
-void BeginLook(FuturesState& state);
+void BeginMarginChecks(FuturesState& state);
 // True: nothing is left for this second.
 // Cost: if there is nothing to do, constant for each contract.
-bool LookAtScopes(FuturesState& state, FuturesHost& host, const LookRules& rules = {});
+bool CheckMargins(FuturesState& state, FuturesHost& host, const MarginCheckRules& rules = {});
 void EndSecond(FuturesState& state);
 
 // Rules 8 begin. The marks become the settled marks, debts are noted, and all scopes are looked at.

@@ -4,7 +4,7 @@
 
 namespace lockstep {
 
-void ScopeQueue::Append(List list, std::uint32_t scope) {
+void MarginGroupQueue::Append(List list, std::uint32_t scope) {
   const std::uint32_t head = HeadOf(list);
   const std::uint32_t at = scope + kFirst;
   const std::uint32_t last = links_[head].previous;
@@ -13,7 +13,7 @@ void ScopeQueue::Append(List list, std::uint32_t scope) {
   links_[head].previous = at;
 }
 
-void ScopeQueue::Remove(std::uint32_t scope) {
+void MarginGroupQueue::Remove(std::uint32_t scope) {
   Links& links = links_[scope + kFirst];
   if (links.next != 0) {
     links_[links.previous].next = links.next;
@@ -22,19 +22,19 @@ void ScopeQueue::Remove(std::uint32_t scope) {
   }
 }
 
-void ScopeQueue::Clear() {
+void MarginGroupQueue::Clear() {
   BeginSecond();
   while (!IsEmpty(List::kNow)) {
     Remove(First(List::kNow));
   }
 }
 
-void ScopeQueue::BeginSecond() {
+void MarginGroupQueue::BeginSecond() {
   MoveAllToNow(List::kForced);
   MoveAllToNow(List::kLater);
 }
 
-void ScopeQueue::MoveAllToNow(List list) {
+void MarginGroupQueue::MoveAllToNow(List list) {
   if (IsEmpty(list)) {
     return;
   }

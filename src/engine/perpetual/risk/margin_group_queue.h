@@ -15,7 +15,7 @@
 
 namespace lockstep {
 
-class ScopeQueue {
+class MarginGroupQueue {
  public:
   // Snapshots contain these numbers.
   enum class List : std::uint8_t {
@@ -25,12 +25,12 @@ class ScopeQueue {
   };
   static constexpr std::array kLists = {List::kNow, List::kLater, List::kForced};
 
-  // Scopes have numbers from 0 to max_scopes - 1.
-  static std::size_t ArenaBytes(std::size_t max_scopes) {
-    return Arena::BytesFor<Links>(max_scopes + kFirst);
+  // Scopes have numbers from 0 to max_margin_groups - 1.
+  static std::size_t ArenaBytes(std::size_t max_margin_groups) {
+    return Arena::BytesFor<Links>(max_margin_groups + kFirst);
   }
-  ScopeQueue(Arena& arena, std::size_t max_scopes)
-      : links_(arena.Array<Links>(max_scopes + kFirst)) {
+  MarginGroupQueue(Arena& arena, std::size_t max_margin_groups)
+      : links_(arena.Array<Links>(max_margin_groups + kFirst)) {
     Reset();
   }
 

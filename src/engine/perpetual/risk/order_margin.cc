@@ -18,28 +18,28 @@ namespace {
 
 // Far below the largest amount, so that the holding's value still fits when its price is many times
 // higher: 10^10 of the quote asset.
-constexpr std::int64_t kMostNotional = 1'000'000'000'000'000'000;
-static_assert(kMostNotional < limits::kMaxAmount / 4);
+constexpr std::int64_t kMaxNotional = 1'000'000'000'000'000'000;
+static_assert(kMaxNotional < limits::kMaxAmount / 4);
 
 bool IsInLiquidation(const FuturesState& state, const FuturesOrder& order, std::uint32_t holding) {
-  if (holding != 0 && state.StakeOf(holding).is_isolated) {
-    return state.StakeOf(holding).standings[holding % 2] == Standing::kLiquidated;
+  if (holding != 0 && state.ContractAccountOf(holding).is_isolated) {
+    return state.ContractAccountOf(holding).standings[holding % 2] == MarginStatus::kLiquidated;
   }
-  return state.Account(order.account).standing == Standing::kLiquidated;
+  return state.Account(order.account).margin_status == MarginStatus::kLiquidated;
 }
 
 FuturesRefusal CheckMargin(const FuturesState& state, const FuturesOrder& order,
                            std::uint32_t holding) {
   const FuturesContract& contract = state.Contract(order.contract);
-  const Holding& one = holding != 0 ? state.HoldingAt(holding) : Holding{};
+  const Holding& one = holding != 0 ? state.PositionAt(holding) : Holding{};
   const std::int32_t leverage = state.LeverageOf(order.account, order.contract);
   const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
   const std::int64_t sign = order.is_buy ? 1 : -1;
   const Int128 buys = Int128{one.open_buys} + (order.is_buy ? order.notional : 0);
   const Int128 sells = Int128{one.open_sells} + (order.is_buy ? 0 : order.notional);
   const Int128 reached = order.is_buy ? value + buys : value - sells;
-  if (buys > kMostNotional || sells > kMostNotional || reached > kMostNotional ||
-      reached < -kMostNotional) {
+  if (buys > kMaxNotional || sells > kMaxNotional || reached > kMaxNotional ||
+      reached < -kMaxNotional) {
     return FuturesRefusal::kTooLarge;
   }
   const std::int64_t rise = InitialMargin(value, ToAmount(buys), ToAmount(sells), leverage) -
@@ -65,8 +65,8 @@ bool MayOpen(HoldingSide side, bool is_buy) {
 
 std::int64_t ReducibleLots(const FuturesState& state, std::uint32_t account, std::uint32_t contract,
                            HoldingSide side, bool is_buy) {
-  const std::uint32_t holding = state.FindHolding(account, contract, side);
-  const std::int64_t held = holding != 0 ? state.HoldingAt(holding).lots : 0;
+  const std::uint32_t holding = state.FindPosition(account, contract, side);
+  const std::int64_t held = holding != 0 ? state.PositionAt(holding).lots : 0;
   return std::max<std::int64_t>(0, is_buy ? -held : held);
 }
 
@@ -75,7 +75,7 @@ FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) 
   if (state.Account(order.account).is_hedged != (order.side != HoldingSide::kBoth)) {
     return refuse(FuturesRefusal::kWrongSide);
   }
-  const std::uint32_t holding = state.FindHolding(order.account, order.contract, order.side);
+  const std::uint32_t holding = state.FindPosition(order.account, order.contract, order.side);
   if (IsInLiquidation(state, order, holding)) {
     return refuse(FuturesRefusal::kInLiquidation);
   }
@@ -95,18 +95,19 @@ FuturesVerdict CheckOrder(const FuturesState& state, const FuturesOrder& order) 
     return {FuturesRefusal::kNone, std::min(order.lots, most)};
   }
   if (!state.HasRoomFor(order.account, order.contract)) {
-    return refuse(FuturesRefusal::kTooManyHoldings);
+    return refuse(FuturesRefusal::kTooManyPositions);
   }
   return {CheckMargin(state, order, holding), order.lots};
 }
 
 void ChangeOpenOrders(FuturesState& state, const FuturesOrder& order, std::int64_t notional) {
-  const std::uint32_t stake = state.OpenStake(order.account, order.contract);
-  Holding& one = state.StakeAt(stake).holdings[order.side == HoldingSide::kShort ? 1 : 0];
+  const std::uint32_t contract_account = state.OpenContractAccount(order.account, order.contract);
+  Holding& one =
+      state.ContractAccountAt(contract_account).holdings[order.side == HoldingSide::kShort ? 1 : 0];
   std::int64_t& open = order.is_buy ? one.open_buys : one.open_sells;
   open += notional;
   LOCKSTEP_ASSERT(open >= 0);
-  if (open == 0 && state.IsEmpty(stake)) {
+  if (open == 0 && state.IsEmpty(contract_account)) {
     state.looks.Add(order.account);  // which frees the stake
   }
 }

@@ -18,7 +18,7 @@ enum class FuturesRefusal : std::uint8_t {
   kInLiquidation,      // -2023
   kOnlyReducing,       // -4105: the index is stale, or the contract will be delisted
   kNothingToReduce,    // -2022
-  kTooManyHoldings,    // the account has FuturesState::kMaxHoldings, or the market is full
+  kTooManyPositions,   // the account has FuturesState::kMaxPositions, or the market is full
   kTooLarge,           // -2027: for the leverage
   kNotEnoughMargin,    // -2019
   kMarginForLeverage,  // -2028: too little for a leverage as low as this
@@ -26,8 +26,8 @@ enum class FuturesRefusal : std::uint8_t {
   kLowerIsolated,      // -4161: the leverage of an isolated holding cannot fall
   kNoChange,           // -4046, -4059: the setting has this value
   kHasOrders,          // -4047, -4067
-  kHasHolding,         // -4048, -4068
-  kNoHolding,          // there is no isolated holding
+  kHasPosition,        // -4048, -4068
+  kNoPosition,         // there is no isolated holding
 };
 
 struct FuturesOrder {

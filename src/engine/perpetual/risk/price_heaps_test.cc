@@ -59,27 +59,27 @@ TEST(PriceHeapsTest, GiveItemsInOrderWhateverChanges) {
   }
 }
 
-TEST(ScopeQueueTest, KeepsScopesForTheNextSecond) {
-  Arena arena(ScopeQueue::ArenaBytes(10), false);
-  ScopeQueue queue(arena, 10);
+TEST(MarginGroupQueueTest, KeepsScopesForTheNextSecond) {
+  Arena arena(MarginGroupQueue::ArenaBytes(10), false);
+  MarginGroupQueue queue(arena, 10);
   queue.Add(4);
   queue.Add(0);
   queue.Add(4);
-  EXPECT_TRUE(queue.IsEmpty(ScopeQueue::List::kNow));
+  EXPECT_TRUE(queue.IsEmpty(MarginGroupQueue::List::kNow));
   queue.BeginSecond();
   queue.Add(9);
-  EXPECT_EQ(queue.First(ScopeQueue::List::kNow), 4U);
+  EXPECT_EQ(queue.First(MarginGroupQueue::List::kNow), 4U);
   queue.Remove(4);
   queue.Remove(4);
   queue.Add(4);  // once a second
-  EXPECT_EQ(queue.First(ScopeQueue::List::kNow), 0U);
+  EXPECT_EQ(queue.First(MarginGroupQueue::List::kNow), 0U);
   queue.BeginSecond();  // 0 still waits, and stays the first
   for (const std::uint32_t scope : {0U, 9U, 4U}) {
-    ASSERT_FALSE(queue.IsEmpty(ScopeQueue::List::kNow));
-    EXPECT_EQ(queue.First(ScopeQueue::List::kNow), scope);
+    ASSERT_FALSE(queue.IsEmpty(MarginGroupQueue::List::kNow));
+    EXPECT_EQ(queue.First(MarginGroupQueue::List::kNow), scope);
     queue.Remove(scope);
   }
-  EXPECT_TRUE(queue.IsEmpty(ScopeQueue::List::kNow));
+  EXPECT_TRUE(queue.IsEmpty(MarginGroupQueue::List::kNow));
 }
 
 }  // namespace

@@ -44,9 +44,11 @@ struct Seen {
 
 class RandomFutures {
  public:
-  RandomFutures(std::uint64_t seed, std::size_t stakes)
+  RandomFutures(std::uint64_t seed, std::size_t contract_accounts)
       : random_(seed),
-        market_({.accounts = kAccounts, .contracts = kContracts, .stakes = stakes}) {}
+        market_({.accounts = kAccounts,
+                 .contracts = kContracts,
+                 .contract_accounts = contract_accounts}) {}
 
   void Open() {
     for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
@@ -94,12 +96,12 @@ class RandomFutures {
       ContinueFunding(state_, market_, one, 5);
     }
     if (steps_ % 3 == 0) {
-      PassSecond();
+      OnSecond();
     }
     CountReports();
   }
 
-  void PassSecond() {
+  void OnSecond() {
     for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
       const std::int64_t jump = Below(50) == 0 ? 40'000 : 2'000;
       const std::int64_t mark = state_.Contract(contract).mark;
@@ -108,8 +110,8 @@ class RandomFutures {
       SetStale(state_, contract, Below(40) == 0);
       FillBook(contract);
     }
-    BeginLook(state_);
-    while (!LookAtScopes(state_, market_)) {
+    BeginMarginChecks(state_);
+    while (!CheckMargins(state_, market_)) {
     }
     CheckNoneMissed();
     for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
@@ -124,9 +126,9 @@ class RandomFutures {
     const auto add = [&](std::uint32_t account) {
       sums.wallets += state_.Account(account).wallet;
       for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
-        const std::uint32_t stake = state_.FindStake(account, contract);
-        for (std::uint32_t i = 0; stake != 0 && i < 2; ++i) {
-          const Holding& one = state_.HoldingAt(2 * stake + i);
+        const std::uint32_t contract_account = state_.FindContractAccount(account, contract);
+        for (std::uint32_t i = 0; contract_account != 0 && i < 2; ++i) {
+          const Holding& one = state_.PositionAt(2 * contract_account + i);
           sums.wallets += one.isolated;
           sums.costs += one.cost;
           lots[contract] += one.lots;
@@ -245,8 +247,8 @@ class RandomFutures {
   // Bids below the mark or offers above it, since a forced order needs one of them.
   void FillBook(std::uint32_t contract) {
     const std::uint32_t fund =
-        state_.FindHolding(FuturesState::FundOf(contract), contract, HoldingSide::kBoth);
-    const bool is_bid = state_.HoldingAt(fund).lots > 0 || Below(2) == 0;
+        state_.FindPosition(FuturesState::FundOf(contract), contract, HoldingSide::kBoth);
+    const bool is_bid = state_.PositionAt(fund).lots > 0 || Below(2) == 0;
     market_.books[contract].clear();
     for (std::int64_t i = 1, orders = Pick({0, 3, 50}); i <= orders; ++i) {
       market_.books[contract].push_back(
@@ -267,31 +269,32 @@ class RandomFutures {
       }
     }
     for (std::uint32_t account = 1; account <= kAccounts; ++account) {
-      CheckScope({.account = account, .contract = 0, .side = HoldingSide::kBoth}, 0);
+      CheckMarginGroup({.account = account, .contract = 0, .side = HoldingSide::kBoth}, 0);
       for (std::uint32_t contract = 1; contract <= kContracts; ++contract) {
-        const std::uint32_t stake = state_.FindStake(account, contract);
-        for (std::uint32_t i = 0; stake != 0 && i < 2; ++i) {
-          if (state_.StakeAt(stake).is_isolated) {
-            CheckScope(state_.ScopeOf(2 * stake + i), 2 * stake + i);
+        const std::uint32_t contract_account = state_.FindContractAccount(account, contract);
+        for (std::uint32_t i = 0; contract_account != 0 && i < 2; ++i) {
+          if (state_.ContractAccountAt(contract_account).is_isolated) {
+            CheckMarginGroup(state_.MarginGroupOf(2 * contract_account + i),
+                             2 * contract_account + i);
           }
         }
       }
     }
   }
-  void CheckScope(const Scope& scope, std::uint32_t holding) {
-    const ScopeHealth health = HealthOf(state_, scope);
+  void CheckMarginGroup(const MarginGroup& scope, std::uint32_t holding) {
+    const MarginGroupHealth health = HealthOf(state_, scope);
     const bool is_next = state_.looks.Has(state_.NumberOf(scope, holding));
     ASSERT_TRUE(health.IsHealthy() || is_next)
         << "account " << scope.account << ", contract " << scope.contract;
     if (health.holdings == 0) {
       const std::int64_t money = scope.contract == 0 ? state_.Account(scope.account).wallet
-                                                     : state_.HoldingAt(holding).isolated;
+                                                     : state_.PositionAt(holding).isolated;
       ASSERT_GE(money, 0) << "account " << scope.account;
     }
   }
 
   void CountReports() {
-    for (const HoldingReport& report : market_.reports) {
+    for (const PositionReport& report : market_.reports) {
       seen_.takeovers += report.change == HoldingChange::kTakeover ? 1 : 0;
       seen_.deleveraged += report.change == HoldingChange::kDeleveraging ? 1 : 0;
       seen_.fees += report.change == HoldingChange::kLiquidationFee ? 1 : 0;

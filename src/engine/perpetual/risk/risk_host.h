@@ -30,7 +30,7 @@ enum class HoldingChange : std::uint8_t {
   kLiquidationFee  // to the contract's fund
 };
 
-struct HoldingReport {
+struct PositionReport {
   HoldingChange change;
   std::uint32_t account;
   std::uint32_t contract;
@@ -51,16 +51,16 @@ class FuturesHost {
 
   // Cancels all orders of the scope, and takes those that might open a holding out of its open
   // orders (ChangeOpenOrders).
-  virtual void CancelOrders(const Scope& scope) = 0;
+  virtual void CancelOrders(const MarginGroup& scope) = 0;
   // Cancels the orders that the account has beyond its OrderAllowance.
   virtual void CancelExcessOrders(std::uint32_t account) = 0;
   // Matches the order with the book, the best price first, and calls trades.Book for each match.
   virtual void Trade(const ForcedOrder& order, ForcedTrades& trades) = 0;
   // The scope's equity has fallen to 5/4 of its maintenance margin.
-  virtual void CallMargin(const Scope& scope) = 0;
+  virtual void CallMargin(const MarginGroup& scope) = 0;
   // Something has changed that the owner of the account must learn. Reduce-only orders that are now
   // larger than the holding must go.
-  virtual void Report(const HoldingReport& report) = 0;
+  virtual void Report(const PositionReport& report) = 0;
 };
 
 }  // namespace lockstep

@@ -19,16 +19,16 @@ namespace lockstep {
 enum class HoldingSide : std::uint8_t { kBoth = 0, kLong = 1, kShort = 2 };
 
 // What is liquidated together: one isolated holding, or all cross holdings of an account.
-struct Scope {
+struct MarginGroup {
   std::uint32_t account;
   std::uint32_t contract;  // 0: all cross holdings
   HoldingSide side;        // of the isolated holding, else kBoth
 
-  friend bool operator==(const Scope&, const Scope&) = default;
+  friend bool operator==(const MarginGroup&, const MarginGroup&) = default;
 };
 
 // What the last look has found. Snapshots contain these numbers.
-enum class Standing : std::uint8_t {
+enum class MarginStatus : std::uint8_t {
   kHealthy = 0,
   kLiquidated = 1,  // its orders are refused
   kCalled = 2,      // its owner has had a margin call
@@ -48,31 +48,31 @@ struct Holding {
 };
 static_assert(sizeof(Holding) == 80);
 
-struct Stake {
+struct ContractAccount {
   std::uint32_t account;
   std::uint32_t contract;
   std::uint32_t previous;  // neighbours in the list of the account's stakes
   std::uint32_t next;
   std::int32_t leverage;
   bool is_isolated;
-  std::array<Standing, 2> standings;  // by holding, if they are isolated
+  std::array<MarginStatus, 2> standings;  // by holding, if they are isolated
   std::uint8_t reserved;
   std::uint64_t reserved2;
   std::array<Holding, 2> holdings;  // kBoth or kLong, and kShort
 };
-static_assert(sizeof(Stake) == 192);
+static_assert(sizeof(ContractAccount) == 192);
 
 struct FuturesAccount {
   std::int64_t wallet;  // without the isolated margins
-  std::uint32_t first_stake;
-  std::uint16_t stakes;
-  bool is_hedged;     // the position mode
-  Standing standing;  // of its cross holdings
+  std::uint32_t first_contract_account;
+  std::uint16_t contract_accounts;
+  bool is_hedged;              // the position mode
+  MarginStatus margin_status;  // of its cross holdings
 };
 static_assert(sizeof(FuturesAccount) == 16);
 
 struct FuturesContract {
-  FuturesTerms terms;  // no tiers: there is no such contract
+  ContractSpec terms;  // no tiers: there is no such contract
   std::int64_t mark;
   // Since rules 8: the mark of the last second whose takeovers and deficits were all dealt with.
   std::int64_t settled_mark;

@@ -78,14 +78,15 @@ class FuturesReader {
     for (std::uint32_t contract = 1; status.ok() && contract <= state_.sizes().contracts;
          ++contract) {
       if (state_.Contract(contract).Exists()) {
-        status = ReadAll<SavedHolding>(
-            reader_, [&](const SavedHolding& saved) { return AddHolding(contract, saved); });
+        status = ReadAll<SavedPosition>(
+            reader_, [&](const SavedPosition& saved) { return AddPosition(contract, saved); });
       }
     }
     // The changes so far have marked scopes that the written state need not look at.
     state_.looks.Clear();
     if (status.ok()) {
-      status = ReadAll<SavedLook>(reader_, [&](const SavedLook& saved) { return AddLook(saved); });
+      status = ReadAll<SavedMarginCheck>(
+          reader_, [&](const SavedMarginCheck& saved) { return AddLook(saved); });
     }
     state_.next_alarms = futures.next_alarms;
     state_.set_opened(futures.opened);
@@ -139,7 +140,7 @@ class FuturesReader {
         state_.Contract(saved.contract).Exists() || saved.tier_count > saved.tiers.size()) {
       return Corrupt("a futures contract does not fit");
     }
-    FuturesTerms terms{.price_scale = saved.price_scale,
+    ContractSpec terms{.price_scale = saved.price_scale,
                        .quantity_scale = saved.quantity_scale,
                        .maker_ppm = saved.maker_ppm,
                        .taker_ppm = saved.taker_ppm,
@@ -147,7 +148,7 @@ class FuturesReader {
                        .tier_count = 0,
                        .smallest_notional = saved.smallest_notional,
                        .tiers = {}};
-    std::array<MarginTier, FuturesTerms::kMaxTiers> tiers{};
+    std::array<MarginTier, ContractSpec::kMaxTiers> tiers{};
     for (std::uint32_t i = 0; i < saved.tier_count; ++i) {
       tiers[i] = {.floor = saved.tiers[i].floor,
                   .deduction = 0,
@@ -167,27 +168,27 @@ class FuturesReader {
     contract.is_reviewing = saved.is_reviewing != 0;
     contract.funding_index = Whole(saved.funding_index);
     state_.AddPot(saved.contract, saved.pot);
-    state_.OpenStake(FuturesState::FundOf(saved.contract), saved.contract);
+    state_.OpenContractAccount(FuturesState::FundOf(saved.contract), saved.contract);
     return has_safeguards_ ? ReadSettlement(contract) : Status::Ok();
   }
 
   Status AddMember(const SavedMember& saved) {
     if (!IsAccount(saved.account) || saved.account < next_account_ || !IsAmount(saved.wallet) ||
-        saved.standing > Standing::kCalled) {
+        saved.margin_status > MarginStatus::kCalled) {
       return Corrupt("a futures account does not fit");
     }
     next_account_ = saved.account + 1;
     FuturesAccount& member = state_.Account(saved.account);
     member.is_hedged = saved.is_hedged != 0;
-    member.standing = saved.standing;
+    member.margin_status = saved.margin_status;
     state_.AddWallet(saved.account, saved.wallet);
-    for (std::uint32_t i = 0; i < saved.stakes; ++i) {
-      SavedStake stake{};
-      Status status = ReadRecord(reader_, stake);
+    for (std::uint32_t i = 0; i < saved.contract_accounts; ++i) {
+      SavedContractAccount contract_account{};
+      Status status = ReadRecord(reader_, contract_account);
       if (!status.ok()) {
         return status;
       }
-      status = AddStake(saved.account, stake);
+      status = AddContractAccount(saved.account, contract_account);
       if (!status.ok()) {
         return status;
       }
@@ -195,50 +196,51 @@ class FuturesReader {
     return Status::Ok();
   }
 
-  Status AddStake(std::uint32_t account, const SavedStake& saved) {
+  Status AddContractAccount(std::uint32_t account, const SavedContractAccount& saved) {
     const bool is_fund = FuturesState::IsFund(account);
     if (!IsContract(saved.contract) ||
         (is_fund ? account != FuturesState::FundOf(saved.contract)
-                 : state_.FindStake(account, saved.contract) != 0 ||
+                 : state_.FindContractAccount(account, saved.contract) != 0 ||
                        !state_.HasRoomFor(account, saved.contract)) ||
         saved.leverage < 1) {
       return Corrupt("a futures account has more than fits");
     }
-    const std::uint32_t slot = state_.OpenStake(account, saved.contract);
-    Stake& stake = state_.StakeAt(slot);
-    stake.leverage = saved.leverage;
-    stake.is_isolated = saved.is_isolated != 0;
+    const std::uint32_t slot = state_.OpenContractAccount(account, saved.contract);
+    ContractAccount& contract_account = state_.ContractAccountAt(slot);
+    contract_account.leverage = saved.leverage;
+    contract_account.is_isolated = saved.is_isolated != 0;
     for (std::uint32_t i = 0; i < 2; ++i) {
-      if (saved.open_buys[i] < 0 || saved.open_sells[i] < 0 || saved.lows[i] < Alarms::kNoLow ||
-          saved.highs[i] < 0 || saved.standings[i] > Standing::kCalled) {
+      if (saved.open_buys[i] < 0 || saved.open_sells[i] < 0 ||
+          saved.lows[i] < RiskThresholds::kNoLow || saved.highs[i] < 0 ||
+          saved.standings[i] > MarginStatus::kCalled) {
         return Corrupt("impossible open orders, alarms or standing");
       }
-      stake.standings[i] = saved.standings[i];
-      stake.holdings[i].open_buys = saved.open_buys[i];
-      stake.holdings[i].open_sells = saved.open_sells[i];
+      contract_account.standings[i] = saved.standings[i];
+      contract_account.holdings[i].open_buys = saved.open_buys[i];
+      contract_account.holdings[i].open_sells = saved.open_sells[i];
       const std::uint32_t holding = 2 * slot + i;
-      PlaceAlarms(state_, holding, {.low = saved.lows[i], .high = saved.highs[i]});
+      PlaceRiskThresholds(state_, holding, {.low = saved.lows[i], .high = saved.highs[i]});
     }
     return Status::Ok();
   }
 
-  Status AddHolding(std::uint32_t contract, const SavedHolding& saved) {
-    const std::uint32_t stake =
-        IsAccount(saved.account) ? state_.FindStake(saved.account, contract) : 0;
+  Status AddPosition(std::uint32_t contract, const SavedPosition& saved) {
+    const std::uint32_t contract_account =
+        IsAccount(saved.account) ? state_.FindContractAccount(saved.account, contract) : 0;
     const std::uint32_t last = state_.Contract(contract).last;
-    if (stake == 0 || saved.is_short > 1 || saved.lots == 0 || !IsAmount(saved.lots) ||
+    if (contract_account == 0 || saved.is_short > 1 || saved.lots == 0 || !IsAmount(saved.lots) ||
         !IsAmount(saved.cost) || !IsAmount(saved.isolated) || saved.number == 0 ||
-        (last != 0 && saved.number <= state_.HoldingAt(last).number)) {
+        (last != 0 && saved.number <= state_.PositionAt(last).number)) {
       return Corrupt("a holding does not fit");
     }
-    const std::uint32_t holding = 2 * stake + saved.is_short;
-    if (state_.HoldingAt(holding).lots != 0) {
+    const std::uint32_t holding = 2 * contract_account + saved.is_short;
+    if (state_.PositionAt(holding).lots != 0) {
       return Corrupt("a holding is there twice");
     }
     state_.set_opened(saved.number - 1);  // so that the holding gets its number again
     state_.AddLots(holding, saved.lots, saved.cost);
     state_.AddIsolated(holding, saved.isolated);
-    state_.HoldingAt(holding).funding_index = Whole(saved.funding_index);
+    state_.PositionAt(holding).funding_index = Whole(saved.funding_index);
     if (saved.is_next_visit != 0) {
       state_.Contract(contract).next_visit = holding;
     }
@@ -253,23 +255,23 @@ class FuturesReader {
     if (!IsAmount(saved.realised)) {
       return Corrupt("a holding has realised an impossible profit");
     }
-    state_.HoldingAt(holding).realised = saved.realised;
+    state_.PositionAt(holding).realised = saved.realised;
     return Status::Ok();
   }
 
-  Status AddLook(const SavedLook& saved) {
-    Scope scope{.account = saved.account,
-                .contract = saved.contract,
-                .side = saved.is_short != 0 ? HoldingSide::kShort : HoldingSide::kBoth};
+  Status AddLook(const SavedMarginCheck& saved) {
+    MarginGroup scope{.account = saved.account,
+                      .contract = saved.contract,
+                      .side = saved.is_short != 0 ? HoldingSide::kShort : HoldingSide::kBoth};
     if (FuturesState::IsFund(saved.account) || !IsAccount(saved.account)) {
       return Corrupt("an unknown account is looked at");
     }
     std::uint32_t holding = 0;
     if (saved.contract != 0) {
       holding = IsContract(saved.contract)
-                    ? state_.FindHolding(saved.account, saved.contract, scope.side)
+                    ? state_.FindPosition(saved.account, saved.contract, scope.side)
                     : 0;
-      if (holding == 0 || !state_.StakeOf(holding).is_isolated) {
+      if (holding == 0 || !state_.ContractAccountOf(holding).is_isolated) {
         return Corrupt("an unknown holding is looked at");
       }
     }
@@ -277,7 +279,7 @@ class FuturesReader {
     if (state_.looks.Has(number)) {
       return Corrupt("a scope is looked at twice");
     }
-    if (saved.list > ScopeQueue::List::kForced) {
+    if (saved.list > MarginGroupQueue::List::kForced) {
       return Corrupt("a scope is in an unknown list");
     }
     state_.looks.MoveTo(saved.list, number);

@@ -36,7 +36,7 @@ SavedWide Halves(Int128 wide) { return std::bit_cast<SavedWide>(wide); }
 
 bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWriter& writer) {
   const FuturesContract& contract = state.Contract(number);
-  const FuturesTerms& terms = contract.terms;
+  const ContractSpec& terms = contract.terms;
   SavedContract saved{.contract = number,
                       .price_scale = terms.price_scale,
                       .quantity_scale = terms.quantity_scale,
@@ -64,85 +64,86 @@ bool WriteContract(const FuturesState& state, std::uint32_t number, SnapshotWrit
                                         .old_debt = contract.old_debt}));
 }
 
-bool WriteStake(const FuturesState& state, std::uint32_t slot, SnapshotWriter& writer) {
-  const Stake& stake = state.StakeAt(slot);
-  SavedStake saved{.contract = stake.contract,
-                   .leverage = stake.leverage,
-                   .is_isolated = stake.is_isolated,
-                   .standings = stake.standings,
-                   .reserved = {},
-                   .open_buys = {},
-                   .open_sells = {},
-                   .lows = {},
-                   .highs = {}};
+bool WriteContractAccount(const FuturesState& state, std::uint32_t slot, SnapshotWriter& writer) {
+  const ContractAccount& contract_account = state.ContractAccountAt(slot);
+  SavedContractAccount saved{.contract = contract_account.contract,
+                             .leverage = contract_account.leverage,
+                             .is_isolated = contract_account.is_isolated,
+                             .standings = contract_account.standings,
+                             .reserved = {},
+                             .open_buys = {},
+                             .open_sells = {},
+                             .lows = {},
+                             .highs = {}};
   for (std::uint32_t i = 0; i < 2; ++i) {
-    const PriceHeaps::Entry* const low = state.lows.Find(stake.contract, 2 * slot + i);
-    const PriceHeaps::Entry* const high = state.highs.Find(stake.contract, 2 * slot + i);
-    saved.open_buys[i] = stake.holdings[i].open_buys;
-    saved.open_sells[i] = stake.holdings[i].open_sells;
-    saved.lows[i] = low == nullptr ? Alarms::kNoLow : -low->key;
-    saved.highs[i] = high == nullptr ? Alarms::kNoHigh : high->key;
+    const PriceHeaps::Entry* const low = state.lows.Find(contract_account.contract, 2 * slot + i);
+    const PriceHeaps::Entry* const high = state.highs.Find(contract_account.contract, 2 * slot + i);
+    saved.open_buys[i] = contract_account.holdings[i].open_buys;
+    saved.open_sells[i] = contract_account.holdings[i].open_sells;
+    saved.lows[i] = low == nullptr ? RiskThresholds::kNoLow : -low->key;
+    saved.highs[i] = high == nullptr ? RiskThresholds::kNoHigh : high->key;
   }
   return Write(writer, saved);
 }
 
 bool WriteMember(const FuturesState& state, std::uint32_t account, SnapshotWriter& writer) {
   const FuturesAccount& member = state.Account(account);
-  if (member.wallet == 0 && member.stakes == 0 && !member.is_hedged &&
-      member.standing == Standing::kHealthy) {
+  if (member.wallet == 0 && member.contract_accounts == 0 && !member.is_hedged &&
+      member.margin_status == MarginStatus::kHealthy) {
     return true;
   }
   bool is_written = Write(writer, SavedMember{.account = account,
-                                              .stakes = member.stakes,
+                                              .contract_accounts = member.contract_accounts,
                                               .is_hedged = member.is_hedged,
-                                              .standing = member.standing,
+                                              .margin_status = member.margin_status,
                                               .wallet = member.wallet});
-  std::uint32_t oldest = member.first_stake;
-  while (oldest != 0 && state.StakeAt(oldest).next != 0) {
-    oldest = state.StakeAt(oldest).next;
+  std::uint32_t oldest = member.first_contract_account;
+  while (oldest != 0 && state.ContractAccountAt(oldest).next != 0) {
+    oldest = state.ContractAccountAt(oldest).next;
   }
-  for (; is_written && oldest != 0; oldest = state.StakeAt(oldest).previous) {
-    is_written = WriteStake(state, oldest, writer);
+  for (; is_written && oldest != 0; oldest = state.ContractAccountAt(oldest).previous) {
+    is_written = WriteContractAccount(state, oldest, writer);
   }
   return is_written;
 }
 
-bool WriteHoldings(const FuturesState& state, std::uint32_t contract, SnapshotWriter& writer) {
+bool WritePositions(const FuturesState& state, std::uint32_t contract, SnapshotWriter& writer) {
   std::uint32_t holding = state.Contract(contract).first;
-  for (; holding != 0; holding = state.HoldingAt(holding).next) {
-    const Holding& one = state.HoldingAt(holding);
-    if (!Write(writer, SavedHolding{.account = state.StakeOf(holding).account,
-                                    .is_short = static_cast<std::uint16_t>(holding % 2),
-                                    .is_next_visit = state.Contract(contract).next_visit == holding,
-                                    .lots = one.lots,
-                                    .cost = one.cost,
-                                    .isolated = one.isolated,
-                                    .number = one.number,
-                                    .funding_index = Halves(one.funding_index)})) {
+  for (; holding != 0; holding = state.PositionAt(holding).next) {
+    const Holding& one = state.PositionAt(holding);
+    if (!Write(writer,
+               SavedPosition{.account = state.ContractAccountOf(holding).account,
+                             .is_short = static_cast<std::uint16_t>(holding % 2),
+                             .is_next_visit = state.Contract(contract).next_visit == holding,
+                             .lots = one.lots,
+                             .cost = one.cost,
+                             .isolated = one.isolated,
+                             .number = one.number,
+                             .funding_index = Halves(one.funding_index)})) {
       return false;
     }
     if (state.counts_realised() && !Write(writer, SavedTotals{.realised = one.realised})) {
       return false;
     }
   }
-  return WriteEnd<SavedHolding>(writer);
+  return WriteEnd<SavedPosition>(writer);
 }
 
 bool WriteLooks(const FuturesState& state, SnapshotWriter& writer) {
   bool is_written = true;
-  for (const ScopeQueue::List list : ScopeQueue::kLists) {
+  for (const MarginGroupQueue::List list : MarginGroupQueue::kLists) {
     state.looks.ForEach(list, [&](std::uint32_t number) {
-      const Scope scope = state.ScopeOfNumber(number);
-      is_written =
-          is_written && Write(writer, SavedLook{.account = scope.account,
-                                                .contract = scope.contract,
-                                                .is_short = scope.side == HoldingSide::kShort,
-                                                .list = list,
-                                                .reserved = {}});
+      const MarginGroup scope = state.MarginGroupOfNumber(number);
+      is_written = is_written &&
+                   Write(writer, SavedMarginCheck{.account = scope.account,
+                                                  .contract = scope.contract,
+                                                  .is_short = scope.side == HoldingSide::kShort,
+                                                  .list = list,
+                                                  .reserved = {}});
       return is_written;
     });
   }
-  return is_written && WriteEnd<SavedLook>(writer);
+  return is_written && WriteEnd<SavedMarginCheck>(writer);
 }
 
 }  // namespace
@@ -173,7 +174,7 @@ bool WriteFutures(const FuturesState& state, SnapshotWriter& writer) {
   }
   is_written = is_written && WriteEnd<SavedMember>(writer);
   for (std::uint32_t contract = 1; is_written && contract <= contracts; ++contract) {
-    is_written = !state.Contract(contract).Exists() || WriteHoldings(state, contract, writer);
+    is_written = !state.Contract(contract).Exists() || WritePositions(state, contract, writer);
   }
   return is_written && WriteLooks(state, writer);
 }

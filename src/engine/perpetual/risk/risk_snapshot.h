@@ -7,9 +7,9 @@
 //   SavedContract    by number. In version 3, each is followed by its SavedSettlement
 //   SavedMember      an account with a wallet, a stake or a setting, by number; then the funds.
 //                    Each is followed by its SavedStakes, the oldest one first
-//   SavedHolding     for each SavedContract: its holdings in the order of their opening.
+//   SavedPosition     for each SavedContract: its holdings in the order of their opening.
 //                    Since version 2, each is followed by its SavedTotals
-//   SavedLook        the scopes that the looks must visit: in the order of ScopeQueue::kLists
+//   SavedMarginCheck        the scopes that the looks must visit: in the order of MarginGroupQueue::kLists
 //
 // The records are the file's format, so they never change: a new field needs a new version. Slots of
 // stakes are not part of it.
@@ -81,27 +81,27 @@ static_assert(sizeof(SavedContract) == 328);
 
 struct SavedMember {
   std::uint32_t account;
-  std::uint16_t stakes;
+  std::uint16_t contract_accounts;
   std::uint8_t is_hedged;
-  Standing standing;
+  MarginStatus margin_status;
   std::int64_t wallet;
 };
 static_assert(sizeof(SavedMember) == 16);
 
-struct SavedStake {
+struct SavedContractAccount {
   std::uint32_t contract;
   std::int32_t leverage;
   std::uint8_t is_isolated;
-  std::array<Standing, 2> standings;
+  std::array<MarginStatus, 2> standings;
   std::array<std::uint8_t, 5> reserved;
   std::array<std::int64_t, 2> open_buys;  // of the first and of the short holding
   std::array<std::int64_t, 2> open_sells;
   std::array<std::int64_t, 2> lows;   // alarms; 0: none
   std::array<std::int64_t, 2> highs;  // INT64_MAX: none
 };
-static_assert(sizeof(SavedStake) == 80);
+static_assert(sizeof(SavedContractAccount) == 80);
 
-struct SavedHolding {
+struct SavedPosition {
   std::uint32_t account;
   std::uint16_t is_short;       // the short one of hedge mode
   std::uint16_t is_next_visit;  // of funding or a review
@@ -111,20 +111,20 @@ struct SavedHolding {
   std::uint64_t number;
   SavedWide funding_index;
 };
-static_assert(sizeof(SavedHolding) == 56);
+static_assert(sizeof(SavedPosition) == 56);
 
 struct SavedTotals {
   std::int64_t realised;
 };
 
-struct SavedLook {
+struct SavedMarginCheck {
   std::uint32_t account;
   std::uint32_t contract;  // 0: the cross holdings
   std::uint8_t is_short;
-  ScopeQueue::List list;
+  MarginGroupQueue::List list;
   std::array<std::uint8_t, 6> reserved;
 };
-static_assert(sizeof(SavedLook) == 16);
+static_assert(sizeof(SavedMarginCheck) == 16);
 
 // False: the writer failed. Allocates nothing.
 [[nodiscard]] bool WriteFutures(const FuturesState& state, SnapshotWriter& writer);

@@ -23,7 +23,7 @@ using testing_futures::FuturesMarket;
 using testing_futures::kUsdt;
 using testing_support::MemorySnapshot;
 
-constexpr FuturesSizes kSizes{.accounts = 20, .contracts = 2, .stakes = 30};
+constexpr FuturesSizes kSizes{.accounts = 20, .contracts = 2, .contract_accounts = 30};
 
 // A state with a record of each kind, in the middle of a funding.
 std::vector<std::byte> SavedMarket() {
@@ -43,8 +43,8 @@ std::vector<std::byte> SavedMarket() {
                                .price_ticks = 6'000'000});
     }
   }
-  BeginLook(market.state);
-  LookAtScopes(market.state, market);
+  BeginMarginChecks(market.state);
+  CheckMargins(market.state, market);
   BeginFunding(market.state, 1, 10'000);
   ContinueFunding(market.state, market, 1, 3);
   MemorySnapshot snapshot;
@@ -63,7 +63,7 @@ TEST(FuturesSnapshot, RefusesWhatEndsEarly) {
 }
 
 TEST(FuturesSnapshot, RefusesWhatDoesNotFit) {
-  FuturesMarket small({.accounts = 20, .contracts = 2, .stakes = 19});
+  FuturesMarket small({.accounts = 20, .contracts = 2, .contract_accounts = 19});
   MemorySnapshot snapshot(SavedMarket());
   EXPECT_EQ(ReadFutures(small.state, snapshot).code(), StatusCode::kCorruption);
 }

@@ -20,8 +20,10 @@ namespace lockstep {
 namespace {
 
 // Each fund has a stake as well.
-std::size_t StakesOf(const FuturesSizes& sizes) { return sizes.stakes + sizes.contracts; }
-std::size_t HoldingsOf(const FuturesSizes& sizes) { return 2 * (StakesOf(sizes) + 1); }
+std::size_t ContractAccountsOf(const FuturesSizes& sizes) {
+  return sizes.contract_accounts + sizes.contracts;
+}
+std::size_t PositionsOf(const FuturesSizes& sizes) { return 2 * (ContractAccountsOf(sizes) + 1); }
 
 // What an amount belongs to, for the digest.
 std::uint64_t PlaceOf(std::uint32_t account, std::uint32_t contract, std::uint32_t holding) {
@@ -41,25 +43,26 @@ std::size_t FuturesState::ArenaBytes(const FuturesSizes& sizes) {
   return Arena::BytesFor<FuturesAccount>(sizes.accounts + 1) +
          Arena::BytesFor<FuturesAccount>(sizes.contracts + 1) +
          Arena::BytesFor<FuturesContract>(sizes.contracts + 1) +
-         SlotPool<Stake>::ArenaBytes(StakesOf(sizes)) + HashIndex::ArenaBytes(StakesOf(sizes)) +
-         2 * PriceHeaps::ArenaBytes(HoldingsOf(sizes), sizes.contracts + 1) +
-         PriceHeaps::ArenaBytes(HoldingsOf(sizes), 2 * (sizes.contracts + 1)) +
-         ScopeQueue::ArenaBytes(sizes.accounts + 1 + HoldingsOf(sizes));
+         SlotPool<ContractAccount>::ArenaBytes(ContractAccountsOf(sizes)) +
+         HashIndex::ArenaBytes(ContractAccountsOf(sizes)) +
+         2 * PriceHeaps::ArenaBytes(PositionsOf(sizes), sizes.contracts + 1) +
+         PriceHeaps::ArenaBytes(PositionsOf(sizes), 2 * (sizes.contracts + 1)) +
+         MarginGroupQueue::ArenaBytes(sizes.accounts + 1 + PositionsOf(sizes));
 }
 
 FuturesState::FuturesState(Arena& arena, const FuturesSizes& sizes)
-    : lows(arena, HoldingsOf(sizes), sizes.contracts + 1),
-      highs(arena, HoldingsOf(sizes), sizes.contracts + 1),
-      averages(arena, HoldingsOf(sizes), 2 * (sizes.contracts + 1)),
-      looks(arena, sizes.accounts + 1 + HoldingsOf(sizes)),
+    : lows(arena, PositionsOf(sizes), sizes.contracts + 1),
+      highs(arena, PositionsOf(sizes), sizes.contracts + 1),
+      averages(arena, PositionsOf(sizes), 2 * (sizes.contracts + 1)),
+      looks(arena, sizes.accounts + 1 + PositionsOf(sizes)),
       sizes_(sizes),
       accounts_(arena.Array<FuturesAccount>(sizes.accounts + 1)),
       funds_(arena.Array<FuturesAccount>(sizes.contracts + 1)),
       contracts_(arena.Array<FuturesContract>(sizes.contracts + 1)),
-      stakes_(arena, StakesOf(sizes)),
-      index_(arena, StakesOf(sizes)),
+      contract_accounts_(arena, ContractAccountsOf(sizes)),
+      index_(arena, ContractAccountsOf(sizes)),
       first_isolated_(static_cast<std::uint32_t>(sizes.accounts + 1)),
-      most_stakes_(sizes.stakes) {}
+      max_contract_accounts_(sizes.contract_accounts) {}
 
 void FuturesState::Reset() {
   lows.Reset();
@@ -69,18 +72,20 @@ void FuturesState::Reset() {
   next_alarms = 0;
   is_settled = false;
   fee_floor = 0;
-  stakes_.Reset();
+  contract_accounts_.Reset();
   index_.Reset();
   last_contract_ = 0;
-  fund_stakes_ = 0;
+  fund_contract_accounts_ = 0;
   opened_ = 0;
   sums_ = {};
   digest_ = 0;
 }
 
-std::uint32_t FuturesState::FindStake(std::uint32_t account, std::uint32_t contract) const {
+std::uint32_t FuturesState::FindContractAccount(std::uint32_t account,
+                                                std::uint32_t contract) const {
   return index_.Find(DenseHash(contract, account), [&](std::uint32_t slot) {
-    return stakes_[slot].account == account && stakes_[slot].contract == contract;
+    return contract_accounts_[slot].account == account &&
+           contract_accounts_[slot].contract == contract;
   });
 }
 
@@ -88,65 +93,70 @@ HoldingSide FuturesState::SideOf(std::uint32_t holding) const {
   if (holding % 2 == 1) {
     return HoldingSide::kShort;
   }
-  return Account(StakeOf(holding).account).is_hedged ? HoldingSide::kLong : HoldingSide::kBoth;
+  return Account(ContractAccountOf(holding).account).is_hedged ? HoldingSide::kLong
+                                                               : HoldingSide::kBoth;
 }
 
-Scope FuturesState::ScopeOf(std::uint32_t holding) const {
-  const Stake& stake = StakeOf(holding);
-  if (!stake.is_isolated) {
-    return {.account = stake.account, .contract = 0, .side = HoldingSide::kBoth};
+MarginGroup FuturesState::MarginGroupOf(std::uint32_t holding) const {
+  const ContractAccount& contract_account = ContractAccountOf(holding);
+  if (!contract_account.is_isolated) {
+    return {.account = contract_account.account, .contract = 0, .side = HoldingSide::kBoth};
   }
-  return {.account = stake.account, .contract = stake.contract, .side = SideOf(holding)};
+  return {.account = contract_account.account,
+          .contract = contract_account.contract,
+          .side = SideOf(holding)};
 }
 
-Scope FuturesState::ScopeOfNumber(std::uint32_t number) const {
+MarginGroup FuturesState::MarginGroupOfNumber(std::uint32_t number) const {
   if (number < first_isolated_) {
     return {.account = number, .contract = 0, .side = HoldingSide::kBoth};
   }
-  return ScopeOf(number - first_isolated_);
+  return MarginGroupOf(number - first_isolated_);
 }
 
 std::int32_t FuturesState::LeverageOf(std::uint32_t account, std::uint32_t contract) const {
-  const std::uint32_t stake = FindStake(account, contract);
-  return stake != 0 ? stakes_[stake].leverage
-                    : std::min(kFirstLeverage, contracts_[contract].terms.HighestLeverage());
+  const std::uint32_t contract_account = FindContractAccount(account, contract);
+  return contract_account != 0
+             ? contract_accounts_[contract_account].leverage
+             : std::min(kFirstLeverage, contracts_[contract].terms.HighestLeverage());
 }
 
 bool FuturesState::HasRoomFor(std::uint32_t account, std::uint32_t contract) const {
-  if (FindStake(account, contract) != 0) {
+  if (FindContractAccount(account, contract) != 0) {
     return true;
   }
   const FuturesAccount& owner = Account(account);
-  return (owner.stakes + 1U) * (owner.is_hedged ? 2 : 1) <= kMaxHoldings &&
-         stakes_.in_use() - fund_stakes_ < most_stakes_;
+  return (owner.contract_accounts + 1U) * (owner.is_hedged ? 2 : 1) <= kMaxPositions &&
+         contract_accounts_.in_use() - fund_contract_accounts_ < max_contract_accounts_;
 }
 
-std::uint32_t FuturesState::OpenStake(std::uint32_t account, std::uint32_t contract) {
-  const std::uint32_t known = FindStake(account, contract);
+std::uint32_t FuturesState::OpenContractAccount(std::uint32_t account, std::uint32_t contract) {
+  const std::uint32_t known = FindContractAccount(account, contract);
   if (known != 0) {
     return known;
   }
-  const std::uint32_t slot = stakes_.Take();
+  const std::uint32_t slot = contract_accounts_.Take();
   FuturesAccount& owner = Account(account);
-  Stake& stake = stakes_[slot];
-  stake = {};
-  stake.account = account;
-  stake.contract = contract;
-  stake.leverage = std::min(kFirstLeverage, contracts_[contract].terms.HighestLeverage());
-  stake.next = owner.first_stake;
-  if (owner.first_stake != 0) {
-    stakes_[owner.first_stake].previous = slot;
+  ContractAccount& contract_account = contract_accounts_[slot];
+  contract_account = {};
+  contract_account.account = account;
+  contract_account.contract = contract;
+  contract_account.leverage =
+      std::min(kFirstLeverage, contracts_[contract].terms.HighestLeverage());
+  contract_account.next = owner.first_contract_account;
+  if (owner.first_contract_account != 0) {
+    contract_accounts_[owner.first_contract_account].previous = slot;
   }
-  owner.first_stake = slot;
-  ++owner.stakes;
-  fund_stakes_ += IsFund(account) ? 1U : 0U;
+  owner.first_contract_account = slot;
+  ++owner.contract_accounts;
+  fund_contract_accounts_ += IsFund(account) ? 1U : 0U;
   last_contract_ = std::max(last_contract_, contract);  // each one has the stake of its fund
   index_.Insert(DenseHash(contract, account), slot);
   return slot;
 }
 
-bool FuturesState::IsEmpty(std::uint32_t stake) const {
-  const Stake& one = stakes_[stake];
+bool FuturesState::IsEmpty(std::uint32_t contract_account) const {
+  const ContractAccount& one = contract_accounts_[contract_account];
   const auto is_unused = [](const Holding& holding) {
     return holding.lots == 0 && holding.open_buys == 0 && holding.open_sells == 0;
   };
@@ -154,31 +164,32 @@ bool FuturesState::IsEmpty(std::uint32_t stake) const {
          one.leverage == std::min(kFirstLeverage, contracts_[one.contract].terms.HighestLeverage());
 }
 
-void FuturesState::ForgetScopes(std::uint32_t stake) {
-  for (std::uint32_t holding = 2 * stake; holding < 2 * stake + 2; ++holding) {
-    lows.Remove(stakes_[stake].contract, holding);
-    highs.Remove(stakes_[stake].contract, holding);
+void FuturesState::ForgetMarginGroups(std::uint32_t contract_account) {
+  for (std::uint32_t holding = 2 * contract_account; holding < 2 * contract_account + 2;
+       ++holding) {
+    lows.Remove(contract_accounts_[contract_account].contract, holding);
+    highs.Remove(contract_accounts_[contract_account].contract, holding);
     looks.Remove(first_isolated_ + holding);
   }
-  stakes_[stake].standings = {};
+  contract_accounts_[contract_account].standings = {};
 }
 
-void FuturesState::FreeStake(std::uint32_t stake) {
-  const Stake& one = stakes_[stake];
+void FuturesState::FreeContractAccount(std::uint32_t contract_account) {
+  const ContractAccount& one = contract_accounts_[contract_account];
   FuturesAccount& owner = Account(one.account);
-  ForgetScopes(stake);
+  ForgetMarginGroups(contract_account);
   if (one.previous != 0) {
-    stakes_[one.previous].next = one.next;
+    contract_accounts_[one.previous].next = one.next;
   } else {
-    owner.first_stake = one.next;
+    owner.first_contract_account = one.next;
   }
   if (one.next != 0) {
-    stakes_[one.next].previous = one.previous;
+    contract_accounts_[one.next].previous = one.previous;
   }
-  --owner.stakes;
-  fund_stakes_ -= IsFund(one.account) ? 1U : 0U;
-  index_.Erase(DenseHash(one.contract, one.account), stake);
-  stakes_.Free(stake);
+  --owner.contract_accounts;
+  fund_contract_accounts_ -= IsFund(one.account) ? 1U : 0U;
+  index_.Erase(DenseHash(one.contract, one.account), contract_account);
+  contract_accounts_.Free(contract_account);
 }
 
 void FuturesState::Count(Int128& sum, Int128 amount, std::uint64_t place, std::uint64_t field) {
@@ -187,9 +198,9 @@ void FuturesState::Count(Int128& sum, Int128 amount, std::uint64_t place, std::u
 }
 
 void FuturesState::LookAgain(std::uint32_t holding) {
-  const Stake& stake = StakeOf(holding);
-  if (!IsFund(stake.account)) {
-    looks.Add(stake.is_isolated ? first_isolated_ + holding : stake.account);
+  const ContractAccount& contract_account = ContractAccountOf(holding);
+  if (!IsFund(contract_account.account)) {
+    looks.Add(contract_account.is_isolated ? first_isolated_ + holding : contract_account.account);
   }
 }
 
@@ -202,9 +213,10 @@ void FuturesState::AddWallet(std::uint32_t account, std::int64_t amount) {
 }
 
 void FuturesState::AddIsolated(std::uint32_t holding, std::int64_t amount) {
-  const Stake& stake = StakeOf(holding);
-  HoldingAt(holding).isolated += amount;
-  Count(sums_.wallets, amount, PlaceOf(stake.account, stake.contract, holding), kIsolated);
+  const ContractAccount& contract_account = ContractAccountOf(holding);
+  PositionAt(holding).isolated += amount;
+  Count(sums_.wallets, amount,
+        PlaceOf(contract_account.account, contract_account.contract, holding), kIsolated);
   if (amount < 0) {
     LookAgain(holding);
   }
@@ -220,24 +232,24 @@ void FuturesState::AddFees(Int128 amount) { Count(sums_.fees, amount, 0, kFees);
 void FuturesState::AddPaidIn(Int128 amount) { Count(sums_.paid_in, amount, 0, kPaidIn); }
 
 void FuturesState::AddLots(std::uint32_t holding, std::int64_t lots, std::int64_t cost) {
-  const Stake& stake = StakeOf(holding);
-  Holding& one = HoldingAt(holding);
+  const ContractAccount& contract_account = ContractAccountOf(holding);
+  Holding& one = PositionAt(holding);
   const bool was_short = one.lots < 0;
   if (one.lots == 0 && lots != 0) {
     one.number = ++opened_;
     AppendOpened(holding);
   }
-  contracts_[stake.contract].long_lots +=
+  contracts_[contract_account.contract].long_lots +=
       std::max<std::int64_t>(0, one.lots + lots) - std::max<std::int64_t>(0, one.lots);
   one.lots += lots;
   one.cost += cost;
-  contracts_[stake.contract].net_lots += lots;
-  const std::uint64_t place = PlaceOf(stake.account, stake.contract, holding);
+  contracts_[contract_account.contract].net_lots += lots;
+  const std::uint64_t place = PlaceOf(contract_account.account, contract_account.contract, holding);
   Count(sums_.costs, cost, place, kCost);
   digest_ += static_cast<std::uint64_t>(lots) * (Mix(place, kLots) | 1);
   if (one.lots == 0) {
     RemoveOpened(holding);
-    averages.Remove(AverageHeap(stake.contract, was_short), holding);
+    averages.Remove(AverageHeap(contract_account.contract, was_short), holding);
   } else {
     IndexAverage(holding);
   }
@@ -245,12 +257,12 @@ void FuturesState::AddLots(std::uint32_t holding, std::int64_t lots, std::int64_
 }
 
 void FuturesState::AppendOpened(std::uint32_t holding) {
-  FuturesContract& contract = contracts_[StakeOf(holding).contract];
-  Holding& one = HoldingAt(holding);
+  FuturesContract& contract = contracts_[ContractAccountOf(holding).contract];
+  Holding& one = PositionAt(holding);
   one.previous = contract.last;
   one.next = 0;
   if (contract.last != 0) {
-    HoldingAt(contract.last).next = holding;
+    PositionAt(contract.last).next = holding;
   } else {
     contract.first = holding;
   }
@@ -258,10 +270,10 @@ void FuturesState::AppendOpened(std::uint32_t holding) {
 }
 
 void FuturesState::RemoveOpened(std::uint32_t holding) {
-  FuturesContract& contract = contracts_[StakeOf(holding).contract];
-  const Holding& one = HoldingAt(holding);
-  (one.previous != 0 ? HoldingAt(one.previous).next : contract.first) = one.next;
-  (one.next != 0 ? HoldingAt(one.next).previous : contract.last) = one.previous;
+  FuturesContract& contract = contracts_[ContractAccountOf(holding).contract];
+  const Holding& one = PositionAt(holding);
+  (one.previous != 0 ? PositionAt(one.previous).next : contract.first) = one.next;
+  (one.next != 0 ? PositionAt(one.next).previous : contract.last) = one.previous;
   if (contract.next_visit == holding) {
     contract.next_visit = one.next;
   }
@@ -269,18 +281,18 @@ void FuturesState::RemoveOpened(std::uint32_t holding) {
 
 // A long one has the better average the lower it is, a short one the higher it is.
 void FuturesState::IndexAverage(std::uint32_t holding) {
-  const Stake& stake = StakeOf(holding);
-  const Holding& one = HoldingAt(holding);
-  if (IsFund(stake.account)) {
+  const ContractAccount& contract_account = ContractAccountOf(holding);
+  const Holding& one = PositionAt(holding);
+  if (IsFund(contract_account.account)) {
     return;
   }
   const bool is_short = one.lots < 0;
-  const std::int64_t average = AverageOf(contracts_[stake.contract].terms, one);
-  averages.Set(AverageHeap(stake.contract, is_short), holding, is_short ? -average : average,
-               one.number);
+  const std::int64_t average = AverageOf(contracts_[contract_account.contract].terms, one);
+  averages.Set(AverageHeap(contract_account.contract, is_short), holding,
+               is_short ? -average : average, one.number);
 }
 
-std::int64_t AverageOf(const FuturesTerms& terms, const Holding& holding) {
+std::int64_t AverageOf(const ContractSpec& terms, const Holding& holding) {
   if (holding.lots == 0) {
     return 0;
   }

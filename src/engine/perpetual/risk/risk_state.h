@@ -27,7 +27,7 @@ namespace lockstep {
 struct FuturesSizes {
   std::size_t accounts;
   std::size_t contracts;
-  std::size_t stakes;  // of all accounts together
+  std::size_t contract_accounts;  // of all accounts together
 };
 
 // All amounts of the market. They balance: see FuturesState::Imbalance.
@@ -43,7 +43,7 @@ class FuturesState {
  public:
   // An account has at most so many holdings, which bounds the work of a command. A stake counts for
   // two in hedge mode.
-  static constexpr std::uint32_t kMaxHoldings = 128;
+  static constexpr std::uint32_t kMaxPositions = 128;
   static constexpr std::int32_t kFirstLeverage = 20;
 
   static std::size_t ArenaBytes(const FuturesSizes& sizes);
@@ -68,29 +68,36 @@ class FuturesState {
   [[nodiscard]] FuturesContract& Contract(std::uint32_t contract) { return contracts_[contract]; }
   // The highest number of a contract that exists.
   [[nodiscard]] std::uint32_t last_contract() const { return last_contract_; }
-  [[nodiscard]] const Stake& StakeAt(std::uint32_t stake) const { return stakes_[stake]; }
-  [[nodiscard]] Stake& StakeAt(std::uint32_t stake) { return stakes_[stake]; }
-  [[nodiscard]] const Holding& HoldingAt(std::uint32_t holding) const {
-    return stakes_[holding / 2].holdings[holding % 2];
+  [[nodiscard]] const ContractAccount& ContractAccountAt(std::uint32_t contract_account) const {
+    return contract_accounts_[contract_account];
   }
-  [[nodiscard]] Holding& HoldingAt(std::uint32_t holding) {
-    return stakes_[holding / 2].holdings[holding % 2];
+  [[nodiscard]] ContractAccount& ContractAccountAt(std::uint32_t contract_account) {
+    return contract_accounts_[contract_account];
   }
-  [[nodiscard]] const Stake& StakeOf(std::uint32_t holding) const { return stakes_[holding / 2]; }
+  [[nodiscard]] const Holding& PositionAt(std::uint32_t holding) const {
+    return contract_accounts_[holding / 2].holdings[holding % 2];
+  }
+  [[nodiscard]] Holding& PositionAt(std::uint32_t holding) {
+    return contract_accounts_[holding / 2].holdings[holding % 2];
+  }
+  [[nodiscard]] const ContractAccount& ContractAccountOf(std::uint32_t holding) const {
+    return contract_accounts_[holding / 2];
+  }
 
   // The slot of a stake; 0: the account has none in this contract.
-  [[nodiscard]] std::uint32_t FindStake(std::uint32_t account, std::uint32_t contract) const;
+  [[nodiscard]] std::uint32_t FindContractAccount(std::uint32_t account,
+                                                  std::uint32_t contract) const;
   // The slot of a holding, which may be empty; 0: the account has no stake.
-  [[nodiscard]] std::uint32_t FindHolding(std::uint32_t account, std::uint32_t contract,
-                                          HoldingSide side) const {
-    const std::uint32_t stake = FindStake(account, contract);
-    return stake == 0 ? 0 : 2 * stake + (side == HoldingSide::kShort ? 1 : 0);
+  [[nodiscard]] std::uint32_t FindPosition(std::uint32_t account, std::uint32_t contract,
+                                           HoldingSide side) const {
+    const std::uint32_t contract_account = FindContractAccount(account, contract);
+    return contract_account == 0 ? 0 : 2 * contract_account + (side == HoldingSide::kShort ? 1 : 0);
   }
-  [[nodiscard]] std::uint32_t HoldingOfFund(std::uint32_t contract) const {
-    return FindHolding(FundOf(contract), contract, HoldingSide::kBoth);
+  [[nodiscard]] std::uint32_t PositionOfFund(std::uint32_t contract) const {
+    return FindPosition(FundOf(contract), contract, HoldingSide::kBoth);
   }
   [[nodiscard]] HoldingSide SideOf(std::uint32_t holding) const;
-  [[nodiscard]] Scope ScopeOf(std::uint32_t holding) const;
+  [[nodiscard]] MarginGroup MarginGroupOf(std::uint32_t holding) const;
   // The highest leverage of a contract may be below the first one.
   [[nodiscard]] std::int32_t LeverageOf(std::uint32_t account, std::uint32_t contract) const;
 
@@ -99,15 +106,15 @@ class FuturesState {
   // Whether the account has a stake in the contract, or may have another one.
   [[nodiscard]] bool HasRoomFor(std::uint32_t account, std::uint32_t contract) const;
   // Allows fewer stakes than there is room for, so that replicas with different room agree.
-  void LimitStakes(std::size_t most) { most_stakes_ = most; }
+  void LimitContractAccounts(std::size_t most) { max_contract_accounts_ = most; }
   // Finds the stake or makes it. Requires HasRoomFor.
-  std::uint32_t OpenStake(std::uint32_t account, std::uint32_t contract);
+  std::uint32_t OpenContractAccount(std::uint32_t account, std::uint32_t contract);
   // Whether the stake has the first settings, no lots and no open orders.
-  [[nodiscard]] bool IsEmpty(std::uint32_t stake) const;
+  [[nodiscard]] bool IsEmpty(std::uint32_t contract_account) const;
   // Requires IsEmpty.
-  void FreeStake(std::uint32_t stake);
+  void FreeContractAccount(std::uint32_t contract_account);
   // Removes the alarms of the stake, and its isolated scopes from `looks`. These are healthy again.
-  void ForgetScopes(std::uint32_t stake);
+  void ForgetMarginGroups(std::uint32_t contract_account);
   // The next look visits the scope of this holding.
   void LookAgain(std::uint32_t holding);
 
@@ -146,13 +153,13 @@ class FuturesState {
   // ---- indexes ----
 
   // The number of a scope in `looks`. Requires a holding's slot if the scope is isolated.
-  [[nodiscard]] std::uint32_t NumberOf(const Scope& scope, std::uint32_t holding) const {
+  [[nodiscard]] std::uint32_t NumberOf(const MarginGroup& scope, std::uint32_t holding) const {
     return scope.contract == 0 ? scope.account : first_isolated_ + holding;
   }
-  [[nodiscard]] Scope ScopeOfNumber(std::uint32_t number) const;
+  [[nodiscard]] MarginGroup MarginGroupOfNumber(std::uint32_t number) const;
   // Ties in the heaps of alarms: the same on all replicas.
   [[nodiscard]] std::uint64_t TieOf(std::uint32_t holding) const {
-    return 2 * std::uint64_t{StakeOf(holding).account} + holding % 2;
+    return 2 * std::uint64_t{ContractAccountOf(holding).account} + holding % 2;
   }
   [[nodiscard]] static std::uint32_t AverageHeap(std::uint32_t contract, bool is_short) {
     return 2 * contract + (is_short ? 1 : 0);
@@ -165,7 +172,7 @@ class FuturesState {
   PriceHeaps highs;
   // By AverageHeap: the holdings with the best averages first, without those of the funds.
   PriceHeaps averages;
-  ScopeQueue looks;
+  MarginGroupQueue looks;
   std::uint32_t next_alarms = 0;  // the contract whose alarms the look of this second has reached
   bool is_settled = false;        // the marks of this second have become the settled marks
   Int128 fee_floor = 0;           // 0, or what the fee account owed when rules 8 began
@@ -184,12 +191,12 @@ class FuturesState {
   FuturesAccount* accounts_;
   FuturesAccount* funds_;  // by contract
   FuturesContract* contracts_;
-  SlotPool<Stake> stakes_;
+  SlotPool<ContractAccount> contract_accounts_;
   HashIndex index_;  // of stakes, by account and contract
   std::uint32_t first_isolated_;
   std::uint32_t last_contract_ = 0;
-  std::size_t fund_stakes_ = 0;
-  std::size_t most_stakes_;
+  std::size_t fund_contract_accounts_ = 0;
+  std::size_t max_contract_accounts_;
   std::uint64_t opened_ = 0;  // how many holdings there were
   FuturesSums sums_{};
   std::uint64_t digest_ = 0;
@@ -198,6 +205,6 @@ class FuturesState {
 };
 
 // The average price of a holding, half rounded up; 0: it is empty.
-[[nodiscard]] std::int64_t AverageOf(const FuturesTerms& terms, const Holding& holding);
+[[nodiscard]] std::int64_t AverageOf(const ContractSpec& terms, const Holding& holding);
 
 }  // namespace lockstep

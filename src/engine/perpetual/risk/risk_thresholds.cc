@@ -24,7 +24,7 @@ constexpr std::int64_t kRecoveryParts = 100;  // of the mark
 std::int64_t QuartersOf(Watch watch) { return watch == Watch::kMarginCall ? kCalledAt : kWhole; }
 
 // Values and margins are cut to whole units, which may hide a unit for each quarter and holding.
-Int128 SlackOf(const ScopeHealth& health, Watch watch) {
+Int128 SlackOf(const MarginGroupHealth& health, Watch watch) {
   const Int128 quarters = QuartersOf(watch);
   return health.equity - DivideUp(quarters * health.maintenance, kWhole) -
          quarters * health.holdings;
@@ -33,39 +33,40 @@ Int128 SlackOf(const ScopeHealth& health, Watch watch) {
 // Calls visit(holding) for each place that may have alarms: an isolated holding, or the first
 // holding of each cross stake.
 template <class Visit>
-void ForEachPlace(const FuturesState& state, const Scope& scope, Visit&& visit) {
+void ForEachPlace(const FuturesState& state, const MarginGroup& scope, Visit&& visit) {
   if (scope.contract != 0) {
-    const std::uint32_t holding = state.FindHolding(scope.account, scope.contract, scope.side);
+    const std::uint32_t holding = state.FindPosition(scope.account, scope.contract, scope.side);
     if (holding != 0) {
       visit(holding);
     }
     return;
   }
-  for (std::uint32_t stake = state.Account(scope.account).first_stake; stake != 0;
-       stake = state.StakeAt(stake).next) {
-    if (!state.StakeAt(stake).is_isolated) {
-      visit(2 * stake);
+  for (std::uint32_t contract_account = state.Account(scope.account).first_contract_account;
+       contract_account != 0; contract_account = state.ContractAccountAt(contract_account).next) {
+    if (!state.ContractAccountAt(contract_account).is_isolated) {
+      visit(2 * contract_account);
     }
   }
 }
 
 }  // namespace
 
-bool NeedsMarginCall(const ScopeHealth& health) {
+bool NeedsMarginCall(const MarginGroupHealth& health) {
   return health.holdings != 0 &&
          kWhole * Int128{health.equity} <= kCalledAt * Int128{health.maintenance};
 }
 
-Alarms AlarmsOf(const FuturesState& state, const Scope& scope, const ScopeHealth& health,
-                std::uint32_t holding, Watch watch) {
-  const Stake& stake = state.StakeOf(holding);
-  const FuturesContract& contract = state.Contract(stake.contract);
-  const FuturesTerms& terms = contract.terms;
+RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& scope,
+                                const MarginGroupHealth& health, std::uint32_t holding,
+                                Watch watch) {
+  const ContractAccount& contract_account = state.ContractAccountOf(holding);
+  const FuturesContract& contract = state.Contract(contract_account.contract);
+  const ContractSpec& terms = contract.terms;
   Int128 net = 0;
   Int128 gross = 0;
   Int128 own_margin = 0;
-  for (std::uint32_t i = 0; i < stake.holdings.size(); ++i) {
-    const std::int64_t lots = stake.holdings[i].lots;
+  for (std::uint32_t i = 0; i < contract_account.holdings.size(); ++i) {
+    const std::int64_t lots = contract_account.holdings[i].lots;
     if (lots != 0 && (scope.contract == 0 || i == holding % 2)) {
       net += lots;
       gross += std::abs(lots);
@@ -74,17 +75,17 @@ Alarms AlarmsOf(const FuturesState& state, const Scope& scope, const ScopeHealth
   }
   const Int128 share =
       SlackOf(health, watch) * own_margin / std::max<std::int64_t>(1, health.maintenance);
-  Alarms alarms;
+  RiskThresholds alarms;
   if (net > 0) {
-    alarms.low = static_cast<std::int64_t>(
-        std::max<Int128>(Alarms::kNoLow, contract.mark - share * terms.LotsPerUnit() / net));
+    alarms.low = static_cast<std::int64_t>(std::max<Int128>(
+        RiskThresholds::kNoLow, contract.mark - share * terms.LotsPerUnit() / net));
   }
   // What a higher mark costs: the loss of short holdings, and more maintenance margin for all.
   const Int128 rise =
       gross * terms.HighestRatePpm() * QuartersOf(watch) - net * limits::kPpm * kWhole;
   if (rise > 0) {
     alarms.high = static_cast<std::int64_t>(std::min<Int128>(
-        Alarms::kNoHigh,
+        RiskThresholds::kNoHigh,
         contract.mark + share * terms.LotsPerUnit() * limits::kPpm * kWhole / rise));
   }
   if (watch == Watch::kRecovery && gross != 0) {
@@ -95,45 +96,46 @@ Alarms AlarmsOf(const FuturesState& state, const Scope& scope, const ScopeHealth
   return alarms;
 }
 
-void PlaceAlarms(FuturesState& state, std::uint32_t holding, const Alarms& alarms) {
-  const std::uint32_t contract = state.StakeOf(holding).contract;
-  if (alarms.low != Alarms::kNoLow) {
+void PlaceRiskThresholds(FuturesState& state, std::uint32_t holding, const RiskThresholds& alarms) {
+  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
+  if (alarms.low != RiskThresholds::kNoLow) {
     state.lows.Set(contract, holding, -alarms.low, state.TieOf(holding));
   } else {
     state.lows.Remove(contract, holding);
   }
-  if (alarms.high != Alarms::kNoHigh) {
+  if (alarms.high != RiskThresholds::kNoHigh) {
     state.highs.Set(contract, holding, alarms.high, state.TieOf(holding));
   } else {
     state.highs.Remove(contract, holding);
   }
 }
 
-bool SetAlarms(FuturesState& state, const Scope& scope, const ScopeHealth& health, Watch watch) {
+bool SetRiskThresholds(FuturesState& state, const MarginGroup& scope,
+                       const MarginGroupHealth& health, Watch watch) {
   bool is_watched = health.holdings == 0 || SlackOf(health, watch) > 0;
   ForEachPlace(state, scope, [&](std::uint32_t place) {
-    const std::uint32_t contract = state.StakeOf(place).contract;
-    const Alarms alarms = is_watched && health.holdings != 0
-                              ? AlarmsOf(state, scope, health, place, watch)
-                              : Alarms{};
+    const std::uint32_t contract = state.ContractAccountOf(place).contract;
+    const RiskThresholds alarms = is_watched && health.holdings != 0
+                                      ? RiskThresholdsOf(state, scope, health, place, watch)
+                                      : RiskThresholds{};
     const std::int64_t mark = state.Contract(contract).mark;
     is_watched = is_watched && alarms.low < mark && alarms.high > mark;
-    PlaceAlarms(state, place, alarms);
+    PlaceRiskThresholds(state, place, alarms);
   });
   if (!is_watched) {
-    RemoveAlarms(state, scope);
+    RemoveRiskThresholds(state, scope);
   }
   return is_watched;
 }
 
-void RemoveAlarms(FuturesState& state, const Scope& scope) {
+void RemoveRiskThresholds(FuturesState& state, const MarginGroup& scope) {
   ForEachPlace(state, scope, [&](std::uint32_t place) {
-    state.lows.Remove(state.StakeOf(place).contract, place);
-    state.highs.Remove(state.StakeOf(place).contract, place);
+    state.lows.Remove(state.ContractAccountOf(place).contract, place);
+    state.highs.Remove(state.ContractAccountOf(place).contract, place);
   });
 }
 
-std::uint32_t FindReachedAlarm(const FuturesState& state, std::uint32_t contract) {
+std::uint32_t FindCrossedRiskThreshold(const FuturesState& state, std::uint32_t contract) {
   const PriceHeaps::Entry* const low = state.lows.Top(contract);
   if (low != nullptr && -low->key >= state.Contract(contract).mark) {
     return low->item;

@@ -12,7 +12,7 @@
 
 namespace lockstep {
 
-struct Alarms {
+struct RiskThresholds {
   static constexpr std::int64_t kNoLow = 0;
   static constexpr std::int64_t kNoHigh = INT64_MAX;
 
@@ -28,22 +28,25 @@ enum class Watch : std::uint8_t {
 };
 
 // Whether the equity is not above 5/4 of the maintenance margin.
-[[nodiscard]] bool NeedsMarginCall(const ScopeHealth& health);
+[[nodiscard]] bool NeedsMarginCall(const MarginGroupHealth& health);
 
 // Those of the contract of one of the scope's holdings. Requires a scope that is healthy.
-[[nodiscard]] Alarms AlarmsOf(const FuturesState& state, const Scope& scope,
-                              const ScopeHealth& health, std::uint32_t holding, Watch watch);
+[[nodiscard]] RiskThresholds RiskThresholdsOf(const FuturesState& state, const MarginGroup& scope,
+                                              const MarginGroupHealth& health,
+                                              std::uint32_t holding, Watch watch);
 
 // Replaces the alarms of the scope. False: the scope is too close to what is watched for alarms, and
 // has none now. It must be looked at each second.
 // Cost: O(log n) for each of its holdings.
-bool SetAlarms(FuturesState& state, const Scope& scope, const ScopeHealth& health, Watch watch);
-// Sets those of one holding, as SetAlarms does.
-void PlaceAlarms(FuturesState& state, std::uint32_t holding, const Alarms& alarms);
-void RemoveAlarms(FuturesState& state, const Scope& scope);
+bool SetRiskThresholds(FuturesState& state, const MarginGroup& scope,
+                       const MarginGroupHealth& health, Watch watch);
+// Sets those of one holding, as SetRiskThresholds does.
+void PlaceRiskThresholds(FuturesState& state, std::uint32_t holding, const RiskThresholds& alarms);
+void RemoveRiskThresholds(FuturesState& state, const MarginGroup& scope);
 
 // The holding whose alarm the contract's mark has reached first; 0: there is none.
 // Cost: constant.
-[[nodiscard]] std::uint32_t FindReachedAlarm(const FuturesState& state, std::uint32_t contract);
+[[nodiscard]] std::uint32_t FindCrossedRiskThreshold(const FuturesState& state,
+                                                     std::uint32_t contract);
 
 }  // namespace lockstep

@@ -21,8 +21,8 @@
 namespace lockstep {
 namespace {
 
-// One amount for each holding, in the order of SortedHoldings.
-using Amounts = std::array<std::int64_t, FuturesState::kMaxHoldings>;
+// One amount for each holding, in the order of SortedPositions.
+using Amounts = std::array<std::int64_t, FuturesState::kMaxPositions>;
 
 // Adds parts of `amount` to the shares, in proportion to the weights. The parts add up exactly.
 void Spread(Int128 amount, std::span<const std::int64_t> weights, Amounts& shares) {
@@ -38,7 +38,8 @@ void Spread(Int128 amount, std::span<const std::int64_t> weights, Amounts& share
   }
 }
 
-Amounts SharesByMargin(std::span<const ScopeHolding> holdings, const ScopeHealth& health) {
+Amounts SharesByMargin(std::span<const MarginGroupPosition> holdings,
+                       const MarginGroupHealth& health) {
   Amounts shares{};
   std::int64_t left = health.equity;
   for (std::size_t i = 0; i < holdings.size(); ++i) {
@@ -50,8 +51,8 @@ Amounts SharesByMargin(std::span<const ScopeHolding> holdings, const ScopeHealth
 
 // Each holding has its own gain or loss since the settled marks. The equity that the scope had at those
 // marks covers the losses first.
-Amounts SettledShares(const FuturesState& state, std::span<const ScopeHolding> holdings,
-                      const ScopeHealth& health) {
+Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosition> holdings,
+                      const MarginGroupHealth& health) {
   Amounts shares{};
   Amounts losses{};
   Amounts margins{};
@@ -59,7 +60,8 @@ Amounts SettledShares(const FuturesState& state, std::span<const ScopeHolding> h
   Int128 lost = 0;
   for (std::size_t i = 0; i < holdings.size(); ++i) {
     const std::uint32_t holding = holdings[i].holding;
-    shares[i] = GainOf(state.Contract(state.StakeOf(holding).contract), state.HoldingAt(holding));
+    shares[i] = GainOf(state.Contract(state.ContractAccountOf(holding).contract),
+                       state.PositionAt(holding));
     losses[i] = std::max<std::int64_t>(0, -shares[i]);
     margins[i] = std::max<std::int64_t>(1, holdings[i].maintenance);
     before -= shares[i];
@@ -78,10 +80,10 @@ Amounts SettledShares(const FuturesState& state, std::span<const ScopeHolding> h
 
 }  // namespace
 
-SortedHoldings::SortedHoldings(const FuturesState& state, const Scope& scope) {
-  ForEachHolding(state, scope, [&](std::uint32_t holding) {
-    const Holding& one = state.HoldingAt(holding);
-    const FuturesContract& contract = state.Contract(state.StakeOf(holding).contract);
+SortedPositions::SortedPositions(const FuturesState& state, const MarginGroup& scope) {
+  ForEachPosition(state, scope, [&](std::uint32_t holding) {
+    const Holding& one = state.PositionAt(holding);
+    const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
     LOCKSTEP_ASSERT(count_ < holdings_.size());
     holdings_[count_++] = {
         .holding = holding,
@@ -89,18 +91,18 @@ SortedHoldings::SortedHoldings(const FuturesState& state, const Scope& scope) {
         .maintenance = contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark)),
         .number = one.number};
   });
-  std::ranges::sort(std::span(holdings_).first(count_), {}, [](const ScopeHolding& one) {
+  std::ranges::sort(std::span(holdings_).first(count_), {}, [](const MarginGroupPosition& one) {
     return std::tuple(one.stays, -one.maintenance, one.number);
   });
 }
 
-std::int64_t AboveTakeover(const FuturesState& state, const ScopeHealth& health) {
+std::int64_t AboveTakeover(const FuturesState& state, const MarginGroupHealth& health) {
   return state.Has(Safeguard::kEarlyTakeover)
              ? ToAmount(health.equity - DivideUp(Int128{health.maintenance} * 3, 4))
              : health.equity;
 }
 
-std::int64_t ShareOf(const ScopeHealth& health, std::int64_t maintenance) {
+std::int64_t ShareOf(const MarginGroupHealth& health, std::int64_t maintenance) {
   return static_cast<std::int64_t>(static_cast<Int128>(health.equity) * maintenance /
                                    std::max<std::int64_t>(1, health.maintenance));
 }
@@ -109,17 +111,17 @@ std::int64_t WorthOf(const FuturesContract& contract, std::int64_t lots, std::in
   return std::abs(contract.terms.Value(lots, contract.mark)) - (lots > 0 ? share : -share);
 }
 
-void TakeOver(FuturesState& state, FuturesHost& host, const Scope& scope,
-              const ScopeHealth& health) {
-  const SortedHoldings sorted(state, scope);
-  const std::span<const ScopeHolding> holdings = sorted.all();
+void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& scope,
+              const MarginGroupHealth& health) {
+  const SortedPositions sorted(state, scope);
+  const std::span<const MarginGroupPosition> holdings = sorted.all();
   const Amounts shares = state.Has(Safeguard::kSettledShares)
                              ? SettledShares(state, holdings, health)
                              : SharesByMargin(holdings, health);
   for (std::size_t i = 0; i < holdings.size() && !holdings[i].stays; ++i) {
     const std::uint32_t holding = holdings[i].holding;
-    const std::int64_t lots = state.HoldingAt(holding).lots;
-    const FuturesContract& contract = state.Contract(state.StakeOf(holding).contract);
+    const std::int64_t lots = state.PositionAt(holding).lots;
+    const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
     CloseAgainstFund(state, host, holding,
                      {.change = HoldingChange::kTakeover,
                       .lots = std::abs(lots),

@@ -17,7 +17,7 @@
 
 namespace lockstep {
 
-struct ScopeHolding {
+struct MarginGroupPosition {
   std::uint32_t holding;
   bool stays;  // its contract is frozen
   std::int64_t maintenance;
@@ -25,29 +25,30 @@ struct ScopeHolding {
 };
 
 // The holdings of a scope: the one with the largest margin first, and those that stay last.
-class SortedHoldings {
+class SortedPositions {
  public:
-  SortedHoldings(const FuturesState& state, const Scope& scope);
-  [[nodiscard]] std::span<const ScopeHolding> all() const {
+  SortedPositions(const FuturesState& state, const MarginGroup& scope);
+  [[nodiscard]] std::span<const MarginGroupPosition> all() const {
     return std::span(holdings_).first(count_);
   }
 
  private:
-  std::array<ScopeHolding, FuturesState::kMaxHoldings> holdings_;
+  std::array<MarginGroupPosition, FuturesState::kMaxPositions> holdings_;
   std::size_t count_ = 0;
 };
 
 // How far the equity is above the point of a takeover: 3/4 of the maintenance margin, or 0 before
 // rules 8.
-[[nodiscard]] std::int64_t AboveTakeover(const FuturesState& state, const ScopeHealth& health);
+[[nodiscard]] std::int64_t AboveTakeover(const FuturesState& state,
+                                         const MarginGroupHealth& health);
 // The part of the equity that belongs to a holding when the equity is shared out by margin.
-[[nodiscard]] std::int64_t ShareOf(const ScopeHealth& health, std::int64_t maintenance);
+[[nodiscard]] std::int64_t ShareOf(const MarginGroupHealth& health, std::int64_t maintenance);
 // The notional at which closing the lots (below 0: short) gives away exactly `share`.
 [[nodiscard]] std::int64_t WorthOf(const FuturesContract& contract, std::int64_t lots,
                                    std::int64_t share);
 
 // Afterwards the scope's equity is 0, or the shares of the holdings that stay.
-void TakeOver(FuturesState& state, FuturesHost& host, const Scope& scope,
-              const ScopeHealth& health);
+void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& scope,
+              const MarginGroupHealth& health);
 
 }  // namespace lockstep

@@ -18,28 +18,30 @@ namespace lockstep {
 namespace {
 
 // The Books of fill_booking.h.
-class HoldingInState {
+class PositionInState {
  public:
-  HoldingInState(FuturesState& state, std::uint32_t holding)
+  PositionInState(FuturesState& state, std::uint32_t holding)
       : state_(state),
-        stake_(state.StakeOf(holding)),
-        one_(state.HoldingAt(holding)),
+        contract_account_(state.ContractAccountOf(holding)),
+        one_(state.PositionAt(holding)),
         holding_(holding) {}
 
   [[nodiscard]] std::int64_t lots() const { return one_.lots; }
   [[nodiscard]] std::int64_t cost() const { return one_.cost; }
   [[nodiscard]] std::int64_t isolated() const { return one_.isolated; }
-  [[nodiscard]] std::int64_t wallet() const { return state_.Account(stake_.account).wallet; }
-  [[nodiscard]] bool is_isolated() const { return stake_.is_isolated; }
-  [[nodiscard]] std::int32_t leverage() const { return stake_.leverage; }
+  [[nodiscard]] std::int64_t wallet() const {
+    return state_.Account(contract_account_.account).wallet;
+  }
+  [[nodiscard]] bool is_isolated() const { return contract_account_.is_isolated; }
+  [[nodiscard]] std::int32_t leverage() const { return contract_account_.leverage; }
 
   void AddLots(std::int64_t lots, std::int64_t cost) { state_.AddLots(holding_, lots, cost); }
   void AddIsolated(std::int64_t amount) { state_.AddIsolated(holding_, amount); }
-  void AddWallet(std::int64_t amount) { state_.AddWallet(stake_.account, amount); }
+  void AddWallet(std::int64_t amount) { state_.AddWallet(contract_account_.account, amount); }
 
  private:
   FuturesState& state_;
-  const Stake& stake_;
+  const ContractAccount& contract_account_;
   const Holding& one_;
   std::uint32_t holding_;
 };
@@ -65,12 +67,14 @@ FillResult BookParty(FuturesState& state, std::uint32_t contract, std::int64_t n
 
 }  // namespace
 
-FillResult BookFill(FuturesState& state, const HoldingFill& fill) {
-  const std::uint32_t stake_slot = state.OpenStake(fill.account, fill.contract);
-  const std::uint32_t holding = 2 * stake_slot + (fill.side == HoldingSide::kShort ? 1 : 0);
+FillResult BookFill(FuturesState& state, const PositionFill& fill) {
+  const std::uint32_t contract_account_slot =
+      state.OpenContractAccount(fill.account, fill.contract);
+  const std::uint32_t holding =
+      2 * contract_account_slot + (fill.side == HoldingSide::kShort ? 1 : 0);
   const std::int64_t funding = SettleFunding(state, holding);
-  HoldingInState books(state, holding);
-  Holding& one = state.HoldingAt(holding);
+  PositionInState books(state, holding);
+  Holding& one = state.PositionAt(holding);
   const std::int64_t realised = one.lots == 0 ? 0 : one.realised;
   const FillAmounts amounts{.lots = fill.lots,
                             .notional = fill.notional,
@@ -87,11 +91,11 @@ FillResult BookFill(FuturesState& state, const HoldingFill& fill) {
 
 void CloseAgainstFund(FuturesState& state, FuturesHost& host, std::uint32_t holding,
                       const Handover& handover) {
-  const std::uint32_t contract = state.StakeOf(holding).contract;
-  const FuturesParty owner{.account = state.StakeOf(holding).account,
+  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
+  const FuturesParty owner{.account = state.ContractAccountOf(holding).account,
                            .side = state.SideOf(holding)};
   const FuturesParty fund{.account = FuturesState::FundOf(contract), .side = HoldingSide::kBoth};
-  const std::int64_t lots = state.HoldingAt(holding).lots > 0 ? handover.lots : -handover.lots;
+  const std::int64_t lots = state.PositionAt(holding).lots > 0 ? handover.lots : -handover.lots;
   const FillResult given = BookParty(state, contract, handover.notional, {owner, -lots, 0, false});
   BookParty(state, contract, handover.notional, {fund, lots, 0, false});
   host.Report({.change = handover.change,
@@ -116,7 +120,7 @@ TradeFees FeesOfTrade(const FuturesState& state, std::int64_t notional, const Fe
 }
 
 TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
-  const FuturesTerms& terms = state.Contract(trade.contract).terms;
+  const ContractSpec& terms = state.Contract(trade.contract).terms;
   const std::int64_t notional = terms.Notional(trade.lots, trade.price_ticks);
   const std::int64_t taken = trade.is_taker_buying ? trade.lots : -trade.lots;
   const TradeFees fees = FeesOfTrade(
@@ -130,7 +134,7 @@ TradeResult BookTrade(FuturesState& state, const FuturesTrade& trade) {
 
 TradeResult ForcedTrades::Book(const FuturesParty& maker, std::int64_t lots,
                                std::int64_t price_ticks, std::optional<std::int32_t> maker_ppm) {
-  const FuturesTerms& terms = state_.Contract(order_.contract).terms;
+  const ContractSpec& terms = state_.Contract(order_.contract).terms;
   const std::int64_t notional = terms.Notional(lots, price_ticks);
   const std::int64_t taken = order_.is_buy ? lots : -lots;
   lots_ += lots;

@@ -21,7 +21,7 @@
 
 namespace lockstep {
 
-struct HoldingFill {
+struct PositionFill {
   std::uint32_t account;
   std::uint32_t contract;
   HoldingSide side;
@@ -39,7 +39,7 @@ struct FillResult {
 
 // Requires FuturesState::HasRoomFor, and lots that fit the side: in hedge mode, no more are closed
 // than are held.
-FillResult BookFill(FuturesState& state, const HoldingFill& fill);
+FillResult BookFill(FuturesState& state, const PositionFill& fill);
 
 // Lots that go from a holding to the fund of its contract, without a trade and without a fee.
 struct Handover {

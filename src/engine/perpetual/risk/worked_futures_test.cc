@@ -48,9 +48,9 @@ std::string NameOf(HoldingSide side) {
 class Example {
  public:
   Example(const Json& contracts, const Json& example)
-      : market_({.accounts = 40, .contracts = 2, .stakes = 100}) {
+      : market_({.accounts = 40, .contracts = 2, .contract_accounts = 100}) {
     for (const auto& mark : example["marks"].GetObject()) {
-      FuturesTerms terms = TermsOf(contracts[mark.name.GetString()]);
+      ContractSpec terms = TermsOf(contracts[mark.name.GetString()]);
       if (example.HasMember("takerFee")) {
         terms.taker_ppm = example["takerFee"].GetInt();
       }
@@ -111,9 +111,9 @@ class Example {
       std::map<std::string, Fields> holdings;
       for (std::uint32_t contract = 1; contract <= names_.size(); ++contract) {
         for (const HoldingSide side : {HoldingSide::kBoth, HoldingSide::kShort}) {
-          const std::uint32_t holding = state_.FindHolding(account, contract, side);
-          if (holding != 0 && state_.HoldingAt(holding).lots != 0) {
-            money += state_.HoldingAt(holding).isolated;
+          const std::uint32_t holding = state_.FindPosition(account, contract, side);
+          if (holding != 0 && state_.PositionAt(holding).lots != 0) {
+            money += state_.PositionAt(holding).isolated;
             Fields shown = Show(holding);
             holdings[shown["symbol"] + shown["positionSide"]] = shown;
           }
@@ -123,12 +123,12 @@ class Example {
       EXPECT_EQ(Money(state_.Account(account).wallet),
                 member.value["crossWalletBalance"].GetString())
           << name;
-      std::map<std::string, Fields> wanted_holdings;
+      std::map<std::string, Fields> wanted_positions;
       for (const Json& position : member.value["positions"].GetArray()) {
         Fields fields = FieldsOf(position);
-        wanted_holdings[fields["symbol"] + fields["positionSide"]] = fields;
+        wanted_positions[fields["symbol"] + fields["positionSide"]] = fields;
       }
-      EXPECT_EQ(holdings, wanted_holdings) << name;
+      EXPECT_EQ(holdings, wanted_positions) << name;
     }
   }
 
@@ -216,7 +216,7 @@ class Example {
     for (const auto& member : wanted.GetObject()) {
       reported[member.name.GetString()] = Money(0);
     }
-    for (const HoldingReport& report : market_.reports) {
+    for (const PositionReport& report : market_.reports) {
       if (report.change == change) {
         const std::string side = report.side == HoldingSide::kBoth ? "" : " " + NameOf(report.side);
         reported[NameOfAccount(report.account) + side] =
@@ -226,7 +226,7 @@ class Example {
     EXPECT_EQ(reported, FieldsOf(wanted));
   }
   std::string RestToFund() const {
-    for (const HoldingReport& report : market_.reports) {
+    for (const PositionReport& report : market_.reports) {
       if (report.change == HoldingChange::kRest) {
         return Money(report.amount);
       }
@@ -255,9 +255,9 @@ class Example {
 
   void Liquidate(const Json& args, const Json& result) {
     const std::uint32_t account = AccountNamed(args[0].GetString());
-    const Scope scope{.account = account,
-                      .contract = args[1].IsNull() ? 0 : ContractNamed(args[1].GetString()),
-                      .side = HoldingSide::kBoth};
+    const MarginGroup scope{.account = account,
+                            .contract = args[1].IsNull() ? 0 : ContractNamed(args[1].GetString()),
+                            .side = HoldingSide::kBoth};
     market_.books.clear();
     for (const auto& book : args[2].GetObject()) {
       SetBook(ContractNamed(book.name.GetString()), book.value);
@@ -266,7 +266,7 @@ class Example {
       EXPECT_TRUE(result.HasMember("nothing"));
       return;
     }
-    const LiquidationStep step = LiquidateScope(state_, market_, scope);
+    const LiquidationStep step = LiquidateMarginGroup(state_, market_, scope);
     if (step.contract == 0) {
       ASSERT_TRUE(result.HasMember("takenOver"));
       CompareList(HoldingChange::kTakeover, result["takenOver"], "contract");
@@ -285,7 +285,7 @@ class Example {
   // Holdings that were given away, in order. `by` names the contract or the account.
   void CompareList(HoldingChange change, const Json& wanted, const std::string& by) {
     std::vector<Fields> given;
-    for (const HoldingReport& report : market_.reports) {
+    for (const PositionReport& report : market_.reports) {
       if (report.change == change) {
         given.push_back(
             {{by, by == "contract" ? names_[report.contract - 1] : NameOfAccount(report.account)},
@@ -315,20 +315,20 @@ class Example {
   }
 
   Fields Show(std::uint32_t holding) const {
-    const Stake& stake = state_.StakeOf(holding);
-    const Holding& one = state_.HoldingAt(holding);
-    const FuturesContract& contract = state_.Contract(stake.contract);
+    const ContractAccount& contract_account = state_.ContractAccountOf(holding);
+    const Holding& one = state_.PositionAt(holding);
+    const FuturesContract& contract = state_.Contract(contract_account.contract);
     const std::int64_t value = contract.terms.Value(one.lots, contract.mark);
     const std::int64_t liquidation = LiquidationPrice(state_, holding);
-    return {{"symbol", names_[stake.contract - 1]},
+    return {{"symbol", names_[contract_account.contract - 1]},
             {"positionSide", NameOf(state_.SideOf(holding))},
-            {"positionAmt", Quantity(stake.contract, one.lots)},
+            {"positionAmt", Quantity(contract_account.contract, one.lots)},
             {"entryPrice", Money(AverageOf(contract.terms, one))},
             {"cost", Money(one.cost)},
             {"notional", Money(value)},
             {"unRealizedProfit", Money(ProfitOf(contract, one))},
             {"isolatedWallet", Money(one.isolated)},
-            {"positionInitialMargin", Money(HoldingMargin(state_, holding))},
+            {"positionInitialMargin", Money(PositionMargin(state_, holding))},
             {"maintMargin", Money(contract.terms.Maintenance(value))},
             {"liquidationPrice", liquidation == 0 ? "0" : Money(liquidation)}};
   }

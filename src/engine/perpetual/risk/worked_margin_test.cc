@@ -29,7 +29,7 @@ void CheckFormula(const Json& contracts, const Json& example) {
   const std::string_view what = example["function"].GetString();
   const Json& given = example["given"];
   const Json& expect = example["expect"];
-  const FuturesTerms terms = TermsOf(contracts["BTCUSDT"]);
+  const ContractSpec terms = TermsOf(contracts["BTCUSDT"]);
   if (what == "initial margin") {
     const std::int64_t value = Units(given["value"].GetString());
     const std::int32_t leverage = given["leverage"].GetInt();
@@ -42,7 +42,7 @@ void CheckFormula(const Json& contracts, const Json& example) {
     // An account that has exactly the cost may place the order, with 1e-8 less it may not.
     const std::int64_t cost = Units(expect["cost"].GetString());
     for (const std::int64_t money : {cost, cost - 1}) {
-      FuturesMarket market({.accounts = 1, .contracts = 1, .stakes = 1});
+      FuturesMarket market({.accounts = 1, .contracts = 1, .contract_accounts = 1});
       market.Open(1, terms, Units(given["mark"].GetString()));
       Deposit(market.state, 1, money);
       ASSERT_EQ(SetLeverage(market.state, 1, 1, given["leverage"].GetInt()), FuturesRefusal::kNone);
@@ -63,7 +63,7 @@ void CheckFormula(const Json& contracts, const Json& example) {
     EXPECT_EQ(Money(terms.Maintenance(terms.Value(lots, Units(given["mark"].GetString())))),
               expect["maintMargin"].GetString());
   } else if (what == "alarms") {
-    FuturesMarket market({.accounts = 2, .contracts = 2, .stakes = 4});
+    FuturesMarket market({.accounts = 2, .contracts = 2, .contract_accounts = 4});
     Deposit(market.state, 1, Units(given["state"]["crossWalletBalance"].GetString()));
     std::map<std::uint32_t, std::string> names;
     for (const Json& position : given["state"]["positions"].GetArray()) {
@@ -83,11 +83,11 @@ void CheckFormula(const Json& contracts, const Json& example) {
                                 .keeps_margin = false});
       }
     }
-    const Scope scope{.account = 1, .contract = 0, .side = HoldingSide::kBoth};
+    const MarginGroup scope{.account = 1, .contract = 0, .side = HoldingSide::kBoth};
     for (const auto& [contract, name] : names) {
-      const Alarms alarms =
-          AlarmsOf(market.state, scope, HealthOf(market.state, scope),
-                   market.state.FindHolding(1, contract, HoldingSide::kBoth), Watch::kLiquidation);
+      const RiskThresholds alarms = RiskThresholdsOf(
+          market.state, scope, HealthOf(market.state, scope),
+          market.state.FindPosition(1, contract, HoldingSide::kBoth), Watch::kLiquidation);
       EXPECT_EQ(Money(alarms.low), expect["low"][name.c_str()].GetString());
     }
   } else {

@@ -24,8 +24,8 @@ void WriteFeeTierMembers(JsonWriter& json, const FeeTierInfo& tier) {
   json.DecimalField("takerFee", tier.taker_fee_ppm, kPpmScale);
 }
 
-AdminAct MakeFeeTier(const ActRequest& request, ParameterReader& reader,
-                     const ReferenceData& reference) {
+AdminAction MakeFeeTier(const ActionRequest& request, ParameterReader& reader,
+                        const ReferenceData& reference) {
   FeeTierInfo tier;
   tier.tier = static_cast<int>(MandatoryInteger(reader, "tier", 1, kHighestTier));
   const AssetInfo* const asset = ReadAsset(reader, reference, "asset");
@@ -39,15 +39,15 @@ AdminAct MakeFeeTier(const ActRequest& request, ParameterReader& reader,
     return {};
   }
   tier.asset = *asset;
-  AdminAct act = OneStep(request, AdminCommand::SetFeeTier(tier, request.id),
-                         "fee tier " + std::to_string(tier.tier));
-  act.write_answer = [tier](JsonWriter& json, const std::vector<StepOutcome>&) {
+  AdminAction action = OneStep(request, AdminCommand::SetFeeTier(tier, request.id),
+                               "fee tier " + std::to_string(tier.tier));
+  action.write_response = [tier](JsonWriter& json, const std::vector<StepOutcome>&) {
     WriteFeeTierMembers(json, tier);
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeAccountFees(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeAccountFees(const ActionRequest& request, ParameterReader& reader) {
   const AccountId account = ReadAccountId(reader);
   const bool is_standard = reader.Boolean("standard").value_or(false);
   AccountFees fees;
@@ -60,13 +60,13 @@ AdminAct MakeAccountFees(const ActRequest& request, ParameterReader& reader) {
     static_cast<void>(SetFee(reader, "makerFee", fees.maker_ppm));
     static_cast<void>(SetFee(reader, "takerFee", fees.taker_ppm));
   }
-  AdminAct act = OneStep(
+  AdminAction action = OneStep(
       request,
       is_standard ? AdminCommand::SetAccountTerm(account, sbe::AccountTerm::NO_FEES, request.id)
                   : AdminCommand::SetAccountFees(account, fees, request.id),
       NameOf(account));
-  act.write_answer = [account, is_standard, fees](JsonWriter& json,
-                                                  const std::vector<StepOutcome>&) {
+  action.write_response = [account, is_standard, fees](JsonWriter& json,
+                                                       const std::vector<StepOutcome>&) {
     json.Field("accountId", account.value());
     if (is_standard) {
       json.Field("standard", true);
@@ -75,20 +75,20 @@ AdminAct MakeAccountFees(const ActRequest& request, ParameterReader& reader) {
       json.DecimalField("takerFee", fees.taker_ppm, kPpmScale);
     }
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeTradeGroup(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeTradeGroup(const ActionRequest& request, ParameterReader& reader) {
   const AccountId account = ReadAccountId(reader);
   const auto group =
       static_cast<std::uint32_t>(MandatoryInteger(reader, "tradeGroupId", 0, UINT32_MAX));
-  AdminAct act =
+  AdminAction action =
       OneStep(request, AdminCommand::SetTradeGroup(account, group, request.id), NameOf(account));
-  act.write_answer = [account, group](JsonWriter& json, const std::vector<StepOutcome>&) {
+  action.write_response = [account, group](JsonWriter& json, const std::vector<StepOutcome>&) {
     json.Field("accountId", account.value());
     json.Field("tradeGroupId", group);
   };
-  return act;
+  return action;
 }
 
 }  // namespace lockstep

@@ -9,12 +9,12 @@
 namespace lockstep {
 
 // PUT /admin/v1/fees/tier: tier, asset, volume (in whole units; 0 removes the tier), makerFee, takerFee.
-[[nodiscard]] AdminAct MakeFeeTier(const ActRequest& request, ParameterReader& reader,
-                                   const ReferenceData& reference);
+[[nodiscard]] AdminAction MakeFeeTier(const ActionRequest& request, ParameterReader& reader,
+                                      const ReferenceData& reference);
 // PUT /admin/v1/account/fees: accountId, and makerFee with takerFee, or standard=true.
-[[nodiscard]] AdminAct MakeAccountFees(const ActRequest& request, ParameterReader& reader);
+[[nodiscard]] AdminAction MakeAccountFees(const ActionRequest& request, ParameterReader& reader);
 // PUT /admin/v1/account/group: accountId, tradeGroupId (0: none).
-[[nodiscard]] AdminAct MakeTradeGroup(const ActRequest& request, ParameterReader& reader);
+[[nodiscard]] AdminAction MakeTradeGroup(const ActionRequest& request, ParameterReader& reader);
 
 void WriteFeeTierMembers(JsonWriter& json, const FeeTierInfo& tier);
 

@@ -170,7 +170,7 @@ AdminCommand AdminCommand::Delist(SymbolId symbol, const RequestId& id) {
 }
 
 template <class Codec>
-AdminCommand AdminCommand::MoveFunds(const FundsMove& move, const RequestId& id) {
+AdminCommand AdminCommand::AdjustBalance(const FundsMove& move, const RequestId& id) {
   AdminCommand command;
   auto codec = command.Begin<Codec>(id);
   codec.targetAccount(move.account.value()).amount(move.amount);
@@ -180,11 +180,11 @@ AdminCommand AdminCommand::MoveFunds(const FundsMove& move, const RequestId& id)
 }
 
 AdminCommand AdminCommand::Deposit(const FundsMove& move, const RequestId& id) {
-  return MoveFunds<sbe::Deposit>(move, id);
+  return AdjustBalance<sbe::Deposit>(move, id);
 }
 
 AdminCommand AdminCommand::Withdraw(const FundsMove& move, const RequestId& id) {
-  return MoveFunds<sbe::Withdraw>(move, id);
+  return AdjustBalance<sbe::Withdraw>(move, id);
 }
 
 AdminCommand AdminCommand::TransferOut(const AssetInfo& asset, std::int64_t amount,

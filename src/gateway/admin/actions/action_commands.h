@@ -129,7 +129,7 @@ class AdminCommand {
   template <class Codec>
   static AdminCommand End(const std::string& target, std::uint64_t number, const RequestId& id);
   template <class Codec>
-  static AdminCommand MoveFunds(const FundsMove& move, const RequestId& id);
+  static AdminCommand AdjustBalance(const FundsMove& move, const RequestId& id);
 
   std::array<std::byte, limits::kMaxCommandBytes> buffer_{};
   std::size_t size_ = 0;

@@ -15,117 +15,119 @@ namespace {
 
 using Outcomes = std::vector<StepOutcome>;
 
-AdminAct MakeCreateAsset(const ActRequest& request, ParameterReader& reader,
-                         const ReferenceData& reference) {
+AdminAction MakeCreateAsset(const ActionRequest& request, ParameterReader& reader,
+                            const ReferenceData& reference) {
   const AssetInfo asset = ReadNewAsset(reader, reference);
   if (reader.failed()) {
     return {};
   }
-  AdminAct act = OneStep(request, AdminCommand::CreateAsset(asset, request.id), asset.name);
-  act.write_answer = [&reference, name = asset.name](JsonWriter& json, const Outcomes&) {
+  AdminAction action = OneStep(request, AdminCommand::CreateAsset(asset, request.id), asset.name);
+  action.write_response = [&reference, name = asset.name](JsonWriter& json, const Outcomes&) {
     if (const AssetInfo* const made = reference.FindAsset(name)) {
       WriteAssetMembers(json, *made);
     }
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeCreateSymbol(const ActRequest& request, ParameterReader& reader,
-                          const ReferenceData& reference) {
+AdminAction MakeCreateSymbol(const ActionRequest& request, ParameterReader& reader,
+                             const ReferenceData& reference) {
   const NewSymbol symbol = ReadNewSymbol(reader, reference);
   if (reader.failed()) {
     return {};
   }
-  AdminAct act = OneStep(request, AdminCommand::CreateSymbol(symbol, request.id), symbol.name);
-  act.write_answer = [&reference, name = symbol.name](JsonWriter& json, const Outcomes&) {
+  AdminAction action =
+      OneStep(request, AdminCommand::CreateSymbol(symbol, request.id), symbol.name);
+  action.write_response = [&reference, name = symbol.name](JsonWriter& json, const Outcomes&) {
     if (const SymbolInfo* const made = reference.FindSymbol(name)) {
       WriteSymbolMembers(json, *made);
     }
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeSymbolStatus(const ActRequest& request, ParameterReader& reader,
-                          const ReferenceData& reference) {
+AdminAction MakeSymbolStatus(const ActionRequest& request, ParameterReader& reader,
+                             const ReferenceData& reference) {
   const StatusRequest asked = ReadSymbolStatus(reader, reference);
   if (reader.failed()) {
     return {};
   }
-  AdminAct act;
+  AdminAction action;
   std::vector<std::string> names;
   for (const SymbolInfo* symbol : asked.symbols) {
-    act.steps.push_back({.command = AdminCommand::SetSymbolStatus(
-                             symbol->id, asked.status, StepId(request.id, act.steps.size())),
-                         .account = request.account});
+    action.steps.push_back({.command = AdminCommand::SetSymbolStatus(
+                                symbol->id, asked.status, StepId(request.id, action.steps.size())),
+                            .account = request.account});
     names.push_back(symbol->name);
   }
-  act.write_answer = [status = asked.status, names = std::move(names)](JsonWriter& json,
-                                                                       const Outcomes&) {
+  action.write_response = [status = asked.status, names = std::move(names)](JsonWriter& json,
+                                                                            const Outcomes&) {
     json.Field("status", AdminWordOf(status));
     json.ListField("symbols", names);
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeRules(const ActRequest& request, ParameterReader& reader, const RulesRequest& asked) {
+AdminAction MakeRules(const ActionRequest& request, ParameterReader& reader,
+                      const RulesRequest& asked) {
   if (reader.failed()) {
     return {};
   }
-  AdminAct act =
+  AdminAction action =
       OneStep(request, AdminCommand::SetSymbolRules(asked.symbol->id, asked.rules, request.id),
               asked.symbol->name);
-  act.rules_of = asked.symbol->id;
-  act.write_answer = [symbol = asked.symbol](JsonWriter& json, const Outcomes&) {
+  action.rules_of = asked.symbol->id;
+  action.write_response = [symbol = asked.symbol](JsonWriter& json, const Outcomes&) {
     WriteSymbolMembers(json, *symbol);
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeCreateAccount(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeCreateAccount(const ActionRequest& request, ParameterReader& reader) {
   const AccountId account = ReadAccountId(reader);
-  AdminAct act = OneStep(request, AdminCommand::CreateAccount(account, request.id),
-                         "account " + std::to_string(account.value()));
-  act.write_answer = [account](JsonWriter& json, const Outcomes&) {
+  AdminAction action = OneStep(request, AdminCommand::CreateAccount(account, request.id),
+                               "account " + std::to_string(account.value()));
+  action.write_response = [account](JsonWriter& json, const Outcomes&) {
     json.Field("accountId", account.value());
     json.Field("status", AdminWordOf(sbe::AccountStatus::ACTIVE));
   };
-  return act;
+  return action;
 }
 
 // A disabled account has no orders left: the cancel follows at once, and no order of the account
 // can come in between.
-AdminAct MakeAccountStatus(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeAccountStatus(const ActionRequest& request, ParameterReader& reader) {
   const AccountId account = ReadAccountId(reader);
   const auto status = ReadAccountStatus(reader);
-  AdminAct act = OneStep(request, AdminCommand::SetAccountStatus(account, status, request.id),
-                         "account " + std::to_string(account.value()));
+  AdminAction action = OneStep(request, AdminCommand::SetAccountStatus(account, status, request.id),
+                               "account " + std::to_string(account.value()));
   const bool cancels = status == sbe::AccountStatus::DISABLED;
   if (cancels) {
-    act.steps.push_back(
+    action.steps.push_back(
         {.command = AdminCommand::CancelAll(StepId(request.id, 1)), .account = account});
   }
-  act.write_answer = [account, status, cancels](JsonWriter& json, const Outcomes& outcomes) {
+  action.write_response = [account, status, cancels](JsonWriter& json, const Outcomes& outcomes) {
     json.Field("accountId", account.value());
     json.Field("status", AdminWordOf(status));
     if (cancels) {
       json.Field("cancelledOrders", outcomes.back().count);
     }
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeFundsMove(const ActRequest& request, ParameterReader& reader,
-                       const ReferenceData& reference) {
+AdminAction MakeFundsMove(const ActionRequest& request, ParameterReader& reader,
+                          const ReferenceData& reference) {
   const FundsMove move = ReadFundsMove(reader, reference);
   if (reader.failed()) {
     return {};
   }
-  AdminAct act = OneStep(request,
-                         request.endpoint == AdminEndpointId::kDeposit
-                             ? AdminCommand::Deposit(move, request.id)
-                             : AdminCommand::Withdraw(move, request.id),
-                         "account " + std::to_string(move.account.value()));
-  act.write_answer = [move, asset = *move.asset](JsonWriter& json, const Outcomes& outcomes) {
+  AdminAction action = OneStep(request,
+                               request.endpoint == AdminEndpointId::kDeposit
+                                   ? AdminCommand::Deposit(move, request.id)
+                                   : AdminCommand::Withdraw(move, request.id),
+                               "account " + std::to_string(move.account.value()));
+  action.write_response = [move, asset = *move.asset](JsonWriter& json, const Outcomes& outcomes) {
     const StepOutcome& outcome = outcomes.front();
     json.Field("accountId", move.account.value());
     json.Field("asset", asset.name);
@@ -138,20 +140,20 @@ AdminAct MakeFundsMove(const ActRequest& request, ParameterReader& reader,
       json.DecimalField("locked", outcome.balance->locked, asset.scale);
     }
   };
-  return act;
+  return action;
 }
 
 }  // namespace
 
-AdminAct OneStep(const ActRequest& request, const AdminCommand& command, std::string what) {
-  AdminAct act;
-  act.steps.push_back({.command = command, .account = request.account});
-  act.what = std::move(what);
-  return act;
+AdminAction OneStep(const ActionRequest& request, const AdminCommand& command, std::string what) {
+  AdminAction action;
+  action.steps.push_back({.command = command, .account = request.account});
+  action.what = std::move(what);
+  return action;
 }
 
-AdminAct MakeAct(const ActRequest& request, ParameterReader& reader,
-                 const ReferenceData& reference) {
+AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
+                       const ReferenceData& reference) {
   switch (request.endpoint) {
     case AdminEndpointId::kCreateAsset:
       return MakeCreateAsset(request, reader, reference);

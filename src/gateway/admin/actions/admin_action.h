@@ -39,40 +39,40 @@ struct StepOutcome {
     std::uint64_t next = 0;  // the number that the target expects next
     sbe::TransferState::Value state = sbe::TransferState::NONE;
   };
-  Transfer transfer;  // of the commands of transfers
-  MoveState move;     // of the commands that move symbols
+  Transfer transfer;    // of the commands of transfers
+  MigrationState move;  // of the commands that move symbols
 };
 
-struct ActStep {
+struct ActionStep {
   AdminCommand command;
   AccountId account;  // in whose name the command is sent
 };
 
-struct AdminAct {
-  std::vector<ActStep> steps;
+struct AdminAction {
+  std::vector<ActionStep> steps;
   SymbolId rules_of;  // the symbol whose rules the act replaces; none: it replaces no rules
   std::string what;   // what the act is about, for error texts: "BTCUSDT"
   // Writes the members of the answer. Called when no step was rejected.
-  std::function<void(JsonWriter& json, const std::vector<StepOutcome>& outcomes)> write_answer;
+  std::function<void(JsonWriter& json, const std::vector<StepOutcome>& outcomes)> write_response;
 };
 
-struct ActRequest {
+struct ActionRequest {
   AdminEndpointId endpoint;
   RequestId id;       // of the first command; the others have the next ids
   AccountId account;  // the operator's
 };
 
 // An act of one command, without its answer.
-[[nodiscard]] AdminAct OneStep(const ActRequest& request, const AdminCommand& command,
-                               std::string what);
+[[nodiscard]] AdminAction OneStep(const ActionRequest& request, const AdminCommand& command,
+                                  std::string what);
 
 // Requires an endpoint that is an act. `reference` outlives the act.
-[[nodiscard]] AdminAct MakeAct(const ActRequest& request, ParameterReader& reader,
-                               const ReferenceData& reference);
+[[nodiscard]] AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
+                                     const ReferenceData& reference);
 
 // The id of an act's step.
-[[nodiscard]] inline RequestId StepId(const RequestId& act, std::size_t step) {
-  return {.high = act.high, .low = act.low + step};
+[[nodiscard]] inline RequestId StepId(const RequestId& action, std::size_t step) {
+  return {.high = action.high, .low = action.low + step};
 }
 
 }  // namespace lockstep

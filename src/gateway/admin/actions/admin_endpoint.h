@@ -42,8 +42,8 @@ enum class AdminEndpointId : std::uint8_t {
 struct AdminEndpoint {
   AdminEndpointId id;
   HttpMethod method;
-  std::string_view path;  // "/admin/v1/symbol"
-  std::string_view act;   // its name in the audit log; empty: it only reads
+  std::string_view path;    // "/admin/v1/symbol"
+  std::string_view action;  // its name in the audit log; empty: it only reads
 };
 
 [[nodiscard]] std::span<const AdminEndpoint> AdminEndpoints();

@@ -95,7 +95,7 @@ std::optional<FeedRows> FeedsOf(std::string_view text) {
 
 }  // namespace
 
-AdminAct MakeContract(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeContract(const ActionRequest& request, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   ContractRequest contract;
   const bool is_new = symbol != nullptr && !symbol->perpetual;
@@ -130,24 +130,25 @@ AdminAct MakeContract(const ActRequest& request, ParameterReader& reader) {
   contract.symbol = symbol->id;
   contract.tiers = *tiers;
   contract.feeds = *feeds;
-  AdminAct act = OneStep(request, AdminCommand::SetContract(contract, request.id), symbol->name);
-  act.write_answer = [name = symbol->name](JsonWriter& json, const std::vector<StepOutcome>&) {
+  AdminAction action =
+      OneStep(request, AdminCommand::SetContract(contract, request.id), symbol->name);
+  action.write_response = [name = symbol->name](JsonWriter& json, const std::vector<StepOutcome>&) {
     json.Field("symbol", name);
     json.Field("contractType", "PERPETUAL");
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeDelisting(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeDelisting(const ActionRequest& request, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   if (reader.failed()) {
     return {};
   }
-  AdminAct act = OneStep(request, AdminCommand::Delist(symbol->id, request.id), symbol->name);
-  act.write_answer = [name = symbol->name](JsonWriter& json, const std::vector<StepOutcome>&) {
+  AdminAction action = OneStep(request, AdminCommand::Delist(symbol->id, request.id), symbol->name);
+  action.write_response = [name = symbol->name](JsonWriter& json, const std::vector<StepOutcome>&) {
     json.Field("symbol", name);
   };
-  return act;
+  return action;
 }
 
 }  // namespace lockstep

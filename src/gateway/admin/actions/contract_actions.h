@@ -5,7 +5,7 @@
 
 namespace lockstep {
 
-[[nodiscard]] AdminAct MakeContract(const ActRequest& request, ParameterReader& reader);
-[[nodiscard]] AdminAct MakeDelisting(const ActRequest& request, ParameterReader& reader);
+[[nodiscard]] AdminAction MakeContract(const ActionRequest& request, ParameterReader& reader);
+[[nodiscard]] AdminAction MakeDelisting(const ActionRequest& request, ParameterReader& reader);
 
 }  // namespace lockstep

@@ -18,7 +18,7 @@ namespace lockstep {
 namespace {
 
 // So that one act never fills the ring of commands.
-constexpr std::size_t kMostPartsAtOnce = 200;
+constexpr std::size_t kMaxPartsAtOnce = 200;
 constexpr std::size_t kPartDigits = 2 * kSymbolPartBytes;
 
 std::uint64_t ReadNumber(ParameterReader& reader, std::string_view name, bool is_needed) {
@@ -47,19 +47,19 @@ sbe::MoveStep::Value ReadStep(ParameterReader& reader) {
 
 // The state after the last command, with the first reason for which a part was refused.
 void WriteLast(JsonWriter& json, const std::vector<StepOutcome>& outcomes) {
-  MoveState state = outcomes.back().move;
+  MigrationState state = outcomes.back().move;
   for (const StepOutcome& outcome : outcomes) {
     if (!outcome.move.reason.empty() && outcome.move.reason != "NONE") {
       state.reason = outcome.move.reason;
       break;
     }
   }
-  WriteMoveState(json, state);
+  WriteMigrationState(json, state);
 }
 
 }  // namespace
 
-AdminAct MakeMoveStep(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeMoveStep(const ActionRequest& request, ParameterReader& reader) {
   const MoveStepRequest step{
       .symbol = static_cast<std::uint32_t>(ReadNumber(reader, "symbolId", true)),
       .number = ReadNumber(reader, "number", true),
@@ -70,38 +70,38 @@ AdminAct MakeMoveStep(const ActRequest& request, ParameterReader& reader) {
   if (!IsClusterName(step.cluster)) {
     reader.Fail(ErrorKind::kInvalidParameter, "cluster");
   }
-  AdminAct act;
-  act.steps.push_back(
+  AdminAction action;
+  action.steps.push_back(
       {.command = AdminCommand::MoveSymbol(step, request.id), .account = request.account});
-  act.what = "symbol " + std::to_string(step.symbol);
-  act.write_answer = WriteLast;
-  return act;
+  action.what = "symbol " + std::to_string(step.symbol);
+  action.write_response = WriteLast;
+  return action;
 }
 
-AdminAct MakeMoveImport(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeMoveImport(const ActionRequest& request, ParameterReader& reader) {
   const ImportRequest import{
       .symbol = static_cast<std::uint32_t>(ReadNumber(reader, "symbolId", true)),
       .number = ReadNumber(reader, "number", true),
       .copier = static_cast<std::uint32_t>(ReadNumber(reader, "copier", false))};
   std::string_view list = reader.Mandatory("list");
-  if (list.size() % kPartDigits != 0 || list.size() / kPartDigits > kMostPartsAtOnce) {
+  if (list.size() % kPartDigits != 0 || list.size() / kPartDigits > kMaxPartsAtOnce) {
     reader.Fail(ErrorKind::kInvalidParameter, "list");
     return {};
   }
-  AdminAct act;
+  AdminAction action;
   for (; !list.empty(); list.remove_prefix(kPartDigits)) {
     std::array<std::byte, kSymbolPartBytes> part{};
     if (!HexDecode(list.substr(0, kPartDigits), part)) {
       reader.Fail(ErrorKind::kInvalidParameter, "list");
       return {};
     }
-    const RequestId id = StepId(request.id, act.steps.size());
-    act.steps.push_back(
+    const RequestId id = StepId(request.id, action.steps.size());
+    action.steps.push_back(
         {.command = AdminCommand::ImportPart(import, part, id), .account = request.account});
   }
-  act.what = "symbol " + std::to_string(import.symbol);
-  act.write_answer = WriteLast;
-  return act;
+  action.what = "symbol " + std::to_string(import.symbol);
+  action.write_response = WriteLast;
+  return action;
 }
 
 }  // namespace lockstep

@@ -8,9 +8,9 @@
 namespace lockstep {
 
 // POST /admin/v1/moves/step: symbolId, number, step, cluster (the other one), parts and hash.
-[[nodiscard]] AdminAct MakeMoveStep(const ActRequest& request, ParameterReader& reader);
+[[nodiscard]] AdminAction MakeMoveStep(const ActionRequest& request, ParameterReader& reader);
 // POST /admin/v1/moves/import: symbolId, number, list (parts as hexadecimal text, one behind the
 // other), first (the number of the first of them; without it they are remembered requests).
-[[nodiscard]] AdminAct MakeMoveImport(const ActRequest& request, ParameterReader& reader);
+[[nodiscard]] AdminAction MakeMoveImport(const ActionRequest& request, ParameterReader& reader);
 
 }  // namespace lockstep

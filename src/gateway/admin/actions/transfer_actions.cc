@@ -18,7 +18,7 @@ namespace {
 using Outcomes = std::vector<StepOutcome>;
 
 // So that one act never fills the ring of commands.
-constexpr std::size_t kMostTransfers = 500;
+constexpr std::size_t kMaxTransfers = 500;
 
 std::string ReadCluster(ParameterReader& reader, std::string_view name) {
   std::string cluster(reader.Mandatory(name));
@@ -63,74 +63,76 @@ void WriteResults(JsonWriter& json, const std::vector<std::uint64_t>& numbers,
 
 }  // namespace
 
-AdminAct MakeTransfer(const ActRequest& request, ParameterReader& reader,
-                      const ReferenceData& reference) {
+AdminAction MakeTransfer(const ActionRequest& request, ParameterReader& reader,
+                         const ReferenceData& reference) {
   const AccountId account = ReadAccountId(reader);
   const AssetAmount money = ReadAssetAmount(reader, reference);
   const std::string to = ReadCluster(reader, "to");
   if (reader.failed()) {
     return {};
   }
-  AdminAct act;
-  act.steps.push_back(
+  AdminAction action;
+  action.steps.push_back(
       {.command = AdminCommand::TransferOut(*money.asset, money.amount, to, request.id),
        .account = account});
-  act.what = "account " + std::to_string(account.value());
-  act.write_answer = [account, to, amount = money.amount, asset = *money.asset](
-                         JsonWriter& json, const Outcomes& outcomes) {
+  action.what = "account " + std::to_string(account.value());
+  action.write_response = [account, to, amount = money.amount, asset = *money.asset](
+                              JsonWriter& json, const Outcomes& outcomes) {
     json.Field("accountId", account.value());
     json.Field("asset", asset.name);
     json.DecimalField("amount", amount, asset.scale);
     json.Field("to", to);
     json.Field("number", outcomes.front().transfer.number);
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeTransfersIn(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeTransfersIn(const ActionRequest& request, ParameterReader& reader) {
   const std::string source = ReadCluster(reader, "source");
   const auto settled = static_cast<std::uint64_t>(reader.Integer("settled").value_or(0));
   const auto list = ParseTransferList(reader.Mandatory("list"));
-  if (!list || list->transfers.size() > kMostTransfers) {
+  if (!list || list->transfers.size() > kMaxTransfers) {
     reader.Fail(ErrorKind::kInvalidJsonParameter, "list");
     return {};
   }
-  AdminAct act;
+  AdminAction action;
   std::vector<std::uint64_t> numbers;
   for (const ListedTransfer& transfer : list->transfers) {
-    act.steps.push_back({.command = AdminCommand::TransferIn(source, transfer, settled,
-                                                             StepId(request.id, numbers.size())),
-                         .account = request.account});
+    action.steps.push_back({.command = AdminCommand::TransferIn(source, transfer, settled,
+                                                                StepId(request.id, numbers.size())),
+                            .account = request.account});
     numbers.push_back(transfer.number);
   }
-  act.what = "transfers from " + source;
-  act.write_answer = [numbers = std::move(numbers)](JsonWriter& json, const Outcomes& outcomes) {
+  action.what = "transfers from " + source;
+  action.write_response = [numbers = std::move(numbers)](JsonWriter& json,
+                                                         const Outcomes& outcomes) {
     WriteResults(json, numbers, outcomes);
   };
-  return act;
+  return action;
 }
 
-AdminAct MakeTransfersEnd(const ActRequest& request, ParameterReader& reader) {
+AdminAction MakeTransfersEnd(const ActionRequest& request, ParameterReader& reader) {
   const std::string target = ReadCluster(reader, "target");
   std::vector<std::uint64_t> numbers = ReadNumbers(reader, "credited");
   const std::size_t credited = numbers.size();
   const std::vector<std::uint64_t> refused = ReadNumbers(reader, "refused");
   numbers.insert(numbers.end(), refused.begin(), refused.end());
-  if (numbers.size() > kMostTransfers) {
+  if (numbers.size() > kMaxTransfers) {
     reader.Fail(ErrorKind::kInvalidParameter, "credited");
     return {};
   }
-  AdminAct act;
+  AdminAction action;
   for (std::size_t i = 0; i < numbers.size(); ++i) {
-    act.steps.push_back({.command = AdminCommand::EndTransfer(target, numbers[i], i < credited,
-                                                              StepId(request.id, i)),
-                         .account = request.account});
+    action.steps.push_back({.command = AdminCommand::EndTransfer(target, numbers[i], i < credited,
+                                                                 StepId(request.id, i)),
+                            .account = request.account});
   }
-  act.what = "transfers to " + target;
-  act.write_answer = [numbers = std::move(numbers)](JsonWriter& json, const Outcomes& outcomes) {
+  action.what = "transfers to " + target;
+  action.write_response = [numbers = std::move(numbers)](JsonWriter& json,
+                                                         const Outcomes& outcomes) {
     WriteResults(json, numbers, outcomes);
   };
-  return act;
+  return action;
 }
 
 }  // namespace lockstep

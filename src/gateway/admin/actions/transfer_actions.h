@@ -9,13 +9,13 @@
 namespace lockstep {
 
 // POST /admin/v1/transfer: accountId, asset, amount, to (a cluster).
-[[nodiscard]] AdminAct MakeTransfer(const ActRequest& request, ParameterReader& reader,
-                                    const ReferenceData& reference);
+[[nodiscard]] AdminAction MakeTransfer(const ActionRequest& request, ParameterReader& reader,
+                                       const ReferenceData& reference);
 // POST /admin/v1/transfers/in: source (a cluster), settled (a number), list (a TransferList of the
 // source, as JSON).
-[[nodiscard]] AdminAct MakeTransfersIn(const ActRequest& request, ParameterReader& reader);
+[[nodiscard]] AdminAction MakeTransfersIn(const ActionRequest& request, ParameterReader& reader);
 // POST /admin/v1/transfers/end: target (a cluster), credited and refused (numbers, with commas
 // between them).
-[[nodiscard]] AdminAct MakeTransfersEnd(const ActRequest& request, ParameterReader& reader);
+[[nodiscard]] AdminAction MakeTransfersEnd(const ActionRequest& request, ParameterReader& reader);
 
 }  // namespace lockstep

@@ -18,18 +18,19 @@ template <class Codec>
 void PutTerms(const PlaceRequest& request, Codec& codec) {
   if (request.stop_price != 0 || request.trailing_delta != 0 || request.display_quantity != 0 ||
       request.peg != 0 || request.holding_side != sbe::HoldingSide::BOTH || request.reduce_only) {
-    const OrderTerms terms{.stop_price = request.stop_price,
-                           .working_ns = 0,
-                           .trailing_ns = 0,
-                           .trailing_delta = request.trailing_delta,
-                           .peg = request.peg,
-                           .reserved = {},
-                           .list_id = 0,
-                           .display_quantity = request.display_quantity,
-                           .named_price = 0,
-                           .holding_side = static_cast<std::uint8_t>(request.holding_side),
-                           .reduce_only = request.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
-                           .on_mark = request.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
+    const OrderAttributes terms{
+        .stop_price = request.stop_price,
+        .working_ns = 0,
+        .trailing_ns = 0,
+        .trailing_delta = request.trailing_delta,
+        .peg = request.peg,
+        .reserved = {},
+        .list_id = 0,
+        .display_quantity = request.display_quantity,
+        .named_price = 0,
+        .holding_side = static_cast<std::uint8_t>(request.holding_side),
+        .reduce_only = request.reduce_only ? std::uint8_t{1} : std::uint8_t{0},
+        .on_mark = request.on_mark ? std::uint8_t{1} : std::uint8_t{0}};
     codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
   }
 }
@@ -194,7 +195,7 @@ CommandBytes CommandBytes::PostPrice(const PriceRequest& request, const RequestI
   return command;
 }
 
-CommandBytes CommandBytes::ChangeHolding(const HoldingRequest& request, const RequestId& id) {
+CommandBytes CommandBytes::ChangeHolding(const PositionRequest& request, const RequestId& id) {
   CommandBytes command;
   auto codec = command.Begin<sbe::ChangeHolding>(id);
   codec.value(request.value).symbol(request.symbol.value()).change(request.change);

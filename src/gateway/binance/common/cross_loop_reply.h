@@ -11,22 +11,22 @@
 
 namespace lockstep {
 
-class DistantReply final : public ApiReply {
+class CrossLoopReply final : public ApiReply {
  public:
   // `loop`: that of `reply`. Outlives this.
-  DistantReply(std::shared_ptr<ApiReply> reply, IoThread& loop)
+  CrossLoopReply(std::shared_ptr<ApiReply> reply, IoThread& loop)
       : reply_(std::move(reply)), loop_(loop) {}
-  ~DistantReply() override {
+  ~CrossLoopReply() override {
     if (reply_ != nullptr) {
       loop_.Post([reply = std::move(reply_)] {});
     }
   }
-  DistantReply(const DistantReply&) = delete;
-  DistantReply& operator=(const DistantReply&) = delete;
+  CrossLoopReply(const CrossLoopReply&) = delete;
+  CrossLoopReply& operator=(const CrossLoopReply&) = delete;
 
-  void Send(ApiAnswer answer) override {
-    loop_.Post([reply = std::move(reply_), answer = std::move(answer)]() mutable {
-      reply->Send(std::move(answer));
+  void Send(ApiResponse response) override {
+    loop_.Post([reply = std::move(reply_), response = std::move(response)]() mutable {
+      reply->Send(std::move(response));
     });
   }
 

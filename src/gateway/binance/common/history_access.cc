@@ -11,7 +11,7 @@ namespace lockstep {
 namespace {
 
 // One command cannot fill an order against more makers than this.
-constexpr std::size_t kMostFills = std::size_t{1} << 21U;
+constexpr std::size_t kMaxFills = std::size_t{1} << 21U;
 
 bool IsOpen(sbe::OrderStatus::Value status) {
   return status == sbe::OrderStatus::NEW || status == sbe::OrderStatus::PARTIALLY_FILLED;
@@ -35,7 +35,7 @@ void RebuildPlaced(const HistoryView& view, AccountId account, SymbolId symbol,
   }
   HistoryRange all;
   all.from_id = 0;
-  all.limit = kMostFills;
+  all.limit = kMaxFills;
   for (const StoredFill& fill : view.Fills(account, symbol, replayed.order_id, all)) {
     if (fill.position == replayed.first_position &&
         fill.command_index == replayed.first_command_index) {

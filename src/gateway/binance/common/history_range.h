@@ -15,12 +15,12 @@ namespace lockstep {
 
 // Rows of a list, by default and at most.
 inline constexpr std::uint32_t kDefaultRows = 500;
-inline constexpr std::uint32_t kMostRows = 1'000;
+inline constexpr std::uint32_t kMaxRows = 1'000;
 
 struct RangeParameters {
   std::string_view from_id_name;  // empty: the list has no such parameter
   std::uint32_t if_not_sent = kDefaultRows;
-  std::uint32_t most = kMostRows;
+  std::uint32_t most = kMaxRows;
 };
 
 // kInvalidParameter when endTime is before startTime.

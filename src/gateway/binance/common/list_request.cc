@@ -39,7 +39,7 @@ struct Common {
   sbe::Side::Value side;
   std::int64_t quantity;
   sbe::SelfTradePrevention::Value self_trade_prevention;
-  ResponseType response;
+  ResponseType response_type;
 };
 
 PegNames PegNamesOf(const Names& names) {
@@ -60,7 +60,7 @@ PlaceRequest ReadOrder(ParameterReader& reader, const Names& names, const Common
   request.side = common.side;
   request.quantity = common.quantity;
   request.self_trade_prevention = common.self_trade_prevention;
-  request.response = common.response;
+  request.response_type = common.response_type;
   request.type = ReadWord(reader, names("Type"), &ParseOrderType, ErrorKind::kInvalidOrderType);
   if (reader.failed()) {
     return request;
@@ -139,7 +139,7 @@ std::vector<PlaceRequest> ReadOldPair(ParameterReader& reader, const Common& com
   limit.side = common.side;
   limit.quantity = common.quantity;
   limit.self_trade_prevention = common.self_trade_prevention;
-  limit.response = common.response;
+  limit.response_type = common.response_type;
   PlaceRequest stop = limit;
   const int scale = common.symbol->price_scale;
   limit.type = Type::LIMIT_MAKER;
@@ -184,12 +184,12 @@ PlaceListRequest ReadPlaceList(ParameterReader& reader, ListKind kind, const Req
     return request;
   }
   request.client_id = ReadOrMakeId(reader, "listClientOrderId", id, kListSalt);
-  request.response = ReadResponseType(reader, ResponseType::kResult);
+  request.response_type = ReadResponseType(reader, ResponseType::kResult);
   Common common{.symbol = request.symbol,
                 .side = sbe::Side::NONE,
                 .quantity = 0,
                 .self_trade_prevention = ReadSelfTradePrevention(reader),
-                .response = request.response};
+                .response_type = request.response_type};
   const auto read_quantity = [&](std::string_view name) {
     return ReadAmount(reader, name, request.symbol->quantity_scale, kLotSize);
   };

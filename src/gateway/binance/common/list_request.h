@@ -28,7 +28,7 @@ struct PlaceListRequest {
   std::optional<PlaceRequest> working;  // the others come in when it is filled
   std::vector<PlaceRequest> legs;       // of two, the first is the stop
   std::string client_id;                // of the list
-  ResponseType response = ResponseType::kResult;
+  ResponseType response_type = ResponseType::kResult;
 };
 
 // A list, named by either id or by both.

@@ -32,7 +32,7 @@ sbe::SelfTradePrevention::Value ReadSelfTradePrevention(ParameterReader& reader)
   }
   const auto value = ParseSelfTradePrevention(*mode);
   if (!value ||
-      (*value == sbe::SelfTradePrevention::TRANSFER && reader.rules() < kRulesOfAccountTerms)) {
+      (*value == sbe::SelfTradePrevention::TRANSFER && reader.rules() < kRulesOfAccountProfiles)) {
     reader.Fail(ErrorKind::kInvalidParameter, "selfTradePreventionMode");
   }
   return value.value_or(sbe::SelfTradePrevention::NONE);
@@ -60,7 +60,7 @@ std::uint32_t ReadTrailingDelta(ParameterReader& reader, std::string_view name) 
   if (!delta) {
     return 0;
   }
-  if (*delta < kLeastTrailingDelta || *delta > kMostTrailingDelta) {
+  if (*delta < kMinTrailingDelta || *delta > kMaxTrailingDelta) {
     reader.Fail(ErrorKind::kFilterFailure, "TRAILING_DELTA");
     return 0;
   }
@@ -132,7 +132,7 @@ std::uint8_t ReadPeg(ParameterReader& reader, const PegNames& names, const Place
     reader.Fail(ErrorKind::kInvalidPegOffsetType);
   } else if (type.has_value() != offset.has_value()) {
     reader.Fail(ErrorKind::kMandatoryParameter, type ? names.offset_value : names.offset_type);
-  } else if (offset && (*offset < 1 || *offset > Peg::kMostOffset)) {
+  } else if (offset && (*offset < 1 || *offset > Peg::kMaxOffset)) {
     reader.Fail(ErrorKind::kInvalidParameter, names.offset_value);
   } else if (offset) {
     peg.offset = static_cast<std::uint8_t>(*offset);

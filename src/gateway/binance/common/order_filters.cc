@@ -75,7 +75,7 @@ Reason::Value FirstFailure(const PlaceRequest& request) {
     return Reason::INVALID_DISPLAY_QUANTITY;
   }
   if (request.display_quantity != 0 &&
-      (request.quantity - 1) / request.display_quantity >= kMostParts) {
+      (request.quantity - 1) / request.display_quantity >= kMaxParts) {
     return Reason::TOO_MANY_PARTS;
   }
   return Reason::NONE;

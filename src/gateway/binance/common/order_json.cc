@@ -124,20 +124,20 @@ void WriteFills(JsonWriter& json, const SymbolInfo& symbol, std::span<const Stor
 }  // namespace
 
 void WritePlaced(JsonWriter& json, const StoredOrder& order, std::span<const StoredFill> fills,
-                 const ReferenceData& reference, ResponseType response) {
+                 const ReferenceData& reference, ResponseType response_type) {
   const SymbolInfo& symbol = SymbolOf(reference, order.symbol);
   json.BeginObject();
   WriteIds(json, symbol, order);
   json.Field("clientOrderId", order.client_order_id);
   json.TimeField("transactTime", order.created_ns);
-  if (response != ResponseType::kAck) {
+  if (response_type != ResponseType::kAck) {
     WriteAmounts(json, symbol, order);
     json.DecimalField("origQuoteOrderQty", order.quote_quantity, symbol.quote.scale);
     json.DecimalField("cummulativeQuoteQty", order.cumulative_quote, symbol.quote.scale);
     WriteKind(json, order);
     WriteTerms(json, symbol, order);
     WriteWorkingTime(json, order);
-    if (response == ResponseType::kFull) {
+    if (response_type == ResponseType::kFull) {
       WriteFills(json, symbol, fills, reference);
     }
     WritePrevention(json, order);

@@ -15,7 +15,7 @@ namespace lockstep {
 
 // The answer to a new order: ACK, RESULT or FULL.
 void WritePlaced(JsonWriter& json, const StoredOrder& order, std::span<const StoredFill> fills,
-                 const ReferenceData& reference, ResponseType response);
+                 const ReferenceData& reference, ResponseType response_type);
 
 // The answer to a cancel. `cancel_id` is the cancel's own client order id.
 void WriteCancelled(JsonWriter& json, const StoredOrder& order, std::string_view cancel_id,

@@ -16,24 +16,24 @@
 
 namespace lockstep {
 
-class CountedOrder {
+class OrderQuotaGuard {
  public:
   // RateLimits::TakeOrder has already counted the order.
-  CountedOrder(GatewayState& state, const ApiCall& call)
+  OrderQuotaGuard(GatewayState& state, const ApiCall& call)
       : state_(state), account_(call.identity.account), taken_ns_(call.received_ns) {}
-  ~CountedOrder() {
+  ~OrderQuotaGuard() {
     if (!was_placed_) {
       state_.limits.GiveBackOrder(account_, taken_ns_, state_.clock.WallNs());
     }
   }
-  CountedOrder(const CountedOrder&) = delete;
-  CountedOrder& operator=(const CountedOrder&) = delete;
+  OrderQuotaGuard(const OrderQuotaGuard&) = delete;
+  OrderQuotaGuard& operator=(const OrderQuotaGuard&) = delete;
 
   // Whether the engine placed the order. If so, adds the account's current counts to the answer.
-  void Settle(bool was_placed, ApiAnswer& answer) {
+  void Settle(bool was_placed, ApiResponse& response) {
     was_placed_ = was_placed;
     if (was_placed) {
-      answer.order_counts = state_.limits.Orders(account_, state_.clock.WallNs());
+      response.order_counts = state_.limits.Orders(account_, state_.clock.WallNs());
     }
   }
 

@@ -96,7 +96,7 @@ PlaceRequest ReadPlaceOf(ParameterReader& reader, const SymbolInfo* symbol, cons
   ReadQuantities(reader, request);
   request.client_order_id = ReadOrMakeId(reader, "newClientOrderId", id, 0);
   request.self_trade_prevention = ReadSelfTradePrevention(reader);
-  request.response =
+  request.response_type =
       ReadResponseType(reader, request.type >= sbe::OrderType::LIMIT_MAKER ? ResponseType::kAck
                                                                            : ResponseType::kFull);
   request.display_quantity = ReadDisplayQuantity(reader, "icebergQty", request);

@@ -48,7 +48,7 @@ struct PlaceRequest {
   bool reduce_only = false;
   bool on_mark = false;
   std::string client_order_id;
-  ResponseType response = ResponseType::kFull;
+  ResponseType response_type = ResponseType::kFull;
 };
 
 // An order, named by either id or by both.
@@ -107,7 +107,7 @@ struct TransferRequest {
 };
 
 // A change of how the account holds perpetual contracts; see ChangeHolding in the schema.
-struct HoldingRequest {
+struct PositionRequest {
   SymbolId symbol;
   sbe::HoldingChange::Value change = sbe::HoldingChange::NONE;
   std::int64_t value = 0;
@@ -149,7 +149,7 @@ class CommandBytes {
   static CommandBytes CancelList(const CancelListRequest& request, const RequestId& id);
   static CommandBytes TransferOut(const TransferRequest& request, const RequestId& id);
   static CommandBytes PostPrice(const PriceRequest& request, const RequestId& id);
-  static CommandBytes ChangeHolding(const HoldingRequest& request, const RequestId& id);
+  static CommandBytes ChangeHolding(const PositionRequest& request, const RequestId& id);
   // Of the whole account, so not for kOrder.
   static CommandBytes Query(QueryKind kind, const RequestId& id, std::string_view name = {});
   static CommandBytes QueryMove(const MoveQuery& query, const RequestId& id);

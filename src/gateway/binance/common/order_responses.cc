@@ -15,21 +15,21 @@ namespace {
 
 using Reason = sbe::RejectReason;
 
-constexpr std::size_t kUsualAnswerBytes = 768;
+constexpr std::size_t kUsualResponseBytes = 768;
 
-bool IsOk(const ApiAnswer& answer) { return answer.status == 200; }
+bool IsOk(const ApiResponse& response) { return response.status == 200; }
 
 bool IsAboutTheCancelledOrder(Reason::Value reason) {
   return reason == Reason::UNKNOWN_ORDER || reason == Reason::ORDER_ID_MISMATCH;
 }
 
-ApiAnswer Refused(Reason::Value reason, RefusedAction action) {
+ApiResponse Refused(Reason::Value reason, RefusedAction action) {
   return AnswerOf(MakeError(reason, action));
 }
 
 // For a request that was executed in an earlier life of the process, if too little of its outcome
 // is left.
-ApiAnswer Unexpected() { return AnswerOf(MakeError(ErrorKind::kUnexpectedResponse)); }
+ApiResponse Unexpected() { return AnswerOf(MakeError(ErrorKind::kUnexpectedResponse)); }
 
 // Whether history lacks one half of a cancelReplace that was executed.
 bool IsIncomplete(const CommandOutcome& outcome) {
@@ -42,20 +42,20 @@ bool IsIncomplete(const CommandOutcome& outcome) {
   return lacks_cancel || (replayed.reason == Reason::NONE && !outcome.placed);
 }
 
-ApiAnswer WithRoom() {
-  ApiAnswer answer;
-  answer.body.reserve(kUsualAnswerBytes);
-  return answer;
+ApiResponse WithRoom() {
+  ApiResponse response;
+  response.body.reserve(kUsualResponseBytes);
+  return response;
 }
 
-std::string_view ResultWord(const ApiAnswer* answer) {
-  if (answer == nullptr) {
+std::string_view ResultWord(const ApiResponse* response) {
+  if (response == nullptr) {
     return "NOT_ATTEMPTED";
   }
-  return IsOk(*answer) ? "SUCCESS" : "FAILURE";
+  return IsOk(*response) ? "SUCCESS" : "FAILURE";
 }
 
-void WriteHalves(JsonWriter& json, const ApiAnswer& cancel, const ApiAnswer* place) {
+void WriteHalves(JsonWriter& json, const ApiResponse& cancel, const ApiResponse* place) {
   json.BeginObject();
   json.Field("cancelResult", ResultWord(&cancel));
   json.Field("newOrderResult", ResultWord(place));
@@ -77,16 +77,16 @@ const StoredOrder& NamedBy(const OrderName& name, const std::vector<StoredOrder>
 
 }  // namespace
 
-ApiAnswer AskingForFunds(const AnswerStyle& style, const MissingFunds& missing) {
-  ApiAnswer answer = AnswerOf(MakeError(ErrorKind::kFundsElsewhere));
+ApiResponse AskingForFunds(const ResponseStyle& style, const MissingFunds& missing) {
+  ApiResponse response = AnswerOf(MakeError(ErrorKind::kFundsElsewhere));
   const AssetInfo* const asset = style.reference.FindAsset(missing.asset);
-  answer.details = R"("missing":{"asset":")" + (asset == nullptr ? std::string() : asset->name) +
-                   R"(","units":)" + std::to_string(missing.units) + "}";
-  return answer;
+  response.details = R"("missing":{"asset":")" + (asset == nullptr ? std::string() : asset->name) +
+                     R"(","units":)" + std::to_string(missing.units) + "}";
+  return response;
 }
 
-ApiAnswer AnswerPlace(const AnswerStyle& style, const PlaceRequest& request,
-                      const CommandOutcome& outcome) {
+ApiResponse AnswerPlace(const ResponseStyle& style, const PlaceRequest& request,
+                        const CommandOutcome& outcome) {
   if (outcome.missing) {
     return AskingForFunds(style, *outcome.missing);
   }
@@ -94,11 +94,11 @@ ApiAnswer AnswerPlace(const AnswerStyle& style, const PlaceRequest& request,
     return outcome.WasRejected() ? Refused(outcome.rejects.back(), RefusedAction::kPlace)
                                  : Unexpected();
   }
-  ApiAnswer answer = WithRoom();
-  JsonWriter json(answer.body, style.microseconds);
+  ApiResponse response = WithRoom();
+  JsonWriter json(response.body, style.microseconds);
   if (!outcome.replayed) {
-    WritePlaced(json, *outcome.placed, outcome.fills, style.reference, request.response);
-    return answer;
+    WritePlaced(json, *outcome.placed, outcome.fills, style.reference, request.response_type);
+    return response;
   }
   // History shows the order as it is now. It may have been amended since.
   StoredOrder order = *outcome.placed;
@@ -106,34 +106,34 @@ ApiAnswer AnswerPlace(const AnswerStyle& style, const PlaceRequest& request,
   if (request.quantity != 0) {
     order.quantity = request.quantity;
   }
-  WritePlaced(json, order, outcome.fills, style.reference, request.response);
-  return answer;
+  WritePlaced(json, order, outcome.fills, style.reference, request.response_type);
+  return response;
 }
 
-ApiAnswer AnswerCancel(const AnswerStyle& style, const CancelRequest& request,
-                       const CommandOutcome& outcome) {
+ApiResponse AnswerCancel(const ResponseStyle& style, const CancelRequest& request,
+                         const CommandOutcome& outcome) {
   if (outcome.cancelled.empty()) {
     return outcome.WasRejected() ? Refused(outcome.rejects.front(), RefusedAction::kCancel)
                                  : Unexpected();
   }
-  ApiAnswer answer = WithRoom();
-  JsonWriter json(answer.body, style.microseconds);
+  ApiResponse response = WithRoom();
+  JsonWriter json(response.body, style.microseconds);
   WriteCancelled(json, NamedBy(request.order, outcome.cancelled), request.client_order_id,
                  style.reference);
-  return answer;
+  return response;
 }
 
-ApiAnswer AnswerCancelAllAfter(std::int64_t countdown_ms, const CommandOutcome& outcome) {
+ApiResponse AnswerCancelAllAfter(std::int64_t countdown_ms, const CommandOutcome& outcome) {
   if (outcome.WasRejected()) {
     return Refused(outcome.rejects.front(), RefusedAction::kCancel);
   }
-  ApiAnswer answer = WithRoom();
-  answer.body = R"({"countdownTime":")" + std::to_string(countdown_ms) + "\"}";
-  return answer;
+  ApiResponse response = WithRoom();
+  response.body = R"({"countdownTime":")" + std::to_string(countdown_ms) + "\"}";
+  return response;
 }
 
-ApiAnswer AnswerCancelAll(const AnswerStyle& style, const RequestId& id,
-                          const CommandOutcome& outcome) {
+ApiResponse AnswerCancelAll(const ResponseStyle& style, const RequestId& id,
+                            const CommandOutcome& outcome) {
   if (outcome.WasRejected()) {
     return Refused(outcome.rejects.front(), RefusedAction::kCancel);
   }
@@ -144,8 +144,8 @@ ApiAnswer AnswerCancelAll(const AnswerStyle& style, const RequestId& id,
   if (outcome.cancelled.empty()) {
     return Refused(Reason::NO_OPEN_ORDERS, RefusedAction::kCancel);
   }
-  ApiAnswer answer = WithRoom();
-  JsonWriter json(answer.body, style.microseconds);
+  ApiResponse response = WithRoom();
+  JsonWriter json(response.body, style.microseconds);
   const auto write = [&](const StoredOrder& order) {
     WriteCancelled(json, order, MakeClientOrderId(id, order.order_id.value()), style.reference);
   };
@@ -165,10 +165,10 @@ ApiAnswer AnswerCancelAll(const AnswerStyle& style, const RequestId& id,
     });
   }
   json.EndArray();
-  return answer;
+  return response;
 }
 
-ApiAnswer AnswerAmend(const AnswerStyle& style, const CommandOutcome& outcome) {
+ApiResponse AnswerAmend(const ResponseStyle& style, const CommandOutcome& outcome) {
   if (!outcome.amended) {
     return outcome.WasRejected() ? Refused(outcome.rejects.front(), RefusedAction::kAmend)
                                  : Unexpected();
@@ -176,14 +176,14 @@ ApiAnswer AnswerAmend(const AnswerStyle& style, const CommandOutcome& outcome) {
   const StoredOrder& order = *outcome.amended;
   const std::string_view old_id =
       order.cancel_client_order_id.empty() ? order.client_order_id : order.cancel_client_order_id;
-  ApiAnswer answer = WithRoom();
-  JsonWriter json(answer.body, style.microseconds);
+  ApiResponse response = WithRoom();
+  JsonWriter json(response.body, style.microseconds);
   WriteAmended(json, order, outcome.execution_id, old_id, style.reference);
-  return answer;
+  return response;
 }
 
-ApiAnswer AnswerCancelReplace(const AnswerStyle& style, const CancelReplaceRequest& request,
-                              const CommandOutcome& outcome) {
+ApiResponse AnswerCancelReplace(const ResponseStyle& style, const CancelReplaceRequest& request,
+                                const CommandOutcome& outcome) {
   const bool cancelled = !outcome.cancelled.empty();
   if ((!cancelled && !outcome.WasRejected()) || IsIncomplete(outcome)) {
     return Unexpected();
@@ -192,24 +192,24 @@ ApiAnswer AnswerCancelReplace(const AnswerStyle& style, const CancelReplaceReque
     // Refused before either half was attempted.
     return Refused(outcome.rejects.front(), RefusedAction::kPlace);
   }
-  const ApiAnswer cancel = cancelled ? AnswerCancel(style, request.cancel, outcome)
-                                     : Refused(outcome.rejects.front(), RefusedAction::kCancel);
+  const ApiResponse cancel = cancelled ? AnswerCancel(style, request.cancel, outcome)
+                                       : Refused(outcome.rejects.front(), RefusedAction::kCancel);
   const bool attempted = cancelled || outcome.placed || outcome.rejects.size() > 1;
   if (!attempted) {
     return CombineHalves(cancel, nullptr);
   }
-  const ApiAnswer place = AnswerPlace(style, request.place, outcome);
+  const ApiResponse place = AnswerPlace(style, request.place, outcome);
   return CombineHalves(cancel, &place);
 }
 
-ApiAnswer AnswerPlaceList(const AnswerStyle& style, const CommandOutcome& outcome,
-                          ResponseType response) {
+ApiResponse AnswerPlaceList(const ResponseStyle& style, const CommandOutcome& outcome,
+                            ResponseType response_type) {
   if (!outcome.list) {
     return outcome.WasRejected() ? Refused(outcome.rejects.back(), RefusedAction::kPlace)
                                  : Unexpected();
   }
-  ApiAnswer answer = WithRoom();
-  JsonWriter json(answer.body, style.microseconds);
+  ApiResponse response = WithRoom();
+  JsonWriter json(response.body, style.microseconds);
   WriteOrderList(json, *outcome.list, style.reference, [&] {
     for (const StoredOrder& order : outcome.listed) {
       if (order.list_id != outcome.list->list_id) {
@@ -217,20 +217,20 @@ ApiAnswer AnswerPlaceList(const AnswerStyle& style, const CommandOutcome& outcom
       }
       const bool has_fills = outcome.placed && outcome.placed->order_id == order.order_id;
       WritePlaced(json, order, has_fills ? std::span(outcome.fills) : std::span<const StoredFill>(),
-                  style.reference, response);
+                  style.reference, response_type);
     }
   });
-  return answer;
+  return response;
 }
 
-ApiAnswer AnswerCancelList(const AnswerStyle& style, const CancelListRequest& request,
-                           const CommandOutcome& outcome) {
+ApiResponse AnswerCancelList(const ResponseStyle& style, const CancelListRequest& request,
+                             const CommandOutcome& outcome) {
   if (!outcome.list) {
     return outcome.WasRejected() ? Refused(outcome.rejects.front(), RefusedAction::kCancel)
                                  : Unexpected();
   }
-  ApiAnswer answer = WithRoom();
-  JsonWriter json(answer.body, style.microseconds);
+  ApiResponse response = WithRoom();
+  JsonWriter json(response.body, style.microseconds);
   WriteOrderList(json, *outcome.list, style.reference, [&] {
     for (const StoredOrder& order : outcome.listed) {
       if (order.list_id == outcome.list->list_id) {
@@ -238,27 +238,27 @@ ApiAnswer AnswerCancelList(const AnswerStyle& style, const CancelListRequest& re
       }
     }
   });
-  return answer;
+  return response;
 }
 
-ApiAnswer CombineHalves(const ApiAnswer& cancel, const ApiAnswer* place) {
-  ApiAnswer answer = WithRoom();
-  JsonWriter json(answer.body);
+ApiResponse CombineHalves(const ApiResponse& cancel, const ApiResponse* place) {
+  ApiResponse response = WithRoom();
+  JsonWriter json(response.body);
   const bool placed = place != nullptr && IsOk(*place);
   if (IsOk(cancel) && placed) {
     WriteHalves(json, cancel, place);
-    return answer;
+    return response;
   }
   const ApiError error = MakeError(IsOk(cancel) || placed ? ErrorKind::kCancelReplacePartly
                                                           : ErrorKind::kCancelReplaceFailed);
-  answer.status = error.status;
+  response.status = error.status;
   json.BeginObject();
   json.Field("code", error.code);
   json.Field("msg", error.message);
   json.Key("data");
   WriteHalves(json, cancel, place);
   json.EndObject();
-  return answer;
+  return response;
 }
 
 }  // namespace lockstep

@@ -15,33 +15,34 @@
 namespace lockstep {
 
 // How answers are written for this client.
-struct AnswerStyle {
+struct ResponseStyle {
   const ReferenceData& reference;
   bool microseconds = false;
 };
 
 // For an edge, which sends the request again when it has fetched the money.
-[[nodiscard]] ApiAnswer AskingForFunds(const AnswerStyle& style, const MissingFunds& missing);
-[[nodiscard]] ApiAnswer AnswerPlace(const AnswerStyle& style, const PlaceRequest& request,
-                                    const CommandOutcome& outcome);
-[[nodiscard]] ApiAnswer AnswerCancel(const AnswerStyle& style, const CancelRequest& request,
-                                     const CommandOutcome& outcome);
-[[nodiscard]] ApiAnswer AnswerCancelAllAfter(std::int64_t countdown_ms,
-                                             const CommandOutcome& outcome);
-[[nodiscard]] ApiAnswer AnswerCancelAll(const AnswerStyle& style, const RequestId& id,
-                                        const CommandOutcome& outcome);
-[[nodiscard]] ApiAnswer AnswerAmend(const AnswerStyle& style, const CommandOutcome& outcome);
-[[nodiscard]] ApiAnswer AnswerCancelReplace(const AnswerStyle& style,
-                                            const CancelReplaceRequest& request,
-                                            const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse AskingForFunds(const ResponseStyle& style, const MissingFunds& missing);
+[[nodiscard]] ApiResponse AnswerPlace(const ResponseStyle& style, const PlaceRequest& request,
+                                      const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse AnswerCancel(const ResponseStyle& style, const CancelRequest& request,
+                                       const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse AnswerCancelAllAfter(std::int64_t countdown_ms,
+                                               const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse AnswerCancelAll(const ResponseStyle& style, const RequestId& id,
+                                          const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse AnswerAmend(const ResponseStyle& style, const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse AnswerCancelReplace(const ResponseStyle& style,
+                                              const CancelReplaceRequest& request,
+                                              const CommandOutcome& outcome);
 
 // `response`: as the request has chosen.
-[[nodiscard]] ApiAnswer AnswerPlaceList(const AnswerStyle& style, const CommandOutcome& outcome,
-                                        ResponseType response);
-[[nodiscard]] ApiAnswer AnswerCancelList(const AnswerStyle& style, const CancelListRequest& request,
-                                         const CommandOutcome& outcome);
+[[nodiscard]] ApiResponse AnswerPlaceList(const ResponseStyle& style, const CommandOutcome& outcome,
+                                          ResponseType response_type);
+[[nodiscard]] ApiResponse AnswerCancelList(const ResponseStyle& style,
+                                           const CancelListRequest& request,
+                                           const CommandOutcome& outcome);
 
 // Combines both halves of a cancelReplace into its answer. `place` null: it was not attempted.
-[[nodiscard]] ApiAnswer CombineHalves(const ApiAnswer& cancel, const ApiAnswer* place);
+[[nodiscard]] ApiResponse CombineHalves(const ApiResponse& cancel, const ApiResponse* place);
 
 }  // namespace lockstep

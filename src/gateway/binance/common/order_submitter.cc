@@ -13,14 +13,15 @@ namespace lockstep {
 namespace {
 
 // As for a change of leader: some clients give up after 1 s.
-constexpr std::int64_t kHoldMovingNs = 800'000'000;
+constexpr std::int64_t kHoldMigratingNs = 800'000'000;
 
 }  // namespace
 
-OrderDesk::OrderDesk(SessionId session, const OrderDeskLimits& limits, IngressAdapter& ingress,
-                     EgressPublisher& egress, OutcomeRebuilder& rebuilder, const Clock& clock,
-                     GatewayCounters& counters, CommandsInFlight& in_flight, LeaderGate& gate,
-                     SymbolGate& symbol_gate)
+OrderSubmitter::OrderSubmitter(SessionId session, const OrderSubmitterLimits& limits,
+                               IngressAdapter& ingress, EgressPublisher& egress,
+                               OutcomeRebuilder& rebuilder, const Clock& clock,
+                               GatewayCounters& counters, CommandsInFlight& in_flight,
+                               LeaderRouter& gate, SymbolRouter& symbol_router)
     : session_(session),
       limits_(limits),
       ingress_(ingress),
@@ -29,15 +30,15 @@ OrderDesk::OrderDesk(SessionId session, const OrderDeskLimits& limits, IngressAd
       counters_(counters),
       in_flight_(in_flight),
       gate_(gate),
-      symbol_gate_(symbol_gate),
+      symbol_router_(symbol_router),
       clock_(clock),
-      orders_(in_flight, *this, limits.answer_bytes, clock) {
+      orders_(in_flight, *this, limits.response_bytes, clock) {
   egress_.Register(session_, *this);
 }
 
-OrderDesk::~OrderDesk() { egress_.Remove(session_); }
+OrderSubmitter::~OrderSubmitter() { egress_.Remove(session_); }
 
-void OrderDesk::Expect(std::string_view signature) const {
+void OrderSubmitter::Expect(std::string_view signature) const {
   RequestId id;
   const auto start = std::as_writable_bytes(std::span(&id.high, 1));
   if (HexDecode(signature.substr(0, 2 * start.size()), start)) {
@@ -45,8 +46,8 @@ void OrderDesk::Expect(std::string_view signature) const {
   }
 }
 
-bool OrderDesk::Submit(const ApiCall& call, SymbolId symbol, CommandBytes command,
-                       AnswerMaker make_answer) {
+bool OrderSubmitter::Submit(const ApiCall& call, SymbolId symbol, CommandBytes command,
+                            ResponseBuilder build_response) {
   if (refusal_) {
     call.Refuse(MakeError(*refusal_));
     return false;
@@ -63,7 +64,7 @@ bool OrderDesk::Submit(const ApiCall& call, SymbolId symbol, CommandBytes comman
     case CommandsInFlight::Written::kYes:
       break;
     case CommandsInFlight::Written::kNotLeading:  // since the gate let the request pass
-      LeaveToTheGate(call, symbol, command, std::move(make_answer), INT64_MAX);
+      PassToLeaderRouter(call, symbol, command, std::move(build_response), INT64_MAX);
       return false;
     case CommandsInFlight::Written::kRingFull:
       Count(counters_.back_pressured);
@@ -73,15 +74,15 @@ bool OrderDesk::Submit(const ApiCall& call, SymbolId symbol, CommandBytes comman
   Count(counters_.commands_accepted);
   OrderInFlight& order = *orders_.Add(call);
   static_cast<WrittenCommand&>(order) = written;
-  order.make_answer = std::move(make_answer);
+  order.build_response = std::move(build_response);
   order.symbol = symbol;
-  if (gate_.is_clustered() || symbol_gate_.partition() != nullptr) {
+  if (gate_.is_clustered() || symbol_router_.partition() != nullptr) {
     order.again = std::make_unique<OrderAgain>(OrderAgain{.call = call, .command = command});
   }
   return true;
 }
 
-void OrderDesk::OnPrivateEvent(const PrivateEvent& event) {
+void OrderSubmitter::OnPrivateEvent(const PrivateEvent& event) {
   if (!event.own) {
     return;
   }
@@ -100,14 +101,14 @@ void OrderDesk::OnPrivateEvent(const PrivateEvent& event) {
 }
 
 // All events of a command come in one log entry, and those of one entry are handed over together.
-void OrderDesk::FlushEvents() {
+void OrderSubmitter::FlushEvents() {
   for (const Orders::Place order : touched_) {
     Complete(order);
   }
   touched_.clear();
 }
 
-void OrderDesk::Complete(Orders::Place order) {
+void OrderSubmitter::Complete(Orders::Place order) {
   CommandOutcome& outcome = order->outcome;
   if (outcome.replayed) {
     const Replayed replayed = *outcome.replayed;
@@ -120,7 +121,7 @@ void OrderDesk::Complete(Orders::Place order) {
       outcome.transfer = {.number = replayed.order_id.value(),
                           .amount = replayed.cumulative_quantity};
     } else if (replayed.command_template_id == sbe::ChangeHolding::sbeTemplateId()) {
-      outcome.holding = ChangedHolding{.leverage = 0, .position = replayed.first_position};
+      outcome.holding = ChangedPosition{.leverage = 0, .position = replayed.first_position};
     } else if (replayed.command_template_id == sbe::PostPrice::sbeTemplateId()) {
       outcome.has_posted = true;
     } else if (replayed.command_template_id != sbe::CancelAllAfter::sbeTemplateId()) {
@@ -135,41 +136,41 @@ void OrderDesk::Complete(Orders::Place order) {
   }
   if (order->again != nullptr && !outcome.rejects.empty() &&
       outcome.rejects.front() == sbe::RejectReason::SYMBOL_MOVES) {
-    return HoldMoving(order);
+    return HoldMigrating(order);
   }
   Answer(order, outcome);
 }
 
-void OrderDesk::Answer(Orders::Place order, const CommandOutcome& outcome) {
-  ApiAnswer answer = order->make_answer(outcome);
-  answer.log = order->log;
-  orders_.Answer(order, std::move(answer));
+void OrderSubmitter::Answer(Orders::Place order, const CommandOutcome& outcome) {
+  ApiResponse response = order->build_response(outcome);
+  response.log = order->log;
+  orders_.Answer(order, std::move(response));
 }
 
 // ---- when the symbol is moving to another cluster ----
 
-void OrderDesk::HoldMoving(Orders::Place order) {
-  const std::int64_t until_ns = clock_.MonotonicNs() + kHoldMovingNs;
+void OrderSubmitter::HoldMigrating(Orders::Place order) {
+  const std::int64_t until_ns = clock_.MonotonicNs() + kHoldMigratingNs;
   for (const auto& waiter : orders_.Release(*order)) {
     ApiCall call = order->again->call;
     call.reply = waiter;
     moving_.push_back({.call = std::move(call),
                        .symbol = order->symbol,
                        .command = order->again->command,
-                       .make_answer = order->make_answer,
+                       .build_response = order->build_response,
                        .until_ns = until_ns});
   }
   orders_.Remove(order);
 }
 
-void OrderDesk::ReviewMoving() {
+void OrderSubmitter::ReviewMigrating() {
   for (Moving& one : std::exchange(moving_, {})) {
-    if (!symbol_gate_.Admits(one.call, one.symbol)) {
+    if (!symbol_router_.Admits(one.call, one.symbol)) {
       continue;
     }
-    if (!symbol_gate_.IsMoving(one.symbol)) {
+    if (!symbol_router_.IsMigrating(one.symbol)) {
       if (!AnswerKnown(one.call)) {
-        Submit(one.call, one.symbol, one.command, std::move(one.make_answer));
+        Submit(one.call, one.symbol, one.command, std::move(one.build_response));
       }
     } else if (clock_.MonotonicNs() < one.until_ns) {
       moving_.push_back(std::move(one));
@@ -181,10 +182,10 @@ void OrderDesk::ReviewMoving() {
 
 // ---- when this node has stopped leading, or its storage has failed ----
 
-void OrderDesk::OnFate(Fate fate, Orders::Table::Commands& orders) {
+void OrderSubmitter::OnResolution(Resolution resolution, Orders::Table::Commands& orders) {
   for (OrderInFlight& order : orders) {
     const Waiters waiters = orders_.Release(order);
-    if (fate != Fate::kNeverHappened) {
+    if (resolution != Resolution::kNeverHappened) {
       SendToAll(waiters, AnswerOf(MakeError(ErrorKind::kTimeout)));
       continue;
     }
@@ -192,18 +193,19 @@ void OrderDesk::OnFate(Fate fate, Orders::Table::Commands& orders) {
     for (const auto& waiter : waiters) {
       ApiCall call = order.again->call;
       call.reply = waiter;
-      LeaveToTheGate(call, order.symbol, order.again->command, order.make_answer, until_ns);
+      PassToLeaderRouter(call, order.symbol, order.again->command, order.build_response, until_ns);
     }
   }
 }
 
-void OrderDesk::LeaveToTheGate(const ApiCall& call, SymbolId symbol, const CommandBytes& command,
-                               AnswerMaker make_answer, std::int64_t until_ns) {
+void OrderSubmitter::PassToLeaderRouter(const ApiCall& call, SymbolId symbol,
+                                        const CommandBytes& command, ResponseBuilder build_response,
+                                        std::int64_t until_ns) {
   gate_.Divert(
-      call, LeaderGate::Need::kCommands,
-      [this, call, symbol, command, make_answer = std::move(make_answer)] {
+      call, LeaderRouter::Need::kCommands,
+      [this, call, symbol, command, build_response = std::move(build_response)] {
         if (!AnswerKnown(call)) {
-          Submit(call, symbol, command, make_answer);
+          Submit(call, symbol, command, build_response);
         }
       },
       until_ns);

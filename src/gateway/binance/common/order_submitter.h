@@ -33,7 +33,7 @@
 namespace lockstep {
 
 // Turns what the engine did into the answer. Called once, on the trading loop.
-using AnswerMaker = std::function<ApiAnswer(const CommandOutcome&)>;
+using ResponseBuilder = std::function<ApiResponse(const CommandOutcome&)>;
 
 // Finds the outcome of a command whose events came in an earlier life of this process.
 class OutcomeRebuilder {
@@ -43,8 +43,8 @@ class OutcomeRebuilder {
                        std::function<void(CommandOutcome)> done) = 0;
 };
 
-struct OrderDeskLimits {
-  std::size_t answer_bytes = std::size_t{128} << 20U;
+struct OrderSubmitterLimits {
+  std::size_t response_bytes = std::size_t{128} << 20U;
   std::size_t max_in_flight = 65'536;
 };
 
@@ -55,22 +55,22 @@ struct OrderAgain {
 };
 
 struct OrderInFlight : SignedRequest {
-  AnswerMaker make_answer;
+  ResponseBuilder build_response;
   CommandOutcome outcome;
   SymbolId symbol;
   LogStamps log;
   std::unique_ptr<OrderAgain> again;  // null on a node that is alone in the only cluster
 };
 
-class OrderDesk final : public EgressSession, private CommandTable<OrderInFlight>::User {
+class OrderSubmitter final : public EgressSession, private CommandTable<OrderInFlight>::User {
  public:
-  OrderDesk(SessionId session, const OrderDeskLimits& limits, IngressAdapter& ingress,
-            EgressPublisher& egress, OutcomeRebuilder& rebuilder, const Clock& clock,
-            GatewayCounters& counters, CommandsInFlight& in_flight, LeaderGate& gate,
-            SymbolGate& symbol_gate);
-  ~OrderDesk() override;
-  OrderDesk(const OrderDesk&) = delete;
-  OrderDesk& operator=(const OrderDesk&) = delete;
+  OrderSubmitter(SessionId session, const OrderSubmitterLimits& limits, IngressAdapter& ingress,
+                 EgressPublisher& egress, OutcomeRebuilder& rebuilder, const Clock& clock,
+                 GatewayCounters& counters, CommandsInFlight& in_flight, LeaderRouter& gate,
+                 SymbolRouter& symbol_router);
+  ~OrderSubmitter() override;
+  OrderSubmitter(const OrderSubmitter&) = delete;
+  OrderSubmitter& operator=(const OrderSubmitter&) = delete;
 
   // A request with this signature is about to be checked, and AnswerKnown then asked.
   void Expect(std::string_view signature) const;
@@ -80,11 +80,12 @@ class OrderDesk final : public EgressSession, private CommandTable<OrderInFlight
 
   // Sends a new request to the engine. False: that was not possible, so the request has been
   // answered (kBusy, kShuttingDown) or left to the gate. Requires !AnswerKnown(call).
-  bool Submit(const ApiCall& call, SymbolId symbol, CommandBytes command, AnswerMaker make_answer);
+  bool Submit(const ApiCall& call, SymbolId symbol, CommandBytes command,
+              ResponseBuilder build_response);
 
   // Answers a new request that the engine need not see; repeats get the same answer. Requires
   // !AnswerKnown(call) and a final answer.
-  void Settle(const ApiCall& call, const ApiAnswer& answer) { orders_.Settle(call, answer); }
+  void Settle(const ApiCall& call, const ApiResponse& response) { orders_.Settle(call, response); }
 
   // From now on new requests are answered with `error`. Nothing: they are accepted again.
   void SetRefusal(std::optional<ErrorKind> error) { refusal_ = error; }
@@ -92,12 +93,12 @@ class OrderDesk final : public EgressSession, private CommandTable<OrderInFlight
 
   // A few times a second.
   void OnTick() {
-    orders_.ForgetOldAnswers();
-    ReviewMoving();
+    orders_.ForgetOldResponses();
+    ReviewMigrating();
   }
   // Serves, redirects or refuses the requests whose symbol was moving, as things stand now. To be
   // called when a symbol has been opened or has left.
-  void ReviewMoving();
+  void ReviewMigrating();
 
   [[nodiscard]] std::size_t in_flight() const { return orders_.in_flight(); }
 
@@ -111,26 +112,26 @@ class OrderDesk final : public EgressSession, private CommandTable<OrderInFlight
   void Answer(Orders::Place order, const CommandOutcome& outcome);
   // The engine has refused the order because its symbol is moving: it is held, and then is a new
   // request, here or at the other cluster.
-  void HoldMoving(Orders::Place order);
-  void OnFate(Fate fate, Orders::Table::Commands& orders) override;
-  void LeaveToTheGate(const ApiCall& call, SymbolId symbol, const CommandBytes& command,
-                      AnswerMaker make_answer, std::int64_t until_ns);
+  void HoldMigrating(Orders::Place order);
+  void OnResolution(Resolution resolution, Orders::Table::Commands& orders) override;
+  void PassToLeaderRouter(const ApiCall& call, SymbolId symbol, const CommandBytes& command,
+                          ResponseBuilder build_response, std::int64_t until_ns);
 
   SessionId session_;
-  OrderDeskLimits limits_;
+  OrderSubmitterLimits limits_;
   IngressAdapter& ingress_;
   EgressPublisher& egress_;
   OutcomeRebuilder& rebuilder_;
   GatewayCounters& counters_;
   CommandsInFlight& in_flight_;
-  LeaderGate& gate_;
-  SymbolGate& symbol_gate_;
+  LeaderRouter& gate_;
+  SymbolRouter& symbol_router_;
   const Clock& clock_;
   struct Moving {
     ApiCall call;
     SymbolId symbol;
     CommandBytes command;
-    AnswerMaker make_answer;
+    ResponseBuilder build_response;
     std::int64_t until_ns;
   };
   std::vector<Moving> moving_;

@@ -21,7 +21,7 @@ namespace lockstep {
 class ApiCore;
 class IoThread;
 
-class AccountHomes {
+class OwnerLoops {
  public:
   struct Home {
     IoThread* loop;

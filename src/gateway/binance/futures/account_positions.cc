@@ -6,7 +6,7 @@
 
 namespace lockstep {
 
-bool AccountHoldings::Add(std::uint16_t template_id, std::span<const std::byte> event) {
+bool AccountPositions::Add(std::uint16_t template_id, std::span<const std::byte> event) {
   if (template_id == sbe::FuturesWalletRow::sbeTemplateId()) {
     const auto row = Decode<sbe::FuturesWalletRow>(event);
     asset = AssetId(row.asset());

@@ -13,7 +13,7 @@
 
 namespace lockstep {
 
-struct AccountHolding {
+struct AccountPosition {
   SymbolId symbol;
   sbe::HoldingSide::Value side = sbe::HoldingSide::BOTH;
   std::int64_t quantity = 0;  // below 0: short
@@ -36,13 +36,13 @@ struct AccountHolding {
   [[nodiscard]] bool IsUsed() const { return quantity != 0 || open_buys != 0 || open_sells != 0; }
 };
 
-struct AccountHoldings {
+struct AccountPositions {
   AssetId asset;            // of all contracts; none: there is no contract
   std::int64_t wallet = 0;  // without isolated margins
   std::int64_t available = 0;
   std::int64_t withdrawable = 0;
   bool is_hedged = false;
-  std::vector<AccountHolding> rows;
+  std::vector<AccountPosition> rows;
 
   // Reads a FuturesWalletRow or a HoldingRow. False: the event is neither.
   bool Add(std::uint16_t template_id, std::span<const std::byte> event);

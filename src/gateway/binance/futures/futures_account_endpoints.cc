@@ -38,15 +38,15 @@ std::string_view IncomeWord(IncomeKind kind) {
 }
 
 // The engine has no rows for contracts in which the account has nothing.
-std::vector<AccountHolding> RowsOf(const SymbolInfo& symbol, const AccountHoldings& account,
-                                   std::int64_t mark) {
-  std::vector<AccountHolding> rows;
+std::vector<AccountPosition> RowsOf(const SymbolInfo& symbol, const AccountPositions& account,
+                                    std::int64_t mark) {
+  std::vector<AccountPosition> rows;
   std::ranges::copy_if(account.rows, std::back_inserter(rows),
-                       [&](const AccountHolding& row) { return row.symbol == symbol.id; });
+                       [&](const AccountPosition& row) { return row.symbol == symbol.id; });
   if (!rows.empty()) {
     return rows;
   }
-  AccountHolding empty;
+  AccountPosition empty;
   empty.symbol = symbol.id;
   empty.side = account.is_hedged ? sbe::HoldingSide::LONG : sbe::HoldingSide::BOTH;
   empty.mark = mark;
@@ -58,13 +58,15 @@ std::vector<AccountHolding> RowsOf(const SymbolInfo& symbol, const AccountHoldin
 
 }  // namespace
 
-void FuturesEndpoints::AnswerHoldings(const ApiCall& call, const SymbolInfo* one,
-                                      std::function<void(JsonWriter&, const QueryAnswer&)> write) {
-  const auto answer = [this, kept = call, one, write = std::move(write)](const QueryAnswer& told) {
+void FuturesEndpoints::AnswerHoldings(
+    const ApiCall& call, const SymbolInfo* one,
+    std::function<void(JsonWriter&, const QueryResponse&)> write) {
+  const auto response = [this, kept = call, one,
+                         write = std::move(write)](const QueryResponse& told) {
     if (told.reason != sbe::RejectReason::NONE) {
       return kept.Refuse(MakeError(ErrorKind::kUnsupportedOperation));
     }
-    QueryAnswer whole = told;
+    QueryResponse whole = told;
     whole.holdings.rows.clear();
     for (const SymbolInfo* symbol : Contracts(one)) {
       std::ranges::copy(RowsOf(*symbol, told.holdings, parts_.state.MarkOf(symbol->id).mark),
@@ -72,7 +74,7 @@ void FuturesEndpoints::AnswerHoldings(const ApiCall& call, const SymbolInfo* one
     }
     kept.reply->Send(AnswerWith(kept, [&](JsonWriter& json) { write(json, whole); }));
   };
-  if (!parts_.queries.AskHoldings(call.identity.account, call.received_ns, answer)) {
+  if (!parts_.queries.AskPositions(call.identity.account, call.received_ns, response)) {
     call.Refuse(MakeError(ErrorKind::kBusy));
   }
 }
@@ -83,8 +85,8 @@ void FuturesEndpoints::Positions(const ApiCall& call, ParameterReader& reader) {
   if (!IsComplete(call, reader)) {
     return;
   }
-  AnswerHoldings(call, one, [this, version](JsonWriter& json, const QueryAnswer& told) {
-    json.List(told.holdings.rows, [&](const AccountHolding& holding) {
+  AnswerHoldings(call, one, [this, version](JsonWriter& json, const QueryResponse& told) {
+    json.List(told.holdings.rows, [&](const AccountPosition& holding) {
       if (version == 2 || holding.IsUsed()) {
         WritePositionRisk(json, holding, ContractWith(holding.symbol), version, told.time_ns);
       }
@@ -97,7 +99,7 @@ void FuturesEndpoints::Account(const ApiCall& call, ParameterReader& reader) {
   if (!IsComplete(call, reader)) {
     return;
   }
-  AnswerHoldings(call, nullptr, [this, version](JsonWriter& json, const QueryAnswer& told) {
+  AnswerHoldings(call, nullptr, [this, version](JsonWriter& json, const QueryResponse& told) {
     WriteFuturesAccount(json, told.holdings, parts_.state.reference, version, told.time_ns);
   });
 }
@@ -106,7 +108,7 @@ void FuturesEndpoints::Balance(const ApiCall& call, ParameterReader& reader) {
   if (!IsComplete(call, reader)) {
     return;
   }
-  AnswerHoldings(call, nullptr, [this](JsonWriter& json, const QueryAnswer& told) {
+  AnswerHoldings(call, nullptr, [this](JsonWriter& json, const QueryResponse& told) {
     WriteFuturesBalance(json, told.holdings, parts_.state.reference, told.time_ns);
   });
 }
@@ -115,7 +117,7 @@ void FuturesEndpoints::PositionMode(const ApiCall& call, ParameterReader& reader
   if (!IsComplete(call, reader)) {
     return;
   }
-  AnswerHoldings(call, nullptr, [](JsonWriter& json, const QueryAnswer& told) {
+  AnswerHoldings(call, nullptr, [](JsonWriter& json, const QueryResponse& told) {
     json.BeginObject();
     json.Field("dualSidePosition", told.holdings.is_hedged);
     json.EndObject();
@@ -133,8 +135,8 @@ void FuturesEndpoints::SymbolConfig(const ApiCall& call, ParameterReader& reader
   if (!IsComplete(call, reader)) {
     return;
   }
-  AnswerHoldings(call, one, [this](JsonWriter& json, const QueryAnswer& told) {
-    json.List(told.holdings.rows, [&](const AccountHolding& holding) {
+  AnswerHoldings(call, one, [this](JsonWriter& json, const QueryResponse& told) {
+    json.List(told.holdings.rows, [&](const AccountPosition& holding) {
       if (holding.side == sbe::HoldingSide::SHORT) {
         return;  // the long one has the same settings
       }
@@ -156,7 +158,7 @@ void FuturesEndpoints::AccountConfig(const ApiCall& call, ParameterReader& reade
   }
   AnswerHoldings(
       call, nullptr,
-      [permissions = call.identity.permissions](JsonWriter& json, const QueryAnswer& told) {
+      [permissions = call.identity.permissions](JsonWriter& json, const QueryResponse& told) {
         json.BeginObject();
         json.Field("canTrade", (permissions & kPermissionTrade) != 0);
         json.Field("canDeposit", (permissions & kPermissionTransfer) != 0);
@@ -173,8 +175,8 @@ void FuturesEndpoints::DeleveragingRanks(const ApiCall& call, ParameterReader& r
   if (!IsComplete(call, reader)) {
     return;
   }
-  AnswerHoldings(call, one, [this](JsonWriter& json, const QueryAnswer& told) {
-    const std::span<const AccountHolding> rows = told.holdings.rows;
+  AnswerHoldings(call, one, [this](JsonWriter& json, const QueryResponse& told) {
+    const std::span<const AccountPosition> rows = told.holdings.rows;
     const std::size_t sides = told.holdings.is_hedged ? 2 : 1;
     json.BeginArray();
     for (std::size_t first = 0; first + sides <= rows.size(); first += sides) {
@@ -186,7 +188,7 @@ void FuturesEndpoints::DeleveragingRanks(const ApiCall& call, ParameterReader& r
       json.Field("symbol", ShownName(ContractWith(holdings.front().symbol).name));
       json.Key("adlQuantile");
       json.BeginObject();
-      for (const AccountHolding& holding : holdings) {
+      for (const AccountPosition& holding : holdings) {
         json.Field(WordOf(holding.side), holding.deleveraging_rank);
       }
       json.EndObject();
@@ -202,7 +204,7 @@ void FuturesEndpoints::Commission(const ApiCall& call, ParameterReader& reader) 
     return;
   }
   const bool has_own_fees = reader.rules() >= kRulesOfSolvency;
-  const auto answer = [symbol, has_own_fees, kept = call](const QueryAnswer& told) {
+  const auto response = [symbol, has_own_fees, kept = call](const QueryResponse& told) {
     const FeesOnSymbol fees = FeesOf(*symbol, has_own_fees ? told.terms : TermsInfo{});
     kept.reply->Send({.body = JsonObject([&](JsonWriter& json) {
                         json.Field("symbol", ShownName(symbol->name));
@@ -210,7 +212,7 @@ void FuturesEndpoints::Commission(const ApiCall& call, ParameterReader& reader) 
                         json.DecimalField("takerCommissionRate", fees.taker_ppm, kPpmScale);
                       })});
   };
-  if (!parts_.queries.AskBalances(call.identity.account, call.received_ns, answer)) {
+  if (!parts_.queries.AskBalances(call.identity.account, call.received_ns, response)) {
     call.Refuse(MakeError(ErrorKind::kBusy));
   }
 }
@@ -220,7 +222,7 @@ void FuturesEndpoints::Income(const ApiCall& call, ParameterReader& reader) {
   // Binance has more kinds. Nobody has income of those here.
   const std::string word(reader.Optional("incomeType").value_or(""));
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = {}, .if_not_sent = 100, .most = kMostRows});
+      ReadRange(reader, {.from_id_name = {}, .if_not_sent = 100, .most = kMaxRows});
   if (!IsComplete(call, reader)) {
     return;
   }

@@ -127,13 +127,13 @@ void FuturesEndpoints::CancelAlgoWith(const ApiCall& call, const SymbolInfo& sym
                               ? FuturesError(outcome.rejects.back(), RefusedAction::kCancel)
                               : MakeError(ErrorKind::kUnexpectedResponse));
         }
-        return ApiAnswer{.body =
-                             JsonObject([&cancelled = outcome.cancelled.front()](JsonWriter& json) {
-                               json.Field("algoId", AlgoIdOf(cancelled));
-                               json.Field("clientAlgoId", cancelled.client_order_id);
-                               json.Field("code", "200");
-                               json.Field("msg", "success");
-                             })};
+        return ApiResponse{
+            .body = JsonObject([&cancelled = outcome.cancelled.front()](JsonWriter& json) {
+              json.Field("algoId", AlgoIdOf(cancelled));
+              json.Field("clientAlgoId", cancelled.client_order_id);
+              json.Field("code", "200");
+              json.Field("msg", "success");
+            })};
       });
 }
 
@@ -189,7 +189,7 @@ void FuturesEndpoints::OpenAlgoOrders(const ApiCall& call, ParameterReader& read
 void FuturesEndpoints::AllAlgoOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   HistoryRange range =
-      ReadRange(reader, {.from_id_name = "algoId", .if_not_sent = kDefaultRows, .most = kMostRows});
+      ReadRange(reader, {.from_id_name = "algoId", .if_not_sent = kDefaultRows, .most = kMaxRows});
   CheckLookup(reader, range, kLongestLookupHours);
   if (!IsComplete(call, reader)) {
     return;

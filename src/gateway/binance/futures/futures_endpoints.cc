@@ -67,11 +67,11 @@ bool FuturesEndpoints::Serve(const ApiCall& call, ParameterReader& reader) {
   return served != kServed.end();
 }
 
-ApiAnswer FuturesEndpoints::AnswerWith(const ApiCall& call, const Write& write) {
-  ApiAnswer answer;
-  JsonWriter json(answer.body, call.microseconds);
+ApiResponse FuturesEndpoints::AnswerWith(const ApiCall& call, const Write& write) {
+  ApiResponse response;
+  JsonWriter json(response.body, call.microseconds);
   write(json);
-  return answer;
+  return response;
 }
 
 std::vector<const SymbolInfo*> FuturesEndpoints::Contracts(const SymbolInfo* one) const {

@@ -21,7 +21,7 @@ class FuturesEndpoints {
  public:
   struct Parts {
     GatewayState& state;
-    OrderDesk& desk;
+    OrderSubmitter& desk;
     HistoryAccess& history;
     EngineQueries& queries;
   };
@@ -43,7 +43,7 @@ class FuturesEndpoints {
   using Write = std::function<void(JsonWriter&)>;
 
   // ---- futures_endpoints.cc ----
-  [[nodiscard]] static ApiAnswer AnswerWith(const ApiCall& call, const Write& write);
+  [[nodiscard]] static ApiResponse AnswerWith(const ApiCall& call, const Write& write);
   // `one`, or all if it is null; ordered by id.
   [[nodiscard]] std::vector<const SymbolInfo*> Contracts(const SymbolInfo* one = nullptr) const;
   [[nodiscard]] std::vector<SymbolId> ContractIds(const SymbolInfo* one) const;
@@ -97,7 +97,7 @@ class FuturesEndpoints {
   // Asks for the account's holdings and answers with what `write` makes of them. They have a row for
   // each contract and side; with `one`, only for that contract.
   void AnswerHoldings(const ApiCall& call, const SymbolInfo* one,
-                      std::function<void(JsonWriter&, const QueryAnswer&)> write);
+                      std::function<void(JsonWriter&, const QueryResponse&)> write);
 
   // ---- futures_setting_endpoints.cc ----
   void SetLeverage(const ApiCall& call, ParameterReader& reader);
@@ -107,13 +107,13 @@ class FuturesEndpoints {
   void PayFund(const ApiCall& call, ParameterReader& reader);
   // Sends the change, and answers with `done` or with the engine's refusal. `no_change`: what the
   // refusal NOTHING_TO_CHANGE means here.
-  struct Answers {
-    std::function<void(JsonWriter&, const ChangedHolding&)> done;
+  struct Responses {
+    std::function<void(JsonWriter&, const ChangedPosition&)> done;
     ApiError no_change = {};
     ApiError has_orders = {};
-    ApiError has_holding = {};
+    ApiError has_position = {};
   };
-  void Change(const ApiCall& call, const HoldingRequest& request, Answers answers);
+  void Change(const ApiCall& call, const PositionRequest& request, Responses responses);
 
   Parts parts_;
 };

@@ -16,7 +16,7 @@
 namespace lockstep {
 namespace {
 
-using HoldingChangeKind = sbe::HoldingChange;
+using PositionChangeKind = sbe::HoldingChange;
 
 void BeginFuturesEvent(JsonWriter& json, std::string_view name, std::int64_t now_ns,
                        std::int64_t time_ns) {
@@ -64,7 +64,7 @@ struct OpenNotional {
 // Clients expect that the order of the event counts, also while it is coming in.
 OpenNotional OpenNotionalOf(sbe::ExecutionReport& report, const StoredOrder& order,
                             const SymbolInfo& symbol) {
-  const OrderTerms terms = TermsOf(report, 2);
+  const OrderAttributes terms = TermsOf(report, 2);
   OpenNotional open{.buys = terms.open_buys, .sells = terms.open_sells};
   const bool is_buy = order.side == sbe::Side::BUY;
   const bool is_coming_in =
@@ -126,7 +126,7 @@ void WriteOrderMembers(JsonWriter& json, const StoredOrder& order, std::string_v
 }
 
 void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolInfo& symbol) {
-  const bool closes = order.quantity == kWholeHolding;
+  const bool closes = order.quantity == kWholePosition;
   json.Key("o");
   json.BeginObject();
   json.Field("caid", order.client_order_id);
@@ -156,17 +156,17 @@ void WriteAlgoMembers(JsonWriter& json, const StoredOrder& order, const SymbolIn
 
 std::string_view AccountUpdateReason(const sbe::HoldingUpdate& update) {
   switch (update.change()) {
-    case HoldingChangeKind::FUNDING:
+    case PositionChangeKind::FUNDING:
       return "FUNDING_FEE";
-    case HoldingChangeKind::LIQUIDATION_FEE:
+    case PositionChangeKind::LIQUIDATION_FEE:
       return "INSURANCE_CLEAR";
-    case HoldingChangeKind::MARGIN:
+    case PositionChangeKind::MARGIN:
       return "MARGIN_TRANSFER";
-    case HoldingChangeKind::MARGIN_TYPE:
+    case PositionChangeKind::MARGIN_TYPE:
       return "MARGIN_TYPE_CHANGE";
-    case HoldingChangeKind::WALLET:
+    case PositionChangeKind::WALLET:
       return update.amount() > 0 ? "DEPOSIT" : "WITHDRAW";
-    case HoldingChangeKind::FUND:
+    case PositionChangeKind::FUND:
       return "WITHDRAW";
     default:
       return "ORDER";
@@ -176,18 +176,18 @@ std::string_view AccountUpdateReason(const sbe::HoldingUpdate& update) {
 // What came in or went out besides profits and fees of trades.
 std::int64_t BalanceChange(const sbe::HoldingUpdate& update) {
   switch (update.change()) {
-    case HoldingChangeKind::WALLET:
-    case HoldingChangeKind::LIQUIDATION_FEE:
+    case PositionChangeKind::WALLET:
+    case PositionChangeKind::LIQUIDATION_FEE:
       return update.amount();
-    case HoldingChangeKind::FUND:
+    case PositionChangeKind::FUND:
       return -update.amount();
     default:
       return update.funding();
   }
 }
 
-void WriteHoldingMembers(JsonWriter& json, sbe::HoldingUpdate& update, const SymbolInfo& symbol,
-                         std::int64_t mark) {
+void WritePositionMembers(JsonWriter& json, sbe::HoldingUpdate& update, const SymbolInfo& symbol,
+                          std::int64_t mark) {
   const std::int64_t average = AveragePriceOf(update.cost(), update.quantity(), symbol);
   const auto value = static_cast<std::int64_t>(Int128{update.quantity()} * mark /
                                                PowerOfTen(symbol.quantity_scale));
@@ -232,10 +232,10 @@ void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewaySta
                .quantity = update.closedQuantity(),
                .notional = update.closedNotional(),
                .time_ns = update.header().timestampNs()},
-              update.change() == HoldingChangeKind::DELEVERAGING ? kDeleveragingName
-              : update.change() == HoldingChangeKind::DELISTING  ? "settlement_autoclose-"
-                                                                 : kTakeoverName);
-  order.is_forced = update.change() == HoldingChangeKind::TAKEOVER;
+              update.change() == PositionChangeKind::DELEVERAGING ? kDeleveragingName
+              : update.change() == PositionChangeKind::DELISTING  ? "settlement_autoclose-"
+                                                                  : kTakeoverName);
+  order.is_forced = update.change() == PositionChangeKind::TAKEOVER;
   BeginFuturesEvent(json, "ORDER_TRADE_UPDATE", state.clock.WallNs(), order.updated_ns);
   WriteOrderMembers(json, order, "CALCULATED", fill, {},
                     *state.reference.FindSymbol(SymbolId(update.header().symbol())));
@@ -244,7 +244,7 @@ void WriteClosing(JsonWriter& json, sbe::HoldingUpdate& update, const GatewaySta
 
 void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const GatewayState& state) {
   const SymbolInfo* const symbol = state.reference.FindSymbol(SymbolId(update.header().symbol()));
-  const bool is_leverage = update.change() == HoldingChangeKind::LEVERAGE && symbol != nullptr;
+  const bool is_leverage = update.change() == PositionChangeKind::LEVERAGE && symbol != nullptr;
   BeginFuturesEvent(json, is_leverage ? "ACCOUNT_CONFIG_UPDATE" : "ACCOUNT_UPDATE",
                     state.clock.WallNs(), update.header().timestampNs());
   json.Key(is_leverage ? "ac" : "a");
@@ -266,8 +266,8 @@ void WriteAccountUpdate(JsonWriter& json, sbe::HoldingUpdate& update, const Gate
     json.EndArray();
     json.Key("P");
     json.BeginArray();
-    if (symbol != nullptr && update.change() != HoldingChangeKind::FUND) {
-      WriteHoldingMembers(json, update, *symbol, state.MarkOf(symbol->id).mark);
+    if (symbol != nullptr && update.change() != PositionChangeKind::FUND) {
+      WritePositionMembers(json, update, *symbol, state.MarkOf(symbol->id).mark);
     }
     json.EndArray();
   }

@@ -28,9 +28,9 @@ struct Totals {
   std::int64_t isolated = 0;
 };
 
-Totals TotalsOf(const AccountHoldings& account) {
+Totals TotalsOf(const AccountPositions& account) {
   Totals totals;
-  for (const AccountHolding& holding : account.rows) {
+  for (const AccountPosition& holding : account.rows) {
     totals.initial += holding.initial_margin;
     totals.orders += holding.order_margin;
     totals.maintenance += holding.maintenance_margin;
@@ -42,7 +42,7 @@ Totals TotalsOf(const AccountHoldings& account) {
 }
 
 // The members that account shows for the asset, and with the prefix "total" for all assets.
-void WriteTotals(JsonWriter& json, const AccountHoldings& account, const Totals& totals,
+void WriteTotals(JsonWriter& json, const AccountPositions& account, const Totals& totals,
                  std::string_view prefix) {
   const auto field = [&](std::string_view name, std::int64_t units) {
     std::string key(prefix);
@@ -67,13 +67,13 @@ void WriteTotals(JsonWriter& json, const AccountHoldings& account, const Totals&
                     kContractScale);
 }
 
-std::string NameOf(const AccountHoldings& account, const ReferenceData& reference) {
+std::string NameOf(const AccountPositions& account, const ReferenceData& reference) {
   const AssetInfo* const asset = reference.FindAsset(account.asset);
   return asset == nullptr ? std::string() : asset->name;
 }
 
-void WriteAccountPosition(JsonWriter& json, const AccountHolding& holding, const SymbolInfo& symbol,
-                          int version, std::int64_t time_ns) {
+void WriteAccountPosition(JsonWriter& json, const AccountPosition& holding,
+                          const SymbolInfo& symbol, int version, std::int64_t time_ns) {
   json.BeginObject();
   json.Field("symbol", ShownName(symbol.name));
   json.Field("positionSide", WordOf(holding.side));
@@ -130,7 +130,7 @@ std::string_view FuturesTimeWord(const StoredOrder& order) {
 
 void WriteAlgoOrder(JsonWriter& json, const StoredOrder& order, const StoredOrder* placed,
                     const SymbolInfo& symbol) {
-  const bool closes = order.quantity == kWholeHolding;
+  const bool closes = order.quantity == kWholePosition;
   json.BeginObject();
   json.Field("algoId", AlgoIdOf(order));
   json.Field("clientAlgoId", order.client_order_id);
@@ -234,7 +234,7 @@ void WriteFuturesTrade(JsonWriter& json, const StoredFill& fill, const SymbolInf
   json.EndObject();
 }
 
-void WritePositionRisk(JsonWriter& json, const AccountHolding& holding, const SymbolInfo& symbol,
+void WritePositionRisk(JsonWriter& json, const AccountPosition& holding, const SymbolInfo& symbol,
                        int version, std::int64_t time_ns) {
   const std::int64_t isolated = holding.is_isolated ? holding.isolated_margin + holding.profit : 0;
   json.BeginObject();
@@ -271,7 +271,7 @@ void WritePositionRisk(JsonWriter& json, const AccountHolding& holding, const Sy
   json.EndObject();
 }
 
-void WriteFuturesAccount(JsonWriter& json, const AccountHoldings& account,
+void WriteFuturesAccount(JsonWriter& json, const AccountPositions& account,
                          const ReferenceData& reference, int version, std::int64_t time_ns) {
   const Totals totals = TotalsOf(account);
   json.BeginObject();
@@ -295,7 +295,7 @@ void WriteFuturesAccount(JsonWriter& json, const AccountHoldings& account,
   json.EndArray();
   json.Key("positions");
   json.BeginArray();
-  for (const AccountHolding& holding : account.rows) {
+  for (const AccountPosition& holding : account.rows) {
     if (version == 2 || holding.IsUsed()) {
       WriteAccountPosition(json, holding, *reference.FindSymbol(holding.symbol), version, time_ns);
     }
@@ -304,7 +304,7 @@ void WriteFuturesAccount(JsonWriter& json, const AccountHoldings& account,
   json.EndObject();
 }
 
-void WriteFuturesBalance(JsonWriter& json, const AccountHoldings& account,
+void WriteFuturesBalance(JsonWriter& json, const AccountPositions& account,
                          const ReferenceData& reference, std::int64_t time_ns) {
   const Totals totals = TotalsOf(account);
   json.BeginArray();

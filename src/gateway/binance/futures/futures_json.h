@@ -1,6 +1,6 @@
 // The answers of /fapi, as clients of Binance's USD-M futures read them.
 //
-// Units: as in AccountHoldings and in StoredOrder.
+// Units: as in AccountPositions and in StoredOrder.
 #pragma once
 
 #include <cstdint>
@@ -34,11 +34,11 @@ void WriteFuturesOrder(JsonWriter& json, const StoredOrder& order, const SymbolI
 void WriteFuturesTrade(JsonWriter& json, const StoredFill& fill, const SymbolInfo& symbol);
 
 // What positionRisk and account show of one holding. Version 2 shows all contracts, and more members.
-void WritePositionRisk(JsonWriter& json, const AccountHolding& holding, const SymbolInfo& symbol,
+void WritePositionRisk(JsonWriter& json, const AccountPosition& holding, const SymbolInfo& symbol,
                        int version, std::int64_t time_ns);
-void WriteFuturesAccount(JsonWriter& json, const AccountHoldings& account,
+void WriteFuturesAccount(JsonWriter& json, const AccountPositions& account,
                          const ReferenceData& reference, int version, std::int64_t time_ns);
-void WriteFuturesBalance(JsonWriter& json, const AccountHoldings& account,
+void WriteFuturesBalance(JsonWriter& json, const AccountPositions& account,
                          const ReferenceData& reference, std::int64_t time_ns);
 
 void WriteBrackets(JsonWriter& json, const SymbolInfo& symbol);

@@ -20,8 +20,8 @@ void FuturesEndpoints::ExchangeInfo(const ApiCall& call, ParameterReader& reader
     return;
   }
   const GatewayState& state = parts_.state;
-  ApiAnswer answer;
-  JsonWriter json(answer.body, call.microseconds);
+  ApiResponse response;
+  JsonWriter json(response.body, call.microseconds);
   json.BeginObject();
   json.Field("timezone", "UTC");
   json.TimeField("serverTime", state.clock.WallNs());
@@ -47,7 +47,7 @@ void FuturesEndpoints::ExchangeInfo(const ApiCall& call, ParameterReader& reader
   json.ListField("symbols", Contracts(),
                  [&](const SymbolInfo* symbol) { WriteFuturesSymbol(json, *symbol); });
   json.EndObject();
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 void FuturesEndpoints::PremiumIndex(const ApiCall& call, ParameterReader& reader) {
@@ -94,12 +94,12 @@ void FuturesEndpoints::PostPrice(const ApiCall& call, ParameterReader& reader) {
                               ? FuturesError(outcome.rejects.front(), RefusedAction::kPlace)
                               : MakeError(ErrorKind::kUnexpectedResponse));
         }
-        ApiAnswer answer;
-        JsonWriter json(answer.body);
+        ApiResponse response;
+        JsonWriter json(response.body);
         json.BeginObject();
         json.Field("number", number);
         json.EndObject();
-        return answer;
+        return response;
       });
 }
 
@@ -111,7 +111,7 @@ void FuturesEndpoints::FundingRates(const ApiCall& call, ParameterReader& reader
   };
   const SymbolInfo* const one = reader.OptionalSymbol();
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = {}, .if_not_sent = 100, .most = kMostRows});
+      ReadRange(reader, {.from_id_name = {}, .if_not_sent = 100, .most = kMaxRows});
   if (!IsComplete(call, reader)) {
     return;
   }

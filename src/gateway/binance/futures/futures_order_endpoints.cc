@@ -17,18 +17,18 @@
 namespace lockstep {
 namespace {
 
-ApiAnswer AnswerOrder(const ApiCall& call, const SymbolInfo& symbol,
-                      const std::optional<StoredOrder>& order, const CommandOutcome& outcome,
-                      RefusedAction action) {
+ApiResponse AnswerOrder(const ApiCall& call, const SymbolInfo& symbol,
+                        const std::optional<StoredOrder>& order, const CommandOutcome& outcome,
+                        RefusedAction action) {
   if (!order) {
     return AnswerOf(outcome.WasRejected() ? FuturesError(outcome.rejects.back(), action)
                                           : MakeError(ErrorKind::kUnexpectedResponse));
   }
-  ApiAnswer answer;
-  JsonWriter json(answer.body, call.microseconds);
+  ApiResponse response;
+  JsonWriter json(response.body, call.microseconds);
   order->HasTrigger() ? WriteAlgoOrder(json, *order, nullptr, symbol)
                       : WriteFuturesOrder(json, *order, symbol, false);
-  return answer;
+  return response;
 }
 
 // The engine has one reason for all prices outside the band.
@@ -58,16 +58,16 @@ void FuturesEndpoints::Submit(const ApiCall& call, const PlaceRequest& request) 
   }
   parts_.desk.Submit(
       call, request.symbol->id, CommandBytes::Place(request, call.identity.request_id),
-      [kept = call, request, counted = std::make_shared<CountedOrder>(parts_.state, call)](
+      [kept = call, request, counted = std::make_shared<OrderQuotaGuard>(parts_.state, call)](
           const CommandOutcome& outcome) {
         if (outcome.WasRejected() &&
             outcome.rejects.back() == sbe::RejectReason::PRICE_OUTSIDE_BAND) {
           return AnswerOf(BandError(request));
         }
-        ApiAnswer answer =
+        ApiResponse response =
             AnswerOrder(kept, *request.symbol, outcome.placed, outcome, RefusedAction::kPlace);
-        counted->Settle(outcome.placed.has_value(), answer);
-        return answer;
+        counted->Settle(outcome.placed.has_value(), response);
+        return response;
       });
 }
 
@@ -75,7 +75,7 @@ void FuturesEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
   const PlaceRequest request = ReadFuturesOrder(reader, call.identity.request_id);
   if (IsComplete(call, reader)) {
     const auto error = CheckFilters(request);
-    call.reply->Send(error ? AnswerOf(*error) : ApiAnswer{.body = "{}"});
+    call.reply->Send(error ? AnswerOf(*error) : ApiResponse{.body = "{}"});
   }
 }
 
@@ -125,8 +125,8 @@ void FuturesEndpoints::CancelAll(const ApiCall& call, ParameterReader& reader) {
       [](const CommandOutcome& outcome) {
         return outcome.WasRejected()
                    ? AnswerOf(FuturesError(outcome.rejects.front(), RefusedAction::kCancel))
-                   : ApiAnswer{.body = R"({"code":200,"msg":"The operation of cancel all open )"
-                                       R"(order is done."})"};
+                   : ApiResponse{.body = R"({"code":200,"msg":"The operation of cancel all open )"
+                                         R"(order is done."})"};
       });
 }
 
@@ -147,10 +147,10 @@ void FuturesEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader)
           kept.Refuse(MakeError(ErrorKind::kNoSuchOrder));
           return;
         }
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         WriteFuturesOrder(json, *order, *symbol, true);
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 
@@ -166,8 +166,8 @@ void FuturesEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) 
         return view.OpenOrders(account, of_symbol);
       },
       [kept = call, &reference = parts_.state.reference](const std::vector<StoredOrder>& orders) {
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         json.BeginArray();
         for (const StoredOrder& order : orders) {
           if (order.in_contract && !order.HasTrigger()) {
@@ -175,14 +175,14 @@ void FuturesEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) 
           }
         }
         json.EndArray();
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 
 void FuturesEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  const HistoryRange range = ReadRange(
-      reader, {.from_id_name = "orderId", .if_not_sent = kDefaultRows, .most = kMostRows});
+  const HistoryRange range =
+      ReadRange(reader, {.from_id_name = "orderId", .if_not_sent = kDefaultRows, .most = kMaxRows});
   CheckLookup(reader, range, kLongestLookupHours);
   if (!IsComplete(call, reader)) {
     return;
@@ -193,11 +193,11 @@ void FuturesEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
         return view.OrdersIn(ContractOrders::kPlain, account, id, range);
       },
       [kept = call, symbol](const std::vector<StoredOrder>& orders) {
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         json.List(orders,
                   [&](const StoredOrder& order) { WriteFuturesOrder(json, order, *symbol, true); });
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 
@@ -250,7 +250,7 @@ void FuturesEndpoints::Trades(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const auto order_id = reader.Integer("orderId");
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMostRows});
+      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMaxRows});
   CheckLookup(reader, range, kLongestLookupHours);
   if (!IsComplete(call, reader)) {
     return;
@@ -263,10 +263,10 @@ void FuturesEndpoints::Trades(const ApiCall& call, ParameterReader& reader) {
         return view.Fills(account, id, of_order, range);
       },
       [kept = call, symbol](const std::vector<StoredFill>& fills) {
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         json.List(fills, [&](const StoredFill& fill) { WriteFuturesTrade(json, fill, *symbol); });
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 

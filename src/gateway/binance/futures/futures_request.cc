@@ -45,7 +45,7 @@ PlaceRequest ReadCommon(ParameterReader& reader, const RequestId& id, std::strin
   PlaceRequest request;
   request.symbol = reader.Symbol();
   request.side = ReadWord(reader, "side", &ParseSide, ErrorKind::kInvalidSide);
-  request.holding_side = ReadHoldingSide(reader);
+  request.holding_side = ReadPositionSide(reader);
   request.reduce_only = reader.Boolean("reduceOnly").value_or(false);
   if (request.reduce_only && request.holding_side != sbe::HoldingSide::BOTH) {
     reader.Refuse("reduceOnly");  // the side says it
@@ -54,7 +54,7 @@ PlaceRequest ReadCommon(ParameterReader& reader, const RequestId& id, std::strin
   request.self_trade_prevention = reader.Has("selfTradePreventionMode")
                                       ? ReadSelfTradePrevention(reader)
                                       : sbe::SelfTradePrevention::EXPIRE_MAKER;
-  request.response = ReadResponseType(reader, ResponseType::kResult);
+  request.response_type = ReadResponseType(reader, ResponseType::kResult);
   if (reader.Optional("priceMatch").value_or("NONE") != "NONE") {
     reader.Fail(ErrorKind::kInvalidParameter, "priceMatch");
   }
@@ -64,7 +64,7 @@ PlaceRequest ReadCommon(ParameterReader& reader, const RequestId& id, std::strin
 
 }  // namespace
 
-sbe::HoldingSide::Value ReadHoldingSide(ParameterReader& reader) {
+sbe::HoldingSide::Value ReadPositionSide(ParameterReader& reader) {
   const std::string_view word = reader.Optional("positionSide").value_or("BOTH");
   if (word != "BOTH" && word != "LONG" && word != "SHORT") {
     reader.Fail(ErrorKind::kInvalidParameter, "positionSide");
@@ -132,7 +132,7 @@ PlaceRequest ReadAlgoOrder(ParameterReader& reader, const RequestId& id) {
     reader.Fail(ErrorKind::kInvalidParameter, "closePosition");
   }
   reader.Ignore("quantity");
-  request.quantity = kWholeHolding;
+  request.quantity = kWholePosition;
   request.reduce_only = request.holding_side == sbe::HoldingSide::BOTH;
   return request;
 }

@@ -14,7 +14,7 @@ namespace lockstep {
 namespace {
 
 // Binance's answer to changes that have no value.
-void WriteSuccess(JsonWriter& json, const ChangedHolding& /*changed*/) {
+void WriteSuccess(JsonWriter& json, const ChangedPosition& /*changed*/) {
   json.BeginObject();
   json.Field("code", 200);
   json.Field("msg", "success");
@@ -23,29 +23,31 @@ void WriteSuccess(JsonWriter& json, const ChangedHolding& /*changed*/) {
 
 }  // namespace
 
-void FuturesEndpoints::Change(const ApiCall& call, const HoldingRequest& request, Answers answers) {
+void FuturesEndpoints::Change(const ApiCall& call, const PositionRequest& request,
+                              Responses responses) {
   parts_.desk.Submit(
       call, request.symbol, CommandBytes::ChangeHolding(request, call.identity.request_id),
-      [answers = std::move(answers),
+      [responses = std::move(responses),
        &reference = parts_.state.reference](const CommandOutcome& outcome) {
         if (outcome.missing) {
           return AskingForFunds({.reference = reference}, *outcome.missing);
         }
         if (outcome.WasRejected()) {
           const sbe::RejectReason::Value reason = outcome.rejects.front();
-          const ApiError& own = reason == sbe::RejectReason::NOTHING_TO_CHANGE ? answers.no_change
-                                : reason == sbe::RejectReason::HAS_OPEN_ORDERS ? answers.has_orders
-                                : reason == sbe::RejectReason::HAS_HOLDING     ? answers.has_holding
-                                                                               : ApiError{};
+          const ApiError& own = reason == sbe::RejectReason::NOTHING_TO_CHANGE ? responses.no_change
+                                : reason == sbe::RejectReason::HAS_OPEN_ORDERS
+                                    ? responses.has_orders
+                                : reason == sbe::RejectReason::HAS_HOLDING ? responses.has_position
+                                                                           : ApiError{};
           return AnswerOf(own.code != 0 ? own : FuturesError(reason, RefusedAction::kPlace));
         }
         if (!outcome.holding) {
           return AnswerOf(MakeError(ErrorKind::kUnexpectedResponse));
         }
-        ApiAnswer answer;
-        JsonWriter json(answer.body);
-        answers.done(json, *outcome.holding);
-        return answer;
+        ApiResponse response;
+        JsonWriter json(response.body);
+        responses.done(json, *outcome.holding);
+        return response;
       });
 }
 
@@ -57,7 +59,7 @@ void FuturesEndpoints::SetLeverage(const ApiCall& call, ParameterReader& reader)
     return;
   }
   Change(call, {.symbol = symbol->id, .change = sbe::HoldingChange::LEVERAGE, .value = leverage},
-         {.done = [symbol, leverage](JsonWriter& json, const ChangedHolding&) {
+         {.done = [symbol, leverage](JsonWriter& json, const ChangedPosition&) {
            json.BeginObject();
            json.Field("leverage", leverage);
            json.Field("maxNotionalValue", LargestNotional(*symbol, static_cast<int>(leverage)));
@@ -97,13 +99,13 @@ void FuturesEndpoints::SetPositionMode(const ApiCall& call, ParameterReader& rea
           .no_change = FuturesError(-4059, "No need to change position side."),
           .has_orders =
               FuturesError(-4067, "Position side cannot be changed if there exists open orders."),
-          .has_holding =
+          .has_position =
               FuturesError(-4068, "Position side cannot be changed if there exists position.")});
 }
 
 void FuturesEndpoints::MoveMargin(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  const sbe::HoldingSide::Value side = ReadHoldingSide(reader);
+  const sbe::HoldingSide::Value side = ReadPositionSide(reader);
   static_cast<void>(reader.Mandatory("amount"));
   const std::int64_t amount = reader.Decimal("amount", kContractScale, "LOT_SIZE").value_or(0);
   static_cast<void>(reader.Mandatory("type"));
@@ -119,7 +121,7 @@ void FuturesEndpoints::MoveMargin(const ApiCall& call, ParameterReader& reader) 
           .change = sbe::HoldingChange::MARGIN,
           .value = type == 1 ? amount : -amount,
           .side = side},
-         {.done = [amount, type](JsonWriter& json, const ChangedHolding&) {
+         {.done = [amount, type](JsonWriter& json, const ChangedPosition&) {
            json.BeginObject();
            json.DecimalField("amount", amount, kContractScale);
            json.Field("code", 200);
@@ -157,7 +159,7 @@ void FuturesEndpoints::MoveWallet(const ApiCall& call, ParameterReader& reader, 
          {.symbol = SymbolId(),
           .change = sbe::HoldingChange::WALLET,
           .value = into ? amount : -amount},
-         {.done = [](JsonWriter& json, const ChangedHolding& changed) {
+         {.done = [](JsonWriter& json, const ChangedPosition& changed) {
            json.BeginObject();
            json.Field("tranId", changed.position);
            json.EndObject();

@@ -24,14 +24,14 @@ constexpr std::int32_t kPpmPerBasisPoint = 100;
 
 void SendOrders(const ApiCall& call, const ReferenceData& reference,
                 const std::vector<StoredOrder>& orders) {
-  ApiAnswer answer;
-  JsonWriter json(answer.body, call.microseconds);
+  ApiResponse response;
+  JsonWriter json(response.body, call.microseconds);
   json.List(orders, [&](const StoredOrder& order) { WriteStored(json, order, reference); });
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 void WriteAccount(JsonWriter& json, const ApiCall& call, const GatewayState& state,
-                  const QueryAnswer& balances, bool omit_zero) {
+                  const QueryResponse& balances, bool omit_zero) {
   // Fees also depend on the symbol. For an account Binance's answer shows one rate: that on the first
   // symbol.
   const auto& symbols = state.reference.symbols();
@@ -109,10 +109,10 @@ void AccountEndpoints::OrderStatus(const ApiCall& call, ParameterReader& reader)
           kept.Refuse(MakeError(ErrorKind::kNoSuchOrder));
           return;
         }
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         WriteStored(json, *order, state_.reference);
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 
@@ -136,8 +136,8 @@ void AccountEndpoints::OpenOrders(const ApiCall& call, ParameterReader& reader) 
 
 void AccountEndpoints::AllOrders(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
-  const HistoryRange range = ReadRange(
-      reader, {.from_id_name = "orderId", .if_not_sent = kDefaultRows, .most = kMostRows});
+  const HistoryRange range =
+      ReadRange(reader, {.from_id_name = "orderId", .if_not_sent = kDefaultRows, .most = kMaxRows});
   CheckLookup(reader, range, kLongestLookupHours);
   if (!IsComplete(call, reader)) {
     return;
@@ -157,7 +157,7 @@ void AccountEndpoints::Amendments(const ApiCall& call, ParameterReader& reader) 
   reader.Mandatory("orderId");
   const OrderId order_id(static_cast<std::uint64_t>(reader.Integer("orderId").value_or(0)));
   HistoryRange range;
-  range.limit = reader.Limit("limit", kDefaultRows, kMostRows);
+  range.limit = reader.Limit("limit", kDefaultRows, kMaxRows);
   // Without a first one, the oldest.
   range.from_id = static_cast<std::uint64_t>(reader.Integer("fromExecutionId").value_or(0));
   if (!IsComplete(call, reader)) {
@@ -169,12 +169,12 @@ void AccountEndpoints::Amendments(const ApiCall& call, ParameterReader& reader) 
           const HistoryView& view) { return view.Amendments(account, symbol, order_id, range); },
       [this, kept = call, id = symbol->id,
        order_id](const std::vector<StoredAmendment>& amendments) {
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         json.List(amendments, [&](const StoredAmendment& amendment) {
           WriteAmendment(json, amendment, order_id, *state_.reference.FindSymbol(id));
         });
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 
@@ -186,7 +186,7 @@ void AccountEndpoints::PreventedMatches(const ApiCall& call, ParameterReader& re
     reader.Fail(ErrorKind::kOneOfParameters, "preventedMatchId", "orderId");
   }
   HistoryRange range;
-  range.limit = reader.Limit("limit", kDefaultRows, kMostRows);
+  range.limit = reader.Limit("limit", kDefaultRows, kMaxRows);
   const auto from = reader.Integer("fromPreventedMatchId");
   range.from_id = static_cast<std::uint64_t>(match ? *match : from.value_or(0));
   if (!IsComplete(call, reader)) {
@@ -199,10 +199,10 @@ void AccountEndpoints::PreventedMatches(const ApiCall& call, ParameterReader& re
       [account = call.identity.account, symbol = symbol->id, of_order, range](
           const HistoryView& view) { return view.Preventions(account, symbol, of_order, range); },
       [this, kept = call, id = symbol->id](const std::vector<StoredPrevention>& preventions) {
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         WritePreventedMatches(json, preventions, *state_.reference.FindSymbol(id));
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 
@@ -210,7 +210,7 @@ void AccountEndpoints::MyTrades(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const auto order_id = reader.Integer("orderId");
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMostRows});
+      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMaxRows});
   CheckLookup(reader, range, kLongestLookupHours);
   if (!IsComplete(call, reader)) {
     return;
@@ -222,14 +222,14 @@ void AccountEndpoints::MyTrades(const ApiCall& call, ParameterReader& reader) {
       [account = call.identity.account, symbol = symbol->id, of_order,
        range](const HistoryView& view) { return view.Fills(account, symbol, of_order, range); },
       [this, kept = call](const std::vector<StoredFill>& fills) {
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         json.BeginArray();
         for (const StoredFill& fill : fills) {
           WriteMyTrade(json, fill, state_.reference);
         }
         json.EndArray();
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 
@@ -240,15 +240,15 @@ void AccountEndpoints::Account(const ApiCall& call, ParameterReader& reader) {
   }
   const bool asked =
       queries_.AskBalances(call.identity.account, call.received_ns,
-                           [this, kept = call, omit_zero](const QueryAnswer& balances) {
+                           [this, kept = call, omit_zero](const QueryResponse& balances) {
                              if (balances.reason != sbe::RejectReason::NONE) {
                                kept.Refuse(MakeError(ErrorKind::kRejectedApiKey));
                                return;
                              }
-                             ApiAnswer answer;
-                             JsonWriter json(answer.body, kept.microseconds);
+                             ApiResponse response;
+                             JsonWriter json(response.body, kept.microseconds);
                              WriteAccount(json, kept, state_, balances, omit_zero);
-                             kept.reply->Send(std::move(answer));
+                             kept.reply->Send(std::move(response));
                            });
   if (!asked) {
     call.Refuse(MakeError(ErrorKind::kBusy));
@@ -259,13 +259,13 @@ void AccountEndpoints::OrderRateLimit(const ApiCall& call, ParameterReader& read
   if (!IsComplete(call, reader)) {
     return;
   }
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.BeginArray();
   WriteOrderLimits(json, state_.limits.settings(),
                    state_.limits.Orders(call.identity.account, call.received_ns));
   json.EndArray();
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 void AccountEndpoints::Commission(const ApiCall& call, ParameterReader& reader) {
@@ -274,10 +274,10 @@ void AccountEndpoints::Commission(const ApiCall& call, ParameterReader& reader) 
     return;
   }
   if (!queries_.AskBalances(call.identity.account, call.received_ns,
-                            [symbol, kept = call](const QueryAnswer& told) {
-                              ApiAnswer answer;
-                              WriteCommission(answer.body, *symbol, told.terms);
-                              kept.reply->Send(std::move(answer));
+                            [symbol, kept = call](const QueryResponse& told) {
+                              ApiResponse response;
+                              WriteCommission(response.body, *symbol, told.terms);
+                              kept.reply->Send(std::move(response));
                             })) {
     call.Refuse(MakeError(ErrorKind::kBusy));
   }
@@ -289,7 +289,7 @@ void AccountEndpoints::TradeFees(const ApiCall& call, ParameterReader& reader) {
     return;
   }
   if (!queries_.AskBalances(call.identity.account, call.received_ns,
-                            [this, one, kept = call](const QueryAnswer& told) {
+                            [this, one, kept = call](const QueryResponse& told) {
                               SendTradeFees(kept, one, told.terms);
                             })) {
     call.Refuse(MakeError(ErrorKind::kBusy));
@@ -302,8 +302,8 @@ void AccountEndpoints::SendTradeFees(const ApiCall& call, const SymbolInfo* one,
     return state_.partition == nullptr ||
            state_.partition->Find(symbol.name).place == PartitionView::Place::kHere;
   };
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.BeginArray();
   for (const auto& [id, symbol] : state_.reference.symbols()) {
     if (one == nullptr ? is_here(symbol) : one == &symbol) {
@@ -311,7 +311,7 @@ void AccountEndpoints::SendTradeFees(const ApiCall& call, const SymbolInfo* one,
     }
   }
   json.EndArray();
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 }  // namespace lockstep

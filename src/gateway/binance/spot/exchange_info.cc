@@ -81,7 +81,7 @@ void WritePercentPrice(JsonWriter& json, const FilterInfo& filters) {
 void WriteIcebergParts(JsonWriter& json) {
   json.BeginObject();
   json.Field("filterType", "ICEBERG_PARTS");
-  json.Field("limit", kMostParts);
+  json.Field("limit", kMaxParts);
   json.EndObject();
 }
 
@@ -89,8 +89,8 @@ void WriteTrailingDelta(JsonWriter& json) {
   json.BeginObject();
   json.Field("filterType", "TRAILING_DELTA");
   for (const std::string_view direction : {"Above", "Below"}) {
-    json.Field(std::string("minTrailing").append(direction).append("Delta"), kLeastTrailingDelta);
-    json.Field(std::string("maxTrailing").append(direction).append("Delta"), kMostTrailingDelta);
+    json.Field(std::string("minTrailing").append(direction).append("Delta"), kMinTrailingDelta);
+    json.Field(std::string("maxTrailing").append(direction).append("Delta"), kMaxTrailingDelta);
   }
   json.EndObject();
 }
@@ -189,7 +189,7 @@ void WriteSymbol(JsonWriter& json, const SymbolInfo& symbol, std::uint32_t rules
        {"NONE", "EXPIRE_TAKER", "EXPIRE_MAKER", "EXPIRE_BOTH", "DECREMENT"}) {
     json.Value(mode);
   }
-  if (rules >= kRulesOfAccountTerms) {
+  if (rules >= kRulesOfAccountProfiles) {
     json.Value("TRANSFER");
   }
   json.EndArray();
@@ -265,8 +265,8 @@ void AnswerExchangeInfo(const ApiCall& call, ParameterReader& reader, const Gate
   if (!IsComplete(call, reader)) {
     return;
   }
-  ApiAnswer answer;
-  JsonWriter json(answer.body, call.microseconds);
+  ApiResponse response;
+  JsonWriter json(response.body, call.microseconds);
   json.BeginObject();
   json.Field("timezone", "UTC");
   json.TimeField("serverTime", state.clock.WallNs());
@@ -287,7 +287,7 @@ void AnswerExchangeInfo(const ApiCall& call, ParameterReader& reader, const Gate
   }
   json.EndArray();
   json.EndObject();
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 }  // namespace lockstep

@@ -25,23 +25,23 @@ void ListEndpoints::Place(const ApiCall& call, ParameterReader& reader, ListKind
     return;
   }
   // Each order of the list counts.
-  std::vector<std::shared_ptr<CountedOrder>> counted;
+  std::vector<std::shared_ptr<OrderQuotaGuard>> counted;
   for (std::size_t i = 0; i < request.legs.size() + (request.working ? 1 : 0); ++i) {
     if (auto over_limit = state_.limits.TakeOrder(call.identity.account, call.received_ns)) {
       call.reply->Send(std::move(*over_limit));
       return;
     }
-    counted.push_back(std::make_shared<CountedOrder>(state_, call));
+    counted.push_back(std::make_shared<OrderQuotaGuard>(state_, call));
   }
   desk_.Submit(
       call, request.symbol->id, CommandBytes::PlaceList(request, call.identity.request_id),
-      [style = AnswerStyle{state_.reference, call.microseconds}, counted = std::move(counted),
-       response = request.response](const CommandOutcome& outcome) {
-        ApiAnswer answer = AnswerPlaceList(style, outcome, response);
+      [style = ResponseStyle{state_.reference, call.microseconds}, counted = std::move(counted),
+       response_type = request.response_type](const CommandOutcome& outcome) {
+        ApiResponse response = AnswerPlaceList(style, outcome, response_type);
         for (const auto& one : counted) {
-          one->Settle(outcome.list.has_value(), answer);
+          one->Settle(outcome.list.has_value(), response);
         }
-        return answer;
+        return response;
       });
 }
 
@@ -52,7 +52,7 @@ void ListEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
   }
   desk_.Submit(
       call, request.symbol->id, CommandBytes::CancelList(request, call.identity.request_id),
-      [style = AnswerStyle{state_.reference, call.microseconds}, request](
+      [style = ResponseStyle{state_.reference, call.microseconds}, request](
           const CommandOutcome& outcome) { return AnswerCancelList(style, request, outcome); });
 }
 
@@ -74,10 +74,10 @@ void ListEndpoints::Status(const ApiCall& call, ParameterReader& reader) {
           kept.Refuse(MakeError(ErrorKind::kNoSuchOrder));
           return;
         }
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         WriteOrderList(json, *list, state_.reference);
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 
@@ -95,7 +95,7 @@ void ListEndpoints::Open(const ApiCall& call, ParameterReader& reader) {
 
 void ListEndpoints::All(const ApiCall& call, ParameterReader& reader) {
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMostRows});
+      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMaxRows});
   CheckLookup(reader, range, kLongestLookupHours);
   if (!IsComplete(call, reader)) {
     return;
@@ -110,11 +110,11 @@ void ListEndpoints::All(const ApiCall& call, ParameterReader& reader) {
 
 void ListEndpoints::SendLists(const ApiCall& call,
                               const std::vector<StoredOrderList>& lists) const {
-  ApiAnswer answer;
-  JsonWriter json(answer.body, call.microseconds);
+  ApiResponse response;
+  JsonWriter json(response.body, call.microseconds);
   json.List(lists,
             [&](const StoredOrderList& list) { WriteOrderList(json, list, state_.reference); });
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 }  // namespace lockstep

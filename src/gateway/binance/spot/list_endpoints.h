@@ -12,7 +12,7 @@ namespace lockstep {
 
 class ListEndpoints {
  public:
-  ListEndpoints(GatewayState& state, OrderDesk& desk, HistoryAccess& history)
+  ListEndpoints(GatewayState& state, OrderSubmitter& desk, HistoryAccess& history)
       : state_(state), desk_(desk), history_(history) {}
 
   // Each answers `call`, now or later. Authorization has already read its parameters from `reader`.
@@ -26,7 +26,7 @@ class ListEndpoints {
   void SendLists(const ApiCall& call, const std::vector<StoredOrderList>& lists) const;
 
   GatewayState& state_;
-  OrderDesk& desk_;
+  OrderSubmitter& desk_;
   HistoryAccess& history_;
 };
 

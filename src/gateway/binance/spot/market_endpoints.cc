@@ -21,17 +21,17 @@ namespace lockstep {
 namespace {
 
 constexpr std::uint32_t kDefaultDepth = 100;
-constexpr std::uint32_t kMostDepth = 5'000;
-constexpr std::size_t kMostTickers = 100;  // of windows, in one request
+constexpr std::uint32_t kMaxDepth = 5'000;
+constexpr std::size_t kMaxTickers = 100;  // of windows, in one request
 
 template <class Row>
 void SendRows(const ApiCall& call, const ReferenceData& reference, SymbolId symbol_id,
               const std::vector<Row>& rows) {
   const SymbolInfo& symbol = *reference.FindSymbol(symbol_id);
-  ApiAnswer answer;
-  JsonWriter json(answer.body, call.microseconds);
+  ApiResponse response;
+  JsonWriter json(response.body, call.microseconds);
   json.List(rows, [&](const Row& row) { WriteMarketRow(json, row, symbol); });
-  call.reply->Send(std::move(answer));
+  call.reply->Send(std::move(response));
 }
 
 // The status that shown symbols must have, if one was sent. If the request names one symbol, that
@@ -115,7 +115,7 @@ void MarketEndpoints::Depth(const ApiCall& call, ParameterReader& reader) {
   MarketQuery query{.kind = MarketQueryKind::kDepth,
                     .symbols = {},
                     .as_array = false,
-                    .limit = reader.Limit("limit", kDefaultDepth, kMostDepth)};
+                    .limit = reader.Limit("limit", kDefaultDepth, kMaxDepth)};
   ReadSymbolStatus(reader, symbol);
   if (symbol != nullptr) {
     query.symbols = {symbol->id};
@@ -151,7 +151,7 @@ void MarketEndpoints::WindowTicker(const ApiCall& call, ParameterReader& reader,
   if (symbols.empty()) {
     reader.Fail(ErrorKind::kOneOfParameters, "symbol", "symbols");
   }
-  if (symbols.size() > (one != nullptr ? 1 : kMostTickers)) {
+  if (symbols.size() > (one != nullptr ? 1 : kMaxTickers)) {
     reader.Fail(ErrorKind::kBadCombination);
   }
   const auto status = ReadSymbolStatus(reader, one);
@@ -198,7 +198,7 @@ void MarketEndpoints::Trades(const ApiCall& call, ParameterReader& reader, bool 
       range.from_id = static_cast<std::uint64_t>(*id);
     }
   }
-  range.limit = reader.Limit("limit", kDefaultRows, kMostRows);
+  range.limit = reader.Limit("limit", kDefaultRows, kMaxRows);
   if (!IsComplete(call, reader)) {
     return;
   }
@@ -213,7 +213,7 @@ void MarketEndpoints::Trades(const ApiCall& call, ParameterReader& reader, bool 
 void MarketEndpoints::AggregateTrades(const ApiCall& call, ParameterReader& reader) {
   const SymbolInfo* const symbol = reader.Symbol();
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMostRows});
+      ReadRange(reader, {.from_id_name = "fromId", .if_not_sent = kDefaultRows, .most = kMaxRows});
   if (!IsComplete(call, reader)) {
     return;
   }
@@ -232,7 +232,7 @@ void MarketEndpoints::Klines(const ApiCall& call, ParameterReader& reader) {
     reader.Fail(ErrorKind::kInvalidInterval);
   }
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = {}, .if_not_sent = kDefaultRows, .most = kMostRows});
+      ReadRange(reader, {.from_id_name = {}, .if_not_sent = kDefaultRows, .most = kMaxRows});
   if (const auto zone = reader.Optional("timeZone"); zone && *zone != "0" && *zone != "0:00") {
     reader.Fail(ErrorKind::kInvalidParameter, "timeZone");
   }

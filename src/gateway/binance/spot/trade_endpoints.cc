@@ -19,12 +19,12 @@ namespace {
 
 constexpr std::string_view kRestricted = "Order was not canceled due to cancel restrictions.";
 
-ApiAnswer NotAllowed() { return AnswerOf(MakeError(ErrorKind::kCancelRejected, kRestricted)); }
+ApiResponse NotAllowed() { return AnswerOf(MakeError(ErrorKind::kCancelRejected, kRestricted)); }
 
 }  // namespace
 
-std::shared_ptr<CountedOrder> TradeEndpoints::Count(const ApiCall& call) {
-  return std::make_shared<CountedOrder>(state_, call);
+std::shared_ptr<OrderQuotaGuard> TradeEndpoints::Count(const ApiCall& call) {
+  return std::make_shared<OrderQuotaGuard>(state_, call);
 }
 
 void TradeEndpoints::Place(const ApiCall& call, ParameterReader& reader) {
@@ -42,11 +42,11 @@ void TradeEndpoints::SubmitPlace(const ApiCall& call, PlaceRequest request) {
   const SymbolId symbol = request.symbol->id;
   const CommandBytes command = CommandBytes::Place(request, call.identity.request_id);
   desk_.Submit(call, symbol, command,
-               [style = AnswerStyle{state_.reference, call.microseconds}, counted = Count(call),
+               [style = ResponseStyle{state_.reference, call.microseconds}, counted = Count(call),
                 request = std::move(request)](const CommandOutcome& outcome) {
-                 ApiAnswer answer = AnswerPlace(style, request, outcome);
-                 counted->Settle(outcome.placed.has_value(), answer);
-                 return answer;
+                 ApiResponse response = AnswerPlace(style, request, outcome);
+                 counted->Settle(outcome.placed.has_value(), response);
+                 return response;
                });
 }
 
@@ -65,10 +65,10 @@ void TradeEndpoints::Test(const ApiCall& call, ParameterReader& reader) {
     return;
   }
   if (!queries_.AskBalances(call.identity.account, call.received_ns,
-                            [symbol = request.symbol, kept = call](const QueryAnswer& told) {
-                              ApiAnswer answer;
-                              WriteOrderCommission(answer.body, *symbol, told.terms);
-                              kept.reply->Send(std::move(answer));
+                            [symbol = request.symbol, kept = call](const QueryResponse& told) {
+                              ApiResponse response;
+                              WriteOrderCommission(response.body, *symbol, told.terms);
+                              kept.reply->Send(std::move(response));
                             })) {
     call.Refuse(MakeError(ErrorKind::kBusy));
   }
@@ -83,8 +83,8 @@ void TradeEndpoints::CheckRestrictions(const ApiCall& call, const CancelRequest&
   // If the order does not exist, the cancel itself reports that.
   const bool asked = queries_.AskOrder(
       call.identity.account, request.symbol->id, request.order, call.received_ns,
-      [wanted = request.only_in_status, then = std::move(then)](const QueryAnswer& answer) {
-        then(!answer.order || answer.order->status == wanted);
+      [wanted = request.only_in_status, then = std::move(then)](const QueryResponse& response) {
+        then(!response.order || response.order->status == wanted);
       });
   if (!asked) {
     call.Refuse(MakeError(ErrorKind::kBusy));
@@ -111,7 +111,7 @@ void TradeEndpoints::Cancel(const ApiCall& call, ParameterReader& reader) {
 void TradeEndpoints::SubmitCancel(const ApiCall& call, const CancelRequest& request) {
   desk_.Submit(
       call, request.symbol->id, CommandBytes::Cancel(request, call.identity.request_id),
-      [style = AnswerStyle{state_.reference, call.microseconds},
+      [style = ResponseStyle{state_.reference, call.microseconds},
        request](const CommandOutcome& outcome) { return AnswerCancel(style, request, outcome); });
 }
 
@@ -125,7 +125,7 @@ void TradeEndpoints::CancelOpenOrders(const ApiCall& call, ParameterReader& read
   }
   const RequestId id = call.identity.request_id;
   desk_.Submit(call, symbol->id, CommandBytes::CancelAll(symbol->id, side, id),
-               [style = AnswerStyle{state_.reference, call.microseconds},
+               [style = ResponseStyle{state_.reference, call.microseconds},
                 id](const CommandOutcome& outcome) { return AnswerCancelAll(style, id, outcome); });
 }
 
@@ -156,7 +156,7 @@ void TradeEndpoints::Amend(const ApiCall& call, ParameterReader& reader) {
     return;
   }
   desk_.Submit(call, request.symbol->id, CommandBytes::Amend(request, call.identity.request_id),
-               [style = AnswerStyle{state_.reference, call.microseconds}](
+               [style = ResponseStyle{state_.reference, call.microseconds}](
                    const CommandOutcome& outcome) { return AnswerAmend(style, outcome); });
 }
 
@@ -188,11 +188,11 @@ void TradeEndpoints::SubmitCancelReplace(const ApiCall& call, const CancelReplac
   }
   desk_.Submit(call, request.place.symbol->id,
                CommandBytes::CancelReplace(request, call.identity.request_id),
-               [style = AnswerStyle{state_.reference, call.microseconds}, counted = Count(call),
+               [style = ResponseStyle{state_.reference, call.microseconds}, counted = Count(call),
                 request](const CommandOutcome& outcome) {
-                 ApiAnswer answer = AnswerCancelReplace(style, request, outcome);
-                 counted->Settle(outcome.placed.has_value(), answer);
-                 return answer;
+                 ApiResponse response = AnswerCancelReplace(style, request, outcome);
+                 counted->Settle(outcome.placed.has_value(), response);
+                 return response;
                });
 }
 
@@ -209,28 +209,28 @@ void TradeEndpoints::AnswerCancelNotAllowed(const ApiCall& call,
   }
   desk_.Submit(call, request.place.symbol->id,
                CommandBytes::Place(request.place, call.identity.request_id),
-               [style = AnswerStyle{state_.reference, call.microseconds}, counted = Count(call),
+               [style = ResponseStyle{state_.reference, call.microseconds}, counted = Count(call),
                 place = request.place](const CommandOutcome& outcome) {
-                 const ApiAnswer placed = AnswerPlace(style, place, outcome);
-                 ApiAnswer answer = CombineHalves(NotAllowed(), &placed);
-                 counted->Settle(outcome.placed.has_value(), answer);
-                 return answer;
+                 const ApiResponse placed = AnswerPlace(style, place, outcome);
+                 ApiResponse response = CombineHalves(NotAllowed(), &placed);
+                 counted->Settle(outcome.placed.has_value(), response);
+                 return response;
                });
 }
 
 void TradeEndpoints::CancelOnly(const ApiCall& call, const CancelReplaceRequest& request,
-                                ApiAnswer over_limit) {
+                                ApiResponse over_limit) {
   const unsigned status = over_limit.status;
   desk_.Submit(call, request.cancel.symbol->id,
                CommandBytes::Cancel(request.cancel, call.identity.request_id),
-               [style = AnswerStyle{state_.reference, call.microseconds}, cancel = request.cancel,
+               [style = ResponseStyle{state_.reference, call.microseconds}, cancel = request.cancel,
                 over_limit = std::move(over_limit), status](const CommandOutcome& outcome) {
-                 const ApiAnswer cancelled = AnswerCancel(style, cancel, outcome);
-                 ApiAnswer answer =
+                 const ApiResponse cancelled = AnswerCancel(style, cancel, outcome);
+                 ApiResponse response =
                      CombineHalves(cancelled, cancelled.status == 200 ? &over_limit : nullptr);
-                 answer.status = status;
-                 answer.retry_after_s = over_limit.retry_after_s;
-                 return answer;
+                 response.status = status;
+                 response.retry_after_s = over_limit.retry_after_s;
+                 return response;
                });
 }
 

@@ -12,11 +12,11 @@
 
 namespace lockstep {
 
-class CountedOrder;
+class OrderQuotaGuard;
 
 class TradeEndpoints {
  public:
-  TradeEndpoints(GatewayState& state, OrderDesk& desk, EngineQueries& queries)
+  TradeEndpoints(GatewayState& state, OrderSubmitter& desk, EngineQueries& queries)
       : state_(state), desk_(desk), queries_(queries) {}
 
   // Answers a request that came before. False: it is new.
@@ -40,12 +40,12 @@ class TradeEndpoints {
   void SubmitCancel(const ApiCall& call, const CancelRequest& request);
   void SubmitCancelReplace(const ApiCall& call, const CancelReplaceRequest& request);
   void AnswerCancelNotAllowed(const ApiCall& call, const CancelReplaceRequest& request);
-  void CancelOnly(const ApiCall& call, const CancelReplaceRequest& request, ApiAnswer over_limit);
+  void CancelOnly(const ApiCall& call, const CancelReplaceRequest& request, ApiResponse over_limit);
   // For the function that makes the order's answer, after RateLimits has counted the order.
-  [[nodiscard]] std::shared_ptr<CountedOrder> Count(const ApiCall& call);
+  [[nodiscard]] std::shared_ptr<OrderQuotaGuard> Count(const ApiCall& call);
 
   GatewayState& state_;
-  OrderDesk& desk_;
+  OrderSubmitter& desk_;
   EngineQueries& queries_;
 };
 

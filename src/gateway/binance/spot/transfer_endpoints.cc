@@ -48,16 +48,16 @@ std::uint64_t TransferId(std::string_view from, std::string_view to, std::uint64
 
 // `write`: writes the members of the answer. It is not called if the transfer was refused.
 template <class Write>
-ApiAnswer TransferAnswer(const CommandOutcome& outcome, const Write& write) {
+ApiResponse TransferResponse(const CommandOutcome& outcome, const Write& write) {
   if (!outcome.transfer) {
     return AnswerOf(ErrorOf(outcome.rejects.empty() ? Reason::NONE : outcome.rejects.back()));
   }
-  ApiAnswer answer;
-  JsonWriter json(answer.body);
+  ApiResponse response;
+  JsonWriter json(response.body);
   json.BeginObject();
   write(json, *outcome.transfer);
   json.EndObject();
-  return answer;
+  return response;
 }
 
 }  // namespace
@@ -119,7 +119,7 @@ void TransferEndpoints::Transfer(const ApiCall& call, ParameterReader& reader) {
                    {.asset = asset->id, .amount = amount, .to = to, .may_be_less = false},
                    call.identity.request_id),
                [from = state_.partition->own(), to](const CommandOutcome& outcome) {
-                 return TransferAnswer(outcome, [&](JsonWriter& json, const auto& transfer) {
+                 return TransferResponse(outcome, [&](JsonWriter& json, const auto& transfer) {
                    json.Field("tranId", TransferId(from, to, transfer.number));
                  });
                });
@@ -127,11 +127,11 @@ void TransferEndpoints::Transfer(const ApiCall& call, ParameterReader& reader) {
 
 void TransferEndpoints::History(const ApiCall& call, ParameterReader& reader) {
   const std::string to = ReadTarget(reader);
-  const std::uint32_t page = reader.Limit("current", 1, kMostRows);
+  const std::uint32_t page = reader.Limit("current", 1, kMaxRows);
   const std::uint32_t size = reader.Limit("size", 10, 100);
-  // Without `limit`: the newest kMostRows. With a start time, the oldest from there on.
+  // Without `limit`: the newest kMaxRows. With a start time, the oldest from there on.
   const HistoryRange range =
-      ReadRange(reader, {.from_id_name = {}, .if_not_sent = kMostRows, .most = kMostRows});
+      ReadRange(reader, {.from_id_name = {}, .if_not_sent = kMaxRows, .most = kMaxRows});
   if (!IsComplete(call, reader)) {
     return;
   }
@@ -141,8 +141,8 @@ void TransferEndpoints::History(const ApiCall& call, ParameterReader& reader) {
         return view.Transfers(account, to, range);
       },
       [this, kept = call, to, page, size](const std::vector<StoredTransfer>& transfers) {
-        ApiAnswer answer;
-        JsonWriter json(answer.body, kept.microseconds);
+        ApiResponse response;
+        JsonWriter json(response.body, kept.microseconds);
         json.BeginObject();
         json.Field("total", transfers.size());
         json.Key("rows");
@@ -154,7 +154,7 @@ void TransferEndpoints::History(const ApiCall& call, ParameterReader& reader) {
         }
         json.EndArray();
         json.EndObject();
-        kept.reply->Send(std::move(answer));
+        kept.reply->Send(std::move(response));
       });
 }
 
@@ -185,7 +185,7 @@ void TransferEndpoints::Fetch(const ApiCall& call) {
                                           .may_be_less = true},
                                          call.identity.request_id),
                [](const CommandOutcome& outcome) {
-                 return TransferAnswer(outcome, [](JsonWriter& json, const auto& transfer) {
+                 return TransferResponse(outcome, [](JsonWriter& json, const auto& transfer) {
                    json.Field("units", transfer.amount);
                  });
                });

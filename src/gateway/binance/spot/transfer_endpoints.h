@@ -39,7 +39,7 @@ struct FundsFetch {
 
 class TransferEndpoints {
  public:
-  TransferEndpoints(const GatewayState& state, OrderDesk& desk, HistoryAccess& history)
+  TransferEndpoints(const GatewayState& state, OrderSubmitter& desk, HistoryAccess& history)
       : state_(state), desk_(desk), history_(history) {}
 
   // Each answers `call`, now or later.
@@ -54,7 +54,7 @@ class TransferEndpoints {
   void WriteTransfer(JsonWriter& json, const StoredTransfer& transfer, const std::string& to) const;
 
   const GatewayState& state_;
-  OrderDesk& desk_;
+  OrderSubmitter& desk_;
   HistoryAccess& history_;
 };
 

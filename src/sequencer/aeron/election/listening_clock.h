@@ -15,7 +15,7 @@
 
 namespace lockstep {
 
-class Hearing {
+class ListeningClock {
  public:
   // Idle threads sleep for less. Shorter gaps make no difference.
   static constexpr std::int64_t kUsualLagNs = 30'000'000;

@@ -10,7 +10,7 @@ namespace lockstep {
 namespace {
 
 // Both threads are idle: one has a turn every 8 ms, the other every 5 ms.
-std::int64_t RunIdly(Hearing& hearing, std::int64_t from_ms, std::int64_t to_ms) {
+std::int64_t RunIdly(ListeningClock& hearing, std::int64_t from_ms, std::int64_t to_ms) {
   std::int64_t uncounted_ns = 0;
   for (std::int64_t ms = from_ms; ms < to_ms; ++ms) {
     if (ms % 8 == 0) {
@@ -23,16 +23,16 @@ std::int64_t RunIdly(Hearing& hearing, std::int64_t from_ms, std::int64_t to_ms)
   return uncounted_ns;
 }
 
-TEST(HearingTest, AllTimeCountsWhileBothThreadsHaveTurns) {
-  Hearing hearing;
+TEST(ListeningClockTest, AllTimeCountsWhileBothThreadsHaveTurns) {
+  ListeningClock hearing;
   RunIdly(hearing, 1'000, 1'050);
   for (std::int64_t ms = 1'050; ms < 1'500; ms += 5) {
     EXPECT_EQ(RunIdly(hearing, ms, ms + 5), 0) << ms;
   }
 }
 
-TEST(HearingTest, AfterAStandstillMessagesAreReadBeforeTheTimeCounts) {
-  Hearing hearing;
+TEST(ListeningClockTest, AfterAStandstillMessagesAreReadBeforeTheTimeCounts) {
+  ListeningClock hearing;
   RunIdly(hearing, 1'000, 1'101);
   // The consensus module wakes up first, 400 ms later.
   EXPECT_GE(hearing.OnTurn(1'500 * kNsPerMs), 360 * kNsPerMs);
@@ -45,8 +45,8 @@ TEST(HearingTest, AfterAStandstillMessagesAreReadBeforeTheTimeCounts) {
   EXPECT_EQ(hearing.OnTurn(1'505 * kNsPerMs), 0) << "the silence is real";
 }
 
-TEST(HearingTest, OneThreadAloneHearsNothing) {
-  Hearing hearing;
+TEST(ListeningClockTest, OneThreadAloneHearsNothing) {
+  ListeningClock hearing;
   RunIdly(hearing, 1'000, 1'101);
   std::int64_t uncounted_ns = 0;
   for (std::int64_t ms = 1'105; ms < 1'500; ms += 5) {

@@ -33,8 +33,8 @@ std::string MembersText(const std::vector<AeronMember>& members) {
 // Members send up to half of this size without an acknowledgement. So the kernel can always hold
 // the data for a member that reads slowly.
 int SocketBytesOf(const AeronOptions& options) {
-  const int least_bytes = static_cast<int>(2 * options.mtu);
-  return std::max(GivenSocketBytes(kWantedSocketBytes), least_bytes);
+  const int min_bytes = static_cast<int>(2 * options.mtu);
+  return std::max(GivenSocketBytes(kWantedSocketBytes), min_bytes);
 }
 
 }  // namespace
