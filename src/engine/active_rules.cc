@@ -2,7 +2,7 @@
 // docs/matching.md. protocol/rules.h lists the numbers.
 #include "engine/engine_core.h"
 #include "engine/memory/hash.h"
-#include "engine/perpetual_markets.h"
+#include "engine/perpetual/perpetual_markets.h"
 
 namespace lockstep {
 

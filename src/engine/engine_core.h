@@ -1,10 +1,10 @@
 // The engine's state and the functions that change it. docs/matching.md describes each command. The
 // functions are in order_checks.cc, order_commands.cc, matching.cc (the loop and settlement),
-// admin_commands.cc, queries.cc, reports.cc, lookups.cc, look_ahead.cc, pool_sizes.cc,
-// active_rules.cc, repeated_requests.cc, transfer_commands.cc, move_commands.cc, moved_parts.cc,
-// import_commands.cc, moved_requests.cc, fast_reprice.cc, conditional_orders.cc, trailing_orders.cc,
-// pegged_orders.cc, list_commands.cc, listed_orders.cc, icebergs.cc, auctions.cc, mass_cancels.cc, terms_commands.cc,
-// account_limits.cc, saved_triggers.cc, saved_terms.cc, solvency.cc, engine_snapshot.cc and audit.cc.
+// admin_commands.cc, queries.cc, reporter.cc, order_table.cc, look_ahead.cc, engine_limits.cc,
+// active_rules.cc, deduplicator.cc, transfer_commands.cc, migration_commands.cc, symbol_exporter.cc,
+// symbol_importer.cc, migrated_requests.cc, fast_reprice.cc, stop_orders.cc, trailing_orders.cc,
+// attribute_checks.cc, list_commands.cc, contingent_orders.cc, icebergs.cc, auctions.cc, mass_cancels.cc, terms_commands.cc,
+// placement_checks.cc, saved_attributes.cc, saved_terms.cc, solvency.cc, snapshot_loader.cc and auditor.cc.
 //
 // Every handler validates everything first and then changes the state: a handler that returns a
 // reason other than NONE has changed nothing.
@@ -23,35 +23,35 @@
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/time_units.h"
-#include "engine/account_profiles.h"
-#include "engine/applied_numbers.h"
+#include "engine/state/account_profiles.h"
+#include "engine/state/applied_numbers.h"
 #include "engine/book/order_book.h"
 #include "engine/book/order_id_index.h"
 #include "engine/book/order_lists.h"
 #include "engine/book/records.h"
 #include "engine/book/trail_index.h"
 #include "engine/book/trigger_index.h"
-#include "engine/countdowns.h"
-#include "engine/event_writer.h"
-#include "engine/ledger.h"
-#include "engine/matching.h"
+#include "engine/state/countdowns.h"
+#include "engine/events/event_writer.h"
+#include "engine/state/ledger.h"
+#include "engine/matching/spot_settlement.h"
 #include "engine/matching_engine.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/hash.h"
 #include "engine/memory/hash_index.h"
 #include "engine/memory/slot_pool.h"
-#include "engine/migrations.h"
-#include "engine/new_order.h"
-#include "engine/open_counts.h"
-#include "engine/request_outcome.h"
-#include "engine/request_places.h"
-#include "engine/request_table.h"
-#include "engine/safeguards.h"
-#include "engine/sequenced_requests.h"
-#include "engine/snapshot_header.h"
-#include "engine/snapshot_records.h"
-#include "engine/symbol.h"
-#include "engine/transfer_table.h"
+#include "engine/state/migration_table.h"
+#include "engine/state/new_order.h"
+#include "engine/state/pair_table.h"
+#include "engine/state/request_outcome.h"
+#include "engine/dedup/request_quota.h"
+#include "engine/dedup/request_table.h"
+#include "engine/config/safeguards.h"
+#include "engine/dedup/sequenced_requests.h"
+#include "engine/snapshot/snapshot_header.h"
+#include "engine/snapshot/snapshot_records.h"
+#include "engine/book/symbol.h"
+#include "engine/state/transfer_table.h"
 #include "lockstep_sbe/EndReason.h"
 #include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/OrderStatus.h"
@@ -188,7 +188,7 @@ class MatchingEngine::Impl {
     return symbol_ == 0 ? 0 : symbols_[symbol_].record.sequence;
   }
 
-  // ---- repeated_requests.cc: step 3 of §3 in docs/matching.md ----
+  // ---- deduplicator.cc: step 3 of §3 in docs/matching.md ----
 
   // Decides whether the current command, which has a request id, is executed. Returns the place
   // that remembers its outcome; nullptr: it has been answered.
@@ -231,7 +231,7 @@ class MatchingEngine::Impl {
   static constexpr std::size_t kForgetPerCommand = 8;
   void ForgetRequests(std::size_t limit);
 
-  // ---- look-ups (lookups.cc); slot 0: none ----
+  // ---- look-ups (order_table.cc); slot 0: none ----
   [[nodiscard]] std::uint32_t FindAccount(std::uint64_t id) const;
   [[nodiscard]] std::uint32_t FindSymbol(std::uint32_t id) const;
   [[nodiscard]] std::uint32_t FindAsset(std::uint32_t id) const;
@@ -353,7 +353,7 @@ class MatchingEngine::Impl {
   [[nodiscard]] Int128 FundsFor(std::uint32_t account, const Symbol& symbol,
                                 const OrderRequest& request) const;
 
-  // ---- account_limits.cc ----
+  // ---- placement_checks.cc ----
 
   [[nodiscard]] static std::uint64_t LimitsDigest(const Symbol& symbol);
   void SetLimits(Symbol& symbol, const SymbolLimits& limits);
@@ -379,7 +379,7 @@ class MatchingEngine::Impl {
   [[nodiscard]] bool WriteLimits(SnapshotWriter& writer) const;
   Status LoadLimits(const SnapshotHeader& header, SnapshotReader& reader);
 
-  // ---- conditional_orders.cc ----
+  // ---- stop_orders.cc ----
 
   [[nodiscard]] bool IsConditional(const OrderRequest& request) const {
     return request.HasTrigger() && rules_ >= kRulesOfTriggers;
@@ -462,7 +462,7 @@ class MatchingEngine::Impl {
   template <class Visitor>
   bool ForEachWaiting(const Symbol& symbol, Visitor&& visitor) const;
 
-  // ---- pegged_orders.cc: §18 of docs/matching.md ----
+  // ---- attribute_checks.cc: §18 of docs/matching.md ----
 
   // Checks 5 to 21 for a pegged order. Sets its price.
   [[nodiscard]] RejectReason CheckPegged(const Symbol& symbol, OrderRequest& request,
@@ -511,7 +511,7 @@ class MatchingEngine::Impl {
   void StartPair(Symbol& symbol, std::uint32_t list);
   void StartWorking(Symbol& symbol, std::uint32_t list);
 
-  // ---- listed_orders.cc: the same section ----
+  // ---- contingent_orders.cc: the same section ----
 
   [[nodiscard]] std::uint32_t ListOf(std::uint32_t order) const {
     return book_.orders[order].is_extended ? triggers_[order].list : 0;
@@ -629,7 +629,7 @@ class MatchingEngine::Impl {
     return (std::int64_t{second_} + 1) * kNsPerSecond;
   }
 
-  // ---- saved_triggers.cc ----
+  // ---- saved_attributes.cc ----
   Status LoadWaiting(const SnapshotHeader& header, SnapshotReader& reader);
   Status LoadTriggers(const SnapshotHeader& header, SnapshotReader& reader);
   Status LoadLists(const SnapshotHeader& header, SnapshotReader& reader);
@@ -708,7 +708,7 @@ class MatchingEngine::Impl {
   void AttachOrder(std::uint32_t order);
   void SetClientId(std::uint32_t order, std::string_view client_id);
 
-  // ---- reports (reports.cc) ----
+  // ---- reports (reporter.cc) ----
   void ReportOrder(Symbol& symbol, const Order& order, const OrderReport& report);
   void ReportBook(Symbol& symbol, std::uint8_t action, const Order& order,
                   std::int64_t old_price_ticks, std::int64_t old_lots);
@@ -806,7 +806,7 @@ class MatchingEngine::Impl {
     RejectReason reason = RejectReason::NONE;
   };
 
-  // ---- move_commands.cc ----
+  // ---- migration_commands.cc ----
   // The parts of a symbol: its definition, its filters and its open orders.
   struct Parts {
     std::uint32_t count = 0;
@@ -829,7 +829,7 @@ class MatchingEngine::Impl {
   // Returns how many parts it had: an order is the last one of its list, or not.
   std::uint32_t RemoveQuietly(Symbol& symbol, std::uint32_t slot);
 
-  // ---- moved_parts.cc ----
+  // ---- symbol_exporter.cc ----
   [[nodiscard]] MigratedSymbol MovedOf(const Symbol& symbol, std::uint8_t status) const;
   [[nodiscard]] MigratedOrder MovedOf(const Symbol& symbol, std::uint32_t order) const;
   [[nodiscard]] MigratedIceberg MigratedIcebergOf(std::uint32_t order) const;
@@ -848,7 +848,7 @@ class MatchingEngine::Impl {
   bool ForEachOther(const Symbol& symbol, const SymbolMove& move, Visitor&& visitor) const;
   Answer QuerySymbolParts(QueryKind kind, std::uint64_t after, std::uint32_t max_rows);
 
-  // ---- import_commands.cc ----
+  // ---- symbol_importer.cc ----
   RejectReason ImportChunk(std::span<const std::byte> command);
   RejectReason ImportSymbol(std::span<const std::byte> part, SymbolMove& move);
   RejectReason ImportFilters(std::span<const std::byte> part);
@@ -867,7 +867,7 @@ class MatchingEngine::Impl {
   void ShowMoved(const Symbol& symbol, const Order& order, std::uint8_t action,
                  std::int64_t old_price_ticks, std::int64_t old_lots);
 
-  // ---- moved_requests.cc ----
+  // ---- migrated_requests.cc ----
   RejectReason ImportAhead(std::span<const std::byte> command);
   RejectReason RememberMoved(const MigratedRequest& moved);
   // `since`: only results of commands after this position.
@@ -883,7 +883,7 @@ class MatchingEngine::Impl {
   std::uint32_t WriteDefinitions();
   [[nodiscard]] std::uint32_t NextAssetById(std::uint32_t asset) const;
 
-  // ---- engine_snapshot.cc, audit.cc ----
+  // ---- snapshot_loader.cc, auditor.cc ----
   [[nodiscard]] static std::uint64_t AssetDigest(const Asset& asset);
   [[nodiscard]] static std::uint64_t RulesDigest(const Symbol& symbol);
   [[nodiscard]] static std::uint64_t AccountDigest(std::uint32_t slot, const Account& account);

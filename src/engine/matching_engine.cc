@@ -4,7 +4,7 @@
 #include <cstring>
 
 #include "engine/engine_core.h"
-#include "engine/perpetual_markets.h"  // IWYU pragma: keep
+#include "engine/perpetual/perpetual_markets.h"  // IWYU pragma: keep
 
 namespace lockstep {
 namespace {

@@ -19,9 +19,9 @@
 #include "base/state_machine.h"
 #include "base/status.h"
 #include "base/strong_id.h"
-#include "engine/debt.h"
-#include "engine/pool_sizes.h"
-#include "engine/safeguards.h"
+#include "engine/snapshot/debt.h"
+#include "engine/config/pool_sizes.h"
+#include "engine/config/safeguards.h"
 #include "protocol/rules.h"
 
 namespace lockstep {

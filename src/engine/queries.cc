@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "engine/engine_core.h"
-#include "engine/perpetual_markets.h"
+#include "engine/perpetual/perpetual_markets.h"
 #include "lockstep_sbe/CommandHeader.h"
 #include "lockstep_sbe/Query.h"
 #include "protocol/query_kind.h"

@@ -4,8 +4,8 @@
 
 #include "base/power_of_ten.h"
 #include "engine/engine_core.h"
-#include "engine/snapshot_io.h"
-#include "engine/snapshot_records.h"
+#include "engine/state/snapshot_io.h"
+#include "engine/snapshot/snapshot_records.h"
 
 namespace lockstep {
 

@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "engine/engine_core.h"
-#include "engine/perpetual/risk/insurance_funds.h"
-#include "engine/perpetual_markets.h"
-#include "engine/snapshot_io.h"
+#include "engine/perpetual/liquidation/insurance_funds.h"
+#include "engine/perpetual/perpetual_markets.h"
+#include "engine/state/snapshot_io.h"
 
 namespace lockstep {
 namespace {

@@ -21,7 +21,7 @@
 #include "base/clock.h"
 #include "base/leadership.h"
 #include "base/status.h"
-#include "engine/pool_sizes.h"
+#include "engine/config/pool_sizes.h"
 #include "gateway/admin/cluster_control.h"
 #include "history/history_recorder.h"
 #include "net/web/metrics.h"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/pool_sizes.h"
+#include "engine/config/pool_sizes.h"
 #include "planning/machine_figures.h"
 
 namespace lockstep {

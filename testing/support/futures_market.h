@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "engine/memory/arena.h"
-#include "engine/perpetual/risk/contract_lifecycle.h"
+#include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/risk/contract_spec.h"
 #include "engine/perpetual/risk/order_margin.h"
 #include "engine/perpetual/risk/risk_host.h"

@@ -24,7 +24,7 @@
 #include "engine/book/records.h"
 #include "engine/memory/arena.h"
 #include "engine/memory/slot_pool.h"
-#include "engine/symbol.h"
+#include "engine/book/symbol.h"
 
 namespace lockstep {
 

@@ -1,5 +1,5 @@
 // The lists of orders of which one expires when another trades, or which wait for another to be filled.
-// This class stores them and finds them by their ids; listed_orders.cc has what they do.
+// This class stores them and finds them by their ids; contingent_orders.cc has what they do.
 //
 // Shape: a pool, and one index with two entries for each list: by its id, and by its client id.
 // Cost: O(1).

@@ -5,7 +5,7 @@
 
 #include "base/letter_case.h"
 #include "base/time_units.h"
-#include "engine/pool_sizes.h"
+#include "engine/config/pool_sizes.h"
 #include "lockstep_sbe/RejectReason.h"
 #include "protocol/last_values.h"
 

@@ -20,7 +20,7 @@
 #include "engine/perpetual/pricing/feed_index.h"
 #include "engine/perpetual/pricing/funding_rate.h"
 #include "engine/perpetual/pricing/mark_price.h"
-#include "engine/safeguards.h"
+#include "engine/config/safeguards.h"
 #include "protocol/contracts.h"
 
 namespace lockstep {

@@ -14,7 +14,7 @@
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/safeguards.h"
+#include "engine/config/safeguards.h"
 
 namespace lockstep {
 

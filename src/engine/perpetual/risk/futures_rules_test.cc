@@ -4,11 +4,11 @@
 #include <cstdint>
 
 #include "engine/perpetual/risk/accounts.h"
-#include "engine/perpetual/risk/contract_lifecycle.h"
+#include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/risk/funding.h"
-#include "engine/perpetual/risk/insurance_funds.h"
+#include "engine/perpetual/liquidation/insurance_funds.h"
 #include "engine/perpetual/risk/margin.h"
-#include "engine/perpetual/risk/margin_checks.h"
+#include "engine/perpetual/liquidation/margin_checks.h"
 #include "engine/perpetual/risk/order_margin.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 #include "testing/support/futures_market.h"

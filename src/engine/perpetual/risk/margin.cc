@@ -13,7 +13,7 @@
 #include "engine/perpetual/risk/funding.h"
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/safeguards.h"
+#include "engine/config/safeguards.h"
 
 namespace lockstep {
 namespace {

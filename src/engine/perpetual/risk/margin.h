@@ -8,7 +8,7 @@
 #include <cstdlib>
 
 #include "engine/perpetual/risk/risk_state.h"
-#include "engine/safeguards.h"
+#include "engine/config/safeguards.h"
 
 namespace lockstep {
 

@@ -14,7 +14,7 @@
 #include "engine/perpetual/risk/risk_records.h"
 #include "engine/perpetual/risk/risk_state.h"
 #include "engine/perpetual/risk/risk_thresholds.h"
-#include "engine/snapshot_io.h"
+#include "engine/state/snapshot_io.h"
 
 namespace lockstep {
 namespace {

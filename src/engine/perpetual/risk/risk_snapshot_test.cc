@@ -11,7 +11,7 @@
 #include "base/status.h"
 #include "engine/perpetual/risk/accounts.h"
 #include "engine/perpetual/risk/funding.h"
-#include "engine/perpetual/risk/margin_checks.h"
+#include "engine/perpetual/liquidation/margin_checks.h"
 #include "engine/perpetual/risk/trade_settlement.h"
 #include "testing/support/futures_market.h"
 #include "testing/support/memory_snapshot.h"

@@ -20,7 +20,7 @@
 #include "engine/perpetual/risk/margin_group_queue.h"
 #include "engine/perpetual/risk/price_heaps.h"
 #include "engine/perpetual/risk/risk_records.h"
-#include "engine/safeguards.h"
+#include "engine/config/safeguards.h"
 
 namespace lockstep {
 

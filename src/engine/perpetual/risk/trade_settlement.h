@@ -15,7 +15,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "engine/account_profiles.h"
+#include "engine/state/account_profiles.h"
 #include "engine/perpetual/risk/risk_host.h"
 #include "engine/perpetual/risk/risk_state.h"
 

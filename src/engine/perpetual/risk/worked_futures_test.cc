@@ -11,10 +11,10 @@
 #include <vector>
 
 #include "engine/perpetual/risk/accounts.h"
-#include "engine/perpetual/risk/contract_lifecycle.h"
+#include "engine/perpetual/liquidation/contract_lifecycle.h"
 #include "engine/perpetual/risk/funding.h"
-#include "engine/perpetual/risk/insurance_funds.h"
-#include "engine/perpetual/risk/liquidation.h"
+#include "engine/perpetual/liquidation/insurance_funds.h"
+#include "engine/perpetual/liquidation/liquidation.h"
 #include "engine/perpetual/risk/margin.h"
 #include "engine/perpetual/risk/order_margin.h"
 #include "engine/perpetual/risk/trade_settlement.h"

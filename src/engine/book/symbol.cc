@@ -1,0 +1,69 @@
+#include "engine/book/symbol.h"
+
+#include <algorithm>
+
+#include "base/power_of_ten.h"
+#include "engine/memory/hash.h"
+
+namespace lockstep {
+
+void Symbol::Prepare(std::uint8_t base_scale, std::uint8_t quote_scale) {
+  const int exponent = quote_scale - record.price_scale - record.quantity_scale;
+  base_units_per_lot = PowerOfTen(base_scale - record.quantity_scale);
+  notional_numerator = exponent >= 0 ? PowerOfTen(exponent) : 1;
+  notional_denominator = exponent >= 0 ? 1 : PowerOfTen(-exponent);
+  lock_base_units = base_units_per_lot;
+  lock_quote_units = notional_numerator;
+  bought_asset = record.base_asset;
+  for (std::size_t counter = 0; counter < kSymbolCounters; ++counter) {
+    counter_keys[counter] = Mix(record.id, counter) | 1;
+  }
+  SetBounds();
+}
+
+void Symbol::SetTradeRange() {
+  const std::int64_t ppm = record.filters.price_range_ppm;
+  const Int128 reference = auction.reference_ticks;
+  if (ppm == 0 || reference == 0) {
+    trade_range = {INT64_MIN, UINT64_MAX};
+    return;
+  }
+  const Int128 least =
+      (reference * (limits::kPpm - ppm) + limits::kPpm - 1) / limits::kPpm;  // rounded up
+  const Int128 most =
+      std::min<Int128>(reference * (limits::kPpm + ppm) / limits::kPpm, Int128{INT64_MAX});
+  trade_range = {static_cast<std::int64_t>(least), static_cast<std::uint64_t>(most - least)};
+}
+
+void Symbol::SetBounds() {
+  SetTradeRange();
+  const Filters& filters = record.filters;
+  has_band = !is_contract && (filters.bid_up_ppm | filters.bid_down_ppm | filters.ask_up_ppm |
+                              filters.ask_down_ppm) != 0;
+  reprices_fast = IsOpenForOrders() && !has_band && !is_contract;
+  const auto or_none = [](std::int64_t filter) { return filter > 0 ? filter : INT64_MAX; };
+  const std::int64_t min_price = std::max<std::int64_t>(filters.min_price_ticks, 1);
+  const std::int64_t max_price = or_none(filters.max_price_ticks);
+  const std::int64_t min_lots = std::max<std::int64_t>(filters.min_quantity_lots, 1);
+  // A sell locks base units, and their number is limited too.
+  const std::int64_t max_lots =
+      std::min(or_none(filters.max_quantity_lots), limits::kMaxAmount / base_units_per_lot);
+  const std::int64_t min_product =
+      filters.min_notional / notional_numerator + (filters.min_notional % notional_numerator != 0);
+  const std::int64_t max_product =
+      std::min(or_none(filters.max_notional), limits::kMaxAmount) / notional_numerator;
+  if (!IsExact() || filters.tick_multiple > 1 || filters.lot_multiple > 1 ||
+      min_price > max_price || min_lots > max_lots || min_product > max_product) {
+    // Nothing is within these: the product of the only price and the only quantity is too large.
+    bounds = {.price_ticks = {INT64_MAX, 0}, .lots = {INT64_MAX, 0}, .product = {0, 0}};
+    return;
+  }
+  const auto between = [](std::int64_t least, std::int64_t most) {
+    return Range{least, static_cast<std::uint64_t>(most - least)};
+  };
+  bounds = {.price_ticks = between(min_price, max_price),
+            .lots = between(min_lots, max_lots),
+            .product = between(min_product, max_product)};
+}
+
+}  // namespace lockstep

@@ -1,0 +1,106 @@
+#include "engine/perpetual/liquidation/insurance_funds.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdlib>
+
+#include "base/int128.h"
+#include "engine/perpetual/liquidation/deleveraging.h"
+#include "engine/perpetual/liquidation/liquidation.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/risk_host.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/perpetual/risk/trade_settlement.h"
+#include "engine/config/safeguards.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::int64_t kFundLeverage = 5;
+// Position values are rounded, so each takeover can cost a fund one unit beyond its loss. ADL recovers
+// at most this much on top of the loss, so that no trader pays for an earlier debt.
+constexpr std::int64_t kMaxRoundingUnits = 100;
+
+std::int64_t DeficitOf(const FuturesState& state, std::uint32_t contract) {
+  const Holding& holding = state.PositionAt(state.PositionOfFund(contract));
+  const FuturesContract& terms_of = state.Contract(contract);
+  std::int64_t deficit = -EquityOfFund(state, contract);
+  if (state.Has(Safeguard::kAdlPrice)) {
+    const std::int64_t loss = -std::max(ProfitOf(terms_of, holding), GainOf(terms_of, holding));
+    deficit = std::max(std::min(deficit, loss),
+                       std::min(deficit - terms_of.old_debt, loss + kMaxRoundingUnits));
+  }
+  return std::max<std::int64_t>(0, deficit);
+}
+
+// The equity on which the fund may keep lots. Unrealised profit that covers a debt must be realised:
+// deleveraging cannot recover it once it is lost.
+std::int64_t CushionOf(const FuturesState& state, std::uint32_t contract) {
+  return state.Has(Safeguard::kAdlPrice) && DebtOfFund(state, contract) != 0
+             ? 0
+             : std::max<std::int64_t>(0, EquityOfFund(state, contract));
+}
+
+// Any discount that came out of the fund's own money would be a price that an accomplice can collect.
+std::int64_t LimitOfFund(const FuturesState& state, std::uint32_t contract) {
+  const Holding& holding = state.PositionAt(state.PositionOfFund(contract));
+  const FuturesContract& terms_of = state.Contract(contract);
+  if (!state.Has(Safeguard::kFundLimit)) {
+    return BandLimit(terms_of, holding.lots < 0, kForcedBandPpm);
+  }
+  const std::int64_t spare = std::min(ProfitOf(terms_of, holding), EquityOfFund(state, contract));
+  return ForcedLimit(terms_of, holding.lots, std::max<std::int64_t>(0, spare));
+}
+
+}  // namespace
+
+std::int64_t EquityOfFund(const FuturesState& state, std::uint32_t contract) {
+  const MarginGroup fund{
+      .account = FuturesState::FundOf(contract), .contract = 0, .side = HoldingSide::kBoth};
+  return HealthOf(state, fund).equity;
+}
+
+std::int64_t DebtOfFund(const FuturesState& state, std::uint32_t contract) {
+  const std::int64_t profit =
+      ProfitOf(state.Contract(contract), state.PositionAt(state.PositionOfFund(contract)));
+  return std::max<std::int64_t>(0,
+                                std::max<std::int64_t>(0, profit) - EquityOfFund(state, contract));
+}
+
+Deleveraged RecoverDeficit(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
+  const std::int64_t lots = std::abs(state.PositionAt(state.PositionOfFund(contract)).lots);
+  const std::int64_t deficit =
+      lots == 0 || state.Contract(contract).is_stale ? 0 : DeficitOf(state, contract);
+  return deficit == 0 ? Deleveraged{} : Deleverage(state, host, contract, lots, deficit);
+}
+
+FundStep RunFund(FuturesState& state, FuturesHost& host, std::uint32_t contract) {
+  const Holding& holding = state.PositionAt(state.PositionOfFund(contract));
+  const FuturesContract& terms_of = state.Contract(contract);
+  if (holding.lots == 0 || terms_of.is_stale) {
+    return {.filled = 0, .notional = 0, .deleveraged = 0, .kept = std::abs(holding.lots)};
+  }
+  const ForcedOrder order{.account = FuturesState::FundOf(contract),
+                          .contract = contract,
+                          .side = HoldingSide::kBoth,
+                          .is_buy = holding.lots < 0,
+                          .lots = std::abs(holding.lots),
+                          .limit_ticks = LimitOfFund(state, contract)};
+  ForcedTrades trades(state, order, false);
+  host.Trade(order, trades);
+
+  FundStep step{
+      .filled = trades.lots(), .notional = trades.notional(), .deleveraged = 0, .kept = 0};
+  const std::int64_t left = std::abs(holding.lots);
+  const Int128 most = static_cast<Int128>(kFundLeverage) * CushionOf(state, contract) *
+                      terms_of.terms.LotsPerUnit() / terms_of.mark;
+  if (left > most) {
+    const std::int64_t excess = left - static_cast<std::int64_t>(most);
+    step.deleveraged = Deleverage(state, host, contract, excess, DeficitOf(state, contract)).lots;
+  }
+  step.kept = std::abs(holding.lots);
+  return step;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,165 @@
+#include "engine/perpetual/liquidation/liquidation.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+
+#include "base/int128.h"
+#include "base/limits.h"
+#include "base/power_of_ten.h"
+#include "engine/perpetual/pricing/rounding.h"
+#include "engine/perpetual/risk/contract_spec.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/risk_host.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/perpetual/liquidation/takeover.h"
+#include "engine/perpetual/risk/trade_settlement.h"
+
+namespace lockstep {
+namespace {
+
+// A step aims at an equity of 5/4 of the maintenance margin.
+constexpr std::int64_t kAimNumerator = 5;
+constexpr std::int64_t kAimDenominator = 4;
+
+// Finds the fewest lots after which the equity is large enough, the fee included.
+class LotsToClose {
+ public:
+  LotsToClose(const FuturesContract& contract, const MarginGroupHealth& health, std::int64_t held)
+      : terms_(contract.terms),
+        mark_(contract.mark),
+        equity_(health.equity),
+        held_(held),
+        others_(health.maintenance - MaintenanceOf(held)) {}
+
+  // All lots, if no fewer are enough, or if less than the smallest notional would stay.
+  [[nodiscard]] std::int64_t Find() const {
+    std::int64_t low = 0;
+    const std::int64_t value = terms_.Value(held_, mark_);
+    // The margin falls without steps within a tier, so each of them is searched by halves.
+    for (std::size_t tier = terms_.tier_count; tier-- != 0;) {
+      const std::int64_t floor = terms_.tiers[tier].floor;
+      if (floor > value) {
+        continue;
+      }
+      const auto kept = static_cast<std::int64_t>(
+          DivideUp(static_cast<Int128>(floor) * terms_.LotsPerUnit(), mark_));
+      const std::int64_t high = held_ - kept;
+      if (high > low && IsEnough(high)) {
+        const std::int64_t fewest = Fewest(low, high);
+        return terms_.Value(held_ - fewest, mark_) >= terms_.smallest_notional ? fewest : held_;
+      }
+      low = std::max(low, high);
+    }
+    return held_;
+  }
+
+ private:
+  [[nodiscard]] std::int64_t MaintenanceOf(std::int64_t lots) const {
+    return terms_.Maintenance(terms_.Value(lots, mark_));
+  }
+  [[nodiscard]] bool IsEnough(std::int64_t lots) const {
+    const Int128 fee =
+        static_cast<Int128>(terms_.Value(lots, mark_)) * terms_.liquidation_ppm / limits::kPpm;
+    return kAimDenominator * (equity_ - fee) >=
+           kAimNumerator * (Int128{others_} + MaintenanceOf(held_ - lots));
+  }
+  // Between `low`, which is not enough, and `high`, which is.
+  [[nodiscard]] std::int64_t Fewest(std::int64_t low, std::int64_t high) const {
+    while (high - low > 1) {
+      const std::int64_t middle = (low + high) / 2;
+      (IsEnough(middle) ? high : low) = middle;
+    }
+    return high;
+  }
+
+  const ContractSpec& terms_;
+  std::int64_t mark_;
+  std::int64_t equity_;
+  std::int64_t held_;
+  std::int64_t others_;  // maintenance margin of the scope's other holdings
+};
+
+// The fee of a forced trade, as far as the scope can pay it.
+std::int64_t TakeFee(FuturesState& state, std::uint32_t holding, std::int64_t notional,
+                     std::int64_t left) {
+  const ContractAccount& contract_account = state.ContractAccountOf(holding);
+  const Int128 whole = static_cast<Int128>(notional) *
+                       state.Contract(contract_account.contract).terms.liquidation_ppm /
+                       limits::kPpm;
+  const std::int64_t fee = std::min(ToAmount(whole), std::max<std::int64_t>(0, left));
+  if (fee != 0) {
+    if (contract_account.is_isolated && state.PositionAt(holding).lots != 0) {
+      state.AddIsolated(holding, -fee);
+    } else {
+      state.AddWallet(contract_account.account, -fee);
+    }
+    state.AddWallet(FuturesState::FundOf(contract_account.contract), fee);
+  }
+  return fee;
+}
+
+}  // namespace
+
+std::int64_t BandLimit(const FuturesContract& contract, bool is_buy, std::int64_t band_ppm) {
+  const std::int64_t tick = PowerOfTen(8 - contract.terms.price_scale);
+  const Int128 edge = static_cast<Int128>(contract.mark) *
+                      (limits::kPpm + (is_buy ? band_ppm : -band_ppm)) / limits::kPpm;
+  return ToAmount(is_buy ? DivideDown(edge, tick) : DivideUp(edge, tick));
+}
+
+std::int64_t ForcedLimit(const FuturesContract& contract, std::int64_t lots, std::int64_t share) {
+  const std::int64_t worth = WorthOf(contract, lots, share);
+  const Int128 tick = static_cast<Int128>(contract.terms.NotionalUnit()) * std::abs(lots);
+  const std::int64_t band = BandLimit(contract, lots < 0, kForcedBandPpm);
+  return lots > 0 ? std::max(band, ToAmount(DivideUp(worth, tick)))
+                  : std::min(band, ToAmount(DivideDown(worth, tick)));
+}
+
+LiquidationStep LiquidateMarginGroup(FuturesState& state, FuturesHost& host,
+                                     const MarginGroup& scope) {
+  const MarginGroupHealth health = HealthOf(state, scope);
+  if (AboveTakeover(state, health) <= 0) {
+    TakeOver(state, host, scope, health);
+    return {};
+  }
+  const MarginGroupPosition first = SortedPositions(state, scope).all().front();
+  const std::uint32_t holding = first.holding;
+  const std::uint32_t contract = state.ContractAccountOf(holding).contract;
+  const FuturesContract& terms_of = state.Contract(contract);
+  const std::int64_t lots = state.PositionAt(holding).lots;
+  const ForcedOrder order{
+      .account = scope.account,
+      .contract = contract,
+      .side = state.SideOf(holding),
+      .is_buy = lots < 0,
+      .lots = LotsToClose(terms_of, health, std::abs(lots)).Find(),
+      .limit_ticks = ForcedLimit(terms_of, lots, ShareOf(health, first.maintenance))};
+  const std::int64_t wallet_before = state.Account(scope.account).wallet;
+  ForcedTrades trades(state, order, true);
+  host.Trade(order, trades);
+  // An isolated holding that is closed has returned what was left of it.
+  const std::int64_t left = scope.contract != 0 && state.PositionAt(holding).lots == 0
+                                ? state.Account(scope.account).wallet - wallet_before
+                                : AboveTakeover(state, HealthOf(state, scope));
+  const std::int64_t fee = TakeFee(state, holding, trades.notional(), left);
+  if (fee != 0) {
+    host.Report({.change = HoldingChange::kLiquidationFee,
+                 .account = scope.account,
+                 .contract = contract,
+                 .side = order.side,
+                 .lots = 0,
+                 .amount = -fee,
+                 .profit = 0});
+  }
+  return {.contract = contract,
+          .wanted = order.lots,
+          .limit_ticks = order.limit_ticks,
+          .filled = trades.lots(),
+          .notional = trades.notional(),
+          .fee = fee};
+}
+
+}  // namespace lockstep

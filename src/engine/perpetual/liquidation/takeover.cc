@@ -1,0 +1,132 @@
+#include "engine/perpetual/liquidation/takeover.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <cstdlib>
+#include <span>
+#include <tuple>
+
+#include "base/assert.h"
+#include "base/int128.h"
+#include "engine/perpetual/pricing/rounding.h"
+#include "engine/perpetual/risk/margin.h"
+#include "engine/perpetual/risk/risk_host.h"
+#include "engine/perpetual/risk/risk_records.h"
+#include "engine/perpetual/risk/risk_state.h"
+#include "engine/perpetual/risk/trade_settlement.h"
+#include "engine/config/safeguards.h"
+
+namespace lockstep {
+namespace {
+
+// One amount for each holding, in the order of SortedPositions.
+using Amounts = std::array<std::int64_t, FuturesState::kMaxPositions>;
+
+// Adds parts of `amount` to the shares, in proportion to the weights. The parts add up exactly.
+void Spread(Int128 amount, std::span<const std::int64_t> weights, Amounts& shares) {
+  Int128 left = 0;
+  for (const std::int64_t weight : weights) {
+    left += weight;
+  }
+  for (std::size_t i = 0; i < weights.size() && left != 0; ++i) {
+    const Int128 part = amount * weights[i] / left;
+    shares[i] = ToAmount(shares[i] + part);
+    amount -= part;
+    left -= weights[i];
+  }
+}
+
+Amounts SharesByMargin(std::span<const MarginGroupPosition> holdings,
+                       const MarginGroupHealth& health) {
+  Amounts shares{};
+  std::int64_t left = health.equity;
+  for (std::size_t i = 0; i < holdings.size(); ++i) {
+    shares[i] = i + 1 == holdings.size() ? left : ShareOf(health, holdings[i].maintenance);
+    left -= shares[i];
+  }
+  return shares;
+}
+
+// Each holding has its own gain or loss since the settled marks. The equity that the scope had at those
+// marks covers the losses first.
+Amounts SettledShares(const FuturesState& state, std::span<const MarginGroupPosition> holdings,
+                      const MarginGroupHealth& health) {
+  Amounts shares{};
+  Amounts losses{};
+  Amounts margins{};
+  Int128 before = health.equity;
+  Int128 lost = 0;
+  for (std::size_t i = 0; i < holdings.size(); ++i) {
+    const std::uint32_t holding = holdings[i].holding;
+    shares[i] = GainOf(state.Contract(state.ContractAccountOf(holding).contract),
+                       state.PositionAt(holding));
+    losses[i] = std::max<std::int64_t>(0, -shares[i]);
+    margins[i] = std::max<std::int64_t>(1, holdings[i].maintenance);
+    before -= shares[i];
+    lost += losses[i];
+  }
+  if (before < 0) {
+    shares = {};
+    Spread(health.equity, std::span(margins).first(holdings.size()), shares);
+    return shares;
+  }
+  const Int128 cover = std::min(before, lost);
+  Spread(cover, std::span(losses).first(holdings.size()), shares);
+  Spread(before - cover, std::span(margins).first(holdings.size()), shares);
+  return shares;
+}
+
+}  // namespace
+
+SortedPositions::SortedPositions(const FuturesState& state, const MarginGroup& scope) {
+  ForEachPosition(state, scope, [&](std::uint32_t holding) {
+    const Holding& one = state.PositionAt(holding);
+    const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
+    LOCKSTEP_ASSERT(count_ < holdings_.size());
+    holdings_[count_++] = {
+        .holding = holding,
+        .stays = contract.is_stale && state.Has(Safeguard::kLiveLiquidation),
+        .maintenance = contract.terms.Maintenance(contract.terms.Value(one.lots, contract.mark)),
+        .number = one.number};
+  });
+  std::ranges::sort(std::span(holdings_).first(count_), {}, [](const MarginGroupPosition& one) {
+    return std::tuple(one.stays, -one.maintenance, one.number);
+  });
+}
+
+std::int64_t AboveTakeover(const FuturesState& state, const MarginGroupHealth& health) {
+  return state.Has(Safeguard::kEarlyTakeover)
+             ? ToAmount(health.equity - DivideUp(Int128{health.maintenance} * 3, 4))
+             : health.equity;
+}
+
+std::int64_t ShareOf(const MarginGroupHealth& health, std::int64_t maintenance) {
+  return static_cast<std::int64_t>(static_cast<Int128>(health.equity) * maintenance /
+                                   std::max<std::int64_t>(1, health.maintenance));
+}
+
+std::int64_t WorthOf(const FuturesContract& contract, std::int64_t lots, std::int64_t share) {
+  return std::abs(contract.terms.Value(lots, contract.mark)) - (lots > 0 ? share : -share);
+}
+
+void TakeOver(FuturesState& state, FuturesHost& host, const MarginGroup& scope,
+              const MarginGroupHealth& health) {
+  const SortedPositions sorted(state, scope);
+  const std::span<const MarginGroupPosition> holdings = sorted.all();
+  const Amounts shares = state.Has(Safeguard::kSettledShares)
+                             ? SettledShares(state, holdings, health)
+                             : SharesByMargin(holdings, health);
+  for (std::size_t i = 0; i < holdings.size() && !holdings[i].stays; ++i) {
+    const std::uint32_t holding = holdings[i].holding;
+    const std::int64_t lots = state.PositionAt(holding).lots;
+    const FuturesContract& contract = state.Contract(state.ContractAccountOf(holding).contract);
+    CloseAgainstFund(state, host, holding,
+                     {.change = HoldingChange::kTakeover,
+                      .lots = std::abs(lots),
+                      .notional = WorthOf(contract, lots, shares[i])});
+  }
+}
+
+}  // namespace lockstep

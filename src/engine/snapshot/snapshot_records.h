@@ -1,0 +1,262 @@
+// The records of the engine's part of a snapshot, in the order in which they follow SnapshotHeader.
+// docs/formats/snapshot.md describes them and the frame around them.
+//
+// They are the file's format, so they never change: a new field needs a new version or a record of
+// its own. The records in memory (records.h, request_table.h) may change at any time; the functions
+// below copy each field. Slots of assets, symbols, accounts and pairs are part of the state; those
+// of orders and levels are not.
+//
+// Shape: little-endian, without padding between fields; reserved fields are 0.
+#pragma once
+
+#include <cstdint>
+
+#include "engine/book/order_lists.h"
+#include "engine/book/records.h"
+#include "engine/state/ledger.h"
+#include "engine/dedup/request_table.h"
+
+namespace lockstep {
+
+struct SavedAsset {
+  char name[16];
+  std::uint32_t id;
+  std::uint8_t scale;
+  std::uint8_t reserved[3];
+  std::int64_t net_deposits;
+  std::int64_t fees;
+};
+static_assert(sizeof(SavedAsset) == 40);
+
+struct SavedSymbol {
+  char name[16];
+  std::uint32_t id;
+  std::uint32_t base_asset;   // slot
+  std::uint32_t quote_asset;  // slot
+  std::int32_t maker_fee_ppm;
+  std::int32_t taker_fee_ppm;
+  std::uint8_t price_scale;
+  std::uint8_t quantity_scale;
+  std::uint8_t status;
+  std::uint8_t reserved;
+  std::int64_t min_price_ticks;
+  std::int64_t max_price_ticks;
+  std::int64_t tick_multiple;
+  std::int64_t min_quantity_lots;
+  std::int64_t max_quantity_lots;
+  std::int64_t lot_multiple;
+  std::int64_t min_notional;
+  std::int64_t max_notional;
+  std::uint32_t bid_up_ppm;
+  std::uint32_t bid_down_ppm;
+  std::uint32_t ask_up_ppm;
+  std::uint32_t ask_down_ppm;
+  std::uint32_t max_open_orders;
+  std::uint32_t price_range_ppm;  // 0 before version 8
+  std::uint64_t last_order_id;
+  std::uint64_t last_trade_id;
+  std::uint64_t last_aggregate_trade_id;
+  std::uint64_t last_execution_id;
+  std::uint64_t sequence;
+  std::int64_t last_price_ticks;
+  std::uint64_t history_hash;
+};
+static_assert(sizeof(SavedSymbol) == 184);
+
+struct SavedAccount {
+  std::uint64_t id;
+  std::uint64_t private_sequence;
+  std::uint8_t status;
+  std::uint8_t reserved[7];
+};
+static_assert(sizeof(SavedAccount) == 24);
+
+// An account and a symbol on which it has had an order.
+struct SavedPair {
+  std::uint32_t account;  // slot
+  std::uint32_t symbol;   // slot
+};
+static_assert(sizeof(SavedPair) == 8);
+
+// Of deposits and withdrawals.
+struct SavedSource {
+  std::uint64_t id;
+  std::uint64_t last_number;
+};
+static_assert(sizeof(SavedSource) == 16);
+
+// Balances of 0 are left out.
+struct SavedBalance {
+  std::uint32_t account;  // slot
+  std::uint32_t asset;    // slot
+  std::int64_t free;
+  std::int64_t locked;
+};
+static_assert(sizeof(SavedBalance) == 24);
+
+struct SavedOrder {
+  std::uint32_t reserved[3];
+  std::uint32_t pair;  // slot
+  std::uint64_t id;
+  std::int64_t price_ticks;
+  std::int64_t leaves_lots;
+  std::int64_t quantity_lots;
+  std::uint64_t reserved2;
+  std::uint8_t side;
+  std::uint8_t type;
+  std::uint8_t time_in_force;
+  std::uint8_t self_trade_prevention;
+  std::uint8_t client_id_length;
+  std::uint8_t reserved3[3];
+  std::int64_t cumulative_quote;
+  std::int64_t prevented_lots;
+  std::int64_t created_ns;
+  char client_id[36];
+  std::uint32_t reserved4;
+};
+static_assert(sizeof(SavedOrder) == 128);
+
+// Of an open order that has one, is in a list, is an iceberg, or is pegged. For orders that are not in the book, the order of these
+// records is that of the queue in which they wait.
+struct SavedTrigger {
+  std::uint64_t order_id;
+  std::int64_t price_ticks;  // 0: it has none
+  std::int64_t working_ns;
+  std::uint32_t symbol;  // slot
+  std::uint8_t stage;    // 0 in the book, 1 waiting, 2 reached, 3 pending, 4 released, 6 deferred
+  std::uint8_t trails;   // 1: a SavedTrail follows
+  std::uint8_t is_iceberg;  // 1: a SavedIceberg follows
+  std::uint8_t peg;         // Peg::Byte. Not 0: a SavedPeg follows
+};
+static_assert(sizeof(SavedTrigger) == 32);
+
+// Of an order whose trigger follows the price. Its SavedTrigger has price 0 if it names none.
+struct SavedTrail {
+  std::int64_t since_ns;       // 0: it does not follow now
+  std::int64_t extreme_ticks;  // 0: the same
+  std::uint32_t delta;         // in basis points
+  std::uint32_t reserved;
+};
+static_assert(sizeof(SavedTrail) == 24);
+
+// Of an order of which the book shows only a part. Its SavedOrder has what is shown.
+struct SavedIceberg {
+  std::int64_t display_lots;  // the most that is shown
+  std::int64_t hidden_lots;   // now
+};
+static_assert(sizeof(SavedIceberg) == 16);
+
+// Of an order that takes its price from the book.
+struct SavedPeg {
+  std::int64_t named_ticks;  // the price in its command; 0: none
+};
+static_assert(sizeof(SavedPeg) == 8);
+
+// A list with open orders.
+struct SavedList {
+  std::uint64_t id;
+  std::uint64_t first_order;  // id; the others follow it
+  std::int64_t created_ns;
+  std::int64_t locked;
+  std::uint32_t pair;    // slot
+  std::uint8_t count;    // of its orders
+  std::uint8_t open;     // bit 0: the first order is open, and so on
+  std::uint8_t working;  // OrderList::Working
+  std::uint8_t shares;   // 1: the last two have one lock together
+  std::uint8_t id_lengths[4];
+  char client_ids[4][36];  // of the list, then of its orders
+  std::uint32_t reserved;
+};
+static_assert(sizeof(SavedList) == 192);
+
+// Of a symbol with a price range, or with a call.
+struct SavedAuction {
+  std::uint32_t symbol;  // slot
+  std::uint32_t is_extended;
+  std::int64_t ends_ns;
+  std::int64_t reference_ticks;
+};
+static_assert(sizeof(SavedAuction) == 24);
+
+struct SavedCountdown {
+  std::int64_t ends_ns;
+  std::uint32_t account;  // slot
+  std::uint32_t reserved;
+};
+static_assert(sizeof(SavedCountdown) == 16);
+
+struct SavedFeeTier {
+  std::int64_t volume;  // 0: there is no such tier
+  std::int32_t maker_ppm;
+  std::int32_t taker_ppm;
+};
+static_assert(sizeof(SavedFeeTier) == 16);
+
+// AccountTerms without what follows from the rest.
+struct SavedAccountProfile {
+  std::int64_t traded;
+  std::uint32_t account;  // slot
+  std::uint32_t day;
+  std::uint32_t series;
+  std::uint32_t days[30];
+  std::int32_t maker_ppm;
+  std::int32_t taker_ppm;
+  std::uint32_t trade_group;
+  std::uint32_t has_own_fees;
+  std::uint32_t reserved;
+};
+static_assert(sizeof(SavedAccountProfile) == 160);
+
+// What each account may have open on a symbol. 0: no limit.
+struct SavedLimits {
+  std::int64_t max_position;  // lots
+  std::uint32_t symbol;       // slot
+  std::uint32_t max_trigger_orders;
+  std::uint32_t max_icebergs;
+  std::uint32_t max_order_lists;
+};
+static_assert(sizeof(SavedLimits) == 24);
+
+struct SavedRequest {
+  std::uint64_t request_id_high;
+  std::uint64_t request_id_low;
+  std::uint64_t account;  // id
+  std::int64_t remembered_ns;
+  std::int64_t position;
+  std::uint64_t order_id;
+  std::int64_t cumulative_lots;
+  std::int64_t cumulative_quote;
+  std::uint16_t command_index;
+  std::uint16_t template_id;
+  std::uint16_t reason;
+  std::uint8_t order_status;
+  std::uint8_t cancel_reason;
+  std::uint32_t reserved;
+  std::uint32_t holder;  // see request_quota.h; 0 under rules 0
+};
+static_assert(sizeof(SavedRequest) == 80);
+
+// ---- copies between the file's records and those in memory ----
+
+[[nodiscard]] SavedAsset Saved(const Asset& asset, const AssetTotals& totals);
+[[nodiscard]] Asset AssetFrom(const SavedAsset& saved);
+
+[[nodiscard]] SavedSymbol Saved(const SymbolRecord& symbol);
+[[nodiscard]] SymbolRecord SymbolFrom(const SavedSymbol& saved);
+
+[[nodiscard]] SavedAccount Saved(const Account& account);
+[[nodiscard]] Account AccountFrom(const SavedAccount& saved);
+
+// An order without its places in the book and in the list of its owner.
+[[nodiscard]] SavedOrder Saved(const Order& order);
+[[nodiscard]] Order OrderFrom(const SavedOrder& saved);
+
+// A list without the slots of its orders.
+[[nodiscard]] SavedList Saved(const OrderList& list);
+[[nodiscard]] OrderList ListFrom(const SavedList& saved);
+
+// A request without its hash.
+[[nodiscard]] SavedRequest Saved(const RequestResult& result);
+[[nodiscard]] RequestResult RequestFrom(const SavedRequest& saved);
+
+}  // namespace lockstep

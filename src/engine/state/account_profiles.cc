@@ -1,0 +1,200 @@
+#include "engine/state/account_profiles.h"
+
+#include <algorithm>
+#include <cstring>
+#include <numeric>
+
+#include "engine/memory/hash.h"
+
+namespace lockstep {
+namespace {
+
+constexpr std::uint64_t kKind = 8;  // other parts of the digest have other numbers
+
+std::uint64_t Both(const FeeRates& rates) {
+  return std::uint64_t{static_cast<std::uint32_t>(rates.maker_ppm)} << 32 |
+         static_cast<std::uint32_t>(rates.taker_ppm);
+}
+
+std::int64_t Sum(const AccountTerms& row) {
+  return std::accumulate(row.days, row.days + AccountTerms::kDays, std::int64_t{0});
+}
+
+}  // namespace
+
+void AccountProfileTable::Reset() {
+  std::fill_n(tiers_, kTiers, FeeTier{});
+  currency_ = {};
+  groups_ = 0;
+  has_fees_ = false;
+  digest_ = 0;
+}
+
+void AccountProfileTable::SetFees(std::uint32_t account, const FeeRates* own) {
+  AccountTerms& row = rows_[account];
+  digest_ -= RestDigest(account);
+  row.has_own_fees = own != nullptr ? 1 : 0;
+  row.own = own != nullptr ? *own : FeeRates{};
+  has_fees_ = has_fees_ || own != nullptr;
+  digest_ += RestDigest(account);
+}
+
+void AccountProfileTable::SetTradeGroup(std::uint32_t account, std::uint32_t group) {
+  AccountTerms& row = rows_[account];
+  digest_ -= RestDigest(account);
+  groups_ += (group != 0 ? 1U : 0U) - (row.trade_group != 0 ? 1U : 0U);
+  row.trade_group = group;
+  digest_ += RestDigest(account);
+}
+
+void AccountProfileTable::SetCurrency(std::uint32_t asset, std::int64_t unit) {
+  if (asset != currency_.asset) {
+    digest_ -= TiersDigest();
+    std::fill_n(tiers_, kTiers, FeeTier{});
+    currency_ = {.asset = asset, .series = currency_.series + 1, .unit = unit};
+    digest_ += TiersDigest();
+  }
+}
+
+void AccountProfileTable::LoadCurrency(const Currency& currency) {
+  digest_ -= TiersDigest();
+  currency_ = currency;
+  has_fees_ = has_fees_ || currency.asset != 0;
+  digest_ += TiersDigest();
+}
+
+void AccountProfileTable::SetTier(std::uint32_t tier, const FeeTier& terms) {
+  digest_ -= TiersDigest();
+  tiers_[tier - 1] = terms.volume == 0 ? FeeTier{} : terms;
+  has_fees_ = true;
+  digest_ += TiersDigest();
+}
+
+std::uint32_t AccountProfileTable::VolumeOf(std::int64_t traded) const {
+  return static_cast<std::uint32_t>(std::min<std::int64_t>(traded / currency_.unit, UINT32_MAX));
+}
+
+void AccountProfileTable::BeginDay(std::uint32_t account, std::uint32_t day) {
+  AccountTerms& row = rows_[account];
+  digest_ -= RestDigest(account) + static_cast<std::uint64_t>(row.traded) * AmountKey(account);
+  if (row.series != currency_.series) {
+    std::fill_n(row.days, AccountTerms::kDays, 0U);
+  } else {
+    row.days[row.day % AccountTerms::kDays] = VolumeOf(row.traded);
+    // Days without a trade. After 30 of them, nothing is left.
+    const std::uint32_t end = std::min(day, row.day + AccountTerms::kDays + 1);
+    for (std::uint32_t without = row.day + 1; without < end; ++without) {
+      row.days[without % AccountTerms::kDays] = 0;
+    }
+  }
+  row.series = currency_.series;
+  row.day = day;
+  row.traded = 0;
+  row.volume = Sum(row);
+  digest_ += RestDigest(account);
+}
+
+void AccountProfileTable::Count(std::uint32_t account, std::uint32_t day, std::int64_t amount) {
+  AccountTerms& row = rows_[account];
+  if (row.day != day || row.series != currency_.series) {
+    BeginDay(account, day);
+  }
+  const std::int64_t counted = std::min(amount, INT64_MAX - row.traded);
+  row.traded += counted;
+  digest_ += static_cast<std::uint64_t>(counted) * AmountKey(account);
+}
+
+std::int64_t AccountProfileTable::VolumeBefore(std::uint32_t account, std::uint32_t day) const {
+  const AccountTerms& row = rows_[account];
+  if (row.series != currency_.series || row.series == 0 || day > row.day + AccountTerms::kDays) {
+    return 0;
+  }
+  if (day == row.day) {
+    return row.volume;
+  }
+  std::int64_t volume = VolumeOf(row.traded);
+  for (std::uint32_t back = AccountTerms::kDays - (day - row.day); back > 0; --back) {
+    volume += row.days[(row.day + AccountTerms::kDays - back) % AccountTerms::kDays];
+  }
+  return volume;
+}
+
+std::uint32_t AccountProfileTable::TierOf(std::uint32_t account, std::uint32_t day) const {
+  const std::int64_t volume = VolumeBefore(account, day);
+  std::uint32_t tier = volume == 0 ? 0 : kTiers;
+  while (tier != 0 && (tiers_[tier - 1].volume == 0 || tiers_[tier - 1].volume > volume)) {
+    --tier;
+  }
+  return tier;
+}
+
+FeeRates AccountProfileTable::RatesOf(std::uint32_t account, std::uint32_t day,
+                                      const FeeRates& symbol) const {
+  if (rows_[account].has_own_fees != 0) {
+    return rows_[account].own;
+  }
+  const std::uint32_t tier = TierOf(account, day);
+  if (tier == 0) {
+    return symbol;
+  }
+  const FeeRates& reached = tiers_[tier - 1].rates;
+  return {.maker_ppm = std::min(symbol.maker_ppm, reached.maker_ppm),
+          .taker_ppm = std::min(symbol.taker_ppm, reached.taker_ppm)};
+}
+
+bool AccountProfileTable::IsUsed(std::uint32_t account) const {
+  constexpr AccountTerms kUnused{};
+  return std::memcmp(&rows_[account], &kUnused, sizeof(kUnused)) != 0;
+}
+
+void AccountProfileTable::Load(std::uint32_t account, const AccountTerms& row) {
+  rows_[account] = row;
+  rows_[account].volume = Sum(row);
+  groups_ += row.trade_group != 0 ? 1U : 0U;
+  has_fees_ = has_fees_ || row.has_own_fees != 0;
+  digest_ += RestDigest(account) + static_cast<std::uint64_t>(row.traded) * AmountKey(account);
+}
+
+std::uint64_t AccountProfileTable::AmountKey(std::uint32_t account) {
+  return Mix(account, kKind) | 1;
+}
+
+std::uint64_t AccountProfileTable::RestDigest(std::uint32_t account) const {
+  const AccountTerms& row = rows_[account];
+  std::uint64_t digest = 0;
+  if (row.series != 0) {
+    digest = Mix(account, std::uint64_t{row.day} << 32 | row.series, kKind);
+    for (const std::uint32_t volume : row.days) {
+      digest = Mix(digest, volume);
+    }
+  }
+  if (row.has_own_fees != 0) {
+    digest += Mix(account, Both(row.own), kKind + 1);
+  }
+  if (row.trade_group != 0) {
+    digest += Mix(account, row.trade_group, kKind + 2);
+  }
+  return digest;
+}
+
+std::uint64_t AccountProfileTable::TiersDigest() const {
+  std::uint64_t digest = currency_.asset == 0 ? 0 : Mix(currency_.asset, currency_.series, kKind);
+  for (std::uint32_t i = 0; i < kTiers; ++i) {
+    if (tiers_[i].volume != 0) {
+      digest +=
+          Mix(Mix(i, kKind), static_cast<std::uint64_t>(tiers_[i].volume), Both(tiers_[i].rates));
+    }
+  }
+  return digest;
+}
+
+std::uint64_t AccountProfileTable::FullDigest(std::uint32_t accounts) const {
+  std::uint64_t digest = TiersDigest();
+  for (std::uint32_t account = 1; account <= accounts; ++account) {
+    digest += RestDigest(account) +
+              static_cast<std::uint64_t>(rows_[account].traded) * AmountKey(account);
+  }
+  return digest;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,259 @@
+#include "engine/state/transfer_table.h"
+
+#include <algorithm>
+#include <cstring>
+
+#include "engine/memory/hash.h"
+#include "engine/state/snapshot_io.h"
+
+namespace lockstep {
+namespace {
+
+// The records of a snapshot. They never change (engine/snapshot/snapshot_records.h).
+struct SavedCluster {
+  char name[kMaxClusterNameBytes];
+  std::uint64_t last_sent;
+  std::uint64_t last_received;
+  std::uint64_t settled;
+};
+static_assert(sizeof(SavedCluster) == 56);
+
+struct SavedTransfer {
+  std::uint64_t number;
+  std::uint64_t account;
+  std::int64_t amount;
+  std::int64_t sent_position;
+  std::int64_t sent_ns;
+  std::uint32_t asset;
+  std::uint32_t pair;
+  std::uint16_t reason;
+  std::uint16_t reserved[3];
+};
+static_assert(sizeof(SavedTransfer) == 56);
+
+}  // namespace
+
+std::string_view Transfers::Pair::Name() const {
+  return {name, static_cast<std::size_t>(std::find(name, name + sizeof(name), '\0') - name)};
+}
+
+std::size_t Transfers::ArenaBytes(const Sizes& sizes) {
+  const std::size_t records = 2 * std::size_t{sizes.transfers};
+  return SlotPool<Transfer>::ArenaBytes(records) + HashIndex::ArenaBytes(records) +
+         Arena::BytesFor<Pair>(sizes.pairs + std::size_t{1});
+}
+
+Transfers::Transfers(Arena& arena, const Sizes& sizes)
+    : transfers_(arena, 2 * std::size_t{sizes.transfers}),
+      index_(arena, 2 * std::size_t{sizes.transfers}),
+      pairs_(arena.Array<Pair>(sizes.pairs + std::size_t{1})) {}
+
+void Transfers::Reset() {
+  transfers_.Reset();
+  index_.Reset();
+  pair_count_ = 0;
+  open_count_ = 0;
+  digest_ = 0;
+}
+
+// There are few clusters, so they have no index.
+std::uint32_t Transfers::FindPair(std::string_view cluster) const {
+  for (std::uint32_t slot = 1; slot <= pair_count_; ++slot) {
+    if (pairs_[slot].Name() == cluster) {
+      return slot;
+    }
+  }
+  return 0;
+}
+
+std::uint32_t Transfers::AddPair(std::string_view cluster) {
+  Pair& pair = pairs_[++pair_count_];
+  pair = Pair{};
+  std::ranges::copy(cluster, pair.name);
+  digest_ += DigestOf(pair);
+  return pair_count_;
+}
+
+std::uint32_t Transfers::HashOf(std::uint32_t pair, std::uint64_t number, bool refused) {
+  return DenseHash(std::uint64_t{pair} << 1U | (refused ? 1U : 0U), number);
+}
+
+std::uint32_t Transfers::Find(std::uint32_t pair, std::uint64_t number, bool refused) const {
+  return index_.Find(HashOf(pair, number, refused), [&](std::uint32_t slot) {
+    const Transfer& transfer = transfers_[slot];
+    return transfer.number == number && transfer.pair == pair && (transfer.reason != 0) == refused;
+  });
+}
+
+std::uint64_t Transfers::DigestOf(const Transfer& transfer) {
+  const std::uint64_t place = std::uint64_t{transfer.pair} << 16U | transfer.reason;
+  return Mix(Mix(transfer.number, place, transfer.account),
+             Mix(static_cast<std::uint64_t>(transfer.amount), transfer.asset),
+             Mix(static_cast<std::uint64_t>(transfer.sent_position),
+                 static_cast<std::uint64_t>(transfer.sent_ns)));
+}
+
+std::uint64_t Transfers::DigestOf(const Pair& pair) {
+  std::uint64_t digest = Mix(pair.last_sent, pair.last_received, pair.settled);
+  for (std::size_t at = 0; at < sizeof(pair.name); at += sizeof(std::uint64_t)) {
+    std::uint64_t part = 0;
+    std::memcpy(&part, pair.name + at, sizeof(part));
+    digest = Mix(digest, part);
+  }
+  return digest;
+}
+
+template <class Change>
+void Transfers::ChangePair(std::uint32_t slot, Change&& change) {
+  digest_ -= DigestOf(pairs_[slot]);
+  change(pairs_[slot]);
+  digest_ += DigestOf(pairs_[slot]);
+}
+
+void Transfers::Add(const Transfer& transfer) {
+  const std::uint32_t slot = transfers_.Take();
+  const bool refused = transfer.reason != 0;
+  Pair& pair = pairs_[transfer.pair];
+  List& list = refused ? pair.refused : pair.open;
+  transfers_[slot] = transfer;
+  transfers_[slot].older = list.newest;
+  transfers_[slot].newer = 0;
+  (list.newest != 0 ? transfers_[list.newest].newer : list.oldest) = slot;
+  list.newest = slot;
+  ++list.count;
+  open_count_ += refused ? 0 : 1;
+  index_.Insert(HashOf(transfer.pair, transfer.number, refused), slot);
+  digest_ += DigestOf(transfer);
+}
+
+void Transfers::Remove(std::uint32_t slot) {
+  const Transfer& transfer = transfers_[slot];
+  const bool refused = transfer.reason != 0;
+  Pair& pair = pairs_[transfer.pair];
+  List& list = refused ? pair.refused : pair.open;
+  (transfer.older != 0 ? transfers_[transfer.older].newer : list.oldest) = transfer.newer;
+  (transfer.newer != 0 ? transfers_[transfer.newer].older : list.newest) = transfer.older;
+  --list.count;
+  open_count_ -= refused ? 0 : 1;
+  index_.Erase(HashOf(transfer.pair, transfer.number, refused), slot);
+  digest_ -= DigestOf(transfer);
+  transfers_.Free(slot);
+}
+
+std::uint64_t Transfers::Send(Transfer transfer) {
+  ChangePair(transfer.pair, [&](Pair& pair) { transfer.number = ++pair.last_sent; });
+  Add(transfer);
+  return transfer.number;
+}
+
+void Transfers::Finish(std::uint32_t slot) { Remove(slot); }
+
+void Transfers::Receive(std::uint32_t pair) {
+  ChangePair(pair, [](Pair& changed) { ++changed.last_received; });
+}
+
+void Transfers::Refuse(Transfer transfer) {
+  ChangePair(transfer.pair, [&](Pair& pair) { transfer.number = ++pair.last_received; });
+  Add(transfer);
+}
+
+void Transfers::Settle(std::uint32_t pair, std::uint64_t number) {
+  if (number <= pairs_[pair].settled) {
+    return;
+  }
+  ChangePair(pair, [&](Pair& changed) { changed.settled = number; });
+  const List& refused = pairs_[pair].refused;
+  while (refused.oldest != 0 && transfers_[refused.oldest].number <= number) {
+    Remove(refused.oldest);
+  }
+}
+
+std::uint64_t Transfers::FullDigest() const {
+  std::uint64_t digest = 0;
+  for (std::uint32_t pair = 1; pair <= pair_count_; ++pair) {
+    digest += DigestOf(pairs_[pair]);
+    for (const std::uint32_t oldest : {pairs_[pair].open.oldest, pairs_[pair].refused.oldest}) {
+      for (std::uint32_t slot = oldest; slot != 0; slot = transfers_[slot].newer) {
+        digest += DigestOf(transfers_[slot]);
+      }
+    }
+  }
+  return digest;
+}
+
+bool Transfers::Write(SnapshotWriter& writer) const {
+  for (std::uint32_t slot = 1; slot <= pair_count_; ++slot) {
+    const Pair& pair = pairs_[slot];
+    SavedCluster saved{.name = {},
+                       .last_sent = pair.last_sent,
+                       .last_received = pair.last_received,
+                       .settled = pair.settled};
+    std::ranges::copy(pair.name, saved.name);
+    if (!writer.Write(BytesOf(saved))) {
+      return false;
+    }
+  }
+  for (std::uint32_t pair = 1; pair <= pair_count_; ++pair) {
+    for (const std::uint32_t oldest : {pairs_[pair].open.oldest, pairs_[pair].refused.oldest}) {
+      for (std::uint32_t slot = oldest; slot != 0; slot = transfers_[slot].newer) {
+        const Transfer& transfer = transfers_[slot];
+        if (!writer.Write(BytesOf(SavedTransfer{.number = transfer.number,
+                                                .account = transfer.account,
+                                                .amount = transfer.amount,
+                                                .sent_position = transfer.sent_position,
+                                                .sent_ns = transfer.sent_ns,
+                                                .asset = transfer.asset,
+                                                .pair = transfer.pair,
+                                                .reason = transfer.reason,
+                                                .reserved = {}}))) {
+          return false;
+        }
+      }
+    }
+  }
+  return true;
+}
+
+Status Transfers::Read(SnapshotReader& reader, std::uint32_t pairs, std::uint32_t transfers) {
+  for (std::uint32_t i = 0; i < pairs; ++i) {
+    SavedCluster saved{};
+    if (Status status = ReadRecord(reader, saved); !status.ok()) {
+      return status;
+    }
+    Pair pair{};
+    std::ranges::copy(saved.name, pair.name);
+    if (!IsClusterName(pair.Name()) || FindPair(pair.Name()) != 0) {
+      return Corrupt("invalid cluster");
+    }
+    ChangePair(AddPair(pair.Name()), [&](Pair& added) {
+      added.last_sent = saved.last_sent;
+      added.last_received = saved.last_received;
+      added.settled = saved.settled;
+    });
+  }
+  for (std::uint32_t i = 0; i < transfers; ++i) {
+    SavedTransfer saved{};
+    if (Status status = ReadRecord(reader, saved); !status.ok()) {
+      return status;
+    }
+    if (saved.pair == 0 || saved.pair > pair_count_ || saved.amount <= 0 ||
+        Find(saved.pair, saved.number, saved.reason != 0) != 0) {
+      return Corrupt("invalid transfer");
+    }
+    Add({.number = saved.number,
+         .account = saved.account,
+         .amount = saved.amount,
+         .sent_position = saved.sent_position,
+         .sent_ns = saved.sent_ns,
+         .asset = saved.asset,
+         .pair = saved.pair,
+         .older = 0,
+         .newer = 0,
+         .reason = saved.reason,
+         .reserved = 0,
+         .reserved2 = 0});
+  }
+  return Status::Ok();
+}
+
+}  // namespace lockstep
