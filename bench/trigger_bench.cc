@@ -14,6 +14,7 @@
 #include "bench/standard_flow.h"
 #include "lockstep_sbe/NewOrder.h"
 #include "protocol/order_attributes.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -63,6 +63,7 @@
 #include "protocol/order_attributes.h"
 #include "protocol/query_kind.h"
 #include "protocol/request_window.h"
+#include "protocol/rules.h"
 #include "protocol/symbol_limits.h"
 #include "protocol/symbol_parts.h"
 #include "protocol/transfers.h"

@@ -14,11 +14,6 @@
 
 namespace lockstep {
 
-inline constexpr std::uint32_t kRulesOfContracts = 6;
-inline constexpr std::uint32_t kRulesOfEquity = 7;  // no trade leaves equity below 0
-inline constexpr std::uint32_t kRulesOfMarginCalls = 7;
-inline constexpr std::uint32_t kRulesOfOpenNotional = 7;  // in the terms of reports
-
 // As the quantity of an order with a trigger that may only reduce a holding: all that is held then.
 inline constexpr std::int64_t kWholePosition = limits::kMaxAmount;
 

@@ -12,21 +12,6 @@
 
 namespace lockstep {
 
-inline constexpr std::uint32_t kRulesOfTriggers = 3;
-inline constexpr std::uint32_t kRulesOfTrails = 4;
-inline constexpr std::uint32_t kRulesOfLists = 4;
-inline constexpr std::uint32_t kRulesOfIcebergs = 5;
-inline constexpr std::uint32_t kRulesOfAuctions = 5;
-inline constexpr std::uint32_t kRulesOfSides = 5;        // CancelAll of one side
-inline constexpr std::uint32_t kRulesOfCountdowns = 5;   // CancelAllAfter
-inline constexpr std::uint32_t kRulesOfReductions = 5;   // AmendOrder reports how much it took away
-inline constexpr std::uint32_t kRulesOfPreventions = 5;  // prevented matches have ids
-inline constexpr std::uint32_t kRulesOfPayments = 5;     // lists that sell what they have bought
-inline constexpr std::uint32_t kRulesOfAccountProfiles = 6;  // fees of accounts, and trade groups
-inline constexpr std::uint32_t kRulesOfLimits = 6;           // SymbolLimits
-inline constexpr std::uint32_t kRulesOfPegs = 6;  // orders that take their price from the book
-inline constexpr std::uint32_t kRulesOfMarketLegs = 6;  // MARKET orders in lists
-
 // Binance's limits for trailingDelta, in basis points.
 inline constexpr std::uint32_t kMinTrailingDelta = 10;
 inline constexpr std::uint32_t kMaxTrailingDelta = 2'000;

@@ -9,8 +9,6 @@
 
 namespace lockstep {
 
-inline constexpr std::uint32_t kRulesOfPositionTotals = 7;
-
 struct PositionTotals {
   std::int64_t realised;  // profits since the holding was opened, without fees and funding
 

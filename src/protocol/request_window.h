@@ -21,9 +21,6 @@ inline constexpr std::uint16_t kCommandIsSequenced = 1;
 inline constexpr std::uint16_t kCommandBeginsAgain = 4;
 inline constexpr std::uint8_t kCountsAndBeginsAgain = 2;
 
-// The engine knows counted requests since this rules number (protocol/rules.h).
-inline constexpr std::uint32_t kRulesOfSequencedRequests = 1;
-
 class RequestWindow {
  public:
   static constexpr std::uint64_t kNumbers = 128;

@@ -1,39 +1,57 @@
-// The rules numbers: what an entry of the log means.
+// Rules numbers: the versions of the engine's behaviour, which decide what a log entry means.
 //
-// The state of an engine has a rules number, and its snapshots contain it. Only the command
-// ActivateRules in the log raises it. So replicas of two versions agree while the number stays, and
-// a new program replays an old log as the old program did.
+// The engine's state, and so each snapshot, has a rules number. Only an ActivateRules command in
+// the log raises it. Replicas that run different releases therefore agree while the number stays
+// the same, and a new release replays an old log exactly as the old release did.
 //
-// A change needs a new number if it changes a result, an event's bytes, a snapshot or the digest,
-// or if it lets the log contain something that an older program does not know. The code then asks
-// `rules() >= N` in one place, and keeps the old behaviour beside it.
-//
-// | number | what it adds |
-// |---|---|
-// | 0 | the rules of commit 7efe502 |
-// | 1 | a cluster's log has checksums and names the sizes of the pools; the engine does the same |
-// | 1 | counted requests, and a limit for the remembered requests of one account |
-// | 2 | transfers of money between clusters |
-// | 3 | orders with a trigger |
-// | 4 | triggers that follow the price, and lists of orders |
-// | 5 | icebergs, auctions, CancelAll of one side, CancelAllAfter, and lists that sell what they have bought |
-// | 5 | reports name a prevented match, and what AmendOrder has taken away |
-// | 6 | fees by volume and by account, trade groups, and self-trade prevention by TRANSFER |
-// | 6 | limits for what one account may have open on a symbol |
-// | 6 | pegged orders, and MARKET orders that wait for another one of their list |
-// | 6 | perpetual contracts |
-// | 7 | in contracts: no trade leaves equity below 0; margin calls; reports name the notional of open orders |
-// | 7 | the account of a fund cannot be enabled; holdings add up what they realise |
-// | 8 | nobody takes out money that nobody paid in: the safeguards of docs/solvency.md |
+// A change needs a new number if it alters a result, an event's bytes, a snapshot or the digest, or
+// if it lets the log contain something that an older release does not know. Add a constant below,
+// test `rules() >= kRulesOf…` in one place, and keep the old behaviour next to the new.
 #pragma once
 
 #include <cstdint>
 
 namespace lockstep {
 
-// The highest number in the table above: the rules that this program knows.
+// The highest rules number that this release knows.
 inline constexpr std::uint32_t kNewestRules = 8;
 
+// Rules 0 are those of commit 7efe502.
+
+// Sequenced requests, and a per-account quota of remembered requests. From rules 1 on, a cluster's
+// log also has checksums and sets the pool sizes.
+inline constexpr std::uint32_t kRulesOfSequencedRequests = 1;
+
+// Transfers of funds and migrations of symbols between clusters.
+inline constexpr std::uint32_t kRulesOfTransfers = 2;
+
+inline constexpr std::uint32_t kRulesOfTriggers = 3;  // stop-loss and take-profit orders
+
+inline constexpr std::uint32_t kRulesOfTrails = 4;  // trailing stops
+inline constexpr std::uint32_t kRulesOfLists = 4;   // order lists
+
+inline constexpr std::uint32_t kRulesOfIcebergs = 5;
+inline constexpr std::uint32_t kRulesOfAuctions = 5;
+inline constexpr std::uint32_t kRulesOfSides = 5;        // CancelAll for one side
+inline constexpr std::uint32_t kRulesOfCountdowns = 5;   // CancelAllAfter
+inline constexpr std::uint32_t kRulesOfReductions = 5;   // AmendOrder reports the lots it removed
+inline constexpr std::uint32_t kRulesOfPreventions = 5;  // prevented matches have ids
+inline constexpr std::uint32_t kRulesOfPayments = 5;     // order lists that sell what they bought
+
+// Fee tiers, per-account fees, trade groups, and the self-trade prevention mode TRANSFER.
+inline constexpr std::uint32_t kRulesOfAccountProfiles = 6;
+inline constexpr std::uint32_t kRulesOfLimits = 6;      // SymbolLimits
+inline constexpr std::uint32_t kRulesOfPegs = 6;        // pegged orders
+inline constexpr std::uint32_t kRulesOfMarketLegs = 6;  // pending MARKET orders in order lists
+inline constexpr std::uint32_t kRulesOfContracts = 6;   // perpetual contracts
+
+// No futures trade leaves equity below 0, and an insurance fund's account cannot be enabled.
+inline constexpr std::uint32_t kRulesOfEquity = 7;
+inline constexpr std::uint32_t kRulesOfMarginCalls = 7;
+inline constexpr std::uint32_t kRulesOfOpenNotional = 7;    // reports carry open order notional
+inline constexpr std::uint32_t kRulesOfPositionTotals = 7;  // positions accumulate realised PnL
+
+// No account can withdraw funds that were never deposited: the safeguards of docs/solvency.md.
 inline constexpr std::uint32_t kRulesOfSolvency = 8;
 
 }  // namespace lockstep

@@ -13,9 +13,6 @@
 
 namespace lockstep {
 
-// The engine knows transfers since this rules number (protocol/rules.h).
-inline constexpr std::uint32_t kRulesOfTransfers = 2;
-
 // Flag of CommandHeader in a NewOrder: if the free balance is too small, the sender may fetch money
 // from the account's other clusters and send the same request again.
 inline constexpr std::uint16_t kCommandMayTransfer = 2;

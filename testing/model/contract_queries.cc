@@ -3,6 +3,7 @@
 #include <cstdlib>
 
 #include "base/limits.h"
+#include "protocol/rules.h"
 #include "testing/model/contracts.h"
 
 namespace lockstep::model {

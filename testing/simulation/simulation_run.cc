@@ -9,6 +9,7 @@
 #include "base/time_units.h"
 #include "protocol/order_attributes.h"
 #include "protocol/query_kind.h"
+#include "protocol/rules.h"
 
 namespace lockstep::simulation {
 namespace {

@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 
+#include "protocol/rules.h"
 #include "testing/solvency/plays.h"
 #include "testing/solvency/watched_market.h"
 

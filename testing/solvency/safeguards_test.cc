@@ -11,6 +11,7 @@
 
 #include "lockstep_sbe/MarkPrice.h"
 #include "protocol/entry.h"
+#include "protocol/rules.h"
 #include "testing/solvency/watched_market.h"
 #include "testing/support/memory_snapshot.h"
 

@@ -17,6 +17,7 @@
 #include "engine/matching_engine.h"
 #include "lockstep_sbe/HoldingChange.h"
 #include "lockstep_sbe/RejectReason.h"
+#include "protocol/rules.h"
 #include "testing/solvency/referee.h"
 #include "testing/support/commands.h"
 

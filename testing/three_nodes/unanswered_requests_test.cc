@@ -23,6 +23,7 @@
 #include "lockstep_sbe/Reject.h"
 #include "lockstep_sbe/RequestReplayed.h"
 #include "protocol/request_window.h"
+#include "protocol/rules.h"
 #include "testing/three_nodes/operations_fixture.h"
 
 namespace lockstep::testing_system {

@@ -13,6 +13,7 @@
 #include "protocol/contracts.h"
 #include "protocol/entry.h"
 #include "protocol/order_attributes.h"
+#include "protocol/rules.h"
 #include "protocol/transfers.h"
 
 namespace lockstep {

@@ -23,6 +23,7 @@
 #include "protocol/commands.h"
 #include "protocol/order_attributes.h"
 #include "protocol/query_kind.h"
+#include "protocol/rules.h"
 #include "protocol/symbol_limits.h"
 #include "protocol/symbol_parts.h"
 #include "testing/support/memory_snapshot.h"

@@ -11,6 +11,7 @@
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/QueryEnd.h"
 #include "protocol/request_window.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -14,6 +14,7 @@
 #include "lockstep_sbe/Subscribe.h"
 #include "protocol/entry.h"
 #include "protocol/request_window.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

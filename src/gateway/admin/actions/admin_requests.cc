@@ -14,6 +14,7 @@
 #include "protocol/decimal.h"
 #include "protocol/default_bounds.h"
 #include "protocol/order_attributes.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -6,6 +6,7 @@
 #include "gateway/binance/common/enum_names.h"
 #include "gateway/binance/common/order_fields.h"
 #include "protocol/order_attributes.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {

@@ -13,6 +13,7 @@
 #include "gateway/binance/common/order_quota_guard.h"
 #include "gateway/binance/common/order_responses.h"
 #include "protocol/order_attributes.h"
+#include "protocol/rules.h"
 
 namespace lockstep {
 namespace {
