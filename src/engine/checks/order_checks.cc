@@ -1,19 +1,9 @@
-// The checks of a new order, in the order of docs/matching.md §4.
-#include <algorithm>
-#include <span>
-
-#include "engine/engine_core.h"
-#include "engine/perpetual/perpetual_markets.h"
+//INCLUDES
 
 namespace lockstep {
 namespace {
 
-bool IsClientIdCharacter(char c) {
-  return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '-' ||
-         c == '_' || c == '.' || c == ':' || c == '/';
-}
-
-bool IsTimeInForceOf(std::uint8_t type, std::uint8_t time_in_force) {
+bool AllowsTimeInForce(std::uint8_t type, std::uint8_t time_in_force) {
   switch (type) {
     case kLimit:
       return time_in_force >= kGoodTillCancel && time_in_force <= kFillOrKill;
@@ -24,8 +14,8 @@ bool IsTimeInForceOf(std::uint8_t type, std::uint8_t time_in_force) {
   }
 }
 
-// Whether exactly those amounts are given that the order's type needs.
-bool HasAmountsOf(const OrderRequest& request) {
+// Whether the request has exactly the amounts that its order type needs.
+bool HasRequiredAmounts(const OrderRequest& request) {
   if (std::max(request.quantity_lots, request.quote_quantity) > limits::kMaxAmount) {
     return false;
   }
@@ -36,108 +26,19 @@ bool HasAmountsOf(const OrderRequest& request) {
   return request.quantity_lots > 0 && request.quote_quantity == 0;
 }
 
-constexpr auto kTrading = static_cast<std::uint8_t>(1);
-constexpr auto kPostOnly = static_cast<std::uint8_t>(2);
-
-}  // namespace
-
-bool MatchingEngine::Impl::IsValidClientId(std::string_view client_id) {
-  return client_id.size() <= limits::kMaxClientOrderIdBytes &&
-         std::all_of(client_id.begin(), client_id.end(), IsClientIdCharacter);
-}
-
-RejectReason MatchingEngine::Impl::CheckAmendedQuantity(const Symbol& symbol, std::int64_t price,
-                                                        std::int64_t quantity) {
-  const Filters& filters = symbol.record.filters;
-  if (quantity < filters.min_quantity_lots) {
-    return RejectReason::QUANTITY_TOO_SMALL;
-  }
-  if (filters.lot_multiple > 1 && quantity % filters.lot_multiple != 0) {
-    return RejectReason::QUANTITY_NOT_ON_LOT;
-  }
-  return symbol.FloorNotional128(price, quantity) < filters.min_notional
-             ? RejectReason::NOTIONAL_TOO_SMALL
-             : RejectReason::NONE;
-}
-
-// Checks 4 to 21.
-RejectReason MatchingEngine::Impl::CheckForm(const Symbol& symbol,
-                                             const OrderRequest& request) const {
-  const std::uint8_t status = symbol.record.status;
-  if (!symbol.IsOpenForOrders()) {
-    return RejectReason::MARKET_CLOSED;
-  }
-  if (request.side != kBuy && request.side != kSell) {
-    return RejectReason::INVALID_SIDE;
-  }
-  if (request.type < kLimit || request.type > kLimitMaker) {
-    return RejectReason::INVALID_ORDER_TYPE;
-  }
-  if (!IsTimeInForceOf(request.type, request.time_in_force)) {
-    return RejectReason::INVALID_TIME_IN_FORCE;
-  }
-  if (!IsSelfTradeMode(request.self_trade_prevention)) {
-    return RejectReason::INVALID_SELF_TRADE_PREVENTION;
-  }
-  if (status != kTrading) [[unlikely]] {
-    if (status == kPostOnly && request.type != kLimitMaker) {
-      return RejectReason::POST_ONLY_MARKET;
-    }
-    if (symbol.IsCollecting() && request.time_in_force != kGoodTillCancel) {
-      return RejectReason::NOT_IN_THIS_PHASE;
-    }
-  }
-  if (!IsValidClientId(request.client_id)) {
-    return RejectReason::INVALID_CLIENT_ORDER_ID;
-  }
-  const bool has_price = request.type != kMarket;
-  if (has_price ? request.price_ticks <= 0 : request.price_ticks != 0) {
-    return RejectReason::INVALID_PRICE;
-  }
-  if (!HasAmountsOf(request)) {
-    return RejectReason::INVALID_QUANTITY;
-  }
-  if (has_price && symbol.IsWithinBounds(request.price_ticks, request.quantity_lots)) [[likely]] {
-    return CheckBand(symbol, request.side, request.price_ticks);
-  }
-  RejectReason reason = RejectReason::NONE;
-  if (has_price) {
-    reason = CheckPriceFilters(symbol, request.price_ticks);
-  }
-  if (reason == RejectReason::NONE && request.quantity_lots > 0) {
-    reason = CheckQuantityFilters(symbol, request.quantity_lots);
-  }
-  if (reason != RejectReason::NONE) {
-    return reason;
-  }
-  if (has_price) {
-    reason = CheckNotional(symbol, request.side, request.price_ticks, request.quantity_lots);
-    return reason != RejectReason::NONE ? reason
-                                        : CheckBand(symbol, request.side, request.price_ticks);
-  }
-  if (request.quote_quantity > 0) {
-    reason = CheckMinimumNotional(symbol, request.quote_quantity);
-    return reason != RejectReason::NONE ? reason : CheckBudgetLots(symbol, request);
-  }
-  if (symbol.record.last_price_ticks > 0) {
-    return CheckMinimumNotional(
-        symbol, symbol.FloorNotional128(symbol.record.last_price_ticks, request.quantity_lots));
-  }
-  return RejectReason::NONE;
-}
-
-// Since rules 8, the largest quantity also limits an order that names its budget instead.
-RejectReason MatchingEngine::Impl::CheckBudgetLots(const Symbol& symbol,
-                                                   const OrderRequest& request) const {
+// Since rules 8, the max quantity also applies to an order that is sized by quote quantity.
+[[gnu::noinline]] RejectReason CheckBudgetLots(const EngineState& state, AccountSlot account,
+                                               const Symbol& symbol, const OrderRequest& request) {
   const std::int64_t max_lots = symbol.record.filters.max_quantity_lots;
-  return rules_ >= kRulesOfSolvency && max_lots > 0 &&
-                 Probe(account_, symbol, request).lots > max_lots
+  return state.rules() >= kRulesOfSolvency && max_lots > 0 &&
+                 ProbeBook(state, account, symbol, request).lots > max_lots
              ? RejectReason::QUANTITY_TOO_LARGE
              : RejectReason::NONE;
 }
 
-RejectReason MatchingEngine::Impl::CheckReplacementFilters(const Symbol& symbol, const Order& order,
-                                                           const Replacement& replacement) {
+// Applies filters 13 to 21 to the values that change.
+RejectReason CheckReplacementFilters(const Symbol& symbol, const Order& order,
+                                     const Replacement& replacement) {
   const std::int64_t price = replacement.price_ticks;
   const std::int64_t quantity = replacement.quantity_lots;
   const bool price_changes = price != order.price_ticks;
@@ -157,161 +58,157 @@ RejectReason MatchingEngine::Impl::CheckReplacementFilters(const Symbol& symbol,
                                                        : reason;
 }
 
-RejectReason MatchingEngine::Impl::CheckPriceFilters(const Symbol& symbol, std::int64_t price) {
-  const Filters& filters = symbol.record.filters;
-  if (price < filters.min_price_ticks) {
-    return RejectReason::PRICE_TOO_LOW;
-  }
-  if (filters.max_price_ticks > 0 && price > filters.max_price_ticks) {
-    return RejectReason::PRICE_TOO_HIGH;
-  }
-  if (filters.tick_multiple > 1 && price % filters.tick_multiple != 0) {
-    return RejectReason::PRICE_NOT_ON_TICK;
-  }
-  return RejectReason::NONE;
-}
+}  // namespace
 
-RejectReason MatchingEngine::Impl::CheckQuantityFilters(const Symbol& symbol,
-                                                        std::int64_t quantity) {
-  const Filters& filters = symbol.record.filters;
-  if (quantity < filters.min_quantity_lots) {
-    return RejectReason::QUANTITY_TOO_SMALL;
+RejectReason CheckPlainOrder(const EngineState& state, AccountSlot account, const Symbol& symbol,
+                             const OrderRequest& request) {
+  const std::uint8_t status = symbol.record.status;
+  if (!symbol.IsOpenForOrders()) {
+    return RejectReason::MARKET_CLOSED;
   }
-  if (filters.max_quantity_lots > 0 && quantity > filters.max_quantity_lots) {
-    return RejectReason::QUANTITY_TOO_LARGE;
+  if (request.side != kBuy && request.side != kSell) {
+    return RejectReason::INVALID_SIDE;
   }
-  if (filters.lot_multiple > 1 && quantity % filters.lot_multiple != 0) {
-    return RejectReason::QUANTITY_NOT_ON_LOT;
+  if (request.type < kLimit || request.type > kLimitMaker) {
+    return RejectReason::INVALID_ORDER_TYPE;
   }
-  return RejectReason::NONE;
-}
-
-RejectReason MatchingEngine::Impl::CheckMinimumNotional(const Symbol& symbol, Int128 notional) {
-  const Filters& filters = symbol.record.filters;
-  if (notional < filters.min_notional) {
-    return RejectReason::NOTIONAL_TOO_SMALL;
+  if (!AllowsTimeInForce(request.type, request.time_in_force)) {
+    return RejectReason::INVALID_TIME_IN_FORCE;
   }
-  if (filters.max_notional > 0 && notional > filters.max_notional) {
-    return RejectReason::NOTIONAL_TOO_LARGE;
+  if (!IsKnownStpMode(state.rules(), request.self_trade_prevention)) {
+    return RejectReason::INVALID_SELF_TRADE_PREVENTION;
   }
-  return RejectReason::NONE;
-}
-
-RejectReason MatchingEngine::Impl::CheckNotional(const Symbol& symbol, std::uint8_t side,
-                                                 std::int64_t price, std::int64_t quantity) {
-  std::int64_t exact = 0;
-  std::int64_t base_units = 0;
-  if (symbol.ExactNotional(price, quantity, exact) &&
-      !__builtin_mul_overflow(symbol.base_units_per_lot, quantity, &base_units)) {
-    const Filters& filters = symbol.record.filters;
-    if (exact < filters.min_notional) {
-      return RejectReason::NOTIONAL_TOO_SMALL;
+  if (status != sbe::TradingStatus::TRADING) [[unlikely]] {
+    if (status == sbe::TradingStatus::POST_ONLY && request.type != kLimitMaker) {
+      return RejectReason::POST_ONLY_MARKET;
     }
-    const bool too_large = (filters.max_notional > 0 && exact > filters.max_notional) ||
-                           (base_units > limits::kMaxAmount && side == kSell);
-    return too_large ? RejectReason::NOTIONAL_TOO_LARGE : RejectReason::NONE;
+    if (symbol.IsInAuction() && request.time_in_force != kGoodTillCancel) {
+      return RejectReason::NOT_IN_THIS_PHASE;
+    }
   }
-  const Int128 notional = symbol.FloorNotional128(price, quantity);
-  const RejectReason reason = CheckMinimumNotional(symbol, notional);
+  if (!IsWellFormedClientId(request.client_id)) {
+    return RejectReason::INVALID_CLIENT_ORDER_ID;
+  }
+  const bool has_price = request.type != kMarket;
+  if (has_price ? request.price_ticks <= 0 : request.price_ticks != 0) {
+    return RejectReason::INVALID_PRICE;
+  }
+  if (!HasRequiredAmounts(request)) {
+    return RejectReason::INVALID_QUANTITY;
+  }
+  if (has_price && symbol.IsWithinBounds(request.price_ticks, request.quantity_lots)) [[likely]] {
+    return CheckBand(symbol, request.side, request.price_ticks);
+  }
+
+  RejectReason reason = RejectReason::NONE;
+  if (has_price) {
+    reason = CheckPriceFilters(symbol, request.price_ticks);
+  }
+  if (reason == RejectReason::NONE && request.quantity_lots > 0) {
+    reason = CheckQuantityFilters(symbol, request.quantity_lots);
+  }
   if (reason != RejectReason::NONE) {
     return reason;
   }
-  if (notional > limits::kMaxAmount) {
-    return RejectReason::NOTIONAL_TOO_LARGE;
+  if (has_price) {
+    reason = CheckNotional(symbol, request.side, request.price_ticks, request.quantity_lots);
+    return reason != RejectReason::NONE ? reason
+                                        : CheckBand(symbol, request.side, request.price_ticks);
   }
-  // If nothing is rounded, a buy locks and pays exactly the notional.
-  const bool fits = symbol.IsExact() && side == kBuy
-                        ? true
-                        : symbol.CeilNotional128(price, quantity) <= limits::kMaxAmount &&
-                              symbol.Lock128(side, price, quantity) <= limits::kMaxAmount;
-  return fits ? RejectReason::NONE : RejectReason::NOTIONAL_TOO_LARGE;
-}
-
-RejectReason MatchingEngine::Impl::CheckBand(const Symbol& symbol, std::uint8_t side,
-                                             std::int64_t price) {
-  if (!symbol.has_band) {
-    return RejectReason::NONE;
+  if (request.quote_quantity > 0) {
+    reason = CheckNotionalFilters(symbol, request.quote_quantity);
+    return reason != RejectReason::NONE ? reason : CheckBudgetLots(state, account, symbol, request);
   }
-  const Filters& filters = symbol.record.filters;
-  const std::uint32_t up = side == kBuy ? filters.bid_up_ppm : filters.ask_up_ppm;
-  const std::uint32_t down = side == kBuy ? filters.bid_down_ppm : filters.ask_down_ppm;
-  const Int128 last = symbol.record.last_price_ticks;
-  if (last == 0 || (up | down) == 0) {
-    return RejectReason::NONE;
-  }
-  const Int128 scaled = static_cast<Int128>(price) * limits::kPpm;
-  if ((up != 0 && scaled > last * up) || (down != 0 && scaled < last * down)) {
-    return RejectReason::PRICE_OUTSIDE_BAND;
+  if (symbol.record.last_price_ticks > 0) {
+    return CheckNotionalFilters(
+        symbol, symbol.FloorNotional128(symbol.record.last_price_ticks, request.quantity_lots));
   }
   return RejectReason::NONE;
 }
 
-RejectReason MatchingEngine::Impl::CheckPlacement(std::uint32_t account, std::uint32_t symbol_slot,
-                                                  std::uint32_t account_symbol,
-                                                  const OrderRequest& request) const {
-  const Symbol& symbol = symbols_[symbol_slot];
-  const Filters& filters = symbol.record.filters;
-  if (symbol.has_limits) [[unlikely]] {
-    const RejectReason reason =
-        CheckLimits(account, symbol, open_counts_[account_symbol], std::span(&request, 1));
-    if (reason != RejectReason::NONE) {
-      return reason;
-    }
+RejectReason CheckAmendment(const EngineState& state, OrderSlot slot, std::int64_t quantity,
+                            std::string_view client_id) {
+  const OrderTable& orders = state.orders;
+  const Order& order = orders[slot];
+  if (quantity <= 0) {
+    return RejectReason::INVALID_QUANTITY;
   }
-  if (account_symbol != 0) {
-    if (request.MayRest() && filters.max_open_orders != 0 &&
-        account_symbols_[account_symbol].open_count >= filters.max_open_orders) {
-      return RejectReason::TOO_MANY_OPEN_ORDERS;
-    }
-    if (!request.client_id.empty() && FindOrderByClientId(account_symbol, request.client_id) != 0) {
-      return RejectReason::DUPLICATE_CLIENT_ORDER_ID;
-    }
+  if (quantity >= order.quantity_lots + orders.attributes.HiddenLots(slot) ||
+      quantity <= order.quantity_lots - order.leaves_lots ||
+      (order.stage == Stage::kPending && orders.lists[orders.attributes.ListOf(slot)].funds_legs)) {
+    return RejectReason::AMEND_NOT_A_REDUCTION;
   }
-  if (request.type == kLimitMaker && symbol.Crosses(request.side, request.price_ticks)) {
-    return RejectReason::WOULD_TAKE_LIQUIDITY;
+  const RejectReason reason =
+      CheckReducedQuantity(state.symbols[order.symbol], order.price_ticks, quantity);
+  if (reason != RejectReason::NONE || client_id.empty()) {
+    return reason;
   }
-  const RejectReason reason = CheckFunds(account, symbol, request);
+  const OrderSlot holder = orders.FindByClientId(order.account_symbol, client_id);
+  return holder != 0 && holder != slot ? RejectReason::DUPLICATE_CLIENT_ORDER_ID
+                                       : RejectReason::NONE;
+}
+
+RejectReason CheckReplacement(const EngineState& state, const Symbol& symbol, const Order& order,
+                              Replacement& replacement) {
+  const std::int64_t new_price = replacement.price_ticks;
+  const std::int64_t new_quantity = replacement.quantity_lots;
+  if (new_price == order.price_ticks && new_quantity == replacement.old_quantity_lots) {
+    return RejectReason::NOTHING_TO_CHANGE;
+  }
+  const std::int64_t gone = order.quantity_lots - order.leaves_lots;
+  if (new_quantity <= gone || new_quantity > limits::kMaxAmount) {
+    return RejectReason::INVALID_QUANTITY;
+  }
+  const RejectReason reason = CheckReplacementFilters(symbol, order, replacement);
   if (reason != RejectReason::NONE) {
     return reason;
   }
-  const SymbolRecord& record = symbol.record;
-  const auto needs_place = [&] {
-    return request.MayRest() || !symbol.is_contract || !safeguards().Has(Safeguard::kFreePlace);
-  };
-  if ((book_.orders.in_use() >= SizeOf(Pool::kOrders) && needs_place()) ||
-      (account_symbol == 0 && account_symbols_.in_use() >= SizeOf(Pool::kAccountSymbols)) ||
-      std::max({record.last_order_id, record.last_trade_id, record.last_execution_id,
-                record.sequence}) >= limits::kMaxClientVisibleId - SizeOf(Pool::kOrders) * 4ULL) {
-    return RejectReason::EXCHANGE_FULL;
+  replacement.crosses = symbol.Crosses(order.side, new_price);
+  if (replacement.crosses) {
+    if (order.type == kLimitMaker) {
+      return RejectReason::WOULD_TAKE_LIQUIDITY;
+    }
+    if (symbol.record.status == sbe::TradingStatus::POST_ONLY) {
+      return RejectReason::POST_ONLY_MARKET;
+    }
+    replacement.crosses = !symbol.IsInAuction();
   }
-  return RejectReason::NONE;
+  replacement.leaves_lots = new_quantity - gone;
+  const std::int64_t extra_lots = new_quantity - replacement.old_quantity_lots;
+  if (symbol.has_limits && order.side == kBuy && extra_lots > 0) [[unlikely]] {
+    const Int128 buy_lots = state.orders.pairs.Counts(order.account_symbol).buy_lots + extra_lots;
+    if (ExceedsMaxPosition(state, order.account, symbol, buy_lots)) {
+      return RejectReason::POSITION_TOO_LARGE;
+    }
+  }
+  replacement.extra_lock =
+      symbol.Lock(order.side, new_price, replacement.leaves_lots) -
+      symbol.Lock(order.side, order.price_ticks, replacement.old_quantity_lots - gone);
+  const Balance& balance = state.ledger.Of(order.account, symbol.LockedAsset(order.side));
+  return replacement.extra_lock <= balance.free ? RejectReason::NONE
+                                                : RejectReason::INSUFFICIENT_BALANCE;
 }
 
-Int128 MatchingEngine::Impl::FundsFor(std::uint32_t account, const Symbol& symbol,
-                                      const OrderRequest& request) const {
-  const bool is_buy = request.side == kBuy;
-  if (request.type != kMarket) {
-    return symbol.Lock128(request.side, request.price_ticks, request.quantity_lots);
+OrderLookup FindOwnOrder(const OrderTable& orders, const OrderParties& parties, std::uint64_t id,
+                         std::string_view client_id) {
+  if (parties.pair == 0) {
+    return {};
   }
-  if (is_buy) {
-    return request.quote_quantity > 0 ? Int128{request.quote_quantity}
-                                      : Probe(account, symbol, request).quote;
+  OrderSlot by_id = id == 0 ? kNoOrder : orders.Find(parties.symbol, id);
+  if (by_id != 0 && orders[by_id].account_symbol != parties.pair) {
+    by_id = kNoOrder;  // another account's order looks like an unknown one
   }
-  const std::int64_t lots =
-      request.quote_quantity > 0 ? Probe(account, symbol, request).lots : request.quantity_lots;
-  return static_cast<Int128>(lots) * symbol.base_units_per_lot;
-}
-
-RejectReason MatchingEngine::Impl::CheckFunds(std::uint32_t account, const Symbol& symbol,
-                                              const OrderRequest& request) const {
-  if (symbol.is_contract) [[unlikely]] {
-    return request.HasTrigger() ? RejectReason::NONE
-                                : contracts_->CheckMargin(account, symbol, request);
+  const OrderSlot by_client_id =
+      client_id.empty() || client_id.size() > limits::kMaxClientOrderIdBytes
+          ? kNoOrder
+          : orders.FindByClientId(parties.pair, client_id);
+  if (by_id == 0 && by_client_id == 0) {
+    return {};
   }
-  return ledger_.Of(account, symbol.LockedAsset(request.side)).free >=
-                 FundsFor(account, symbol, request)
-             ? RejectReason::NONE
-             : RejectReason::INSUFFICIENT_BALANCE;
+  if (id != 0 && !client_id.empty() && by_id != by_client_id) {
+    return {kNoOrder, RejectReason::ORDER_ID_MISMATCH};
+  }
+  return {by_id != 0 ? by_id : by_client_id, RejectReason::NONE};
 }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// The pools whose sizes operators choose. Wherever all pools are listed, they are in this order.
+// The pools whose sizes operators choose. Every list of all pools uses the order of `Pool`.
 #pragma once
 
 #include <algorithm>
@@ -13,17 +13,16 @@ enum class Pool : std::uint8_t {
   kAssets,
   kSymbols,
   kOrders,          // open orders of all symbols together
-  kAccountSymbols,  // pairs (account, symbol) that have ever had an order
+  kAccountSymbols,  // (account, symbol) pairs that have ever had an order
   kRequests,        // remembered request ids
   kSources,         // sources of deposits and withdrawals
 };
 inline constexpr std::size_t kPools = 7;
 
-// How many each pool may hold.
+// The capacity of each pool.
 using PoolSizes = std::array<std::uint32_t, kPools>;
 
-// Names for people and metrics. The name of a pool's setting is "engine.max_" followed by this
-// name.
+// The names in messages and metrics. A pool's setting is "engine.max_" followed by its name.
 inline constexpr std::array<const char*, kPools> kPoolNames = {
     "accounts", "assets", "symbols", "orders", "account_symbols", "requests", "sources"};
 

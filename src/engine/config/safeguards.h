@@ -1,8 +1,8 @@
-// The safeguards that rules 8 add, so that nobody takes out money that nobody paid in.
+// The safeguards that rules 8 add, so that no account withdraws funds that were never deposited.
 // docs/solvency.md explains each of them under the same name.
 //
-// A log has all safeguards or none. The code asks for each one by name, so that the adversary in
-// testing/solvency can take a single one out and show that it is needed.
+// A log has all safeguards or none. The code tests each one by name, so that the adversary in
+// testing/solvency can disable a single safeguard and show that it is needed.
 #pragma once
 
 #include <array>
@@ -41,7 +41,7 @@ enum class Safeguard : std::uint8_t {
   kNumbers,
 };
 
-// By Safeguard.
+// Indexed by Safeguard.
 inline constexpr auto kSafeguardNames = std::to_array<std::string_view>(
     {"index_mark",      "two_feeds",    "healthy",          "isolation",     "dry_run",
      "reduce_sum",      "market_bound", "early_takeover",   "funding_cap",   "settled_shares",
@@ -56,7 +56,7 @@ class Safeguards {
   constexpr Safeguards() = default;
   constexpr explicit Safeguards(Safeguard one) : bits_(BitOf(one)) {}
 
-  // Those that a log with this rules number has.
+  // The safeguards that are active under this rules number.
   static constexpr Safeguards OfRules(std::uint32_t rules) {
     Safeguards all;
     all.bits_ = rules >= kRulesOfSolvency ? (1U << kSafeguardNames.size()) - 1 : 0;

@@ -1,129 +1,189 @@
-// Whether a command is executed or was executed before: step 3 of §3 in docs/matching.md.
-#include "engine/engine_core.h"
-#include "engine/memory/hash.h"
+//INCLUDES
 
 namespace lockstep {
+namespace {
 
-void MatchingEngine::Impl::ForgetRequests(std::size_t limit) {
-  static_cast<void>(requests_.MakeRoom(now_ns_, limit, SizeOf(Pool::kRequests)));
-  counted_.ForgetSilent(second_, limit);
+bool IsSequenced(const CommandHeaderView& header) {
+  return (header.flags & kCommandIsSequenced) != 0;
 }
 
-RequestOutcome* MatchingEngine::Impl::AnswerAgain(RequestOutcome& first,
-                                                  std::span<const std::byte> command) {
-  if (first.template_id != context_.template_id) {
-    RejectCommand(RejectReason::REQUEST_ID_REUSED, command);
-    return nullptr;
-  }
-  if (IsUndecided(first)) {
-    return &first;
-  }
-  NameSymbol(command);
-  events_.WriteRequestReplayed(SymbolSequence(), first);
-  return nullptr;
+// Whether the first response left the request open, because another cluster may have the account's
+// funds or the symbol. A retry of such a request is executed again.
+bool IsUndecided(const RequestOutcome& first) {
+  return first.reason == RejectReason::FUNDS_MISSING || first.reason == RejectReason::SYMBOL_MOVES;
 }
 
-RequestOutcome* MatchingEngine::Impl::Remember(std::uint32_t hash, std::uint32_t vacancy,
-                                               RequestPlaces::Holder holder) {
-  RequestResult& result = requests_.Remember(hash, vacancy, now_ns_, holder);
-  result.request_id_high = context_.request_id_high;
-  result.request_id_low = context_.request_id_low;
-  result.account = context_.account;
+Deduplicator::Verdict Accepted(RequestOutcome* outcome) {
+  return {outcome, true, RejectReason::NONE};
+}
+
+Deduplicator::Verdict Rejected(RejectReason reason) { return {nullptr, false, reason}; }
+
+Deduplicator::Verdict Repeated(const CommandContext& command, RequestOutcome& first) {
+  return first.template_id != command.template_id
+             ? Rejected(RejectReason::REQUEST_ID_REUSED)
+             : Deduplicator::Verdict{&first, IsUndecided(first), RejectReason::NONE};
+}
+
+}  // namespace
+
+std::size_t Deduplicator::ArenaBytes(const EngineLimits& engine_limits) {
+  return RequestQuota::ArenaBytes(engine_limits.max_accounts) +
+         RequestTable::ArenaBytes(engine_limits.max_requests) +
+         SequencedRequests::ArenaBytes(engine_limits.max_requests);
+}
+
+Deduplicator::Deduplicator(Arena& arena, const EngineState& state)
+    : state_(state),
+      quota_(arena, state.engine_limits().max_accounts),
+      table_(arena, state.engine_limits().max_requests, state.engine_limits().hash_seed, quota_),
+      sequenced_(arena, state.engine_limits().max_requests, state.engine_limits().hash_seed,
+                 quota_) {}
+
+void Deduplicator::Reset() {
+  quota_.Reset();
+  table_.Reset();
+  sequenced_.Reset();
+}
+
+void Deduplicator::ForgetExpired(std::size_t limit) {
+  static_cast<void>(table_.MakeRoom(state_.clock.now_ns, limit, state_.Capacity(Pool::kRequests)));
+  sequenced_.ForgetIdle(state_.clock.second, limit);
+}
+
+RequestQuota::Holder Deduplicator::FindHolder(std::uint64_t account) const {
+  static_assert(RequestQuota::kUnknownAccounts == 1);  // an unknown account has slot 0
+  return state_.accounts.Find(account) + 1;
+}
+
+bool Deduplicator::MakeRoom(RequestQuota::Holder holder, std::uint32_t results) {
+  const std::uint32_t capacity = state_.Capacity(Pool::kRequests);
+  if (quota_.HasRoom(holder, results, capacity)) {
+    return true;
+  }
+  table_.ForgetExpired(state_.clock.now_ns);
+  sequenced_.ForgetIdle(state_.clock.second, SIZE_MAX);
+  return quota_.HasRoom(holder, results, capacity);
+}
+
+RequestTable::Found Deduplicator::FindInTable(const CommandHeaderView& header,
+                                              std::uint32_t hash) const {
+  return table_.Find(hash, header.account, header.request_id_high, header.request_id_low,
+                     state_.clock.now_ns);
+}
+
+RequestOutcome* Deduplicator::Remember(const CommandHeaderView& header, std::uint32_t hash,
+                                       std::uint32_t vacancy, RequestQuota::Holder holder) {
+  RequestResult& result = table_.Remember(hash, vacancy, state_.clock.now_ns, holder);
+  result.request_id_high = header.request_id_high;
+  result.request_id_low = header.request_id_low;
+  result.account = header.account;
   return &result.outcome;
 }
 
-// ---- rules 0 ----
-
-RequestOutcome* MatchingEngine::Impl::AdmitByTable(std::uint32_t hash,
-                                                   std::span<const std::byte> command) {
-  const bool has_room = requests_.MakeRoom(now_ns_, kForgetPerCommand, SizeOf(Pool::kRequests));
-  const auto [known, vacancy] = requests_.Find(hash, context_.account, context_.request_id_high,
-                                               context_.request_id_low, now_ns_);
+Deduplicator::Verdict Deduplicator::AdmitUnderRules0(const CommandContext& command,
+                                                     std::uint32_t hash) {
+  const bool has_room =
+      table_.MakeRoom(state_.clock.now_ns, kForgetPerCommand, state_.Capacity(Pool::kRequests));
+  const auto [known, vacancy] = FindInTable(command, hash);
   if (known != nullptr) {
-    return AnswerAgain(known->outcome, command);
+    return Repeated(command, known->outcome);
   }
-  if (!has_room) {
-    RejectCommand(RejectReason::REQUEST_TABLE_FULL, command);
-    return nullptr;
-  }
-  return Remember(hash, vacancy, RequestPlaces::kNobody);
+  return has_room ? Accepted(Remember(command, hash, vacancy, RequestQuota::kNobody))
+                  : Rejected(RejectReason::REQUEST_TABLE_FULL);
 }
 
-// ---- since rules 1 ----
-
-RequestPlaces::Holder MatchingEngine::Impl::HolderOfRequest() const {
-  static_assert(RequestPlaces::kUnknownAccounts == 1);  // FindAccount returns 0 for them
-  return FindAccount(context_.account) + 1;
-}
-
-RequestOutcome* MatchingEngine::Impl::AdmitUnusual(const Upcoming& upcoming,
-                                                   SequencedRequests::Place series,
-                                                   const SequencedRequests::Request& request,
-                                                   std::span<const std::byte> command) {
-  const bool is_alive = counted_.IsAlive(series, second_);
-  const bool has_number = is_alive || IsSequenced();
-  // Before its series began, a request may have been sent without the flag.
-  const bool may_be_in_table = !is_alive || counted_.IsYoung(series);
-  if (!may_be_in_table) {
-    return AdmitByNumber(request, command);
+Deduplicator::Verdict Deduplicator::AdmitSlowly(const CommandContext& command, const Hashes& hashes,
+                                                SequencedRequests::Place series) {
+  const bool is_alive = sequenced_.IsAlive(series, state_.clock.second);
+  // Before its series began, the client may have sent the same request without the flag.
+  if (is_alive && !sequenced_.IsYoung(series)) {
+    return AdmitSequenced(command, hashes.series);
   }
+  const bool has_number = is_alive || IsSequenced(command);
   const std::uint32_t hash =
-      IsSequenced()
-          ? RequestTable::HashOf(RequestPrefix(limits_.hash_seed, request.account, request.high),
-                                 request.low)
-          : upcoming.request_hash;
-  const RequestPlaces::Holder holder = has_number ? RequestPlaces::kNobody : HolderOfRequest();
+      IsSequenced(command)
+          ? RequestTable::HashOf(RequestPrefix(state_.engine_limits().hash_seed, command.account,
+                                               command.request_id_high),
+                                 command.request_id_low)
+          : hashes.request;
+  const RequestQuota::Holder holder =
+      has_number ? RequestQuota::kNobody : FindHolder(command.account);
   bool has_room = true;
   if (!has_number) {
-    ForgetRequests(kForgetPerCommand);
-    has_room = HasRoom(holder, 1);
+    ForgetExpired(kForgetPerCommand);
+    has_room = MakeRoom(holder, 1);
   }
-  const auto [known, vacancy] =
-      requests_.Find(hash, request.account, request.high, request.low, now_ns_);
+  const auto [known, vacancy] = FindInTable(command, hash);
   if (known != nullptr) {
-    return AnswerAgain(known->outcome, command);
+    return Repeated(command, known->outcome);
   }
   if (has_number) {
-    return AdmitByNumber(request, command);
+    return AdmitSequenced(command, hashes.series);
   }
-  if (!has_room) {
-    RejectCommand(RejectReason::REQUEST_TABLE_FULL, command);
-    return nullptr;
-  }
-  return Remember(hash, vacancy, holder);
+  return has_room ? Accepted(Remember(command, hash, vacancy, holder))
+                  : Rejected(RejectReason::REQUEST_TABLE_FULL);
 }
 
-bool MatchingEngine::Impl::HasRoom(RequestPlaces::Holder holder, std::uint32_t places) {
-  if (request_places_.HasRoom(holder, places, SizeOf(Pool::kRequests))) {
-    return true;
-  }
-  requests_.ForgetExpired(now_ns_);
-  counted_.ForgetSilent(second_, SIZE_MAX);
-  return request_places_.HasRoom(holder, places, SizeOf(Pool::kRequests));
+SequencedRequests::Decision Deduplicator::AdmitToSeries(const SequencedRequests::Request& request,
+                                                        bool is_young) {
+  const SequencedRequests::Room room{.holder = FindHolder(request.account),
+                                     .size = state_.Capacity(Pool::kRequests)};
+  const SequencedRequests::Decision decision = sequenced_.Admit(request, room, is_young);
+  return decision.verdict == SequencedRequests::Verdict::kFull &&
+                 MakeRoom(room.holder, SequencedRequests::kBlock)
+             ? sequenced_.Admit(request, room, is_young)
+             : decision;
 }
 
-RequestOutcome* MatchingEngine::Impl::AdmitByNumber(const SequencedRequests::Request& request,
-                                                    std::span<const std::byte> command) {
-  using Verdict = SequencedRequests::Verdict;
-  const SequencedRequests::Room room{.holder = HolderOfRequest(), .size = SizeOf(Pool::kRequests)};
-  const bool is_young = requests_.size() != 0;
-  SequencedRequests::Answer response = counted_.Admit(request, room, is_young);
-  if (response.verdict == Verdict::kFull && HasRoom(room.holder, SequencedRequests::kBlock)) {
-    response = counted_.Admit(request, room, is_young);
+Deduplicator::Verdict Deduplicator::AdmitSequenced(const CommandContext& command,
+                                                   std::uint32_t series_hash) {
+  const auto [verdict, outcome] =
+      AdmitToSeries(ToRequest(command, series_hash), table_.size() != 0);
+  switch (verdict) {
+    case SequencedRequests::Verdict::kNew:
+      return Accepted(outcome);
+    case SequencedRequests::Verdict::kDone:
+      return Repeated(command, *outcome);
+    case SequencedRequests::Verdict::kTooOld:
+      return Rejected(RejectReason::REQUEST_ID_TOO_OLD);
+    case SequencedRequests::Verdict::kFull:
+      break;
   }
-  switch (response.verdict) {
-    case Verdict::kNew:
-      return response.outcome;
-    case Verdict::kDone:
-      return AnswerAgain(*response.outcome, command);
-    case Verdict::kTooOld:
-      RejectCommand(RejectReason::REQUEST_ID_TOO_OLD, command);
-      return nullptr;
-    case Verdict::kFull:
-      RejectCommand(RejectReason::REQUEST_TABLE_FULL, command);
-      return nullptr;
+  return Rejected(RejectReason::REQUEST_TABLE_FULL);
+}
+
+RejectReason Deduplicator::Import(const CommandHeaderView& request, const RequestOutcome& outcome) {
+  const std::uint64_t prefix =
+      RequestPrefix(state_.engine_limits().hash_seed, request.account, request.request_id_high);
+  const std::uint32_t hash = RequestTable::HashOf(prefix, request.request_id_low);
+  const SequencedRequests::Request numbered = ToRequest(request, SequencedRequests::HashOf(prefix));
+
+  bool is_new = false;
+  RequestOutcome* stored = nullptr;
+  if (RequestResult* const known = FindInTable(request, hash).result; known != nullptr) {
+    stored = &known->outcome;
+  } else if (IsSequenced(request) ||
+             sequenced_.IsAlive(sequenced_.Find(numbered), state_.clock.second)) {
+    const SequencedRequests::Decision decision = AdmitToSeries(numbered, true);
+    if (decision.verdict == SequencedRequests::Verdict::kFull) {
+      return RejectReason::REQUEST_TABLE_FULL;
+    }
+    is_new = decision.verdict == SequencedRequests::Verdict::kNew;
+    stored = decision.outcome;
+  } else {
+    const RequestQuota::Holder holder = FindHolder(request.account);
+    if (!MakeRoom(holder, 1)) {
+      return RejectReason::REQUEST_TABLE_FULL;
+    }
+    is_new = true;
+    stored = Remember(request, hash, FindInTable(request, hash).vacancy, holder);
   }
-  return nullptr;
+  // If this cluster only turned the request away during the migration, the real outcome wins.
+  if (stored != nullptr && (is_new || IsUndecided(*stored))) {
+    *stored = outcome;
+  }
+  return RejectReason::NONE;
 }
 
 }  // namespace lockstep

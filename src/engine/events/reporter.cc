@@ -1,152 +1,99 @@
-// Reports of what happened to orders, the counters in them, and the parts of the digest that cover
-// orders and counters.
-#include <algorithm>
-
-#include "engine/engine_core.h"
-#include "engine/memory/hash.h"
+//INCLUDES
 
 namespace lockstep {
 
-void MatchingEngine::Impl::ReportOrder(Symbol& symbol, const Order& order,
-                                       const OrderReport& report) {
-  Account& account = accounts_[order.account];
-  const std::uint64_t private_sequence = ++account.private_sequence;
-  const std::uint64_t execution_id = ++symbol.record.last_execution_id;
-  digest_ += account.sequence_key + symbol.CounterKey(SymbolCounter::kExecutionId);
-  const Balance* const balances = ledger_.OfAccount(order.account);
+void Reporter::ReportOrder(Symbol& symbol, const Order& order, const OrderReport& report) const {
+  EngineState& state = state_;
+  const AccountSlot account = order.account;
+  const Balance* const balances = state.ledger.OfAccount(account);
   events_.WriteExecution(symbol, order,
-                         {.account = account.id,
-                          .private_sequence = private_sequence,
-                          .execution_id = execution_id,
+                         {.account = state.accounts[account].id,
+                          .private_sequence = state.accounts.NextPrivateSequence(account),
+                          .execution_id = state.symbols.NextExecutionId(symbol),
                           .base = &balances[symbol.record.base_asset],
                           .quote = &balances[symbol.record.quote_asset]},
                          report);
 }
 
-void MatchingEngine::Impl::ReportBook(Symbol& symbol, std::uint8_t action, const Order& order,
-                                      std::int64_t old_price_ticks, std::int64_t old_lots) {
-  constexpr std::uint8_t kRemoved = 3;
-  const std::int64_t lots = action == kRemoved ? 0 : order.leaves_lots;
-  AddPublicEvent(
-      symbol, Mix(order.id, action),
-      Mix(static_cast<std::uint64_t>(order.price_ticks), static_cast<std::uint64_t>(lots)));
+void Reporter::ReportBook(Symbol& symbol, std::uint8_t action, const Order& order,
+                          std::int64_t old_price_ticks, std::int64_t old_lots) const {
+  const std::int64_t lots = order.leaves_lots;
+  state_.symbols.SequenceBookUpdate(symbol, order.id, action, order.price_ticks, lots);
   events_.WriteBookUpdate(symbol, action, order.id, order.side, order.price_ticks, lots,
                           old_price_ticks, old_lots);
 }
 
-void MatchingEngine::Impl::ReportRemoval(Symbol& symbol, const Order& order,
-                                         std::int64_t old_price_ticks, std::int64_t old_lots) {
-  constexpr std::uint8_t kRemove = 3;
-  AddPublicEvent(symbol, Mix(order.id, kRemove),
-                 Mix(static_cast<std::uint64_t>(old_price_ticks), 0));
-  events_.WriteBookUpdate(symbol, kRemove, order.id, order.side, old_price_ticks, 0,
+void Reporter::ReportRemoval(Symbol& symbol, const Order& order, std::int64_t old_price_ticks,
+                             std::int64_t old_lots) const {
+  state_.symbols.SequenceBookUpdate(symbol, order.id, sbe::BookAction::REMOVE, old_price_ticks, 0);
+  events_.WriteBookUpdate(symbol, sbe::BookAction::REMOVE, order.id, order.side, old_price_ticks, 0,
                           old_price_ticks, old_lots);
 }
 
-// The history hash covers every change of the book in order. So the digests of two replicas differ
-// even if only the order of their queues differs.
-void MatchingEngine::Impl::AddPublicEvent(Symbol& symbol, std::uint64_t what,
-                                          std::uint64_t detail) {
-  SymbolRecord& record = symbol.record;
-  ++record.sequence;
-  const std::uint64_t before = record.history_hash;
-  record.history_hash = Mix(before ^ what, detail);
-  digest_ += symbol.CounterKey(SymbolCounter::kSequence) + record.history_hash - before;
+void Reporter::ReportTrade(Symbol& symbol, const Order& taker, const Order& maker,
+                           std::int64_t price_ticks, std::int64_t lots,
+                           bool starts_aggregate) const {
+  state_.symbols.RecordTrade(symbol, price_ticks, starts_aggregate);
+  state_.symbols.SequenceTrade(symbol, taker.id, maker.id, lots);
+  events_.WriteTrade(symbol, taker, maker, lots);
 }
 
-std::uint64_t MatchingEngine::Impl::OrderDigest(const Order& order, std::int64_t price_ticks) {
-  const std::uint64_t shape = order.Kind() | std::uint64_t{order.account_symbol} << 32;
-  const std::uint64_t amounts = static_cast<std::uint64_t>(order.leaves_lots) ^
-                                static_cast<std::uint64_t>(order.quantity_lots) << 21 ^
-                                static_cast<std::uint64_t>(order.prevented_lots) << 42 ^
-                                static_cast<std::uint64_t>(order.cumulative_quote) << 11;
-  return Mix(Mix(order.id ^ shape, static_cast<std::uint64_t>(price_ticks)), amounts);
+void Reporter::ReportList(std::uint32_t list, std::uint8_t status) const {
+  const OrderList& reported = state_.orders.lists[list];
+  const AccountSymbol& pair = state_.orders.pairs[reported.account_symbol];
+  events_.WriteListReport(state_.symbols[pair.symbol], reported, state_.accounts[pair.account].id,
+                          status);
 }
 
-void MatchingEngine::Impl::RememberOrder(const Order& order, OrderStatus status) {
-  outcome_.order_id = order.id;
-  outcome_.order_status = status;
-  outcome_.cumulative_lots = order.CumulativeLots();
-  outcome_.cumulative_quote = order.cumulative_quote;
-}
-
-void MatchingEngine::Impl::UnlockResting(const Symbol& symbol, const Order& order,
-                                         std::int64_t lots) {
-  ledger_.Lock(order.account, symbol.LockedAsset(order.side),
-               -symbol.Lock(order.side, order.price_ticks, lots));
-}
-
-void MatchingEngine::Impl::AttachOrder(std::uint32_t slot) {
-  Order& order = book_.orders[slot];
-  AccountSymbol& pair = account_symbols_[order.account_symbol];
-  orders_by_id_.Insert(orders_by_id_.PlaceOf(order.symbol, order.id), slot);
-  if (order.client_id_length != 0) {
-    orders_by_client_id_.Insert(ClientIdHash(order.account_symbol, order.ClientId()), slot);
+RejectReason Reporter::RejectOrder(RejectReason reason, std::string_view client_id,
+                                   OrderSlot order) const {
+  const std::uint64_t order_id = order == 0 ? 0 : state_.orders[order].id;
+  current_.outcome.order_id = order_id;
+  if (current_.parties.symbol != 0 && state_.migrations.IsElsewhere(current_.context.symbol_id)) {
+    reason = RejectReason::SYMBOL_MOVES;
   }
-  // A new order has the highest id of its symbol, so the list stays in order of id.
-  order.older = pair.newest;
-  order.newer = 0;
-  (pair.newest != 0 ? book_.orders[pair.newest].newer : pair.oldest) = slot;
-  pair.newest = slot;
-  ++pair.open_count;
-  NotePurchase(slot, OpenLots(slot));
+  events_.WriteReject(SymbolSequence(), reason, order_id,
+                      IsWellFormedClientId(client_id) ? client_id : std::string_view());
+  return reason;
 }
 
-void MatchingEngine::Impl::RemoveOrder(std::uint32_t slot) {
-  NotePurchase(slot, -book_.orders[slot].leaves_lots);
-  Order& order = book_.orders[slot];
-  AccountSymbol& pair = account_symbols_[order.account_symbol];
-  orders_by_id_.Erase(orders_by_id_.PlaceOf(order.symbol, order.id), slot);
-  if (order.client_id_length != 0) {
-    orders_by_client_id_.Erase(ClientIdHash(order.account_symbol, order.ClientId()), slot);
-  }
-  (order.older != 0 ? book_.orders[order.older].newer : pair.oldest) = order.newer;
-  (order.newer != 0 ? book_.orders[order.newer].older : pair.newest) = order.older;
-  --pair.open_count;
-  FreeOrder(slot);
+RejectReason Reporter::RejectCommand(RejectReason reason) const {
+  events_.WriteReject(SymbolSequence(), reason, 0, {});
+  return reason;
 }
 
-// Without its owner, nobody takes the slot for the order that was there (FindParties, RepriceFast).
-void MatchingEngine::Impl::FreeOrder(std::uint32_t slot) {
-  book_.orders[slot].account = 0;
-  book_.orders.Free(slot);
+void Reporter::PublishDefinition(Symbol& symbol) const {
+  state_.symbols.SequenceDefinition(symbol);
+  WriteDefinition(symbol);
 }
 
-void MatchingEngine::Impl::SetClientId(std::uint32_t slot, std::string_view client_id) {
-  Order& order = book_.orders[slot];
-  if (order.client_id_length != 0) {
-    orders_by_client_id_.Erase(ClientIdHash(order.account_symbol, order.ClientId()), slot);
-  }
-  order.client_id_length = static_cast<std::uint8_t>(client_id.size());
-  std::copy(client_id.begin(), client_id.end(), order.client_id);
-  orders_by_client_id_.Insert(ClientIdHash(order.account_symbol, order.ClientId()), slot);
-  if (const std::uint32_t at = ListOf(slot); at != 0) {
-    OrderList& list = lists_[at];
-    list.order_ids[list.PlaceOf(slot)].Set(client_id);
-  }
+void Reporter::WriteDefinition(const Symbol& symbol) const {
+  events_.WriteSymbolDefinition(symbol, state_.assets[symbol.record.base_asset].id,
+                                state_.assets[symbol.record.quote_asset].id);
 }
 
-void MatchingEngine::Impl::CancelResting(std::uint32_t slot, EndReason reason,
-                                         std::string_view request_client_id) {
-  Order& order = book_.orders[slot];
-  if (order.is_extended) [[unlikely]] {
-    CancelExtended(slot, reason, request_client_id);
-    return;
-  }
-  Symbol& symbol = symbols_[order.symbol];
-  constexpr std::uint8_t kRemove = 3;
-  digest_ -= OrderDigest(order);
-  book_.Remove(symbol, slot);
-  UnlockResting(symbol, order, order.leaves_lots);
-  ReportOrder(symbol, order,
-              {.type = ExecType::CANCELED,
-               .status = OrderStatus::CANCELED,
-               .end_reason = reason,
-               .ended = true,
-               .request_client_id = request_client_id});
-  ReportBook(symbol, kRemove, order, order.price_ticks, order.leaves_lots);
-  RememberOrder(order, OrderStatus::CANCELED);
-  RemoveOrder(slot);
+void Reporter::ReportBalance(AccountSlot account, std::uint32_t asset, std::int64_t change,
+                             std::uint64_t source, std::uint64_t number) const {
+  events_.WriteBalanceUpdate(state_.accounts[account].id,
+                             state_.accounts.NextPrivateSequence(account), source, number,
+                             state_.assets[asset].id, change, state_.ledger.Of(account, asset),
+                             false);
+}
+
+void Reporter::ReportAccount(AccountSlot account) const {
+  events_.WriteAccountDefinition(state_.accounts[account].id, state_.accounts[account].status);
+}
+
+void Reporter::ReportProfile(AccountSlot account) const {
+  const AccountProfileTable& profiles = state_.profiles;
+  const AccountProfile& profile = profiles.Of(account);
+  const std::uint32_t today = state_.clock.Today();
+  const std::uint32_t tier = profiles.TierOf(account, today);
+  const FeeRates rates = profile.has_own_fees != 0 ? profile.own
+                         : tier != 0               ? profiles.Tier(tier).rates
+                                                   : FeeRates{};
+  events_.WriteAccountProfile(state_.accounts[account].id, profile,
+                              profiles.VolumeBefore(account, today), tier, rates);
 }
 
 }  // namespace lockstep

@@ -1,214 +1,183 @@
-// Calls and auctions: §16 of docs/matching.md.
-//
-// During a call, orders rest even if they cross. At its end all that can trade do so at one price. Only
-// the entries' times decide when that is, so it is the same for all replicas and after a failover.
-#include <algorithm>
-
-#include "base/time_units.h"
-#include "engine/engine_core.h"
-#include "engine/memory/hash.h"
-#include "lockstep_sbe/AuctionState.h"
-#include "lockstep_sbe/BookAction.h"
+//INCLUDES
 
 namespace lockstep {
 namespace {
 
-constexpr std::uint8_t kTrading = 1;  // TradingStatus
-constexpr std::uint8_t kAuction = 6;
 constexpr std::uint32_t kSecondsPerMinute = 60;
-// The shortest call, and how much longer it may last.
+// The shortest call phase, and how much longer it may last.
 constexpr std::int64_t kCallNs = 30 * kNsPerSecond;
-constexpr std::int64_t kSpreadNs = 15 * kNsPerSecond;
-// Nobody knows the last digits of a time beforehand: of the seconds after the shortest call, one in eight
-// ends it.
+constexpr std::int64_t kRandomEndNs = 15 * kNsPerSecond;
+// The last digits of a timestamp are unpredictable. After the shortest call phase, they end the
+// auction in one second out of eight.
 constexpr std::int64_t kDigits = 1'000;
 constexpr std::int64_t kEndingDigits = 125;
 
-std::int64_t Distance(std::int64_t a, std::int64_t b) { return std::max(a, b) - std::min(a, b); }
-
 }  // namespace
 
-std::uint64_t MatchingEngine::Impl::AuctionDigest(const Symbol& symbol) {
-  const AuctionTimes& auction = symbol.auction;
-  return auction == AuctionTimes{} ? 0
-                                   : Mix(Mix(symbol.record.id, auction.is_extended ? 6 : 5),
-                                         static_cast<std::uint64_t>(auction.ends_ns),
-                                         static_cast<std::uint64_t>(auction.reference_ticks));
+void Auctions::BeginAuction(Symbol& symbol) {
+  state_.symbols.SetAuction(symbol, {.ends_ns = state_.clock.now_ns + kCallNs,
+                                     .reference_ticks = symbol.auction.reference_ticks,
+                                     .is_extended = false});
+  reporter_.events().WriteAuctionReport(symbol, sbe::AuctionState::STARTED, {});
 }
 
-void MatchingEngine::Impl::SetAuction(Symbol& symbol, const AuctionTimes& auction) {
-  digest_ -= AuctionDigest(symbol);
-  symbol.auction = auction;
-  symbol.SetTradeRange();
-  digest_ += AuctionDigest(symbol);
+void Auctions::Interrupt(Symbol& symbol) {
+  reporter_.Unsolicited([&] {
+    state_.symbols.SetStatus(symbol, sbe::TradingStatus::AUCTION);
+    reporter_.PublishDefinition(symbol);
+    BeginAuction(symbol);
+  });
 }
 
-void MatchingEngine::Impl::SetReference(Symbol& symbol, std::int64_t price_ticks) {
-  AuctionTimes auction = symbol.auction;
-  auction.reference_ticks = symbol.record.filters.price_range_ppm == 0 ? 0 : price_ticks;
-  SetAuction(symbol, auction);
-}
-
-void MatchingEngine::Impl::BeginAuction(Symbol& symbol) {
-  SetAuction(symbol, {.ends_ns = now_ns_ + kCallNs,
-                      .reference_ticks = symbol.auction.reference_ticks,
-                      .is_extended = false});
-  events_.WriteAuctionReport(symbol, sbe::AuctionState::STARTED, {});
-}
-
-// An order would trade at a price outside of the range.
-void MatchingEngine::Impl::CallByTrade(Symbol& symbol) {
-  const CommandContext* const answered = events_.AnswerNobody();
-  SetStatus(symbol, kAuction);
-  DefineSymbol(symbol);
-  BeginAuction(symbol);
-  events_.AnswerAgain(answered);
-}
-
-void MatchingEngine::Impl::OnSecond(std::uint32_t before) {
-  const bool is_new_minute = second_ / kSecondsPerMinute != before / kSecondsPerMinute;
-  has_auction_ = false;
-  for (std::uint32_t i = 0; i < symbol_count_; ++i) {
-    Symbol& symbol = symbols_[symbols_by_id_[i]];
-    if (is_new_minute && symbol.record.status == kTrading &&
+void Auctions::OnSecond(std::uint32_t previous_second) {
+  const bool is_new_minute =
+      state_.clock.second / kSecondsPerMinute != previous_second / kSecondsPerMinute;
+  for (const SymbolSlot slot : state_.symbols.by_id()) {
+    Symbol& symbol = state_.symbols[slot];
+    if (is_new_minute && symbol.record.status == sbe::TradingStatus::TRADING &&
         symbol.record.filters.price_range_ppm != 0) {
-      SetReference(symbol, symbol.record.last_price_ticks);
+      state_.symbols.SetReferencePrice(symbol, symbol.record.last_price_ticks);
     }
-    if (symbol.record.status == kAuction) {
-      PassSecondOfCall(symbol);
+    if (symbol.IsInAuction()) {
+      Advance(symbol);
     }
-    has_auction_ = has_auction_ || symbol.record.status == kAuction;
   }
+  state_.symbols.RefreshHasAuction();
 }
 
-void MatchingEngine::Impl::PassSecondOfCall(Symbol& symbol) {
-  const Clearing found = FindClearing(symbol);
+void Auctions::Advance(Symbol& symbol) {
+  const Clearing clearing = FindClearing(symbol);
   const AuctionTimes& auction = symbol.auction;
-  const bool may_end = now_ns_ >= auction.ends_ns && (now_ns_ % kDigits < kEndingDigits ||
-                                                      now_ns_ >= auction.ends_ns + kSpreadNs);
+  const std::int64_t now_ns = state_.clock.now_ns;
+  const bool may_end = now_ns >= auction.ends_ns && (now_ns % kDigits < kEndingDigits ||
+                                                     now_ns >= auction.ends_ns + kRandomEndNs);
   if (!may_end) {
-    events_.WriteAuctionReport(symbol, sbe::AuctionState::COLLECTING, found);
+    reporter_.events().WriteAuctionReport(symbol, sbe::AuctionState::COLLECTING, clearing);
     return;
   }
-  const Int128 distance = Distance(found.price_ticks, auction.reference_ticks);
-  const Int128 farthest = Int128{2} * symbol.record.filters.price_range_ppm;
-  if (found.lots != 0 && auction.reference_ticks != 0 && !auction.is_extended &&
-      distance * limits::kPpm > farthest * auction.reference_ticks) {
-    SetAuction(symbol, {.ends_ns = now_ns_ + kCallNs,
-                        .reference_ticks = auction.reference_ticks,
-                        .is_extended = true});
-    events_.WriteAuctionReport(symbol, sbe::AuctionState::EXTENDED, found);
+  const Int128 distance = std::max(clearing.price_ticks, auction.reference_ticks) -
+                          std::min(clearing.price_ticks, auction.reference_ticks);
+  const Int128 max_ppm = Int128{2} * symbol.record.filters.price_range_ppm;
+  if (clearing.lots != 0 && auction.reference_ticks != 0 && !auction.is_extended &&
+      distance * limits::kPpm > max_ppm * auction.reference_ticks) {
+    state_.symbols.SetAuction(symbol, {.ends_ns = now_ns + kCallNs,
+                                       .reference_ticks = auction.reference_ticks,
+                                       .is_extended = true});
+    reporter_.events().WriteAuctionReport(symbol, sbe::AuctionState::EXTENDED, clearing);
     return;
   }
-  SetStatus(symbol, kTrading);
-  DefineSymbol(symbol);
-  EndCall(symbol, found);
+  state_.symbols.SetStatus(symbol, sbe::TradingStatus::TRADING);
+  reporter_.PublishDefinition(symbol);
+  Uncross(symbol, clearing);
 }
 
-void MatchingEngine::Impl::EndCall(Symbol& symbol, const Clearing& found) {
-  const CommandContext* const answered = events_.AnswerNobody();
-  const MatchOutcome outcome = outcome_;
-  const bool has_range = symbol.record.filters.price_range_ppm != 0;
-  SetAuction(symbol,
-             {.ends_ns = 0,
-              .reference_ticks =
-                  has_range && found.lots != 0 ? found.price_ticks : symbol.auction.reference_ticks,
-              .is_extended = false});
-  events_.WriteAuctionReport(symbol, sbe::AuctionState::DONE, found);
-  while (const std::uint32_t slot = symbol.deferred.first) {
-    digest_ -= TriggerDigest(slot);
-    triggers_.Remove(symbol.deferred, slot);
-    // Without a trigger, it comes from a list.
-    Enqueue(symbol, slot, book_.orders[slot].HasTrigger() ? Stage::kReached : Stage::kReleased);
-    digest_ += TriggerDigest(slot);
-  }
-  if (found.lots != 0) {
-    TradeAtOnePrice(symbol, found.price_ticks);
-    Reach(symbol, found.price_ticks);
-  }
-  RunTriggered(symbol);
-  outcome_ = outcome;
-  events_.AnswerAgain(answered);
+void Auctions::Uncross(Symbol& symbol, const Clearing& clearing) {
+  const bool recentres = symbol.record.filters.price_range_ppm != 0 && clearing.lots != 0;
+  state_.symbols.SetAuction(
+      symbol, {.ends_ns = 0,
+               .reference_ticks = recentres ? clearing.price_ticks : symbol.auction.reference_ticks,
+               .is_extended = false});
+  reporter_.Unsolicited([&] {
+    reporter_.events().WriteAuctionReport(symbol, sbe::AuctionState::DONE, clearing);
+    while (const OrderSlot slot = symbol.deferred.first) {
+      // A deferred order without a trigger is a released leg of a list.
+      state_.orders.attributes.SetStage(
+          symbol, slot, state_.orders[slot].HasTrigger() ? Stage::kTriggered : Stage::kReleased);
+    }
+    if (clearing.lots != 0) {
+      TradeAtPrice(symbol, clearing.price_ticks);
+      matcher_.stops().TriggerAt(symbol, clearing.price_ticks);
+    }
+    matcher_.stops().RunTriggered(symbol);
+  });
 }
 
-// ---- the price ----
+// ---- the clearing price ----
 
-// Walks down from the best bid to the best ask. Between two prices with orders nothing changes, so each
-// step covers all prices from `low` to `high`.
-Clearing MatchingEngine::Impl::FindClearing(const Symbol& symbol) const {
+// Walks down from the best bid to the best ask. Supply and demand change only at prices that have
+// orders, so each step covers all prices from `low` to `high`.
+Clearing Auctions::FindClearing(const Symbol& symbol) const {
+  const OrderTable& orders = state_.orders;
+  const OrderBook& book = orders.book();
+  const BookHalf& asks = symbol.Side(kSell);
   const LevelAt best_bid = symbol.Side(kBuy).best;
-  const LevelAt best_ask = symbol.Side(kSell).best;
-  if (best_bid.slot == 0 || best_ask.slot == 0 || best_bid.price_ticks < best_ask.price_ticks) {
+  if (best_bid.slot == 0 || asks.best.slot == 0 || best_bid.price_ticks < asks.best.price_ticks) {
     return {};
   }
-  // The asks are needed from the highest one on. A level's first order has its price.
-  const auto price_of = [this](std::uint32_t level) {
-    return book_.orders[book_.Level(level).first].price_ticks;
-  };
-  std::uint32_t asks = 0;
-  std::int64_t sold = 0;  // at the present price and below
-  for (LevelAt ask = best_ask; ask.slot != 0 && ask.price_ticks <= best_bid.price_ticks;
-       ask = book_.NextWorse(symbol.Side(kSell), ask)) {
-    scratch_[asks++] = ask.slot;
-    sold += book_.Level(ask.slot).total_lots;
+  // The walk needs the crossed asks from the highest down, so stack the first order of each level.
+  OrderSlot* const stack = orders.scratch();
+  std::uint32_t depth = 0;
+  std::int64_t supply = 0;  // at the current price and below
+  for (LevelAt ask = asks.best; ask.slot != 0 && ask.price_ticks <= best_bid.price_ticks;
+       ask = book.NextWorse(asks, ask)) {
+    stack[depth++] = book.Level(ask.slot).first;
+    supply += book.Level(ask.slot).total_lots;
   }
-  struct Curve {
+
+  // The prices with the highest volume and, among those, the smallest imbalance.
+  struct Candidates {
     std::int64_t lots = 0;
-    std::int64_t min_surplus = 0;
-    std::int64_t highest = 0;  // price, and what buyers less sellers have left there
-    std::int64_t surplus_at_highest = 0;
+    std::int64_t imbalance = 0;
+    std::int64_t highest = 0;
+    std::int64_t surplus_at_highest = 0;  // demand minus supply
     std::int64_t lowest = 0;
     std::int64_t surplus_at_lowest = 0;
-    std::int64_t turn = 0;  // the lowest price with the same surplus as the highest one
-  } found;
+    std::int64_t turn = 0;  // the lowest price with the same surplus as the highest
+  } best;
   LevelAt bid = best_bid;
-  std::int64_t bought = 0;  // at the present price and above
-  for (std::int64_t high = best_bid.price_ticks; high >= best_ask.price_ticks;) {
+  std::int64_t demand = 0;  // at the current price and above
+  for (std::int64_t high = best_bid.price_ticks; high >= asks.best.price_ticks;) {
     if (bid.slot != 0 && bid.price_ticks == high) {
-      bought += book_.Level(bid.slot).total_lots;
-      bid = book_.NextWorse(symbol.Side(kBuy), bid);
+      demand += book.Level(bid.slot).total_lots;
+      bid = book.NextWorse(symbol.Side(kBuy), bid);
     }
-    std::int64_t low = price_of(scratch_[asks - 1]);
-    if (bid.slot != 0) {
-      low = std::max(low, bid.price_ticks + 1);
+    const std::int64_t ask_price = orders[stack[depth - 1]].price_ticks;
+    const std::int64_t low = bid.slot != 0 ? std::max(ask_price, bid.price_ticks + 1) : ask_price;
+    const std::int64_t lots = std::min(demand, supply);
+    const std::int64_t surplus = demand - supply;
+    const std::int64_t imbalance = std::max(demand, supply) - lots;
+    if (lots > best.lots || (lots == best.lots && imbalance < best.imbalance)) {
+      best = {.lots = lots,
+              .imbalance = imbalance,
+              .highest = high,
+              .surplus_at_highest = surplus,
+              .lowest = low,
+              .surplus_at_lowest = surplus,
+              .turn = low};
+    } else if (lots == best.lots && imbalance == best.imbalance) {
+      best.lowest = low;
+      best.surplus_at_lowest = surplus;
+      best.turn = surplus == best.surplus_at_highest ? low : best.turn;
     }
-    const std::int64_t lots = std::min(bought, sold);
-    const std::int64_t surplus = bought - sold;
-    const std::int64_t left = std::max(bought, sold) - lots;
-    if (lots > found.lots || (lots == found.lots && left < found.min_surplus)) {
-      found = {.lots = lots,
-               .min_surplus = left,
-               .highest = high,
-               .surplus_at_highest = surplus,
-               .lowest = low,
-               .surplus_at_lowest = surplus,
-               .turn = low};
-    } else if (lots == found.lots && left == found.min_surplus) {
-      found.lowest = low;
-      found.surplus_at_lowest = surplus;
-      found.turn = surplus == found.surplus_at_highest ? low : found.turn;
-    }
-    if (low == price_of(scratch_[asks - 1])) {
-      sold -= book_.Level(scratch_[--asks]).total_lots;
+    if (low == ask_price) {
+      supply -= book.Level(book.FindLevel(asks, ask_price)).total_lots;
+      --depth;
     }
     high = low - 1;
   }
-  const std::int64_t middle = found.lowest + (found.highest - found.lowest) / 2;
+
+  const std::int64_t middle = best.lowest + (best.highest - best.lowest) / 2;
   const std::int64_t last = symbol.auction.reference_ticks != 0 ? symbol.auction.reference_ticks
                                                                 : symbol.record.last_price_ticks;
   const std::int64_t price =
-      found.surplus_at_highest > 0 ? found.highest
-      : found.surplus_at_lowest < 0
-          ? found.lowest
-          : std::clamp(last != 0 ? last : middle, found.lowest, found.highest);
+      best.surplus_at_highest > 0  ? best.highest
+      : best.surplus_at_lowest < 0 ? best.lowest
+                                   : std::clamp(last != 0 ? last : middle, best.lowest, best.highest);
   return {.price_ticks = price,
-          .lots = found.lots,
-          .surplus = price >= found.turn ? found.surplus_at_highest : found.surplus_at_lowest};
+          .lots = best.lots,
+          .surplus = price >= best.turn ? best.surplus_at_highest : best.surplus_at_lowest};
 }
 
 // ---- the trades ----
 
-void MatchingEngine::Impl::TradeAtOnePrice(Symbol& symbol, std::int64_t price_ticks) {
+// In each pair, the order that entered the book later is the taker.
+void Auctions::TradeAtPrice(Symbol& symbol, std::int64_t price_ticks) {
+  const OrderTable& orders = state_.orders;
+  const auto arrival = [&](OrderSlot slot) {
+    const Order& order = orders[slot];
+    return std::pair(order.is_extended ? orders.attributes.Of(slot).working_ns : order.created_ns,
+                     order.id);
+  };
   for (;;) {
     const LevelAt bid = symbol.Side(kBuy).best;
     const LevelAt ask = symbol.Side(kSell).best;
@@ -216,61 +185,37 @@ void MatchingEngine::Impl::TradeAtOnePrice(Symbol& symbol, std::int64_t price_ti
         ask.price_ticks > price_ticks) {
       return;
     }
-    const std::uint32_t buyer = book_.Level(bid.slot).first;
-    const std::uint32_t seller = book_.Level(ask.slot).first;
-    const bool buyer_takes = IsLater(buyer, seller);
+    const OrderSlot buyer = orders.book().Level(bid.slot).first;
+    const OrderSlot seller = orders.book().Level(ask.slot).first;
+    const bool buyer_takes = arrival(buyer) > arrival(seller);
     TradePair(symbol, buyer_takes ? buyer : seller, buyer_takes ? seller : buyer, price_ticks);
   }
 }
 
-bool MatchingEngine::Impl::IsLater(std::uint32_t slot, std::uint32_t than) const {
-  const auto since = [this](std::uint32_t at) {
-    const Order& order = book_.orders[at];
-    return order.is_extended ? triggers_[at].working_ns : order.created_ns;
-  };
-  return since(slot) != since(than) ? since(slot) > since(than)
-                                    : book_.orders[slot].id > book_.orders[than].id;
-}
+// Both orders are first in their queues. The taker leaves the book for the trade, and then returns to
+// the front, unless it is an iceberg whose slice was filled.
+void Auctions::TradePair(Symbol& symbol, OrderSlot taker_slot, OrderSlot maker,
+                         std::int64_t price_ticks) {
+  OrderTable& orders = state_.orders;
+  matcher_.lists().ResolveOco(taker_slot);
+  const Order& order = orders[taker_slot];
+  const std::int64_t shown = orders.Withdraw(symbol, taker_slot);
+  const std::int64_t lots = std::min(shown, orders[maker].leaves_lots);
+  Taker taker = Taker::Attached(orders, symbol, taker_slot);
+  matcher_.Fill(taker, maker, lots, price_ticks);
 
-// Both are the first in their queues. The taker leaves the book for the trade, and then has its place
-// again.
-void MatchingEngine::Impl::TradePair(Symbol& symbol, std::uint32_t slot, std::uint32_t maker,
-                                     std::int64_t price_ticks) {
-  LeavePair(slot);
-  Order& order = book_.orders[slot];
-  const std::int64_t own_price = order.price_ticks;
-  digest_ -= OrderDigest(order);
-  const std::int64_t shown = ShowAll(slot);
-  const std::int64_t lots = std::min(shown, book_.orders[maker].leaves_lots);
-  book_.Remove(symbol, slot);
-  Taker taker{.slot = slot,
-              .order = &order,
-              .symbol = &symbol,
-              .account = order.account,
-              .budget = 0,
-              .is_budget = false,
-              .quote_quantity = 0,
-              .unit_lock = symbol.Lock(order.side, own_price, 1),
-              .attached = true};
-  Fill(taker, maker, lots, price_ticks);
-  if (lots == shown) {
-    ReportRemoval(symbol, order, own_price, shown);
+  if (lots < shown) {
+    orders.RestAtFront(symbol, taker_slot, shown - lots);
+    reporter_.ReportBook(symbol, sbe::BookAction::REDUCE, order, order.price_ticks, shown);
+    return;
   }
+  reporter_.ReportRemoval(symbol, order, order.price_ticks, shown);
   if (order.leaves_lots == 0) {
-    EndTaker(taker, DoneStatus(order));
-    return;
+    matcher_.EndTaker(taker, DoneStatus(order));
+  } else {
+    orders.Rest(symbol, taker_slot, true);
+    reporter_.ReportBook(symbol, sbe::BookAction::ADD, order, 0, 0);
   }
-  book_.Rest(symbol, slot);
-  if (lots == shown) {
-    HideRest(slot, triggers_[slot].display_lots);
-    digest_ += OrderDigest(order);
-    ReportBook(symbol, sbe::BookAction::ADD, order, 0, 0);
-    return;
-  }
-  book_.PlaceBehind(symbol, slot, 0);
-  HideRest(slot, IsIceberg(slot) ? shown - lots : 0);
-  digest_ += OrderDigest(order);
-  ReportBook(symbol, sbe::BookAction::REDUCE, order, own_price, shown);
 }
 
 }  // namespace lockstep

@@ -1,371 +1,298 @@
-// What happens to the orders of a list when one of them trades or ends: §14 of docs/matching.md.
-//
-// Two orders that share a lock have none of their own: the list has it. An order that waits for
-// another one of its list has no lock; what that one brings in is kept for it, and the list has it.
-#include <algorithm>
-#include <span>
+// ---- placement ----
 
-#include "engine/engine_core.h"
-#include "engine/memory/hash.h"
-#include "engine/perpetual/perpetual_markets.h"
-#include "lockstep_sbe/BookAction.h"
-#include "lockstep_sbe/OrderListStatus.h"
+//INCLUDES
 
 namespace lockstep {
 
-std::uint64_t MatchingEngine::Impl::ListDigest(const OrderList& list) {
-  std::uint64_t shape = list.count | std::uint64_t{list.has_working} << 8U |
-                        std::uint64_t{list.shares} << 9U | std::uint64_t{list.pays} << 13U |
-                        std::uint64_t{list.account_symbol} << 32U;
-  for (std::size_t place = 0; place < kMaxListed; ++place) {
-    shape |= std::uint64_t{list.orders[place] != 0} << (10 + place);
+void ContingentOrders::Place(OrderParties& parties, const OrderListRequest& request) {
+  const OrderTable& orders = state_.orders;
+  Symbol& symbol = state_.symbols[parties.symbol];
+  const std::uint32_t list = Create(parties, request);
+  const std::array slots = std::to_array(orders.lists[list].orders);
+  const Order& first = orders[slots[0]];
+
+  if (request.has_working) {
+    state_.LockFunds(symbol, first, first.leaves_lots);
+    for (std::size_t index = 1; index < request.count; ++index) {
+      reporter_.ReportOrder(symbol, orders[slots[index]],
+                            {.type = ExecType::NEW, .status = OrderStatus::PENDING_NEW});
+    }
+    reporter_.ReportList(list, sbe::OrderListStatus::EXEC_STARTED);
+    matcher_.stops().AfterTaker(matcher_.Activate(symbol, slots[0]));
+    return;
   }
-  return Mix(Mix(list.id, list.first_order), shape, static_cast<std::uint64_t>(list.locked));
+  LockForPair(list);
+  for (const OrderSlot slot : {slots[0], slots[1]}) {
+    if (orders[slot].HasTrigger()) {
+      reporter_.ReportOrder(symbol, orders[slot], OrderReport::New());
+    } else {
+      matcher_.Activate(symbol, slot);  // a LIMIT_MAKER order, which rests
+    }
+  }
+  reporter_.ReportList(list, sbe::OrderListStatus::EXEC_STARTED);
+  current_.outcome.RecordOrder(first, OrderStatus::NEW);
 }
 
-std::uint64_t MatchingEngine::Impl::ListIdDigest(std::uint64_t id) {
-  return id == 0 ? 0 : Mix(id, 0x6c69'7374U);
-}
+// Creates the list and its orders, all outside the book.
+std::uint32_t ContingentOrders::Create(OrderParties& parties, const OrderListRequest& request) {
+  constexpr std::uint64_t kNsPerMicrosecond = 1'000;
+  OrderTable& orders = state_.orders;
+  const std::int64_t now_ns = state_.clock.now_ns;
+  OrderList list{};
+  list.id =
+      std::max(orders.lists.last_id() + 1,
+               static_cast<std::uint64_t>(std::max<std::int64_t>(now_ns, 0)) / kNsPerMicrosecond);
+  list.first_order = state_.symbols[parties.symbol].record.last_order_id + 1;
+  list.created_ns = now_ns;
+  list.count = static_cast<std::uint8_t>(request.count);
+  list.has_working = request.has_working;
+  list.funds_legs = request.funds_legs;
+  list.client_id.Set(request.client_id);
+  for (std::size_t index = 0; index < request.count; ++index) {
+    list.orders[index] = state_.CreateOrder(parties, request.orders[index]);
+    list.order_ids[index].Set(request.orders[index].client_id);
+  }
+  list.account_symbol = parties.pair;
+  orders.lists.RaiseLastId(list.id);
+  const std::uint32_t slot = orders.lists.Add(list);
 
-void MatchingEngine::Impl::ReportList(std::uint32_t at, std::uint8_t status) {
-  const OrderList& list = lists_[at];
-  const AccountSymbol& pair = account_symbols_[list.account_symbol];
-  events_.WriteListReport(symbols_[pair.symbol], list, accounts_[pair.account].id, status);
+  for (std::size_t index = 0; index < request.count; ++index) {
+    const OrderRequest& order = request.orders[index];
+    const Stage stage = request.has_working && index != 0 ? Stage::kPending
+                        : order.HasTrigger()              ? Stage::kWaiting
+                                                          : Stage::kBook;
+    orders.Accept(list.orders[index], order.attributes, stage, slot);
+  }
+  return slot;
 }
 
 // ---- locks ----
 
-std::int64_t MatchingEngine::Impl::HeldBy(const Symbol& symbol, std::uint32_t slot) const {
-  const std::uint32_t list = ListOf(slot);
-  return OwnLock(symbol, slot) +
-         (list != 0 && lists_[list].LastLeg() == slot ? lists_[list].locked : 0);
-}
-
-void MatchingEngine::Impl::SetListLock(std::uint32_t at, std::int64_t amount, bool shares) {
-  const OrderList& list = lists_[at];
-  if (amount != list.locked) {
-    const Order& leg = book_.orders[list.LastLeg()];
-    ledger_.Lock(leg.account, symbols_[leg.symbol].LockedAsset(leg.side), amount - list.locked);
-  }
-  NoteListLock(at, amount, shares);
-}
-
-void MatchingEngine::Impl::NoteListLock(std::uint32_t at, std::int64_t amount, bool shares) {
-  OrderList& list = lists_[at];
-  digest_ -= ListDigest(list);
-  list.locked = amount;
-  list.shares = shares;
-  digest_ += ListDigest(list);
-}
-
-Int128 MatchingEngine::Impl::NeedOfLegs(const OrderList& list) const {
+Int128 ContingentOrders::LegsNeed(const OrderList& list) const {
   Int128 need = 0;
-  for (std::size_t place = list.has_working ? 1 : 0; place < list.count; ++place) {
-    if (const std::uint32_t slot = list.orders[place]; slot != 0) {
-      const Order& leg = book_.orders[slot];
-      need =
-          std::max(need, symbols_[leg.symbol].Lock128(leg.side, leg.price_ticks, OpenLots(slot)));
+  for (const OrderSlot slot : std::span(list.orders).subspan(list.has_working ? 1 : 0)) {
+    if (slot != 0) {
+      const Order& leg = state_.orders[slot];
+      need = std::max(need, state_.symbols[leg.symbol].Lock128(leg.side, leg.price_ticks,
+                                                               state_.orders.OpenLots(slot)));
     }
   }
   return need;
 }
 
-void MatchingEngine::Impl::TakeListLock(std::uint32_t slot) {
-  const Order& order = book_.orders[slot];
-  const Symbol& symbol = symbols_[order.symbol];
-  const std::uint32_t at = triggers_[slot].list;
-  ledger_.Lock(order.account, symbol.LockedAsset(order.side),
-               symbol.Lock(order.side, order.price_ticks, OpenLots(slot)) - lists_[at].locked);
-  NoteListLock(at, 0, false);
+void ContingentOrders::SetLock(std::uint32_t list, std::int64_t amount, bool is_shared) {
+  const OrderList& locking = state_.orders.lists[list];
+  if (amount != locking.locked) {
+    const Order& leg = state_.orders[locking.LastLeg()];
+    state_.ledger.Lock(leg.account, state_.symbols[leg.symbol].LockedAsset(leg.side),
+                       amount - locking.locked);
+  }
+  state_.orders.lists.SetLock(list, amount, is_shared);
 }
 
-// ---- one order of a pair goes its own way ----
+void ContingentOrders::LockForPair(std::uint32_t list) {
+  SetLock(list, static_cast<std::int64_t>(LegsNeed(state_.orders.lists[list])), true);
+}
 
-void MatchingEngine::Impl::ExpireOther(std::uint32_t slot) {
-  const OrderList& list = lists_[triggers_[slot].list];
-  for (const std::uint32_t other : list.orders) {
+void ContingentOrders::Unlock(std::uint32_t list) {
+  SetLock(list, 0, state_.orders.lists[list].shares_lock);
+}
+
+void ContingentOrders::TakeOverLock(OrderSlot slot) {
+  OrderTable& orders = state_.orders;
+  const Order& order = orders[slot];
+  const Symbol& symbol = state_.symbols[order.symbol];
+  const std::uint32_t list = orders.attributes.ListOf(slot);
+  state_.ledger.Lock(
+      order.account, symbol.LockedAsset(order.side),
+      symbol.Lock(order.side, order.price_ticks, orders.OpenLots(slot)) - orders.lists[list].locked);
+  orders.lists.SetLock(list, 0, false);
+}
+
+// ---- one order of an OCO pair triggers or trades ----
+
+void ContingentOrders::ExpirePartner(OrderSlot slot) {
+  for (const OrderSlot other : state_.orders.lists[state_.orders.attributes.ListOf(slot)].orders) {
     if (other != 0 && other != slot) {
-      EndOrder(other, 0,
-               {.type = ExecType::EXPIRED,
-                .status = OrderStatus::EXPIRED,
-                .end_reason = EndReason::OCO_TRIGGER,
-                .ended = true});
+      matcher_.End(other, 0, OrderReport::Expired(EndReason::OCO_TRIGGER));
     }
   }
 }
 
-void MatchingEngine::Impl::LeavePair(std::uint32_t slot) {
-  if (SharesLock(slot)) {
-    TakeListLock(slot);
-    ExpireOther(slot);
+void ContingentOrders::ResolveOco(OrderSlot slot) {
+  if (SharesLock(state_.orders, slot)) {
+    TakeOverLock(slot);
+    ExpirePartner(slot);
   }
 }
 
-void MatchingEngine::Impl::SettleExtended(const Taker& taker, std::uint32_t maker_slot,
-                                          std::int64_t price_ticks, Settlement& s) {
-  if (taker.symbol->is_contract) {
-    contracts_->Settle(taker, maker_slot, price_ticks, s);
-    return;
-  }
-  Settle(taker, book_.orders[maker_slot], s);
+void ContingentOrders::AfterSettlement(const Taker& taker, OrderSlot maker, const Settlement& s) {
   const bool taker_buys = taker.order->side == kBuy;
   const std::int64_t buyer_gets = s.base_units - s.buyer_fee;
   const std::int64_t seller_gets = s.proceeds - s.seller_fee;
-  if (SharesLock(maker_slot)) {
-    TakeListLock(maker_slot);
+  if (SharesLock(state_.orders, maker)) {
+    TakeOverLock(maker);
   }
-  KeepForLegs(maker_slot, taker_buys ? seller_gets : buyer_gets);
-  KeepForLegs(taker.slot, taker_buys ? buyer_gets : seller_gets);
+  ReserveForLegs(maker, taker_buys ? seller_gets : buyer_gets);
+  ReserveForLegs(taker.slot, taker_buys ? buyer_gets : seller_gets);
 }
 
-void MatchingEngine::Impl::KeepForLegs(std::uint32_t slot, std::int64_t received) {
-  const std::uint32_t at = ListOf(slot);
-  if (at == 0 || !lists_[at].has_working || lists_[at].orders[0] != slot) {
-    return;
-  }
-  const OrderList& list = lists_[at];
-  if (book_.orders[list.LastLeg()].side != book_.orders[slot].side) {
-    const Int128 kept = static_cast<Int128>(list.locked) + std::max<std::int64_t>(received, 0);
-    const Int128 most = list.pays ? Int128{INT64_MAX} : NeedOfLegs(list);
-    SetListLock(at, static_cast<std::int64_t>(std::min(kept, most)), false);
+void ContingentOrders::AfterFill(OrderSlot maker) {
+  const std::uint32_t list = state_.orders.attributes.ListOf(maker);
+  if (list != 0 && !state_.orders.lists[list].IsWorking(maker)) {
+    ExpirePartner(maker);
   }
 }
 
-void MatchingEngine::Impl::EndFill(const Taker& taker, std::uint32_t maker_slot) {
-  if (taker.symbol->is_contract) {
-    contracts_->EndFill(taker, maker_slot);
-    return;
-  }
-  const std::uint32_t at = ListOf(maker_slot);
-  if (at != 0 && !(lists_[at].has_working && lists_[at].orders[0] == maker_slot)) {
-    ExpireOther(maker_slot);
+// ---- the working order trades ----
+
+void ContingentOrders::ReserveForLegs(OrderSlot slot, std::int64_t received) {
+  const OrderTable& orders = state_.orders;
+  const std::uint32_t at = orders.attributes.ListOf(slot);
+  const OrderList& list = orders.lists[at];
+  if (at != 0 && list.IsWorking(slot) && orders[list.LastLeg()].side != orders[slot].side) {
+    const Int128 total = static_cast<Int128>(list.locked) + std::max<std::int64_t>(received, 0);
+    const Int128 max = list.funds_legs ? Int128{INT64_MAX} : LegsNeed(list);
+    SetLock(at, static_cast<std::int64_t>(std::min(total, max)), false);
   }
 }
 
-// ---- the working order is filled ----
-
-// Sets the quantity of the legs. False: what has come in is too little to sell.
-bool MatchingEngine::Impl::SellReceived(const Symbol& symbol, const OrderList& list) {
+bool ContingentOrders::SizeLegs(const Symbol& symbol, const OrderList& list) {
   const std::int64_t multiple = std::max<std::int64_t>(symbol.record.filters.lot_multiple, 1);
   const std::int64_t received = list.locked / symbol.base_units_per_lot;
   const std::int64_t lots = received - received % multiple;
   bool is_enough = lots != 0;
-  for (const std::uint32_t slot : list.orders) {
+  for (const OrderSlot slot : list.orders) {
     if (slot != 0 && is_enough) {
-      Order& leg = book_.orders[slot];
-      digest_ -= OrderDigest(leg);
-      leg.quantity_lots = lots;
-      leg.leaves_lots = lots;
-      digest_ += OrderDigest(leg);
-      is_enough = CheckAmendedQuantity(symbol, leg.price_ticks, lots) == RejectReason::NONE;
+      state_.orders.Update(slot, [&](Order& leg, OrderBook& /*book*/) {
+        leg.quantity_lots = lots;
+        leg.leaves_lots = lots;
+        is_enough = CheckReducedQuantity(symbol, leg.price_ticks, lots) == RejectReason::NONE;
+      });
     }
   }
   return is_enough;
 }
 
-void MatchingEngine::Impl::Release(std::uint32_t at) {
-  const OrderList& list = lists_[at];
-  const std::uint32_t first = list.FirstOpen();
-  Symbol& symbol = symbols_[book_.orders[first].symbol];
-  for (const std::uint32_t slot : list.orders) {
-    if (slot != 0 && trails_[slot].stop_ticks == 0) {
-      SetProtectedPrice(symbol, slot,
-                        TrailIndex::TriggerAt(symbol.TrailsOf(book_.orders[slot].side),
-                                              symbol.record.last_price_ticks, trails_[slot].delta));
+void ContingentOrders::ReleaseLegs(std::uint32_t list) {
+  OrderTable& orders = state_.orders;
+  const OrderList& released = orders.lists[list];
+  const Order& leg = orders[released.FirstOpen()];
+  Symbol& symbol = state_.symbols[leg.symbol];
+  for (const OrderSlot slot : released.orders) {
+    const OrderAttributes attributes = orders.attributes.Of(slot);
+    if (slot != 0 && attributes.stop_price == 0) {
+      matcher_.stops().SetProtectionPrice(
+          symbol, slot,
+          TrailIndex::TriggerAt(symbol.TrailsOf(orders[slot].side), symbol.record.last_price_ticks,
+                                attributes.trailing_delta));
     }
   }
-  const Order& leg = book_.orders[first];
-  const bool is_enough = !list.pays || SellReceived(symbol, list);
-  const Int128 need = NeedOfLegs(list);
-  if (!is_enough ||
-      need > static_cast<Int128>(ledger_.Of(leg.account, symbol.LockedAsset(leg.side)).free) +
-                 list.locked) {
-    EndList(at, {.type = ExecType::EXPIRED,
-                 .status = OrderStatus::EXPIRED,
-                 .end_reason = EndReason::REJECTED,
-                 .ended = true});
+  const bool is_enough = !released.funds_legs || SizeLegs(symbol, released);
+  const Int128 need = LegsNeed(released);
+  const Int128 free = state_.ledger.Of(leg.account, symbol.LockedAsset(leg.side)).free;
+  if (!is_enough || need > free + released.locked) {
+    End(list, OrderReport::Expired(EndReason::REJECTED));
     return;
   }
-  const bool is_pair = list.count == kMaxListed;
-  SetListLock(at, static_cast<std::int64_t>(need), is_pair);
+  const bool is_pair = released.count == kMaxListed;
+  SetLock(list, static_cast<std::int64_t>(need), is_pair);
   if (!is_pair) {
-    NoteListLock(at, 0, false);  // now it is the order's own
+    orders.lists.SetLock(list, 0, false);  // the single leg now owns the lock
   }
-  for (const std::uint32_t slot : list.orders) {
+  for (const OrderSlot slot : released.orders) {
     if (slot != 0) {
-      digest_ -= TriggerDigest(slot);
-      triggers_.Remove(symbol.pending, slot);
-      Enqueue(symbol, slot, Stage::kReleased);
-      digest_ += TriggerDigest(slot);
+      orders.attributes.SetStage(symbol, slot, Stage::kReleased);
     }
   }
 }
 
-// The turn of an order with a trigger that its list has released.
-void MatchingEngine::Impl::BeginWaiting(Symbol& symbol, std::uint32_t slot) {
-  Order& order = book_.orders[slot];
-  digest_ -= TriggerDigest(slot);
-  Dequeue(symbol, slot);
-  order.stage = Stage::kWaiting;
-  const std::int64_t last = symbol.record.last_price_ticks;
-  if (trails_[slot].delta != 0 && trails_[slot].stop_ticks == 0) {
-    trails_[slot].since_ns = now_ns_;
-    trails_.Begin(symbol.TrailsOf(order.side), slot, last);
-  } else {
-    triggers_.Add(symbol.TreeOf(order), slot);
-  }
-  digest_ += TriggerDigest(slot);
-  symbol.quiet_prices = {};
-  ReportOrder(symbol, order, {.type = ExecType::NEW, .status = OrderStatus::NEW});
-  Reach(symbol, last);
-}
+// ---- the end of a list ----
 
-// ---- the end ----
-
-void MatchingEngine::Impl::EndOrder(std::uint32_t slot, std::int64_t locked,
-                                    const OrderReport& report) {
-  const Order& order = book_.orders[slot];
-  Symbol& symbol = symbols_[order.symbol];
-  const bool is_in_book = order.stage == Stage::kBook;
-  if (is_in_book && symbol.is_contract) {
-    contracts_->CountOpen(slot, -order.leaves_lots);
-  }
-  digest_ -= OrderDigest(order);
-  const std::int64_t old_lots = ShowAll(slot);
-  if (is_in_book) {
-    book_.Remove(symbol, slot);
-  } else {
-    StopWaiting(symbol, slot);
-  }
-  if (locked != 0) {
-    ledger_.Lock(order.account, symbol.LockedAsset(order.side), -locked);
-  }
-  ReportOrder(symbol, order, report);
-  if (is_in_book) {
-    ReportBook(symbol, sbe::BookAction::REMOVE, order, order.price_ticks, old_lots);
-  }
-  RemoveTerms(slot);
-  RemoveOrder(slot);
-}
-
-void MatchingEngine::Impl::EndList(std::uint32_t at, const OrderReport& report) {
-  const OrderList& list = lists_[at];
-  if (list.locked != 0) {
-    SetListLock(at, 0, list.shares);
-  }
-  for (const std::uint32_t slot : list.orders) {
-    if (slot != 0) {
-      EndOrder(slot, OwnLock(symbols_[book_.orders[slot].symbol], slot), report);
-    }
-  }
-  FinishList(at);
-}
-
-void MatchingEngine::Impl::FinishList(std::uint32_t at) {
-  ReportList(at, sbe::OrderListStatus::ALL_DONE);
-  digest_ -= ListDigest(lists_[at]);
-  --open_counts_[lists_[at].account_symbol].lists;
-  lists_.Remove(at);
-}
-
-void MatchingEngine::Impl::CancelExtended(std::uint32_t slot, EndReason reason,
-                                          std::string_view request_client_id) {
-  const Order& order = book_.orders[slot];
-  const std::uint32_t at = ListOf(slot);
-  if (at != 0 && lists_[at].locked != 0) {
-    SetListLock(at, 0, lists_[at].shares);
-  }
-  RememberOrder(order, OrderStatus::CANCELED);
-  OrderReport report{.type = ExecType::CANCELED,
-                     .status = OrderStatus::CANCELED,
-                     .end_reason = reason,
-                     .ended = true,
-                     .request_client_id = request_client_id};
-  EndOrder(slot, OwnLock(symbols_[order.symbol], slot), report);
-  if (at != 0) {
-    report.request_client_id = {};
-    EndList(at, report);
-  }
-}
-
-void MatchingEngine::Impl::ForgetExtended(std::uint32_t slot) {
-  const Order& order = book_.orders[slot];
-  const std::uint32_t at = ListOf(slot);
-  const bool was_working = at != 0 && lists_[at].has_working && lists_[at].orders[0] == slot;
-  const bool is_filled = order.leaves_lots == 0 && order.prevented_lots == 0;
-  RemoveTerms(slot);
-  RemoveOrder(slot);
-  if (at == 0) {
-    return;
-  }
+void ContingentOrders::EraseAndResolve(OrderSlot slot) {
+  OrderTable& orders = state_.orders;
+  const std::uint32_t list = orders.attributes.ListOf(slot);
+  const bool was_working = orders.lists[list].IsWorking(slot);
+  const bool is_filled = orders[slot].leaves_lots == 0 && orders[slot].prevented_lots == 0;
+  orders.Erase(slot);
   if (is_filled && was_working) {
-    Release(at);
+    ReleaseLegs(list);
   } else {
-    EndList(at,
-            {.type = ExecType::EXPIRED,
-             .status = OrderStatus::EXPIRED,
-             .end_reason = was_working ? EndReason::OTO_PHASE_ONE_EXPIRED : EndReason::OCO_TRIGGER,
-             .ended = true});
+    End(list, OrderReport::Expired(was_working ? EndReason::OTO_PHASE_ONE_EXPIRED
+                                               : EndReason::OCO_TRIGGER));
   }
 }
 
-// ---- changes of both orders of a pair ----
+void ContingentOrders::End(std::uint32_t list, const OrderReport& report) {
+  OrderTable& orders = state_.orders;
+  Unlock(list);
+  for (const OrderSlot slot : orders.lists[list].orders) {
+    if (slot != 0) {
+      matcher_.End(slot, OwnLock(orders, state_.symbols[orders[slot].symbol], slot), report);
+    }
+  }
+  reporter_.ReportList(list, sbe::OrderListStatus::ALL_DONE);
+  orders.lists.Remove(list);
+}
 
-void MatchingEngine::Impl::UnlockPrevented(std::uint32_t maker_slot, std::int64_t lots) {
-  const std::uint32_t at = ListOf(maker_slot);
-  if (OpenLots(maker_slot) == 0) {
-    SetListLock(at, 0, true);
+// ---- changes to both orders of a pair ----
+
+void ContingentOrders::PreventPartner(OrderSlot maker, std::int64_t lots) {
+  OrderTable& orders = state_.orders;
+  const std::uint32_t list = orders.attributes.ListOf(maker);
+  if (orders.OpenLots(maker) == 0) {
+    SetLock(list, 0, true);
     return;
   }
-  for (const std::uint32_t other : lists_[at].orders) {
-    if (other != 0 && other != maker_slot) {
-      Order& order = book_.orders[other];
-      NotePurchase(other, -lots);
-      digest_ -= OrderDigest(order);
-      order.leaves_lots -= lots;
-      order.prevented_lots += lots;
-      digest_ += OrderDigest(order);
+  for (const OrderSlot other : orders.lists[list].orders) {
+    if (other != 0 && other != maker) {
+      orders.CountBuyLots(other, -lots);
+      orders.Update(other, [&](Order& order, OrderBook& /*book*/) {
+        order.leaves_lots -= lots;
+        order.prevented_lots += lots;
+      });
     }
   }
-  SetListLock(at, static_cast<std::int64_t>(NeedOfLegs(lists_[at])), true);
+  LockForPair(list);
 }
 
-void MatchingEngine::Impl::ReportPreventedPair(const Taker& taker, std::uint32_t maker_slot,
-                                               std::int64_t lots) {
-  for (const std::uint32_t other : lists_[ListOf(maker_slot)].orders) {
-    if (other != 0 && other != maker_slot) {
-      const Order& order = book_.orders[other];
-      ReportOrder(*taker.symbol, order,
-                  {.type = ExecType::TRADE_PREVENTION,
-                   .status = StatusOf(order),
-                   .end_reason = EndReason::SELF_TRADE,
-                   .last_price_ticks = book_.orders[maker_slot].price_ticks,
-                   .last_lots = lots,
-                   .counter_order_id = taker.order->id});
+void ContingentOrders::ReportPreventedPartner(const Taker& taker, OrderSlot maker,
+                                              std::int64_t lots) {
+  const OrderTable& orders = state_.orders;
+  for (const OrderSlot other : orders.lists[orders.attributes.ListOf(maker)].orders) {
+    if (other != 0 && other != maker) {
+      reporter_.ReportOrder(*taker.symbol, orders[other],
+                            {.type = ExecType::TRADE_PREVENTION,
+                             .status = CurrentStatus(orders[other]),
+                             .end_reason = EndReason::SELF_TRADE,
+                             .last_price_ticks = orders[maker].price_ticks,
+                             .last_lots = lots,
+                             .counter_order_id = taker.order->id});
     }
   }
 }
 
-void MatchingEngine::Impl::AmendLegs(std::uint32_t slot, std::int64_t reduction,
-                                     std::string_view client_id) {
-  const std::uint32_t at = ListOf(slot);
-  const OrderList& list = lists_[at];
+void ContingentOrders::AmendLegs(OrderSlot slot, std::int64_t reduction,
+                                 std::string_view client_id) {
+  OrderTable& orders = state_.orders;
+  const std::uint32_t at = orders.attributes.ListOf(slot);
+  const OrderList& list = orders.lists[at];
   const auto legs = std::span(list.orders).subspan(list.has_working ? 1 : 0);
-  std::int64_t shown = 0;  // by the one that is in the book
-  for (const std::uint32_t leg : legs) {
+  std::int64_t shown = 0;  // by the leg that rests in the book
+  for (const OrderSlot leg : legs) {
     if (leg != 0) {
-      const std::int64_t old_lots = Shrink(leg, reduction);
-      shown = book_.orders[leg].stage == Stage::kBook ? old_lots : shown;
+      const std::int64_t old_lots = orders.Shrink(leg, reduction);
+      shown = orders[leg].stage == Stage::kBook ? old_lots : shown;
     }
   }
-  const auto need = static_cast<std::int64_t>(NeedOfLegs(list));
-  SetListLock(at, list.shares ? need : std::min(need, list.locked), list.shares);
-  for (const std::uint32_t leg : legs) {
+  const auto need = static_cast<std::int64_t>(LegsNeed(list));
+  SetLock(at, list.shares_lock ? need : std::min(need, list.locked), list.shares_lock);
+  for (const OrderSlot leg : legs) {
     if (leg != 0 && leg != slot) {
-      ReportAmended(leg, shown, reduction, {});
+      matcher_.ReportAmended(leg, shown, reduction, {});
     }
   }
-  ReportAmended(slot, shown, reduction, client_id);
+  matcher_.ReportAmended(slot, shown, reduction, client_id);
 }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Money that a fund or a fee account has paid without having it.
+// The negative balance of an insurance fund or a fee account.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +11,11 @@ struct Debt {
   enum class Debtor : std::uint8_t { kSpotFees, kFuturesFees, kFund };
 
   Debtor debtor;
-  std::string_view contract;  // of a fund
+  std::string_view contract;  // set for an insurance fund
   std::string_view asset;
   int scale;            // of the asset
-  std::int64_t amount;  // above 0, in the asset's smallest unit
-  bool is_new;          // it has grown under rules 8
+  std::int64_t amount;  // positive, in the asset's smallest unit
+  bool is_new;          // the debt has grown under rules 8
 };
 
 }  // namespace lockstep

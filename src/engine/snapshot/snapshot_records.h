@@ -11,7 +11,7 @@
 
 #include <cstdint>
 
-#include "engine/book/order_lists.h"
+#include "engine/state/list_table.h"
 #include "engine/book/records.h"
 #include "engine/state/ledger.h"
 #include "engine/dedup/request_table.h"

@@ -1,18 +1,20 @@
-// A new order before its checks.
+// A new order as a command requests it, before validation.
 #pragma once
 
-#include <cstdint>
-#include <string_view>
-
-#include "engine/book/records.h"
-#include "engine/perpetual/risk/risk_records.h"
+//INCLUDES
 
 namespace lockstep {
 
-// A new order as NewOrder, CancelReplace or PlaceOrderList requests it. The enums are not yet checked: they may
-// have any value.
+// Who places an order, and on which symbol.
+struct OrderParties {
+  AccountSlot account = kNoAccount;
+  SymbolSlot symbol = kNoSymbol;
+  std::uint32_t pair = 0;  // slot of their AccountSymbol; 0: the account has had no order there
+};
+
+// One order of a NewOrder, CancelReplace or PlaceOrderList. The enum fields may have any value.
 struct OrderRequest {
-  std::int64_t price_ticks;
+  std::int64_t price_ticks;  // validation sets it for a pegged order or a stop without a limit
   std::int64_t quantity_lots;
   std::int64_t quote_quantity;
   std::uint8_t side;
@@ -20,20 +22,64 @@ struct OrderRequest {
   std::uint8_t time_in_force;
   std::uint8_t self_trade_prevention;
   std::string_view client_id;
-  std::int64_t stop_ticks = 0;
-  std::uint32_t trailing_delta = 0;
-  std::int64_t display_lots = 0;                  // of an iceberg
-  HoldingSide holding_side = HoldingSide::kBoth;  // these three only for a perpetual contract
-  bool is_reduce_only = false;
-  bool is_on_mark = false;
-  std::uint8_t peg = 0;          // Peg::Byte. Then the checks set the price
-  std::int64_t named_ticks = 0;  // of a pegged order: the price that the command has; 0: none
+  OrderAttributes attributes{};  // only the fields that the active rules know
+
+  // The remainder of an open order, without its client order id and attributes.
+  static OrderRequest From(const Order& order) {
+    return {.price_ticks = order.price_ticks,
+            .quantity_lots = order.leaves_lots,
+            .quote_quantity = 0,
+            .side = order.side,
+            .type = order.type,
+            .time_in_force = order.time_in_force,
+            .self_trade_prevention = order.self_trade_prevention,
+            .client_id = {}};
+  }
 
   [[nodiscard]] bool HasTrigger() const { return type > kLimitMaker; }
+  // Whether this is a MARKET order that is sized by quote quantity.
   [[nodiscard]] bool IsBudget() const { return type == kMarket && quote_quantity > 0; }
   [[nodiscard]] bool MayRest() const {
     return type >= kLimitMaker || (type == kLimit && time_in_force == kGoodTillCancel);
   }
+  // Whether a spot order needs a row in the AttributeTable.
+  [[nodiscard]] bool IsExtended() const {
+    return HasTrigger() || attributes.display_quantity != 0 || attributes.peg != 0;
+  }
 };
+
+// The orders of a PlaceOrderList.
+struct OrderListRequest {
+  std::array<OrderRequest, kMaxListed> orders{};
+  std::size_t count = 0;
+  bool has_working = false;  // as in OrderList
+  bool funds_legs = false;
+  std::string_view client_id{};
+
+  [[nodiscard]] std::span<OrderRequest> All() { return std::span(orders).first(count); }
+  // All but the working order: an OCO pair, or the pending order of an OTO.
+  [[nodiscard]] std::span<OrderRequest> Legs() { return All().subspan(has_working ? 1 : 0); }
+  // The orders that do not wait for a working order.
+  [[nodiscard]] std::span<OrderRequest> Immediate() { return All().first(has_working ? 1 : count); }
+};
+
+// The new values of an order that ReplaceOrder changes.
+struct Replacement {
+  std::int64_t price_ticks;
+  std::int64_t quantity_lots;
+  std::int64_t old_quantity_lots;  // including an iceberg's hidden lots
+  // CheckReplacement sets the rest.
+  std::int64_t leaves_lots = 0;
+  std::int64_t extra_lock = 0;  // negative if the order releases funds
+  bool crosses = false;
+};
+
+inline bool IsWellFormedClientId(std::string_view client_id) {
+  return client_id.size() <= limits::kMaxClientOrderIdBytes &&
+         std::all_of(client_id.begin(), client_id.end(), [](char c) {
+           return (c >= 'A' && c <= 'Z') || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') ||
+                  c == '-' || c == '_' || c == '.' || c == ':' || c == '/';
+         });
+}
 
 }  // namespace lockstep

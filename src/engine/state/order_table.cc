@@ -1,90 +1,381 @@
-#include "engine/engine_core.h"
-#include "engine/memory/hash.h"
+//INCLUDES
 
 namespace lockstep {
+namespace {
 
-std::uint32_t MatchingEngine::Impl::ClientIdHash(std::uint32_t account_symbol,
-                                                 std::string_view client_id) const {
-  return HashOfText(limits_.hash_seed ^ account_symbol, client_id);
+std::uint32_t ClientIdHash(std::uint64_t seed, const Order& order) {
+  return HashOfText(seed ^ order.account_symbol, order.ClientId());
 }
 
-std::uint32_t MatchingEngine::Impl::FindAccount(std::uint64_t id) const {
-  return accounts_by_id_.Find(DenseHash(0, id),
-                              [&](std::uint32_t slot) { return accounts_[slot].id == id; });
-}
-
-std::uint32_t MatchingEngine::Impl::FindSymbol(std::uint32_t id) const {
-  if (symbols_[last_symbol_].record.id == id && id != 0) {
-    return last_symbol_;
+// Returns an iceberg's hidden lots to its Order. The result is the leaves that it showed.
+std::int64_t RevealAll(AttributeTable& attributes, const Order& order, OrderSlot slot) {
+  const std::int64_t shown = order.leaves_lots;
+  if (order.is_extended && attributes.HiddenLots(slot) != 0) [[unlikely]] {
+    attributes.Reveal(slot);
   }
-  return symbols_index_.Find(DenseHash(0, id),
-                             [&](std::uint32_t slot) { return symbols_[slot].record.id == id; });
+  return shown;
 }
 
-std::uint32_t MatchingEngine::Impl::FindAsset(std::uint32_t id) const {
-  for (std::uint32_t slot = 1; slot <= asset_count_; ++slot) {
-    if (assets_[slot].id == id) {
-      return slot;
-    }
+}  // namespace
+
+std::size_t OrderTable::ArenaBytes(const EngineLimits& engine_limits) {
+  const std::uint32_t max_orders = engine_limits.max_orders;
+  return OrderBook::ArenaBytes(Slots(engine_limits), engine_limits.max_symbols) +
+         PairTable::ArenaBytes(engine_limits.max_account_symbols) +
+         AttributeTable::ArenaBytes(Slots(engine_limits)) + ListTable::ArenaBytes(max_orders) +
+         OrderIdIndex::ArenaBytes(max_orders) + HashIndex::ArenaBytes(max_orders) +
+         Arena::BytesFor<OrderSlot>(Slots(engine_limits));
+}
+
+OrderTable::OrderTable(Arena& arena, const EngineLimits& engine_limits, SymbolTable& symbols)
+    : book_(arena, Slots(engine_limits), engine_limits.max_symbols),
+      pairs(arena, engine_limits.max_account_symbols),
+      attributes(arena, Slots(engine_limits), engine_limits.hash_seed, book_.orders, pairs),
+      lists(arena, engine_limits.max_orders, engine_limits.hash_seed, pairs),
+      symbols_(symbols),
+      by_id_(arena, engine_limits.max_orders, book_.orders, engine_limits.hash_seed),
+      by_client_id_(arena, engine_limits.max_orders),
+      scratch_(arena.Array<OrderSlot>(Slots(engine_limits))),
+      hash_seed_(engine_limits.hash_seed) {}
+
+void OrderTable::Reset() {
+  book_.Reset();
+  pairs.Reset();
+  attributes.Reset();
+  lists.Reset();
+  by_client_id_.Reset();
+  counts_buy_lots_ = false;
+  digest_ = 0;
+}
+
+void OrderTable::OpenBook(SymbolSlot slot) {
+  constexpr TriggerTree kFalling{.root = kNoOrder, .first = kNoOrder, .flip = -1};
+  Symbol& symbol = symbols_[slot];
+  book_.Open(symbol, slot);
+  symbol.falling = kFalling;
+  symbol.mark_falling = kFalling;
+  symbol.TrailsOf(kSell).tops = kFalling;
+}
+
+// ---- indexes ----
+
+OrderSlot OrderTable::FindByClientId(std::uint32_t pair, std::string_view client_id) const {
+  return OrderSlot{
+      by_client_id_.Find(HashOfText(hash_seed_ ^ pair, client_id), [&](std::uint32_t slot) {
+        const Order& order = book_.orders[slot];
+        return order.account_symbol == pair && order.ClientId() == client_id;
+      })};
+}
+
+void OrderTable::Index(OrderSlot slot) {
+  const Order& order = book_.orders[slot];
+  by_id_.Insert(by_id_.PlaceOf(order.symbol, order.id), slot);
+  if (order.client_id_length != 0) {
+    by_client_id_.Insert(ClientIdHash(hash_seed_, order), slot);
   }
-  return 0;
 }
 
-std::uint32_t MatchingEngine::Impl::FindAccountSymbol(std::uint32_t account,
-                                                      std::uint32_t symbol) const {
-  return account_symbols_by_key_.Find(DenseHash(symbol, account), [&](std::uint32_t slot) {
-    return account_symbols_[slot].account == account && account_symbols_[slot].symbol == symbol;
+void OrderTable::SetClientId(OrderSlot slot, std::string_view client_id) {
+  Order& order = book_.orders[slot];
+  if (order.client_id_length != 0) {
+    by_client_id_.Erase(ClientIdHash(hash_seed_, order), slot);
+  }
+  order.client_id_length = static_cast<std::uint8_t>(client_id.size());
+  std::copy(client_id.begin(), client_id.end(), order.client_id);
+  by_client_id_.Insert(ClientIdHash(hash_seed_, order), slot);
+  if (const std::uint32_t list = attributes.ListOf(slot); list != 0) {
+    lists.SetOrderClientId(list, slot, client_id);
+  }
+}
+
+void OrderTable::AddBuyLots(OrderSlot slot, std::int64_t lots) {
+  const Order& order = book_.orders[slot];
+  if (order.side == kBuy && symbols_[order.symbol].limits.max_position != 0) {
+    pairs.Counts(order.account_symbol).buy_lots += lots;
+  }
+}
+
+void OrderTable::CountAllBuyLots(const Symbol& symbol, int sign) {
+  counts_buy_lots_ = true;
+  ForEachOpen(*this, symbol, [&](OrderSlot slot) {
+    AddBuyLots(slot, sign * OpenLots(slot));
+    return true;
   });
 }
 
-std::uint32_t MatchingEngine::Impl::CreateAccountSymbol(std::uint32_t account,
-                                                        std::uint32_t symbol) {
-  const std::uint32_t slot = account_symbols_.Take();
-  account_symbols_[slot] = {.account = account,
-                            .symbol = symbol,
-                            .oldest = 0,
-                            .newest = 0,
-                            .open_count = 0,
-                            .reserved = 0};
-  account_symbols_by_key_.Insert(DenseHash(symbol, account), slot);
+// ---- takers ----
+
+OrderSlot OrderTable::Create(const OrderParties& parties, const OrderRequest& request,
+                             std::uint64_t id, std::int64_t now_ns) {
+  const OrderSlot slot = book_.orders.Take();
+  Order& order = book_.orders[slot];
+  order.account = parties.account;
+  order.stage = Stage::kBook;
+  order.is_extended = false;
+  order.symbol = parties.symbol;
+  order.cumulative_quote = 0;
+  order.prevented_lots = 0;
+  order.account_symbol = parties.pair;
+  order.id = id;
+  order.price_ticks = request.price_ticks;
+  order.leaves_lots = request.quantity_lots;
+  order.quantity_lots = request.quantity_lots;
+  order.side = request.side;
+  order.type = request.type;
+  order.time_in_force = request.time_in_force;
+  order.self_trade_prevention = request.self_trade_prevention;
+  order.client_id_length = static_cast<std::uint8_t>(request.client_id.size());
+  std::copy(request.client_id.begin(), request.client_id.end(), order.client_id);
+  order.created_ns = now_ns;
   return slot;
 }
 
-std::uint32_t MatchingEngine::Impl::FindOrder(std::uint32_t symbol, std::uint64_t id) const {
-  return orders_by_id_.Find(orders_by_id_.PlaceOf(symbol, id),
-                            [&](std::uint32_t slot) { return IsOrder(slot, symbol, id); });
+void OrderTable::Accept(OrderSlot slot, const OrderAttributes& requested, Stage stage,
+                        std::uint32_t list) {
+  const Order& order = book_.orders[slot];
+  Symbol& symbol = symbols_[order.symbol];
+  if (stage == Stage::kWaiting && requested.trailing_delta != 0 && requested.stop_price == 0) {
+    // Without a stop price, a trailing stop trails immediately.
+    OrderAttributes trailing = requested;
+    trailing.trailing_ns = order.created_ns;
+    attributes.Add(symbol, slot, trailing, {stage, symbol.record.last_price_ticks, list});
+  } else {
+    attributes.Add(symbol, slot, requested, {stage, 0, list});
+  }
+  Index(slot);
+  pairs.Link(book_.orders, slot);
+  CountBuyLots(slot, order.leaves_lots);
+  digest_ += DigestOf(order, order.price_ticks);
 }
 
-std::uint32_t MatchingEngine::Impl::FindOrderByClientId(std::uint32_t account_symbol,
-                                                        std::string_view client_id) const {
-  return orders_by_client_id_.Find(
-      ClientIdHash(account_symbol, client_id), [&](std::uint32_t slot) {
-        const Order& order = book_.orders[slot];
-        return order.account_symbol == account_symbol && order.ClientId() == client_id;
-      });
+void OrderTable::Rest(Symbol& symbol, OrderSlot slot, bool is_attached) {
+  const Order& order = book_.orders[slot];
+  book_.Rest(symbol, slot);
+  if (!is_attached) {
+    Index(slot);
+    pairs.Link(book_.orders, slot);
+    CountBuyLots(slot, order.leaves_lots);
+  } else if (order.is_extended) [[unlikely]] {
+    attributes.Hide(slot, attributes.triggers()[slot].display_lots);
+  }
+  digest_ += DigestOf(order, order.price_ticks);
 }
 
-MatchingEngine::Impl::NamedOrder MatchingEngine::Impl::FindNamedOrder(
-    std::uint32_t account_symbol, std::uint32_t symbol, std::uint64_t id,
-    std::string_view client_id) const {
-  if (account_symbol == 0) {
-    return {};
+void OrderTable::RestAtFront(Symbol& symbol, OrderSlot slot, std::int64_t shown_lots) {
+  const Order& order = book_.orders[slot];
+  book_.Rest(symbol, slot);
+  book_.PlaceBehind(symbol, slot, kNoOrder);
+  attributes.Hide(slot, attributes.IsIceberg(slot) ? shown_lots : 0);
+  digest_ += DigestOf(order, order.price_ticks);
+}
+
+// Clearing the owner keeps a stale guess of the look-ahead from matching the freed slot.
+void OrderTable::Free(OrderSlot slot) {
+  book_.orders[slot].account = kNoAccount;
+  book_.orders.Free(slot);
+}
+
+void OrderTable::Erase(OrderSlot slot) {
+  const Order& order = book_.orders[slot];
+  if (order.is_extended) [[unlikely]] {
+    if (const std::uint32_t list = attributes.ListOf(slot); list != 0) {
+      lists.MarkEnded(list, slot);
+    }
+    attributes.Remove(slot);
   }
-  std::uint32_t by_id = id == 0 ? 0 : FindOrder(symbol, id);
-  if (by_id != 0 && book_.orders[by_id].account_symbol != account_symbol) {
-    by_id = 0;  // another account's order is treated like an unknown one
+  CountBuyLots(slot, -order.leaves_lots);
+  by_id_.Erase(by_id_.PlaceOf(order.symbol, order.id), slot);
+  if (order.client_id_length != 0) {
+    by_client_id_.Erase(ClientIdHash(hash_seed_, order), slot);
   }
-  const std::uint32_t by_client_id =
-      client_id.empty() || client_id.size() > limits::kMaxClientOrderIdBytes
-          ? 0
-          : FindOrderByClientId(account_symbol, client_id);
-  if (by_id == 0 && by_client_id == 0) {
-    return {};
+  pairs.Unlink(book_.orders, slot);
+  Free(slot);
+}
+
+// ---- booked orders ----
+
+std::int64_t OrderTable::Withdraw(Symbol& symbol, OrderSlot slot) {
+  const Order& order = book_.orders[slot];
+  digest_ -= DigestOf(order, order.price_ticks);
+  if (order.is_extended && order.stage != Stage::kBook) [[unlikely]] {
+    attributes.Dequeue(symbol, slot);
+    return order.leaves_lots;
   }
-  if (id != 0 && !client_id.empty() && by_id != by_client_id) {
-    return {0, RejectReason::ORDER_ID_MISMATCH};
+  const std::int64_t shown = RevealAll(attributes, order, slot);
+  book_.Remove(symbol, slot);
+  return shown;
+}
+
+void OrderTable::Activate(Symbol& symbol, OrderSlot slot, std::int64_t now_ns) {
+  const Order& order = book_.orders[slot];
+  digest_ -= DigestOf(order, order.price_ticks);
+  attributes.StartWorking(symbol, slot, now_ns);
+}
+
+void OrderTable::Move(Symbol& symbol, OrderSlot slot, std::int64_t price_ticks,
+                      std::int64_t leaves_lots, std::int64_t quantity_lots) {
+  Update(slot, [&](Order& order, OrderBook& book) {
+    order.quantity_lots = quantity_lots;
+    book.Move(symbol, slot, price_ticks, leaves_lots);
+  });
+}
+
+void OrderTable::Reprice(Symbol& symbol, OrderSlot slot, std::int64_t price_ticks) {
+  const Order& order = book_.orders[slot];
+  const std::int64_t old_price_ticks = order.price_ticks;
+  book_.Move(symbol, slot, price_ticks, order.leaves_lots);
+  // Both terms share all inputs but the price, so the compiler computes those once.
+  digest_ += DigestOf(order, price_ticks) - DigestOf(order, old_price_ticks);
+}
+
+bool OrderTable::Execute(Symbol& symbol, OrderSlot slot, std::int64_t lots, std::int64_t quote) {
+  Order& order = book_.orders[slot];
+  digest_ -= DigestOf(order, order.price_ticks);
+  book_.Reduce(symbol, slot, lots);
+  order.cumulative_quote += quote;
+  CountBuyLots(slot, -lots);
+  if (order.leaves_lots == 0 && (!order.is_extended || attributes.HiddenLots(slot) == 0)) {
+    book_.Remove(symbol, slot);
+    return true;
   }
-  return {by_id != 0 ? by_id : by_client_id, RejectReason::NONE};
+  digest_ += DigestOf(order, order.price_ticks);
+  return false;
+}
+
+void OrderTable::Prevent(Symbol& symbol, OrderSlot slot, std::int64_t lots) {
+  Order& order = book_.orders[slot];
+  CountBuyLots(slot, -lots);
+  if (lots == OpenLots(slot)) {
+    Withdraw(symbol, slot);
+    order.leaves_lots = 0;
+    order.prevented_lots += lots;
+    return;
+  }
+  Update(slot, [&](Order& /*order*/, OrderBook& book) {
+    book.Reduce(symbol, slot, lots);
+    order.prevented_lots += lots;
+  });
+}
+
+std::int64_t OrderTable::Shrink(OrderSlot slot, std::int64_t reduction) {
+  const std::int64_t shown = book_.orders[slot].leaves_lots;
+  CountBuyLots(slot, -reduction);
+  Update(slot, [&](Order& order, OrderBook& book) {
+    RevealAll(attributes, order, slot);
+    const bool had_hidden_lots = order.leaves_lots != shown;
+    if (order.stage == Stage::kBook) {
+      book.Reduce(symbols_[order.symbol], slot, reduction);
+    } else {
+      order.leaves_lots -= reduction;
+    }
+    order.quantity_lots -= reduction;
+    attributes.Hide(slot, had_hidden_lots ? shown : 0);
+  });
+  return shown;
+}
+
+void OrderTable::Replenish(Symbol& symbol, OrderSlot slot) {
+  Update(slot, [&](Order& order, OrderBook& book) {
+    RevealAll(attributes, order, slot);
+    attributes.Hide(slot, attributes.triggers()[slot].display_lots);
+    const std::uint32_t level = book.FindLevel(symbol.Side(order.side), order.price_ticks);
+    book.PlaceBehind(symbol, slot, book.Level(level).last);
+  });
+}
+
+// ---- orders from a snapshot or a migration ----
+
+OrderSlot OrderTable::Restore(const Order& image) {
+  const OrderSlot slot = book_.orders.Take();
+  Order& order = book_.orders[slot];
+  order = image;
+  order.account = pairs[order.account_symbol].account;
+  order.symbol = pairs[order.account_symbol].symbol;
+  Index(slot);
+  digest_ += DigestOf(order, order.price_ticks);
+  return slot;
+}
+
+void OrderTable::RestRestored(OrderSlot slot, bool by_id) {
+  Symbol& symbol = symbols_[book_.orders[slot].symbol];
+  if (by_id) {
+    book_.RestById(symbol, slot);
+  } else {
+    book_.Rest(symbol, slot);
+  }
+}
+
+void OrderTable::LinkRestored(OrderSlot slot) {
+  pairs.LinkById(book_.orders, slot);
+  CountBuyLots(slot, OpenLots(slot));
+}
+
+void OrderTable::RestoreHiddenLots(OrderSlot slot, std::int64_t lots) {
+  if (lots != 0) {
+    Order& order = book_.orders[slot];
+    book_.Reduce(symbols_[order.symbol], slot, -lots);  // a level's total includes hidden lots
+    order.leaves_lots -= lots;
+    attributes.SetHiddenLots(slot, lots);
+    CountBuyLots(slot, lots);
+  }
+}
+
+bool OrderTable::RestoreList(OrderList list, std::uint32_t open_mask) {
+  if (list.id == 0 || list.count < 2 || list.count > kMaxListed || list.locked < 0 ||
+      open_mask == 0 || open_mask >= 1U << list.count ||
+      lists.Find(list.account_symbol, list.id) != 0) {
+    return false;
+  }
+  for (std::size_t index = 0; index < list.count; ++index) {
+    if ((open_mask >> index & 1U) == 0) {
+      continue;
+    }
+    const OrderSlot slot = Find(pairs[list.account_symbol].symbol, list.first_order + index);
+    const Order& order = book_.orders[slot];
+    if (slot == 0 || order.account_symbol != list.account_symbol || !order.is_extended ||
+        attributes.ListOf(slot) != 0) {
+      return false;
+    }
+    list.orders[index] = slot;
+  }
+  if (list.locked != 0 && list.LastLeg() == 0) {
+    return false;
+  }
+  const std::uint32_t added = lists.Add(list);
+  for (const OrderSlot slot : list.orders) {
+    if (slot != 0) {
+      attributes.SetList(slot, added);
+    }
+  }
+  return true;
+}
+
+// ---- the digest ----
+
+std::uint64_t OrderTable::DigestOf(const Order& order, std::int64_t price_ticks) {
+  const std::uint64_t shape = order.Kind() | std::uint64_t{order.account_symbol} << 32;
+  const std::uint64_t amounts = static_cast<std::uint64_t>(order.leaves_lots) ^
+                                static_cast<std::uint64_t>(order.quantity_lots) << 21 ^
+                                static_cast<std::uint64_t>(order.prevented_lots) << 42 ^
+                                static_cast<std::uint64_t>(order.cumulative_quote) << 11;
+  return Mix(Mix(order.id ^ shape, static_cast<std::uint64_t>(price_ticks)), amounts);
+}
+
+std::uint64_t OrderTable::FullDigest() const {
+  std::uint64_t digest = lists.LastIdDigest();
+  for (const Symbol& symbol : symbols_.all()) {
+    ForEachOpen(*this, symbol, [&](OrderSlot slot) {
+      const Order& order = book_.orders[slot];
+      digest += DigestOf(order, order.price_ticks);
+      digest += order.is_extended ? attributes.DigestOf(slot) : 0;
+      return true;
+    });
+    ForEachList(*this, symbol, [&](std::uint32_t list) {
+      digest += lists.DigestOf(list);
+      return true;
+    });
+  }
+  return digest;
 }
 
 }  // namespace lockstep

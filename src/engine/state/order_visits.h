@@ -1,46 +1,20 @@
-// How the engine's own functions walk through the open orders of a symbol.
+// Traversals of open orders. Every replica visits the orders in the same sequence.
+//
+// The functions that return bool stop, and return false, as soon as the visitor returns false.
 #pragma once
 
-#include <algorithm>
-#include <array>
-#include <cstddef>
-#include <cstdint>
-
-#include "engine/engine_core.h"
+//INCLUDES
 
 namespace lockstep {
 
+// Visits the resting orders: bids, then asks, each in price-time priority.
 template <class Visitor>
-bool MatchingEngine::Impl::ForEachWaiting(const Symbol& symbol, Visitor&& visitor) const {
-  for (std::uint32_t first : {symbol.rising.first, symbol.falling.first, symbol.mark_rising.first,
-                              symbol.mark_falling.first}) {
-    for (std::uint32_t slot = first; slot != 0; slot = triggers_.Next(slot)) {
-      if (!visitor(slot)) {
-        return false;
-      }
-    }
-  }
-  if (!trails_.ForEach(symbol.TrailsOf(kBuy), scratch_, visitor) ||
-      !trails_.ForEach(symbol.TrailsOf(kSell), scratch_, visitor)) {
-    return false;
-  }
-  for (std::uint32_t first : {symbol.reached.first, symbol.pending.first, symbol.deferred.first}) {
-    for (std::uint32_t slot = first; slot != 0; slot = triggers_[slot].next) {
-      if (!visitor(slot)) {
-        return false;
-      }
-    }
-  }
-  return true;
-}
-
-template <class Visitor>
-bool MatchingEngine::Impl::ForEachResting(const Symbol& symbol, Visitor&& visitor) const {
+bool ForEachResting(const OrderTable& orders, const Symbol& symbol, Visitor&& visitor) {
+  const OrderBook& book = orders.book();
   for (const std::uint8_t side : {kBuy, kSell}) {
     const BookHalf& half = symbol.Side(side);
-    for (LevelAt level = half.best; level.slot != 0; level = book_.NextWorse(half, level)) {
-      for (std::uint32_t slot = book_.Level(level.slot).first; slot != 0;
-           slot = book_.orders[slot].next) {
+    for (LevelAt level = half.best; level.slot != 0; level = book.NextWorse(half, level)) {
+      for (OrderSlot slot = book.Level(level.slot).first; slot != 0; slot = orders[slot].next) {
         if (!visitor(slot)) {
           return false;
         }
@@ -50,49 +24,81 @@ bool MatchingEngine::Impl::ForEachResting(const Symbol& symbol, Visitor&& visito
   return true;
 }
 
+// Visits the orders outside the book: untriggered stops, then the queued orders. Uses the scratch.
 template <class Visitor>
-bool MatchingEngine::Impl::ForEachOpen(const Symbol& symbol, Visitor&& visitor) const {
-  return ForEachResting(symbol, visitor) && ForEachWaiting(symbol, visitor);
+bool ForEachWaiting(const OrderTable& orders, const Symbol& symbol, Visitor&& visitor) {
+  const TriggerIndex& triggers = orders.attributes.triggers();
+  const TrailIndex& trails = orders.attributes.trails();
+  for (const OrderSlot first : {symbol.rising.first, symbol.falling.first, symbol.mark_rising.first,
+                                symbol.mark_falling.first}) {
+    for (OrderSlot slot = first; slot != 0; slot = triggers.Next(slot)) {
+      if (!visitor(slot)) {
+        return false;
+      }
+    }
+  }
+  if (!trails.ForEach(symbol.TrailsOf(kBuy), orders.scratch(), visitor) ||
+      !trails.ForEach(symbol.TrailsOf(kSell), orders.scratch(), visitor)) {
+    return false;
+  }
+  for (const OrderSlot first :
+       {symbol.triggered.first, symbol.pending.first, symbol.deferred.first}) {
+    for (OrderSlot slot = first; slot != 0; slot = triggers[slot].next) {
+      if (!visitor(slot)) {
+        return false;
+      }
+    }
+  }
+  return true;
 }
 
 template <class Visitor>
-bool MatchingEngine::Impl::VisitQueues(const Symbol& symbol, Visitor&& visitor) const {
-  struct Place {
-    std::uint32_t slot;
+bool ForEachOpen(const OrderTable& orders, const Symbol& symbol, Visitor&& visitor) {
+  return ForEachResting(orders, symbol, visitor) && ForEachWaiting(orders, symbol, visitor);
+}
+
+// Visits all open orders like ForEachOpen, but walks several price levels at a time, because each
+// step along a queue of a large book is a cache miss. Each level is still visited front to back.
+// Calls `visitor(slot, highest)`, where `highest` is the highest id ahead of the order in its level.
+template <class Visitor>
+bool ForEachOpenInterleaved(const OrderTable& orders, const Symbol& symbol, Visitor&& visitor) {
+  struct Cursor {
+    OrderSlot slot;
     std::uint64_t highest;
   };
-  constexpr std::size_t kAtOnce = 16;
-  std::array<Place, kAtOnce> places{};
+  constexpr std::size_t kCursors = 16;
+  std::array<Cursor, kCursors> cursors{};
   std::size_t count = 0;
-  const auto prefetch = [this](std::uint32_t slot) {
-    const auto* const lines = reinterpret_cast<const std::byte*>(&book_.orders[slot]);
+  const auto prefetch = [&](OrderSlot slot) {
+    const auto* const lines = reinterpret_cast<const std::byte*>(&orders[slot]);
     __builtin_prefetch(lines);
     __builtin_prefetch(lines + sizeof(Order) / 2);
   };
-  // Takes one order of each queue.
+  // Advances every cursor by one order.
   const auto step = [&] {
     for (std::size_t i = 0; i < count;) {
-      Place& place = places[i];
-      const Order& order = book_.orders[place.slot];
-      if (!visitor(place.slot, place.highest)) {
+      Cursor& cursor = cursors[i];
+      const Order& order = orders[cursor.slot];
+      if (!visitor(cursor.slot, cursor.highest)) {
         return false;
       }
-      place = {order.next, std::max(place.highest, order.id)};
-      if (place.slot != 0) {
-        prefetch(place.slot);
+      cursor = {order.next, std::max(cursor.highest, order.id)};
+      if (cursor.slot != 0) {
+        prefetch(cursor.slot);
         ++i;
       } else {
-        place = places[--count];
+        cursor = cursors[--count];
       }
     }
     return true;
   };
+  const OrderBook& book = orders.book();
   for (const std::uint8_t side : {kBuy, kSell}) {
     const BookHalf& half = symbol.Side(side);
-    for (LevelAt level = half.best; level.slot != 0; level = book_.NextWorse(half, level)) {
-      places[count++] = {book_.Level(level.slot).first, 0};
-      prefetch(places[count - 1].slot);
-      while (count == kAtOnce) {
+    for (LevelAt level = half.best; level.slot != 0; level = book.NextWorse(half, level)) {
+      cursors[count++] = {book.Level(level.slot).first, 0};
+      prefetch(cursors[count - 1].slot);
+      while (count == kCursors) {
         if (!step()) {
           return false;
         }
@@ -104,15 +110,32 @@ bool MatchingEngine::Impl::VisitQueues(const Symbol& symbol, Visitor&& visitor) 
       return false;
     }
   }
-  return ForEachWaiting(symbol, [&](std::uint32_t slot) { return visitor(slot, 0); });
+  return ForEachWaiting(orders, symbol, [&](OrderSlot slot) { return visitor(slot, 0); });
 }
 
+// Visits the slots of the symbol's order lists.
 template <class Visitor>
-bool MatchingEngine::Impl::ForEachList(const Symbol& symbol, Visitor&& visitor) const {
-  return lists_.in_use() == 0 || ForEachOpen(symbol, [&](std::uint32_t order) {
-           const std::uint32_t list = ListOf(order);
-           return list == 0 || lists_[list].FirstOpen() != order || visitor(list);
+bool ForEachList(const OrderTable& orders, const Symbol& symbol, Visitor&& visitor) {
+  return orders.lists.count() == 0 || ForEachOpen(orders, symbol, [&](OrderSlot slot) {
+           const std::uint32_t list = orders.attributes.ListOf(slot);
+           return list == 0 || orders.lists[list].FirstOpen() != slot || visitor(list);
          });
+}
+
+// Visits the open orders of one pair by ascending id. The visitor may end the order that it visits.
+// Pair 0 has no orders.
+template <class Visitor>
+void ForEachOfPair(const OrderTable& orders, std::uint32_t pair, Visitor&& visitor) {
+  for (OrderSlot slot = orders.pairs[pair].oldest; slot != 0;) {
+    visitor(std::exchange(slot, orders[slot].newer));
+  }
+}
+
+// The best bid, else the best ask, else an order outside the book; kNoOrder if the symbol has none.
+inline OrderSlot FirstOpenOrder(const OrderTable& orders, const Symbol& symbol) {
+  const LevelAt& bid = symbol.Side(kBuy).best;
+  const LevelAt& best = bid.slot != 0 ? bid : symbol.Side(kSell).best;
+  return best.slot != 0 ? orders.book().Level(best.slot).first : symbol.FirstWaiting();
 }
 
 }  // namespace lockstep

@@ -1,17 +1,18 @@
-// What one account has open on one symbol, as its limits count it. Not part of snapshots or the digest: it
-// follows from the open orders.
+// The (account, symbol) pairs that have ever had an order, each with its list of open orders.
+//
+// Shape: slots from 1 in order of creation; pairs are never removed. The lists and counts follow
+// from the open orders, so neither snapshots nor the digest contain them.
 #pragma once
 
-#include <cstdint>
-
-#include "base/int128.h"
+//INCLUDES
 
 namespace lockstep {
 
+// What one account has open on one symbol, as SymbolLimits counts it.
 struct OpenCounts {
-  // Of all purchases. Only counted while the symbol has a maximum position. Orders that have locked nothing
-  // yet may be of any size, so 64 bits are not enough.
-  Int128 bought_lots;
+  // Counted only while the symbol has a max position. Pending orders lock no funds and may have any
+  // size, so 64 bits are not enough.
+  Int128 buy_lots;
   std::uint32_t trigger_orders;
   std::uint32_t icebergs;
   std::uint32_t lists;
@@ -20,5 +21,86 @@ struct OpenCounts {
   friend bool operator==(const OpenCounts&, const OpenCounts&) = default;
 };
 static_assert(sizeof(OpenCounts) == 32);
+
+class PairTable {
+ public:
+  static std::size_t ArenaBytes(std::size_t max_pairs) {
+    return SlotPool<AccountSymbol>::ArenaBytes(max_pairs) + HashIndex::ArenaBytes(max_pairs) +
+           Arena::BytesFor<OpenCounts>(max_pairs + 1);
+  }
+  PairTable(Arena& arena, std::size_t max_pairs)
+      : pairs_(arena, max_pairs),
+        index_(arena, max_pairs),
+        counts_(arena.ArrayInTurn<OpenCounts>(max_pairs + 1)) {}
+  // Requires that the arena has been cleared.
+  void Reset() {
+    pairs_.Reset();
+    index_.Reset();
+  }
+
+  // Slot 0 reads as a pair without orders.
+  [[nodiscard]] const AccountSymbol& operator[](std::uint32_t pair) const { return pairs_[pair]; }
+  [[nodiscard]] const OpenCounts& Counts(std::uint32_t pair) const { return counts_[pair]; }
+  [[nodiscard]] OpenCounts& Counts(std::uint32_t pair) { return counts_[pair]; }
+  [[nodiscard]] std::uint32_t count() const { return pairs_.in_use(); }
+  [[nodiscard]] SlotRange<std::uint32_t> slots() const { return {count()}; }
+
+  // Returns 0 if there is no such pair.
+  [[nodiscard]] std::uint32_t Find(AccountSlot account, SymbolSlot symbol) const {
+    return index_.Find(DenseHash(symbol, account), [&](std::uint32_t pair) {
+      return pairs_[pair].account == account && pairs_[pair].symbol == symbol;
+    });
+  }
+  // Requires a new pair and a free slot.
+  std::uint32_t Add(AccountSlot account, SymbolSlot symbol) {
+    const std::uint32_t pair = pairs_.Take();
+    pairs_[pair] = {.account = account,
+                    .symbol = symbol,
+                    .oldest = kNoOrder,
+                    .newest = kNoOrder,
+                    .open_count = 0,
+                    .reserved = 0};
+    index_.Insert(DenseHash(symbol, account), pair);
+    return pair;
+  }
+
+  // Appends an order to its owner's list. A new order has the symbol's highest id, so the list stays
+  // sorted by id.
+  void Link(OrderPool& orders, OrderSlot slot) {
+    Order& order = orders[slot];
+    AccountSymbol& pair = pairs_[order.account_symbol];
+    order.older = pair.newest;
+    order.newer = kNoOrder;
+    (pair.newest != 0 ? orders[pair.newest].newer : pair.oldest) = slot;
+    pair.newest = slot;
+    ++pair.open_count;
+  }
+  // Inserts an order with any id.
+  void LinkById(OrderPool& orders, OrderSlot slot) {
+    Order& order = orders[slot];
+    AccountSymbol& pair = pairs_[order.account_symbol];
+    order.older = pair.newest;
+    order.newer = kNoOrder;
+    while (order.older != 0 && orders[order.older].id > order.id) {
+      order.newer = order.older;
+      order.older = orders[order.older].older;
+    }
+    (order.older != 0 ? orders[order.older].newer : pair.oldest) = slot;
+    (order.newer != 0 ? orders[order.newer].older : pair.newest) = slot;
+    ++pair.open_count;
+  }
+  void Unlink(OrderPool& orders, OrderSlot slot) {
+    const Order& order = orders[slot];
+    AccountSymbol& pair = pairs_[order.account_symbol];
+    (order.older != 0 ? orders[order.older].newer : pair.oldest) = order.newer;
+    (order.newer != 0 ? orders[order.newer].older : pair.newest) = order.older;
+    --pair.open_count;
+  }
+
+ private:
+  SlotPool<AccountSymbol> pairs_;
+  HashIndex index_;
+  OpenCounts* counts_;
+};
 
 }  // namespace lockstep

@@ -1,0 +1,29 @@
+// Validates orders with attributes: stops (§13 of docs/matching.md), icebergs (§15) and pegged
+// orders (§18).
+//
+// `is_pending` means that the order enters the market later, so the checks that depend on the last
+// price are skipped.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+// Checks 4 to 21 for a spot order of any kind. Sets the price of a pegged order, and of a stop
+// without a limit.
+[[nodiscard]] RejectReason CheckSpotOrder(const EngineState& state, AccountSlot account,
+                                          const Symbol& symbol, OrderRequest& request,
+                                          bool is_pending);
+
+// Checks 4 to 21 for an order with a trigger. Sets the price of a stop without a limit.
+[[nodiscard]] RejectReason CheckStopOrder(const EngineState& state, const Symbol& symbol,
+                                          OrderRequest& request, bool is_pending);
+
+// Rejects a stop that would trigger immediately, or that has no last price to watch.
+[[nodiscard]] RejectReason CheckStopPrice(const Symbol& symbol, const OrderRequest& request);
+
+// Whether an order from a snapshot or a migration may have this display quantity and hidden lots.
+[[nodiscard]] bool IsValidIceberg(const Order& order, Stage stage, std::int64_t display_lots,
+                                  std::int64_t hidden_lots);
+
+}  // namespace lockstep

@@ -1,0 +1,44 @@
+// Reads the book to predict what an order would do, without changing anything.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+// What a taker would execute now.
+struct Executable {
+  std::int64_t lots = 0;
+  Int128 quote = 0;  // what a buyer would pay, or a seller would receive before fees
+};
+
+// Follows the matching rules, including self-trade prevention and icebergs. Uses the scratch.
+[[nodiscard]] Executable ProbeBook(const EngineState& state, AccountSlot account,
+                                   const Symbol& symbol, const OrderRequest& request);
+
+// Whether the maker belongs to the account, or to another account in its trade group.
+[[nodiscard]] inline bool IsSelfTrade(const EngineState& state, OrderSlot maker,
+                                      AccountSlot account) {
+  const AccountSlot owner = state.orders[maker].account;
+  return owner == account ||
+         (state.profiles.HasGroups() && state.profiles.AreInOneGroup(owner, account));
+}
+
+// Whether a prevented match between the maker and a taker with this account and self-trade
+// prevention mode still exchanges the assets (mode TRANSFER).
+[[nodiscard]] bool TransfersInstead(const OrderTable& orders, OrderSlot maker, AccountSlot account,
+                                    std::uint8_t mode);
+
+// The current price of the level that `peg` (a Peg::Byte) names; 0 if the book has no such level.
+[[nodiscard]] std::int64_t FindPegPrice(const OrderBook& book, const Symbol& symbol,
+                                        std::uint8_t side, std::uint8_t peg);
+
+// The less aggressive of two prices for an order on `side`.
+[[nodiscard]] inline std::int64_t MorePassive(std::uint8_t side, std::int64_t a, std::int64_t b) {
+  return side == kBuy ? std::min(a, b) : std::max(a, b);
+}
+
+// The worst price at which an order without a limit may trade: 5 % beyond `trigger`.
+[[nodiscard]] std::int64_t ProtectionPrice(const Symbol& symbol, std::uint8_t side,
+                                           std::int64_t trigger);
+
+}  // namespace lockstep

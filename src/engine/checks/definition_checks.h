@@ -1,0 +1,16 @@
+// Validates the definitions of assets and symbols: §7 of docs/matching.md.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+// Whether a name is printable, not empty, and padded with zeros.
+[[nodiscard]] bool IsValidPaddedName(const char (&name)[16]);
+// Whether these rules know the TradingStatus.
+[[nodiscard]] bool IsKnownTradingStatus(std::uint32_t rules, std::uint8_t status);
+[[nodiscard]] bool AreValidSymbolRules(const Filters& filters, const FeeRates& fees);
+// Requires that the record's assets exist.
+[[nodiscard]] bool IsValidSymbol(const EngineState& state, const SymbolRecord& record);
+
+}  // namespace lockstep

@@ -1,0 +1,13 @@
+// Validates order lists: §14 of docs/matching.md.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+// Checks the list's structure, each of its orders, and whether the account may place them. Sets the
+// prices of the orders that name none.
+[[nodiscard]] RejectReason CheckOrderList(const EngineState& state, const OrderParties& parties,
+                                          OrderListRequest& list);
+
+}  // namespace lockstep

@@ -1,0 +1,35 @@
+// Validates plain orders and changes to open orders. The numbers of the checks, and the sequence in
+// which they run, are those of §4 in docs/matching.md.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+// Whether these rules know the self-trade prevention mode.
+[[nodiscard]] constexpr bool IsKnownStpMode(std::uint32_t rules, std::uint8_t mode) {
+  return mode <= kDecrement || (mode == kTransfer && rules >= kRulesOfAccountProfiles);
+}
+
+// Checks 4 to 21 for an order without a trigger. Ignores the order's attributes.
+[[nodiscard]] RejectReason CheckPlainOrder(const EngineState& state, AccountSlot account,
+                                           const Symbol& symbol, const OrderRequest& request);
+
+// Checks an AmendOrder that reduces the total quantity to `quantity`, and sets a new client order
+// id unless `client_id` is empty.
+[[nodiscard]] RejectReason CheckAmendment(const EngineState& state, OrderSlot slot,
+                                          std::int64_t quantity, std::string_view client_id);
+
+// Checks a ReplaceOrder of a resting order, and fills in the rest of `replacement`.
+[[nodiscard]] RejectReason CheckReplacement(const EngineState& state, const Symbol& symbol,
+                                            const Order& order, Replacement& replacement);
+
+struct OrderLookup {
+  OrderSlot slot = kNoOrder;
+  RejectReason reason = RejectReason::UNKNOWN_ORDER;  // or NONE, or ORDER_ID_MISMATCH
+};
+// Finds an open order of the parties by its id, by its client order id, or by both.
+[[nodiscard]] OrderLookup FindOwnOrder(const OrderTable& orders, const OrderParties& parties,
+                                       std::uint64_t id, std::string_view client_id);
+
+}  // namespace lockstep

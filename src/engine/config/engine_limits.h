@@ -1,0 +1,50 @@
+// The settings with which an engine is constructed.
+#pragma once
+
+#include <cstdint>
+
+#include "engine/config/pool_sizes.h"
+#include "engine/config/safeguards.h"
+#include "protocol/rules.h"
+
+namespace lockstep {
+
+// The log alone decides how much each pool may hold: the latest SetPoolSizes applies, and these
+// sizes apply before the first one. The engine reserves memory for these sizes at construction, and
+// reserves more only when the log sets larger ones.
+struct EngineLimits {
+  std::uint32_t max_accounts = 262'144;
+  std::uint32_t max_assets = 64;
+  std::uint32_t max_symbols = 256;
+  std::uint32_t max_orders = 1U << 21;
+  std::uint32_t max_account_symbols = 1U << 20;
+  std::uint32_t max_requests = 16'000'000;  // a sustained 133,000 requests per second
+  std::uint32_t max_sources = 1'024;
+  // Affects only the layout of hash tables, so replicas may use different seeds. Clients do not
+  // know the seed, so they cannot choose request ids that collide.
+  std::uint64_t hash_seed = 0;
+  // Commits all memory (MemoryWhenFull) at construction, so that no command takes a page fault.
+  bool prefault = false;
+  // The highest rules number that this engine knows. Only tests set it.
+  std::uint32_t newest_rules = kNewestRules;
+  // How many triggered orders one log entry may activate. Only tests set it, because all replicas
+  // must agree.
+  std::uint32_t starts_in_entry = 64;
+  // The same kind of budget for liquidation steps, and for the positions or orders that funding and
+  // delisting visit. The engine serves other commands between the entries.
+  std::uint32_t steps_in_entry = 64;
+  std::uint32_t positions_in_entry = 1'000;
+  // The safeguards of rules 8 that this engine leaves out. Only tests set it.
+  Safeguards omitted_safeguards{};
+
+  // Small pools, so that one test can run a thousand engines. Accepts every rules number.
+  static EngineLimits ForTests();
+
+  [[nodiscard]] PoolSizes Sizes() const;
+  void SetSizes(const PoolSizes& sizes);
+};
+
+// The pool sizes that apply until the log sets any.
+[[nodiscard]] PoolSizes InitialSizes(const EngineLimits& engine_limits);
+
+}  // namespace lockstep

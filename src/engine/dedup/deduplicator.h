@@ -1,0 +1,97 @@
+// Gives each request id exactly-once semantics: step 3 of §3 in docs/matching.md.
+//
+// A request is remembered in one of two stores. Since rules 1, SequencedRequests holds the requests
+// of clients that number them; the RequestTable holds all others. Both draw on one RequestQuota.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+class Deduplicator {
+ public:
+  // How many expired results a command forgets: more than it adds, so memory shrinks under load.
+  static constexpr std::size_t kForgetPerCommand = 8;
+
+  // The look-ahead computes these before the command is applied.
+  struct Hashes {
+    std::uint32_t request;  // not needed for a sequenced request since rules 1
+    std::uint32_t series;   // needed since rules 1
+  };
+
+  struct Verdict {
+    // For a new request, the record that the caller must fill in before the next call. For a
+    // duplicate, the first outcome. Null if the request is rejected.
+    RequestOutcome* outcome;
+    bool is_new;  // the caller executes the command
+    RejectReason rejection;
+  };
+
+  static std::size_t ArenaBytes(const EngineLimits& engine_limits);
+  // Reads the clock, the rules, the pool size and the accounts from `state`. `arena` and `state`
+  // must outlive this object.
+  Deduplicator(Arena& arena, const EngineState& state);
+  // Requires that the arena has been cleared.
+  void Reset();
+
+  // Decides whether a command with a request id is executed.
+  [[nodiscard]] Verdict Admit(const CommandContext& command, const Hashes& hashes) {
+    if (state_.rules() < kRulesOfSequencedRequests) {
+      return AdmitUnderRules0(command, hashes.request);
+    }
+    const SequencedRequests::Request request = ToRequest(command, hashes.series);
+    const SequencedRequests::Place series = sequenced_.Find(request);
+    RequestOutcome* const next = sequenced_.Next(series, request);
+    return next != nullptr ? Verdict{next, true, RejectReason::NONE}
+                           : AdmitSlowly(command, hashes, series);
+  }
+
+  // Remembers the outcome of a request that another cluster executed before a symbol migrated here.
+  // Returns NONE or REQUEST_TABLE_FULL.
+  RejectReason Import(const CommandHeaderView& request, const RequestOutcome& outcome);
+
+  // Forgets up to `limit` expired results and as many idle series.
+  void ForgetExpired(std::size_t limit);
+  // When a Tick is next needed to forget something; INT64_MAX if nothing is remembered.
+  [[nodiscard]] std::int64_t NextDeadlineNs() const {
+    return std::min(table_.NextDeadlineNs(), sequenced_.NextDeadlineNs());
+  }
+
+  [[nodiscard]] const RequestQuota& quota() const { return quota_; }
+  [[nodiscard]] const RequestTable& table() const { return table_; }
+  [[nodiscard]] const SequencedRequests& sequenced() const { return sequenced_; }
+  // For loading a snapshot.
+  [[nodiscard]] RequestTable& mutable_table() { return table_; }
+  [[nodiscard]] SequencedRequests& mutable_sequenced() { return sequenced_; }
+
+ private:
+  [[nodiscard]] SequencedRequests::Request ToRequest(const CommandHeaderView& header,
+                                                     std::uint32_t series_hash) const {
+    return {.hash = series_hash,
+            .second = state_.clock.second,
+            .account = header.account,
+            .high = header.request_id_high,
+            .low = header.request_id_low};
+  }
+  Verdict AdmitUnderRules0(const CommandContext& command, std::uint32_t hash);
+  // Handles everything but the next number of an active series.
+  [[gnu::noinline]] Verdict AdmitSlowly(const CommandContext& command, const Hashes& hashes,
+                                        SequencedRequests::Place series);
+  Verdict AdmitSequenced(const CommandContext& command, std::uint32_t series_hash);
+  SequencedRequests::Decision AdmitToSeries(const SequencedRequests::Request& request,
+                                            bool is_young);
+  [[nodiscard]] RequestTable::Found FindInTable(const CommandHeaderView& header,
+                                                std::uint32_t hash) const;
+  RequestOutcome* Remember(const CommandHeaderView& header, std::uint32_t hash,
+                           std::uint32_t vacancy, RequestQuota::Holder holder);
+  [[nodiscard]] RequestQuota::Holder FindHolder(std::uint64_t account) const;
+  // Forgets everything that has expired if the holder has no room otherwise.
+  [[nodiscard]] bool MakeRoom(RequestQuota::Holder holder, std::uint32_t results);
+
+  const EngineState& state_;
+  RequestQuota quota_;
+  RequestTable table_;
+  SequencedRequests sequenced_;
+};
+
+}  // namespace lockstep

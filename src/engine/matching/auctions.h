@@ -1,0 +1,40 @@
+// Call auctions: §16 of docs/matching.md.
+//
+// During the call phase, orders rest even if they cross. At its end the book uncrosses at a single
+// price. Only the entries' timestamps decide when, so all replicas agree, also after a failover.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+class Matcher;
+
+class Auctions {
+ public:
+  Auctions(Matcher& matcher, EngineState& state, const Reporter& reporter)
+      : matcher_(matcher), state_(state), reporter_(reporter) {}
+
+  // Starts the call phase. Requires that the symbol's status is AUCTION.
+  void BeginAuction(Symbol& symbol);
+  // Interrupts continuous trading, because an order would trade outside the price range.
+  [[gnu::cold, gnu::noinline]] void Interrupt(Symbol& symbol);
+  // Ends the call phase now and uncrosses the book. Requires that the status is no longer AUCTION.
+  void EndAuction(Symbol& symbol) { Uncross(symbol, FindClearing(symbol)); }
+  // Runs at the first entry of each second. `previous_second` is that of the previous entry.
+  void OnSecond(std::uint32_t previous_second);
+
+ private:
+  // Publishes the indicative price, extends the call phase, or ends it.
+  void Advance(Symbol& symbol);
+  [[nodiscard]] Clearing FindClearing(const Symbol& symbol) const;
+  void Uncross(Symbol& symbol, const Clearing& clearing);
+  void TradeAtPrice(Symbol& symbol, std::int64_t price_ticks);
+  void TradePair(Symbol& symbol, OrderSlot taker_slot, OrderSlot maker, std::int64_t price_ticks);
+
+  Matcher& matcher_;
+  EngineState& state_;
+  Reporter reporter_;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,160 @@
+// The Matcher's handling of replacements, amendments and cancels: §6 of docs/matching.md.
+
+//INCLUDES
+
+namespace lockstep {
+
+void Matcher::Move(Symbol& symbol, OrderSlot slot, const Replacement& replacement) {
+  EngineState& state = state_;
+  const Order& order = state.orders[slot];
+  const std::int64_t old_price = order.price_ticks;
+  const std::int64_t old_leaves = order.leaves_lots;
+  state.orders.CountBuyLots(slot, replacement.quantity_lots - replacement.old_quantity_lots);
+  state.orders.Move(symbol, slot, replacement.price_ticks, replacement.leaves_lots,
+                    replacement.quantity_lots);
+  state.ledger.Lock(order.account, symbol.LockedAsset(order.side), replacement.extra_lock);
+
+  const OrderStatus status = OpenStatus(order);
+  reporter_.ReportOrder(symbol, order, {.type = ExecType::REPLACED, .status = status});
+  reporter_.ReportBook(symbol, sbe::BookAction::MOVE, order, old_price, old_leaves);
+  current_.outcome.RecordOrder(order, status);
+}
+
+Taker Matcher::Resubmit(Symbol& symbol, OrderSlot slot, const Replacement& replacement) {
+  EngineState& state = state_;
+  state.orders.CountBuyLots(slot, replacement.quantity_lots - replacement.old_quantity_lots);
+  const std::int64_t old_leaves = state.orders.Withdraw(symbol, slot);
+  Order& order = state.orders.MutableTaker(slot);
+  const std::int64_t old_price = std::exchange(order.price_ticks, replacement.price_ticks);
+  order.quantity_lots = replacement.quantity_lots;
+  order.leaves_lots = replacement.leaves_lots;
+  state.ledger.Lock(order.account, symbol.LockedAsset(order.side), replacement.extra_lock);
+
+  reporter_.ReportOrder(symbol, order, {.type = ExecType::REPLACED, .status = OpenStatus(order)});
+  reporter_.ReportRemoval(symbol, order, old_price, old_leaves);
+  Taker taker = Taker::Attached(state.orders, symbol, slot);
+  if (symbol.IsInAuction()) {
+    Rest(symbol, slot, true);
+  } else {
+    Match(taker);
+  }
+  return taker;
+}
+
+void Matcher::Amend(OrderSlot slot, std::int64_t reduction, std::string_view client_id) {
+  const Order& order = state_.orders[slot];
+  if (SharesLock(state_.orders, slot)) [[unlikely]] {
+    lists_.AmendLegs(slot, reduction, client_id);
+  } else {
+    const Symbol& symbol = state_.symbols[order.symbol];
+    const std::int64_t old_lots = state_.orders.Shrink(slot, reduction);
+    if (symbol.is_contract) {
+      perpetuals_->AddRestingLots(slot, -reduction);
+    }
+    state_.LockFunds(symbol, order, -reduction);
+    ReportAmended(slot, old_lots, reduction, client_id);
+  }
+  current_.outcome.RecordOrder(order, CurrentStatus(order));
+}
+
+void Matcher::ReportAmended(OrderSlot slot, std::int64_t old_lots, std::int64_t reduction,
+                            std::string_view client_id) {
+  const Order& order = state_.orders[slot];
+  Symbol& symbol = state_.symbols[order.symbol];
+  const std::array previous = std::to_array(order.client_id);
+  std::string_view previous_id;
+  if (!client_id.empty() && client_id != order.ClientId()) {
+    previous_id = {previous.data(), order.client_id_length};
+    state_.orders.SetClientId(slot, client_id);
+  }
+  reporter_.ReportOrder(symbol, order,
+                        {.type = ExecType::REPLACED,
+                         .status = CurrentStatus(order),
+                         .end_reason = EndReason::AMEND,
+                         .last_lots = state_.rules() >= kRulesOfReductions ? reduction : 0,
+                         .request_client_id = previous_id});
+  if (order.stage == Stage::kBook && order.leaves_lots != old_lots) {
+    reporter_.ReportBook(symbol, sbe::BookAction::REDUCE, order, order.price_ticks, old_lots);
+  }
+}
+
+void Matcher::Cancel(OrderSlot slot, EndReason reason, std::string_view request_client_id) {
+  EngineState& state = state_;
+  const Order& order = state.orders[slot];
+  current_.outcome.RecordOrder(order, OrderStatus::CANCELED);
+  if (order.is_extended) [[unlikely]] {
+    CancelExtended(slot, OrderReport::Canceled(reason, request_client_id));
+    return;
+  }
+  Symbol& symbol = state.symbols[order.symbol];
+  state.orders.Withdraw(symbol, slot);
+  state.LockFunds(symbol, order, -order.leaves_lots);
+  reporter_.ReportOrder(symbol, order, OrderReport::Canceled(reason, request_client_id));
+  reporter_.ReportRemoval(symbol, order, order.price_ticks, order.leaves_lots);
+  state.orders.Erase(slot);
+}
+
+void Matcher::CancelExtended(OrderSlot slot, const OrderReport& report) {
+  const OrderTable& orders = state_.orders;
+  const std::uint32_t list = orders.attributes.ListOf(slot);
+  if (list != 0) {
+    lists_.Unlock(list);
+  }
+  End(slot, OwnLock(orders, state_.symbols[orders[slot].symbol], slot), report);
+  if (list != 0) {
+    lists_.End(list, OrderReport::Canceled(report.end_reason, {}));
+  }
+}
+
+void Matcher::End(OrderSlot slot, std::int64_t locked, const OrderReport& report) {
+  const Order& order = state_.orders[slot];
+  Symbol& symbol = state_.symbols[order.symbol];
+  const bool was_resting = order.stage == Stage::kBook;
+  if (was_resting && symbol.is_contract) {
+    perpetuals_->AddRestingLots(slot, -order.leaves_lots);
+  }
+  const std::int64_t old_lots = state_.orders.Withdraw(symbol, slot);
+  if (locked != 0) {
+    state_.ledger.Lock(order.account, symbol.LockedAsset(order.side), -locked);
+  }
+  reporter_.ReportOrder(symbol, order, report);
+  if (was_resting) {
+    reporter_.ReportRemoval(symbol, order, order.price_ticks, old_lots);
+  }
+  if (symbol.is_contract) {
+    perpetuals_->Forget(slot);
+  }
+  state_.orders.Erase(slot);
+}
+
+std::uint64_t Matcher::CancelAll(AccountSlot account, SymbolSlot only, std::uint8_t side,
+                                 OrderGroup group, EndReason reason) {
+  const OrderTable& orders = state_.orders;
+  std::uint64_t count = 0;
+  for (const SymbolSlot symbol : state_.symbols.by_id()) {
+    if (only != 0 ? symbol != only : state_.symbols[symbol].IsClosed()) {
+      continue;
+    }
+    const AccountSymbol& pair = orders.pairs[orders.pairs.Find(account, symbol)];
+    const std::uint32_t before = pair.open_count;
+    for (OrderSlot slot = pair.oldest; slot != 0;) {
+      const Order& order = orders[slot];
+      OrderSlot next = order.newer;
+      if ((side == 0 || order.side == side) &&
+          (group == OrderGroup::kAll ||
+           order.HasTrigger() == (group == OrderGroup::kWithTrigger))) {
+        // The rest of the order's list ends with it. Those orders have neighbouring ids.
+        const std::uint32_t list = orders.attributes.ListOf(slot);
+        while (list != 0 && next != 0 && orders.attributes.ListOf(next) == list) {
+          next = orders[next].newer;
+        }
+        Cancel(slot, reason);
+      }
+      slot = next;
+    }
+    count += before - pair.open_count;
+  }
+  return count;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,48 @@
+// The data of the matching loop.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+// The incoming order, while it is being matched.
+struct Taker {
+  OrderSlot slot;
+  Order* order;
+  Symbol* symbol;
+  AccountSlot account;
+  std::int64_t budget = 0;  // the remaining quote units, if is_budget
+  bool is_budget = false;   // a MARKET order that is sized by quote quantity
+  std::int64_t quote_quantity = 0;
+  std::int64_t unit_lock = 0;  // locked per lot; 0 for a MARKET order, which locks nothing
+  bool is_attached = false;    // see OrderTable
+  std::int64_t first_fill_price_ticks = 0;
+  std::int64_t last_fill_price_ticks = 0;
+  bool done = false;  // the last fill has ended the order
+
+  // An attached order that has a limit price and holds its lock.
+  static Taker Attached(OrderTable& orders, Symbol& symbol, OrderSlot slot) {
+    Order& order = orders.MutableTaker(slot);
+    return {.slot = slot,
+            .order = &order,
+            .symbol = &symbol,
+            .account = order.account,
+            .unit_lock = symbol.Lock(order.side, order.price_ticks, 1),
+            .is_attached = true};
+  }
+};
+
+// The amounts of one fill.
+struct Settlement {
+  std::int64_t lots;
+  std::int64_t base_units;
+  std::int64_t cost;        // quote units that the buyer pays, rounded up
+  std::int64_t proceeds;    // quote units that the seller receives before the fee, rounded down
+  std::int64_t buyer_fee;   // in the base asset
+  std::int64_t seller_fee;  // in the quote asset
+  // Since rules 8 no fee is negative. Instead, one side may receive part of the other side's fee.
+  std::int64_t rebate = 0;
+  std::uint8_t rebate_side = 0;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,59 @@
+// What the engine knows about the command that it is applying. None of it is replicated state.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+using RejectReason = sbe::RejectReason::Value;
+using EndReason = sbe::EndReason::Value;
+using OrderStatus = sbe::OrderStatus::Value;
+using ExecType = sbe::ExecType::Value;
+
+// The CommandHeader that starts the block of every command.
+struct CommandHeaderView {
+  std::uint16_t origin_node;
+  std::uint16_t flags;
+  std::uint32_t reserved;
+  std::uint64_t origin_session;
+  std::uint64_t request_id_high;
+  std::uint64_t request_id_low;
+  std::uint64_t account;
+  std::int64_t received_ns;
+};
+
+// The fields that a command's events echo.
+struct CommandContext : CommandHeaderView {
+  std::uint32_t symbol_id;  // from the command, whether or not such a symbol exists
+  std::uint16_t template_id;
+};
+
+// The result of the current command, which the Deduplicator stores as a RequestOutcome.
+//
+// The two amounts are deliberately not adjacent. Handlers set them just before they are copied, and
+// a single wide load would stall on both stores.
+struct CommandOutcome {
+  std::int64_t cumulative_lots = 0;
+  RejectReason reason = RejectReason::NONE;
+  std::uint64_t order_id = 0;
+  std::int64_t cumulative_quote = 0;
+  std::uint8_t order_status = 0;
+  RejectReason cancel_reason = RejectReason::NONE;  // for the cancel half of a CancelReplace
+
+  void RecordOrder(const Order& order, OrderStatus status) {
+    order_id = order.id;
+    order_status = status;
+    cumulative_lots = order.CumulativeLots();
+    cumulative_quote = order.cumulative_quote;
+  }
+};
+
+struct CurrentCommand {
+  CommandContext context{};
+  CommandOutcome outcome;
+  OrderParties parties;
+  OrderSlot named_order = kNoOrder;     // named by id, and owned by the command's account
+  OrderSlot expected_order = kNoOrder;  // the look-ahead's guess at named_order
+};
+
+}  // namespace lockstep

@@ -1,0 +1,124 @@
+//INCLUDES
+
+namespace lockstep {
+
+std::size_t EngineState::ArenaBytes(const EngineLimits& engine_limits) {
+  const std::uint32_t max_accounts = engine_limits.max_accounts;
+  return AssetTable::ArenaBytes(engine_limits.max_assets) + AccountTable::ArenaBytes(max_accounts) +
+         SymbolTable::ArenaBytes(engine_limits.max_symbols) +
+         OrderTable::ArenaBytes(engine_limits) +
+         Ledger::ArenaBytes(max_accounts, engine_limits.max_assets) +
+         SourceTable::ArenaBytes(engine_limits.max_sources) +
+         AppliedNumbers::ArenaBytes(engine_limits.max_sources) +
+         Transfers::ArenaBytes({max_accounts, engine_limits.max_sources}) +
+         MigrationTable::ArenaBytes(engine_limits.max_symbols) +
+         Countdowns::ArenaBytes(max_accounts) + AccountProfileTable::ArenaBytes(max_accounts);
+}
+
+EngineState::EngineState(Arena& arena, const EngineLimits& engine_limits)
+    : assets(arena, engine_limits.max_assets),
+      accounts(arena, engine_limits.max_accounts),
+      symbols(arena, engine_limits.max_symbols),
+      orders(arena, engine_limits, symbols),
+      ledger(arena, engine_limits.max_accounts, engine_limits.max_assets),
+      sources(arena, engine_limits.max_sources),
+      applied_numbers(arena, engine_limits.max_sources),
+      transfers(arena, {engine_limits.max_accounts, engine_limits.max_sources}),
+      migrations(arena, engine_limits.max_symbols),
+      countdowns(arena, engine_limits.max_accounts),
+      profiles(arena, engine_limits.max_accounts),
+      limits_(engine_limits),
+      sizes_(InitialSizes(engine_limits)) {}
+
+void EngineState::Reset() {
+  clock = {};
+  assets.Reset();
+  accounts.Reset();
+  symbols.Reset();
+  orders.Reset();
+  ledger.Reset();
+  sources.Reset();
+  applied_numbers.Reset();
+  transfers.Reset();
+  migrations.Reset();
+  countdowns.Reset();
+  profiles.Reset();
+  Restore(0, InitialSizes(limits_), false);
+}
+
+void EngineState::Restore(std::uint32_t rules, const PoolSizes& sizes, bool are_logged) {
+  rules_ = rules;
+  next_rules_ = rules;
+  sizes_ = sizes;
+  next_sizes_.reset();
+  has_logged_sizes_ = are_logged;
+}
+
+void EngineState::ActivateNextRules() {
+  if (rules_ < kRulesOfSolvency && next_rules_ >= kRulesOfSolvency) {
+    for (const std::uint32_t asset : assets.slots()) {
+      ledger.SetFeeFloor(asset, std::min<std::int64_t>(0, ledger.Totals(asset).fees));
+    }
+  }
+  rules_ = next_rules_;
+}
+
+void EngineState::ActivateNextSizes() {
+  sizes_ = *next_sizes_;
+  next_sizes_.reset();
+  has_logged_sizes_ = true;
+}
+
+PoolSizes EngineState::Usage() const {
+  return {accounts.count(), assets.count(),       std::max(symbols.count(), migrations.count()),
+          orders.count(),   orders.pairs.count(), 0,
+          sources.count()};
+}
+
+SymbolSlot EngineState::AddSymbol(const SymbolRecord& record) {
+  const SymbolSlot slot = symbols.Add(record, assets);
+  orders.OpenBook(slot);
+  return slot;
+}
+
+void EngineState::SetLimits(Symbol& symbol, const SymbolLimits& limits) {
+  const bool had_max = symbol.limits.max_position != 0;
+  const bool has_max = limits.max_position != 0;
+  if (had_max && !has_max) {
+    orders.CountAllBuyLots(symbol, -1);
+  }
+  symbols.SetLimits(symbol, limits);
+  if (has_max && !had_max) {
+    orders.CountAllBuyLots(symbol, 1);
+  }
+}
+
+// Rules 0 add nothing, because the releases that wrote them had no rules number in their digest.
+std::uint64_t EngineState::Digest() const {
+  return (rules_ == 0 ? 0 : Mix(rules_, 4)) + assets.digest() + accounts.digest() +
+         symbols.digest() + orders.digest() + ledger.digest() + sources.digest() +
+         applied_numbers.digest() + transfers.digest() + migrations.digest() + countdowns.digest() +
+         profiles.digest();
+}
+
+std::string_view EngineState::FindStaleDigest() const {
+  const std::pair<std::string_view, bool> tables[] = {
+      {"assets", assets.FullDigest() == assets.digest()},
+      {"accounts", accounts.FullDigest() == accounts.digest()},
+      {"symbols", symbols.FullDigest() == symbols.digest()},
+      {"orders", orders.FullDigest() == orders.digest()},
+      {"balances", ledger.FullDigest(accounts.count(), assets.count()) == ledger.digest()},
+      {"sources", sources.FullDigest() == sources.digest()},
+      {"transfers", transfers.FullDigest() == transfers.digest()},
+      {"migrations", migrations.FullDigest() == migrations.digest()},
+      {"countdowns", countdowns.FullDigest() == countdowns.digest()},
+      {"account profiles", profiles.FullDigest(accounts.count()) == profiles.digest()}};
+  for (const auto& [name, is_current] : tables) {
+    if (!is_current) {
+      return name;
+    }
+  }
+  return {};
+}
+
+}  // namespace lockstep

@@ -1,0 +1,130 @@
+// The replicated state of the spot exchange: its tables, its clock, its rules number and its pool
+// sizes. Remembered requests (dedup/) and perpetual contracts (perpetual/) keep their own state.
+//
+// Each table changes its records through methods that also update the table's digest, so the
+// digest of the whole state is always at hand. This class adds the changes that span two tables.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+// Engine time, which comes from the log alone.
+struct EngineClock {
+  std::int64_t now_ns = 0;
+  std::uint32_t second = 0;       // now_ns in whole seconds
+  std::int64_t log_position = 0;  // of the entry being applied
+
+  // Time never runs backwards, even if a new leader's timestamps do.
+  void Advance(std::int64_t position, std::int64_t timestamp_ns) {
+    now_ns = std::max(now_ns, timestamp_ns);
+    second = static_cast<std::uint32_t>(now_ns / kNsPerSecond);
+    log_position = position;
+  }
+  // Days since 1970.
+  [[nodiscard]] std::uint32_t Today() const { return second / AccountProfileTable::kSecondsPerDay; }
+};
+
+class EngineState {
+ public:
+  static std::size_t ArenaBytes(const EngineLimits& engine_limits);
+  // `arena` must outlive the state.
+  EngineState(Arena& arena, const EngineLimits& engine_limits);
+  EngineState(const EngineState&) = delete;
+  EngineState& operator=(const EngineState&) = delete;
+  // Empties all tables. Requires that the arena has been cleared.
+  void Reset();
+
+  // ---- rules ----
+
+  // The active rules number: see protocol/rules.h.
+  [[nodiscard]] std::uint32_t rules() const { return rules_; }
+  [[nodiscard]] Safeguards safeguards() const {
+    return Safeguards::OfRules(rules_).Without(limits_.omitted_safeguards);
+  }
+  // The rules number that applies from the next entry on.
+  [[nodiscard]] std::uint32_t next_rules() const { return next_rules_; }
+  void ScheduleRules(std::uint32_t rules) { next_rules_ = rules; }
+  // Runs between two entries. State whose form changes with the new rules is converted here.
+  void ActivateNextRules();
+
+  // ---- pool sizes ----
+
+  // The memory that was reserved, which may exceed the sizes in force.
+  [[nodiscard]] const EngineLimits& engine_limits() const { return limits_; }
+  [[nodiscard]] const PoolSizes& sizes() const { return sizes_; }
+  [[nodiscard]] std::uint32_t Capacity(Pool pool) const { return SizeOf(sizes_, pool); }
+  // How much of each pool is in use. Reports 0 for the requests, which the Deduplicator holds.
+  [[nodiscard]] PoolSizes Usage() const;
+  [[nodiscard]] bool HasRoomForAccount() const {
+    return accounts.count() < Capacity(Pool::kAccounts);
+  }
+  [[nodiscard]] bool HasRoomForPair() const {
+    return orders.pairs.count() < Capacity(Pool::kAccountSymbols);
+  }
+  [[nodiscard]] bool HasRoomForOrder() const { return orders.count() < Capacity(Pool::kOrders); }
+  [[nodiscard]] bool HasRoomForList() const {
+    return orders.lists.count() < ListTable::MaxFor(Capacity(Pool::kOrders));
+  }
+  // Whether the sizes come from the log rather than from the settings.
+  [[nodiscard]] bool has_logged_sizes() const { return has_logged_sizes_; }
+  // The sizes that apply from the next entry on, if the current entry has set any.
+  [[nodiscard]] const std::optional<PoolSizes>& next_sizes() const { return next_sizes_; }
+  void ScheduleSizes(const PoolSizes& sizes) { next_sizes_ = sizes; }
+  // Runs between two entries. Requires next_sizes().
+  void ActivateNextSizes();
+
+  // Sets the values from a snapshot's header.
+  void Restore(std::uint32_t rules, const PoolSizes& sizes, bool are_logged);
+
+  // ---- changes that span tables ----
+
+  // Requires a valid record with a new id, and a free slot.
+  SymbolSlot AddSymbol(const SymbolRecord& record);
+  void SetLimits(Symbol& symbol, const SymbolLimits& limits);
+  // Creates a validated order with the symbol's next id, as an unattached taker. Also creates
+  // `parties.pair` if it is 0.
+  OrderSlot CreateOrder(OrderParties& parties, const OrderRequest& request) {
+    if (parties.pair == 0) {
+      parties.pair = orders.pairs.Add(parties.account, parties.symbol);
+    }
+    return orders.Create(parties, request, symbols.NextOrderId(symbols[parties.symbol]),
+                         clock.now_ns);
+  }
+  // Locks what `lots` of the order need at its price. Negative lots unlock.
+  void LockFunds(const Symbol& symbol, const Order& order, std::int64_t lots) {
+    ledger.Lock(order.account, symbol.LockedAsset(order.side),
+                symbol.Lock(order.side, order.price_ticks, lots));
+  }
+
+  // ---- the digest ----
+
+  [[nodiscard]] std::uint64_t Digest() const;
+  // Recomputes each table's digest from its records. Returns the name of the first table whose
+  // running digest differs, or an empty name.
+  [[nodiscard]] std::string_view FindStaleDigest() const;
+
+  EngineClock clock;
+  std::int64_t term = 0;  // of the current leader
+  AssetTable assets;
+  AccountTable accounts;
+  SymbolTable symbols;
+  OrderTable orders;
+  Ledger ledger;
+  SourceTable sources;
+  AppliedNumbers applied_numbers;
+  Transfers transfers;
+  MigrationTable migrations;
+  Countdowns countdowns;
+  AccountProfileTable profiles;
+
+ private:
+  EngineLimits limits_;
+  PoolSizes sizes_;
+  std::optional<PoolSizes> next_sizes_;
+  bool has_logged_sizes_ = false;
+  std::uint32_t rules_ = 0;
+  std::uint32_t next_rules_ = 0;
+};
+
+}  // namespace lockstep

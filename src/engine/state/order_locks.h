@@ -1,0 +1,33 @@
+// How much of its owner's balance an open spot order locks.
+//
+// The two orders of an OCO pair have no lock of their own: their list holds one lock for both. A
+// pending leg has none either: its list holds what the working order has received so far.
+#pragma once
+
+//INCLUDES
+
+namespace lockstep {
+
+// Whether the order's list holds its lock.
+inline bool SharesLock(const OrderTable& orders, OrderSlot slot) {
+  const std::uint32_t list = orders.attributes.ListOf(slot);
+  return list != 0 && (orders.lists[list].shares_lock || orders[slot].stage == Stage::kPending);
+}
+
+// The amount that the order locks by itself.
+inline std::int64_t OwnLock(const OrderTable& orders, const Symbol& symbol, OrderSlot slot) {
+  const Order& order = orders[slot];
+  return SharesLock(orders, slot)
+             ? 0
+             : symbol.Lock(order.side, order.price_ticks, orders.OpenLots(slot));
+}
+
+// OwnLock, plus the list's lock for the last leg of a list. Summed over an account's orders, this
+// equals the account's locked balance.
+inline std::int64_t AttributedLock(const OrderTable& orders, const Symbol& symbol, OrderSlot slot) {
+  const std::uint32_t list = orders.attributes.ListOf(slot);
+  return OwnLock(orders, symbol, slot) +
+         (list != 0 && orders.lists[list].LastLeg() == slot ? orders.lists[list].locked : 0);
+}
+
+}  // namespace lockstep

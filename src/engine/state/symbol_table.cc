@@ -1,0 +1,149 @@
+//INCLUDES
+
+namespace lockstep {
+namespace {
+
+// Covers the record up to its counters.
+std::uint64_t DefinitionDigest(const Symbol& symbol) {
+  return MixWords<offsetof(SymbolRecord, last_order_id)>(2, &symbol.record);
+}
+
+std::uint64_t CountersDigest(const Symbol& symbol) {
+  const SymbolRecord& record = symbol.record;
+  return record.last_order_id * symbol.CounterKey(SymbolCounter::kOrderId) +
+         record.last_trade_id * symbol.CounterKey(SymbolCounter::kTradeId) +
+         record.last_aggregate_trade_id * symbol.CounterKey(SymbolCounter::kAggregateTradeId) +
+         record.last_execution_id * symbol.CounterKey(SymbolCounter::kExecutionId) +
+         record.sequence * symbol.CounterKey(SymbolCounter::kSequence) + record.history_hash;
+}
+
+std::uint64_t AuctionDigest(const Symbol& symbol) {
+  const AuctionTimes& auction = symbol.auction;
+  return auction == AuctionTimes{} ? 0
+                                   : Mix(Mix(symbol.record.id, auction.is_extended ? 6 : 5),
+                                         static_cast<std::uint64_t>(auction.ends_ns),
+                                         static_cast<std::uint64_t>(auction.reference_ticks));
+}
+
+std::uint64_t LimitsDigest(const Symbol& symbol) {
+  if (!symbol.has_limits) {
+    return 0;
+  }
+  const SymbolLimits& limits = symbol.limits;
+  return Mix(Mix(symbol.record.id, static_cast<std::uint64_t>(limits.max_position)),
+             limits.max_trigger_orders | std::uint64_t{limits.max_icebergs} << 32U,
+             limits.max_order_lists);
+}
+
+std::uint64_t SymbolDigest(const Symbol& symbol) {
+  return DefinitionDigest(symbol) + CountersDigest(symbol) + AuctionDigest(symbol) +
+         LimitsDigest(symbol);
+}
+
+void SetRecord(Symbol& symbol, const SymbolRecord& record, const AssetTable& assets) {
+  symbol.record = record;
+  symbol.Prepare(assets[record.base_asset].scale, assets[record.quote_asset].scale);
+}
+
+}  // namespace
+
+std::size_t SymbolTable::ArenaBytes(std::size_t max_symbols) {
+  return Arena::BytesFor<Symbol>(max_symbols + 1) + Arena::BytesFor<SymbolSlot>(max_symbols) +
+         HashIndex::ArenaBytes(max_symbols);
+}
+
+SymbolTable::SymbolTable(Arena& arena, std::size_t max_symbols)
+    : symbols_(arena.Array<Symbol>(max_symbols + 1)),
+      by_id_(arena.Array<SymbolSlot>(max_symbols)),
+      index_(arena, max_symbols) {}
+
+void SymbolTable::Reset() {
+  index_.Reset();
+  count_ = 0;
+  recent_ = kNoSymbol;
+  has_auction_ = false;
+  digest_ = 0;
+}
+
+bool SymbolTable::IsNameTaken(const SymbolRecord& record, SymbolSlot except) const {
+  return std::ranges::any_of(all(), [&](const Symbol& symbol) {
+    return SlotOf(symbol) != except && std::ranges::equal(symbol.record.name, record.name);
+  });
+}
+
+void SymbolTable::RefreshHasAuction() {
+  has_auction_ = std::ranges::any_of(all(), &Symbol::IsInAuction);
+}
+
+SymbolSlot SymbolTable::Add(const SymbolRecord& record, const AssetTable& assets) {
+  const auto slot = static_cast<SymbolSlot>(++count_);
+  Symbol& symbol = symbols_[slot];
+  symbol = Symbol{};
+  SetRecord(symbol, record, assets);
+  has_auction_ = has_auction_ || symbol.IsInAuction();
+  digest_ += SymbolDigest(symbol);
+
+  index_.Insert(DenseHash(0, record.id), slot);
+  std::uint32_t at = count_ - 1;
+  for (; at > 0 && symbols_[by_id_[at - 1]].record.id > record.id; --at) {
+    by_id_[at] = by_id_[at - 1];
+  }
+  by_id_[at] = slot;
+  return slot;
+}
+
+template <class Change>
+void SymbolTable::Update(Symbol& symbol, Change&& change) {
+  digest_ -= SymbolDigest(symbol);
+  change();
+  symbol.SetBounds();
+  digest_ += SymbolDigest(symbol);
+}
+
+void SymbolTable::Overwrite(Symbol& symbol, const SymbolRecord& record, const AssetTable& assets) {
+  Update(symbol, [&] { SetRecord(symbol, record, assets); });
+}
+
+void SymbolTable::SetStatus(Symbol& symbol, std::uint8_t status) {
+  Update(symbol, [&] { symbol.record.status = status; });
+  has_auction_ = has_auction_ || symbol.IsInAuction();
+}
+
+void SymbolTable::SetRules(Symbol& symbol, const Filters& filters, const FeeRates& fees) {
+  Update(symbol, [&] {
+    symbol.record.filters = filters;
+    symbol.record.maker_fee_ppm = fees.maker_ppm;
+    symbol.record.taker_fee_ppm = fees.taker_ppm;
+  });
+}
+
+void SymbolTable::SetLimits(Symbol& symbol, const SymbolLimits& limits) {
+  Update(symbol, [&] {
+    symbol.limits = limits;
+    symbol.has_limits = limits != SymbolLimits{};
+  });
+}
+
+void SymbolTable::SetAuction(Symbol& symbol, const AuctionTimes& auction) {
+  Update(symbol, [&] { symbol.auction = auction; });
+}
+
+void SymbolTable::SetReferencePrice(Symbol& symbol, std::int64_t price_ticks) {
+  Update(symbol, [&] {
+    symbol.auction.reference_ticks = symbol.record.filters.price_range_ppm == 0 ? 0 : price_ticks;
+  });
+}
+
+void SymbolTable::SequenceDefinition(Symbol& symbol) {
+  Sequence(symbol, symbol.record.id, DefinitionDigest(symbol));
+}
+
+std::uint64_t SymbolTable::FullDigest() const {
+  std::uint64_t digest = 0;
+  for (const Symbol& symbol : all()) {
+    digest += SymbolDigest(symbol);
+  }
+  return digest;
+}
+
+}  // namespace lockstep
