@@ -15,7 +15,15 @@ add_custom_command(
   COMMAND ${CMAKE_COMMAND} -E touch ${codec_stamp}
   DEPENDS ${CMAKE_SOURCE_DIR}/schema/lockstep.xml
   COMMENT "Generating SBE codecs" VERBATIM)
-add_custom_target(lockstep_codecs_generated DEPENDS ${codec_stamp})
+
+set(text_form_dir ${codec_dir}/lockstep_sbe/text_form)
+set(text_form_inputs ${CMAKE_SOURCE_DIR}/cmake/text_form.py ${CMAKE_SOURCE_DIR}/schema/lockstep.xml ${CMAKE_SOURCE_DIR}/schema/text_form.txt)
+add_custom_command(
+  OUTPUT ${text_form_dir}/codecs.h ${text_form_dir}/tables.inc
+  COMMAND ${Python3_EXECUTABLE} ${text_form_inputs} ${text_form_dir}
+  DEPENDS ${codec_stamp} ${text_form_inputs}
+  COMMENT "Generating the text form of messages" VERBATIM)
+add_custom_target(lockstep_codecs_generated DEPENDS ${codec_stamp} ${text_form_dir}/tables.inc)
 
 # Our code checks lengths before it wraps a buffer, so the codecs need not check each access.
 add_library(lockstep_codecs INTERFACE)

@@ -1,7 +1,6 @@
-// Which fields of each message the text form shows, with which keys and in which order. It does not
-// show reserved fields.
+// The fields that the text form shows for each message, with their keys and their order.
 //
-// Shape: constant tables, with the offsets and lengths of the generated codecs.
+// Shape: constant tables, generated from schema/lockstep.xml and schema/text_form.txt.
 // Threads: any.
 #pragma once
 
@@ -26,7 +25,7 @@ enum class FieldKind : std::uint8_t {
   kName16,     // 16 characters, padded with NUL
 };
 
-// The lower-case name of an enum's value; empty: the enum has no such value.
+// Returns the lower-case name of an enum's value, or an empty string for an unknown value.
 using EnumName = std::string (*)(std::uint64_t value);
 
 struct Field {
@@ -47,11 +46,11 @@ struct MessageText {
   bool is_extended;  // the data may end with OrderAttributes (protocol/order_attributes.h)
 };
 
-// Null: the text form does not have this message.
+// Both return null if the message has no text form.
 [[nodiscard]] const MessageText* FindByTemplate(std::uint16_t template_id);
 [[nodiscard]] const MessageText* FindByWord(std::string_view word);
 
-// The fields of the composite SymbolFilters; offsets from its start.
+// The fields of the composite SymbolFilters, with offsets from the start of the composite.
 [[nodiscard]] std::span<const Field> FilterFields();
 
 }  // namespace lockstep::text
