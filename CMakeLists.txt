@@ -80,7 +80,7 @@ lockstep_library(gateway/api DEPENDS lockstep_gateway lockstep_market_data_strea
 lockstep_library(gateway/rate_limit DEPENDS lockstep_gateway_api)
 lockstep_library(gateway/binance DEPENDS lockstep_gateway_rate_limit lockstep_gateway_streams simdjson::simdjson)
 lockstep_library(gateway/admin COLD DEPENDS lockstep_gateway_binance lockstep_audit)
-lockstep_library(etcd COLD DEPENDS lockstep_client OpenSSL::Crypto)
+lockstep_library(etcd COLD DEPENDS lockstep_client lockstep_auth)
 lockstep_library(store COLD DEPENDS lockstep_etcd PkgConfig::SQLITE PkgConfig::SODIUM)
 lockstep_library(auth/feed DEPENDS lockstep_auth lockstep_client)
 lockstep_library(auth_service COLD DEPENDS lockstep_auth_feed lockstep_gateway_binance lockstep_audit lockstep_store)

@@ -1,6 +1,5 @@
 #include "etcd/etcd_json.h"
 
-#include <openssl/evp.h>
 #include <rapidjson/document.h>
 
 #include <charconv>
@@ -12,6 +11,7 @@
 #include <string_view>
 #include <utility>
 
+#include "auth/crypto/base64.h"
 #include "base/status.h"
 #include "etcd/etcd_records.h"
 #include "protocol/text/json_writer.h"
@@ -22,26 +22,13 @@ namespace {
 using Json = rapidjson::Value;
 
 std::string ToBase64(std::string_view bytes) {
-  std::string text((bytes.size() + 2) / 3 * 4 + 1, '\0');  // including the terminator
-  EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()),
-                  reinterpret_cast<const unsigned char*>(bytes.data()),
-                  static_cast<int>(bytes.size()));
-  text.pop_back();
-  return text;
+  return Base64Encode(std::as_bytes(std::span(bytes)), Base64Form::kStandard);
 }
 
-// Returns nothing if the text is not base64.
 std::optional<std::string> FromBase64(std::string_view text) {
-  std::string bytes(text.size() / 4 * 3 + 1, '\0');
-  const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()),
-                                   reinterpret_cast<const unsigned char*>(text.data()),
-                                   static_cast<int>(text.size()));
-  if (size < 0) {
-    return std::nullopt;
-  }
-  const std::size_t padding = text.ends_with("==") ? 2 : text.ends_with('=') ? 1 : 0;
-  bytes.resize(static_cast<std::size_t>(size) - padding);
-  return bytes;
+  return Base64Decode(text, Base64Form::kStandard).transform([](const auto& bytes) {
+    return std::string(reinterpret_cast<const char*>(bytes.data()), bytes.size());
+  });
 }
 
 // Returns null if the member is absent, which stands for zero or empty.
@@ -77,29 +64,29 @@ std::int64_t RevisionOf(const Json& response) {
   return header == nullptr ? 0 : Number(*header, "revision");
 }
 
-template <class Take>
-void ForEach(const Json& object, const char* name, const Take& take) {
+template <class Visit>
+void ForEach(const Json& object, const char* name, const Visit& visit) {
   const Json* const list = Member(object, name);
   if (list != nullptr && list->IsArray()) {
-    for (const Json& one : list->GetArray()) {
-      take(one);
+    for (const Json& item : list->GetArray()) {
+      visit(item);
     }
   }
 }
 
-// Parses an answer of etcd and passes it to `read`, which returns false if the answer is damaged.
-template <class Answer, class Read>
-Result<Answer> Parse(std::string_view json, const Read& read) {
+// Parses an etcd response and passes it to `read`, which returns false if the response is malformed.
+template <class Response, class Read>
+Result<Response> Parse(std::string_view json, const Read& read) {
   rapidjson::Document document;
   document.Parse(json.data(), json.size());
-  Answer response{};
+  Response response{};
   if (document.HasParseError() || !document.IsObject() || !read(document, response)) {
-    return Error(StatusCode::kCorruption, "the server's answer is not the JSON of an etcd");
+    return Error(StatusCode::kCorruption, "the server's response is not etcd's JSON");
   }
   return response;
 }
 
-bool TakeRecord(const Json& from, EtcdRecord& to) {
+bool ReadRecord(const Json& from, EtcdRecord& to) {
   auto key = FromBase64(Text(from, "key"));
   auto value = FromBase64(Text(from, "value"));
   if (!key || !value) {
@@ -112,11 +99,11 @@ bool TakeRecord(const Json& from, EtcdRecord& to) {
   return true;
 }
 
-bool TakeRecords(const Json& response, std::vector<EtcdRecord>& to) {
-  bool good = true;
+bool ReadRecords(const Json& response, std::vector<EtcdRecord>& to) {
+  bool ok = true;
   ForEach(response, "kvs",
-          [&](const Json& one) { good = TakeRecord(one, to.emplace_back()) && good; });
-  return good;
+          [&](const Json& item) { ok = ReadRecord(item, to.emplace_back()) && ok; });
+  return ok;
 }
 
 void WriteKeys(JsonWriter& json, const EtcdKeys& keys) {
@@ -175,7 +162,7 @@ std::string RangeJson(const EtcdRead& read) {
 Result<EtcdRecords> ParseRange(std::string_view json) {
   return Parse<EtcdRecords>(json, [](const Json& response, EtcdRecords& to) {
     to.revision = RevisionOf(response);
-    return to.revision != 0 && TakeRecords(response, to.records);
+    return to.revision != 0 && ReadRecords(response, to.records);
   });
 }
 
@@ -214,18 +201,18 @@ std::string TransactionJson(std::span<const EtcdCondition> conditions,
 Result<EtcdTransaction> ParseTransaction(std::string_view json) {
   return Parse<EtcdTransaction>(json, [](const Json& response, EtcdTransaction& to) {
     to.commit = {.done = Flag(response, "succeeded"), .revision = RevisionOf(response)};
-    bool good = to.commit.revision != 0;
+    bool ok = to.commit.revision != 0;
     if (!to.commit.done) {
-      ForEach(response, "responses", [&](const Json& one) {
+      ForEach(response, "responses", [&](const Json& item) {
         std::vector<EtcdRecord> records;
-        const Json* const range = Member(one, "response_range");
-        good = range != nullptr && TakeRecords(*range, records) && good;
+        const Json* const range = Member(item, "response_range");
+        ok = range != nullptr && ReadRecords(*range, records) && ok;
         if (!records.empty()) {
           to.mark = std::move(records.front());
         }
       });
     }
-    return good;
+    return ok;
   });
 }
 
@@ -266,14 +253,14 @@ Result<EtcdWatchLine> ParseWatchLine(std::string_view json) {
     to.revision = RevisionOf(*result);
     to.created = Flag(*result, "created");
     to.is_behind = Number(*result, "compact_revision") != 0;
-    bool good = to.is_behind || !Flag(*result, "canceled");
-    ForEach(*result, "events", [&](const Json& one) {
+    bool ok = to.is_behind || !Flag(*result, "canceled");
+    ForEach(*result, "events", [&](const Json& item) {
       EtcdEvent& event = to.events.emplace_back();
-      const Json* const record = Member(one, "kv");
-      event.deleted = Text(one, "type") == "DELETE";
-      good = record != nullptr && TakeRecord(*record, event.record) && good;
+      const Json* const record = Member(item, "kv");
+      event.deleted = Text(item, "type") == "DELETE";
+      ok = record != nullptr && ReadRecord(*record, event.record) && ok;
     });
-    return good;
+    return ok;
   });
 }
 

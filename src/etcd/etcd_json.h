@@ -1,4 +1,4 @@
-// Requests and answers of etcd's JSON gateway: bytes are base64, 64-bit numbers are strings, and
+// Encodes requests and parses responses for etcd's JSON gateway. Bytes are base64, 64-bit numbers are strings, and
 // zero or empty members are omitted.
 //
 // Threads: pure functions.
@@ -18,11 +18,11 @@
 namespace lockstep {
 
 [[nodiscard]] std::string RangeJson(const EtcdRead& read);
-// kCorruption, here and below: the text is not such an answer.
+// All Parse functions return kCorruption if the text is not the expected response.
 [[nodiscard]] Result<EtcdRecords> ParseRange(std::string_view json);
 
-// The key that a successful transaction writes too, under `lease`. A failed transaction reads it
-// instead.
+// A marker key that a successful transaction also writes, under `lease`. A failed transaction reads
+// the key instead.
 struct EtcdMark {
   std::string key;
   std::string value;
