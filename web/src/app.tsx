@@ -1,20 +1,20 @@
 import { useEffect, useState } from "preact/hooks";
-import { account } from "./account.ts";
-import { BookPanel } from "./book_panel.tsx";
-import { useChanges } from "./changes.ts";
-import { ChartPanel } from "./chart_panel.tsx";
-import { show } from "./decimal.ts";
-import { AppearanceButtons, Brand } from "./head.tsx";
-import { KeysWindow } from "./keys_window.tsx";
-import { LoginWindow } from "./login_window.tsx";
-import { market } from "./market.ts";
-import { clock } from "./order_cells.tsx";
-import { OrdersPanel } from "./orders_panel.tsx";
-import { PositionsPanel } from "./positions_panel.tsx";
-import { ticket } from "./ticket.ts";
-import { TicketPanel } from "./ticket_panel.tsx";
-import { HelpWindow } from "./windows.tsx";
-import { say } from "./words.ts";
+import { account } from "./account/account.ts";
+import { KeysWindow } from "./account/api_keys_dialog.tsx";
+import { LoginWindow } from "./account/login_dialog.tsx";
+import { useChanges } from "./common/changes.ts";
+import { show } from "./common/decimal.ts";
+import { HelpWindow } from "./common/dialogs.tsx";
+import { AppearanceButtons, Brand } from "./common/header.tsx";
+import { say } from "./common/i18n.ts";
+import { market } from "./market/market.ts";
+import { BookPanel } from "./panels/book_panel.tsx";
+import { ChartPanel } from "./panels/chart_panel.tsx";
+import { clock } from "./panels/order_cells.tsx";
+import { OrdersPanel } from "./panels/orders_panel.tsx";
+import { PositionsPanel } from "./panels/positions_panel.tsx";
+import { ticket } from "./ticket/ticket.ts";
+import { TicketPanel } from "./ticket/ticket_panel.tsx";
 
 type Window_ = "login" | "keys" | "help" | null;
 

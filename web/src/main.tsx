@@ -1,9 +1,9 @@
 import { render } from "preact";
-import { account } from "./account.ts";
+import { account } from "./account/account.ts";
+import { contracts } from "./account/futures.ts";
 import { App } from "./app.tsx";
-import { contracts } from "./contracts.ts";
-import { market } from "./market.ts";
-import { startSettings } from "./settings.ts";
+import { startSettings } from "./common/settings.ts";
+import { market } from "./market/market.ts";
 
 startSettings();
 market.start(new URLSearchParams(location.search).get("symbol"));

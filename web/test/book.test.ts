@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Book, grouped, take } from "../src/book.ts";
-import { parse, write } from "../src/decimal.ts";
+import { parse, write } from "../src/common/decimal.ts";
+import { Book, grouped, take } from "../src/market/book.ts";
 
 const text = (levels: readonly { price: bigint; amount: bigint }[]) =>
   levels.map(({ price, amount }) => `${write(price)}x${write(amount)}`).join(" ");

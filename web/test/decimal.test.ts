@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decimalsOf, parse, readTyped, roundDown, show, write } from "../src/decimal.ts";
+import { decimalsOf, parse, readTyped, roundDown, show, write } from "../src/common/decimal.ts";
 
 test("a number goes from text to text without a change", () => {
   for (const text of ["0.000016", "60001.2", "0.00000001", "9000000000", "1"]) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { instrumentOf } from "../src/instrument.ts";
+import { instrumentOf } from "../src/market/instrument.ts";
 
 const info = {
   symbol: "BTCUSDT",

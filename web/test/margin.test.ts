@@ -1,8 +1,8 @@
 // The figures are those of the worked examples of perpetual futures, which the engine's tests also meet.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parse, write } from "../src/decimal.ts";
-import { effectOf, liquidationPrice, type Position } from "../src/margin.ts";
+import { effectOf, liquidationPrice, type Position } from "../src/account/margin.ts";
+import { parse, write } from "../src/common/decimal.ts";
 
 const tiers = [
   { floor: 0n, rate: parse("0.004"), deduction: 0n, leverage: 125 },

@@ -1,6 +1,6 @@
-import { useChanges } from "../changes.ts";
-import { bytes, roomNow, rulesNow } from "./rules.ts";
-import { type OpsWord, tell } from "./words.ts";
+import { useChanges } from "../common/changes.ts";
+import { bytes, roomNow, rulesNow } from "./alerts.ts";
+import { type OpsWord, tell } from "./i18n.ts";
 
 const SHOWN_ROOMS = 5;
 

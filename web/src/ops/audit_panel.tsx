@@ -1,6 +1,6 @@
-import { useChanges } from "../changes.ts";
+import { useChanges } from "../common/changes.ts";
+import { tell } from "./i18n.ts";
 import { type AuditLine, operator } from "./operator.ts";
-import { tell } from "./words.ts";
 
 export function AuditPanel() {
   useChanges("operator");

@@ -1,6 +1,6 @@
 // Which cluster trades which market, and the moves between them, as the Coordinator that serves this page says. Each
 // question waits there until there is something new.
-import { change } from "../changes.ts";
+import { change } from "../common/changes.ts";
 import { type Act, acts, operator } from "./operator.ts";
 
 interface Member {

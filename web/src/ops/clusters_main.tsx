@@ -1,5 +1,5 @@
 import { render } from "preact";
-import { startSettings } from "../settings.ts";
+import { startSettings } from "../common/settings.ts";
 import { clusters } from "./clusters.ts";
 import { ClustersPage } from "./clusters_page.tsx";
 import { operator } from "./operator.ts";

@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
-import { useChanges } from "../changes.ts";
+import { useChanges } from "../common/changes.ts";
 import { AuditPanel } from "./audit_panel.tsx";
 import { clusters, type Move } from "./clusters.ts";
-import { OperatorsHead } from "./head.tsx";
+import { ActWindow, OperatorWindow } from "./dialogs.tsx";
+import { OperatorsHead } from "./header.tsx";
+import { type OpsWord, tell } from "./i18n.ts";
 import { type Act, acts, operator } from "./operator.ts";
-import { ActWindow, OperatorWindow } from "./windows.tsx";
-import { type OpsWord, tell } from "./words.ts";
 
 type OnAct = (act: Act | null) => void;
 

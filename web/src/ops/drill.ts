@@ -1,10 +1,10 @@
 // The drill of a --dev cluster: the leader is killed while this page places one small order after the other. It shows
 // how long no order was answered, and compares what was acknowledged with what the exchange has recorded.
-import { account } from "../account.ts";
-import { change } from "../changes.ts";
-import { divide, parse, roundDown, write } from "../decimal.ts";
-import { market } from "../market.ts";
-import { freshId, type Key, signerOf, visitorKey } from "../sign.ts";
+import { account } from "../account/account.ts";
+import { change } from "../common/changes.ts";
+import { divide, parse, roundDown, write } from "../common/decimal.ts";
+import { freshId, type Key, signerOf, visitorKey } from "../common/sign.ts";
+import { market } from "../market/market.ts";
 import { nodes } from "./nodes.ts";
 import { acts, operator } from "./operator.ts";
 import { sendSigned } from "./signed_request.ts";

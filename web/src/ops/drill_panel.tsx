@@ -1,10 +1,10 @@
 import { useEffect } from "preact/hooks";
-import { useChanges } from "../changes.ts";
+import { useChanges } from "../common/changes.ts";
 import { drill, type Outcome } from "./drill.ts";
+import { tell } from "./i18n.ts";
 import { nodes } from "./nodes.ts";
 import { operator } from "./operator.ts";
 import { type Pen, Plot } from "./plot.tsx";
-import { tell } from "./words.ts";
 
 /** Changes of the leader; in a --dev cluster also the button that causes one. */
 export function DrillPanel({ onLogin }: { onLogin: () => void }) {

@@ -1,7 +1,7 @@
 import { render } from "preact";
-import { market } from "../market.ts";
-import { startSettings } from "../settings.ts";
-import { measures } from "./measures.ts";
+import { startSettings } from "../common/settings.ts";
+import { market } from "../market/market.ts";
+import { measures } from "./metrics.ts";
 import { nodes } from "./nodes.ts";
 import { operator } from "./operator.ts";
 import { OperationsPage } from "./page.tsx";

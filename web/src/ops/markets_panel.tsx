@@ -1,7 +1,7 @@
-import { useChanges } from "../changes.ts";
+import { useChanges } from "../common/changes.ts";
 import { AuditPanel } from "./audit_panel.tsx";
+import { type OpsWord, tell } from "./i18n.ts";
 import { type Act, acts, operator } from "./operator.ts";
-import { type OpsWord, tell } from "./words.ts";
 
 export function MarketsPanel({ onAct }: { onAct: (act: Act) => void }) {
   useChanges("operator");

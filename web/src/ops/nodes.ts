@@ -1,5 +1,5 @@
 // The nodes of the page's cluster, each asked twice a second. A lone exchange is a cluster of one.
-import { change } from "../changes.ts";
+import { change } from "../common/changes.ts";
 
 export interface Status {
   member: number;

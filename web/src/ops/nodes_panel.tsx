@@ -1,9 +1,9 @@
-import { useChanges } from "../changes.ts";
+import { useChanges } from "../common/changes.ts";
+import { bytes } from "./alerts.ts";
+import { tell } from "./i18n.ts";
 import { type ClusterNode, nodes } from "./nodes.ts";
 import { type Act, acts, operator } from "./operator.ts";
 import { type Pen, Plot } from "./plot.tsx";
-import { bytes } from "./rules.ts";
-import { tell } from "./words.ts";
 
 const NEAR = 65_536; // bytes of the log between two answers of nodes that are in step
 

@@ -1,7 +1,7 @@
 // What operators do. Each act is a request of docs/admin.md or docs/operations.md, signed in the browser with the
 // operator's key, as `lockstep admin` and `lockstep cluster` do. The exchange writes it to its audit log first.
-import { change } from "../changes.ts";
-import { type Key, type Parameters, signerOf } from "../sign.ts";
+import { change } from "../common/changes.ts";
+import { type Key, type Parameters, signerOf } from "../common/sign.ts";
 import { nodes } from "./nodes.ts";
 import { type Identity, type Reply, sendSigned } from "./signed_request.ts";
 

@@ -1,17 +1,17 @@
 import { useState } from "preact/hooks";
-import { useChanges } from "../changes.ts";
+import { useChanges } from "../common/changes.ts";
+import { bytes } from "./alerts.ts";
 import { AlertsPanel } from "./alerts_panel.tsx";
+import { ActWindow, OperatorWindow } from "./dialogs.tsx";
 import { DrillPanel } from "./drill_panel.tsx";
-import { OperatorsHead } from "./head.tsx";
+import { OperatorsHead } from "./header.tsx";
+import { type OpsWord, tell } from "./i18n.ts";
 import { MarketsPanel } from "./markets_panel.tsx";
-import { KEPT, measures, total } from "./measures.ts";
+import { KEPT, measures, total } from "./metrics.ts";
 import { nodes } from "./nodes.ts";
 import { NodesPanel } from "./nodes_panel.tsx";
 import { type Act, operator } from "./operator.ts";
 import { drawLine, Plot } from "./plot.tsx";
-import { bytes } from "./rules.ts";
-import { ActWindow, OperatorWindow } from "./windows.tsx";
-import { type OpsWord, tell } from "./words.ts";
 
 export function OperationsPage() {
   useChanges("settings");

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from "preact/hooks";
-import { type Topic, watch } from "../changes.ts";
+import { type Topic, watch } from "../common/changes.ts";
 
 export interface Pen {
   context: CanvasRenderingContext2D;

@@ -1,5 +1,5 @@
 // A signed request to one node, as api.md describes it: the signature covers the text of the query.
-import type { Parameters } from "../sign.ts";
+import type { Parameters } from "../common/sign.ts";
 import type { ClusterNode } from "./nodes.ts";
 
 export interface Identity {

@@ -1,0 +1,39 @@
+import { say } from "./i18n.ts";
+import { choose, settings } from "./settings.ts";
+
+/** Logo and name, at the top of each page. */
+export function Brand() {
+  return (
+    <div class="brand">
+      <svg width="21" height="15" viewBox="0 0 21 15" aria-hidden="true">
+        <path d="M3 6h4L4 15H0zM10 3h4L10 15H6zM17 0h4l-5 15h-4z" />
+      </svg>
+      <span>Lockstep</span>
+    </div>
+  );
+}
+
+/** The buttons for language and colours. */
+export function AppearanceButtons() {
+  const { language, theme } = settings;
+  return (
+    <>
+      <button
+        type="button"
+        id="language"
+        lang={language === "en" ? "zh-CN" : "en"}
+        onClick={() => choose(language === "en" ? "zh" : "en", theme)}
+      >
+        {language === "en" ? "中文" : "EN"}
+      </button>
+      <button
+        type="button"
+        id="theme"
+        aria-label={say("theme")}
+        onClick={() => choose(language, theme === "dark" ? "light" : "dark")}
+      >
+        ◐
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,119 @@
+import { useEffect, useRef, useState } from "preact/hooks";
+import { useChanges, watch } from "../common/changes.ts";
+import { type Decimal, show, write } from "../common/decimal.ts";
+import { say } from "../common/i18n.ts";
+import { market } from "../market/market.ts";
+import { ticket } from "../ticket/ticket.ts";
+import { Ladder } from "./ladder.ts";
+
+const ROW = 20;
+const PHONE = "(max-width: 760px)";
+const PHONE_LEVELS = 5;
+
+export function BookPanel() {
+  useChanges("market", "settings");
+  const panel = useRef<HTMLElement>(null);
+  const asks = useRef<HTMLDivElement>(null);
+  const bids = useRef<HTMLDivElement>(null);
+  const trades = useRef<HTMLDivElement>(null);
+  const { instrument } = market;
+  const tick = instrument?.tick ?? 1n;
+  const [factor, setFactor] = useState(1n);
+  const step = useRef<Decimal>(tick);
+  step.current = tick * factor;
+  const ladder = useRef<Ladder | null>(null);
+
+  useEffect(() => {
+    if (!panel.current || !asks.current || !bids.current || !trades.current) {
+      return;
+    }
+    const made = new Ladder(
+      { asks: asks.current, bids: bids.current, trades: trades.current },
+      (price, sum) => {
+        if (ticket.form.kind === "limit") {
+          ticket.setPrice(price);
+        }
+        if (sum !== null) {
+          ticket.setAmount(sum);
+        }
+      },
+    );
+    ladder.current = made;
+    const fit = () => {
+      const height = panel.current?.clientHeight ?? 0;
+      const isPhone = matchMedia(PHONE).matches;
+      const rows = Math.max(0, Math.floor((height - 36 - 26 - 48 - 34) / ROW));
+      const tradeRows = isPhone ? 0 : Math.max(4, Math.floor(rows / 5));
+      made.fit(isPhone ? PHONE_LEVELS : Math.max(3, Math.floor((rows - tradeRows) / 2)), tradeRows);
+      made.drawBook(step.current);
+      made.drawTrades();
+    };
+    const observer = new ResizeObserver(fit);
+    observer.observe(panel.current);
+    const ends = [
+      watch(["book", "account"], () => made.drawBook(step.current)),
+      watch(["trades", "account"], () => made.drawTrades()),
+    ];
+    return () => {
+      observer.disconnect();
+      for (const end of ends) {
+        end();
+      }
+    };
+  }, []);
+  useEffect(() => ladder.current?.drawBook(step.current), [factor, instrument]);
+
+  return (
+    <section id="book" ref={panel} aria-label={say("orderBook")}>
+      <div class="tabs">
+        <h2>{say("orderBook")}</h2>
+        <span class="grow" />
+        <label>
+          {say("step")}{" "}
+          <select value={String(factor)} onChange={(event) => setFactor(BigInt(event.currentTarget.value))}>
+            {[1n, 10n, 100n, 1_000n, 10_000n].map((one) => (
+              <option key={String(one)} value={String(one)}>
+                {write(tick * one)}
+              </option>
+            ))}
+          </select>
+        </label>
+      </div>
+      <div class="row heads">
+        <span />
+        <span>{say("price")}</span>
+        <span>{instrument?.base}</span>
+        <span>{say("sum")}</span>
+      </div>
+      <div class="asks live" ref={asks} />
+      <Middle />
+      <div class="bids live" ref={bids} />
+      <div class="row heads trades-heads">
+        <span />
+        <span>{say("trades")}</span>
+        <span>{instrument?.base}</span>
+        <span>{say("time")}</span>
+      </div>
+      <div class="trades live" ref={trades} />
+    </section>
+  );
+}
+
+function Middle() {
+  useChanges("book", "trades", "ticker");
+  const { instrument, book, trades, ticker } = market;
+  const last = trades[0]?.price ?? ticker?.last;
+  const isUp = trades[0]?.up ?? true;
+  const [bid, ask] = [book.bids[0], book.asks[0]];
+  const decimals = instrument?.priceDecimals ?? 2;
+  return (
+    <div class="middle live">
+      <b class={isUp ? "buy" : "sell"}>{last ? `${isUp ? "▲" : "▼"} ${show(last, decimals)}` : "–"}</b>
+      {bid && ask && (
+        <span class="soft">
+          {say("spread")} {show(ask.price - bid.price, decimals)}
+        </span>
+      )}
+    </div>
+  );
+}
