@@ -1,0 +1,263 @@
+#include "history/row_writer.h"
+
+#include <string>
+#include <utility>
+
+#include "base/time_units.h"
+#include "history/folds/report_fields.h"
+#include "history/store/history_records.h"
+#include "history/store/keys.h"
+#include "lockstep_sbe/BatchEnd.h"
+#include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingUpdate.h"
+#include "lockstep_sbe/MarkPrice.h"
+#include "lockstep_sbe/MoveReport.h"
+#include "lockstep_sbe/OrderListReport.h"
+#include "lockstep_sbe/SymbolPart.h"
+#include "lockstep_sbe/Trade.h"
+#include "lockstep_sbe/TransferReport.h"
+#include "protocol/entry.h"
+#include "protocol/symbol_parts.h"
+
+namespace lockstep {
+namespace {
+
+// How long rows wait for further ones: 50 ms. While so many events arrive that a file of rows can
+// be filled, the rows wait for that, but at most a few seconds.
+constexpr std::int64_t kLongestPendingNs = 50 * kNsPerMs;
+constexpr std::int64_t kLongestGatheringNs = 3'000 * kNsPerMs;
+
+// Each report has all of the transfer, so the last one replaces the row.
+void PutTransfer(std::span<const std::byte> event, RowBatch& rows) {
+  auto report = Decode<sbe::TransferReport>(event);
+  std::string value;
+  EncodeTransfer({.number = report.number(),
+                  .asset = AssetId(report.asset()),
+                  .amount = report.amount(),
+                  .time_ns = report.sentTimeNs(),
+                  .state = report.state()},
+                 value);
+  rows.Put(HistoryKey::OfTransfersTo(AccountId(report.header().account()),
+                                     report.getClusterAsStringView())
+               .Put64(report.number()),
+           value);
+}
+
+// The report that the list has ended replaces the row.
+void PutOrderList(std::span<const std::byte> event, RowBatch& rows) {
+  auto report = Decode<sbe::OrderListReport>(event);
+  const StoredOrderList list = OrderListOf(report);
+  std::string value;
+  EncodeOrderList(list, value);
+  rows.Put(
+      HistoryKey::Prefix(HistoryTable::kOrderLists, list.account, list.symbol).Put64(list.list_id),
+      value);
+  if (!list.client_id.empty()) {
+    EncodeClientId({.order_id = OrderId(list.list_id), .time_ns = list.updated_ns}, value);
+    rows.Put(HistoryKey::OfListClientId(list.account, list.symbol, list.client_id), value);
+  }
+}
+
+HistoryKey PositionKey() { return HistoryKey::OfMeta("position"); }
+
+}  // namespace
+
+RowWriter::RowWriter(HistoryStore& store, std::size_t rows_per_file, std::int64_t keep_seconds,
+                     const WarningHandler& warn)
+    : store_(store),
+      rows_per_file_(rows_per_file),
+      warn_(warn),
+      orders_(open_),
+      trades_(store),
+      contracts_(store),
+      retention_(store, keep_seconds),
+      arriving_(store, open_, trades_),
+      leaving_(store, open_) {}
+
+Status RowWriter::Load() {
+  const auto position = ReadPosition();
+  if (!position) {
+    return position.error();
+  }
+  folded_position_ = *position;
+  stored_position_ = *position;
+  Status loaded = completeness_.Load(store_);
+  loaded = loaded.ok() ? open_.Load(store_) : loaded;
+  loaded = loaded.ok() ? arriving_.Load() : loaded;
+  return loaded.ok() ? leaving_.Load() : loaded;
+}
+
+Result<std::int64_t> RowWriter::ReadPosition() const {
+  std::string value;
+  const auto found = store_.Get(PositionKey(), value);
+  if (!found) {
+    return std::unexpected(found.error());
+  }
+  std::uint64_t position = 0;
+  if (*found) {
+    if (Status status = DecodeNumber(value, position); !status.ok()) {
+      return std::unexpected(status);
+    }
+  }
+  return static_cast<std::int64_t>(position);
+}
+
+Status RowWriter::GoBackTo(std::int64_t position) {
+  OpenOrderIndex open;
+  if (Status loaded = open.Load(store_); !loaded.ok()) {
+    return loaded;
+  }
+  open_ = std::move(open);
+  in_entry_ = false;
+  rows_.Clear();
+  folded_rows_ = 0;
+  batch_finished_ = false;
+  is_open_ahead_ = false;
+  folded_position_ = position;
+  stored_position_ = position;
+  return Status::Ok();
+}
+
+Status RowWriter::OnEvent(std::span<const std::byte> event) {
+  switch (ReadMessageHeader(event).template_id) {
+    case sbe::BatchEnd::sbeTemplateId():
+      OnBatchEnd(event);
+      return Status::Ok();
+    case sbe::ExecutionReport::sbeTemplateId():
+      in_entry_ = true;
+      orders_.Apply(event, rows_);
+      contracts_.OnReport(event, rows_);
+      return Status::Ok();
+    case sbe::HoldingUpdate::sbeTemplateId():
+      in_entry_ = true;
+      contracts_.OnPositionUpdate(event, rows_);
+      return Status::Ok();
+    case sbe::MarkPrice::sbeTemplateId():
+      in_entry_ = true;
+      return contracts_.OnMarkPrice(event, rows_);
+    case sbe::Trade::sbeTemplateId():
+      in_entry_ = true;
+      return trades_.Apply(event, rows_);
+    case sbe::TransferReport::sbeTemplateId():
+      in_entry_ = true;
+      PutTransfer(event, rows_);
+      return Status::Ok();
+    case sbe::OrderListReport::sbeTemplateId():
+      in_entry_ = true;
+      PutOrderList(event, rows_);
+      return Status::Ok();
+    case sbe::SymbolPart::sbeTemplateId(): {
+      auto part = Decode<sbe::SymbolPart>(event);
+      in_entry_ = true;
+      Status taken = arriving_.Take(
+          SymbolId(part.header().symbol()),
+          PartAs<MovedHistory>(std::as_bytes(std::span(part.part(), kSymbolPartBytes))), rows_);
+      if (taken.code() != StatusCode::kCorruption) {
+        return taken;
+      }
+      warn_(taken.message());  // it would be the same again
+      return Status::Ok();
+    }
+    case sbe::MoveReport::sbeTemplateId():
+      return OnMoveReport(event);
+    default:
+      // A definition in an image. If a damaged snapshot was replaced by an older one, a second
+      // image follows the first, and it counts.
+      image_position_ = Decode<sbe::Trade>(event).header().position();
+      return Status::Ok();
+  }
+}
+
+// Answers to queries report the same again, which changes nothing.
+Status RowWriter::OnMoveReport(std::span<const std::byte> event) {
+  auto report = Decode<sbe::MoveReport>(event);
+  const SymbolId symbol(report.symbol());
+  switch (report.role()) {
+    case sbe::SymbolRole::OPEN:
+      if (arriving_.Open(symbol, rows_)) {
+        is_open_ahead_ = true;
+        if (on_arrival_) {
+          on_arrival_(symbol);
+        }
+      }
+      return leaving_.End(symbol, rows_);
+    case sbe::SymbolRole::LEAVING:
+    case sbe::SymbolRole::FROZEN:
+      leaving_.Begin(symbol, report.header().position(), rows_);
+      return Status::Ok();
+    case sbe::SymbolRole::AWAY:
+      is_open_ahead_ = arriving_.Leave(symbol, rows_) || is_open_ahead_;
+      return leaving_.End(symbol, rows_);
+    default:
+      return Status::Ok();
+  }
+}
+
+void RowWriter::OnBatchEnd(std::span<const std::byte> event) {
+  in_entry_ = false;
+  // A symbol that comes from another cluster is defined within an entry, not by a snapshot.
+  auto batch = Decode<sbe::BatchEnd>(event);
+  const bool is_snapshot = image_position_ != batch.position() || batch.commandCount() == 0;
+  if (image_position_ > folded_position_ && is_snapshot) {
+    NoteGap();
+  }
+  image_position_ = 0;
+  if (!HasPending()) {
+    pending_since_ns_ = clock_.MonotonicNs();
+  }
+  folded_position_ = batch.position();
+  folded_ns_ = batch.timestampNs();
+  commands_ += batch.commandCount();
+}
+
+void RowWriter::NoteGap() {
+  warn_("everything after position " + std::to_string(folded_position_) + " up to " +
+        std::to_string(image_position_) + " is missing: the log begins later than history ends");
+  completeness_.AddGap({.after = folded_position_, .up_to = image_position_}, rows_);
+}
+
+bool RowWriter::HasWaitedEnough() const {
+  const std::int64_t waited_ns = clock_.MonotonicNs() - pending_since_ns_;
+  const bool is_flood = static_cast<std::int64_t>(rows_.size()) * kLongestGatheringNs >=
+                        static_cast<std::int64_t>(rows_per_file_) * waited_ns;
+  return waited_ns >= kLongestGatheringNs || (waited_ns >= kLongestPendingNs && !is_flood);
+}
+
+void RowWriter::Fold() {
+  is_open_ahead_ = is_open_ahead_ || orders_.changed() != 0;
+  orders_.Finish(rows_);
+  trades_.Finish(rows_);
+  folded_rows_ = rows_.size();
+}
+
+void RowWriter::FinishBatch() {
+  Fold();
+  std::string value;
+  EncodeNumber(static_cast<std::uint64_t>(folded_position_), value);
+  rows_.Put(PositionKey(), value);
+  completeness_.Mark(rows_);
+  rows_.Sort();
+  if (leaving_.ListChanges(folded_position_, rows_)) {
+    rows_.Sort();
+  }
+  batch_finished_ = true;
+}
+
+Status RowWriter::WritePending() {
+  if (!batch_finished_) {
+    FinishBatch();
+  }
+  const bool as_file = rows_.size() >= rows_per_file_ / 2;
+  if (Status written = as_file ? store_.WriteFile(rows_) : store_.Write(rows_); !written.ok()) {
+    return written;
+  }
+  rows_stored_ += rows_.size();
+  rows_.Clear();
+  folded_rows_ = 0;
+  batch_finished_ = false;
+  is_open_ahead_ = false;
+  stored_position_ = folded_position_;
+  return retention_.Advance(folded_ns_, open_);
+}
+
+}  // namespace lockstep

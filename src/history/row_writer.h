@@ -1,0 +1,118 @@
+// Turns events into rows and writes them to the store in batches. A batch holds whole log entries
+// and the log position of the last one. HistoryWriter decides when to write.
+//
+// If a write fails, the batch stays as it is and WritePending can be called again.
+//
+// Threads: Load and OnArrival run before the history thread starts. stored_position, commands,
+// rows_stored and first_gap run on any thread, all other methods on the history thread.
+#pragma once
+
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <span>
+#include <string_view>
+#include <utility>
+
+#include "base/clock.h"
+#include "base/status.h"
+#include "history/api/history.h"
+#include "history/completeness.h"
+#include "history/folds/contract_fold.h"
+#include "history/folds/order_fold.h"
+#include "history/folds/trade_fold.h"
+#include "history/store/open_order_index.h"
+#include "history/store/retention.h"
+#include "history/store/row_batch.h"
+#include "history/store/store.h"
+#include "history/symbol_export.h"
+#include "history/symbol_import.h"
+
+namespace lockstep {
+
+class RowWriter {
+ public:
+  using WarningHandler = std::function<void(std::string_view)>;
+  // Runs on the history thread when a symbol that migrated from another cluster opens here.
+  using ArrivalHandler = std::function<void(SymbolId)>;
+
+  // `store` and `warn` must outlive the writer. Call Load first.
+  RowWriter(HistoryStore& store, std::size_t rows_per_file, std::int64_t keep_seconds,
+            const WarningHandler& warn);
+  RowWriter(const RowWriter&) = delete;
+  RowWriter& operator=(const RowWriter&) = delete;
+
+  // Reads the stored log position and the open orders.
+  [[nodiscard]] Status Load();
+  void OnArrival(ArrivalHandler handler) { on_arrival_ = std::move(handler); }
+
+  [[nodiscard]] Status OnEvent(std::span<const std::byte> event);
+  // Turns the collected orders and trades into rows.
+  void Fold();
+  [[nodiscard]] Status WritePending();
+
+  // Reads the log position from the store. After a disk failure it may be below stored_position().
+  [[nodiscard]] Result<std::int64_t> ReadPosition() const;
+  // Drops the batch and reloads the open orders from a store that ends at `position`.
+  [[nodiscard]] Status GoBackTo(std::int64_t position);
+  // See SymbolExport::Next.
+  [[nodiscard]] Result<HistoryPage> ExportRows(SymbolId symbol, const RowsPlace& after) {
+    return leaving_.Next(symbol, after, stored_position_.load());
+  }
+
+  [[nodiscard]] bool HasPending() const { return folded_position_ > stored_position_.load(); }
+  [[nodiscard]] bool FillsFile() const { return rows_.size() >= rows_per_file_; }
+  [[nodiscard]] bool HasWaitedEnough() const;
+  [[nodiscard]] bool HasMigration() const { return leaving_.Any() || arriving_.Any(); }
+  [[nodiscard]] std::size_t UnfoldedRows() const {
+    return orders_.changed() + rows_.size() - folded_rows_;
+  }
+  [[nodiscard]] bool in_entry() const { return in_entry_; }
+  [[nodiscard]] bool batch_finished() const { return batch_finished_; }
+  [[nodiscard]] bool is_open_ahead() const { return is_open_ahead_; }
+  [[nodiscard]] const OpenOrderIndex& open_orders() const { return open_; }
+
+  [[nodiscard]] std::int64_t stored_position() const { return stored_position_.load(); }
+  // The number of commands in the entries that were turned into rows.
+  [[nodiscard]] std::uint64_t commands() const { return commands_.load(); }
+  [[nodiscard]] std::uint64_t rows_stored() const { return rows_stored_.load(); }
+  [[nodiscard]] std::optional<HistoryGap> first_gap() const { return completeness_.first_gap(); }
+
+ private:
+  [[nodiscard]] Status OnMoveReport(std::span<const std::byte> event);
+  void OnBatchEnd(std::span<const std::byte> event);
+  void NoteGap();
+  void FinishBatch();
+
+  HistoryStore& store_;
+  const std::size_t rows_per_file_;
+  const WarningHandler& warn_;
+  const SystemClock clock_;
+  Completeness completeness_;
+  OpenOrderIndex open_;
+  OrderFold orders_;
+  TradeFold trades_;
+  ContractFold contracts_;
+  Retention retention_;
+  SymbolImport arriving_;
+  SymbolExport leaving_;
+  ArrivalHandler on_arrival_;
+
+  std::atomic<std::int64_t> stored_position_{0};
+  std::atomic<std::uint64_t> rows_stored_{0};
+  std::atomic<std::uint64_t> commands_{0};
+
+  RowBatch rows_;
+  std::size_t folded_rows_ = 0;  // size of rows_ after the last Fold
+  bool batch_finished_ = false;  // the batch is complete, but the disk has not accepted it yet
+  bool is_open_ahead_ = false;   // open_ already includes rows_, which are not in the store yet
+  bool in_entry_ = false;
+  std::int64_t folded_position_ = 0;  // log position of the newest processed entry
+  std::int64_t folded_ns_ = 0;        // engine time of that entry
+  std::int64_t image_position_ = 0;   // log position of the loaded snapshot; 0: none
+  std::int64_t pending_since_ns_ = 0;
+};
+
+}  // namespace lockstep
