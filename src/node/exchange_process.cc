@@ -23,6 +23,7 @@
 #include "node/config/exchange_config.h"
 #include "node/config/host_port.h"
 #include "node/config/member_addresses.h"
+#include "node/recovery/node_heal.h"
 #include "node/services/exchange_dev.h"
 #include "node/services/node_keys.h"
 #include "sequencer/journal/journal_options.h"
@@ -149,7 +150,7 @@ std::uint16_t ExchangeProcess::NodeOf(const ExchangeConfig& config) {
 std::unique_ptr<Sequencer> ExchangeProcess::MakeSequencer(const JournalOptions& journal) {
   const auto gate = [this](std::int64_t position) { return history_->MakeDurable(position); };
   if (IsInCluster()) {
-    AeronOptions options = AeronOptionsOf(config_, log_clock_);
+    AeronOptions options = HealingAeronOptions(config_, log_clock_);
     options.snapshot_gate = gate;
     options.await_admission = [this](std::int64_t recorded) {
       return cluster_->AwaitAdmission(recorded);

@@ -19,7 +19,6 @@
 #include "base/time_units.h"
 #include "net/address.h"
 #include "node/config/settings_file.h"
-#include "node/recovery/node_heal.h"
 #include "sequencer/aeron/jvm/aeron_jars.h"
 
 namespace lockstep {
@@ -490,7 +489,6 @@ AeronOptions AeronOptionsOf(const ExchangeConfig& config, const Clock& clock) {
   options.java.jars = AeronJars();
   options.java.class_archive = AeronClassArchive();
   options.clock = &clock;
-  options.on_damaged_log = [config](const std::string& why) { HealByRestart(config, why, why); };
   return options;
 }
 

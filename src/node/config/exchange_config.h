@@ -121,8 +121,7 @@ struct ExchangeConfig {
 // kInvalidArgument: the text names the setting and the allowed values, or the most similar name.
 [[nodiscard]] Status ReadConfigFile(const std::string& path, ExchangeConfig& config);
 
-// The options of the member to which the settings belong. The only hook is the one for a damaged
-// log: the node then copies the log from the others (node_heal.h).
+// The Aeron options of the member that `config` describes. No hook is set.
 [[nodiscard]] AeronOptions AeronOptionsOf(const ExchangeConfig& config, const Clock& clock);
 
 }  // namespace lockstep

@@ -244,4 +244,10 @@ void HealByRestart(const ExchangeConfig& config, const std::string& why, const s
   RestartProcess();
 }
 
+AeronOptions HealingAeronOptions(const ExchangeConfig& config, const Clock& clock) {
+  AeronOptions options = AeronOptionsOf(config, clock);
+  options.on_damaged_log = [config](const std::string& why) { HealByRestart(config, why, why); };
+  return options;
+}
+
 }  // namespace lockstep

@@ -15,8 +15,10 @@
 
 #include <string>
 
+#include "base/clock.h"
 #include "base/status.h"
 #include "node/config/exchange_config.h"
+#include "sequencer/aeron/jvm/aeron_options.h"
 
 namespace lockstep {
 
@@ -32,6 +34,9 @@ namespace lockstep {
 // itself: `heal` is off, it is alone, or it has healed too often. The last reason is reported on
 // stderr. `seen`: the status of this node and the others, for the evidence.
 void HealByRestart(const ExchangeConfig& config, const std::string& why, const std::string& seen);
+
+// AeronOptionsOf, plus the hook that heals the node if its log is damaged.
+[[nodiscard]] AeronOptions HealingAeronOptions(const ExchangeConfig& config, const Clock& clock);
 
 // Whether SIGTERM or SIGINT is pending. The process blocks these signals and handles them later.
 [[nodiscard]] bool StopSignalWaits();
