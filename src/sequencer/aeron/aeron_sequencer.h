@@ -11,7 +11,6 @@
 // ends the process. After a restart the node joins the cluster again.
 #pragma once
 
-#include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
@@ -22,33 +21,24 @@
 #include <optional>
 #include <span>
 #include <string>
-#include <string_view>
 
 #include "base/leadership.h"
 #include "base/log_state.h"
 #include "base/os/posix_file.h"
 #include "base/status.h"
 #include "base/threads/waker.h"
-#include "sequencer/aeron/election/canvass_hold.h"
-#include "sequencer/aeron/election/election_pacer.h"
-#include "sequencer/aeron/election/listening_clock.h"
-#include "sequencer/aeron/fatal_entry.h"
-#include "sequencer/aeron/jvm/aeron_natives.h"
+#include "sequencer/aeron/aeron_consensus.h"
+#include "sequencer/aeron/aeron_service.h"
+#include "sequencer/aeron/aeron_snapshots.h"
+#include "sequencer/aeron/aeron_threads.h"
 #include "sequencer/aeron/jvm/aeron_options.h"
-#include "sequencer/aeron/lost_entries.h"
-#include "sequencer/aeron/recording/entry_packing.h"
 #include "sequencer/aeron/recording/log_guard.h"
-#include "sequencer/aeron/snapshot_schedule.h"
-#include "sequencer/aeron/socket_waiter.h"
-#include "sequencer/aeron/traffic_watch.h"
 #include "sequencer/sequencer.h"
 #include "sequencer/snapshot_counters.h"
-#include "sequencer/snapshot_keeper.h"
-#include "sequencer/snapshot_store.h"
 
 namespace lockstep {
 
-class AeronSequencer final : public Sequencer, private AeronHost {
+class AeronSequencer final : public Sequencer {
  public:
   // Called on the engine's thread when this node can no longer write to the log, because its
   // session was closed.
@@ -60,24 +50,24 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   AeronSequencer& operator=(const AeronSequencer&) = delete;
 
   // Wakes the thread that calls Commit. Call this before Recover.
-  void SetSequencerWaker(Waker& waker) { sequencer_waker_ = &waker; }
+  void SetSequencerWaker(Waker& waker) { threads_.SetSequencerWaker(waker); }
 
   // Returns when the newest snapshot is loaded and the node takes part in the cluster. The engine's
   // thread replays the log after the snapshot.
   [[nodiscard]] Status Recover(StateMachine& state) override;
   void SetEngineWaker(Waker& waker, const std::atomic<bool>& /*early*/) override {
-    engine_waker_ = &waker;
+    threads_.SetEngineWaker(waker);
   }
-  void SetEngineWork(const EngineWork& work) override { engine_work_ = work; }
+  void SetEngineWork(const EngineWork& work) override { threads_.SetEngineWork(work); }
   [[nodiscard]] bool RunsEngine() const override { return true; }
 
   // ---- sequencer thread ----
-  std::expected<std::int64_t, AppendError> Append(std::span<const std::byte> entry) override;
-  std::size_t Commit() override;
-  [[nodiscard]] bool HasWork() const override;
-  [[nodiscard]] std::int64_t MaxSleepNs() const override {
-    return StaysAwake() ? 0 : Idle(options_.idle_ns);
+  std::expected<std::int64_t, AppendError> Append(std::span<const std::byte> entry) override {
+    return consensus_.Append(entry);
   }
+  std::size_t Commit() override { return consensus_.Commit(); }
+  [[nodiscard]] bool HasWork() const override { return threads_.HasConsensusWork(); }
+  [[nodiscard]] std::int64_t MaxSleepNs() const override { return threads_.MaxConsensusSleepNs(); }
 
   // ---- engine thread ----
   std::size_t ApplyCommitted(StateMachine& /*state*/, std::size_t /*limit*/) override { return 0; }
@@ -89,23 +79,23 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   // Sets the form in which this node writes entries while it leads (entry_packing.h); 0 at the
   // start. Requires that the log follows rules above 0. The entry that activates them already has
   // the newest form.
-  void SetEntryForm(std::uint32_t form) { entry_form_.store(std::min(form, kNewestEntryForm)); }
+  void SetEntryForm(std::uint32_t form) { consensus_.SetEntryForm(form); }
   // Nothing: this node has not examined its files yet.
-  [[nodiscard]] std::optional<LogState> log_state() const;
+  [[nodiscard]] std::optional<LogState> log_state() const { return consensus_.log_state(); }
   // Valid once there is a log_state.
   [[nodiscard]] LogDoubt log_doubt() const { return guard_.doubt(); }
   // While its log is in doubt, this node votes only for members that reach the floor
   // (sequencer/members/recovery_rule.h). Call this in the hooks that let the node take part.
-  void SetVoteFloor(const LogState& floor) { vote_floor_ = floor; }
+  void SetVoteFloor(const LogState& floor) { consensus_.SetVoteFloor(floor); }
   // The longest round trip to another member; elections wait accordingly.
-  void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_.store(round_trip_ns); }
+  void SetRoundTrip(std::int64_t round_trip_ns) { consensus_.SetRoundTrip(round_trip_ns); }
   // Call this a few times a second: see LogGuard::Update. May wait for the disk.
   [[nodiscard]] Status UpdateLogMarker();
   // If this node leads, all nodes soon take a snapshot at the same position.
-  void RequestSnapshot() { snapshot_requested_.store(true); }
-  [[nodiscard]] const SnapshotCounters& snapshot_counters() const { return snapshot_counters_; }
+  void RequestSnapshot() { consensus_.RequestSnapshot(); }
+  [[nodiscard]] const SnapshotCounters& snapshot_counters() const { return snapshots_.counters(); }
   // The position of the second newest snapshot; 0: there are fewer than two.
-  [[nodiscard]] std::int64_t older_snapshot_position() const { return older_snapshot_.load(); }
+  [[nodiscard]] std::int64_t older_snapshot_position() const { return snapshots_.older_position(); }
   // Removes this node's log before `position`, which must not be after older_snapshot_position().
   // kUnavailable: the log is being copied; try again later.
   [[nodiscard]] Status PurgeLog(std::int64_t position);
@@ -127,18 +117,18 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   // Returns that position. Waits for the disk. kUnavailable: try again later.
   [[nodiscard]] Result<std::int64_t> CopyTo(const std::string& directory,
                                             const HistoryBeside& history);
-  [[nodiscard]] Role role() const override { return role_.load(std::memory_order_acquire); }
-  [[nodiscard]] std::int64_t term() const override { return term_.load(); }
+  [[nodiscard]] Role role() const override { return consensus_.role(); }
+  [[nodiscard]] std::int64_t term() const override { return consensus_.term(); }
   [[nodiscard]] std::int32_t leader_hint() const override { return leadership_.leader(); }
   // Append returns positions of the ingress, which cannot be compared with positions of the log.
   [[nodiscard]] std::int64_t appended_position() const override { return committed_position(); }
   [[nodiscard]] std::int64_t committed_position() const override {
-    return committed_.load(std::memory_order_acquire);
+    return consensus_.committed_position();
   }
   [[nodiscard]] std::int64_t applied_position() const override {
-    return applied_.load(std::memory_order_acquire);
+    return service_.applied_position();
   }
-  [[nodiscard]] std::int64_t snapshot_position() const override { return keeper_.position(); }
+  [[nodiscard]] std::int64_t snapshot_position() const override { return snapshots_.position(); }
   [[nodiscard]] bool storage_failed() const override { return false; }
   [[nodiscard]] std::string StorageError() const override { return {}; }
 
@@ -155,129 +145,18 @@ class AeronSequencer final : public Sequencer, private AeronHost {
   [[nodiscard]] Status LockDirectory();
   [[nodiscard]] Status OpenLog();
   [[nodiscard]] Status StartAeron();
-  // Lets the node heal. Returns only if it may not.
-  void OnDamage(const std::string& why) const;
-  [[nodiscard]] Result<bool> MakeLogDurable() const;
-  void PublishLogState(const LogState& state);
-  [[nodiscard]] Status WatchAborts();
-  // Whether the consensus module must skip this turn: see CanvassHold and ElectionPacer.
-  [[nodiscard]] bool MustRest();
-  [[nodiscard]] bool IsAheadInReplay();
-  void FollowBlock();
-  // The longest sleep now of a thread that otherwise sleeps for `usual_ns`.
-  [[nodiscard]] std::int64_t Idle(std::int64_t usual_ns) const {
-    if (!in_election_.load(std::memory_order_relaxed)) {
-      return usual_ns;
-    }
-    return has_joined_.load(std::memory_order_relaxed) ? options_.election_idle_ns
-                                                       : options_.start_idle_ns;
-  }
-  void SnapshotIfDue();
-  void MeasurePause(std::int64_t now_ns);
-  // Not during a replay: it takes long, and other nodes on the same machine may need the cores for
-  // their own replay.
-  [[nodiscard]] bool StaysAwake() const {
-    return !in_election_.load(std::memory_order_relaxed) &&
-           traffic_.StaysAwake(options_.clock->MonotonicNs());
-  }
-  void FindNewSockets();
-  // Sets the priority of a thread that sends or receives heartbeats. It is higher than that of
-  // other threads, except while many entries arrive.
-  void SetUrgency(const char* thread, bool& is_urgent) const;
-
-  // AeronHost
-  void OnIoThread() override;
-  void WaitForIo() override;
-  void OnSocketsChange() override { sockets_changed_.store(true); }
-  std::uint64_t ReadablePorts() override;
-  void OnServiceThread() override;
-  void WaitForCommits() override;
-  bool LoadSnapshot(std::int64_t position) override;
-  void OnEntry(std::span<const std::byte> logged, std::int64_t position,
-               std::int64_t timestamp_ns) override;
-  // Ends the process, because it must not execute the next entry: see AeronOptions::on_damaged_log.
-  [[noreturn]] void EndUnreadable(std::int64_t position, const Status& reason);
-  // Reports an entry that has stopped this process before, or that the settings exclude. True:
-  // apply it.
-  [[nodiscard]] bool Judge(std::span<const std::byte> entry, std::int64_t position);
-  void OnTerm(std::int64_t term, std::int64_t position, std::int32_t leader) override;
-  void OnIngressClosed(std::int64_t position) override;
-  int BackgroundWork() override;
-  bool TakeSnapshotAt(std::int64_t position) override;
-  bool HasSnapshot(std::int64_t position) override;
-  Admission AwaitAdmission() override;
-  void WakeService() override;
-  void WakeConsensus() override;
-  void Report(std::string_view text, bool is_fatal) override;
 
   const AeronOptions options_;
   Leadership& leadership_;
   const IngressClosed on_ingress_closed_;
-  // Used only by the service's thread: the tenure that was open when the ingress was closed, until
-  // on_ingress_closed_ is called.
-  std::uint64_t epoch_without_ingress_ = Leadership::kNoIngressEpoch;
   LogGuard guard_;
-  SnapshotStore snapshots_;
-  SnapshotKeeper keeper_;
-  SnapshotSchedule schedule_;
-  SnapshotCounters snapshot_counters_;
+  AeronSnapshots snapshots_;
   FileDescriptor lock_;
-  StateMachine* state_ = nullptr;
-  std::int64_t suspect_ = FatalEntry::kNone;  // entry that has stopped this process twice
-  EngineWork engine_work_;
-  Waker* engine_waker_ = nullptr;
-  Waker* sequencer_waker_ = nullptr;
-  Waker io_waker_;
-  SocketWaiter sockets_;
-
-  ListeningClock listening_clock_;
-  TrafficWatch traffic_;
-  bool io_is_urgent_ = false;         // used only by the I/O thread
-  bool consensus_is_urgent_ = false;  // used only by the sequencer's thread
-
-  EntryUnpacker unpacker_;  // used only by the service's thread
-
-  // Used only by the sequencer's thread.
-  EntryPacker packer_;
-  AeronBlock block_;
-  CanvassHold hold_;
-  ElectionPacer pacer_;
-  LogState vote_floor_;
-  LostEntries lost_;
-  std::int64_t known_leader_ = Leadership::kNoLeader;  // according to the consensus module
-  std::int64_t asked_ns_ = 0;
-  std::int64_t replayed_ns_ = 0;
-  std::int64_t pause_began_ns_ = 0;  // 0: no snapshot stops the market now
-
-  // Any thread increments `*_work_` to give the owning thread work. Only the owning thread uses
-  // `*_work_seen_`.
-  std::atomic<std::uint64_t> service_work_{0};
-  std::uint64_t service_work_seen_ = 0;
-  std::atomic<std::uint64_t> consensus_work_{0};
-  std::uint64_t consensus_work_seen_ = 0;
-  std::atomic<std::uint64_t> io_work_{0};
-  std::uint64_t io_work_seen_ = 0;
-  std::atomic<bool> sockets_changed_{true};
-
-  std::atomic<bool> in_election_{true};
-  std::atomic<bool> has_joined_{false};  // the first election is over
-  std::atomic<Role> role_{Role::kFollower};
-  std::atomic<std::int64_t> term_{-1};
-  std::atomic<std::int64_t> committed_{0};
-  std::atomic<std::int64_t> applied_{0};
-  std::atomic<std::int64_t> applying_ns_{0};  // how long applying all entries has taken
-  std::atomic<std::int64_t> older_snapshot_{0};
+  AeronThreads threads_;
+  AeronService service_;
+  AeronConsensus consensus_;
   std::mutex log_files_mutex_;  // held while the log is copied or purged
   std::atomic<std::int64_t> log_start_{-1};
-  std::atomic<std::uint32_t> entry_form_{0};
-  std::atomic<bool> snapshot_requested_{false};
-  // The parts of log_state. A reader may mix two turns, which gives a log that some member has.
-  std::atomic<std::int64_t> log_term_{-1};
-  std::atomic<std::int64_t> log_position_{-1};  // -1: not known yet
-  std::atomic<std::int64_t> newest_term_{-1};
-  std::atomic<std::int64_t> round_trip_ns_{0};
-  std::atomic<bool> takes_snapshot_{false};  // the consensus module does
-  std::atomic<bool> stopping_{false};
   bool started_ = false;
   std::int64_t left_ns_ = 0;
 };

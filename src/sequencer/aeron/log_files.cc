@@ -55,7 +55,7 @@ Result<std::int64_t> AeronSequencer::CopyTo(const std::string& directory,
   }
   Status status = MakeDirectories(directory + "/snapshots");
   if (status.ok() && *snapshot != 0) {
-    const std::string from = snapshots_.PathOf(*snapshot);
+    const std::string from = snapshots_.store().PathOf(*snapshot);
     std::error_code error;
     // The file never changes, so a hard link is sufficient.
     std::filesystem::create_hard_link(

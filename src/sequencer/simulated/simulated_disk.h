@@ -37,6 +37,13 @@ struct SimulatedDisk {
   std::map<std::int64_t, std::vector<std::byte>> snapshots;
   bool is_in_doubt = false;  // it replaces a lost disk, and the member has not caught up yet
 
+  // The position and the term at the end of the first `count` entries.
+  [[nodiscard]] std::int64_t PositionAfter(std::size_t count) const {
+    return count == 0 ? 0 : log[count - 1]->position;
+  }
+  [[nodiscard]] std::int64_t TermAfter(std::size_t count) const {
+    return count == 0 ? 0 : log[count - 1]->term;
+  }
   void LosePower() { log.resize(synced); }
 };
 

@@ -86,7 +86,7 @@ void SimulatedSequencer::Receive(const MemberMessage& message) {
 
 LogState SimulatedSequencer::log_state() const {
   const std::size_t count = disk().log.size();
-  return {.end = {.term = count == 0 ? -1 : TermOf(count),
+  return {.end = {.term = count == 0 ? -1 : disk().TermAfter(count),
                   .position = static_cast<std::int64_t>(count)},
           .newest_term = disk().term};
 }
@@ -190,7 +190,7 @@ void SimulatedSequencer::SendEntries() {
                           .from = member_.member,
                           .term = disk().term,
                           .count = peer.sent,
-                          .last_term = TermOf(peer.sent),
+                          .last_term = disk().TermAfter(peer.sent),
                           .committed = committed_,
                           .entries = {log.begin() + static_cast<std::ptrdiff_t>(peer.sent),
                                       log.begin() + static_cast<std::ptrdiff_t>(end)}});
@@ -202,7 +202,7 @@ void SimulatedSequencer::CountStored() {
   std::size_t committed = member_.waits_for_majority ? committed_ : disk().log.size();
   for (std::size_t count = disk().log.size(); count > committed_; --count) {
     // Entries of earlier terms are committed together with the first one of this term.
-    if (TermOf(count) != disk().term) {
+    if (disk().TermAfter(count) != disk().term) {
       break;
     }
     if (HasMajority([count](const Peer& peer) { return peer.stored >= count; })) {
@@ -239,7 +239,7 @@ void SimulatedSequencer::OnEntries(const MemberMessage& message) {
     LOCKSTEP_ASSERT(role_ != Role::kLeader);  // a term has one leader
     Follow(message.term, message.from);
     leader_heard_ns_ = NowNs();
-    if (message.count > log.size() || TermOf(message.count) != message.last_term) {
+    if (message.count > log.size() || disk().TermAfter(message.count) != message.last_term) {
       response.count = std::min(log.size(), message.count - 1);
     } else {
       std::size_t end = message.count;
@@ -258,7 +258,8 @@ void SimulatedSequencer::OnEntries(const MemberMessage& message) {
       }
       disk().synced = log.size();
       committed_ = std::max(committed_, std::min(message.committed, end));
-      if (end >= message.committed && TermOf(end) == disk().term && ReachesFloor(log_state().end)) {
+      if (end >= message.committed && disk().TermAfter(end) == disk().term &&
+          ReachesFloor(log_state().end)) {
         disk().is_in_doubt = false;
       }
       response.is_granted = true;
@@ -320,7 +321,7 @@ void SimulatedSequencer::Canvass() {
                             .from = member_.member,
                             .term = disk().term,
                             .count = disk().log.size(),
-                            .last_term = TermOf(disk().log.size())});
+                            .last_term = disk().TermAfter(disk().log.size())});
     }
   }
   if (member_.members == 1) {
@@ -334,7 +335,7 @@ void SimulatedSequencer::OnCanvass(const MemberMessage& message) {
   }
   const std::size_t count = disk().log.size();
   const bool has_all =
-      std::pair(message.last_term, message.count) >= std::pair(TermOf(count), count);
+      std::pair(message.last_term, message.count) >= std::pair(disk().TermAfter(count), count);
   const bool is_free =
       disk().voted_for == Leadership::kNoLeader || disk().voted_for == message.from;
   const LastEntry end = {.term = message.count == 0 ? -1 : message.last_term,

@@ -99,10 +99,14 @@ class SimulatedSequencer final : public Sequencer {
   [[nodiscard]] std::int64_t term() const override { return disk().term; }
   [[nodiscard]] std::int32_t leader_hint() const override { return leadership_.leader(); }
   [[nodiscard]] std::int64_t appended_position() const override {
-    return PositionOf(disk().log.size());
+    return disk().PositionAfter(disk().log.size());
   }
-  [[nodiscard]] std::int64_t committed_position() const override { return PositionOf(committed_); }
-  [[nodiscard]] std::int64_t applied_position() const override { return PositionOf(applied_); }
+  [[nodiscard]] std::int64_t committed_position() const override {
+    return disk().PositionAfter(committed_);
+  }
+  [[nodiscard]] std::int64_t applied_position() const override {
+    return disk().PositionAfter(applied_);
+  }
   [[nodiscard]] std::int64_t snapshot_position() const override {
     return disk().snapshots.empty() ? 0 : disk().snapshots.rbegin()->first;
   }
@@ -118,13 +122,6 @@ class SimulatedSequencer final : public Sequencer {
   };
 
   [[nodiscard]] SimulatedDisk& disk() const { return *member_.disk; }
-  // The position after the first `count` entries.
-  [[nodiscard]] std::int64_t PositionOf(std::size_t count) const {
-    return count == 0 ? 0 : disk().log[count - 1]->position;
-  }
-  [[nodiscard]] std::int64_t TermOf(std::size_t count) const {
-    return count == 0 ? 0 : disk().log[count - 1]->term;
-  }
   [[nodiscard]] std::int64_t NowNs() const { return member_.clock->MonotonicNs(); }
   [[nodiscard]] bool HearsLeader() const;
   // Whether this member may vote for a log with this end.

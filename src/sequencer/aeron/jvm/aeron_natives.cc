@@ -18,7 +18,7 @@ namespace {
 constexpr const char* kNativesClass = "lockstep/aeron/Natives";
 constexpr const char* kNodeClass = "lockstep/aeron/Node";
 
-AeronHost* host = nullptr;
+AeronHost host;
 // See log_base.h.
 std::int64_t log_base = 0;
 
@@ -28,7 +28,6 @@ struct NodeMethods {
   jmethodID duty = nullptr;
   jmethodID rest = nullptr;
   jmethodID append = nullptr;
-  jmethodID max_entry_bytes = nullptr;
   jmethodID snapshot = nullptr;
   jmethodID purge = nullptr;
   jmethodID copy_log = nullptr;
@@ -39,52 +38,55 @@ NodeMethods methods;
 
 // ---- called by Java ----
 
-void JNICALL WaitForIo(JNIEnv* /*env*/, jclass /*type*/) { host->WaitForIo(); }
-void JNICALL WaitForCommits(JNIEnv* /*env*/, jclass /*type*/) { host->WaitForCommits(); }
-void JNICALL OnServiceThread(JNIEnv* /*env*/, jclass /*type*/) { host->OnServiceThread(); }
-void JNICALL OnIoThread(JNIEnv* /*env*/, jclass /*type*/) { host->OnIoThread(); }
-void JNICALL OnSocketsChange(JNIEnv* /*env*/, jclass /*type*/) { host->OnSocketsChange(); }
+void JNICALL WaitForIo(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WaitForIo(); }
+void JNICALL WaitForCommits(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WaitForCommits(); }
+void JNICALL OnServiceThread(JNIEnv* /*env*/, jclass /*type*/) { host.threads->OnServiceThread(); }
+void JNICALL OnIoThread(JNIEnv* /*env*/, jclass /*type*/) { host.threads->OnIoThread(); }
+void JNICALL OnSocketsChange(JNIEnv* /*env*/, jclass /*type*/) { host.threads->OnSocketsChange(); }
 jlong JNICALL ReadablePorts(JNIEnv* /*env*/, jclass /*type*/) {
-  return static_cast<jlong>(host->ReadablePorts());
+  return static_cast<jlong>(host.threads->ReadablePorts());
 }
-void JNICALL WakeService(JNIEnv* /*env*/, jclass /*type*/) { host->WakeService(); }
-void JNICALL WakeConsensus(JNIEnv* /*env*/, jclass /*type*/) { host->WakeConsensus(); }
+void JNICALL WakeService(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WakeService(); }
+void JNICALL WakeConsensus(JNIEnv* /*env*/, jclass /*type*/) { host.threads->WakeConsensus(); }
 
 jboolean JNICALL HasSnapshot(JNIEnv* /*env*/, jclass /*type*/, jlong position) {
-  return host->HasSnapshot(log_base + position) ? JNI_TRUE : JNI_FALSE;
+  return host.service->HasSnapshot(log_base + position) ? JNI_TRUE : JNI_FALSE;
 }
 
 jint JNICALL AwaitAdmission(JNIEnv* /*env*/, jclass /*type*/) {
-  return static_cast<jint>(host->AwaitAdmission());
+  return static_cast<jint>(host.consensus->AwaitAdmission());
 }
 
 jboolean JNICALL LoadSnapshot(JNIEnv* /*env*/, jclass /*type*/, jlong position) {
-  return host->LoadSnapshot(log_base + position) ? JNI_TRUE : JNI_FALSE;
+  return host.service->LoadSnapshot(log_base + position) ? JNI_TRUE : JNI_FALSE;
 }
 
 void JNICALL OnEntry(JNIEnv* /*env*/, jclass /*type*/, jlong address, jint length, jlong position,
                      jlong timestamp_ns) {
   const auto* bytes = std::bit_cast<const std::byte*>(address);
-  host->OnEntry({bytes, static_cast<std::size_t>(length)}, log_base + position, timestamp_ns);
+  host.service->OnEntry({bytes, static_cast<std::size_t>(length)}, log_base + position,
+                        timestamp_ns);
 }
 
 void JNICALL OnTerm(JNIEnv* /*env*/, jclass /*type*/, jlong term, jlong position, jint leader) {
-  host->OnTerm(term, log_base + position, leader);
+  host.service->OnTerm(term, log_base + position, leader);
 }
 
 void JNICALL OnIngressClosed(JNIEnv* /*env*/, jclass /*type*/, jlong position) {
-  host->OnIngressClosed(log_base + position);
+  host.service->OnIngressClosed(log_base + position);
 }
 
-jint JNICALL BackgroundWork(JNIEnv* /*env*/, jclass /*type*/) { return host->BackgroundWork(); }
+jint JNICALL BackgroundWork(JNIEnv* /*env*/, jclass /*type*/) {
+  return host.service->BackgroundWork();
+}
 
 jboolean JNICALL TakeSnapshot(JNIEnv* /*env*/, jclass /*type*/, jlong position) {
-  return host->TakeSnapshotAt(log_base + position) ? JNI_TRUE : JNI_FALSE;
+  return host.service->TakeSnapshotAt(log_base + position) ? JNI_TRUE : JNI_FALSE;
 }
 
 void JNICALL Report(JNIEnv* env, jclass /*type*/, jstring text, jboolean is_fatal) {
   const char* bytes = text == nullptr ? nullptr : env->GetStringUTFChars(text, nullptr);
-  host->Report(bytes == nullptr ? "" : bytes, is_fatal == JNI_TRUE);
+  host.consensus->Report(bytes == nullptr ? "" : bytes, is_fatal == JNI_TRUE);
   if (bytes != nullptr) {
     env->ReleaseStringUTFChars(text, bytes);
   }
@@ -141,7 +143,6 @@ Status FindNode(JNIEnv* env) {
   methods.duty = find("duty", "(JJ)I");
   methods.rest = find("rest", "()V");
   methods.append = find("append", "(JI)J");
-  methods.max_entry_bytes = find("maxEntryBytes", "()I");
   methods.snapshot = find("snapshot", "()Z");
   methods.purge = find("purge", "(J)J");
   methods.copy_log = find("copyLog", "(Ljava/lang/String;JJ)J");
@@ -157,16 +158,16 @@ Status FindNode(JNIEnv* env) {
 // An exception that leaves a turn is one that Java could not handle.
 void ReportIfThrown(JNIEnv* env) {
   if (env->ExceptionCheck()) {
-    host->Report(JavaMachine::TakeException(env), true);
+    host.consensus->Report(JavaMachine::TakeException(env), true);
   }
 }
 
 }  // namespace
 
-Status AeronNode::Bind(AeronHost& the_host, std::int64_t the_log_base) {
-  LOCKSTEP_ASSERT(host == nullptr);
+Status AeronNode::Bind(const AeronHost& the_host, std::int64_t the_log_base) {
+  LOCKSTEP_ASSERT(host.threads == nullptr);
   JNIEnv* env = JavaMachine::Env();
-  host = &the_host;
+  host = the_host;
   log_base = the_log_base;
   Status status = BindNatives(env);
   if (status.ok()) {
@@ -225,11 +226,6 @@ std::int64_t AeronNode::Append(std::span<const std::byte> entry) {
                                 static_cast<jint>(entry.size()));
   ReportIfThrown(env);
   return result;
-}
-
-std::size_t AeronNode::MaxEntryBytes() {
-  JNIEnv* env = JavaMachine::Env();
-  return static_cast<std::size_t>(env->CallStaticIntMethod(methods.node, methods.max_entry_bytes));
 }
 
 bool AeronNode::RequestSnapshot() {

@@ -47,11 +47,9 @@ inline constexpr std::int64_t kAeronElectionLeaderReady = 8;
 inline constexpr std::int64_t kAeronElectionFollowerReplay = 10;
 inline constexpr std::int64_t kAeronElectionClosed = 17;
 
-// Calls from Java. No call may throw.
-// Threads: as the headings say.
-class AeronHost {
+class AeronThreadHost {
  public:
-  virtual ~AeronHost() = default;
+  virtual ~AeronThreadHost() = default;
 
   // ---- driver's and archive's thread ----
   virtual void OnIoThread() = 0;
@@ -64,6 +62,17 @@ class AeronHost {
   // ---- service's thread: the engine's ----
   virtual void OnServiceThread() = 0;
   virtual void WaitForCommits() = 0;
+
+  // ---- any thread ----
+  virtual void WakeService() = 0;
+  virtual void WakeConsensus() = 0;
+};
+
+class AeronServiceHost {
+ public:
+  virtual ~AeronServiceHost() = default;
+
+  // ---- service's thread: the engine's ----
   // Loads the state at `position`; 0: the empty state.
   virtual bool LoadSnapshot(std::int64_t position) = 0;
   virtual void OnEntry(std::span<const std::byte> entry, std::int64_t position,
@@ -75,13 +84,26 @@ class AeronHost {
 
   // ---- the thread that starts the node ----
   virtual bool HasSnapshot(std::int64_t position) = 0;
+};
+
+class AeronConsensusHost {
+ public:
+  virtual ~AeronConsensusHost() = default;
+
+  // ---- the thread that starts the node ----
   // Waits until it is known whether this node may take part in elections.
   virtual Admission AwaitAdmission() = 0;
 
   // ---- any thread ----
-  virtual void WakeService() = 0;
-  virtual void WakeConsensus() = 0;
   virtual void Report(std::string_view text, bool is_fatal) = 0;
+};
+
+// The objects that Java calls. No call may throw.
+// Threads: see the headings of the three interfaces.
+struct AeronHost {
+  AeronThreadHost* threads = nullptr;
+  AeronServiceHost* service = nullptr;
+  AeronConsensusHost* consensus = nullptr;
 };
 
 // Calls to Java. A process has only one node, because it has only one Java virtual machine.
@@ -91,9 +113,9 @@ class AeronNode {
   static constexpr std::int64_t kRefused = 0;
   static constexpr std::int64_t kBackPressured = -1;
 
-  // Connects the methods of both sides. `host` must outlive all Java threads of the process. C++
-  // positions are Aeron's positions plus `log_base`.
-  [[nodiscard]] static Status Bind(AeronHost& host, std::int64_t log_base);
+  // Connects the methods of both sides. The objects of `host` must outlive all Java threads of the
+  // process. C++ positions are Aeron's positions plus `log_base`.
+  [[nodiscard]] static Status Bind(const AeronHost& host, std::int64_t log_base);
 
   [[nodiscard]] static Status Start(const std::string& settings);
   // Practises a takeover once, without affecting the real node (Rehearsal.java). Takes about a
@@ -106,7 +128,6 @@ class AeronNode {
   static void Rest();
   // Returns a position in the ingress, or one of the constants.
   static std::int64_t Append(std::span<const std::byte> entry);
-  [[nodiscard]] static std::size_t MaxEntryBytes();
   static bool RequestSnapshot();
   // Removes the segments of the log that end before `position`. Returns the new start of the log.
   // Waits.

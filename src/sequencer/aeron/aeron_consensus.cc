@@ -1,0 +1,232 @@
+#include "sequencer/aeron/aeron_consensus.h"
+
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <string>
+#include <utility>
+
+#include "base/time_units.h"
+
+namespace lockstep {
+namespace {
+
+// While this node may not take part in elections, it asks again at this interval.
+constexpr std::int64_t kAskEveryNs = 10 * kNsPerMs;
+// During a replay, the consensus module pauses if it is this far ahead of the engine. The pause is
+// limited, because the other members expect messages from it.
+constexpr std::int64_t kReplayLeadBytes = 256 << 10;
+constexpr std::int64_t kLongestRestNs = 15 * kNsPerMs;
+
+}  // namespace
+
+AeronConsensus::AeronConsensus(const AeronOptions& options, Leadership& leadership, LogGuard& guard,
+                               AeronSnapshots& snapshots, AeronThreads& threads,
+                               const AeronService& service)
+    : options_(options),
+      leadership_(leadership),
+      guard_(guard),
+      snapshots_(snapshots),
+      threads_(threads),
+      service_(service),
+      pacer_(options_.timeouts) {}
+
+void AeronConsensus::PublishLogState(const LogState& state) {
+  newest_term_.store(state.newest_term, std::memory_order_release);
+  log_term_.store(state.end.term, std::memory_order_release);
+  log_position_.store(state.end.position, std::memory_order_release);
+}
+
+std::optional<LogState> AeronConsensus::log_state() const {
+  const std::int64_t position = log_position_.load();
+  if (position < 0) {
+    return std::nullopt;
+  }
+  return LogState{.end = {.term = log_term_.load(), .position = position},
+                  .newest_term = newest_term_.load()};
+}
+
+Admission AeronConsensus::AwaitAdmission() {
+  const Admission admission = options_.await_admission
+                                  ? options_.await_admission(log_position_.load())
+                                  : Admission::kAtStart;
+  if (admission == Admission::kAtStart) {
+    pacer_.ExpectSlowStart();
+  }
+  return admission;
+}
+
+// ---- sequencer thread ----
+
+std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const std::byte> entry) {
+  if (leadership_.ingress_epoch() == Leadership::kNoIngressEpoch) {
+    return std::unexpected(AppendError::kNotLeader);
+  }
+  std::uint32_t form = entry_form_.load(std::memory_order_relaxed);
+  if (form == 0 && ActivatesRules(entry)) {
+    form = kNewestEntryForm;
+  }
+  const std::int64_t result = AeronNode::Append(packer_.Pack(entry, form));
+  if (result <= 0) {
+    // Treat every refusal as temporary. If this node has lost its role, the next turn will show it.
+    return std::unexpected(AppendError::kBackPressured);
+  }
+  threads_.traffic().OnEntry(options_.clock->MonotonicNs());
+  return result;
+}
+
+std::size_t AeronConsensus::Commit() {
+  threads_.BeginConsensusCycle();
+  if (MustRest() || IsAheadInReplay()) {
+    return 0;
+  }
+  const std::int64_t began_ns = options_.clock->MonotonicNs();
+  AeronTurn turn{.uncounted_ns = threads_.listening_clock().OnTurn(began_ns),
+                 .vote_floor = vote_floor_};
+  pacer_.SetRoundTrip(round_trip_ns_.load(std::memory_order_relaxed));
+  pacer_.Prepare(turn, began_ns - turn.uncounted_ns);
+  const int work = AeronNode::Duty(block_, turn);
+  if (work < 0) {
+    if (!stopping_.load()) {
+      Report("the consensus module has ended", true);
+    }
+    return 0;
+  }
+  FollowBlock();
+  const std::int64_t now_ns = options_.clock->MonotonicNs();
+  hold_.OnTurn(block_, now_ns);
+  pacer_.OnTurn(block_, now_ns - turn.uncounted_ns);
+  snapshots_.MeasurePause(block_.ready != 0 && block_.module_state == kAeronStateSnapshot, now_ns);
+  SnapshotIfDue();
+  if (work > 0) {
+    threads_.WakeIo();
+    threads_.WakeService();
+  }
+  return static_cast<std::size_t>(work);
+}
+
+bool AeronConsensus::MustRest() {
+  if (block_.election != kAeronElectionCanvass) {
+    return false;
+  }
+  const std::int64_t now_ns = options_.clock->MonotonicNs();
+  const bool yields = pacer_.Yields(now_ns);
+  if (!yields && (!hold_.must_ask() || !options_.may_take_part)) {
+    return false;
+  }
+  if (now_ns - asked_ns_ < kAskEveryNs) {
+    return true;
+  }
+  asked_ns_ = now_ns;
+  AeronNode::Rest();
+  if (yields || !options_.may_take_part(block_.log_position)) {
+    return true;
+  }
+  hold_.Release(now_ns);
+  return false;
+}
+
+// The consensus module reads the old log much faster than the engine applies it. At the end it
+// would start the new log and then wait for the engine, while the other members wait for the new
+// log.
+bool AeronConsensus::IsAheadInReplay() {
+  if (block_.election != kAeronElectionLeaderReplay &&
+      block_.election != kAeronElectionFollowerReplay) {
+    return false;
+  }
+  const std::int64_t now_ns = options_.clock->MonotonicNs();
+  if (block_.commit_position - service_.applied_position() > kReplayLeadBytes &&
+      now_ns - replayed_ns_ < kLongestRestNs) {
+    return true;
+  }
+  replayed_ns_ = now_ns;
+  return false;
+}
+
+void AeronConsensus::FollowBlock() {
+  const bool in_election = block_.election != kAeronElectionClosed;
+  threads_.SetInElection(in_election);
+  PublishLogState({.end = {.term = block_.log_term, .position = block_.log_position},
+                   .newest_term = block_.newest_term});
+  snapshots_.SetModuleTakesSnapshot(block_.module_state == kAeronStateSnapshot);
+  if (!in_election) {
+    lost_.OnElectionOver();
+    // A follower's election ends when it has all that its leader had at the beginning.
+    if (!threads_.has_joined()) {
+      guard_.EndDoubt();
+      vote_floor_ = {};
+      threads_.SetJoined();
+    }
+  }
+  // The winner of an election leads only when a majority follows it.
+  const bool leads = block_.role == kAeronLeaderRole && !in_election;
+  if (std::exchange(known_leader_, block_.leader) != block_.leader) {
+    Report(fmt::format("member {}: {} at position {}, term {}", options_.member,
+                       block_.leader < 0 ? std::string("no leader is known")
+                                         : fmt::format("member {} leads", block_.leader),
+                       block_.commit_position, block_.term),
+           false);
+  }
+  role_.store(leads ? Role::kLeader : (block_.leader < 0 ? Role::kCandidate : Role::kFollower),
+              std::memory_order_release);
+  term_.store(block_.term);
+  committed_.store(block_.commit_position, std::memory_order_release);
+  const bool open = leadership_.ingress_epoch() != Leadership::kNoIngressEpoch;
+  if (block_.ready == 0) {
+    if (open) {
+      leadership_.Close();
+    }
+  } else if (!open) {
+    // The batcher has already dropped the commands that arrived while the leadership was closed.
+    leadership_.Open(block_.term);
+    snapshots_.schedule().OnLead(options_.clock->MonotonicNs());
+    Report(fmt::format("member {} takes commands", options_.member), false);
+  }
+  // Gateways notify their clients once of a new leader, and clients send at once. So this node is
+  // named only when it takes commands.
+  const bool is_early = block_.leader == options_.member && block_.ready == 0;
+  leadership_.SetLeader(is_early ? Leadership::kNoLeader : static_cast<std::int32_t>(block_.leader),
+                        block_.term);
+}
+
+void AeronConsensus::SnapshotIfDue() {
+  if (block_.ready == 0) {
+    return;
+  }
+  if (!snapshot_requested_.load() &&
+      !snapshots_.schedule().IsDue({.applied_position = service_.applied_position(),
+                                    .applying_ns = service_.applying_ns(),
+                                    .snapshot_position = snapshots_.position(),
+                                    .now_ns = options_.clock->MonotonicNs()})) {
+    return;
+  }
+  // RequestSnapshot refuses while an earlier request is not finished.
+  if (!snapshots_.busy() && AeronNode::RequestSnapshot()) {
+    snapshot_requested_.store(false);
+  }
+}
+
+// ---- any thread ----
+
+void AeronConsensus::Report(std::string_view text, bool is_fatal) {
+  if (stopping_.load()) {
+    return;
+  }
+  options_.warn(text);
+  if (IsDamageReport(text)) {
+    ReportDamage(options_, std::string(text));
+    is_fatal = true;
+  }
+  // The consensus module reports on the sequencer's thread.
+  if (text.starts_with("consensus module: ") && lost_.OnFailedElection(text)) {
+    options_.warn(
+        "this process cannot join the leader's log again, so it ends; after a restart the node can "
+        "follow");
+    is_fatal = true;
+  }
+  if (is_fatal) {
+    std::_Exit(kAeronFatalExit);
+  }
+}
+
+}  // namespace lockstep

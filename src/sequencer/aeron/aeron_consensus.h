@@ -1,0 +1,101 @@
+// Runs Aeron's consensus module on the sequencer thread: appends entries, paces elections, and
+// publishes the module's role, term and positions to the other threads.
+//
+// Threads: see the headings here and in AeronConsensusHost.
+#pragma once
+
+#include <algorithm>
+#include <atomic>
+#include <cstddef>
+#include <cstdint>
+#include <expected>
+#include <optional>
+#include <span>
+#include <string_view>
+
+#include "base/leadership.h"
+#include "base/log_state.h"
+#include "sequencer/aeron/aeron_service.h"
+#include "sequencer/aeron/aeron_snapshots.h"
+#include "sequencer/aeron/aeron_threads.h"
+#include "sequencer/aeron/election/canvass_hold.h"
+#include "sequencer/aeron/election/election_pacer.h"
+#include "sequencer/aeron/jvm/aeron_natives.h"
+#include "sequencer/aeron/jvm/aeron_options.h"
+#include "sequencer/aeron/lost_entries.h"
+#include "sequencer/aeron/recording/entry_packing.h"
+#include "sequencer/aeron/recording/log_guard.h"
+#include "sequencer/sequencer.h"
+
+namespace lockstep {
+
+// AeronSequencer documents the functions that it has under the same name.
+class AeronConsensus final : public AeronConsensusHost {
+ public:
+  // All arguments must outlive this object.
+  AeronConsensus(const AeronOptions& options, Leadership& leadership, LogGuard& guard,
+                 AeronSnapshots& snapshots, AeronThreads& threads, const AeronService& service);
+
+  // ---- sequencer thread, or the thread that starts the node ----
+  std::expected<std::int64_t, AppendError> Append(std::span<const std::byte> entry);
+  std::size_t Commit();
+  void PublishLogState(const LogState& state);
+  void SetVoteFloor(const LogState& floor) { vote_floor_ = floor; }
+
+  // ---- any thread ----
+  void SetEntryForm(std::uint32_t form) { entry_form_.store(std::min(form, kNewestEntryForm)); }
+  void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_.store(round_trip_ns); }
+  void RequestSnapshot() { snapshot_requested_.store(true); }
+  // Suppresses all further reports. Returns false if they were already suppressed.
+  [[nodiscard]] bool BeginStop() { return !stopping_.exchange(true); }
+  [[nodiscard]] std::optional<LogState> log_state() const;
+  [[nodiscard]] std::int64_t log_term() const { return log_term_.load(); }
+  [[nodiscard]] Role role() const { return role_.load(std::memory_order_acquire); }
+  [[nodiscard]] std::int64_t term() const { return term_.load(); }
+  [[nodiscard]] std::int64_t committed_position() const {
+    return committed_.load(std::memory_order_acquire);
+  }
+
+  // AeronConsensusHost
+  Admission AwaitAdmission() override;
+  void Report(std::string_view text, bool is_fatal) override;
+
+ private:
+  // Whether the consensus module must skip this turn: see CanvassHold and ElectionPacer.
+  [[nodiscard]] bool MustRest();
+  [[nodiscard]] bool IsAheadInReplay();
+  void FollowBlock();
+  void SnapshotIfDue();
+
+  const AeronOptions& options_;
+  Leadership& leadership_;
+  LogGuard& guard_;
+  AeronSnapshots& snapshots_;
+  AeronThreads& threads_;
+  const AeronService& service_;
+
+  // Used only by the sequencer's thread.
+  EntryPacker packer_;
+  AeronBlock block_;
+  CanvassHold hold_;
+  ElectionPacer pacer_;
+  LogState vote_floor_;
+  LostEntries lost_;
+  std::int64_t known_leader_ = Leadership::kNoLeader;  // according to the consensus module
+  std::int64_t asked_ns_ = 0;
+  std::int64_t replayed_ns_ = 0;
+
+  std::atomic<Role> role_{Role::kFollower};
+  std::atomic<std::int64_t> term_{-1};
+  std::atomic<std::int64_t> committed_{0};
+  std::atomic<std::uint32_t> entry_form_{0};
+  std::atomic<bool> snapshot_requested_{false};
+  // The parts of log_state. A reader may mix two turns, which gives a log that some member has.
+  std::atomic<std::int64_t> log_term_{-1};
+  std::atomic<std::int64_t> log_position_{-1};  // -1: not known yet
+  std::atomic<std::int64_t> newest_term_{-1};
+  std::atomic<std::int64_t> round_trip_ns_{0};
+  std::atomic<bool> stopping_{false};
+};
+
+}  // namespace lockstep

@@ -1,0 +1,128 @@
+#include "sequencer/aeron/aeron_service.h"
+
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <utility>
+
+#include "protocol/entry.h"
+#include "protocol/text/text.h"
+
+namespace lockstep {
+
+void ReportDamage(const AeronOptions& options, const std::string& why) {
+  if (options.on_damaged_log) {
+    options.on_damaged_log(why);
+  }
+}
+
+AeronService::AeronService(const AeronOptions& options, const Leadership& leadership,
+                           const std::function<void()>& on_ingress_closed,
+                           AeronSnapshots& snapshots, AeronThreads& threads, WarningHandler report)
+    : options_(options),
+      leadership_(leadership),
+      on_ingress_closed_(on_ingress_closed),
+      snapshots_(snapshots),
+      threads_(threads),
+      report_(std::move(report)) {}
+
+Status AeronService::WatchAborts() {
+  const auto suspect = FatalEntry::Watch(options_.directory + "/aborted-at");
+  if (!suspect) {
+    return suspect.error();
+  }
+  suspect_ = *suspect;
+  return Status::Ok();
+}
+
+bool AeronService::HasSnapshot(std::int64_t position) {
+  return VerifySnapshotFile(snapshots_.store().PathOf(position)).has_value();
+}
+
+bool AeronService::LoadSnapshot(std::int64_t position) {
+  if (const Status loaded = snapshots_.Load(position, *state_); !loaded.ok()) {
+    report_(loaded.message());
+    return false;
+  }
+  applied_.store(position, std::memory_order_release);
+  snapshots_.Start(position);
+  return true;
+}
+
+void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t position,
+                           std::int64_t timestamp_ns) {
+  const std::int64_t began_ns = options_.clock->MonotonicNs();
+  threads_.traffic().OnEntry(began_ns);
+  const auto unpacked = unpacker_.Unpack(logged);
+  if (!unpacked && position != options_.skip_entry) {
+    EndUnreadable(position, unpacked.error());
+  }
+  const auto entry = unpacked.value_or(std::span<const std::byte>());
+  const bool is_special = position == suspect_ || position == options_.skip_entry;
+  if (!is_special || Judge(entry, position)) {
+    FatalEntry::Begin(position);
+    state_->Apply(position, timestamp_ns, entry);
+    FatalEntry::End();
+  }
+  applying_ns_.fetch_add(options_.clock->MonotonicNs() - began_ns, std::memory_order_relaxed);
+  applied_.store(position, std::memory_order_release);
+}
+
+void AeronService::EndUnreadable(std::int64_t position, const Status& reason) {
+  const std::string why =
+      fmt::format("the entry at position {} is not executed: {}", position, reason.message());
+  options_.warn(why);
+  // An entry that a newer program has written is not damaged.
+  if (reason.code() == StatusCode::kCorruption) {
+    ReportDamage(options_, why);
+  }
+  std::_Exit(kAeronFatalExit);
+}
+
+bool AeronService::Judge(std::span<const std::byte> entry, std::int64_t position) {
+  const bool is_skipped = position == options_.skip_entry;
+  report_(is_skipped
+              ? fmt::format("the entry at position {} is skipped, as the settings say", position)
+              : fmt::format("the entry at position {} has stopped this process twice, and is tried "
+                            "again; if it stops every node, see `skip_entry` in docs/operations.md",
+                            position));
+  EntryReader reader(entry);
+  if (reader.IsEntry()) {
+    for (auto command = reader.Next(); !command.empty(); command = reader.Next()) {
+      report_("… of which one command is " + ToText(command));
+    }
+  }
+  return !is_skipped;
+}
+
+void AeronService::OnTerm(std::int64_t term, std::int64_t /*position*/, std::int32_t leader) {
+  state_->OnLeadership(term, leader);
+}
+
+// The sequencer's thread may write commands until it notices that the ingress is closed. Only when
+// its tenure has ended is it certain which commands were never executed.
+void AeronService::OnIngressClosed(std::int64_t /*position*/) {
+  epoch_without_ingress_ = leadership_.ingress_epoch();
+  if (epoch_without_ingress_ == Leadership::kNoIngressEpoch) {
+    on_ingress_closed_();
+  }
+}
+
+int AeronService::BackgroundWork() {
+  if (epoch_without_ingress_ != Leadership::kNoIngressEpoch &&
+      epoch_without_ingress_ != leadership_.ingress_epoch()) {
+    epoch_without_ingress_ = Leadership::kNoIngressEpoch;
+    on_ingress_closed_();
+  }
+  return static_cast<int>(threads_.engine_work().response());
+}
+
+bool AeronService::TakeSnapshotAt(std::int64_t position) {
+  // The log records the snapshot even if it fails. A start ignores records without a valid file.
+  if (const Status taken = snapshots_.Take(*state_, position, applying_ns_); !taken.ok()) {
+    report_("no snapshot at position " + std::to_string(position) + ": " + taken.message());
+  }
+  return true;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,73 @@
+#include "sequencer/aeron/aeron_snapshots.h"
+
+#include <expected>
+
+namespace lockstep {
+
+AeronSnapshots::AeronSnapshots(const AeronOptions& options, const LogGuard& guard)
+    : options_(options),
+      guard_(guard),
+      store_(options_.directory + "/snapshots", options_.warn),
+      keeper_(
+          store_,
+          {.log = [this](std::int64_t) { return MakeLogDurable(); },
+           .other = options_.snapshot_gate},
+          // Not removed here: other nodes may need more of the log than this one.
+          [this](std::int64_t position) {
+            older_snapshot_.store(position);
+            return Status::Ok();
+          },
+          options_.warn),
+      schedule_({.bounds = {.log_bytes = options_.snapshot_log_bytes,
+                            .interval_ns = options_.snapshot_interval_ns}}) {}
+
+// Otherwise a loss of power could leave only snapshots that are newer than the log.
+Result<bool> AeronSnapshots::MakeLogDurable() const {
+  if (takes_snapshot_.load()) {
+    return false;
+  }
+  Status status = guard_.Sync();
+  status = status.ok() ? guard_.ChecksumSnapshots() : status;
+  return status.ok() ? Result<bool>(true) : std::unexpected(status);
+}
+
+Status AeronSnapshots::Load(std::int64_t position, StateMachine& state) {
+  if (position != 0) {
+    const auto loaded = store_.LoadOne(position, state);
+    if (!loaded) {
+      return loaded.error();
+    }
+  }
+  if (const auto older = store_.RemoveOld()) {
+    older_snapshot_.store(*older);
+  }
+  return Status::Ok();
+}
+
+void AeronSnapshots::Start(std::int64_t position) {
+  keeper_.Start(position);
+  schedule_.OnSnapshot(position, options_.clock->MonotonicNs(), 0);
+}
+
+Status AeronSnapshots::Take(const StateMachine& state, std::int64_t position,
+                            const std::atomic<std::int64_t>& applying_ns) {
+  takes_snapshot_.store(true);  // the sequencer's thread may not have noticed yet
+  schedule_.OnSnapshot(position, options_.clock->MonotonicNs(),
+                       applying_ns.load(std::memory_order_relaxed));
+  Status taken = keeper_.Take(state, position, options_.clock->WallNs());
+  if (taken.ok()) {
+    counters_.NoteStart();
+  }
+  return taken;
+}
+
+void AeronSnapshots::MeasurePause(bool pauses, std::int64_t now_ns) {
+  if (pauses && pause_began_ns_ == 0) {
+    pause_began_ns_ = now_ns;
+  } else if (!pauses && pause_began_ns_ != 0) {
+    counters_.NotePause(now_ns - pause_began_ns_);
+    pause_began_ns_ = 0;
+  }
+}
+
+}  // namespace lockstep

@@ -1,0 +1,98 @@
+#include "sequencer/aeron/aeron_threads.h"
+
+#include "base/threads/thread_kind.h"
+
+namespace lockstep {
+
+void AeronThreads::SetUrgency(const char* thread, bool& is_urgent) const {
+  if (traffic_.IsDense(options_.clock->MonotonicNs()) == is_urgent) {
+    is_urgent = !is_urgent;
+    DescribeThread(thread, is_urgent ? ThreadKind::kUrgent : ThreadKind::kPrompt);
+  }
+}
+
+// ---- sequencer thread ----
+
+void AeronThreads::BeginConsensusCycle() {
+  consensus_work_seen_ = consensus_work_.load(std::memory_order_acquire);
+  SetUrgency("sequencer", consensus_is_urgent_);
+}
+
+bool AeronThreads::HasConsensusWork() const {
+  return consensus_work_.load(std::memory_order_acquire) != consensus_work_seen_;
+}
+
+// ---- driver's and archive's thread ----
+
+void AeronThreads::OnIoThread() {
+  SetUrgency("aeron-io", io_is_urgent_);
+  StayOnCore(options_.cores.driver);
+  sockets_.Add(io_waker_.fd());
+}
+
+void AeronThreads::WaitForIo() {
+  SetUrgency("aeron-io", io_is_urgent_);
+  if (options_.cores.driver != kNoCore || StaysAwake()) {
+    Relax();
+    return;
+  }
+  FindNewSockets();
+  io_waker_.Arm();
+  if (io_work_.load(std::memory_order_acquire) == io_work_seen_) {
+    sockets_.Wait(Idle(options_.io_idle_ns));
+  }
+  io_waker_.Disarm();
+  io_work_seen_ = io_work_.load(std::memory_order_acquire);
+}
+
+std::uint64_t AeronThreads::ReadablePorts() {
+  listening_clock_.OnIoTurn(options_.clock->MonotonicNs());
+  FindNewSockets();
+  return sockets_.Wait(0);
+}
+
+void AeronThreads::FindNewSockets() {
+  if (sockets_changed_.load(std::memory_order_relaxed) && sockets_changed_.exchange(false)) {
+    sockets_.FindSockets();
+  }
+}
+
+// ---- service's thread ----
+
+void AeronThreads::OnServiceThread() {
+  DescribeThread("engine", ThreadKind::kPrompt);
+  StayOnCore(options_.cores.engine);
+}
+
+void AeronThreads::WaitForCommits() {
+  if (options_.cores.engine != kNoCore || StaysAwake()) {
+    Relax();
+    return;
+  }
+  engine_waker_->Arm();
+  if (service_work_.load(std::memory_order_acquire) == service_work_seen_ &&
+      !engine_work_.waiting()) {
+    engine_waker_->Wait(Idle(options_.engine_idle_ns));
+  }
+  engine_waker_->Disarm();
+  service_work_seen_ = service_work_.load(std::memory_order_acquire);
+}
+
+// ---- any thread ----
+
+void AeronThreads::WakeIo() {
+  io_work_.fetch_add(1, std::memory_order_release);
+  io_waker_.Notify();
+}
+
+void AeronThreads::WakeService() {
+  service_work_.fetch_add(1, std::memory_order_release);
+  engine_waker_->Notify();
+}
+
+void AeronThreads::WakeConsensus() {
+  consensus_work_.fetch_add(1, std::memory_order_release);
+  sequencer_waker_->Notify();
+}
+
+}  // namespace lockstep

@@ -1,0 +1,107 @@
+// Decides when the three threads of a cluster member sleep, wakes them, and sets their priorities.
+//
+// Threads: see the headings here and in AeronThreadHost.
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+
+#include "base/threads/waker.h"
+#include "sequencer/aeron/election/listening_clock.h"
+#include "sequencer/aeron/jvm/aeron_natives.h"
+#include "sequencer/aeron/jvm/aeron_options.h"
+#include "sequencer/aeron/socket_waiter.h"
+#include "sequencer/aeron/traffic_watch.h"
+#include "sequencer/sequencer.h"
+
+namespace lockstep {
+
+class AeronThreads final : public AeronThreadHost {
+ public:
+  // `options` must outlive this object.
+  explicit AeronThreads(const AeronOptions& options) : options_(options) {}
+
+  // ---- before the threads start ----
+  void SetSequencerWaker(Waker& waker) { sequencer_waker_ = &waker; }
+  void SetEngineWaker(Waker& waker) { engine_waker_ = &waker; }
+  void SetEngineWork(const EngineWork& work) { engine_work_ = work; }
+  [[nodiscard]] bool has_wakers() const {
+    return engine_waker_ != nullptr && sequencer_waker_ != nullptr;
+  }
+
+  // ---- sequencer thread ----
+  // Call this at the start of each duty cycle of the consensus module.
+  void BeginConsensusCycle();
+  [[nodiscard]] bool HasConsensusWork() const;
+  [[nodiscard]] std::int64_t MaxConsensusSleepNs() const {
+    return StaysAwake() ? 0 : Idle(options_.idle_ns);
+  }
+  [[nodiscard]] ListeningClock& listening_clock() { return listening_clock_; }
+  void SetInElection(bool in_election) {
+    in_election_.store(in_election, std::memory_order_relaxed);
+  }
+  void SetJoined() { has_joined_.store(true, std::memory_order_relaxed); }
+  [[nodiscard]] bool has_joined() const { return has_joined_.load(std::memory_order_relaxed); }
+
+  // ---- any thread ----
+  [[nodiscard]] const EngineWork& engine_work() const { return engine_work_; }
+  [[nodiscard]] TrafficWatch& traffic() { return traffic_; }
+  void WakeIo();
+
+  // AeronThreadHost
+  void OnIoThread() override;
+  void WaitForIo() override;
+  void OnSocketsChange() override { sockets_changed_.store(true); }
+  std::uint64_t ReadablePorts() override;
+  void OnServiceThread() override;
+  void WaitForCommits() override;
+  void WakeService() override;
+  void WakeConsensus() override;
+
+ private:
+  // The longest sleep now of a thread that otherwise sleeps for `usual_ns`.
+  [[nodiscard]] std::int64_t Idle(std::int64_t usual_ns) const {
+    if (!in_election_.load(std::memory_order_relaxed)) {
+      return usual_ns;
+    }
+    return has_joined_.load(std::memory_order_relaxed) ? options_.election_idle_ns
+                                                       : options_.start_idle_ns;
+  }
+  // Not during a replay: it takes long, and other nodes on the same machine may need the cores for
+  // their own replay.
+  [[nodiscard]] bool StaysAwake() const {
+    return !in_election_.load(std::memory_order_relaxed) &&
+           traffic_.StaysAwake(options_.clock->MonotonicNs());
+  }
+  void FindNewSockets();
+  // Sets the priority of a thread that sends or receives heartbeats. It is higher than that of
+  // other threads, except while many entries arrive.
+  void SetUrgency(const char* thread, bool& is_urgent) const;
+
+  const AeronOptions& options_;
+  EngineWork engine_work_;
+  Waker* engine_waker_ = nullptr;
+  Waker* sequencer_waker_ = nullptr;
+  Waker io_waker_;
+  SocketWaiter sockets_;
+
+  ListeningClock listening_clock_;
+  TrafficWatch traffic_;
+  bool io_is_urgent_ = false;         // used only by the I/O thread
+  bool consensus_is_urgent_ = false;  // used only by the sequencer's thread
+
+  // Any thread increments `*_work_` to give the owning thread work. Only the owning thread uses
+  // `*_work_seen_`.
+  std::atomic<std::uint64_t> service_work_{0};
+  std::uint64_t service_work_seen_ = 0;
+  std::atomic<std::uint64_t> consensus_work_{0};
+  std::uint64_t consensus_work_seen_ = 0;
+  std::atomic<std::uint64_t> io_work_{0};
+  std::uint64_t io_work_seen_ = 0;
+  std::atomic<bool> sockets_changed_{true};
+
+  std::atomic<bool> in_election_{true};
+  std::atomic<bool> has_joined_{false};  // the first election is over
+};
+
+}  // namespace lockstep
