@@ -1,8 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { methodOf } from "../src/account/order.ts";
 import { parse, write } from "../src/common/decimal.ts";
-import { planOf, type Surroundings, shareOf, type Wish } from "../src/ticket/estimate.ts";
-import { methodOf, requestOf } from "../src/ticket/request.ts";
+import type { Surroundings, Wish } from "../src/ticket/draft.ts";
+import { planOf, shareOf } from "../src/ticket/estimate.ts";
+import { requestOf } from "../src/ticket/request.ts";
 
 const level = (price: string, amount: string) => ({ price: parse(price), amount: parse(amount) });
 const around: Surroundings = {

@@ -5,7 +5,6 @@ import { type Decimal, divide, parse, smaller, write } from "../common/decimal.t
 import { freshId, type Key, type Parameters, signed, signerOf } from "../common/sign.ts";
 import { type Answer, Link, Lost } from "../common/socket.ts";
 import { market } from "../market/market.ts";
-import { methodOf } from "../ticket/request.ts";
 import {
   type Fill,
   fillOfReport,
@@ -14,6 +13,7 @@ import {
   isOpen,
   isPending,
   keyOf,
+  methodOf,
   type Order,
   type OrderRow,
   orderOfReport,
@@ -23,7 +23,7 @@ import {
   type Terms,
   type TradeRow,
 } from "./order.ts";
-import { Session } from "./session.ts";
+import { type Refusal, Session } from "./session.ts";
 
 export interface Balance {
   free: Decimal;
@@ -39,11 +39,6 @@ export interface Receipt {
   /** From the request to its answer, when the order is on disk; null: it was not asked for here. */
   ms: number | null;
   reason?: Refusal;
-}
-
-export interface Refusal {
-  code: number;
-  text: string;
 }
 
 export type Outcome = { order: Order } | { refusal: Refusal };

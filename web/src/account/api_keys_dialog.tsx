@@ -1,9 +1,8 @@
 import { useEffect, useState } from "preact/hooks";
 import { Window_ } from "../common/dialogs.tsx";
 import { say } from "../common/i18n.ts";
-import type { Refusal } from "./account.ts";
 import { Refused } from "./login_dialog.tsx";
-import type { Session } from "./session.ts";
+import type { Refusal, Session } from "./session.ts";
 
 interface ApiKey {
   apiKey: string;

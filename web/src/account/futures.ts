@@ -7,9 +7,10 @@ import { freshId, type Parameters } from "../common/sign.ts";
 import type { Answer } from "../common/socket.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
-import { account, type Receipt, type Refusal } from "./account.ts";
+import { account, type Receipt } from "./account.ts";
 import { type Position, size, type Tier } from "./margin.ts";
 import type { Side } from "./order.ts";
+import type { Refusal } from "./session.ts";
 
 export interface Holding extends Position {
   symbol: string;

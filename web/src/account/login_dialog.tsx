@@ -3,8 +3,8 @@ import { useChanges } from "../common/changes.ts";
 import { Window_ } from "../common/dialogs.tsx";
 import { explain, say } from "../common/i18n.ts";
 import { type Key, visitorKey } from "../common/sign.ts";
-import { account, type Refusal } from "./account.ts";
-import { hasUsers, register, Session } from "./session.ts";
+import { account } from "./account.ts";
+import { hasUsers, type Refusal, register, Session } from "./session.ts";
 
 /** The demo's account, a name with its password, or an API key. */
 export function LoginWindow({ onClose }: { onClose: () => void }) {

@@ -1,5 +1,6 @@
 // Orders and fills, as the page keeps them, from the rows and events of the exchange.
 import { type Decimal, parse } from "../common/decimal.ts";
+import type { Parameters } from "../common/sign.ts";
 
 export type Side = "BUY" | "SELL";
 
@@ -191,3 +192,10 @@ export const fillOfReport = (report: Report): Fill | null =>
 /** It traded after it was placed: as a maker, at its trigger, or when the order before it in its list was filled. */
 export const isLater = (report: Report): boolean =>
   report.m || hasTrigger(report) || report.o === "LIMIT_MAKER";
+
+/** The method that takes these parameters. */
+export function methodOf(parameters: Parameters): string {
+  const lists = { pendingAboveType: "opoco", pendingType: "opo", aboveType: "oco" };
+  const list = Object.entries(lists).find(([name]) => name in parameters)?.[1];
+  return list ? `orderList.place.${list}` : "order.place";
+}

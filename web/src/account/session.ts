@@ -1,6 +1,10 @@
 // A user who is logged in at the Auth service (docs/auth.md). Its access token lets the page trade without a key. It
 // lasts 15 minutes; the refresh token, which this tab keeps, gets the next one.
-import type { Refusal } from "./account.ts";
+
+export interface Refusal {
+  code: number;
+  text: string;
+}
 
 interface Tokens {
   name: string;

@@ -4,7 +4,8 @@ import { account } from "../account/account.ts";
 import type { Order, Terms } from "../account/order.ts";
 import { type Decimal, multiply, readTyped, write } from "../common/decimal.ts";
 import { say } from "../common/i18n.ts";
-import { clock, KindOf, numbers, Part } from "./order_cells.tsx";
+import { clock } from "../common/time.ts";
+import { KindOf, numbers, Part } from "./order_cells.tsx";
 
 type Texts = Record<keyof Terms, string>;
 

@@ -6,8 +6,6 @@ import { type Decimal, show } from "../common/decimal.ts";
 import { say, type Word } from "../common/i18n.ts";
 import { market } from "../market/market.ts";
 
-export const clock = (time: number): string => new Date(time).toISOString().slice(11, 19);
-
 /** In the decimals of the row's own market. */
 export function numbers(symbol: string) {
   const of = market.instruments.find((one) => one.name === symbol);

@@ -4,9 +4,10 @@ import { byTime, type Fill, isOpen, keyOf, type Order } from "../account/order.t
 import { useChanges } from "../common/changes.ts";
 import { divide, multiply, show } from "../common/decimal.ts";
 import { say, type Word } from "../common/i18n.ts";
+import { clock } from "../common/time.ts";
 import { market } from "../market/market.ts";
 import { OpenOrder } from "./open_order.tsx";
-import { clock, KindOf, numbers, Part, SideOf } from "./order_cells.tsx";
+import { KindOf, numbers, Part, SideOf } from "./order_cells.tsx";
 import { Table, TwoClicks } from "./table.tsx";
 
 type Tab = "open" | "myTrades" | "history";

@@ -5,7 +5,8 @@ import { size } from "../account/margin.ts";
 import { useChanges } from "../common/changes.ts";
 import { show } from "../common/decimal.ts";
 import { say } from "../common/i18n.ts";
-import { clock, numbers, SideOf } from "./order_cells.tsx";
+import { clock } from "../common/time.ts";
+import { numbers, SideOf } from "./order_cells.tsx";
 import { Table, TwoClicks } from "./table.tsx";
 
 export function PositionsPanel() {

@@ -1,17 +1,7 @@
 // The sale that protects a purchase: what was bought is sold at a profit or at a stop, whichever comes first.
 import { type Decimal, multiply, ONE, roundDown } from "../common/decimal.ts";
-import type { Surroundings } from "./estimate.ts";
+import type { Protection, Surroundings } from "./draft.ts";
 import { type Problem, STOP_RANGE, tickProblem, trailProblem } from "./validation.ts";
-
-/** At least one of them is given. */
-export interface Protection {
-  /** The price at which it takes the profit. */
-  profit: Decimal | null;
-  /** The price at which it is stopped. */
-  stop: Decimal | null;
-  /** Instead of `stop`: it follows the price at this distance, as a part of the price. */
-  trail: Decimal | null;
-}
 
 /** The purchase as it is expected. */
 export interface Purchase {

@@ -8,7 +8,7 @@ import { useChanges } from "../common/changes.ts";
 import { type Decimal, multiply, readTyped, show, smaller } from "../common/decimal.ts";
 import { say, type Word } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
-import type { Kind } from "./estimate.ts";
+import type { Kind } from "./draft.ts";
 import { ticket } from "./ticket.ts";
 import { Duration } from "./ticket_options.tsx";
 

@@ -3,8 +3,7 @@
 import type { Side } from "../account/order.ts";
 import { type Decimal, write } from "../common/decimal.ts";
 import type { Parameters } from "../common/sign.ts";
-import type { Protection } from "./bracket.ts";
-import type { Surroundings, Wish } from "./estimate.ts";
+import type { Protection, Surroundings, Wish } from "./draft.ts";
 import { TRAIL_UNIT } from "./validation.ts";
 
 /** The parameters of one order, or of a list of orders. */
@@ -86,10 +85,3 @@ function named(place: string, order: Parameters): Parameters {
 }
 
 const unitsOf = (trail: Decimal): string => String(trail / TRAIL_UNIT);
-
-/** The method that takes these parameters. */
-export function methodOf(parameters: Parameters): string {
-  const lists = { pendingAboveType: "opoco", pendingType: "opo", aboveType: "oco" };
-  const list = Object.entries(lists).find(([name]) => name in parameters)?.[1];
-  return list ? `orderList.place.${list}` : "order.place";
-}

@@ -7,7 +7,8 @@ import { type Decimal, readDistance, readTyped, roundDown, show } from "../commo
 import { freshId } from "../common/sign.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
-import { KINDS, type Kind, type Plan, planOf, shareOf, type TimeInForce, type Wish } from "./estimate.ts";
+import { KINDS, type Kind, type TimeInForce, type Wish } from "./draft.ts";
+import { type Plan, planOf, shareOf } from "./estimate.ts";
 import { requestOf } from "./request.ts";
 
 const PLACED_MS = 1_000;

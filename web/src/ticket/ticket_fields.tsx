@@ -5,7 +5,8 @@ import { type Decimal, readTyped, show, write } from "../common/decimal.ts";
 import { say } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
-import { type Kind, middleOf } from "./estimate.ts";
+import type { Kind } from "./draft.ts";
+import { middleOf } from "./estimate.ts";
 import { type FieldName, isNumber, ticket } from "./ticket.ts";
 import type { Problem } from "./validation.ts";
 

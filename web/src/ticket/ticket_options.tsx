@@ -3,7 +3,7 @@
 import { useChanges } from "../common/changes.ts";
 import { say } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
-import type { Kind, TimeInForce } from "./estimate.ts";
+import type { Kind, TimeInForce } from "./draft.ts";
 import { type FieldName, isNumber, ticket } from "./ticket.ts";
 import type { Problem } from "./validation.ts";
 

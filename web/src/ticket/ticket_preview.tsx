@@ -3,7 +3,8 @@ import { useChanges } from "../common/changes.ts";
 import { type Decimal, show, write } from "../common/decimal.ts";
 import { say, type Word } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
-import type { Kind, Plan } from "./estimate.ts";
+import type { Kind } from "./draft.ts";
+import type { Plan } from "./estimate.ts";
 import { type FieldName, isNumber, ticket } from "./ticket.ts";
 import type { Problem } from "./validation.ts";
 

@@ -2,8 +2,8 @@
 import { account, type Receipt } from "../account/account.ts";
 import { show } from "../common/decimal.ts";
 import { explain, say } from "../common/i18n.ts";
+import { clock } from "../common/time.ts";
 import type { Instrument } from "../market/instrument.ts";
-import { clock } from "../panels/order_cells.tsx";
 import { ticket } from "./ticket.ts";
 
 export function Receipts({ instrument }: { instrument: Instrument | null }) {

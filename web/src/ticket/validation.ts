@@ -2,7 +2,7 @@
 import { type Decimal, ONE } from "../common/decimal.ts";
 import type { Word } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
-import type { Surroundings, Wish } from "./estimate.ts";
+import type { Surroundings, Wish } from "./draft.ts";
 
 export interface Problem {
   word: Word;
