@@ -1,13 +1,13 @@
-// Builds the page into dist/. `npm run dev` serves it with live reloading, in front of the exchange at EXCHANGE.
+// Builds the pages into dist/. `npm run dev` serves them with live reload, in front of the exchange at EXCHANGE.
 import { defineConfig } from "vite";
 
 const exchange = process.env.EXCHANGE ?? "http://127.0.0.1:8080";
-const served = { target: exchange, changeOrigin: true, ws: true };
+const upstream = { target: exchange, changeOrigin: true, ws: true };
 
 export default defineConfig({
   build: {
     target: "es2022",
-    assetsInlineLimit: 0, // the Content-Security-Policy allows no data: addresses
+    assetsInlineLimit: 0, // the Content-Security-Policy allows no data: URLs
     rollupOptions: { input: ["index.html", "ops.html", "clusters.html"] },
     modulePreload: { polyfill: false },
     reportCompressedSize: true,
@@ -31,7 +31,7 @@ export default defineConfig({
         "/sapi",
         "/stream",
         "/ws-api",
-      ].map((path) => [path, served]),
+      ].map((path) => [path, upstream]),
     ),
   },
 });

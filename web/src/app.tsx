@@ -1,13 +1,13 @@
 import { useEffect, useState } from "preact/hooks";
 import { account } from "./account/account.ts";
-import { KeysWindow } from "./account/api_keys_dialog.tsx";
-import { LoginWindow } from "./account/login_dialog.tsx";
+import { ApiKeysDialog } from "./account/api_keys_dialog.tsx";
+import { LoginDialog } from "./account/login_dialog.tsx";
 import { useChanges } from "./common/changes.ts";
-import { show } from "./common/decimal.ts";
-import { HelpWindow } from "./common/dialogs.tsx";
+import { formatFixed } from "./common/decimal.ts";
+import { HelpDialog } from "./common/dialogs.tsx";
 import { AppearanceButtons, Brand } from "./common/header.tsx";
-import { say } from "./common/i18n.ts";
-import { clock } from "./common/time.ts";
+import { t } from "./common/i18n.ts";
+import { formatTime } from "./common/time.ts";
 import { market } from "./market/market.ts";
 import { BookPanel } from "./panels/book_panel.tsx";
 import { ChartPanel } from "./panels/chart_panel.tsx";
@@ -16,125 +16,125 @@ import { PositionsPanel } from "./panels/positions_panel.tsx";
 import { ticket } from "./ticket/ticket.ts";
 import { TicketPanel } from "./ticket/ticket_panel.tsx";
 
-type Window_ = "login" | "keys" | "help" | null;
+type DialogName = "login" | "keys" | "help" | null;
 
 export function App() {
   useChanges("settings", "market");
-  const [open, setOpen] = useState<Window_>(null);
-  useKeys(() => setOpen("help"));
+  const [open, setOpen] = useState<DialogName>(null);
+  useShortcuts(() => setOpen("help"));
   return (
     <>
-      <Head onLogin={() => setOpen("login")} onKeys={() => setOpen("keys")} />
-      <Band />
+      <Header onLogin={() => setOpen("login")} onKeys={() => setOpen("keys")} />
+      <Banner />
       <main>
         <ChartPanel />
         <BookPanel />
         <TicketPanel onLogin={() => setOpen("login")} onHelp={() => setOpen("help")} />
         {market.instrument?.isContract ? <PositionsPanel /> : <OrdersPanel />}
       </main>
-      <Foot />
-      {open === "login" && <LoginWindow onClose={() => setOpen(null)} />}
+      <Footer />
+      {open === "login" && <LoginDialog onClose={() => setOpen(null)} />}
       {open === "keys" && account.session && (
-        <KeysWindow session={account.session} onClose={() => setOpen(null)} />
+        <ApiKeysDialog session={account.session} onClose={() => setOpen(null)} />
       )}
-      {open === "help" && <HelpWindow onClose={() => setOpen(null)} />}
+      {open === "help" && <HelpDialog onClose={() => setOpen(null)} />}
     </>
   );
 }
 
-/** Letters count outside of fields only. */
-function useKeys(onHelp: () => void): void {
+/** Installs the keyboard shortcuts. They are inactive inside fields and dialogs. */
+function useShortcuts(onHelp: () => void): void {
   useEffect(() => {
-    const press = (event: KeyboardEvent) => {
+    const onKeyDown = (event: KeyboardEvent) => {
       const target = event.target as HTMLElement;
       if (event.ctrlKey || event.metaKey || event.altKey || target.closest("input, select, dialog")) {
         return;
       }
-      const acts: Record<string, () => void> = {
+      const actions: Record<string, () => void> = {
         b: () => ticket.set({ side: "BUY" }),
         s: () => ticket.set({ side: "SELL" }),
         p: () => document.getElementById("price")?.focus(),
         a: () => document.getElementById("amount")?.focus(),
         "?": onHelp,
       };
-      const act = acts[event.key.toLowerCase()];
-      if (act) {
+      const action = actions[event.key.toLowerCase()];
+      if (action) {
         event.preventDefault();
-        act();
+        action();
       }
     };
-    document.addEventListener("keydown", press);
-    return () => document.removeEventListener("keydown", press);
+    document.addEventListener("keydown", onKeyDown);
+    return () => document.removeEventListener("keydown", onKeyDown);
   }, []);
 }
 
-function Head({ onLogin, onKeys }: { onLogin: () => void; onKeys: () => void }) {
+function Header({ onLogin, onKeys }: { onLogin: () => void; onKeys: () => void }) {
   useChanges("ticker", "trades", "market", "account", "connection");
   const { instrument, ticker, trades, mark } = market;
   const last = trades[0]?.price ?? ticker?.last;
   const decimals = instrument?.priceDecimals ?? 2;
   const isUp = trades[0]?.up ?? true;
-  const fallen = ticker?.percent.startsWith("-");
+  const isDown = ticker?.percent.startsWith("-");
   useEffect(() => {
     const name = instrument ? `${instrument.base}/${instrument.quote}` : "";
-    document.title = [last ? show(last, decimals) : "", name, "Lockstep"].filter(Boolean).join(" · ");
+    document.title = [last ? formatFixed(last, decimals) : "", name, "Lockstep"].filter(Boolean).join(" · ");
   }, [last, instrument]);
-  const price = (value: bigint | undefined) => (value === undefined ? "–" : show(value, decimals));
+  const price = (value: bigint | undefined) => (value === undefined ? "–" : formatFixed(value, decimals));
   return (
     <header>
       <Brand />
       <select
         class="market"
-        aria-label={say("market")}
+        aria-label={t("pair")}
         value={instrument?.name}
-        onChange={(event) => market.choose(event.currentTarget.value)}
+        onChange={(event) => market.select(event.currentTarget.value)}
       >
-        {market.instruments.map((one) => (
-          <option key={one.name} value={one.name}>
-            {one.base}/{one.quote} {one.isContract && say("perpetual")}
+        {market.instruments.map((item) => (
+          <option key={item.name} value={item.name}>
+            {item.base}/{item.quote} {item.isContract && t("perpetual")}
           </option>
         ))}
       </select>
       <strong class={`last live ${isUp ? "buy" : "sell"}`}>{price(last)}</strong>
-      <Statistic title={say("change")}>
-        <b class={fallen ? "sell" : "buy"}>
-          {ticker ? `${fallen ? "▼" : "▲"} ${Number(ticker.percent.replace("-", "")).toFixed(2)} %` : "–"}
+      <Statistic title={t("change24h")}>
+        <b class={isDown ? "sell" : "buy"}>
+          {ticker ? `${isDown ? "▼" : "▲"} ${Number(ticker.percent.replace("-", "")).toFixed(2)} %` : "–"}
         </b>
       </Statistic>
       {instrument?.isContract ? (
         <>
-          <Statistic title={say("mark")}>{price(mark?.price)}</Statistic>
-          <Statistic title={say("funding")}>
-            <b id="funding" title={say("fundingHelp")}>
-              {mark ? `${show(mark.rate * 100n, 4)} % · ${clock(mark.fundingInMs)}` : "–"}
+          <Statistic title={t("mark")}>{price(mark?.price)}</Statistic>
+          <Statistic title={t("funding")}>
+            <b id="funding" title={t("fundingHelp")}>
+              {mark ? `${formatFixed(mark.rate * 100n, 4)} % · ${formatTime(mark.fundingInMs)}` : "–"}
             </b>
           </Statistic>
-          <Statistic title={say("index")}>{price(mark?.index)}</Statistic>
+          <Statistic title={t("index")}>{price(mark?.index)}</Statistic>
         </>
       ) : (
         <>
-          <Statistic title={say("high")}>{price(ticker?.high)}</Statistic>
-          <Statistic title={say("low")}>{price(ticker?.low)}</Statistic>
+          <Statistic title={t("high")}>{price(ticker?.high)}</Statistic>
+          <Statistic title={t("low")}>{price(ticker?.low)}</Statistic>
         </>
       )}
-      <Statistic title={say("volume")}>
-        {ticker ? `${show(ticker.volume, 2)} ${instrument?.base}` : "–"}
+      <Statistic title={t("volume")}>
+        {ticker ? `${formatFixed(ticker.volume, 2)} ${instrument?.base}` : "–"}
       </Statistic>
       <nav>
-        <a href="/ops">{say("operations")}</a>
+        <a href="/ops">{t("operations")}</a>
         <AppearanceButtons />
         {account.session && (
           <button type="button" id="keys" onClick={onKeys}>
-            {say("apiKeys")}
+            {t("apiKeys")}
           </button>
         )}
         {account.user ? (
-          <button type="button" class="who" onClick={() => account.logOut()} title={account.user}>
-            {say("logOut")}
+          <button type="button" class="login" onClick={() => account.logOut()} title={account.user}>
+            {t("logOut")}
           </button>
         ) : (
-          <button type="button" class="who" onClick={onLogin}>
-            {say("logIn")}
+          <button type="button" class="login" onClick={onLogin}>
+            {t("logIn")}
           </button>
         )}
       </nav>
@@ -151,49 +151,49 @@ function Statistic({ title, children }: { title: string; children: preact.Compon
   );
 }
 
-type State = "connecting" | "inStep" | "leaderChanges" | "notConnected";
+type State = "connecting" | "connected" | "failover" | "disconnected";
 
-function stateNow(): State {
+function connectionState(): State {
   if (!market.isLive) {
-    return market.heardAt === 0 ? "connecting" : "notConnected";
+    return market.lastMessageAt === 0 ? "connecting" : "disconnected";
   }
-  const waits = account.user !== null && !account.isLive && account.wasLive;
-  return waits || market.leader?.leader === -1 ? "leaderChanges" : "inStep";
+  const isReconnecting = account.user !== null && !account.isLive && account.wasLive;
+  return isReconnecting || market.leader?.leader === -1 ? "failover" : "connected";
 }
 
-const NOTICE_MS = 300;
+const DEBOUNCE_MS = 300;
 
-/** A change that is over within 300 ms is not worth a notice. */
-function useSettledState(): State {
+/** Ignores a state that lasts less than 300 ms, so that the banner does not flicker. */
+function useDebouncedState(): State {
   useChanges("connection");
-  const now = stateNow();
-  const [settled, settle] = useState<State>(now);
+  const now = connectionState();
+  const [debounced, setDebounced] = useState<State>(now);
   useEffect(() => {
-    const timer = window.setTimeout(() => settle(now), now === "inStep" ? 0 : NOTICE_MS);
+    const timer = window.setTimeout(() => setDebounced(now), now === "connected" ? 0 : DEBOUNCE_MS);
     return () => window.clearTimeout(timer);
   }, [now]);
   useEffect(() => {
-    document.body.dataset.state = settled;
-  }, [settled]);
-  return settled;
+    document.body.dataset.state = debounced;
+  }, [debounced]);
+  return debounced;
 }
 
-function Band() {
-  const state = useSettledState();
+function Banner() {
+  const state = useDebouncedState();
   const text =
-    state === "leaderChanges" ? say("leaderBand") : state === "notConnected" ? say("staleBand") : null;
+    state === "failover" ? t("failoverBanner") : state === "disconnected" ? t("staleBanner") : null;
   return (
-    <div id="band" role="status" hidden={!text}>
+    <div id="banner" role="status" hidden={!text}>
       {text}
     </div>
   );
 }
 
-function Foot() {
+function Footer() {
   useChanges("connection", "book");
-  const [clock, setClock] = useState("");
+  const [time, setTime] = useState("");
   useEffect(() => {
-    const tick = () => setClock(`${new Date().toISOString().slice(11, 19)} UTC`);
+    const tick = () => setTime(`${new Date().toISOString().slice(11, 19)} UTC`);
     tick();
     const timer = window.setInterval(tick, 1_000);
     return () => window.clearInterval(timer);
@@ -205,15 +205,15 @@ function Foot() {
         <i />
         <i />
       </span>
-      <b>{say(stateNow())}</b>
-      {market.book.exactAt > 0 && (
+      <b>{t(connectionState())}</b>
+      {market.book.lastUpdateId > 0 && (
         <span>
-          {say("bookExact")} {market.book.exactAt.toLocaleString("en")}
+          {t("bookUpdateId")} {market.book.lastUpdateId.toLocaleString("en")}
         </span>
       )}
       <span class="grow" />
-      {market.delayMs > 0 && <span>{market.delayMs.toFixed(0)} ms</span>}
-      <span>{clock}</span>
+      {market.latencyMs > 0 && <span>{market.latencyMs.toFixed(0)} ms</span>}
+      <span>{time}</span>
     </footer>
   );
 }

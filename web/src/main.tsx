@@ -1,12 +1,12 @@
 import { render } from "preact";
 import { account } from "./account/account.ts";
-import { contracts } from "./account/futures.ts";
+import { futures } from "./account/futures.ts";
 import { App } from "./app.tsx";
-import { startSettings } from "./common/settings.ts";
+import { loadSettings } from "./common/settings.ts";
 import { market } from "./market/market.ts";
 
-startSettings();
+loadSettings();
 market.start(new URLSearchParams(location.search).get("symbol"));
-contracts.start();
-void account.logInAgain();
+futures.start();
+void account.restoreLogin();
 render(<App />, document.body);

@@ -1,4 +1,4 @@
-// Debian's Chromium without a window. It reaches this machine alone.
+// Runs Debian's Chromium headless. It can reach only this machine.
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
@@ -11,29 +11,29 @@ const OPTIONS = [
   "--no-proxy-server",
   "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE ::1",
 ];
-const PATIENCE_MS = 300_000; // the machine may be busy; a test never measures time
-const PICTURES = resolve(import.meta.dirname, "../../build/logs/page");
-const SIZES = { desk: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
+const TIMEOUT_MS = 300_000; // the machine may be busy; a test never measures time
+const SCREENSHOTS = resolve(import.meta.dirname, "../../build/logs/page");
+const SIZES = { desktop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 
 export function startBrowser(): Promise<Browser> {
   return chromium.launch({ executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium", args: OPTIONS });
 }
 
-/** Opens the page and waits for `ready`. What the browser complains about is added to `complaints`. */
+/** Opens the page and waits for `ready`. Page errors and console errors are appended to `browserErrors`. */
 export async function openPage(
   browser: Browser,
   address: string,
-  complaints: string[],
+  browserErrors: string[],
   options: BrowserContextOptions = {},
-  ready = 'body[data-state="inStep"]',
+  ready = 'body[data-state="connected"]',
 ): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, ...options });
-  context.setDefaultTimeout(PATIENCE_MS);
+  context.setDefaultTimeout(TIMEOUT_MS);
   const page = await context.newPage();
-  page.on("pageerror", (error) => complaints.push(String(error.stack ?? error)));
+  page.on("pageerror", (error) => browserErrors.push(String(error.stack ?? error)));
   page.on("console", (message) => {
     if (message.type() === "error") {
-      complaints.push(message.text());
+      browserErrors.push(message.text());
     }
   });
   await page.goto(address);
@@ -41,16 +41,18 @@ export async function openPage(
   return page;
 }
 
-/** Pictures for people to look at: both languages, both themes, two sizes. Nothing may be wider than the window. */
-export async function takePictures(page: Page, name: string): Promise<void> {
-  mkdirSync(PICTURES, { recursive: true });
+/** Takes screenshots for review in both languages, both themes and two sizes. Asserts that nothing overflows. */
+export async function takeScreenshots(page: Page, name: string): Promise<void> {
+  mkdirSync(SCREENSHOTS, { recursive: true });
   for (const [size, viewport] of Object.entries(SIZES)) {
     await page.setViewportSize(viewport);
     for (const theme of ["dark", "light"]) {
       await page.waitForSelector(`html[data-theme=${theme}]`);
       for (const language of ["en", "zh-CN"]) {
         await page.waitForSelector(`html[lang=${language}]`);
-        await page.screenshot({ path: `${PICTURES}/${name}-${size}-${theme}-${language.slice(0, 2)}.png` });
+        await page.screenshot({
+          path: `${SCREENSHOTS}/${name}-${size}-${theme}-${language.slice(0, 2)}.png`,
+        });
         assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), 0);
         await page.click("#language");
       }
@@ -59,16 +61,16 @@ export async function takePictures(page: Page, name: string): Promise<void> {
   }
 }
 
-/** A picture of a third of the size: Chromium writes WebP. */
-export async function takeSmallPicture(page: Page, name: string): Promise<void> {
-  mkdirSync(PICTURES, { recursive: true });
+/** Takes a screenshot in WebP, which is about a third of the size of a PNG. */
+export async function takeWebpScreenshot(page: Page, name: string): Promise<void> {
+  mkdirSync(SCREENSHOTS, { recursive: true });
   const browser = await page.context().newCDPSession(page);
   const { data } = await browser.send("Page.captureScreenshot", { format: "webp", quality: 80 });
-  writeFileSync(`${PICTURES}/${name}.webp`, Buffer.from(data, "base64"));
+  writeFileSync(`${SCREENSHOTS}/${name}.webp`, Buffer.from(data, "base64"));
 }
 
-/** Waits until the first such element shows this text: the page draws a change only after the event that caused it. */
-export async function shows(page: Page, selector: string, text: RegExp): Promise<void> {
+/** Waits until the first matching element shows `text`, because the page renders a change after its event. */
+export async function expectText(page: Page, selector: string, text: RegExp): Promise<void> {
   let shown = "";
   const drawn = async () => {
     // A row may be replaced while it is read.
@@ -82,8 +84,8 @@ export async function shows(page: Page, selector: string, text: RegExp): Promise
   await until(drawn).catch(() => assert.match(shown, text));
 }
 
-/** What axe finds that would keep somebody from using the page. It needs a page with `bypassCSP`. */
-export async function seriousFaults(page: Page): Promise<string[]> {
+/** Returns axe's serious and critical accessibility violations. The page must be opened with `bypassCSP`. */
+export async function axeViolations(page: Page): Promise<string[]> {
   await page.evaluate(readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8"));
   const { violations } = (await page.evaluate("axe.run()")) as {
     violations: { id: string; impact: string; nodes: { html: string }[] }[];
@@ -93,13 +95,13 @@ export async function seriousFaults(page: Page): Promise<string[]> {
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html).join(" ")}`);
 }
 
-export async function logInAsVisitor(page: Page): Promise<void> {
-  await page.click("nav .who");
-  await page.click("#play");
+export async function logInAsGuest(page: Page): Promise<void> {
+  await page.click("nav .login");
+  await page.click("#demo");
   await page.waitForSelector("dialog", { state: "detached" });
 }
 
-/** Fills in the form and presses the button. */
+/** Fills in the ticket and submits the order. */
 export async function order(page: Page, side: "buy" | "sell", price: string, amount: string): Promise<void> {
   await page.click(`.sides button:nth-child(${side === "buy" ? 1 : 2})`);
   await page.fill("#price", price);

@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decimalsOf, parse, readTyped, roundDown, show, write } from "../src/common/decimal.ts";
+import { decimalsOf, formatExact, formatFixed, parse, parseInput, roundDown } from "../src/common/decimal.ts";
 
-test("a number goes from text to text without a change", () => {
+test("parsing and formatting round-trip exactly", () => {
   for (const text of ["0.000016", "60001.2", "0.00000001", "9000000000", "1"]) {
-    assert.equal(write(parse(text)), text);
+    assert.equal(formatExact(parse(text)), text);
   }
-  assert.equal(show(parse("1234567.89999999"), 2), "1,234,567.89");
-  assert.equal(show(-parse("0.5"), 1), "−0.5");
+  assert.equal(formatFixed(parse("1234567.89999999"), 2), "1,234,567.89");
+  assert.equal(formatFixed(-parse("0.5"), 1), "−0.5");
 });
 
-test("people type numbers in many ways", () => {
+test("user input is parsed in many number formats", () => {
   const read: Record<string, string | null> = {
     "60,001.20": "60001.2",
     "60.001,20": "60001.2",
@@ -29,14 +29,14 @@ test("people type numbers in many ways", () => {
     ".": null,
   };
   for (const [text, expected] of Object.entries(read)) {
-    const typed = readTyped(text);
-    assert.equal(typed && write(typed.value), expected, text);
-    assert.equal(typed?.unclear ?? false, false, text);
+    const typed = parseInput(text);
+    assert.equal(typed && formatExact(typed.value), expected, text);
+    assert.equal(typed?.ambiguous ?? false, false, text);
   }
-  assert.deepEqual(readTyped("1,234"), { value: parse("1234"), unclear: true });
+  assert.deepEqual(parseInput("1,234"), { value: parse("1234"), ambiguous: true });
 });
 
-test("decimals and lots come from the step", () => {
+test("the step size determines precision and rounding", () => {
   assert.equal(decimalsOf(parse("0.01000000")), 2);
   assert.equal(decimalsOf(parse("10")), 0);
   assert.equal(roundDown(parse("0.123456789"), parse("0.00001")), parse("0.12345"));

@@ -1,4 +1,4 @@
-// The page of an edge, which relays everything to the clusters behind it.
+// Tests the trading page served by an edge, which relays all requests to the clusters behind it.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Browser } from "playwright-core";
@@ -21,13 +21,13 @@ after(async () => {
   await exchange?.stop();
 });
 
-test("a trader places an order through an edge, and sees it in book and table", async () => {
+test("an order placed through an edge appears in the book and in open orders", async () => {
   const page = await openPage(browser, edge, [], { locale: "en-GB" });
   const { apiKey, apiSecret } = exchange.key("taker");
-  await page.click("nav .who");
+  await page.click("nav .login");
   await page.fill("[name=apiKey]", apiKey);
   await page.fill("[name=secretKey]", apiSecret);
-  await page.click("#by-key [type=submit]");
+  await page.click("#api-key-form [type=submit]");
   await page.waitForSelector("dialog", { state: "detached" });
   await order(page, "buy", "59000", "0.01");
   await page.waitForSelector("#orders tbody tr:has-text('59,000.00')");

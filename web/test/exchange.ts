@@ -1,4 +1,4 @@
-// A real exchange or cluster on free ports, with a directory of its own. Ended by the ids of its processes.
+// Starts a real exchange or cluster on free ports, in a temporary directory, and stops its processes by PID.
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createHmac } from "node:crypto";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -16,11 +16,11 @@ interface DevKey {
 
 type KeyName = "maker" | "taker" | "admin";
 
-const keyIn = (directory: string, name: KeyName): DevKey =>
+const readKey = (directory: string, name: KeyName): DevKey =>
   JSON.parse(readFileSync(join(directory, "dev-keys.json"), "utf8"))[name];
 
-/** Starts a process that says where it listens. */
-async function started(...options: string[]): Promise<{ address: string; child: ChildProcess }> {
+/** Starts a process and waits for the `ready` line that gives its address. */
+async function startProcess(...options: string[]): Promise<{ address: string; child: ChildProcess }> {
   const child = spawn(LOCKSTEP, options, { stdio: ["ignore", "pipe", "inherit"] });
   for await (const line of createInterface({ input: child.stdout })) {
     const found = /^ready http=(\S+)/.exec(line)?.[1];
@@ -29,7 +29,7 @@ async function started(...options: string[]): Promise<{ address: string; child: 
       return { address: `http://${found}`, child };
     }
   }
-  throw new Error(`${options[0]} ended before it was ready`);
+  throw new Error(`${options[0]} exited before it was ready`);
 }
 
 export class Exchange {
@@ -43,12 +43,12 @@ export class Exchange {
     this.directory = directory;
   }
 
-  static async start(...more: string[]): Promise<Exchange> {
+  static async start(...extraOptions: string[]): Promise<Exchange> {
     const directory = mkdtempSync(join(tmpdir(), "lockstep-web-"));
-    return Exchange.startAt("127.0.0.1:0", directory, ...more);
+    return Exchange.startAt("127.0.0.1:0", directory, ...extraOptions);
   }
 
-  /** The same with a certificate of its own, by IPv6. */
+  /** Like `start`, but on IPv6 and with a self-signed certificate. */
   static async startSecure(): Promise<Exchange> {
     const directory = mkdtempSync(join(tmpdir(), "lockstep-web-"));
     const [key, certificate] = [join(directory, "key.pem"), join(directory, "certificate.pem")];
@@ -69,11 +69,15 @@ export class Exchange {
     return Exchange.startAt("[::1]:0", join(directory, "data"), "--tls-cert", certificate, "--tls-key", key);
   }
 
-  private static async startAt(listen: string, directory: string, ...more: string[]): Promise<Exchange> {
+  private static async startAt(
+    listen: string,
+    directory: string,
+    ...extraOptions: string[]
+  ): Promise<Exchange> {
     const options = ["--dev", "--auth", "--data", directory, "--listen", listen, "--sbe", "127.0.0.1:0"];
-    const { address, child } = await started("exchange", ...options, ...more);
+    const { address, child } = await startProcess("exchange", ...options, ...extraOptions);
     return new Exchange(
-      more.includes("--tls-cert") ? address.replace("http:", "https:") : address,
+      extraOptions.includes("--tls-cert") ? address.replace("http:", "https:") : address,
       child,
       directory,
     );
@@ -82,24 +86,30 @@ export class Exchange {
   /** Returns the address of an edge in front of this exchange, which must have a Coordinator. */
   async startEdge(): Promise<string> {
     const coordinator = new URL(this.address).host;
-    const { address, child } = await started("edge", "--coordinator", coordinator, "--listen", "127.0.0.1:0");
+    const { address, child } = await startProcess(
+      "edge",
+      "--coordinator",
+      coordinator,
+      "--listen",
+      "127.0.0.1:0",
+    );
     this.children.push(child);
     return address;
   }
 
-  /** They trade BTCUSDT for maker and taker until `stop`. */
+  /** Starts the bots, which trade BTCUSDT on the maker and taker accounts until `stop`. */
   startBots(): void {
     const options = ["--http", new URL(this.address).host, "--keys", join(this.directory, "dev-keys.json")];
     this.children.push(spawn(LOCKSTEP, ["bots", ...options], { stdio: "ignore" }));
   }
 
-  /** Runs `lockstep admin`; the command's words have no spaces. */
+  /** Runs `lockstep admin`. The command is split at spaces, so an argument cannot contain one. */
   admin(command: string): void {
     const options = ["--http", new URL(this.address).host, "--keys", join(this.directory, "dev-keys.json")];
     execFileSync(LOCKSTEP, ["admin", ...options, ...command.split(" ")]);
   }
 
-  /** BTCUSDT.P with an index of 60,000. Requires --dev-feeds. */
+  /** Lists BTCUSDT.P with an index price of 60,000. Requires --dev-feeds. */
   openContract(): void {
     const http = ["--http", new URL(this.address).host];
     this.admin(
@@ -120,16 +130,16 @@ export class Exchange {
 
   async stop(): Promise<void> {
     for (const child of this.children.reverse()) {
-      await ended(child, "SIGTERM");
+      await stopProcess(child, "SIGTERM");
     }
     rmSync(this.directory, { recursive: true, force: true });
   }
 
   key(name: KeyName): DevKey {
-    return keyIn(this.directory, name);
+    return readKey(this.directory, name);
   }
 
-  /** A signed request of another trader, or of the operator, by REST. */
+  /** Sends a signed REST request as another trader or as the operator. */
   as(name: KeyName, method: string, path: string, parameters: Record<string, string>) {
     return signedRequest(this.address, this.key(name), method, path, parameters);
   }
@@ -144,21 +154,21 @@ export async function signedRequest(
 ) {
   const text = new URLSearchParams({ ...parameters, timestamp: String(Date.now()), recvWindow: "60000" });
   const signature = createHmac("sha256", key.apiSecret).update(text.toString()).digest("hex");
-  const answer = await fetch(`${address}${path}?${text}&signature=${signature}`, {
+  const response = await fetch(`${address}${path}?${text}&signature=${signature}`, {
     method,
     headers: { "X-MBX-APIKEY": key.apiKey },
   });
-  if (!answer.ok) {
-    throw new Error(`${method} ${path}: ${answer.status} ${await answer.text()}`);
+  if (!response.ok) {
+    throw new Error(`${method} ${path}: ${response.status} ${await response.text()}`);
   }
-  return answer.json();
+  return response.json();
 }
 
 const MARKETS = { A: "BTCUSDT", B: "ETHUSDT" };
 
 /** Two exchanges, which are the clusters A and B, and their Coordinator. */
 export class Clusters {
-  readonly address: string; // of the Coordinator
+  readonly address: string; // the Coordinator's address
   private readonly directory = mkdtempSync(join(tmpdir(), "lockstep-web-clusters-"));
   private readonly children: ChildProcess[] = [];
 
@@ -182,9 +192,9 @@ export class Clusters {
     const keys = join(this.directory, "keys");
     const coordinator = `127.0.0.1:${port}`;
     const nodes: string[] = [];
-    for (const [at, [name, symbol]] of Object.entries(MARKETS).entries()) {
-      const http = `127.0.0.1:${port + 1 + 2 * at}`;
-      const sbe = `127.0.0.1:${port + 2 + 2 * at}`;
+    for (const [index, [name, symbol]] of Object.entries(MARKETS).entries()) {
+      const http = `127.0.0.1:${port + 1 + 2 * index}`;
+      const sbe = `127.0.0.1:${port + 2 + 2 * index}`;
       const path = join(this.directory, `${name}.toml`);
       writeFileSync(
         path,
@@ -197,15 +207,15 @@ export class Clusters {
     const data = join(this.directory, "coordinator");
     await this.run("coordinator", "--data", data, "--keys", keys, "--listen", coordinator);
     const admin = ["admin", "--http", coordinator, "--keys", join(keys, "dev-keys.json")];
-    for (const [at, [name, symbol]] of Object.entries(MARKETS).entries()) {
-      execFileSync(LOCKSTEP, [...admin, "cluster", "set", name, nodes[at] as string]);
+    for (const [index, [name, symbol]] of Object.entries(MARKETS).entries()) {
+      execFileSync(LOCKSTEP, [...admin, "cluster", "set", name, nodes[index] as string]);
       execFileSync(LOCKSTEP, [
         ...admin,
         "symbol",
         "place",
         symbol,
         "--id",
-        String(at + 1),
+        String(index + 1),
         "--cluster",
         name,
       ]);
@@ -213,24 +223,24 @@ export class Clusters {
   }
 
   private async run(...options: string[]): Promise<void> {
-    this.children.push((await started(...options)).child);
+    this.children.push((await startProcess(...options)).child);
   }
 
   key(name: KeyName): DevKey {
-    return keyIn(join(this.directory, "keys"), name);
+    return readKey(join(this.directory, "keys"), name);
   }
 
   async stop(): Promise<void> {
     for (const child of this.children.reverse()) {
-      await ended(child, "SIGTERM");
+      await stopProcess(child, "SIGTERM");
     }
     rmSync(this.directory, { recursive: true, force: true });
   }
 }
 
-const PORTS_OF_A_NODE = 10;
+const PORTS_PER_NODE = 10;
 
-/** Three nodes. One that ends by itself starts again, as under systemd; a killed one does not. */
+/** A three-node cluster. A node that exits by itself restarts, as under systemd; one stopped by `kill` does not. */
 export class Cluster {
   readonly addresses: string[] = [];
   private readonly nodes: ChildProcess[] = [];
@@ -240,8 +250,8 @@ export class Cluster {
 
   static async start(): Promise<Cluster> {
     const cluster = new Cluster();
-    const first = await freePorts(3 * PORTS_OF_A_NODE);
-    const ports = [0, 1, 2].map((id) => first + id * PORTS_OF_A_NODE);
+    const first = await freePorts(3 * PORTS_PER_NODE);
+    const ports = [0, 1, 2].map((id) => first + id * PORTS_PER_NODE);
     const members = ports
       .map(
         (port, id) =>
@@ -278,18 +288,18 @@ export class Cluster {
     this.nodes[node] = child;
   }
 
-  /** The node that serves orders, or null. */
+  /** Returns the leader's index, or null. */
   async leader(): Promise<number | null> {
     for (const [node, address] of this.addresses.entries()) {
-      const answer = await fetch(`${address}/leaderz`).catch(() => null);
-      if (answer?.ok) {
+      const response = await fetch(`${address}/leaderz`).catch(() => null);
+      if (response?.ok) {
         return node;
       }
     }
     return null;
   }
 
-  /** Also without an election there may be no leader for a moment: one that was held up has lost its lease. */
+  /** Waits for a leader. Even without an election, a stalled leader can briefly lose its lease. */
   async awaitLeader(): Promise<number> {
     let found = -1;
     await until(async () => {
@@ -301,11 +311,11 @@ export class Cluster {
 
   async kill(node: number): Promise<void> {
     this.killed.add(node);
-    await ended(this.nodes[node] as ChildProcess, "SIGKILL");
+    await stopProcess(this.nodes[node] as ChildProcess, "SIGKILL");
   }
 
   key(name: KeyName): DevKey {
-    return keyIn(join(this.directory, "keys"), name);
+    return readKey(join(this.directory, "keys"), name);
   }
 
   async stop(): Promise<void> {
@@ -316,7 +326,7 @@ export class Cluster {
   }
 }
 
-function ended(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
+function stopProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   return new Promise((done) => {
     if (child.exitCode !== null || child.signalCode !== null) {
       done();
@@ -328,13 +338,13 @@ function ended(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
 }
 
 /**
- * The first of `count` consecutive ports, below the range from which the system gives ports to clients.
- * They are reserved until this process ends, as testing/launch/local_port.h describes.
+ * Returns the first of `count` consecutive free ports below the ephemeral range. They stay reserved until this process
+ * exits, as testing/launch/local_port.h describes.
  */
 async function freePorts(count: number): Promise<number> {
   for (;;) {
     const first = 10_000 + 10 * Math.floor(Math.random() * 2_000);
-    const ports = Array.from({ length: count }, (_, at) => first + at);
+    const ports = Array.from({ length: count }, (_, index) => first + index);
     const tried = await Promise.all([
       ...ports.filter((port) => port % 10 === 0).map(reserve),
       ...ports.map(isFree),
@@ -361,14 +371,14 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
-const PATIENCE_MS = 300_000; // the machine may be busy; a test never measures time
+const TIMEOUT_MS = 300_000; // the machine may be busy; a test never measures time
 
 /** Waits for a change that another process causes. */
 export async function until(condition: () => Promise<boolean>): Promise<void> {
-  const end = Date.now() + PATIENCE_MS;
+  const end = Date.now() + TIMEOUT_MS;
   while (!(await condition())) {
     if (Date.now() > end) {
-      throw new Error("it did not happen in time");
+      throw new Error("timed out waiting for the condition");
     }
     await new Promise((done) => setTimeout(done, 50));
   }

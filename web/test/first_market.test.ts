@@ -1,4 +1,4 @@
-// A page that reaches an exchange without a market goes on by itself when there is one.
+// A page opened on an exchange with no markets recovers by itself once a market is listed.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Browser } from "playwright-core";
@@ -24,12 +24,12 @@ test("the page shows the first market without a reload", async () => {
     exchange.address,
     [],
     {},
-    'body[data-state]:not([data-state="inStep"])',
+    'body[data-state]:not([data-state="connected"])',
   );
-  const answer = await page.waitForResponse("**/api/v3/exchangeInfo*");
-  assert.deepEqual((await answer.json()).symbols, []);
+  const response = await page.waitForResponse("**/api/v3/exchangeInfo*");
+  assert.deepEqual((await response.json()).symbols, []);
 
   exchange.admin("symbol create ETHUSDT --base ETH --quote USDT --price-scale 2 --quantity-scale 4");
-  await page.waitForSelector('body[data-state="inStep"]');
+  await page.waitForSelector('body[data-state="connected"]');
   await page.waitForSelector("option[value=ETHUSDT]:checked", { state: "attached" });
 });

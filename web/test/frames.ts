@@ -1,5 +1,5 @@
-// A measurement, not a test: how soon the page is painted with an empty cache, and how much work it has while a
-// thousand orders a second change the book. By hand, in web/: node test/frames.ts
+// A benchmark, not a test: measures the first paint with an empty cache, and the page's CPU load while 1,000 orders per
+// second update the book. Run it by hand in web/: node test/frames.ts
 import { createHmac } from "node:crypto";
 import { startBrowser } from "./browser.ts";
 import { Exchange } from "./exchange.ts";
@@ -14,11 +14,11 @@ const socket = new WebSocket(`${exchange.address.replace("http", "ws")}/ws-api/v
 await new Promise((done) => {
   socket.onopen = done;
 });
-let answered = 0;
-socket.onmessage = () => answered++;
+let responses = 0;
+socket.onmessage = () => responses++;
 
-/** Each order takes the place of an older one at its level, so that every request changes the book. */
-function change(number: number): void {
+/** Alternately places and cancels an order, so that every request changes the book. */
+function sendRequest(number: number): void {
   const isNew = number % 2 === 0;
   const level = Math.floor(number / 2) % LEVELS;
   const order = {
@@ -47,15 +47,15 @@ function change(number: number): void {
 const browser = await startBrowser();
 const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
 await page.goto(exchange.address);
-await page.waitForSelector('body[data-state="inStep"]');
+await page.waitForSelector('body[data-state="connected"]');
 const paint = await page.evaluate(
   () => performance.getEntriesByName("first-contentful-paint")[0]?.startTime ?? Number.NaN,
 );
 await browser.startTracing(page, { categories: ["devtools.timeline", "toplevel"] });
-const began = performance.now();
-for (let sent = 0; performance.now() - began < SECONDS * 1_000; ) {
-  for (; sent < ((performance.now() - began) / 1_000) * CHANGES_PER_SECOND; sent++) {
-    change(sent);
+const startedAt = performance.now();
+for (let sent = 0; performance.now() - startedAt < SECONDS * 1_000; ) {
+  for (; sent < ((performance.now() - startedAt) / 1_000) * CHANGES_PER_SECOND; sent++) {
+    sendRequest(sent);
   }
   await new Promise((done) => setTimeout(done, 5));
 }
@@ -63,7 +63,7 @@ interface Span {
   name: string;
   pid: number;
   tid: number;
-  tdur?: number; // processor time in microseconds, which other work on the machine does not change
+  tdur?: number; // CPU time in microseconds, which other load on the machine does not affect
 }
 const trace = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: Span[] };
 const drawn = trace.traceEvents.find(({ name }) => name === "FireAnimationFrame");
@@ -75,8 +75,8 @@ const outermost = trace.traceEvents.filter(
 );
 const busy = outermost.reduce((sum, { tdur }) => sum + (tdur ?? 0), 0) / 1e6 / SECONDS;
 console.log(`first paint after ${paint.toFixed(0)} ms`);
-console.log(`${Math.round(answered / SECONDS)} changes a second`);
-console.log(`longest task of the page: ${Math.max(...tasks).toFixed(1)} ms of processor time`);
+console.log(`${Math.round(responses / SECONDS)} updates per second`);
+console.log(`longest task of the page: ${Math.max(...tasks).toFixed(1)} ms of CPU time`);
 console.log(`the page uses ${(busy * 100).toFixed(0)} % of a core`);
 socket.close();
 await browser.close();

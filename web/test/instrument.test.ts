@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { instrumentOf } from "../src/market/instrument.ts";
+import { toSpotInstrument } from "../src/market/instrument.ts";
 
 const info = {
   symbol: "BTCUSDT",
@@ -20,8 +20,8 @@ const info = {
 };
 
 test("the page offers what the symbol allows", () => {
-  const { parts, protects, amountDecimals } = instrumentOf(info);
-  assert.deepEqual([parts, protects, amountDecimals], [100n, true, 5]);
-  const older = instrumentOf({ ...info, opoAllowed: false, icebergAllowed: false });
-  assert.deepEqual([older.parts, older.protects], [0n, false]);
+  const { maxIcebergParts, allowsOpo, amountDecimals } = toSpotInstrument(info);
+  assert.deepEqual([maxIcebergParts, allowsOpo, amountDecimals], [100n, true, 5]);
+  const older = toSpotInstrument({ ...info, opoAllowed: false, icebergAllowed: false });
+  assert.deepEqual([older.maxIcebergParts, older.allowsOpo], [0n, false]);
 });

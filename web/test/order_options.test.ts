@@ -1,14 +1,14 @@
-// What an order may have besides price and amount: icebergs, and purchases with a sale that protects them.
+// Tests the order options: icebergs, and buy orders with a take profit and a stop loss.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Browser, Page } from "playwright-core";
-import { logInAsVisitor, openPage, shows, startBrowser } from "./browser.ts";
+import { expectText, logInAsGuest, openPage, startBrowser } from "./browser.ts";
 import { Exchange, until } from "./exchange.ts";
 
 let exchange: Exchange;
 let browser: Browser;
 let page: Page;
-const complaints: string[] = [];
+const browserErrors: string[] = [];
 
 const LIMIT = { symbol: "BTCUSDT", type: "LIMIT", timeInForce: "GTC" };
 const trade = (side: string, price: string, quantity: string) =>
@@ -23,8 +23,8 @@ before(async () => {
     await exchange.as("maker", "POST", "/api/v3/order", { ...LIMIT, side, price, quantity: "1" });
   }
   browser = await startBrowser();
-  page = await openPage(browser, exchange.address, complaints, { locale: "en-GB" });
-  await logInAsVisitor(page);
+  page = await openPage(browser, exchange.address, browserErrors, { locale: "en-GB" });
+  await logInAsGuest(page);
 });
 
 after(async () => {
@@ -33,96 +33,100 @@ after(async () => {
 });
 
 const rows = () => page.locator("#orders tbody tr").count();
-const write = async (texts: Record<string, string>) => {
+const fillFields = async (texts: Record<string, string>) => {
   for (const [name, text] of Object.entries(texts)) {
     await page.fill(`#${name}`, text);
   }
 };
-const withdraw = async () => {
+const cancelOrders = async () => {
   await page.click("#orders .cancel");
   await until(async () => (await rows()) === 0);
 };
-/** What REST shows of the purchases at this price. */
-const bought = async (price: string) => {
+/** Returns the bid quantity at this price, according to the REST API. */
+const bidQuantity = async (price: string) => {
   const depth = await (await fetch(`${exchange.address}/api/v3/depth?symbol=BTCUSDT`)).json();
   return depth.bids.find(([level]: [string]) => Number(level) === Number(price))?.[1];
 };
 
-test("the book shows a part of an iceberg, also after a change of its price", async () => {
-  await write({ price: "59000", amount: "0.1", shown: "0.2" });
-  await shows(page, "#preview", /Show no more than\s+0.1/);
-  await write({ shown: "0.0001" });
-  await shows(page, "#preview", /Show at least\s+0.001/);
-  await write({ shown: "a little" });
-  await shows(page, "#preview", /This is not a number/);
+test("the book shows only an iceberg's visible amount, including after a reprice", async () => {
+  await fillFields({ price: "59000", amount: "0.1", displayQty: "0.2" });
+  await expectText(page, "#preview", /Max visible amount\s+0.1/);
+  await fillFields({ displayQty: "0.0001" });
+  await expectText(page, "#preview", /Min visible amount\s+0.001/);
+  await fillFields({ displayQty: "a little" });
+  await expectText(page, "#preview", /Invalid number/);
   await page.waitForSelector("#send[aria-disabled=true]");
-  await write({ shown: "0.03" });
-  await shows(page, "#preview", /The book shows\s+0.03000 \/ 0.10000/);
+  await fillFields({ displayQty: "0.03" });
+  await expectText(page, "#preview", /Visible \/ total\s+0.03000 \/ 0.10000/);
   await page.click("#send");
-  await shows(page, "#orders tbody tr", /Buy Limit\s+59,000.00\s+0.10000\s+shows 0.03000/);
-  assert.equal(await bought("59000"), "0.03000000");
+  await expectText(page, "#orders tbody tr", /Buy Limit\s+59,000.00\s+0.10000\s+visible 0.03000/);
+  assert.equal(await bidQuantity("59000"), "0.03000000");
 
   await page.click("#orders .edit");
   await page.locator("#orders tbody [aria-label=Price]").fill("59100");
   await page.click("#orders .save");
-  await shows(page, "#orders tbody tr", /59,100.00\s+0.10000\s+shows 0.03000/);
-  assert.equal(await bought("59100"), "0.03000000");
-  await withdraw();
-  await write({ shown: "" });
+  await expectText(page, "#orders tbody tr", /59,100.00\s+0.10000\s+visible 0.03000/);
+  assert.equal(await bidQuantity("59100"), "0.03000000");
+  await cancelOrders();
+  await fillFields({ displayQty: "" });
 });
 
-test("one click buys with protection, and one click withdraws it all", async () => {
-  await write({ price: "59500", amount: "0.1", sellAt: "59000", stopAt: "59500" });
-  await shows(page, "#preview", /Take the profit above\s+59500\s+Stop below\s+59500/);
+test("one click places a bracket order, and one click cancels all its legs", async () => {
+  await fillFields({ price: "59500", amount: "0.1", tpPrice: "59000", slPrice: "59500" });
+  await expectText(page, "#preview", /TP must be above\s+59500\s+SL must be below\s+59500/);
   await page.waitForSelector("#send[aria-disabled=true]");
-  await write({ sellAt: "61,000", stopAt: "58000" });
-  await shows(
+  await fillFields({ tpPrice: "61,000", slPrice: "58000" });
+  await expectText(
     page,
     "#preview",
-    /Then sold at 61,000.00\s+\+137.80 USDT\s+or stopped at 58,000.00\s+−161.59 USDT/,
+    /Take profit at 61,000.00\s+\+137.80 USDT\s+or stop loss at 58,000.00\s+−161.59 USDT/,
   );
   await page.click("#send");
   await until(async () => (await rows()) === 3);
-  await shows(page, "#orders tbody", /Buy Limit\s+59,500.00[^└]*└ Sell Stop loss\s+58,000.00 →[^└]*follows/);
-  await shows(page, "#orders tbody", /└ Sell Take profit\s+61,000.00\s+0.10000\s+follows/);
+  await expectText(
+    page,
+    "#orders tbody",
+    /Buy Limit\s+59,500.00[^└]*└ Sell Stop loss\s+58,000.00 →[^└]*Pending/,
+  );
+  await expectText(page, "#orders tbody", /└ Sell Take profit\s+61,000.00\s+0.10000\s+Pending/);
   assert.equal(await page.locator("#orders .cancel").innerText(), "Cancel ×3");
-  await withdraw();
+  await cancelOrders();
 });
 
-test("what was bought is for sale after the fee, and the profit ends the stop", async () => {
-  await write({ price: "60010" });
+test("the exits sell the bought amount net of fees, and the take profit cancels the stop loss", async () => {
+  await fillFields({ price: "60010" });
   await page.click("#send:has-text('60,010.00')");
   await until(async () => (await rows()) === 2);
-  await shows(page, "#orders tbody", /Sell Stop loss\s+58,000.00 →\s+[\d,.]+\s+0.09990/);
-  await shows(page, "#orders tbody", /└ Sell Take profit\s+61,000.00\s+0.09990/);
+  await expectText(page, "#orders tbody", /Sell Stop loss\s+58,000.00 →\s+[\d,.]+\s+0.09990/);
+  await expectText(page, "#orders tbody", /└ Sell Take profit\s+61,000.00\s+0.09990/);
   await trade("BUY", "61000", "1");
   await until(async () => (await rows()) === 0);
-  await shows(page, ".receipt", /Sold\s+0.09990\s+61,000.00/);
+  await expectText(page, ".receipt", /Sold\s+0.09990\s+61,000.00/);
 });
 
-test("a stop alone may follow the price", async () => {
+test("a bracket can consist of a trailing stop alone", async () => {
   await exchange.as("taker", "DELETE", "/api/v3/openOrders", { symbol: "BTCUSDT" });
-  await write({ price: "59600", sellAt: "", stopAt: "2 %" });
-  await shows(page, "#preview", /Then stopped at −2 %/);
+  await fillFields({ price: "59600", tpPrice: "", slPrice: "2 %" });
+  await expectText(page, "#preview", /Stop loss at −2 %/);
   await page.click("#send:has-text('59,600.00')");
   await until(async () => (await rows()) === 2);
-  await shows(page, "#orders tbody", /└ Sell Stop loss\s+2 % →/);
-  await withdraw();
+  await expectText(page, "#orders tbody", /└ Sell Stop loss\s+2 % →/);
+  await cancelOrders();
 });
 
-test("a purchase that may end in part cannot be protected", async () => {
-  await page.selectOption("#duration", "IOC");
-  await page.waitForSelector("#stopAt", { state: "detached" });
-  await page.waitForSelector("#shown", { state: "detached" });
-  await page.selectOption("#duration", "GTC");
-  assert.equal(await page.inputValue("#stopAt"), "2 %", "what was typed stays");
+test("an IOC buy cannot have a bracket, because it may fill in part", async () => {
+  await page.selectOption("#time-in-force", "IOC");
+  await page.waitForSelector("#slPrice", { state: "detached" });
+  await page.waitForSelector("#displayQty", { state: "detached" });
+  await page.selectOption("#time-in-force", "GTC");
+  assert.equal(await page.inputValue("#slPrice"), "2 %", "the field keeps its input");
 });
 
-test("the button never moves", async () => {
-  const places = new Set<string>();
-  const look = async () => {
+test("the submit button never moves", async () => {
+  const positions = new Set<string>();
+  const recordPosition = async () => {
     const box = await page.locator("#send").boundingBox();
-    places.add(`${box?.x} ${box?.y} ${box?.height}`);
+    positions.add(`${box?.x} ${box?.y} ${box?.height}`);
   };
   for (const viewport of [
     { width: 1440, height: 900 },
@@ -130,26 +134,32 @@ test("the button never moves", async () => {
     { width: 390, height: 844 },
   ]) {
     await page.setViewportSize(viewport);
-    places.clear();
+    positions.clear();
     for (const language of ["en", "zh-CN"]) {
       await page.waitForSelector(`html[lang=${language}]`);
       for (const side of [2, 1]) {
         await page.click(`.sides button:nth-child(${side})`);
         for (const kind of [2, 3, 1]) {
           await page.click(`.kinds button:nth-child(${kind})`);
-          await look();
+          await recordPosition();
         }
       }
-      await write({ price: "1.001", amount: "0.000001", shown: "1", sellAt: "1", stopAt: "58k" });
-      await look();
-      await write({ price: "59500", amount: "0.1", shown: "0.01", sellAt: "100000", stopAt: "50000" });
-      await look();
+      await fillFields({ price: "1.001", amount: "0.000001", displayQty: "1", tpPrice: "1", slPrice: "58k" });
+      await recordPosition();
+      await fillFields({
+        price: "59500",
+        amount: "0.1",
+        displayQty: "0.01",
+        tpPrice: "100000",
+        slPrice: "50000",
+      });
+      await recordPosition();
       await page.click("#language");
     }
-    assert.equal(places.size, 1, [...places].join(" · "));
+    assert.equal(positions.size, 1, [...positions].join(" · "));
   }
 });
 
-test("the browser had nothing to complain about", () => {
-  assert.deepEqual(complaints, []);
+test("the browser logged no errors", () => {
+  assert.deepEqual(browserErrors, []);
 });

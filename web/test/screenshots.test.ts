@@ -1,11 +1,18 @@
-// Pictures of a moving market, for people to look at. README.md shows one of them.
+// Takes screenshots of an active market for review. README.md shows one of them.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Browser } from "playwright-core";
-import { logInAsVisitor, openPage, order, startBrowser, takePictures, takeSmallPicture } from "./browser.ts";
+import {
+  logInAsGuest,
+  openPage,
+  order,
+  startBrowser,
+  takeScreenshots,
+  takeWebpScreenshot,
+} from "./browser.ts";
 import { Exchange, until } from "./exchange.ts";
 
-/** The picture in README.md was made with 2000, for which the bots need some minutes. */
+/** The screenshot in README.md uses 2000 trades, which takes the bots a few minutes. */
 const TRADES = Number(process.env.TRADES ?? 100);
 
 let exchange: Exchange;
@@ -15,8 +22,8 @@ before(async () => {
   exchange = await Exchange.start();
   exchange.startBots();
   await until(async () => {
-    const answer = await fetch(`${exchange.address}/api/v3/ticker/24hr?symbol=BTCUSDT`);
-    return ((await answer.json()) as { count: number }).count > TRADES;
+    const response = await fetch(`${exchange.address}/api/v3/ticker/24hr?symbol=BTCUSDT`);
+    return ((await response.json()) as { count: number }).count > TRADES;
   });
   browser = await startBrowser();
 });
@@ -26,18 +33,18 @@ after(async () => {
   await exchange?.stop();
 });
 
-test("pictures in each language, theme and size", async () => {
-  const complaints: string[] = [];
+test("screenshots in each language, theme and size", async () => {
+  const browserErrors: string[] = [];
   const options = { colorScheme: "dark", locale: "en-GB" } as const;
-  const page = await openPage(browser, exchange.address, complaints, options);
-  await logInAsVisitor(page);
+  const page = await openPage(browser, exchange.address, browserErrors, options);
+  await logInAsGuest(page);
   await page.waitForSelector(".plot canvas");
   const last = Number((await page.locator("header .last").innerText()).replace(",", ""));
   await order(page, "buy", (last - 40).toFixed(0), "0.05");
   await page.waitForSelector(".receipt:has-text('0.05000')");
   await order(page, "sell", (last + 40).toFixed(0), "0.08");
   await page.waitForSelector(".receipt:has-text('0.08000')");
-  await takeSmallPicture(page, "trading");
-  await takePictures(page, "trading");
-  assert.deepEqual(complaints, []);
+  await takeWebpScreenshot(page, "trading");
+  await takeScreenshots(page, "trading");
+  assert.deepEqual(browserErrors, []);
 });

@@ -1,14 +1,14 @@
-// What a user does on the trading page, in a real browser in front of a real exchange.
+// Tests the trading page as a trader uses it, in a real browser against a real exchange.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Browser, Page } from "playwright-core";
-import { logInAsVisitor, openPage, order, seriousFaults, shows, startBrowser } from "./browser.ts";
+import { axeViolations, expectText, logInAsGuest, openPage, order, startBrowser } from "./browser.ts";
 import { Exchange, until } from "./exchange.ts";
 
 let exchange: Exchange;
 let browser: Browser;
 let page: Page;
-const complaints: string[] = [];
+const browserErrors: string[] = [];
 
 const LIMIT = { symbol: "BTCUSDT", type: "LIMIT", timeInForce: "GTC" };
 
@@ -23,7 +23,7 @@ before(async () => {
     await exchange.as("maker", "POST", "/api/v3/order", { ...LIMIT, side, price, quantity });
   }
   browser = await startBrowser();
-  page = await openPage(browser, exchange.address, complaints, { locale: "en-GB" });
+  page = await openPage(browser, exchange.address, browserErrors, { locale: "en-GB" });
 });
 
 after(async () => {
@@ -37,7 +37,7 @@ const levels = (side: "asks" | "bids") =>
     rows.map((row) => [".price", ".amount"].map((part) => row.querySelector(part)?.textContent).join(" x ")),
   );
 
-test("the book is the one that REST shows, also after a change", async () => {
+test("the book matches the REST depth, including after updates", async () => {
   assert.deepEqual(await levels("asks"), ["60,010.00 x 1.00000", "60,020.00 x 2.00000"]);
   assert.deepEqual(await levels("bids"), ["59,990.00 x 1.00000", "59,980.00 x 2.00000"]);
   const ids = { side: "BUY", price: "59995", quantity: "0.5" };
@@ -47,21 +47,21 @@ test("the book is the one that REST shows, also after a change", async () => {
   await until(async () => (await levels("bids"))[0] === "59,990.00 x 1.00000");
 });
 
-test("a wrong key is refused in words", async () => {
-  await page.click("nav .who");
+test("an invalid key is rejected with a message", async () => {
+  await page.click("nav .login");
   await page.click("dialog summary");
   await page.fill("[name=apiKey]", "a".repeat(64));
   await page.fill("[name=secretKey]", "b".repeat(64));
-  await page.click("#by-key [type=submit]");
+  await page.click("#api-key-form [type=submit]");
   await page.waitForSelector("dialog [role=alert]:has-text('-2015')");
   await page.keyboard.press("Escape");
 });
 
-test("a visitor logs in with one click, places an order and cancels it", async () => {
-  await logInAsVisitor(page);
-  assert.ok(!page.url().includes("?"), "no key is in the address");
+test("a guest logs in with one click, places an order and cancels it", async () => {
+  await logInAsGuest(page);
+  assert.ok(!page.url().includes("?"), "the URL contains no key");
   await order(page, "buy", "59,985.50", "0,01");
-  await shows(page, "#orders tbody tr", /BTC\/USDT\s+Buy Limit\s+59,985.50\s+0.01000\s+0 %\s+599.85/);
+  await expectText(page, "#orders tbody tr", /BTC\/USDT\s+Buy Limit\s+59,985.50\s+0.01000\s+0 %\s+599.85/);
   await page.click("#orders .cancel");
   await until(async () => (await openRows()) === 0);
   await page.click("#orders .tabs button:nth-child(3)");
@@ -69,7 +69,7 @@ test("a visitor logs in with one click, places an order and cancels it", async (
   await page.click("#orders .tabs button:nth-child(1)");
 });
 
-test("an open order is changed in its row", async () => {
+test("an open order is amended in its row", async () => {
   const price = () => page.locator("#orders tbody [aria-label=Price]");
   const amount = () => page.locator("#orders tbody [aria-label=Amount]");
   await order(page, "buy", "59000", "0.02");
@@ -79,8 +79,8 @@ test("an open order is changed in its row", async () => {
   await page.click("#orders .edit");
   await amount().fill("0.015");
   await amount().press("Enter");
-  await shows(page, "#orders tbody tr", /Buy Limit\s+59,000.00\s+0.01500/);
-  assert.equal(await number(), first, "less is the same order, in its place");
+  await expectText(page, "#orders tbody tr", /Buy Limit\s+59,000.00\s+0.01500/);
+  assert.equal(await number(), first, "reducing the amount keeps the order ID and its priority");
 
   await page.click("#orders .edit");
   await price().fill("none");
@@ -88,18 +88,18 @@ test("an open order is changed in its row", async () => {
   assert.equal(await price().getAttribute("aria-invalid"), "true");
   await price().fill("58,000.5");
   await page.click("#orders .save");
-  await shows(page, "#orders tbody tr", /Buy Limit\s+58,000.50\s+0.01500/);
+  await expectText(page, "#orders tbody tr", /Buy Limit\s+58,000.50\s+0.01500/);
   assert.equal(await openRows(), 1);
 
   await page.click("#orders .edit");
   await amount().fill("7");
   await amount().press("Escape");
-  await shows(page, "#orders tbody tr", /58,000.50\s+0.01500/);
+  await expectText(page, "#orders tbody tr", /58,000.50\s+0.01500/);
   await page.click("#orders .cancel");
   await until(async () => (await openRows()) === 0);
 });
 
-test("ten clicks are one order", async () => {
+test("ten clicks place one order", async () => {
   await page.fill("#price", "59000");
   await page.fill("#amount", "0.001");
   await page.$eval("#send", (button) => {
@@ -115,38 +115,38 @@ test("ten clicks are one order", async () => {
   await until(async () => (await openRows()) === 0);
 });
 
-test("a market order is filled, and its trade and money are shown", async () => {
+test("a market order fills, and the page shows the trade and the new balance", async () => {
   await page.click(".kinds button:nth-child(2)");
   await page.fill("#amount", "0.1");
   await page.click("#send");
   await page.click("#orders .tabs button:nth-child(2)");
-  await shows(page, "#orders tbody tr", /60,010.00\s+0.10000\s+6,001.00/);
+  await expectText(page, "#orders tbody tr", /60,010.00\s+0.10000\s+6,001.00/);
   await until(async () => (await page.locator(".balances").innerText()).includes("93,999.00"));
   await page.click("#orders .tabs button:nth-child(1)");
   await page.click(".kinds button:nth-child(1)");
 });
 
-test("a stop waits for its trigger and can be dragged, a post-only order waits for a taker", async () => {
-  const withdraw = async () => {
+test("a stop awaits its trigger and can be dragged, and a post-only order rests in the book", async () => {
+  const cancelOrders = async () => {
     await page.click("#orders .cancel");
     await until(async () => (await openRows()) === 0);
   };
-  const sale = { symbol: "BTCUSDT", side: "SELL", type: "MARKET", quantity: "0.001" };
-  await exchange.as("taker", "POST", "/api/v3/order", sale); // at 59,990
+  const sellOrder = { symbol: "BTCUSDT", side: "SELL", type: "MARKET", quantity: "0.001" };
+  await exchange.as("taker", "POST", "/api/v3/order", sellOrder); // at 59,990
   await page.click(".sides button:nth-child(2)");
   await page.click(".kinds button:nth-child(3)");
   await page.fill("#trigger", "59988");
   await page.fill("#price", "59900");
   await page.fill("#amount", "0.05");
   await page.click("#send:has-text('Sell 0.05000 BTC @ 59,988.00')");
-  await shows(page, "#orders tbody tr", /Sell Stop loss\s+59,988.00 →\s+59,900.00\s+0.05000/);
+  await expectText(page, "#orders tbody tr", /Sell Stop loss\s+59,988.00 →\s+59,900.00\s+0.05000/);
 
   const plot = page.locator(".plot");
   const box = (await plot.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
   const x = box.x + box.width / 3;
   const isOnLine = () => plot.evaluate((element) => (element as HTMLElement).style.cursor === "ns-resize");
   let y = 0;
-  // The chart shows the new price, and with it the line, up to a second later.
+  // The chart may take up to a second to show the new price, and with it the order's line.
   await until(async () => {
     for (y = box.y + box.height; y > box.y; y -= 4) {
       await page.mouse.move(x, y);
@@ -159,10 +159,10 @@ test("a stop waits for its trigger and can be dragged, a post-only order waits f
   await page.mouse.down();
   await page.mouse.move(x, y + 14, { steps: 4 });
   await page.mouse.up();
-  await shows(page, "#orders tbody tr", /Sell Stop loss\s+59,98[0-7].* →\s+59,89/);
-  await withdraw();
+  await expectText(page, "#orders tbody tr", /Sell Stop loss\s+59,98[0-7].* →\s+59,89/);
+  await cancelOrders();
 
-  // With a profit there are two orders, and cancelling one ends both.
+  // A take profit makes the stop an OCO, and cancelling one leg cancels both.
   await page.fill("#trigger", "59000");
   await page.fill("#price", "");
   await page.fill("#profit", "59000");
@@ -170,35 +170,35 @@ test("a stop waits for its trigger and can be dragged, a post-only order waits f
   await page.fill("#profit", "61000");
   await page.click("#send");
   await until(async () => (await openRows()) === 2);
-  await shows(page, "#orders tbody", /Sell Take profit\s+61,000.00/);
-  await withdraw();
+  await expectText(page, "#orders tbody", /Sell Take profit\s+61,000.00/);
+  await cancelOrders();
   await page.fill("#profit", "");
 
   await page.click(".kinds button:nth-child(1)");
-  await page.selectOption("#duration", "POST");
+  await page.selectOption("#time-in-force", "POST");
   await page.fill("#price", "60500");
   await page.click("#send:has-text('60,500.00')");
-  await shows(page, "#orders tbody tr", /Sell Post only\s+60,500.00/);
+  await expectText(page, "#orders tbody tr", /Sell Post only\s+60,500.00/);
   await page.click("#orders .edit");
   await page.locator("#orders tbody [aria-label=Price]").fill("60600");
   await page.click("#orders .save");
-  await shows(page, "#orders tbody tr", /Sell Post only\s+60,600.00/);
-  await withdraw();
-  await page.selectOption("#duration", "GTC");
+  await expectText(page, "#orders tbody tr", /Sell Post only\s+60,600.00/);
+  await cancelOrders();
+  await page.selectOption("#time-in-force", "GTC");
   await page.click(".sides button:nth-child(1)");
 });
 
-test("what would be refused stands at its field, and a bad price asks once more", async () => {
+test("an invalid value is flagged on its field, and a bad price needs confirmation", async () => {
   await page.fill("#price", "60000.001");
-  await shows(page, "#price-note", /multiple of 0.01/);
+  await expectText(page, "#price-note", /multiple of 0.01/);
   await order(page, "buy", "62000", "0.01");
   await page.waitForSelector("[role=alert]:has-text('3.33 %')");
   assert.equal(await openRows(), 0);
   await page.fill("#price", "1,234");
-  await shows(page, "#price-note", /read as 1234/);
+  await expectText(page, "#price-note", /read as 1234/);
 });
 
-test("the keyboard chooses the side and moves the price, and Enter sends nothing", async () => {
+test("the keyboard selects the side and steps the price, and Enter does not submit", async () => {
   await page.keyboard.press("Escape"); // leaves the field
   await page.keyboard.press("s");
   await page.waitForSelector("#ticket[data-side=SELL]");
@@ -219,20 +219,20 @@ test("the keyboard chooses the side and moves the price, and Enter sends nothing
 test("a reload keeps the login, and logging out forgets the key", async () => {
   await page.reload();
   await page.waitForSelector(".balances :text('93,999.00')");
-  await page.click("nav .who");
+  await page.click("nav .login");
   await page.waitForSelector("#send:has-text('Log in')");
   assert.equal(await page.evaluate(() => sessionStorage.length), 0);
 });
 
-test("everybody can use it: axe finds no serious fault in either theme", async () => {
+test("axe finds no serious accessibility violations in either theme", async () => {
   for (const colorScheme of ["dark", "light"] as const) {
-    // The page forbids foreign scripts, so this one is not subject to its policy.
+    // The Content-Security-Policy would block axe's script, so this page bypasses it.
     const other = await openPage(browser, exchange.address, [], { bypassCSP: true, colorScheme });
-    assert.deepEqual(await seriousFaults(other), []);
+    assert.deepEqual(await axeViolations(other), []);
     await other.context().close();
   }
 });
 
-test("the browser had nothing to complain about", () => {
-  assert.deepEqual(complaints, []);
+test("the browser logged no errors", () => {
+  assert.deepEqual(browserErrors, []);
 });

@@ -1,11 +1,11 @@
-// A user registers with a name and a password, trades without a key, and makes a key for a program.
+// A user registers with a username and password, trades without an API key, and creates a key for a program.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Browser, Page } from "playwright-core";
-import { openPage, order, shows, startBrowser } from "./browser.ts";
+import { expectText, openPage, order, startBrowser } from "./browser.ts";
 import { Exchange, signedRequest, until } from "./exchange.ts";
 
-const FIRST_ACCOUNT = "10001"; // of a new Auth service
+const FIRST_ACCOUNT = "10001"; // the first account ID that a new Auth service assigns
 
 let exchange: Exchange;
 let browser: Browser;
@@ -22,22 +22,22 @@ after(async () => {
   await exchange?.stop();
 });
 
-test("a short password is refused, a new name is logged in at once", async () => {
-  await page.click("nav .who");
-  await page.click("#other");
+test("a short password is rejected, and a new user is logged in immediately", async () => {
+  await page.click("nav .login");
+  await page.click("#toggle-register");
   await page.fill("[name=name]", "anna");
   await page.fill("[name=password]", "short");
-  await page.click("#by-name [type=submit]");
+  await page.click("#password-form [type=submit]");
   assert.equal(
     await page.$eval("[name=password]", (field) => (field as HTMLInputElement).validity.tooShort),
     true,
   );
   await page.fill("[name=password]", "correct horse battery");
-  await page.click("#by-name [type=submit]");
+  await page.click("#password-form [type=submit]");
   await page.waitForSelector("dialog", { state: "detached" });
 });
 
-test("the user trades what an operator has deposited, also after a reload", async () => {
+test("the user trades with an operator's deposit, including after a reload", async () => {
   const deposit = { accountId: FIRST_ACCOUNT, asset: "USDT", amount: "5000", source: "7", number: "1" };
   await exchange.as("admin", "POST", "/admin/v1/deposit", deposit);
   await page.waitForSelector(".balances :text('5,000.00')");
@@ -48,39 +48,39 @@ test("the user trades what an operator has deposited, also after a reload", asyn
   await page.waitForSelector(".balances :text('4,500.00')");
 });
 
-test("a key for a program may do what was ticked, until it is revoked", async () => {
+test("an API key has only the selected permissions, and stops working when revoked", async () => {
   await page.click("#keys");
   await page.fill("[name=label]", "<b>bot</b>");
   await page.fill("[name=addresses]", "127.0.0.0/8, ::1");
   await page.click("#new-key [type=submit]");
-  await page.waitForSelector(".made");
-  const [apiKey, apiSecret] = await page.$$eval(".made input", (fields) =>
+  await page.waitForSelector(".created");
+  const [apiKey, apiSecret] = await page.$$eval(".created input", (fields) =>
     fields.map((field) => (field as HTMLInputElement).value),
   );
-  await shows(page, ".api-keys li", /<b>bot<\/b>.*\s+READ · 127.0.0.0\/8 · ::1/);
+  await expectText(page, ".api-keys li", /<b>bot<\/b>.*\s+READ · 127.0.0.0\/8 · ::1/);
   const key = { apiKey: apiKey ?? "", apiSecret: apiSecret ?? "" };
-  const ask = (method: string, path: string, parameters = {}) =>
+  const request = (method: string, path: string, parameters = {}) =>
     signedRequest(exchange.address, key, method, path, parameters);
-  assert.equal((await ask("GET", "/api/v3/openOrders")).length, 1);
-  await assert.rejects(ask("DELETE", "/api/v3/openOrders", { symbol: "BTCUSDT" }), /-2015/);
+  assert.equal((await request("GET", "/api/v3/openOrders")).length, 1);
+  await assert.rejects(request("DELETE", "/api/v3/openOrders", { symbol: "BTCUSDT" }), /-2015/);
   await page.click(".api-keys button");
   await page.waitForSelector(".api-keys li", { state: "detached" });
   await until(() =>
-    ask("GET", "/api/v3/openOrders").then(
+    request("GET", "/api/v3/openOrders").then(
       () => false,
       () => true,
     ),
   );
 });
 
-test("a wrong password is refused in words, and logging out ends the session", async () => {
+test("logging out ends the session, and a wrong password is rejected with a message", async () => {
   await page.keyboard.press("Escape");
-  await page.click("nav .who");
+  await page.click("nav .login");
   await page.waitForSelector("#send:has-text('Log in')");
   assert.equal(await page.evaluate(() => sessionStorage.length), 0);
-  await page.click("nav .who");
+  await page.click("nav .login");
   await page.fill("[name=name]", "anna");
   await page.fill("[name=password]", "wrong horse battery");
-  await page.click("#by-name [type=submit]");
+  await page.click("#password-form [type=submit]");
   await page.waitForSelector("dialog [role=alert]:has-text('-9103')");
 });

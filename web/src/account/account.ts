@@ -1,29 +1,29 @@
-// The user's orders, trades and balances, by the WebSocket API at the node that leads. Each order carries a nonce:
-// after a lost connection the same order is sent again, and the exchange places it once.
-import { change } from "../common/changes.ts";
-import { type Decimal, divide, parse, smaller, write } from "../common/decimal.ts";
-import { freshId, type Key, type Parameters, signed, signerOf } from "../common/sign.ts";
-import { type Answer, Link, Lost } from "../common/socket.ts";
+// The user's spot orders, trades and balances, over the leader's WebSocket API. Each order carries a nonce: after a
+// lost connection the page resends the order, and the exchange places it exactly once.
+import { markChanged } from "../common/changes.ts";
+import { type Decimal, divide, formatExact, min, parse } from "../common/decimal.ts";
+import { createSigner, type Key, type Parameters, randomId, signed } from "../common/sign.ts";
+import { type ApiResponse, ConnectionLost, ReconnectingSocket } from "../common/socket.ts";
 import { market } from "../market/market.ts";
 import {
+  type Amendment,
   type Fill,
-  fillOfReport,
-  fillOfRow,
-  isLater,
+  fillFromReport,
+  fillFromRow,
+  isDeferredFill,
   isOpen,
   isPending,
-  keyOf,
-  methodOf,
   type Order,
   type OrderRow,
-  orderOfReport,
-  orderOfRow,
+  orderFromReport,
+  orderFromRow,
+  placeMethod,
   type Report,
+  rowKey,
   type Side,
-  type Terms,
   type TradeRow,
 } from "./order.ts";
-import { type Refusal, Session } from "./session.ts";
+import { type Rejection, Session } from "./session.ts";
 
 export interface Balance {
   free: Decimal;
@@ -33,58 +33,58 @@ export interface Balance {
 export interface Receipt {
   time: number;
   side: Side;
-  kind: "placed" | "filled" | "cancelled" | "refused";
+  kind: "placed" | "filled" | "cancelled" | "rejected";
   amount: Decimal;
   price: Decimal;
-  /** From the request to its answer, when the order is on disk; null: it was not asked for here. */
+  /** Time from the request to the response, which means the order is durable. Null: this page sent no request. */
   ms: number | null;
-  reason?: Refusal;
+  reason?: Rejection;
 }
 
-export type Outcome = { order: Order } | { refusal: Refusal };
+export type Outcome = { order: Order } | { rejection: Rejection };
 
-const KEPT_RECEIPTS = 30;
-const KEPT_ROWS = 200;
-/** An order that was never sent is given up after this time: the market has moved on. */
-const UNSENT_MS = 10_000;
+const MAX_RECEIPTS = 30;
+const MAX_ROWS = 200;
+/** The page abandons an unsent order after this time, because the market has moved on. */
+const SEND_TIMEOUT_MS = 10_000;
 /** The exchange remembers a nonce for 120 s. */
-const REPEAT_MS = 60_000;
-/** Nothing was done, or the outcome is unknown: the same request again is right in both cases. */
-const TRY_AGAIN = [-1001, -1006, -1007, -1008, -1016];
-/** The key is unknown, revoked, for other addresses, or its secret is wrong. */
-const WRONG_KEY = [-1002, -1022, -2014, -2015];
+const RETRY_TIMEOUT_MS = 60_000;
+/** The request was not executed, or its status is unknown. In both cases a retry is safe. */
+const RETRYABLE_CODES = [-1001, -1006, -1007, -1008, -1016];
+/** The key is unknown, revoked or restricted to other IP addresses, or its secret is wrong. */
+const INVALID_KEY_CODES = [-1002, -1022, -2014, -2015];
 
 class Account {
   balances = new Map<string, Balance>();
   orders = new Map<string, Order>();
   fills = new Map<string, Fill>();
   receipts: Receipt[] = [];
-  /** Of the taker and of the maker, as a part of 1. */
+  /** Fee rates, as fractions of 1. */
   fees: { taker: Decimal; maker: Decimal } = { taker: 0n, maker: 0n };
-  /** The API key or the name that is logged in. */
+  /** The API key or username that is logged in. */
   user: string | null = null;
-  /** Orders and balances are those of now. */
+  /** Orders and balances are up to date. */
   isLive = false;
-  /** They have been so since the login. */
+  /** `isLive` has been true at least once since the login. */
   wasLive = false;
-  /** Why the exchange does not take the key. */
-  refusal: Refusal | null = null;
+  /** Why the exchange rejected the key. */
+  rejection: Rejection | null = null;
   /** Whether the login survives a reload of this tab. */
-  isKept = true;
+  persistsLogin = true;
 
-  /** Set if the user has logged in with a name. Otherwise a key signs each request. */
+  /** Set after a password login. Otherwise an API key signs each request. */
   session: Session | null = null;
 
-  private link: Link | null = null;
+  private socket: ReconnectingSocket | null = null;
   private sign: ((text: string) => Promise<string>) | null = null;
-  private leader = ""; // where the link goes
-  private clockMs = 0; // the exchange's clock minus this computer's
-  private waiting = new Set<() => void>();
+  private leader = ""; // the leader's base URL
+  private clockOffsetMs = 0; // the exchange's clock minus this computer's
+  private waiters = new Set<() => void>();
 
   async logIn(key: Key): Promise<void> {
     this.logOut();
-    this.sign = await signerOf(key);
-    if (this.isKept) {
+    this.sign = await createSigner(key);
+    if (this.persistsLogin) {
       sessionStorage.setItem("key", JSON.stringify(key));
     }
     this.connect(key.apiKey);
@@ -94,15 +94,15 @@ class Account {
     this.logOut();
     this.session = session;
     session.onToken = (accessToken) =>
-      void this.link?.ask("session.logon", { accessToken }).catch(() => undefined);
+      void this.socket?.request("session.logon", { accessToken }).catch(() => undefined);
     this.connect(session.name);
   }
 
-  /** The login of this tab, which survives a reload but not the end of the tab. */
-  async logInAgain(): Promise<void> {
-    const kept = sessionStorage.getItem("key");
-    if (kept) {
-      return this.logIn(JSON.parse(kept) as Key);
+  /** Restores this tab's login, which survives a reload but not closing the tab. */
+  async restoreLogin(): Promise<void> {
+    const stored = sessionStorage.getItem("key");
+    if (stored) {
+      return this.logIn(JSON.parse(stored) as Key);
     }
     const session = await Session.resume();
     if (session) {
@@ -111,14 +111,14 @@ class Account {
   }
 
   logOut(): void {
-    this.link?.end();
-    this.link = null;
+    this.socket?.close();
+    this.socket = null;
     this.sign = null;
-    this.session?.end();
+    this.session?.close();
     this.session = null;
     this.user = null;
-    this.refusal = null;
-    if (this.isKept) {
+    this.rejection = null;
+    if (this.persistsLogin) {
       sessionStorage.removeItem("key");
     }
     this.balances.clear();
@@ -131,64 +131,71 @@ class Account {
 
   private connect(user: string): void {
     this.user = user;
-    market.onLeader = () => this.link?.isOpen || this.link?.restart();
-    this.link = new Link("time", {
+    market.onLeader = () => this.socket?.isOpen || this.socket?.restart();
+    this.socket = new ReconnectingSocket("time", {
       address: () => this.leaderAddress(),
-      opened: () => void this.begin(),
+      opened: () => void this.synchronise(),
       closed: () => this.setLive(false),
-      message: (data) => this.receive((data.event ?? {}) as Event_),
+      message: (data) => this.receive((data.event ?? {}) as UserEvent),
     });
-    change("account");
+    markChanged("account");
   }
 
-  /** Places the order, or the list of orders, exactly once, however often the connection breaks. */
+  /** Places an order or an order list exactly once, however often the connection drops. */
   async place(parameters: Parameters, ids: { order: string; nonce: string }): Promise<Outcome> {
-    const began = performance.now();
-    const method = methodOf(parameters);
+    const startedAt = performance.now();
+    const method = placeMethod(parameters);
     const isList = method !== "order.place";
-    const answer = await this.askOnce(method, {
+    const response = await this.requestWithRetry(method, {
       ...parameters,
       [isList ? "listClientOrderId" : "newClientOrderId"]: ids.order,
-      newOrderRespType: "RESULT", // the default of some types does not say what became of the order
+      newOrderRespType: "RESULT", // for some order types, the default response omits the order's status
       nonce: ids.nonce,
     });
-    const ms = performance.now() - began;
-    const first = (name: string, ofList: string) => String(parameters[name] ?? parameters[ofList] ?? "0");
+    const ms = performance.now() - startedAt;
+    const first = (name: string, listName: string) => String(parameters[name] ?? parameters[listName] ?? "0");
     const side = first("side", "workingSide") as Side;
-    if (answer.error) {
-      const reason = { code: answer.error.code, text: answer.error.msg };
+    if (response.error) {
+      const reason = { code: response.error.code, text: response.error.msg };
       const amount = parse(first("quantity", "workingQuantity"));
       const price = parse(first("price", "workingPrice"));
-      this.note({ time: Date.now(), side, kind: "refused", amount, price, ms, reason });
-      return { refusal: reason };
+      this.addReceipt({ time: Date.now(), side, kind: "rejected", amount, price, ms, reason });
+      return { rejection: reason };
     }
     const rows = isList
-      ? (answer.result as { orderReports: OrderRow[] }).orderReports
-      : [answer.result as OrderRow];
-    const placed = rows.map(orderOfRow);
+      ? (response.result as { orderReports: OrderRow[] }).orderReports
+      : [response.result as OrderRow];
+    const placed = rows.map(orderFromRow);
     for (const order of placed) {
       this.merge(order);
     }
     const order = placed[0] as Order;
     if (order.filled > 0n) {
       const price = divide(order.value, order.filled);
-      this.note({ time: order.time, side, kind: "filled", amount: order.filled, price, ms });
+      this.addReceipt({ time: order.time, side, kind: "filled", amount: order.filled, price, ms });
     }
     if (isOpen(order)) {
       const amount = order.amount - order.filled;
-      this.note({ time: order.time, side, kind: "placed", amount, price: order.price, ms });
+      this.addReceipt({ time: order.time, side, kind: "placed", amount, price: order.price, ms });
     } else if (order.filled === 0n) {
-      this.note({ time: order.time, side, kind: "cancelled", amount: order.amount, price: order.price, ms });
+      this.addReceipt({
+        time: order.time,
+        side,
+        kind: "cancelled",
+        amount: order.amount,
+        price: order.price,
+        ms,
+      });
     }
     return { order };
   }
 
   async cancel(order: Order): Promise<void> {
-    const began = performance.now();
-    const answer = await this.askOnce("order.cancel", {
+    const startedAt = performance.now();
+    const response = await this.requestWithRetry("order.cancel", {
       symbol: order.symbol,
       orderId: order.id,
-      nonce: freshId(),
+      nonce: randomId(),
     });
     const { side, price } = order;
     const result = {
@@ -196,205 +203,208 @@ class Account {
       side,
       price,
       amount: order.amount - order.filled,
-      ms: performance.now() - began,
+      ms: performance.now() - startedAt,
     };
-    if (answer.error) {
-      const reason = { code: answer.error.code, text: answer.error.msg };
-      this.note({ ...result, kind: "refused", reason });
+    if (response.error) {
+      const reason = { code: response.error.code, text: response.error.msg };
+      this.addReceipt({ ...result, kind: "rejected", reason });
     } else {
-      this.merge(orderOfRow(answer.result as OrderRow));
-      this.note({ ...result, kind: "cancelled" });
+      this.merge(orderFromRow(response.result as OrderRow));
+      this.addReceipt({ ...result, kind: "cancelled" });
     }
   }
 
-  /** Changes an open order. It keeps its place in the queue if only its amount becomes less. */
-  async amend(order: Order, terms: Terms): Promise<void> {
-    const { symbol, side, type, timeInForce, shown } = order;
-    const { price, trigger } = terms;
-    const isLess = !order.waits && price === order.price && terms.amount < order.amount;
-    const amount = terms.amount - order.filled;
+  /** Amends an open order. The order keeps its queue priority if the only change is a smaller amount. */
+  async amend(order: Order, amendment: Amendment): Promise<void> {
+    const { symbol, side, type, timeInForce, displayQty } = order;
+    const { price, trigger } = amendment;
+    const isReduction = !order.isWaiting && price === order.price && amendment.amount < order.amount;
+    const amount = amendment.amount - order.filled;
     const hasLimit = type === "LIMIT" || type.endsWith("_LIMIT");
-    const began = performance.now();
-    const answer = await (isLess
-      ? this.askOnce("order.amend.keepPriority", {
+    const startedAt = performance.now();
+    const response = await (isReduction
+      ? this.requestWithRetry("order.amend.keepPriority", {
           symbol,
           orderId: order.id,
-          newQty: write(terms.amount),
-          nonce: freshId(),
+          newQty: formatExact(amendment.amount),
+          nonce: randomId(),
         })
-      : this.askOnce("order.cancelReplace", {
+      : this.requestWithRetry("order.cancelReplace", {
           symbol,
           side,
           type,
-          quantity: write(amount),
-          ...(order.price > 0n ? { price: write(price) } : {}),
+          quantity: formatExact(amount),
+          ...(order.price > 0n ? { price: formatExact(price) } : {}),
           ...(hasLimit ? { timeInForce } : {}),
-          ...(order.trigger > 0n ? { stopPrice: write(trigger) } : {}),
+          ...(order.trigger > 0n ? { stopPrice: formatExact(trigger) } : {}),
           ...(order.trail > 0 ? { trailingDelta: String(order.trail) } : {}),
-          ...(shown > 0n ? { icebergQty: write(smaller(shown, amount)) } : {}),
+          ...(displayQty > 0n ? { icebergQty: formatExact(min(displayQty, amount)) } : {}),
           cancelReplaceMode: "STOP_ON_FAILURE",
           cancelOrderId: order.id,
           newOrderRespType: "RESULT",
-          nonce: freshId(),
+          nonce: randomId(),
         }));
-    const receipt = { time: Date.now(), side, amount, price, ms: performance.now() - began };
-    if (answer.error) {
-      const reason = { code: answer.error.code, text: answer.error.msg };
-      this.note({ ...receipt, kind: "refused", reason });
+    const receipt = { time: Date.now(), side, amount, price, ms: performance.now() - startedAt };
+    if (response.error) {
+      const reason = { code: response.error.code, text: response.error.msg };
+      this.addReceipt({ ...receipt, kind: "rejected", reason });
       return;
     }
-    if (!isLess) {
-      const done = answer.result as { cancelResponse: OrderRow; newOrderResponse: OrderRow };
-      this.merge(orderOfRow(done.cancelResponse));
-      this.merge(orderOfRow(done.newOrderResponse));
+    if (!isReduction) {
+      const done = response.result as { cancelResponse: OrderRow; newOrderResponse: OrderRow };
+      this.merge(orderFromRow(done.cancelResponse));
+      this.merge(orderFromRow(done.newOrderResponse));
     }
-    this.note({ ...receipt, kind: "placed" });
+    this.addReceipt({ ...receipt, kind: "placed" });
   }
 
   async cancelAll(symbol: string): Promise<void> {
-    await this.askOnce("openOrders.cancelAll", { symbol, nonce: freshId() });
+    await this.requestWithRetry("openOrders.cancelAll", { symbol, nonce: randomId() });
   }
 
-  /** What was traded and ordered before in this symbol, and its fees. */
-  async readSymbol(symbol: string): Promise<void> {
+  /** Loads the trade history, order history and fee rates of a symbol. */
+  async loadSymbol(symbol: string): Promise<void> {
     if (!this.isLive) {
       return;
     }
     const [trades, orders, fees] = await Promise.all([
-      this.ask("myTrades", { symbol, limit: 100 }),
-      this.ask("allOrders", { symbol, limit: 100 }),
-      this.ask("account.commission", { symbol }),
+      this.request("myTrades", { symbol, limit: 100 }),
+      this.request("allOrders", { symbol, limit: 100 }),
+      this.request("account.commission", { symbol }),
     ]).catch(() => []);
     for (const row of (trades?.result ?? []) as TradeRow[]) {
-      this.addFill(fillOfRow(symbol, row));
+      this.addFill(fillFromRow(symbol, row));
     }
     for (const row of (orders?.result ?? []) as OrderRow[]) {
-      this.merge(orderOfRow(row));
+      this.merge(orderFromRow(row));
     }
     const rates = fees?.result as { standardCommission?: { taker: string; maker: string } } | undefined;
     if (rates?.standardCommission) {
       const { taker, maker } = rates.standardCommission;
       this.fees = { taker: parse(taker), maker: parse(maker) };
     }
-    change("account");
+    markChanged("account");
   }
 
-  /** A signed request by REST, for what the WebSocket API lacks. Rejects if there is no answer. */
-  async call(method: string, path: string, parameters: Parameters): Promise<Answer> {
+  /** Sends a signed REST request, for endpoints that the WebSocket API lacks. Throws if no response arrives. */
+  async call(method: string, path: string, parameters: Parameters): Promise<ApiResponse> {
     if (!this.user || !this.isLive) {
-      throw new Lost();
+      throw new ConnectionLost();
     }
     const query = new URLSearchParams(
       Object.entries(parameters).map(([name, value]) => [name, String(value)]),
     );
     if (this.sign) {
-      query.set("timestamp", String(Math.round(Date.now() + this.clockMs)));
+      query.set("timestamp", String(Math.round(Date.now() + this.clockOffsetMs)));
       query.set("signature", await this.sign(query.toString()));
     }
-    const answer = await fetch(`${this.leader}${path}?${query}`, {
+    const response = await fetch(`${this.leader}${path}?${query}`, {
       method,
       headers: this.session
         ? { Authorization: `Bearer ${await this.session.token()}` }
         : { "X-MBX-APIKEY": this.user },
       signal: AbortSignal.timeout(5_000),
     });
-    const body = await answer.json();
-    return answer.ok ? { id: null, result: body } : { id: null, error: body };
+    const body = await response.json();
+    return response.ok ? { id: null, result: body } : { id: null, error: body };
   }
 
-  /** The page's node if it leads or knows the way, as a proxy does; else the node that leads. */
+  /** Returns the page's node if it is the leader or a proxy that routes to it; otherwise the leader. */
   private async leaderAddress(): Promise<string | null> {
-    const here = await fetch(`${market.base}/leaderz`, { signal: AbortSignal.timeout(1_000) }).then(
-      (answer) => answer.ok,
+    const isLeader = await fetch(`${market.base}/leaderz`, { signal: AbortSignal.timeout(1_000) }).then(
+      (response) => response.ok,
       () => false,
     );
-    const base = here ? market.base : market.leader?.rest;
+    const base = isLeader ? market.base : market.leader?.rest;
     this.leader = base ?? "";
     return base ? `${base.replace(/^http/, "ws")}/ws-api/v3` : null;
   }
 
-  private async begin(): Promise<void> {
+  private async synchronise(): Promise<void> {
     try {
-      const asked = Date.now();
-      const time = await this.ask("time", null);
-      this.clockMs = (time.result as { serverTime: number }).serverTime - (asked + Date.now()) / 2;
-      // The events come first: none is missing between them and what is read next.
+      const sentAt = Date.now();
+      const time = await this.request("time", null);
+      this.clockOffsetMs = (time.result as { serverTime: number }).serverTime - (sentAt + Date.now()) / 2;
+      // Subscribe before reading the state, so that no event is missed in between.
       const stream = await this.subscribe();
       if (stream.error) {
-        if (WRONG_KEY.includes(stream.error.code)) {
-          const refusal = { code: stream.error.code, text: stream.error.msg };
+        if (INVALID_KEY_CODES.includes(stream.error.code)) {
+          const rejection = { code: stream.error.code, text: stream.error.msg };
           this.logOut();
-          this.refusal = refusal;
+          this.rejection = rejection;
         } else {
-          this.link?.restartLater();
+          this.socket?.restartLater();
         }
         return;
       }
-      const [open] = await Promise.all([this.ask("openOrders.status", {}), this.readBalances()]);
-      const listed = (open.result as OrderRow[]).map(orderOfRow);
-      const names = new Set(listed.map(keyOf));
+      const [open] = await Promise.all([this.request("openOrders.status", {}), this.readBalances()]);
+      const listed = (open.result as OrderRow[]).map(orderFromRow);
+      const openKeys = new Set(listed.map(rowKey));
       for (const [name, order] of this.orders) {
-        if (isOpen(order) && !names.has(name)) {
-          this.orders.delete(name); // it ended meanwhile; readSymbol brings it back as it is now
+        if (isOpen(order) && !openKeys.has(name)) {
+          this.orders.delete(name); // closed while disconnected; loadSymbol fetches its final state
         }
       }
       for (const order of listed) {
         this.merge(order);
       }
       this.setLive(true);
-      for (const go of this.waiting) {
-        go();
+      for (const wake of this.waiters) {
+        wake();
       }
-      this.waiting.clear();
+      this.waiters.clear();
       if (market.instrument && !market.instrument.isContract) {
-        void this.readSymbol(market.instrument.name);
+        void this.loadSymbol(market.instrument.name);
       }
     } catch (error) {
-      if (!(error instanceof Lost)) {
-        this.link?.restartLater();
+      if (!(error instanceof ConnectionLost)) {
+        this.socket?.restartLater();
       }
     }
   }
 
-  private async subscribe(): Promise<Answer> {
-    if (!this.session || !this.link) {
-      return this.ask("userDataStream.subscribe.signature", {});
+  private async subscribe(): Promise<ApiResponse> {
+    if (!this.session || !this.socket) {
+      return this.request("userDataStream.subscribe.signature", {});
     }
-    const logon = await this.link.ask("session.logon", { accessToken: await this.session.token() });
-    return logon.error ? logon : this.ask("userDataStream.subscribe", {});
+    const logon = await this.socket.request("session.logon", { accessToken: await this.session.token() });
+    return logon.error ? logon : this.request("userDataStream.subscribe", {});
   }
 
   private async readBalances(): Promise<void> {
-    const { result } = await this.ask("account.status", { omitZeroBalances: true });
+    const { result } = await this.request("account.status", { omitZeroBalances: true });
     const { balances } = result as { balances: { asset: string; free: string; locked: string }[] };
     this.balances = new Map(
       balances.map(({ asset, free, locked }) => [asset, { free: parse(free), locked: parse(locked) }]),
     );
-    change("account");
+    markChanged("account");
   }
 
-  private async ask(method: string, parameters: Parameters | null): Promise<Answer> {
-    if (!this.link || !this.user) {
-      throw new Lost();
+  private async request(method: string, parameters: Parameters | null): Promise<ApiResponse> {
+    if (!this.socket || !this.user) {
+      throw new ConnectionLost();
     }
     if (!parameters || !this.sign) {
-      return this.link.ask(method, parameters ?? undefined);
+      return this.socket.request(method, parameters ?? undefined);
     }
-    const timestamp = Math.round(Date.now() + this.clockMs);
-    return this.link.ask(method, await signed(this.sign, { ...parameters, apiKey: this.user, timestamp }));
+    const timestamp = Math.round(Date.now() + this.clockOffsetMs);
+    return this.socket.request(
+      method,
+      await signed(this.sign, { ...parameters, apiKey: this.user, timestamp }),
+    );
   }
 
-  private askOnce(method: string, parameters: Parameters): Promise<Answer> {
-    return this.once(() => this.ask(method, parameters));
+  private requestWithRetry(method: string, parameters: Parameters): Promise<ApiResponse> {
+    return this.withRetry(() => this.request(method, parameters));
   }
 
-  /** Sends the same request, with the same nonce, until there is an answer that says what happened. */
-  async once(send: () => Promise<Answer>): Promise<Answer> {
-    const began = performance.now();
+  /** Resends the same request, with the same nonce, until a response gives a definite result. */
+  async withRetry(send: () => Promise<ApiResponse>): Promise<ApiResponse> {
+    const startedAt = performance.now();
     let wasSent = false;
     for (;;) {
-      const waited = performance.now() - began;
-      if (waited > (wasSent ? REPEAT_MS : UNSENT_MS) || !this.link) {
+      const waited = performance.now() - startedAt;
+      if (waited > (wasSent ? RETRY_TIMEOUT_MS : SEND_TIMEOUT_MS) || !this.socket) {
         const msg = wasSent ? "The outcome is unknown." : "Nothing was sent.";
         return { id: null, error: { code: wasSent ? -1007 : -1001, msg } };
       }
@@ -404,12 +414,12 @@ class Account {
       }
       try {
         wasSent = true;
-        const answer = await send();
-        if (!answer.error || !TRY_AGAIN.includes(answer.error.code)) {
-          return answer;
+        const response = await send();
+        if (!response.error || !RETRYABLE_CODES.includes(response.error.code)) {
+          return response;
         }
       } catch {
-        // the connection broke: the order waits for the next one
+        // the connection dropped: retry on the next one
       }
       await new Promise((done) => window.setTimeout(done, 50));
     }
@@ -417,89 +427,92 @@ class Account {
 
   private untilLive(): Promise<void> {
     return new Promise((done) => {
-      this.waiting.add(done);
+      this.waiters.add(done);
       window.setTimeout(done, 500);
     });
   }
 
-  private receive(event: Event_): void {
+  private receive(event: UserEvent): void {
     if (event.e === "outboundAccountPosition") {
       for (const { a, f, l } of event.B) {
         this.balances.set(a, { free: parse(f), locked: parse(l) });
       }
-      change("account");
+      markChanged("account");
     } else if (event.e === "executionReport") {
-      this.merge(orderOfReport(event));
-      const fill = fillOfReport(event);
+      this.merge(orderFromReport(event));
+      const fill = fillFromReport(event);
       if (fill) {
         this.addFill(fill);
-        if (isLater(event)) {
+        if (isDeferredFill(event)) {
           const { time, side, amount, price } = fill;
-          this.note({ time, side, kind: "filled", amount, price, ms: null });
+          this.addReceipt({ time, side, kind: "filled", amount, price, ms: null });
         }
       }
     } else if (event.e === "balanceUpdate") {
-      this.readBalances().catch(() => undefined); // a lost connection reads them again
+      this.readBalances().catch(() => undefined); // a reconnect reads the balances again
     } else if (event.e === "eventStreamTerminated") {
-      this.link?.restart();
+      this.socket?.restart();
     }
   }
 
-  /** Whether another order of its list comes before it: the ids of a list follow each other. */
+  /** Whether the order follows another one in its order list. The orders of a list have consecutive IDs. */
   isLeg({ symbol, id, list }: Order): boolean {
-    return list !== null && this.orders.get(keyOf({ symbol, id: id - 1 }))?.list === list;
+    return list !== null && this.orders.get(rowKey({ symbol, id: id - 1 }))?.list === list;
   }
 
-  /** Reports may come late or twice: filled amounts only grow, and a later state stays. */
+  /** Reports may arrive late or twice, so the filled amount only grows and a newer state wins. */
   private merge(order: Order): void {
-    const old = this.orders.get(keyOf(order));
-    const isLate = old && !isPending(old) && isPending(order);
-    if (!old || (isOpen(old) && !isLate && order.filled >= old.filled && order.updated >= old.updated)) {
-      this.orders.set(keyOf(order), { ...order, time: old ? old.time : order.time });
+    const old = this.orders.get(rowKey(order));
+    const isStale = old && !isPending(old) && isPending(order);
+    if (!old || (isOpen(old) && !isStale && order.filled >= old.filled && order.updated >= old.updated)) {
+      this.orders.set(rowKey(order), { ...order, time: old ? old.time : order.time });
       if (!isOpen(order)) {
-        forgetOldest(this.orders, (one) => !isOpen(one));
+        evictOldest(this.orders, (row) => !isOpen(row));
       }
-      change("account");
+      markChanged("account");
     }
   }
 
   private addFill(fill: Fill): void {
-    // An order that trades with another one of the same account has two fills with one trade id.
-    this.fills.set(`${keyOf(fill)} ${fill.order}`, fill);
-    forgetOldest(this.fills, () => true);
-    change("account");
+    // A self-trade gives the account two fills with the same trade ID.
+    this.fills.set(`${rowKey(fill)} ${fill.order}`, fill);
+    evictOldest(this.fills, () => true);
+    markChanged("account");
   }
 
-  note(receipt: Receipt): void {
+  addReceipt(receipt: Receipt): void {
     this.receipts.unshift(receipt);
-    this.receipts.length = Math.min(this.receipts.length, KEPT_RECEIPTS);
-    change("account");
+    this.receipts.length = Math.min(this.receipts.length, MAX_RECEIPTS);
+    markChanged("account");
   }
 
   private setLive(isLive: boolean): void {
     this.isLive = isLive;
     this.wasLive ||= isLive;
-    change("connection");
-    change("account");
+    markChanged("connection");
+    markChanged("account");
   }
 }
 
-/** Keeps the memory of a page flat that is open for days. */
-function forgetOldest<T extends { time: number }>(rows: Map<string, T>, mayGo: (row: T) => boolean): void {
-  if (rows.size <= 2 * KEPT_ROWS) {
+/** Bounds the memory of a page that stays open for days. */
+function evictOldest<T extends { time: number }>(
+  rows: Map<string, T>,
+  isEvictable: (row: T) => boolean,
+): void {
+  if (rows.size <= 2 * MAX_ROWS) {
     return;
   }
-  const old = [...rows].filter(([, row]) => mayGo(row)).sort(([, a], [, b]) => b.time - a.time);
-  for (const [name] of old.slice(KEPT_ROWS)) {
+  const old = [...rows].filter(([, row]) => isEvictable(row)).sort(([, a], [, b]) => b.time - a.time);
+  for (const [name] of old.slice(MAX_ROWS)) {
     rows.delete(name);
   }
 }
 
-interface Position {
+interface AccountPositionEvent {
   e: "outboundAccountPosition";
   B: { a: string; f: string; l: string }[];
 }
 
-type Event_ = Position | Report | { e: "eventStreamTerminated" | "balanceUpdate" };
+type UserEvent = AccountPositionEvent | Report | { e: "eventStreamTerminated" | "balanceUpdate" };
 
 export const account = new Account();

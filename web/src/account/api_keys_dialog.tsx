@@ -1,38 +1,38 @@
 import { useEffect, useState } from "preact/hooks";
-import { Window_ } from "../common/dialogs.tsx";
-import { say } from "../common/i18n.ts";
-import { Refused } from "./login_dialog.tsx";
-import type { Refusal, Session } from "./session.ts";
+import { Dialog } from "../common/dialogs.tsx";
+import { t } from "../common/i18n.ts";
+import { RejectionMessage } from "./login_dialog.tsx";
+import type { Rejection, Session } from "./session.ts";
 
 interface ApiKey {
   apiKey: string;
   label: string;
   permissions: string[];
   addresses: string[];
-  secretKey?: string; // only in the answer that makes it
+  secretKey?: string; // only in the response that creates the key
 }
 
 const PERMISSIONS = ["READ", "TRADE", "TRANSFER"] as const;
 
-/** The user's API keys: what each may do, and from which addresses. */
-export function KeysWindow({ session, onClose }: { session: Session; onClose: () => void }) {
+/** Lists, creates and revokes the user's API keys, with their permissions and IP restrictions. */
+export function ApiKeysDialog({ session, onClose }: { session: Session; onClose: () => void }) {
   const [keys, setKeys] = useState<ApiKey[]>([]);
-  const [made, setMade] = useState<ApiKey | null>(null);
-  const [refusal, setRefusal] = useState<Refusal | null>(null);
-  const read = async () => {
-    const answer = await session.call<{ keys: ApiKey[] }>("GET", "keys");
-    if ("body" in answer) {
-      setKeys(answer.body.keys);
+  const [created, setCreated] = useState<ApiKey | null>(null);
+  const [rejection, setRejection] = useState<Rejection | null>(null);
+  const load = async () => {
+    const response = await session.call<{ keys: ApiKey[] }>("GET", "keys");
+    if ("body" in response) {
+      setKeys(response.body.keys);
     }
   };
-  useEffect(() => void read(), []);
-  const run = async (request: Promise<{ body: ApiKey } | { refusal: Refusal }>) => {
-    const answer = await request;
-    setRefusal("refusal" in answer ? answer.refusal : null);
-    setMade("body" in answer && answer.body.secretKey ? answer.body : null);
-    await read();
+  useEffect(() => void load(), []);
+  const run = async (request: Promise<{ body: ApiKey } | { rejection: Rejection }>) => {
+    const response = await request;
+    setRejection("rejection" in response ? response.rejection : null);
+    setCreated("body" in response && response.body.secretKey ? response.body : null);
+    await load();
   };
-  const make = (form: FormData) => {
+  const create = (form: FormData) => {
     const code = String(form.get("code") ?? "");
     const addresses = String(form.get("addresses"))
       .split(/[\s,]+/)
@@ -46,15 +46,15 @@ export function KeysWindow({ session, onClose }: { session: Session; onClose: ()
     });
   };
   return (
-    <Window_ title={say("apiKeys")} onClose={onClose}>
-      {keys.length === 0 && <p class="soft">{say("noKeys")}</p>}
+    <Dialog title={t("apiKeys")} onClose={onClose}>
+      {keys.length === 0 && <p class="soft">{t("noKeys")}</p>}
       <ul class="api-keys">
         {keys.map(({ apiKey, label, permissions, addresses }) => (
           <li key={apiKey}>
             <span>
               <b>{label}</b> <span class="soft">{apiKey.slice(0, 8)}…</span>
               <small>
-                {[...permissions, ...(addresses.length > 0 ? addresses : [say("allAddresses")])].join(" · ")}
+                {[...permissions, ...(addresses.length > 0 ? addresses : [t("allAddresses")])].join(" · ")}
               </small>
             </span>
             <button
@@ -62,21 +62,21 @@ export function KeysWindow({ session, onClose }: { session: Session; onClose: ()
               class="small"
               onClick={() => void run(session.call("DELETE", `key?apiKey=${apiKey}`))}
             >
-              {say("revoke")}
+              {t("revoke")}
             </button>
           </li>
         ))}
       </ul>
-      {made && (
-        <div class="made" role="status">
-          <p>{say("secretOnce")}</p>
+      {created && (
+        <div class="created" role="status">
+          <p>{t("secretOnce")}</p>
           <label>
-            {say("apiKey")}
-            <input readOnly value={made.apiKey} />
+            {t("apiKey")}
+            <input readOnly value={created.apiKey} />
           </label>
           <label>
-            {say("secretKey")}
-            <input readOnly value={made.secretKey} />
+            {t("secretKey")}
+            <input readOnly value={created.secretKey} />
           </label>
         </div>
       )}
@@ -84,15 +84,15 @@ export function KeysWindow({ session, onClose }: { session: Session; onClose: ()
         id="new-key"
         onSubmit={(event) => {
           event.preventDefault();
-          void run(make(new FormData(event.currentTarget)));
+          void run(create(new FormData(event.currentTarget)));
         }}
       >
         <label>
-          {say("label")}
+          {t("label")}
           <input name="label" required maxLength={64} autocomplete="off" />
         </label>
         <fieldset>
-          <legend>{say("permissions")}</legend>
+          <legend>{t("permissions")}</legend>
           {PERMISSIONS.map((name) => (
             <label key={name}>
               <input type="checkbox" name="permission" value={name} defaultChecked={name === "READ"} />
@@ -101,18 +101,18 @@ export function KeysWindow({ session, onClose }: { session: Session; onClose: ()
           ))}
         </fieldset>
         <label>
-          {say("addresses")}
+          {t("addresses")}
           <input name="addresses" autocomplete="off" placeholder="10.0.0.0/24, 2001:db8::1" />
         </label>
-        {refusal?.code === -9104 && (
+        {rejection?.code === -9104 && (
           <label>
-            {say("code")}
+            {t("code")}
             <input name="code" autocomplete="one-time-code" inputmode="numeric" />
           </label>
         )}
-        {refusal && <Refused reason={refusal} />}
-        <button type="submit">{say("makeKey")}</button>
+        {rejection && <RejectionMessage reason={rejection} />}
+        <button type="submit">{t("createKey")}</button>
       </form>
-    </Window_>
+    </Dialog>
   );
 }

@@ -1,31 +1,31 @@
-// The user's positions, orders and wallet in perpetual contracts. Profit and margin change with each mark, so they
-// are read once a second, and after each act. Each act carries a nonce, and is done once.
+// The user's futures positions, orders and wallet. PnL and margin change with the mark price, so the page polls them
+// once a second and after each action. Each action carries a nonce and runs exactly once.
 
-import { change } from "../common/changes.ts";
-import { type Decimal, multiply, ONE, parse, write } from "../common/decimal.ts";
-import { freshId, type Parameters } from "../common/sign.ts";
-import type { Answer } from "../common/socket.ts";
+import { markChanged } from "../common/changes.ts";
+import { type Decimal, formatExact, multiply, ONE, parse } from "../common/decimal.ts";
+import { type Parameters, randomId } from "../common/sign.ts";
+import type { ApiResponse } from "../common/socket.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
 import { account, type Receipt } from "./account.ts";
-import { type Position, size, type Tier } from "./margin.ts";
+import { abs, type Position, type Tier } from "./margin.ts";
 import type { Side } from "./order.ts";
-import type { Refusal } from "./session.ts";
+import type { Rejection } from "./session.ts";
 
-export interface Holding extends Position {
+export interface PositionRisk extends Position {
   symbol: string;
   /** BOTH; in hedge mode LONG or SHORT. */
   side: string;
   mark: Decimal;
-  profit: Decimal;
+  unrealisedPnl: Decimal;
   liquidation: Decimal;
   initial: Decimal;
   maintenance: Decimal;
 }
 
-export interface ContractOrder {
+export interface FuturesOrder {
   symbol: string;
-  /** The parameter that names it. */
+  /** The request parameter that identifies the order. */
   id: { orderId: number } | { algoId: number };
   side: Side;
   type: string;
@@ -37,9 +37,9 @@ export interface ContractOrder {
 
 type Row = Record<string, string>;
 
-const READ_MS = 1_000;
-/** By the names of spot. */
-const TRIGGERED: Record<string, string> = {
+const POLL_MS = 1_000;
+/** The futures type of each conditional spot order type. */
+const ALGO_TYPES: Record<string, string> = {
   STOP_LOSS: "STOP_MARKET",
   STOP_LOSS_LIMIT: "STOP",
   TAKE_PROFIT: "TAKE_PROFIT_MARKET",
@@ -48,49 +48,54 @@ const TRIGGERED: Record<string, string> = {
 
 const number = (text: string | number | undefined): Decimal => parse(String(text ?? "0"));
 
-class Contracts {
-  /** Each contract has one, also if nothing is held. */
-  holdings: Holding[] = [];
-  orders: ContractOrder[] = [];
-  wallet = { total: 0n, shared: 0n, free: 0n };
+class Futures {
+  /** Every contract has an entry, even if the position is flat. */
+  positions: PositionRisk[] = [];
+  orders: FuturesOrder[] = [];
+  wallet = { total: 0n, cross: 0n, free: 0n };
   tiers: Tier[] = [];
   fees = { taker: 0n, maker: 0n };
 
-  /** The contract of `tiers` and `fees`. */
-  private termsOf = "";
-  /** Answers may overtake each other. */
+  /** The contract that `tiers` and `fees` belong to. */
+  private specSymbol = "";
+  /** Numbers the polls, because responses may arrive out of order. */
   private reads = 0;
-  private shownRead = 0;
+  private appliedRead = 0;
 
   start(): void {
-    window.setInterval(() => document.hidden || void this.read(), READ_MS);
+    window.setInterval(() => document.hidden || void this.read(), POLL_MS);
   }
 
-  holdingIn({ symbol }: Instrument): Holding | undefined {
-    return this.holdings.find((one) => one.symbol === symbol);
+  findPosition({ symbol }: Instrument): PositionRisk | undefined {
+    return this.positions.find((position) => position.symbol === symbol);
   }
 
-  /** The shared wallet with the profits of other contracts, less what those must keep. */
-  sharedMoney({ symbol }: Instrument): Decimal {
-    const others = this.holdings.filter((one) => one.symbol !== symbol && one.margin === null);
-    return others.reduce((sum, one) => sum + one.profit - one.maintenance, this.wallet.shared);
+  /** The cross wallet balance plus the unrealised PnL of other cross positions, less their maintenance margin. */
+  crossCollateral({ symbol }: Instrument): Decimal {
+    const others = this.positions.filter(
+      (position) => position.symbol !== symbol && position.margin === null,
+    );
+    return others.reduce(
+      (sum, position) => sum + position.unrealisedPnl - position.maintenance,
+      this.wallet.cross,
+    );
   }
 
-  /** The most that an order at this price can have: what it closes, and what the free money opens. */
-  largest(instrument: Instrument, side: Side, price: Decimal): Decimal {
-    const { amount = 0n, leverage = 1n } = this.holdingIn(instrument) ?? {};
-    const closes = amount < 0n === (side === "BUY") ? size(amount) : 0n;
-    const needs = price / leverage + multiply(price, this.fees.taker);
-    return closes + (needs > 0n ? (this.wallet.free * ONE) / needs : 0n);
+  /** The max order amount at this price: the position that it closes, plus what the available balance can open. */
+  maxAmount(instrument: Instrument, side: Side, price: Decimal): Decimal {
+    const { amount = 0n, leverage = 1n } = this.findPosition(instrument) ?? {};
+    const closable = amount < 0n === (side === "BUY") ? abs(amount) : 0n;
+    const costPerUnit = price / leverage + multiply(price, this.fees.taker);
+    return closable + (costPerUnit > 0n ? (this.wallet.free * ONE) / costPerUnit : 0n);
   }
 
-  /** `spot`: the parameters that the same order has in a spot market. */
+  /** `spot`: the parameters that the same order would have on a spot market. */
   async place(
     spot: Parameters,
     ids: { order: string; nonce: string },
-  ): Promise<{ refusal: Refusal } | { isPlaced: true }> {
+  ): Promise<{ rejection: Rejection } | { isPlaced: true }> {
     const { stopPrice, ...order } = spot;
-    const type = TRIGGERED[String(spot.type)];
+    const type = ALGO_TYPES[String(spot.type)];
     const parameters = type
       ? { ...order, type, algoType: "CONDITIONAL", triggerPrice: String(stopPrice), clientAlgoId: ids.order }
       : {
@@ -98,7 +103,7 @@ class Contracts {
           newClientOrderId: ids.order,
           ...(spot.type === "LIMIT_MAKER" && { type: "LIMIT", timeInForce: "GTX" }),
         };
-    const { error } = await this.act(
+    const { error } = await this.send(
       "POST",
       `/fapi/v1/${type ? "algoOrder" : "order"}`,
       { ...parameters, nonce: ids.nonce },
@@ -113,121 +118,121 @@ class Contracts {
             };
       },
     );
-    return error ? { refusal: { code: error.code, text: error.msg } } : { isPlaced: true };
+    return error ? { rejection: { code: error.code, text: error.msg } } : { isPlaced: true };
   }
 
-  async close({ symbol, side, amount }: Holding): Promise<void> {
+  async close({ symbol, side, amount }: PositionRisk): Promise<void> {
     const order = {
       symbol,
       side: amount > 0n ? "SELL" : "BUY",
       type: "MARKET",
-      quantity: write(size(amount)),
+      quantity: formatExact(abs(amount)),
     };
-    const which = side === "BOTH" ? { reduceOnly: true } : { positionSide: side };
-    await this.place({ ...order, ...which }, { order: freshId(), nonce: freshId() });
+    const closing = side === "BOTH" ? { reduceOnly: true } : { positionSide: side };
+    await this.place({ ...order, ...closing }, { order: randomId(), nonce: randomId() });
   }
 
-  async cancel({ symbol, id, amount, price }: ContractOrder): Promise<void> {
+  async cancel({ symbol, id, amount, price }: FuturesOrder): Promise<void> {
     const path = `/fapi/v1/${"algoId" in id ? "algoOrder" : "order"}`;
-    await this.act("DELETE", path, { symbol, ...id }, () => ({ kind: "cancelled", amount, price }));
+    await this.send("DELETE", path, { symbol, ...id }, () => ({ kind: "cancelled", amount, price }));
   }
 
   async setLeverage({ symbol }: Instrument, leverage: string): Promise<void> {
-    await this.act("POST", "/fapi/v1/leverage", { symbol, leverage });
+    await this.send("POST", "/fapi/v1/leverage", { symbol, leverage });
   }
 
   async setMarginType({ symbol }: Instrument, marginType: string): Promise<void> {
-    await this.act("POST", "/fapi/v1/marginType", { symbol, marginType });
+    await this.send("POST", "/fapi/v1/marginType", { symbol, marginType });
   }
 
-  /** From the spot balance into the wallet; below 0: back. */
+  /** Transfers from the spot balance to the futures wallet. A negative amount transfers back. */
   async transfer({ quote }: Instrument, amount: Decimal): Promise<void> {
-    const parameters = { asset: quote, amount: write(size(amount)), type: amount > 0n ? 1 : 2 };
-    await this.act("POST", "/sapi/v1/futures/transfer", parameters);
+    const parameters = { asset: quote, amount: formatExact(abs(amount)), type: amount > 0n ? 1 : 2 };
+    await this.send("POST", "/sapi/v1/futures/transfer", parameters);
   }
 
-  /** A refusal always gets a receipt. */
-  private async act(
+  /** Sends a request, then polls. A rejection always gets a receipt. */
+  private async send(
     method: string,
     path: string,
     parameters: Parameters,
-    receiptOf?: (row: Row) => Pick<Receipt, "kind" | "amount" | "price">,
-  ): Promise<Answer> {
-    const began = performance.now();
-    const request = { nonce: freshId(), ...parameters };
-    const answer = await account.once(() => account.call(method, path, request));
+    toReceipt?: (row: Row) => Pick<Receipt, "kind" | "amount" | "price">,
+  ): Promise<ApiResponse> {
+    const startedAt = performance.now();
+    const request = { nonce: randomId(), ...parameters };
+    const response = await account.withRetry(() => account.call(method, path, request));
     const common = {
       time: Date.now(),
       side: (parameters.side ?? "BUY") as Side,
-      ms: performance.now() - began,
+      ms: performance.now() - startedAt,
     };
-    if (answer.error) {
-      const reason = { code: answer.error.code, text: answer.error.msg };
-      account.note({ ...common, kind: "refused", amount: 0n, price: 0n, reason });
-    } else if (receiptOf) {
-      account.note({ ...common, ...receiptOf(answer.result as Row) });
+    if (response.error) {
+      const reason = { code: response.error.code, text: response.error.msg };
+      account.addReceipt({ ...common, kind: "rejected", amount: 0n, price: 0n, reason });
+    } else if (toReceipt) {
+      account.addReceipt({ ...common, ...toReceipt(response.result as Row) });
     }
     await this.read();
-    return answer;
+    return response;
   }
 
   private async read(): Promise<void> {
     const { instrument } = market;
-    if (!account.user && this.holdings.length > 0) {
-      Object.assign(this, new Contracts(), { reads: this.reads, shownRead: this.reads });
-      change("account");
+    if (!account.user && this.positions.length > 0) {
+      Object.assign(this, new Futures(), { reads: this.reads, appliedRead: this.reads });
+      markChanged("account");
     }
     if (!instrument?.isContract || !account.isLive) {
       return;
     }
     const read = ++this.reads;
     try {
-      const [holdings, wallets, plain, waiting] = await Promise.all([
-        rows("/fapi/v2/positionRisk"),
-        rows("/fapi/v3/balance"),
-        rows("/fapi/v1/openOrders"),
-        rows("/fapi/v1/openAlgoOrders"),
-        this.readTerms(instrument),
+      const [positions, wallets, regular, conditional] = await Promise.all([
+        getRows("/fapi/v2/positionRisk"),
+        getRows("/fapi/v3/balance"),
+        getRows("/fapi/v1/openOrders"),
+        getRows("/fapi/v1/openAlgoOrders"),
+        this.readSpec(instrument),
       ]);
-      if (read > this.shownRead) {
-        this.shownRead = read;
+      if (read > this.appliedRead) {
+        this.appliedRead = read;
         const [wallet = {}] = wallets;
-        this.holdings = holdings.map(holdingOf);
-        this.orders = [...plain, ...waiting].map(orderOf).sort((a, b) => b.time - a.time);
+        this.positions = positions.map(toPosition);
+        this.orders = [...regular, ...conditional].map(toOrder).sort((a, b) => b.time - a.time);
         this.wallet = {
           total: number(wallet.balance),
-          shared: number(wallet.crossWalletBalance),
+          cross: number(wallet.crossWalletBalance),
           free: number(wallet.availableBalance),
         };
-        change("account");
+        markChanged("account");
       }
     } catch {
-      // the next second brings it
+      // the next poll retries
     }
   }
 
-  private async readTerms({ symbol }: Instrument): Promise<void> {
-    if (this.termsOf === symbol) {
+  private async readSpec({ symbol }: Instrument): Promise<void> {
+    if (this.specSymbol === symbol) {
       return;
     }
-    const [[terms], fees] = await Promise.all([
-      rows<{ brackets: Record<string, number>[] }[]>("/fapi/v1/leverageBracket", { symbol }),
-      rows<Row>("/fapi/v1/commissionRate", { symbol }),
+    const [[spec], fees] = await Promise.all([
+      getRows<{ brackets: Record<string, number>[] }[]>("/fapi/v1/leverageBracket", { symbol }),
+      getRows<Row>("/fapi/v1/commissionRate", { symbol }),
     ]);
-    // Binance has them as JSON numbers.
+    // The Binance API sends these values as JSON numbers, not strings.
     const exact = (value = 0) => parse(value.toFixed(8));
-    this.tiers = (terms?.brackets ?? []).map((tier) => ({
+    this.tiers = (spec?.brackets ?? []).map((tier) => ({
       floor: exact(tier.notionalFloor),
       rate: exact(tier.maintMarginRatio),
       deduction: exact(tier.cum),
       leverage: tier.initialLeverage ?? 1,
     }));
     this.fees = { taker: number(fees.takerCommissionRate), maker: number(fees.makerCommissionRate) };
-    this.termsOf = symbol;
+    this.specSymbol = symbol;
   }
 }
 
-async function rows<T = Row[]>(path: string, parameters: Parameters = {}): Promise<T> {
+async function getRows<T = Row[]>(path: string, parameters: Parameters = {}): Promise<T> {
   const { result, error } = await account.call("GET", path, parameters);
   if (error) {
     throw new Error(error.msg);
@@ -235,28 +240,28 @@ async function rows<T = Row[]>(path: string, parameters: Parameters = {}): Promi
   return result as T;
 }
 
-function holdingOf(row: Row): Holding {
+function toPosition(row: Row): PositionRisk {
   return {
     symbol: String(row.symbol),
     side: String(row.positionSide),
     amount: number(row.positionAmt),
-    average: number(row.entryPrice),
+    entryPrice: number(row.entryPrice),
     margin: row.marginType === "isolated" ? number(row.isolatedWallet) : null,
     leverage: BigInt(row.leverage ?? 1),
     mark: number(row.markPrice),
-    profit: number(row.unRealizedProfit),
+    unrealisedPnl: number(row.unRealizedProfit),
     liquidation: number(row.liquidationPrice),
     initial: number(row.positionInitialMargin),
     maintenance: number(row.maintMargin),
   };
 }
 
-function orderOf(row: Row): ContractOrder {
+function toOrder(row: Row): FuturesOrder {
   return {
     symbol: String(row.symbol),
     id: row.algoId ? { algoId: Number(row.algoId) } : { orderId: Number(row.orderId) },
     side: row.side as Side,
-    type: Object.keys(TRIGGERED).find((name) => TRIGGERED[name] === row.orderType) ?? String(row.type),
+    type: Object.keys(ALGO_TYPES).find((name) => ALGO_TYPES[name] === row.orderType) ?? String(row.type),
     price: number(row.price),
     trigger: number(row.triggerPrice),
     amount: number(row.origQty ?? row.quantity) - number(row.executedQty),
@@ -264,4 +269,4 @@ function orderOf(row: Row): ContractOrder {
   };
 }
 
-export const contracts = new Contracts();
+export const futures = new Futures();

@@ -1,19 +1,19 @@
 import { useEffect, useState } from "preact/hooks";
 import { useChanges } from "../common/changes.ts";
-import { Window_ } from "../common/dialogs.tsx";
-import { explain, say } from "../common/i18n.ts";
-import { type Key, visitorKey } from "../common/sign.ts";
+import { Dialog } from "../common/dialogs.tsx";
+import { explainError, t } from "../common/i18n.ts";
+import { fetchDemoKey, type Key } from "../common/sign.ts";
 import { account } from "./account.ts";
-import { hasUsers, type Refusal, register, Session } from "./session.ts";
+import { hasAuthService, type Rejection, register, Session } from "./session.ts";
 
-/** The demo's account, a name with its password, or an API key. */
-export function LoginWindow({ onClose }: { onClose: () => void }) {
+/** Logs in with the demo account, a username and password, or an API key. */
+export function LoginDialog({ onClose }: { onClose: () => void }) {
   useChanges("account", "connection");
   const [demo, setDemo] = useState<Key | null>(null);
-  const [takesNames, setTakesNames] = useState(false);
+  const [hasPasswordLogin, setHasPasswordLogin] = useState(false);
   useEffect(() => {
-    void visitorKey().then(setDemo);
-    void hasUsers().then(setTakesNames);
+    void fetchDemoKey().then(setDemo);
+    void hasAuthService().then(setHasPasswordLogin);
   }, []);
   useEffect(() => {
     if (account.isLive) {
@@ -21,51 +21,51 @@ export function LoginWindow({ onClose }: { onClose: () => void }) {
     }
   }, [account.isLive]);
   return (
-    <Window_ title={say("logIn")} onClose={onClose}>
+    <Dialog title={t("logIn")} onClose={onClose}>
       {demo && (
         <div class="demo">
-          <p>{say("playHelp")}</p>
-          <button type="button" id="play" onClick={() => void account.logIn(demo)}>
-            {say("play")}
+          <p>{t("demoHelp")}</p>
+          <button type="button" id="demo" onClick={() => void account.logIn(demo)}>
+            {t("demo")}
           </button>
         </div>
       )}
-      {takesNames && <ByName />}
-      {takesNames ? (
+      {hasPasswordLogin && <PasswordForm />}
+      {hasPasswordLogin ? (
         <details>
-          <summary>{say("withKey")}</summary>
-          <ByKey />
+          <summary>{t("withKey")}</summary>
+          <ApiKeyForm />
         </details>
       ) : (
-        <ByKey />
+        <ApiKeyForm />
       )}
-    </Window_>
+    </Dialog>
   );
 }
 
-const CODE_WANTED = [-9104, -9105];
+const NEEDS_OTP_CODES = [-9104, -9105];
 
-function ByName() {
+function PasswordForm() {
   const [isNew, setNew] = useState(false);
   const [needsCode, setNeedsCode] = useState(false);
-  const [refusal, setRefusal] = useState<Refusal | null>(null);
+  const [rejection, setRejection] = useState<Rejection | null>(null);
   const [isSent, setSent] = useState(false);
   const send = async (form: FormData) => {
     const [name, password, code] = ["name", "password", "code"].map((field) => String(form.get(field) ?? ""));
-    const made = isNew ? await register(name ?? "", password ?? "") : null;
-    if (made && "refusal" in made) {
-      return setRefusal(made.refusal);
+    const registered = isNew ? await register(name ?? "", password ?? "") : null;
+    if (registered && "rejection" in registered) {
+      return setRejection(registered.rejection);
     }
-    const answer = await Session.logIn(name ?? "", password ?? "", code ?? "");
-    if ("refusal" in answer) {
-      setNeedsCode(needsCode || CODE_WANTED.includes(answer.refusal.code));
-      return setRefusal(answer.refusal);
+    const response = await Session.logIn(name ?? "", password ?? "", code ?? "");
+    if ("rejection" in response) {
+      setNeedsCode(needsCode || NEEDS_OTP_CODES.includes(response.rejection.code));
+      return setRejection(response.rejection);
     }
-    account.logInAs(answer.body);
+    account.logInAs(response.body);
   };
   return (
     <form
-      id="by-name"
+      id="password-form"
       onSubmit={(event) => {
         event.preventDefault();
         setSent(true);
@@ -73,7 +73,7 @@ function ByName() {
       }}
     >
       <label>
-        {say("name")}
+        {t("name")}
         <input
           name="name"
           autocomplete="username"
@@ -84,7 +84,7 @@ function ByName() {
         />
       </label>
       <label>
-        {say("password")}
+        {t("password")}
         <input
           type="password"
           name="password"
@@ -95,27 +95,27 @@ function ByName() {
       </label>
       {needsCode && (
         <label>
-          {say("code")}
+          {t("code")}
           <input name="code" autocomplete="one-time-code" inputmode="numeric" required />
         </label>
       )}
-      {refusal && <Refused reason={refusal} />}
-      {isNew && <p class="soft">{say("passwordHelp")}</p>}
-      {!isSecureContext && <p class="warn">{say("notSecure")}</p>}
+      {rejection && <RejectionMessage reason={rejection} />}
+      {isNew && <p class="soft">{t("passwordHelp")}</p>}
+      {!isSecureContext && <p class="warn">{t("notSecure")}</p>}
       <button type="submit" disabled={isSent}>
-        {say(isNew ? "register" : "logIn")}
+        {t(isNew ? "register" : "logIn")}
       </button>
-      <button type="button" class="link" id="other" onClick={() => setNew(!isNew)}>
-        {say(isNew ? "haveName" : "register")}
+      <button type="button" class="link" id="toggle-register" onClick={() => setNew(!isNew)}>
+        {t(isNew ? "haveAccount" : "register")}
       </button>
     </form>
   );
 }
 
-function ByKey() {
+function ApiKeyForm() {
   return (
     <form
-      id="by-key"
+      id="api-key-form"
       onSubmit={(event) => {
         event.preventDefault();
         const form = new FormData(event.currentTarget);
@@ -124,28 +124,28 @@ function ByKey() {
       }}
     >
       <label>
-        {say("apiKey")}
+        {t("apiKey")}
         <input name="apiKey" autocomplete="off" spellcheck={false} required />
       </label>
       <label>
-        {say("secretKey")}
+        {t("secretKey")}
         <input type="password" name="secretKey" autocomplete="off" required />
       </label>
-      {account.refusal && (
+      {account.rejection && (
         <p role="alert" class="sell">
-          {say("wrongKey")} {account.refusal.text} ({account.refusal.code})
+          {t("wrongKey")} {account.rejection.text} ({account.rejection.code})
         </p>
       )}
-      <p class="soft">{say("keyHelp")}</p>
-      <button type="submit">{say("logIn")}</button>
+      <p class="soft">{t("keyHelp")}</p>
+      <button type="submit">{t("logIn")}</button>
     </form>
   );
 }
 
-export function Refused({ reason }: { reason: Refusal }) {
+export function RejectionMessage({ reason }: { reason: Rejection }) {
   return (
     <p role="alert" class="sell">
-      {explain(reason.code, reason.text)} ({reason.code})
+      {explainError(reason.code, reason.text)} ({reason.code})
     </p>
   );
 }

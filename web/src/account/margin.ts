@@ -1,16 +1,16 @@
-// What a trade does to a position in a perpetual contract, by the rules of docs/futures.md.
-import { type Decimal, divide, multiply, smaller } from "../common/decimal.ts";
+// How a fill changes a futures position, by the rules of docs/futures.md.
+import { type Decimal, divide, min, multiply } from "../common/decimal.ts";
 
 export interface Position {
-  /** Below 0: short. */
+  /** Negative for a short position. */
   amount: Decimal;
-  average: Decimal;
-  /** Its own money, if it is isolated; null: it shares the wallet. */
+  entryPrice: Decimal;
+  /** The isolated margin; null for a cross position. */
   margin: Decimal | null;
   leverage: bigint;
 }
 
-/** From this value on, a position needs `value · rate − deduction`. */
+/** A margin tier. From a notional of `floor` up, the maintenance margin is `notional · rate − deduction`. */
 export interface Tier {
   floor: Decimal;
   rate: Decimal;
@@ -18,50 +18,54 @@ export interface Tier {
   leverage: number;
 }
 
-export interface Deal {
-  /** Below 0: a sale. */
+export interface Execution {
+  /** Negative for a sell. */
   amount: Decimal;
   price: Decimal;
   fee: Decimal;
 }
 
-export interface Effect {
+export interface FillResult {
   position: Position;
-  /** What the opened part binds. */
-  needs: Decimal;
-  /** Before the fee. */
-  profit: Decimal;
+  /** The margin required for the part of the fill that opens a position. */
+  initialMargin: Decimal;
+  /** Excludes the fee. */
+  realisedPnl: Decimal;
 }
 
-export const size = (amount: Decimal): Decimal => (amount < 0n ? -amount : amount);
+export const abs = (amount: Decimal): Decimal => (amount < 0n ? -amount : amount);
 
-/** A trade first closes, then opens. */
-export function effectOf(before: Position, deal: Deal): Effect {
-  const held = size(before.amount);
-  const closed = before.amount * deal.amount < 0n ? smaller(held, size(deal.amount)) : 0n;
-  const [kept, opened] = [held - closed, size(deal.amount) - closed];
-  const gain = multiply(closed, deal.price - before.average);
-  const needs = multiply(opened, deal.price) / before.leverage;
-  const amount = before.amount + deal.amount;
-  const average = amount === 0n ? 0n : (kept * before.average + opened * deal.price) / size(amount);
+/** A fill first closes an opposite position, then opens a position with the remainder. */
+export function applyFill(before: Position, fill: Execution): FillResult {
+  const size = abs(before.amount);
+  const closed = before.amount * fill.amount < 0n ? min(size, abs(fill.amount)) : 0n;
+  const [kept, opened] = [size - closed, abs(fill.amount) - closed];
+  const gain = multiply(closed, fill.price - before.entryPrice);
+  const initialMargin = multiply(opened, fill.price) / before.leverage;
+  const amount = before.amount + fill.amount;
+  const entryPrice = amount === 0n ? 0n : (kept * before.entryPrice + opened * fill.price) / abs(amount);
   let { margin } = before;
   if (margin !== null) {
-    margin = amount === 0n ? 0n : (held === 0n ? 0n : (margin * kept) / held) + needs - deal.fee;
+    margin = amount === 0n ? 0n : (size === 0n ? 0n : (margin * kept) / size) + initialMargin - fill.fee;
   }
   return {
-    position: { ...before, amount, average, margin },
-    needs,
-    profit: before.amount < 0n ? -gain : gain,
+    position: { ...before, amount, entryPrice, margin },
+    initialMargin,
+    realisedPnl: before.amount < 0n ? -gain : gain,
   };
 }
 
-/** The mark at which `money` and the profit are no more than the maintenance margin. 0: there is none. */
-export function liquidationPrice({ amount, average }: Position, money: Decimal, tiers: Tier[]): Decimal {
-  const cost = multiply(amount, average);
+/** The mark price at which `collateral` plus unrealised PnL falls to the maintenance margin; 0 if there is none. */
+export function liquidationPrice(
+  { amount, entryPrice }: Position,
+  collateral: Decimal,
+  tiers: Tier[],
+): Decimal {
+  const cost = multiply(amount, entryPrice);
   let found = 0n;
   for (const { floor, rate, deduction } of tiers) {
-    const price = divide(cost - money - deduction, amount - multiply(size(amount), rate));
-    if (price > 0n && multiply(size(amount), price) >= floor) {
+    const price = divide(cost - collateral - deduction, amount - multiply(abs(amount), rate));
+    if (price > 0n && multiply(abs(amount), price) >= floor) {
       found = price;
     }
   }

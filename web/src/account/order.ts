@@ -1,4 +1,4 @@
-// Orders and fills, as the page keeps them, from the rows and events of the exchange.
+// The page's orders and fills, converted from the exchange's responses and events.
 import { type Decimal, parse } from "../common/decimal.ts";
 import type { Parameters } from "../common/sign.ts";
 
@@ -11,26 +11,26 @@ export interface Order {
   type: string;
   price: Decimal;
   timeInForce: string;
-  /** At this price it begins to trade; 0: it has none. */
+  /** The trigger price; 0 if the order has none. */
   trigger: Decimal;
-  /** The trigger follows the price at this distance, in hundredths of a percent; 0: it does not. */
+  /** The trailing delta in basis points; 0 if the trigger does not trail. */
   trail: number;
-  /** Its trigger, or the order before it in its list, was not reached yet. */
-  waits: boolean;
-  /** The list that it belongs to: what ends it may end others. */
+  /** The order has not triggered yet, or the previous order in its list has not filled. */
+  isWaiting: boolean;
+  /** The order list ID. Filling or cancelling this order may end the others in the list. */
   list: number | null;
   amount: Decimal;
-  /** Of an iceberg: the most that the book shows at a time; 0: all. */
-  shown: Decimal;
+  /** The visible amount of an iceberg order; 0 if the whole order is visible. */
+  displayQty: Decimal;
   filled: Decimal;
-  value: Decimal; // of what was filled
+  value: Decimal; // the filled notional
   status: string;
   time: number;
   updated: number;
 }
 
-/** What can be changed of an open order. */
-export type Terms = Pick<Order, "price" | "trigger" | "amount">;
+/** The fields of an open order that the user can amend. */
+export type Amendment = Pick<Order, "price" | "trigger" | "amount">;
 
 export interface Fill {
   symbol: string;
@@ -44,13 +44,13 @@ export interface Fill {
   time: number;
 }
 
-const NONE = "0.00000000";
+const ZERO = "0.00000000";
 const OPEN = ["NEW", "PARTIALLY_FILLED", "PENDING_NEW"];
 
 export const isOpen = (order: Order): boolean => OPEN.includes(order.status);
-/** It comes in when the order before it in its list is filled. */
+/** A pending order becomes active when the previous order in its list is filled. */
 export const isPending = (order: Order): boolean => order.status === "PENDING_NEW";
-export const keyOf = (row: { symbol: string; id: number }): string => `${row.symbol} ${row.id}`;
+export const rowKey = (row: { symbol: string; id: number }): string => `${row.symbol} ${row.id}`;
 
 /** Newest first; the orders of a list stay together, in their own order. */
 export const byTime = (a: Order, b: Order): number =>
@@ -77,7 +77,7 @@ export interface OrderRow {
   transactTime?: number;
 }
 
-export function orderOfRow(row: OrderRow): Order {
+export function orderFromRow(row: OrderRow): Order {
   const updated = row.updateTime ?? row.transactTime ?? 0;
   return {
     symbol: row.symbol,
@@ -86,12 +86,12 @@ export function orderOfRow(row: OrderRow): Order {
     type: row.type,
     price: parse(row.price),
     timeInForce: row.timeInForce,
-    trigger: parse(row.stopPrice ?? NONE),
+    trigger: parse(row.stopPrice ?? ZERO),
     trail: row.trailingDelta ?? 0,
-    waits: row.workingTime === -1,
+    isWaiting: row.workingTime === -1,
     list: row.orderListId === -1 ? null : row.orderListId,
     amount: parse(row.origQty),
-    shown: parse(row.icebergQty ?? NONE),
+    displayQty: parse(row.icebergQty ?? ZERO),
     filled: parse(row.executedQty),
     value: parse(row.cummulativeQuoteQty),
     status: row.status,
@@ -111,7 +111,7 @@ export interface TradeRow {
   isBuyer: boolean;
 }
 
-export const fillOfRow = (symbol: string, row: TradeRow): Fill => ({
+export const fillFromRow = (symbol: string, row: TradeRow): Fill => ({
   symbol,
   id: row.id,
   order: row.orderId,
@@ -151,9 +151,9 @@ export interface Report {
   Z: string;
 }
 
-const hasTrigger = (report: Report) => report.P !== NONE || report.d !== undefined;
+const hasTrigger = (report: Report) => report.P !== ZERO || report.d !== undefined;
 
-export const orderOfReport = (report: Report): Order => ({
+export const orderFromReport = (report: Report): Order => ({
   symbol: report.s,
   id: report.i,
   side: report.S,
@@ -162,10 +162,10 @@ export const orderOfReport = (report: Report): Order => ({
   timeInForce: report.f,
   trigger: parse(report.P),
   trail: report.d ?? 0,
-  waits: report.X === "PENDING_NEW" || (hasTrigger(report) && !report.w),
+  isWaiting: report.X === "PENDING_NEW" || (hasTrigger(report) && !report.w),
   list: report.g === -1 ? null : report.g,
   amount: parse(report.q),
-  shown: parse(report.F),
+  displayQty: parse(report.F),
   filled: parse(report.z),
   value: parse(report.Z),
   status: report.X,
@@ -173,8 +173,8 @@ export const orderOfReport = (report: Report): Order => ({
   updated: report.T,
 });
 
-/** Null: the report is not about a trade. */
-export const fillOfReport = (report: Report): Fill | null =>
+/** Returns null if the report is not a trade. */
+export const fillFromReport = (report: Report): Fill | null =>
   report.x !== "TRADE"
     ? null
     : {
@@ -189,12 +189,12 @@ export const fillOfReport = (report: Report): Fill | null =>
         time: report.T,
       };
 
-/** It traded after it was placed: as a maker, at its trigger, or when the order before it in its list was filled. */
-export const isLater = (report: Report): boolean =>
+/** Whether the fill came after placement: as a maker, on a trigger, or after the previous order in the list filled. */
+export const isDeferredFill = (report: Report): boolean =>
   report.m || hasTrigger(report) || report.o === "LIMIT_MAKER";
 
-/** The method that takes these parameters. */
-export function methodOf(parameters: Parameters): string {
+/** Returns the WebSocket API method that places an order or order list with these parameters. */
+export function placeMethod(parameters: Parameters): string {
   const lists = { pendingAboveType: "opoco", pendingType: "opo", aboveType: "oco" };
   const list = Object.entries(lists).find(([name]) => name in parameters)?.[1];
   return list ? `orderList.place.${list}` : "order.place";

@@ -1,7 +1,7 @@
-// A user who is logged in at the Auth service (docs/auth.md). Its access token lets the page trade without a key. It
-// lasts 15 minutes; the refresh token, which this tab keeps, gets the next one.
+// A user's session with the Auth service (docs/auth.md). The access token lets the page trade without an API key. It
+// expires after 15 minutes; the refresh token, which this tab stores, obtains the next one.
 
-export interface Refusal {
+export interface Rejection {
   code: number;
   text: string;
 }
@@ -13,58 +13,63 @@ interface Tokens {
   refreshToken: string;
 }
 
-const PLACE = "session"; // in sessionStorage
-const EARLY_MS = 60_000;
-const PATIENCE_MS = 15_000; // passwords are checked slowly, on purpose
-const LOGIN_ENDED = [-9103, -9106, -9109];
+const STORAGE_KEY = "session"; // in sessionStorage
+const REFRESH_MARGIN_MS = 60_000;
+const TIMEOUT_MS = 15_000; // password hashing is deliberately slow
+const SESSION_ENDED_CODES = [-9103, -9106, -9109];
 
-export type Answered<T> = { body: T } | { refusal: Refusal };
+export type AuthResult<T> = { body: T } | { rejection: Rejection };
 
-async function ask<T>(method: string, path: string, body?: object, token?: string): Promise<Answered<T>> {
+async function request<T>(
+  method: string,
+  path: string,
+  body?: object,
+  token?: string,
+): Promise<AuthResult<T>> {
   try {
-    const answer = await fetch(`/auth/v1/${path}`, {
+    const response = await fetch(`/auth/v1/${path}`, {
       method,
       headers: token ? { Authorization: `Bearer ${token}` } : {},
-      signal: AbortSignal.timeout(PATIENCE_MS),
+      signal: AbortSignal.timeout(TIMEOUT_MS),
       ...(body && { body: JSON.stringify(body) }),
     });
-    const data = await answer.json();
-    return answer.ok ? { body: data as T } : { refusal: { code: data.code, text: data.msg } };
+    const data = await response.json();
+    return response.ok ? { body: data as T } : { rejection: { code: data.code, text: data.msg } };
   } catch (error) {
-    return { refusal: { code: -1001, text: String(error) } };
+    return { rejection: { code: -1001, text: String(error) } };
   }
 }
 
-/** Whether this address knows users. The service may run elsewhere, where the page does not reach it. */
-export async function hasUsers(): Promise<boolean> {
-  const answer = await fetch("/.well-known/jwks.json").catch(() => null);
-  return answer?.ok ?? false;
+/** Whether this origin serves the Auth service. The service may run elsewhere, out of the page's reach. */
+export async function hasAuthService(): Promise<boolean> {
+  const response = await fetch("/.well-known/jwks.json").catch(() => null);
+  return response?.ok ?? false;
 }
 
-export function register(name: string, password: string): Promise<Answered<unknown>> {
-  return ask("POST", "user", { name, password });
+export function register(name: string, password: string): Promise<AuthResult<unknown>> {
+  return request("POST", "user", { name, password });
 }
 
 export class Session {
-  /** Called with each further token, before the old one expires. */
+  /** Called with each new access token, before the old one expires. */
   onToken: (token: string) => void = () => undefined;
   private timer = 0;
-  private endsAt = 0;
+  private expiresAt = 0;
 
   private constructor(private tokens: Tokens) {
-    this.take(tokens);
+    this.store(tokens);
   }
 
-  static async logIn(name: string, password: string, code: string): Promise<Answered<Session>> {
-    const answer = await ask<Tokens>("POST", "login", { name, password, ...(code && { code }) });
-    return "body" in answer ? { body: new Session(answer.body) } : answer;
+  static async logIn(name: string, password: string, code: string): Promise<AuthResult<Session>> {
+    const response = await request<Tokens>("POST", "login", { name, password, ...(code && { code }) });
+    return "body" in response ? { body: new Session(response.body) } : response;
   }
 
-  /** The session that this tab had before it was loaded again. Null: there is none, or it has ended. */
+  /** Resumes this tab's session after a reload. Returns null if there was none or it has ended. */
   static async resume(): Promise<Session | null> {
-    const refreshToken = sessionStorage.getItem(PLACE);
-    const answer = refreshToken ? await ask<Tokens>("POST", "refresh", { refreshToken }) : null;
-    return answer && "body" in answer ? new Session(answer.body) : null;
+    const refreshToken = sessionStorage.getItem(STORAGE_KEY);
+    const response = refreshToken ? await request<Tokens>("POST", "refresh", { refreshToken }) : null;
+    return response && "body" in response ? new Session(response.body) : null;
   }
 
   get name(): string {
@@ -72,38 +77,38 @@ export class Session {
   }
 
   async token(): Promise<string> {
-    if (Date.now() > this.endsAt - EARLY_MS / 2) {
+    if (Date.now() > this.expiresAt - REFRESH_MARGIN_MS / 2) {
       await this.renew();
     }
     return this.tokens.accessToken;
   }
 
-  /** A request of this user. */
-  async call<T>(method: string, path: string, body?: object): Promise<Answered<T>> {
-    return ask<T>(method, path, body, await this.token());
+  /** Sends a request to the Auth service as this user. */
+  async call<T>(method: string, path: string, body?: object): Promise<AuthResult<T>> {
+    return request<T>(method, path, body, await this.token());
   }
 
-  end(): void {
+  close(): void {
     window.clearTimeout(this.timer);
-    sessionStorage.removeItem(PLACE);
-    void ask("DELETE", "session", undefined, this.tokens.accessToken);
+    sessionStorage.removeItem(STORAGE_KEY);
+    void request("DELETE", "session", undefined, this.tokens.accessToken);
   }
 
-  private take(tokens: Tokens): void {
+  private store(tokens: Tokens): void {
     this.tokens = tokens;
-    this.endsAt = Date.now() + tokens.expiresIn * 1_000;
-    sessionStorage.setItem(PLACE, tokens.refreshToken);
+    this.expiresAt = Date.now() + tokens.expiresIn * 1_000;
+    sessionStorage.setItem(STORAGE_KEY, tokens.refreshToken);
     window.clearTimeout(this.timer);
-    this.timer = window.setTimeout(() => void this.renew(), tokens.expiresIn * 1_000 - EARLY_MS);
+    this.timer = window.setTimeout(() => void this.renew(), tokens.expiresIn * 1_000 - REFRESH_MARGIN_MS);
   }
 
   private async renew(): Promise<void> {
-    const answer = await ask<Tokens>("POST", "refresh", { refreshToken: this.tokens.refreshToken });
-    if ("body" in answer) {
-      this.take(answer.body);
-      this.onToken(answer.body.accessToken);
-    } else if (!LOGIN_ENDED.includes(answer.refusal.code)) {
-      this.timer = window.setTimeout(() => void this.renew(), 5_000); // the service is away
+    const response = await request<Tokens>("POST", "refresh", { refreshToken: this.tokens.refreshToken });
+    if ("body" in response) {
+      this.store(response.body);
+      this.onToken(response.body.accessToken);
+    } else if (!SESSION_ENDED_CODES.includes(response.rejection.code)) {
+      this.timer = window.setTimeout(() => void this.renew(), 5_000); // the service is unreachable
     }
   }
 }

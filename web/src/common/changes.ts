@@ -1,5 +1,5 @@
-// What has changed since the last frame. Messages change the model; one animation frame for the whole page
-// then draws what has changed. A hidden page gets no frames, so it draws nothing.
+// Tracks which topics have changed since the last frame. Messages update the model; then one animation frame redraws
+// the changed parts of the whole page. A hidden page gets no frames, so it draws nothing.
 import { useEffect, useState } from "preact/hooks";
 
 export type Topic =
@@ -9,7 +9,7 @@ export type Topic =
   | "connection"
   | "drill"
   | "market"
-  | "measures"
+  | "metrics"
   | "nodes"
   | "operator"
   | "settings"
@@ -21,7 +21,7 @@ const watchers = new Map<Topic, Set<() => void>>();
 const changed = new Set<Topic>();
 let frame = 0;
 
-export function change(topic: Topic): void {
+export function markChanged(topic: Topic): void {
   changed.add(topic);
   if (frame === 0) {
     frame = requestAnimationFrame(draw);
@@ -42,7 +42,7 @@ function draw(): void {
   }
 }
 
-/** Calls `watcher` in the frame after a change of these topics. Returns the function that ends this. */
+/** Calls `watcher` in the frame after any of these topics changes. Returns a function that unsubscribes. */
 export function watch(topics: readonly Topic[], watcher: () => void): () => void {
   for (const topic of topics) {
     const all = watchers.get(topic) ?? new Set();
@@ -55,8 +55,8 @@ export function watch(topics: readonly Topic[], watcher: () => void): () => void
   };
 }
 
-/** Draws the component again after a change of these topics. */
+/** Re-renders the component when any of these topics changes. */
 export function useChanges(...topics: Topic[]): void {
-  const [, again] = useState(0);
-  useEffect(() => watch(topics, () => again((count) => count + 1)), []);
+  const [, setRenderCount] = useState(0);
+  useEffect(() => watch(topics, () => setRenderCount((count) => count + 1)), []);
 }

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from "preact/hooks";
-import { say } from "./i18n.ts";
+import { t } from "./i18n.ts";
 
-export function Window_({
+export function Dialog({
   title,
   onClose,
   children,
@@ -16,14 +16,14 @@ export function Window_({
     <dialog ref={dialog} aria-labelledby="title" onClose={onClose}>
       <h2 id="title">{title}</h2>
       {children}
-      <button type="button" class="close" aria-label={say("close")} onClick={() => dialog.current?.close()}>
+      <button type="button" class="close" aria-label={t("close")} onClick={() => dialog.current?.close()}>
         ✕
       </button>
     </dialog>
   );
 }
 
-export function HelpWindow({ onClose }: { onClose: () => void }) {
+export function HelpDialog({ onClose }: { onClose: () => void }) {
   const keys = [
     ["B S", "keySide"],
     ["P", "keyPrice"],
@@ -34,26 +34,26 @@ export function HelpWindow({ onClose }: { onClose: () => void }) {
     ["?", "keyAll"],
   ] as const;
   return (
-    <Window_ title={say("keys")} onClose={onClose}>
+    <Dialog title={t("keys")} onClose={onClose}>
       <dl class="all-keys">
-        {keys.map(([names, word]) => (
+        {keys.map(([names, textKey]) => (
           <div key={names}>
             <dt>
               {names.split(" ").map((name) => (
                 <kbd key={name}>{name}</kbd>
               ))}
             </dt>
-            <dd>{say(word)}</dd>
+            <dd>{t(textKey)}</dd>
           </div>
         ))}
       </dl>
-      <h2>{say("about")}</h2>
+      <h2>{t("about")}</h2>
       <p class="soft">
         TradingView Lightweight Charts™, Copyright (с) 2025 TradingView, Inc.{" "}
         <a href="https://www.tradingview.com/" target="_blank" rel="noreferrer">
           https://www.tradingview.com/
         </a>
       </p>
-    </Window_>
+    </Dialog>
   );
 }

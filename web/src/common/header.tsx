@@ -1,7 +1,7 @@
-import { say } from "./i18n.ts";
-import { choose, settings } from "./settings.ts";
+import { t } from "./i18n.ts";
+import { saveSettings, settings } from "./settings.ts";
 
-/** Logo and name, at the top of each page. */
+/** The logo and name at the top of each page. */
 export function Brand() {
   return (
     <div class="brand">
@@ -13,7 +13,7 @@ export function Brand() {
   );
 }
 
-/** The buttons for language and colours. */
+/** The language and theme toggles. */
 export function AppearanceButtons() {
   const { language, theme } = settings;
   return (
@@ -22,15 +22,15 @@ export function AppearanceButtons() {
         type="button"
         id="language"
         lang={language === "en" ? "zh-CN" : "en"}
-        onClick={() => choose(language === "en" ? "zh" : "en", theme)}
+        onClick={() => saveSettings(language === "en" ? "zh" : "en", theme)}
       >
         {language === "en" ? "中文" : "EN"}
       </button>
       <button
         type="button"
         id="theme"
-        aria-label={say("theme")}
-        onClick={() => choose(language, theme === "dark" ? "light" : "dark")}
+        aria-label={t("theme")}
+        onClick={() => saveSettings(language, theme === "dark" ? "light" : "dark")}
       >
         ◐
       </button>

@@ -1,6 +1,6 @@
-// The language and the theme: what the user chose, else what the browser says.
-import { change } from "./changes.ts";
-import { type Language, speak } from "./i18n.ts";
+// Language and theme: the user's choice, or else the browser's preference.
+import { markChanged } from "./changes.ts";
+import { type Language, setLanguage } from "./i18n.ts";
 
 export type Theme = "dark" | "light";
 
@@ -9,23 +9,23 @@ export const settings = {
   theme: "dark" as Theme,
 };
 
-export function startSettings(): void {
-  const kept = (name: string) => localStorage.getItem(name);
-  const language = kept("language") ?? (navigator.language.startsWith("zh") ? "zh" : "en");
-  const theme = kept("theme") ?? (matchMedia("(prefers-color-scheme: light)").matches ? "light" : "dark");
+export function loadSettings(): void {
+  const stored = (name: string) => localStorage.getItem(name);
+  const language = stored("language") ?? (navigator.language.startsWith("zh") ? "zh" : "en");
+  const theme = stored("theme") ?? (matchMedia("(prefers-color-scheme: light)").matches ? "light" : "dark");
   apply(language === "zh" ? "zh" : "en", theme === "light" ? "light" : "dark");
 }
 
-export function choose(language: Language, theme: Theme): void {
+export function saveSettings(language: Language, theme: Theme): void {
   localStorage.setItem("language", language);
   localStorage.setItem("theme", theme);
   apply(language, theme);
-  change("settings");
+  markChanged("settings");
 }
 
 function apply(language: Language, theme: Theme): void {
   settings.language = language;
   settings.theme = theme;
-  speak(language);
+  setLanguage(language);
   document.documentElement.dataset.theme = theme;
 }

@@ -1,5 +1,5 @@
-// Signs requests as every client does: HMAC-SHA256 over the sorted parameters. Browsers offer WebCrypto only to pages
-// from HTTPS or this machine; elsewhere a small library does the same.
+// Signs requests like any other client: HMAC-SHA256 over the sorted parameters. Browsers offer WebCrypto only on HTTPS
+// and localhost; elsewhere a small library takes its place.
 
 export interface Key {
   apiKey: string;
@@ -13,7 +13,7 @@ type Signer = (text: string) => Promise<string>;
 const hexadecimal = (bytes: Uint8Array) =>
   Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
 
-export async function signerOf(key: Key): Promise<Signer> {
+export async function createSigner(key: Key): Promise<Signer> {
   const encoder = new TextEncoder();
   const secret = encoder.encode(key.secretKey);
   if (crypto.subtle) {
@@ -39,14 +39,14 @@ export async function signed(signer: Signer, parameters: Parameters): Promise<Pa
   return { ...parameters, signature: await signer(text) };
 }
 
-/** 22 letters and digits by chance, as a client order id or a nonce. */
-export function freshId(): string {
+/** Returns 22 random letters and digits, for a client order ID or a nonce. */
+export function randomId(): string {
   const letters = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
   return Array.from(crypto.getRandomValues(new Uint8Array(22)), (byte) => letters[byte % 62]).join("");
 }
 
-/** The key of the demo's visitor. Null: the exchange runs without --dev. */
-export async function visitorKey(): Promise<Key | null> {
-  const answer = await fetch("/dev/key").catch(() => null);
-  return answer?.status === 200 ? ((await answer.json()) as Key) : null;
+/** Fetches the demo account's key. Returns null if the exchange runs without --dev. */
+export async function fetchDemoKey(): Promise<Key | null> {
+  const response = await fetch("/dev/key").catch(() => null);
+  return response?.status === 200 ? ((await response.json()) as Key) : null;
 }

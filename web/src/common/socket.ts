@@ -1,48 +1,51 @@
-// A WebSocket that comes back by itself. Both of the exchange's kinds take {id, method, params} and answer with
-// the same id. A quiet market sends nothing, and a page does not see pings: so this asks a question every 2 s, and
-// a connection that does not answer within 3 s counts as lost.
+// A WebSocket that reconnects automatically. Both the WebSocket API and the market streams accept {id, method, params}
+// and respond with the same id. A quiet market sends nothing and a page cannot see pings, so the socket sends a
+// heartbeat request every 2 s and drops a connection that does not respond within 3 s.
 
-export interface Answer {
+export interface ApiResponse {
   id: number | null;
   status?: number;
   result?: unknown;
   error?: { code: number; msg: string };
 }
 
-export class Lost extends Error {}
+export class ConnectionLost extends Error {}
 
 interface Events {
-  /** The address to connect to now. Null: none is known; it is asked again soon. */
+  /** Returns the address to connect to, or null if none is known yet; the socket then retries soon. */
   address(): Promise<string | null>;
   opened(): void;
   closed(): void;
   message(data: Record<string, unknown>): void;
 }
 
-const QUESTION_MS = 2_000;
-const PATIENCE_MS = 3_000;
+const HEARTBEAT_MS = 2_000;
+const TIMEOUT_MS = 3_000;
 const TICK_MS = 500;
-const PATIENT_FAILURES = 5; // a wait of 3.2 s
-const LONGEST_WAIT_MS = 5_000;
+const SLOW_RESTART_FAILURES = 5; // a backoff of 3.2 s
+const MAX_BACKOFF_MS = 5_000;
 
-export class Link {
+export class ReconnectingSocket {
   isOpen = false;
-  /** Of the last question: from sending it to the answer. */
-  delayMs = 0;
+  /** The round-trip time of the last heartbeat. */
+  latencyMs = 0;
 
   private socket: WebSocket | null = null;
-  private readonly asked = new Map<number, { done: (answer: Answer) => void; lost: (why: Lost) => void }>();
+  private readonly pending = new Map<
+    number,
+    { resolve: (response: ApiResponse) => void; reject: (error: ConnectionLost) => void }
+  >();
   private lastId = 0;
   private failures = 0;
   private retry = 0;
   private readonly timer: number;
   private tickedAt = performance.now();
-  private waitingSince = 0; // for the connection or the answer to the question; 0: for nothing
-  private questionAt = 0;
+  private waitingSince = 0; // for the connection or a heartbeat response; 0 when idle
+  private heartbeatAt = 0;
   private attempt = 0;
 
   constructor(
-    private readonly question: string,
+    private readonly heartbeatMethod: string,
     private readonly events: Events,
   ) {
     this.timer = window.setInterval(() => this.tick(), TICK_MS);
@@ -56,32 +59,32 @@ export class Link {
     void this.connect();
   }
 
-  /** Rejects with Lost if the connection ends before the answer. */
-  ask(method: string, params: unknown): Promise<Answer> {
-    return new Promise((done, lost) => {
+  /** Rejects with ConnectionLost if the connection closes before the response arrives. */
+  request(method: string, params: unknown): Promise<ApiResponse> {
+    return new Promise((resolve, reject) => {
       if (!this.socket || !this.isOpen) {
-        lost(new Lost());
+        reject(new ConnectionLost());
         return;
       }
       const id = ++this.lastId;
-      this.asked.set(id, { done, lost });
+      this.pending.set(id, { resolve, reject });
       this.socket.send(JSON.stringify({ id, method, params }));
     });
   }
 
-  /** Connects again at once, to the address that counts now. */
+  /** Reconnects immediately, to the current address. */
   restart(): void {
     this.failures = 0;
     this.drop();
   }
 
-  /** The same after some seconds: the other side does not want to be asked at once. */
+  /** Reconnects after a few seconds, for a server that needs the client to back off. */
   restartLater(): void {
-    this.failures = PATIENT_FAILURES;
+    this.failures = SLOW_RESTART_FAILURES;
     this.drop();
   }
 
-  end(): void {
+  close(): void {
     window.clearInterval(this.timer);
     document.removeEventListener("visibilitychange", this.check);
     window.removeEventListener("online", this.check);
@@ -106,7 +109,7 @@ export class Link {
     socket.onopen = () => {
       this.isOpen = true;
       this.waitingSince = 0;
-      this.questionAt = performance.now();
+      this.heartbeatAt = performance.now();
       this.events.opened();
     };
     socket.onmessage = (event) => this.receive(JSON.parse(event.data as string));
@@ -114,11 +117,11 @@ export class Link {
   }
 
   private receive(data: Record<string, unknown>): void {
-    const asked = typeof data.id === "number" ? this.asked.get(data.id) : undefined;
-    if (asked) {
+    const pending = typeof data.id === "number" ? this.pending.get(data.id) : undefined;
+    if (pending) {
       this.failures = 0;
-      this.asked.delete(data.id as number);
-      asked.done(data as unknown as Answer);
+      this.pending.delete(data.id as number);
+      pending.resolve(data as unknown as ApiResponse);
     } else {
       this.events.message(data);
     }
@@ -133,18 +136,18 @@ export class Link {
       socket.onopen = socket.onmessage = socket.onclose = null;
       socket.close();
     }
-    for (const { lost } of this.asked.values()) {
-      lost(new Lost());
+    for (const { reject } of this.pending.values()) {
+      reject(new ConnectionLost());
     }
-    this.asked.clear();
+    this.pending.clear();
     if (isOpen) {
       this.events.closed();
     }
     window.clearTimeout(this.retry);
     if (this.attempt >= 0) {
       this.attempt++;
-      const wait = Math.min(100 * 2 ** this.failures++, LONGEST_WAIT_MS);
-      this.retry = window.setTimeout(() => void this.connect(), wait * (0.5 + Math.random() / 2));
+      const backoff = Math.min(100 * 2 ** this.failures++, MAX_BACKOFF_MS);
+      this.retry = window.setTimeout(() => void this.connect(), backoff * (0.5 + Math.random() / 2));
     }
   }
 
@@ -154,16 +157,16 @@ export class Link {
     this.tickedAt = now;
     if (slept) {
       this.check();
-    } else if (this.waitingSince > 0 && now - this.waitingSince > PATIENCE_MS) {
+    } else if (this.waitingSince > 0 && now - this.waitingSince > TIMEOUT_MS) {
       this.drop();
-    } else if (this.isOpen && this.waitingSince === 0 && now - this.questionAt >= QUESTION_MS) {
-      this.askAgain();
+    } else if (this.isOpen && this.waitingSince === 0 && now - this.heartbeatAt >= HEARTBEAT_MS) {
+      this.sendHeartbeat();
     }
   }
 
   private readonly check = (): void => {
     if (this.isOpen) {
-      this.askAgain();
+      this.sendHeartbeat();
     } else if (this.waitingSince === 0) {
       this.restart();
     } else {
@@ -171,13 +174,13 @@ export class Link {
     }
   };
 
-  private askAgain(): void {
-    const asked = performance.now();
-    this.questionAt = asked;
-    this.waitingSince = asked;
-    this.ask(this.question, undefined).then(
+  private sendHeartbeat(): void {
+    const sentAt = performance.now();
+    this.heartbeatAt = sentAt;
+    this.waitingSince = sentAt;
+    this.request(this.heartbeatMethod, undefined).then(
       () => {
-        this.delayMs = performance.now() - asked;
+        this.latencyMs = performance.now() - sentAt;
         this.waitingSince = 0;
       },
       () => undefined,

@@ -1,2 +1,2 @@
 /** Formats milliseconds as hh:mm:ss: a timestamp in UTC, or a duration of less than a day. */
-export const clock = (time: number): string => new Date(time).toISOString().slice(11, 19);
+export const formatTime = (time: number): string => new Date(time).toISOString().slice(11, 19);

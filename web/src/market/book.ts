@@ -1,4 +1,4 @@
-// An exact copy of a symbol's order book, kept as docs/api.md describes: a snapshot, then every change after it.
+// An exact copy of a symbol's order book, maintained as docs/api.md describes: a snapshot, then every later update.
 import { type Decimal, parse } from "../common/decimal.ts";
 
 export interface Level {
@@ -6,7 +6,7 @@ export interface Level {
   amount: Decimal;
 }
 
-export interface DepthChange {
+export interface DepthUpdate {
   U: number;
   u: number;
   b: [string, string][];
@@ -23,50 +23,50 @@ export class Book {
   /** Best price first. */
   bids: Level[] = [];
   asks: Level[] = [];
-  /** The book is exact up to this number; 0: there is no snapshot yet. */
-  exactAt = 0;
-  private early: DepthChange[] = [];
+  /** The ID of the last applied update; 0 until the snapshot arrives. */
+  lastUpdateId = 0;
+  private buffered: DepthUpdate[] = [];
 
-  /** False: a change is missing, so the book needs a new snapshot. */
-  apply(change: DepthChange): boolean {
-    if (this.exactAt === 0) {
-      this.early.push(change);
+  /** Returns false if an update is missing; the book then needs a new snapshot. */
+  apply(update: DepthUpdate): boolean {
+    if (this.lastUpdateId === 0) {
+      this.buffered.push(update);
       return true;
     }
-    if (change.u <= this.exactAt) {
+    if (update.u <= this.lastUpdateId) {
       return true;
     }
-    if (change.U > this.exactAt + 1) {
+    if (update.U > this.lastUpdateId + 1) {
       return false;
     }
-    for (const [price, amount] of change.b) {
-      set(this.bids, parse(price), parse(amount), -1n);
+    for (const [price, amount] of update.b) {
+      setLevel(this.bids, parse(price), parse(amount), -1n);
     }
-    for (const [price, amount] of change.a) {
-      set(this.asks, parse(price), parse(amount), 1n);
+    for (const [price, amount] of update.a) {
+      setLevel(this.asks, parse(price), parse(amount), 1n);
     }
-    this.exactAt = change.u;
+    this.lastUpdateId = update.u;
     return true;
   }
 
-  /** False as above. */
-  begin(snapshot: DepthSnapshot): boolean {
+  /** Loads the snapshot and applies the buffered updates. Returns false if an update is missing. */
+  loadSnapshot(snapshot: DepthSnapshot): boolean {
     const level = ([price, amount]: [string, string]) => ({ price: parse(price), amount: parse(amount) });
     this.bids = snapshot.bids.map(level);
     this.asks = snapshot.asks.map(level);
-    this.exactAt = snapshot.lastUpdateId;
-    return this.early.splice(0).every((change) => this.apply(change));
+    this.lastUpdateId = snapshot.lastUpdateId;
+    return this.buffered.splice(0).every((update) => this.apply(update));
   }
 
-  /** The old levels stay, to be shown as old, until the next snapshot. */
-  forgetChanges(): void {
-    this.exactAt = 0;
-    this.early = [];
+  /** Waits for a new snapshot. The old levels remain until then, and the page shows them as stale. */
+  invalidate(): void {
+    this.lastUpdateId = 0;
+    this.buffered = [];
   }
 }
 
-/** `direction`: 1n if prices rise from the best one on, -1n if they fall. */
-function set(levels: Level[], price: Decimal, amount: Decimal, direction: 1n | -1n): void {
+/** `direction`: 1n if prices ascend from the best level, -1n if they descend. */
+function setLevel(levels: Level[], price: Decimal, amount: Decimal, direction: 1n | -1n): void {
   let low = 0;
   let high = levels.length;
   while (low < high) {
@@ -85,55 +85,55 @@ function set(levels: Level[], price: Decimal, amount: Decimal, direction: 1n | -
   }
 }
 
-/** The first `count` groups of levels. A group has the price that is worse for the taker. */
-export function grouped(levels: readonly Level[], step: Decimal, up: boolean, count: number): Level[] {
+/** Aggregates levels into at most `count` groups, rounding each price against the taker. */
+export function groupLevels(levels: readonly Level[], step: Decimal, isAsk: boolean, count: number): Level[] {
   const groups: Level[] = [];
   for (const { price, amount } of levels) {
-    const at = groupOf(price, step, up);
+    const group = groupPrice(price, step, isAsk);
     const last = groups.at(-1);
-    if (last?.price === at) {
+    if (last?.price === group) {
       last.amount += amount;
     } else if (groups.length === count) {
       break;
     } else {
-      groups.push({ price: at, amount });
+      groups.push({ price: group, amount });
     }
   }
   return groups;
 }
 
-export function groupOf(price: Decimal, step: Decimal, up: boolean): Decimal {
+export function groupPrice(price: Decimal, step: Decimal, isAsk: boolean): Decimal {
   const below = price - (price % step);
-  return up && below !== price ? below + step : below;
+  return isAsk && below !== price ? below + step : below;
 }
 
-export interface Taken {
+export interface Sweep {
   amount: Decimal;
   cost: Decimal;
   worst: Decimal;
 }
 
-/** What a taker gets at once: up to `amount`, or for up to `cost` of the quote asset, and not beyond `limit`. */
-export function take(
+/** What a taker would fill immediately: up to `amount`, or up to `cost` in the quote asset, within `limit`. */
+export function sweep(
   levels: readonly Level[],
   wanted: { amount: Decimal } | { cost: Decimal },
   limit: Decimal | null,
-  up: boolean,
-): Taken {
-  const taken = { amount: 0n, cost: 0n, worst: 0n };
+  isAsk: boolean,
+): Sweep {
+  const swept = { amount: 0n, cost: 0n, worst: 0n };
   for (const { price, amount } of levels) {
-    if (limit !== null && (up ? price > limit : price < limit)) {
+    if (limit !== null && (isAsk ? price > limit : price < limit)) {
       break;
     }
     const left =
-      "amount" in wanted ? wanted.amount - taken.amount : ((wanted.cost - taken.cost) * 100_000_000n) / price;
+      "amount" in wanted ? wanted.amount - swept.amount : ((wanted.cost - swept.cost) * 100_000_000n) / price;
     if (left <= 0n) {
       break;
     }
     const part = left < amount ? left : amount;
-    taken.amount += part;
-    taken.cost += (part * price) / 100_000_000n;
-    taken.worst = price;
+    swept.amount += part;
+    swept.cost += (part * price) / 100_000_000n;
+    swept.worst = price;
   }
-  return taken;
+  return swept;
 }

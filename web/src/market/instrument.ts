@@ -3,26 +3,26 @@ import { type Decimal, decimalsOf, parse } from "../common/decimal.ts";
 
 export interface Instrument {
   name: string;
-  /** In requests and events. A perpetual contract may have that of a spot market. */
+  /** The symbol in requests and events. A perpetual contract may share it with a spot market. */
   symbol: string;
   isContract: boolean;
   base: string;
   quote: string;
   status: string;
   orderTypes: string[];
-  quoteAmounts: boolean;
-  /** The trigger of a stop may follow the price. */
-  trails: boolean;
-  /** Two orders can be placed of which one ends the other. */
-  pairs: boolean;
-  /** What a purchase brings in can be sold by orders that are placed with it. */
-  protects: boolean;
-  /** In how many parts the book may show an order; 0: only as a whole. */
-  parts: bigint;
+  allowsQuoteQty: boolean;
+  /** The trigger of a stop order may trail the price. */
+  allowsTrailingStop: boolean;
+  /** The symbol accepts OCO (one cancels the other) order lists. */
+  allowsOco: boolean;
+  /** The symbol accepts OPO (one pays the other) order lists, whose pending orders sell what a buy order received. */
+  allowsOpo: boolean;
+  /** The max number of slices of an iceberg order; 0 if icebergs are not allowed. */
+  maxIcebergParts: bigint;
   tick: Decimal;
   lot: Decimal;
   minAmount: Decimal;
-  minValue: Decimal;
+  minNotional: Decimal;
   priceDecimals: number;
   amountDecimals: number;
 }
@@ -49,8 +49,8 @@ export interface SymbolInfo {
   }[];
 }
 
-export function instrumentOf(info: SymbolInfo): Instrument {
-  const filter = (type: string) => info.filters.find((one) => one.filterType === type);
+export function toSpotInstrument(info: SymbolInfo): Instrument {
+  const filter = (type: string) => info.filters.find((item) => item.filterType === type);
   const tick = parse(filter("PRICE_FILTER")?.tickSize ?? "0.00000001");
   const lot = parse(filter("LOT_SIZE")?.stepSize ?? "0.00000001");
   return {
@@ -61,15 +61,15 @@ export function instrumentOf(info: SymbolInfo): Instrument {
     quote: info.quoteAsset,
     status: info.status,
     orderTypes: info.orderTypes,
-    quoteAmounts: info.quoteOrderQtyMarketAllowed,
-    trails: info.allowTrailingStop,
-    pairs: info.ocoAllowed,
-    protects: info.opoAllowed ?? false,
-    parts: info.icebergAllowed ? BigInt(filter("ICEBERG_PARTS")?.limit ?? 0) : 0n,
+    allowsQuoteQty: info.quoteOrderQtyMarketAllowed,
+    allowsTrailingStop: info.allowTrailingStop,
+    allowsOco: info.ocoAllowed,
+    allowsOpo: info.opoAllowed ?? false,
+    maxIcebergParts: info.icebergAllowed ? BigInt(filter("ICEBERG_PARTS")?.limit ?? 0) : 0n,
     tick,
     lot,
     minAmount: parse(filter("LOT_SIZE")?.minQty ?? "0"),
-    minValue: parse(filter("NOTIONAL")?.minNotional ?? "0"),
+    minNotional: parse(filter("NOTIONAL")?.minNotional ?? "0"),
     priceDecimals: decimalsOf(tick),
     amountDecimals: decimalsOf(lot),
   };
@@ -77,9 +77,9 @@ export function instrumentOf(info: SymbolInfo): Instrument {
 
 export type ContractInfo = Pick<SymbolInfo, "symbol" | "baseAsset" | "quoteAsset" | "status" | "filters">;
 
-/** Its kinds of orders have the names of spot here. */
-export function contractOf(info: ContractInfo): Instrument {
-  const plain = instrumentOf({
+/** The page uses the spot names of the order types for contracts too. */
+export function toFuturesInstrument(info: ContractInfo): Instrument {
+  const plain = toSpotInstrument({
     ...info,
     orderTypes: ["LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "TAKE_PROFIT"],
     quoteOrderQtyMarketAllowed: false,
@@ -88,6 +88,6 @@ export function contractOf(info: ContractInfo): Instrument {
     opoAllowed: false,
     icebergAllowed: false,
   });
-  const least = info.filters.find((one) => one.filterType === "MIN_NOTIONAL")?.notional;
-  return { ...plain, name: `${info.symbol}.P`, isContract: true, minValue: parse(least ?? "0") };
+  const minNotional = info.filters.find((item) => item.filterType === "MIN_NOTIONAL")?.notional;
+  return { ...plain, name: `${info.symbol}.P`, isContract: true, minNotional: parse(minNotional ?? "0") };
 }

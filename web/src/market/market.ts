@@ -1,16 +1,16 @@
-// Public data: symbols, and the book, trades, candles and ticker of the chosen symbol. It comes from the node that
-// serves the page, or from another one of its cluster while that node is away.
+// Public market data: the symbols, and the selected symbol's book, trades, candles and ticker. The data comes from the
+// node that serves the page, or from another node of its cluster while that node is down.
 
-import { change } from "../common/changes.ts";
+import { markChanged } from "../common/changes.ts";
 import { type Decimal, parse } from "../common/decimal.ts";
-import { Link } from "../common/socket.ts";
-import { Book, type DepthChange, type DepthSnapshot } from "./book.ts";
+import { ReconnectingSocket } from "../common/socket.ts";
+import { Book, type DepthSnapshot, type DepthUpdate } from "./book.ts";
 import {
   type ContractInfo,
-  contractOf,
   type Instrument,
-  instrumentOf,
   type SymbolInfo,
+  toFuturesInstrument,
+  toSpotInstrument,
 } from "./instrument.ts";
 
 export interface Trade {
@@ -18,7 +18,7 @@ export interface Trade {
   price: Decimal;
   amount: Decimal;
   time: number;
-  /** The taker bought. */
+  /** The taker was the buyer. */
   up: boolean;
 }
 
@@ -30,13 +30,13 @@ export interface Ticker {
   volume: Decimal;
 }
 
-/** Of a perpetual contract. */
+/** The mark price, index price and funding of a perpetual contract. */
 export interface Mark {
   price: Decimal;
   index: Decimal;
-  /** Of the next funding, as a part of 1. Above 0: long pays short. */
+  /** The next funding rate, as a fraction of 1. When it is positive, longs pay shorts. */
   rate: Decimal;
-  /** From the exchange's time of this mark until then. */
+  /** The time until the next funding, measured from this update's event time. */
   fundingInMs: number;
 }
 
@@ -52,7 +52,7 @@ export interface Candle {
 export const INTERVALS = ["1s", "1m", "5m", "15m", "1h", "4h", "1d"] as const;
 export type Interval = (typeof INTERVALS)[number];
 
-const KEPT_TRADES = 60;
+const MAX_TRADES = 60;
 
 interface Leader {
   leader: number;
@@ -68,34 +68,34 @@ class Market {
   ticker: Ticker | null = null;
   mark: Mark | null = null;
   interval: Interval = "1m";
-  /** Null: not known yet, and the user has not chosen an interval. */
-  isYoung: boolean | null = null;
-  /** When the last answer or message came; 0: nothing has come yet. */
-  heardAt = 0;
-  /** Prices are exact and fresh. */
+  /** Whether the market has very few candles. Null until the chart has loaded or the user has selected an interval. */
+  isNew: boolean | null = null;
+  /** When the last stream message arrived; 0 before the first one. */
+  lastMessageAt = 0;
+  /** The book is synchronised and up to date. */
   isLive = false;
   leader: Leader | null = null;
   onLeader: () => void = () => undefined;
   onCandle: (candle: Candle) => void = () => undefined;
   onCandles: () => void = () => undefined;
-  /** The node that answers; the page's own at first. */
+  /** The base URL of the node in use; initially the node that serves the page. */
   base = location.origin;
 
   private nodes = [location.origin];
-  private link: Link | null = null;
+  private socket: ReconnectingSocket | null = null;
   private subscribed: string[] = [];
 
-  get delayMs(): number {
-    return this.link?.delayMs ?? 0;
+  get latencyMs(): number {
+    return this.socket?.latencyMs ?? 0;
   }
 
-  /** Where REST has the chosen market. */
+  /** The REST path prefix of the selected market. */
   private get api(): string {
     return this.instrument?.isContract ? "/fapi/v1" : "/api/v3";
   }
 
   start(wanted: string | null): void {
-    this.link = new Link("LIST_SUBSCRIPTIONS", {
+    this.socket = new ReconnectingSocket("LIST_SUBSCRIPTIONS", {
       address: async () => {
         await this.findNode();
         await this.readInstruments(wanted);
@@ -103,46 +103,46 @@ class Market {
       },
       opened: () => {
         this.subscribed = [];
-        this.follow();
+        this.updateSubscriptions();
       },
       closed: () => this.setLive(false),
       message: (data) => this.receive(String(data.stream), data.data as Record<string, unknown>),
     });
   }
 
-  choose(name: string): void {
-    const instrument = this.instruments.find((one) => one.name === name);
+  select(name: string): void {
+    const instrument = this.instruments.find((item) => item.name === name);
     if (instrument && instrument !== this.instrument) {
-      const isOtherKind = instrument.isContract !== this.instrument?.isContract;
+      const isOtherProduct = instrument.isContract !== this.instrument?.isContract;
       this.instrument = instrument;
       this.mark = null;
       this.book = new Book();
       this.trades = [];
       this.ticker = null;
-      change("market");
+      markChanged("market");
       this.setLive(false);
-      if (isOtherKind) {
-        this.link?.restart(); // contracts have streams of their own
+      if (isOtherProduct) {
+        this.socket?.restart(); // futures have their own stream endpoint
       } else {
-        this.follow();
+        this.updateSubscriptions();
       }
     }
   }
 
-  chooseInterval(interval: Interval): void {
+  selectInterval(interval: Interval): void {
     this.interval = interval;
-    change("market");
-    this.follow();
+    markChanged("market");
+    this.updateSubscriptions();
   }
 
   async get<T>(path: string, parameters: Record<string, string>): Promise<T> {
-    const answer = await fetch(`${this.base}${path}?${new URLSearchParams(parameters)}`, {
+    const response = await fetch(`${this.base}${path}?${new URLSearchParams(parameters)}`, {
       signal: AbortSignal.timeout(5_000),
     });
-    if (!answer.ok) {
-      throw new Error(`${path}: ${answer.status}`);
+    if (!response.ok) {
+      throw new Error(`${path}: ${response.status}`);
     }
-    return (await answer.json()) as T;
+    return (await response.json()) as T;
   }
 
   async candles(): Promise<Candle[]> {
@@ -155,21 +155,21 @@ class Market {
     return rows.map(([time, open, high, low, close, volume]) => ({ time, open, high, low, close, volume }));
   }
 
-  /** Takes the first node that serves, beginning with the one that was used last. */
+  /** Selects the first node that responds, starting with the one used last. */
   private async findNode(): Promise<void> {
     const inOrder = [this.base, ...this.nodes.filter((node) => node !== this.base)];
     for (const node of inOrder) {
       try {
-        const answer = await fetch(`${node}/api/v3/ping`, { signal: AbortSignal.timeout(1_000) });
-        if (answer.ok) {
+        const response = await fetch(`${node}/api/v3/ping`, { signal: AbortSignal.timeout(1_000) });
+        if (response.ok) {
           this.base = node;
           return;
         }
       } catch {
-        // the next one
+        // try the next node
       }
     }
-    throw new Error("no node answers");
+    throw new Error("no node is responding");
   }
 
   private async readInstruments(wanted: string | null): Promise<void> {
@@ -177,17 +177,17 @@ class Market {
       this.get<{ symbols: SymbolInfo[] }>("/api/v3/exchangeInfo", {}),
       this.get<{ symbols: ContractInfo[] }>("/fapi/v1/exchangeInfo", {}).catch(() => ({ symbols: [] })),
     ]);
-    const instruments = [...spot.symbols.map(instrumentOf), ...futures.symbols.map(contractOf)];
+    const instruments = [...spot.symbols.map(toSpotInstrument), ...futures.symbols.map(toFuturesInstrument)];
     if (instruments.length === 0) {
-      throw new Error("the node has no market yet"); // the link tries again, and the user's choice stays
+      throw new Error("the node has no market yet"); // the socket retries, and the user's selection is kept
     }
     this.instruments = instruments;
     const name = this.instrument?.name ?? wanted;
-    this.instrument = this.instruments.find((one) => one.name === name) ?? this.instruments[0] ?? null;
-    change("market");
+    this.instrument = this.instruments.find((item) => item.name === name) ?? this.instruments[0] ?? null;
+    markChanged("market");
   }
 
-  /** Where the page goes on when its node dies. A lone exchange names no leader, and has no other nodes. */
+  /** Loads the nodes to fail over to. A standalone exchange announces no leader and has no other nodes. */
   private async readNodes(): Promise<void> {
     const status = await this.get<{ members?: { rest: string }[] }>("/cluster/v1/status", {}).catch(
       () => null,
@@ -198,9 +198,9 @@ class Market {
     this.nodes = [...new Set([location.origin, ...others])];
   }
 
-  /** Subscribes to what the page shows now, and ends the rest. */
-  private follow(): void {
-    if (!this.link?.isOpen || !this.instrument) {
+  /** Subscribes to the streams that the page shows now, and unsubscribes from the others. */
+  private updateSubscriptions(): void {
+    if (!this.socket?.isOpen || !this.instrument) {
       return;
     }
     const symbol = this.instrument.symbol.toLowerCase();
@@ -213,17 +213,17 @@ class Market {
       "/topic/cluster/leader",
     ];
     const added = wanted.filter((stream) => !this.subscribed.includes(stream));
-    const ended = this.subscribed.filter((stream) => !wanted.includes(stream));
+    const removed = this.subscribed.filter((stream) => !wanted.includes(stream));
     this.subscribed = wanted;
-    const ignore = () => undefined; // a lost connection subscribes again
-    if (ended.length > 0) {
-      this.link.ask("UNSUBSCRIBE", ended).catch(ignore);
+    const ignore = () => undefined; // a reconnect subscribes again
+    if (removed.length > 0) {
+      this.socket.request("UNSUBSCRIBE", removed).catch(ignore);
     }
     if (added.length > 0) {
-      this.link.ask("SUBSCRIBE", added).then(() => {
+      this.socket.request("SUBSCRIBE", added).then(() => {
         if (added.some((stream) => stream.includes("@depth"))) {
-          void this.beginBook();
-          void this.beginTrades();
+          void this.loadBook();
+          void this.loadTrades();
         }
         if (added.some((stream) => stream.includes("@kline"))) {
           this.onCandles();
@@ -232,32 +232,32 @@ class Market {
     }
   }
 
-  private async beginBook(): Promise<void> {
+  private async loadBook(): Promise<void> {
     const { book, instrument } = this;
-    book.forgetChanges();
+    book.invalidate();
     this.setLive(false);
     try {
       const symbol = instrument?.symbol ?? "";
       const snapshot = await this.get<DepthSnapshot>(`${this.api}/depth`, { symbol, limit: "1000" });
-      if (book !== this.book || !this.link?.isOpen) {
+      if (book !== this.book || !this.socket?.isOpen) {
         return;
       }
-      if (book.begin(snapshot)) {
+      if (book.loadSnapshot(snapshot)) {
         this.setLive(true);
         return;
       }
     } catch {
-      // asked again below
+      // retried below
     }
-    window.setTimeout(() => book === this.book && this.link?.isOpen && void this.beginBook(), 500);
+    window.setTimeout(() => book === this.book && this.socket?.isOpen && void this.loadBook(), 500);
   }
 
-  private async beginTrades(): Promise<void> {
+  private async loadTrades(): Promise<void> {
     const { instrument } = this;
     const symbol = instrument?.symbol ?? "";
     const rows = await this.get<
       { id: number; price: string; qty: string; time: number; isBuyerMaker: boolean }[]
-    >(`${this.api}/trades`, { symbol, limit: String(KEPT_TRADES) }).catch(() => []);
+    >(`${this.api}/trades`, { symbol, limit: String(MAX_TRADES) }).catch(() => []);
     if (instrument === this.instrument) {
       const known = new Set(this.trades.map((trade) => trade.id));
       const older = rows
@@ -269,17 +269,17 @@ class Market {
           time: row.time,
           up: !row.isBuyerMaker,
         }));
-      this.trades = [...this.trades, ...older].sort((a, b) => b.id - a.id).slice(0, KEPT_TRADES);
-      change("trades");
+      this.trades = [...this.trades, ...older].sort((a, b) => b.id - a.id).slice(0, MAX_TRADES);
+      markChanged("trades");
     }
   }
 
   private receive(stream: string, data: Record<string, unknown>): void {
-    this.heardAt = Date.now();
+    this.lastMessageAt = Date.now();
     if (stream === "/topic/cluster/leader") {
       this.leader = data as unknown as Leader;
       void this.readNodes();
-      change("connection");
+      markChanged("connection");
       this.onLeader();
       return;
     }
@@ -288,10 +288,10 @@ class Market {
     }
     switch (data.e) {
       case "depthUpdate":
-        if (!this.book.apply(data as unknown as DepthChange)) {
-          void this.beginBook();
+        if (!this.book.apply(data as unknown as DepthUpdate)) {
+          void this.loadBook();
         }
-        change("book");
+        markChanged("book");
         break;
       case "trade":
         this.trades.unshift({
@@ -301,12 +301,12 @@ class Market {
           time: data.T as number,
           up: !data.m,
         });
-        this.trades.length = Math.min(this.trades.length, KEPT_TRADES);
-        change("trades");
+        this.trades.length = Math.min(this.trades.length, MAX_TRADES);
+        markChanged("trades");
         break;
       case "24hrTicker":
         if (data.n === 0 && data.c === "0.00000000") {
-          break; // nothing was ever traded
+          break; // the symbol has never traded
         }
         this.ticker = {
           last: parse(data.c as string),
@@ -315,7 +315,7 @@ class Market {
           low: parse(data.l as string),
           volume: parse(data.v as string),
         };
-        change("ticker");
+        markChanged("ticker");
         break;
       case "markPriceUpdate":
         this.mark = {
@@ -324,7 +324,7 @@ class Market {
           rate: parse(data.r as string),
           fundingInMs: (data.T as number) - (data.E as number),
         };
-        change("ticker");
+        markChanged("ticker");
         break;
       case "kline": {
         const { t, i, o, h, l, c, v } = data.k as Record<string, string>;
@@ -345,8 +345,8 @@ class Market {
 
   private setLive(isLive: boolean): void {
     this.isLive = isLive;
-    change("connection");
-    change("book");
+    markChanged("connection");
+    markChanged("book");
   }
 }
 

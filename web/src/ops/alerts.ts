@@ -1,13 +1,13 @@
-// The alerts that one node's metrics can show. Limits and remedies are those of deploy/alerts.yml.
+// The alerts that one node's metrics can raise. Thresholds and remedies match deploy/alerts.yml.
 
-import type { OpsWord } from "./i18n.ts";
-import { measures, slowestReader, total } from "./metrics.ts";
+import type { OpsTextKey } from "./i18n.ts";
+import { maxReaderLag, metrics, total } from "./metrics.ts";
 import { nodes } from "./nodes.ts";
 
-export interface Rule {
-  word: OpsWord;
-  help: OpsWord;
-  /** What is shown; null: the node does not answer. */
+export interface Alert {
+  textKey: OpsTextKey;
+  help: OpsTextKey;
+  /** The formatted value; null if the node does not respond. */
   value: string | null;
   limit: string;
   fires: boolean;
@@ -22,66 +22,66 @@ export function bytes(count: number): string {
   return `${value < 10 && step > 0 ? value.toFixed(1) : value.toFixed(0)} ${units[step]}`;
 }
 
-/** Those that this node measures, the firing ones first. */
-export function rulesNow(): Rule[] {
-  const { now } = measures;
+/** Returns the alerts that this node has metrics for, firing alerts first. */
+export function currentAlerts(): Alert[] {
+  const { now } = metrics;
   const level = (name: string) => total(now, name);
-  const rate = (name: string) => measures.rates(name).at(-1) ?? null;
+  const rate = (name: string) => metrics.rates(name).at(-1) ?? null;
   const rule = (
-    word: OpsWord,
-    help: OpsWord,
+    textKey: OpsTextKey,
+    help: OpsTextKey,
     value: number | null,
     limit: number,
-    write: (value: number) => string,
+    format: (value: number) => string,
     sign = "≤",
-  ): Rule => ({
-    word,
+  ): Alert => ({
+    textKey,
     help,
-    value: value === null ? null : write(value),
-    limit: `${sign} ${write(limit)}`,
+    value: value === null ? null : format(value),
+    limit: `${sign} ${format(limit)}`,
     fires: value !== null && (sign === "≤" ? value > limit : value < limit),
   });
-  const yes = (word: OpsWord, help: OpsWord, name: string): Rule => {
+  const flag = (textKey: OpsTextKey, help: OpsTextKey, name: string): Alert => {
     const value = level(name);
     return {
-      word,
+      textKey,
       help,
       value: value === null ? null : value === 0 ? "✓" : "✕",
       limit: "",
       fires: value === 1,
     };
   };
-  const sum = (one: number | null, other: number | null) => (one === null ? other : one + (other ?? 0));
+  const sum = (a: number | null, b: number | null) => (a === null ? b : a + (b ?? 0));
   const up = nodes.all.filter(({ status }) => status).length;
   const behind =
     (level("lockstep_log_committed_position") ?? 0) - (level("lockstep_log_applied_position") ?? 0);
-  const ends = level("lockstep_web_tls_certificate_expires_seconds");
+  const expiresAt = level("lockstep_web_tls_certificate_expires_seconds");
   const free = diskFree();
   const milliseconds = (value: number) => `${(value * 1_000).toFixed(0)} ms`;
-  const aSecond = (value: number) => `${value.toFixed(1)} /s`;
-  const whole = (value: number) => value.toFixed(0);
+  const perSecond = (value: number) => `${value.toFixed(1)} /s`;
+  const integer = (value: number) => value.toFixed(0);
   const clock = level("lockstep_clock_offset_seconds");
   return [
-    rule("ruleNodes", "helpNodes", nodes.hasAsked ? up : null, nodes.all.length, whole, "≥"),
-    yes("ruleLog", "helpLog", "lockstep_log_storage_failed"),
-    yes("ruleAudit", "helpAudit", "lockstep_audit_problem"),
-    yes("ruleHistory", "helpHistory", "lockstep_history_problem"),
+    rule("ruleNodes", "helpNodes", nodes.hasPolled ? up : null, nodes.all.length, integer, "≥"),
+    flag("ruleLog", "helpLog", "lockstep_log_storage_failed"),
+    flag("ruleAudit", "helpAudit", "lockstep_audit_problem"),
+    flag("ruleHistory", "helpHistory", "lockstep_history_problem"),
     rule("ruleDisk", "helpDisk", free, 0.05, (part) => `${(part * 100).toFixed(0)} %`, "≥"),
     rule("ruleEngine", "helpEngine", now && behind, 8 * MIB, bytes),
-    rule("ruleReaders", "helpReaders", slowestReader(now), 32 * MIB, bytes),
+    rule("ruleReaders", "helpReaders", maxReaderLag(now), 32 * MIB, bytes),
     rule(
       "ruleBusy",
       "helpBusy",
       sum(rate("lockstep_gateway_back_pressured_total"), rate("lockstep_binance_back_pressured_total")),
       0,
-      aSecond,
+      perSecond,
     ),
     rule(
       "ruleSlow",
       "helpSlow",
       sum(rate("lockstep_gateway_slow_consumers_total"), rate("lockstep_web_slow_consumers_total")),
       0.1,
-      aSecond,
+      perSecond,
     ),
     rule("ruleClock", "helpClock", clock === null ? null : Math.abs(clock), 0.25, milliseconds),
     rule("ruleSnapshot", "helpSnapshot", level("lockstep_snapshot_pause_max_seconds"), 0.05, milliseconds),
@@ -95,7 +95,7 @@ export function rulesNow(): Rule[] {
     rule(
       "ruleCertificate",
       "helpCertificate",
-      ends ? (ends - Date.now() / 1_000) / 86_400 : null,
+      expiresAt ? (expiresAt - Date.now() / 1_000) / 86_400 : null,
       14,
       (days) => `${days.toFixed(0)} d`,
       "≥",
@@ -106,26 +106,26 @@ export function rulesNow(): Rule[] {
 }
 
 function diskFree(): number | null {
-  const free = total(measures.now, "lockstep_data_disk_free_bytes");
-  const size = total(measures.now, "lockstep_data_disk_size_bytes");
+  const free = total(metrics.now, "lockstep_data_disk_free_bytes");
+  const size = total(metrics.now, "lockstep_data_disk_size_bytes");
   return free === null || !size ? null : free / size;
 }
 
-/** What is used of everything that has a limit, the fullest first. */
-export function roomNow(): { name: string; used: number; size: number; isBytes: boolean }[] {
-  const { now } = measures;
-  const rooms = [];
+/** Returns the usage of each limited resource, fullest first. */
+export function currentCapacity(): { name: string; used: number; size: number; isBytes: boolean }[] {
+  const { now } = metrics;
+  const resources = [];
   const size = total(now, "lockstep_data_disk_size_bytes");
   if (size) {
     const used = size - (total(now, "lockstep_data_disk_free_bytes") ?? 0);
-    rooms.push({ name: "disk", used, size, isBytes: true });
+    resources.push({ name: "disk", used, size, isBytes: true });
   }
   for (const name of ["accounts", "symbols", "orders", "account_symbols", "requests", "price_levels"]) {
-    const most = total(now, "lockstep_engine_pool_size", `"${name}"`);
-    if (most) {
+    const max = total(now, "lockstep_engine_pool_size", `"${name}"`);
+    if (max) {
       const used = total(now, "lockstep_engine_pool_used", `"${name}"`) ?? 0;
-      rooms.push({ name, used, size: most, isBytes: false });
+      resources.push({ name, used, size: max, isBytes: false });
     }
   }
-  return rooms.sort((a, b) => b.used / b.size - a.used / a.size);
+  return resources.sort((a, b) => b.used / b.size - a.used / a.size);
 }

@@ -1,5 +1,5 @@
 import { useChanges } from "../common/changes.ts";
-import { tell } from "./i18n.ts";
+import { tOps } from "./i18n.ts";
 import { type AuditLine, operator } from "./operator.ts";
 
 export function AuditPanel() {
@@ -7,9 +7,9 @@ export function AuditPanel() {
   const { audit, identity } = operator;
   return (
     <section id="audit">
-      <h2>{tell("audit")}</h2>
-      {!identity && <p class="empty">{tell("adminToSee")}</p>}
-      {identity && audit.length === 0 && <p class="empty">{tell("noAudit")}</p>}
+      <h2>{tOps("audit")}</h2>
+      {!identity && <p class="empty">{tOps("adminToSee")}</p>}
+      {identity && audit.length === 0 && <p class="empty">{tOps("noAudit")}</p>}
       <ul>
         {audit
           .filter(({ act }) => act)
@@ -18,7 +18,7 @@ export function AuditPanel() {
               <time class="soft" dateTime={line.time}>
                 {line.time.slice(11, 19)}
               </time>
-              <span>{textOf(line)}</span>
+              <span>{describe(line)}</span>
               <span class={outcomeOf(line) === "DONE" ? "soft" : "warn"}>{outcomeOf(line)}</span>
             </li>
           ))}
@@ -27,10 +27,10 @@ export function AuditPanel() {
   );
 }
 
-const textOf = ({ act, parameters }: AuditLine) =>
+const describe = ({ act, parameters }: AuditLine) =>
   [act, ...Object.entries(parameters ?? {}).map(([name, value]) => `${name}=${value}`)].join(" ");
 
-/** An intent's result is a later line. */
+/** A later audit line holds the result of an INTENT line. */
 const outcomeOf = (line: AuditLine) =>
   line.kind === "INTENT"
     ? (operator.audit.find(({ intent }) => intent === line.number)?.kind ?? "INTENT")

@@ -1,7 +1,7 @@
-// Which cluster trades which market, and the moves between them, as the Coordinator that serves this page says. Each
-// question waits there until there is something new.
-import { change } from "../common/changes.ts";
-import { type Act, acts, operator } from "./operator.ts";
+// The partition map and the symbol migrations, from the Coordinator that serves this page. Requests for the map and the
+// nodes are long polls: the Coordinator holds them until something changes.
+import { markChanged } from "../common/changes.ts";
+import { type Action, actions, operator } from "./operator.ts";
 
 interface Member {
   node: number;
@@ -14,14 +14,14 @@ interface Report {
   role: string;
 }
 
-export interface Move {
+export interface Migration {
   symbol: string;
   from: string;
   to: string;
   phase: "MOVING" | "NAMED" | "SETTLED";
   calledOff: boolean;
   reason: string;
-  /** Why it does not go on. */
+  /** What blocks the migration. */
   waitsFor: string;
 }
 
@@ -31,109 +31,109 @@ interface PartitionMap {
   symbols: { symbol: string; cluster: string }[];
 }
 
-const PATIENCE_MS = 10_000;
-const PAUSE_MS = 1_000; // after a question that was not answered
-const WAIT_MS = 2_000; // of the Coordinator, for something new
-const MOVES_MS = 500;
+const TIMEOUT_MS = 10_000;
+const RETRY_MS = 1_000; // after a failed request
+const LONG_POLL_MS = 2_000; // how long the Coordinator holds a long poll
+const MIGRATIONS_POLL_MS = 500;
 
 class Clusters {
   map: PartitionMap | null = null;
-  moves: Move[] = [];
-  isAway = false;
+  migrations: Migration[] = [];
+  isUnreachable = false;
   private reports: Report[] = [];
-  /** All markets of a cluster move, one after the other. */
-  private drained: { from: string; to: string; asked: Set<string> } | null = null;
+  /** A drain in progress: all markets of a cluster migrate, one at a time. */
+  private draining: { from: string; to: string; requested: Set<string> } | null = null;
 
   start(): void {
-    void this.follow("map", "epoch", (body) => {
+    void this.longPoll("map", "epoch", (body) => {
       this.map = body as PartitionMap;
     });
-    void this.follow("nodes", "version", (body) => {
+    void this.longPoll("nodes", "version", (body) => {
       this.reports = (body as { nodes: Report[] }).nodes;
     });
-    void this.lookAtMoves();
+    void this.pollMigrations();
   }
 
-  marketsOf(cluster: string): string[] {
-    return (this.map?.symbols ?? []).filter((one) => one.cluster === cluster).map(({ symbol }) => symbol);
+  listMarkets(cluster: string): string[] {
+    return (this.map?.symbols ?? []).filter((item) => item.cluster === cluster).map(({ symbol }) => symbol);
   }
 
-  roleOf(cluster: string, node: number): string | null {
-    return this.reports.find((one) => one.cluster === cluster && one.node === node)?.role ?? null;
+  findRole(cluster: string, node: number): string | null {
+    return this.reports.find((item) => item.cluster === cluster && item.node === node)?.role ?? null;
   }
 
-  /** The move of a market that is not over yet. */
-  moveOf(symbol: string): Move | undefined {
-    return this.moves.find((move) => move.symbol === symbol && move.phase !== "SETTLED");
+  /** Returns the market's unfinished migration, if any. */
+  findMigration(symbol: string): Migration | undefined {
+    return this.migrations.find((migration) => migration.symbol === symbol && migration.phase !== "SETTLED");
   }
 
-  /** Moves the first market now, and the others while this page is open. */
-  drain(from: string, to: string): Act | null {
-    const [first] = this.marketsOf(from);
+  /** Returns an action that migrates the first market. The others follow while this page stays open. */
+  drain(from: string, to: string): Action | null {
+    const [first] = this.listMarkets(from);
     return first === undefined
       ? null
       : {
-          ...acts.move(first, to),
+          ...actions.migrate(first, to),
           command: `lockstep admin cluster drain ${from} --to ${to}`,
-          done: () => {
-            this.drained = { from, to, asked: new Set([first]) };
+          onSuccess: () => {
+            this.draining = { from, to, requested: new Set([first]) };
           },
         };
   }
 
-  private async goOnDraining(): Promise<void> {
-    const { drained } = this;
-    if (!drained || this.moves.some(({ phase }) => phase !== "SETTLED")) {
+  private async continueDrain(): Promise<void> {
+    const { draining } = this;
+    if (!draining || this.migrations.some(({ phase }) => phase !== "SETTLED")) {
       return;
     }
-    const next = this.marketsOf(drained.from).find((symbol) => !drained.asked.has(symbol));
+    const next = this.listMarkets(draining.from).find((symbol) => !draining.requested.has(symbol));
     if (next === undefined) {
-      this.drained = null;
+      this.draining = null;
       return;
     }
-    drained.asked.add(next);
-    if ((await operator.run(acts.move(next, drained.to))) !== null) {
-      this.drained = null; // the audit log says why
+    draining.requested.add(next);
+    if ((await operator.run(actions.migrate(next, draining.to))) !== null) {
+      this.draining = null; // the audit log says why
     }
   }
 
-  private async lookAtMoves(): Promise<void> {
-    const body = await ask("moves", "");
+  private async pollMigrations(): Promise<void> {
+    const body = await poll("moves", "");
     if (body) {
-      this.moves = (body as { moves: Move[] }).moves;
-      change("clusters");
-      await this.goOnDraining();
+      this.migrations = (body as { moves: Migration[] }).moves;
+      markChanged("clusters");
+      await this.continueDrain();
     }
-    window.setTimeout(() => void this.lookAtMoves(), MOVES_MS);
+    window.setTimeout(() => void this.pollMigrations(), MIGRATIONS_POLL_MS);
   }
 
-  private async follow(what: string, version: string, take: (body: unknown) => void): Promise<void> {
+  private async longPoll(resource: string, version: string, onBody: (body: unknown) => void): Promise<void> {
     let known = "";
     for (;;) {
-      const body = await ask(what, known);
-      this.isAway = body === null;
+      const body = await poll(resource, known);
+      this.isUnreachable = body === null;
       if (body) {
-        known = `?${version}=${(body as Record<string, number>)[version]}&waitMs=${WAIT_MS}`;
-        take(body);
+        known = `?${version}=${(body as Record<string, number>)[version]}&waitMs=${LONG_POLL_MS}`;
+        onBody(body);
       }
-      change("clusters");
+      markChanged("clusters");
       if (body === null) {
-        await new Promise((done) => setTimeout(done, PAUSE_MS));
+        await new Promise((onSuccess) => setTimeout(onSuccess, RETRY_MS));
       }
     }
   }
 }
 
-/** Undefined: nothing is new. Null: no answer. */
-async function ask(what: string, query: string): Promise<unknown> {
+/** Returns undefined if nothing has changed, and null if the request failed. */
+async function poll(resource: string, query: string): Promise<unknown> {
   try {
-    const answer = await fetch(`/coordinator/v1/${what}${query}`, {
-      signal: AbortSignal.timeout(PATIENCE_MS),
+    const response = await fetch(`/coordinator/v1/${resource}${query}`, {
+      signal: AbortSignal.timeout(TIMEOUT_MS),
     });
-    if (answer.status === 304) {
+    if (response.status === 304) {
       return undefined;
     }
-    return answer.ok ? await answer.json() : null;
+    return response.ok ? await response.json() : null;
   } catch {
     return null;
   }

@@ -1,11 +1,11 @@
 import { render } from "preact";
-import { startSettings } from "../common/settings.ts";
+import { loadSettings } from "../common/settings.ts";
 import { clusters } from "./clusters.ts";
 import { ClustersPage } from "./clusters_page.tsx";
 import { operator } from "./operator.ts";
 
-startSettings();
+loadSettings();
 operator.isAtCoordinator = true;
 clusters.start();
-void operator.logInAgain();
+void operator.restoreLogin();
 render(<ClustersPage />, document.body);

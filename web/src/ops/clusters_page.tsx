@@ -1,58 +1,60 @@
 import { useState } from "preact/hooks";
 import { useChanges } from "../common/changes.ts";
 import { AuditPanel } from "./audit_panel.tsx";
-import { clusters, type Move } from "./clusters.ts";
-import { ActWindow, OperatorWindow } from "./dialogs.tsx";
-import { OperatorsHead } from "./header.tsx";
-import { type OpsWord, tell } from "./i18n.ts";
-import { type Act, acts, operator } from "./operator.ts";
+import { clusters, type Migration } from "./clusters.ts";
+import { ConfirmDialog, OperatorLoginDialog } from "./dialogs.tsx";
+import { OperatorHeader } from "./header.tsx";
+import { type OpsTextKey, tOps } from "./i18n.ts";
+import { type Action, actions, operator } from "./operator.ts";
 
-type OnAct = (act: Act | null) => void;
+type OnAction = (action: Action | null) => void;
 
 export function ClustersPage() {
   useChanges("settings");
-  const [act, setAct] = useState<Act | null>(null);
-  const [logsIn, setLogsIn] = useState(false);
+  const [action, setAction] = useState<Action | null>(null);
+  const [showsLogin, setShowsLogin] = useState(false);
   return (
     <>
-      <OperatorsHead onLogin={() => setLogsIn(true)} />
+      <OperatorHeader onLogin={() => setShowsLogin(true)} />
       <main class="clusters">
-        <MapPanel onAct={setAct} />
-        <MovesPanel onAct={setAct} />
+        <MapPanel onAction={setAction} />
+        <MigrationsPanel onAction={setAction} />
         <AuditPanel />
       </main>
-      {act && <ActWindow act={act} onClose={() => setAct(null)} />}
-      {logsIn && <OperatorWindow onClose={() => setLogsIn(false)} />}
+      {action && <ConfirmDialog action={action} onClose={() => setAction(null)} />}
+      {showsLogin && <OperatorLoginDialog onClose={() => setShowsLogin(false)} />}
     </>
   );
 }
 
-function MapPanel({ onAct }: { onAct: OnAct }) {
+function MapPanel({ onAction }: { onAction: OnAction }) {
   useChanges("clusters", "operator");
-  const { map, isAway } = clusters;
+  const { map, isUnreachable } = clusters;
   const all = map?.clusters ?? [];
   return (
     <section id="map">
       <div role="status">
-        <h1 class={isAway ? "bad" : ""}>{tell(isAway ? "coordinatorAway" : "clusters")}</h1>
+        <h1 class={isUnreachable ? "bad" : ""}>
+          {tOps(isUnreachable ? "coordinatorUnreachable" : "clusters")}
+        </h1>
       </div>
-      {map && all.length === 0 && <p class="empty">{tell("noClusters")}</p>}
+      {map && all.length === 0 && <p class="empty">{tOps("noClusters")}</p>}
       <div class="cards">
         {all.map(({ cluster, nodes }) => {
-          const markets = clusters.marketsOf(cluster);
-          const others = all.map((one) => one.cluster).filter((name) => name !== cluster);
-          const mayMove = operator.identity !== null && others.length > 0;
+          const markets = clusters.listMarkets(cluster);
+          const others = all.map((item) => item.cluster).filter((name) => name !== cluster);
+          const canMigrate = operator.identity !== null && others.length > 0;
           return (
             <article key={cluster} data-cluster={cluster}>
               <h2>
-                {tell("cluster")} {cluster}
+                {tOps("cluster")} {cluster}
                 <span class="grow" />
-                {mayMove && markets.length > 0 && (
-                  <Targets
-                    text={tell("moveAllTo")}
-                    label={tell("moveAll")}
+                {canMigrate && markets.length > 0 && (
+                  <TargetSelect
+                    text={tOps("migrateAllTo")}
+                    label={tOps("migrateAll")}
                     others={others}
-                    onChoice={(to) => onAct(clusters.drain(cluster, to))}
+                    onSelect={(to) => onAction(clusters.drain(cluster, to))}
                   />
                 )}
               </h2>
@@ -62,16 +64,16 @@ function MapPanel({ onAct }: { onAct: OnAct }) {
                 ))}
               </ul>
               <ul class="markets">
-                {markets.length === 0 && <li class="soft">{tell("noMarket")}</li>}
+                {markets.length === 0 && <li class="soft">{tOps("noMarket")}</li>}
                 {markets.map((symbol) => (
                   <li key={symbol} data-market={symbol}>
                     <span class="grow">{symbol}</span>
-                    {mayMove && !clusters.moveOf(symbol) && (
-                      <Targets
-                        text={tell("moveTo")}
-                        label={`${tell("move")} ${symbol}`}
+                    {canMigrate && !clusters.findMigration(symbol) && (
+                      <TargetSelect
+                        text={tOps("migrateTo")}
+                        label={`${tOps("migrate")} ${symbol}`}
                         others={others}
-                        onChoice={(to) => onAct(acts.move(symbol, to))}
+                        onSelect={(to) => onAction(actions.migrate(symbol, to))}
                       />
                     )}
                   </li>
@@ -85,32 +87,36 @@ function MapPanel({ onAct }: { onAct: OnAct }) {
   );
 }
 
-const ROLES: Record<string, OpsWord> = { LEADER: "leader", FOLLOWER: "follower", UNREACHABLE: "away" };
+const ROLES: Record<string, OpsTextKey> = {
+  LEADER: "leader",
+  FOLLOWER: "follower",
+  UNREACHABLE: "unreachable",
+};
 
 function Member({ cluster, node, address }: { cluster: string; node: number; address: string }) {
-  const role = clusters.roleOf(cluster, node);
+  const role = clusters.findRole(cluster, node);
   return (
     <li data-role={role}>
       <a href={`${address}/ops`}>
-        {tell("node")} {node}
+        {tOps("node")} {node}
       </a>
       <span class="soft grow">{address.replace(/^https?:\/\//, "")}</span>
-      <b>{role === null ? "–" : tell(ROLES[role] ?? "candidate")}</b>
+      <b>{role === null ? "–" : tOps(ROLES[role] ?? "candidate")}</b>
     </li>
   );
 }
 
-/** Asks for the cluster to which something moves. */
-function Targets({
+/** A drop-down that selects the target cluster of a migration. */
+function TargetSelect({
   text,
   label,
   others,
-  onChoice,
+  onSelect,
 }: {
   text: string;
   label: string;
   others: string[];
-  onChoice: (to: string) => void;
+  onSelect: (to: string) => void;
 }) {
   return (
     <select
@@ -120,7 +126,7 @@ function Targets({
       onChange={(event) => {
         const to = event.currentTarget.value;
         event.currentTarget.value = "";
-        onChoice(to);
+        onSelect(to);
       }}
     >
       <option value="" disabled>
@@ -133,39 +139,45 @@ function Targets({
   );
 }
 
-function stateOf({ phase, calledOff, from, to, reason, waitsFor }: Move): string {
+function describe({ phase, calledOff, from, to, reason, waitsFor }: Migration): string {
   if (calledOff) {
-    return `${tell(phase === "SETTLED" ? "calledOff" : "goesBack")} ${from} · ${reason}`;
+    return `${tOps(phase === "SETTLED" ? "migrationCancelled" : "rollingBack")} ${from} · ${reason}`;
   }
   if (phase === "SETTLED") {
-    return tell("moved");
+    return tOps("migrated");
   }
   if (waitsFor) {
-    return `${tell("waits")} ${waitsFor}`;
+    return `${tOps("waiting")} ${waitsFor}`;
   }
-  return phase === "NAMED" ? `${tell("opened")} ${to}` : tell("copying");
+  return phase === "NAMED" ? `${tOps("tradingOn")} ${to}` : tOps("copying");
 }
 
-function MovesPanel({ onAct }: { onAct: OnAct }) {
+function MigrationsPanel({ onAction }: { onAction: OnAction }) {
   useChanges("clusters", "operator");
-  const moves = clusters.moves.toSorted(
+  const migrations = clusters.migrations.toSorted(
     (a, b) => Number(a.phase === "SETTLED") - Number(b.phase === "SETTLED"),
   );
   return (
-    <section id="moves">
-      <h2>{tell("moves")}</h2>
-      {moves.length === 0 && <p class="empty">{tell("noMoves")}</p>}
+    <section id="migrations">
+      <h2>{tOps("migrations")}</h2>
+      {migrations.length === 0 && <p class="empty">{tOps("noMigrations")}</p>}
       <ul>
-        {moves.map((move) => (
-          <li key={move.symbol} data-move={move.symbol} data-phase={move.phase}>
-            <span>{move.symbol}</span>
+        {migrations.map((migration) => (
+          <li key={migration.symbol} data-migration={migration.symbol} data-phase={migration.phase}>
+            <span>{migration.symbol}</span>
             <b>
-              {move.from} → {move.to}
+              {migration.from} → {migration.to}
             </b>
-            <span class={move.calledOff || move.waitsFor ? "warn grow" : "soft grow"}>{stateOf(move)}</span>
-            {operator.identity && move.phase === "MOVING" && !move.calledOff && (
-              <button type="button" class="small" onClick={() => onAct(acts.stay(move.symbol))}>
-                {tell("callOff")}
+            <span class={migration.calledOff || migration.waitsFor ? "warn grow" : "soft grow"}>
+              {describe(migration)}
+            </span>
+            {operator.identity && migration.phase === "MOVING" && !migration.calledOff && (
+              <button
+                type="button"
+                class="small"
+                onClick={() => onAction(actions.cancelMigration(migration.symbol))}
+              >
+                {tOps("cancelMigration")}
               </button>
             )}
           </li>

@@ -1,38 +1,38 @@
 import type { TargetedInputEvent } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useChanges } from "../common/changes.ts";
-import { Window_ } from "../common/dialogs.tsx";
-import { say } from "../common/i18n.ts";
+import { Dialog } from "../common/dialogs.tsx";
+import { t } from "../common/i18n.ts";
 import type { Key } from "../common/sign.ts";
-import { tell } from "./i18n.ts";
-import { type Act, operator } from "./operator.ts";
+import { tOps } from "./i18n.ts";
+import { type Action, operator } from "./operator.ts";
 
-/** Shows the act as a command line, and asks once more. */
-export function ActWindow({ act, onClose }: { act: Act; onClose: () => void }) {
+/** Shows the action as a command line and asks for confirmation. */
+export function ConfirmDialog({ action, onClose }: { action: Action; onClose: () => void }) {
   const [typed, setTyped] = useState("");
-  const [refusal, setRefusal] = useState<string | null>(null);
+  const [rejection, setRejection] = useState<string | null>(null);
   const [isSent, setSent] = useState(false);
   const send = async () => {
     setSent(true);
-    const why = await operator.run(act);
+    const reason = await operator.run(action);
     setSent(false);
-    setRefusal(why);
-    if (why === null) {
+    setRejection(reason);
+    if (reason === null) {
       onClose();
     }
   };
   return (
-    <Window_ title={tell("sure")} onClose={onClose}>
+    <Dialog title={tOps("confirmTitle")} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
           void send();
         }}
       >
-        <code>{act.command}</code>
-        {act.typed && (
+        <code>{action.command}</code>
+        {action.confirmation && (
           <label>
-            {tell("typeWord")} {act.typed}
+            {tOps("typeToConfirm")} {action.confirmation}
             <input
               type="text"
               name="typed"
@@ -42,24 +42,27 @@ export function ActWindow({ act, onClose }: { act: Act; onClose: () => void }) {
             />
           </label>
         )}
-        {refusal && (
+        {rejection && (
           <p role="alert" class="sell">
-            {refusal}
+            {rejection}
           </p>
         )}
-        <button type="submit" disabled={isSent || (act.typed !== undefined && typed !== act.typed)}>
-          {tell("doIt")}
+        <button
+          type="submit"
+          disabled={isSent || (action.confirmation !== undefined && typed !== action.confirmation)}
+        >
+          {tOps("confirm")}
         </button>
       </form>
-    </Window_>
+    </Dialog>
   );
 }
 
-export function OperatorWindow({ onClose }: { onClose: () => void }) {
+export function OperatorLoginDialog({ onClose }: { onClose: () => void }) {
   useChanges("operator");
   const [key, setKey] = useState<Key>({ apiKey: "", secretKey: "" });
   useEffect(() => {
-    if (operator.identity && !operator.refusal) {
+    if (operator.identity && !operator.rejection) {
       onClose();
     }
   }, [operator.identity]);
@@ -73,7 +76,7 @@ export function OperatorWindow({ onClose }: { onClose: () => void }) {
       setKey({ ...key, [name]: event.currentTarget.value.trim() }),
   });
   return (
-    <Window_ title={tell("adminLogIn")} onClose={onClose}>
+    <Dialog title={tOps("adminLogIn")} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -81,21 +84,21 @@ export function OperatorWindow({ onClose }: { onClose: () => void }) {
         }}
       >
         <label>
-          {say("apiKey")}
+          {t("apiKey")}
           <input type="text" {...field("apiKey")} />
         </label>
         <label>
-          {say("secretKey")}
+          {t("secretKey")}
           <input type="password" {...field("secretKey")} />
         </label>
-        {operator.refusal && (
+        {operator.rejection && (
           <p role="alert" class="sell">
-            {say("wrongKey")} {operator.refusal}
+            {t("wrongKey")} {operator.rejection}
           </p>
         )}
-        <p class="soft">{tell("adminHelp")}</p>
-        <button type="submit">{say("logIn")}</button>
+        <p class="soft">{tOps("adminHelp")}</p>
+        <button type="submit">{t("logIn")}</button>
       </form>
-    </Window_>
+    </Dialog>
   );
 }

@@ -1,178 +1,178 @@
-// The drill of a --dev cluster: the leader is killed while this page places one small order after the other. It shows
-// how long no order was answered, and compares what was acknowledged with what the exchange has recorded.
+// The failover drill of a --dev cluster: the page kills the leader while it places a stream of small orders. It
+// measures the pause in acknowledgements, and compares the acknowledged orders with the exchange's records.
 import { account } from "../account/account.ts";
-import { change } from "../common/changes.ts";
-import { divide, parse, roundDown, write } from "../common/decimal.ts";
-import { freshId, type Key, signerOf, visitorKey } from "../common/sign.ts";
+import { markChanged } from "../common/changes.ts";
+import { divide, formatExact, parse, roundDown } from "../common/decimal.ts";
+import { createSigner, fetchDemoKey, type Key, randomId } from "../common/sign.ts";
 import { market } from "../market/market.ts";
 import { nodes } from "./nodes.ts";
-import { acts, operator } from "./operator.ts";
+import { actions, operator } from "./operator.ts";
 import { sendSigned } from "./signed_request.ts";
 
 export interface Outcome {
-  /** The longest time without an answer. */
+  /** The longest time without an acknowledgement. */
   pauseMs: number;
-  /** After the kill: the connection broke, another node led, an order was answered. Null: this page did not see it. */
-  phases: { noticed: number | null; led: number | null; answered: number };
+  /** Time from the kill to the disconnect, the new leader and the first acknowledgement; null if not observed. */
+  phases: { disconnected: number | null; elected: number | null; acknowledged: number };
   orders: number;
   lost: number;
-  doubled: number;
+  duplicated: number;
 }
 
 const ORDER_MS = 20;
 const BEFORE_MS = 1_000;
 const AFTER_MS = 1_500;
-const PATIENCE_MS = 60_000;
-const KEPT = 5;
+const TIMEOUT_MS = 60_000;
+const MAX_OUTCOMES = 5;
 
 const sleep = (milliseconds: number) => new Promise((done) => window.setTimeout(done, milliseconds));
 
 class Drill {
-  isOffered = false;
+  isAvailable = false;
   isRunning = false;
-  /** Why it could not end. */
-  trouble: string | null = null;
-  /** When orders were answered, in ms; 0 is the kill. */
-  answers: number[] = [];
-  /** Now, on the same scale. */
+  /** Why the drill failed to finish. */
+  error: string | null = null;
+  /** When each order was acknowledged, in ms relative to the kill. */
+  ackTimes: number[] = [];
+  /** The current time, on the same scale. */
   now = 0;
   outcomes: Outcome[] = [];
-  private visitor: Key | null = null;
+  private demoKey: Key | null = null;
 
   async start(): Promise<void> {
-    this.visitor = await visitorKey();
-    this.isOffered = this.visitor !== null;
-    account.isKept = false;
-    change("drill");
+    this.demoKey = await fetchDemoKey();
+    this.isAvailable = this.demoKey !== null;
+    account.persistsLogin = false;
+    markChanged("drill");
   }
 
   async run(): Promise<void> {
-    if (!this.visitor || this.isRunning) {
+    if (!this.demoKey || this.isRunning) {
       return;
     }
     this.isRunning = true;
-    this.trouble = null;
-    this.answers = [];
+    this.error = null;
+    this.ackTimes = [];
     this.now = -BEFORE_MS;
-    change("drill");
+    markChanged("drill");
     try {
-      await account.logIn(this.visitor);
-      await this.until(() => account.isLive && market.instrument !== null, "no leader takes orders");
-      this.outcomes.unshift(await this.kill(this.visitor));
-      this.outcomes.length = Math.min(this.outcomes.length, KEPT);
+      await account.logIn(this.demoKey);
+      await this.until(() => account.isLive && market.instrument !== null, "no leader accepts orders");
+      this.outcomes.unshift(await this.kill(this.demoKey));
+      this.outcomes.length = Math.min(this.outcomes.length, MAX_OUTCOMES);
     } catch (error) {
-      this.trouble = String(error);
+      this.error = String(error);
     }
     account.logOut();
     this.isRunning = false;
-    change("drill");
+    markChanged("drill");
   }
 
-  private async kill(visitor: Key): Promise<Outcome> {
-    const began = Date.now();
+  private async kill(demoKey: Key): Promise<Outcome> {
+    const startedAt = Date.now();
     const placed = new Map<string, boolean>(); // whether it was acknowledged
     const sent: Promise<void>[] = [];
     let killedAt = performance.now() + BEFORE_MS;
-    let killedTerm: number | null = null; // the killed node may be the one that leads next
+    let killedTerm: number | null = null; // the killed node may become the next leader
     const since = () => performance.now() - killedAt;
-    const phases: Outcome["phases"] = { noticed: null, led: null, answered: 0 };
-    const order = this.order();
+    const phases: Outcome["phases"] = { disconnected: null, elected: null, acknowledged: 0 };
+    const order = this.probeOrder();
     const place = async () => {
-      const ids = { order: freshId(), nonce: freshId() };
+      const ids = { order: randomId(), nonce: randomId() };
       placed.set(ids.order, false);
       if ("order" in (await account.place(order, ids))) {
         placed.set(ids.order, true);
-        this.answers.push(since());
+        this.ackTimes.push(since());
       }
     };
     const timer = window.setInterval(() => {
       sent.push(place());
       this.now = since();
       if (killedTerm !== null) {
-        phases.noticed ??= account.isLive ? null : this.now;
+        phases.disconnected ??= account.isLive ? null : this.now;
         const { leader = -1, term = -1 } = market.leader ?? {};
-        phases.led ??= leader >= 0 && term > killedTerm ? this.now : null;
+        phases.elected ??= leader >= 0 && term > killedTerm ? this.now : null;
       }
-      change("drill");
+      markChanged("drill");
     }, ORDER_MS);
     try {
       await sleep(BEFORE_MS);
-      await this.until(() => nodes.areInStep, "the nodes are not in step");
+      await this.until(() => nodes.areInSync, "the nodes are not in sync");
       const late = since();
       killedAt += late;
-      this.answers = this.answers.map((time) => time - late);
+      this.ackTimes = this.ackTimes.map((time) => time - late);
       killedTerm = nodes.leader?.status?.term ?? -1;
-      void operator.run(acts.crash()); // it is never answered
-      await this.until(() => phases.led !== null && account.isLive, "no node has taken over");
+      void operator.run(actions.crash()); // this request never gets a response
+      await this.until(() => phases.elected !== null && account.isLive, "no node has taken over");
       await sleep(AFTER_MS);
     } finally {
       window.clearInterval(timer);
     }
-    // An order that is acknowledged after the records were read would count as lost.
+    // Wait for all responses: an order acknowledged after the history is read would count as lost.
     await Promise.all(sent);
-    const pause = this.longest();
-    phases.answered = pause.end;
-    const counts = await this.recorded(visitor, began);
-    const acknowledged = [...placed].filter(([, isPlaced]) => isPlaced).map(([id]) => id);
+    const pause = this.longestGap();
+    phases.acknowledged = pause.end;
+    const counts = await this.countRecorded(demoKey, startedAt);
+    const acknowledgedIds = [...placed].filter(([, isPlaced]) => isPlaced).map(([id]) => id);
     return {
-      pauseMs: pause.end - pause.begin,
+      pauseMs: pause.end - pause.start,
       phases,
-      orders: acknowledged.length,
-      lost: acknowledged.filter((id) => !counts.has(id)).length,
-      doubled: [...placed.keys()].filter((id) => (counts.get(id) ?? 0) > 1).length,
+      orders: acknowledgedIds.length,
+      lost: acknowledgedIds.filter((id) => !counts.has(id)).length,
+      duplicated: [...placed.keys()].filter((id) => (counts.get(id) ?? 0) > 1).length,
     };
   }
 
-  /** The longest time between two answers that ended after the kill. */
-  private longest(): { begin: number; end: number } {
-    let longest = { begin: 0, end: 0 };
-    for (const [at, end] of this.answers.entries()) {
-      const begin = this.answers[at - 1] ?? end;
-      if (end > 0 && end - begin > longest.end - longest.begin) {
-        longest = { begin, end };
+  /** The longest gap between two acknowledgements that ends after the kill. */
+  private longestGap(): { start: number; end: number } {
+    let longestGap = { start: 0, end: 0 };
+    for (const [index, end] of this.ackTimes.entries()) {
+      const start = this.ackTimes[index - 1] ?? end;
+      if (end > 0 && end - start > longestGap.end - longestGap.start) {
+        longestGap = { start, end };
       }
     }
-    return longest;
+    return longestGap;
   }
 
-  /** An order that nobody fills, and that expires at once: half the price, now or never. */
-  private order() {
+  /** An IOC buy at half the best bid, which expires immediately without a fill. */
+  private probeOrder() {
     const { instrument, book } = market;
     if (!instrument) {
       throw new Error("there is no market");
     }
     const half = roundDown((book.bids[0]?.price ?? parse("20000")) / 2n, instrument.tick);
-    const least = divide(2n * instrument.minValue, half);
+    const minAmount = divide(2n * instrument.minNotional, half);
     return {
       symbol: instrument.name,
       side: "BUY",
       type: "LIMIT",
       timeInForce: "IOC",
-      price: write(half),
-      quantity: write(roundDown(least, instrument.lot) + instrument.lot),
+      price: formatExact(half),
+      quantity: formatExact(roundDown(minAmount, instrument.lot) + instrument.lot),
     };
   }
 
-  /** How often the exchange has recorded each order of this account. */
-  private async recorded(visitor: Key, began: number): Promise<Map<string, number>> {
+  /** Counts how often each client order ID appears in the account's order history. */
+  private async countRecorded(demoKey: Key, startedAt: number): Promise<Map<string, number>> {
     const counts = new Map<string, number>();
-    const identity = { apiKey: visitor.apiKey, sign: await signerOf(visitor) };
+    const identity = { apiKey: demoKey.apiKey, sign: await createSigner(demoKey) };
     const symbol = market.instrument?.name ?? "";
     const limit = 1_000;
     for (let orderId = 0; ; ) {
       const node = nodes.leader;
-      const from = orderId > 0 ? { orderId } : { startTime: began - 1_000 };
-      const reply = node
+      const from = orderId > 0 ? { orderId } : { startTime: startedAt - 1_000 };
+      const response = node
         ? await sendSigned(node, identity, "GET", "/api/v3/allOrders", { symbol, limit, ...from })
         : null;
-      if (!reply?.ok) {
+      if (!response?.ok) {
         await sleep(500);
-        if (Date.now() - began > 2 * PATIENCE_MS) {
-          throw new Error(reply?.text ?? "no node leads");
+        if (Date.now() - startedAt > 2 * TIMEOUT_MS) {
+          throw new Error(response?.text ?? "there is no leader");
         }
         continue;
       }
-      const rows = reply.body as { orderId: number; clientOrderId: string }[];
+      const rows = response.body as { orderId: number; clientOrderId: string }[];
       for (const row of rows) {
         counts.set(row.clientOrderId, (counts.get(row.clientOrderId) ?? 0) + 1);
       }
@@ -183,11 +183,11 @@ class Drill {
     }
   }
 
-  private async until(condition: () => boolean, otherwise: string): Promise<void> {
-    const end = performance.now() + PATIENCE_MS;
+  private async until(condition: () => boolean, failure: string): Promise<void> {
+    const end = performance.now() + TIMEOUT_MS;
     while (!condition()) {
       if (performance.now() > end) {
-        throw new Error(`${otherwise} after a minute`);
+        throw new Error(`${failure} after a minute`);
       }
       await sleep(ORDER_MS);
     }

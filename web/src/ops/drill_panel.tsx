@@ -1,36 +1,36 @@
 import { useEffect } from "preact/hooks";
 import { useChanges } from "../common/changes.ts";
 import { drill, type Outcome } from "./drill.ts";
-import { tell } from "./i18n.ts";
+import { tOps } from "./i18n.ts";
 import { nodes } from "./nodes.ts";
 import { operator } from "./operator.ts";
-import { type Pen, Plot } from "./plot.tsx";
+import { Plot, type Surface } from "./plot.tsx";
 
-/** Changes of the leader; in a --dev cluster also the button that causes one. */
+/** Lists leader changes. In a --dev cluster, offers the failover drill instead. */
 export function DrillPanel({ onLogin }: { onLogin: () => void }) {
   useChanges("drill", "nodes", "operator");
   useEffect(() => void drill.start(), []);
-  const isOffered = drill.isOffered && nodes.all.length > 1;
+  const isAvailable = drill.isAvailable && nodes.all.length > 1;
   return (
     <section id="drill">
       <h2>
-        {tell(isOffered ? "killLeader" : "handovers")}
+        {tOps(isAvailable ? "killLeader" : "leaderChanges")}
         <span class="grow" />
-        {isOffered && <span class="soft">--dev</span>}
+        {isAvailable && <span class="soft">--dev</span>}
       </h2>
-      {isOffered ? <Kill onLogin={onLogin} /> : <Handovers />}
+      {isAvailable ? <Kill onLogin={onLogin} /> : <LeaderChanges />}
     </section>
   );
 }
 
-function Handovers() {
-  return nodes.handovers.length === 0 ? (
-    <p class="soft">{tell("noHandovers")}</p>
+function LeaderChanges() {
+  return nodes.leaderChanges.length === 0 ? (
+    <p class="soft">{tOps("noLeaderChanges")}</p>
   ) : (
     <ul>
-      {nodes.handovers.map(({ time, from, to }) => (
+      {nodes.leaderChanges.map(({ time, from, to }) => (
         <li key={time}>
-          {new Date(time).toISOString().slice(11, 19)} · {tell("node")} {from} → {tell("node")} {to}
+          {new Date(time).toISOString().slice(11, 19)} · {tOps("node")} {from} → {tOps("node")} {to}
         </li>
       ))}
     </ul>
@@ -39,33 +39,33 @@ function Handovers() {
 
 function Kill({ onLogin }: { onLogin: () => void }) {
   const [outcome, ...earlier] = drill.outcomes;
-  const isWhole = nodes.areInStep;
+  const isHealthy = nodes.areInSync;
   const { isRunning } = drill;
   const press = () => (operator.identity ? void drill.run() : onLogin());
   return (
     <>
-      {drill.trouble ? (
+      {drill.error ? (
         <p class="bad" role="alert">
-          {drill.trouble}
+          {drill.error}
         </p>
       ) : outcome && !isRunning ? (
         <Result outcome={outcome} />
       ) : (
-        <p class="soft">{tell("killHelp")}</p>
+        <p class="soft">{tOps("killHelp")}</p>
       )}
-      <Plot topic="drill" title={tell("ordersAnswered")} draw={drawAnswers} />
+      <Plot topic="drill" title={tOps("ordersAcknowledged")} draw={drawAcks} />
       <p class="soft">
-        {tell("ordersAnswered")}
-        {earlier.length > 0 && ` · ${tell("earlier")}: ${earlier.map((one) => ms(one.pauseMs)).join(", ")}`}
+        {tOps("ordersAcknowledged")}
+        {earlier.length > 0 && ` · ${tOps("earlier")}: ${earlier.map((item) => ms(item.pauseMs)).join(", ")}`}
       </p>
-      <button type="button" id="kill" disabled={isRunning || !isWhole} onClick={press}>
+      <button type="button" id="kill" disabled={isRunning || !isHealthy} onClick={press}>
         {isRunning
-          ? tell("running")
-          : !isWhole
-            ? tell("waitsForNodes")
+          ? tOps("running")
+          : !isHealthy
+            ? tOps("waitingForNodes")
             : operator.identity
-              ? `${tell("killLeader")}: ${tell("node")} ${nodes.leader?.id}`
-              : tell("adminToAct")}
+              ? `${tOps("killLeader")}: ${tOps("node")} ${nodes.leader?.id}`
+              : tOps("adminToAct")}
       </button>
     </>
   );
@@ -74,18 +74,18 @@ function Kill({ onLogin }: { onLogin: () => void }) {
 const ms = (value: number) => `${Math.round(value)} ms`;
 
 function Result({ outcome }: { outcome: Outcome }) {
-  const { pauseMs, phases, orders, lost, doubled } = outcome;
+  const { pauseMs, phases, orders, lost, duplicated } = outcome;
   return (
-    <div class="result" data-lost={lost} data-doubled={doubled} data-orders={orders}>
+    <div class="result" data-lost={lost} data-duplicated={duplicated} data-orders={orders}>
       <p>
-        <b>{ms(pauseMs)}</b> {tell("pause")} · {orders} {tell("ordersWord")}, {lost} {tell("lost")}, {doubled}{" "}
-        {tell("doubled")}
+        <b>{ms(pauseMs)}</b> {tOps("pause")} · {orders} {tOps("ordersUnit")}, {lost} {tOps("lost")},{" "}
+        {duplicated} {tOps("duplicated")}
       </p>
       <p class="soft">
         {[
-          phases.noticed !== null && `${tell("phaseNoticed")} ${ms(phases.noticed)}`,
-          phases.led !== null && `${tell("phaseLed")} ${ms(phases.led)}`,
-          `${tell("phaseAnswered")} ${ms(phases.answered)}`,
+          phases.disconnected !== null && `${tOps("phaseDisconnected")} ${ms(phases.disconnected)}`,
+          phases.elected !== null && `${tOps("phaseElected")} ${ms(phases.elected)}`,
+          `${tOps("phaseAcknowledged")} ${ms(phases.acknowledged)}`,
         ]
           .filter(Boolean)
           .join(" · ")}
@@ -94,24 +94,24 @@ function Result({ outcome }: { outcome: Outcome }) {
   );
 }
 
-/** How many orders were answered in each 20 ms, from a second before the kill on. */
-function drawAnswers({ context, width, height, colour }: Pen): void {
+/** Plots the orders acknowledged per 20 ms, starting one second before the kill. */
+function drawAcks({ context, width, height, colour }: Surface): void {
   const from = -1_000;
   const bin = 20;
   const to = Math.max(2_000, drill.now);
   const x = (time: number) => ((time - from) / (to - from)) * width;
   const counts = new Map<number, number>();
-  for (const time of drill.answers) {
-    const at = Math.floor(time / bin);
-    counts.set(at, (counts.get(at) ?? 0) + 1);
+  for (const time of drill.ackTimes) {
+    const slot = Math.floor(time / bin);
+    counts.set(slot, (counts.get(slot) ?? 0) + 1);
   }
   const top = Math.sqrt(Math.max(4, ...counts.values()));
-  for (const [at, count] of counts) {
+  for (const [slot, count] of counts) {
     const bar = (height - 4) * (Math.sqrt(count) / top);
-    context.fillStyle = colour(at < 0 ? "edge" : "buy");
-    context.fillRect(x(at * bin), height - bar, Math.max(1, x(bin) - x(0) - 1), bar);
+    context.fillStyle = colour(slot < 0 ? "edge" : "buy");
+    context.fillRect(x(slot * bin), height - bar, Math.max(1, x(bin) - x(0) - 1), bar);
   }
-  if (drill.answers.length > 0) {
+  if (drill.ackTimes.length > 0) {
     context.fillStyle = colour("sell");
     context.fillRect(x(0), 0, 1.5, height);
   }

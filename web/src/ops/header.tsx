@@ -1,11 +1,11 @@
 import type { ComponentChildren } from "preact";
 import { useChanges } from "../common/changes.ts";
 import { AppearanceButtons, Brand } from "../common/header.tsx";
-import { say } from "../common/i18n.ts";
+import { t } from "../common/i18n.ts";
 import { operator } from "./operator.ts";
 
-/** The head of the operators' pages. `children`: links to others. */
-export function OperatorsHead({ onLogin, children }: { onLogin: () => void; children?: ComponentChildren }) {
+/** The header of the operator pages. `children`: links to other pages. */
+export function OperatorHeader({ onLogin, children }: { onLogin: () => void; children?: ComponentChildren }) {
   useChanges("operator");
   return (
     <header>
@@ -13,8 +13,12 @@ export function OperatorsHead({ onLogin, children }: { onLogin: () => void; chil
       <nav>
         {children}
         <AppearanceButtons />
-        <button type="button" class="who" onClick={() => (operator.identity ? operator.logOut() : onLogin())}>
-          {operator.identity ? say("logOut") : say("logIn")}
+        <button
+          type="button"
+          class="login"
+          onClick={() => (operator.identity ? operator.logOut() : onLogin())}
+        >
+          {operator.identity ? t("logOut") : t("logIn")}
         </button>
       </nav>
     </header>

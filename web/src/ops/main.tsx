@@ -1,14 +1,14 @@
 import { render } from "preact";
-import { startSettings } from "../common/settings.ts";
+import { loadSettings } from "../common/settings.ts";
 import { market } from "../market/market.ts";
-import { measures } from "./metrics.ts";
+import { metrics } from "./metrics.ts";
 import { nodes } from "./nodes.ts";
 import { operator } from "./operator.ts";
 import { OperationsPage } from "./page.tsx";
 
-startSettings();
+loadSettings();
 nodes.start();
-measures.start();
+metrics.start();
 market.start(null);
-void operator.logInAgain();
+void operator.restoreLogin();
 render(<OperationsPage />, document.body);

@@ -1,18 +1,18 @@
-// What /metrics of the page's own node says, once a second. A node that is away leaves a gap, never a zero.
-import { change } from "../common/changes.ts";
+// Polls /metrics of the page's own node once a second. An unreachable node leaves a gap, never a zero.
+import { markChanged } from "../common/changes.ts";
 
 const INTERVAL_MS = 1_000;
-export const KEPT = 120;
+export const MAX_SAMPLES = 120;
 
 type Values = Map<string, number>;
 
 interface Sample {
   time: number;
-  values: Values | null; // null: no answer
+  values: Values | null; // null if the node did not respond
 }
 
 /** Each line is `name value` or `name{label="…"} value`. */
-export function readMetrics(text: string): Values {
+export function parseMetrics(text: string): Values {
   const values: Values = new Map();
   for (const line of text.split("\n")) {
     const end = line.lastIndexOf(" ");
@@ -23,7 +23,7 @@ export function readMetrics(text: string): Values {
   return values;
 }
 
-/** The sum of a metric over its labels; only those with `label`, if it is given. Null: there is no such metric. */
+/** Sums a metric over all its series, or over the series that contain `label`. Returns null if it is absent. */
 export function total(values: Values | null, name: string, label = ""): number | null {
   let sum: number | null = null;
   for (const [key, value] of values ?? []) {
@@ -34,9 +34,9 @@ export function total(values: Values | null, name: string, label = ""): number |
   return sum;
 }
 
-/** The bound of the bucket that has the given part of all values between two samples, in seconds. */
-export function quantile(before: Values, now: Values, name: string, part: number): number | null {
-  const counts = new Map<number, number>(); // up to each bound, for all labels together
+/** Returns the upper bound, in seconds, of the bucket that holds the quantile between two samples. */
+export function quantile(before: Values, now: Values, name: string, fraction: number): number | null {
+  const counts = new Map<number, number>(); // cumulative count per bound, summed over all labels
   for (const [key, value] of now) {
     const bound = key.startsWith(`${name}_bucket{`) ? /le="([^"]+)"/.exec(key)?.[1] : undefined;
     if (bound) {
@@ -46,15 +46,15 @@ export function quantile(before: Values, now: Values, name: string, part: number
   }
   const buckets = [...counts].sort(([a], [b]) => a - b);
   const all = buckets.at(-1)?.[1] ?? 0;
-  return all > 0 ? (buckets.find(([, count]) => count >= part * all)?.[0] ?? null) : null;
+  return all > 0 ? (buckets.find(([, count]) => count >= fraction * all)?.[0] ?? null) : null;
 }
 
-export function slowestReader(values: Values | null): number | null {
+export function maxReaderLag(values: Values | null): number | null {
   const lags = [...(values ?? [])].filter(([key]) => key.startsWith("lockstep_event_ring_lag_bytes"));
   return lags.length > 0 ? Math.max(...lags.map(([, value]) => value)) : null;
 }
 
-class Measures {
+class Metrics {
   samples: Sample[] = [];
 
   get now(): Values | null {
@@ -62,10 +62,10 @@ class Measures {
   }
 
   start(): void {
-    void this.ask();
+    void this.poll();
   }
 
-  /** Growth in a second, for each pair of samples. A restart, which begins at zero, is a gap. */
+  /** The rate per second between consecutive samples. A restart resets the counter and leaves a gap. */
   rates(name: string, label = ""): (number | null)[] {
     return this.pairs((before, now, seconds) => {
       const [from, to] = [total(before, name, label), total(now, name, label)];
@@ -77,31 +77,31 @@ class Measures {
     return this.samples.map(({ values }) => total(values, name, label));
   }
 
-  quantiles(name: string, part: number): (number | null)[] {
-    return this.pairs((before, now) => quantile(before, now, name, part));
+  quantiles(name: string, fraction: number): (number | null)[] {
+    return this.pairs((before, now) => quantile(before, now, name, fraction));
   }
 
   private pairs(value: (before: Values, now: Values, seconds: number) => number | null): (number | null)[] {
-    return this.samples.slice(1).map(({ time, values }, at) => {
-      const before = this.samples[at] as Sample;
+    return this.samples.slice(1).map(({ time, values }, index) => {
+      const before = this.samples[index] as Sample;
       return before.values && values ? value(before.values, values, (time - before.time) / 1_000) : null;
     });
   }
 
-  private async ask(): Promise<void> {
+  private async poll(): Promise<void> {
     const time = performance.now();
     let values: Values | null = null;
     try {
-      const answer = await fetch("/metrics", { signal: AbortSignal.timeout(2 * INTERVAL_MS) });
-      values = answer.ok ? readMetrics(await answer.text()) : null;
+      const response = await fetch("/metrics", { signal: AbortSignal.timeout(2 * INTERVAL_MS) });
+      values = response.ok ? parseMetrics(await response.text()) : null;
     } catch {
-      // the gap says it
+      // the plot shows a gap
     }
     this.samples.push({ time, values });
-    this.samples.splice(0, this.samples.length - KEPT);
-    change("measures");
-    window.setTimeout(() => void this.ask(), Math.max(0, INTERVAL_MS - (performance.now() - time)));
+    this.samples.splice(0, this.samples.length - MAX_SAMPLES);
+    markChanged("metrics");
+    window.setTimeout(() => void this.poll(), Math.max(0, INTERVAL_MS - (performance.now() - time)));
   }
 }
 
-export const measures = new Measures();
+export const metrics = new Metrics();

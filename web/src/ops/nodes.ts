@@ -1,5 +1,5 @@
-// The nodes of the page's cluster, each asked twice a second. A lone exchange is a cluster of one.
-import { change } from "../common/changes.ts";
+// Polls each node of the page's cluster twice a second. A standalone exchange counts as a cluster of one.
+import { markChanged } from "../common/changes.ts";
 
 export interface Status {
   member: number;
@@ -17,8 +17,8 @@ export interface Status {
 }
 
 /** What a node did in one interval. */
-export interface Beat {
-  bytes: number | null; // of the log; null: it did not answer
+export interface Activity {
+  bytes: number | null; // log bytes applied; null if the node did not respond
   leads: boolean;
 }
 
@@ -26,38 +26,38 @@ export interface ClusterNode {
   id: number;
   address: string;
   status: Status | null;
-  /** Its clock minus this computer's, accurate to half a round trip. */
-  clockMs: number;
-  beats: Beat[];
+  /** The node's clock minus this computer's, accurate to half a round trip. */
+  clockOffsetMs: number;
+  activity: Activity[];
 }
 
-/** The lead went to another node while this page was open. */
-export interface Handover {
+/** A leader change that happened while this page was open. */
+export interface LeaderChange {
   time: number;
   from: number;
   to: number;
 }
 
 const INTERVAL_MS = 500;
-const KEPT_BEATS = 60;
-const KEPT_HANDOVERS = 8;
-const PATIENCE_MS = 2_000;
+const MAX_ACTIVITY = 60;
+const MAX_LEADER_CHANGES = 8;
+const TIMEOUT_MS = 2_000;
 
 class Nodes {
   all: ClusterNode[] = [];
-  handovers: Handover[] = [];
-  /** Nothing at this address reports a node's state, for example an edge. */
-  isElsewhere = false;
-  hasAsked = false;
-  private ledBefore: number | null = null;
+  leaderChanges: LeaderChange[] = [];
+  /** This address serves no node status; it may be an edge. */
+  isNotANode = false;
+  hasPolled = false;
+  private previousLeader: number | null = null;
 
-  /** The node that takes orders. */
+  /** The node that accepts orders. */
   get leader(): ClusterNode | null {
     return this.all.find(({ status }) => status?.takesCommands) ?? null;
   }
 
-  /** A node leads, and all others follow it: the cluster can lose a node. */
-  get areInStep(): boolean {
+  /** There is a leader and all other nodes follow it, so the cluster can afford to lose a node. */
+  get areInSync(): boolean {
     const leaders = this.leader?.status;
     const follows = ({ status }: ClusterNode) =>
       status?.leader === leaders?.member && status?.term === leaders?.term;
@@ -65,80 +65,80 @@ class Nodes {
   }
 
   start(): void {
-    this.all = [{ id: -1, address: location.origin, status: null, clockMs: 0, beats: [] }];
-    void this.ask();
+    this.all = [{ id: -1, address: location.origin, status: null, clockOffsetMs: 0, activity: [] }];
+    void this.poll();
   }
 
-  /** How far its engine is behind the newest position that any node reports, in bytes of the log. */
+  /** How many log bytes the node's engine lags behind the highest committed log position of any node. */
   lag(node: ClusterNode): number {
     const newest = Math.max(...this.all.map(({ status }) => status?.committedPosition ?? 0));
     return Math.max(0, newest - (node.status?.appliedPosition ?? 0));
   }
 
-  /** Whether the node's state equals the leader's at the newest position that both report. Null: there is none. */
-  agrees(node: ClusterNode): boolean | null {
+  /** Whether the node's digest matches the leader's at their newest common log position; null if they have none. */
+  digestMatches(node: ClusterNode): boolean | null {
     const leaders = new Map(this.leader?.status?.digests ?? []);
     const common = (node.status?.digests ?? []).filter(([position]) => leaders.has(position));
     const newest = common.sort(([a], [b]) => b - a)[0];
     return newest ? leaders.get(newest[0]) === newest[1] : null;
   }
 
-  /** The node's clock minus the middle one of all clocks. */
-  clockOffMs(node: ClusterNode): number {
-    const clocks = this.all.filter(({ status }) => status).map(({ clockMs }) => clockMs);
+  /** The node's clock minus the median of all nodes' clocks. */
+  clockSkewMs(node: ClusterNode): number {
+    const clocks = this.all.filter(({ status }) => status).map(({ clockOffsetMs }) => clockOffsetMs);
     clocks.sort((a, b) => a - b);
-    return node.clockMs - (clocks[Math.floor(clocks.length / 2)] ?? 0);
+    return node.clockOffsetMs - (clocks[Math.floor(clocks.length / 2)] ?? 0);
   }
 
-  private async ask(): Promise<void> {
-    const began = performance.now();
-    await Promise.all(this.all.map((node) => this.askOne(node)));
-    this.hasAsked = true;
-    this.takeMembers();
+  private async poll(): Promise<void> {
+    const startedAt = performance.now();
+    await Promise.all(this.all.map((node) => this.pollNode(node)));
+    this.hasPolled = true;
+    this.addMembers();
     const leader = this.leader?.id ?? null;
     if (leader !== null) {
-      if (this.ledBefore !== null && this.ledBefore !== leader) {
-        this.handovers.unshift({ time: Date.now(), from: this.ledBefore, to: leader });
-        this.handovers.length = Math.min(this.handovers.length, KEPT_HANDOVERS);
+      if (this.previousLeader !== null && this.previousLeader !== leader) {
+        this.leaderChanges.unshift({ time: Date.now(), from: this.previousLeader, to: leader });
+        this.leaderChanges.length = Math.min(this.leaderChanges.length, MAX_LEADER_CHANGES);
       }
-      this.ledBefore = leader;
+      this.previousLeader = leader;
     }
-    change("nodes");
-    const waited = performance.now() - began;
-    window.setTimeout(() => void this.ask(), Math.max(0, INTERVAL_MS - waited));
+    markChanged("nodes");
+    const waited = performance.now() - startedAt;
+    window.setTimeout(() => void this.poll(), Math.max(0, INTERVAL_MS - waited));
   }
 
-  private async askOne(node: ClusterNode): Promise<void> {
+  private async pollNode(node: ClusterNode): Promise<void> {
     const before = node.status;
-    const asked = Date.now();
+    const sentAt = Date.now();
     try {
-      const answer = await fetch(`${node.address}/cluster/v1/status`, {
-        signal: AbortSignal.timeout(PATIENCE_MS),
+      const response = await fetch(`${node.address}/cluster/v1/status`, {
+        signal: AbortSignal.timeout(TIMEOUT_MS),
       });
-      this.isElsewhere = answer.status === 404;
-      node.status = answer.ok ? ((await answer.json()) as Status) : null;
+      this.isNotANode = response.status === 404;
+      node.status = response.ok ? ((await response.json()) as Status) : null;
     } catch {
       node.status = null;
     }
     const { status } = node;
     if (status) {
       node.id = status.member;
-      node.clockMs = status.wallNs / 1e6 - (asked + Date.now()) / 2;
+      node.clockOffsetMs = status.wallNs / 1e6 - (sentAt + Date.now()) / 2;
     }
     const bytes = status
       ? Math.max(0, status.appliedPosition - (before?.appliedPosition ?? status.appliedPosition))
       : null;
-    node.beats.push({ bytes, leads: status?.takesCommands ?? false });
-    node.beats.splice(0, node.beats.length - KEPT_BEATS);
+    node.activity.push({ bytes, leads: status?.takesCommands ?? false });
+    node.activity.splice(0, node.activity.length - MAX_ACTIVITY);
   }
 
-  /** Each node lists all members. The page's own node stays at the address that the browser has reached. */
-  private takeMembers(): void {
+  /** Each node lists all members. The page's own node keeps the address at which the browser reached it. */
+  private addMembers(): void {
     const members = this.all.map(({ status }) => status?.members).find((list) => list && list.length > 0);
     for (const { id, rest } of members ?? []) {
       if (!this.all.some((node) => node.id === id)) {
         const address = rest.includes("://") ? rest : `${location.protocol}//${rest}`;
-        this.all.push({ id, address, status: null, clockMs: 0, beats: [] });
+        this.all.push({ id, address, status: null, clockOffsetMs: 0, activity: [] });
         this.all.sort((a, b) => a.id - b.id);
       }
     }

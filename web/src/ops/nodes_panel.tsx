@@ -1,38 +1,38 @@
 import { useChanges } from "../common/changes.ts";
 import { bytes } from "./alerts.ts";
-import { tell } from "./i18n.ts";
+import { tOps } from "./i18n.ts";
 import { type ClusterNode, nodes } from "./nodes.ts";
-import { type Act, acts, operator } from "./operator.ts";
-import { type Pen, Plot } from "./plot.tsx";
+import { type Action, actions, operator } from "./operator.ts";
+import { Plot, type Surface } from "./plot.tsx";
 
-const NEAR = 65_536; // bytes of the log between two answers of nodes that are in step
+const NEGLIGIBLE_LAG = 65_536; // log bytes by which the status responses of in-sync nodes may differ
 
-export function NodesPanel({ onAct }: { onAct: (act: Act) => void }) {
+export function NodesPanel({ onAction }: { onAction: (action: Action) => void }) {
   useChanges("nodes", "operator");
   const isCluster = nodes.all.length > 1;
   return (
     <section id="nodes">
       <h2>
-        {tell("nodes")}
+        {tOps("nodes")}
         <span class="grow" />
         {operator.identity && isCluster && (
           <>
-            <button type="button" class="small" onClick={() => onAct(acts.snapshot())}>
-              {tell("snapshot")}
+            <button type="button" class="small" onClick={() => onAction(actions.snapshot())}>
+              {tOps("snapshot")}
             </button>
-            <button type="button" class="small" id="hand-over" onClick={() => onAct(acts.stepDown())}>
-              {tell("handOver")}
+            <button type="button" class="small" id="step-down" onClick={() => onAction(actions.stepDown())}>
+              {tOps("stepDown")}
             </button>
           </>
         )}
       </h2>
       <div class="node heads">
-        <span>{tell("node")}</span>
-        <span>{tell("role")}</span>
-        <span>{tell("log30")}</span>
-        <span>{tell("behind")}</span>
-        <span>{tell("state")}</span>
-        <span>{tell("clock")}</span>
+        <span>{tOps("node")}</span>
+        <span>{tOps("role")}</span>
+        <span>{tOps("log30")}</span>
+        <span>{tOps("lag")}</span>
+        <span>{tOps("state")}</span>
+        <span>{tOps("clock")}</span>
       </div>
       {nodes.all.map((node) => (
         <Row key={node.address} node={node} />
@@ -43,35 +43,38 @@ export function NodesPanel({ onAct }: { onAct: (act: Act) => void }) {
 
 function Row({ node }: { node: ClusterNode }) {
   const { status } = node;
-  const agrees = nodes.agrees(node);
+  const digestMatches = nodes.digestMatches(node);
   const lag = nodes.lag(node);
-  const clock = nodes.clockOffMs(node);
+  const clock = nodes.clockSkewMs(node);
   return (
-    <div class="node" data-role={status?.takesCommands ? "leader" : status ? "follower" : "away"}>
+    <div class="node" data-role={status?.takesCommands ? "leader" : status ? "follower" : "unreachable"}>
       <span>
         <a href={`${node.address}/ops`}>
-          {tell("node")} {Math.max(0, node.id)}
+          {tOps("node")} {Math.max(0, node.id)}
         </a>
         <small class="soft">{new URL(node.address).host}</small>
       </span>
-      <b>{status ? tell(status.takesCommands ? "leader" : "follower") : tell("away")}</b>
-      <Plot topic="nodes" title={tell("log30")} draw={(pen) => drawBeats(pen, node)} />
-      <span>{status ? (lag < NEAR ? "0" : bytes(lag)) : "–"}</span>
-      <span class={agrees === false ? "bad" : ""}>
-        {!status || agrees === null ? "–" : tell(agrees ? "same" : "differs")}
+      <b>{status ? tOps(status.takesCommands ? "leader" : "follower") : tOps("unreachable")}</b>
+      <Plot topic="nodes" title={tOps("log30")} draw={(surface) => drawActivity(surface, node)} />
+      <span>{status ? (lag < NEGLIGIBLE_LAG ? "0" : bytes(lag)) : "–"}</span>
+      <span class={digestMatches === false ? "bad" : ""}>
+        {!status || digestMatches === null ? "–" : tOps(digestMatches ? "same" : "differs")}
       </span>
       <span>{status ? `${clock < 0 ? "−" : "+"}${Math.abs(clock).toFixed(0)} ms` : "–"}</span>
     </div>
   );
 }
 
-/** One bar for each half second. The same work has the same height on all nodes. */
-function drawBeats({ context, width, height, colour }: Pen, { beats }: ClusterNode): void {
-  const most = 60;
-  const step = width / most;
-  const top = Math.max(1, ...nodes.all.flatMap((one) => one.beats.map(({ bytes: count }) => count ?? 0)));
-  for (const [at, { bytes: count, leads }] of beats.entries()) {
-    const x = width - (beats.length - at) * step;
+/** Draws one bar per half second, on the same scale for all nodes. */
+function drawActivity({ context, width, height, colour }: Surface, { activity }: ClusterNode): void {
+  const max = 60;
+  const step = width / max;
+  const top = Math.max(
+    1,
+    ...nodes.all.flatMap((item) => item.activity.map(({ bytes: count }) => count ?? 0)),
+  );
+  for (const [index, { bytes: count, leads }] of activity.entries()) {
+    const x = width - (activity.length - index) * step;
     if (count === null) {
       context.fillStyle = colour("sell");
       context.fillRect(x, height / 2, step, 1.5);

@@ -2,72 +2,72 @@ import { useState } from "preact/hooks";
 import { useChanges } from "../common/changes.ts";
 import { bytes } from "./alerts.ts";
 import { AlertsPanel } from "./alerts_panel.tsx";
-import { ActWindow, OperatorWindow } from "./dialogs.tsx";
+import { ConfirmDialog, OperatorLoginDialog } from "./dialogs.tsx";
 import { DrillPanel } from "./drill_panel.tsx";
-import { OperatorsHead } from "./header.tsx";
-import { type OpsWord, tell } from "./i18n.ts";
+import { OperatorHeader } from "./header.tsx";
+import { type OpsTextKey, tOps } from "./i18n.ts";
 import { MarketsPanel } from "./markets_panel.tsx";
-import { KEPT, measures, total } from "./metrics.ts";
+import { MAX_SAMPLES, metrics, total } from "./metrics.ts";
 import { nodes } from "./nodes.ts";
 import { NodesPanel } from "./nodes_panel.tsx";
-import { type Act, operator } from "./operator.ts";
+import { type Action, operator } from "./operator.ts";
 import { drawLine, Plot } from "./plot.tsx";
 
 export function OperationsPage() {
   useChanges("settings");
-  const [act, setAct] = useState<Act | null>(null);
-  const [logsIn, setLogsIn] = useState(false);
+  const [action, setAction] = useState<Action | null>(null);
+  const [showsLogin, setShowsLogin] = useState(false);
   return (
     <>
-      <OperatorsHead onLogin={() => setLogsIn(true)}>
-        <a href="/">{tell("trading")}</a>
-      </OperatorsHead>
+      <OperatorHeader onLogin={() => setShowsLogin(true)}>
+        <a href="/">{tOps("trading")}</a>
+      </OperatorHeader>
       <main class="ops">
-        <Verdict />
-        <NodesPanel onAct={setAct} />
-        <DrillPanel onLogin={() => setLogsIn(true)} />
-        <Measurements />
+        <Summary />
+        <NodesPanel onAction={setAction} />
+        <DrillPanel onLogin={() => setShowsLogin(true)} />
+        <MetricsPanel />
         <AlertsPanel />
-        <MarketsPanel onAct={setAct} />
+        <MarketsPanel onAction={setAction} />
       </main>
-      {act && <ActWindow act={act} onClose={() => setAct(null)} />}
-      {logsIn && <OperatorWindow onClose={() => setLogsIn(false)} />}
+      {action && <ConfirmDialog action={action} onClose={() => setAction(null)} />}
+      {showsLogin && <OperatorLoginDialog onClose={() => setShowsLogin(false)} />}
     </>
   );
 }
 
-/** One sentence: does trading go on? */
-function verdict(): { text: string; isWell: boolean } {
-  if (!nodes.hasAsked) {
-    return { text: tell("connecting"), isWell: true };
+/** Says in one line whether trading is up. */
+function summarise(): { text: string; isOk: boolean } {
+  if (!nodes.hasPolled) {
+    return { text: tOps("connecting"), isOk: true };
   }
-  if (nodes.isElsewhere) {
-    return { text: tell("elsewhere"), isWell: true };
+  if (nodes.isNotANode) {
+    return { text: tOps("notANode"), isOk: true };
   }
   const up = nodes.all.filter(({ status }) => status).length;
   if (up === 0) {
-    return { text: tell("noAnswer"), isWell: false };
+    return { text: tOps("noResponse"), isOk: false };
   }
   if (!nodes.leader) {
-    return { text: tell("nobodyLeads"), isWell: false };
+    return { text: tOps("noLeader"), isOk: false };
   }
   if (operator.markets.length > 0 && operator.markets.every(({ status }) => status !== "TRADING")) {
-    return { text: tell("allHalted"), isWell: false };
+    return { text: tOps("allHalted"), isOk: false };
   }
-  const isWhole = up === nodes.all.length;
-  const rest = isWhole ? tell("inStep") : `${up} / ${nodes.all.length} ${tell("someAway")}`;
-  return { text: `${tell("goesOn")} ${nodes.all.length > 1 ? rest : ""}`, isWell: isWhole };
+  const isHealthy = up === nodes.all.length;
+  const rest = isHealthy ? tOps("allInSync") : `${up} / ${nodes.all.length} ${tOps("nodesUp")}`;
+  return { text: `${tOps("tradingUp")} ${nodes.all.length > 1 ? rest : ""}`, isOk: isHealthy };
 }
 
-function Verdict() {
-  useChanges("nodes", "measures", "operator");
-  const { text, isWell } = verdict();
+function Summary() {
+  useChanges("nodes", "metrics", "operator");
+  const { text, isOk } = summarise();
   const { leader } = nodes;
-  const commands = measures.rates("lockstep_engine_commands_total").at(-1) ?? null;
+  const commands = metrics.rates("lockstep_engine_commands_total").at(-1) ?? null;
   const figure = (value: number | null) => (value === null ? "–" : Math.round(value).toLocaleString("en"));
-  const clients = total(measures.now, "lockstep_web_connections");
+  const clients = total(metrics.now, "lockstep_web_connections");
   return (
-    <section id="verdict">
+    <section id="summary">
       <span class="step" aria-hidden="true">
         {nodes.all.map(({ id, status }) => (
           <i key={id} class={status ? "" : "off"} />
@@ -75,54 +75,62 @@ function Verdict() {
       </span>
       <div class="grow">
         <div role="status">
-          <h1 class={isWell ? "" : "bad"}>{text}</h1>
+          <h1 class={isOk ? "" : "bad"}>{text}</h1>
         </div>
         <p class="soft">
           {leader &&
-            `${tell("node")} ${leader.id} ${tell("leads")} · ${leader.status?.committedPosition.toLocaleString("en")}`}
+            `${tOps("node")} ${leader.id} ${tOps("isLeader")} · ${leader.status?.committedPosition.toLocaleString("en")}`}
         </p>
       </div>
       <p class="big">
-        <b>{figure(commands)}</b> {tell("commandsShort")}
+        <b>{figure(commands)}</b> {tOps("commandsShort")}
       </p>
       <p class="big">
-        <b>{figure(clients && clients + (total(measures.now, "lockstep_gateway_connections") ?? 0))}</b>{" "}
-        {tell("clients")}
+        <b>{figure(clients && clients + (total(metrics.now, "lockstep_gateway_connections") ?? 0))}</b>{" "}
+        {tOps("clients")}
       </p>
     </section>
   );
 }
 
-function Measurements() {
-  useChanges("measures");
+function MetricsPanel() {
+  useChanges("metrics");
   const plain = (value: number) => value.toLocaleString("en", { maximumFractionDigits: value < 10 ? 1 : 0 });
   const milliseconds = (value: number) => `${(value * 1_000).toFixed(1)} ms`;
-  const engine = measures.levels("lockstep_log_committed_position").map((committed, at) => {
-    const applied = measures.levels("lockstep_log_applied_position")[at] ?? null;
+  const engine = metrics.levels("lockstep_log_committed_position").map((committed, index) => {
+    const applied = metrics.levels("lockstep_log_applied_position")[index] ?? null;
     return committed === null || applied === null ? null : Math.max(0, committed - applied);
   });
-  const all: { word: OpsWord; values: (number | null)[]; write: (value: number) => string }[] = [
-    { word: "commands", values: measures.rates("lockstep_engine_commands_total"), write: plain },
-    { word: "trades", values: measures.rates("lockstep_trades_total"), write: plain },
-    { word: "orderTime", values: measures.quantiles("lockstep_order_seconds", 0.99), write: milliseconds },
-    { word: "engineLag", values: engine, write: bytes },
-    { word: "connections", values: measures.levels("lockstep_web_connections"), write: plain },
-    { word: "errors", values: measures.rates("lockstep_web_answers_total", '"5xx"'), write: plain },
+  const all: { textKey: OpsTextKey; values: (number | null)[]; format: (value: number) => string }[] = [
+    { textKey: "commands", values: metrics.rates("lockstep_engine_commands_total"), format: plain },
+    { textKey: "trades", values: metrics.rates("lockstep_trades_total"), format: plain },
+    {
+      textKey: "orderLatency",
+      values: metrics.quantiles("lockstep_order_seconds", 0.99),
+      format: milliseconds,
+    },
+    { textKey: "engineLag", values: engine, format: bytes },
+    { textKey: "connections", values: metrics.levels("lockstep_web_connections"), format: plain },
+    { textKey: "errors", values: metrics.rates("lockstep_web_answers_total", '"5xx"'), format: plain },
   ];
   return (
-    <section id="measurements">
+    <section id="metrics">
       <h2>
-        {tell("measurements")} <span class="soft">{tell("measuresOf")}</span>
+        {tOps("metrics")} <span class="soft">{tOps("metricsScope")}</span>
       </h2>
-      {all.map(({ word, values, write }) => {
+      {all.map(({ textKey, values, format }) => {
         const now = values.at(-1) ?? null;
         return (
-          <div class="measure" key={word}>
+          <div class="metric" key={textKey}>
             <p>
-              <span class="soft">{tell(word)}</span>
-              <b>{now === null ? tell("noData") : write(now)}</b>
+              <span class="soft">{tOps(textKey)}</span>
+              <b>{now === null ? tOps("noData") : format(now)}</b>
             </p>
-            <Plot topic="measures" title={tell(word)} draw={(pen) => drawLine(pen, values, KEPT - 1)} />
+            <Plot
+              topic="metrics"
+              title={tOps(textKey)}
+              draw={(surface) => drawLine(surface, values, MAX_SAMPLES - 1)}
+            />
           </div>
         );
       })}

@@ -1,29 +1,37 @@
 import { useEffect, useRef } from "preact/hooks";
 import { type Topic, watch } from "../common/changes.ts";
 
-export interface Pen {
+export interface Surface {
   context: CanvasRenderingContext2D;
   width: number;
   height: number;
   colour: (name: string) => string;
 }
 
-/** A canvas that is drawn again after each change of `topic`. `title` says to people without sight what it shows. */
-export function Plot({ topic, title, draw }: { topic: Topic; title: string; draw: (pen: Pen) => void }) {
+/** A canvas that is redrawn whenever `topic` changes. `title` describes it for screen readers. */
+export function Plot({
+  topic,
+  title,
+  draw,
+}: {
+  topic: Topic;
+  title: string;
+  draw: (surface: Surface) => void;
+}) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const latest = useRef(draw);
   latest.current = draw;
   useEffect(() => {
-    const again = () => canvas.current && paint(canvas.current, latest.current);
-    const resized = new ResizeObserver(again);
+    const repaint = () => canvas.current && paint(canvas.current, latest.current);
+    const resized = new ResizeObserver(repaint);
     resized.observe(canvas.current as Element);
-    const ends = [watch([topic, "settings"], again), () => resized.disconnect()];
-    return () => ends.forEach((end) => void end());
+    const cleanups = [watch([topic, "settings"], repaint), () => resized.disconnect()];
+    return () => cleanups.forEach((cleanup) => void cleanup());
   }, [topic]);
   return <canvas ref={canvas} role="img" aria-label={title} />;
 }
 
-function paint(canvas: HTMLCanvasElement, draw: (pen: Pen) => void): void {
+function paint(canvas: HTMLCanvasElement, draw: (surface: Surface) => void): void {
   const { clientWidth: width, clientHeight: height } = canvas;
   const context = canvas.getContext("2d");
   if (!context || width === 0 || height === 0) {
@@ -36,30 +44,30 @@ function paint(canvas: HTMLCanvasElement, draw: (pen: Pen) => void): void {
   draw({ context, width, height, colour: (name) => style.getPropertyValue(`--${name}`).trim() });
 }
 
-/** A line over `most` values, the newest at the right. Missing ones leave a gap. */
-export function drawLine(pen: Pen, values: (number | null)[], most: number): void {
-  const { context, width, height, colour } = pen;
+/** Draws a line chart of up to `max` values, newest on the right. Missing values leave a gap. */
+export function drawLine(surface: Surface, values: (number | null)[], max: number): void {
+  const { context, width, height, colour } = surface;
   const top = Math.max(1e-9, ...values.map((value) => value ?? 0)) * 1.15;
-  const step = width / (most - 1);
-  const x = (at: number) => width - (values.length - 1 - at) * step;
+  const step = width / (max - 1);
+  const x = (index: number) => width - (values.length - 1 - index) * step;
   const y = (value: number) => height - 1 - (value / top) * (height - 2);
-  for (let at = 0; at < values.length; at++) {
-    const begin = at;
-    while (at < values.length && values[at] !== null) {
-      at++;
+  for (let index = 0; index < values.length; index++) {
+    const start = index;
+    while (index < values.length && values[index] !== null) {
+      index++;
     }
-    if (at === begin) {
+    if (index === start) {
       continue;
     }
     context.beginPath();
-    for (let one = begin; one < at; one++) {
-      context.lineTo(x(one), y(values[one] as number));
+    for (let point = start; point < index; point++) {
+      context.lineTo(x(point), y(values[point] as number));
     }
     context.strokeStyle = colour("buy");
     context.lineWidth = 1.4;
     context.stroke();
-    context.lineTo(x(at - 1), height);
-    context.lineTo(x(begin), height);
+    context.lineTo(x(index - 1), height);
+    context.lineTo(x(start), height);
     context.fillStyle = colour("buy-bar");
     context.fill();
   }

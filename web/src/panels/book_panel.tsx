@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useChanges, watch } from "../common/changes.ts";
-import { type Decimal, show, write } from "../common/decimal.ts";
-import { say } from "../common/i18n.ts";
+import { type Decimal, formatExact, formatFixed } from "../common/decimal.ts";
+import { t } from "../common/i18n.ts";
 import { market } from "../market/market.ts";
 import { ticket } from "../ticket/ticket.ts";
 import { Ladder } from "./ladder.ts";
 
-const ROW = 20;
+const ROW_HEIGHT = 20;
 const PHONE = "(max-width: 760px)";
 const PHONE_LEVELS = 5;
 
@@ -27,7 +27,7 @@ export function BookPanel() {
     if (!panel.current || !asks.current || !bids.current || !trades.current) {
       return;
     }
-    const made = new Ladder(
+    const view = new Ladder(
       { asks: asks.current, bids: bids.current, trades: trades.current },
       (price, sum) => {
         if (ticket.form.kind === "limit") {
@@ -38,42 +38,42 @@ export function BookPanel() {
         }
       },
     );
-    ladder.current = made;
+    ladder.current = view;
     const fit = () => {
       const height = panel.current?.clientHeight ?? 0;
       const isPhone = matchMedia(PHONE).matches;
-      const rows = Math.max(0, Math.floor((height - 36 - 26 - 48 - 34) / ROW));
+      const rows = Math.max(0, Math.floor((height - 36 - 26 - 48 - 34) / ROW_HEIGHT));
       const tradeRows = isPhone ? 0 : Math.max(4, Math.floor(rows / 5));
-      made.fit(isPhone ? PHONE_LEVELS : Math.max(3, Math.floor((rows - tradeRows) / 2)), tradeRows);
-      made.drawBook(step.current);
-      made.drawTrades();
+      view.fit(isPhone ? PHONE_LEVELS : Math.max(3, Math.floor((rows - tradeRows) / 2)), tradeRows);
+      view.drawBook(step.current);
+      view.drawTrades();
     };
     const observer = new ResizeObserver(fit);
     observer.observe(panel.current);
-    const ends = [
-      watch(["book", "account"], () => made.drawBook(step.current)),
-      watch(["trades", "account"], () => made.drawTrades()),
+    const cleanups = [
+      watch(["book", "account"], () => view.drawBook(step.current)),
+      watch(["trades", "account"], () => view.drawTrades()),
     ];
     return () => {
       observer.disconnect();
-      for (const end of ends) {
-        end();
+      for (const cleanup of cleanups) {
+        cleanup();
       }
     };
   }, []);
   useEffect(() => ladder.current?.drawBook(step.current), [factor, instrument]);
 
   return (
-    <section id="book" ref={panel} aria-label={say("orderBook")}>
+    <section id="book" ref={panel} aria-label={t("orderBook")}>
       <div class="tabs">
-        <h2>{say("orderBook")}</h2>
+        <h2>{t("orderBook")}</h2>
         <span class="grow" />
         <label>
-          {say("step")}{" "}
+          {t("step")}{" "}
           <select value={String(factor)} onChange={(event) => setFactor(BigInt(event.currentTarget.value))}>
-            {[1n, 10n, 100n, 1_000n, 10_000n].map((one) => (
-              <option key={String(one)} value={String(one)}>
-                {write(tick * one)}
+            {[1n, 10n, 100n, 1_000n, 10_000n].map((multiple) => (
+              <option key={String(multiple)} value={String(multiple)}>
+                {formatExact(tick * multiple)}
               </option>
             ))}
           </select>
@@ -81,25 +81,25 @@ export function BookPanel() {
       </div>
       <div class="row heads">
         <span />
-        <span>{say("price")}</span>
+        <span>{t("price")}</span>
         <span>{instrument?.base}</span>
-        <span>{say("sum")}</span>
+        <span>{t("sum")}</span>
       </div>
       <div class="asks live" ref={asks} />
-      <Middle />
+      <LastPrice />
       <div class="bids live" ref={bids} />
       <div class="row heads trades-heads">
         <span />
-        <span>{say("trades")}</span>
+        <span>{t("trades")}</span>
         <span>{instrument?.base}</span>
-        <span>{say("time")}</span>
+        <span>{t("time")}</span>
       </div>
       <div class="trades live" ref={trades} />
     </section>
   );
 }
 
-function Middle() {
+function LastPrice() {
   useChanges("book", "trades", "ticker");
   const { instrument, book, trades, ticker } = market;
   const last = trades[0]?.price ?? ticker?.last;
@@ -108,10 +108,10 @@ function Middle() {
   const decimals = instrument?.priceDecimals ?? 2;
   return (
     <div class="middle live">
-      <b class={isUp ? "buy" : "sell"}>{last ? `${isUp ? "▲" : "▼"} ${show(last, decimals)}` : "–"}</b>
+      <b class={isUp ? "buy" : "sell"}>{last ? `${isUp ? "▲" : "▼"} ${formatFixed(last, decimals)}` : "–"}</b>
       {bid && ask && (
         <span class="soft">
-          {say("spread")} {show(ask.price - bid.price, decimals)}
+          {t("spread")} {formatFixed(ask.price - bid.price, decimals)}
         </span>
       )}
     </div>

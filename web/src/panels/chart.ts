@@ -1,4 +1,4 @@
-// Candles and volume by lightweight-charts, with the user's open orders as lines. Loaded after the book.
+// Candles and volume, drawn by lightweight-charts, with the user's open orders as lines. Loaded after the book.
 import {
   type CandlestickData,
   CandlestickSeries,
@@ -13,22 +13,22 @@ import {
 import { account } from "../account/account.ts";
 import { isOpen, isPending, type Order } from "../account/order.ts";
 import { watch } from "../common/changes.ts";
-import { approximate, show } from "../common/decimal.ts";
-import { say } from "../common/i18n.ts";
+import { formatFixed, toNumber } from "../common/decimal.ts";
+import { t } from "../common/i18n.ts";
 import { settings } from "../common/settings.ts";
 import { type Candle, market } from "../market/market.ts";
 import { dragStops } from "./drag_stops.ts";
 
-const MOST_LINES = 20;
+const MAX_LINES = 20;
 const RIGHT_OFFSET = 4; // in candles
-const WIDEST_BAR = 18;
-/** A market with fewer minutes than these is shown by the second. */
-const YOUNG = 15;
+const MAX_BAR_SPACING = 18;
+/** A market with fewer 1-minute candles than this opens with 1-second candles. */
+const NEW_MARKET_CANDLES = 15;
 
-export type Shown = { open: number; high: number; low: number; close: number } | null;
+export type Ohlc = { open: number; high: number; low: number; close: number } | null;
 
-/** Returns the function that removes the chart. `onShown`: the candle under the pointer, else the newest. */
-export function drawCandles(parent: HTMLElement, onShown: (candle: Shown) => void): () => void {
+/** Returns a function that removes the chart. `onOhlc` receives the candle under the pointer, or else the newest. */
+export function drawCandles(parent: HTMLElement, onOhlc: (candle: Ohlc) => void): () => void {
   const chart = createChart(parent, {
     autoSize: true,
     crosshair: { mode: CrosshairMode.Normal },
@@ -50,10 +50,10 @@ export function drawCandles(parent: HTMLElement, onShown: (candle: Shown) => voi
   let lines: IPriceLine[] = [];
   const stops = new Map<Order, IPriceLine>();
   let drawn = "";
-  let colours = coloursOf(parent);
+  let colours = readColours(parent);
 
-  const dress = () => {
-    colours = coloursOf(parent);
+  const applyTheme = () => {
+    colours = readColours(parent);
     const { buy, sell, panel, soft, line } = colours;
     chart.applyOptions({
       layout: {
@@ -74,21 +74,21 @@ export function drawCandles(parent: HTMLElement, onShown: (candle: Shown) => voi
     });
   };
 
-  const barOf = (candle: Candle) => ({
+  const toBar = (candle: Candle) => ({
     time: (candle.time / 1000) as UTCTimestamp,
     open: Number(candle.open),
     high: Number(candle.high),
     low: Number(candle.low),
     close: Number(candle.close),
   });
-  const volumeOf = (candle: Candle) => ({
+  const toVolumeBar = (candle: Candle) => ({
     time: (candle.time / 1000) as UTCTimestamp,
     value: Number(candle.volume),
     color: Number(candle.close) >= Number(candle.open) ? colours.buyBar : colours.sellBar,
   });
 
   const showLast = () => {
-    onShown(newest);
+    onOhlc(newest);
     if (newest) {
       const color = newest.close >= newest.open ? colours.buy : colours.sell;
       last.applyOptions({
@@ -106,10 +106,10 @@ export function drawCandles(parent: HTMLElement, onShown: (candle: Shown) => voi
     if (!rows || instrument !== market.instrument || interval !== market.interval) {
       return;
     }
-    if (market.isYoung === null) {
-      market.isYoung = rows.length < YOUNG;
-      if (market.isYoung) {
-        market.chooseInterval("1s");
+    if (market.isNew === null) {
+      market.isNew = rows.length < NEW_MARKET_CANDLES;
+      if (market.isNew) {
+        market.selectInterval("1s");
         return;
       }
     }
@@ -122,34 +122,36 @@ export function drawCandles(parent: HTMLElement, onShown: (candle: Shown) => voi
       },
     });
     chart.timeScale().applyOptions({ secondsVisible: interval === "1s" });
-    candles.setData(rows.map(barOf));
-    volumes.setData(rows.map(volumeOf));
+    candles.setData(rows.map(toBar));
+    volumes.setData(rows.map(toVolumeBar));
     const end = rows.at(-1);
-    newest = end ? barOf(end) : null;
+    newest = end ? toBar(end) : null;
     showLast();
-    const whole = chart.timeScale().width() / (rows.length + RIGHT_OFFSET);
-    chart.timeScale().applyOptions({ barSpacing: Math.min(WIDEST_BAR, Math.max(8, whole)) });
+    const fitted = chart.timeScale().width() / (rows.length + RIGHT_OFFSET);
+    chart.timeScale().applyOptions({ barSpacing: Math.min(MAX_BAR_SPACING, Math.max(8, fitted)) });
     chart.timeScale().scrollToRealTime();
   };
 
-  const lineOf = (price: bigint, side: string, amount: bigint, sign: string) =>
+  const createOrderLine = (price: bigint, side: string, amount: bigint, marker: string) =>
     candles.createPriceLine({
-      price: approximate(price),
-      color: colours.mine,
-      lineStyle: sign === "◆" ? LineStyle.Dotted : LineStyle.Dashed,
+      price: toNumber(price),
+      color: colours.own,
+      lineStyle: marker === "◆" ? LineStyle.Dotted : LineStyle.Dashed,
       lineWidth: 1,
       axisLabelVisible: true,
       axisLabelColor: colours.panel,
-      axisLabelTextColor: colours.mine,
-      title: `${sign} ${say(side === "BUY" ? "buy" : "sell")} ${show(amount, market.instrument?.amountDecimals ?? 8)}`,
+      axisLabelTextColor: colours.own,
+      title: `${marker} ${t(side === "BUY" ? "buy" : "sell")} ${formatFixed(amount, market.instrument?.amountDecimals ?? 8)}`,
     });
 
   const drawOrders = () => {
     const { instrument } = market;
-    const open = [...account.orders.values()].filter((one) => isOpen(one) && one.symbol === instrument?.name);
-    const states = open.map((one) => `${one.id} ${one.amount - one.filled} ${one.waits}`);
+    const open = [...account.orders.values()].filter(
+      (order) => isOpen(order) && order.symbol === instrument?.name,
+    );
+    const states = open.map((order) => `${order.id} ${order.amount - order.filled} ${order.isWaiting}`);
     const now = `${settings.language} ${settings.theme} ${states}`;
-    if (now === drawn || drag.isHeld()) {
+    if (now === drawn || drag.isDragging()) {
       return;
     }
     drawn = now;
@@ -158,18 +160,25 @@ export function drawCandles(parent: HTMLElement, onShown: (candle: Shown) => voi
     }
     stops.clear();
     const sums = new Map<string, { side: string; price: bigint; amount: bigint }>();
-    for (const { side, price, amount, filled } of open.filter((one) => !one.waits)) {
+    for (const { side, price, amount, filled } of open.filter((order) => !order.isWaiting)) {
       const before = sums.get(`${side} ${price}`)?.amount ?? 0n;
       sums.set(`${side} ${price}`, { side, price, amount: before + amount - filled });
     }
     lines = [...sums.values()]
-      .slice(0, MOST_LINES)
-      .map(({ side, price, amount }) => lineOf(price, side, amount, "◆"));
-    // A sale that follows a purchase may wait without a trigger.
-    const placeOf = (order: Order) =>
+      .slice(0, MAX_LINES)
+      .map(({ side, price, amount }) => createOrderLine(price, side, amount, "◆"));
+    // A pending take-profit order has no trigger, so its line is at the limit price.
+    const linePrice = (order: Order) =>
       order.trigger > 0n || order.trail > 0 || !isPending(order) ? order.trigger : order.price;
-    for (const order of open.filter((one) => one.waits && placeOf(one) > 0n).slice(0, MOST_LINES)) {
-      const line = lineOf(placeOf(order), order.side, order.amount, order.list === null ? "⇕" : "◇");
+    for (const order of open
+      .filter((order) => order.isWaiting && linePrice(order) > 0n)
+      .slice(0, MAX_LINES)) {
+      const line = createOrderLine(
+        linePrice(order),
+        order.side,
+        order.amount,
+        order.list === null ? "⇕" : "◇",
+      );
       if (order.list === null) {
         stops.set(order, line);
       }
@@ -183,40 +192,40 @@ export function drawCandles(parent: HTMLElement, onShown: (candle: Shown) => voi
   });
   market.onCandles = () => void load();
   market.onCandle = (candle) => {
-    const bar = barOf(candle);
+    const bar = toBar(candle);
     if (!newest || bar.time >= newest.time) {
       newest = bar;
       candles.update(bar);
-      volumes.update(volumeOf(candle));
+      volumes.update(toVolumeBar(candle));
       showLast();
     }
   };
   chart.subscribeCrosshairMove((move) => {
-    onShown((move.seriesData.get(candles) as CandlestickData | undefined) ?? newest);
+    onOhlc((move.seriesData.get(candles) as CandlestickData | undefined) ?? newest);
   });
-  const ends = [
+  const cleanups = [
     watch(["account"], drawOrders),
     watch(["settings"], () => {
-      dress();
+      applyTheme();
       drawOrders();
       void load();
     }),
   ];
-  dress();
+  applyTheme();
   drawOrders();
   void load();
   return () => {
     market.onCandles = () => undefined;
     market.onCandle = () => undefined;
-    for (const end of ends) {
-      end();
+    for (const cleanup of cleanups) {
+      cleanup();
     }
-    drag.end();
+    drag.dispose();
     chart.remove();
   };
 }
 
-/** Sums of the book around the middle, on a canvas. */
+/** Draws the cumulative depth around the mid price on a canvas. */
 export function drawDepth(parent: HTMLElement): () => void {
   const canvas = document.createElement("canvas");
   parent.replaceChildren(canvas);
@@ -224,74 +233,74 @@ export function drawDepth(parent: HTMLElement): () => void {
     const [width, height, scale] = [parent.clientWidth, parent.clientHeight, devicePixelRatio];
     canvas.width = width * scale;
     canvas.height = height * scale;
-    const pen = canvas.getContext("2d");
+    const context = canvas.getContext("2d");
     const { bids, asks } = market.book;
     const [bid, ask] = [bids[0], asks[0]];
-    if (!pen || !bid || !ask) {
+    if (!context || !bid || !ask) {
       return;
     }
-    const colours = coloursOf(parent);
-    const middle = approximate(bid.price + ask.price) / 2;
-    // As wide as the nearer one of the two ends, so that both sides are complete.
-    const reach = Math.min(
-      middle - approximate(bids[Math.min(bids.length, 500) - 1]?.price ?? 0n),
-      approximate(asks[Math.min(asks.length, 500) - 1]?.price ?? 0n) - middle,
+    const colours = readColours(parent);
+    const middle = toNumber(bid.price + ask.price) / 2;
+    // The range ends where the shallower side ends, so that both sides are complete.
+    const halfRange = Math.min(
+      middle - toNumber(bids[Math.min(bids.length, 500) - 1]?.price ?? 0n),
+      toNumber(asks[Math.min(asks.length, 500) - 1]?.price ?? 0n) - middle,
       middle,
     );
     const sums = [bids, asks].map((levels) => {
       let sum = 0;
       const points = levels.map(({ price, amount }) => {
-        sum += approximate(amount);
-        return { at: approximate(price), sum };
+        sum += toNumber(amount);
+        return { at: toNumber(price), sum };
       });
-      return points.filter(({ at }) => Math.abs(at - middle) <= reach * 1.0001);
+      return points.filter(({ at }) => Math.abs(at - middle) <= halfRange * 1.0001);
     });
     const top = Math.max(...sums.map((side) => side.at(-1)?.sum ?? 0), 1e-8) * 1.15;
-    const foot = height - 24;
-    const x = (price: number) => ((price - middle) / reach) * (width / 2) + width / 2;
-    const y = (sum: number) => foot - (sum / top) * foot;
-    pen.scale(scale, scale);
-    pen.font = `11px ${getComputedStyle(parent).fontFamily}`;
-    pen.textBaseline = "middle";
+    const baseline = height - 24;
+    const x = (price: number) => ((price - middle) / halfRange) * (width / 2) + width / 2;
+    const y = (sum: number) => baseline - (sum / top) * baseline;
+    context.scale(scale, scale);
+    context.font = `11px ${getComputedStyle(parent).fontFamily}`;
+    context.textBaseline = "middle";
     for (let part = 1; part <= 4; part++) {
       const sum = (top * part) / 5;
-      pen.fillStyle = colours.line;
-      pen.fillRect(0, Math.round(y(sum)), width, 1);
-      pen.fillStyle = colours.soft;
-      pen.textAlign = "right";
-      pen.fillText(sum.toPrecision(3), width - 8, y(sum) - 9);
+      context.fillStyle = colours.line;
+      context.fillRect(0, Math.round(y(sum)), width, 1);
+      context.fillStyle = colours.soft;
+      context.textAlign = "right";
+      context.fillText(sum.toPrecision(3), width - 8, y(sum) - 9);
     }
     sums.forEach((side, index) => {
       const end = index === 0 ? 0 : width;
-      pen.beginPath();
-      pen.moveTo(x(side[0]?.at ?? middle), foot);
+      context.beginPath();
+      context.moveTo(x(side[0]?.at ?? middle), baseline);
       let before = 0;
       for (const { at, sum } of side) {
-        pen.lineTo(x(at), y(before));
-        pen.lineTo(x(at), y(sum));
+        context.lineTo(x(at), y(before));
+        context.lineTo(x(at), y(sum));
         before = sum;
       }
-      pen.lineTo(end, y(before));
-      pen.strokeStyle = index === 0 ? colours.buy : colours.sell;
-      pen.lineWidth = 1.5;
-      pen.stroke();
-      pen.lineTo(end, foot);
-      pen.closePath();
-      pen.fillStyle = index === 0 ? colours.buyBar : colours.sellBar;
-      pen.fill();
+      context.lineTo(end, y(before));
+      context.strokeStyle = index === 0 ? colours.buy : colours.sell;
+      context.lineWidth = 1.5;
+      context.stroke();
+      context.lineTo(end, baseline);
+      context.closePath();
+      context.fillStyle = index === 0 ? colours.buyBar : colours.sellBar;
+      context.fill();
     });
     const format = priceFormat(market.instrument?.priceDecimals ?? 2);
-    pen.fillStyle = colours.soft;
-    pen.textAlign = "center";
+    context.fillStyle = colours.soft;
+    context.textAlign = "center";
     for (const part of width < 500 ? [-0.6, 0, 0.6] : [-0.75, -0.375, 0, 0.375, 0.75]) {
-      pen.fillText(format(middle + part * reach), x(middle + part * reach), height - 11);
+      context.fillText(format(middle + part * halfRange), x(middle + part * halfRange), height - 11);
     }
   };
-  const end = watch(["book", "settings"], draw);
+  const unwatch = watch(["book", "settings"], draw);
   const observer = new ResizeObserver(draw);
   observer.observe(parent);
   return () => {
-    end();
+    unwatch();
     observer.disconnect();
     parent.replaceChildren();
   };
@@ -305,7 +314,7 @@ function priceFormat(decimals: number): (price: number) => string {
   return (price) => format.format(price);
 }
 
-function coloursOf(element: HTMLElement) {
+function readColours(element: HTMLElement) {
   const style = getComputedStyle(element);
   const colour = (name: string) => style.getPropertyValue(`--${name}`).trim();
   return {
@@ -316,7 +325,7 @@ function coloursOf(element: HTMLElement) {
     panel: colour("panel"),
     soft: colour("soft"),
     line: colour("line"),
-    mine: colour("mine"),
+    own: colour("mine"),
     onFill: colour("on-fill"),
   };
 }

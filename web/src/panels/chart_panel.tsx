@@ -1,28 +1,28 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { useChanges } from "../common/changes.ts";
-import { say } from "../common/i18n.ts";
+import { t } from "../common/i18n.ts";
 import { INTERVALS, market } from "../market/market.ts";
-import type { Shown } from "./chart.ts";
+import type { Ohlc } from "./chart.ts";
 
 export function ChartPanel() {
   useChanges("market", "settings");
   const [isDepth, setDepth] = useState(false);
-  const [shown, setShown] = useState<Shown>(null);
+  const [ohlc, setOhlc] = useState<Ohlc>(null);
   const plot = useRef<HTMLDivElement>(null);
   const hasMarket = market.instrument !== null;
   useEffect(() => {
-    let end: (() => void) | null = null;
-    let isOver = false;
+    let cleanup: (() => void) | null = null;
+    let isUnmounted = false;
     if (hasMarket) {
       void import("./chart.ts").then(({ drawCandles, drawDepth }) => {
-        if (!isOver && plot.current) {
-          end = isDepth ? drawDepth(plot.current) : drawCandles(plot.current, setShown);
+        if (!isUnmounted && plot.current) {
+          cleanup = isDepth ? drawDepth(plot.current) : drawCandles(plot.current, setOhlc);
         }
       });
     }
     return () => {
-      isOver = true;
-      end?.();
+      isUnmounted = true;
+      cleanup?.();
     };
   }, [isDepth, hasMarket]);
   const decimals = market.instrument?.priceDecimals ?? 2;
@@ -31,7 +31,7 @@ export function ChartPanel() {
     maximumFractionDigits: decimals,
   });
   return (
-    <section id="chart" aria-label={say("price")}>
+    <section id="chart" aria-label={t("price")}>
       <div class="tabs">
         {INTERVALS.map((interval) => (
           <button
@@ -40,22 +40,22 @@ export function ChartPanel() {
             aria-pressed={!isDepth && market.interval === interval}
             onClick={() => {
               setDepth(false);
-              market.isYoung = false;
-              market.chooseInterval(interval);
+              market.isNew = false;
+              market.selectInterval(interval);
             }}
           >
             {interval === "1d" ? "1D" : interval}
           </button>
         ))}
         <button type="button" aria-pressed={isDepth} onClick={() => setDepth(true)}>
-          {say("depth")}
+          {t("depth")}
         </button>
         <span class="grow" />
-        {!isDepth && shown && (
+        {!isDepth && ohlc && (
           <span class="candle">
             {(["open", "high", "low", "close"] as const).map((part) => (
               <span key={part}>
-                {part[0]?.toUpperCase()} {price.format(shown[part])}
+                {part[0]?.toUpperCase()} {price.format(ohlc[part])}
               </span>
             ))}
           </span>

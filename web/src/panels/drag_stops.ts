@@ -1,67 +1,67 @@
-// A stop that waits can be dragged on the chart to another trigger, with a mouse or a pen.
+// Lets the user drag an untriggered stop order to a new trigger price on the chart, with a mouse or a pen.
 import type { IPriceLine, ISeriesApi } from "lightweight-charts";
 import { account } from "../account/account.ts";
 import type { Order } from "../account/order.ts";
-import { approximate, type Decimal, ONE } from "../common/decimal.ts";
+import { type Decimal, ONE, toNumber } from "../common/decimal.ts";
 import { market } from "../market/market.ts";
 
-const NEAR = 6; // pixels
+const HIT_RADIUS = 6; // pixels
 
-/** `stops`: the lines that can be dragged now. `onEnd`: the lines may have to be drawn again. */
+/** `stops`: the lines that can be dragged now. `onEnd`: called after a drag, when the lines may need redrawing. */
 export function dragStops(
   parent: HTMLElement,
   series: ISeriesApi<"Candlestick">,
   stops: ReadonlyMap<Order, IPriceLine>,
   onEnd: () => void,
-): { isHeld: () => boolean; end: () => void } {
-  let held: { order: Order; line: IPriceLine; trigger: Decimal } | null = null;
-  const place = (event: PointerEvent) => event.clientY - parent.getBoundingClientRect().top;
-  const under = (event: PointerEvent) =>
+): { isDragging: () => boolean; dispose: () => void } {
+  let dragged: { order: Order; line: IPriceLine; trigger: Decimal } | null = null;
+  const pointerY = (event: PointerEvent) => event.clientY - parent.getBoundingClientRect().top;
+  const stopUnder = (event: PointerEvent) =>
     [...stops].find(([order]) => {
-      const at = series.priceToCoordinate(approximate(order.trigger));
-      return at !== null && Math.abs(at - place(event)) <= NEAR;
+      const y = series.priceToCoordinate(toNumber(order.trigger));
+      return y !== null && Math.abs(y - pointerY(event)) <= HIT_RADIUS;
     });
 
-  const take = (event: PointerEvent) => {
-    const found = event.pointerType === "touch" || event.button !== 0 ? undefined : under(event);
+  const grab = (event: PointerEvent) => {
+    const found = event.pointerType === "touch" || event.button !== 0 ? undefined : stopUnder(event);
     if (found) {
       const [order, line] = found;
-      held = { order, line, trigger: order.trigger };
+      dragged = { order, line, trigger: order.trigger };
       parent.setPointerCapture(event.pointerId);
-      event.preventDefault(); // so the chart gets no mouse event, and does not scroll
+      event.preventDefault(); // keeps the chart from receiving the mouse event and scrolling
     }
   };
   const move = (event: PointerEvent) => {
-    if (!held) {
-      parent.style.cursor = under(event) ? "ns-resize" : "";
+    if (!dragged) {
+      parent.style.cursor = stopUnder(event) ? "ns-resize" : "";
       return;
     }
-    const price = series.coordinateToPrice(place(event));
+    const price = series.coordinateToPrice(pointerY(event));
     const tick = market.instrument?.tick ?? 1n;
     if (price !== null && price > 0) {
-      held.trigger = BigInt(Math.round((price * Number(ONE)) / Number(tick))) * tick;
-      held.line.applyOptions({ price: approximate(held.trigger) });
+      dragged.trigger = BigInt(Math.round((price * Number(ONE)) / Number(tick))) * tick;
+      dragged.line.applyOptions({ price: toNumber(dragged.trigger) });
     }
   };
   const release = (event: PointerEvent) => {
-    const done = held;
-    held = null;
-    if (done && event.type === "pointerup" && done.trigger !== done.order.trigger) {
-      const { order, trigger } = done;
-      // The limit stays as far from the trigger as it was.
+    const dropped = dragged;
+    dragged = null;
+    if (dropped && event.type === "pointerup" && dropped.trigger !== dropped.order.trigger) {
+      const { order, trigger } = dropped;
+      // The limit price keeps its distance from the trigger.
       const price = order.price && order.price + trigger - order.trigger;
       void account.amend(order, { price, trigger, amount: order.amount }).then(onEnd);
-    } else if (done) {
+    } else if (dropped) {
       onEnd();
     }
   };
-  const handlers = { pointerdown: take, pointermove: move, pointerup: release, pointercancel: release };
+  const handlers = { pointerdown: grab, pointermove: move, pointerup: release, pointercancel: release };
   for (const [name, handler] of Object.entries(handlers)) {
     parent.addEventListener(name, handler as EventListener, { capture: true });
   }
   return {
-    isHeld: () => held !== null,
-    end: () => {
+    isDragging: () => dragged !== null,
+    dispose: () => {
       for (const [name, handler] of Object.entries(handlers)) {
         parent.removeEventListener(name, handler as EventListener, { capture: true });
       }

@@ -1,9 +1,9 @@
-// Draws book and trades. The rows are made once for the room that there is, and written over: hundreds of changes a
-// second cost no new elements.
+// Draws the order book and recent trades. Rows are created once to fit the panel and then updated in place, so hundreds
+// of updates per second create no new elements.
 import { account } from "../account/account.ts";
 import { isOpen } from "../account/order.ts";
-import { approximate, type Decimal, decimalsOf, show } from "../common/decimal.ts";
-import { grouped, groupOf, type Level } from "../market/book.ts";
+import { type Decimal, decimalsOf, formatFixed, toNumber } from "../common/decimal.ts";
+import { groupLevels, groupPrice, type Level } from "../market/book.ts";
 import { market } from "../market/market.ts";
 
 interface Row {
@@ -17,25 +17,25 @@ interface Row {
   sum: Decimal;
 }
 
-/** Writes only what has changed: the browser would lay out the row again. */
-function write(element: HTMLElement, text: string): void {
+/** Skips unchanged text, because any write makes the browser lay out the row again. */
+function setText(element: HTMLElement, text: string): void {
   if (element.textContent !== text) {
     element.textContent = text;
   }
 }
 
-function makeRows(parent: HTMLElement, count: number, role: string): Row[] {
+function createRows(parent: HTMLElement, count: number, tag: string): Row[] {
   const rows = Array.from({ length: Math.max(0, count) }, () => {
-    const element = document.createElement(role);
+    const element = document.createElement(tag);
     element.className = "row";
-    if (role === "button") {
-      element.tabIndex = -1; // the price field has the same by keyboard
+    if (tag === "button") {
+      element.tabIndex = -1; // keyboard users set the price in the price field
     }
     const part = (name: string) => {
-      const one = document.createElement("span");
-      one.className = name;
-      element.append(one);
-      return one;
+      const span = document.createElement("span");
+      span.className = name;
+      element.append(span);
+      return span;
     };
     return {
       element,
@@ -75,9 +75,9 @@ export class Ladder {
 
   fit(levels: number, trades: number): void {
     if (levels !== this.asks.length || trades !== this.trades.length) {
-      this.asks = makeRows(this.parts.asks, levels, "button");
-      this.bids = makeRows(this.parts.bids, levels, "button");
-      this.trades = makeRows(this.parts.trades, trades, "div");
+      this.asks = createRows(this.parts.asks, levels, "button");
+      this.bids = createRows(this.parts.bids, levels, "button");
+      this.trades = createRows(this.parts.trades, trades, "div");
     }
   }
 
@@ -86,17 +86,19 @@ export class Ladder {
     if (!instrument) {
       return;
     }
-    const mine = [...account.orders.values()].filter(
-      (one) => isOpen(one) && !one.waits && one.symbol === instrument.name,
+    const ownOrders = [...account.orders.values()].filter(
+      (span) => isOpen(span) && !span.isWaiting && span.symbol === instrument.name,
     );
     for (const [rows, levels, up] of [
       [this.asks, book.asks, true],
       [this.bids, book.bids, false],
     ] as const) {
       const own = new Set(
-        mine.filter(({ side }) => (side === "SELL") === up).map(({ price }) => groupOf(price, step, up)),
+        ownOrders
+          .filter(({ side }) => (side === "SELL") === up)
+          .map(({ price }) => groupPrice(price, step, up)),
       );
-      drawSide(rows, grouped(levels, step, up, rows.length), own, {
+      drawSide(rows, groupLevels(levels, step, up, rows.length), own, {
         price: decimalsOf(step),
         amount: instrument.amountDecimals,
       });
@@ -113,10 +115,10 @@ export class Ladder {
       row.element.hidden = !trade;
       if (trade && instrument) {
         row.element.dataset.side = trade.up ? "BUY" : "SELL";
-        write(row.mark, own.has(trade.id) ? "◆" : "");
-        write(row.price, show(trade.price, instrument.priceDecimals));
-        write(row.amount, show(trade.amount, instrument.amountDecimals));
-        write(row.last, new Date(trade.time).toISOString().slice(11, 19));
+        setText(row.mark, own.has(trade.id) ? "◆" : "");
+        setText(row.price, formatFixed(trade.price, instrument.priceDecimals));
+        setText(row.amount, formatFixed(trade.amount, instrument.amountDecimals));
+        setText(row.last, new Date(trade.time).toISOString().slice(11, 19));
       }
     });
   }
@@ -128,7 +130,7 @@ function drawSide(
   own: Set<Decimal>,
   decimals: { price: number; amount: number },
 ): void {
-  const total = approximate(levels.reduce((sum, { amount }) => sum + amount, 0n)) || 1;
+  const total = toNumber(levels.reduce((sum, { amount }) => sum + amount, 0n)) || 1;
   let sum = 0n;
   rows.forEach((row, index) => {
     const level = levels[index];
@@ -139,11 +141,11 @@ function drawSide(
       row.sum = sum;
       const isOwn = own.has(level.price);
       row.element.classList.toggle("own", isOwn);
-      row.bar.style.transform = `scaleX(${(approximate(sum) / total).toFixed(3)})`;
-      write(row.mark, isOwn ? "◆" : "");
-      write(row.price, show(level.price, decimals.price));
-      write(row.amount, show(level.amount, decimals.amount));
-      write(row.last, show(sum, Math.min(3, decimals.amount)));
+      row.bar.style.transform = `scaleX(${(toNumber(sum) / total).toFixed(3)})`;
+      setText(row.mark, isOwn ? "◆" : "");
+      setText(row.price, formatFixed(level.price, decimals.price));
+      setText(row.amount, formatFixed(level.amount, decimals.amount));
+      setText(row.last, formatFixed(sum, Math.min(3, decimals.amount)));
     }
   });
 }

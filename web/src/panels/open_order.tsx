@@ -1,74 +1,74 @@
-// An open order in its table: it can be changed in place, and cancelled.
+// A row of the open orders table. The user can amend the order in place or cancel it.
 import { useState } from "preact/hooks";
 import { account } from "../account/account.ts";
-import type { Order, Terms } from "../account/order.ts";
-import { type Decimal, multiply, readTyped, write } from "../common/decimal.ts";
-import { say } from "../common/i18n.ts";
-import { clock } from "../common/time.ts";
-import { KindOf, numbers, Part } from "./order_cells.tsx";
+import type { Amendment, Order } from "../account/order.ts";
+import { type Decimal, formatExact, multiply, parseInput } from "../common/decimal.ts";
+import { t } from "../common/i18n.ts";
+import { formatTime } from "../common/time.ts";
+import { FillProgress, formatters, OrderTypeLabel } from "./order_cells.tsx";
 
-type Texts = Record<keyof Terms, string>;
+type Texts = Record<keyof Amendment, string>;
 
-const textsOf = ({ price, trigger, amount }: Terms): Texts => ({
-  price: write(price),
-  trigger: write(trigger),
-  amount: write(amount),
+const toTexts = ({ price, trigger, amount }: Amendment): Texts => ({
+  price: formatExact(price),
+  trigger: formatExact(trigger),
+  amount: formatExact(amount),
 });
 
-interface IconProps {
-  name: "edit" | "save" | "keep";
-  sign: string;
-  isOff: boolean;
+interface IconButtonProps {
+  name: "edit" | "save" | "discard";
+  glyph: string;
+  isDisabled: boolean;
   onClick: () => void;
 }
 
-function Icon({ name, sign, isOff, onClick }: IconProps) {
+function IconButton({ name, glyph, isDisabled, onClick }: IconButtonProps) {
   return (
     <button
       type="button"
       class={`small ${name}`}
-      title={say(name)}
-      aria-label={say(name)}
-      disabled={isOff}
+      title={t(name)}
+      aria-label={t(name)}
+      disabled={isDisabled}
       onClick={onClick}
     >
-      {sign}
+      {glyph}
     </button>
   );
 }
 
 interface Props {
   order: Order;
-  /** Which one it is in its list, from 0. */
-  place: number;
-  /** How many orders of its list are open: they end together. */
-  together: number;
+  /** The order's index in its order list. */
+  legIndex: number;
+  /** The number of open orders in the list. Cancelling one cancels them all. */
+  legCount: number;
 }
 
-export function OpenOrder({ order, place, together }: Props) {
-  const [texts, setTexts] = useState<Texts | null>(null); // null: it is not being changed
-  const [isAsked, setAsked] = useState(false);
-  const ask = async (act: Promise<void>) => {
-    setAsked(true);
-    await act;
-    setAsked(false);
+export function OpenOrder({ order, legIndex, legCount }: Props) {
+  const [texts, setTexts] = useState<Texts | null>(null); // null unless the row is being edited
+  const [isBusy, setBusy] = useState(false);
+  const submit = async (request: Promise<void>) => {
+    setBusy(true);
+    await request;
+    setBusy(false);
     setTexts(null);
   };
-  const typed = (name: keyof Terms) => (texts ? (readTyped(texts[name])?.value ?? null) : order[name]);
+  const typed = (name: keyof Amendment) => (texts ? (parseInput(texts[name])?.value ?? null) : order[name]);
   const save = () => {
     const [price, trigger, amount] = [typed("price"), typed("trigger"), typed("amount")];
     if (price !== null && trigger !== null && amount !== null && amount > order.filled) {
-      void ask(account.amend(order, { price, trigger, amount }));
+      void submit(account.amend(order, { price, trigger, amount }));
     }
   };
-  const field = (name: keyof Terms, least: Decimal) => (
+  const field = (name: keyof Amendment, floor: Decimal) => (
     <input
       type="text"
       inputmode="decimal"
       spellcheck={false}
       autocomplete="off"
-      aria-label={say(name)}
-      aria-invalid={(typed(name) ?? 0n) <= least}
+      aria-label={t(name)}
+      aria-invalid={(typed(name) ?? 0n) <= floor}
       value={texts?.[name]}
       size={Math.max(4, texts?.[name].length ?? 0)}
       onInput={({ currentTarget }) => texts && setTexts({ ...texts, [name]: currentTarget.value })}
@@ -81,14 +81,14 @@ export function OpenOrder({ order, place, together }: Props) {
       }}
     />
   );
-  const { name, price, amount } = numbers(order.symbol);
+  const { name, price, amount } = formatters(order.symbol);
   return (
-    <tr data-order={order.id} class={place > 0 ? "leg" : ""}>
-      <td class="soft">{clock(order.time)}</td>
+    <tr data-order={order.id} class={legIndex > 0 ? "leg" : ""}>
+      <td class="soft">{formatTime(order.time)}</td>
       <td class="soft">{name}</td>
       <td>
-        {place > 0 && <span class="soft">└ </span>}
-        <KindOf order={order} />
+        {legIndex > 0 && <span class="soft">└ </span>}
+        <OrderTypeLabel order={order} />
       </td>
       <td>
         {order.trigger > 0n && (
@@ -99,35 +99,40 @@ export function OpenOrder({ order, place, together }: Props) {
       </td>
       <td>
         {texts ? field("amount", order.filled) : amount(order.amount)}
-        {order.shown > 0n && (
-          <span class="soft shown" title={say("showOnlyHelp")}>
+        {order.displayQty > 0n && (
+          <span class="soft display-qty" title={t("icebergHelp")}>
             {" "}
-            {say("shows")} {amount(order.shown)}
+            {t("visible")} {amount(order.displayQty)}
           </span>
         )}
       </td>
-      <Part order={order} />
+      <FillProgress order={order} />
       <td>{price(multiply(order.price, order.amount))}</td>
       <td>
         {texts ? (
           <>
-            <Icon name="save" sign="✓" isOff={isAsked} onClick={save} />{" "}
-            <Icon name="keep" sign="✕" isOff={isAsked} onClick={() => setTexts(null)} />
+            <IconButton name="save" glyph="✓" isDisabled={isBusy} onClick={save} />{" "}
+            <IconButton name="discard" glyph="✕" isDisabled={isBusy} onClick={() => setTexts(null)} />
           </>
         ) : (
           <>
             {order.list === null && (
-              <Icon name="edit" sign="✎" isOff={isAsked} onClick={() => setTexts(textsOf(order))} />
+              <IconButton
+                name="edit"
+                glyph="✎"
+                isDisabled={isBusy}
+                onClick={() => setTexts(toTexts(order))}
+              />
             )}{" "}
-            {place === 0 && (
+            {legIndex === 0 && (
               <button
                 type="button"
                 class="small cancel"
-                title={together > 1 ? say("cancelList") : ""}
-                disabled={isAsked}
-                onClick={() => void ask(account.cancel(order))}
+                title={legCount > 1 ? t("cancelList") : ""}
+                disabled={isBusy}
+                onClick={() => void submit(account.cancel(order))}
               >
-                {say("cancel")} {together > 1 && `×${together}`}
+                {t("cancel")} {legCount > 1 && `×${legCount}`}
               </button>
             )}
           </>

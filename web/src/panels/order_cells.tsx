@@ -1,22 +1,22 @@
-// Cells that the tables of orders and fills have in common.
+// Cells shared by the order and trade tables.
 
 import { account } from "../account/account.ts";
 import { isPending, type Order, type Side } from "../account/order.ts";
-import { type Decimal, show } from "../common/decimal.ts";
-import { say, type Word } from "../common/i18n.ts";
+import { type Decimal, formatFixed } from "../common/decimal.ts";
+import { type TextKey, t } from "../common/i18n.ts";
 import { market } from "../market/market.ts";
 
-/** In the decimals of the row's own market. */
-export function numbers(symbol: string) {
-  const of = market.instruments.find((one) => one.name === symbol);
+/** Returns the display name of a symbol, and formatters with its price and amount precision. */
+export function formatters(symbol: string) {
+  const instrument = market.instruments.find((item) => item.name === symbol);
   return {
-    name: of ? `${of.base}/${of.quote}` : symbol,
-    price: (value: Decimal) => show(value, of?.priceDecimals ?? 2),
-    amount: (value: Decimal) => show(value, of?.amountDecimals ?? 5),
+    name: instrument ? `${instrument.base}/${instrument.quote}` : symbol,
+    price: (value: Decimal) => formatFixed(value, instrument?.priceDecimals ?? 2),
+    amount: (value: Decimal) => formatFixed(value, instrument?.amountDecimals ?? 5),
   };
 }
 
-const KINDS_OF_ORDERS: Record<string, Word> = {
+const TYPE_LABELS: Record<string, TextKey> = {
   LIMIT: "limit",
   LIMIT_MAKER: "postOnly",
   MARKET: "market",
@@ -26,32 +26,32 @@ const KINDS_OF_ORDERS: Record<string, Word> = {
   TAKE_PROFIT_LIMIT: "takeProfit",
 };
 
-export function SideOf({ side, type }: { side: Side; type?: string }) {
-  const word = type && KINDS_OF_ORDERS[type];
+export function SideLabel({ side, type }: { side: Side; type?: string }) {
+  const textKey = type && TYPE_LABELS[type];
   return (
     <>
-      <span class={side === "BUY" ? "buy" : "sell"}>{say(side === "BUY" ? "buy" : "sell")}</span>{" "}
-      <span class="soft">{word ? say(word) : type}</span>
+      <span class={side === "BUY" ? "buy" : "sell"}>{t(side === "BUY" ? "buy" : "sell")}</span>{" "}
+      <span class="soft">{textKey ? t(textKey) : type}</span>
     </>
   );
 }
 
-/** Of two orders that end each other, the one with a limit takes the profit. */
-export const KindOf = ({ order }: { order: Order }) => (
-  <SideOf
+/** In an OCO, the LIMIT_MAKER leg is the take profit. */
+export const OrderTypeLabel = ({ order }: { order: Order }) => (
+  <SideLabel
     side={order.side}
     type={order.type === "LIMIT_MAKER" && account.isLeg(order) ? "TAKE_PROFIT" : order.type}
   />
 );
 
-export function Part({ order }: { order: Order }) {
+export function FillProgress({ order }: { order: Order }) {
   if (isPending(order)) {
-    return <td class="soft">{say("comesLater")}</td>;
+    return <td class="soft">{t("pending")}</td>;
   }
-  const part = order.amount > 0n ? (order.filled * 100n) / order.amount : order.filled > 0n ? 100n : 0n;
+  const percent = order.amount > 0n ? (order.filled * 100n) / order.amount : order.filled > 0n ? 100n : 0n;
   return (
     <td>
-      <progress max={100} value={Number(part)} /> {String(part)} %
+      <progress max={100} value={Number(percent)} /> {String(percent)} %
     </td>
   );
 }

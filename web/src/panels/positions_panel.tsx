@@ -1,63 +1,67 @@
-// Below the chart of a perpetual contract: the user's positions and open orders in all contracts.
+// The panel below a futures chart: the user's positions and open orders in all contracts.
 import { useState } from "preact/hooks";
-import { type ContractOrder, contracts, type Holding } from "../account/futures.ts";
-import { size } from "../account/margin.ts";
+import { type FuturesOrder, futures, type PositionRisk } from "../account/futures.ts";
+import { abs } from "../account/margin.ts";
 import { useChanges } from "../common/changes.ts";
-import { show } from "../common/decimal.ts";
-import { say } from "../common/i18n.ts";
-import { clock } from "../common/time.ts";
-import { numbers, SideOf } from "./order_cells.tsx";
-import { Table, TwoClicks } from "./table.tsx";
+import { formatFixed } from "../common/decimal.ts";
+import { t } from "../common/i18n.ts";
+import { formatTime } from "../common/time.ts";
+import { formatters, SideLabel } from "./order_cells.tsx";
+import { ConfirmButton, Table } from "./table.tsx";
 
 export function PositionsPanel() {
   useChanges("account", "market", "settings");
   const [tab, setTab] = useState<"positions" | "open">("positions");
-  const held = contracts.holdings.filter(({ amount }) => amount !== 0n);
-  const counts = { positions: held.length, open: contracts.orders.length };
+  const openPositions = futures.positions.filter(({ amount }) => amount !== 0n);
+  const counts = { positions: openPositions.length, open: futures.orders.length };
   return (
-    <section id="positions" aria-label={say("positions")}>
+    <section id="positions" aria-label={t("positions")}>
       <div class="tabs">
-        {(["positions", "open"] as const).map((one) => (
-          <button type="button" key={one} aria-pressed={tab === one} onClick={() => setTab(one)}>
-            {say(one)} {counts[one] > 0 && <span class="soft">{counts[one]}</span>}
+        {(["positions", "open"] as const).map((item) => (
+          <button type="button" key={item} aria-pressed={tab === item} onClick={() => setTab(item)}>
+            {t(item)} {counts[item] > 0 && <span class="soft">{counts[item]}</span>}
           </button>
         ))}
       </div>
       <div class="scroll">
-        {tab === "positions" ? <Positions holdings={held} /> : <Orders orders={contracts.orders} />}
+        {tab === "positions" ? <Positions positions={openPositions} /> : <Orders orders={futures.orders} />}
       </div>
     </section>
   );
 }
 
-function Positions({ holdings }: { holdings: Holding[] }) {
+function Positions({ positions }: { positions: PositionRisk[] }) {
   return (
     <Table
-      heads={["pair", "position", "entry", "liquidation", "margin", "unrealised", ""]}
+      columns={["pair", "position", "entry", "liquidation", "margin", "unrealised", ""]}
       empty="noPositions"
     >
-      {holdings.map((holding) => {
-        const { name, price, amount } = numbers(`${holding.symbol}.P`);
-        const isLong = holding.amount > 0n;
+      {positions.map((position) => {
+        const { name, price, amount } = formatters(`${position.symbol}.P`);
+        const isLong = position.amount > 0n;
         return (
-          <tr key={`${holding.symbol} ${holding.side}`}>
+          <tr key={`${position.symbol} ${position.side}`}>
             <td class="soft">{name}</td>
             <td>
-              <span class={isLong ? "buy" : "sell"}>{say(isLong ? "long" : "short")}</span>{" "}
-              {amount(size(holding.amount))}
+              <span class={isLong ? "buy" : "sell"}>{t(isLong ? "long" : "short")}</span>{" "}
+              {amount(abs(position.amount))}
             </td>
-            <td>{price(holding.average)}</td>
-            <td>{holding.liquidation > 0n ? price(holding.liquidation) : "–"}</td>
+            <td>{price(position.entryPrice)}</td>
+            <td>{position.liquidation > 0n ? price(position.liquidation) : "–"}</td>
             <td>
-              {show(holding.margin ?? holding.initial, 2)}{" "}
-              <span class="soft">{String(holding.leverage)}×</span>
+              {formatFixed(position.margin ?? position.initial, 2)}{" "}
+              <span class="soft">{String(position.leverage)}×</span>
             </td>
-            <td class={holding.profit < 0n ? "sell" : "buy"}>
-              {holding.profit > 0n && "+"}
-              {show(holding.profit, 2)}
+            <td class={position.unrealisedPnl < 0n ? "sell" : "buy"}>
+              {position.unrealisedPnl > 0n && "+"}
+              {formatFixed(position.unrealisedPnl, 2)}
             </td>
             <td>
-              <TwoClicks word="closePosition" sure="closeSure" act={() => contracts.close(holding)} />
+              <ConfirmButton
+                textKey="closePosition"
+                confirmKey="confirmClose"
+                action={() => futures.close(position)}
+              />
             </td>
           </tr>
         );
@@ -66,24 +70,24 @@ function Positions({ holdings }: { holdings: Holding[] }) {
   );
 }
 
-function Orders({ orders }: { orders: ContractOrder[] }) {
+function Orders({ orders }: { orders: FuturesOrder[] }) {
   return (
-    <Table heads={["pair", "order", "price", "trigger", "time", "amount", ""]} empty="noOpenOrders">
+    <Table columns={["pair", "order", "price", "trigger", "time", "amount", ""]} empty="noOpenOrders">
       {orders.map((order) => {
-        const { name, price, amount } = numbers(`${order.symbol}.P`);
+        const { name, price, amount } = formatters(`${order.symbol}.P`);
         return (
           <tr key={`${order.symbol} ${JSON.stringify(order.id)}`}>
             <td class="soft">{name}</td>
             <td>
-              <SideOf side={order.side} type={order.type} />
+              <SideLabel side={order.side} type={order.type} />
             </td>
-            <td>{order.price > 0n ? price(order.price) : say("market")}</td>
+            <td>{order.price > 0n ? price(order.price) : t("market")}</td>
             <td>{order.trigger > 0n ? price(order.trigger) : "–"}</td>
-            <td class="soft">{clock(order.time)}</td>
-            <td>{order.amount > 0n ? amount(order.amount) : say("all")}</td>
+            <td class="soft">{formatTime(order.time)}</td>
+            <td>{order.amount > 0n ? amount(order.amount) : t("all")}</td>
             <td>
-              <button type="button" class="small cancel" onClick={() => void contracts.cancel(order)}>
-                {say("cancel")}
+              <button type="button" class="small cancel" onClick={() => void futures.cancel(order)}>
+                {t("cancel")}
               </button>
             </td>
           </tr>

@@ -1,46 +1,54 @@
-// What the tables below the chart are made of.
+// Building blocks of the tables below the chart.
 import { useEffect, useState } from "preact/hooks";
 import { account } from "../account/account.ts";
-import { say, type Word } from "../common/i18n.ts";
+import { type TextKey, t } from "../common/i18n.ts";
 
-/** Asks once more, in the same place. */
-export function TwoClicks({ word, sure, act }: { word: Word; sure: Word; act: () => Promise<void> }) {
-  const [isSure, setSure] = useState(false);
+/** A button that needs a second click to confirm. */
+export function ConfirmButton({
+  textKey,
+  confirmKey,
+  action,
+}: {
+  textKey: TextKey;
+  confirmKey: TextKey;
+  action: () => Promise<void>;
+}) {
+  const [isArmed, setArmed] = useState(false);
   useEffect(() => {
-    const timer = window.setTimeout(() => setSure(false), 4_000);
+    const timer = window.setTimeout(() => setArmed(false), 4_000);
     return () => window.clearTimeout(timer);
-  }, [isSure]);
+  }, [isArmed]);
   const press = () => {
-    if (isSure) {
-      void act();
+    if (isArmed) {
+      void action();
     }
-    setSure(!isSure);
+    setArmed(!isArmed);
   };
   return (
-    <button type="button" class={isSure ? "small sure" : "small"} onClick={press}>
-      {say(isSure ? sure : word)}
+    <button type="button" class={isArmed ? "small armed" : "small"} onClick={press}>
+      {t(isArmed ? confirmKey : textKey)}
     </button>
   );
 }
 
 export function Table({
-  heads,
+  columns,
   empty,
   children,
 }: {
-  heads: (Word | "")[];
-  empty: Word;
+  columns: (TextKey | "")[];
+  empty: TextKey;
   children: preact.VNode[];
 }) {
   if (children.length === 0) {
-    return <p class="empty">{account.user ? say(empty) : say("logInToSee")}</p>;
+    return <p class="empty">{account.user ? t(empty) : t("logInToSee")}</p>;
   }
   return (
     <table>
       <thead>
         <tr>
-          {heads.map((word) => (
-            <th key={word}>{word && say(word)}</th>
+          {columns.map((textKey) => (
+            <th key={textKey}>{textKey && t(textKey)}</th>
           ))}
         </tr>
       </thead>

@@ -1,54 +1,57 @@
-// The sale that protects a purchase: what was bought is sold at a profit or at a stop, whichever comes first.
+// A bracket attaches exits to a buy order: they sell the bought amount at a take-profit price or a stop-loss price,
+// whichever the market reaches first.
 import { type Decimal, multiply, ONE, roundDown } from "../common/decimal.ts";
-import type { Protection, Surroundings } from "./draft.ts";
-import { type Problem, STOP_RANGE, tickProblem, trailProblem } from "./validation.ts";
+import type { Bracket, MarketContext } from "./draft.ts";
+import { STOP_SLIPPAGE, tickError, trailError, type ValidationError } from "./validation.ts";
 
-/** The purchase as it is expected. */
-export interface Purchase {
+/** The expected fill of the buy order. */
+export interface Entry {
   amount: Decimal; // after the fee
   cost: Decimal;
-  price: Decimal; // on average; 0: not known yet
+  price: Decimal; // the average price; 0 if not known yet
 }
 
-export interface Outlook {
-  /** What the sale would bring in more than the purchase has cost, after all fees; null: not known yet. */
+export interface BracketEstimate {
+  /** The PnL of each exit after all fees; null if not known yet. */
   profit: Decimal | null;
   stop: Decimal | null;
-  profitProblem: Problem | null;
-  stopProblem: Problem | null;
+  profitError: ValidationError | null;
+  stopError: ValidationError | null;
 }
 
-export function outlookOf(protection: Protection, purchase: Purchase, around: Surroundings): Outlook {
-  const { instrument, fees } = around;
-  const { profit, trail } = protection;
-  const { price, cost } = purchase;
-  const stop = protection.stop ?? (trail === null || price === 0n ? null : multiply(price, ONE - trail));
-  const amount = roundDown(purchase.amount, instrument.lot);
-  const result = (at: Decimal | null, fee: Decimal) =>
-    at === null || amount === 0n || price === 0n ? null : multiply(multiply(amount, at), ONE - fee) - cost;
-  /** The exchange ends a sale that is worth too little, and nothing would be protected. */
-  const isLittle = (least: Decimal) =>
-    purchase.amount > 0n && (amount < instrument.minAmount || multiply(amount, least) < instrument.minValue);
+export function estimateBracket(bracket: Bracket, entry: Entry, context: MarketContext): BracketEstimate {
+  const { instrument, fees } = context;
+  const { profit, trail } = bracket;
+  const { price, cost } = entry;
+  const stop = bracket.stop ?? (trail === null || price === 0n ? null : multiply(price, ONE - trail));
+  const amount = roundDown(entry.amount, instrument.lot);
+  const pnlAt = (exitPrice: Decimal | null, fee: Decimal) =>
+    exitPrice === null || amount === 0n || price === 0n
+      ? null
+      : multiply(multiply(amount, exitPrice), ONE - fee) - cost;
+  /** The exchange expires an exit below the minimum amount or notional, which would leave the buy unprotected. */
+  const isBelowMinimum = (worstPrice: Decimal) =>
+    entry.amount > 0n &&
+    (amount < instrument.minAmount || multiply(amount, worstPrice) < instrument.minNotional);
 
-  let profitProblem = tickProblem(profit, instrument);
+  let profitError = tickError(profit, instrument);
   if (profit !== null && profit <= price) {
-    profitProblem = { word: "profitLow", value: price };
+    profitError = { textKey: "profitLow", value: price };
   }
-  let stopProblem =
-    trail === null ? tickProblem(protection.stop, instrument) : trailProblem(trail, instrument);
-  if (protection.stop !== null && price > 0n && protection.stop >= price) {
-    stopProblem = { word: "stopHigh", value: price };
+  let stopError = trail === null ? tickError(bracket.stop, instrument) : trailError(trail, instrument);
+  if (bracket.stop !== null && price > 0n && bracket.stop >= price) {
+    stopError = { textKey: "stopHigh", value: price };
   }
-  if (profit !== null && isLittle(profit)) {
-    profitProblem ??= { word: "littleLeft" };
+  if (profit !== null && isBelowMinimum(profit)) {
+    profitError ??= { textKey: "exitTooSmall" };
   }
-  if (stop !== null && isLittle(multiply(stop, ONE - STOP_RANGE))) {
-    stopProblem ??= { word: "littleLeft" };
+  if (stop !== null && isBelowMinimum(multiply(stop, ONE - STOP_SLIPPAGE))) {
+    stopError ??= { textKey: "exitTooSmall" };
   }
   return {
-    profit: result(profit, fees.maker),
-    stop: result(stop, fees.taker),
-    profitProblem,
-    stopProblem,
+    profit: pnlAt(profit, fees.maker),
+    stop: pnlAt(stop, fees.taker),
+    profitError,
+    stopError,
   };
 }

@@ -4,7 +4,7 @@ import type { Decimal } from "../common/decimal.ts";
 import type { Level } from "../market/book.ts";
 import type { Instrument } from "../market/instrument.ts";
 
-/** The ways to order that the page knows. It offers those that exchangeInfo lists for the symbol. */
+/** The order kinds that the page supports. It offers a kind if exchangeInfo lists one of its types for the symbol. */
 export const KINDS = [
   { kind: "limit", types: ["LIMIT", "LIMIT_MAKER"], hasPrice: true },
   { kind: "market", types: ["MARKET"], hasPrice: false },
@@ -18,42 +18,42 @@ export const KINDS = [
 export type Kind = (typeof KINDS)[number]["kind"];
 export type TimeInForce = "GTC" | "IOC" | "FOK";
 
-/** At least one of them is given. */
-export interface Protection {
-  /** The price at which it takes the profit. */
+/** The take profit and stop loss attached to a buy order. At least one field is set. */
+export interface Bracket {
+  /** The take-profit price. */
   profit: Decimal | null;
-  /** The price at which it is stopped. */
+  /** The stop-loss trigger price. */
   stop: Decimal | null;
-  /** Instead of `stop`: it follows the price at this distance, as a part of the price. */
+  /** A trailing distance instead of `stop`, as a fraction of the price. */
   trail: Decimal | null;
 }
 
-export interface Wish {
+export interface OrderDraft {
   side: Side;
   kind: Kind;
-  price: Decimal | null; // null: none, or a market order
-  /** At this price the order begins to trade. */
+  price: Decimal | null; // null if empty, or for a market order
+  /** The trigger price of a stop order. */
   trigger: Decimal | null;
-  /** Instead of a trigger: it follows the price at this distance, as a part of the price. */
+  /** A trailing distance instead of `trigger`, as a fraction of the price. */
   trail: Decimal | null;
-  /** Of a stop: the price at which another order takes the profit. One of the two ends the other. */
+  /** A take-profit price that makes a stop order an OCO. */
   profit: Decimal | null;
-  /** Of a purchase with a price: sells what it has bought. */
-  protection: Protection | null;
+  /** The exits attached to a limit buy. */
+  bracket: Bracket | null;
   amount: Decimal | null;
-  /** The most that the book shows at a time; null: all. */
-  shown: Decimal | null;
-  /** The amount is what a market order may cost, in the quote asset. */
+  /** The visible amount of an iceberg order; null if the whole order is visible. */
+  displayQty: Decimal | null;
+  /** `amount` is in the quote asset (market orders only). */
   inQuote: boolean;
   postOnly: boolean;
   timeInForce: TimeInForce;
 }
 
-export interface Surroundings {
+export interface MarketContext {
   instrument: Instrument;
   bids: readonly Level[];
   asks: readonly Level[];
-  last: Decimal; // price
+  last: Decimal; // the last price
   fees: { taker: Decimal; maker: Decimal };
   free: { base: Decimal; quote: Decimal } | null; // null: not logged in
 }

@@ -1,149 +1,149 @@
-// What an order would do: checked against the symbol's rules, the user's money and the page's own book, exactly.
+// Estimates an order in exact arithmetic, from the symbol's rules, the user's balances and the local order book.
 
-import { type Decimal, divide, multiply, ONE, roundDown, smaller } from "../common/decimal.ts";
-import type { Word } from "../common/i18n.ts";
-import { type Level, take } from "../market/book.ts";
-import { type Outlook, outlookOf } from "./bracket.ts";
-import type { Surroundings, Wish } from "./draft.ts";
+import { type Decimal, divide, min, multiply, ONE, roundDown } from "../common/decimal.ts";
+import type { TextKey } from "../common/i18n.ts";
+import { type Level, sweep } from "../market/book.ts";
+import { type BracketEstimate, estimateBracket } from "./bracket.ts";
+import type { MarketContext, OrderDraft } from "./draft.ts";
 import {
-  amountProblem,
-  type Problem,
-  profitProblem,
-  STOP_RANGE,
-  shownProblem,
-  tickProblem,
-  triggerProblem,
+  amountError,
+  displayQtyError,
+  profitError,
+  STOP_SLIPPAGE,
+  tickError,
+  triggerError,
+  type ValidationError,
 } from "./validation.ts";
 
-export interface Plan {
-  amount: Decimal; // of the base asset
-  filled: Decimal; // at once
+export interface Estimate {
+  amount: Decimal; // in the base asset
+  filled: Decimal; // immediately
   average: Decimal;
   worst: Decimal;
-  waits: Decimal;
-  fee: Decimal; // of the asset that is received
-  gets: Decimal;
-  gives: Decimal;
-  triggerProblem: Problem | null;
-  profitProblem: Problem | null;
-  priceProblem: Problem | null;
-  amountProblem: Problem | null;
-  shownProblem: Problem | null;
-  moneyProblem: boolean;
-  /** What the sale brings in that protects the purchase. */
-  outlook: Outlook | null;
-  /** What the user should hear before the order is sent: the loss against the middle, in the quote asset. */
-  warning: { word: Word; loss: Decimal; percent: string } | null;
+  resting: Decimal;
+  fee: Decimal; // in the asset received
+  receives: Decimal;
+  pays: Decimal;
+  triggerError: ValidationError | null;
+  profitError: ValidationError | null;
+  priceError: ValidationError | null;
+  amountError: ValidationError | null;
+  displayQtyError: ValidationError | null;
+  insufficientBalance: boolean;
+  /** The PnL of the bracket's exits. */
+  exits: BracketEstimate | null;
+  /** A warning to confirm before sending. `loss` is measured against the mid price, in the quote asset. */
+  warning: { textKey: TextKey; loss: Decimal; percent: string } | null;
 }
 
 const MARKET_WARNING = ONE / 200n; // 0.5 %
 const LIMIT_WARNING = ONE / 50n; // 2 %
 
-export function middleOf(bids: readonly Level[], asks: readonly Level[]): Decimal | null {
+export function midPrice(bids: readonly Level[], asks: readonly Level[]): Decimal | null {
   const [bid, ask] = [bids[0], asks[0]];
   return bid && ask ? (bid.price + ask.price) / 2n : null;
 }
 
-export function planOf(wish: Wish, around: Surroundings): Plan {
-  const { instrument, fees, free } = around;
-  const isBuy = wish.side === "BUY";
-  const levels = isBuy ? around.asks : around.bids;
-  const limit = limitOf(wish, around.last);
-  const typed = wish.amount ?? 0n;
+export function estimateOrder(draft: OrderDraft, context: MarketContext): Estimate {
+  const { instrument, fees, free } = context;
+  const isBuy = draft.side === "BUY";
+  const levels = isBuy ? context.asks : context.bids;
+  const limit = worstAllowedPrice(draft, context.last);
+  const typed = draft.amount ?? 0n;
   const none = { amount: 0n, cost: 0n, worst: 0n };
-  const isReady = typed > 0n && (wish.kind === "market" || limit !== null);
-  let taken = none;
-  if (isReady && wish.kind !== "stop" && !(wish.kind === "limit" && wish.postOnly)) {
-    taken = take(levels, wish.inQuote ? { cost: typed } : { amount: typed }, limit, isBuy);
+  const isReady = typed > 0n && (draft.kind === "market" || limit !== null);
+  let swept = none;
+  if (isReady && draft.kind !== "stop" && !(draft.kind === "limit" && draft.postOnly)) {
+    swept = sweep(levels, draft.inQuote ? { cost: typed } : { amount: typed }, limit, isBuy);
   }
-  if (wish.kind === "limit" && wish.timeInForce === "FOK" && taken.amount < typed) {
-    taken = none;
+  if (draft.kind === "limit" && draft.timeInForce === "FOK" && swept.amount < typed) {
+    swept = none;
   }
-  const amount = wish.inQuote ? roundDown(taken.amount, instrument.lot) : typed;
-  const waits = wish.kind !== "market" && wish.timeInForce === "GTC" ? amount - taken.amount : 0n;
-  const bounded = limit === null ? taken.cost : multiply(amount, limit);
-  const rate = waits > 0n && fees.maker > fees.taker ? fees.maker : fees.taker;
-  const received = isBuy ? amount : bounded;
+  const amount = draft.inQuote ? roundDown(swept.amount, instrument.lot) : typed;
+  const resting = draft.kind !== "market" && draft.timeInForce === "GTC" ? amount - swept.amount : 0n;
+  const notional = limit === null ? swept.cost : multiply(amount, limit);
+  const rate = resting > 0n && fees.maker > fees.taker ? fees.maker : fees.taker;
+  const received = isBuy ? amount : notional;
   const fee = multiply(received, rate);
-  const gives = isBuy ? bounded : amount;
-  const has = isBuy ? free?.quote : free?.base;
-  const cost = taken.cost + multiply(amount - taken.amount, limit ?? 0n);
-  const price = amount > 0n && isReady ? divide(cost, amount) : (wish.price ?? 0n);
+  const pays = isBuy ? notional : amount;
+  const available = isBuy ? free?.quote : free?.base;
+  const cost = swept.cost + multiply(amount - swept.amount, limit ?? 0n);
+  const price = amount > 0n && isReady ? divide(cost, amount) : (draft.price ?? 0n);
   return {
     amount,
-    filled: taken.amount,
-    average: divide(taken.cost, taken.amount),
-    worst: taken.worst,
-    waits,
+    filled: swept.amount,
+    average: divide(swept.cost, swept.amount),
+    worst: swept.worst,
+    resting,
     fee,
-    gets: received - fee,
-    gives,
-    triggerProblem: triggerProblem(wish, around),
-    profitProblem: profitProblem(wish, around),
-    priceProblem: tickProblem(wish.price, instrument),
-    amountProblem: typed > 0n ? amountProblem(wish, instrument, bounded) : null,
-    shownProblem: shownProblem(wish, instrument),
-    moneyProblem: has !== undefined && (isBuy && wish.inQuote ? typed : gives) > has,
-    outlook: wish.protection && outlookOf(wish.protection, { amount: received - fee, cost, price }, around),
-    warning: isReady && wish.kind !== "stop" ? warningOf(wish, around, taken, typed) : null,
+    receives: received - fee,
+    pays,
+    triggerError: triggerError(draft, context),
+    profitError: profitError(draft, context),
+    priceError: tickError(draft.price, instrument),
+    amountError: typed > 0n ? amountError(draft, instrument, notional) : null,
+    displayQtyError: displayQtyError(draft, instrument),
+    insufficientBalance: available !== undefined && (isBuy && draft.inQuote ? typed : pays) > available,
+    exits: draft.bracket && estimateBracket(draft.bracket, { amount: received - fee, cost, price }, context),
+    warning: isReady && draft.kind !== "stop" ? priceWarning(draft, context, swept, typed) : null,
   };
 }
 
-/** The worst price at which the order may trade; null: any. */
-function limitOf({ kind, side, price, trigger, trail }: Wish, last: Decimal): Decimal | null {
-  const [far, range] =
-    side === "BUY" ? [ONE + (trail ?? 0n), ONE + STOP_RANGE] : [ONE - (trail ?? 0n), ONE - STOP_RANGE];
-  const from = trigger ?? (trail === null ? null : multiply(last, far));
+/** The worst price at which the order may trade; null if there is no limit. */
+function worstAllowedPrice({ kind, side, price, trigger, trail }: OrderDraft, last: Decimal): Decimal | null {
+  const [trailFactor, slippageFactor] =
+    side === "BUY" ? [ONE + (trail ?? 0n), ONE + STOP_SLIPPAGE] : [ONE - (trail ?? 0n), ONE - STOP_SLIPPAGE];
+  const from = trigger ?? (trail === null ? null : multiply(last, trailFactor));
   if (kind === "stop" && from !== null && price === null) {
-    return multiply(from, range);
+    return multiply(from, slippageFactor);
   }
   return kind === "market" ? null : price;
 }
 
-function warningOf(
-  wish: Wish,
-  { bids, asks }: Surroundings,
-  taken: { amount: Decimal; cost: Decimal },
+function priceWarning(
+  draft: OrderDraft,
+  { bids, asks }: MarketContext,
+  swept: { amount: Decimal; cost: Decimal },
   typed: Decimal,
-): Plan["warning"] {
-  const middle = middleOf(bids, asks);
-  if (middle === null) {
+): Estimate["warning"] {
+  const mid = midPrice(bids, asks);
+  if (mid === null) {
     return null;
   }
-  const isBuy = wish.side === "BUY";
-  const price = wish.kind === "limit" ? wish.price : divide(taken.cost, taken.amount);
-  const worse = price === null || price === 0n ? 0n : isBuy ? price - middle : middle - price;
-  const part = divide(worse, middle);
-  const percent = `${(part * 100n * 100n) / ONE / 100n}.${String(((part * 100n * 100n) / ONE) % 100n).padStart(2, "0")}`;
-  const ofAmount = wish.kind === "limit" && !wish.inQuote ? typed : taken.amount;
-  const loss = multiply(worse, ofAmount);
-  if (wish.kind === "market" && (wish.inQuote ? taken.cost + middle / 1000n < typed : taken.amount < typed)) {
-    return { word: "warnDeep", loss, percent };
+  const isBuy = draft.side === "BUY";
+  const price = draft.kind === "limit" ? draft.price : divide(swept.cost, swept.amount);
+  const worse = price === null || price === 0n ? 0n : isBuy ? price - mid : mid - price;
+  const deviation = divide(worse, mid);
+  const percent = `${(deviation * 100n * 100n) / ONE / 100n}.${String(((deviation * 100n * 100n) / ONE) % 100n).padStart(2, "0")}`;
+  const exposedAmount = draft.kind === "limit" && !draft.inQuote ? typed : swept.amount;
+  const loss = multiply(worse, exposedAmount);
+  if (draft.kind === "market" && (draft.inQuote ? swept.cost + mid / 1000n < typed : swept.amount < typed)) {
+    return { textKey: "warnLiquidity", loss, percent };
   }
-  const bound = wish.kind === "limit" ? LIMIT_WARNING : MARKET_WARNING;
-  return part >= bound && !(wish.kind === "limit" && wish.postOnly)
-    ? { word: "warnPrice", loss, percent }
+  const threshold = draft.kind === "limit" ? LIMIT_WARNING : MARKET_WARNING;
+  return deviation >= threshold && !(draft.kind === "limit" && draft.postOnly)
+    ? { textKey: "warnPrice", loss, percent }
     : null;
 }
 
-/** The amount for a part, in hundredths, of what is free. */
-export function shareOf(hundredths: bigint, wish: Wish, around: Surroundings): Decimal {
-  const { free, instrument, asks, last } = around;
+/** The order amount that uses `percent` of the available balance. */
+export function amountForPercent(percent: bigint, draft: OrderDraft, context: MarketContext): Decimal {
+  const { free, instrument, asks, last } = context;
   if (!free) {
     return 0n;
   }
-  if (wish.side === "SELL") {
-    return roundDown((free.base * hundredths) / 100n, instrument.lot);
+  if (draft.side === "SELL") {
+    return roundDown((free.base * percent) / 100n, instrument.lot);
   }
-  const money = (free.quote * hundredths) / 100n;
-  if (wish.inQuote) {
-    return roundDown(money, instrument.tick);
+  const budget = (free.quote * percent) / 100n;
+  if (draft.inQuote) {
+    return roundDown(budget, instrument.tick);
   }
-  const limit = limitOf(wish, last);
+  const limit = worstAllowedPrice(draft, last);
   if (limit) {
-    return roundDown(divide(money, limit), instrument.lot);
+    return roundDown(divide(budget, limit), instrument.lot);
   }
   // The market may move before the order arrives.
-  const careful = smaller(money, free.quote - free.quote / 500n);
-  return roundDown(take(asks, { cost: careful }, null, true).amount, instrument.lot);
+  const safeBudget = min(budget, free.quote - free.quote / 500n);
+  return roundDown(sweep(asks, { cost: safeBudget }, null, true).amount, instrument.lot);
 }

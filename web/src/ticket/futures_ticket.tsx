@@ -1,104 +1,131 @@
-// The parts of the ticket that a perpetual contract has: leverage and margin, what the order does to the position,
-// and the futures wallet.
+// The futures parts of the ticket: leverage and margin mode, a preview of the resulting position, and the futures
+// wallet.
 import { useState } from "preact/hooks";
 import { account } from "../account/account.ts";
-import { contracts } from "../account/futures.ts";
-import { effectOf, liquidationPrice, size } from "../account/margin.ts";
+import { futures } from "../account/futures.ts";
+import { abs, applyFill, liquidationPrice } from "../account/margin.ts";
 import { useChanges } from "../common/changes.ts";
-import { type Decimal, multiply, readTyped, show, smaller } from "../common/decimal.ts";
-import { say, type Word } from "../common/i18n.ts";
+import { type Decimal, formatFixed, min, multiply, parseInput } from "../common/decimal.ts";
+import { type TextKey, t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import type { Kind } from "./draft.ts";
 import { ticket } from "./ticket.ts";
-import { Duration } from "./ticket_options.tsx";
+import { TimeInForceSelect } from "./ticket_options.tsx";
 
 const LEVERAGES = [1, 2, 3, 5, 10, 20, 50, 100];
-const NOTHING_HELD = { amount: 0n, average: 0n, margin: null, leverage: 20n };
+const FLAT_POSITION = { amount: 0n, entryPrice: 0n, margin: null, leverage: 20n };
 
-export function ContractOptions({ instrument, kind }: { instrument: Instrument; kind: Kind }) {
-  const holding = contracts.holdingIn(instrument);
-  const { leverage, margin } = holding ?? NOTHING_HELD;
-  const highest = contracts.tiers[0]?.leverage ?? Number(leverage);
-  const offered = [...new Set([...LEVERAGES, Number(leverage), highest])].filter((one) => one <= highest);
+export function FuturesOptions({ instrument, kind }: { instrument: Instrument; kind: Kind }) {
+  const position = futures.findPosition(instrument);
+  const { leverage, margin } = position ?? FLAT_POSITION;
+  const maxLeverage = futures.tiers[0]?.leverage ?? Number(leverage);
+  const offered = [...new Set([...LEVERAGES, Number(leverage), maxLeverage])].filter(
+    (value) => value <= maxLeverage,
+  );
   return (
     <div class="options">
       <select
         id="leverage"
-        aria-label={say("leverage")}
-        disabled={!holding}
+        aria-label={t("leverage")}
+        disabled={!position}
         value={String(leverage)}
-        onChange={(event) => void contracts.setLeverage(instrument, event.currentTarget.value)}
+        onChange={(event) => void futures.setLeverage(instrument, event.currentTarget.value)}
       >
         {offered
           .sort((a, b) => a - b)
-          .map((one) => (
-            <option key={one} value={one}>
-              {say("leverage")} {one}×
+          .map((value) => (
+            <option key={value} value={value}>
+              {t("leverage")} {value}×
             </option>
           ))}
       </select>
       <select
         id="margin-type"
-        aria-label={say("margin")}
-        title={say("marginHelp")}
-        disabled={!holding}
+        aria-label={t("margin")}
+        title={t("marginHelp")}
+        disabled={!position}
         value={margin === null ? "CROSSED" : "ISOLATED"}
-        onChange={(event) => void contracts.setMarginType(instrument, event.currentTarget.value)}
+        onChange={(event) => void futures.setMarginType(instrument, event.currentTarget.value)}
       >
-        <option value="CROSSED">{say("cross")}</option>
-        <option value="ISOLATED">{say("isolated")}</option>
+        <option value="CROSSED">{t("cross")}</option>
+        <option value="ISOLATED">{t("isolated")}</option>
       </select>
       <select
-        id="reduces"
-        aria-label={say("position")}
-        value={String(ticket.form.reduces)}
-        onChange={(event) => ticket.set({ reduces: event.currentTarget.value === "true" })}
+        id="reduceOnly"
+        aria-label={t("position")}
+        value={String(ticket.form.reduceOnly)}
+        onChange={(event) => ticket.set({ reduceOnly: event.currentTarget.value === "true" })}
       >
-        <option value="false">{say("mayOpen")}</option>
-        <option value="true">{say("reduceOnly")}</option>
+        <option value="false">{t("openOrClose")}</option>
+        <option value="true">{t("reduceOnly")}</option>
       </select>
-      {kind === "limit" && <Duration types={instrument.orderTypes} />}
+      {kind === "limit" && <TimeInForceSelect types={instrument.orderTypes} />}
     </div>
   );
 }
 
-/** As if all of the order traded: what does so at once at the book's prices, and the rest at its own. */
-function outcomeOf(instrument: Instrument) {
-  const before = contracts.holdingIn(instrument) ?? NOTHING_HELD;
-  const { filled = 0n, average = 0n, waits = 0n } = ticket.plan() ?? {};
-  const wish = ticket.wish();
-  const isBuy = wish.side === "BUY";
-  const [now, later] = [multiply(filled, average), multiply(waits, wish.price ?? wish.trigger ?? 0n)];
-  const all = filled + waits;
-  const closable = before.amount < 0n === isBuy ? size(before.amount) : 0n;
-  const amount = ticket.form.reduces ? smaller(all, closable) : all;
-  const price = all === 0n ? 0n : (filled * average + waits * (wish.price ?? wish.trigger ?? 0n)) / all;
-  const { taker, maker } = contracts.fees;
-  const whole = multiply(now, taker) + multiply(later, wish.kind === "stop" ? taker : maker);
-  const fee = all === 0n ? 0n : (whole * amount) / all;
-  const { position, needs, profit } = effectOf(before, { amount: isBuy ? amount : -amount, price, fee });
-  const money = position.margin ?? contracts.sharedMoney(instrument) + profit - fee;
-  return { position, needs, profit, fee, liquidation: liquidationPrice(position, money, contracts.tiers) };
+/** Assumes a complete fill: the marketable part at the book's prices, and the remainder at the order's price. */
+function projectPosition(instrument: Instrument) {
+  const before = futures.findPosition(instrument) ?? FLAT_POSITION;
+  const { filled = 0n, average = 0n, resting = 0n } = ticket.estimate() ?? {};
+  const draft = ticket.draft();
+  const isBuy = draft.side === "BUY";
+  const [takerValue, restingValue] = [
+    multiply(filled, average),
+    multiply(resting, draft.price ?? draft.trigger ?? 0n),
+  ];
+  const total = filled + resting;
+  const closable = before.amount < 0n === isBuy ? abs(before.amount) : 0n;
+  const amount = ticket.form.reduceOnly ? min(total, closable) : total;
+  const price =
+    total === 0n ? 0n : (filled * average + resting * (draft.price ?? draft.trigger ?? 0n)) / total;
+  const { taker, maker } = futures.fees;
+  const fullFee = multiply(takerValue, taker) + multiply(restingValue, draft.kind === "stop" ? taker : maker);
+  const fee = total === 0n ? 0n : (fullFee * amount) / total;
+  const { position, initialMargin, realisedPnl } = applyFill(before, {
+    amount: isBuy ? amount : -amount,
+    price,
+    fee,
+  });
+  const collateral = position.margin ?? futures.crossCollateral(instrument) + realisedPnl - fee;
+  return {
+    position,
+    initialMargin,
+    realisedPnl,
+    fee,
+    liquidation: liquidationPrice(position, collateral, futures.tiers),
+  };
 }
 
-export function ContractPreview({ instrument }: { instrument: Instrument }) {
+export function FuturesPreview({ instrument }: { instrument: Instrument }) {
   useChanges("book");
   const { base, quote, priceDecimals, amountDecimals } = instrument;
-  const { position, needs, profit, fee, liquidation } = outcomeOf(instrument);
-  const price = (value: Decimal) => (value > 0n ? show(value, priceDecimals) : "–");
-  const isShort = account.user !== null && needs > contracts.wallet.free && ticket.form.kind !== "stop";
-  const rows: [word: Word, value: string, unit: string, name: string][] = [
-    ["feeAtMost", show(fee, 4), quote, "detail"],
-    ["realised", show(profit, 2), quote, "detail"],
-    [isShort ? "marginShort" : "marginNeeded", show(needs, 2), quote, isShort ? "wrong" : ""],
-    ["positionAfter", show(position.amount, amountDecimals), `${base} @ ${price(position.average)}`, ""],
-    ["liquidationAbout", price(liquidation), quote, "total"],
+  const { position, initialMargin, realisedPnl, fee, liquidation } = projectPosition(instrument);
+  const price = (value: Decimal) => (value > 0n ? formatFixed(value, priceDecimals) : "–");
+  const lacksMargin =
+    account.user !== null && initialMargin > futures.wallet.free && ticket.form.kind !== "stop";
+  const rows: [textKey: TextKey, value: string, unit: string, name: string][] = [
+    ["maxFee", formatFixed(fee, 4), quote, "detail"],
+    ["realised", formatFixed(realisedPnl, 2), quote, "detail"],
+    [
+      lacksMargin ? "insufficientMargin" : "marginRequired",
+      formatFixed(initialMargin, 2),
+      quote,
+      lacksMargin ? "invalid" : "",
+    ],
+    [
+      "positionAfter",
+      formatFixed(position.amount, amountDecimals),
+      `${base} @ ${price(position.entryPrice)}`,
+      "",
+    ],
+    ["liquidationEstimate", price(liquidation), quote, "total"],
   ];
   return (
     <dl id="preview">
-      {rows.map(([word, value, unit, name]) => (
-        <div class={name} key={word}>
-          <dt>{say(word)}</dt>
+      {rows.map(([textKey, value, unit, name]) => (
+        <div class={name} key={textKey}>
+          <dt>{t(textKey)}</dt>
           <dd>
             {value} <span class="soft">{unit}</span>
           </dd>
@@ -110,33 +137,33 @@ export function ContractPreview({ instrument }: { instrument: Instrument }) {
 
 export function Wallet({ instrument }: { instrument: Instrument }) {
   const [text, setText] = useState("");
-  const amount = readTyped(text)?.value ?? 0n;
-  const move = (sign: bigint) => {
+  const amount = parseInput(text)?.value ?? 0n;
+  const transfer = (sign: bigint) => {
     setText("");
-    void contracts.transfer(instrument, sign * amount);
+    void futures.transfer(instrument, sign * amount);
   };
-  const { total, free } = contracts.wallet;
+  const { total, free } = futures.wallet;
   const spot = account.balances.get(instrument.quote) ?? { free: 0n, locked: 0n };
   return (
     <div class="balances">
       <div class="heads">
         <span>{instrument.quote}</span>
-        <span>{say("free")}</span>
-        <span>{say("balance")}</span>
+        <span>{t("available")}</span>
+        <span>{t("balance")}</span>
       </div>
       <div id="futures-wallet">
-        <span>{say("futuresWallet")}</span>
-        <span>{show(free, 2)}</span>
-        <span class="soft">{show(total, 2)}</span>
+        <span>{t("futuresWallet")}</span>
+        <span>{formatFixed(free, 2)}</span>
+        <span class="soft">{formatFixed(total, 2)}</span>
       </div>
       <div>
-        <span>{say("spot")}</span>
-        <span>{show(spot.free, 2)}</span>
-        <span class="soft">{show(spot.free + spot.locked, 2)}</span>
+        <span>{t("spot")}</span>
+        <span>{formatFixed(spot.free, 2)}</span>
+        <span class="soft">{formatFixed(spot.free + spot.locked, 2)}</span>
       </div>
       <p class="transfer">
         <span class="small-field">
-          <label for="transfer">{say("transfer")}</label>
+          <label for="transfer">{t("transfer")}</label>
           <input
             id="transfer"
             type="text"
@@ -145,16 +172,16 @@ export function Wallet({ instrument }: { instrument: Instrument }) {
             onInput={(event) => setText(event.currentTarget.value)}
           />
         </span>
-        {(["toFutures", "toSpot"] as const).map((word) => (
+        {(["toFutures", "toSpot"] as const).map((textKey) => (
           <button
             type="button"
             class="small"
-            id={word}
-            key={word}
+            id={textKey}
+            key={textKey}
             disabled={!account.user || amount === 0n}
-            onClick={() => move(word === "toSpot" ? -1n : 1n)}
+            onClick={() => transfer(textKey === "toSpot" ? -1n : 1n)}
           >
-            {say(word)}
+            {t(textKey)}
           </button>
         ))}
       </p>

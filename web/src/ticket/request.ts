@@ -1,87 +1,90 @@
-// The request that places what the user has written.
+// Builds the request that places the draft order.
 
 import type { Side } from "../account/order.ts";
-import { type Decimal, write } from "../common/decimal.ts";
+import { type Decimal, formatExact } from "../common/decimal.ts";
 import type { Parameters } from "../common/sign.ts";
-import type { Protection, Surroundings, Wish } from "./draft.ts";
+import type { Bracket, MarketContext, OrderDraft } from "./draft.ts";
 import { TRAIL_UNIT } from "./validation.ts";
 
-/** The parameters of one order, or of a list of orders. */
-export function requestOf(
-  wish: Wish,
-  { instrument, last }: Pick<Surroundings, "instrument" | "last">,
+/** Returns the parameters of a single order or an order list. */
+export function buildRequest(
+  draft: OrderDraft,
+  { instrument, last }: Pick<MarketContext, "instrument" | "last">,
 ): Parameters {
   const symbol = instrument.name;
-  const amount = write(wish.amount ?? 0n);
-  const common = { symbol, side: wish.side };
-  if (wish.kind === "market") {
-    return { ...common, type: "MARKET", [wish.inQuote ? "quoteOrderQty" : "quantity"]: amount };
+  const amount = formatExact(draft.amount ?? 0n);
+  const common = { symbol, side: draft.side };
+  if (draft.kind === "market") {
+    return { ...common, type: "MARKET", [draft.inQuote ? "quoteOrderQty" : "quantity"]: amount };
   }
-  if (wish.kind === "stop") {
-    const { trail } = wish;
-    const trigger = wish.trigger ?? 0n;
-    const isLoss = trail !== null || trigger > last === (wish.side === "BUY");
-    const type = isLoss ? "STOP_LOSS" : "TAKE_PROFIT";
-    const from = trail === null ? { stopPrice: write(trigger) } : { trailingDelta: unitsOf(trail) };
+  if (draft.kind === "stop") {
+    const { trail } = draft;
+    const trigger = draft.trigger ?? 0n;
+    const isStopLoss = trail !== null || trigger > last === (draft.side === "BUY");
+    const type = isStopLoss ? "STOP_LOSS" : "TAKE_PROFIT";
+    const from =
+      trail === null ? { stopPrice: formatExact(trigger) } : { trailingDelta: toTrailingDelta(trail) };
     const stop =
-      wish.price === null
+      draft.price === null
         ? { ...from, type }
-        : { ...from, type: `${type}_LIMIT`, price: write(wish.price), timeInForce: "GTC" };
-    return wish.profit === null
+        : { ...from, type: `${type}_LIMIT`, price: formatExact(draft.price), timeInForce: "GTC" };
+    return draft.profit === null
       ? { ...common, quantity: amount, ...stop }
       : {
           ...common,
           quantity: amount,
-          ...pairOf(wish.side, stop, { type: "LIMIT_MAKER", price: write(wish.profit) }),
+          ...ocoLegs(draft.side, stop, { type: "LIMIT_MAKER", price: formatExact(draft.profit) }),
         };
   }
-  const price = write(wish.price ?? 0n);
-  const isIceberg = wish.shown !== null && wish.shown < (wish.amount ?? 0n);
+  const price = formatExact(draft.price ?? 0n);
+  const isIceberg = draft.displayQty !== null && draft.displayQty < (draft.amount ?? 0n);
   const limit = {
     quantity: amount,
     price,
-    ...(wish.postOnly ? { type: "LIMIT_MAKER" } : { type: "LIMIT", timeInForce: wish.timeInForce }),
-    ...(isIceberg ? { icebergQty: write(wish.shown ?? 0n) } : {}),
+    ...(draft.postOnly ? { type: "LIMIT_MAKER" } : { type: "LIMIT", timeInForce: draft.timeInForce }),
+    ...(isIceberg ? { icebergQty: formatExact(draft.displayQty ?? 0n) } : {}),
   };
-  return wish.protection === null
+  return draft.bracket === null
     ? { ...common, ...limit }
     : {
         symbol,
-        ...named("working", { side: "BUY", ...limit }),
+        ...withPrefix("working", { side: "BUY", ...limit }),
         pendingSide: "SELL",
-        ...saleOf(wish.protection),
+        ...bracketLegs(draft.bracket),
       };
 }
 
-/** What was bought is sold by one order, or by the first of two that trades. */
-function saleOf({ profit, stop, trail }: Protection): Parameters {
-  const above = profit === null ? null : { type: "LIMIT_MAKER", price: write(profit) };
+/** The exits of a bracket: one pending order, or an OCO of two. */
+function bracketLegs({ profit, stop, trail }: Bracket): Parameters {
+  const above = profit === null ? null : { type: "LIMIT_MAKER", price: formatExact(profit) };
   const below =
     stop === null && trail === null
       ? null
       : {
           type: "STOP_LOSS",
-          ...(trail === null ? { stopPrice: write(stop ?? 0n) } : { trailingDelta: unitsOf(trail) }),
+          ...(trail === null
+            ? { stopPrice: formatExact(stop ?? 0n) }
+            : { trailingDelta: toTrailingDelta(trail) }),
         };
   return above && below
-    ? { ...named("pendingAbove", above), ...named("pendingBelow", below) }
-    : named("pending", above ?? below ?? {});
+    ? { ...withPrefix("pendingAbove", above), ...withPrefix("pendingBelow", below) }
+    : withPrefix("pending", above ?? below ?? {});
 }
 
-/** A purchase limits its loss above the market and gains below it, a sale the other way round. */
-function pairOf(side: Side, stop: Parameters, profit: Parameters): Parameters {
+/** A buy has its stop above the market and its take profit below; a sell is the other way round. */
+function ocoLegs(side: Side, stop: Parameters, profit: Parameters): Parameters {
   const [above, below] = side === "BUY" ? [stop, profit] : [profit, stop];
-  return { ...named("above", above), ...named("below", below) };
+  return { ...withPrefix("above", above), ...withPrefix("below", below) };
 }
 
-/** The parameters of one order in a list: "stopPrice" of the upper one is "aboveStopPrice". */
-function named(place: string, order: Parameters): Parameters {
+/** Prefixes the parameters of one leg of an order list: "stopPrice" becomes "aboveStopPrice". */
+function withPrefix(prefix: string, order: Parameters): Parameters {
   return Object.fromEntries(
     Object.entries(order).map(([name, value]) => [
-      `${place}${name[0]?.toUpperCase()}${name.slice(1)}`,
+      `${prefix}${name[0]?.toUpperCase()}${name.slice(1)}`,
       value,
     ]),
   );
 }
 
-const unitsOf = (trail: Decimal): string => String(trail / TRAIL_UNIT);
+const toTrailingDelta = (trail: Decimal): string => String(trail / TRAIL_UNIT);

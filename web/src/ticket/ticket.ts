@@ -1,15 +1,15 @@
-// The order that the user is writing. The market never changes what was typed.
+// The state of the order ticket. Market updates never change the user's input.
 import { account } from "../account/account.ts";
-import { contracts } from "../account/futures.ts";
+import { futures } from "../account/futures.ts";
 import type { Side } from "../account/order.ts";
-import { change } from "../common/changes.ts";
-import { type Decimal, readDistance, readTyped, roundDown, show } from "../common/decimal.ts";
-import { freshId } from "../common/sign.ts";
+import { markChanged } from "../common/changes.ts";
+import { type Decimal, formatFixed, parseInput, parsePriceOrPercent, roundDown } from "../common/decimal.ts";
+import { randomId } from "../common/sign.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
-import { KINDS, type Kind, type TimeInForce, type Wish } from "./draft.ts";
-import { type Plan, planOf, shareOf } from "./estimate.ts";
-import { requestOf } from "./request.ts";
+import { KINDS, type Kind, type OrderDraft, type TimeInForce } from "./draft.ts";
+import { amountForPercent, type Estimate, estimateOrder } from "./estimate.ts";
+import { buildRequest } from "./request.ts";
 
 const PLACED_MS = 1_000;
 
@@ -19,11 +19,11 @@ interface Texts {
   trigger: string;
   profit: string;
   amount: string;
-  /** Of an iceberg. */
-  shown: string;
-  /** A purchase is sold again here, or there. */
-  sellAt: string;
-  stopAt: string;
+  /** The visible amount of an iceberg order. */
+  displayQty: string;
+  /** The take-profit and stop-loss prices of a bracket. */
+  tpPrice: string;
+  slPrice: string;
 }
 
 export type FieldName = keyof Texts;
@@ -33,8 +33,8 @@ interface Form extends Texts {
   kind: Kind;
   inQuote: boolean;
   postOnly: boolean;
-  /** In a contract: the order may only make the position smaller. */
-  reduces: boolean;
+  /** Futures only: the order may only reduce the position. */
+  reduceOnly: boolean;
   timeInForce: TimeInForce;
 }
 
@@ -46,56 +46,56 @@ class Ticket {
     trigger: "",
     profit: "",
     amount: "",
-    shown: "",
-    sellAt: "",
-    stopAt: "",
+    displayQty: "",
+    tpPrice: "",
+    slPrice: "",
     inQuote: false,
     postOnly: false,
-    reduces: false,
+    reduceOnly: false,
     timeInForce: "GTC",
   };
-  state: "writing" | "warned" | "sent" | "placed" = "writing";
+  state: "editing" | "warned" | "sent" | "placed" = "editing";
 
-  // Made when the form changes, not when the button is pressed: a double click is the same order.
-  private ids = { order: freshId(), nonce: freshId() };
+  // Generated when the form changes, not when the button is pressed, so a double click places one order.
+  private ids = { order: randomId(), nonce: randomId() };
 
   set(changes: Partial<Form>): void {
     this.form = { ...this.form, ...changes };
     if (this.state !== "sent") {
-      this.renew();
+      this.resetIds();
     }
-    change("ticket");
+    markChanged("ticket");
   }
 
   setPrice(price: Decimal, field: FieldName = "price"): void {
     const decimals = market.instrument?.priceDecimals ?? 2;
-    this.set({ [field]: show(price, decimals, false) });
+    this.set({ [field]: formatFixed(price, decimals, false) });
   }
 
   setAmount(amount: Decimal, field: FieldName = "amount"): void {
-    const decimals = this.wish().inQuote
+    const decimals = this.draft().inQuote
       ? market.instrument?.priceDecimals
       : market.instrument?.amountDecimals;
-    this.set({ [field]: show(amount, decimals ?? 8, false) });
+    this.set({ [field]: formatFixed(amount, decimals ?? 8, false) });
   }
 
-  setShare(hundredths: bigint): void {
-    const around = this.surroundings();
-    if (around?.instrument.isContract) {
-      const { instrument } = around;
-      const { side, price } = this.wish();
-      const most = contracts.largest(
+  setPercent(percent: bigint): void {
+    const context = this.context();
+    if (context?.instrument.isContract) {
+      const { instrument } = context;
+      const { side, price } = this.draft();
+      const max = futures.maxAmount(
         instrument,
         side,
-        this.form.reduces ? 0n : (price ?? market.mark?.price ?? 0n),
+        this.form.reduceOnly ? 0n : (price ?? market.mark?.price ?? 0n),
       );
-      this.setAmount(roundDown((most * hundredths) / 100n, instrument.lot));
-    } else if (around) {
-      this.setAmount(shareOf(hundredths, this.wish(), around));
+      this.setAmount(roundDown((max * percent) / 100n, instrument.lot));
+    } else if (context) {
+      this.setAmount(amountForPercent(percent, this.draft(), context));
     }
   }
 
-  /** The kinds of orders that the symbol takes now. */
+  /** The order kinds that the symbol currently accepts. */
   kinds(instrument: Instrument): Kind[] {
     return KINDS.filter(({ types }) => types.some((type) => instrument.orderTypes.includes(type))).map(
       ({ kind }) => kind,
@@ -107,103 +107,103 @@ class Ticket {
     return kind === "limit" && (postOnly || !market.instrument?.orderTypes.includes("LIMIT"));
   }
 
-  /** The fields that count for what is ordered now. */
+  /** The fields that apply to the current order kind, side and time in force. */
   fields(): Set<FieldName> {
     const { kind, side, timeInForce } = this.form;
-    const { pairs, parts = 0n, protects } = market.instrument ?? {};
+    const { allowsOco, maxIcebergParts = 0n, allowsOpo } = market.instrument ?? {};
     const rests = this.isPostOnly || timeInForce === "GTC";
     const names: FieldName[] = ["amount"];
     if (kind !== "market") {
       names.push("price");
     }
     if (kind === "stop") {
-      names.push("trigger", ...(pairs ? (["profit"] as const) : []));
+      names.push("trigger", ...(allowsOco ? (["profit"] as const) : []));
     }
-    if (kind === "limit" && parts > 0n && rests) {
-      names.push("shown");
+    if (kind === "limit" && maxIcebergParts > 0n && rests) {
+      names.push("displayQty");
     }
-    // The sale begins when all is bought. "At once or not" may buy a part, and nothing would protect it.
-    if (kind === "limit" && side === "BUY" && protects && (rests || timeInForce === "FOK")) {
-      names.push("sellAt", "stopAt");
+    // The exits activate only after a complete fill. An IOC order may fill in part, which would leave it unprotected.
+    if (kind === "limit" && side === "BUY" && allowsOpo && (rests || timeInForce === "FOK")) {
+      names.push("tpPrice", "slPrice");
     }
     return new Set(names);
   }
 
-  /** Whether the text of a field that counts is not a number: without it, this would be another order. */
-  get isUnreadable(): boolean {
+  /** Whether an applicable field holds text that is not a number. Ignoring it would place a different order. */
+  get hasInvalidField(): boolean {
     return [...this.fields()].some((name) => this.form[name] !== "" && !isNumber(name, this.form[name]));
   }
 
-  wish(): Wish {
+  draft(): OrderDraft {
     const { form } = this;
     const fields = this.fields();
     const text = (name: FieldName) => (fields.has(name) ? form[name] : "");
-    const number = (name: FieldName) => readTyped(text(name))?.value ?? null;
-    const trigger = readDistance(text("trigger"));
-    const profit = number("sellAt");
-    const stop = readDistance(text("stopAt"));
-    const isProtected = profit !== null || stop.price !== null || stop.part !== null;
+    const number = (name: FieldName) => parseInput(text(name))?.value ?? null;
+    const trigger = parsePriceOrPercent(text("trigger"));
+    const profit = number("tpPrice");
+    const stop = parsePriceOrPercent(text("slPrice"));
+    const hasBracket = profit !== null || stop.price !== null || stop.fraction !== null;
     const postOnly = this.isPostOnly;
     return {
       side: form.side,
       kind: form.kind,
       price: number("price"),
       trigger: trigger.price,
-      trail: trigger.part,
+      trail: trigger.fraction,
       profit: number("profit"),
-      protection: isProtected ? { profit, stop: stop.price, trail: stop.part } : null,
+      bracket: hasBracket ? { profit, stop: stop.price, trail: stop.fraction } : null,
       amount: number("amount"),
-      shown: number("shown"),
+      displayQty: number("displayQty"),
       inQuote: form.kind === "market" && form.inQuote,
       timeInForce: form.kind === "stop" || postOnly ? "GTC" : form.timeInForce,
       postOnly,
     };
   }
 
-  plan(): Plan | null {
-    const around = this.surroundings();
-    return around && planOf(this.wish(), around);
+  estimate(): Estimate | null {
+    const context = this.context();
+    return context && estimateOrder(this.draft(), context);
   }
 
   async send(): Promise<void> {
-    const plan = this.plan();
-    const around = this.surroundings();
-    if (!plan || !around || this.state === "sent" || this.state === "placed") {
+    const estimate = this.estimate();
+    const context = this.context();
+    if (!estimate || !context || this.state === "sent" || this.state === "placed") {
       return;
     }
-    if (plan.warning && this.state !== "warned") {
+    if (estimate.warning && this.state !== "warned") {
       this.state = "warned";
-      change("ticket");
+      markChanged("ticket");
       return;
     }
     this.state = "sent";
-    change("ticket");
-    const request = requestOf(this.wish(), around);
-    const { isContract, symbol } = around.instrument;
+    markChanged("ticket");
+    const request = buildRequest(this.draft(), context);
+    const { isContract, symbol } = context.instrument;
     const outcome = await (isContract
-      ? contracts.place({ ...request, symbol, reduceOnly: this.form.reduces }, this.ids)
+      ? futures.place({ ...request, symbol, reduceOnly: this.form.reduceOnly }, this.ids)
       : account.place(request, this.ids));
-    if ("refusal" in outcome) {
-      this.renew(); // the old nonce would repeat the refusal
+    if ("rejection" in outcome) {
+      this.resetIds(); // the old nonce would replay the rejection
     } else {
       const { ids } = this;
       this.state = "placed";
       window.setTimeout(() => {
         if (this.ids === ids) {
-          this.renew();
-          change("ticket");
+          this.resetIds();
+          markChanged("ticket");
         }
       }, PLACED_MS);
     }
-    change("ticket");
+    markChanged("ticket");
   }
 
-  private renew(): void {
-    this.state = "writing";
-    this.ids = { order: freshId(), nonce: freshId() };
+  private resetIds(): void {
+    this.state = "editing";
+    this.ids = { order: randomId(), nonce: randomId() };
   }
 
-  private surroundings() {
+  private context() {
     const { instrument, book } = market;
     if (!instrument) {
       return null;
@@ -214,7 +214,7 @@ class Ticket {
       bids: book.bids,
       asks: book.asks,
       last: market.trades[0]?.price ?? market.ticker?.last ?? 0n,
-      fees: instrument.isContract ? contracts.fees : account.fees,
+      fees: instrument.isContract ? futures.fees : account.fees,
       free:
         account.user && !instrument.isContract
           ? { base: free(instrument.base), quote: free(instrument.quote) }
@@ -223,10 +223,10 @@ class Ticket {
   }
 }
 
-/** A trigger may also be a distance, in percent. */
+/** A trigger may also be a trailing distance in percent. */
 export function isNumber(name: FieldName, text: string): boolean {
-  const { price, part } = readDistance(text);
-  return price !== null || (part !== null && (name === "trigger" || name === "stopAt"));
+  const { price, fraction } = parsePriceOrPercent(text);
+  return price !== null || (fraction !== null && (name === "trigger" || name === "slPrice"));
 }
 
 export const ticket = new Ticket();

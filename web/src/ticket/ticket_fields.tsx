@@ -1,14 +1,14 @@
 // The large fields of the ticket: trigger, price and amount.
 import { account } from "../account/account.ts";
 import { useChanges } from "../common/changes.ts";
-import { type Decimal, readTyped, show, write } from "../common/decimal.ts";
-import { say } from "../common/i18n.ts";
+import { type Decimal, formatExact, formatFixed, parseInput } from "../common/decimal.ts";
+import { t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
 import type { Kind } from "./draft.ts";
-import { middleOf } from "./estimate.ts";
+import { midPrice } from "./estimate.ts";
 import { type FieldName, isNumber, ticket } from "./ticket.ts";
-import type { Problem } from "./validation.ts";
+import type { ValidationError } from "./validation.ts";
 
 interface Props {
   instrument: Instrument | null;
@@ -18,11 +18,12 @@ interface Props {
 export function Fields({ instrument, kind }: Props) {
   useChanges("book");
   const { form } = ticket;
-  const plan = ticket.plan();
-  const inQuote = ticket.wish().inQuote;
-  // A market order has no price of its own: the field shows what it would get now.
-  const about = plan && plan.filled > 0n ? show(plan.average, instrument?.priceDecimals ?? 2) : "";
-  const quick = (price: Decimal | undefined | null) => {
+  const estimate = ticket.estimate();
+  const inQuote = ticket.draft().inQuote;
+  // A market order has no price, so the field shows the estimated average fill price.
+  const averagePrice =
+    estimate && estimate.filled > 0n ? formatFixed(estimate.average, instrument?.priceDecimals ?? 2) : "";
+  const pickPrice = (price: Decimal | undefined | null) => {
     if (instrument && price) {
       ticket.setPrice(price - (price % instrument.tick));
     }
@@ -33,10 +34,10 @@ export function Fields({ instrument, kind }: Props) {
       {kind === "stop" && (
         <Field
           id="trigger"
-          title={say("trigger")}
+          title={t("trigger")}
           text={form.trigger}
-          hint={instrument?.trails ? say("triggerHint") : ""}
-          problem={plan?.triggerProblem ?? null}
+          hint={instrument?.allowsTrailingStop ? t("triggerHint") : ""}
+          error={estimate?.triggerError ?? null}
           onText={(trigger) => ticket.set({ trigger })}
         >
           <span class="unit">{instrument?.quote}</span>
@@ -44,34 +45,34 @@ export function Fields({ instrument, kind }: Props) {
       )}
       <Field
         id="price"
-        title={say("price")}
-        text={isMarket ? about : form.price}
-        isFixed={isMarket}
-        hint={kind === "stop" ? say("market") : ""}
-        problem={plan?.priceProblem ?? null}
+        title={t("price")}
+        text={isMarket ? averagePrice : form.price}
+        isReadOnly={isMarket}
+        hint={kind === "stop" ? t("market") : ""}
+        error={estimate?.priceError ?? null}
         onText={(price) => ticket.set({ price })}
       >
         <span class="unit">{instrument?.quote}</span>
       </Field>
-      <div class={isMarket ? "chips away" : "chips"} hidden={kind === "stop"}>
-        <button type="button" onClick={() => quick(market.book.bids[0]?.price)}>
-          {say("bestBid")}
+      <div class={isMarket ? "chips invisible" : "chips"} hidden={kind === "stop"}>
+        <button type="button" onClick={() => pickPrice(market.book.bids[0]?.price)}>
+          {t("bestBid")}
         </button>
-        <button type="button" onClick={() => quick(middleOf(market.book.bids, market.book.asks))}>
-          {say("middle")}
+        <button type="button" onClick={() => pickPrice(midPrice(market.book.bids, market.book.asks))}>
+          {t("mid")}
         </button>
-        <button type="button" onClick={() => quick(market.book.asks[0]?.price)}>
-          {say("bestAsk")}
+        <button type="button" onClick={() => pickPrice(market.book.asks[0]?.price)}>
+          {t("bestAsk")}
         </button>
       </div>
       <Field
         id="amount"
-        title={say("amount")}
+        title={t("amount")}
         text={form.amount}
-        problem={plan?.amountProblem ?? null}
+        error={estimate?.amountError ?? null}
         onText={(amount) => ticket.set({ amount })}
       >
-        {isMarket && instrument?.quoteAmounts ? (
+        {isMarket && instrument?.allowsQuoteQty ? (
           <button
             type="button"
             class="unit switch"
@@ -84,14 +85,14 @@ export function Fields({ instrument, kind }: Props) {
         )}
       </Field>
       <div class="chips">
-        {[10n, 25n, 50n, 75n, 100n].map((part) => (
+        {[10n, 25n, 50n, 75n, 100n].map((percent) => (
           <button
             type="button"
-            key={String(part)}
+            key={String(percent)}
             disabled={!account.user}
-            onClick={() => ticket.setShare(part)}
+            onClick={() => ticket.setPercent(percent)}
           >
-            {part === 100n ? say("max") : `${part}%`}
+            {percent === 100n ? t("max") : `${percent}%`}
           </button>
         ))}
       </div>
@@ -103,28 +104,28 @@ interface FieldProps {
   id: FieldName;
   title: string;
   text: string;
-  isFixed?: boolean;
-  /** What an empty field means. */
+  isReadOnly?: boolean;
+  /** The placeholder, which says what an empty field means. */
   hint?: string;
-  problem: Problem | null;
+  error: ValidationError | null;
   onText: (text: string) => void;
   children: preact.ComponentChildren;
 }
 
-function Field({ id, title, text, isFixed = false, hint, problem, onText, children }: FieldProps) {
-  const typed = isFixed ? null : readTyped(text);
+function Field({ id, title, text, isReadOnly = false, hint, error, onText, children }: FieldProps) {
+  const typed = isReadOnly ? null : parseInput(text);
   let note = "";
-  if (text !== "" && !isFixed && !isNumber(id, text)) {
-    note = say("notANumber");
-  } else if (problem) {
-    note = `${say(problem.word)} ${problem.value === undefined ? "" : write(problem.value)}`;
-  } else if (typed?.unclear) {
-    note = `${say("readAs")} ${write(typed.value)}`;
+  if (text !== "" && !isReadOnly && !isNumber(id, text)) {
+    note = t("notANumber");
+  } else if (error) {
+    note = `${t(error.textKey)} ${error.value === undefined ? "" : formatExact(error.value)}`;
+  } else if (typed?.ambiguous) {
+    note = `${t("readAs")} ${formatExact(typed.value)}`;
   }
-  const isWrong = note !== "" && !(typed?.unclear && !problem);
+  const isInvalid = note !== "" && !(typed?.ambiguous && !error);
   return (
     <div class={note ? "field-box noted" : "field-box"}>
-      <div class={isWrong ? "field wrong" : "field"}>
+      <div class={isInvalid ? "field invalid" : "field"}>
         <label for={id}>{title}</label>
         <input
           id={id}
@@ -133,8 +134,8 @@ function Field({ id, title, text, isFixed = false, hint, problem, onText, childr
           spellcheck={false}
           value={text}
           placeholder={hint}
-          disabled={isFixed}
-          aria-invalid={isWrong}
+          disabled={isReadOnly}
+          aria-invalid={isInvalid}
           aria-describedby={`${id}-note`}
           onInput={(event) => onText(event.currentTarget.value)}
         />

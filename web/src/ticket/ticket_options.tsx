@@ -1,11 +1,11 @@
-// What an order may have besides price and amount: how long it waits, how much the book shows, and the sale that
-// protects a purchase. They take the same room in every kind of order, so that the button never moves.
+// Order options: time in force, iceberg amount, take profit and stop loss. They occupy the same space for every order
+// kind, so the submit button never moves.
 import { useChanges } from "../common/changes.ts";
-import { say } from "../common/i18n.ts";
+import { t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import type { Kind, TimeInForce } from "./draft.ts";
 import { type FieldName, isNumber, ticket } from "./ticket.ts";
-import type { Problem } from "./validation.ts";
+import type { ValidationError } from "./validation.ts";
 
 interface Props {
   instrument: Instrument | null;
@@ -15,48 +15,48 @@ interface Props {
 export function Options({ instrument, kind }: Props) {
   useChanges("book");
   const fields = ticket.fields();
-  const plan = ticket.plan();
+  const estimate = ticket.estimate();
   return (
     <div class="options" data-kind={kind}>
-      {kind === "limit" && <Duration types={instrument?.orderTypes ?? []} />}
-      {fields.has("shown") && (
+      {kind === "limit" && <TimeInForceSelect types={instrument?.orderTypes ?? []} />}
+      {fields.has("displayQty") && (
         <SmallField
-          name="shown"
-          title={say("showOnly")}
-          help={say("showOnlyHelp")}
-          hint={say("all")}
-          problem={plan?.shownProblem}
+          name="displayQty"
+          title={t("iceberg")}
+          help={t("icebergHelp")}
+          hint={t("all")}
+          error={estimate?.displayQtyError}
         />
       )}
-      {fields.has("sellAt") && (
+      {fields.has("tpPrice") && (
         <SmallField
-          name="sellAt"
-          title={say("sellAt")}
-          help={say("sellAtHelp")}
-          problem={plan?.outlook?.profitProblem}
+          name="tpPrice"
+          title={t("tpPrice")}
+          help={t("tpPriceHelp")}
+          error={estimate?.exits?.profitError}
         />
       )}
-      {fields.has("stopAt") && (
+      {fields.has("slPrice") && (
         <SmallField
-          name="stopAt"
-          title={say("stopAt")}
-          help={say("stopAtHelp")}
-          problem={plan?.outlook?.stopProblem}
+          name="slPrice"
+          title={t("slPrice")}
+          help={t("slPriceHelp")}
+          error={estimate?.exits?.stopError}
         />
       )}
       {fields.has("profit") && (
         <SmallField
           name="profit"
-          title={plan?.profitProblem ? say(plan.profitProblem.word) : say("profitToo")}
-          help={say("profitHelp")}
-          problem={plan?.profitProblem}
+          title={estimate?.profitError ? t(estimate.profitError.textKey) : t("ocoProfit")}
+          help={t("profitHelp")}
+          error={estimate?.profitError}
         />
       )}
     </div>
   );
 }
 
-export function Duration({ types }: { types: string[] }) {
+export function TimeInForceSelect({ types }: { types: string[] }) {
   const choose = (value: string) =>
     ticket.set(
       value === "POST"
@@ -65,16 +65,16 @@ export function Duration({ types }: { types: string[] }) {
     );
   return (
     <select
-      id="duration"
-      aria-label={say("time")}
-      title={ticket.isPostOnly ? say("postOnlyHelp") : ""}
+      id="time-in-force"
+      aria-label={t("timeInForce")}
+      title={ticket.isPostOnly ? t("postOnlyHelp") : ""}
       value={ticket.isPostOnly ? "POST" : ticket.form.timeInForce}
       onChange={(event) => choose(event.currentTarget.value)}
     >
-      {types.includes("LIMIT") && <option value="GTC">{say("gtc")}</option>}
-      {types.includes("LIMIT_MAKER") && <option value="POST">{say("postOnly")}</option>}
-      {types.includes("LIMIT") && <option value="IOC">{say("ioc")}</option>}
-      {types.includes("LIMIT") && <option value="FOK">{say("fok")}</option>}
+      {types.includes("LIMIT") && <option value="GTC">{t("gtc")}</option>}
+      {types.includes("LIMIT_MAKER") && <option value="POST">{t("postOnly")}</option>}
+      {types.includes("LIMIT") && <option value="IOC">{t("ioc")}</option>}
+      {types.includes("LIMIT") && <option value="FOK">{t("fok")}</option>}
     </select>
   );
 }
@@ -83,15 +83,15 @@ interface FieldProps {
   name: FieldName;
   title: string;
   help: string;
-  /** What an empty field means. */
+  /** The placeholder, which says what an empty field means. */
   hint?: string;
-  problem: Problem | null | undefined;
+  error: ValidationError | null | undefined;
 }
 
-/** The preview says what is wrong with it. */
-function SmallField({ name, title, help, hint, problem }: FieldProps) {
+/** The field has no space for an error message; the preview shows it. */
+function SmallField({ name, title, help, hint, error }: FieldProps) {
   const text = ticket.form[name];
-  const isWrong = !!problem || (text !== "" && !isNumber(name, text));
+  const isInvalid = !!error || (text !== "" && !isNumber(name, text));
   return (
     <div class="small-field">
       <label for={name} title={help}>
@@ -105,8 +105,8 @@ function SmallField({ name, title, help, hint, problem }: FieldProps) {
         value={text}
         placeholder={hint}
         title={help}
-        aria-invalid={isWrong}
-        aria-describedby={isWrong ? "preview" : undefined}
+        aria-invalid={isInvalid}
+        aria-describedby={isInvalid ? "preview" : undefined}
         onInput={({ currentTarget }) => ticket.set({ [name]: currentTarget.value })}
       />
     </div>

@@ -1,13 +1,13 @@
 import type { TargetedKeyboardEvent } from "preact";
 import { account } from "../account/account.ts";
 import { useChanges } from "../common/changes.ts";
-import { readTyped, show } from "../common/decimal.ts";
-import { say, type Word } from "../common/i18n.ts";
+import { formatFixed, parseInput } from "../common/decimal.ts";
+import { type TextKey, t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import { market } from "../market/market.ts";
 import type { Kind } from "./draft.ts";
-import type { Plan } from "./estimate.ts";
-import { ContractOptions, ContractPreview, Wallet } from "./futures_ticket.tsx";
+import type { Estimate } from "./estimate.ts";
+import { FuturesOptions, FuturesPreview, Wallet } from "./futures_ticket.tsx";
 import { type FieldName, ticket } from "./ticket.ts";
 import { Fields } from "./ticket_fields.tsx";
 import { Options } from "./ticket_options.tsx";
@@ -29,7 +29,7 @@ export function TicketPanel({ onLogin, onHelp }: Props) {
     ticket.set({ kind });
   }
   return (
-    <section id="ticket" data-side={form.side} aria-label={say("order")}>
+    <section id="ticket" data-side={form.side} aria-label={t("order")}>
       <div class="sides">
         {(["BUY", "SELL"] as const).map((side) => (
           <button
@@ -38,28 +38,28 @@ export function TicketPanel({ onLogin, onHelp }: Props) {
             aria-pressed={form.side === side}
             onClick={() => ticket.set({ side })}
           >
-            {say(side === "BUY" ? "buy" : "sell")}
+            {t(side === "BUY" ? "buy" : "sell")}
           </button>
         ))}
       </div>
-      <form autocomplete="off" onSubmit={(event) => event.preventDefault()} onKeyDown={walk}>
+      <form autocomplete="off" onSubmit={(event) => event.preventDefault()} onKeyDown={onFieldKeyDown}>
         <div class="kinds">
-          {kinds.map((one) => (
+          {kinds.map((item) => (
             <button
               type="button"
-              key={one}
-              aria-pressed={one === kind}
-              onClick={() => ticket.set({ kind: one })}
+              key={item}
+              aria-pressed={item === kind}
+              onClick={() => ticket.set({ kind: item })}
             >
-              {say(one)}
+              {t(item)}
             </button>
           ))}
         </div>
         <Fields instrument={instrument} kind={kind} />
         {instrument?.isContract ? (
           <>
-            <ContractOptions instrument={instrument} kind={kind} />
-            <ContractPreview instrument={instrument} />
+            <FuturesOptions instrument={instrument} kind={kind} />
+            <FuturesPreview instrument={instrument} />
           </>
         ) : (
           <>
@@ -73,21 +73,21 @@ export function TicketPanel({ onLogin, onHelp }: Props) {
       {instrument?.isContract ? <Wallet instrument={instrument} /> : <Balances instrument={instrument} />}
       <div class="keys">
         <span>
-          <kbd>B</kbd> <kbd>S</kbd> {say("keySides")}
+          <kbd>B</kbd> <kbd>S</kbd> {t("keySides")}
         </span>
         <span>
-          <kbd>↑</kbd> <kbd>↓</kbd> {say("keyTicks")}
+          <kbd>↑</kbd> <kbd>↓</kbd> {t("keyTicks")}
         </span>
         <button type="button" onClick={onHelp}>
-          <kbd>?</kbd> {say("keyAll")}
+          <kbd>?</kbd> {t("keyAll")}
         </button>
       </div>
     </section>
   );
 }
 
-/** Enter goes to the next field; the arrows change the number; Escape leaves the field. */
-function walk(event: TargetedKeyboardEvent<HTMLFormElement>): void {
+/** Enter moves to the next field, the arrow keys step the number, and Escape leaves the field. */
+function onFieldKeyDown(event: TargetedKeyboardEvent<HTMLFormElement>): void {
   const field = event.target as HTMLElement;
   if (!(field instanceof HTMLInputElement) || field.type !== "text" || event.isComposing) {
     return;
@@ -101,14 +101,14 @@ function walk(event: TargetedKeyboardEvent<HTMLFormElement>): void {
   } else if (event.key === "ArrowUp" || event.key === "ArrowDown") {
     event.preventDefault();
     const { instrument } = market;
-    // Not the field's text, which a quick second press would find unchanged.
+    // Read the form state: after a quick second key press, the DOM still holds the old value.
     const id = field.id as FieldName;
-    const typed = ticket.form[id] === "" ? 0n : readTyped(ticket.form[id])?.value;
+    const typed = ticket.form[id] === "" ? 0n : parseInput(ticket.form[id])?.value;
     if (typed === undefined) {
-      return; // a distance in percent, or no number
+      return; // a percentage, or not a number
     }
-    const isAmount = id === "amount" || id === "shown";
-    const isPrice = !isAmount || ticket.wish().inQuote;
+    const isAmount = id === "amount" || id === "displayQty";
+    const isPrice = !isAmount || ticket.draft().inQuote;
     const step = (isPrice ? instrument?.tick : instrument?.lot) ?? 1n;
     const changed = typed + step * (event.shiftKey ? 100n : 1n) * (event.key === "ArrowUp" ? 1n : -1n);
     const value = changed > 0n ? changed : 0n;
@@ -129,19 +129,19 @@ interface ButtonProps {
 function SendButton(props: ButtonProps) {
   useChanges("book");
   const { instrument, kind, onLogin } = props;
-  const plan = ticket.plan();
-  const isWarned = ticket.state === "warned" && plan?.warning;
+  const estimate = ticket.estimate();
+  const isWarned = ticket.state === "warned" && estimate?.warning;
   const { text, isReady } = account.user
-    ? buttonOf(instrument, plan, kind)
-    : { text: say("logInToTrade"), isReady: true };
+    ? buttonState(instrument, estimate, kind)
+    : { text: t("logInToTrade"), isReady: true };
   return (
     <div class="send">
-      {isWarned && plan.warning && (
+      {isWarned && estimate.warning && (
         <p role="alert">
-          {say(plan.warning.word)}
-          {plan.warning.word === "warnPrice" && ` ${plan.warning.percent} %`}
-          {plan.warning.loss > 0n &&
-            ` (${show(plan.warning.loss, instrument?.priceDecimals ?? 2)} ${instrument?.quote})`}
+          {t(estimate.warning.textKey)}
+          {estimate.warning.textKey === "warnPrice" && ` ${estimate.warning.percent} %`}
+          {estimate.warning.loss > 0n &&
+            ` (${formatFixed(estimate.warning.loss, instrument?.priceDecimals ?? 2)} ${instrument?.quote})`}
         </p>
       )}
       <button
@@ -156,53 +156,53 @@ function SendButton(props: ButtonProps) {
           }
         }}
       >
-        {isWarned ? say("really") : text}
+        {isWarned ? t("placeAnyway") : text}
       </button>
     </div>
   );
 }
 
-function buttonOf(
+function buttonState(
   instrument: Instrument | null,
-  plan: Plan | null,
+  estimate: Estimate | null,
   kind: Kind,
 ): { text: string; isReady: boolean } {
-  const wish = ticket.wish();
-  const no = (word: Word) => ({ text: say(word), isReady: false });
-  if (!instrument || !plan || !market.isLive) {
-    return no("waitsForPrices");
+  const draft = ticket.draft();
+  const blocked = (textKey: TextKey) => ({ text: t(textKey), isReady: false });
+  if (!instrument || !estimate || !market.isLive) {
+    return blocked("waitingForPrices");
   }
   if (ticket.state === "sent") {
-    return no("onItsWay");
+    return blocked("submitting");
   }
   if (ticket.state === "placed") {
-    return no("placed");
+    return blocked("placed");
   }
   if (instrument.status !== "TRADING") {
-    return no("notTrading");
+    return blocked("notTrading");
   }
-  if (kind === "limit" && !wish.price) {
-    return no("enterPrice");
+  if (kind === "limit" && !draft.price) {
+    return blocked("enterPrice");
   }
-  if (kind === "stop" && !wish.trigger && !wish.trail) {
-    return no("enterTrigger");
+  if (kind === "stop" && !draft.trigger && !draft.trail) {
+    return blocked("enterTrigger");
   }
-  if (!wish.amount) {
-    return no("enterAmount");
+  if (!draft.amount) {
+    return blocked("enterAmount");
   }
-  const decimals = wish.inQuote ? instrument.priceDecimals : instrument.amountDecimals;
-  const unit = wish.inQuote ? instrument.quote : instrument.base;
-  const what = `${say(wish.side === "BUY" ? "buy" : "sell")} ${show(wish.amount, decimals)} ${unit}`;
-  const at = wish.trigger ?? wish.price;
-  const text = at ? `${what} @ ${show(at, instrument.priceDecimals)}` : what;
-  const problems = [
-    plan.triggerProblem,
-    plan.profitProblem,
-    plan.priceProblem,
-    plan.amountProblem,
-    plan.shownProblem,
-    plan.outlook?.profitProblem,
-    plan.outlook?.stopProblem,
+  const decimals = draft.inQuote ? instrument.priceDecimals : instrument.amountDecimals;
+  const unit = draft.inQuote ? instrument.quote : instrument.base;
+  const summary = `${t(draft.side === "BUY" ? "buy" : "sell")} ${formatFixed(draft.amount, decimals)} ${unit}`;
+  const price = draft.trigger ?? draft.price;
+  const text = price ? `${summary} @ ${formatFixed(price, instrument.priceDecimals)}` : summary;
+  const errors = [
+    estimate.triggerError,
+    estimate.profitError,
+    estimate.priceError,
+    estimate.amountError,
+    estimate.displayQtyError,
+    estimate.exits?.profitError,
+    estimate.exits?.stopError,
   ];
-  return { text, isReady: !problems.some(Boolean) && !plan.moneyProblem && !ticket.isUnreadable };
+  return { text, isReady: !errors.some(Boolean) && !estimate.insufficientBalance && !ticket.hasInvalidField };
 }

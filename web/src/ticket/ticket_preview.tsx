@@ -1,12 +1,12 @@
-// What the order would do, in words and numbers.
+// The order preview: estimated fill, fee, cost and proceeds.
 import { useChanges } from "../common/changes.ts";
-import { type Decimal, show, write } from "../common/decimal.ts";
-import { say, type Word } from "../common/i18n.ts";
+import { type Decimal, formatExact, formatFixed } from "../common/decimal.ts";
+import { type TextKey, t } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
 import type { Kind } from "./draft.ts";
-import type { Plan } from "./estimate.ts";
+import type { Estimate } from "./estimate.ts";
 import { type FieldName, isNumber, ticket } from "./ticket.ts";
-import type { Problem } from "./validation.ts";
+import type { ValidationError } from "./validation.ts";
 
 interface Props {
   instrument: Instrument | null;
@@ -14,54 +14,65 @@ interface Props {
 }
 
 interface Row {
-  /** Of the option that it is about. */
+  /** The option field that the row describes. */
   field?: FieldName;
   name?: string;
-  word: Word;
-  /** Behind the word. */
+  textKey: TextKey;
+  /** Text that follows the label. */
   at?: string;
   value: string;
   unit?: string | undefined;
 }
 
-const ROWS = 3; // above the two for what is paid and got
+const ROWS = 3; // above the two rows for cost and proceeds
 
-/** Always as many rows, so that the button never moves: what an option does takes the place of a detail. */
+/** The row count is fixed so that the submit button never moves: each option row replaces a detail row. */
 export function Preview({ instrument, kind }: Props) {
   useChanges("book");
-  const plan = ticket.plan();
+  const estimate = ticket.estimate();
   const isBuy = ticket.form.side === "BUY";
-  const amount = (value: Decimal | undefined) => show(value ?? 0n, instrument?.amountDecimals ?? 5);
-  const money = (value: Decimal | undefined) => show(value ?? 0n, instrument?.priceDecimals ?? 2);
-  const isLimit = kind !== "market"; // a stop has a limit too, if only the exchange's own
-  const average = plan && plan.filled > 0n ? `${say("average")} ${money(plan.average)}` : "";
+  const amount = (value: Decimal | undefined) => formatFixed(value ?? 0n, instrument?.amountDecimals ?? 5);
+  const quoteAmount = (value: Decimal | undefined) =>
+    formatFixed(value ?? 0n, instrument?.priceDecimals ?? 2);
+  const isLimit = kind !== "market"; // a stop always has a limit, if only the exchange's implicit one
+  const average = estimate && estimate.filled > 0n ? `${t("average")} ${quoteAmount(estimate.average)}` : "";
   const [base, quote] = [instrument?.base, instrument?.quote];
-  // A fee is small: it has all its digits.
-  const fee = show(plan?.fee ?? 0n, isBuy ? 8 : 4);
-  const effects = plan && instrument ? effectsOf(plan, instrument) : [];
+  // Fees are small, so they get extra decimals.
+  const fee = formatFixed(estimate?.fee ?? 0n, isBuy ? 8 : 4);
+  const options = estimate && instrument ? optionRows(estimate, instrument) : [];
   const details: Row[] = [
-    { word: "filledNow", value: amount(plan?.filled), unit: average },
+    { textKey: "filledNow", value: amount(estimate?.filled), unit: average },
     isLimit
-      ? { word: kind === "stop" ? "waitsForTrigger" : "waitsInBook", value: amount(plan?.waits) }
-      : { word: "worstPrice", value: money(plan?.worst) },
-    { word: "feeAtMost", value: fee, unit: isBuy ? base : quote },
+      ? { textKey: kind === "stop" ? "awaitingTrigger" : "restsInBook", value: amount(estimate?.resting) }
+      : { textKey: "worstPrice", value: quoteAmount(estimate?.worst) },
+    { textKey: "maxFee", value: fee, unit: isBuy ? base : quote },
   ];
   const rows: Row[] = [
-    ...details.slice(0, ROWS - effects.length).map((row) => ({ ...row, name: "detail" })),
-    ...effects,
+    ...details.slice(0, ROWS - options.length).map((row) => ({ ...row, name: "detail" })),
+    ...options,
     isBuy
-      ? { word: isLimit ? "getAtLeast" : "getAbout", value: amount(plan?.gets), unit: base }
-      : { word: "give", value: amount(plan?.gives), unit: base },
+      ? { textKey: isLimit ? "receiveMin" : "receiveEstimate", value: amount(estimate?.receives), unit: base }
+      : { textKey: "sellAmount", value: amount(estimate?.pays), unit: base },
     isBuy
-      ? { word: isLimit ? "payAtMost" : "payAbout", value: money(plan?.gives), unit: quote, name: "total" }
-      : { word: isLimit ? "getAtLeast" : "getAbout", value: money(plan?.gets), unit: quote, name: "total" },
+      ? {
+          textKey: isLimit ? "costMax" : "costEstimate",
+          value: quoteAmount(estimate?.pays),
+          unit: quote,
+          name: "total",
+        }
+      : {
+          textKey: isLimit ? "receiveMin" : "receiveEstimate",
+          value: quoteAmount(estimate?.receives),
+          unit: quote,
+          name: "total",
+        },
   ];
   return (
     <dl id="preview">
-      {rows.map(({ field, name, word, at, value, unit }) => (
-        <div class={name} key={field ?? word}>
+      {rows.map(({ field, name, textKey, at, value, unit }) => (
+        <div class={name} key={field ?? textKey}>
           <dt>
-            {say(word)} {at}
+            {t(textKey)} {at}
           </dt>
           <dd>
             {value} <span class="soft">{unit}</span>
@@ -72,47 +83,49 @@ export function Preview({ instrument, kind }: Props) {
   );
 }
 
-/** What the options do that are filled in, or what is wrong with them. */
-function effectsOf({ shownProblem, outlook, amount }: Plan, instrument: Instrument): Row[] {
+/** Returns a row for each option that is filled in: its effect, or its validation error. */
+function optionRows({ displayQtyError, exits, amount }: Estimate, instrument: Instrument): Row[] {
   const { priceDecimals, amountDecimals, quote } = instrument;
   const rows: Row[] = [];
-  const add = (field: FieldName, problem: Problem | null | undefined, row: Row) => {
+  const add = (field: FieldName, error: ValidationError | null | undefined, row: Row) => {
     const text = ticket.form[field];
     if (!ticket.fields().has(field) || text === "") {
       return;
     }
-    const wrong: Problem | null | undefined = isNumber(field, text) ? problem : { word: "notANumber" };
+    const failure: ValidationError | null | undefined = isNumber(field, text)
+      ? error
+      : { textKey: "notANumber" };
     rows.push(
-      wrong
+      failure
         ? {
             field,
-            name: "wrong",
-            word: wrong.word,
-            value: wrong.value === undefined ? text : write(wrong.value),
+            name: "invalid",
+            textKey: failure.textKey,
+            value: failure.value === undefined ? text : formatExact(failure.value),
           }
         : { field, ...row },
     );
   };
-  const shown = ticket.wish().shown ?? 0n;
-  add("shown", shownProblem, {
-    word: "bookShows",
-    value: `${show(shown, amountDecimals)} / ${show(amount, amountDecimals)}`,
+  const displayQty = ticket.draft().displayQty ?? 0n;
+  add("displayQty", displayQtyError, {
+    textKey: "visibleAmount",
+    value: `${formatFixed(displayQty, amountDecimals)} / ${formatFixed(amount, amountDecimals)}`,
   });
 
   const result = (value: Decimal | null | undefined) => ({
-    value: value ? `${value > 0n ? "+" : ""}${show(value, priceDecimals)}` : "",
+    value: value ? `${value > 0n ? "+" : ""}${formatFixed(value, priceDecimals)}` : "",
     unit: value ? quote : "",
   });
-  const { profit = null, stop = null, trail = null } = ticket.wish().protection ?? {};
-  add("sellAt", outlook?.profitProblem, {
-    word: "thenSold",
-    at: show(profit ?? 0n, priceDecimals),
-    ...result(outlook?.profit),
+  const { profit = null, stop = null, trail = null } = ticket.draft().bracket ?? {};
+  add("tpPrice", exits?.profitError, {
+    textKey: "takeProfitAt",
+    at: formatFixed(profit ?? 0n, priceDecimals),
+    ...result(exits?.profit),
   });
-  add("stopAt", outlook?.stopProblem, {
-    word: profit === null ? "thenStopped" : "orStopped",
-    at: trail === null ? show(stop ?? 0n, priceDecimals) : `−${write(trail * 100n)} %`,
-    ...result(outlook?.stop),
+  add("slPrice", exits?.stopError, {
+    textKey: profit === null ? "stopLossAt" : "orStopLossAt",
+    at: trail === null ? formatFixed(stop ?? 0n, priceDecimals) : `−${formatExact(trail * 100n)} %`,
+    ...result(exits?.stop),
   });
   return rows;
 }

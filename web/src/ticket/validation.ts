@@ -1,74 +1,81 @@
-// What the exchange would refuse about an order, said before it is sent.
+// Client-side checks that catch orders the exchange would reject, before they are sent.
 import { type Decimal, ONE } from "../common/decimal.ts";
-import type { Word } from "../common/i18n.ts";
+import type { TextKey } from "../common/i18n.ts";
 import type { Instrument } from "../market/instrument.ts";
-import type { Surroundings, Wish } from "./draft.ts";
+import type { MarketContext, OrderDraft } from "./draft.ts";
 
-export interface Problem {
-  word: Word;
+export interface ValidationError {
+  textKey: TextKey;
   value?: Decimal;
 }
 
-/** How much worse than its trigger the price of a stop may be that names no price. */
-export const STOP_RANGE = ONE / 20n; // 5 %
+/** How far past its trigger a stop order without a limit price may fill. */
+export const STOP_SLIPPAGE = ONE / 20n; // 5 %
 export const TRAIL_UNIT = ONE / 10_000n;
-const [LEAST_TRAIL, MOST_TRAIL] = [10n, 2_000n]; // of these units
+const [MIN_TRAIL, MAX_TRAIL] = [10n, 2_000n]; // in units of TRAIL_UNIT
 
-export function tickProblem(price: Decimal | null, { tick }: Instrument): Problem | null {
-  return price !== null && price % tick !== 0n ? { word: "tickError", value: tick } : null;
+export function tickError(price: Decimal | null, { tick }: Instrument): ValidationError | null {
+  return price !== null && price % tick !== 0n ? { textKey: "tickError", value: tick } : null;
 }
 
-export function trailProblem(trail: Decimal, { trails }: Instrument): Problem | null {
+export function trailError(trail: Decimal, { allowsTrailingStop }: Instrument): ValidationError | null {
   const units = trail / TRAIL_UNIT;
-  const isValid = trails && trail % TRAIL_UNIT === 0n && units >= LEAST_TRAIL && units <= MOST_TRAIL;
-  return isValid ? null : { word: "trailError" };
+  const isValid = allowsTrailingStop && trail % TRAIL_UNIT === 0n && units >= MIN_TRAIL && units <= MAX_TRAIL;
+  return isValid ? null : { textKey: "trailError" };
 }
 
-export function triggerProblem({ trigger, trail }: Wish, { instrument, last }: Surroundings): Problem | null {
+export function triggerError(
+  { trigger, trail }: OrderDraft,
+  { instrument, last }: MarketContext,
+): ValidationError | null {
   if (trail !== null) {
-    return trailProblem(trail, instrument);
+    return trailError(trail, instrument);
   }
-  return trigger === last ? { word: "triggerError" } : tickProblem(trigger, instrument);
+  return trigger === last ? { textKey: "triggerError" } : tickError(trigger, instrument);
 }
 
-/** The profit must lie on the side of the last price where the order gains, and the trigger on the other one. */
-export function profitProblem(wish: Wish, { instrument, last }: Surroundings): Problem | null {
-  const { profit, trigger } = wish;
+/** The take-profit price must be on the profitable side of the last price, and the trigger on the other side. */
+export function profitError(draft: OrderDraft, { instrument, last }: MarketContext): ValidationError | null {
+  const { profit, trigger } = draft;
   if (profit === null) {
     return null;
   }
-  const gains = (price: Decimal) => (wish.side === "SELL" ? price > last : price < last);
+  const gains = (price: Decimal) => (draft.side === "SELL" ? price > last : price < last);
   return !gains(profit) || (trigger !== null && gains(trigger))
-    ? { word: "profitError" }
-    : tickProblem(profit, instrument);
+    ? { textKey: "profitError" }
+    : tickError(profit, instrument);
 }
 
-/** `value`: what the order is worth. */
-export function amountProblem(wish: Wish, rules: Instrument, value: Decimal): Problem | null {
-  const amount = wish.amount ?? 0n;
-  const problem = amount > 0n && !wish.inQuote ? lotProblem(amount, rules) : null;
+/** `value`: the order's notional. */
+export function amountError(draft: OrderDraft, rules: Instrument, value: Decimal): ValidationError | null {
+  const amount = draft.amount ?? 0n;
+  const error = amount > 0n && !draft.inQuote ? lotError(amount, rules) : null;
   return (
-    problem ?? (value > 0n && value < rules.minValue ? { word: "lowValue", value: rules.minValue } : null)
+    error ??
+    (value > 0n && value < rules.minNotional ? { textKey: "lowValue", value: rules.minNotional } : null)
   );
 }
 
-function lotProblem(amount: Decimal, { lot, minAmount }: Instrument): Problem | null {
+function lotError(amount: Decimal, { lot, minAmount }: Instrument): ValidationError | null {
   if (amount % lot !== 0n) {
-    return { word: "lotError", value: lot };
+    return { textKey: "lotError", value: lot };
   }
-  return amount < minAmount ? { word: "lowAmount", value: minAmount } : null;
+  return amount < minAmount ? { textKey: "lowAmount", value: minAmount } : null;
 }
 
-/** The part of an iceberg that the book shows. */
-export function shownProblem({ shown, amount }: Wish, rules: Instrument): Problem | null {
-  if (shown === null || amount === null) {
+/** Checks the visible amount of an iceberg order. */
+export function displayQtyError(
+  { displayQty, amount }: OrderDraft,
+  rules: Instrument,
+): ValidationError | null {
+  if (displayQty === null || amount === null) {
     return null;
   }
-  if (shown > amount) {
-    return { word: "shownHigh", value: amount };
+  if (displayQty > amount) {
+    return { textKey: "displayQtyHigh", value: amount };
   }
-  const least = amount / rules.parts;
-  return shown === 0n || shown * rules.parts < amount
-    ? { word: "shownLow", value: least + ((rules.lot - (least % rules.lot)) % rules.lot) }
-    : lotProblem(shown, rules);
+  const minQty = amount / rules.maxIcebergParts;
+  return displayQty === 0n || displayQty * rules.maxIcebergParts < amount
+    ? { textKey: "displayQtyLow", value: minQty + ((rules.lot - (minQty % rules.lot)) % rules.lot) }
+    : lotError(displayQty, rules);
 }
