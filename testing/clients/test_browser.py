@@ -1,5 +1,5 @@
-"""A trading page of another origin in a real browser can read the answer to every request that it
-can send."""
+"""Tests CORS in a real browser: a trading page on another origin can read the response to every
+request that it is allowed to send."""
 
 import json
 
@@ -44,11 +44,11 @@ class Page:
         text = self._text(parameters)
         return {"url": f"{self.trader.base}/api/v3/order", "method": "POST", "headers": {"Content-Type": FORM}, "body": f"{text}&apiKey={self.trader.key}"}
 
-    def everything(self):
-        """Signed requests with each method, one that is refused, and one without a preflight."""
-        named = {"symbol": "ETHUSDT", "origClientOrderId": "of-a-page"}
+    def all_requests(self):
+        """Returns a signed request for each HTTP method, one that is rejected, and one without a preflight."""
+        named = {"symbol": "ETHUSDT", "origClientOrderId": "from-a-page"}
         return [
-            self.signed("POST", "/api/v3/order", newClientOrderId="of-a-page", **ORDER),
+            self.signed("POST", "/api/v3/order", newClientOrderId="from-a-page", **ORDER),
             self.signed("PUT", "/api/v3/order/amend/keepPriority", newQty="0.5", newClientOrderId="amended", **named),
             self.signed("DELETE", "/api/v3/order", symbol="ETHUSDT", origClientOrderId="amended"),
             self.signed("POST", "/api/v3/order", **ORDER | {"quantity": "0"}),
@@ -61,57 +61,57 @@ def public(address):
     return {"url": f"http://{address}/api/v3/depth?symbol=ETHUSDT", "method": "GET"}
 
 
-def check_everything_works(told):
-    assert [answer.get("status") for answer in told] == [200, 200, 200, 400, 200, 200], told
-    assert json.loads(told[0]["text"])["clientOrderId"] == "of-a-page"
-    assert json.loads(told[3]["text"])["code"] == -1013
-    assert "x-mbx-used-weight-1m" in told[0]["headers"], "header fields must contain the limits"
+def check_everything_works(results):
+    assert [response.get("status") for response in results] == [200, 200, 200, 400, 200, 200], results
+    assert json.loads(results[0]["text"])["clientOrderId"] == "from-a-page"
+    assert json.loads(results[3]["text"])["code"] == -1013
+    assert "x-mbx-used-weight-1m" in results[0]["headers"], "the page must be able to read the rate limit headers"
 
 
-def test_by_default_the_whole_exchange_works(browser):
+def test_every_origin_is_allowed_by_default(browser):
     exchange = Exchange("--auth")
     try:
         page = Page(exchange.address, exchange.keys["maker"])
-        check_everything_works(browser.ask(*page.everything()))
-        told = browser.ask(
+        check_everything_works(browser.send(*page.all_requests()))
+        results = browser.send(
             {"url": f"http://{exchange.address}/auth/v1/user", "method": "POST", "headers": {"Content-Type": "application/json"},
              "body": json.dumps({"name": "alice", "password": "correct horse battery"})},
             {"url": f"http://{exchange.address}/api/v3/none", "method": "DELETE"},
             {"url": f"http://{exchange.address}/metrics", "method": "GET"},
             {"url": f"ws://{exchange.address}/ws-api/v3"})
-        assert [answer.get("status") for answer in told] == [200, 404, None, 101], told
+        assert [response.get("status") for response in results] == [200, 404, None, 101], results
     finally:
         assert exchange.stop() == 0
 
 
-def test_a_page_that_is_not_in_the_list_only_reads_public_data(browser):
+def test_an_unlisted_origin_can_only_read_public_data(browser):
     exchange = Exchange("--allowed-origins", "https://trade.example,http://127.0.0.1:1")
     try:
         page = Page(exchange.address, exchange.keys["maker"])
-        told = browser.ask(*page.everything(), {"url": f"ws://{exchange.address}/ws-api/v3"}, public(exchange.address))
+        results = browser.send(*page.all_requests(), {"url": f"ws://{exchange.address}/ws-api/v3"}, public(exchange.address))
         # The browser sends the fifth request without a preflight, and the page can read the
-        # refusal.
-        assert [answer.get("status") for answer in told] == [None] * 4 + [403, None, None, 200], told
-        assert json.loads(told[4]["text"])["msg"].startswith("Nothing was done")
+        # rejection.
+        assert [response.get("status") for response in results] == [None] * 4 + [403, None, None, 200], results
+        assert json.loads(results[4]["text"])["msg"].startswith("Nothing was done")
         assert page.trader.signed("GET", "/api/v3/openOrders").body == []
     finally:
         assert exchange.stop() == 0
 
 
-def test_a_page_of_the_list_may_do_everything(browser):
+def test_a_listed_origin_has_full_access(browser):
     exchange = Exchange("--allowed-origins", f"https://trade.example,{browser.origin}")
     try:
-        check_everything_works(browser.ask(*Page(exchange.address, exchange.keys["maker"]).everything()))
+        check_everything_works(browser.send(*Page(exchange.address, exchange.keys["maker"]).all_requests()))
     finally:
         assert exchange.stop() == 0
 
 
 @pytest.mark.parametrize("only_this_page", [False, True])
-def test_from_a_node_to_the_one_that_leads_and_through_an_edge(browser, only_this_page):
+def test_requests_work_across_a_redirect_and_through_an_edge(browser, only_this_page):
     clusters = Clusters(nodes=1, origins=browser.origin if only_this_page else None)
     try:
         other_cluster = Page(clusters.address("A"), clusters.keys["maker"])  # ETHUSDT is traded on B: 307
-        check_everything_works(browser.ask(*other_cluster.everything()[:5], other_cluster.signed("GET", "/api/v3/account")))
-        check_everything_works(browser.ask(*Page(clusters.edge, clusters.keys["maker"]).everything()))
+        check_everything_works(browser.send(*other_cluster.all_requests()[:5], other_cluster.signed("GET", "/api/v3/account")))
+        check_everything_works(browser.send(*Page(clusters.edge, clusters.keys["maker"]).all_requests()))
     finally:
         clusters.stop()
