@@ -60,7 +60,7 @@ EmbeddedKeyStore::~EmbeddedKeyStore() = default;
 
 Result<std::unique_ptr<EmbeddedKeyStore>> EmbeddedKeyStore::Open(const std::string& directory) {
   const std::string path = directory + "/keys.sealed";
-  // Do not create a master key if the sealed file exists: a new key cannot open it.
+  // Do not create a master key if the sealed file exists: a new key cannot decrypt it.
   auto key = access(path.c_str(), F_OK) == 0 ? MasterKey::Load(directory + "/master.key")
                                              : MasterKey::LoadOrCreate(directory + "/master.key");
   if (!key.has_value()) {
@@ -93,7 +93,8 @@ Status EmbeddedKeyStore::Load() {
   }
   Wipe(*plain);
   if (!reader.ok() || !reader.AtEnd()) {
-    return {StatusCode::kCorruption, path_ + " opens, but does not hold a table of keys"};
+    return {StatusCode::kCorruption,
+            path_ + " can be decrypted, but its content is not a key table"};
   }
   auto next = std::make_shared<const Table>(std::move(entries), generation() + 1);
   const std::lock_guard lock(table_mutex_);

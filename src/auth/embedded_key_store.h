@@ -28,8 +28,8 @@ struct NamedKey {
 
 class EmbeddedKeyStore final : public KeyStore {
  public:
-  // Opens or creates the store in `directory`, which must exist. kCorruption: the master key in the
-  // directory does not open the file.
+  // Opens or creates the store in `directory`, which must exist. kCorruption: the directory's
+  // master key does not decrypt the file.
   static Result<std::unique_ptr<EmbeddedKeyStore>> Open(const std::string& directory);
   ~EmbeddedKeyStore() override;
 
@@ -43,7 +43,7 @@ class EmbeddedKeyStore final : public KeyStore {
   // kNotFound: unknown key. An error changes nothing.
   [[nodiscard]] Status SetEnabled(std::string_view api_key, bool enabled);
 
-  // The oldest enabled key with all of these permissions, for requests of this process itself.
+  // Returns the oldest enabled key with all of these permissions, for this process's own requests.
   [[nodiscard]] std::optional<NamedKey> FindWith(std::uint32_t permissions) const;
 
   // Disabled keys count too.

@@ -37,23 +37,23 @@ class EmbeddedKeyStoreTest : public testing::Test {
   const TemporaryDirectory directory_;
 };
 
-TEST_F(EmbeddedKeyStoreTest, KeysOutliveTheProcessAndVerify) {
-  ApiCredentials made;
+TEST_F(EmbeddedKeyStoreTest, KeysSurviveARestartAndVerify) {
+  ApiCredentials created;
   {
     const auto store = Open();
-    made = store->Create(AccountId(7), kPermissionRead | kPermissionTrade).value();
+    created = store->Create(AccountId(7), kPermissionRead | kPermissionTrade).value();
     ASSERT_TRUE(store->Create(AccountId(8), kPermissionAdmin).has_value());
   }
   const auto store = Open();
   EXPECT_EQ(store->size(), 2U);
-  const auto key = store->Find(made.api_key);
+  const auto key = store->Find(created.api_key);
   ASSERT_NE(key, nullptr);
   EXPECT_EQ(key->account, AccountId(7));
   EXPECT_EQ(key->permissions, kPermissionRead | kPermissionTrade);
   EXPECT_TRUE(key->enabled);
   const std::string text = "message";
   const auto message = std::as_bytes(std::span(text));
-  const HmacSha256Key users(std::as_bytes(std::span(made.api_secret)));
+  const HmacSha256Key users(std::as_bytes(std::span(created.api_secret)));
   EXPECT_TRUE(key->hmac.Verify({message}, users.Sign({message})));
 }
 
@@ -64,8 +64,8 @@ TEST_F(EmbeddedKeyStoreTest, UnknownKeysAreNotFound) {
   EXPECT_EQ(store->SetEnabled("nobody", false).code(), StatusCode::kNotFound);
 }
 
-TEST_F(EmbeddedKeyStoreTest, DisablingIsKeptAndMovesTheGeneration) {
-  const ApiCredentials made = [&] {
+TEST_F(EmbeddedKeyStoreTest, DisablingPersistsAndBumpsTheGeneration) {
+  const ApiCredentials created = [&] {
     const auto store = Open();
     auto credentials = store->Create(AccountId(7), kPermissionRead).value();
     const auto before = store->Find(credentials.api_key);
@@ -75,21 +75,21 @@ TEST_F(EmbeddedKeyStoreTest, DisablingIsKeptAndMovesTheGeneration) {
     EXPECT_TRUE(before->enabled);  // a record that is in use does not change
     return credentials;
   }();
-  EXPECT_FALSE(Open()->Find(made.api_key)->enabled);
+  EXPECT_FALSE(Open()->Find(created.api_key)->enabled);
 }
 
-TEST_F(EmbeddedKeyStoreTest, FilesShowNoSecretAndAreTheOwnersAlone) {
-  const ApiCredentials made = Open()->Create(AccountId(7), kPermissionRead).value();
+TEST_F(EmbeddedKeyStoreTest, FilesAreOwnerOnlyAndRevealNoSecret) {
+  const ApiCredentials created = Open()->Create(AccountId(7), kPermissionRead).value();
   for (const char* name : {"keys.sealed", "master.key"}) {
     struct stat about{};
     ASSERT_EQ(stat(Path(name).c_str(), &about), 0);
     EXPECT_EQ(about.st_mode & 0777U, 0600U) << name;
-    EXPECT_EQ(Contents(name).find(made.api_secret), std::string::npos);
-    EXPECT_EQ(Contents(name).find(made.api_key), std::string::npos);
+    EXPECT_EQ(Contents(name).find(created.api_secret), std::string::npos);
+    EXPECT_EQ(Contents(name).find(created.api_key), std::string::npos);
   }
 }
 
-TEST_F(EmbeddedKeyStoreTest, EveryFlippedByteOfTheFileIsSeen) {
+TEST_F(EmbeddedKeyStoreTest, DetectsEveryFlippedByteOfTheFile) {
   ASSERT_TRUE(Open()->Create(AccountId(7), kPermissionRead).has_value());
   const std::string good = Contents("keys.sealed");
   for (std::size_t i = 0; i < good.size(); ++i) {
@@ -106,7 +106,7 @@ TEST_F(EmbeddedKeyStoreTest, EveryFlippedByteOfTheFileIsSeen) {
   EXPECT_EQ(OpenError(), StatusCode::kOk);
 }
 
-TEST_F(EmbeddedKeyStoreTest, MasterKeyOfAnotherOrReadableByOthersIsRefused) {
+TEST_F(EmbeddedKeyStoreTest, RejectsAWrongOrGroupReadableMasterKey) {
   ASSERT_TRUE(Open()->Create(AccountId(7), kPermissionRead).has_value());
   const std::string good = Contents("master.key");
   ASSERT_EQ(chmod(Path("master.key").c_str(), 0640), 0);
@@ -129,26 +129,26 @@ TEST_F(EmbeddedKeyStoreTest, LostMasterKeyIsNotReplaced) {
 
 TEST_F(EmbeddedKeyStoreTest, FailedWriteChangesNothing) {
   const auto store = Open();
-  const ApiCredentials made = store->Create(AccountId(7), kPermissionRead).value();
-  // A folder with content has this name, so no file can be created under it.
+  const ApiCredentials created = store->Create(AccountId(7), kPermissionRead).value();
+  // A non-empty directory has this name, so the file cannot be created.
   std::filesystem::create_directories(Path("keys.sealed.new") + "/occupied");
   EXPECT_FALSE(store->Create(AccountId(8), kPermissionRead).has_value());
-  EXPECT_FALSE(store->SetEnabled(made.api_key, false).ok());
+  EXPECT_FALSE(store->SetEnabled(created.api_key, false).ok());
   EXPECT_EQ(store->size(), 1U);
-  EXPECT_TRUE(store->Find(made.api_key)->enabled);
+  EXPECT_TRUE(store->Find(created.api_key)->enabled);
 }
 
-TEST_F(EmbeddedKeyStoreTest, LookUpsGoOnWhileKeysChange) {
+TEST_F(EmbeddedKeyStoreTest, LookupsContinueWhileKeysChange) {
   const auto store = Open();
-  const ApiCredentials made = store->Create(AccountId(7), kPermissionRead).value();
+  const ApiCredentials created = store->Create(AccountId(7), kPermissionRead).value();
   std::atomic<bool> stop{false};
   std::thread reader([&] {
     while (!stop.load()) {
-      ASSERT_NE(store->Find(made.api_key), nullptr);
+      ASSERT_NE(store->Find(created.api_key), nullptr);
     }
   });
   for (int i = 0; i < 20; ++i) {
-    EXPECT_TRUE(store->SetEnabled(made.api_key, i % 2 == 0).ok());
+    EXPECT_TRUE(store->SetEnabled(created.api_key, i % 2 == 0).ok());
   }
   stop.store(true);
   reader.join();

@@ -24,7 +24,7 @@ void* AllocateOnHugePages(std::size_t bytes) {
     throw std::bad_alloc();
   }
   if (unit == kHugePageBytes) {
-    madvise(memory, rounded, MADV_HUGEPAGE);  // without huge pages it is only slower
+    madvise(memory, rounded, MADV_HUGEPAGE);  // a failure only costs speed
   }
   return memory;
 }
@@ -32,7 +32,7 @@ void* AllocateOnHugePages(std::size_t bytes) {
 void FreeOnHugePages(void* memory) { std::free(memory); }
 
 KeyMap::Name KeyMap::NameOf(std::string_view text) {
-  static const auto key_of_process = [] {
+  static const auto process_key = [] {
     std::array<unsigned char, crypto_shorthash_siphashx24_KEYBYTES> key{};
     randombytes_buf(key.data(), key.size());
     return key;
@@ -41,13 +41,13 @@ KeyMap::Name KeyMap::NameOf(std::string_view text) {
   static_assert(sizeof(name) == crypto_shorthash_siphashx24_BYTES);
   std::array<unsigned char, sizeof(name)> hash{};
   crypto_shorthash_siphashx24(hash.data(), reinterpret_cast<const unsigned char*>(text.data()),
-                              text.size(), key_of_process.data());
+                              text.size(), process_key.data());
   std::memcpy(&name, hash.data(), sizeof(name));
   return name;
 }
 
-std::size_t KeyMap::PlaceOf(const Name& name) const {
-  std::size_t at = HomeOf(name);
+std::size_t KeyMap::FindSlot(const Name& name) const {
+  std::size_t at = HomeSlot(name);
   while (slots_[at].record != nullptr && slots_[at].name != name) {
     at = (at + 1) & (slots_.size() - 1);
   }
@@ -55,14 +55,14 @@ std::size_t KeyMap::PlaceOf(const Name& name) const {
 }
 
 KeyMap::Record KeyMap::Find(const Name& name) const {
-  return slots_.empty() ? nullptr : slots_[PlaceOf(name)].record;
+  return slots_.empty() ? nullptr : slots_[FindSlot(name)].record;
 }
 
 KeyMap::Record KeyMap::Put(const Name& name, Record record) {
   if (4 * (size_ + 1) > 3 * slots_.size()) {
     Grow();
   }
-  Slot& slot = slots_[PlaceOf(name)];
+  Slot& slot = slots_[FindSlot(name)];
   slot.name = name;
   size_ += slot.record == nullptr ? 1U : 0U;
   return std::exchange(slot.record, std::move(record));
@@ -73,17 +73,17 @@ KeyMap::Record KeyMap::Erase(const Name& name) {
     return nullptr;
   }
   const std::size_t mask = slots_.size() - 1;
-  std::size_t free = PlaceOf(name);
+  std::size_t free = FindSlot(name);
   Record erased = std::move(slots_[free].record);
   if (erased == nullptr) {
     return nullptr;
   }
   --size_;
   slots_[free].record = nullptr;
-  // Move later records up into the free slot, if they may stand there: a look-up stops at the first
-  // free slot, so none may lie between a record and its home.
+  // Backward-shift deletion: a lookup stops at the first free slot, so no free slot may lie between
+  // a record and its home slot.
   for (std::size_t at = (free + 1) & mask; slots_[at].record != nullptr; at = (at + 1) & mask) {
-    const std::size_t from_home = (at - HomeOf(slots_[at].name)) & mask;
+    const std::size_t from_home = (at - HomeSlot(slots_[at].name)) & mask;
     if (from_home >= ((at - free) & mask)) {
       slots_[free].name = slots_[at].name;
       slots_[free].record = std::exchange(slots_[at].record, nullptr);
@@ -98,9 +98,9 @@ void KeyMap::Grow() {
   larger.slots_.resize(slots_.empty() ? kFirstSlots : 2 * slots_.size());
   for (Slot& slot : slots_) {
     if (slot.record != nullptr) {
-      Slot& place = larger.slots_[larger.PlaceOf(slot.name)];
-      place.name = slot.name;
-      place.record = std::move(slot.record);
+      Slot& target = larger.slots_[larger.FindSlot(slot.name)];
+      target.name = slot.name;
+      target.record = std::move(slot.record);
     }
   }
   slots_.swap(larger.slots_);

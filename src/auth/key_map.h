@@ -1,5 +1,5 @@
-// Key records by a hashed name, in one flat array: a look-up among millions of keys touches one
-// place of the array and the record.
+// A flat hash map from hashed names to key records: a lookup among millions of keys touches one
+// spot in the array, and the record.
 //
 // Shape: open addressing with linear probing; at most three quarters full; the capacity is a power
 // of two. A slot takes 32 bytes, on huge pages if the system has them. Names are uniformly random.
@@ -17,7 +17,7 @@
 
 namespace lockstep {
 
-// Large blocks start at a huge page's boundary and ask the kernel for huge pages.
+// Aligns large blocks to a huge page, and asks the kernel for huge pages.
 [[nodiscard]] void* AllocateOnHugePages(std::size_t bytes);
 void FreeOnHugePages(void* memory);
 
@@ -44,8 +44,7 @@ class KeyMap {
     friend auto operator<=>(const Name&, const Name&) = default;
   };
 
-  // A hash keyed with random bytes of this process, so that an attacker cannot construct
-  // collisions.
+  // A hash with a random per-process key, so that an attacker cannot construct collisions.
   [[nodiscard]] static Name NameOf(std::string_view text);
 
   // Returns null if there is no such record.
@@ -63,8 +62,8 @@ class KeyMap {
   static constexpr std::size_t kFirstSlots = 16;
 
   // The slot that holds the name, or else the free slot where it belongs.
-  [[nodiscard]] std::size_t PlaceOf(const Name& name) const;
-  [[nodiscard]] std::size_t HomeOf(const Name& name) const {
+  [[nodiscard]] std::size_t FindSlot(const Name& name) const;
+  [[nodiscard]] std::size_t HomeSlot(const Name& name) const {
     return name.low & (slots_.size() - 1);
   }
   void Grow();

@@ -1,5 +1,5 @@
-// What a gateway needs to verify a request: the key's account, its permissions, and the means to
-// check the signature.
+// What a gateway needs to authenticate a request: the key's account, its permissions, and the data
+// that verifies the signature.
 //
 // Implementations:
 // - EmbeddedKeyStore: a sealed file.
@@ -29,12 +29,12 @@
 namespace lockstep {
 
 // Bits of KeyRecord::permissions and of LogonAck.permissions.
-inline constexpr std::uint32_t kPermissionRead = 1;      // queries of own orders and balances
+inline constexpr std::uint32_t kPermissionRead = 1;      // query own orders and balances
 inline constexpr std::uint32_t kPermissionTrade = 2;     // place, change and cancel orders
-inline constexpr std::uint32_t kPermissionTransfer = 4;  // move own funds between wallets
+inline constexpr std::uint32_t kPermissionTransfer = 4;  // transfer funds between own wallets
 // Definitions, statuses, deposits, withdrawals.
 inline constexpr std::uint32_t kPermissionAdmin = 8;
-inline constexpr std::uint32_t kPermissionFeed = 16;  // post prices for the index of contracts
+inline constexpr std::uint32_t kPermissionFeed = 16;  // post index prices for contracts
 
 struct KeyRecord {
   static constexpr std::int64_t kNever = INT64_MAX;
@@ -49,7 +49,7 @@ struct KeyRecord {
             const HmacSha256Key::Values& values)
       : account(the_account), permissions(the_permissions), enabled(true), hmac(values) {}
 
-  // Neither disabled nor expired.
+  // Whether the key is neither disabled nor expired.
   [[nodiscard]] bool IsUsable(std::int64_t wall_ns) const {
     return enabled && wall_ns < expires_ns;
   }
@@ -58,11 +58,11 @@ struct KeyRecord {
   std::uint32_t permissions;
   bool enabled;
   std::int64_t expires_ns = kNever;  // wall clock
-  // The HMAC key: the bytes of apiSecret, as the user received that text. For an Ed25519 key, it is
-  // random bytes that nobody knows, so that no HMAC ever matches.
+  // The HMAC key: the bytes of apiSecret as the user received it. An Ed25519 key has unknown random
+  // bytes here, so that no HMAC ever matches.
   HmacSha256Key hmac;
   std::unique_ptr<const Ed25519PublicKey> ed25519;  // null: HMAC
-  AddressList addresses;                            // where requests may come from
+  AddressList addresses;                            // the IP allowlist
 };
 
 // Find is only called for names up to this length; a longer API key is unknown.
@@ -76,7 +76,7 @@ inline constexpr std::string_view kApiKeyRange = "^[A-Za-z0-9]{1,128}$";
   });
 }
 
-// The user of an access token. Find(session) returns the same record until the session ends.
+// The bearer of an access token. Find(session) returns the same record until the session ends.
 struct TokenBearer {
   std::string session;  // 16 hexadecimal digits
   std::shared_ptr<const KeyRecord> record;
@@ -90,19 +90,19 @@ class KeyStore {
   // IsUsable.
   [[nodiscard]] virtual std::shared_ptr<const KeyRecord> Find(std::string_view api_key) const = 0;
 
-  // Returns nothing if the Auth service did not sign the token, the token is expired or not yet
+  // Returns nullopt if the Auth service did not sign the token, the token is expired or not yet
   // valid, or its session has ended.
   [[nodiscard]] virtual std::optional<TokenBearer> FindBearer(std::string_view /*token*/,
                                                               std::int64_t /*wall_ns*/) const {
     return std::nullopt;
   }
 
-  // Grows with every change and whenever a key expires. Long-lived sessions then look up their key
-  // again.
+  // Increases with every change and whenever a key expires. Long-lived sessions then look up their
+  // key again.
   [[nodiscard]] virtual std::uint64_t generation() const = 0;
 };
 
-// Asks the second store for keys that the first does not know.
+// Falls back to the second store for keys that the first does not know.
 // Lifetime: both stores outlive this object.
 class LayeredKeyStore final : public KeyStore {
  public:

@@ -1,9 +1,9 @@
-// The API keys of a whole venue in a gateway's memory: up to ten million keys, which change one by
-// one while other threads look them up.
+// All API keys of a venue in a gateway's memory: up to ten million keys, which change one at a time
+// while other threads look them up.
 //
-// Shape: 64 maps (key_map.h), each with its own lock, held for one look-up or one change. A 128-bit
-// hash stands for a key's name (KeyMap::NameOf).
-// Cost: about 200 bytes a key.
+// Shape: 64 shards (key_map.h), each with its own lock, held for one lookup or one change. A
+// 128-bit hash stands for a key's name (KeyMap::NameOf).
+// Cost: about 200 bytes per key.
 // Threads: any thread may call any method, but only one at a time may make changes.
 #pragma once
 
@@ -38,7 +38,7 @@ class KeyTable final : public KeyStore {
   void Erase(std::string_view api_key);
   // Removes the keys that have expired by `wall_ns`.
   void Expire(std::int64_t wall_ns);
-  // Takes over everything that `other` holds. The content of `other` is undefined afterwards.
+  // Takes over the contents of `other`, which are undefined afterwards.
   void Replace(KeyTable& other);
   void Clear();
 
@@ -60,7 +60,7 @@ class KeyTable final : public KeyStore {
   std::array<Shard, kShards> shards_;
   std::atomic<std::uint64_t> generation_{0};
   std::atomic<std::size_t> size_{0};
-  // The earliest expiry first. An entry is out of date if its key has changed since.
+  // Earliest expiry first. An entry is stale if its key has changed since.
   std::priority_queue<Expiry, std::vector<Expiry>, std::greater<>> expiries_;
 };
 

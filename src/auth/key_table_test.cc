@@ -35,7 +35,7 @@ TEST(KeyTable, FindsWhatWasPutAndForgetsWhatWasErased) {
   EXPECT_EQ(table.Find(std::string(kMaxApiKeyBytes + 1, 'a')), nullptr);
 }
 
-TEST(KeyTable, AgreesWithAPlainMapThroughAnyChanges) {
+TEST(KeyTable, MatchesAPlainMapUnderRandomChanges) {
   std::mt19937 random(7);
   KeyTable table;
   std::map<std::string, std::uint64_t> plain;
@@ -62,7 +62,7 @@ TEST(KeyTable, AgreesWithAPlainMapThroughAnyChanges) {
   }
 }
 
-TEST(KeyTable, KeysEndWhenTheirTimeComes) {
+TEST(KeyTable, KeysExpire) {
   KeyTable table;
   const auto put = [&](const char* name, std::int64_t expires_ns) {
     auto record = Record(1);
@@ -87,7 +87,7 @@ TEST(KeyTable, KeysEndWhenTheirTimeComes) {
   EXPECT_NE(table.Find("never"), nullptr);
 }
 
-TEST(KeyTable, IsReplacedAsAWholeWhileOthersLook) {
+TEST(KeyTable, IsReplacedDuringConcurrentLookups) {
   KeyTable table;
   for (int i = 0; i < 1'000; ++i) {
     table.Put("old" + std::to_string(i), Record(1));

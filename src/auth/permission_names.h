@@ -1,4 +1,4 @@
-// READ, TRADE, TRANSFER, ADMIN: the bits of KeyRecord::permissions as people write them.
+// The names of the bits of KeyRecord::permissions: READ, TRADE, TRANSFER, ADMIN and FEED.
 #pragma once
 
 #include <cstdint>

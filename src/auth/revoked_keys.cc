@@ -74,7 +74,7 @@ Status RevokedKeys::Revoke(std::string_view api_key) {
     size_ = revoked_.size();
   }
   ++generation_;
-  Status written = WriteDown();
+  Status written = Persist();
   return written.ok() ? written
                       : Status(written.code(),
                                "The key is revoked until this node restarts, "
@@ -83,7 +83,7 @@ Status RevokedKeys::Revoke(std::string_view api_key) {
 }
 
 // Reads revoked_ without the lock: only Revoke changes it, and Revoke is the caller.
-Status RevokedKeys::WriteDown() const {
+Status RevokedKeys::Persist() const {
   std::vector<std::byte> plain;
   AppendNumber(plain, static_cast<std::uint32_t>(revoked_.size()));
   for (const std::string& name : revoked_) {

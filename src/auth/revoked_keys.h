@@ -2,8 +2,8 @@
 // or the Auth service says about them.
 //
 // Shape: a KeyStore on top of another one, and a sealed file (sealed_file.h) with the revoked
-// names, so that they stay revoked after a restart. Each new name rewrites the file; a node has few
-// of them.
+// names, so that they stay revoked after a restart. Each revocation rewrites the file; a node has
+// few of them.
 // Lifetime: the underlying store outlives this object.
 // Threads: any thread may call Find and generation; Revoke needs one caller at a time.
 #pragma once
@@ -27,8 +27,8 @@ namespace lockstep {
 
 class RevokedKeys final : public KeyStore {
  public:
-  // Reads the file at `path`, if it exists. kCorruption: it cannot be read, so the revoked keys are
-  // unknown; kIoError.
+  // Reads the file at `path`, if it exists. kCorruption: the file is unreadable, so the revoked
+  // keys are unknown; kIoError.
   [[nodiscard]] static Result<std::unique_ptr<RevokedKeys>> Open(std::string path, MasterKey key,
                                                                  const KeyStore& keys);
 
@@ -39,9 +39,9 @@ class RevokedKeys final : public KeyStore {
     return keys_.generation() + generation_.load();
   }
 
-  // Revokes a key at once and saves it to disk before returning. On an error the key is revoked,
-  // but a restart would restore it. Accepts keys that this node does not know (yet), and ids of
-  // sessions. Blocks for the disk.
+  // Revokes a key immediately, and blocks until that is on disk. On an error the key is revoked,
+  // but a restart would restore it. Also accepts session ids, and keys that this node does not know
+  // yet.
   [[nodiscard]] Status Revoke(std::string_view api_key);
 
   [[nodiscard]] std::size_t size() const { return size_.load(); }
@@ -56,14 +56,14 @@ class RevokedKeys final : public KeyStore {
 
   RevokedKeys(std::string path, MasterKey key, const KeyStore& keys);
   [[nodiscard]] Status Load();
-  [[nodiscard]] Status WriteDown() const;
+  [[nodiscard]] Status Persist() const;
 
   const std::string path_;
   const MasterKey key_;
   const KeyStore& keys_;
-  std::atomic<std::size_t> size_{0};  // 0: Find skips the look-up
+  std::atomic<std::size_t> size_{0};  // 0: Find skips the lookup
   std::atomic<std::uint64_t> generation_{0};
-  mutable std::mutex mutex_;  // held for one look-up or one insertion
+  mutable std::mutex mutex_;  // held for one lookup or one insertion
   std::unordered_set<std::string, TextHash, std::equal_to<>> revoked_;
 };
 

@@ -113,7 +113,7 @@ std::optional<TokenClaims> TokenVerifier::Verify(std::string_view token, std::in
   if (header == headers_.end()) {
     return std::nullopt;
   }
-  // Check the claims before the expensive signature: clients often repeat expired tokens.
+  // Check the claims before the expensive signature: clients often resend expired tokens.
   auto claims = ReadClaims(token.substr(first + 1, last - first - 1), now_s);
   const Ed25519PublicKey& key = keys_[static_cast<std::size_t>(header - headers_.begin())].key;
   Ed25519Signature signature;

@@ -1,5 +1,5 @@
 // Access tokens: JWT (RFC 7519) signed with Ed25519 ("EdDSA", RFC 8037). A gateway verifies them
-// itself with the public keys of /.well-known/jwks.json; it does not ask the Auth service.
+// locally with the public keys of /.well-known/jwks.json; it does not call the Auth service.
 //
 // Strict: the header must be exactly the one that the service writes for the key it names, so a
 // token cannot choose its own algorithm.
@@ -26,7 +26,7 @@ struct TokenClaims {
   std::string user;               // sub
   std::string session;            // sid
   AccountId account;              // account: the owner of the orders and balances
-  std::uint32_t permissions = 0;  // scope: names of permissions, separated by spaces
+  std::uint32_t permissions = 0;  // scope: space-separated permission names
   std::int64_t issued_s = 0;      // iat and nbf
   std::int64_t expires_s = 0;     // exp
 };
@@ -47,8 +47,8 @@ class TokenVerifier {
   TokenVerifier() = default;
   explicit TokenVerifier(std::vector<TokenKey> keys);
 
-  // Returns nothing if the token has no signature of one of the keys, is for another audience, is
-  // not yet valid at `now_s`, or is expired.
+  // Returns nullopt if none of the keys signed the token, or if the token is for another audience,
+  // not yet valid at `now_s`, or expired.
   [[nodiscard]] std::optional<TokenClaims> Verify(std::string_view token, std::int64_t now_s) const;
 
   [[nodiscard]] const std::vector<TokenKey>& keys() const { return keys_; }

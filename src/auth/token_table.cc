@@ -9,14 +9,14 @@ namespace lockstep {
 namespace {
 
 constexpr std::size_t kSessionIdBytes = 16;
-// When more tokens are kept, all are forgotten and verified again on their next use. Only a client
-// of the Auth service can have many valid tokens.
+// Above this size the cache is cleared, and each token is verified again on its next use. Only a
+// client of the Auth service can have many valid tokens.
 constexpr std::size_t kMaxTokens = 100'000;
 
-std::shared_ptr<const KeyRecord> RecordOf(const TokenClaims& claims) {
-  HmacSha256Key::Values nobody_has_it;
-  randombytes_buf(nobody_has_it.data(), nobody_has_it.size());
-  auto record = std::make_shared<KeyRecord>(claims.account, claims.permissions, nobody_has_it);
+std::shared_ptr<const KeyRecord> ToKeyRecord(const TokenClaims& claims) {
+  HmacSha256Key::Values random_hmac;
+  randombytes_buf(random_hmac.data(), random_hmac.size());
+  auto record = std::make_shared<KeyRecord>(claims.account, claims.permissions, random_hmac);
   record->expires_ns = claims.expires_s * kNsPerSecond;
   return record;
 }
@@ -63,7 +63,7 @@ std::optional<TokenBearer> TokenTable::FindBearer(std::string_view token,
   }
   std::shared_ptr<const TokenVerifier> verifier;
   std::optional<TokenClaims> claims;
-  do {  // verify again if the keys changed meanwhile
+  do {  // verify again if the keys changed in the meantime
     verifier = verifier_;
     lock.unlock();
     claims = verifier->Verify(token, wall_ns / kNsPerSecond);
@@ -76,7 +76,7 @@ std::optional<TokenBearer> TokenTable::FindBearer(std::string_view token,
   if (known != sessions_.end() && known->second.record == nullptr) {
     return std::nullopt;
   }
-  auto record = RecordOf(*claims);
+  auto record = ToKeyRecord(*claims);
   if (known == sessions_.end() || known->second.forget_ns < record->expires_ns) {
     Keep(claims->session, {.record = record, .forget_ns = record->expires_ns});
   }

@@ -1,9 +1,9 @@
 // Access tokens in a gateway's memory: the public keys that verify them, the sessions that ended
 // before their tokens expired, and the tokens already verified. A token costs one Ed25519 check at
-// its first use, and only a look-up afterwards.
+// its first use, and only a lookup afterwards.
 //
-// A connection finds its session again by Find, until the session ends or its newest token expires.
-// Cost: about 400 bytes a session and 100 bytes a token, only for those of the last 15 minutes.
+// A connection looks up its session with Find, until the session ends or its newest token expires.
+// Cost: about 400 bytes per session and 100 bytes per token, only for the last 15 minutes.
 // Threads: any thread may call any method.
 #pragma once
 
@@ -36,10 +36,10 @@ class TokenTable final : public KeyStore {
                                                       std::int64_t wall_ns) const override;
   [[nodiscard]] std::uint64_t generation() const override;
 
-  // Adds a key that signs tokens, or replaces the key with this id.
+  // Adds a token signing key, or replaces the key with this id.
   void PutKey(const TokenKey& key);
-  // Removes a key, which the service does when the last token of that key has expired. Tokens of
-  // this key are no longer accepted, but connections that have already used one stay until it
+  // Removes a key; the service does so when the key's last token has expired. The key's tokens are
+  // no longer accepted, but a connection that has already used one stays open until that token
   // expires.
   void EraseKey(std::string_view id);
   // Ends a session: its tokens are no longer accepted. All of them have expired by `forget_ns`
@@ -47,13 +47,13 @@ class TokenTable final : public KeyStore {
   void EndSession(std::string_view session, std::int64_t forget_ns);
   // Removes everything that has expired by `wall_ns`.
   void Expire(std::int64_t wall_ns);
-  // Takes over the keys of `other`; the sessions that have ended there end here too.
+  // Takes over the keys of `other`, and ends the sessions that have ended there.
   void Replace(const TokenTable& other);
   void Clear();
 
  private:
   struct Session {
-    // record of its newest token; null: the session has ended
+    // The record of the session's newest token; null: the session has ended.
     std::shared_ptr<const KeyRecord> record;
     std::int64_t forget_ns = 0;
   };
@@ -78,12 +78,12 @@ class TokenTable final : public KeyStore {
   void SetKeys(std::vector<TokenKey> keys);
   void Keep(std::string_view session, Session entry) const;
 
-  mutable std::mutex mutex_;  // held for a look-up or a change; guards the following members
+  mutable std::mutex mutex_;  // held for a lookup or a change; guards the following members
   std::shared_ptr<const TokenVerifier> verifier_;
   std::uint64_t generation_ = 0;
   mutable std::unordered_map<std::string, Session, TextHash, std::equal_to<>> sessions_;
   mutable std::unordered_map<KeyMap::Name, Verified, NameHash> tokens_;
-  // Of sessions, the earliest first. An entry is out of date if its session has changed since.
+  // Session expiries, earliest first. An entry is stale if its session has changed since.
   mutable std::priority_queue<Expiry, std::vector<Expiry>, std::greater<>> expiries_;
 };
 

@@ -15,8 +15,8 @@ namespace lockstep {
 struct Caller {
   std::string by = {};      // "HTTP", "CLI"
   std::string peer = {};    // numeric address; empty for a command line
-  std::string client = {};  // the client's own name for itself
-  // A command line that may write the store's files: it needs no second factor.
+  std::string client = {};  // the client's User-Agent
+  // A command line with write access to the store's files; it needs no second factor.
   bool is_trusted = false;
 };
 
@@ -26,7 +26,7 @@ using ActionDetails = std::vector<std::pair<std::string_view, std::string>>;
 // Adds a line to the transaction's part of the audit log: "DONE", or "REFUSED" with the reason.
 void LogDone(Vault::Transaction& transaction, const Caller& caller, std::string_view action,
              std::string_view user, const ActionDetails& details = {});
-// Also returns the refusal.
+// Also returns the error.
 [[nodiscard]] std::unexpected<AuthError> LogRefused(Vault::Transaction& transaction,
                                                     const Caller& caller, std::string_view action,
                                                     std::string_view user, AuthError error);

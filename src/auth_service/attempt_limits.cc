@@ -8,8 +8,9 @@
 
 namespace lockstep {
 
-std::optional<std::uint32_t> AttemptLimits::TakeLogin(std::string_view address,
-                                                      std::string_view name, std::int64_t wall_ns) {
+std::optional<std::uint32_t> AttemptLimits::CountLogin(std::string_view address,
+                                                       std::string_view name,
+                                                       std::int64_t wall_ns) {
   const std::lock_guard lock(mutex_);
   const std::string user(name);
   std::uint32_t wait_s = 0;
@@ -19,7 +20,7 @@ std::optional<std::uint32_t> AttemptLimits::TakeLogin(std::string_view address,
     }
   };
   take(by_address_, CustomerOf(address), settings_.by_address_per_minute);
-  if (wait_s == 0) {  // a blocked address must not use up the attempts of a name
+  if (wait_s == 0) {  // a blocked address must not use up a user name's attempts
     take(by_name_minute_, user, settings_.by_name_per_minute);
     take(by_name_hour_, user, settings_.by_name_per_hour);
   }
@@ -39,15 +40,15 @@ std::optional<std::uint32_t> AttemptLimits::WaitForCode(std::string_view name,
   return std::nullopt;
 }
 
-void AttemptLimits::NoteWrongCode(std::string_view name, std::int64_t wall_ns) {
+void AttemptLimits::RecordWrongCode(std::string_view name, std::int64_t wall_ns) {
   const std::lock_guard lock(mutex_);
   const std::string user(name);
   ++by_name_minute_.At(user, wall_ns);
   ++by_name_hour_.At(user, wall_ns);
 }
 
-std::optional<std::uint32_t> AttemptLimits::TakeRegistration(std::string_view address,
-                                                             std::int64_t wall_ns) {
+std::optional<std::uint32_t> AttemptLimits::CountRegistration(std::string_view address,
+                                                              std::int64_t wall_ns) {
   const std::lock_guard lock(mutex_);
   if (++registrations_.At(CustomerOf(address), wall_ns) > settings_.registrations_per_hour) {
     return registrations_.SecondsLeft(wall_ns);

@@ -1,10 +1,9 @@
-// Limits how often a password or a code may be tried, for each address and each name, in fixed
-// intervals.
+// Rate limits for password and code attempts, per address and per user name, in fixed windows.
 //
-// Every password attempt counts, even with the right password, and before the expensive check. Only
-// wrong codes count. All addresses of an IPv6 /64 count as one, because one customer usually gets a
-// whole /64. After too many attempts a name cannot log in for a while, even with the right
-// password; its sessions and API keys continue to work.
+// Every password attempt counts, even a correct one, and is counted before the expensive check.
+// Only wrong codes count. All addresses of an IPv6 /64 count as one, because one customer usually
+// gets a whole /64. After too many attempts a user cannot log in for a while, even with the correct
+// password; the user's sessions and API keys keep working.
 // Threads: any.
 #pragma once
 
@@ -22,23 +21,24 @@ struct AttemptSettings {
   std::uint64_t by_address_per_minute = 30;
   std::uint64_t by_name_per_minute = 10;
   std::uint64_t by_name_per_hour = 60;
-  std::uint64_t registrations_per_hour = 20;  // from one address
+  std::uint64_t registrations_per_hour = 20;  // per address
 };
 
 class AttemptLimits {
  public:
   explicit AttemptLimits(const AttemptSettings& settings) : settings_(settings) {}
 
-  // Returns nothing if the attempt is allowed, otherwise the seconds to wait.
-  [[nodiscard]] std::optional<std::uint32_t> TakeLogin(std::string_view address,
-                                                       std::string_view name, std::int64_t wall_ns);
-  // WaitForCode returns the seconds to wait before another code for this name may be tried, or
-  // nothing. NoteWrongCode counts a wrong code.
+  // Returns nullopt if the attempt is allowed, otherwise the seconds to wait.
+  [[nodiscard]] std::optional<std::uint32_t> CountLogin(std::string_view address,
+                                                        std::string_view name,
+                                                        std::int64_t wall_ns);
+  // WaitForCode returns the seconds to wait before this user may try another code, or nullopt.
+  // RecordWrongCode counts a wrong code.
   [[nodiscard]] std::optional<std::uint32_t> WaitForCode(std::string_view name,
                                                          std::int64_t wall_ns);
-  void NoteWrongCode(std::string_view name, std::int64_t wall_ns);
-  [[nodiscard]] std::optional<std::uint32_t> TakeRegistration(std::string_view address,
-                                                              std::int64_t wall_ns);
+  void RecordWrongCode(std::string_view name, std::int64_t wall_ns);
+  [[nodiscard]] std::optional<std::uint32_t> CountRegistration(std::string_view address,
+                                                               std::int64_t wall_ns);
 
  private:
   using Counts = IntervalCounts<std::string>;

@@ -16,15 +16,15 @@ namespace lockstep {
 enum class AuthErrorKind : std::uint8_t {
   kBadRequest,       // -9101 {what is wrong}
   kNameTaken,        // -9102
-  kWrongLogin,       // -9103: unknown user or wrong password; the answer does not say which
+  kWrongLogin,       // -9103: unknown user or wrong password; the response does not say which
   kCodeNeeded,       // -9104
   kWrongCode,        // -9105
   kNotLoggedIn,      // -9106
   kTooManyAttempts,  // -9107
   kNotAllowed,       // -9108 {why}
-  kNoSuchThing,      // -9109 {what}
+  kNotFound,         // -9109 {what}
   kTooMany,          // -9110 {how many of what}
-  kOtherState,       // -9111 {the present state}
+  kConflict,         // -9111 {the current state}
   kBusy,             // -9112
   kStoreFailed,      // -9113
   kNoSuchEndpoint,   // -9114

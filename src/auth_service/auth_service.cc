@@ -29,7 +29,7 @@ StorePlace StorePlaceOf(const AuthPlace& place) {
           .begin_anew = place.begin_anew};
 }
 
-Result<std::optional<MasterKey>> KeyOfEnvironment(const char* variable) {
+Result<std::optional<MasterKey>> KeyFromEnvironment(const char* variable) {
   const char* const digits = std::getenv(variable);
   if (digits == nullptr) {
     return std::nullopt;
@@ -54,12 +54,12 @@ AuthService::AuthService(std::unique_ptr<RecordStore> store, MasterKeys keys,
 
 Result<AuthService::MasterKeys> AuthService::LoadMasterKeys(const std::string& directory,
                                                             RecordStore& store) {
-  auto from_environment = KeyOfEnvironment(kKeyVariable);
+  auto from_environment = KeyFromEnvironment(kKeyVariable);
   if (!from_environment) {
     return std::unexpected(from_environment.error());
   }
   if (*from_environment) {
-    auto next = KeyOfEnvironment(kNextKeyVariable);
+    auto next = KeyFromEnvironment(kNextKeyVariable);
     if (!next) {
       return std::unexpected(next.error());
     }
@@ -69,7 +69,7 @@ Result<AuthService::MasterKeys> AuthService::LoadMasterKeys(const std::string& d
   if (!last) {
     return std::unexpected(last.error());
   }
-  // Only create a key for an empty store: a new key cannot open existing records.
+  // Only create a key for an empty store: a new key cannot decrypt existing records.
   auto key = last->version == 0 ? MasterKey::LoadOrCreate(KeyPath(directory))
                                 : MasterKey::Load(KeyPath(directory));
   if (!key) {
@@ -86,8 +86,8 @@ Result<AuthService::MasterKeys> AuthService::LoadMasterKeys(const std::string& d
 Result<std::unique_ptr<AuthService>> AuthService::Open(const AuthPlace& place,
                                                        const UserSettings& settings,
                                                        const Clock& clock) {
-  if (Status made = MakeDirectories(place.directory); !made.ok()) {
-    return std::unexpected(made);
+  if (Status created = MakeDirectories(place.directory); !created.ok()) {
+    return std::unexpected(created);
   }
   auto store = OpenRecordStore(StorePlaceOf(place), clock);
   if (!store) {
@@ -140,7 +140,7 @@ Result<std::size_t> AuthService::RotateMasterKey(const AuthPlace& place, const C
     keys->next = std::move(*next);
   }
   Vault vault(**store, std::move(keys->key), std::move(keys->next), clock);
-  auto sealed = vault.SealAllByNext();
+  auto sealed = vault.ResealWithNextKey();
   if (!sealed) {
     return sealed;
   }

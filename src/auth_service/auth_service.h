@@ -1,8 +1,8 @@
 // The Auth service without its HTTP interface: its store, and the key that seals everything in it.
 //
 // Shape: DIR/auth.db or an etcd (record_store.h), sealed with DIR/master.key or a key from the
-// environment. Several processes may open the same store: running services, and command lines at
-// the same time. All need the same master key.
+// environment. Several processes, both services and command lines, may open the same store at the
+// same time. All need the same master key.
 // Threads: any; each part documents its cost.
 #pragma once
 
@@ -25,23 +25,24 @@ namespace lockstep {
 
 struct AuthPlace {
   std::string directory;
-  EtcdPlace etcd = {.prefix = "lockstep/auth/"};  // if it has members, the records are there
+  EtcdPlace etcd = {.prefix = "lockstep/auth/"};  // if it has members, etcd stores the records
   bool begin_anew = false;  // whether an empty store may replace one that was lost
 };
 
 class AuthService {
  public:
-  // Creates the directory if it does not exist, and a master key if the store is empty. Errors:
-  // those of MasterKey::Load, SqliteStore::Open and Vault; kNotFound: the store is lost
-  // (open_store.h) or its master key is missing; kCorruption: the master key is not the store's.
+  // Creates the directory if it does not exist, and a master key if the store is empty.
+  // Errors: as for MasterKey::Load, SqliteStore::Open and Vault; kNotFound: the store is lost
+  // (open_store.h) or its master key is missing; kCorruption: the master key does not match the
+  // store.
   [[nodiscard]] static Result<std::unique_ptr<AuthService>> Open(const AuthPlace& place,
                                                                  const UserSettings& settings,
                                                                  const Clock& clock);
 
-  // Seals everything with a new master key and returns the number of records. If the old key comes
-  // from LOCKSTEP_MASTER_KEY, the new one comes from LOCKSTEP_NEXT_MASTER_KEY; otherwise it is
-  // random and replaces the old key's file. No other process may write meanwhile. If interrupted,
-  // the next call continues; until then the service works with both keys.
+  // Reseals everything with a new master key and returns the number of records. If the old key
+  // comes from LOCKSTEP_MASTER_KEY, the new one comes from LOCKSTEP_NEXT_MASTER_KEY; otherwise it
+  // is random and replaces the old key's file. No other process may write during the rotation. The
+  // next call resumes an interrupted rotation; until then the service works with both keys.
   [[nodiscard]] static Result<std::size_t> RotateMasterKey(const AuthPlace& place,
                                                            const Clock& clock);
 

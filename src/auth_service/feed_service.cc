@@ -13,10 +13,10 @@
 namespace lockstep {
 namespace {
 
-// How often to check for changes by another process, which cannot wake this one.
-constexpr std::chrono::milliseconds kLookAgain{20};
+// How often to poll for changes by another process, which cannot wake this one.
+constexpr std::chrono::milliseconds kPollInterval{20};
 
-KeyChange ChangeOf(const ApiKey& key) {
+KeyChange ToKeyChange(const ApiKey& key) {
   KeyChange change;
   change.api_key = key.api_key;
   change.account = AccountId(key.account);
@@ -45,13 +45,13 @@ Result<std::uint64_t> FeedService::Version() {
   return last ? Result<std::uint64_t>(last->version) : std::unexpected(last.error());
 }
 
-Result<FeedService::Answer> FeedService::Read(const FeedPosition& known) {
+Result<FeedService::Response> FeedService::Read(const FeedPosition& known) {
   // Read this before the changes, so that no change can fall between the two.
   const auto last = vault_.store().Last();
   if (!last) {
     return std::unexpected(last.error());
   }
-  Answer response;
+  Response response;
   if (known.version != 0) {
     const auto is_ours =
         vault_.store().WasAt({.version = known.store_version, .commit = known.store_commit});
@@ -79,7 +79,7 @@ Result<FeedService::Answer> FeedService::Read(const FeedPosition& known) {
     // A damaged record may have been a revocation, so report its key as not active.
     KeyChange change = record.text.empty()
                            ? KeyChange{.api_key = record.name.substr(sizeof(kKeyRecords) - 1)}
-                           : ChangeOf(ApiKeyFromJson(record.text));
+                           : ToKeyChange(ApiKeyFromJson(record.text));
     AppendKeyChange(response.bytes, change);
     Wipe(change.hmac);
     Wipe(record.text);
@@ -91,14 +91,14 @@ Result<std::vector<std::byte>> LocalKeySource::Fetch(const FeedPosition& known,
                                                      std::int64_t wait_ms) {
   const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(wait_ms);
   for (;;) {
-    auto response = desk_.Read(known);
+    auto response = feed_.Read(known);
     if (!response) {
       return std::unexpected(response.error());
     }
-    if (response->SaysSomething() || std::chrono::steady_clock::now() >= end) {
+    if (response->HasChanges() || std::chrono::steady_clock::now() >= end) {
       return std::move(response->bytes);
     }
-    std::this_thread::sleep_for(kLookAgain);
+    std::this_thread::sleep_for(kPollInterval);
   }
 }
 

@@ -1,4 +1,4 @@
-// Reads from the vault the changes of keys that gateways receive (auth/feed/key_change.h).
+// Reads the key changes that gateways receive (auth/feed/key_change.h) from the vault.
 //
 // A gateway's position is valid as long as the store's history still contains it. After a restore
 // from a backup, a gateway that has seen more than the backup contains must read all keys again.
@@ -20,19 +20,19 @@ namespace lockstep {
 
 class FeedService {
  public:
-  // Keys in one answer: about a megabyte.
+  // Max keys per response: about a megabyte.
   static constexpr std::size_t kPage = 5'000;
 
   explicit FeedService(Vault& vault) : vault_(vault) {}
 
-  struct Answer {
+  struct Response {
     FeedHead head;
     std::vector<std::byte> bytes;
-    // If false, the gateway's question may wait for a change.
-    [[nodiscard]] bool SaysSomething() const { return head.restart || head.count != 0; }
+    // If false, the gateway's request may wait for a change.
+    [[nodiscard]] bool HasChanges() const { return head.restart || head.count != 0; }
   };
-  [[nodiscard]] Result<Answer> Read(const FeedPosition& known);
-  // Grows with every change in the store. Cheap.
+  [[nodiscard]] Result<Response> Read(const FeedPosition& known);
+  // Increases with every change in the store. Cheap.
   [[nodiscard]] Result<std::uint64_t> Version();
 
  private:
@@ -42,13 +42,13 @@ class FeedService {
 // The source for gateways in the same process as the service.
 class LocalKeySource final : public KeySource {
  public:
-  explicit LocalKeySource(FeedService& desk) : desk_(desk) {}
+  explicit LocalKeySource(FeedService& feed) : feed_(feed) {}
 
   [[nodiscard]] Result<std::vector<std::byte>> Fetch(const FeedPosition& known,
                                                      std::int64_t wait_ms) override;
 
  private:
-  FeedService& desk_;
+  FeedService& feed_;
 };
 
 }  // namespace lockstep

@@ -6,8 +6,8 @@
 
 namespace lockstep {
 
-// BLAKE2b of 32 bytes, hexadecimal. Only for secrets with at least 50 random bits, not for
-// passwords.
+// Returns a 32-byte BLAKE2b hash in hexadecimal. Only for secrets with at least 50 random bits, not
+// for passwords.
 [[nodiscard]] std::string Fingerprint(std::string_view secret);
 
 }  // namespace lockstep

@@ -18,7 +18,7 @@ namespace {
 using Transaction = Vault::Transaction;
 
 // Gateways store the expiry as nanoseconds in 64 bits.
-constexpr std::int64_t kLastMs = KeyRecord::kNever / 1'000'000;
+constexpr std::int64_t kMaxExpiryMs = KeyRecord::kNever / 1'000'000;
 
 std::string Joined(const std::vector<std::string>& texts) {
   std::string joined;
@@ -54,7 +54,7 @@ AuthResult<std::uint32_t> PermissionsOf(const std::vector<std::string>& names) {
 
 AuthResult<User> KeyService::ReadUser(Transaction& transaction, const std::string& name) const {
   const auto text = transaction.Read(UserRecordName(name));
-  return text ? AuthResult<User>(UserFromJson(*text)) : Refuse(AuthErrorKind::kNoSuchThing, "user");
+  return text ? AuthResult<User>(UserFromJson(*text)) : Refuse(AuthErrorKind::kNotFound, "user");
 }
 
 AuthResult<KeyService::Owned> KeyService::ReadOwned(Transaction& transaction,
@@ -65,37 +65,38 @@ AuthResult<KeyService::Owned> KeyService::ReadOwned(Transaction& transaction,
     return std::unexpected(owner.error());
   }
   if (std::ranges::find(owner->keys, api_key) == owner->keys.end()) {
-    return Refuse(AuthErrorKind::kNoSuchThing, "API key");
+    return Refuse(AuthErrorKind::kNotFound, "API key");
   }
   const auto text = transaction.Read(KeyRecordName(api_key));
   return Owned{.user = std::move(*owner), .key = text ? ApiKeyFromJson(*text) : ApiKey()};
 }
 
-AuthResult<bool> KeyService::Apply(const KeyTerms& terms, const User& user, ApiKey& key) const {
-  if (terms.label) {
-    auto label = Label(*terms.label);
+AuthResult<bool> KeyService::Apply(const KeyTerms& attributes, const User& user,
+                                   ApiKey& key) const {
+  if (attributes.label) {
+    auto label = Label(*attributes.label);
     if (!label) {
       return std::unexpected(label.error());
     }
     key.label = std::move(*label);
   }
-  key.account = terms.account.value_or(key.account);
+  key.account = attributes.account.value_or(key.account);
   if (std::ranges::find(user.accounts, key.account, &UserAccount::id) == user.accounts.end()) {
-    return Refuse(AuthErrorKind::kNoSuchThing, "account of this user");
+    return Refuse(AuthErrorKind::kNotFound, "account of this user");
   }
-  key.permissions = terms.permissions.value_or(key.permissions);
+  key.permissions = attributes.permissions.value_or(key.permissions);
   if (key.permissions == 0) {
     return Refuse(AuthErrorKind::kBadRequest, "A key needs at least one permission.");
   }
   if ((key.permissions & kPermissionAdmin) != 0 && !user.is_operator) {
     return Refuse(AuthErrorKind::kNotAllowed, "ADMIN is for operators.");
   }
-  if (terms.addresses) {
-    if (terms.addresses->size() > kMaxAddresses) {
+  if (attributes.addresses) {
+    if (attributes.addresses->size() > kMaxAddresses) {
       return Refuse(AuthErrorKind::kTooMany, std::to_string(kMaxAddresses) + " addresses");
     }
     key.addresses.clear();
-    for (const std::string& text : *terms.addresses) {
+    for (const std::string& text : *attributes.addresses) {
       const auto range = ParseAddressRange(text);
       if (!range) {
         return Refuse(AuthErrorKind::kBadRequest, range.error().message());
@@ -103,16 +104,16 @@ AuthResult<bool> KeyService::Apply(const KeyTerms& terms, const User& user, ApiK
       key.addresses.push_back(AddressRangeText(*range));
     }
   }
-  if (terms.expires_ms) {
-    if (*terms.expires_ms != 0 && *terms.expires_ms <= NowMs()) {
+  if (attributes.expires_ms) {
+    if (*attributes.expires_ms != 0 && *attributes.expires_ms <= NowMs()) {
       return Refuse(AuthErrorKind::kBadRequest, "'expiresAt' is in the past.");
     }
-    if (*terms.expires_ms > kLastMs) {
+    if (*attributes.expires_ms > kMaxExpiryMs) {
       return Refuse(AuthErrorKind::kBadRequest,
                     "'expiresAt' is in milliseconds and must be before the year 2262.");
     }
-    key.expires_ms = *terms.expires_ms;
-    key.term_ms = key.expires_ms == 0 ? 0 : key.expires_ms - NowMs();
+    key.expires_ms = *attributes.expires_ms;
+    key.lifetime_ms = key.expires_ms == 0 ? 0 : key.expires_ms - NowMs();
   }
   return true;
 }
@@ -126,15 +127,15 @@ AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, User& user, Ap
   if (user.keys.size() >= kMaxKeys) {
     return Refuse(AuthErrorKind::kTooMany, std::to_string(kMaxKeys) + " API keys for each user");
   }
-  NewApiKey made;
+  NewApiKey created;
   key.api_key = RandomCredential();
   key.user = user.name;
   key.created_ms = NowMs();
   key.hmac_values.clear();
   key.public_key.clear();
   if (public_key.empty()) {
-    made.secret = RandomCredential();
-    key.hmac_values = HexEncode(HmacSha256Key(std::as_bytes(std::span(made.secret))).values());
+    created.secret = RandomCredential();
+    key.hmac_values = HexEncode(HmacSha256Key(std::as_bytes(std::span(created.secret))).values());
   } else if (const auto parsed = ParseEd25519PublicKey(public_key)) {
     key.public_key = Ed25519PublicKeyText(*parsed);
   } else {
@@ -145,12 +146,12 @@ AuthResult<NewApiKey> KeyService::Issue(Transaction& transaction, User& user, Ap
   transaction.Write(UserRecordName(user.name), ToJson(user));
   static_cast<void>(transaction.Read(KeyRecordName(key.api_key)));
   transaction.Write(KeyRecordName(key.api_key), ToJson(key));
-  made.key = std::move(key);
-  return made;
+  created.key = std::move(key);
+  return created;
 }
 
 AuthResult<NewApiKey> KeyService::Create(const Caller& caller, const std::string& user_name,
-                                         const KeyTerms& terms, std::string_view public_key,
+                                         const KeyTerms& attributes, std::string_view public_key,
                                          std::string_view code) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<NewApiKey> {
     const auto refuse = [&](const AuthError& error) {
@@ -161,18 +162,18 @@ AuthResult<NewApiKey> KeyService::Create(const Caller& caller, const std::string
       return refuse(user.error());
     }
     ApiKey key{.label = "key", .account = user->accounts.at(0).id, .permissions = kPermissionRead};
-    if (const auto good = Apply(terms, *user, key); !good) {
+    if (const auto good = Apply(attributes, *user, key); !good) {
       return refuse(good.error());
     }
     if (const auto good = users_.UseCode(caller, *user, code); !good) {
       return refuse(good.error());
     }
-    auto made = Issue(transaction, *user, std::move(key), public_key);
-    if (!made) {
-      return refuse(made.error());
+    auto created = Issue(transaction, *user, std::move(key), public_key);
+    if (!created) {
+      return refuse(created.error());
     }
-    LogDone(transaction, caller, "CREATE_KEY", user_name, DetailsOf(made->key));
-    return made;
+    LogDone(transaction, caller, "CREATE_KEY", user_name, DetailsOf(created->key));
+    return created;
   });
 }
 
@@ -196,12 +197,12 @@ AuthResult<ApiKey> KeyService::Find(const std::string& api_key) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
     const auto text = transaction.Read(KeyRecordName(api_key));
     return text ? AuthResult<ApiKey>(ApiKeyFromJson(*text))
-                : Refuse(AuthErrorKind::kNoSuchThing, "API key");
+                : Refuse(AuthErrorKind::kNotFound, "API key");
   });
 }
 
 AuthResult<ApiKey> KeyService::Change(const Caller& caller, const std::string& user_name,
-                                      const std::string& api_key, const KeyTerms& terms,
+                                      const std::string& api_key, const KeyTerms& attributes,
                                       std::string_view code) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<ApiKey> {
     const auto refuse = [&](const AuthError& error) {
@@ -211,7 +212,7 @@ AuthResult<ApiKey> KeyService::Change(const Caller& caller, const std::string& u
     if (!owned) {
       return refuse(owned.error());
     }
-    if (const auto good = Apply(terms, owned->user, owned->key); !good) {
+    if (const auto good = Apply(attributes, owned->user, owned->key); !good) {
       return refuse(good.error());
     }
     if (const auto good = users_.UseCode(caller, owned->user, code); !good) {
@@ -247,19 +248,20 @@ AuthResult<NewApiKey> KeyService::Rotate(const Caller& caller, const std::string
       return refuse(good.error());
     }
     ApiKey next = owned->key;
-    next.expires_ms = next.term_ms == 0 ? 0 : std::min(NowMs() + next.term_ms, kLastMs);
-    auto made = Issue(transaction, owned->user, std::move(next), public_key);
-    if (!made) {
-      return refuse(made.error());
+    next.expires_ms =
+        next.lifetime_ms == 0 ? 0 : std::min(NowMs() + next.lifetime_ms, kMaxExpiryMs);
+    auto created = Issue(transaction, owned->user, std::move(next), public_key);
+    if (!created) {
+      return refuse(created.error());
     }
     ApiKey& old = owned->key;
     const std::int64_t ends_ms = NowMs() + overlap_s * 1'000;
     old.expires_ms = old.expires_ms == 0 ? ends_ms : std::min(old.expires_ms, ends_ms);
     transaction.Write(KeyRecordName(api_key), ToJson(old));
-    ActionDetails details = DetailsOf(made->key);
+    ActionDetails details = DetailsOf(created->key);
     details.emplace_back("insteadOf", api_key);
     LogDone(transaction, caller, "ROTATE_KEY", user_name, details);
-    return made;
+    return created;
   });
 }
 

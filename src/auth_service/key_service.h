@@ -1,7 +1,7 @@
 // API keys: their owners create, change, rotate and revoke them.
 //
-// A secret is shown once; the store keeps only the means to verify signatures. A user with a second
-// factor needs a code for every change that gives a key more power. A revoked key stays revoked.
+// A secret is shown once; the store keeps only what verifies signatures. A user with a second
+// factor needs a code for every change that extends a key's rights. A revoked key stays revoked.
 // Threads: any.
 #pragma once
 
@@ -20,7 +20,7 @@
 
 namespace lockstep {
 
-// For an existing key, an empty member keeps its value. For a new key it means the default given
+// An unset member keeps the value of an existing key. For a new key it means the default given
 // here.
 struct KeyTerms {
   std::optional<std::string> label = {};
@@ -32,13 +32,13 @@ struct KeyTerms {
 
 struct NewApiKey {
   ApiKey key;
-  std::string secret = {};  // empty: the user has the private half
+  std::string secret = {};  // empty: the user holds the private key
 };
 
 class KeyService {
  public:
-  static constexpr std::size_t kMaxKeys = 100;      // for each user, not counting revoked keys
-  static constexpr std::size_t kMaxAddresses = 50;  // for each key
+  static constexpr std::size_t kMaxKeys = 100;      // per user, not counting revoked keys
+  static constexpr std::size_t kMaxAddresses = 50;  // per key
   static constexpr std::int64_t kMaxOverlapS = 7 * std::int64_t{86'400};
 
   KeyService(Vault& vault, UserService& users, const Clock& clock)
@@ -46,14 +46,14 @@ class KeyService {
 
   // `public_key`: an Ed25519 key in PEM, or its base64; empty: the service creates an HMAC secret.
   [[nodiscard]] AuthResult<NewApiKey> Create(const Caller& caller, const std::string& user,
-                                             const KeyTerms& terms, std::string_view public_key,
-                                             std::string_view code);
+                                             const KeyTerms& attributes,
+                                             std::string_view public_key, std::string_view code);
   [[nodiscard]] AuthResult<std::vector<ApiKey>> List(const std::string& user);
   [[nodiscard]] AuthResult<ApiKey> Change(const Caller& caller, const std::string& user,
-                                          const std::string& api_key, const KeyTerms& terms,
+                                          const std::string& api_key, const KeyTerms& attributes,
                                           std::string_view code);
-  // Creates a key with the same terms and the same lifetime as the old one. The old key expires
-  // after `overlap_s`.
+  // Creates a key with the same attributes and lifetime as the old one. The old key expires after
+  // `overlap_s`.
   [[nodiscard]] AuthResult<NewApiKey> Rotate(const Caller& caller, const std::string& user,
                                              const std::string& api_key, std::int64_t overlap_s,
                                              std::string_view public_key, std::string_view code);
@@ -72,7 +72,8 @@ class KeyService {
   [[nodiscard]] AuthResult<Owned> ReadOwned(Vault::Transaction& transaction,
                                             const std::string& user,
                                             const std::string& api_key) const;
-  [[nodiscard]] AuthResult<bool> Apply(const KeyTerms& terms, const User& user, ApiKey& key) const;
+  [[nodiscard]] AuthResult<bool> Apply(const KeyTerms& attributes, const User& user,
+                                       ApiKey& key) const;
   [[nodiscard]] AuthResult<NewApiKey> Issue(Vault::Transaction& transaction, User& user, ApiKey key,
                                             std::string_view public_key) const;
   [[nodiscard]] std::int64_t NowMs() const { return clock_.WallNs() / 1'000'000; }
@@ -82,7 +83,7 @@ class KeyService {
   const Clock& clock_;
 };
 
-// kBadRequest.
+// kBadRequest: a name is unknown.
 [[nodiscard]] AuthResult<std::uint32_t> PermissionsOf(const std::vector<std::string>& names);
 
 }  // namespace lockstep

@@ -25,9 +25,10 @@ template <std::size_t kSize>
 const char* TakeBase64(const char* text, std::array<unsigned char, kSize>& to) {
   std::size_t size = 0;
   const char* end = nullptr;
-  const bool fits = sodium_base642bin(to.data(), to.size(), text, std::strlen(text), nullptr, &size,
-                                      &end, sodium_base64_VARIANT_ORIGINAL_NO_PADDING) == 0;
-  return fits && size == to.size() ? end : nullptr;
+  const bool matches =
+      sodium_base642bin(to.data(), to.size(), text, std::strlen(text), nullptr, &size, &end,
+                        sodium_base64_VARIANT_ORIGINAL_NO_PADDING) == 0;
+  return matches && size == to.size() ? end : nullptr;
 }
 
 std::optional<HashParts> Read(const std::string& text) {
@@ -38,9 +39,9 @@ std::optional<HashParts> Read(const std::string& text) {
       salt_at == 0) {
     return std::nullopt;
   }
-  const char* const behind_salt = TakeBase64(text.c_str() + salt_at, parts.salt);
-  if (behind_salt == nullptr || *behind_salt != '$' ||
-      TakeBase64(behind_salt + 1, parts.hash) == nullptr) {
+  const char* const after_salt = TakeBase64(text.c_str() + salt_at, parts.salt);
+  if (after_salt == nullptr || *after_salt != '$' ||
+      TakeBase64(after_salt + 1, parts.hash) == nullptr) {
     return std::nullopt;
   }
   return parts;
@@ -52,7 +53,7 @@ PasswordHasher::PasswordHasher(const PasswordCost& cost) : cost_(cost) {
   LOCKSTEP_ASSERT(sodium_init() >= 0);
   std::array<char, 32> password{};
   randombytes_buf(password.data(), password.size());
-  nobodys_ = Hash({password.data(), password.size()});
+  dummy_hash_ = Hash({password.data(), password.size()});
 }
 
 std::string PasswordHasher::Hash(std::string_view password) const {
@@ -60,26 +61,26 @@ std::string PasswordHasher::Hash(std::string_view password) const {
   std::array<char, crypto_pwhash_STRBYTES> text{};
   if (crypto_pwhash_str_alg(text.data(), password.data(), password.size(), cost_.passes,
                             cost_.memory_bytes, crypto_pwhash_ALG_ARGON2ID13) != 0) {
-    throw std::bad_alloc();  // its only reason to fail
+    throw std::bad_alloc();  // the only possible cause
   }
   return text.data();
 }
 
 bool PasswordHasher::Verify(std::string_view hash, std::string_view password) const {
   ++runs_;
-  const auto known = Read(std::string(hash.empty() ? std::string_view(nobodys_) : hash));
+  const auto known = Read(std::string(hash.empty() ? std::string_view(dummy_hash_) : hash));
   if (!known) {
     return false;
   }
-  // Do not use crypto_pwhash_str_verify: without memory it reports a wrong password.
+  // Do not use crypto_pwhash_str_verify: it reports a wrong password when it runs out of memory.
   std::array<unsigned char, sizeof(known->hash)> found{};
   if (crypto_pwhash(found.data(), found.size(), password.data(), password.size(),
                     known->salt.data(), known->passes, std::size_t{known->memory_kib} * 1'024,
                     crypto_pwhash_ALG_ARGON2ID13) != 0) {
     throw std::bad_alloc();
   }
-  const bool fits = sodium_memcmp(found.data(), known->hash.data(), found.size()) == 0;
-  return fits && !hash.empty();
+  const bool matches = sodium_memcmp(found.data(), known->hash.data(), found.size()) == 0;
+  return matches && !hash.empty();
 }
 
 bool PasswordHasher::NeedsRehash(const std::string& hash) const {

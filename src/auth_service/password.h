@@ -3,7 +3,7 @@
 // The text of a hash contains its algorithm, parameters and salt, so the parameters can be raised
 // later; NeedsRehash finds hashes with old parameters.
 // Cost: tens of milliseconds and PasswordCost::memory_bytes for each hash or check.
-// Errors: std::bad_alloc if that memory is not available, whether or not the password is right.
+// Errors: std::bad_alloc if that memory is not available, whether or not the password is correct.
 // Threads: any.
 #pragma once
 
@@ -26,7 +26,7 @@ class PasswordHasher {
   explicit PasswordHasher(const PasswordCost& cost);
 
   [[nodiscard]] std::string Hash(std::string_view password) const;
-  // An empty `hash` stands for an unknown user: does the same work and returns false.
+  // An empty `hash` stands for an unknown user: Verify does the same work and returns false.
   [[nodiscard]] bool Verify(std::string_view hash, std::string_view password) const;
   [[nodiscard]] bool NeedsRehash(const std::string& hash) const;
   // How often argon2id has run so far, for hashes and checks.
@@ -35,7 +35,7 @@ class PasswordHasher {
  private:
   mutable std::atomic<std::uint64_t> runs_{0};
   PasswordCost cost_;
-  std::string nobodys_;  // the hash of a random password that nobody knows
+  std::string dummy_hash_;  // the hash of a random password that nobody knows
 };
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Codes of authenticators, passwords and tokens, compared with their standards.
+// Tests TOTP codes and password hashes against their standards.
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 
@@ -18,7 +18,7 @@ constexpr PasswordCost kCheap{.passes = 1, .memory_bytes = 8'192};
 std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
 
 // RFC 6238, appendix B, SHA-1. Its codes have 8 digits; these are the last 6.
-TEST(Totp, AgreesWithTheRfc) {
+TEST(Totp, MatchesTheRfc) {
   const auto secret = Bytes("12345678901234567890");
   EXPECT_EQ(TotpCode(secret, 59), "287082");
   EXPECT_EQ(TotpCode(secret, 1'111'111'109), "081804");
@@ -27,7 +27,7 @@ TEST(Totp, AgreesWithTheRfc) {
   EXPECT_EQ(TotpCode(secret, 20'000'000'000), "353130");
 }
 
-TEST(Totp, ACodeIsGoodForThreeStepsAndOnce) {
+TEST(Totp, ACodeIsValidForThreeStepsAndWorksOnce) {
   const auto secret = Bytes("12345678901234567890");
   const std::int64_t now = 1'234'567'890;
   const std::int64_t step = now / 30;
@@ -48,7 +48,7 @@ TEST(Totp, SecretsAreShownInBase32) {
   EXPECT_EQ(Base32Encode({}), "");
 }
 
-TEST(PasswordHasher, NamesItsParametersAndKnowsOldOnes) {
+TEST(PasswordHasher, StoresItsParametersAndDetectsOldOnes) {
   const PasswordHasher hasher(kCheap);
   const std::string hash = hasher.Hash("correct horse battery");
   EXPECT_TRUE(hash.starts_with("$argon2id$v=19$m=8,t=1,p=1$")) << hash;
@@ -56,16 +56,16 @@ TEST(PasswordHasher, NamesItsParametersAndKnowsOldOnes) {
   EXPECT_TRUE(hasher.Verify(hash, "correct horse battery"));
   EXPECT_FALSE(hasher.Verify(hash, "Correct horse battery"));
   EXPECT_FALSE(hasher.NeedsRehash(hash));
-  const PasswordHasher dearer({.passes = 2, .memory_bytes = 16'384});
-  EXPECT_TRUE(dearer.Verify(hash, "correct horse battery"));
-  EXPECT_TRUE(dearer.NeedsRehash(hash));
+  const PasswordHasher costlier({.passes = 2, .memory_bytes = 16'384});
+  EXPECT_TRUE(costlier.Verify(hash, "correct horse battery"));
+  EXPECT_TRUE(costlier.NeedsRehash(hash));
 }
 
-TEST(PasswordHasher, WithoutMemoryNobodyIsToldThatHisPasswordIsWrong) {
+TEST(PasswordHasher, OutOfMemoryIsNotReportedAsAWrongPassword) {
   const PasswordHasher hasher(kCheap);
   const std::string hash = hasher.Hash("a password");
   EXPECT_TRUE(hasher.Verify(hash, "a password"));
-  // reserves the memory that an exception needs
+  // Reserve the memory that an exception needs.
   EXPECT_THROW(throw std::bad_alloc(), std::bad_alloc);
   rlimit before{};
   ASSERT_EQ(getrlimit(RLIMIT_AS, &before), 0);
@@ -82,7 +82,7 @@ TEST(PasswordHasher, WithoutMemoryNobodyIsToldThatHisPasswordIsWrong) {
   EXPECT_TRUE(hasher.Verify(hash, "a password"));
 }
 
-TEST(PasswordHasher, NobodysPasswordIsNeverRight) {
+TEST(PasswordHasher, AnUnknownUserNeverVerifies) {
   const PasswordHasher hasher(kCheap);
   EXPECT_FALSE(hasher.Verify("", ""));
   EXPECT_FALSE(hasher.Verify("", "correct horse battery"));

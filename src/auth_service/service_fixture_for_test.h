@@ -41,7 +41,7 @@ class ServiceTest : public testing::Test {
     const auto user = users().Register(caller_, name, kPassword);
     ASSERT_TRUE(user) << user.error().message;
   }
-  // The error's code; 0: no error.
+  // Returns the error code; 0: no error.
   template <class T>
   static int Code(const AuthResult<T>& result) {
     return result ? 0 : result.error().code;

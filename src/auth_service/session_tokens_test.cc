@@ -1,5 +1,5 @@
-// What sessions permit at the gateways, and what gateways learn about them. The gateway's side is
-// the real one, fed with the service's answers.
+// Tests what sessions permit at the gateways, and what gateways learn about sessions. The gateway
+// side is the real code, fed with the service's responses.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -24,20 +24,20 @@ class SessionTokensTest : public ServiceTest {
  protected:
   SessionTokensTest() { Register(); }
 
-  [[nodiscard]] Tokens LogInFor(const SessionTerms& terms) {
-    const auto tokens = users().LogIn(caller_, "alice", kPassword, "", terms);
+  [[nodiscard]] Tokens LogInFor(const SessionAttributes& attributes) {
+    const auto tokens = users().LogIn(caller_, "alice", kPassword, "", attributes);
     EXPECT_TRUE(tokens) << tokens.error().message;
     return tokens.value_or(Tokens());
   }
-  int LogInCode(const SessionTerms& terms) {
-    return Code(users().LogIn(caller_, "alice", kPassword, "", terms));
+  int LogInCode(const SessionAttributes& attributes) {
+    return Code(users().LogIn(caller_, "alice", kPassword, "", attributes));
   }
   // The user that a gateway assigns to these tokens, after it has received the latest changes.
-  [[nodiscard]] std::optional<TokenBearer> At(KnownKeys& gateway, const Tokens& tokens) {
-    Tell(gateway);
+  [[nodiscard]] std::optional<TokenBearer> BearerAt(KnownKeys& gateway, const Tokens& tokens) {
+    Sync(gateway);
     return gateway.all().FindBearer(tokens.access_token, clock_.WallNs());
   }
-  void Tell(KnownKeys& gateway) {
+  void Sync(KnownKeys& gateway) {
     const auto response = service_->feed().Read(position_);
     ASSERT_TRUE(response);
     const auto head =
@@ -45,14 +45,14 @@ class SessionTokensTest : public ServiceTest {
     ASSERT_TRUE(head);
     position_ = head->position;
   }
-  [[nodiscard]] std::size_t EndingsKept() {
+  [[nodiscard]] std::size_t EndedSessionRecords() {
     return service_->vault().store().List("key/~", "", 1'000)->size();
   }
-  std::string Answer(HttpMethod method, std::string_view path, const Tokens& tokens,
-                     const std::string& body) {
+  std::string Call(HttpMethod method, std::string_view path, const Tokens& tokens,
+                   const std::string& body) {
     for (const AuthEndpoint& endpoint : AuthEndpoints()) {
       if (endpoint.method == method && endpoint.path == path) {
-        const auto response = endpoint.response(
+        const auto response = endpoint.handler(
             *service_,
             {.caller = caller_, .access_token = tokens.access_token, .query = "", .body = body});
         return response ? *response : std::to_string(response.error().code);
@@ -65,17 +65,18 @@ class SessionTokensTest : public ServiceTest {
   FeedPosition position_;
 };
 
-TEST_F(SessionTokensTest, ATokenIsForTheFirstAccountAndForTradingUnlessSaidOtherwise) {
-  const auto usual = At(gateway_, LogIn());
-  ASSERT_TRUE(usual);
-  EXPECT_EQ(usual->record->account, AccountId(10'001));
-  EXPECT_EQ(usual->record->permissions, kPermissionRead | kPermissionTrade | kPermissionTransfer);
+TEST_F(SessionTokensTest, ATokenDefaultsToTheMainAccountAndTrading) {
+  const auto by_default = BearerAt(gateway_, LogIn());
+  ASSERT_TRUE(by_default);
+  EXPECT_EQ(by_default->record->account, AccountId(10'001));
+  EXPECT_EQ(by_default->record->permissions,
+            kPermissionRead | kPermissionTrade | kPermissionTransfer);
 
   const auto sub = users().AddAccount(caller_, "alice", "bot");
   ASSERT_TRUE(sub);
   Tokens tokens = LogInFor({.account = sub->id, .permissions = kPermissionRead});
   for (int i = 0; i < 2; ++i) {  // the same holds after a refresh
-    const auto chosen = At(gateway_, tokens);
+    const auto chosen = BearerAt(gateway_, tokens);
     ASSERT_TRUE(chosen);
     EXPECT_EQ(chosen->record->account, AccountId(sub->id));
     EXPECT_EQ(chosen->record->permissions, kPermissionRead);
@@ -83,7 +84,7 @@ TEST_F(SessionTokensTest, ATokenIsForTheFirstAccountAndForTradingUnlessSaidOther
   }
 }
 
-TEST_F(SessionTokensTest, NobodyGetsWhatIsNotHis) {
+TEST_F(SessionTokensTest, ALoginCannotExceedTheUsersRights) {
   EXPECT_EQ(LogInCode({.account = 10'002}), -9109);
   EXPECT_EQ(LogInCode({.permissions = 0}), -9101);
   EXPECT_EQ(LogInCode({.permissions = kPermissionAdmin}), -9108);
@@ -91,28 +92,28 @@ TEST_F(SessionTokensTest, NobodyGetsWhatIsNotHis) {
   const auto tokens = users().LogIn(caller_, "olga", kPassword, "",
                                     {.permissions = kPermissionRead | kPermissionAdmin});
   ASSERT_TRUE(tokens);
-  EXPECT_EQ(At(gateway_, *tokens)->record->permissions, kPermissionRead | kPermissionAdmin);
+  EXPECT_EQ(BearerAt(gateway_, *tokens)->record->permissions, kPermissionRead | kPermissionAdmin);
 }
 
-// Otherwise a session that may only read could create a key that may trade.
-TEST_F(SessionTokensTest, ASessionWithFewerPermissionsGivesNone) {
-  const Tokens looker = LogInFor({.permissions = kPermissionRead});
+// Otherwise a read-only session could create a key that can trade.
+TEST_F(SessionTokensTest, ARestrictedSessionCannotGrantPermissions) {
+  const Tokens read_only = LogInFor({.permissions = kPermissionRead});
   const std::string key = R"({"permissions":["READ","TRADE"]})";
-  EXPECT_EQ(Answer(HttpMethod::kPost, "/auth/v1/key", looker, key), "-9108");
-  EXPECT_EQ(Answer(HttpMethod::kPost, "/auth/v1/account", looker, R"({"label":"bot"})"), "-9108");
-  EXPECT_THAT(Answer(HttpMethod::kGet, "/auth/v1/keys", looker, ""), HasSubstr("[]"));
-  EXPECT_THAT(Answer(HttpMethod::kPost, "/auth/v1/key", LogIn(), key), HasSubstr("secretKey"));
-  EXPECT_EQ(Answer(HttpMethod::kDelete, "/auth/v1/session", looker, ""), "{}");
+  EXPECT_EQ(Call(HttpMethod::kPost, "/auth/v1/key", read_only, key), "-9108");
+  EXPECT_EQ(Call(HttpMethod::kPost, "/auth/v1/account", read_only, R"({"label":"bot"})"), "-9108");
+  EXPECT_THAT(Call(HttpMethod::kGet, "/auth/v1/keys", read_only, ""), HasSubstr("[]"));
+  EXPECT_THAT(Call(HttpMethod::kPost, "/auth/v1/key", LogIn(), key), HasSubstr("secretKey"));
+  EXPECT_EQ(Call(HttpMethod::kDelete, "/auth/v1/session", read_only, ""), "{}");
 }
 
-TEST_F(SessionTokensTest, GatewaysHearOfEverySessionThatEnds) {
+TEST_F(SessionTokensTest, GatewaysLearnOfEveryEndedSession) {
   ASSERT_TRUE(users().Create(caller_, "bob", kPassword, false));
   const Tokens bob = LogIn("bob");
   const auto ends = [&](const char* how, const Tokens& tokens, const auto& action) {
-    ASSERT_TRUE(At(gateway_, tokens)) << how;
+    ASSERT_TRUE(BearerAt(gateway_, tokens)) << how;
     action();
-    EXPECT_FALSE(At(gateway_, tokens)) << how;
-    EXPECT_TRUE(At(gateway_, bob)) << how;
+    EXPECT_FALSE(BearerAt(gateway_, tokens)) << how;
+    EXPECT_TRUE(BearerAt(gateway_, bob)) << how;
   };
   const auto who = [&](const Tokens& tokens) { return *users().Authenticate(tokens.access_token); };
   Tokens tokens = LogIn();
@@ -136,16 +137,16 @@ TEST_F(SessionTokensTest, GatewaysHearOfEverySessionThatEnds) {
        [&] { EXPECT_EQ(Code(users().SetDisabled(caller_, "alice", true)), 0); });
 }
 
-TEST_F(SessionTokensTest, AGatewayThatWasAwayHearsOfItToo) {
+TEST_F(SessionTokensTest, AGatewayThatWasOfflineLearnsOfEndedSessions) {
   const Tokens tokens = LogIn();
   EXPECT_EQ(Code(users().EndSession(caller_, "alice",
                                     users().Authenticate(tokens.access_token)->session)),
             0);
   KnownKeys late;
-  EXPECT_FALSE(At(late, tokens));
+  EXPECT_FALSE(BearerAt(late, tokens));
 }
 
-TEST_F(SessionTokensTest, EndingsAreForgottenWithTheirTokens) {
+TEST_F(SessionTokensTest, EndedSessionsAreDeletedAfterTheirTokensExpire) {
   const auto log_in_and_out = [&] {
     const LoggedIn who = *users().Authenticate(LogIn().access_token);
     EXPECT_EQ(Code(users().EndSession(caller_, "alice", who.session)), 0);
@@ -153,34 +154,34 @@ TEST_F(SessionTokensTest, EndingsAreForgottenWithTheirTokens) {
   for (int i = 0; i < 6; ++i) {
     log_in_and_out();
   }
-  EXPECT_EQ(EndingsKept(), 6U);
+  EXPECT_EQ(EndedSessionRecords(), 6U);
   clock_.AdvanceNs(17 * kMinuteNs);
   for (int i = 0; i < 3; ++i) {
     log_in_and_out();
   }
-  EXPECT_EQ(EndingsKept(), 3U) << "two old ones leave for each new one";
+  EXPECT_EQ(EndedSessionRecords(), 3U) << "each new record removes two old ones";
   // Gateways need no notice about a session whose tokens have all expired.
   const Tokens idle = LogIn();
   const LoggedIn who = *users().Authenticate(idle.access_token);
   clock_.AdvanceNs(17 * kMinuteNs);
   EXPECT_EQ(Code(users().EndSession(caller_, "alice", who.session)), 0);
-  EXPECT_EQ(EndingsKept(), 3U);
+  EXPECT_EQ(EndedSessionRecords(), 3U);
 }
 
 TEST_F(SessionTokensTest, ANewSigningKeyIsKnownBeforeItSignsAndTheOldOneUntilItsLastTokenExpires) {
   const Tokens old = LogIn();
   ASSERT_TRUE(service_->tokens().Rotate());
-  Tell(gateway_);
+  Sync(gateway_);
   clock_.AdvanceNs(10 * kMinuteNs);
   const Tokens by_next = LogIn();
   // The gateway received nothing in between: it has known the key for ten minutes.
   EXPECT_TRUE(gateway_.all().FindBearer(by_next.access_token, clock_.WallNs()));
-  EXPECT_TRUE(At(gateway_, old)) << "in the overlap";
+  EXPECT_TRUE(BearerAt(gateway_, old)) << "in the overlap";
   EXPECT_NE(old.access_token.substr(0, 70), by_next.access_token.substr(0, 70)) << "their headers";
   // If the clock is set back, the old token is no longer expired, but its key has been withdrawn.
   clock_.AdvanceNs(31 * kMinuteNs);
   static_cast<void>(LogIn());
-  Tell(gateway_);
+  Sync(gateway_);
   const std::int64_t back_ns = clock_.WallNs() - 40 * kMinuteNs;
   EXPECT_FALSE(gateway_.all().FindBearer(old.access_token, back_ns));
 }

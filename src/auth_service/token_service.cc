@@ -18,8 +18,8 @@ namespace {
 
 constexpr char kRecord[] = "signing-keys";
 constexpr std::int64_t kTokenLifeMs = kTokenLifeS * 1'000;
-// How often to read the keys again: another process may have added one.
-constexpr std::int64_t kReadAgainMs = 10'000;
+// How often to reload the keys: another process may have added one.
+constexpr std::int64_t kReloadMs = 10'000;
 
 struct KeyPair {
   Ed25519PublicKey public_key;
@@ -48,14 +48,14 @@ SigningKey NewKey(std::int64_t begins_ms) {
   return {.id = HexEncode(id), .seed = HexEncode(seed), .begins_ms = begins_ms};
 }
 
-// The newest key whose time to sign has begun; `keys` are sorted by that time.
+// Returns the newest key whose signing period has started; `keys` are sorted by start time.
 const SigningKey& SignerAt(const std::vector<SigningKey>& keys, std::int64_t now_ms) {
   const auto last = std::ranges::find_if(
       keys.rbegin(), keys.rend(), [&](const SigningKey& key) { return key.begins_ms <= now_ms; });
   return last == keys.rend() ? keys.front() : *last;
 }
 
-// Announces the public half of the key to gateways, unless that was done before.
+// Announces the public key to gateways, unless it is already published.
 void Publish(Vault::Transaction& transaction, const SigningKey& key) {
   const std::string name = TokenKeyChangeName(key.id);
   if (!transaction.Read(KeyRecordName(name))) {
@@ -72,8 +72,8 @@ void Withdraw(Vault::Transaction& transaction, const SigningKey& key) {
 }
 
 // Removes keys whose last token has expired. Returns whether there were any.
-bool DropSpent(Vault::Transaction& transaction, std::vector<SigningKey>& keys,
-               std::int64_t now_ms) {
+bool DropExpired(Vault::Transaction& transaction, std::vector<SigningKey>& keys,
+                 std::int64_t now_ms) {
   bool dropped = false;
   while (keys.size() > 1 && keys[1].begins_ms + 2 * kTokenLifeMs <= now_ms) {
     Withdraw(transaction, keys.front());
@@ -91,7 +91,7 @@ AuthResult<std::vector<SigningKey>> TokenService::ReadKeys(bool rotate) {
       [&](Vault::Transaction& transaction) -> AuthResult<std::vector<SigningKey>> {
         const auto text = transaction.Read(kRecord);
         auto keys = text ? SigningKeysFromJson(*text) : std::vector<SigningKey>();
-        bool changed = DropSpent(transaction, keys, now_ms);
+        bool changed = DropExpired(transaction, keys, now_ms);
         if (keys.empty()) {
           keys.push_back(NewKey(now_ms));
           changed = true;
@@ -115,7 +115,7 @@ AuthResult<std::vector<SigningKey>> TokenService::ReadKeys(bool rotate) {
 AuthResult<std::shared_ptr<const TokenService::Keys>> TokenService::Current() {
   const std::lock_guard lock(mutex_);
   const std::int64_t now_ms = clock_.WallNs() / kNsPerMs;
-  if (keys_ != nullptr && now_ms - keys_->read_ms < kReadAgainMs) {
+  if (keys_ != nullptr && now_ms - keys_->read_ms < kReloadMs) {
     return keys_;
   }
   auto keys = ReadKeys(false);

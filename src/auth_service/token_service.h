@@ -1,4 +1,4 @@
-// Signs access tokens, replaces the signing keys automatically and sends their public halves to
+// Signs access tokens, rotates the signing keys automatically and publishes their public keys to
 // gateways.
 //
 // A new key is published kPublishAheadMs before it signs, so that clients that cache the key set

@@ -98,7 +98,7 @@ std::string ToJson(const ApiKey& key) {
     json.ListField("addresses", key.addresses);
     json.Field("created", key.created_ms);
     json.Field("expires", key.expires_ms);
-    json.Field("term", key.term_ms);
+    json.Field("term", key.lifetime_ms);
     json.Field("revoked", key.is_revoked);
     json.Field("suspended", key.is_suspended);
     json.Field("hmac", key.hmac_values);
@@ -117,8 +117,8 @@ ApiKey ApiKeyFromJson(std::string_view text) {
     fields.Take("created", key.created_ms);
     fields.Take("expires", key.expires_ms);
     // Older records lack the lifetime: derive it from the expiry.
-    key.term_ms = key.expires_ms == 0 ? 0 : key.expires_ms - key.created_ms;
-    fields.Take("term", key.term_ms);
+    key.lifetime_ms = key.expires_ms == 0 ? 0 : key.expires_ms - key.created_ms;
+    fields.Take("term", key.lifetime_ms);
     fields.Take("revoked", key.is_revoked);
     fields.Take("suspended", key.is_suspended);
     fields.Take("hmac", key.hmac_values);

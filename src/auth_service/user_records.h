@@ -1,7 +1,7 @@
 // The records of the Auth service, and their JSON form within the vault. New versions only add
 // members; if an old record lacks one, it has the default given here.
 //
-// Times are wall-clock milliseconds; 0: never. Names of records: user/<name>, key/<apiKey>. Other
+// Times are wall-clock milliseconds; 0: never. Record names: user/<name>, key/<apiKey>. Other
 // messages to gateways are stored as an ApiKey too, under a name that no key can have
 // (auth/feed/key_change.h).
 #pragma once
@@ -16,31 +16,31 @@
 
 namespace lockstep {
 
-inline constexpr std::uint32_t kUsualPermissions =
+inline constexpr std::uint32_t kDefaultPermissions =
     kPermissionRead | kPermissionTrade | kPermissionTransfer;
 
 struct UserAccount {
-  std::uint64_t id = 0;  // the market's account number
+  std::uint64_t id = 0;  // the account number at the exchange
   std::string label = {};
 };
 
 struct UserSession {
   std::string id = {};
-  std::string refresh_hash = {};  // hash of the only token that can continue the session
-  std::string spent_hash = {};    // hash of the token before that
+  std::string refresh_hash = {};  // hash of the only token that can refresh the session
+  std::string spent_hash = {};    // hash of the previous token
   std::int64_t created_ms = 0;
   std::int64_t used_ms = 0;
   std::int64_t expires_ms = 0;
   std::string peer = {};
-  std::string client = {};  // the client's own name for itself
+  std::string client = {};  // the client's User-Agent
   // What the session's tokens permit at the gateways.
-  std::uint64_t account = 0;  // 0: the user's first
-  std::uint32_t permissions = kUsualPermissions;
+  std::uint64_t account = 0;  // 0: the user's main account
+  std::uint32_t permissions = kDefaultPermissions;
 };
 
 struct User {
   std::string name = {};
-  std::string password = {};  // libsodium's text with algorithm, parameters and salt
+  std::string password = {};  // the hash, in libsodium's format with algorithm, parameters and salt
   std::int64_t created_ms = 0;
   bool is_operator = false;
   bool is_disabled = false;
@@ -48,7 +48,7 @@ struct User {
   std::string offered_totp_secret = {};  // not yet confirmed
   std::int64_t totp_step = 0;            // step of the last code that was used
   std::vector<std::string> recovery_hashes = {};
-  // the first is the user's main account, the others are sub-accounts
+  // The first is the user's main account; the others are sub-accounts.
   std::vector<UserAccount> accounts = {};
   std::vector<UserSession> sessions = {};
   std::vector<std::string> keys = {};  // API keys that are not revoked
@@ -63,9 +63,9 @@ struct ApiKey {
   std::vector<std::string> addresses = {};
   std::int64_t created_ms = 0;
   std::int64_t expires_ms = 0;
-  // The lifetime that the user chose, counted from that moment; 0: no end. A rotation shortens
-  // expires_ms of the old key, but gives the new key this whole lifetime.
-  std::int64_t term_ms = 0;
+  // The lifetime that the user chose, counted from that moment; 0: unlimited. A rotation shortens
+  // the old key's expires_ms, but gives the new key this whole lifetime.
+  std::int64_t lifetime_ms = 0;
   bool is_revoked = false;
   bool is_suspended = false;  // because the user is disabled
   // Exactly one of these two is set. hmac_values are HmacSha256Key::Values in hexadecimal; the
@@ -74,11 +74,11 @@ struct ApiKey {
   std::string public_key = {};  // PEM
 };
 
-// A key that signs tokens.
+// A token signing key.
 struct SigningKey {
   std::string id = {};
   std::string seed = {};       // 32 bytes, hexadecimal
-  std::int64_t begins_ms = 0;  // the time from which it signs
+  std::int64_t begins_ms = 0;  // when the key starts signing
 };
 
 [[nodiscard]] std::string UserRecordName(std::string_view user);

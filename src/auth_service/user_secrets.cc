@@ -69,7 +69,7 @@ AuthResult<bool> UserService::UseCode(const Caller& caller, User& user, std::str
   }
   auto used = UseCode(user, code);
   if (!used && used.error().kind == AuthErrorKind::kWrongCode) {
-    limits_.NoteWrongCode(user.name, clock_.WallNs());
+    limits_.RecordWrongCode(user.name, clock_.WallNs());
   }
   return used;
 }
@@ -81,7 +81,7 @@ AuthResult<bool> UserService::AdmitCode(const std::string& name) {
 
 AuthResult<bool> UserService::CheckPassword(const Caller& caller, const User& user,
                                             std::string_view password) {
-  if (auto admitted = TakeAttempt(caller, user.name); !admitted) {
+  if (auto admitted = CountAttempt(caller, user.name); !admitted) {
     return admitted;
   }
   if (hasher_.Verify(user.password, password)) {
@@ -100,7 +100,7 @@ AuthResult<std::string> UserService::ChangeUser(const Caller& caller, std::strin
     const std::string record = UserRecordName(name);
     const auto text = transaction.Read(record);
     if (!text) {
-      return Refuse(AuthErrorKind::kNoSuchThing, "user");
+      return Refuse(AuthErrorKind::kNotFound, "user");
     }
     User user = UserFromJson(*text);
     if (const AuthResult<bool> changed = change(transaction, user); !changed) {
@@ -126,7 +126,7 @@ AuthResult<std::string> UserService::ChangePassword(const Caller& caller, const 
   return ChangeUser(caller, "CHANGE_PASSWORD", who.user.name,
                     [&](Transaction& transaction, User& user) -> AuthResult<bool> {
                       if (user.password != who.user.password) {
-                        // the password was changed meanwhile
+                        // The password was changed in the meantime.
                         return Refuse(AuthErrorKind::kWrongLogin);
                       }
                       if (auto good = UseCode(user, code); !good) {
@@ -151,7 +151,7 @@ AuthResult<std::string> UserService::OfferTotp(const Caller& caller, const Logge
       caller, "OFFER_TOTP", who.user.name,
       [&](Transaction& /*transaction*/, User& user) -> AuthResult<bool> {
         if (!user.totp_secret.empty()) {
-          return Refuse(AuthErrorKind::kOtherState, "The user already has an authenticator.");
+          return Refuse(AuthErrorKind::kConflict, "The user already has an authenticator.");
         }
         user.offered_totp_secret = digits;
         return true;
@@ -168,28 +168,27 @@ AuthResult<std::vector<std::string>> UserService::ConfirmTotp(const Caller& call
   }
   std::vector<std::string> codes(kRecoveryCodes);
   std::ranges::generate(codes, NewRecoveryCode);
-  const auto confirmed =
-      ChangeUser(caller, "CONFIRM_TOTP", who.user.name,
-                 [&](Transaction& /*transaction*/, User& user) -> AuthResult<bool> {
-                   if (user.offered_totp_secret.empty()) {
-                     return Refuse(AuthErrorKind::kOtherState,
-                                   "Request a secret for the authenticator first.");
-                   }
-                   const auto step = FindTotpStep(SecretOf(user.offered_totp_secret), code,
-                                                  NowMs() / kMsPerSecond, 0);
-                   if (!step) {
-                     return Refuse(AuthErrorKind::kWrongCode);
-                   }
-                   user.totp_secret = std::exchange(user.offered_totp_secret, "");
-                   user.totp_step = *step;
-                   user.recovery_hashes.clear();
-                   std::ranges::transform(codes, std::back_inserter(user.recovery_hashes),
-                                          [](const std::string& one) { return Fingerprint(one); });
-                   return true;
-                 });
+  const auto confirmed = ChangeUser(
+      caller, "CONFIRM_TOTP", who.user.name,
+      [&](Transaction& /*transaction*/, User& user) -> AuthResult<bool> {
+        if (user.offered_totp_secret.empty()) {
+          return Refuse(AuthErrorKind::kConflict, "Request a secret for the authenticator first.");
+        }
+        const auto step =
+            FindTotpStep(SecretOf(user.offered_totp_secret), code, NowMs() / kMsPerSecond, 0);
+        if (!step) {
+          return Refuse(AuthErrorKind::kWrongCode);
+        }
+        user.totp_secret = std::exchange(user.offered_totp_secret, "");
+        user.totp_step = *step;
+        user.recovery_hashes.clear();
+        std::ranges::transform(codes, std::back_inserter(user.recovery_hashes),
+                               [](const std::string& one) { return Fingerprint(one); });
+        return true;
+      });
   if (!confirmed) {
     if (confirmed.error().kind == AuthErrorKind::kWrongCode) {
-      limits_.NoteWrongCode(who.user.name, clock_.WallNs());
+      limits_.RecordWrongCode(who.user.name, clock_.WallNs());
     }
     return std::unexpected(confirmed.error());
   }
@@ -204,7 +203,7 @@ AuthResult<std::string> UserService::RemoveTotp(const Caller& caller, const Logg
   return ChangeUser(caller, "REMOVE_TOTP", who.user.name,
                     [&](Transaction& /*transaction*/, User& user) -> AuthResult<bool> {
                       if (user.totp_secret.empty()) {
-                        return Refuse(AuthErrorKind::kOtherState, "The user has no authenticator.");
+                        return Refuse(AuthErrorKind::kConflict, "The user has no authenticator.");
                       }
                       if (auto good = UseCode(user, code); !good) {
                         return good;

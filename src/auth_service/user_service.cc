@@ -53,7 +53,7 @@ AuthResult<User> UserService::Register(const Caller& caller, std::string_view na
     return Refuse(AuthErrorKind::kNotAllowed,
                   "Registration is closed: only operators can create users.");
   }
-  if (const auto wait_s = limits_.TakeRegistration(caller.peer, clock_.WallNs())) {
+  if (const auto wait_s = limits_.CountRegistration(caller.peer, clock_.WallNs())) {
     return std::unexpected(TooManyAttempts(*wait_s));
   }
   return Create(caller, name, password, false);
@@ -108,8 +108,8 @@ AuthResult<bool> UserService::CheckNewPassword(std::string_view name, std::strin
   return true;
 }
 
-AuthResult<bool> UserService::TakeAttempt(const Caller& caller, const std::string& name) {
-  if (const auto wait_s = limits_.TakeLogin(caller.peer, name, clock_.WallNs())) {
+AuthResult<bool> UserService::CountAttempt(const Caller& caller, const std::string& name) {
+  if (const auto wait_s = limits_.CountLogin(caller.peer, name, clock_.WallNs())) {
     return std::unexpected(TooManyAttempts(*wait_s));
   }
   return true;
@@ -118,33 +118,32 @@ AuthResult<bool> UserService::TakeAttempt(const Caller& caller, const std::strin
 AuthResult<User> UserService::Find(const std::string& name) {
   return vault_.Transact([&](Transaction& transaction) -> AuthResult<User> {
     const auto text = transaction.Read(UserRecordName(name));
-    return text ? AuthResult<User>(UserFromJson(*text))
-                : Refuse(AuthErrorKind::kNoSuchThing, "user");
+    return text ? AuthResult<User>(UserFromJson(*text)) : Refuse(AuthErrorKind::kNotFound, "user");
   });
 }
 
 AuthResult<Tokens> UserService::LogIn(const Caller& caller, std::string_view name,
                                       std::string_view password, std::string_view code,
-                                      const SessionTerms& terms) {
+                                      const SessionAttributes& attributes) {
   // Treat an invalid name like an unknown user.
   const std::string user_name = UserName(name).value_or("?");
-  if (const auto admitted = TakeAttempt(caller, user_name); !admitted) {
+  if (const auto admitted = CountAttempt(caller, user_name); !admitted) {
     return std::unexpected(admitted.error());
   }
   const auto user = Find(user_name);
   if (!user && user.error().kind == AuthErrorKind::kStoreFailed) {
     return std::unexpected(user.error());
   }
-  const bool fits = hasher_.Verify(user ? user->password : "", password);
-  if (!fits) {
+  const bool matches = hasher_.Verify(user ? user->password : "", password);
+  if (!matches) {
     return vault_.Transact([&](Transaction& transaction) -> AuthResult<Tokens> {
       return LogRefused(transaction, caller, "LOG_IN", user_name,
                         MakeAuthError(AuthErrorKind::kWrongLogin));
     });
   }
-  const std::string better_hash =
+  const std::string upgraded_hash =
       hasher_.NeedsRehash(user->password) ? hasher_.Hash(password) : std::string();
-  return BeginSession(caller, *user, code, terms, better_hash);
+  return BeginSession(caller, *user, code, attributes, upgraded_hash);
 }
 
 AuthResult<UserAccount> UserService::AddAccount(const Caller& caller, const std::string& user_name,

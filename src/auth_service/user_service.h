@@ -1,9 +1,9 @@
 // Users: registration, login, sessions, passwords and second factors.
 //
-// An unknown name and a wrong password get the same answer after the same work. A refresh token
-// continues a session once. If a used one comes again, it was stolen from the user or by the
-// sender, so the session ends.
-// Threads: any; methods that take a password compute for tens of milliseconds.
+// An unknown name and a wrong password get the same response after the same work. A refresh token
+// works once. If a used token is presented again, it has been stolen, and the sender may be the
+// user or the thief; so the session ends.
+// Threads: any; methods that take a password use tens of milliseconds of CPU time.
 #pragma once
 
 #include <cstddef>
@@ -47,19 +47,19 @@ struct LoggedIn {
 };
 
 // What the tokens of a session permit at the gateways.
-struct SessionTerms {
+struct SessionAttributes {
   std::optional<std::uint64_t> account = {};      // one of the user's accounts; default: the first
-  std::optional<std::uint32_t> permissions = {};  // default: kUsualPermissions
+  std::optional<std::uint32_t> permissions = {};  // default: kDefaultPermissions
 };
 
 class UserService {
  public:
   static constexpr std::size_t kMinPasswordBytes = 12;
   static constexpr std::size_t kMaxPasswordBytes = 1'024;
-  // a further login ends the session that was idle longest
+  // One more login ends the least recently used session.
   static constexpr std::size_t kMaxSessions = 20;
   static constexpr std::size_t kMaxAccounts = 50;
-  static constexpr std::int64_t kSessionLifeMs = 30 * std::int64_t{86'400'000};  // without use
+  static constexpr std::int64_t kSessionLifeMs = 30 * std::int64_t{86'400'000};  // when idle
 
   UserService(Vault& vault, TokenService& tokens, const Clock& clock, const UserSettings& settings);
 
@@ -68,19 +68,19 @@ class UserService {
   // `code`: from the authenticator, or a recovery code; empty: none.
   [[nodiscard]] AuthResult<Tokens> LogIn(const Caller& caller, std::string_view name,
                                          std::string_view password, std::string_view code,
-                                         const SessionTerms& terms = {});
+                                         const SessionAttributes& attributes = {});
   [[nodiscard]] AuthResult<Tokens> Refresh(const Caller& caller, std::string_view refresh_token);
   [[nodiscard]] AuthResult<LoggedIn> Authenticate(std::string_view access_token);
   [[nodiscard]] AuthResult<std::string> EndSession(const Caller& caller, const std::string& user,
                                                    const std::string& session);
-  // Also ends all sessions except `session`.
+  // Also ends all of the user's other sessions.
   [[nodiscard]] AuthResult<std::string> ChangePassword(const Caller& caller, const LoggedIn& who,
                                                        std::string_view password,
                                                        std::string_view new_password,
                                                        std::string_view code);
 
-  // Returns a secret for the authenticator, hexadecimal. It takes effect when ConfirmTotp gets a
-  // code of it.
+  // Returns a secret for the authenticator, in hexadecimal. It takes effect when ConfirmTotp
+  // receives a matching code.
   [[nodiscard]] AuthResult<std::string> OfferTotp(const Caller& caller, const LoggedIn& who,
                                                   std::string_view password);
   // Returns recovery codes; each works once.
@@ -106,8 +106,8 @@ class UserService {
   [[nodiscard]] AuthResult<std::string> SetDisabled(const Caller& caller, const std::string& name,
                                                     bool disabled);
 
-  // Checks and uses up a code, if `user` has a second factor. The caller saves `user` afterwards. A
-  // wrong code counts as a failed login.
+  // Checks and consumes a code, if `user` has a second factor. The caller saves `user` afterwards.
+  // A wrong code counts as a failed login.
   [[nodiscard]] AuthResult<bool> UseCode(const Caller& caller, User& user, std::string_view code);
 
   [[nodiscard]] const PasswordHasher& hasher() const { return hasher_; }
@@ -116,23 +116,24 @@ class UserService {
   [[nodiscard]] std::int64_t NowMs() const { return clock_.WallNs() / 1'000'000; }
   [[nodiscard]] static AuthResult<bool> CheckNewPassword(std::string_view name,
                                                          std::string_view password);
-  // Takes the next account number and announces the account to the market.
+  // Allocates the next account number and announces the account to the exchange.
   [[nodiscard]] std::uint64_t OpenAccount(Vault::Transaction& transaction) const;
-  [[nodiscard]] AuthResult<bool> TakeAttempt(const Caller& caller, const std::string& name);
+  [[nodiscard]] AuthResult<bool> CountAttempt(const Caller& caller, const std::string& name);
   // Whether another code may be tried for this user.
   [[nodiscard]] AuthResult<bool> AdmitCode(const std::string& name);
   [[nodiscard]] AuthResult<bool> UseCode(User& user, std::string_view code) const;
-  // Reads the user, lets `change(transaction, user)` change or refuse, saves the user and logs
-  // `act`.
+  // Reads the user and calls `change(transaction, user)`, which may reject the action. Then saves
+  // the user and logs `action`.
   template <class Change>
   [[nodiscard]] AuthResult<std::string> ChangeUser(const Caller& caller, std::string_view action,
                                                    const std::string& name, const Change& change);
   [[nodiscard]] AuthResult<bool> CheckPassword(const Caller& caller, const User& user,
                                                std::string_view password);
   [[nodiscard]] AuthResult<Tokens> BeginSession(const Caller& caller, const User& known,
-                                                std::string_view code, const SessionTerms& terms,
-                                                const std::string& better_hash);
-  [[nodiscard]] static AuthResult<bool> Apply(const SessionTerms& terms, const User& user,
+                                                std::string_view code,
+                                                const SessionAttributes& attributes,
+                                                const std::string& upgraded_hash);
+  [[nodiscard]] static AuthResult<bool> Apply(const SessionAttributes& attributes, const User& user,
                                               UserSession& session);
   [[nodiscard]] AuthResult<Tokens> TokensFor(const std::string& user, const UserSession& session,
                                              std::string refresh_token);
@@ -152,7 +153,7 @@ class UserService {
 
 // Converts to lower case. kBadRequest: a character or the length is not allowed.
 [[nodiscard]] AuthResult<std::string> UserName(std::string_view text);
-// Checks a label of a key or an account. kBadRequest.
+// Validates the label of a key or an account. kBadRequest.
 [[nodiscard]] AuthResult<std::string> Label(std::string_view text);
 
 }  // namespace lockstep

@@ -39,7 +39,7 @@ class UserServiceTest : public ServiceTest {
   }
 };
 
-// Count the runs of argon2id instead of measuring time: they take nearly all of it.
+// Count the argon2id runs instead of measuring time: they take nearly all of the time.
 TEST_F(UserServiceTest, AnUnknownNameAndAWrongPasswordTakeTheSameWork) {
   Register();
   const auto runs_of = [&](const std::string& name) {
@@ -53,7 +53,7 @@ TEST_F(UserServiceTest, AnUnknownNameAndAWrongPasswordTakeTheSameWork) {
   EXPECT_EQ(runs_of("alice"), 1U);
 }
 
-TEST_F(UserServiceTest, RegistersOnceWithAnAccountOfHisOwn) {
+TEST_F(UserServiceTest, AUserRegistersOnceAndGetsAnAccount) {
   const auto alice = users().Register(caller_, "Alice", kPassword);
   ASSERT_TRUE(alice);
   EXPECT_EQ(alice->name, "alice");
@@ -63,7 +63,7 @@ TEST_F(UserServiceTest, RegistersOnceWithAnAccountOfHisOwn) {
   EXPECT_EQ(Code(users().Register(caller_, "ALICE", kPassword)), -9102);
 }
 
-TEST_F(UserServiceTest, SaysWhatIsWrongWithANameOrPassword) {
+TEST_F(UserServiceTest, RejectsAnInvalidNameOrPassword) {
   for (const char* name : {"", "ab", "a b c", "al/ice", "\xC3\xA4rger"}) {
     EXPECT_EQ(Code(users().Register(caller_, name, kPassword)), -9101) << name;
   }
@@ -73,7 +73,7 @@ TEST_F(UserServiceTest, SaysWhatIsWrongWithANameOrPassword) {
   EXPECT_EQ(Code(users().Register(caller_, "alice", "twelve bytes")), 0);
 }
 
-TEST_F(UserServiceTest, AClosedServiceRegistersNobody) {
+TEST_F(UserServiceTest, RegistrationCanBeClosed) {
   settings_.registration_is_open = false;
   Open();
   EXPECT_EQ(Code(users().Register(caller_, "alice", kPassword)), -9108);
@@ -81,7 +81,7 @@ TEST_F(UserServiceTest, AClosedServiceRegistersNobody) {
   EXPECT_FALSE(LogIn().access_token.empty());
 }
 
-TEST_F(UserServiceTest, UnknownNameAndWrongPasswordAreAnsweredAlike) {
+TEST_F(UserServiceTest, UnknownNameAndWrongPasswordGetTheSameResponse) {
   Register();
   const auto wrong = users().LogIn(caller_, "alice", "wrong password", "");
   const auto unknown = users().LogIn(caller_, "nobody", "wrong password", "");
@@ -95,7 +95,7 @@ TEST_F(UserServiceTest, UnknownNameAndWrongPasswordAreAnsweredAlike) {
 }
 
 TEST_F(UserServiceTest, UnknownNameAndWrongPasswordTakeTheSameTime) {
-  // One hash is expensive enough to dominate: without it, the answer would be ten times as fast.
+  // One hash is expensive enough to dominate: without it, the response would be ten times as fast.
   settings_.password_cost = {.passes = 1, .memory_bytes = std::size_t{16} << 20U};
   settings_.attempts.by_address_per_minute = 1'000;
   settings_.attempts.by_name_per_minute = 1'000;
@@ -118,7 +118,7 @@ TEST_F(UserServiceTest, UnknownNameAndWrongPasswordTakeTheSameTime) {
   EXPECT_LT(unknown, 5 * known);
 }
 
-TEST_F(UserServiceTest, TokensAreGoodForAQuarterOfAnHourAndForTheirSession) {
+TEST_F(UserServiceTest, TokensExpireAfter15MinutesOrWithTheirSession) {
   Register();
   const Tokens tokens = LogIn();
   EXPECT_EQ(Who(tokens).user.name, "alice");
@@ -165,7 +165,7 @@ TEST_F(UserServiceTest, ASessionEndsAfterAMonthWithoutUse) {
   EXPECT_EQ(Code(users().Refresh(caller_, tokens.refresh_token)), kNotLoggedIn);
 }
 
-TEST_F(UserServiceTest, TheSessionThatWasIdleLongestMakesPlace) {
+TEST_F(UserServiceTest, TheLeastRecentlyUsedSessionIsEvicted) {
   Register();
   settings_.attempts.by_name_per_minute = 100;
   Open();
@@ -178,7 +178,7 @@ TEST_F(UserServiceTest, TheSessionThatWasIdleLongestMakesPlace) {
   EXPECT_EQ(users().Find("alice")->sessions.size(), UserService::kMaxSessions);
 }
 
-TEST_F(UserServiceTest, TryingPasswordsIsLimitedByNameAndByAddress) {
+TEST_F(UserServiceTest, PasswordAttemptsAreLimitedByNameAndByAddress) {
   Register();
   Register("bob");
   for (int i = 0; i < 10; ++i) {
@@ -199,7 +199,7 @@ TEST_F(UserServiceTest, TryingPasswordsIsLimitedByNameAndByAddress) {
   EXPECT_FALSE(LogIn("alice").access_token.empty());
 }
 
-TEST_F(UserServiceTest, ANameIsTriedSixtyTimesAnHourHoweverSlowly) {
+TEST_F(UserServiceTest, ANameIsLimitedToSixtyAttemptsPerHour) {
   Register();
   for (int i = 0; i < 60; ++i) {
     ASSERT_EQ(Code(users().LogIn(caller_, "alice", "wrong password", "")), kWrongLogin) << i;
@@ -214,7 +214,7 @@ TEST_F(UserServiceTest, ANameIsTriedSixtyTimesAnHourHoweverSlowly) {
   EXPECT_FALSE(LogIn().access_token.empty());
 }
 
-TEST_F(UserServiceTest, AnAddressRegistersTwentyAnHour) {
+TEST_F(UserServiceTest, AnAddressIsLimitedToTwentyRegistrationsPerHour) {
   for (int i = 0; i < 20; ++i) {
     Register("user" + std::to_string(i));
   }
@@ -229,7 +229,7 @@ TEST_F(UserServiceTest, AnAddressRegistersTwentyAnHour) {
 }
 
 // Otherwise an attacker could try every possible code within a day.
-TEST_F(UserServiceTest, WrongCodesAreLimitedWhereverTheyAreAskedFor) {
+TEST_F(UserServiceTest, WrongCodesAreLimitedInEveryOperation) {
   Register();
   const LoggedIn who = Who(LogIn());
   const std::string secret = users().OfferTotp(caller_, who, kPassword).value();
@@ -270,13 +270,13 @@ TEST_F(UserServiceTest, ANewPasswordEndsAllOtherSessions) {
   EXPECT_EQ(Code(users().LogIn(caller_, "alice", "another password", "")), 0);
 }
 
-TEST_F(UserServiceTest, ASecondFactorIsAskedForOnceItIsConfirmed) {
+TEST_F(UserServiceTest, ASecondFactorIsRequiredOnceConfirmed) {
   Register();
   const LoggedIn who = Who(LogIn());
   EXPECT_EQ(Code(users().ConfirmTotp(caller_, who, "123456")), -9111) << "nothing was offered";
   EXPECT_EQ(Code(users().OfferTotp(caller_, who, "wrong password")), kWrongLogin);
   const std::string secret = users().OfferTotp(caller_, who, kPassword).value();
-  EXPECT_FALSE(LogIn().access_token.empty()) << "not yet in force";
+  EXPECT_FALSE(LogIn().access_token.empty()) << "not confirmed yet";
   const std::string good = CodeOf(secret);
   EXPECT_EQ(Code(users().ConfirmTotp(caller_, who, good == "000000" ? "000001" : "000000")),
             kWrongCode);
@@ -295,13 +295,13 @@ TEST_F(UserServiceTest, ASecondFactorIsAskedForOnceItIsConfirmed) {
   EXPECT_EQ(log_in(CodeOf(secret)), kWrongCode);
   EXPECT_EQ(log_in(codes->at(3)), 0);
   EXPECT_EQ(log_in(codes->at(3)), kWrongCode) << "a recovery code works only once";
-  EXPECT_EQ(Code(users().OfferTotp(caller_, who, kPassword)), -9111) << "there is one";
+  EXPECT_EQ(Code(users().OfferTotp(caller_, who, kPassword)), -9111) << "the user already has one";
   EXPECT_EQ(Code(users().RemoveTotp(caller_, who, kPassword, "000000")), kWrongCode);
   EXPECT_EQ(Code(users().RemoveTotp(caller_, who, kPassword, codes->at(4))), 0);
   EXPECT_EQ(log_in(""), 0);
 }
 
-TEST_F(UserServiceTest, ADisabledUserIsOutAtOnce) {
+TEST_F(UserServiceTest, ADisabledUserIsLockedOutImmediately) {
   Register();
   const Tokens tokens = LogIn();
   EXPECT_EQ(Code(users().SetDisabled(caller_, "alice", true)), 0);
@@ -313,7 +313,7 @@ TEST_F(UserServiceTest, ADisabledUserIsOutAtOnce) {
   EXPECT_EQ(Code(users().SetDisabled(caller_, "nobody", true)), -9109);
 }
 
-TEST_F(UserServiceTest, TheLogHasEveryActAndNoSecret) {
+TEST_F(UserServiceTest, TheLogHasEveryActionAndNoSecret) {
   Register();
   const Tokens tokens = LogIn();
   EXPECT_EQ(Code(users().LogIn(caller_, "alice", "not the password", "")), kWrongLogin);
@@ -329,7 +329,7 @@ TEST_F(UserServiceTest, TheLogHasEveryActAndNoSecret) {
   }
 }
 
-TEST_F(UserServiceTest, ManyAtOnceLoseNothing) {
+TEST_F(UserServiceTest, ConcurrentRegistrationsLoseNothing) {
   constexpr int kThreads = 4;
   constexpr int kEach = 10;
   settings_.attempts.registrations_per_hour = 1'000;

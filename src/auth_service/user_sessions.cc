@@ -21,7 +21,7 @@ using Transaction = Vault::Transaction;
 constexpr std::size_t kMaxClientBytes = 100;
 // Each new record of ended sessions removes up to this many expired ones, so that few exist at any
 // time.
-constexpr std::size_t kRemovedAtATime = 2;
+constexpr std::size_t kMaxRemovedPerWrite = 2;
 
 std::string RandomText() {
   std::array<std::byte, 32> bytes{};
@@ -74,8 +74,9 @@ std::string NewRefreshToken(const std::string& user, const std::string& session)
 }  // namespace
 
 AuthResult<Tokens> UserService::BeginSession(const Caller& caller, const User& known,
-                                             std::string_view code, const SessionTerms& terms,
-                                             const std::string& better_hash) {
+                                             std::string_view code,
+                                             const SessionAttributes& attributes,
+                                             const std::string& upgraded_hash) {
   UserSession session{.id = NewSessionId()};
   const std::string refresh_token = NewRefreshToken(known.name, session.id);
   const auto begun = vault_.Transact([&](Transaction& transaction) -> AuthResult<bool> {
@@ -86,20 +87,20 @@ AuthResult<Tokens> UserService::BeginSession(const Caller& caller, const User& k
       return LogRefused(transaction, caller, "LOG_IN", known.name, error);
     };
     if (user.password != known.password) {
-      // the password was changed meanwhile
+      // The password was changed in the meantime.
       return refuse(MakeAuthError(AuthErrorKind::kWrongLogin));
     }
     if (user.is_disabled) {
       return refuse(MakeAuthError(AuthErrorKind::kNotAllowed, "This user is disabled."));
     }
-    if (const auto good = Apply(terms, user, session); !good) {
+    if (const auto good = Apply(attributes, user, session); !good) {
       return refuse(good.error());
     }
     if (const auto good = UseCode(user, code); !good) {
       return refuse(good.error());
     }
-    if (!better_hash.empty()) {
-      user.password = better_hash;
+    if (!upgraded_hash.empty()) {
+      user.password = upgraded_hash;
     }
     std::erase_if(user.sessions,
                   [now_ms = NowMs()](const UserSession& one) { return one.expires_ms <= now_ms; });
@@ -128,13 +129,13 @@ AuthResult<Tokens> UserService::BeginSession(const Caller& caller, const User& k
   return TokensFor(known.name, session, refresh_token);
 }
 
-AuthResult<bool> UserService::Apply(const SessionTerms& terms, const User& user,
+AuthResult<bool> UserService::Apply(const SessionAttributes& attributes, const User& user,
                                     UserSession& session) {
-  session.account = terms.account.value_or(user.accounts.at(0).id);
+  session.account = attributes.account.value_or(user.accounts.at(0).id);
   if (std::ranges::find(user.accounts, session.account, &UserAccount::id) == user.accounts.end()) {
-    return Refuse(AuthErrorKind::kNoSuchThing, "account of this user");
+    return Refuse(AuthErrorKind::kNotFound, "account of this user");
   }
-  session.permissions = terms.permissions.value_or(kUsualPermissions);
+  session.permissions = attributes.permissions.value_or(kDefaultPermissions);
   if (session.permissions == 0) {
     return Refuse(AuthErrorKind::kBadRequest, "A session needs at least one permission.");
   }
@@ -163,7 +164,7 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
   }
   const std::string hash = Fingerprint(refresh_token);
   const std::string next = NewRefreshToken(token->user, token->session);
-  UserSession continued;  // no id: the session has ended
+  UserSession refreshed;  // no id: the session has ended
   const auto renewed = vault_.Transact([&](Transaction& transaction) -> AuthResult<bool> {
     const std::string record = UserRecordName(token->user);
     const auto text = transaction.Read(record);
@@ -172,7 +173,7 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
     if (session == user.sessions.end() || session->expires_ms <= NowMs()) {
       return Refuse(AuthErrorKind::kNotLoggedIn);
     }
-    continued = {};
+    refreshed = {};
     if (session->spent_hash == hash) {
       EndSessions(transaction, user,
                   [&](const UserSession& one) { return one.id == token->session; });
@@ -190,14 +191,14 @@ AuthResult<Tokens> UserService::Refresh(const Caller& caller, std::string_view r
     if (session->account == 0) {
       session->account = user.accounts.at(0).id;
     }
-    continued = *session;
+    refreshed = *session;
     transaction.Write(record, ToJson(user));
     return true;
   });
   if (!renewed) {
     return std::unexpected(renewed.error());
   }
-  return *renewed ? TokensFor(token->user, continued, next) : Refuse(AuthErrorKind::kNotLoggedIn);
+  return *renewed ? TokensFor(token->user, refreshed, next) : Refuse(AuthErrorKind::kNotLoggedIn);
 }
 
 AuthResult<LoggedIn> UserService::Authenticate(std::string_view access_token) {
@@ -212,7 +213,7 @@ AuthResult<LoggedIn> UserService::Authenticate(std::string_view access_token) {
   if (!user && user.error().kind == AuthErrorKind::kStoreFailed) {
     return std::unexpected(user.error());
   }
-  // The gateways would accept the token for some more minutes.
+  // Check the store too: the token itself stays valid for a few more minutes.
   if (!user || user->is_disabled ||
       std::ranges::find(user->sessions, (*claims)->session, &UserSession::id) ==
           user->sessions.end()) {
@@ -231,7 +232,7 @@ AuthResult<std::string> UserService::EndSession(const Caller& caller, const std:
     User user = text ? UserFromJson(*text) : User();
     if (EndSessions(transaction, user, [&](const UserSession& one) { return one.id == session; }) ==
         0) {
-      return Refuse(AuthErrorKind::kNoSuchThing, "session");
+      return Refuse(AuthErrorKind::kNotFound, "session");
     }
     transaction.Write(record, ToJson(user));
     LogDone(transaction, caller, "END_SESSION", user.name, {{"session", session}});
@@ -256,10 +257,10 @@ std::size_t UserService::EndSessions(Transaction& transaction, User& user,
   }
   const std::string name = EndedSessionsChangeName(ended);
   transaction.Write(KeyRecordName(name), ToJson(ApiKey{.api_key = name, .is_revoked = true}));
-  const auto old = vault_.store().List(KeyRecordName(kEndedSessionsMark), "", kRemovedAtATime);
+  const auto old = vault_.store().List(KeyRecordName(kEndedSessionsMark), "", kMaxRemovedPerWrite);
   for (const StoredRecord& record : old.value_or(std::vector<StoredRecord>())) {
     const KeyChange change{.api_key = record.name.substr(KeyRecordName("").size())};
-    if (EndedSessionsOf(change)->forget_ns() < clock_.WallNs() && transaction.Read(record.name)) {
+    if (ToEndedSessions(change)->forget_ns() < clock_.WallNs() && transaction.Read(record.name)) {
       transaction.Delete(record.name);
     }
   }

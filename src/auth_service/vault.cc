@@ -63,7 +63,7 @@ Result<std::string> Vault::Open(const StoredRecord& record) const {
 }
 
 std::optional<std::string> Vault::Transaction::Read(const std::string& name) {
-  // after a failure, do not ask again: an unreachable store takes long to fail
+  // Do not retry after a failure: an unreachable store is slow to fail.
   if (!status_.ok()) {
     return std::nullopt;
   }
@@ -97,7 +97,7 @@ void Vault::AddLines(Transaction& transaction) {
   transaction.Write(kLogHead, std::to_string(link.number) + " " + link.hash);
 }
 
-Vault::Commitment Vault::Commit(Transaction& transaction) {
+Vault::CommitResult Vault::Commit(Transaction& transaction) {
   AddLines(transaction);
   Status status = transaction.status();
   if (status.ok() && !transaction.writes_.empty()) {
@@ -113,14 +113,14 @@ Vault::Commitment Vault::Commit(Transaction& transaction) {
     }
     status = store_.Commit(writes);
     if (status.code() == StatusCode::kAlreadyExists) {
-      return Commitment::kAgain;
+      return CommitResult::kRetry;
     }
   }
-  NoteProblem(status);
-  return status.ok() ? Commitment::kDone : Commitment::kFailed;
+  RecordProblem(status);
+  return status.ok() ? CommitResult::kDone : CommitResult::kFailed;
 }
 
-void Vault::NoteProblem(const Status& status) {
+void Vault::RecordProblem(const Status& status) {
   const std::lock_guard lock(mutex_);
   if (!status.ok() && problem_.ok()) {
     std::fprintf(stderr, "auth: the store has failed: %s\n", status.message().c_str());
@@ -167,7 +167,7 @@ Result<Vault::OpenedChanges> Vault::ListChanged(const std::string& prefix, std::
       if (Status ours = CheckMasterKey(); !ours.ok()) {
         return std::unexpected(ours);
       }
-      NoteDamaged(record.name, text.error());
+      RecordDamaged(record.name, text.error());
       text = std::string();
     }
     opened.records.push_back(
@@ -188,7 +188,7 @@ Status Vault::CheckMasterKey() const {
   return text ? Status::Ok() : text.error();
 }
 
-void Vault::NoteDamaged(const std::string& name, const Status& why) {
+void Vault::RecordDamaged(const std::string& name, const Status& why) {
   const std::lock_guard lock(mutex_);
   if (damaged_.insert(name).second) {
     std::fprintf(stderr, "auth: DAMAGED RECORD: %s: this key is disabled on all gateways\n",
@@ -201,7 +201,7 @@ std::size_t Vault::DamagedRecords() const {
   return damaged_.size();
 }
 
-Result<std::size_t> Vault::SealAllByNext() {
+Result<std::size_t> Vault::ResealWithNextKey() {
   if (!next_) {
     return Error(StatusCode::kInvalidArgument, "no new master key was given");
   }
@@ -247,21 +247,6 @@ Result<std::vector<std::string>> Vault::ReadLog(std::uint64_t number, std::size_
     lines.push_back(std::move(record.text));
   }
   return lines;
-}
-
-Result<std::uint64_t> Vault::LastLogNumber() {
-  const auto record = store_.Read(kLogHead);
-  if (!record) {
-    return std::unexpected(record.error());
-  }
-  if (!*record) {
-    return std::uint64_t{0};
-  }
-  const auto text = Open(**record);
-  if (!text) {
-    return std::unexpected(text.error());
-  }
-  return LinkOf(*text).number;
 }
 
 }  // namespace lockstep

@@ -1,12 +1,12 @@
 // The sealed records of the Auth service. Transactions read and write them and add lines to the
 // audit log.
 //
-// Shape of a stored value: 8 bytes that identify the master key, then the bytes of seal.h with the
+// Shape of a stored value: 8 bytes that identify the master key, then the output of seal.h with the
 // record's name as context. A value that is moved to another name cannot be decrypted. Only the
-// names of records are readable on disk: names of users, and API keys.
+// record names are readable on disk: user names and API keys.
 //
-// A transaction's writes and its audit lines become durable together or not at all. If another
-// process has changed a record that it had read, it runs again. audit_chain.h describes how the
+// A transaction's writes and its audit lines become durable together or not at all. The transaction
+// is retried if another process has changed a record that it read. audit_chain.h describes how the
 // lines are chained.
 // Threads: any.
 #pragma once
@@ -37,12 +37,12 @@ class Vault {
   // has the store's master key.
   static constexpr char kFirstRecord[] = "begun";
 
-  // `next`: the key that replaces `key` while a rotation is under way. It seals all new writes.
+  // `next`: the key that replaces `key` while a rotation is in progress. It seals all new writes.
   Vault(RecordStore& store, MasterKey key, std::optional<MasterKey> next, const Clock& clock);
 
   class Transaction {
    public:
-    // Returns the record's text. Returns nothing if there is no such record, or if status() reports
+    // Returns the record's text. Returns nullopt if there is no such record, or if status() reports
     // an error.
     [[nodiscard]] std::optional<std::string> Read(const std::string& name);
     // A record that exists must be read before it is written or deleted.
@@ -75,11 +75,11 @@ class Vault {
         transaction.writes_.clear();
       }
       switch (Commit(transaction)) {
-        case Commitment::kDone:
+        case CommitResult::kDone:
           return result;
-        case Commitment::kAgain:
+        case CommitResult::kRetry:
           break;
-        case Commitment::kFailed:
+        case CommitResult::kFailed:
           return Refuse(AuthErrorKind::kStoreFailed);
       }
     }
@@ -102,9 +102,9 @@ class Vault {
                                                   std::size_t limit);
   [[nodiscard]] RecordStore& store() { return store_; }
 
-  // Seals every record with `next` that is not sealed with it yet, and returns their number.
-  // Continues where an earlier call ended. No other process may write meanwhile.
-  [[nodiscard]] Result<std::size_t> SealAllByNext();
+  // Reseals with `next` every record that does not use it yet, and returns their number. Resumes
+  // where an earlier call stopped. No other process may write during the call.
+  [[nodiscard]] Result<std::size_t> ResealWithNextKey();
 
   // How many damaged records ListChanged has found so far. Each was reported on stderr.
   [[nodiscard]] std::size_t DamagedRecords() const;
@@ -112,14 +112,13 @@ class Vault {
   // The last error of the store; Ok if it works.
   [[nodiscard]] Status Problem() const;
 
-  // Lines of the audit log from `number` on, with their newlines.
+  // Returns lines of the audit log from `number` on, with their newlines.
   [[nodiscard]] Result<std::vector<std::string>> ReadLog(std::uint64_t number, std::size_t limit);
-  [[nodiscard]] Result<std::uint64_t> LastLogNumber();
 
  private:
-  enum class Commitment : std::uint8_t { kDone, kAgain, kFailed };
+  enum class CommitResult : std::uint8_t { kDone, kRetry, kFailed };
 
-  [[nodiscard]] Commitment Commit(Transaction& transaction);
+  [[nodiscard]] CommitResult Commit(Transaction& transaction);
   void AddLines(Transaction& transaction);
   [[nodiscard]] std::vector<std::byte> SealRecord(const MasterKey& key, const std::string& name,
                                                   std::string_view text) const;
@@ -127,8 +126,8 @@ class Vault {
   [[nodiscard]] Result<std::vector<OpenedRecord>> OpenAll(std::vector<StoredRecord> records) const;
   // Returns Ok if the master key belongs to the store.
   [[nodiscard]] Status CheckMasterKey() const;
-  void NoteDamaged(const std::string& name, const Status& why);
-  void NoteProblem(const Status& status);
+  void RecordDamaged(const std::string& name, const Status& why);
+  void RecordProblem(const Status& status);
 
   RecordStore& store_;
   const MasterKey key_;

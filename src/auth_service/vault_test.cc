@@ -1,4 +1,4 @@
-// What lies on disk: transactions are atomic, values are sealed, and a rotation seals them again.
+// Tests the data on disk: transactions are atomic, values are sealed, and a rotation reseals them.
 #include "auth_service/vault.h"
 
 #include <gmock/gmock.h>
@@ -37,7 +37,7 @@ class VaultTest : public ServiceTest {
   }
 };
 
-TEST_F(VaultTest, ARefusedActLeavesItsLineAndNothingElse) {
+TEST_F(VaultTest, ARejectedActionWritesOnlyItsAuditLine) {
   const auto result = service_->vault().Transact([](Transaction& transaction) -> AuthResult<int> {
     static_cast<void>(transaction.Read("thing"));
     transaction.Write("thing", "value");
@@ -49,7 +49,7 @@ TEST_F(VaultTest, ARefusedActLeavesItsLineAndNothingElse) {
   EXPECT_THAT(Log(), testing::HasSubstr("REFUSED"));
 }
 
-TEST_F(VaultTest, RunsAgainWhenSomebodyElseWasFaster) {
+TEST_F(VaultTest, RetriesAfterAWriteConflict) {
   int runs = 0;
   const auto result = service_->vault().Transact([&](Transaction& transaction) -> AuthResult<int> {
     const int before = std::stoi(transaction.Read("counter").value_or("0"));
@@ -68,7 +68,7 @@ TEST_F(VaultTest, RunsAgainWhenSomebodyElseWasFaster) {
   EXPECT_EQ(result.value_or(0), 11);
 }
 
-TEST_F(VaultTest, LinesOfTheLogAreOneChain) {
+TEST_F(VaultTest, AuditLinesFormOneChain) {
   Register();
   Register("bob");
   AuditLink link;
@@ -82,21 +82,21 @@ TEST_F(VaultTest, LinesOfTheLogAreOneChain) {
   EXPECT_EQ(service_->vault().ReadLog(2, 100)->size(), 1U);
 }
 
-TEST_F(VaultTest, NoFileShowsASecretAndAllAreTheOwnersAlone) {
+TEST_F(VaultTest, FilesAreOwnerOnlyAndRevealNoSecret) {
   Register();
   const Tokens tokens = LogIn();
-  const auto made = keys().Create(caller_, "alice", {.label = "a very special label"}, "", "");
-  ASSERT_TRUE(made);
+  const auto created = keys().Create(caller_, "alice", {.label = "a very special label"}, "", "");
+  ASSERT_TRUE(created);
   const auto user = users().Find("alice");
   const std::string all = AllFiles();
   for (const std::string& hidden :
-       {std::string(kPassword), made->secret, made->key.hmac_values, made->key.label,
+       {std::string(kPassword), created->secret, created->key.hmac_values, created->key.label,
         user->password, tokens.refresh_token, std::string("$argon2id$")}) {
     EXPECT_FALSE(all.contains(hidden));
   }
   for (const auto& entry : std::filesystem::directory_iterator(directory_.path())) {
     if (entry.path().filename() == "contents") {
-      continue;  // only has the names of the other files (docs/formats/contents.md)
+      continue;  // lists only the names of the other files (docs/formats/contents.md)
     }
     EXPECT_EQ(entry.status().permissions(),
               std::filesystem::perms::owner_read | std::filesystem::perms::owner_write)
@@ -104,15 +104,15 @@ TEST_F(VaultTest, NoFileShowsASecretAndAllAreTheOwnersAlone) {
   }
 }
 
-TEST_F(VaultTest, AnotherMasterKeyIsToldAtOnce) {
+TEST_F(VaultTest, AWrongMasterKeyIsDetectedOnOpen) {
   Register();
   ASSERT_TRUE(MasterKey::Random()->Save(directory_.Path("master.key")).ok());
   EXPECT_EQ(OpenError(), StatusCode::kCorruption);
 }
 
-TEST_F(VaultTest, TheMasterKeyIsReplacedAndTheOldOneOpensNothing) {
+TEST_F(VaultTest, RotationInvalidatesTheOldMasterKey) {
   Register();
-  const auto made = keys().Create(caller_, "alice", {}, "", "");
+  const auto created = keys().Create(caller_, "alice", {}, "", "");
   service_.reset();
   const auto old = MasterKey::Load(directory_.Path("master.key"));
   const auto sealed = AuthService::RotateMasterKey(place(), clock_);
@@ -122,12 +122,12 @@ TEST_F(VaultTest, TheMasterKeyIsReplacedAndTheOldOneOpensNothing) {
   EXPECT_FALSE(std::filesystem::exists(directory_.Path("master.key.next")));
   Open();
   EXPECT_FALSE(LogIn().access_token.empty());
-  EXPECT_EQ(keys().List("alice")->at(0).hmac_values, made->key.hmac_values);
+  EXPECT_EQ(keys().List("alice")->at(0).hmac_values, created->key.hmac_values);
   ASSERT_TRUE(old->Save(directory_.Path("master.key")).ok());
   EXPECT_EQ(OpenError(), StatusCode::kCorruption);
 }
 
-TEST_F(VaultTest, TheMasterKeyOfTheEnvironmentIsReplacedToo) {
+TEST_F(VaultTest, AMasterKeyFromTheEnvironmentCanBeRotated) {
   const std::string old(64, 'a');
   const std::string next(64, 'b');
   service_.reset();
@@ -135,7 +135,8 @@ TEST_F(VaultTest, TheMasterKeyOfTheEnvironmentIsReplacedToo) {
   setenv("LOCKSTEP_MASTER_KEY", old.c_str(), 1);
   Open();
   Register();
-  EXPECT_FALSE(std::filesystem::exists(directory_.Path("master.key"))) << "it stays where it is";
+  EXPECT_FALSE(std::filesystem::exists(directory_.Path("master.key")))
+      << "the key is not written to disk";
   service_.reset();
   EXPECT_EQ(AuthService::RotateMasterKey(place(), clock_).error().code(),
             StatusCode::kInvalidArgument)
@@ -143,7 +144,7 @@ TEST_F(VaultTest, TheMasterKeyOfTheEnvironmentIsReplacedToo) {
   setenv("LOCKSTEP_NEXT_MASTER_KEY", next.c_str(), 1);
   EXPECT_TRUE(AuthService::RotateMasterKey(place(), clock_));
   Open();
-  EXPECT_FALSE(LogIn().access_token.empty()) << "with both, as long as both are there";
+  EXPECT_FALSE(LogIn().access_token.empty()) << "the service works while both keys are set";
   unsetenv("LOCKSTEP_NEXT_MASTER_KEY");
   EXPECT_EQ(OpenError(), StatusCode::kCorruption);
   setenv("LOCKSTEP_MASTER_KEY", next.c_str(), 1);
@@ -152,16 +153,16 @@ TEST_F(VaultTest, TheMasterKeyOfTheEnvironmentIsReplacedToo) {
   unsetenv("LOCKSTEP_MASTER_KEY");
 }
 
-TEST_F(VaultTest, AStoreWithoutItsMasterKeyIsNotGivenAnother) {
+TEST_F(VaultTest, ALostMasterKeyIsNotReplaced) {
   Register();
   std::filesystem::remove(directory_.Path("master.key"));
   EXPECT_EQ(OpenError(), StatusCode::kNotFound);
   EXPECT_FALSE(std::filesystem::exists(directory_.Path("master.key")));
 }
 
-TEST_F(VaultTest, ARotationThatWasEndedHalfwayGoesOn) {
+TEST_F(VaultTest, AnInterruptedRotationResumes) {
   Register();
-  const auto made = keys().Create(caller_, "alice", {}, "", "");
+  const auto created = keys().Create(caller_, "alice", {}, "", "");
   service_.reset();
   // The state after a crash: the new key exists, and one record is sealed with it.
   const auto next = MasterKey::LoadOrCreate(directory_.Path("master.key.next"));
@@ -204,7 +205,7 @@ TEST_F(VaultTest, AStoreOfALaterVersionIsLeftAlone) {
   EXPECT_EQ(OpenError(), StatusCode::kUnimplemented);
 }
 
-TEST_F(VaultTest, WhatIsNoStoreIsToldApart) {
+TEST_F(VaultTest, AFileThatIsNotAStoreIsCorruption) {
   service_.reset();
   std::filesystem::remove(directory_.Path("auth.db-wal"));
   std::filesystem::remove(directory_.Path("auth.db-shm"));

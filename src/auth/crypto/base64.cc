@@ -17,7 +17,7 @@ std::string Base64Encode(std::span<const std::byte> bytes, Base64Form form) {
   std::string text(sodium_base64_encoded_len(bytes.size(), variant), '\0');
   sodium_bin2base64(text.data(), text.size(), reinterpret_cast<const unsigned char*>(bytes.data()),
                     bytes.size(), variant);
-  text.pop_back();  // the terminator: sodium counts it
+  text.pop_back();  // libsodium's length includes the terminator
   return text;
 }
 

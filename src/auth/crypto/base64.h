@@ -12,13 +12,13 @@
 namespace lockstep {
 
 enum class Base64Form : std::uint8_t {
-  kStandard,  // '+', '/', padded: signatures of requests, PEM
+  kStandard,  // '+', '/', padded: request signatures, PEM
   kUrl,       // '-', '_', no padding: tokens
 };
 
 [[nodiscard]] std::string Base64Encode(std::span<const std::byte> bytes, Base64Form form);
 
-// Returns nothing if the text is not exactly in this form.
+// Returns nullopt if the text is not exactly in this form.
 [[nodiscard]] std::optional<std::vector<std::byte>> Base64Decode(std::string_view text,
                                                                  Base64Form form);
 // Decodes into a buffer of exactly the right size. Returns false if the length or the form differs.

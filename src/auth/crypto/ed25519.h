@@ -1,7 +1,7 @@
 // Ed25519 signatures (RFC 8032) of requests and tokens.
 //
-// libsodium is stricter than the RFC: it refuses keys of small order and non-canonical signatures,
-// so that a message has only one valid signature.
+// libsodium is stricter than the RFC: it rejects small-order keys and non-canonical signatures, so
+// a message has only one valid signature.
 // Threads: pure functions.
 #pragma once
 
@@ -21,10 +21,10 @@ using Ed25519Signature = std::array<std::byte, 64>;
                                  const Ed25519Signature& signature);
 
 // Parses a key as `openssl pkey -pubout` writes it (PEM), or the same base64 without the first and
-// last line. Returns nothing for any other text, and for a point of small order, because anybody
+// last line. Returns nullopt for any other text, and for a point of small order, because anybody
 // could sign for such a key.
 [[nodiscard]] std::optional<Ed25519PublicKey> ParseEd25519PublicKey(std::string_view text);
-// In PEM.
+// Formats the key as PEM.
 [[nodiscard]] std::string Ed25519PublicKeyText(const Ed25519PublicKey& key);
 
 }  // namespace lockstep

@@ -22,7 +22,7 @@ Ed25519PublicKey Key() {
   return key;
 }
 
-TEST(Ed25519, AgreesWithTheRfcAndSeesEveryFlippedBit) {
+TEST(Ed25519, MatchesTheRfcAndDetectsEveryFlippedBit) {
   Ed25519Signature signature;
   ASSERT_TRUE(HexDecode(kSignature, signature));
   const std::string message = "r";
@@ -47,7 +47,7 @@ TEST(Ed25519, ReadsKeysAsOpensslWritesThem) {
             Key());
 }
 
-TEST(Ed25519, RefusesWhatIsNoKey) {
+TEST(Ed25519, RejectsInvalidKeys) {
   EXPECT_FALSE(ParseEd25519PublicKey(""));
   EXPECT_FALSE(ParseEd25519PublicKey("-----BEGIN PUBLIC KEY-----\nMCow"));
   EXPECT_FALSE(ParseEd25519PublicKey("MCowBQYDK2VwAyEAPUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0"));

@@ -12,8 +12,8 @@ namespace lockstep {
 std::string HexEncode(std::span<const std::byte> bytes);
 
 // Fills all of `to` from exactly 2 × to.size() digits of either case. Returns false for any other
-// length or a character that is not a hexadecimal digit; `to` is then undefined. The time does not
-// depend on the digits.
+// length or a non-hexadecimal character; `to` is then undefined. The running time does not depend
+// on the digits.
 [[nodiscard]] bool HexDecode(std::string_view text, std::span<std::byte> to);
 
 }  // namespace lockstep

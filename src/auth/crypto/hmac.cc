@@ -36,7 +36,7 @@ void StoreValueAfterPad(std::array<std::byte, kBlockBytes> block, std::byte pad,
 }
 
 // A hash context that has already processed one whole block; `value` is the result of that block.
-SHA256_CTX ContextBehindBlock(const std::byte* value) {
+SHA256_CTX ContextAfterBlock(const std::byte* value) {
   SHA256_CTX context;
   std::memcpy(context.h, value, kValueBytes);
   context.Nl = kBlockBytes * 8;
@@ -65,14 +65,14 @@ HmacSha256Key::~HmacSha256Key() { OPENSSL_cleanse(values_.data(), values_.size()
 
 Mac HmacSha256Key::Sign(std::initializer_list<std::span<const std::byte>> parts) const {
   Mac mac;
-  SHA256_CTX context = ContextBehindBlock(values_.data());
+  SHA256_CTX context = ContextAfterBlock(values_.data());
   for (const auto part : parts) {
     SHA256_Update(&context, part.data(), part.size());
   }
   SHA256_Final(BytesOfMac(mac), &context);
-  context = ContextBehindBlock(values_.data() + kValueBytes);
+  context = ContextAfterBlock(values_.data() + kValueBytes);
   SHA256_Update(&context, mac.data(), mac.size());
-  // SHA256_Final wipes the message block. The chaining value that stays on the stack is the code
+  // SHA256_Final wipes the message block. The chaining value that stays on the stack is the MAC
   // itself.
   SHA256_Final(BytesOfMac(mac), &context);
   return mac;

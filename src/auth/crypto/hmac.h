@@ -30,10 +30,10 @@ class HmacSha256Key {
   HmacSha256Key(const HmacSha256Key&) = delete;
   HmacSha256Key& operator=(const HmacSha256Key&) = delete;
 
-  // The code of the parts, concatenated.
+  // Returns the MAC of the concatenated parts.
   [[nodiscard]] Mac Sign(std::initializer_list<std::span<const std::byte>> parts) const;
 
-  // Whether `mac` is the code of the concatenated parts. Compares in constant time.
+  // Whether `mac` is the MAC of the concatenated parts. Compares in constant time.
   [[nodiscard]] bool Verify(std::initializer_list<std::span<const std::byte>> parts,
                             const Mac& mac) const;
 

@@ -17,7 +17,7 @@ std::string SignHex(std::string_view secret, std::string_view message) {
 }
 
 // RFC 4231, test cases 1, 2, 3, 6 and 7.
-TEST(HmacSha256Key, AgreesWithTheRfc) {
+TEST(HmacSha256Key, MatchesTheRfc) {
   EXPECT_EQ(SignHex(std::string(20, '\x0b'), "Hi There"),
             "b0344c61d8db38535ca8afceaf0bf12b881dc200c9833da726e9376c2e32cff7");
   EXPECT_EQ(SignHex("Jefe", "what do ya want for nothing?"),
@@ -41,7 +41,7 @@ TEST(HmacSha256Key, PartsAreOneMessage) {
   EXPECT_TRUE(key.Verify({BytesOf("what do ya want "), BytesOf("for nothing?")}, whole));
 }
 
-TEST(HmacSha256Key, EveryFlippedBitIsSeen) {
+TEST(HmacSha256Key, DetectsEveryFlippedBit) {
   const HmacSha256Key key(BytesOf("Jefe"));
   const Mac mac = key.Sign({BytesOf("order")});
   for (std::size_t bit = 0; bit < mac.size() * 8; ++bit) {
@@ -52,7 +52,7 @@ TEST(HmacSha256Key, EveryFlippedBitIsSeen) {
   EXPECT_FALSE(key.Verify({BytesOf("Order")}, mac));
 }
 
-TEST(Hex, BothWays) {
+TEST(Hex, EncodesAndDecodes) {
   std::array<std::byte, 3> bytes{};
   EXPECT_TRUE(HexDecode("00aBfF", bytes));
   EXPECT_EQ(HexEncode(bytes), "00abff");

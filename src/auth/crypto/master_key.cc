@@ -47,7 +47,7 @@ MasterKey MasterKey::Copy() const {
 std::uint64_t MasterKey::id() const {
   constexpr std::string_view kPurpose = "lockstep key id";
   std::uint64_t id = 0;
-  // Hash the 32 bytes with a key first, so that the visible id reveals nothing about them.
+  // Derive the id from a keyed hash, so that it reveals nothing about the key.
   std::array<unsigned char, crypto_generichash_BYTES> hash{};
   crypto_generichash(hash.data(), hash.size(),
                      reinterpret_cast<const unsigned char*>(kPurpose.data()), kPurpose.size(),
@@ -93,7 +93,7 @@ Result<MasterKey> MasterKey::Load(const std::string& path) {
   if (fstat(file->get(), &about) != 0) {
     return std::unexpected(IoError(path, "fstat", errno));
   }
-  // Kubernetes gives a secret to a process by its group; the file then belongs to root.
+  // Kubernetes grants access to a secret through the file's group; root then owns the file.
   const bool is_given_by_root = about.st_uid == 0 && geteuid() != 0;
   if ((about.st_mode & (is_given_by_root ? S_IWGRP | S_IRWXO : S_IRWXG | S_IRWXO)) != 0) {
     return Error(StatusCode::kInvalidArgument,

@@ -23,7 +23,7 @@ class MasterKey {
   static Result<MasterKey> Load(const std::string& path);
   // Like Load, but creates the file if it does not exist.
   static Result<MasterKey> LoadOrCreate(const std::string& path);
-  // From 64 hexadecimal digits, for example of an environment variable. kInvalidArgument.
+  // Parses 64 hexadecimal digits, for example from an environment variable. kInvalidArgument.
   static Result<MasterKey> FromHex(std::string_view digits);
   static Result<MasterKey> Random();
 

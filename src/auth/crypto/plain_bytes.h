@@ -1,7 +1,7 @@
-// Numbers and texts written one after the other: the plain form of data that is sealed later.
+// Serialises numbers and strings: the plaintext of data that is sealed later.
 //
-// Shape: numbers are little-endian and unaligned; a text is a uint16 length and its bytes. Writing
-// appends to a vector; reading takes from the front of a view.
+// Shape: numbers are little-endian and unaligned; a string is a uint16 length and its bytes.
+// Writing appends to a vector; reading consumes the front of a view.
 #pragma once
 
 #include <algorithm>
@@ -28,7 +28,8 @@ void AppendNumber(std::vector<std::byte>& to, Number number) {
 
 void AppendText(std::vector<std::byte>& to, std::string_view text);
 
-// If the bytes end too early, this and all later reads return zero or empty, and ok() is false.
+// If the input is truncated, the failing read and all later ones return zero or empty, and ok() is
+// false.
 class PlainReader {
  public:
   explicit PlainReader(std::span<const std::byte> bytes) : bytes_(bytes) {}

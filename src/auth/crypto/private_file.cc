@@ -10,7 +10,7 @@
 
 namespace lockstep {
 
-Status SyncFolderOf(const std::string& path) {
+Status SyncParentDirectory(const std::string& path) {
   const std::size_t slash = path.rfind('/');
   return SyncDirectory(slash == std::string::npos ? "." : path.substr(0, slash + 1));
 }
@@ -33,7 +33,7 @@ Status WritePrivateFile(const std::string& path, std::span<const std::byte> byte
     }
   }
   const Status renamed = RenameFile(temporary, path);
-  return renamed.ok() ? SyncFolderOf(path) : renamed;
+  return renamed.ok() ? SyncParentDirectory(path) : renamed;
 }
 
 Result<std::vector<std::byte>> ReadWholeFile(const std::string& path, std::int64_t max_bytes) {

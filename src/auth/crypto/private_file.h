@@ -1,7 +1,6 @@
-// Small files that only their owner may read: they have mode 0600 from the moment of their
-// creation.
+// Small files that only their owner may read: they are created with mode 0600.
 //
-// Threads: none of its own; one writer of a path at a time.
+// Threads: one writer per path at a time.
 #pragma once
 
 #include <cstddef>
@@ -14,7 +13,7 @@
 
 namespace lockstep {
 
-// Writes a temporary file, syncs it, renames it to `path` and syncs the folder: after a crash,
+// Writes a temporary file, syncs it, renames it to `path` and syncs the directory: after a crash,
 // `path` is either the complete old file or the complete new one. kIoError.
 [[nodiscard]] Status WritePrivateFile(const std::string& path, std::span<const std::byte> bytes);
 
@@ -22,7 +21,7 @@ namespace lockstep {
 [[nodiscard]] Result<std::vector<std::byte>> ReadWholeFile(const std::string& path,
                                                            std::int64_t max_bytes);
 
-// Syncs the folder of `path`, so that created and renamed files survive a crash.
-[[nodiscard]] Status SyncFolderOf(const std::string& path);
+// Syncs the directory of `path`, so that created and renamed files survive a crash.
+[[nodiscard]] Status SyncParentDirectory(const std::string& path);
 
 }  // namespace lockstep

@@ -22,7 +22,7 @@ std::vector<std::byte> Seal(const MasterKey& key, std::span<const std::byte> con
                             std::span<const std::byte> plain) {
   std::vector<std::byte> sealed(kSealBytes + plain.size());
   const std::span<std::byte> all(sealed);
-  // Random nonces of 24 bytes practically never repeat, so each message may take a new one.
+  // Random 24-byte nonces practically never collide, so each message can draw a new one.
   randombytes_buf(sealed.data(), kNonceBytes);
   crypto_aead_xchacha20poly1305_ietf_encrypt(
       SodiumInput(all.subspan(kNonceBytes)), nullptr, SodiumInput(plain), plain.size(),

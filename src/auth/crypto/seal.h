@@ -1,4 +1,5 @@
-// Seals bytes, so that only a holder of the key can read them or change them unnoticed.
+// Authenticated encryption: only a holder of the key can read sealed bytes or change them
+// undetected.
 //
 // Shape: a random nonce of 24 bytes, then the output of libsodium's
 // crypto_aead_xchacha20poly1305_ietf: the ciphertext and a tag of 16 bytes. `context` is not part
@@ -17,11 +18,11 @@
 
 namespace lockstep {
 
-inline constexpr std::size_t kSealBytes = 24 + 16;  // added to the size of the plain bytes
+inline constexpr std::size_t kSealBytes = 24 + 16;  // overhead on top of the plaintext
 
 [[nodiscard]] std::vector<std::byte> Seal(const MasterKey& key, std::span<const std::byte> context,
                                           std::span<const std::byte> plain);
-// Returns nothing if the bytes were altered, or sealed with another key or in another context.
+// Returns nullopt if the bytes were altered, or sealed with another key or in another context.
 [[nodiscard]] std::optional<std::vector<std::byte>> Unseal(const MasterKey& key,
                                                            std::span<const std::byte> context,
                                                            std::span<const std::byte> sealed);

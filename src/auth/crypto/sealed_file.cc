@@ -15,7 +15,7 @@ constexpr std::string_view kMagic = "LSSEALED";
 constexpr std::uint32_t kVersion = 1;
 constexpr std::size_t kPrefixBytes = 8 + sizeof(kVersion);
 constexpr std::size_t kSealedHeaderBytes = kPrefixBytes + crypto_secretbox_NONCEBYTES;
-// Much more than a million keys need, so a larger file cannot be one of ours.
+// Far more than a million keys need, so a larger file cannot be a sealed file.
 constexpr std::int64_t kMaxFileBytes = std::int64_t{1} << 30;
 
 unsigned char* SodiumBytes(std::byte* bytes) { return reinterpret_cast<unsigned char*>(bytes); }
@@ -31,7 +31,7 @@ Status WriteSealedFile(const std::string& path, std::span<const std::byte> plain
   std::memcpy(sealed.data(), kMagic.data(), kMagic.size());
   std::memcpy(sealed.data() + kMagic.size(), &kVersion, sizeof(kVersion));
   std::byte* nonce = sealed.data() + kPrefixBytes;
-  // Random nonces of 24 bytes practically never repeat, so each write may take a new one.
+  // Random 24-byte nonces practically never collide, so each write can draw a new one.
   randombytes_buf(nonce, crypto_secretbox_NONCEBYTES);
   crypto_secretbox_easy(SodiumBytes(sealed.data() + kSealedHeaderBytes), SodiumBytes(plain.data()),
                         plain.size(), SodiumBytes(nonce), SodiumBytes(key.bytes().data()));

@@ -50,7 +50,7 @@ std::string TokenKeyChangeName(std::string_view key_id) {
   return kTokenKeyMark + std::string(key_id);
 }
 
-std::optional<TokenKey> TokenKeyOf(const KeyChange& change) {
+std::optional<TokenKey> ToTokenKey(const KeyChange& change) {
   if (!change.api_key.starts_with(kTokenKeyMark)) {
     return std::nullopt;
   }
@@ -75,7 +75,7 @@ std::string EndedSessionsChangeName(const EndedSessions& ended) {
   return name;
 }
 
-std::optional<EndedSessions> EndedSessionsOf(const KeyChange& change) {
+std::optional<EndedSessions> ToEndedSessions(const KeyChange& change) {
   std::string_view text = change.api_key;
   if (!text.starts_with(kEndedSessionsMark)) {
     return std::nullopt;
@@ -152,12 +152,12 @@ Result<FeedHead> ReadFeedResponse(std::span<const std::byte> response,
     Wipe(change.hmac);
   }
   if (!reader.ok() || !reader.AtEnd()) {
-    return Error(StatusCode::kCorruption, "the answer is not a list of key changes");
+    return Error(StatusCode::kCorruption, "the response is not a list of key changes");
   }
   return head;
 }
 
-std::shared_ptr<const KeyRecord> RecordOf(const KeyChange& change) {
+std::shared_ptr<const KeyRecord> ToKeyRecord(const KeyChange& change) {
   if (!change.active) {
     return nullptr;
   }

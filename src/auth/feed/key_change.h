@@ -1,9 +1,9 @@
-// The changes of API keys that the Auth service sends to gateways: for each changed key, its newest
-// state. Accounts, the keys that sign tokens, and ended sessions travel the same way, under names
-// that no API key can have.
+// The key changes that the Auth service sends to gateways: the latest state of each changed API
+// key. Accounts, token signing keys and ended sessions use the same format, under names that no API
+// key can have.
 //
-// Shape of an answer: FeedHead, then `count` changes. A change contains the whole state of a key,
-// so it may arrive twice, and a later change replaces any that was missed. The node's copy on disk
+// Shape of a response: FeedHead, then `count` changes. A change contains a key's whole state, so
+// duplicates are harmless, and a later change supersedes any missed one. The node's copy on disk
 // contains the same bytes.
 // Threads: plain values.
 #pragma once
@@ -28,13 +28,13 @@
 
 namespace lockstep {
 
-// How many of the changes a gateway knows: all up to `version`.
+// A gateway's position in the feed: it has all changes up to `version`.
 //
 // The other two members are a version of the service's store and the commit that produced it. They
-// show whether the store has been restored from a backup since: then it has no such commit, and its
-// versions may now mean other changes.
+// detect a restore from a backup: the restored store lacks that commit, and its versions may now
+// stand for other changes.
 struct FeedPosition {
-  std::uint64_t version = 0;  // 0: the gateway knows nothing
+  std::uint64_t version = 0;  // 0: the gateway has no keys yet
   std::uint64_t store_version = 0;
   std::uint64_t store_commit = 0;
 
@@ -43,19 +43,19 @@ struct FeedPosition {
 
 struct FeedHead {
   FeedPosition position;  // the position after these changes
-  bool restart = false;   // drop all earlier keys: this answer starts again with the first key
-  bool more = false;      // ask again at once
+  bool restart = false;   // drop all known keys and read again from the first key
+  bool more = false;      // request the next page immediately
   std::uint32_t count = 0;
 };
 
 struct KeyChange {
   std::string api_key = {};
-  // false: revoked or disabled; the members after `account` then have no meaning
+  // False: revoked or disabled. The members after `account` are then meaningless.
   bool active = false;
-  AccountId account = {};  // the market opens this account if it does not exist
+  AccountId account = {};  // the exchange opens this account if it does not exist
   std::uint32_t permissions = 0;
   std::int64_t expires_ns = KeyRecord::kNever;
-  // Exactly one of these two verifies the signatures of the key.
+  // Exactly one of these two verifies the key's signatures.
   HmacSha256Key::Values hmac{};
   std::optional<Ed25519PublicKey> ed25519 = {};
   std::vector<AddressRange> addresses = {};  // at most 255
@@ -66,37 +66,36 @@ struct KeyChange {
 // Announces a new account. Such a change is never active.
 [[nodiscard]] std::string AccountChangeName(std::uint64_t account);
 
-// Announces a key that signs tokens; `ed25519` is its public half. Not active: the key is
-// withdrawn.
+// Announces a token signing key; `ed25519` is its public key. An inactive change withdraws the key.
 [[nodiscard]] std::string TokenKeyChangeName(std::string_view key_id);
-// Returns nothing if the change concerns something else.
-[[nodiscard]] std::optional<TokenKey> TokenKeyOf(const KeyChange& change);
+// Returns nullopt if the change concerns something else.
+[[nodiscard]] std::optional<TokenKey> ToTokenKey(const KeyChange& change);
 
 // Sessions that have ended although their tokens may still be valid. Such a change is never active.
 struct EndedSessions {
-  std::int64_t ended_ms = 0;  // wall clock of the service
+  std::int64_t ended_ms = 0;  // the service's wall clock
   std::vector<std::string> sessions = {};
 
-  // From this time on the tokens have expired, even by a clock that is slow.
+  // The time by which the tokens have expired, even on a slow clock.
   [[nodiscard]] std::int64_t forget_ns() const;
 };
 inline constexpr std::string_view kEndedSessionsMark = "~";
 // These names sort by time.
 [[nodiscard]] std::string EndedSessionsChangeName(const EndedSessions& ended);
-[[nodiscard]] std::optional<EndedSessions> EndedSessionsOf(const KeyChange& change);
+[[nodiscard]] std::optional<EndedSessions> ToEndedSessions(const KeyChange& change);
 
-// ---- bytes ----
+// ---- encoding ----
 
 void AppendFeedPosition(std::vector<std::byte>& to, const FeedPosition& position);
 [[nodiscard]] FeedPosition TakeFeedPosition(PlainReader& reader);
 void AppendFeedHead(std::vector<std::byte>& to, const FeedHead& head);
 void AppendKeyChange(std::vector<std::byte>& to, const KeyChange& change);
 
-// Reads an answer and calls `on_change` for each change. kCorruption: the bytes are not an answer.
+// Parses a response and calls `on_change` for each change. kCorruption: the response is malformed.
 [[nodiscard]] Result<FeedHead> ReadFeedResponse(
     std::span<const std::byte> response, const std::function<void(const KeyChange&)>& on_change);
 
 // Returns null if the key is not active.
-[[nodiscard]] std::shared_ptr<const KeyRecord> RecordOf(const KeyChange& change);
+[[nodiscard]] std::shared_ptr<const KeyRecord> ToKeyRecord(const KeyChange& change);
 
 }  // namespace lockstep

@@ -104,8 +104,8 @@ Status KeyCopy::ReadFrames(const OnFrame& on_frame) {
     return {StatusCode::kCorruption, path_ + " is not a copy of keys, or has another version"};
   }
   bytes_ = kMagic.size();
-  // The length is sealed separately, so a length that can be decrypted is correct. If such a frame
-  // is longer than the rest of the file, a crash cut it short; otherwise the file is damaged.
+  // The length is sealed separately, so a length that decrypts is correct. If such a frame is
+  // longer than the rest of the file, a crash truncated it; any other failure is damage.
   while (*size - bytes_ >= static_cast<std::int64_t>(kLengthBoxBytes)) {
     const Link link_before = link_;
     const auto length_box = ReadBox(bytes_, kLengthBoxBytes);
@@ -154,7 +154,7 @@ Status KeyCopy::Publish() {
     return renamed;
   }
   written_path_ = path_;
-  return SyncFolderOf(path_);
+  return SyncParentDirectory(path_);
 }
 
 void KeyCopy::Remove() {

@@ -1,10 +1,10 @@
-// The node's copy of the feed's answers on disk, so that the node can start and trade while the
+// The node's on-disk copy of the feed's responses, so that the node can start and trade while the
 // Auth service is down.
 //
-// Shape: one sealed frame for each answer, in order. A frame, and its separately sealed length, can
-// only be decrypted after the previous frame. docs/formats/keys.md describes the bytes.
-// Opening removes an incomplete last frame, as a crash leaves it. Any other damage makes the whole
-// file invalid: a partial copy could restore revoked keys.
+// Shape: one sealed frame per response, in order. A frame, and its separately sealed length, can
+// only be decrypted after the previous frame. docs/formats/keys.md describes the bytes. Open
+// truncates an incomplete last frame left by a crash. Any other damage invalidates the whole file:
+// a partial copy could restore revoked keys.
 // Threads: one caller at a time.
 #pragma once
 

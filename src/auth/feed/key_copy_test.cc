@@ -1,5 +1,4 @@
-// The copy of keys after a crash and after damage: either its complete frames can be read, or
-// nothing.
+// The key copy after a crash and after damage: either all complete frames are readable, or none is.
 #include "auth/feed/key_copy.h"
 
 #include <gtest/gtest.h>
@@ -53,7 +52,7 @@ class KeyCopyTest : public testing::Test {
   std::string whole_;
 };
 
-TEST_F(KeyCopyTest, ADamagedByteAnywhereMakesItVoid) {
+TEST_F(KeyCopyTest, AnyDamagedByteInvalidatesTheCopy) {
   ASSERT_EQ(FramesOf(whole_), static_cast<int>(kFrames));
   for (std::size_t i = 0; i < whole_.size(); ++i) {
     for (const int bit : {0x01, 0x80}) {
@@ -64,7 +63,7 @@ TEST_F(KeyCopyTest, ADamagedByteAnywhereMakesItVoid) {
   }
 }
 
-TEST_F(KeyCopyTest, AFrameThatTheFileEndsWithinIsCutOffAndTheNextOneTakesItsPlace) {
+TEST_F(KeyCopyTest, ATornLastFrameIsTruncatedAndAppendingResumes) {
   for (std::size_t size = whole_.size(); size >= static_cast<std::size_t>(ends_[0]); --size) {
     int before = 0;
     while (before < static_cast<int>(kFrames) &&

@@ -18,19 +18,19 @@ namespace {
 // How often an unchanged copy records that it is still up to date. Each record takes about a
 // hundred bytes.
 constexpr std::int64_t kWriteFreshnessNs = 10 * kNsPerSecond;
-// Rewrite the copy when it is larger than twice its first size plus this.
+// Rewrite the copy when it exceeds twice its initial size plus this.
 constexpr std::int64_t kGrowthBytes = std::int64_t{1} << 20U;
 constexpr std::chrono::milliseconds kRetry{100};
-// A change that arrived this shortly before the process ended may not have taken effect.
+// A change that arrived within this time before the process exited may not have taken effect.
 constexpr std::int64_t kLateNs = 600 * kNsPerSecond;
 
 std::string Seconds(std::int64_t ns) { return std::to_string(ns / kNsPerSecond) + " s"; }
 
-// Writes one frame of the copy: the time of the question, and its answer.
-Status WriteFrame(KeyCopy& copy, std::int64_t asked_wall_ns, std::span<const std::byte> response,
-                  bool durable) {
+// Writes one frame of the copy: the time of the request, and the response.
+Status WriteFrame(KeyCopy& copy, std::int64_t requested_wall_ns,
+                  std::span<const std::byte> response, bool durable) {
   std::vector<std::byte> frame;
-  AppendNumber(frame, asked_wall_ns);
+  AppendNumber(frame, requested_wall_ns);
   AppendBytes(frame, response);
   Status written = copy.Append(frame, durable);
   Wipe(frame);
@@ -54,7 +54,7 @@ KeyFeed::~KeyFeed() { Stop(); }
 
 void KeyFeed::Stop() { EndThread(thread_, mutex_, stop_, changed_); }
 
-void KeyFeed::Tell(const std::string& text) const {
+void KeyFeed::Log(const std::string& text) const {
   if (options_.tell) {
     options_.tell(text);
   }
@@ -73,7 +73,7 @@ bool KeyFeed::AwaitContact(std::int64_t timeout_ms) {
   return contact_ == Contact::kMade;
 }
 
-void KeyFeed::NoteContact(Contact contact) {
+void KeyFeed::RecordContact(Contact contact) {
   {
     const std::lock_guard lock(mutex_);
     if (contact_ == contact) {
@@ -87,7 +87,7 @@ void KeyFeed::NoteContact(Contact contact) {
 void KeyFeed::LoadCopy() {
   std::int64_t contact_wall_ns = 0;
   std::deque<std::pair<std::int64_t, AccountId>> late;
-  const auto take = [&](std::span<const std::byte> frame) {
+  const auto on_frame = [&](std::span<const std::byte> frame) {
     contact_wall_ns = PlainReader(frame).Take<std::int64_t>();
     while (!late.empty() && late.front().first < contact_wall_ns - kLateNs) {
       late.pop_front();
@@ -99,27 +99,27 @@ void KeyFeed::LoadCopy() {
         });
     position_ = head ? head->position : FeedPosition();
   };
-  auto copy = KeyCopy::Open(options_.copy_path, key_, take);
+  auto copy = KeyCopy::Open(options_.copy_path, key_, on_frame);
   if (!copy) {
     known_.Clear();
     position_ = {};
     if (copy.error().code() != StatusCode::kNotFound) {
-      Tell("keys: the copy on disk cannot be used: " + copy.error().message());
+      Log("keys: the copy on disk cannot be used: " + copy.error().message());
     }
     return;
   }
   copy_ = std::move(*copy);
-  renewed_bytes_ = copy_->bytes();
+  initial_bytes_ = copy_->bytes();
   version_ = position_.version;
   // If the clock was set back, the age would be negative: treat it as 0.
   const std::int64_t age_ns = std::max<std::int64_t>(clock_.WallNs() - contact_wall_ns, 0);
   fresh_ns_ = clock_.MonotonicNs() - age_ns;
   known_.Expire(clock_.WallNs());
-  Tell("keys: loaded " + std::to_string(known_.key_count()) + " from the copy on disk, which is " +
-       Seconds(age_ns) + " old");
-  CheckAge("not asked yet");
+  Log("keys: loaded " + std::to_string(known_.key_count()) + " from the copy on disk, which is " +
+      Seconds(age_ns) + " old");
+  CheckAge("no request yet");
   if (options_.on_late_account) {
-    for (const auto& [asked_wall_ns, account] : late) {
+    for (const auto& [requested_wall_ns, account] : late) {
       options_.on_late_account(account);
     }
   }
@@ -145,21 +145,21 @@ void KeyFeed::Pause() {
 }
 
 void KeyFeed::Step() {
-  if (renewal_ == nullptr && !copy_ && clock_.MonotonicNs() - written_ns_ > kWriteFreshnessNs) {
-    BeginRenewal();
+  if (resync_ == nullptr && !copy_ && clock_.MonotonicNs() - written_ns_ > kWriteFreshnessNs) {
+    StartResync();
   }
-  if (renewal_ == nullptr || position_.version != 0) {
-    AskForChanges();
+  if (resync_ == nullptr || position_.version != 0) {
+    FetchChanges();
   }
-  if (renewal_ != nullptr) {
-    AskForRenewal();
+  if (resync_ != nullptr) {
+    FetchResyncPage();
   }
 }
 
-void KeyFeed::AskForChanges() {
-  const std::int64_t asked_ns = clock_.MonotonicNs();
-  const std::int64_t asked_wall_ns = clock_.WallNs();
-  auto response = source_->Fetch(position_, renewal_ == nullptr ? options_.wait_ms : 0);
+void KeyFeed::FetchChanges() {
+  const std::int64_t requested_ns = clock_.MonotonicNs();
+  const std::int64_t requested_wall_ns = clock_.WallNs();
+  auto response = source_->Fetch(position_, resync_ == nullptr ? options_.wait_ms : 0);
   if (!response) {
     OnFailure(response.error());
     return;
@@ -173,89 +173,88 @@ void KeyFeed::AskForChanges() {
   if (!head) {
     OnFailure(head.error());
   } else if (head->restart) {
-    Tell(
-        "keys: the Auth service's store has another history than the keys known here: reading all "
+    Log("keys: the Auth service's store has another history than the keys known here: reading all "
         "keys again");
     position_ = {};
-    BeginRenewal();
+    StartResync();
   } else {
-    TakeChanges(*head, asked_ns);
-    WriteDown(*response, asked_wall_ns, head->count != 0);
+    AdvancePosition(*head, requested_ns);
+    Persist(*response, requested_wall_ns, head->count != 0);
   }
   Wipe(*response);
 }
 
-void KeyFeed::TakeChanges(const FeedHead& head, std::int64_t asked_ns) {
+void KeyFeed::AdvancePosition(const FeedHead& head, std::int64_t requested_ns) {
   position_ = head.position;
   version_ = position_.version;
   if (head.more) {
     return;
   }
-  fresh_ns_ = asked_ns;
+  fresh_ns_ = requested_ns;
   if (std::exchange(alarmed_, false)) {
-    Tell("keys: the Auth service answers again");
+    Log("keys: the Auth service responds again");
   }
-  NoteContact(Contact::kMade);
+  RecordContact(Contact::kMade);
 }
 
 void KeyFeed::OnFailure(const Status& status) {
   CheckAge(status.message());
-  NoteContact(Contact::kFailed);
+  RecordContact(Contact::kFailed);
   Pause();
 }
 
-void KeyFeed::CheckAge(const std::string& why) {
+void KeyFeed::CheckAge(const std::string& reason) {
   const std::int64_t age_ns = clock_.MonotonicNs() - fresh_ns_.load();
   if (age_ns > options_.max_age_ns && (known_.key_count() != 0 || position_.version != 0)) {
     known_.Clear();
     position_ = {};
     copy_.reset();
     alarmed_ = true;
-    Tell("keys: the known keys are " + Seconds(age_ns) +
-         " old: keys of the Auth service are not accepted until it answers (" + why + ")");
+    Log("keys: the known keys are " + Seconds(age_ns) +
+        " old: keys of the Auth service are not accepted until it responds (" + reason + ")");
   } else if (age_ns > options_.alarm_age_ns && !alarmed_) {
-    Tell("keys: the Auth service has not answered for " + Seconds(age_ns) +
-         ": the known keys stay valid (" + why + ")");
+    Log("keys: the Auth service has not answered for " + Seconds(age_ns) +
+        ": the known keys stay valid (" + reason + ")");
     alarmed_ = true;
   }
 }
 
-void KeyFeed::WriteDown(std::span<const std::byte> response, std::int64_t asked_wall_ns,
-                        bool durable) {
+void KeyFeed::Persist(std::span<const std::byte> response, std::int64_t requested_wall_ns,
+                      bool durable) {
   if (!copy_ || (!durable && clock_.MonotonicNs() - written_ns_ < kWriteFreshnessNs)) {
     return;
   }
-  const Status written = WriteFrame(*copy_, asked_wall_ns, response, durable);
+  const Status written = WriteFrame(*copy_, requested_wall_ns, response, durable);
   written_ns_ = clock_.MonotonicNs();
   if (!written.ok()) {
-    Tell("keys: the copy cannot be written and is removed: " + written.message());
+    Log("keys: the copy cannot be written and is removed: " + written.message());
     copy_->Remove();
     copy_.reset();
-  } else if (renewal_ == nullptr && copy_->bytes() > 2 * renewed_bytes_ + kGrowthBytes) {
-    BeginRenewal();
+  } else if (resync_ == nullptr && copy_->bytes() > 2 * initial_bytes_ + kGrowthBytes) {
+    StartResync();
   }
 }
 
-void KeyFeed::BeginRenewal() {
+void KeyFeed::StartResync() {
   auto copy = KeyCopy::Create(options_.copy_path, key_);
   written_ns_ = clock_.MonotonicNs();
   if (!copy) {
-    Tell("keys: there is no copy on disk: " + copy.error().message());
+    Log("keys: there is no copy on disk: " + copy.error().message());
     if (position_.version != 0) {
       return;  // the keys in memory are still complete
     }
   }
-  renewal_ = std::make_unique<Renewal>();
+  resync_ = std::make_unique<Resync>();
   if (copy) {
-    renewal_->copy = std::move(*copy);
+    resync_->copy = std::move(*copy);
   }
 }
 
-void KeyFeed::AskForRenewal() {
-  Renewal& renewal = *renewal_;
-  const std::int64_t asked_ns = clock_.MonotonicNs();
-  const std::int64_t asked_wall_ns = clock_.WallNs();
-  auto response = source_->Fetch(renewal.position, 0);
+void KeyFeed::FetchResyncPage() {
+  Resync& resync = *resync_;
+  const std::int64_t requested_ns = clock_.MonotonicNs();
+  const std::int64_t requested_wall_ns = clock_.WallNs();
+  auto response = source_->Fetch(resync.position, 0);
   if (!response) {
     OnFailure(response.error());
     return;
@@ -265,39 +264,39 @@ void KeyFeed::AskForRenewal() {
     if (is_first && options_.on_change) {
       options_.on_change(change);
     }
-    renewal.known.Apply(change);
+    resync.known.Apply(change);
   });
   if (!head || head->restart) {
-    renewal_.reset();
+    resync_.reset();
     if (position_.version == 0) {
-      // start again: changes alone would not remove keys that the service no longer has
-      BeginRenewal();
+      // Start over: changes alone would not remove keys that the service no longer has.
+      StartResync();
     }
     OnFailure(head ? Status(StatusCode::kUnavailable, "its store has changed its history")
                    : head.error());
     return;
   }
-  renewal.position = head->position;
-  if (renewal.copy) {
-    if (Status written = WriteFrame(*renewal.copy, asked_wall_ns, *response, false);
+  resync.position = head->position;
+  if (resync.copy) {
+    if (Status written = WriteFrame(*resync.copy, requested_wall_ns, *response, false);
         !written.ok()) {
-      Tell("keys: there is no copy on disk: " + written.message());
-      renewal.copy->Remove();
-      renewal.copy.reset();
+      Log("keys: there is no copy on disk: " + written.message());
+      resync.copy->Remove();
+      resync.copy.reset();
     }
   }
   Wipe(*response);
   if (head->more) {
     return;
   }
-  if (renewal.copy && !renewal.copy->Publish().ok()) {
-    renewal.copy.reset();
+  if (resync.copy && !resync.copy->Publish().ok()) {
+    resync.copy.reset();
   }
-  known_.Replace(renewal.known);
-  copy_ = std::move(renewal.copy);
-  renewed_bytes_ = copy_ ? copy_->bytes() : 0;
-  TakeChanges(*head, asked_ns);
-  renewal_.reset();
+  known_.Replace(resync.known);
+  copy_ = std::move(resync.copy);
+  initial_bytes_ = copy_ ? copy_->bytes() : 0;
+  AdvancePosition(*head, requested_ns);
+  resync_.reset();
 }
 
 }  // namespace lockstep

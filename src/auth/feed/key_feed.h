@@ -1,19 +1,18 @@
-// Keeps a gateway's API keys and tokens equal to those of the Auth service.
+// Keeps a gateway's API keys and tokens in sync with the Auth service.
 //
-// A thread asks the service for changes; the service holds the question until there are some. The
-// thread applies changes to the table in memory at once, and then appends them to the sealed copy
-// on disk. So a revocation takes effect here as soon as the answer arrives. A node that starts
-// while the service is down uses its copy, and a node that was disconnected continues where it
-// stopped. When the copy contains many outdated changes, the thread writes a new one while the old
-// one stays in use.
+// A thread long-polls the service for changes. It applies them to the in-memory table first, then
+// appends them to the sealed copy on disk. So a revocation takes effect as soon as the response
+// arrives. A node that starts while the service is down uses its copy, and a disconnected node
+// resumes where it stopped. When the copy contains many outdated changes, the thread writes a new
+// one while the old one stays in use.
 //
-// Without the service, the table stays as it is. The feed reports an alarm after alarm_age_ns;
-// after max_age_ns it stops accepting the keys. A revocation takes effect one fdatasync before it
-// is on disk: if the node crashes in between and starts without the service, the key is valid again
-// until the service answers.
+// Without the service, the table stays as it is. The feed raises an alarm after alarm_age_ns; after
+// max_age_ns it stops accepting the keys. A revocation takes effect one fdatasync before it is on
+// disk: if the node crashes in between and restarts without the service, the key is valid again
+// until the service responds.
 //
 // Threads: any thread may call keys(), GetSummary() and AwaitContact; the other methods belong to
-// the owner. The feed's thread calls `tell` and `on_change`.
+// the owner. The feed's thread calls `log` and `on_change`.
 #pragma once
 
 #include <atomic>
@@ -41,15 +40,14 @@ class KeyFeed {
     std::string copy_path;
     std::int64_t alarm_age_ns = 5'000'000'000;
     std::int64_t max_age_ns = 24 * std::int64_t{3'600'000'000'000};
-    // How long the service holds a question. A shorter time lets the thread stop sooner.
+    // The long-poll timeout. A shorter one lets the thread stop sooner.
     std::int64_t wait_ms = 500;
-    // Receives a line for the operator.
+    // Receives log lines for the operator.
     std::function<void(const std::string&)> tell;
-    // Receives each change that arrives from the service, but not those read from the copy. May be
-    // null.
+    // Receives each change from the service, but not the changes read from the copy. May be null.
     std::function<void(const KeyChange&)> on_change;
-    // Called by the constructor for accounts in the copy whose change arrived shortly before the
-    // last process ended, so that it may not have taken effect. May be null.
+    // The constructor calls this for each account in the copy whose change arrived shortly before
+    // the previous run ended, and so may not have taken effect. May be null.
     std::function<void(AccountId)> on_late_account;
   };
 
@@ -61,21 +59,21 @@ class KeyFeed {
 
   [[nodiscard]] const KeyStore& keys() const { return known_.all(); }
 
-  // Waits until the gateway has all keys of the service. Returns false if the service failed to
-  // answer once, or after the timeout.
+  // Waits until the gateway has all of the service's keys. Returns false as soon as a request
+  // fails, or after the timeout.
   bool AwaitContact(std::int64_t timeout_ms);
   void Stop();
 
   struct Summary {
     std::size_t keys = 0;
     std::uint64_t version = 0;
-    std::int64_t age_ns = 0;  // time since the table was known to equal the service's keys
+    std::int64_t age_ns = 0;  // time since the table was last known to be in sync
   };
   [[nodiscard]] Summary GetSummary() const;
 
  private:
-  // Reads all keys from the beginning, into a new table and a new copy that replace those in use.
-  struct Renewal {
+  // A full resync: reads all keys into a new table and a new copy, which replace the current ones.
+  struct Resync {
     KnownKeys known;
     std::optional<KeyCopy> copy;
     FeedPosition position;
@@ -85,16 +83,16 @@ class KeyFeed {
   void LoadCopy();
   void Run();
   void Step();
-  void AskForChanges();
-  void AskForRenewal();
-  void BeginRenewal();
-  void TakeChanges(const FeedHead& head, std::int64_t asked_ns);
+  void FetchChanges();
+  void FetchResyncPage();
+  void StartResync();
+  void AdvancePosition(const FeedHead& head, std::int64_t requested_ns);
   void OnFailure(const Status& status);
-  void CheckAge(const std::string& why);
-  void WriteDown(std::span<const std::byte> response, std::int64_t asked_wall_ns, bool durable);
-  void NoteContact(Contact contact);
+  void CheckAge(const std::string& reason);
+  void Persist(std::span<const std::byte> response, std::int64_t requested_wall_ns, bool durable);
+  void RecordContact(Contact contact);
   void Pause();
-  void Tell(const std::string& text) const;
+  void Log(const std::string& text) const;
 
   const Options options_;
   const MasterKey key_;
@@ -105,13 +103,13 @@ class KeyFeed {
   // Used by the thread only.
   std::optional<KeyCopy> copy_;
   FeedPosition position_;
-  std::int64_t renewed_bytes_ = 0;  // size of the copy when it was new
+  std::int64_t initial_bytes_ = 0;  // size of the copy when it was new
   // When the thread last wrote to the copy, or last created one.
   std::int64_t written_ns_ = INT64_MIN / 2;
-  std::unique_ptr<Renewal> renewal_;
+  std::unique_ptr<Resync> resync_;
   bool alarmed_ = false;
 
-  // monotonic time at which the table was last known to be up to date
+  // The monotonic time at which the table was last known to be in sync.
   std::atomic<std::int64_t> fresh_ns_;
   std::atomic<std::uint64_t> version_{0};
 

@@ -1,5 +1,5 @@
-// The key feed while the service works, fails, returns, or has been replaced. Checks the feed's
-// table and its copy on disk.
+// Tests the key feed's table and on-disk copy while the service works, fails, recovers, or has been
+// replaced.
 #include "auth/feed/key_feed.h"
 
 #include <gmock/gmock.h>
@@ -40,10 +40,10 @@ class Service {
     keys_[change.api_key] = {++version_, change};
     changed_.notify_all();
   }
-  // The service answers `questions` more questions and then fails to answer one.
-  void SpoilResponseAfter(int questions) {
+  // The service serves `requests` more requests, then sends one malformed response.
+  void CorruptResponseAfter(int requests) {
     const std::lock_guard lock(mutex_);
-    good_responses_ = questions;
+    good_responses_ = requests;
   }
   void SetDown(bool is_down) {
     const std::lock_guard lock(mutex_);
@@ -55,7 +55,7 @@ class Service {
     const std::lock_guard lock(mutex_);
     keys_.clear();
     version_ = 0;
-    ++past_;
+    ++history_;
     changed_.notify_all();
   }
 
@@ -63,7 +63,7 @@ class Service {
     std::unique_lock lock(mutex_);
     const auto is_due = [&] {
       return is_down_ || version_ > known.version ||
-             (known.version != 0 && known.store_commit != past_);
+             (known.version != 0 && known.store_commit != history_);
     };
     changed_.wait_for(lock, std::chrono::milliseconds(wait_ms), is_due);
     if (is_down_) {
@@ -76,8 +76,8 @@ class Service {
     }
     good_responses_ -= good_responses_ > 0 ? 1 : 0;
     FeedHead head{
-        .position = {.version = version_, .store_version = version_, .store_commit = past_}};
-    if (known.version != 0 && known.store_commit != past_) {
+        .position = {.version = version_, .store_version = version_, .store_commit = history_}};
+    if (known.version != 0 && known.store_commit != history_) {
       head.restart = true;
       AppendFeedHead(response, head);
       return response;
@@ -107,9 +107,9 @@ class Service {
   std::condition_variable changed_;
   std::map<std::string, std::pair<std::uint64_t, KeyChange>> keys_;
   std::uint64_t version_ = 0;
-  std::uint64_t past_ = 1;
+  std::uint64_t history_ = 1;
   bool is_down_ = false;
-  int good_responses_ = -1;  // answers left before the one that fails; -1: none fails
+  int good_responses_ = -1;  // good responses before the malformed one; -1: no limit
 };
 
 class Source final : public KeySource {
@@ -130,29 +130,29 @@ class KeyFeedTest : public testing::Test {
     options.copy_path = directory_.Path("keys.copy");
     options.tell = [this](const std::string& line) {
       const std::lock_guard lock(mutex_);
-      told_ += line + "\n";
+      log_ += line + "\n";
       changed_.notify_all();
     };
     options.on_change = [this](const KeyChange& change) {
       const std::lock_guard lock(mutex_);
-      news_.push_back(change.api_key);
+      changes_.push_back(change.api_key);
     };
     options.on_late_account = [this](AccountId account) { late_.push_back(account.value()); };
     return std::make_unique<KeyFeed>(std::move(options), MasterKey::FromHex(key_).value(),
                                      std::make_unique<Source>(service_), clock_);
   }
-  // Waits until the feed reports a line that contains `text`.
+  // Waits until the feed logs a line that contains `text`.
   void AwaitLine(const std::string& text) {
     std::unique_lock lock(mutex_);
     ASSERT_TRUE(
-        changed_.wait_for(lock, std::chrono::seconds(20), [&] { return told_.contains(text); }))
-        << text << " in " << told_;
-    told_.clear();
+        changed_.wait_for(lock, std::chrono::seconds(20), [&] { return log_.contains(text); }))
+        << text << " in " << log_;
+    log_.clear();
   }
   // Waits until the feed knows the key, or no longer knows it.
-  static void AwaitKey(const KeyFeed& feed, const std::string& api_key, bool is_there) {
+  static void AwaitKey(const KeyFeed& feed, const std::string& api_key, bool is_present) {
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
-    while ((feed.keys().Find(api_key) != nullptr) != is_there) {
+    while ((feed.keys().Find(api_key) != nullptr) != is_present) {
       ASSERT_LT(std::chrono::steady_clock::now(), end) << api_key;
       std::this_thread::yield();
     }
@@ -168,8 +168,8 @@ class KeyFeedTest : public testing::Test {
   Service service_;
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::string told_;
-  std::vector<std::string> news_;
+  std::string log_;
+  std::vector<std::string> changes_;
   std::vector<std::uint64_t> late_;
 };
 
@@ -186,7 +186,7 @@ TEST_F(KeyFeedTest, HasAllKeysAfterFirstContactAndFollowsChanges) {
   service_.Put("new", 77);
   AwaitKey(*feed, "new", true);
   feed->Stop();
-  EXPECT_EQ(news_.size(), 12U);
+  EXPECT_EQ(changes_.size(), 12U);
 }
 
 TEST_F(KeyFeedTest, StartsFromItsCopyWhileTheServiceIsDown) {
@@ -206,19 +206,19 @@ TEST_F(KeyFeedTest, StartsFromItsCopyWhileTheServiceIsDown) {
   clock_.AdvanceNs(6 * kNsPerSecond);
   AwaitLine("has not answered for 6 s");
   EXPECT_NE(feed->keys().Find("kept"), nullptr);
-  // Disconnect and continue: only the changes since then arrive.
-  news_.clear();
+  // After reconnecting, the feed receives only the changes that it missed.
+  changes_.clear();
   service_.Put("kept", 1, false);
   service_.Put("while cut off", 3);
   service_.SetDown(false);
-  AwaitLine("answers again");
+  AwaitLine("responds again");
   AwaitKey(*feed, "kept", false);
   AwaitKey(*feed, "while cut off", true);
   feed->Stop();
-  EXPECT_THAT(news_, testing::UnorderedElementsAre("kept", "while cut off"));
+  EXPECT_THAT(changes_, testing::UnorderedElementsAre("kept", "while cut off"));
 }
 
-// Tokens are accepted as before, but not those of ended sessions.
+// Tokens are still accepted, except for ended sessions.
 TEST_F(KeyFeedTest, VerifiesTokensFromItsCopyWhileTheServiceIsDown) {
   const testing_support::TokenSigner signer("k1");
   const std::int64_t now_s = clock_.WallNs() / kNsPerSecond;
@@ -232,7 +232,7 @@ TEST_F(KeyFeedTest, VerifiesTokensFromItsCopyWhileTheServiceIsDown) {
   };
   const std::string kept = token("00000000000000aa");
   const std::string ended = token("00000000000000bb");
-  const auto believes = [&](const KeyFeed& feed, const std::string& one) {
+  const auto accepts = [&](const KeyFeed& feed, const std::string& one) {
     return feed.keys().FindBearer(one, clock_.WallNs()).has_value();
   };
   service_.PutAny(
@@ -241,45 +241,45 @@ TEST_F(KeyFeedTest, VerifiesTokensFromItsCopyWhileTheServiceIsDown) {
     const auto feed = Start();
     ASSERT_TRUE(feed->AwaitContact(20'000));
     EXPECT_EQ(feed->GetSummary().keys, 0U);
-    EXPECT_TRUE(believes(*feed, kept));
-    EXPECT_TRUE(believes(*feed, ended));
+    EXPECT_TRUE(accepts(*feed, kept));
+    EXPECT_TRUE(accepts(*feed, ended));
     service_.PutAny({.api_key = EndedSessionsChangeName(
                          {.ended_ms = now_s * 1'000, .sessions = {"00000000000000bb"}})});
     service_.Put("behind it", 1);
     AwaitKey(*feed, "behind it", true);
-    EXPECT_FALSE(believes(*feed, ended));
+    EXPECT_FALSE(accepts(*feed, ended));
   }
   service_.SetDown(true);
   const auto feed = Start();
   EXPECT_FALSE(feed->AwaitContact(20'000));
-  EXPECT_TRUE(believes(*feed, kept));
-  EXPECT_FALSE(believes(*feed, ended));
+  EXPECT_TRUE(accepts(*feed, kept));
+  EXPECT_FALSE(accepts(*feed, ended));
   clock_.AdvanceNs(25 * 3'600 * kNsPerSecond);
   AwaitLine("keys of the Auth service are not accepted");
 }
 
-TEST(KeyChangeNames, SayWhatTheyAreOf) {
+TEST(KeyChangeNames, IdentifyTheKindOfChange) {
   const EndedSessions ended{.ended_ms = 1'800'000'000'123, .sessions = {"aa", "bb", "cc"}};
   const std::string name = EndedSessionsChangeName(ended);
   EXPECT_EQ(name, "~01800000000123.aa,bb,cc");
-  const auto read = EndedSessionsOf({.api_key = name});
+  const auto read = ToEndedSessions({.api_key = name});
   ASSERT_TRUE(read);
   EXPECT_EQ(read->ended_ms, ended.ended_ms);
   EXPECT_EQ(read->sessions, ended.sessions);
-  EXPECT_FALSE(EndedSessionsOf({.api_key = "aa"}));
-  EXPECT_TRUE(EndedSessionsOf({.api_key = "~"})->sessions.empty());
-  EXPECT_EQ(TokenKeyOf({.api_key = TokenKeyChangeName("k1")})->id, "k1");
-  EXPECT_FALSE(TokenKeyOf({.api_key = "k1"}));
+  EXPECT_FALSE(ToEndedSessions({.api_key = "aa"}));
+  EXPECT_TRUE(ToEndedSessions({.api_key = "~"})->sessions.empty());
+  EXPECT_EQ(ToTokenKey({.api_key = TokenKeyChangeName("k1")})->id, "k1");
+  EXPECT_FALSE(ToTokenKey({.api_key = "k1"}));
 }
 
-// The process may have ended after writing the copy but before opening the account.
-TEST_F(KeyFeedTest, AccountsThatCameJustBeforeTheEndAreToldOfAgain) {
+// The process may have exited after writing the copy but before opening the account.
+TEST_F(KeyFeedTest, AccountsFromJustBeforeShutdownAreReportedAgain) {
   service_.Put("early", 1);
   {
     const auto feed = Start();
     ASSERT_TRUE(feed->AwaitContact(20'000));
     clock_.AdvanceNs(3'600 * kNsPerSecond);
-    service_.Put("between", 2);  // may answer a question that was asked an hour ago
+    service_.Put("between", 2);  // may complete a request from an hour ago
     AwaitKey(*feed, "between", true);
     service_.Put("late", 3);
     AwaitKey(*feed, "late", true);
@@ -291,7 +291,7 @@ TEST_F(KeyFeedTest, AccountsThatCameJustBeforeTheEndAreToldOfAgain) {
   EXPECT_THAT(late_, testing::Not(testing::Contains(1U)));
 }
 
-TEST_F(KeyFeedTest, BelievesNothingThatIsADayOld) {
+TEST_F(KeyFeedTest, StopsAcceptingKeysAfterADayWithoutContact) {
   service_.Put("key", 1);
   const auto feed = Start();
   ASSERT_TRUE(feed->AwaitContact(20'000));
@@ -318,7 +318,7 @@ TEST_F(KeyFeedTest, DoesNotStartFromACopyThatIsTooOld) {
   AwaitLine("keys of the Auth service are not accepted");
 }
 
-TEST_F(KeyFeedTest, BeginsAnewWithAServiceThatHasAnotherPast) {
+TEST_F(KeyFeedTest, ResyncsIfTheServiceHasAnotherHistory) {
   service_.Put("old", 1);
   service_.Put("both", 1);
   const auto feed = Start();
@@ -331,20 +331,19 @@ TEST_F(KeyFeedTest, BeginsAnewWithAServiceThatHasAnotherPast) {
   EXPECT_EQ(feed->keys().Find("both")->account, AccountId(2));
 }
 
-// If reading all keys again fails at first, keys that the service no longer has must still
-// disappear.
-TEST_F(KeyFeedTest, ForgetsTheOtherPastAlsoWhenReadingAnewFailsAtFirst) {
+// Even if the resync fails at first, keys that the service no longer has must disappear.
+TEST_F(KeyFeedTest, DropsStaleKeysEvenIfTheResyncFailsAtFirst) {
   service_.Put("old", 1);
   const auto feed = Start();
   ASSERT_TRUE(feed->AwaitContact(20'000));
-  service_.SpoilResponseAfter(1);  // the answer that reports another history
+  service_.CorruptResponseAfter(1);  // the response that reports another history
   service_.StartOver();
   service_.Put("new", 2);
   AwaitKey(*feed, "new", true);
   AwaitKey(*feed, "old", false);  // after all keys were read
 }
 
-TEST_F(KeyFeedTest, ACopyThatIsDamagedOrOfAnotherKeyIsNotUsed) {
+TEST_F(KeyFeedTest, IgnoresACopyThatIsDamagedOrHasAnotherMasterKey) {
   for (int i = 0; i < 10; ++i) {
     service_.Put("key" + std::to_string(i), 1);
   }
@@ -364,35 +363,35 @@ TEST_F(KeyFeedTest, ACopyThatIsDamagedOrOfAnotherKeyIsNotUsed) {
   bad[60] = static_cast<char>(bad[60] ^ 1);
   EXPECT_EQ(start_with(bad), 0U);
   EXPECT_EQ(start_with("something else"), 0U);
-  EXPECT_EQ(start_with(good.substr(0, good.size() - 5)), 9U) << "an incomplete end is removed";
+  EXPECT_EQ(start_with(good.substr(0, good.size() - 5)), 9U) << "a torn tail is removed";
   EXPECT_EQ(start_with(good), 10U);
   key_ = std::string(64, 'b');
   EXPECT_EQ(start_with(good), 0U);
 }
 
-TEST(FeedMessages, OpenForTheirPairAlone) {
+TEST(FeedMessages, UnsealOnlyWithTheRightSecretAndRequest) {
   const MasterKey secret = MasterKey::Random().value();
   const MasterKey other = MasterKey::Random().value();
-  const FeedRequest question =
+  const FeedRequest request =
       MakeFeedRequest({.version = 7, .store_version = 9, .store_commit = 11}, 500);
-  const std::string text = SealFeedRequest(secret, question);
+  const std::string text = SealFeedRequest(secret, request);
   const auto opened = UnsealFeedRequest(secret, text);
   ASSERT_TRUE(opened);
-  EXPECT_EQ(opened->known, question.known);
-  EXPECT_EQ(opened->challenge, question.challenge);
+  EXPECT_EQ(opened->known, request.known);
+  EXPECT_EQ(opened->challenge, request.challenge);
   EXPECT_EQ(opened->wait_ms, 500U);
   EXPECT_FALSE(UnsealFeedRequest(other, text));
   EXPECT_FALSE(UnsealFeedRequest(secret, text.substr(1)));
   EXPECT_FALSE(UnsealFeedRequest(secret, ""));
 
   const std::vector<std::byte> plain(100, std::byte{1});
-  const auto sealed = SealFeedResponse(secret, question, plain);
-  EXPECT_EQ(UnsealFeedResponse(secret, question, sealed), plain);
-  // The answer is repeated to the next question.
-  EXPECT_FALSE(UnsealFeedResponse(secret, MakeFeedRequest(question.known, 500), sealed));
-  EXPECT_FALSE(UnsealFeedResponse(other, question, sealed));
-  // A question is not a valid answer.
-  EXPECT_FALSE(UnsealFeedResponse(secret, question, std::as_bytes(std::span(text))));
+  const auto sealed = SealFeedResponse(secret, request, plain);
+  EXPECT_EQ(UnsealFeedResponse(secret, request, sealed), plain);
+  // The response is replayed for the next request.
+  EXPECT_FALSE(UnsealFeedResponse(secret, MakeFeedRequest(request.known, 500), sealed));
+  EXPECT_FALSE(UnsealFeedResponse(other, request, sealed));
+  // A request is not a valid response.
+  EXPECT_FALSE(UnsealFeedResponse(secret, request, std::as_bytes(std::span(text))));
 }
 
 }  // namespace

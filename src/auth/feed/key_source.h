@@ -1,4 +1,4 @@
-// Where changes of keys come from: the Auth service in this process, or a remote one.
+// The source of key changes: the Auth service in this process, or a remote one.
 #pragma once
 
 #include <cstddef>
@@ -14,9 +14,9 @@ class KeySource {
  public:
   virtual ~KeySource() = default;
 
-  // Returns the changes after `known` in the form of key_change.h. If there are none, waits for up
-  // to `wait_ms` first. Blocks. kUnavailable, kIoError: no answer; kCorruption: the answer is not
-  // from the service.
+  // Returns the changes after `known` in the format of key_change.h. If there are none, first
+  // blocks for up to `wait_ms`. kUnavailable, kIoError: no response; kCorruption: the response is
+  // not from the service.
   // Threads: one caller.
   [[nodiscard]] virtual Result<std::vector<std::byte>> Fetch(const FeedPosition& known,
                                                              std::int64_t wait_ms) = 0;

@@ -5,17 +5,17 @@
 namespace lockstep {
 
 void KnownKeys::Apply(const KeyChange& change) {
-  if (const auto key = TokenKeyOf(change)) {
+  if (const auto key = ToTokenKey(change)) {
     if (change.active) {
       tokens_.PutKey(*key);
     } else {
       tokens_.EraseKey(key->id);
     }
-  } else if (const auto ended = EndedSessionsOf(change)) {
+  } else if (const auto ended = ToEndedSessions(change)) {
     for (const std::string& session : ended->sessions) {
       tokens_.EndSession(session, ended->forget_ns());
     }
-  } else if (auto record = RecordOf(change)) {
+  } else if (auto record = ToKeyRecord(change)) {
     keys_.Put(change.api_key, std::move(record));
   } else {
     keys_.Erase(change.api_key);

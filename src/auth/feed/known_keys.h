@@ -1,7 +1,7 @@
-// Everything that a gateway has learned from the Auth service's feed: API keys, and the means to
-// verify tokens.
+// Everything that a gateway has received from the Auth service's feed: API keys, and the data that
+// verifies tokens.
 //
-// Threads: as KeyStore; one thread at a time may make changes.
+// Threads: as for KeyStore; one thread at a time may make changes.
 #pragma once
 
 #include <cstddef>
@@ -26,7 +26,7 @@ class KnownKeys {
   void Apply(const KeyChange& change);
   // Removes everything that has expired by `wall_ns`.
   void Expire(std::int64_t wall_ns);
-  // Takes over everything that `other` holds. The content of `other` is undefined afterwards.
+  // Takes over the contents of `other`, which are undefined afterwards.
   void Replace(KnownKeys& other);
   void Clear();
 

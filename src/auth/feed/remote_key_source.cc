@@ -10,7 +10,7 @@
 namespace lockstep {
 namespace {
 
-// Time for the network and for a page of thousands of keys, in addition to the waiting time.
+// Time for the network and for a page of thousands of keys, on top of the long-poll timeout.
 constexpr std::int64_t kResponseMs = 2'000;
 
 }  // namespace
@@ -20,9 +20,9 @@ RemoteKeySource::RemoteKeySource(std::string address, MasterKey secret)
 
 Result<std::vector<std::byte>> RemoteKeySource::Fetch(const FeedPosition& known,
                                                       std::int64_t wait_ms) {
-  const FeedRequest question = MakeFeedRequest(known, static_cast<std::uint32_t>(wait_ms));
+  const FeedRequest request = MakeFeedRequest(known, static_cast<std::uint32_t>(wait_ms));
   RestParameters parameters;
-  parameters.Add("question", SealFeedRequest(secret_, question));
+  parameters.Add("question", SealFeedRequest(secret_, request));
   const auto response =
       client_.Send(MakePublicRequest(kFeedPath, parameters), wait_ms + kResponseMs);
   if (!response) {
@@ -32,7 +32,7 @@ Result<std::vector<std::byte>> RemoteKeySource::Fetch(const FeedPosition& known,
     return Error(StatusCode::kUnavailable, address_ + ": HTTP " + std::to_string(response->status) +
                                                ": " + response->body.substr(0, 200));
   }
-  auto plain = UnsealFeedResponse(secret_, question, std::as_bytes(std::span(response->body)));
+  auto plain = UnsealFeedResponse(secret_, request, std::as_bytes(std::span(response->body)));
   if (!plain) {
     return Error(StatusCode::kCorruption,
                  address_ + ": the server's feed secret differs from this node's");

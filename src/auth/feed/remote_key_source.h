@@ -1,4 +1,4 @@
-// The Auth service over the network: sends it sealed messages (sealed_messages.h) over HTTP.
+// A client of a remote Auth service: exchanges sealed messages (sealed_messages.h) over HTTP.
 #pragma once
 
 #include <string>

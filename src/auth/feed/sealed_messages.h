@@ -1,10 +1,10 @@
-// The feed's question and answer as they travel: sealed with a secret of 32 bytes that the Auth
-// service and all gateways share.
+// The feed's requests and responses on the wire, sealed with a 32-byte secret that the Auth service
+// and all gateways share.
 //
-// A question contains 32 random bytes, and its answer can only be decrypted together with them. So
-// each side knows that the other has the secret, and nobody else can read, forge or repeat an
-// answer, with or without TLS. An attacker who repeats a question receives an answer without being
-// able to read it.
+// A request contains a challenge of 32 random bytes, and its response only decrypts with that
+// challenge. So each side knows that the other has the secret, and nobody else can read, forge or
+// replay a response, with or without TLS. An attacker who replays a request gets a response but
+// cannot read it.
 // Threads: pure functions.
 #pragma once
 
@@ -30,20 +30,20 @@ struct FeedRequest {
   std::uint32_t wait_ms = 0;
 };
 
-// Makes a question with new random bytes.
+// Creates a request with a new random challenge.
 [[nodiscard]] FeedRequest MakeFeedRequest(const FeedPosition& known, std::uint32_t wait_ms);
 
-// As text for the query of a URL.
-[[nodiscard]] std::string SealFeedRequest(const MasterKey& secret, const FeedRequest& question);
-// Returns nothing if the text was not sealed with this secret.
+// Returns text for a URL's query string.
+[[nodiscard]] std::string SealFeedRequest(const MasterKey& secret, const FeedRequest& request);
+// Returns nullopt if the text was not sealed with this secret.
 [[nodiscard]] std::optional<FeedRequest> UnsealFeedRequest(const MasterKey& secret,
                                                            std::string_view text);
 
 [[nodiscard]] std::vector<std::byte> SealFeedResponse(const MasterKey& secret,
-                                                      const FeedRequest& question,
+                                                      const FeedRequest& request,
                                                       std::span<const std::byte> response);
-// Returns nothing if this is not the answer to the question.
+// Returns nullopt if `sealed` is not the response to this request.
 [[nodiscard]] std::optional<std::vector<std::byte>> UnsealFeedResponse(
-    const MasterKey& secret, const FeedRequest& question, std::span<const std::byte> sealed);
+    const MasterKey& secret, const FeedRequest& request, std::span<const std::byte> sealed);
 
 }  // namespace lockstep

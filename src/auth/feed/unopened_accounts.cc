@@ -24,7 +24,7 @@ void UnopenedAccounts::Step(MarketLeader leader, const std::function<bool(Accoun
       account.waited_ns += passed_ns;
     }
     std::erase_if(accounts_,
-                  [](const Account& account) { return account.waited_ns > kLeadersTimeNs; });
+                  [](const Account& account) { return account.waited_ns > kOtherLeaderTimeNs; });
   }
 }
 

@@ -1,5 +1,5 @@
-// Accounts of new keys that the market has not opened yet. Every node learns of a new key, and the
-// leader opens its account. If the leader fails before that, the next leader does it.
+// Accounts of new keys that the exchange has not opened yet. Every node learns of a new key, and
+// the leader opens its account. If the leader fails first, the next leader does.
 // Threads: any.
 #pragma once
 
@@ -17,17 +17,17 @@ enum class MarketLeader : std::uint8_t { kNone, kAnotherNode, kThisNode };
 
 class UnopenedAccounts {
  public:
-  // Another leader has certainly opened an account after this time. Time without a leader does not
-  // count, because no node opens accounts then.
-  static constexpr std::int64_t kLeadersTimeNs = 600'000'000'000;
+  // After this time, another leader has certainly opened the account. Time without a leader does
+  // not count, because no node opens accounts then.
+  static constexpr std::int64_t kOtherLeaderTimeNs = 600'000'000'000;
 
   explicit UnopenedAccounts(const Clock& clock) : clock_(clock), stepped_ns_(clock.MonotonicNs()) {}
 
   void Add(AccountId account);
-  // Call this regularly. On the leader it passes the accounts to `open`, until `open` returns
-  // false. The engine rejects an account that is already open, which has no effect.
+  // Call this regularly. On the leader it passes the accounts to `open` until `open` returns false.
+  // Opening an account twice is harmless: the engine rejects the duplicate.
   void Step(MarketLeader leader, const std::function<bool(AccountId)>& open);
-  // Whether this node is to open one, because it leads or because nobody does.
+  // Whether this node has an account left to open, because it is the leader or there is none.
   [[nodiscard]] bool AnyLeft() const;
 
  private:
@@ -37,7 +37,7 @@ class UnopenedAccounts {
   };
 
   const Clock& clock_;
-  mutable std::mutex mutex_;  // guards the following
+  mutable std::mutex mutex_;  // guards the following members
   std::vector<Account> accounts_;
   MarketLeader leader_ = MarketLeader::kNone;
   std::int64_t stepped_ns_;

@@ -24,10 +24,10 @@ class UnopenedAccountsTest : public ::testing::Test {
     clock_.AdvanceNs(ns);
     EXPECT_THAT(Step(leader), IsEmpty());
   }
-  std::vector<std::uint64_t> Step(MarketLeader leader, std::size_t room = 100) {
+  std::vector<std::uint64_t> Step(MarketLeader leader, std::size_t capacity = 100) {
     std::vector<std::uint64_t> opened;
     accounts_.Step(leader, [&](AccountId account) {
-      if (opened.size() == room) {
+      if (opened.size() == capacity) {
         return false;
       }
       opened.push_back(account.value());
@@ -43,12 +43,12 @@ class UnopenedAccountsTest : public ::testing::Test {
 TEST_F(UnopenedAccountsTest, TheLeaderOpensEachOnce) {
   accounts_.Add(AccountId(7));
   accounts_.Add(AccountId(8));
-  EXPECT_THAT(Step(MarketLeader::kThisNode, 1), ElementsAre(8)) << "the ring was full then";
+  EXPECT_THAT(Step(MarketLeader::kThisNode, 1), ElementsAre(8)) << "the ring is full after one";
   EXPECT_THAT(Step(MarketLeader::kThisNode), ElementsAre(7));
   EXPECT_THAT(Step(MarketLeader::kThisNode), IsEmpty());
 }
 
-TEST_F(UnopenedAccountsTest, SomeAreLeftUntilTheLeaderHasOpenedAll) {
+TEST_F(UnopenedAccountsTest, AccountsRemainUntilTheLeaderHasOpenedAll) {
   accounts_.Add(AccountId(7));
   accounts_.Add(AccountId(8));
   EXPECT_TRUE(accounts_.AnyLeft());
@@ -61,20 +61,20 @@ TEST_F(UnopenedAccountsTest, SomeAreLeftUntilTheLeaderHasOpenedAll) {
   EXPECT_FALSE(accounts_.AnyLeft()) << "not for this node";
 }
 
-TEST_F(UnopenedAccountsTest, WhoLeadsNextOpensWhatADeadLeaderMayNotHave) {
+TEST_F(UnopenedAccountsTest, ANewLeaderOpensAccountsThatTheOldOneMayHaveMissed) {
   clock_.AdvanceNs(kHourNs);
   accounts_.Add(AccountId(7));
   Wait(MarketLeader::kAnotherNode, 60'000'000'000);
   EXPECT_THAT(Step(MarketLeader::kThisNode), ElementsAre(7));
 }
 
-TEST_F(UnopenedAccountsTest, AnotherLeaderHasOpenedThemAfterAWhile) {
+TEST_F(UnopenedAccountsTest, AccountsAreDroppedAfterEnoughTimeUnderAnotherLeader) {
   accounts_.Add(AccountId(7));
-  Wait(MarketLeader::kAnotherNode, UnopenedAccounts::kLeadersTimeNs + 1);
+  Wait(MarketLeader::kAnotherNode, UnopenedAccounts::kOtherLeaderTimeNs + 1);
   EXPECT_THAT(Step(MarketLeader::kThisNode), IsEmpty());
 }
 
-TEST_F(UnopenedAccountsTest, NobodyOpensThemWithoutALeader) {
+TEST_F(UnopenedAccountsTest, TimeWithoutALeaderDoesNotCount) {
   accounts_.Add(AccountId(7));
   Wait(MarketLeader::kNone, kHourNs);
   accounts_.Add(AccountId(8));

@@ -1,7 +1,7 @@
 // The table of the service's endpoints, which docs/openapi-auth.yaml describes too.
 //
-// An endpoint reads its request and answers with JSON. A request with a body contains one JSON
-// object; other requests have parameters in the query.
+// An endpoint reads its request and responds with JSON. A request body is one JSON object; requests
+// without a body have their parameters in the query string.
 // Threads: any.
 #pragma once
 
@@ -27,9 +27,9 @@ struct AuthRequest {
 struct AuthEndpoint {
   HttpMethod method;
   std::string_view path;
-  // Hashes a password, which takes long.
+  // The endpoint hashes a password, which is slow.
   bool is_slow;
-  AuthResult<std::string> (*response)(AuthService& service, const AuthRequest& request);
+  AuthResult<std::string> (*handler)(AuthService& service, const AuthRequest& request);
 };
 
 [[nodiscard]] std::span<const AuthEndpoint> AuthEndpoints();

@@ -12,10 +12,10 @@
 namespace lockstep {
 namespace {
 
-// A hash takes about a tenth of a second. Refuse a request at once if it would wait for more than a
-// few seconds.
-constexpr std::size_t kPasswordsWaiting = 32;
-constexpr std::size_t kOthersWaiting = 1'024;
+// A hash takes about a tenth of a second. Reject a request immediately if it would queue for more
+// than a few seconds.
+constexpr std::size_t kMaxQueuedPasswords = 32;
+constexpr std::size_t kMaxQueuedOthers = 1'024;
 constexpr std::string_view kBearer = "Bearer ";
 
 AuthRequest Copy(const HttpRequest& request) {
@@ -29,12 +29,12 @@ AuthRequest Copy(const HttpRequest& request) {
           .body = std::string(request.body())};
 }
 
-// A password's hash may fail for lack of memory. The market may run in the same process, so catch
-// that here.
-AuthResult<std::string> AnswerOf(const AuthEndpoint& endpoint, AuthService& service,
+// Hashing a password may run out of memory. The exchange may run in the same process, so catch the
+// exception here.
+AuthResult<std::string> Dispatch(const AuthEndpoint& endpoint, AuthService& service,
                                  const AuthRequest& request) {
   try {
-    return endpoint.response(service, request);
+    return endpoint.handler(service, request);
   } catch (const std::exception& error) {
     std::fprintf(stderr, "auth: %s: %s\n", std::string(endpoint.path).c_str(), error.what());
     return Refuse(AuthErrorKind::kBusy);
@@ -48,12 +48,12 @@ AuthHandler::AuthHandler(AuthService& service, IoThread& loop, std::optional<Mas
     : service_(service),
       loop_(loop),
       await_effect_(std::move(await_effect)),
-      passwords_("passwords", ThreadKind::kPatient, kPasswordsWaiting),
-      others_("auth", ThreadKind::kPatient, kOthersWaiting) {
+      passwords_("passwords", ThreadKind::kPatient, kMaxQueuedPasswords),
+      others_("auth", ThreadKind::kPatient, kMaxQueuedOthers) {
   // Create the signing key now if there is none, so that gateways have it before the first token.
   // An error does not matter here: without the store, no tokens are issued.
-  const auto made_if_there_is_none = service.tokens().KeySetJson();
-  static_cast<void>(made_if_there_is_none.has_value());
+  const auto key_set = service.tokens().KeySetJson();
+  static_cast<void>(key_set.has_value());
   if (feed_secret) {
     feed_.emplace(service.feed(), std::move(*feed_secret), loop);
   }
@@ -64,8 +64,8 @@ void AuthHandler::Stop() {
     feed_->Stop();
   }
   for (WorkQueue* const queue : {&passwords_, &others_}) {
-    // Destroying a responder answers its request, and only the loop may do that. So move the
-    // waiting ones there.
+    // Destroying a responder sends its response, which only the loop may do. So hand the queued
+    // ones to the loop.
     if (auto waiting = queue->Stop(); !waiting.empty()) {
       loop_.Post([waiting = std::move(waiting)] {});
     }
@@ -74,7 +74,7 @@ void AuthHandler::Stop() {
 
 void AuthHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
   if (feed_ && request.path() == kFeedPath && request.method() == HttpMethod::kGet) {
-    feed_->Take(request.query(), std::move(responder));
+    feed_->Handle(request.query(), std::move(responder));
     return;
   }
   AuthErrorKind refusal = AuthErrorKind::kNoSuchEndpoint;
@@ -95,7 +95,7 @@ void AuthHandler::Post(const AuthEndpoint& endpoint, const HttpRequest& request,
   auto copy = std::make_shared<AuthRequest>(Copy(request));
   const bool taken = (endpoint.is_slow ? passwords_ : others_)
                          .TryPost([this, &endpoint, copy, waiting = responder]() mutable {
-                           auto response = AnswerOf(endpoint, service_, *copy);
+                           auto response = Dispatch(endpoint, service_, *copy);
                            Wipe(copy->body);
                            if (response && await_effect_ && endpoint.method != HttpMethod::kGet) {
                              await_effect_();

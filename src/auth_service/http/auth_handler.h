@@ -1,9 +1,9 @@
 // The Auth service over HTTP: routes /auth and /.well-known.
 //
-// The event loop only accepts requests. One thread hashes passwords, a second does everything else,
-// and on a third, gateways wait for changes of keys. So neither a flood of logins nor a slow disk
-// delays a revocation.
-// Lifetime: call Stop before the loop ends.
+// The event loop only accepts requests. One thread hashes passwords, a second handles all other
+// endpoints, and a third serves the gateways' long polls for key changes. So neither a flood of
+// logins nor a slow disk delays a revocation.
+// Lifetime: call Stop before the loop stops.
 // Threads: Handle runs on the loop.
 #pragma once
 
@@ -24,9 +24,9 @@ namespace lockstep {
 
 class AuthHandler final : public HttpHandler {
  public:
-  // `feed_secret`: the secret shared with gateways in other processes; nothing: there are none.
-  // `await_effect` is called after each act that succeeded and before its answer is sent; null: the
-  // answer does not wait.
+  // `feed_secret`: the secret shared with gateways in other processes; nullopt: there are none.
+  // `await_effect` is called after each successful action, before the response is sent; null: the
+  // response does not wait.
   AuthHandler(AuthService& service, IoThread& loop, std::optional<MasterKey> feed_secret,
               std::function<void()> await_effect = nullptr);
 

@@ -35,49 +35,49 @@ class Registration final : public HttpRequest {
   std::string body_;
 };
 
-struct Ends {
+struct Counts {
   std::atomic<int> on_loop{0};
   std::atomic<int> elsewhere{0};
 };
 
-// Records on which thread the responder is destroyed. The real responder then answers 500 if it was
-// not answered.
-class Witness final : public HttpResponder {
+// Records the thread that destroys the responder. The real responder then sends a 500 if it has not
+// responded yet.
+class RecordingResponder final : public HttpResponder {
  public:
-  Witness(Ends& ends, std::thread::id loop) : ends_(ends), loop_(loop) {}
-  ~Witness() override {
-    if (!answered_) {
-      Note();
+  RecordingResponder(Counts& counts, std::thread::id loop) : counts_(counts), loop_(loop) {}
+  ~RecordingResponder() override {
+    if (!responded_) {
+      Record();
     }
   }
-  Witness(const Witness&) = delete;
-  Witness& operator=(const Witness&) = delete;
+  RecordingResponder(const RecordingResponder&) = delete;
+  RecordingResponder& operator=(const RecordingResponder&) = delete;
 
   void Send(HttpReply /*reply*/) override {
-    answered_ = true;
-    Note();
+    responded_ = true;
+    Record();
   }
 
  private:
-  void Note() { ++(std::this_thread::get_id() == loop_ ? ends_.on_loop : ends_.elsewhere); }
+  void Record() { ++(std::this_thread::get_id() == loop_ ? counts_.on_loop : counts_.elsewhere); }
 
-  Ends& ends_;
+  Counts& counts_;
   const std::thread::id loop_;
-  std::atomic<bool> answered_{false};
+  std::atomic<bool> responded_{false};
 };
 
 class AuthHandlerTest : public ServiceTest {
  protected:
   AuthHandlerTest() {
-    // expensive hashes, so that some requests wait while one is computed
+    // Use expensive hashes, so that some requests queue while one is computed.
     settings_.password_cost = {};
     Open();
   }
 };
 
-TEST_F(AuthHandlerTest, WhoStillWaitsAtTheEndIsLetGoOfOnTheLoop) {
+TEST_F(AuthHandlerTest, StopReleasesQueuedRequestsOnTheLoop) {
   constexpr int kRequests = 20;
-  Ends ends;
+  Counts counts;
   IoThread loop;
   loop.Start();
   AuthHandler handler(*service_, loop, std::nullopt);
@@ -85,7 +85,7 @@ TEST_F(AuthHandlerTest, WhoStillWaitsAtTheEndIsLetGoOfOnTheLoop) {
   loop.Post([&] {
     for (int i = 0; i < kRequests; ++i) {
       handler.Handle(Registration("user" + std::to_string(i)),
-                     std::make_shared<Witness>(ends, std::this_thread::get_id()));
+                     std::make_shared<RecordingResponder>(counts, std::this_thread::get_id()));
     }
     taken = true;
   });
@@ -93,10 +93,10 @@ TEST_F(AuthHandlerTest, WhoStillWaitsAtTheEndIsLetGoOfOnTheLoop) {
     std::this_thread::yield();
   }
   handler.Stop();
-  while (ends.on_loop + ends.elsewhere < kRequests) {
+  while (counts.on_loop + counts.elsewhere < kRequests) {
     std::this_thread::yield();
   }
-  EXPECT_EQ(ends.elsewhere, 0);
+  EXPECT_EQ(counts.elsewhere, 0);
 }
 
 }  // namespace

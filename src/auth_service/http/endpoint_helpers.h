@@ -1,5 +1,5 @@
 // Helpers for the service's endpoints: they authenticate the caller, read the request and write the
-// JSON answer.
+// JSON response.
 //
 // Threads: any.
 #pragma once
@@ -18,39 +18,39 @@
 
 namespace lockstep::auth_api {
 
-using Answer = AuthResult<std::string>;
+using Response = AuthResult<std::string>;
 
 template <class T, class Write>
-Answer Written(const AuthResult<T>& result, const Write& write) {
-  return result ? Answer(write(*result)) : std::unexpected(result.error());
+Response Written(const AuthResult<T>& result, const Write& write) {
+  return result ? Response(write(*result)) : std::unexpected(result.error());
 }
 
-inline Answer Done(const AuthResult<std::string>& result) {
+inline Response Done(const AuthResult<std::string>& result) {
   return Written(result, [](const std::string&) { return std::string("{}"); });
 }
 
-// Reads the only parameter that the query may have; empty: not given.
+// Reads the only parameter that the query may have; empty: absent.
 [[nodiscard]] AuthResult<std::string> Parameter(const AuthRequest& request, std::string_view name);
 
-// Authenticates the request's token and returns the result of `act(user)`.
+// Authenticates the request's token and returns the result of `action(user)`.
 template <class Action>
-Answer AsUser(AuthService& service, const AuthRequest& request, const Action& action) {
+Response AsUser(AuthService& service, const AuthRequest& request, const Action& action) {
   const auto who = service.users().Authenticate(request.access_token);
-  return who ? action(*who) : Answer(std::unexpected(who.error()));
+  return who ? action(*who) : Response(std::unexpected(who.error()));
 }
 
-// Read "accountId" and "permissions"; nothing: not given.
+// Read "accountId" and "permissions"; nullopt: absent.
 [[nodiscard]] std::optional<std::uint64_t> ReadAccount(JsonBody& body);
 [[nodiscard]] std::optional<std::uint32_t> ReadPermissions(JsonBody& body);
 
-// The same for requests with a body: calls `read(body)` first, then `act(user, fields)`. These
-// requests can grant permissions, so a session with fewer than the usual permissions may not use
+// AsUser for requests with a body: calls `read(body)` first, then `action(user, fields)`. These
+// requests can grant permissions, so a session with fewer than the default permissions may not send
 // them.
 template <class Read, class Action>
-Answer AsUser(AuthService& service, const AuthRequest& request, const Read& read,
-              const Action& action) {
-  return AsUser(service, request, [&](const LoggedIn& who) -> Answer {
-    if ((who.permissions & kUsualPermissions) != kUsualPermissions) {
+Response AsUser(AuthService& service, const AuthRequest& request, const Read& read,
+                const Action& action) {
+  return AsUser(service, request, [&](const LoggedIn& who) -> Response {
+    if ((who.permissions & kDefaultPermissions) != kDefaultPermissions) {
       return Refuse(AuthErrorKind::kNotAllowed,
                     "This session has limited permissions and cannot change anything here.");
     }
@@ -65,21 +65,21 @@ Answer AsUser(AuthService& service, const AuthRequest& request, const Read& read
 
 // ---- the endpoints of the table in auth_endpoint.cc ----
 
-Answer Register(AuthService& service, const AuthRequest& request);
-Answer LogIn(AuthService& service, const AuthRequest& request);
-Answer Refresh(AuthService& service, const AuthRequest& request);
-Answer ShowUser(AuthService& service, const AuthRequest& request);
-Answer ShowSessions(AuthService& service, const AuthRequest& request);
-Answer EndSession(AuthService& service, const AuthRequest& request);
-Answer ChangePassword(AuthService& service, const AuthRequest& request);
-Answer OfferTotp(AuthService& service, const AuthRequest& request);
-Answer ConfirmTotp(AuthService& service, const AuthRequest& request);
-Answer RemoveTotp(AuthService& service, const AuthRequest& request);
-Answer AddAccount(AuthService& service, const AuthRequest& request);
-Answer ShowKeys(AuthService& service, const AuthRequest& request);
-Answer CreateKey(AuthService& service, const AuthRequest& request);
-Answer ChangeKey(AuthService& service, const AuthRequest& request);
-Answer RotateKey(AuthService& service, const AuthRequest& request);
-Answer RevokeKey(AuthService& service, const AuthRequest& request);
+Response Register(AuthService& service, const AuthRequest& request);
+Response LogIn(AuthService& service, const AuthRequest& request);
+Response Refresh(AuthService& service, const AuthRequest& request);
+Response ShowUser(AuthService& service, const AuthRequest& request);
+Response ShowSessions(AuthService& service, const AuthRequest& request);
+Response EndSession(AuthService& service, const AuthRequest& request);
+Response ChangePassword(AuthService& service, const AuthRequest& request);
+Response OfferTotp(AuthService& service, const AuthRequest& request);
+Response ConfirmTotp(AuthService& service, const AuthRequest& request);
+Response RemoveTotp(AuthService& service, const AuthRequest& request);
+Response AddAccount(AuthService& service, const AuthRequest& request);
+Response ShowKeys(AuthService& service, const AuthRequest& request);
+Response CreateKey(AuthService& service, const AuthRequest& request);
+Response ChangeKey(AuthService& service, const AuthRequest& request);
+Response RotateKey(AuthService& service, const AuthRequest& request);
+Response RevokeKey(AuthService& service, const AuthRequest& request);
 
 }  // namespace lockstep::auth_api

@@ -15,31 +15,31 @@ namespace lockstep {
 namespace {
 
 constexpr std::chrono::milliseconds kPollInterval{20};
-// Well below the time after which the transport abandons an answer.
+// Well below the transport's response timeout.
 constexpr std::uint32_t kMaxWaitMs = 10'000;
 constexpr std::string_view kParameter = "question=";
 
 }  // namespace
 
-FeedWaiters::FeedWaiters(FeedService& desk, MasterKey secret, IoThread& loop)
-    : desk_(desk), secret_(std::move(secret)), loop_(loop), thread_([this] { Run(); }) {}
+FeedWaiters::FeedWaiters(FeedService& feed, MasterKey secret, IoThread& loop)
+    : feed_(feed), secret_(std::move(secret)), loop_(loop), thread_([this] { Run(); }) {}
 
 FeedWaiters::~FeedWaiters() { Stop(); }
 
 void FeedWaiters::Stop() { EndThread(thread_, mutex_, stop_, wake_); }
 
-void FeedWaiters::Take(std::string_view query, std::shared_ptr<HttpResponder> responder) {
-  const auto question = query.starts_with(kParameter)
-                            ? UnsealFeedRequest(secret_, query.substr(kParameter.size()))
-                            : std::nullopt;
-  if (!question) {
+void FeedWaiters::Handle(std::string_view query, std::shared_ptr<HttpResponder> responder) {
+  const auto request = query.starts_with(kParameter)
+                           ? UnsealFeedRequest(secret_, query.substr(kParameter.size()))
+                           : std::nullopt;
+  if (!request) {
     responder->Send(ReplyOf(MakeAuthError(AuthErrorKind::kFeedRefused)));
     return;
   }
-  const std::int64_t wait_ms = std::min(question->wait_ms, kMaxWaitMs);
+  const std::int64_t wait_ms = std::min(request->wait_ms, kMaxWaitMs);
   {
     const std::lock_guard lock(mutex_);
-    arrived_.push_back({.question = *question,
+    arrived_.push_back({.request = *request,
                         .until_ns = SystemClock().MonotonicNs() + wait_ms * kNsPerMs,
                         .seen_version = 0,
                         .responder = std::move(responder)});
@@ -47,7 +47,7 @@ void FeedWaiters::Take(std::string_view query, std::shared_ptr<HttpResponder> re
   wake_.notify_one();
 }
 
-void FeedWaiters::Answer(Waiter& waiter, HttpReply reply) {
+void FeedWaiters::Respond(Waiter& waiter, HttpReply reply) {
   loop_.Post([responder = std::move(waiter.responder), reply = std::move(reply)] {
     responder->Send(reply);
   });
@@ -58,20 +58,20 @@ bool FeedWaiters::Serve(Waiter& waiter, std::uint64_t version) {
   if (waiter.seen_version == version && !is_late) {
     return false;
   }
-  const auto response = desk_.Read(waiter.question.known);
+  const auto response = feed_.Read(waiter.request.known);
   if (!response) {
-    Answer(waiter, ReplyOf(MakeAuthError(AuthErrorKind::kStoreFailed)));
+    Respond(waiter, ReplyOf(MakeAuthError(AuthErrorKind::kStoreFailed)));
     return true;
   }
   waiter.seen_version = version;
-  if (!response->SaysSomething() && !is_late) {
+  if (!response->HasChanges() && !is_late) {
     return false;
   }
-  const auto sealed = SealFeedResponse(secret_, waiter.question, response->bytes);
+  const auto sealed = SealFeedResponse(secret_, waiter.request, response->bytes);
   HttpReply reply;
   reply.body.assign(reinterpret_cast<const char*>(sealed.data()), sealed.size());
   reply.content_type = "application/octet-stream";
-  Answer(waiter, std::move(reply));
+  Respond(waiter, std::move(reply));
   return true;
 }
 
@@ -89,19 +89,19 @@ void FeedWaiters::Run() {
     std::ranges::move(arrived_, std::back_inserter(waiters));
     arrived_.clear();
     if (stop_) {
-      // Destroying a responder answers its request, and only the loop may do that.
+      // Destroying a responder sends its response, which only the loop may do.
       loop_.Post([waiters = std::move(waiters)] {});
       return;
     }
     lock.unlock();
-    const auto version = desk_.Version();
+    const auto version = feed_.Version();
     if (version) {
       std::erase_if(waiters, [&](Waiter& waiter) { return Serve(waiter, *version); });
     } else {
-      // Answer all of them at once: a store that is unreachable takes long to fail, and asking
-      // again for each would multiply that.
+      // Fail all waiters together: an unreachable store is slow to fail, and one query per waiter
+      // would multiply that delay.
       for (Waiter& waiter : waiters) {
-        Answer(waiter, ReplyOf(MakeAuthError(AuthErrorKind::kStoreFailed)));
+        Respond(waiter, ReplyOf(MakeAuthError(AuthErrorKind::kStoreFailed)));
       }
       waiters.clear();
     }

@@ -1,8 +1,8 @@
-// Gateways that have asked for changes of keys and are waiting for the next one.
+// The pending long polls of gateways that wait for the next key change.
 //
-// While at least one waits, a thread polls the store's version: other processes may change it and
-// cannot wake this one.
-// Threads: call Take on the loop that answers.
+// While at least one is pending, a thread polls the store's version: other processes may change the
+// store and cannot wake this one.
+// Threads: call Handle on the loop that sends the responses.
 #pragma once
 
 #include <condition_variable>
@@ -23,28 +23,28 @@ namespace lockstep {
 
 class FeedWaiters {
  public:
-  FeedWaiters(FeedService& desk, MasterKey secret, IoThread& loop);
+  FeedWaiters(FeedService& feed, MasterKey secret, IoThread& loop);
   ~FeedWaiters();
   FeedWaiters(const FeedWaiters&) = delete;
   FeedWaiters& operator=(const FeedWaiters&) = delete;
 
-  // Takes a request for kFeedPath.
-  void Take(std::string_view query, std::shared_ptr<HttpResponder> responder);
+  // Handles a request for kFeedPath.
+  void Handle(std::string_view query, std::shared_ptr<HttpResponder> responder);
   void Stop();
 
  private:
   struct Waiter {
-    FeedRequest question;
+    FeedRequest request;
     std::int64_t until_ns;       // monotonic clock
-    std::uint64_t seen_version;  // there is nothing for this gateway up to this version
+    std::uint64_t seen_version;  // the gateway has no changes up to this version
     std::shared_ptr<HttpResponder> responder;
   };
   void Run();
-  // Returns whether the waiter has been answered.
+  // Returns whether the waiter got its response.
   [[nodiscard]] bool Serve(Waiter& waiter, std::uint64_t version);
-  void Answer(Waiter& waiter, HttpReply reply);
+  void Respond(Waiter& waiter, HttpReply reply);
 
-  FeedService& desk_;
+  FeedService& feed_;
   const MasterKey secret_;
   IoThread& loop_;
   std::mutex mutex_;

@@ -1,8 +1,8 @@
 // The body of a request: one flat JSON object, read field by field.
 //
-// The first error is remembered, and later reads return empty values. So a caller reads all the
-// fields that it knows, and then calls Finish once. Finish also refuses fields that were not read.
-// Threads: none of its own.
+// The first error is sticky, and later reads return empty values. So a caller reads all the fields
+// that it knows, then calls Finish once. Finish also rejects fields that were not read.
+// Threads: one at a time.
 #pragma once
 
 #include <simdjson.h>

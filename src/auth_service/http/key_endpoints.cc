@@ -25,30 +25,30 @@ std::string KeyResponse(const ApiKey& key) {
   return JsonObject([&](JsonWriter& json) { WriteKey(json, key); });
 }
 
-std::string NewKeyResponse(const NewApiKey& made) {
+std::string NewKeyResponse(const NewApiKey& created) {
   return JsonObject([&](JsonWriter& json) {
-    WriteKey(json, made.key);
-    if (!made.secret.empty()) {
-      json.Field("secretKey", made.secret);
+    WriteKey(json, created.key);
+    if (!created.secret.empty()) {
+      json.Field("secretKey", created.secret);
     }
   });
 }
 
 struct KeyFields {
   std::string api_key;  // empty for a key that is to be created
-  KeyTerms terms;
+  KeyTerms attributes;
   std::string public_key;
   std::string code;
   std::int64_t overlap_s = 0;
 };
 
-KeyFields ReadTerms(JsonBody& body) {
+KeyFields ReadAttributes(JsonBody& body) {
   KeyFields fields;
-  fields.terms.label = body.OptionalText("label");
-  fields.terms.account = ReadAccount(body);
-  fields.terms.permissions = ReadPermissions(body);
-  fields.terms.addresses = body.OptionalTexts("addresses");
-  fields.terms.expires_ms = body.OptionalNumber("expiresAt");
+  fields.attributes.label = body.OptionalText("label");
+  fields.attributes.account = ReadAccount(body);
+  fields.attributes.permissions = ReadPermissions(body);
+  fields.attributes.addresses = body.OptionalTexts("addresses");
+  fields.attributes.expires_ms = body.OptionalNumber("expiresAt");
   fields.code = body.OptionalText("code").value_or("");
   return fields;
 }
@@ -73,7 +73,7 @@ std::optional<std::uint32_t> ReadPermissions(JsonBody& body) {
   return *permissions;
 }
 
-Answer ShowKeys(AuthService& service, const AuthRequest& request) {
+Response ShowKeys(AuthService& service, const AuthRequest& request) {
   return AsUser(service, request, [&](const LoggedIn& who) {
     return Written(service.keys().List(who.user.name), [](const std::vector<ApiKey>& keys) {
       return JsonObject([&](JsonWriter& json) {
@@ -83,37 +83,37 @@ Answer ShowKeys(AuthService& service, const AuthRequest& request) {
   });
 }
 
-Answer CreateKey(AuthService& service, const AuthRequest& request) {
+Response CreateKey(AuthService& service, const AuthRequest& request) {
   return AsUser(
       service, request,
       [](JsonBody& body) {
-        KeyFields fields = ReadTerms(body);
+        KeyFields fields = ReadAttributes(body);
         fields.public_key = body.OptionalText("publicKey").value_or("");
         return fields;
       },
       [&](const LoggedIn& who, const KeyFields& fields) {
-        return Written(service.keys().Create(request.caller, who.user.name, fields.terms,
+        return Written(service.keys().Create(request.caller, who.user.name, fields.attributes,
                                              fields.public_key, fields.code),
                        NewKeyResponse);
       });
 }
 
-Answer ChangeKey(AuthService& service, const AuthRequest& request) {
+Response ChangeKey(AuthService& service, const AuthRequest& request) {
   return AsUser(
       service, request,
       [](JsonBody& body) {
-        KeyFields fields = ReadTerms(body);
+        KeyFields fields = ReadAttributes(body);
         fields.api_key = body.Text("apiKey");
         return fields;
       },
       [&](const LoggedIn& who, const KeyFields& fields) {
         return Written(service.keys().Change(request.caller, who.user.name, fields.api_key,
-                                             fields.terms, fields.code),
+                                             fields.attributes, fields.code),
                        KeyResponse);
       });
 }
 
-Answer RotateKey(AuthService& service, const AuthRequest& request) {
+Response RotateKey(AuthService& service, const AuthRequest& request) {
   return AsUser(
       service, request,
       [](JsonBody& body) {
@@ -131,8 +131,8 @@ Answer RotateKey(AuthService& service, const AuthRequest& request) {
       });
 }
 
-Answer RevokeKey(AuthService& service, const AuthRequest& request) {
-  return AsUser(service, request, [&](const LoggedIn& who) -> Answer {
+Response RevokeKey(AuthService& service, const AuthRequest& request) {
+  return AsUser(service, request, [&](const LoggedIn& who) -> Response {
     const auto api_key = Parameter(request, "apiKey");
     return api_key ? Written(service.keys().Revoke(request.caller, who.user.name, *api_key),
                              [](const ApiKey&) { return std::string("{}"); })

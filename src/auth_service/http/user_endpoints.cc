@@ -40,7 +40,7 @@ std::string TokensResponse(const Tokens& tokens) {
 
 }  // namespace
 
-Answer Register(AuthService& service, const AuthRequest& request) {
+Response Register(AuthService& service, const AuthRequest& request) {
   JsonBody body(request.body);
   const std::string name = body.Text("name");
   const std::string password = body.Text("password");
@@ -50,20 +50,21 @@ Answer Register(AuthService& service, const AuthRequest& request) {
   return Written(service.users().Register(request.caller, name, password), UserResponse);
 }
 
-Answer LogIn(AuthService& service, const AuthRequest& request) {
+Response LogIn(AuthService& service, const AuthRequest& request) {
   JsonBody body(request.body);
   const std::string name = body.Text("name");
   const std::string password = body.Text("password");
   const std::string code = body.OptionalText("code").value_or("");
-  const SessionTerms terms{.account = ReadAccount(body), .permissions = ReadPermissions(body)};
+  const SessionAttributes attributes{.account = ReadAccount(body),
+                                     .permissions = ReadPermissions(body)};
   if (auto error = body.Finish()) {
     return std::unexpected(std::move(*error));
   }
-  return Written(service.users().LogIn(request.caller, name, password, code, terms),
+  return Written(service.users().LogIn(request.caller, name, password, code, attributes),
                  TokensResponse);
 }
 
-Answer Refresh(AuthService& service, const AuthRequest& request) {
+Response Refresh(AuthService& service, const AuthRequest& request) {
   JsonBody body(request.body);
   const std::string token = body.Text("refreshToken");
   if (auto error = body.Finish()) {
@@ -72,13 +73,13 @@ Answer Refresh(AuthService& service, const AuthRequest& request) {
   return Written(service.users().Refresh(request.caller, token), TokensResponse);
 }
 
-Answer ShowUser(AuthService& service, const AuthRequest& request) {
+Response ShowUser(AuthService& service, const AuthRequest& request) {
   return AsUser(service, request,
-                [](const LoggedIn& who) -> Answer { return UserResponse(who.user); });
+                [](const LoggedIn& who) -> Response { return UserResponse(who.user); });
 }
 
-Answer ShowSessions(AuthService& service, const AuthRequest& request) {
-  return AsUser(service, request, [](const LoggedIn& who) -> Answer {
+Response ShowSessions(AuthService& service, const AuthRequest& request) {
+  return AsUser(service, request, [](const LoggedIn& who) -> Response {
     return JsonObject([&](JsonWriter& json) {
       json.ObjectsField("sessions", who.user.sessions, [&](const UserSession& session) {
         json.Field("id", session.id);
@@ -93,8 +94,8 @@ Answer ShowSessions(AuthService& service, const AuthRequest& request) {
   });
 }
 
-Answer EndSession(AuthService& service, const AuthRequest& request) {
-  return AsUser(service, request, [&](const LoggedIn& who) -> Answer {
+Response EndSession(AuthService& service, const AuthRequest& request) {
+  return AsUser(service, request, [&](const LoggedIn& who) -> Response {
     const auto id = Parameter(request, "id");
     return id ? Done(service.users().EndSession(request.caller, who.user.name,
                                                 id->empty() ? who.session : *id))
@@ -102,7 +103,7 @@ Answer EndSession(AuthService& service, const AuthRequest& request) {
   });
 }
 
-Answer ChangePassword(AuthService& service, const AuthRequest& request) {
+Response ChangePassword(AuthService& service, const AuthRequest& request) {
   return AsUser(
       service, request,
       [](JsonBody& body) {
@@ -115,7 +116,7 @@ Answer ChangePassword(AuthService& service, const AuthRequest& request) {
       });
 }
 
-Answer OfferTotp(AuthService& service, const AuthRequest& request) {
+Response OfferTotp(AuthService& service, const AuthRequest& request) {
   return AsUser(
       service, request, [](JsonBody& body) { return body.Text("password"); },
       [&](const LoggedIn& who, const std::string& password) {
@@ -131,7 +132,7 @@ Answer OfferTotp(AuthService& service, const AuthRequest& request) {
       });
 }
 
-Answer ConfirmTotp(AuthService& service, const AuthRequest& request) {
+Response ConfirmTotp(AuthService& service, const AuthRequest& request) {
   return AsUser(
       service, request, [](JsonBody& body) { return body.Text("code"); },
       [&](const LoggedIn& who, const std::string& code) {
@@ -143,7 +144,7 @@ Answer ConfirmTotp(AuthService& service, const AuthRequest& request) {
       });
 }
 
-Answer RemoveTotp(AuthService& service, const AuthRequest& request) {
+Response RemoveTotp(AuthService& service, const AuthRequest& request) {
   return AsUser(
       service, request,
       [](JsonBody& body) { return std::array{body.Text("password"), body.Text("code")}; },
@@ -152,7 +153,7 @@ Answer RemoveTotp(AuthService& service, const AuthRequest& request) {
       });
 }
 
-Answer AddAccount(AuthService& service, const AuthRequest& request) {
+Response AddAccount(AuthService& service, const AuthRequest& request) {
   return AsUser(
       service, request, [](JsonBody& body) { return body.Text("label"); },
       [&](const LoggedIn& who, const std::string& label) {
