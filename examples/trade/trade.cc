@@ -1,10 +1,10 @@
-// Places an order, watches the market for a moment, and cancels the order.
+// Places an order, subscribes to the order book, and cancels the order.
 //
 //  trade HOST:PORT          the binary gateway of an exchange, or of any node of a cluster
 //  trade http://HOST:PORT   a Coordinator, which knows all clusters
 //
-// Takes the API key from LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET.
-#include <lockstep/client.h>
+// Reads the API key from LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET.
+#include <lockstep/sdk.h>
 
 #include <cstdlib>
 #include <iostream>
@@ -15,7 +15,7 @@ namespace sdk = lockstep::sdk;
 
 namespace {
 
-std::string Setting(const char* name) {
+std::string GetEnv(const char* name) {
   const char* value = std::getenv(name);
   return value == nullptr ? "" : value;
 }
@@ -33,8 +33,8 @@ int main(int count, char** arguments) {
   } else {
     options.nodes = {{.sbe = address, .rest = ""}};
   }
-  options.api_key = Setting("LOCKSTEP_API_KEY");
-  options.api_secret = Setting("LOCKSTEP_API_SECRET");
+  options.api_key = GetEnv("LOCKSTEP_API_KEY");
+  options.api_secret = GetEnv("LOCKSTEP_API_SECRET");
   std::string error;
   const auto client = sdk::Client::Open(options, error);
   if (client == nullptr) {
@@ -57,14 +57,14 @@ int main(int count, char** arguments) {
   order.price = "1000.00";
   order.quantity = "0.01";
   // If the leader fails now, this call takes a little longer, but the order is placed only once.
-  const sdk::OrderAnswer placed = client->PlaceOrder(order);
+  const sdk::OrderResponse placed = client->PlaceOrder(order);
   if (!placed.ok()) {
-    std::cerr << "not placed: " << placed.reason << "\n";
+    std::cerr << "order failed: " << placed.reason << "\n";
     return 1;
   }
   std::osyncstream(std::cout) << "order " << placed.order_id << " rests" << std::endl;
 
-  const sdk::OrderAnswer cancelled =
+  const sdk::OrderResponse cancelled =
       client->CancelOrder("BTCUSDT", {.order_id = placed.order_id, .client_order_id = ""});
   std::osyncstream(std::cout) << (cancelled.ok() ? "cancelled"
                                                  : "not cancelled: " + cancelled.reason)

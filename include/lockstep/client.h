@@ -1,16 +1,17 @@
-// The client of an exchange. It finds the cluster of each symbol and the node that leads it, and
-// continues to trade when nodes fail.
+// The trading client. It finds each symbol's cluster and that cluster's leader, and keeps trading
+// when nodes fail. New programs include <lockstep/sdk.h>, which includes this header.
 //
-// Use: Client::Open, then call its functions. A request that a failure has interrupted is sent
-// again to the next leader with the same request id, so it is executed only once. So a failover
-// looks like a pause. Each request gets exactly one answer, at the latest shortly after `deadline`.
+// Use: call Client::Open, then the client's methods. If a failure interrupts a request, the client
+// resends it to the next leader with the same request id. The request is executed only once, so a
+// failover looks like a pause. Every request gets exactly one response, no later than shortly after
+// `deadline`.
 //
-// Threads: any thread may call every function. Functions that change orders have two forms: one
-// waits for the answer, the other returns at once and passes the answer to a handler.
-// The client calls handlers on its own threads, or on a thread that is waiting in the client; those
-// of one cluster one after the other. A handler may call functions that return at once, but none
-// that waits (it would get kInvalid), and must not throw. No handler is called after the destructor
-// has returned.
+// Threads: any thread may call any method. Order methods have two forms: the blocking form waits
+// for the response; the asynchronous form returns immediately and passes the response to a handler.
+// Handlers run on the client's own threads, or on a thread that is blocked in the client. The
+// handlers of one cluster run one at a time. A handler must not throw, and may call only
+// non-blocking methods (a blocking one returns kInvalid). No handler runs after the destructor
+// returns.
 #pragma once
 
 #include <chrono>
@@ -19,6 +20,7 @@
 #include <memory>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "lockstep/contracts.h"
@@ -31,75 +33,73 @@ namespace lockstep::sdk {
 // [::1]:9001.
 struct NodeAddress {
   // The node's binary port: host:port, or tls://host:port if it has a certificate. Empty: only HTTP
-  // can be reached.
+  // is reachable.
   std::string sbe;
-  // The node's HTTP port: host:port, or https://host:port if it uses TLS. The client uses it to
-  // fetch missed trades, to learn of other clusters, and for a WebSocket if the binary port cannot
-  // be reached. Empty: none of this is possible.
+  // The node's HTTP port: host:port, or https://host:port with TLS. The client uses it to fetch
+  // missed trades, to discover other clusters, and for a WebSocket if the binary port is
+  // unreachable. Empty: the client does none of these.
   std::string rest;
 };
 
-// How requests, events and market data are transported. Both ways use the same protocol with the
-// same guarantees (retries, ids, deadlines, finding the leader); the binary port is faster.
-// Certificates are checked with the system's authorities, or with those in the file that
-// SSL_CERT_FILE names.
+// The transport for requests, events and market data. Both transports carry the same protocol with
+// the same guarantees (retries, ids, deadlines, leader discovery); the binary port is faster.
+// Certificates are verified against the system's CAs, or against the file named by SSL_CERT_FILE.
 enum class Transport : std::uint8_t {
-  kAutomatic = 0,  // the binary port; a WebSocket while that cannot be reached
+  kAutomatic = 0,  // the binary port, or a WebSocket while that port is unreachable
   kBinary = 1,
   kWebSocket = 2,
 };
 
 struct ClientOptions {
-  // Where to find the exchange. Either the Coordinator, as http://host:port (several: separated by
-  // commas), or the nodes of one cluster, or an exchange without a cluster. If both are given, the
-  // nodes are used when no Coordinator answers at the start.
-  // The nodes of one cluster are enough to trade the symbols of the others, if their `rest` is
-  // given: they name the cluster that has a symbol.
+  // Where to find the exchange: the Coordinator as http://host:port (a comma-separated list for
+  // several), or the nodes of one cluster, or a standalone exchange. If both are set, the client
+  // falls back to `nodes` when no Coordinator responds at startup.
+  // The nodes of one cluster are enough to trade the symbols of other clusters, provided `rest` is
+  // set: the nodes redirect to the cluster that owns a symbol.
   std::string coordinator;
   std::vector<NodeAddress> nodes;
-  // File for the Coordinator's last map, which is used when no Coordinator answers at the start.
-  // Empty: the map is not stored.
+  // Caches the Coordinator's latest partition map, for when no Coordinator responds at startup.
+  // Empty: no cache.
   std::string map_file;
   Transport transport = Transport::kAutomatic;
 
   std::string api_key;
-  // Either the secret that belongs to the key (HMAC), or the private Ed25519 key whose public key
-  // was registered, as PEM.
+  // Set either the key's HMAC secret, or the private half (PEM) of the registered Ed25519 key.
   std::string api_secret;
   std::string private_key;
 
-  // The time from a call to its answer. At least 100 ms.
+  // The max time from a call to its response. At least 100 ms.
   std::chrono::milliseconds deadline{3'000};
-  // How many times in a row the client goes at once to the node that another node names as leader.
-  // After that it pauses before each further try. Counted again after each change of leader.
+  // How many leader redirects in a row the client follows immediately. After that it backs off
+  // before each attempt. A leader change resets the count.
   int attempts = 3;
-  // Keep connections to all nodes, not only to the leader: a failover is then shorter.
+  // Keeps connections to all nodes, not only to the leader, which shortens a failover.
   bool standby = true;
 
-  // Receives every event of the account's orders, once and in the order of its cluster. Of an order
-  // that moves to another cluster, events of the old one may come last. The key must have the
-  // permission READ. Null: no events, and calls that wait are slightly faster.
+  // Receives every execution report of the account, exactly once and in its cluster's order. If an
+  // order migrates to another cluster, reports from the old cluster may arrive last. The key needs
+  // the READ permission. Null: no reports, and blocking calls are slightly faster.
   std::function<void(const Execution&)> on_execution;
-  // The last Execution::sequence that the program processed before it was restarted; the events
-  // after it are delivered first. -1: only new events. Each cluster has its own numbers, so use
-  // only -1 with several clusters.
+  // The last Execution::sequence that the program processed before it restarted; the client first
+  // delivers the reports after it. -1: only new reports. Sequences are per cluster, so use -1 with
+  // several clusters.
   std::int64_t after_sequence = -1;
-  // Called when the exchange no longer has the events up to this number: query orders and balances
-  // instead.
+  // Called when the exchange no longer has the reports up to this sequence. Query orders and
+  // balances instead.
   std::function<void(std::uint64_t last_missed_sequence)> on_missed_executions;
-  // Receives what happens to the account's holdings in perpetual contracts, in order and at most once.
-  // These events are not sent again: after a lost connection, ask for Holdings. Null: no events.
+  // Receives the account's position events in perpetual contracts, in order and at most once. They
+  // are not resent: call Positions after a lost connection. Null: no events.
   std::function<void(const HoldingEvent&)> on_holding;
 };
 
 struct ClientStatistics {
-  std::uint64_t sent_again = 0;  // requests sent again, to another node or after a pause
+  std::uint64_t sent_again = 0;  // requests resent, to another node or after a backoff
   std::uint64_t redirects = 0;
-  std::uint64_t leader_changes_told = 0;
+  std::uint64_t leader_changes_told = 0;  // new-leader notifications received
   std::uint64_t connections = 0;
   std::uint64_t websockets = 0;  // included in `connections`
   std::uint64_t connections_lost = 0;
-  // Trades fetched later because they were missed between two nodes.
+  // Trades that were missed during a switch between nodes and fetched later.
   std::uint64_t trades_fetched = 0;
 };
 
@@ -115,69 +115,83 @@ struct SymbolInfo {
 
 class Client {
  public:
-  using OrderHandler = std::function<void(const OrderAnswer&)>;
+  // The standard names; sdk.h also declares them for the namespace.
+  using OrderResponse = OrderAnswer;
+  using OrdersResponse = OrdersAnswer;
+  using BalancesResponse = BalancesAnswer;
+  using PositionsResponse = HoldingsAnswer;
+  using PositionSide = HoldingSide;
+
+  using OrderHandler = std::function<void(const OrderResponse&)>;
   using SubscriptionId = std::uint64_t;
 
-  // Waits until all clusters have answered, at most for `deadline`; succeeds if at least one has.
-  // Null: `error` says what is wrong: the options, the key, or that no node can be reached.
+  // Waits up to `deadline` for all clusters to respond, and succeeds if at least one does. Returns
+  // null and sets `error` if the options or the key are invalid, or no node is reachable.
   [[nodiscard]] static std::unique_ptr<Client> Open(ClientOptions options, std::string& error);
-  // Requests that have no answer yet will get none: wait for the answers first.
+  // Pending requests get no response, so wait for them first.
   ~Client();
   Client(const Client&) = delete;
   Client& operator=(const Client&) = delete;
 
-  OrderAnswer PlaceOrder(const NewOrder& order);
+  OrderResponse PlaceOrder(const NewOrder& order);
   void PlaceOrder(const NewOrder& order, OrderHandler done);
 
-  OrderAnswer PlaceOrderList(const OrderList& list);
+  OrderResponse PlaceOrderList(const OrderList& list);
   void PlaceOrderList(const OrderList& list, OrderHandler done);
 
-  OrderAnswer CancelOrder(std::string_view symbol, const OrderRef& order);
+  OrderResponse CancelOrder(std::string_view symbol, const OrderRef& order);
   void CancelOrder(std::string_view symbol, const OrderRef& order, OrderHandler done);
 
   // Cancels all open orders of the account on the symbol.
-  OrderAnswer CancelAll(std::string_view symbol);
+  OrderResponse CancelAll(std::string_view symbol);
   void CancelAll(std::string_view symbol, OrderHandler done);
 
-  // A dead man's switch: cancels all open orders of the account, on all symbols, after `countdown`. Call
-  // it again and again, each time before the last countdown ends. 0: no countdown any more. A cluster
-  // that does not confirm it makes the call fail; the others have it.
-  OrderAnswer CancelAllAfter(std::chrono::milliseconds countdown);
+  // A dead man's switch: cancels all open orders of the account, on all symbols, after `countdown`.
+  // Call it again before each countdown expires; 0 turns it off. The call fails if any cluster does
+  // not confirm, but the countdown still runs on the other clusters.
+  OrderResponse CancelAllAfter(std::chrono::milliseconds countdown);
 
-  // `quantity`: the new total, including what has been executed; must be smaller than before. The
-  // order keeps its place in the queue.
-  OrderAnswer ReduceOrder(std::string_view symbol, const OrderRef& order, Decimal quantity);
+  // `quantity` is the new total, including the executed part, and must be smaller than before. The
+  // order keeps its time priority.
+  OrderResponse ReduceOrder(std::string_view symbol, const OrderRef& order, Decimal quantity);
   void ReduceOrder(std::string_view symbol, const OrderRef& order, Decimal quantity,
                    OrderHandler done);
 
-  // Sets a new price, a new total quantity, or both; 0 keeps the present value. The order keeps its
-  // id but loses its place in the queue.
-  OrderAnswer MoveOrder(std::string_view symbol, const OrderRef& order, Decimal price,
-                        Decimal quantity);
-  void MoveOrder(std::string_view symbol, const OrderRef& order, Decimal price, Decimal quantity,
-                 OrderHandler done);
+  // Sets a new price, a new total quantity, or both; 0 keeps the current value. The order keeps its
+  // id but loses its time priority.
+  OrderResponse ReplaceOrder(std::string_view symbol, const OrderRef& order, Decimal price,
+                             Decimal quantity) {
+    return MoveOrder(symbol, order, price, quantity);
+  }
+  void ReplaceOrder(std::string_view symbol, const OrderRef& order, Decimal price, Decimal quantity,
+                    OrderHandler done) {
+    MoveOrder(symbol, order, price, quantity, std::move(done));
+  }
 
-  // At most 1,000 orders.
-  OrdersAnswer OpenOrders(std::string_view symbol);
-  BalancesAnswer Balances();
+  // Returns at most 1,000 orders.
+  OrdersResponse OpenOrders(std::string_view symbol);
+  BalancesResponse Balances();
 
-  // ---- perpetual contracts; only `outcome` and `reason` of an OrderAnswer count ----
+  // ---- perpetual contracts; only `outcome` and `reason` of an OrderResponse apply ----
 
-  // From the free balance on the contracts' cluster into the futures wallet, or back (below 0).
-  OrderAnswer MoveToFuturesWallet(Decimal amount);
-  OrderAnswer SetLeverage(std::string_view symbol, int leverage);
-  // These two are rejected while there are orders or holdings that they concern.
-  OrderAnswer SetMarginType(std::string_view symbol, MarginType type);
-  OrderAnswer SetPositionMode(PositionMode mode);
-  // From the futures wallet into the margin of an isolated holding, or back (below 0).
-  OrderAnswer MoveMargin(std::string_view symbol, HoldingSide side, Decimal amount);
-  HoldingsAnswer Holdings();
+  // Transfers from the free balance on the contracts' cluster to the futures wallet, or back if
+  // `amount` is negative.
+  OrderResponse TransferToFuturesWallet(Decimal amount) { return MoveToFuturesWallet(amount); }
+  OrderResponse SetLeverage(std::string_view symbol, int leverage);
+  // Both are rejected while affected orders or positions are open.
+  OrderResponse SetMarginType(std::string_view symbol, MarginType type);
+  OrderResponse SetPositionMode(PositionMode mode);
+  // Transfers from the futures wallet to the margin of an isolated position, or back if `amount` is
+  // negative.
+  OrderResponse AdjustIsolatedMargin(std::string_view symbol, PositionSide side, Decimal amount) {
+    return MoveMargin(symbol, side, amount);
+  }
+  PositionsResponse Positions() { return Holdings(); }
 
   // ---- market data ----
 
-  // Delivers each trade (or each change of the book) from now on, once and in order. Returns 0 if
-  // the symbol is unknown. The subscription continues if a node fails or another cluster takes over
-  // the symbol.
+  // Delivers every trade (or book update) from now on, exactly once and in order. Returns 0 if the
+  // symbol is unknown. The subscription survives node failures and symbol migrations.
   SubscriptionId SubscribeTrades(std::string_view symbol,
                                  std::function<void(const Trade&)> handler);
   SubscriptionId SubscribeDepth(std::string_view symbol,
@@ -185,9 +199,19 @@ class Client {
   // The handler may be called once more while this function runs.
   void Unsubscribe(SubscriptionId subscription);
 
-  // All symbols that the client knows now.
+  // All symbols that the client currently knows.
   [[nodiscard]] std::vector<SymbolInfo> Symbols() const;
   [[nodiscard]] ClientStatistics Statistics() const;
+
+  // ---- synonyms of ReplaceOrder, TransferToFuturesWallet, AdjustIsolatedMargin, Positions ----
+
+  OrderResponse MoveOrder(std::string_view symbol, const OrderRef& order, Decimal price,
+                          Decimal quantity);
+  void MoveOrder(std::string_view symbol, const OrderRef& order, Decimal price, Decimal quantity,
+                 OrderHandler done);
+  OrderResponse MoveToFuturesWallet(Decimal amount);
+  OrderResponse MoveMargin(std::string_view symbol, PositionSide side, Decimal amount);
+  PositionsResponse Holdings();
 
  private:
   class Impl;

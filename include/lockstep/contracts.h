@@ -1,7 +1,8 @@
-// What an account holds in perpetual contracts, and what happens to it. A contract's symbol ends in
-// ".P", as "BTCUSDT.P"; its orders are those of orders.h.
+// Positions in perpetual contracts, and their events. A contract's symbol ends in ".P", as in
+// "BTCUSDT.P"; orders.h defines its orders. The types here say "holding" for a position; sdk.h
+// offers each one under its standard name.
 //
-// Money and prices are in the quote asset of all contracts, quantities in the base asset.
+// Amounts and prices are in the quote asset that all contracts share, quantities in the base asset.
 // Threads: any; these are values.
 #pragma once
 
@@ -15,25 +16,25 @@
 namespace lockstep::sdk {
 
 enum class MarginType : std::uint8_t {
-  kCross = 0,     // the futures wallet is the margin of all such holdings
-  kIsolated = 1,  // the holding has a margin of its own
+  kCross = 0,     // all cross positions share the futures wallet as margin
+  kIsolated = 1,  // the position has its own margin
 };
 
 enum class PositionMode : std::uint8_t {
-  kOneWay = 0,  // one holding in a contract: HoldingSide::kBoth
-  kHedge = 1,   // a long one and a short one
+  kOneWay = 0,  // one position per contract, with the side kBoth
+  kHedge = 1,   // one long and one short position
 };
 
-// At the present mark.
+// A position, valued at the current mark price. Standard name: Position.
 struct Holding {
   std::string symbol;
   HoldingSide side = HoldingSide::kBoth;
-  Decimal quantity;  // below 0: short. 0: there are only orders or settings
+  Decimal quantity;  // negative: short. 0: only orders or settings exist
   Decimal average_price;
-  Decimal mark;
-  Decimal profit;             // not realised
-  Decimal liquidation_price;  // 0: there is none
-  Decimal initial_margin;     // without orders
+  Decimal mark;               // the mark price
+  Decimal profit;             // unrealised PnL
+  Decimal liquidation_price;  // 0: none
+  Decimal initial_margin;     // excluding open orders
   Decimal order_margin;
   Decimal maintenance_margin;
   Decimal isolated_margin;
@@ -41,42 +42,45 @@ struct Holding {
   MarginType margin_type = MarginType::kCross;
 };
 
+// Standard name: PositionsResponse.
 struct HoldingsAnswer {
   Outcome outcome = Outcome::kUnknown;
   std::string reason;
-  Decimal wallet;     // without isolated margins
-  Decimal available;  // for new orders; may be below 0
+  Decimal wallet;     // excluding isolated margins
+  Decimal available;  // for new orders; may be negative
   Decimal withdrawable;
   PositionMode position_mode = PositionMode::kOneWay;
-  std::vector<Holding> holdings;
+  std::vector<Holding> holdings;  // the positions
 
   [[nodiscard]] bool ok() const { return outcome == Outcome::kDone; }
 };
 
+// Standard name: PositionEventType.
 enum class HoldingEventType : std::uint8_t {
   kTrade,
   kFunding,
   kMarginCall,      // nothing has changed yet, but liquidation is near
-  kLiquidationFee,  // after the trades of a liquidation
-  kTakeover,        // no equity was left: the insurance fund has taken the holding
-  kDeleveraging,    // closed against the insurance fund
+  kLiquidationFee,  // follows the trades of a liquidation
+  kTakeover,        // bankruptcy: the insurance fund took over the position
+  kDeleveraging,    // auto-deleveraging: closed against the insurance fund
   kDelisting,
 };
 
-// Something that has happened to a holding. The account's own settings and transfers are no such events.
+// A position event. The account's own settings and transfers cause none. Standard name:
+// PositionEvent.
 struct HoldingEvent {
   HoldingEventType type = HoldingEventType::kTrade;
   std::string symbol;
   HoldingSide side = HoldingSide::kBoth;
-  // Afterwards.
+  // The values after the event.
   Decimal quantity;
   Decimal isolated_margin;
   Decimal wallet;
-  // What the event has brought; below 0: cost.
+  // Realised PnL, fee and funding of the event; negative: a cost.
   Decimal profit;
   Decimal fee;
   Decimal funding;
-  std::int64_t time_ns = 0;  // the exchange's time, since 1970-01-01 UTC
+  std::int64_t time_ns = 0;  // exchange time, since 1970-01-01 UTC
 };
 
 }  // namespace lockstep::sdk

@@ -1,8 +1,8 @@
 // An exact decimal number, for prices, quantities and amounts.
 //
-// Shape: units × 10^-scale, with 64-bit units and a scale from 0 to 8. Nothing is ever rounded. A
-// Decimal made from text that is not such a number is invalid; the client refuses a request that
-// contains it and names the field.
+// Shape: units × 10^-scale, with 64-bit units and a scale from 0 to 8. Nothing is ever rounded.
+// Text that is not such a number gives an invalid Decimal; the client rejects a request that
+// contains one, and names the field.
 // Threads: any; this is a value.
 #pragma once
 
@@ -18,7 +18,7 @@ class Decimal {
  public:
   static constexpr int kMaxScale = 8;
 
-  constexpr Decimal() = default;  // 0; for optional fields: not given
+  constexpr Decimal() = default;  // 0; in optional fields: not set
   constexpr Decimal(std::int64_t units, int scale)
       : units_(units), scale_(scale >= 0 && scale <= kMaxScale ? scale : kInvalid) {}
   // [-]digits[.digits], for example "50000.10". Implicit, so that orders are easy to write.
@@ -31,10 +31,10 @@ class Decimal {
   [[nodiscard]] constexpr int scale() const { return scale_; }
   [[nodiscard]] constexpr bool IsZero() const { return units_ == 0; }
 
-  // The value in units of 10^-scale. Nothing: it has more decimals, does not fit into 64 bits, or
-  // is invalid.
+  // The value in units of 10^-scale. Returns nullopt if the value has more decimals, overflows 64
+  // bits, or is invalid.
   [[nodiscard]] std::optional<std::int64_t> UnitsAt(int scale) const;
-  // Has `scale()` decimals; "invalid" for an invalid number.
+  // Formats `scale()` decimals, or returns "invalid".
   [[nodiscard]] std::string ToString() const;
 
   // Compares values: 1.5 equals 1.50. An invalid number is less than all others.

@@ -20,24 +20,23 @@ struct Trade {
   Side taker_side = Side::kBuy;
   // Since 1970-01-01 UTC; in whole milliseconds if the trade was fetched later.
   std::int64_t time_ns = 0;
-  // The number of trades before this one that were missed and could not be fetched; nearly always
-  // 0.
+  // How many trades before this one were missed and could not be fetched; almost always 0.
   std::uint64_t missed_before = 0;
 };
 
 struct DepthLevel {
   Side side = Side::kBuy;
   Decimal price;
-  Decimal quantity;  // the total at this price; 0: the level is gone
+  Decimal quantity;  // the total at this price; 0: the level was removed
 };
 
-// A change of a symbol's book by price.
+// An update of a symbol's book by price level.
 struct DepthChange {
   std::string symbol;
   // The levels are the whole book and replace everything received before. True for the first
-  // change, and when the client has to start again.
+  // update, and whenever the client resubscribes.
   bool is_snapshot = false;
-  std::uint64_t last_update_id = 0;  // grows; successive changes have no gap
+  std::uint64_t last_update_id = 0;  // increasing; successive updates have no gap
   std::vector<DepthLevel> levels;
 };
 

@@ -1,4 +1,5 @@
-// Orders, the answers to requests, and later events of orders.
+// Orders, responses and execution reports. The types here say "answer" for a response and "holding"
+// for a position; sdk.h offers each one under its standard name.
 //
 // Prices are in the symbol's quote asset, quantities in its base asset.
 // Threads: any; these are values.
@@ -19,12 +20,13 @@ enum class Side : std::uint8_t { kBuy = 1, kSell = 2 };
 enum class OrderType : std::uint8_t {
   kLimit = 1,
   kMarket = 2,
-  kLimitMaker = 3,  // rejected if it would trade at once
-  // They wait until a trade reaches their trigger. The last price must not have reached it yet.
-  kStopLoss = 4,         // a purchase waits for a higher price, a sale for a lower one
-  kStopLossLimit = 5,    // the same, with a price of its own
-  kTakeProfit = 6,       // a purchase waits for a lower price, a sale for a higher one
-  kTakeProfitLimit = 7,  // the same, with a price of its own
+  kLimitMaker = 3,  // post-only: rejected if it would trade immediately
+  // Conditional orders trigger when a trade reaches their trigger price. The last price must not
+  // have reached it yet.
+  kStopLoss = 4,         // a buy triggers at a higher price, a sell at a lower one
+  kStopLossLimit = 5,    // the same, with a limit price
+  kTakeProfit = 6,       // a buy triggers at a lower price, a sell at a higher one
+  kTakeProfitLimit = 7,  // the same, with a limit price
 };
 
 enum class TimeInForce : std::uint8_t {
@@ -50,10 +52,10 @@ enum class OrderStatus : std::uint8_t {
   kExpired = 5,
   kExpiredInMatch = 6,  // by self-trade prevention
   kRejected = 7,
-  kPendingNew = 8,  // waits until another order of its list is filled
+  kPendingNew = 8,  // pending until another order of its order list is filled
 };
 
-// Identifies a request. If it is sent again with the same id within 120 s, to any node, it is
+// Identifies a request. A request that is resent with the same id within 120 s, to any node, is
 // executed only once.
 struct RequestId {
   std::uint64_t high = 0;
@@ -63,61 +65,67 @@ struct RequestId {
   friend bool operator==(const RequestId&, const RequestId&) = default;
 };
 
-// From which side of the book a pegged order takes its price, once, when it comes in.
+// The side of the book that sets a pegged order's price. The price is set once, on arrival.
 enum class PegPrice : std::uint8_t {
   kNone = 0,
-  kOwnSide = 1,    // the best price of orders like it
-  kOtherSide = 2,  // the best price at which it would trade
+  kOwnSide = 1,    // the best price on the order's own side
+  kOtherSide = 2,  // the best price on the opposite side
+  // The same values under their names in FIX and the Binance API.
+  kPrimaryPeg = kOwnSide,
+  kMarketPeg = kOtherSide,
 };
 
-// In a perpetual contract: which holding an order belongs to. Hedge mode has kLong and kShort.
+// The position that an order in a perpetual contract belongs to. Hedge mode uses kLong and kShort.
+// Standard name: PositionSide.
 enum class HoldingSide : std::uint8_t { kBoth = 0, kLong = 1, kShort = 2 };
 
 struct NewOrder {
   std::string symbol = {};  // such as "BTCUSDT"
   Side side = Side::kBuy;
   OrderType type = OrderType::kLimit;
-  TimeInForce time_in_force = TimeInForce::kGoodTillCancel;  // only for types with a limit
-  Decimal price = {};  // only for types with a limit, and kLimitMaker
-  // For kMarket: either this or quote_quantity.
+  TimeInForce time_in_force = TimeInForce::kGoodTillCancel;  // only for limit types
+  Decimal price = {};                                        // only for limit types and kLimitMaker
+  // For kMarket, set either this or quote_quantity.
   Decimal quantity = {};
   Decimal quote_quantity = {};  // how much of the quote asset to spend or to receive
   SelfTradePrevention self_trade_prevention = SelfTradePrevention::kNone;
-  // Up to 36 characters of A-Z a-z 0-9 . : / _ -, unique among the account's open orders. Empty:
-  // none.
+  // Up to 36 characters of A-Z a-z 0-9 . : / _ -, unique among the account's open orders. Optional.
   std::string client_order_id = {};
-  // None: the client generates an id. With an id of your own, you can repeat the request after your
-  // program was restarted.
+  // If unset, the client generates an id. With your own id, you can resend the request after your
+  // program restarts.
   RequestId request_id = {};
-  Decimal trigger = {};  // only for the types that wait for one
-  // The trigger follows the price at this distance, in hundredths of a percent: 10 to 2,000. It begins
-  // at `trigger`, or at once if there is none. 0: the trigger stays.
+  Decimal trigger = {};  // the trigger (stop) price; only for conditional orders
+  // The trigger price trails the market by this many basis points, 10 to 2,000. Trailing starts at
+  // `trigger`, or immediately if that is unset. 0: a fixed trigger price.
   std::uint32_t trailing_delta = 0;
-  // An iceberg: the book never shows more than this of the order. 0: it shows all. Only for types that may
-  // rest.
+  // For an iceberg order, the max quantity that the book shows. 0: the whole order. Only for types
+  // that can rest.
   Decimal display_quantity = {};
-  // Only for types with a limit. `price` is then the worst price; 0: any.
+  // Only for limit types. `price` is then the worst acceptable price; 0: any.
   PegPrice peg = PegPrice::kNone;
-  std::uint32_t peg_offset = 0;  // so many price levels behind the best one, up to 100
-  // Only in a perpetual contract.
+  std::uint32_t peg_offset = 0;  // price levels behind the best one, up to 100
+  // The position side. This and the following members apply only to perpetual contracts.
   HoldingSide holding_side = HoldingSide::kBoth;
-  bool reduce_only = false;      // it never opens a holding; not in hedge mode
-  bool trigger_on_mark = false;  // the trigger waits for the mark instead of a trade
-  // For a reducing order with a trigger, instead of a quantity: all that is held when it is reached.
+  bool reduce_only = false;      // never opens a position; not allowed in hedge mode
+  bool trigger_on_mark = false;  // triggers on the mark price instead of trades
+  // Close-position order: a reducing conditional order without a quantity, which closes the whole
+  // position when it triggers.
   bool closes_holding = false;
 };
 
-// Orders that are placed together, for one symbol. To cancel one of them cancels all.
+// An order list: orders that are placed together on one symbol. Cancelling one cancels all.
 struct OrderList {
-  // Two: the first is a stop, the second a kLimitMaker or a take-profit, both with the same side and
-  // quantity. When one of them trades or its trigger is reached, the other one expires. They lock their
-  // amount only once. One: only together with `working`. If `working` buys, orders without a quantity sell
-  // what it has brought in after the fee. One that waits for `working` may be a kMarket by quantity.
+  // Two orders (OCO): a stop, then a kLimitMaker or a take-profit, with the same side and quantity.
+  // When one trades or triggers, the other expires. They lock their funds only once.
+  // One order: only together with `working`.
+  // If `working` buys, an order without a quantity sells what `working` bought, net of the fee. An
+  // order that is pending on `working` may be a kMarket by quantity.
   std::vector<NewOrder> orders = {};
-  // A kLimit or kLimitMaker that must be filled before the others come in. None: they come in at once.
+  // A kLimit or kLimitMaker that must be filled before the other orders are placed. If unset, they
+  // are placed immediately.
   std::optional<NewOrder> working = {};
-  std::string client_list_id = {};  // as NewOrder::client_order_id
-  RequestId request_id = {};        // the same; those of the orders are not used
+  std::string client_list_id = {};  // like NewOrder::client_order_id
+  RequestId request_id = {};        // like NewOrder::request_id; the orders' own are ignored
 };
 
 // An open order, identified by either id. If both are given, they must belong to the same order.
@@ -128,32 +136,34 @@ struct OrderRef {
 
 enum class Outcome : std::uint8_t {
   kDone,         // committed: no failure of the exchange can undo it
-  kRejected,     // the exchange has checked the request and changed nothing; see `reason`
-  kInvalid,      // the request was invalid, or the key may not send it; nothing has changed
+  kRejected,     // the exchange rejected the request and changed nothing; see `reason`
+  kInvalid,      // the request is invalid, or the key lacks the permission; nothing changed
   kNotExecuted,  // no node accepted it before the deadline; it was not executed and never will be
-  // No answer before the deadline: it may have been executed. Send it again with its request_id.
+  // No response before the deadline: the request may have been executed. Resend it with its
+  // request_id.
   kUnknown,
 };
 
+// Standard name: OrderResponse.
 struct OrderAnswer {
   Outcome outcome = Outcome::kUnknown;
   std::string reason;  // a name from the protocol or a sentence; empty for kDone
   RequestId request_id;
   std::uint64_t order_id = 0;  // unique within its symbol
-  // The order after this request. A LIMIT order that may rest is answered when it is accepted
-  // (kNew), and all its trades, even immediate ones, are Executions. An order that cannot rest is
-  // answered when it has ended.
+  // The order's status after this request. A LIMIT order that can rest gets its response when it is
+  // accepted (kNew); all its trades, even immediate ones, arrive as Executions. An order that
+  // cannot rest gets its response when it reaches a final status.
   OrderStatus status = OrderStatus::kUnknown;
   Decimal executed_quantity;
   Decimal executed_quote;
-  // For CancelAll: the number of cancelled orders. 0 also if an earlier sending had already
-  // cancelled them.
+  // For CancelAll: the number of cancelled orders. Also 0 if an earlier attempt already cancelled
+  // them.
   std::uint64_t cancelled_count = 0;
-  // For PlaceOrderList. Its order_id is that of the first order (the working one, if there is one); the
-  // ids of the others follow it.
+  // For PlaceOrderList. `order_id` is then the id of the first order (the working order, if any);
+  // the other orders have the following ids.
   std::uint64_t list_id = 0;
-  // An earlier sending of the same request was executed; order_id, status and quantities are from
-  // that time.
+  // An earlier attempt of the same request was executed; order_id, status and quantities date from
+  // that attempt.
   bool is_replayed = false;
 
   [[nodiscard]] bool ok() const { return outcome == Outcome::kDone; }
@@ -168,17 +178,17 @@ enum class ExecutionType : std::uint8_t {
   kTradePrevention = 6,
 };
 
-// An event of one of the account's orders, whatever caused it.
+// An execution report: an event of one of the account's orders, whatever caused it.
 struct Execution {
-  // Grows with each event of the account and is equal on all nodes of a cluster. Each cluster has
-  // its own numbers. Deposits and withdrawals also use numbers, so there are gaps.
+  // Increases with each event of the account, and is the same on all nodes of a cluster. Each
+  // cluster has its own sequence. Deposits and withdrawals also use numbers, so there are gaps.
   std::uint64_t sequence = 0;
-  std::string cluster;  // the cluster of this event; empty: the cluster of ClientOptions::nodes
+  std::string cluster;  // the source cluster; empty: the cluster of ClientOptions::nodes
   ExecutionType type = ExecutionType::kNew;
   std::string symbol;
   std::uint64_t order_id = 0;
   std::string client_order_id;
-  RequestId request_id;  // the request that caused the event; none: an order of another account did
+  RequestId request_id;  // the request that caused the event; none: another account's order did
   Side side = Side::kBuy;
   OrderStatus status = OrderStatus::kUnknown;
   Decimal price;
@@ -190,20 +200,20 @@ struct Execution {
   std::uint64_t trade_id = 0;
   Decimal last_price;
   Decimal last_quantity;
-  Decimal fee;  // below 0: a rebate
+  Decimal fee;  // negative: a rebate
   std::string fee_asset;
   bool is_maker = false;
-  std::int64_t time_ns = 0;  // the exchange's time, since 1970-01-01 UTC
-  Decimal trigger;           // 0: the order has none
-  // It cannot trade yet: its trigger was not reached, or another order of its list is not filled. When it
-  // can, there is a second kNew, with false.
+  std::int64_t time_ns = 0;  // exchange time, since 1970-01-01 UTC
+  Decimal trigger;           // the trigger price; 0: none
+  // The order is not working yet: it has not triggered, or another order of its list is not filled.
+  // When it starts working, a second kNew arrives with this flag false.
   bool is_waiting = false;
-  std::uint64_t list_id = 0;  // 0: it belongs to none
-  // Only in a perpetual contract. There, an order whose trigger is reached expires, and a new one with the same
-  // client_order_id takes its place.
+  std::uint64_t list_id = 0;  // 0: not in an order list
+  // The position side. This and the following members apply only to perpetual contracts. There, a
+  // triggered order expires, and a new order with the same client_order_id replaces it.
   HoldingSide holding_side = HoldingSide::kBoth;
-  bool is_liquidation = false;  // the exchange has placed the order
-  Decimal profit;               // what a kTrade has realised
+  bool is_liquidation = false;  // the exchange placed the order
+  Decimal profit;               // the realised PnL of a kTrade
 };
 
 struct OpenOrder {
@@ -215,14 +225,15 @@ struct OpenOrder {
   Decimal price;
   Decimal quantity;
   Decimal executed_quantity;
-  Decimal trigger;  // 0: it has none
-  bool is_waiting = false;
-  std::uint64_t list_id = 0;  // 0: it belongs to none
-  Decimal display_quantity;   // 0: it shows all
-  HoldingSide holding_side = HoldingSide::kBoth;
+  Decimal trigger;                                // the trigger price; 0: none
+  bool is_waiting = false;                        // not working yet, as in Execution
+  std::uint64_t list_id = 0;                      // 0: not in an order list
+  Decimal display_quantity;                       // 0: not an iceberg order
+  HoldingSide holding_side = HoldingSide::kBoth;  // the position side
   bool reduce_only = false;
 };
 
+// Standard name: OrdersResponse.
 struct OrdersAnswer {
   Outcome outcome = Outcome::kUnknown;
   std::string reason;
@@ -237,13 +248,14 @@ struct Balance {
   Decimal locked;  // locked by open orders
 };
 
+// Standard name: BalancesResponse.
 struct BalancesAnswer {
   Outcome outcome = Outcome::kUnknown;
   std::string reason;
-  // Those that are not 0; each cluster has its own balance of an asset.
+  // The non-zero balances. Each cluster keeps its own balance of an asset.
   std::vector<Balance> balances;
-  // Clusters that did not answer; their balances are missing. If no cluster answered, `outcome` and
-  // `reason` are those of one of them.
+  // Clusters that did not respond, so their balances are missing. If none responded, `outcome` and
+  // `reason` describe one of the failures.
   std::vector<std::string> missing;
   // For each cluster, by name: the last Execution::sequence included in its balances.
   std::map<std::string, std::uint64_t> last_sequences;

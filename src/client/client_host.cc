@@ -14,7 +14,7 @@ class Machine final : public ClientHost {
 
   [[nodiscard]] std::uint64_t RandomNumber() const override {
     std::uint64_t value = 0;
-    // 8 bytes never come in parts; before the kernel's pool is ready the call waits.
+    // A read of 8 bytes is never short; the call blocks until the kernel's pool is ready.
     LOCKSTEP_ASSERT(getrandom(&value, sizeof(value), 0) == sizeof(value));
     return value;
   }

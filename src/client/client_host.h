@@ -1,5 +1,5 @@
-// What a client uses of the machine on which it runs: time, random numbers and connections. A
-// simulation has its own.
+// What a client needs from its host: a clock, random numbers and connections. The simulation has
+// its own implementation.
 //
 // Threads: any.
 #pragma once
@@ -23,10 +23,10 @@ class ClientHost {
   [[nodiscard]] virtual const Clock& clock() const = 0;
   // Different for every client of an exchange.
   [[nodiscard]] virtual std::uint64_t RandomNumber() const = 0;
-  // `address`: in a form that ParseAddress accepts; tls:// for TLS, http:// or https:// for a
-  // WebSocket. Waits for the look-up of a host's name, but not for the connection.
-  // kInvalidArgument: the address is invalid, or its name is unknown. kUnavailable: no name server
-  // answers.
+  // `address`: any form that ParseAddress accepts; tls:// for TLS, http:// or https:// for a
+  // WebSocket. Blocks on the DNS lookup, but not on connecting.
+  // kInvalidArgument: the address is invalid, or the host is unknown. kUnavailable: no name server
+  // responds.
   [[nodiscard]] virtual Result<std::unique_ptr<ByteStream>> Connect(
       const std::string& address) const = 0;
 };

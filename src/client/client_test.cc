@@ -25,7 +25,7 @@
 namespace lockstep {
 namespace {
 
-// A server for one connection that does what the test's function says.
+// A server that passes one connection to the test's function.
 class OneConnectionServer {
  public:
   template <class Function>
@@ -62,7 +62,7 @@ std::vector<std::byte> ReceiveMessage(int connection) {
   return message;
 }
 
-TEST(SbeClientTest, AnswersHeartbeatsAndHandsOnTheRest) {
+TEST(SbeClientTest, RespondsToHeartbeatsAndReturnsOtherMessages) {
   OneConnectionServer server([](int connection) {
     SendMessage<sbe::Challenge>(connection, [](auto& m) { m.heartbeatIntervalMs(1'000); });
     EXPECT_EQ(TemplateIdOf(ReceiveMessage(connection)), 81);
@@ -86,7 +86,7 @@ TEST(SbeClientTest, AnswersHeartbeatsAndHandsOnTheRest) {
   EXPECT_EQ((*client)->Receive(5'000).error().code(), StatusCode::kIoError);
 }
 
-TEST(SbeClientTest, SaysWhenNothingArrives) {
+TEST(SbeClientTest, ReceiveTimesOut) {
   OneConnectionServer server([](int connection) {
     SendMessage<sbe::Challenge>(connection, [](auto&) {});
     EXPECT_TRUE(ReceiveMessage(connection).empty());
@@ -96,7 +96,7 @@ TEST(SbeClientTest, SaysWhenNothingArrives) {
   EXPECT_EQ((*client)->Receive(10).error().code(), StatusCode::kUnavailable);
 }
 
-TEST(SbeClientTest, RefusesBytesThatAreNoFrame) {
+TEST(SbeClientTest, RejectsBytesThatAreNotAFrame) {
   OneConnectionServer server([](int connection) {
     const char text[] = "HTTP/1.1 400 Bad Request\r\n\r\n";
     send(connection, text, sizeof(text), MSG_NOSIGNAL);
@@ -105,7 +105,7 @@ TEST(SbeClientTest, RefusesBytesThatAreNoFrame) {
   EXPECT_EQ(SbeClient::Connect("nowhere").error().code(), StatusCode::kInvalidArgument);
 }
 
-TEST(CommandBuilderTest, EveryCommandHasItsShapeAndItsOwnRequestId) {
+TEST(CommandBuilderTest, EveryCommandIsWellFormedAndHasItsOwnRequestId) {
   CommandBuilder commands(5);
   EXPECT_EQ(CheckShape(commands.NewOrder({.client_order_id = "a"}), kCommandShapes),
             ShapeError::kNone);
@@ -124,7 +124,7 @@ TEST(CommandBuilderTest, EveryCommandHasItsShapeAndItsOwnRequestId) {
             ShapeError::kNone);
 }
 
-TEST(KeysFileTest, ReadsWhatIsWritten) {
+TEST(KeysFileTest, RoundTrips) {
   const std::string path = testing::TempDir() + "keys-" + std::to_string(getpid()) + ".json";
   std::ofstream(path) << KeysFileText({{"mk", "ms"}, {"tk", "ts"}, {"ak", "as"}});
   const auto keys = ReadKeysFile(path);

@@ -26,8 +26,7 @@
 namespace lockstep {
 namespace {
 
-// The pauses before the next connection to a node: after a connection was lost, and after a node
-// did not answer.
+// The delays before reconnecting to a node: after a lost connection, and after a timeout.
 constexpr std::int64_t kLostRetryNs = 10 * kNsPerMs;
 constexpr std::int64_t kSilentRetryNs = 1'000 * kNsPerMs;
 
@@ -56,18 +55,18 @@ ClusterClient::~ClusterClient() = default;
 
 void ClusterClient::AddNodes(const std::vector<NodeAddresses>& nodes) {
   for (const NodeAddresses& node : nodes) {
-    static_cast<void>(NodeAt(node));
+    static_cast<void>(FindOrAddNode(node));
   }
 }
 
-std::size_t ClusterClient::NodeAt(const NodeAddresses& addresses) {
+std::size_t ClusterClient::FindOrAddNode(const NodeAddresses& addresses) {
   for (std::size_t node = 0; node < nodes_.size(); ++node) {
-    if (nodes_[node].addresses().Meet(addresses)) {
-      nodes_[node].Learn(addresses);
+    if (nodes_[node].addresses().IsSameNode(addresses)) {
+      nodes_[node].MergeAddresses(addresses);
       return node;
     }
   }
-  nodes_.emplace_back(addresses, options_.way, *options_.host);
+  nodes_.emplace_back(addresses, options_.transport, *options_.host);
   return nodes_.size() - 1;
 }
 
@@ -85,7 +84,7 @@ std::string ClusterClient::refusal() const {
 // ---- sending ----
 
 void ClusterClient::Submit(const RequestId& id, std::span<const std::byte> command,
-                           AnswerAt response_at) {
+                           ResponseAt response_at) {
   in_flight_.Add(id, command, response_at, clock_.MonotonicNs());
 }
 
@@ -100,7 +99,7 @@ void ClusterClient::Send() {
   NodeLink& node = nodes_[target_];
   if (node.IsClosed()) {
     if (now_ns < node.next_try_ns() || !node.Open(now_ns)) {
-      AskAround();
+      TryNextNode();
     }
     return;
   }
@@ -108,7 +107,7 @@ void ClusterClient::Send() {
     return;
   }
   std::list<RequestInFlight>& all = in_flight_.all();
-  // While the client waits for the first answer, it skips the other requests: there may be many.
+  // While probing, skip the other requests: there may be many.
   auto request = is_probing_ ? all.begin() : in_flight_.FirstUnsent();
   const auto end = is_probing_ ? std::next(all.begin()) : all.end();
   for (; request != end; ++request) {
@@ -120,11 +119,11 @@ void ClusterClient::Send() {
     probe_ = request->id;
     SetBeginsAgain(request->message, is_probing_);
     if (!node.connection().Queue(request->message).ok()) {
-      return Lose(target_, kLostRetryNs);
+      return Disconnect(target_, kLostRetryNs);
     }
   }
   if (!node.connection().Flush().ok()) {
-    Lose(target_, kLostRetryNs);
+    Disconnect(target_, kLostRetryNs);
   }
 }
 
@@ -136,7 +135,7 @@ void ClusterClient::Poll(std::int64_t timeout_ms) {
   EndWait();
 }
 
-std::int64_t ClusterClient::BeginWait(std::int64_t longest_ns, std::vector<pollfd>& entries) {
+std::int64_t ClusterClient::BeginWait(std::int64_t max_wait_ns, std::vector<pollfd>& entries) {
   Send();
   OpenLinks();
   for (NodeLink& node : nodes_) {
@@ -149,37 +148,38 @@ std::int64_t ClusterClient::BeginWait(std::int64_t longest_ns, std::vector<pollf
   }
   const std::int64_t now_ns = clock_.MonotonicNs();
   return in_flight_.unsent() > 0 && hold_until_ns_ > now_ns
-             ? std::min(longest_ns, hold_until_ns_ - now_ns)
-             : longest_ns;
+             ? std::min(max_wait_ns, hold_until_ns_ - now_ns)
+             : max_wait_ns;
 }
 
 void ClusterClient::EndWait() {
   for (std::size_t node = 0; node < nodes_.size(); ++node) {
     Drain(node);
   }
-  WatchLinks();
-  ExpireAndMoveOn();
+  CheckLinks();
+  CheckTimeouts();
   PlaceSubscriptions();
   Send();
 }
 
 // ---- choosing nodes ----
 
-void ClusterClient::Aim(std::size_t node, std::int64_t not_before_ns) {
+void ClusterClient::SetTarget(std::size_t node, std::int64_t not_before_ns) {
   target_ = node;
   hold_until_ns_ = not_before_ns;
   last_heard_ns_ = 0;
-  // A new leader may refuse the first command and accept the second one, which would change their
-  // order.
+  // A new leader may turn away the first command and accept the second, which would reorder them.
   is_probing_ = true;
   in_flight_.SendAllAgain();
 }
 
-void ClusterClient::AskAround() { Aim(Next(), clock_.MonotonicNs() + retry_.NextPauseNs()); }
+void ClusterClient::TryNextNode() {
+  SetTarget(Next(), clock_.MonotonicNs() + retry_.NextPauseNs());
+}
 
 std::size_t ClusterClient::Next() const {
-  // Try the nodes in turn, so that each one is asked, even if other nodes name a wrong leader. Skip
-  // nodes that could not be reached a moment ago.
+  // Try the nodes round-robin, so that each gets a try even if others name the wrong leader. Skip
+  // nodes that were unreachable a moment ago.
   const std::int64_t now_ns = clock_.MonotonicNs();
   for (std::size_t step = 1; step < nodes_.size(); ++step) {
     const std::size_t node = (target_ + step) % nodes_.size();
@@ -190,18 +190,18 @@ std::size_t ClusterClient::Next() const {
   return (target_ + 1) % nodes_.size();
 }
 
-void ClusterClient::ExpireAndMoveOn() {
+void ClusterClient::CheckTimeouts() {
   if (in_flight_.empty()) {
     return;
   }
   const std::int64_t now_ns = clock_.MonotonicNs();
   if (options_.deadline_ms > 0) {
-    const std::int64_t born_before_ns = now_ns - options_.deadline_ms * kNsPerMs;
-    while (!in_flight_.empty() && in_flight_.oldest().submitted_ns < born_before_ns) {
+    const std::int64_t cutoff_ns = now_ns - options_.deadline_ms * kNsPerMs;
+    while (!in_flight_.empty() && in_flight_.oldest().submitted_ns < cutoff_ns) {
       const RequestInFlight expired = in_flight_.Take(in_flight_.oldest().id);
       if (handlers_.on_outcome) {
         handlers_.on_outcome(
-            expired.id, expired.open_sendings == 0 ? Outcome::kNeverExecuted : Outcome::kUnknown,
+            expired.id, expired.open_attempts == 0 ? Outcome::kNeverExecuted : Outcome::kUnknown,
             {});
       }
     }
@@ -211,13 +211,13 @@ void ClusterClient::ExpireAndMoveOn() {
   }
   const NodeLink& target = nodes_[target_];
   const std::int64_t timeout_ns = options_.response_timeout_ms * kNsPerMs;
-  const std::int64_t waits_since_ns =
+  const std::int64_t waiting_since_ns =
       in_flight_.oldest().sent_ns != 0 ? std::max(in_flight_.oldest().sent_ns, last_heard_ns_)
       : !target.IsClosed() && !target.IsReady() ? target.last_heard_ns()
                                                 : now_ns;
-  if (now_ns - waits_since_ns > timeout_ns) {
+  if (now_ns - waiting_since_ns > timeout_ns) {
     ++counters_.timeouts;
-    AskAround();
+    TryNextNode();
   }
 }
 
@@ -233,7 +233,7 @@ void ClusterClient::OpenLinks() {
   }
 }
 
-LogonOptions ClusterClient::LogonNow() const {
+LogonOptions ClusterClient::CurrentLogonOptions() const {
   LogonOptions logon;
   logon.begins_again = true;
   if (handlers_.last_private_sequence) {
@@ -245,23 +245,23 @@ LogonOptions ClusterClient::LogonNow() const {
   return logon;
 }
 
-void ClusterClient::Lose(std::size_t node, std::int64_t retry_after_ns) {
+void ClusterClient::Disconnect(std::size_t node, std::int64_t retry_after_ns) {
   counters_.connections_lost += nodes_[node].IsReady() ? 1U : 0U;
   nodes_[node].Close(clock_.MonotonicNs() + retry_after_ns);
   if (node == feed_node_) {
     feed_node_ = kNoNode;
   }
   if (node == target_) {
-    AskAround();
+    TryNextNode();
   }
 }
 
 void ClusterClient::Reconnect(std::size_t node) {
   // Do not close the connection now: the caller may still be processing its messages.
-  nodes_[node].EndSoon();
+  nodes_[node].MarkForClose();
 }
 
-void ClusterClient::WatchLinks() {
+void ClusterClient::CheckLinks() {
   const std::int64_t now_ns = clock_.MonotonicNs();
   for (std::size_t node = 0; node < nodes_.size(); ++node) {
     NodeLink& link = nodes_[node];
@@ -269,11 +269,11 @@ void ClusterClient::WatchLinks() {
       continue;
     }
     const bool is_lost = link.IsReady() ? !link.IsAlive(now_ns) : link.IsOverdue(now_ns);
-    if (is_lost && !link.IsToEnd()) {
-      Lose(node, kSilentRetryNs);
-    } else if (link.IsToEnd() ||
-               (link.KnowsBetterWay(now_ns) && (node != target_ || in_flight_.empty()))) {
-      Lose(node, 0);
+    if (is_lost && !link.IsMarkedForClose()) {
+      Disconnect(node, kSilentRetryNs);
+    } else if (link.IsMarkedForClose() ||
+               (link.HasBetterTransport(now_ns) && (node != target_ || in_flight_.empty()))) {
+      Disconnect(node, 0);
     }
   }
 }
@@ -288,13 +288,13 @@ void ClusterClient::Subscribe(std::uint32_t symbol, std::uint8_t kind) {
   }
   subscriptions_.push_back({.symbol = symbol, .kind = kind});
   if (feed_node_ != kNoNode) {
-    AskFor(subscriptions_.back());
+    SendSubscribe(subscriptions_.back());
     // The next read reports a failure.
     static_cast<void>(nodes_[feed_node_].connection().Flush());
   }
 }
 
-void ClusterClient::AskFor(Subscription& subscription) {
+void ClusterClient::SendSubscribe(Subscription& subscription) {
   static_cast<void>(nodes_[feed_node_].connection().Queue(
       subscribe_commands_.Subscribe(subscription.symbol, subscription.kind)));
   subscription.id = subscribe_commands_.last_request_id();
@@ -316,7 +316,7 @@ void ClusterClient::PlaceSubscriptions() {
     return;
   }
   for (std::size_t step = 1; feed_node_ == kNoNode && step <= nodes_.size(); ++step) {
-    const std::size_t node = (target_ + step) % nodes_.size();  // the target last
+    const std::size_t node = (target_ + step) % nodes_.size();  // the target comes last
     if (nodes_[node].IsReady()) {
       feed_node_ = node;
       for (Subscription& subscription : subscriptions_) {
@@ -330,7 +330,7 @@ void ClusterClient::PlaceSubscriptions() {
   const std::int64_t now_ns = clock_.MonotonicNs();
   for (Subscription& subscription : subscriptions_) {
     if (now_ns >= subscription.due_ns) {
-      AskFor(subscription);
+      SendSubscribe(subscription);
     }
   }
   static_cast<void>(nodes_[feed_node_].connection().Flush());

@@ -1,4 +1,4 @@
-// The part of ClusterClient that processes messages of the nodes.
+// The part of ClusterClient that handles messages from the nodes.
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -45,7 +45,7 @@ namespace {
 constexpr std::int64_t kLostRetryNs = 10 * kNsPerMs;
 constexpr std::int64_t kRefusedRetryNs = 100 * kNsPerMs;
 constexpr std::int64_t kBackPressureNs = 10 * kNsPerMs;
-// A node may have an old map, or none yet.
+// A node may have a stale partition map, or none yet.
 constexpr std::int64_t kSubscribeAgainNs = 200 * kNsPerMs;
 
 bool HasEnded(std::uint8_t order_status) {
@@ -56,11 +56,11 @@ bool HasEnded(std::uint8_t order_status) {
 }  // namespace
 
 template <class Codec>
-NodeAddresses ClusterClient::AddressesIn(Codec& message) const {
+NodeAddresses ClusterClient::ReadAddresses(Codec& message) const {
   const std::string host = InBrackets(std::string(message.getHostAsStringView())) + ":";
   const std::uint16_t rest_port = message.restPort();
-  // The message does not say whether the ports use TLS. Either all nodes of a cluster use it, or
-  // none.
+  // The message does not say whether the ports use TLS. Either all nodes of a cluster use TLS or
+  // none does.
   const bool is_secure = std::ranges::any_of(nodes_, [](const NodeLink& node) {
     return node.addresses().web.starts_with("https://") ||
            node.addresses().sbe.starts_with("tls://");
@@ -74,32 +74,33 @@ NodeAddresses ClusterClient::AddressesIn(Codec& message) const {
 
 void ClusterClient::Drain(std::size_t node) {
   while (!nodes_[node].IsClosed()) {
-    const auto message = nodes_[node].Receive(options_.credentials, [this] { return LogonNow(); });
+    const auto message =
+        nodes_[node].Receive(options_.credentials, [this] { return CurrentLogonOptions(); });
     if (!message) {
       if (message.error().code() != StatusCode::kUnavailable) {
-        Lose(node, nodes_[node].IsReady() ? kLostRetryNs : kRefusedRetryNs);
+        Disconnect(node, nodes_[node].IsReady() ? kLostRetryNs : kRefusedRetryNs);
       }
       return;
     }
-    Take(node, *message);
+    HandleMessage(node, *message);
   }
 }
 
-void ClusterClient::Take(std::size_t node, std::span<const std::byte> message) {
+void ClusterClient::HandleMessage(std::size_t node, std::span<const std::byte> message) {
   switch (TemplateIdOf(message)) {
     case sbe::ExecutionReport::sbeTemplateId():
-      return TakeReport(node, message);
+      return HandleReport(node, message);
     case sbe::BalanceUpdate::sbeTemplateId():
       if (handlers_.on_event) {
         handlers_.on_event(node, message);
       }
-      return TakeReply(node, message);
+      return HandleReply(node, message);
     case sbe::OrderListReport::sbeTemplateId(): {
-      // Any command may end a list by a trade.
+      // A trade caused by any command may end an order list.
       const auto source = SourceOfReply(message);
       const RequestInFlight* const request = source ? in_flight_.Find(source->request) : nullptr;
       if (request != nullptr && request->template_id == sbe::PlaceOrderList::sbeTemplateId()) {
-        TakeReply(node, message);
+        HandleReply(node, message);
       }
       return;
     }
@@ -117,16 +118,16 @@ void ClusterClient::Take(std::size_t node, std::span<const std::byte> message) {
     case sbe::HoldingRow::sbeTemplateId():
     case sbe::FuturesWalletRow::sbeTemplateId():
     case sbe::QueryEnd::sbeTemplateId():
-      return TakeReply(node, message);
+      return HandleReply(node, message);
     case sbe::HoldingUpdate::sbeTemplateId():
-      TakeReply(node, message);  // only those that answer a ChangeHolding name a request
+      HandleReply(node, message);  // only a response to ChangeHolding has a request id
       break;
     case sbe::SessionReject::sbeTemplateId():
-      return TakeSessionReject(node, message);
+      return HandleSessionReject(node, message);
     case sbe::Redirect::sbeTemplateId():
-      return TakeRedirect(node, message);
+      return HandleRedirect(node, message);
     case sbe::NewLeaderEvent::sbeTemplateId():
-      return TakeNewLeader(message);
+      return HandleNewLeader(message);
     case sbe::LogonAck::sbeTemplateId():
       ++counters_.connections;
       counters_.websockets += nodes_[node].is_over_web() ? 1U : 0U;
@@ -139,10 +140,10 @@ void ClusterClient::Take(std::size_t node, std::span<const std::byte> message) {
   }
 }
 
-// Before a new leader takes commands, it reports what the last leader has committed. So only the
-// result of a request that this session has sent shows that the node takes commands. Another node may
+// Before a new leader accepts commands, it reports what the previous leader committed. So only the
+// result of a request sent by this session shows that the node accepts commands. Another node may
 // have reported the same result earlier.
-void ClusterClient::NoteResult(std::size_t node, std::span<const std::byte> message) {
+void ClusterClient::CheckProbeResult(std::size_t node, std::span<const std::byte> message) {
   if (!is_probing_ || node != target_) {
     return;
   }
@@ -152,33 +153,32 @@ void ClusterClient::NoteResult(std::size_t node, std::span<const std::byte> mess
   }
 }
 
-void ClusterClient::TakeReport(std::size_t node, std::span<const std::byte> message) {
-  NoteResult(node, message);
+void ClusterClient::HandleReport(std::size_t node, std::span<const std::byte> message) {
+  CheckProbeResult(node, message);
   auto report = As<sbe::ExecutionReport, 2>(message);
   if (!report) {
     return;
   }
   if (report->execType() == sbe::ExecType::STATUS) {
-    return TakeReply(node, message);
+    return HandleReply(node, message);
   }
   if (handlers_.on_event) {
     handlers_.on_event(node, message);
   }
   const RequestId id{report->reply().requestIdHigh(), report->reply().requestIdLow()};
   RequestInFlight* request = in_flight_.Find(id);
-  // They are answered by another message.
+  // The response to these commands is a different message.
   if (request == nullptr || request->template_id == sbe::CancelAll::sbeTemplateId() ||
       request->template_id == sbe::PlaceOrderList::sbeTemplateId()) {
     return;
   }
-  if (request->response_at == AnswerAt::kFirstEvent) {
+  if (request->response_at == ResponseAt::kFirstEvent) {
     if (report->execType() != sbe::ExecType::TRADE) {
       Finish(node, id, Outcome::kExecuted, message);
     }
     return;
   }
-  // If an order trades with another order of its account, the reports of both have the same request
-  // id.
+  // In a self-trade, the reports of both orders have the same request id.
   if (report->execType() == sbe::ExecType::NEW) {
     request->order_id = report->orderId();
   } else if (report->orderId() == request->order_id && HasEnded(report->orderStatusRaw())) {
@@ -186,8 +186,8 @@ void ClusterClient::TakeReport(std::size_t node, std::span<const std::byte> mess
   }
 }
 
-void ClusterClient::TakeReply(std::size_t node, std::span<const std::byte> message) {
-  NoteResult(node, message);
+void ClusterClient::HandleReply(std::size_t node, std::span<const std::byte> message) {
+  CheckProbeResult(node, message);
   const auto source = SourceOfReply(message);
   RequestInFlight* request = source ? in_flight_.Find(source->request) : nullptr;
   if (request == nullptr) {
@@ -196,7 +196,7 @@ void ClusterClient::TakeReply(std::size_t node, std::span<const std::byte> messa
   const RequestId id = source->request;
   const std::uint16_t template_id = TemplateIdOf(message);
   if (request->template_id == sbe::Query::sbeTemplateId()) {
-    // The rows of two nodes cannot be combined into one answer.
+    // Rows from two nodes cannot be combined into one response.
     if (node != request->sent_to) {
       return;
     }
@@ -217,15 +217,15 @@ void ClusterClient::TakeReply(std::size_t node, std::span<const std::byte> messa
          message);
 }
 
-void ClusterClient::TakeRedirect(std::size_t node, std::span<const std::byte> message) {
+void ClusterClient::HandleRedirect(std::size_t node, std::span<const std::byte> message) {
   auto redirect = As<sbe::Redirect, 3>(message);
   if (!redirect) {
     return;
   }
   const RequestId id{redirect->requestIdHigh(), redirect->requestIdLow()};
-  if (const Subscription* const refused = RefusedSubscription(id)) {
-    if (handlers_.on_moved) {
-      handlers_.on_moved(refused->symbol, message);
+  if (const Subscription* const refused = RetrySubscription(id)) {
+    if (handlers_.on_migrated) {
+      handlers_.on_migrated(refused->symbol, message);
     }
     return;
   }
@@ -234,43 +234,43 @@ void ClusterClient::TakeRedirect(std::size_t node, std::span<const std::byte> me
   if (request == nullptr) {
     return;
   }
-  --request->open_sendings;
-  const NodeAddresses leader = AddressesIn(*redirect);
+  --request->open_attempts;
+  const NodeAddresses leader = ReadAddresses(*redirect);
   if (redirect->clusterLength() != 0) {
-    // If the request was sent several times, an earlier one may have been executed here.
+    // If the request was sent several times, an earlier attempt may have been executed here.
     return Finish(node, request->id,
-                  request->open_sendings == 0 ? Outcome::kMoved : Outcome::kUnknown, message);
+                  request->open_attempts == 0 ? Outcome::kMoved : Outcome::kUnknown, message);
   }
   if (node != target_ || request->sent_ns == 0) {
-    return;  // the client has already reacted to an equal message
+    return;  // the client has already acted on an identical redirect
   }
   if (redirect->leader() < 0 || redirect->sbePort() == 0 || !retry_.FollowsHint(redirect->term())) {
-    return AskAround();
+    return TryNextNode();
   }
-  AimAt(NodeAt(leader));
+  FollowLeader(FindOrAddNode(leader));
 }
 
-void ClusterClient::TakeNewLeader(std::span<const std::byte> message) {
+void ClusterClient::HandleNewLeader(std::span<const std::byte> message) {
   auto event = As<sbe::NewLeaderEvent, 1>(message);
   if (!event) {
     return;
   }
   ++counters_.leader_events;
-  if (event->leader() < 0 || event->sbePort() == 0 || !retry_.NoteNewLeader(event->term())) {
+  if (event->leader() < 0 || event->sbePort() == 0 || !retry_.OnNewLeader(event->term())) {
     return;
   }
-  const std::size_t leader = NodeAt(AddressesIn(*event));
+  const std::size_t leader = FindOrAddNode(ReadAddresses(*event));
   if (leader != target_ || hold_until_ns_ > clock_.MonotonicNs()) {
-    AimAt(leader);
+    FollowLeader(leader);
   }
 }
 
-void ClusterClient::AimAt(std::size_t node) {
-  // The message may name a leader that has just failed, because its sender does not know that yet.
-  Aim(node, nodes_[node].IsClosed() ? nodes_[node].next_try_ns() : 0);
+void ClusterClient::FollowLeader(std::size_t node) {
+  // The message may name a leader that has just failed, without the sender knowing yet.
+  SetTarget(node, nodes_[node].IsClosed() ? nodes_[node].next_try_ns() : 0);
 }
 
-const ClusterClient::Subscription* ClusterClient::RefusedSubscription(const RequestId& id) {
+const ClusterClient::Subscription* ClusterClient::RetrySubscription(const RequestId& id) {
   const auto refused = std::ranges::find(subscriptions_, id, &Subscription::id);
   if (refused == subscriptions_.end()) {
     return nullptr;
@@ -279,37 +279,37 @@ const ClusterClient::Subscription* ClusterClient::RefusedSubscription(const Requ
   return &*refused;
 }
 
-void ClusterClient::TakeSessionReject(std::size_t node, std::span<const std::byte> message) {
+void ClusterClient::HandleSessionReject(std::size_t node, std::span<const std::byte> message) {
   auto reject = As<sbe::SessionReject, 1>(message);
   if (!reject) {
     return;
   }
   if (reject->closing() != 0) {
-    return Lose(node, kRefusedRetryNs);
+    return Disconnect(node, kRefusedRetryNs);
   }
   const RequestId id{reject->requestIdHigh(), reject->requestIdLow()};
   RequestInFlight* request = in_flight_.Find(id);
   if (request == nullptr) {
-    static_cast<void>(RefusedSubscription(id));
+    static_cast<void>(RetrySubscription(id));
     return;
   }
   using Error = sbe::SessionError;
   const std::uint16_t error = reject->sessionErrorRaw();
-  const bool may_have_happened = error == Error::STORAGE_FAILED || error == Error::OUTCOME_UNKNOWN;
-  request->open_sendings -= may_have_happened ? 0 : 1;
+  const bool may_have_executed = error == Error::STORAGE_FAILED || error == Error::OUTCOME_UNKNOWN;
+  request->open_attempts -= may_have_executed ? 0 : 1;
   const bool is_newest = node == target_ && request->sent_ns != 0;
   if (error == Error::BACK_PRESSURED || error == Error::TOO_MANY_REQUESTS) {
     if (is_newest) {
       in_flight_.SendAgain(*request);
       hold_until_ns_ = clock_.MonotonicNs() + kBackPressureNs;
     }
-  } else if (may_have_happened || error == Error::NOT_LEADER || error == Error::SHUTTING_DOWN) {
+  } else if (may_have_executed || error == Error::NOT_LEADER || error == Error::SHUTTING_DOWN) {
     if (is_newest) {
-      AskAround();
+      TryNextNode();
     }
   } else {
-    // Another node may have executed the command that this one refuses.
-    Finish(node, id, request->open_sendings == 0 ? Outcome::kRefused : Outcome::kUnknown, message);
+    // Another node may have executed the command that this one rejects.
+    Finish(node, id, request->open_attempts == 0 ? Outcome::kRefused : Outcome::kUnknown, message);
   }
 }
 
@@ -319,7 +319,6 @@ void ClusterClient::Finish(std::size_t node, const RequestId& id, Outcome outcom
     last_heard_ns_ = clock_.MonotonicNs();
     retry_.NoteResponse();
   }
-  last_answered_by_ = node;
   const RequestInFlight finished = in_flight_.Take(id);
   if (handlers_.on_outcome) {
     handlers_.on_outcome(finished.id, outcome, message);

@@ -26,7 +26,7 @@
 namespace lockstep {
 namespace {
 
-// Names are 16 bytes on the wire, zero-filled; the buffer is zero already.
+// Names are 16 bytes on the wire, zero-padded; the buffer is already zeroed.
 void PutName(char* to, std::string_view name) {
   std::memcpy(to, name.data(), std::min<std::size_t>(name.size(), 16));
 }
@@ -53,17 +53,19 @@ CommandBuilder CommandBuilder::WithoutRequestIds() {
   return builder;
 }
 
-void CommandBuilder::CountRequests() { counted_.emplace(ClientHost::ThisMachine().RandomNumber()); }
+void CommandBuilder::CountRequests() {
+  sequenced_ids_.emplace(ClientHost::ThisMachine().RandomNumber());
+}
 
 void CommandBuilder::NoteResponse(const RequestId& id) {
-  if (counted_) {
-    counted_->Close(id);
+  if (sequenced_ids_) {
+    sequenced_ids_->Close(id);
   }
 }
 
-void CommandBuilder::NoteUnknown(const RequestId& id) {
-  if (counted_) {
-    counted_->GiveUp(id);
+void CommandBuilder::RecordUnknown(const RequestId& id) {
+  if (sequenced_ids_) {
+    sequenced_ids_->GiveUp(id);
   }
 }
 
@@ -88,12 +90,13 @@ Codec CommandBuilder::BeginCommand() {
 
 template <class Codec>
 Codec CommandBuilder::BeginOrderCommand() {
-  const auto counted = counted_ && given_id_.IsNone() ? counted_->Next() : std::nullopt;
-  if (counted) {
-    given_id_ = *counted;
+  const auto sequenced =
+      sequenced_ids_ && given_id_.IsNone() ? sequenced_ids_->Next() : std::nullopt;
+  if (sequenced) {
+    given_id_ = *sequenced;
   }
   Codec codec = BeginCommand<Codec>();
-  codec.header().flags(counted ? kCommandIsSequenced : std::uint16_t{0});
+  codec.header().flags(sequenced ? kCommandIsSequenced : std::uint16_t{0});
   return codec;
 }
 
@@ -108,22 +111,22 @@ std::span<const std::byte> CommandBuilder::NewOrder(const NewOrderFields& fields
   codec.quoteQuantity(fields.quote_quantity).symbol(fields.symbol).side(fields.side);
   codec.orderType(fields.order_type).timeInForce(fields.time_in_force);
   codec.selfTradePrevention(fields.self_trade_prevention);
-  // One byte more than allowed still reaches the exchange, which then says what is wrong.
+  // Truncate to one byte over the limit, so that the exchange still rejects the id with a reason.
   codec.putClientOrderId(fields.client_order_id.substr(0, limits::kMaxClientOrderIdBytes + 1));
-  const OrderAttributes terms{.stop_price = fields.stop_price_ticks,
-                              .working_ns = 0,
-                              .trailing_ns = 0,
-                              .trailing_delta = fields.trailing_delta,
-                              .peg = fields.peg,
-                              .reserved = {},
-                              .list_id = 0,
-                              .display_quantity = fields.display_lots,
-                              .named_price = 0,
-                              .holding_side = static_cast<std::uint8_t>(fields.holding_side),
-                              .reduce_only = fields.reduce_only,
-                              .on_mark = fields.on_mark};
-  if (terms.stop_price != 0 || terms.BytesInCommand() > sizeof(terms.stop_price)) {
-    codec.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
+  const OrderAttributes attributes{.stop_price = fields.stop_price_ticks,
+                                   .working_ns = 0,
+                                   .trailing_ns = 0,
+                                   .trailing_delta = fields.trailing_delta,
+                                   .peg = fields.peg,
+                                   .reserved = {},
+                                   .list_id = 0,
+                                   .display_quantity = fields.display_lots,
+                                   .named_price = 0,
+                                   .holding_side = static_cast<std::uint8_t>(fields.holding_side),
+                                   .reduce_only = fields.reduce_only,
+                                   .on_mark = fields.on_mark};
+  if (attributes.stop_price != 0 || attributes.BytesInCommand() > sizeof(attributes.stop_price)) {
+    codec.putTerms(reinterpret_cast<const char*>(&attributes), attributes.BytesInCommand());
   }
   return End(codec);
 }

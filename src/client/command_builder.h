@@ -1,10 +1,10 @@
-// Makes the bytes of commands, each with a request id of its own.
+// Encodes commands, each with its own request id.
 //
-// Shape: one buffer; the span that a method returns is valid until the next call. Request ids are a
-// random 64-bit number of this builder and a counter, so two builders never use the same
-// id. After CountRequests, the exchange remembers them with less memory.
-// Units: prices in ticks, quantities in lots, amounts in the asset's smallest unit. Values are not
-// checked: the exchange does.
+// Shape: one buffer; the span that a method returns is valid until the next call. A request id is
+// the builder's random 64-bit number plus a counter, so two builders never use the same id. After
+// UseSequencedIds, the exchange needs less memory to remember the ids.
+// Units: prices in ticks, quantities in lots, amounts in the asset's smallest unit. The exchange
+// validates the values; the builder does not.
 // Threads: one at a time.
 #pragma once
 
@@ -39,26 +39,26 @@ struct NewOrderFields {
   std::int64_t quote_quantity = 0;
   sbe::SelfTradePrevention::Value self_trade_prevention = sbe::SelfTradePrevention::NONE;
   std::string_view client_order_id = {};
-  std::int64_t stop_price_ticks = 0;  // of an order with a trigger
-  std::uint32_t trailing_delta = 0;   // in basis points; 0: the trigger does not follow the price
-  std::int64_t display_lots = 0;      // of an iceberg
-  std::uint8_t peg = 0;               // Peg::Byte; 0: it names its price
-  // In a perpetual contract.
+  std::int64_t stop_price_ticks = 0;  // for conditional orders
+  std::uint32_t trailing_delta = 0;   // in basis points; 0: not a trailing stop
+  std::int64_t display_lots = 0;      // for iceberg orders
+  std::uint8_t peg = 0;               // Peg::Byte; 0: not pegged
+  // Only for perpetual contracts. `holding_side` is the position side.
   sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
   bool reduce_only = false;
   bool on_mark = false;
 };
 
-// Without a working order, `second` must be there.
+// `second` is required if there is no working order.
 struct OrderListFields {
   std::uint32_t symbol = 0;
-  std::string_view client_id = {};  // of the list
+  std::string_view client_id = {};  // the list's client id
   std::optional<NewOrderFields> working = {};
   NewOrderFields first = {};
   std::optional<NewOrderFields> second = {};
 };
 
-// An open order, named by either id or by both.
+// An open order, identified by either id or by both.
 struct OrderRef {
   std::uint64_t order_id = 0;
   std::string_view client_order_id = {};
@@ -79,21 +79,21 @@ struct SymbolFields {
 class CommandBuilder {
  public:
   CommandBuilder();
-  // A builder whose ids begin with `request_id_high`; for tests that repeat requests.
+  // A builder whose ids have this high half; for tests that resend requests.
   explicit CommandBuilder(std::uint64_t request_id_high) : series_{request_id_high, 0} {}
 
-  // A builder whose commands have the request id "none": the exchange does not remember them.
+  // A builder whose commands have no request id, so the exchange does not deduplicate them.
   static CommandBuilder WithoutRequestIds();
 
-  // The id of the command made last.
+  // The id of the last command built.
   [[nodiscard]] RequestId last_request_id() const { return request_id_; }
-  // From now on, orders and their changes are counted requests (docs/protocol.md, "Exactly once").
-  // The caller reports each one that has ended: NoteResponse, or NoteUnknown if it waits no longer.
+  // From now on, order commands are sequenced requests (docs/protocol.md, "Exactly once"). The
+  // caller reports the end of each one: RecordResponse, or RecordUnknown if it gives up waiting.
   void CountRequests();
   void NoteResponse(const RequestId& id);
-  void NoteUnknown(const RequestId& id);
+  void RecordUnknown(const RequestId& id);
 
-  // The next command gets this id. The commands after it get new ids again.
+  // The next command gets this id. Later commands get new ids again.
   void UseOnce(const RequestId& id) { given_id_ = id; }
 
   std::span<const std::byte> NewOrder(const NewOrderFields& fields);
@@ -101,10 +101,11 @@ class CommandBuilder {
   std::span<const std::byte> CancelOrder(std::uint32_t symbol, const OrderRef& order);
   std::span<const std::byte> CancelAll(std::uint32_t symbol);
   std::span<const std::byte> CancelAllAfter(std::uint32_t countdown_ms);
-  // `new_quantity_lots` is the new total, executed part included; the order keeps its place.
+  // `new_quantity_lots` is the new total, including the executed part. The order keeps its time
+  // priority.
   std::span<const std::byte> AmendOrder(std::uint32_t symbol, const OrderRef& order,
                                         std::int64_t new_quantity_lots);
-  // 0 keeps a value. The order loses its place.
+  // 0 keeps the current value. The order loses its time priority.
   std::span<const std::byte> ReplaceOrder(std::uint32_t symbol, const OrderRef& order,
                                           std::int64_t new_price_ticks,
                                           std::int64_t new_quantity_lots);
@@ -121,7 +122,7 @@ class CommandBuilder {
 
   std::span<const std::byte> Query(QueryKind kind, std::uint32_t symbol = 0,
                                    const OrderRef& order = {}, std::uint64_t after_order_id = 0);
-  // kind as in sbe::MarketDataKind: 1 trades, 2 depth, 3 orders.
+  // `kind` is an sbe::MarketDataKind: 1 trades, 2 depth, 3 orders.
   std::span<const std::byte> Subscribe(std::uint32_t symbol, std::uint8_t kind);
   std::span<const std::byte> Unsubscribe(std::uint32_t symbol, std::uint8_t kind);
 
@@ -130,7 +131,7 @@ class CommandBuilder {
   Codec Begin();
   template <class Codec>
   Codec BeginCommand();
-  // A command that may be a counted request.
+  // Starts a command that may be a sequenced request.
   template <class Codec>
   Codec BeginOrderCommand();
   sbe::Subscribe BeginSubscribe(std::uint32_t symbol, std::uint8_t kind);
@@ -141,7 +142,7 @@ class CommandBuilder {
   RequestId request_id_ = series_;
   RequestId given_id_ = {};  // none: the next command gets a new id
   std::uint64_t step_ = 1;
-  std::optional<SequencedIds> counted_;  // nothing: requests are not counted
+  std::optional<SequencedIds> sequenced_ids_;  // nullopt: requests are not sequenced
   std::array<std::byte, limits::kMaxCommandBytes> buffer_{};
 };
 

@@ -34,7 +34,7 @@ void AppendMember(std::string_view name, const Credentials& from, std::string& t
 Result<KeysFile> ReadKeysFile(const std::string& path) {
   const auto text = ReadTextFile(path);
   if (!text) {
-    return Error(text.error().code(), "the keys' file " + text.error().message());
+    return Error(text.error().code(), "the keys file " + text.error().message());
   }
   rapidjson::Document document;
   document.Parse(text->data(), text->size());

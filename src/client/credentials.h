@@ -10,8 +10,7 @@ namespace lockstep {
 struct Credentials {
   std::string api_key;
   std::string api_secret;  // ASCII; the bytes as written are the HMAC key
-  // For a key that signs with Ed25519, instead of the secret: PKCS #8 as PEM. Only SbeClient uses
-  // it.
+  // Replaces the secret for a key that signs with Ed25519: PKCS #8 as PEM. Only SbeClient uses it.
   std::string private_key = {};
 };
 
@@ -22,7 +21,7 @@ struct KeysFile {
 };
 
 // Reads {"maker":{"apiKey":…,"apiSecret":…},"taker":{…},"admin":{…}}.
-// Errors: those of ReadTextFile, and kInvalidArgument if the file has other contents.
+// Errors: as for ReadTextFile, and kInvalidArgument if the file is malformed.
 [[nodiscard]] Result<KeysFile> ReadKeysFile(const std::string& path);
 
 // Returns the contents of such a file.

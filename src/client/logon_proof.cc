@@ -26,7 +26,7 @@ struct Free {
   void operator()(EVP_MD_CTX* context) const { EVP_MD_CTX_free(context); }
 };
 
-// Empty: `pem` holds no such key.
+// Returns an empty string if `pem` does not contain an Ed25519 key.
 std::string SignEd25519(const std::string& pem, const std::array<std::uint8_t, 40>& text) {
   const std::unique_ptr<BIO, Free> bio(BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())));
   const std::unique_ptr<EVP_PKEY, Free> key(
@@ -57,7 +57,7 @@ Result<LogonProof> ProveLogon(const Credentials& credentials,
   if (!credentials.private_key.empty()) {
     proof.signature = SignEd25519(credentials.private_key, text);
     if (proof.signature.empty()) {
-      return Error(StatusCode::kInvalidArgument, "the private key is no Ed25519 key in PEM");
+      return Error(StatusCode::kInvalidArgument, "the private key is not an Ed25519 key in PEM");
     }
     return proof;
   }

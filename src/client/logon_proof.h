@@ -16,7 +16,7 @@ namespace lockstep {
 
 struct LogonProof {
   std::array<std::uint8_t, 32> mac{};  // zeros if there is a signature
-  std::string signature;               // 64 bytes of Ed25519, or none
+  std::string signature;               // an Ed25519 signature of 64 bytes, or empty
 };
 
 // kInvalidArgument: credentials.private_key does not contain an Ed25519 key.

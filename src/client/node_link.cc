@@ -24,16 +24,15 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kQuietNs = 1'000'000'000;
-// How long to wait for the answer to a heartbeat. A process on a busy machine may stop for tenths
-// of a second.
-constexpr std::int64_t kPatienceNs = 2'000'000'000;
-// The longest time from connecting to the answer to the logon, also on a busy machine.
-constexpr std::int64_t kOpeningNs = 1'000'000'000;
-// If a firewall drops all packets, the server seems to be slow. So try the other way after this
-// shorter time.
-constexpr std::int64_t kOtherWayNs = 400'000'000;
-// The interval between two checks whether the binary port can be reached, and the length of a
-// check.
+// How long to wait for the response to a ping. A process on a busy machine may stall for tenths of
+// a second.
+constexpr std::int64_t kPingTimeoutNs = 2'000'000'000;
+// The max time from connecting to the logon response, even on a busy machine.
+constexpr std::int64_t kLogonTimeoutNs = 1'000'000'000;
+// Behind a firewall that drops packets, the server just seems slow. So fall back to the other
+// transport after this shorter time.
+constexpr std::int64_t kFallbackNs = 400'000'000;
+// The interval between probes of the binary port, and the timeout of one probe.
 constexpr std::int64_t kProbeEveryNs = 10'000'000'000;
 constexpr std::int64_t kProbeNs = 1'000'000'000;
 
@@ -48,14 +47,14 @@ std::string WithScheme(const std::string& web) {
 
 }  // namespace
 
-bool NodeAddresses::Meet(const NodeAddresses& other) const {
+bool NodeAddresses::IsSameNode(const NodeAddresses& other) const {
   return (!sbe.empty() && sbe == other.sbe) ||
          (!web.empty() && WithoutScheme(web) == WithoutScheme(other.web));
 }
 
-void NodeLink::Learn(const NodeAddresses& more) {
+void NodeLink::MergeAddresses(const NodeAddresses& more) {
   if (addresses_.sbe.empty()) {
-    by_web_ = true;  // the last connection used it too
+    prefers_web_ = true;  // the last connection used the WebSocket too
     addresses_.sbe = more.sbe;
   }
   if (addresses_.web.empty()) {
@@ -64,15 +63,15 @@ void NodeLink::Learn(const NodeAddresses& more) {
 }
 
 bool NodeLink::IsOverdue(std::int64_t now_ns) const {
-  const bool may_be_blocked = IsUnanswered() && HasTwoWays() && !is_over_web_;
-  return now_ns - last_heard_ns() > (may_be_blocked ? kOtherWayNs : kOpeningNs);
+  const bool may_be_blocked = IsSilent() && HasBothTransports() && !is_over_web_;
+  return now_ns - last_heard_ns() > (may_be_blocked ? kFallbackNs : kLogonTimeoutNs);
 }
 
-bool NodeLink::KnowsBetterWay(std::int64_t now_ns) {
-  if (!IsReady() || !HasTwoWays()) {
+bool NodeLink::HasBetterTransport(std::int64_t now_ns) {
+  if (!IsReady() || !HasBothTransports()) {
     return false;
   }
-  if (!by_web_) {
+  if (!prefers_web_) {
     return is_over_web_;
   }
   if (probe_ == nullptr) {
@@ -84,16 +83,17 @@ bool NodeLink::KnowsBetterWay(std::int64_t now_ns) {
     return false;
   }
   const auto challenge = probe_->Receive(0);
-  by_web_ = !challenge;
+  prefers_web_ = !challenge;
   if (challenge || challenge.error().code() != StatusCode::kUnavailable ||
       now_ns - probed_ns_ > kProbeNs) {
     probe_.reset();
   }
-  return !by_web_;
+  return !prefers_web_;
 }
 
 bool NodeLink::Open(std::int64_t now_ns) {
-  is_over_web_ = way_ == NodeWay::kWebSocket || addresses_.sbe.empty() || (HasTwoWays() && by_web_);
+  is_over_web_ = transport_ == NodeTransport::kWebSocket || addresses_.sbe.empty() ||
+                 (HasBothTransports() && prefers_web_);
   auto connection =
       SbeClient::Begin(is_over_web_ ? WithScheme(addresses_.web) : addresses_.sbe, *host_);
   if (!connection) {
@@ -103,15 +103,15 @@ bool NodeLink::Open(std::int64_t now_ns) {
   connection_ = std::move(*connection);
   state_ = State::kOpening;
   opened_ns_ = now_ns;
-  asked_ns_ = 0;
-  is_to_end_ = false;
+  pinged_ns_ = 0;
+  is_marked_for_close_ = false;
   return true;
 }
 
 void NodeLink::Close(std::int64_t next_try_ns) {
-  if (connection_ != nullptr && IsUnanswered() && HasTwoWays()) {
-    by_web_ = !by_web_;
-    next_try_ns = by_web_ ? 0 : next_try_ns;
+  if (connection_ != nullptr && IsSilent() && HasBothTransports()) {
+    prefers_web_ = !prefers_web_;
+    next_try_ns = prefers_web_ ? 0 : next_try_ns;
   }
   probe_.reset();
   connection_.reset();
@@ -124,7 +124,7 @@ Result<std::span<const std::byte>> NodeLink::Receive(const Credentials& credenti
   for (;;) {
     auto message = connection_->Receive(0);
     if (!message) {
-      if (message.error().code() != StatusCode::kUnavailable && IsUnanswered()) {
+      if (message.error().code() != StatusCode::kUnavailable && IsSilent()) {
         refusal_ = message.error().message();
       }
       return message;
@@ -142,7 +142,7 @@ Result<std::span<const std::byte>> NodeLink::Receive(const Credentials& credenti
       continue;
     }
     if (state_ != State::kReady) {
-      TakeIn(*message);
+      UpdateState(*message);
     }
     return message;
   }
@@ -150,17 +150,17 @@ Result<std::span<const std::byte>> NodeLink::Receive(const Credentials& credenti
 
 bool NodeLink::IsAlive(std::int64_t now_ns) {
   if (now_ns - connection_->last_received_ns() < kQuietNs) {
-    asked_ns_ = 0;
+    pinged_ns_ = 0;
     return true;
   }
-  if (asked_ns_ == 0) {
-    asked_ns_ = now_ns;
+  if (pinged_ns_ == 0) {
+    pinged_ns_ = now_ns;
     return connection_->Ping().ok();
   }
-  return now_ns - asked_ns_ < kPatienceNs;
+  return now_ns - pinged_ns_ < kPingTimeoutNs;
 }
 
-void NodeLink::TakeIn(std::span<const std::byte> message) {
+void NodeLink::UpdateState(std::span<const std::byte> message) {
   if (auto ack = As<sbe::LogonAck>(message)) {
     session_ = ack->session();
     refusal_.clear();

@@ -14,7 +14,7 @@
 namespace lockstep {
 
 void RequestsInFlight::Add(const RequestId& id, std::span<const std::byte> message,
-                           AnswerAt response_at, std::int64_t now_ns) {
+                           ResponseAt response_at, std::int64_t now_ns) {
   all_.push_back({.id = id,
                   .message = {message.begin(), message.end()},
                   .template_id = TemplateIdOf(message),
@@ -44,7 +44,7 @@ void RequestsInFlight::MarkSent(RequestInFlight& request, std::size_t node, std:
   request.sent_ns = now_ns;
   request.sent_to = node;
   request.was_sent = true;
-  ++request.open_sendings;
+  ++request.open_attempts;
   request.rows.clear();
 }
 
@@ -61,7 +61,7 @@ void RequestsInFlight::SendAllAgain() {
 }
 
 std::list<RequestInFlight>::iterator RequestsInFlight::FirstUnsent() {
-  // The unsent requests are at the end, except for a few that were refused temporarily.
+  // The unsent requests are at the end, except for a few that were throttled.
   std::size_t left = unsent_;
   auto at = all_.end();
   while (left > 0) {

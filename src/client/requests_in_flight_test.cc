@@ -12,12 +12,12 @@
 namespace lockstep {
 namespace {
 
-TEST(RequestsInFlightTest, KeepsTheirOrderAndKnowsWhichAreToBeSent) {
+TEST(RequestsInFlightTest, KeepsSubmissionOrderAndTracksUnsentRequests) {
   CommandBuilder commands(1);
   RequestsInFlight in_flight;
   for (int i = 0; i < 4; ++i) {
     const auto command = commands.CancelAll(1);
-    in_flight.Add(commands.last_request_id(), command, AnswerAt::kFirstEvent, 1);
+    in_flight.Add(commands.last_request_id(), command, ResponseAt::kFirstEvent, 1);
   }
   for (RequestInFlight& request : in_flight.all()) {
     in_flight.MarkSent(request, 0, 2);
@@ -34,25 +34,25 @@ TEST(RequestsInFlightTest, KeepsTheirOrderAndKnowsWhichAreToBeSent) {
   EXPECT_EQ(in_flight.unsent(), 3U);
 }
 
-TEST(RequestsInFlightTest, ARequestThatIsSubmittedTwiceIsThereTwice) {
+TEST(RequestsInFlightTest, ARequestSubmittedTwiceIsStoredTwice) {
   const std::vector<std::byte> command(64);
   RequestsInFlight in_flight;
-  in_flight.Add({1, 1}, command, AnswerAt::kFirstEvent, 1);
-  in_flight.Add({1, 1}, command, AnswerAt::kFirstEvent, 1);
+  in_flight.Add({1, 1}, command, ResponseAt::kFirstEvent, 1);
+  in_flight.Add({1, 1}, command, ResponseAt::kFirstEvent, 1);
   static_cast<void>(in_flight.Take({1, 1}));
   EXPECT_NE(in_flight.Find({1, 1}), nullptr);
   static_cast<void>(in_flight.Take({1, 1}));
   EXPECT_TRUE(in_flight.empty());
 }
 
-// After an outage, a client has many requests in flight, and gets each event from every node. A search
-// through all requests would take minutes here.
-TEST(RequestsInFlightTest, FindsARequestWithoutASearchThroughAll) {
+// After an outage, a client has many requests in flight and gets each event from every node. A
+// linear search would take minutes here.
+TEST(RequestsInFlightTest, FindsARequestWithoutALinearSearch) {
   constexpr std::uint64_t kRequests = 300'000;
   const std::vector<std::byte> command(64);
   RequestsInFlight in_flight;
   for (std::uint64_t low = 1; low <= kRequests; ++low) {
-    in_flight.Add({1, low}, command, AnswerAt::kFirstEvent, 1);
+    in_flight.Add({1, low}, command, ResponseAt::kFirstEvent, 1);
   }
   std::uint64_t found = 0;
   for (std::uint64_t low = 1; low <= kRequests; ++low) {

@@ -19,7 +19,7 @@ bool RetryPolicy::FollowsHint(std::int64_t term) {
     newest_term_ = term;
     Reset();
   }
-  // A node that is behind names an earlier leader.
+  // A lagging node names a former leader.
   if (term < newest_term_ || attempts_ >= rules_.attempts) {
     return false;
   }
@@ -27,8 +27,9 @@ bool RetryPolicy::FollowsHint(std::int64_t term) {
   return true;
 }
 
-bool RetryPolicy::NoteNewLeader(std::int64_t term) {
-  // A hint may have named this term first, and older nodes announce a leader with the term before.
+bool RetryPolicy::OnNewLeader(std::int64_t term) {
+  // A hint may have named this term first, and older nodes announce a leader with the previous
+  // term.
   if (term < newest_term_) {
     return false;
   }
@@ -39,7 +40,7 @@ bool RetryPolicy::NoteNewLeader(std::int64_t term) {
 
 std::int64_t RetryPolicy::NextPauseNs() {
   const std::int64_t pause_ns =
-      std::exchange(pause_ns_, std::min(2 * pause_ns_, rules_.longest_pause_ns));
+      std::exchange(pause_ns_, std::min(2 * pause_ns_, rules_.max_pause_ns));
   return std::uniform_int_distribution<std::int64_t>(pause_ns / 2, pause_ns)(random_);
 }
 

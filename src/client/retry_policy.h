@@ -1,12 +1,11 @@
-// Decides when an unanswered request is sent again, and whether the client follows a node's hint
-// about the leader.
+// Decides when the client resends a pending request, and whether it follows a node's leader hint.
 //
-// - The client follows a hint at once, but at most `attempts` times for each change of leader.
-//   Otherwise nodes that name each other would keep it busy permanently.
-// - After that, and after a failed connection, it asks another node after a pause. The pause
-//   doubles each time. Its actual length is random, between half of it and all of it, so that not
-//   all clients come at the same time.
-// - An answer or a newer term resets these rules.
+// - The client follows a hint immediately, but at most `attempts` times per leader change.
+//   Otherwise nodes that name each other would keep it in a busy loop.
+// - After that, and after a failed connection, it backs off and tries another node. The backoff
+//   doubles each time. Jitter makes the actual pause 50 to 100 % of the backoff, so that clients do
+//   not all retry together.
+// - A response or a newer term resets the count and the backoff.
 // Threads: one at a time.
 #pragma once
 
@@ -18,8 +17,8 @@ namespace lockstep {
 struct RetryRules {
   int attempts = 3;
   std::int64_t first_pause_ns = 10'000'000;
-  // An election takes tenths of a second, so this pause delays a client only a little after it.
-  std::int64_t longest_pause_ns = 160'000'000;
+  // An election takes tenths of a second, so this pause adds little delay after one.
+  std::int64_t max_pause_ns = 160'000'000;
 };
 
 class RetryPolicy {
@@ -28,11 +27,12 @@ class RetryPolicy {
       : rules_(rules), random_(seed), pause_ns_(rules.first_pause_ns) {}
 
   void NoteResponse();
-  // Call this when a node names the leader of `term`. Returns whether to ask that leader at once.
+  // Call this when a node names the leader of `term`. Returns whether to try that leader
+  // immediately.
   [[nodiscard]] bool FollowsHint(std::int64_t term);
-  // Call this when the leader of `term` is announced. False: the term is old.
-  [[nodiscard]] bool NoteNewLeader(std::int64_t term);
-  // How long to wait before the client asks the next node, while the leader is unknown.
+  // Call this when the leader of `term` is announced. Returns false if the term is stale.
+  [[nodiscard]] bool OnNewLeader(std::int64_t term);
+  // How long to back off before trying the next node, while the leader is unknown.
   [[nodiscard]] std::int64_t NextPauseNs();
 
  private:
@@ -41,7 +41,7 @@ class RetryPolicy {
   const RetryRules rules_;
   std::minstd_rand random_;
   std::int64_t newest_term_ = 0;
-  int attempts_ = 0;  // since the newest term, or the last answer
+  int attempts_ = 0;  // since the newest term or the last response
   std::int64_t pause_ns_;
 };
 

@@ -9,7 +9,7 @@
 namespace lockstep {
 namespace {
 
-TEST(RetryPolicyTest, PausesDoubleAndAreDrawnBetweenHalfAndWhole) {
+TEST(RetryPolicyTest, BackoffDoublesAndHasJitter) {
   RetryPolicy policy({}, 1);
   for (const std::int64_t whole_ms : {10, 20, 40, 80, 160, 160}) {
     const std::int64_t pause_ns = policy.NextPauseNs();
@@ -20,7 +20,7 @@ TEST(RetryPolicyTest, PausesDoubleAndAreDrawnBetweenHalfAndWhole) {
   EXPECT_LE(policy.NextPauseNs(), 10 * kNsPerMs);
 }
 
-TEST(RetryPolicyTest, ClientsDoNotPauseAlike) {
+TEST(RetryPolicyTest, ClientsBackOffForDifferentTimes) {
   RetryPolicy one({}, 1);
   RetryPolicy other({}, 2);
   EXPECT_NE(one.NextPauseNs(), other.NextPauseNs());
@@ -34,18 +34,18 @@ TEST(RetryPolicyTest, AHintIsFollowedThreeTimesForEachTerm) {
     EXPECT_TRUE(policy.FollowsHint(term));
     EXPECT_FALSE(policy.FollowsHint(term));
   }
-  EXPECT_FALSE(policy.FollowsHint(5)) << "who is behind names a leader of the past";
+  EXPECT_FALSE(policy.FollowsHint(5)) << "a lagging node names a former leader";
   policy.NoteResponse();
   EXPECT_TRUE(policy.FollowsHint(6));
 }
 
-TEST(RetryPolicyTest, ANewLeaderBeginsEverythingAnew) {
+TEST(RetryPolicyTest, ANewLeaderResetsThePolicy) {
   RetryPolicy policy({.attempts = 1}, 1);
   EXPECT_TRUE(policy.FollowsHint(5));
   EXPECT_FALSE(policy.FollowsHint(5));
-  EXPECT_TRUE(policy.NoteNewLeader(5)) << "its own term may still be on its way";
+  EXPECT_TRUE(policy.OnNewLeader(5)) << "a hint may have named this term first";
   EXPECT_TRUE(policy.FollowsHint(5));
-  EXPECT_FALSE(policy.NoteNewLeader(4));
+  EXPECT_FALSE(policy.OnNewLeader(4));
 }
 
 }  // namespace

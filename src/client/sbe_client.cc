@@ -23,7 +23,7 @@
 namespace lockstep {
 namespace {
 
-// Enough that pipelined commands leave in few system calls, small enough to stay in cache.
+// Large enough to send pipelined commands in few system calls, small enough to stay in cache.
 constexpr std::size_t kFlushAtBytes = 65'536;
 constexpr std::size_t kMessageReadBytes = 262'144;
 // Treat a server that accepts no bytes for this long as dead.
@@ -33,8 +33,8 @@ constexpr std::int64_t kFlushTimeoutMs = 30'000;
 
 class SbeClient::Impl {
  public:
-  Impl(const ClientHost& host, std::unique_ptr<ByteStream> stream, bool may_wait)
-      : clock_(host.clock()), stream_(std::move(stream)), may_wait_(may_wait) {}
+  Impl(const ClientHost& host, std::unique_ptr<ByteStream> stream, bool is_blocking)
+      : clock_(host.clock()), stream_(std::move(stream)), is_blocking_(is_blocking) {}
 
   Status AwaitChallenge(std::int64_t timeout_ms);
   Result<LogonResponse> Logon(const Credentials& credentials, const LogonOptions& options,
@@ -50,32 +50,32 @@ class SbeClient::Impl {
   [[nodiscard]] int fd() const { return stream_->fd(); }
 
  private:
-  // The next whole message in the buffer; nothing: more must be read.
+  // Returns the next complete message in the buffer; nullopt: more must be read.
   Result<std::optional<std::span<const std::byte>>> NextBuffered();
   Result<std::size_t> ReadSome();
-  // Sends what the kernel takes now.
+  // Sends as much as the kernel accepts now.
   Status WriteSome();
-  // Remembers what the connection needs of a message before the caller gets it.
-  void Note(std::span<const std::byte> message);
+  // Updates the connection's state from a message before the caller gets it.
+  void UpdateState(std::span<const std::byte> message);
   // Sends a Heartbeat when nothing has been sent for an interval.
   void KeepAlive();
   void QueueHeartbeat(bool echo);
-  // True: `message` was a Heartbeat, which the caller does not get.
-  bool TakeHeartbeat(std::span<const std::byte> message);
+  // Returns true if `message` is a Heartbeat, which the caller does not get.
+  bool HandleHeartbeat(std::span<const std::byte> message);
 
   const Clock& clock_;
   const std::unique_ptr<ByteStream> stream_;
-  const bool may_wait_;
+  const bool is_blocking_;
   bool is_logged_on_ = false;
   std::array<std::byte, 32> challenge_{};
   std::int64_t heartbeat_interval_ns_ = 1'000 * kNsPerMs;
   std::int64_t last_sent_ns_ = 0;
   std::int64_t last_received_ns_ = 0;
-  std::int64_t ping_sent_ns_ = 0;  // 0: none is under way
+  std::int64_t ping_sent_ns_ = 0;  // 0: no ping is pending
   std::optional<std::int64_t> round_trip_ns_;
   std::vector<std::byte> out_;
   std::size_t out_sent_ = 0;
-  std::unique_ptr<std::byte[]> in_;  // not set to 0: most of it is never used
+  std::unique_ptr<std::byte[]> in_;  // not zeroed: most of it is never used
   std::size_t in_size_ = 0;
   std::size_t in_begin_ = 0;
   std::size_t in_end_ = 0;
@@ -92,7 +92,7 @@ Status SbeClient::Impl::AwaitChallenge(std::int64_t timeout_ms) {
   return Status::Ok();
 }
 
-void SbeClient::Impl::Note(std::span<const std::byte> message) {
+void SbeClient::Impl::UpdateState(std::span<const std::byte> message) {
   if (auto challenge = As<sbe::Challenge>(message)) {
     std::memcpy(challenge_.data(), challenge->challenge(), challenge_.size());
   } else if (const auto ack = As<sbe::LogonAck>(message)) {
@@ -136,7 +136,7 @@ Result<LogonResponse> SbeClient::Impl::Logon(const Credentials& credentials,
   }
   const auto ack = As<sbe::LogonAck>(*message);
   if (!ack) {
-    return Error(StatusCode::kInvalidArgument, "the server answered the Logon with something else");
+    return Error(StatusCode::kInvalidArgument, "unexpected response to the Logon");
   }
   return LogonResponse{ack->account(), ack->session(), ack->privateSequence(), ack->permissions()};
 }
@@ -169,7 +169,7 @@ Status SbeClient::Impl::WriteSome() {
 }
 
 Status SbeClient::Impl::Flush() {
-  if (!may_wait_) {
+  if (!is_blocking_) {
     return out_sent_ < out_.size() ? WriteSome() : Status::Ok();
   }
   while (out_sent_ < out_.size()) {
@@ -181,7 +181,7 @@ Status SbeClient::Impl::Flush() {
       continue;
     }
     if (!stream_->Wait(true, kFlushTimeoutMs)) {
-      return {StatusCode::kIoError, "the server takes no more bytes"};
+      return {StatusCode::kIoError, "the server accepts no more bytes"};
     }
     // The server may accept no bytes until this client has read its messages.
     if (const auto count = ReadSome(); !count) {
@@ -225,7 +225,7 @@ Result<std::optional<std::span<const std::byte>>> SbeClient::Impl::NextBuffered(
   if (frame.encoding != kFrameEncodingSbe ||
       frame.length < kFrameHeaderBytes + kMessageHeaderBytes ||
       frame.length > kFrameHeaderBytes + limits::kMaxWireMessageBytes) {
-    return Error(StatusCode::kIoError, "the server sent bytes that are no SBE frame");
+    return Error(StatusCode::kIoError, "the server sent bytes that are not an SBE frame");
   }
   if (waiting.size() < frame.length) {
     return std::nullopt;
@@ -238,11 +238,11 @@ void SbeClient::Impl::QueueHeartbeat(bool echo) {
   std::array<std::byte, 64> buffer{};
   auto codec = Encode<sbe::Heartbeat>(buffer.data(), buffer.size());
   codec.sentNs(clock_.WallNs()).echo(echo ? 1 : 0);
-  // A failure shows at the next flush.
+  // The next flush reports a failure.
   static_cast<void>(Queue({buffer.data(), kMessageHeaderBytes + sbe::Heartbeat::sbeBlockLength()}));
 }
 
-bool SbeClient::Impl::TakeHeartbeat(std::span<const std::byte> message) {
+bool SbeClient::Impl::HandleHeartbeat(std::span<const std::byte> message) {
   auto heartbeat = As<sbe::Heartbeat>(message);
   if (!heartbeat) {
     return false;
@@ -276,11 +276,11 @@ Result<std::span<const std::byte>> SbeClient::Impl::Receive(std::int64_t timeout
       return std::unexpected(message.error());
     }
     if (message->has_value()) {
-      if (TakeHeartbeat(**message)) {
+      if (HandleHeartbeat(**message)) {
         continue;
       }
       if (!is_logged_on_) {
-        Note(**message);
+        UpdateState(**message);
       }
       return **message;
     }

@@ -1,12 +1,12 @@
 // One connection of the binary protocol, from connect to close.
 //
 // Use: Connect → Logon → Send or Queue+Flush, and Receive in a loop. Any number of commands may be
-// sent without waiting for answers. While the server accepts no more bytes, Flush reads its
-// messages, so that the two never wait for each other. Receive and Flush also send and answer
-// heartbeats: call one of them at least once in each heartbeat interval.
-// Errors: kIoError (the connection has failed or ended; close it), kUnavailable (the timeout has
-// passed; nothing is lost), kInvalidArgument (the arguments are invalid, or the server refused the
-// request; the message contains the reason).
+// pipelined. While the server accepts no more bytes, Flush reads its messages, so that the two
+// sides never deadlock. Receive and Flush also handle heartbeats: call one of them at least once
+// per heartbeat interval.
+// Errors: kIoError (the connection has failed or ended; close it), kUnavailable (timeout; nothing
+// is lost), kInvalidArgument (invalid arguments, or the server rejected the request; the message
+// contains the reason).
 // Threads: one at a time.
 #pragma once
 
@@ -25,7 +25,7 @@ namespace lockstep {
 
 struct LogonOptions {
   bool cancel_on_disconnect = false;
-  // Request the private events after `last_private_sequence` again.
+  // Requests a resend of the private events after `last_private_sequence`.
   bool resend = false;
   std::uint64_t last_private_sequence = 0;
   // The caller sets kCommandBeginsAgain (protocol/request_window.h).
@@ -41,17 +41,17 @@ struct LogonResponse {
 
 class SbeClient {
  public:
-  // `address`: in a form that ParseAddress accepts; tls:// for TLS, http:// or https:// for a
+  // `address`: any form that ParseAddress accepts; tls:// for TLS, http:// or https:// for a
   // WebSocket. Waits for the server's challenge.
   [[nodiscard]] static Result<std::unique_ptr<SbeClient>> Connect(const std::string& address,
                                                                   std::int64_t timeout_ms = 5'000);
-  // Connect and Logon. `answer` may be null.
+  // Connect and Logon. `response` may be null.
   [[nodiscard]] static Result<std::unique_ptr<SbeClient>> ConnectAs(
       const std::string& address, const Credentials& credentials,
       LogonResponse* response = nullptr);
-  // Starts a connection that never waits: Queue, Flush, SendLogon and Receive(0) return at once. If
+  // Starts a non-blocking connection: Queue, Flush, SendLogon and Receive(0) return immediately. If
   // HasUnsent is true, call Flush again when fd() is writable. Receive returns the Challenge and
-  // the answer to SendLogon like any other message. `host` must outlive the connection.
+  // the logon response like any other message. `host` must outlive the connection.
   [[nodiscard]] static Result<std::unique_ptr<SbeClient>> Begin(
       const std::string& address, const ClientHost& host = ClientHost::ThisMachine());
   ~SbeClient();
@@ -65,28 +65,29 @@ class SbeClient {
   // The first half of Logon. Receive must have returned the Challenge.
   [[nodiscard]] Status SendLogon(const Credentials& credentials, const LogonOptions& options = {});
 
-  // Frames one message and keeps it until Flush, or until about 64 KiB are waiting.
+  // Frames one message and buffers it until Flush, or until about 64 KiB are buffered.
   [[nodiscard]] Status Queue(std::span<const std::byte> message);
   [[nodiscard]] Status Flush();
   [[nodiscard]] Status Send(std::span<const std::byte> message);
 
   // Returns the next message except heartbeats, with its message header. It is valid until the next
-  // call of this object. If no message has arrived, calls Flush and waits. `timeout_ms` 0: does not
-  // wait.
+  // call on this object. If no message has arrived, calls Flush and waits. A timeout of 0 does not
+  // block.
   [[nodiscard]] Result<std::span<const std::byte>> Receive(std::int64_t timeout_ms);
 
-  // Requests a Heartbeat from the server to measure the round trip. A second Ping before the answer
-  // replaces the first one.
+  // Requests a Heartbeat from the server to measure the round trip. A second Ping replaces a
+  // pending one.
   [[nodiscard]] Status Ping();
-  // Returns once the time from the last Ping until Receive read its answer. Nothing: there is no
-  // new answer.
+  // Returns the time from the last Ping until Receive read its response, only once. nullopt: there
+  // is no new response.
   std::optional<std::int64_t> TakeRoundTripNs();
 
   [[nodiscard]] bool HasUnsent() const;
   // Monotonic time of the last received bytes, including heartbeats; 0: none yet.
   [[nodiscard]] std::int64_t last_received_ns() const;
 
-  // Readable when new bytes have arrived. But Receive may also return messages from earlier bytes.
+  // Readable when new bytes have arrived. Receive may also return messages that are already
+  // buffered.
   [[nodiscard]] int fd() const;
 
  private:

@@ -1,7 +1,7 @@
-// The request ids of a client that counts its requests (docs/protocol.md, "Exactly once").
+// Allocates the ids of a client's sequenced requests (docs/protocol.md, "Exactly once").
 //
-// A series can have 128 requests without an answer. When there are more, further series begin. An
-// unused series costs the client 48 bytes, and the exchange forgets it after 120 s.
+// A series can have 128 requests in flight; more requests start further series. An unused series
+// costs the client 48 bytes, and the exchange forgets it after 120 s.
 // Threads: one at a time.
 #pragma once
 
@@ -19,15 +19,15 @@ class SequencedIds {
  public:
   static constexpr std::size_t kMaxSeries = 64;
 
-  // `high`: a random number, the high half of the first series. The others follow it.
+  // `high`: a random number, the high half of the first series' ids. Later series count up from it.
   explicit SequencedIds(std::uint64_t high) : next_high_(high) {}
 
-  // Nothing: too many requests have no answer.
+  // Returns nullopt if too many requests are in flight.
   [[nodiscard]] std::optional<RequestId> Next();
-  // The request has its answer. Ids that are not from here are ignored.
+  // Call this when the request has its response. Ignores ids from other sources.
   void Close(const RequestId& id);
-  // Nobody waits for the answer any more, but the caller may repeat the request. So its series ends
-  // here, and the exchange remembers it for 120 s.
+  // Call this when the caller stops waiting for the response but may still resend the request. The
+  // request's series ends here, and the exchange remembers it for 120 s.
   void GiveUp(const RequestId& id);
 
  private:

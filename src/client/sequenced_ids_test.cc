@@ -13,7 +13,7 @@
 namespace lockstep {
 namespace {
 
-TEST(CountedIdsTest, CountsInOneSeriesWhileAnswersCome) {
+TEST(SequencedIdsTest, UsesOneSeriesWhileResponsesArrive) {
   SequencedIds ids(900);
   for (std::uint64_t number = 1; number <= 1'000; ++number) {
     const auto id = ids.Next();
@@ -23,7 +23,7 @@ TEST(CountedIdsTest, CountsInOneSeriesWhileAnswersCome) {
   }
 }
 
-TEST(CountedIdsTest, ARequestWithoutAnswerStaysInItsWindow) {
+TEST(SequencedIdsTest, APendingRequestStaysInItsWindow) {
   SequencedIds ids(900);
   const RequestId first = *ids.Next();
   for (std::uint64_t number = 2; number <= RequestWindow::kNumbers; ++number) {
@@ -36,7 +36,7 @@ TEST(CountedIdsTest, ARequestWithoutAnswerStaysInItsWindow) {
   EXPECT_EQ(*ids.Next(), (RequestId{900, RequestWindow::kNumbers + 1}));
 }
 
-TEST(CountedIdsTest, HasALimit) {
+TEST(SequencedIdsTest, HasALimit) {
   SequencedIds ids(900);
   std::set<std::pair<std::uint64_t, std::uint64_t>> all;
   std::vector<RequestId> open;
@@ -46,22 +46,22 @@ TEST(CountedIdsTest, HasALimit) {
   }
   EXPECT_EQ(all.size(), SequencedIds::kMaxSeries * RequestWindow::kNumbers);
   ids.Close(open.back());
-  EXPECT_FALSE(ids.Next().has_value());  // the others of that series still wait
+  EXPECT_FALSE(ids.Next().has_value());  // the others of that series are still in flight
   ids.Close(open.front());
   EXPECT_EQ(*ids.Next(), (RequestId{900, RequestWindow::kNumbers + 1}));
 }
 
-TEST(CountedIdsTest, ASeriesEndsWithARequestWhoseOutcomeIsUnknown) {
+TEST(SequencedIdsTest, ASeriesEndsWithARequestWhoseOutcomeIsUnknown) {
   SequencedIds ids(900);
   const RequestId lost = *ids.Next();
   const RequestId other = *ids.Next();
   ids.GiveUp(lost);
   EXPECT_EQ(*ids.Next(), (RequestId{901, 1}));
-  ids.Close(other);  // of the series that has ended
+  ids.Close(other);  // belongs to the series that has ended
   EXPECT_EQ(*ids.Next(), (RequestId{901, 2}));
 }
 
-TEST(RequestWindowTest, AllowsNumbersUntilOneWithoutAnswerWouldBeForgotten) {
+TEST(RequestWindowTest, AllowsNumbersUntilAPendingOneWouldBeForgotten) {
   RequestWindow window;
   window.Open(5'000);
   EXPECT_TRUE(window.Allows(5'127));

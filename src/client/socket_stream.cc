@@ -104,7 +104,7 @@ Result<std::size_t> SocketStream::Write(std::span<const std::byte> bytes) {
   }
   const std::size_t taken = std::min(text.size(), kMessageBytes);
   websocket_->Send(text.substr(0, taken));
-  static_cast<void>(Flush());  // a failure shows in the next call
+  static_cast<void>(Flush());  // the next call reports a failure
   return taken;
 }
 
@@ -122,7 +122,7 @@ Result<std::size_t> SocketStream::ReadMessages(std::span<char> bytes) {
       message_ = *next;
       continue;
     }
-    static_cast<void>(Flush());  // answers to pings
+    static_cast<void>(Flush());  // send pongs
     if (!websocket_->end().ok()) {
       return std::unexpected(Ended());
     }
@@ -143,7 +143,7 @@ bool SocketStream::HasUnsent() const {
 }
 
 bool SocketStream::Wait(bool for_write, std::int64_t timeout_ms) const {
-  // Until the connection is made, socket_ itself knows when it must write.
+  // Until the connection is established, socket_ itself knows when it must write.
   constexpr short kBoth = POLLIN | POLLOUT;
   return socket_.Wait(is_connected_ && (for_write || HasUnsent()) ? kBoth : POLLIN, timeout_ms);
 }

@@ -1,7 +1,7 @@
-// A ByteStream over a socket of this machine. The connection uses TCP, TLS, or a WebSocket on the
-// node's HTTP port for clients that cannot reach the binary port.
+// A ByteStream over a real socket. The connection uses TCP, TLS, or a WebSocket on the node's HTTP
+// port for clients that cannot reach the binary port.
 //
-// Read also answers the pings of a WebSocket, so call it at least every minute.
+// Read also responds to WebSocket pings, so call it at least once a minute.
 // Threads: one at a time.
 #pragma once
 
@@ -36,13 +36,13 @@ class SocketStream final : public ByteStream {
   SocketStream(ClientSocket socket, std::string address)
       : socket_(std::move(socket)), address_(std::move(address)) {}
 
-  // Continues to connect. False: the server has not answered yet.
+  // Continues to connect. Returns false if the server has not responded yet.
   [[nodiscard]] Result<bool> IsConnected();
-  [[nodiscard]] Status Broken() const;  // the error of the socket
-  [[nodiscard]] Status Ended() const;   // the reason for the end of the WebSocket
+  [[nodiscard]] Status Broken() const;  // the socket's error
+  [[nodiscard]] Status Ended() const;   // why the WebSocket ended
   [[nodiscard]] Result<std::size_t> WriteSocket(std::string_view bytes);
   [[nodiscard]] Result<std::size_t> ReadSocket(std::span<char> bytes);
-  // Writes the WebSocket's waiting bytes, as far as the socket accepts them.
+  // Writes as many of the WebSocket's queued bytes as the socket accepts.
   [[nodiscard]] Status Flush();
   [[nodiscard]] Result<std::size_t> ReadMessages(std::span<char> bytes);
 

@@ -1,4 +1,4 @@
-// Reads messages of an exchange. The size of a message is checked before a codec reads it.
+// Decodes messages from an exchange, and checks each message's size before a codec reads it.
 #pragma once
 
 #include <cstddef>
@@ -18,14 +18,14 @@
 
 namespace lockstep {
 
-// 0: not even a message header.
+// Returns 0 if the message is shorter than a header.
 inline std::uint16_t TemplateIdOf(std::span<const std::byte> message) {
   return message.size() < kMessageHeaderBytes ? std::uint16_t{0}
                                               : ReadMessageHeader(message).template_id;
 }
 
-// The codec over `message`, whose fixed block and first `kDataFields` data fields can be read
-// whole; nothing when it is another message or too short.
+// Returns a codec over `message` if its fixed block and first `kDataFields` data fields are
+// complete. Returns nullopt if the message has another template or is too short.
 template <class Codec, std::uint8_t kDataFields = 0>
 std::optional<Codec> As(std::span<const std::byte> message) {
   if (TemplateIdOf(message) != Codec::sbeTemplateId() ||
@@ -35,14 +35,14 @@ std::optional<Codec> As(std::span<const std::byte> message) {
   return Decode<Codec>(message);
 }
 
-// The request that caused an event or is answered by it, and the session that sent the request.
+// The request that an event responds to or results from, and the session that sent that request.
 struct ReplySource {
   RequestId request;
   std::uint64_t session = 0;
 };
 
-// Requires a template that begins with EventHeader and ReplyHeader. Nothing: the message is too
-// short.
+// Requires a template that starts with EventHeader and ReplyHeader. Returns nullopt if the message
+// is too short.
 inline std::optional<ReplySource> SourceOfReply(std::span<const std::byte> message) {
   constexpr std::size_t kReplyAt = kMessageHeaderBytes + sbe::EventHeader::encodedLength();
   if (message.size() < kReplyAt + sbe::ReplyHeader::encodedLength()) {
@@ -54,7 +54,7 @@ inline std::optional<ReplySource> SourceOfReply(std::span<const std::byte> messa
                      .session = reply.originSession()};
 }
 
-// The name in the schema. A value of a newer server, which this build does not know, is a number.
+// Returns the name from the schema, or the number if the value comes from a newer server.
 inline std::string NameOfError(std::uint16_t raw) {
   return raw <= sbe::SessionError::OUTCOME_UNKNOWN
              ? sbe::SessionError::c_str(static_cast<sbe::SessionError::Value>(raw))

@@ -14,7 +14,7 @@ std::string_view WithoutPath(std::string_view url) {
 }
 
 // An empty address stays empty.
-std::string MakePlain(std::string_view text, std::string& plain) {
+std::string Normalise(std::string_view text, std::string& normalised) {
   if (text.empty()) {
     return {};
   }
@@ -22,29 +22,29 @@ std::string MakePlain(std::string_view text, std::string& plain) {
   if (!address) {
     return address.error().message();
   }
-  plain = address->Url();
+  normalised = address->Url();
   return {};
 }
 
 }  // namespace
 
-std::string MakeAddressesPlain(sdk::ClientOptions& options) {
+std::string NormaliseAddresses(sdk::ClientOptions& options) {
   std::string coordinators;
   for (const std::string& one : SplitAddresses(options.coordinator)) {
-    std::string plain;
-    if (std::string wrong = MakePlain(WithoutPath(one), plain); !wrong.empty()) {
-      return "coordinator: " + wrong;
+    std::string normalised;
+    if (std::string error = Normalise(WithoutPath(one), normalised); !error.empty()) {
+      return "coordinator: " + error;
     }
-    coordinators += (coordinators.empty() ? "" : ",") + plain;
+    coordinators += (coordinators.empty() ? "" : ",") + normalised;
   }
   options.coordinator = coordinators;
   for (sdk::NodeAddress& node : options.nodes) {
-    std::string wrong = MakePlain(node.sbe, node.sbe);
-    if (wrong.empty()) {
-      wrong = MakePlain(WithoutPath(node.rest), node.rest);
+    std::string error = Normalise(node.sbe, node.sbe);
+    if (error.empty()) {
+      error = Normalise(WithoutPath(node.rest), node.rest);
     }
-    if (!wrong.empty()) {
-      return "nodes: " + wrong;
+    if (!error.empty()) {
+      return "nodes: " + error;
     }
   }
   return {};

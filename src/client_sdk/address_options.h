@@ -1,4 +1,4 @@
-// Brings the addresses in a client's options into one form, so that they can be compared with those
+// Normalises the addresses in a client's options, so that they can be compared with the addresses
 // that the exchange sends.
 #pragma once
 
@@ -8,8 +8,8 @@
 
 namespace lockstep {
 
-// Accepts every form that ParseAddress accepts; the path of an HTTP address is removed. Returns
-// what is wrong with an address; empty: all are valid.
-[[nodiscard]] std::string MakeAddressesPlain(sdk::ClientOptions& options);
+// Accepts every form that ParseAddress accepts, and strips the path from an HTTP address. Returns
+// an error message; empty: all addresses are valid.
+[[nodiscard]] std::string NormaliseAddresses(sdk::ClientOptions& options);
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Tests the answers of the public client's functions, when called by many threads and by handlers.
+// Tests the public client's methods, including calls from many threads and from handlers.
 #include <gtest/gtest.h>
 
 #include <atomic>
@@ -10,8 +10,7 @@
 
 #include "client_sdk/scripted_client_for_test.h"
 #include "client_sdk/scripted_node_for_test.h"
-#include "lockstep/client.h"
-#include "lockstep/orders.h"
+#include "lockstep/sdk.h"
 #include "lockstep_sbe/ExecType.h"
 #include "lockstep_sbe/OrderStatus.h"
 #include "testing/support/failed_open.h"
@@ -21,15 +20,15 @@ namespace {
 
 class SdkCallsTest : public ScriptedClientTest {};
 
-TEST_F(SdkCallsTest, EventsOfAllNodesAreToldOnceAndInOrder) {
-  std::vector<std::uint64_t> told;
+TEST_F(SdkCallsTest, EventsFromAllNodesAreDeliveredOnceAndInOrder) {
+  std::vector<std::uint64_t> delivered;
   std::atomic<std::size_t> count{0};
   sdk::ClientOptions options;
   options.nodes = {{.sbe = a_.address(), .rest = ""}, {.sbe = b_.address(), .rest = ""}};
   options.api_key = "key";
   options.api_secret = "secret";
   options.on_execution = [&](const sdk::Execution& execution) {
-    told.push_back(execution.sequence);
+    delivered.push_back(execution.sequence);
     ++count;
   };
   std::string error;
@@ -37,29 +36,29 @@ TEST_F(SdkCallsTest, EventsOfAllNodesAreToldOnceAndInOrder) {
   ASSERT_NE(client_, nullptr) << error;
   ASSERT_TRUE(Await([this] { return client_->Statistics().connections == 2; }));
   for (std::uint64_t sequence = 1; sequence <= 50; ++sequence) {
-    a_.TellReport(sequence);
-    b_.TellReport(sequence);
+    a_.PublishReport(sequence);
+    b_.PublishReport(sequence);
   }
   ASSERT_TRUE(Await([&] { return count == 50; }));
   client_.reset();
-  for (std::size_t i = 0; i < told.size(); ++i) {
-    EXPECT_EQ(told[i], i + 1);
+  for (std::size_t i = 0; i < delivered.size(); ++i) {
+    EXPECT_EQ(delivered[i], i + 1);
   }
 }
 
-TEST_F(SdkCallsTest, AHandlerThatWouldWaitIsToldSo) {
+TEST_F(SdkCallsTest, ABlockingCallInAHandlerIsInvalid) {
   Open();
   std::atomic<bool> done{false};
   const sdk::NewOrder order = SomeOrder();
-  client_->PlaceOrder(order, [&](const sdk::OrderAnswer& response) {
+  client_->PlaceOrder(order, [&](const sdk::OrderResponse& response) {
     EXPECT_TRUE(response.ok());
     EXPECT_EQ(Place().outcome, sdk::Outcome::kInvalid);
-    client_->PlaceOrder(order, [&](const sdk::OrderAnswer&) { done.store(true); });
+    client_->PlaceOrder(order, [&](const sdk::OrderResponse&) { done.store(true); });
   });
   EXPECT_TRUE(Await([&] { return done.load(); }));
 }
 
-TEST_F(SdkCallsTest, WhatIsWrongIsSaidBeforeItIsSent) {
+TEST_F(SdkCallsTest, InvalidOrdersAreRejectedBeforeSending) {
   Open();
   sdk::NewOrder order;
   order.symbol = "BTCUSDT";
@@ -98,7 +97,7 @@ TEST_F(SdkCallsTest, ThreadsShareOneClient) {
   EXPECT_EQ(done.load(), 800);
 }
 
-TEST_F(SdkCallsTest, AnOrderThatNeverRestsIsAnsweredAtItsEnd) {
+TEST_F(SdkCallsTest, AnOrderThatNeverRestsReturnsItsFinalStatus) {
   a_.SetScript([](const auto& request) {
     request.Report(1);
     request.Report(2, sbe::ExecType::TRADE, sbe::OrderStatus::PARTIALLY_FILLED);
@@ -109,7 +108,7 @@ TEST_F(SdkCallsTest, AnOrderThatNeverRestsIsAnsweredAtItsEnd) {
   EXPECT_EQ(Place(sdk::OrderType::kLimit).status, sdk::OrderStatus::kNew);
 }
 
-TEST_F(SdkCallsTest, WithoutLogonNobodyCanTrade) {
+TEST_F(SdkCallsTest, OpenFailsIfTheLogonIsRejected) {
   a_.RefuseLogons();
   b_.RefuseLogons();
   sdk::ClientOptions options;

@@ -21,8 +21,7 @@
 #include "client_sdk/cluster_session.h"
 #include "client_sdk/cluster_view.h"
 #include "client_sdk/order_messages.h"
-#include "lockstep/decimal.h"
-#include "lockstep/orders.h"
+#include "lockstep/sdk.h"
 #include "lockstep_sbe/BalanceRow.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/QueryEnd.h"
@@ -34,11 +33,11 @@ namespace {
 using Symbol = lockstep::SymbolInfo;
 using Build = ClusterSession::Build;
 
-// The command contains a copy of `order`, because the message's fields refer to its texts.
+// The command keeps a copy of `order`, because the message's fields point into its strings.
 OrderCommand PlaceCommand(const NewOrder& order) {
   return {.symbol = order.symbol,
           .request_id = order.request_id,
-          .response_at = NeverRests(order) ? AnswerAt::kOrderEnd : AnswerAt::kFirstEvent,
+          .response_at = NeverRests(order) ? ResponseAt::kOrderEnd : ResponseAt::kFirstEvent,
           .prepare = [order](const Symbol& symbol, std::string& reason) -> Build {
             const auto fields = ToFields(order, symbol, reason);
             if (!fields) {
@@ -105,8 +104,8 @@ OrderCommand ReduceCommand(std::string_view symbol, const OrderRef& order, Decim
       });
 }
 
-OrderCommand MoveCommand(std::string_view symbol, const OrderRef& order, Decimal price,
-                         Decimal quantity) {
+OrderCommand ReplaceCommand(std::string_view symbol, const OrderRef& order, Decimal price,
+                            Decimal quantity) {
   return CommandOn(symbol, order,
                    [price, quantity](const Symbol& info, const lockstep::OrderRef& ref,
                                      std::string& reason) -> Build {
@@ -125,21 +124,21 @@ OrderCommand MoveCommand(std::string_view symbol, const OrderRef& order, Decimal
 class OrdersOperation final : public Operation {
  public:
   explicit OrdersOperation(std::shared_ptr<const Symbol> symbol) : symbol_(std::move(symbol)) {}
-  void TakeRow(std::span<const std::byte> row) override {
+  void OnRow(std::span<const std::byte> row) override {
     if (auto report = As<sbe::ExecutionReport, 2>(row)) {
       response.orders.push_back(ToOpenOrder(*report, *symbol_));
     }
   }
-  void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
-                   const std::string& refusal) override {
+  void OnOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
+                 const std::string& refusal) override {
     if (outcome == lockstep::Outcome::kMoved) {
-      move = ReadMove(message);
+      migration = ParseSymbolRedirect(message);
     }
-    TakeQueryOutcome(outcome, message, refusal, response.outcome, response.reason);
+    ReadQueryOutcome(outcome, message, refusal, response.outcome, response.reason);
   }
 
-  OrdersAnswer response;
-  std::optional<SymbolRedirect> move;
+  OrdersResponse response;
+  std::optional<SymbolRedirect> migration;
 
  private:
   const std::shared_ptr<const Symbol> symbol_;
@@ -148,19 +147,19 @@ class OrdersOperation final : public Operation {
 // A command without a symbol.
 class AccountOperation final : public Operation {
  public:
-  void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
-                   const std::string& refusal) override {
-    lockstep::TakeOutcome(outcome, message, {}, refusal, response);
+  void OnOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
+                 const std::string& refusal) override {
+    ReadOutcome(outcome, message, {}, refusal, response);
   }
 
-  OrderAnswer response;
+  OrderResponse response;
 };
 
 class BalancesOperation final : public Operation {
  public:
   explicit BalancesOperation(std::shared_ptr<const ReferenceData> reference)
       : reference_(std::move(reference)) {}
-  void TakeRow(std::span<const std::byte> row) override {
+  void OnRow(std::span<const std::byte> row) override {
     const auto balance = As<sbe::BalanceRow>(row);
     const AssetInfo* asset = balance ? reference_->FindAsset(AssetId(balance->asset())) : nullptr;
     if (asset != nullptr) {
@@ -169,15 +168,15 @@ class BalancesOperation final : public Operation {
                                    .locked = {balance->locked(), asset->scale}});
     }
   }
-  void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
-                   const std::string& refusal) override {
-    TakeQueryOutcome(outcome, message, refusal, response.outcome, response.reason);
+  void OnOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
+                 const std::string& refusal) override {
+    ReadQueryOutcome(outcome, message, refusal, response.outcome, response.reason);
     if (auto end = As<sbe::QueryEnd>(message)) {
       last_sequence = end->reply().privateSequence();
     }
   }
 
-  BalancesAnswer response;
+  BalancesResponse response;
   std::uint64_t last_sequence = 0;
 
  private:
@@ -197,37 +196,37 @@ std::unique_ptr<Client> Client::Open(ClientOptions options, std::string& error) 
 
 // ---- orders ----
 
-OrderAnswer Client::PlaceOrder(const NewOrder& order) { return impl_->Run(PlaceCommand(order)); }
+OrderResponse Client::PlaceOrder(const NewOrder& order) { return impl_->Run(PlaceCommand(order)); }
 void Client::PlaceOrder(const NewOrder& order, OrderHandler done) {
   impl_->Start(PlaceCommand(order), std::move(done));
 }
 
-OrderAnswer Client::PlaceOrderList(const OrderList& list) {
+OrderResponse Client::PlaceOrderList(const OrderList& list) {
   return impl_->Run(PlaceListCommand(list));
 }
 void Client::PlaceOrderList(const OrderList& list, OrderHandler done) {
   impl_->Start(PlaceListCommand(list), std::move(done));
 }
 
-OrderAnswer Client::CancelOrder(std::string_view symbol, const OrderRef& order) {
+OrderResponse Client::CancelOrder(std::string_view symbol, const OrderRef& order) {
   return impl_->Run(CancelCommand(symbol, order));
 }
 void Client::CancelOrder(std::string_view symbol, const OrderRef& order, OrderHandler done) {
   impl_->Start(CancelCommand(symbol, order), std::move(done));
 }
 
-OrderAnswer Client::CancelAll(std::string_view symbol) {
+OrderResponse Client::CancelAll(std::string_view symbol) {
   return impl_->Run(CancelAllCommand(symbol));
 }
 void Client::CancelAll(std::string_view symbol, OrderHandler done) {
   impl_->Start(CancelAllCommand(symbol), std::move(done));
 }
 
-OrderAnswer Client::CancelAllAfter(std::chrono::milliseconds countdown) {
-  OrderAnswer response;
+OrderResponse Client::CancelAllAfter(std::chrono::milliseconds countdown) {
+  OrderResponse response;
   if (countdown.count() < 0 || countdown.count() > UINT32_MAX) {
     response.outcome = Outcome::kInvalid;
-    response.reason = "the countdown is below 0, or above 49 days";
+    response.reason = "the countdown is negative or longer than 49 days";
     return response;
   }
   response.outcome = Outcome::kDone;
@@ -248,7 +247,8 @@ OrderAnswer Client::CancelAllAfter(std::chrono::milliseconds countdown) {
   return response;
 }
 
-OrderAnswer Client::ReduceOrder(std::string_view symbol, const OrderRef& order, Decimal quantity) {
+OrderResponse Client::ReduceOrder(std::string_view symbol, const OrderRef& order,
+                                  Decimal quantity) {
   return impl_->Run(ReduceCommand(symbol, order, quantity));
 }
 void Client::ReduceOrder(std::string_view symbol, const OrderRef& order, Decimal quantity,
@@ -256,20 +256,20 @@ void Client::ReduceOrder(std::string_view symbol, const OrderRef& order, Decimal
   impl_->Start(ReduceCommand(symbol, order, quantity), std::move(done));
 }
 
-OrderAnswer Client::MoveOrder(std::string_view symbol, const OrderRef& order, Decimal price,
-                              Decimal quantity) {
-  return impl_->Run(MoveCommand(symbol, order, price, quantity));
+OrderResponse Client::MoveOrder(std::string_view symbol, const OrderRef& order, Decimal price,
+                                Decimal quantity) {
+  return impl_->Run(ReplaceCommand(symbol, order, price, quantity));
 }
 void Client::MoveOrder(std::string_view symbol, const OrderRef& order, Decimal price,
                        Decimal quantity, OrderHandler done) {
-  impl_->Start(MoveCommand(symbol, order, price, quantity), std::move(done));
+  impl_->Start(ReplaceCommand(symbol, order, price, quantity), std::move(done));
 }
 
 // ---- queries ----
 
-OrdersAnswer Client::OpenOrders(std::string_view symbol) {
+OrdersResponse Client::OpenOrders(std::string_view symbol) {
   const std::string name(symbol);
-  for (bool moved = false;; moved = true) {
+  for (bool redirected = false;; redirected = true) {
     const Listing listing = impl_->directory().Find(name);
     if (listing.symbol == nullptr) {
       return {.outcome = listing.outcome, .reason = listing.reason, .orders = {}};
@@ -280,16 +280,16 @@ OrdersAnswer Client::OpenOrders(std::string_view symbol) {
         })) {
       return {.outcome = Outcome::kInvalid, .reason = std::string(kInHandler), .orders = {}};
     }
-    if (!operation.move || moved) {
+    if (!operation.migration || redirected) {
       return std::move(operation.response);
     }
-    impl_->directory().TakeMove(name, *operation.move);
+    impl_->directory().HandleMigration(name, *operation.migration);
   }
 }
 
-BalancesAnswer Client::Balances() {
-  BalancesAnswer all;
-  BalancesAnswer fault;
+BalancesResponse Client::Balances() {
+  BalancesResponse all;
+  BalancesResponse failure;
   all.outcome = Outcome::kDone;
   const std::vector<ClusterView*> clusters = impl_->directory().clusters();
   for (ClusterView* cluster : clusters) {
@@ -303,7 +303,7 @@ BalancesAnswer Client::Balances() {
     }
     if (!operation.response.ok()) {
       all.missing.push_back(cluster->name());
-      fault = std::move(operation.response);
+      failure = std::move(operation.response);
       continue;
     }
     all.last_sequences[cluster->name()] = operation.last_sequence;
@@ -312,8 +312,8 @@ BalancesAnswer Client::Balances() {
     }
   }
   if (all.missing.size() == clusters.size()) {
-    all.outcome = fault.outcome;
-    all.reason = std::move(fault.reason);
+    all.outcome = failure.outcome;
+    all.reason = std::move(failure.reason);
   }
   return all;
 }

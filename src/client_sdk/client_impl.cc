@@ -15,27 +15,26 @@
 #include "client_sdk/cluster_session.h"
 #include "client_sdk/cluster_view.h"
 #include "client_sdk/order_messages.h"
-#include "lockstep/client.h"
-#include "lockstep/orders.h"
+#include "lockstep/sdk.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep::sdk {
 namespace {
 
-constexpr std::chrono::milliseconds kShortestDeadline{100};
-// How often a command may be sent to another cluster. More than once is only necessary while a new
-// map is being distributed.
-constexpr int kMaxMoves = 3;
+constexpr std::chrono::milliseconds kMinDeadline{100};
+// How often a command may be redirected to another cluster. More than one redirect is only needed
+// while a new partition map propagates.
+constexpr int kMaxRedirects = 3;
 
 class OrderOperation final : public Operation {
  public:
   using Finished = std::function<void(OrderOperation&)>;
 
-  OrderOperation(std::shared_ptr<const lockstep::SymbolInfo> symbol, AnswerAt response_at,
+  OrderOperation(std::shared_ptr<const lockstep::SymbolInfo> symbol, ResponseAt response_at,
                  Finished finished)
       : symbol_(std::move(symbol)), response_at_(response_at), finished_(std::move(finished)) {}
 
-  // The message that `build` creates, with the id `given` if there is one.
+  // Builds the message, with the id `given` if that is set.
   std::span<const std::byte> Make(const ClusterSession::Build& build, const RequestId& given,
                                   CommandBuilder& commands) {
     if (!given.IsNone()) {
@@ -45,27 +44,27 @@ class OrderOperation final : public Operation {
     response.request_id = {commands.last_request_id().high, commands.last_request_id().low};
     return message;
   }
-  [[nodiscard]] AnswerAt response_at() const override { return response_at_; }
-  void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
-                   const std::string& refusal) override {
+  [[nodiscard]] ResponseAt response_at() const override { return response_at_; }
+  void OnOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
+                 const std::string& refusal) override {
     if (outcome == lockstep::Outcome::kMoved) {
-      move = ReadMove(message);
+      migration = ParseSymbolRedirect(message);
     }
-    lockstep::TakeOutcome(outcome, message, *symbol_, refusal, response);
+    ReadOutcome(outcome, message, *symbol_, refusal, response);
   }
   void Done() override { finished_(*this); }
 
-  OrderAnswer response;
-  std::optional<SymbolRedirect> move;  // the command must be sent there
+  OrderResponse response;
+  std::optional<SymbolRedirect> migration;  // where to resend the command
 
  private:
   const std::shared_ptr<const lockstep::SymbolInfo> symbol_;
-  const AnswerAt response_at_;
+  const ResponseAt response_at_;
   const Finished finished_;
 };
 
-OrderAnswer Failed(const OrderCommand& command, Outcome outcome, std::string reason) {
-  OrderAnswer response;
+OrderResponse Failed(const OrderCommand& command, Outcome outcome, std::string reason) {
+  OrderResponse response;
   response.outcome = outcome;
   response.reason = std::move(reason);
   response.request_id = command.request_id;
@@ -74,9 +73,9 @@ OrderAnswer Failed(const OrderCommand& command, Outcome outcome, std::string rea
 
 }  // namespace
 
-// ---- at the start ----
+// ---- startup ----
 
-std::string Client::Impl::WhatIsWrong() const {
+std::string Client::Impl::ValidateOptions() const {
   if (options_.nodes.empty() && options_.coordinator.empty()) {
     return "neither a Coordinator nor nodes are given";
   }
@@ -91,8 +90,8 @@ std::string Client::Impl::WhatIsWrong() const {
       return "a node has no address";
     }
   }
-  if (!address_fault_.empty()) {
-    return address_fault_;
+  if (!address_error_.empty()) {
+    return address_error_;
   }
   if (options_.api_key.empty()) {
     return "api_key is empty";
@@ -100,24 +99,24 @@ std::string Client::Impl::WhatIsWrong() const {
   if (options_.api_secret.empty() == options_.private_key.empty()) {
     return "either api_secret or private_key must be given";
   }
-  if (options_.deadline < kShortestDeadline) {
+  if (options_.deadline < kMinDeadline) {
     return "the deadline is below 100 ms";
   }
   return options_.attempts < 1 ? "attempts is below 1" : "";
 }
 
 std::string Client::Impl::Start() {
-  std::string fault = WhatIsWrong();
-  return fault.empty() ? directory_.Start() : fault;
+  std::string error = ValidateOptions();
+  return error.empty() ? directory_.Start() : error;
 }
 
 // ---- orders ----
 
-OrderAnswer Client::Impl::Run(OrderCommand command) {
+OrderResponse Client::Impl::Run(OrderCommand command) {
   if (ClusterSession::IsInHandler()) {
     return Failed(command, Outcome::kInvalid, std::string(kInHandler));
   }
-  for (int moves = 0;; ++moves) {
+  for (int redirects = 0;; ++redirects) {
     const Listing listing = directory_.Find(command.symbol);
     if (listing.symbol == nullptr) {
       return Failed(command, listing.outcome, listing.reason);
@@ -131,17 +130,17 @@ OrderAnswer Client::Impl::Run(OrderCommand command) {
     static_cast<void>(listing.cluster->session().Run(operation, [&](CommandBuilder& commands) {
       return operation.Make(build, command.request_id, commands);
     }));
-    if (!operation.move || moves == kMaxMoves) {
+    if (!operation.migration || redirects == kMaxRedirects) {
       return std::move(operation.response);
     }
-    directory_.TakeMove(command.symbol, *operation.move);
+    directory_.HandleMigration(command.symbol, *operation.migration);
     command.request_id = operation.response.request_id;
   }
 }
 
-void Client::Impl::Start(OrderCommand command, OrderHandler done, int moves) {
+void Client::Impl::Start(OrderCommand command, OrderHandler done, int redirects) {
   const std::string symbol = command.symbol;
-  directory_.Find(symbol, [this, moves, command = std::move(command),
+  directory_.Find(symbol, [this, redirects, command = std::move(command),
                            done = std::move(done)](const Listing& listing) {
     if (listing.symbol == nullptr) {
       return done(Failed(command, listing.outcome, listing.reason));
@@ -151,17 +150,17 @@ void Client::Impl::Start(OrderCommand command, OrderHandler done, int moves) {
     if (!build) {
       return done(Failed(command, Outcome::kInvalid, reason));
     }
-    auto operation =
-        std::make_shared<OrderOperation>(listing.symbol, command.response_at,
-                                         [this, moves, command, done](OrderOperation& finished) {
-                                           if (!finished.move || moves == kMaxMoves) {
-                                             return done(finished.response);
-                                           }
-                                           directory_.TakeMove(command.symbol, *finished.move);
-                                           OrderCommand again = command;
-                                           again.request_id = finished.response.request_id;
-                                           Start(std::move(again), done, moves + 1);
-                                         });
+    auto operation = std::make_shared<OrderOperation>(
+        listing.symbol, command.response_at,
+        [this, redirects, command, done](OrderOperation& finished) {
+          if (!finished.migration || redirects == kMaxRedirects) {
+            return done(finished.response);
+          }
+          directory_.HandleMigration(command.symbol, *finished.migration);
+          OrderCommand again = command;
+          again.request_id = finished.response.request_id;
+          Start(std::move(again), done, redirects + 1);
+        });
     listing.cluster->session().Start(operation, [&](CommandBuilder& commands) {
       return operation->Make(build, command.request_id, commands);
     });

@@ -1,5 +1,5 @@
-// Implements sdk::Client: sends an order's command to the cluster that has its symbol, and sends it
-// again if that cluster answers that another one has it.
+// Implements sdk::Client: routes each order command to the cluster that owns its symbol, and
+// resends the command if that cluster redirects to another one.
 //
 // Threads: any.
 #pragma once
@@ -14,21 +14,21 @@
 #include "client_sdk/cluster_directory.h"
 #include "client_sdk/cluster_session.h"
 #include "client_sdk/subscriptions.h"
-#include "lockstep/client.h"
-#include "lockstep/orders.h"
+#include "lockstep/sdk.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep::sdk {
 
 inline constexpr std::string_view kInHandler =
-    "a handler must not wait: use the form that takes a function";
+    "a handler must not block: use the overload that takes a handler";
 
-// A command about orders of one symbol.
+// A command for orders of one symbol.
 struct OrderCommand {
   std::string symbol;
   RequestId request_id;  // none: the command gets a new one
-  AnswerAt response_at = AnswerAt::kFirstEvent;
-  // Prepares the message when the symbol is known. Null: `reason` says what is wrong.
+  ResponseAt response_at = ResponseAt::kFirstEvent;
+  // Prepares the message once the symbol is known. Returns null and sets `reason` if the command is
+  // invalid.
   std::function<ClusterSession::Build(const lockstep::SymbolInfo& symbol, std::string& reason)>
       prepare;
 };
@@ -36,24 +36,24 @@ struct OrderCommand {
 class Client::Impl {
  public:
   explicit Impl(ClientOptions options)
-      : address_fault_(MakeAddressesPlain(options)), options_(std::move(options)) {}
-  // Says what is wrong with the options, or why no node could be used; empty: the client has
+      : address_error_(NormaliseAddresses(options)), options_(std::move(options)) {}
+  // Returns an error message if the options are invalid or no node is usable; empty: the client has
   // started.
   [[nodiscard]] std::string Start();
 
-  OrderAnswer Run(OrderCommand command);
-  void Start(OrderCommand command, OrderHandler done, int moves = 0);
+  OrderResponse Run(OrderCommand command);
+  void Start(OrderCommand command, OrderHandler done, int redirects = 0);
 
   [[nodiscard]] ClusterDirectory& directory() { return directory_; }
   [[nodiscard]] Subscriptions& subscriptions() { return subscriptions_; }
 
  private:
-  [[nodiscard]] std::string WhatIsWrong() const;
+  [[nodiscard]] std::string ValidateOptions() const;
 
-  const std::string address_fault_;  // empty: all addresses are valid
+  const std::string address_error_;  // empty: all addresses are valid
   const ClientOptions options_;
   Subscriptions subscriptions_{directory_};
-  ClusterDirectory directory_{options_, [this] { subscriptions_.Settle(); }};
+  ClusterDirectory directory_{options_, [this] { subscriptions_.FollowMigrations(); }};
 };
 
 }  // namespace lockstep::sdk

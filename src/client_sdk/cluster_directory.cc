@@ -43,7 +43,7 @@ std::vector<std::string> NamesOf(const sdk::NodeAddress& node) {
 ClusterDirectory::~ClusterDirectory() {
   follower_.reset();
   tasks_.Stop();
-  // Stop all clusters first: a handler of one may search for a symbol in all others.
+  // Stop all clusters first: one cluster's handler may look up a symbol in all the others.
   for (const auto& cluster : clusters_) {
     cluster->Stop();
   }
@@ -51,18 +51,18 @@ ClusterDirectory::~ClusterDirectory() {
 
 std::string ClusterDirectory::Start() {
   if (!options_.coordinator.empty()) {
-    if (std::string fault = FollowCoordinator(); !fault.empty()) {
-      return fault;
+    if (std::string error = FollowCoordinator(); !error.empty()) {
+      return error;
     }
   }
   {
     const std::lock_guard lock(mutex_);
     if (clusters_.empty() && options_.nodes.empty()) {
-      return "no Coordinator answers at " + options_.coordinator +
-             ", and neither nodes nor a map of before are known";
+      return "no Coordinator responds at " + options_.coordinator +
+             ", and there are neither nodes nor a cached map";
     }
     if (clusters_.empty()) {
-      Enter("", options_.nodes);
+      AddCluster("", options_.nodes);
     }
   }
   return LoadAll();
@@ -73,7 +73,7 @@ std::string ClusterDirectory::FollowCoordinator() {
   options.coordinators = SplitAddresses(options_.coordinator);
   options.copy_path = options_.map_file;
   options.on_change = [this](const std::shared_ptr<const PartitionState>& state) {
-    TakeMap(state->map());
+    HandleMap(state->map());
   };
   auto follower = PartitionFollower::Start(std::move(options), clock_);
   if (!follower) {
@@ -81,13 +81,13 @@ std::string ClusterDirectory::FollowCoordinator() {
   }
   follower_ = std::move(*follower);
   std::unique_lock lock(mutex_);
-  // If nodes are given too, wait only a third of the time.
+  // If there are nodes to fall back to, wait only a third of the deadline.
   changed_.wait_for(lock, options_.nodes.empty() ? options_.deadline : options_.deadline / 3,
                     [this] { return !clusters_.empty(); });
   return {};
 }
 
-void ClusterDirectory::TakeMap(const PartitionMap& map) {
+void ClusterDirectory::HandleMap(const PartitionMap& map) {
   {
     const std::lock_guard lock(mutex_);
     std::set<const ClusterView*> present;
@@ -98,7 +98,7 @@ void ClusterDirectory::TakeMap(const PartitionMap& map) {
         nodes.push_back({.sbe = node.sbe, .rest = node.rest});
       }
       if (!nodes.empty()) {
-        present.insert(Enter(cluster.name, nodes));
+        present.insert(AddCluster(cluster.name, nodes));
       }
     }
     if (!present.empty()) {
@@ -114,12 +114,12 @@ void ClusterDirectory::TakeMap(const PartitionMap& map) {
   on_change_();
 }
 
-void ClusterDirectory::TakeMove(const std::string& symbol, const SymbolRedirect& move) {
+void ClusterDirectory::HandleMigration(const std::string& symbol, const SymbolRedirect& migration) {
   {
     const std::lock_guard lock(mutex_);
-    if (!move.nodes.empty()) {
-      ClusterView* const owner = Enter(move.cluster, move.nodes);
-      SetOwner(symbol, owner, move.epoch);
+    if (!migration.nodes.empty()) {
+      ClusterView* const owner = AddCluster(migration.cluster, migration.nodes);
+      SetOwner(symbol, owner, migration.epoch);
       if (!present_.empty()) {
         present_.insert(owner);
       }
@@ -128,8 +128,8 @@ void ClusterDirectory::TakeMove(const std::string& symbol, const SymbolRedirect&
   on_change_();
 }
 
-ClusterView* ClusterDirectory::Enter(const std::string& name,
-                                     const std::vector<sdk::NodeAddress>& nodes) {
+ClusterView* ClusterDirectory::AddCluster(const std::string& name,
+                                          const std::vector<sdk::NodeAddress>& nodes) {
   ClusterView*& cluster = by_name_[name];
   for (const sdk::NodeAddress& node : nodes) {
     for (const std::string& known_by : NamesOf(node)) {
@@ -139,8 +139,9 @@ ClusterView* ClusterDirectory::Enter(const std::string& name,
   }
   if (cluster == nullptr) {
     clusters_.push_back(std::make_unique<ClusterView>(
-        name, nodes, options_,
-        [this](const std::string& symbol, const SymbolRedirect& move) { TakeMove(symbol, move); }));
+        name, nodes, options_, [this](const std::string& symbol, const SymbolRedirect& migration) {
+          HandleMigration(symbol, migration);
+        }));
     cluster = clusters_.back().get();
   } else {
     cluster->AddNodes(nodes);
@@ -190,30 +191,30 @@ std::vector<ClusterView*> ClusterDirectory::all_clusters() const {
 }
 
 std::string ClusterDirectory::LoadAll() {
-  // Shared, because a cluster may answer after this call has returned.
+  // Shared, because a cluster may respond after this call has returned.
   struct Progress {
     std::mutex mutex;
     std::condition_variable changed;
-    std::size_t waited_for = 0;
+    std::size_t pending = 0;
     std::size_t loaded = 0;
-    std::string fault;
+    std::string error;
   };
   const auto progress = std::make_shared<Progress>();
   const std::vector<ClusterView*> all = clusters();
-  progress->waited_for = all.size();
+  progress->pending = all.size();
   for (ClusterView* cluster : all) {
-    cluster->LoadReference([progress](const std::string& fault) {
+    cluster->LoadReference([progress](const std::string& error) {
       const std::lock_guard lock(progress->mutex);
-      --progress->waited_for;
-      progress->loaded += fault.empty() ? 1U : 0U;
-      progress->fault = fault.empty() ? progress->fault : fault;
+      --progress->pending;
+      progress->loaded += error.empty() ? 1U : 0U;
+      progress->error = error.empty() ? progress->error : error;
       progress->changed.notify_all();
     });
   }
   std::unique_lock lock(progress->mutex);
-  // Each cluster answers shortly after the deadline at the latest.
-  progress->changed.wait(lock, [&] { return progress->waited_for == 0; });
-  return progress->loaded > 0 ? std::string() : progress->fault;
+  // Every cluster's callback runs no later than shortly after the deadline.
+  progress->changed.wait(lock, [&] { return progress->pending == 0; });
+  return progress->loaded > 0 ? std::string() : progress->error;
 }
 
 // ---- symbols ----
@@ -235,49 +236,49 @@ std::vector<ClusterView*> ClusterDirectory::Candidates(const std::string& symbol
 Listing ClusterDirectory::Find(const std::string& symbol) {
   Listing listing = FindKnown(symbol);
   if (listing.symbol == nullptr) {
-    listing = Ask(symbol);
+    listing = LookUp(symbol);
   }
   return MayBeElsewhere(listing) && !ClusterSession::IsInHandler() && FindElsewhere(symbol)
-             ? Ask(symbol)
+             ? LookUp(symbol)
              : listing;
 }
 
-Listing ClusterDirectory::Ask(const std::string& symbol) {
+Listing ClusterDirectory::LookUp(const std::string& symbol) {
   Listing listing;
   for (ClusterView* cluster : Candidates(symbol)) {
-    const std::string fault = cluster->LoadReference();
+    const std::string error = cluster->LoadReference();
     listing = FindKnown(symbol);
     if (listing.symbol != nullptr) {
       return listing;
     }
-    if (!fault.empty()) {
+    if (!error.empty()) {
       listing.outcome = sdk::Outcome::kNotExecuted;
-      listing.reason = fault;
+      listing.reason = error;
     }
   }
   return listing;
 }
 
 bool ClusterDirectory::MayBeElsewhere(const Listing& listing) const {
-  // The Coordinator's map is complete. Without it, only a cluster that has answered can say that it
-  // lacks the symbol.
+  // The Coordinator's map is complete. Without it, only a cluster that has responded can say that
+  // it lacks the symbol.
   return options_.coordinator.empty() && listing.symbol == nullptr &&
          listing.outcome == sdk::Outcome::kInvalid;
 }
 
 bool ClusterDirectory::FindElsewhere(const std::string& symbol) {
-  const std::int64_t patience_ms =
+  const std::int64_t timeout_ms =
       options_.deadline.count() / static_cast<std::int64_t>(options_.nodes.size());
   for (const sdk::NodeAddress& node : options_.nodes) {
     if (node.rest.empty()) {
       continue;
     }
-    const auto move = AskForMove(node.rest, symbol, patience_ms);
-    if (move && *move) {
-      TakeMove(symbol, **move);
+    const auto migration = QuerySymbolRedirect(node.rest, symbol, timeout_ms);
+    if (migration && *migration) {
+      HandleMigration(symbol, **migration);
     }
-    if (move) {
-      return move->has_value();
+    if (migration) {
+      return migration->has_value();
     }
   }
   return false;
@@ -288,7 +289,7 @@ void ClusterDirectory::Find(const std::string& symbol, std::function<void(const 
   if (known.symbol != nullptr) {
     return then(known);
   }
-  Ask(symbol, [this, symbol, then = std::move(then)](const Listing& listing) {
+  LookUp(symbol, [this, symbol, then = std::move(then)](const Listing& listing) {
     if (!MayBeElsewhere(listing)) {
       return then(listing);
     }
@@ -296,9 +297,9 @@ void ClusterDirectory::Find(const std::string& symbol, std::function<void(const 
       const bool is_found = FindElsewhere(symbol);
       ClusterSession& session = clusters().front()->session();
       session.Do([&] {
-        session.Tell([this, symbol, then, listing, is_found] {
+        session.Defer([this, symbol, then, listing, is_found] {
           if (is_found) {
-            Ask(symbol, then);
+            LookUp(symbol, then);
           } else {
             then(listing);
           }
@@ -308,23 +309,23 @@ void ClusterDirectory::Find(const std::string& symbol, std::function<void(const 
   });
 }
 
-void ClusterDirectory::Ask(const std::string& symbol, std::function<void(const Listing&)> then) {
-  AskNext(Candidates(symbol), symbol, std::move(then));
+void ClusterDirectory::LookUp(const std::string& symbol, std::function<void(const Listing&)> then) {
+  LookUpNext(Candidates(symbol), symbol, std::move(then));
 }
 
-void ClusterDirectory::AskNext(std::vector<ClusterView*> candidates, const std::string& symbol,
-                               std::function<void(const Listing&)> then) {
+void ClusterDirectory::LookUpNext(std::vector<ClusterView*> candidates, const std::string& symbol,
+                                  std::function<void(const Listing&)> then) {
   ClusterView* cluster = candidates.back();
   candidates.pop_back();
   cluster->LoadReference([this, candidates = std::move(candidates), symbol,
-                          then = std::move(then)](const std::string& fault) {
+                          then = std::move(then)](const std::string& error) {
     Listing listing = FindKnown(symbol);
     if (listing.symbol == nullptr && !candidates.empty()) {
-      return AskNext(candidates, symbol, then);
+      return LookUpNext(candidates, symbol, then);
     }
-    if (listing.symbol == nullptr && !fault.empty()) {
+    if (listing.symbol == nullptr && !error.empty()) {
       listing.outcome = sdk::Outcome::kNotExecuted;
-      listing.reason = fault;
+      listing.reason = error;
     }
     then(listing);
   });

@@ -1,6 +1,5 @@
-// The clusters that a client knows, and which of them has which symbol. This comes from the
-// Coordinator's map, from what nodes report about other clusters, or from the cluster itself if
-// there is only one.
+// The clusters that a client knows, and the owner of each symbol. The sources are the Coordinator's
+// partition map, redirects from nodes, or the cluster itself if there is only one.
 //
 // Threads: any.
 #pragma once
@@ -34,14 +33,14 @@ namespace lockstep {
 struct Listing {
   ClusterView* cluster = nullptr;
   std::shared_ptr<const SymbolInfo> symbol;       // null: unknown
-  sdk::Outcome outcome = sdk::Outcome::kInvalid;  // then: the outcome of the request
+  sdk::Outcome outcome = sdk::Outcome::kInvalid;  // the request's outcome if `symbol` is null
   std::string reason;
 };
 
 class ClusterDirectory {
  public:
-  // `options` must outlive this object. `on_change`: called without any lock when symbols may have
-  // moved.
+  // `options` must outlive this object. `on_change` is called without any lock when symbols may
+  // have migrated.
   ClusterDirectory(const sdk::ClientOptions& options, std::function<void()> on_change)
       : options_(options), on_change_(std::move(on_change)) {}
   ~ClusterDirectory();
@@ -49,19 +48,19 @@ class ClusterDirectory {
   ClusterDirectory& operator=(const ClusterDirectory&) = delete;
 
   // Returns when all clusters have sent their symbols, or after the deadline if at least one has.
-  // Otherwise it returns the reason why none did.
+  // If none has, returns an error message.
   [[nodiscard]] std::string Start();
 
-  // If the name is unknown, asks the clusters again, and without a Coordinator also asks a node
-  // which other cluster has it. The second form returns at once; `then` may be called before it
-  // returns, or in the same way as handlers of ClusterSession.
+  // If the symbol is unknown, queries the clusters again; without a Coordinator it also asks a node
+  // which other cluster owns the symbol. The second overload does not block: `then` runs either
+  // before it returns, or like a handler of ClusterSession.
   [[nodiscard]] Listing Find(const std::string& symbol);
   void Find(const std::string& symbol, std::function<void(const Listing&)> then);
 
-  void TakeMove(const std::string& symbol, const SymbolRedirect& move);
-  // All clusters that exist now.
+  void HandleMigration(const std::string& symbol, const SymbolRedirect& migration);
+  // The clusters that currently exist.
   [[nodiscard]] std::vector<ClusterView*> clusters() const;
-  // Also those that no longer exist, because they may still have subscriptions.
+  // Includes removed clusters, because they may still have subscriptions.
   [[nodiscard]] std::vector<ClusterView*> all_clusters() const;
   // Null: no owner was reported, as when there is only one cluster.
   [[nodiscard]] ClusterView* OwnerOf(const std::string& symbol) const;
@@ -73,23 +72,23 @@ class ClusterDirectory {
   };
 
   [[nodiscard]] std::string FollowCoordinator();
-  void TakeMap(const PartitionMap& map);
-  // The cluster with this name or with one of these nodes; creates it if it is new. Call it with
-  // the lock held.
-  ClusterView* Enter(const std::string& name, const std::vector<sdk::NodeAddress>& nodes);
+  void HandleMap(const PartitionMap& map);
+  // Returns the cluster with this name or with one of these nodes, and creates it if it is new.
+  // Requires the lock.
+  ClusterView* AddCluster(const std::string& name, const std::vector<sdk::NodeAddress>& nodes);
   void SetOwner(const std::string& symbol, ClusterView* cluster, std::uint64_t epoch);
   [[nodiscard]] std::string LoadAll();
   [[nodiscard]] Listing FindKnown(const std::string& symbol) const;
-  // Asks the clusters that may have the symbol.
-  [[nodiscard]] Listing Ask(const std::string& symbol);
-  void Ask(const std::string& symbol, std::function<void(const Listing&)> then);
+  // Queries the clusters that may own the symbol.
+  [[nodiscard]] Listing LookUp(const std::string& symbol);
+  void LookUp(const std::string& symbol, std::function<void(const Listing&)> then);
   [[nodiscard]] bool MayBeElsewhere(const Listing& listing) const;
-  // Asks the nodes over REST. False: no other cluster is known to have the symbol.
+  // Queries the nodes over REST. Returns false if no other cluster is known to own the symbol.
   [[nodiscard]] bool FindElsewhere(const std::string& symbol);
-  // The clusters that may have an unknown symbol.
+  // The clusters that may own an unknown symbol.
   [[nodiscard]] std::vector<ClusterView*> Candidates(const std::string& symbol) const;
-  void AskNext(std::vector<ClusterView*> candidates, const std::string& symbol,
-               std::function<void(const Listing&)> then);
+  void LookUpNext(std::vector<ClusterView*> candidates, const std::string& symbol,
+                  std::function<void(const Listing&)> then);
 
   const sdk::ClientOptions& options_;
   const std::function<void()> on_change_;
@@ -97,7 +96,7 @@ class ClusterDirectory {
   mutable std::mutex mutex_;
   std::condition_variable changed_;
   std::vector<std::unique_ptr<ClusterView>> clusters_;  // clusters are never removed
-  // The clusters in the newest map; empty: there has been no map.
+  // The clusters in the latest map; empty: no map has arrived.
   std::set<const ClusterView*> present_;
   std::map<std::string, ClusterView*, std::less<>> by_name_;
   std::map<std::string, ClusterView*> by_node_;  // by each of the node's addresses

@@ -26,7 +26,7 @@ namespace lockstep {
 namespace {
 
 // Connections and deadlines are checked at least this often.
-constexpr std::int64_t kTurnNs = 20'000'000;
+constexpr std::int64_t kPollNs = 20'000'000;
 constexpr std::chrono::milliseconds kIdle{200};
 
 thread_local bool in_handler = false;
@@ -63,20 +63,19 @@ void ClusterSession::Stop() {
 }
 
 ClusterClientHandlers ClusterSession::MakeHandlers(Handlers handlers) {
-  return {.on_event = std::move(handlers.on_event),
-          .on_outcome =
-              [this](const RequestId& id, Outcome outcome, std::span<const std::byte> message) {
-                TakeOutcome(id, outcome, message);
-              },
-          .last_private_sequence = std::move(handlers.last_private_sequence),
-          .on_row =
-              [this](const RequestId& id, std::span<const std::byte> message) {
-                if (Entry* entry = Find(id)) {
-                  entry->operation->TakeRow(message);
-                }
-              },
-          .on_message = std::move(handlers.on_message),
-          .on_moved = std::move(handlers.on_moved)};
+  return {
+      .on_event = std::move(handlers.on_event),
+      .on_outcome = [this](const RequestId& id, Outcome outcome,
+                           std::span<const std::byte> message) { OnOutcome(id, outcome, message); },
+      .last_private_sequence = std::move(handlers.last_private_sequence),
+      .on_row =
+          [this](const RequestId& id, std::span<const std::byte> message) {
+            if (Entry* entry = Find(id)) {
+              entry->operation->OnRow(message);
+            }
+          },
+      .on_message = std::move(handlers.on_message),
+      .on_migrated = std::move(handlers.on_migrated)};
 }
 
 // ---- operations ----
@@ -95,10 +94,10 @@ void ClusterSession::Submit(std::shared_ptr<Operation> operation, const Build& b
   client_.Send();
 }
 
-void ClusterSession::TakeOutcome(const RequestId& id, Outcome outcome,
-                                 std::span<const std::byte> message) {
+void ClusterSession::OnOutcome(const RequestId& id, Outcome outcome,
+                               std::span<const std::byte> message) {
   if (outcome == Outcome::kUnknown) {
-    commands_.NoteUnknown(id);
+    commands_.RecordUnknown(id);
   } else {
     commands_.NoteResponse(id);
   }
@@ -108,13 +107,13 @@ void ClusterSession::TakeOutcome(const RequestId& id, Outcome outcome,
   }
   const Entry entry = std::move(*found);
   entries_.erase(found);
-  const bool is_answered = !message.empty();
-  entry.operation->TakeOutcome(outcome, message, is_answered ? std::string() : client_.refusal());
+  const bool has_response = !message.empty();
+  entry.operation->OnOutcome(outcome, message, has_response ? std::string() : client_.refusal());
   if (entry.finished != nullptr) {
     *entry.finished = true;
   } else {
-    --nobody_waits_;
-    Tell([operation = entry.operation] { operation->Done(); });
+    --async_operations_;
+    Defer([operation = entry.operation] { operation->Done(); });
   }
 }
 
@@ -127,7 +126,7 @@ bool ClusterSession::Run(Operation& operation, const Build& build) {
   // Points to the caller's object without owning it.
   Submit({std::shared_ptr<void>(), &operation}, build, &finished);
   while (!finished) {
-    TakeTurn(lock);
+    PollOrWait(lock);
   }
   WakeListener();
   return true;
@@ -135,27 +134,27 @@ bool ClusterSession::Run(Operation& operation, const Build& build) {
 
 void ClusterSession::Start(std::shared_ptr<Operation> operation, const Build& build) {
   const std::lock_guard lock(mutex_);
-  ++nobody_waits_;
+  ++async_operations_;
   Submit(std::move(operation), build, nullptr);
   WakeListener();
 }
 
 // ---- reading the sockets ----
 
-void ClusterSession::TakeTurn(Lock& lock) {
-  if (is_read_) {
+void ClusterSession::PollOrWait(Lock& lock) {
+  if (is_reading_) {
     ++waiting_;
     read_.wait(lock);
     --waiting_;
   } else {
-    Read(lock, kTurnNs);
+    Read(lock, kPollNs);
   }
 }
 
-void ClusterSession::Read(Lock& lock, std::int64_t longest_ns) {
-  is_read_ = true;
+void ClusterSession::Read(Lock& lock, std::int64_t max_wait_ns) {
+  is_reading_ = true;
   waits_.clear();
-  const std::int64_t wait_ns = client_.BeginWait(untold_.empty() ? longest_ns : 0, waits_);
+  const std::int64_t wait_ns = client_.BeginWait(deferred_.empty() ? max_wait_ns : 0, waits_);
   waits_.push_back({.fd = wake_, .events = POLLIN, .revents = 0});
   lock.unlock();
   const timespec wait = {wait_ns / kNsPerSecond, wait_ns % kNsPerSecond};
@@ -166,25 +165,25 @@ void ClusterSession::Read(Lock& lock, std::int64_t longest_ns) {
   }
   lock.lock();
   client_.EndWait();
-  if (!untold_.empty()) {
-    if (waiting_ > 0) {  // answers have arrived, so wake the waiting threads before handlers run
+  if (!deferred_.empty()) {
+    if (waiting_ > 0) {  // responses have arrived: wake blocked threads before the handlers run
       read_.notify_all();
     }
-    TellAll(lock);
+    RunDeferred(lock);
   }
-  is_read_ = false;
+  is_reading_ = false;
   if (waiting_ > 0) {
     read_.notify_all();
   }
 }
 
-void ClusterSession::TellAll(Lock& lock) {
-  while (!untold_.empty()) {
-    const std::vector<std::function<void()>> now = std::exchange(untold_, {});
+void ClusterSession::RunDeferred(Lock& lock) {
+  while (!deferred_.empty()) {
+    const std::vector<std::function<void()>> now = std::exchange(deferred_, {});
     lock.unlock();
     in_handler = true;
-    for (const std::function<void()>& tell : now) {
-      tell();
+    for (const std::function<void()>& callback : now) {
+      callback();
     }
     in_handler = false;
     lock.lock();
@@ -192,7 +191,7 @@ void ClusterSession::TellAll(Lock& lock) {
 }
 
 bool ClusterSession::NeedsListener() const {
-  return always_listens_ || is_subscribed_ || nobody_waits_ > 0 || !untold_.empty() ||
+  return always_listens_ || is_subscribed_ || async_operations_ > 0 || !deferred_.empty() ||
          !client_.IsReady();
 }
 
@@ -206,12 +205,12 @@ void ClusterSession::Listen() {
   Lock lock(mutex_);
   while (!stopping_) {
     if (NeedsListener()) {
-      TakeTurn(lock);
+      PollOrWait(lock);
     } else {
       is_idle_ = true;
       needed_.wait_for(lock, kIdle, [this] { return stopping_ || NeedsListener(); });
       is_idle_ = false;
-      if (!is_read_ && !stopping_) {
+      if (!is_reading_ && !stopping_) {
         Read(lock, 0);  // read heartbeats
       }
     }
@@ -224,7 +223,7 @@ void ClusterSession::Do(const std::function<void()>& work) {
   const std::lock_guard lock(mutex_);
   work();
   WakeListener();
-  if (is_read_ && !untold_.empty()) {
+  if (is_reading_ && !deferred_.empty()) {
     eventfd_write(wake_, 1);
   }
 }

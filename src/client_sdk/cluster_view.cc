@@ -19,8 +19,7 @@
 #include "client_sdk/cluster_session.h"
 #include "client_sdk/migration_notice.h"
 #include "client_sdk/order_messages.h"
-#include "lockstep/client.h"
-#include "lockstep/orders.h"
+#include "lockstep/sdk.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep {
@@ -43,30 +42,30 @@ class ClusterView::ReferenceQuery final : public Operation {
   ReferenceQuery(ClusterView& view, std::function<void(const std::string&)> then)
       : view_(view), then_(std::move(then)) {}
 
-  void TakeRow(std::span<const std::byte> row) override { reference_->Apply(row); }
-  void TakeOutcome(Outcome outcome, std::span<const std::byte> message,
-                   const std::string& refusal) override {
+  void OnRow(std::span<const std::byte> row) override { reference_->Apply(row); }
+  void OnOutcome(Outcome outcome, std::span<const std::byte> message,
+                 const std::string& refusal) override {
     sdk::Outcome to = sdk::Outcome::kUnknown;
-    TakeQueryOutcome(outcome, message, refusal, to, fault_);
+    ReadQueryOutcome(outcome, message, refusal, to, error_);
     if (to == sdk::Outcome::kDone) {
       view_.SetReference(reference_);
     }
   }
-  void Done() override { then_(fault_); }
-  [[nodiscard]] const std::string& fault() const { return fault_; }
+  void Done() override { then_(error_); }
+  [[nodiscard]] const std::string& error() const { return error_; }
 
  private:
   ClusterView& view_;
   const std::function<void(const std::string&)> then_;
   std::shared_ptr<ReferenceData> reference_ = std::make_shared<ReferenceData>();
-  std::string fault_;
+  std::string error_;
 };
 
 ClusterView::ClusterView(std::string name, const std::vector<sdk::NodeAddress>& nodes,
-                         const sdk::ClientOptions& options, OnMoved on_moved)
+                         const sdk::ClientOptions& options, OnMigrated on_migrated)
     : name_(std::move(name)),
       options_(options),
-      on_moved_(std::move(on_moved)),
+      on_migrated_(std::move(on_migrated)),
       executions_(name_, options, [this]() -> ClusterSession& { return session_; }),
       market_feed_([this]() -> ClusterSession& { return session_; }),
       session_(SessionOptions(nodes, options), SessionHandlers(),
@@ -76,9 +75,9 @@ ClusterClientOptions ClusterView::SessionOptions(const std::vector<sdk::NodeAddr
                                                  const sdk::ClientOptions& options) {
   ClusterClientOptions session;
   session.nodes = ToNodes(nodes);
-  session.way = options.transport == sdk::Transport::kBinary      ? NodeWay::kBinaryPort
-                : options.transport == sdk::Transport::kWebSocket ? NodeWay::kWebSocket
-                                                                  : NodeWay::kEither;
+  session.transport = options.transport == sdk::Transport::kBinary      ? NodeTransport::kBinaryPort
+                      : options.transport == sdk::Transport::kWebSocket ? NodeTransport::kWebSocket
+                                                                        : NodeTransport::kEither;
   session.credentials = {.api_key = options.api_key,
                          .api_secret = options.api_secret,
                          .private_key = options.private_key};
@@ -91,45 +90,48 @@ ClusterClientOptions ClusterView::SessionOptions(const std::vector<sdk::NodeAddr
 ClusterSession::Handlers ClusterView::SessionHandlers() {
   return {.on_event =
               [this](std::size_t node, std::span<const std::byte> message) {
-                executions_.TakeEvent(node, message, *reference());
+                executions_.HandleEvent(node, message, *reference());
                 LoadIfMissing();
               },
           .on_message =
               [this](std::size_t node, std::span<const std::byte> message) {
-                executions_.TakeMessage(message);
-                market_feed_.TakeMessage(node, message);
+                executions_.HandleMessage(message);
+                market_feed_.HandleMessage(node, message);
                 if (options_.on_holding) {
-                  holdings_.TakeMessage(message);
+                  positions_.HandleMessage(message);
                 }
-                if (holdings_.WaitsForReference()) {  // most messages are market data
-                  TellPositions(*reference());
+                if (positions_.NeedsReference()) {  // most messages are market data
+                  DeliverPositionEvents(*reference());
                   LoadIfMissing();
                 }
               },
           .last_private_sequence = [this] { return executions_.last_sequence(); },
-          .on_moved = [this](std::uint32_t symbol,
-                             std::span<const std::byte> redirect) { TakeMoved(symbol, redirect); }};
+          .on_migrated =
+              [this](std::uint32_t symbol, std::span<const std::byte> redirect) {
+                HandleRedirect(symbol, redirect);
+              }};
 }
 
-void ClusterView::TellPositions(const ReferenceData& reference) {
-  for (sdk::HoldingEvent& event : holdings_.TakeEvents(reference)) {
-    session_.Tell([this, event = std::move(event)] { options_.on_holding(event); });
+void ClusterView::DeliverPositionEvents(const ReferenceData& reference) {
+  for (sdk::PositionEvent& event : positions_.TakeEvents(reference)) {
+    session_.Defer([this, event = std::move(event)] { options_.on_holding(event); });
   }
 }
 
 void ClusterView::LoadIfMissing() {
-  if ((executions_.WaitsForReference() || holdings_.WaitsForReference()) &&
+  if ((executions_.NeedsReference() || positions_.NeedsReference()) &&
       !is_loading_.exchange(true)) {
-    session_.Tell(
+    session_.Defer(
         [this] { LoadReference([this](const std::string&) { is_loading_.store(false); }); });
   }
 }
 
-void ClusterView::TakeMoved(std::uint32_t symbol, std::span<const std::byte> redirect) {
+void ClusterView::HandleRedirect(std::uint32_t symbol, std::span<const std::byte> redirect) {
   const std::shared_ptr<const ReferenceData> all = reference();
   const SymbolInfo* const info = all->FindSymbol(SymbolId(symbol));
-  if (const auto move = ReadMove(redirect); move && info != nullptr) {
-    session_.Tell([this, moved = info->name, to = *move] { on_moved_(moved, to); });
+  if (const auto migration = ParseSymbolRedirect(redirect); migration && info != nullptr) {
+    session_.Defer(
+        [this, symbol_name = info->name, to = *migration] { on_migrated_(symbol_name, to); });
   }
 }
 
@@ -157,11 +159,11 @@ void ClusterView::SetReference(std::shared_ptr<const ReferenceData> reference) {
     reference_ = std::move(reference);
     taken = reference_;
   }
-  executions_.TakeReference(*taken);
-  TellPositions(*taken);
+  executions_.HandleReference(*taken);
+  DeliverPositionEvents(*taken);
 }
 
-void ClusterView::LoadReference(std::function<void(const std::string& fault)> then) {
+void ClusterView::LoadReference(std::function<void(const std::string& error)> then) {
   session_.Start(std::make_shared<ReferenceQuery>(*this, std::move(then)),
                  [](CommandBuilder& commands) { return commands.Query(QueryKind::kReference); });
 }
@@ -172,7 +174,7 @@ std::string ClusterView::LoadReference() {
           query, [](CommandBuilder& commands) { return commands.Query(QueryKind::kReference); })) {
     return "called by a handler";
   }
-  return query.fault();
+  return query.error();
 }
 
 }  // namespace lockstep

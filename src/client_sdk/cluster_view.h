@@ -1,5 +1,5 @@
-// One cluster for the SDK's client: its session, its symbols, the events of the account's orders
-// there, and its market data.
+// The SDK client's view of one cluster: its session, its symbols, the account's events there, and
+// its market data.
 //
 // Threads: any.
 #pragma once
@@ -28,13 +28,14 @@ namespace lockstep {
 
 class ClusterView {
  public:
-  // Called when a node reports, instead of sending market data, that another cluster trades the
-  // symbol. Called in the same way as handlers.
-  using OnMoved = std::function<void(const std::string& symbol, const SymbolRedirect& move)>;
+  // Called like a handler when a node redirects a subscription to the cluster that now owns the
+  // symbol.
+  using OnMigrated =
+      std::function<void(const std::string& symbol, const SymbolRedirect& migration)>;
 
   // `options` must outlive this object.
   ClusterView(std::string name, const std::vector<sdk::NodeAddress>& nodes,
-              const sdk::ClientOptions& options, OnMoved on_moved);
+              const sdk::ClientOptions& options, OnMigrated on_migrated);
   ~ClusterView() { Stop(); }
   ClusterView(const ClusterView&) = delete;
   ClusterView& operator=(const ClusterView&) = delete;
@@ -55,11 +56,10 @@ class ClusterView {
   // Null: unknown; LoadReference may find it.
   [[nodiscard]] std::shared_ptr<const SymbolInfo> FindSymbol(std::string_view name) const;
 
-  // Asks the cluster for its assets and symbols. `then` receives the reason of a failure, or an
-  // empty text. It may be called before this returns, or in the same way as handlers of
-  // ClusterSession.
-  void LoadReference(std::function<void(const std::string& fault)> then);
-  // The same for a caller that can wait.
+  // Queries the cluster's assets and symbols. `then` receives an error message, or an empty string
+  // on success. It runs either before this returns, or like a handler of ClusterSession.
+  void LoadReference(std::function<void(const std::string& error)> then);
+  // The blocking form.
   [[nodiscard]] std::string LoadReference();
 
  private:
@@ -70,19 +70,19 @@ class ClusterView {
   [[nodiscard]] ClusterSession::Handlers SessionHandlers();
   void SetReference(std::shared_ptr<const ReferenceData> reference);
 
-  // With the session's lock held.
-  void TellPositions(const ReferenceData& reference);
+  // Requires the session's lock.
+  void DeliverPositionEvents(const ReferenceData& reference);
   void LoadIfMissing();
-  void TakeMoved(std::uint32_t symbol, std::span<const std::byte> redirect);
+  void HandleRedirect(std::uint32_t symbol, std::span<const std::byte> redirect);
 
   const std::string name_;
   const sdk::ClientOptions& options_;
-  const OnMoved on_moved_;
+  const OnMigrated on_migrated_;
   mutable std::mutex mutex_;
   std::shared_ptr<const ReferenceData> reference_ = std::make_shared<const ReferenceData>();
-  std::atomic<bool> is_loading_{false};  // started because an event has an unknown symbol
+  std::atomic<bool> is_loading_{false};  // an event with an unknown symbol has started a reload
   ExecutionFeed executions_;
-  PositionFeed holdings_;
+  PositionFeed positions_;
   MarketFeed market_feed_;
   ClusterSession session_;  // Last, because its threads use the other members.
 };

@@ -1,4 +1,4 @@
-// The functions of sdk::Client for perpetual contracts.
+// The methods of sdk::Client for perpetual contracts.
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -17,8 +17,7 @@
 #include "client_sdk/cluster_session.h"
 #include "client_sdk/cluster_view.h"
 #include "client_sdk/order_messages.h"
-#include "lockstep/client.h"
-#include "lockstep/contracts.h"
+#include "lockstep/sdk.h"
 #include "lockstep_sbe/FuturesWalletRow.h"
 #include "lockstep_sbe/HoldingRow.h"
 #include "protocol/contracts.h"
@@ -29,7 +28,7 @@ namespace {
 
 using Change = sbe::HoldingChange;
 
-// All contracts are on one cluster, so any of them leads there.
+// One cluster owns all contracts, so any contract identifies that cluster.
 Listing FindAnyContract(ClusterDirectory& directory) {
   Listing none;
   if (ClusterSession::IsInHandler()) {
@@ -37,11 +36,11 @@ Listing FindAnyContract(ClusterDirectory& directory) {
     return none;
   }
   none.reason = "the exchange has no perpetual contract";
-  for (const bool asks_again : {false, true}) {
+  for (const bool reload : {false, true}) {
     for (ClusterView* cluster : directory.clusters()) {
-      if (const std::string fault = asks_again ? cluster->LoadReference() : ""; !fault.empty()) {
+      if (const std::string error = reload ? cluster->LoadReference() : ""; !error.empty()) {
         none.outcome = Outcome::kNotExecuted;
-        none.reason = fault;
+        none.reason = error;
       }
       const std::shared_ptr<const ReferenceData> reference = cluster->reference();
       for (const auto& [id, symbol] : reference->symbols()) {
@@ -54,9 +53,9 @@ Listing FindAnyContract(ClusterDirectory& directory) {
   return none;
 }
 
-// `scale`: that of the value in the message.
+// `scale`: the scale of the value in the message.
 OrderCommand ChangeCommand(std::string_view symbol, Change::Value change, Decimal value, int scale,
-                           HoldingSide side = HoldingSide::kBoth) {
+                           PositionSide side = PositionSide::kBoth) {
   return {.symbol = std::string(symbol),
           .request_id = {},
           .prepare = [=](const lockstep::SymbolInfo& info,
@@ -72,32 +71,32 @@ OrderCommand ChangeCommand(std::string_view symbol, Change::Value change, Decima
           }};
 }
 
-OrderAnswer FailureOf(const Listing& listing) {
-  OrderAnswer response;
+OrderResponse ToFailure(const Listing& listing) {
+  OrderResponse response;
   response.outcome = listing.outcome;
   response.reason = listing.reason;
   return response;
 }
 
-// Keeps the rows, because they may name a contract that the client does not know yet.
+// Buffers the rows, because they may name a contract that the client does not know yet.
 class PositionsOperation final : public Operation {
  public:
-  void TakeRow(std::span<const std::byte> row) override {
+  void OnRow(std::span<const std::byte> row) override {
     rows_.emplace_back(row.begin(), row.end());
   }
-  void TakeOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
-                   const std::string& refusal) override {
-    TakeQueryOutcome(outcome, message, refusal, response_.outcome, response_.reason);
+  void OnOutcome(lockstep::Outcome outcome, std::span<const std::byte> message,
+                 const std::string& refusal) override {
+    ReadQueryOutcome(outcome, message, refusal, response_.outcome, response_.reason);
   }
 
-  HoldingsAnswer Read(ClusterView& cluster) {
+  PositionsResponse Read(ClusterView& cluster) {
     for (const std::vector<std::byte>& row : rows_) {
       if (const auto wallet = As<sbe::FuturesWalletRow>(row)) {
         response_.wallet = {wallet->wallet(), kContractScale};
         response_.available = {wallet->available(), kContractScale};
         response_.withdrawable = {wallet->withdrawable(), kContractScale};
         response_.position_mode = static_cast<PositionMode>(wallet->isHedged());
-      } else if (auto holding = As<sbe::HoldingRow>(row); holding && !Add(*holding, cluster)) {
+      } else if (auto position = As<sbe::HoldingRow>(row); position && !Add(*position, cluster)) {
         break;
       }
     }
@@ -107,17 +106,17 @@ class PositionsOperation final : public Operation {
  private:
   bool Add(sbe::HoldingRow& row, ClusterView& cluster) {
     const SymbolId id(row.header().symbol());
-    const std::string fault =
+    const std::string error =
         cluster.reference()->FindSymbol(id) == nullptr ? cluster.LoadReference() : "";
     const std::shared_ptr<const ReferenceData> reference = cluster.reference();
     const lockstep::SymbolInfo* const symbol = reference->FindSymbol(id);
     if (symbol == nullptr) {
       response_.outcome = Outcome::kUnknown;
-      response_.reason = "a holding is in an unknown contract: " + fault;
+      response_.reason = "a position is in an unknown contract: " + error;
       return false;
     }
     response_.holdings.push_back({.symbol = symbol->name,
-                                  .side = static_cast<HoldingSide>(row.sideRaw()),
+                                  .side = static_cast<PositionSide>(row.sideRaw()),
                                   .quantity = {row.quantity(), symbol->quantity_scale},
                                   .average_price = {row.averagePrice(), kContractScale},
                                   .mark = {row.mark(), kContractScale},
@@ -133,48 +132,48 @@ class PositionsOperation final : public Operation {
   }
 
   std::vector<std::vector<std::byte>> rows_;
-  HoldingsAnswer response_;
+  PositionsResponse response_;
 };
 
 }  // namespace
 
-OrderAnswer Client::MoveToFuturesWallet(Decimal amount) {
+OrderResponse Client::MoveToFuturesWallet(Decimal amount) {
   const Listing any = FindAnyContract(impl_->directory());
   return any.symbol == nullptr
-             ? FailureOf(any)
+             ? ToFailure(any)
              : impl_->Run(ChangeCommand(any.symbol->name, Change::WALLET, amount, kContractScale));
 }
 
-OrderAnswer Client::SetLeverage(std::string_view symbol, int leverage) {
+OrderResponse Client::SetLeverage(std::string_view symbol, int leverage) {
   return impl_->Run(ChangeCommand(symbol, Change::LEVERAGE, {leverage, 0}, 0));
 }
 
-OrderAnswer Client::SetMarginType(std::string_view symbol, MarginType type) {
+OrderResponse Client::SetMarginType(std::string_view symbol, MarginType type) {
   return impl_->Run(
       ChangeCommand(symbol, Change::MARGIN_TYPE, {static_cast<std::int64_t>(type), 0}, 0));
 }
 
-OrderAnswer Client::SetPositionMode(PositionMode mode) {
+OrderResponse Client::SetPositionMode(PositionMode mode) {
   const Listing any = FindAnyContract(impl_->directory());
-  return any.symbol == nullptr ? FailureOf(any)
+  return any.symbol == nullptr ? ToFailure(any)
                                : impl_->Run(ChangeCommand(any.symbol->name, Change::POSITION_MODE,
                                                           {static_cast<std::int64_t>(mode), 0}, 0));
 }
 
-OrderAnswer Client::MoveMargin(std::string_view symbol, HoldingSide side, Decimal amount) {
+OrderResponse Client::MoveMargin(std::string_view symbol, PositionSide side, Decimal amount) {
   return impl_->Run(ChangeCommand(symbol, Change::MARGIN, amount, kContractScale, side));
 }
 
-HoldingsAnswer Client::Holdings() {
+PositionsResponse Client::Holdings() {
   const Listing any = FindAnyContract(impl_->directory());
   if (any.symbol == nullptr) {
-    HoldingsAnswer response;
+    PositionsResponse response;
     response.outcome = any.outcome;
     response.reason = any.reason;
     return response;
   }
   PositionsOperation operation;
-  // FindAnyContract has refused a handler already.
+  // FindAnyContract has already rejected a call from a handler.
   static_cast<void>(any.cluster->session().Run(
       operation, [](CommandBuilder& commands) { return commands.Query(QueryKind::kPositions); }));
   return operation.Read(*any.cluster);

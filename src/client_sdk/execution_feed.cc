@@ -41,7 +41,7 @@ ExecutionFeed::ExecutionFeed(std::string cluster, const sdk::ClientOptions& opti
   }
 }
 
-void ExecutionFeed::TakeMessage(std::span<const std::byte> message) {
+void ExecutionFeed::HandleMessage(std::span<const std::byte> message) {
   if (!options_.on_execution) {
     return;
   }
@@ -51,39 +51,39 @@ void ExecutionFeed::TakeMessage(std::span<const std::byte> message) {
              end && last_ && end->firstAvailable() > *last_ + 1) {
     last_ = end->firstAvailable() - 1;  // the events before firstAvailable were not sent
     if (options_.on_missed_executions) {
-      session_().Tell([this, last = *last_] { options_.on_missed_executions(last); });
+      session_().Defer([this, last = *last_] { options_.on_missed_executions(last); });
     }
   }
 }
 
-void ExecutionFeed::TakeEvent(std::size_t node, std::span<const std::byte> message,
-                              const ReferenceData& reference) {
+void ExecutionFeed::HandleEvent(std::size_t node, std::span<const std::byte> message,
+                                const ReferenceData& reference) {
   const std::uint64_t sequence = SequenceOf(message);
   if (!last_ || sequence <= *last_) {
     return;
   }
   if (sequence != *last_ + 1) {
     if (!session_().client().IsResending(node)) {
-      // The node was connected before an event that only a lost node has sent: connect again to get
-      // it.
+      // Only a lost node sent the missing event, and this connection is older than that event.
+      // Reconnect to request it.
       return session_().client().Reconnect(node);
     }
     if (options_.on_missed_executions) {
-      session_().Tell([this, last = sequence - 1] { options_.on_missed_executions(last); });
+      session_().Defer([this, last = sequence - 1] { options_.on_missed_executions(last); });
     }
   }
   last_ = sequence;
   if (waiting_.empty()) {
-    Tell(message, reference);
+    Deliver(message, reference);
   } else {
     waiting_.emplace_back(message.begin(), message.end());
   }
 }
 
-void ExecutionFeed::Tell(std::span<const std::byte> message, const ReferenceData& reference) {
+void ExecutionFeed::Deliver(std::span<const std::byte> message, const ReferenceData& reference) {
   auto report = As<sbe::ExecutionReport, 2>(message);
   if (!report) {
-    return;  // a change of a balance
+    return;  // a balance update
   }
   const SymbolInfo* symbol = reference.FindSymbol(SymbolId(report->header().symbol()));
   if (symbol == nullptr) {
@@ -92,14 +92,14 @@ void ExecutionFeed::Tell(std::span<const std::byte> message, const ReferenceData
   }
   sdk::Execution execution = ToExecution(*report, *symbol);
   execution.cluster = cluster_;
-  session_().Tell([this, execution = std::move(execution)] { options_.on_execution(execution); });
+  session_().Defer([this, execution = std::move(execution)] { options_.on_execution(execution); });
 }
 
-void ExecutionFeed::TakeReference(const ReferenceData& reference) {
+void ExecutionFeed::HandleReference(const ReferenceData& reference) {
   const std::deque<std::vector<std::byte>> waiting = std::exchange(waiting_, {});
   for (const std::vector<std::byte>& message : waiting) {
     if (waiting_.empty()) {
-      Tell(message, reference);
+      Deliver(message, reference);
     } else {
       waiting_.push_back(message);
     }

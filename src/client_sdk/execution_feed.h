@@ -1,5 +1,5 @@
-// The private events of one account in one cluster. Several nodes send all of them; the user
-// receives each one once, in order and without a gap.
+// The private events of one account in one cluster. Every node sends all of them; the user receives
+// each one exactly once, in order and without gaps.
 //
 // Threads: call all functions with the lock of the cluster's session held.
 #pragma once
@@ -23,25 +23,25 @@ class ClusterSession;
 
 class ExecutionFeed {
  public:
-  // `session`: called when the first event arrives. `options` must outlive this object.
+  // `session` is first called when an event arrives. `options` must outlive this object.
   ExecutionFeed(std::string cluster, const sdk::ClientOptions& options,
                 std::function<ClusterSession&()> session);
 
-  // The last delivered event; missed events after it must be requested. Nothing: the user wants no
-  // events, or none is known yet.
+  // The sequence of the last delivered event; missed events after it must be requested. nullopt:
+  // the user wants no events, or no sequence is known yet.
   [[nodiscard]] std::optional<std::uint64_t> last_sequence() const { return last_; }
 
-  void TakeEvent(std::size_t node, std::span<const std::byte> message,
-                 const ReferenceData& reference);
+  void HandleEvent(std::size_t node, std::span<const std::byte> message,
+                   const ReferenceData& reference);
   // `message`: LogonAck or ResendEnd.
-  void TakeMessage(std::span<const std::byte> message);
-  // Delivers the events that waited because their symbols were unknown.
-  void TakeReference(const ReferenceData& reference);
-  // Such events wait, so the reference data should be loaded.
-  [[nodiscard]] bool WaitsForReference() const { return !waiting_.empty(); }
+  void HandleMessage(std::span<const std::byte> message);
+  // Delivers the events that were buffered because their symbols were unknown.
+  void HandleReference(const ReferenceData& reference);
+  // Whether such events are buffered, so that the reference data should be reloaded.
+  [[nodiscard]] bool NeedsReference() const { return !waiting_.empty(); }
 
  private:
-  void Tell(std::span<const std::byte> message, const ReferenceData& reference);
+  void Deliver(std::span<const std::byte> message, const ReferenceData& reference);
 
   const std::string cluster_;
   const sdk::ClientOptions& options_;

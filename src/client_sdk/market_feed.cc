@@ -26,9 +26,9 @@ namespace {
 
 constexpr auto kTrades = static_cast<std::uint8_t>(sbe::MarketDataKind::TRADES);
 constexpr auto kDepth = static_cast<std::uint8_t>(sbe::MarketDataKind::DEPTH);
-// A node that has just come back may need seconds until it has stored all trades.
+// A node that has just restarted may need seconds to store all trades.
 constexpr std::int64_t kFetchPauseMs = 100;
-constexpr int kFruitlessFetches = 100;
+constexpr int kMaxFailedFetches = 100;
 
 }  // namespace
 
@@ -45,7 +45,7 @@ void MarketFeed::SubscribeTrades(SubscriptionId id, std::shared_ptr<const Symbol
   session_().Subscribe(symbol_id, kTrades);
 }
 
-MarketFeed::DepthStream& MarketFeed::BeginBook(std::shared_ptr<const SymbolInfo> symbol) {
+MarketFeed::DepthStream& MarketFeed::ResetBook(std::shared_ptr<const SymbolInfo> symbol) {
   const std::uint32_t symbol_id = symbol->id.value();
   DepthStream& stream = depths_[symbol_id];
   if (!stream.handlers.empty()) {  // the new subscriber needs the whole book
@@ -59,7 +59,7 @@ MarketFeed::DepthStream& MarketFeed::BeginBook(std::shared_ptr<const SymbolInfo>
 void MarketFeed::SubscribeDepth(SubscriptionId id, std::shared_ptr<const SymbolInfo> symbol,
                                 DepthHandler handler) {
   const std::uint32_t symbol_id = symbol->id.value();
-  session_().Do([&] { BeginBook(std::move(symbol)).handlers[id] = std::move(handler); });
+  session_().Do([&] { ResetBook(std::move(symbol)).handlers[id] = std::move(handler); });
   session_().Subscribe(symbol_id, kDepth);
 }
 
@@ -79,20 +79,20 @@ void MarketFeed::Unsubscribe(SubscriptionId id) {
   });
 }
 
-// ---- to another cluster ----
+// ---- migration to another cluster ----
 
-bool MarketFeed::Depart(const std::string& symbol, std::function<void(const Streams&)> arrive) {
+bool MarketFeed::Detach(const std::string& symbol, std::function<void(const Streams&)> attach) {
   Streams streams;
   session_().Do([&] {
-    const auto is_it = [&](const auto& entry) { return entry.second.symbol->name == symbol; };
-    if (const auto found = std::ranges::find_if(trades_, is_it); found != trades_.end()) {
+    const auto matches = [&](const auto& entry) { return entry.second.symbol->name == symbol; };
+    if (const auto found = std::ranges::find_if(trades_, matches); found != trades_.end()) {
       session_().client().Unsubscribe(found->first, kTrades);
       if (!found->second.subscribers.empty()) {
         streams.trades = std::move(found->second);
       }
       trades_.erase(found);
     }
-    if (const auto found = std::ranges::find_if(depths_, is_it); found != depths_.end()) {
+    if (const auto found = std::ranges::find_if(depths_, matches); found != depths_.end()) {
       session_().client().Unsubscribe(found->first, kDepth);
       if (!found->second.handlers.empty()) {
         streams.depth = std::move(found->second);
@@ -100,26 +100,26 @@ bool MarketFeed::Depart(const std::string& symbol, std::function<void(const Stre
       depths_.erase(found);
     }
     if (streams.trades || streams.depth) {
-      session_().Tell([streams, arrive = std::move(arrive)] { arrive(streams); });
+      session_().Defer([streams, attach = std::move(attach)] { attach(streams); });
     }
   });
   return streams.trades || streams.depth;
 }
 
-void MarketFeed::Arrive(const Streams& streams, const std::shared_ptr<const SymbolInfo>& symbol) {
+void MarketFeed::Attach(const Streams& streams, const std::shared_ptr<const SymbolInfo>& symbol) {
   if (streams.trades) {
     const std::shared_ptr<const SymbolInfo> info = symbol ? symbol : streams.trades->symbol;
     session_().Do([&] {
       TradeStream& stream = trades_[info->id.value()];
-      const bool has_begun = !stream.subscribers.empty();
+      const bool has_subscribers = !stream.subscribers.empty();
       stream.symbol = info;
       stream.subscribers.insert(streams.trades->subscribers.begin(),
                                 streams.trades->subscribers.end());
-      stream.held.insert(stream.held.begin(), streams.trades->held.begin(),
-                         streams.trades->held.end());
-      // A subscriber that was here already does not receive these trades again.
+      stream.buffered.insert(stream.buffered.begin(), streams.trades->buffered.begin(),
+                             streams.trades->buffered.end());
+      // An existing subscriber does not receive these trades again.
       stream.last_id = streams.trades->last_id != 0 ? streams.trades->last_id : stream.last_id;
-      if (has_begun && stream.last_id != 0 && !stream.is_fetching) {
+      if (has_subscribers && stream.last_id != 0 && !stream.is_fetching) {
         Fetch(stream, 0);
       }
     });
@@ -128,22 +128,22 @@ void MarketFeed::Arrive(const Streams& streams, const std::shared_ptr<const Symb
   if (streams.depth) {
     const std::shared_ptr<const SymbolInfo> info = symbol ? symbol : streams.depth->symbol;
     session_().Do([&] {
-      DepthStream& stream = BeginBook(info);
+      DepthStream& stream = ResetBook(info);
       stream.handlers.insert(streams.depth->handlers.begin(), streams.depth->handlers.end());
-      stream.told_id = std::max(stream.told_id, streams.depth->told_id);
+      stream.delivered_id = std::max(stream.delivered_id, streams.depth->delivered_id);
     });
     session_().Subscribe(info->id.value(), kDepth);
   }
 }
 
-void MarketFeed::TakeMessage(std::size_t node, std::span<const std::byte> message) {
+void MarketFeed::HandleMessage(std::size_t node, std::span<const std::byte> message) {
   switch (TemplateIdOf(message)) {
     case sbe::SubscribeAck::sbeTemplateId():
       return OnSubscribed(node, message);
     case sbe::Trade::sbeTemplateId():
-      return TakeTrade(message);
+      return HandleTrade(message);
     case sbe::DepthUpdate::sbeTemplateId():
-      return TakeDepth(message);
+      return HandleDepth(message);
     default:
       return;
   }
@@ -170,13 +170,13 @@ void MarketFeed::OnSubscribed(std::size_t node, std::span<const std::byte> messa
   TradeStream& stream = found->second;
   stream.rest_address = session_().client().addresses(node).web;
   if (stream.last_id != 0 && !stream.is_fetching) {
-    Fetch(stream, 0);  // fetch the trades between the last node and this one
+    Fetch(stream, 0);  // fetch the trades that were missed during the switch to this node
   }
 }
 
 // ---- trades ----
 
-void MarketFeed::TakeTrade(std::span<const std::byte> message) {
+void MarketFeed::HandleTrade(std::span<const std::byte> message) {
   auto event = As<sbe::Trade>(message);
   const auto found = event ? trades_.find(event->header().symbol()) : trades_.end();
   if (found == trades_.end()) {
@@ -192,21 +192,21 @@ void MarketFeed::TakeTrade(std::span<const std::byte> message) {
       .taker_side = event->takerSideRaw() == sbe::Side::SELL ? sdk::Side::kSell : sdk::Side::kBuy,
       .time_ns = event->header().timestampNs()};
   if (stream.is_fetching) {
-    stream.held.push_back(trade);
+    stream.buffered.push_back(trade);
   } else if (stream.last_id == 0 || trade.trade_id == stream.last_id + 1) {
-    TellTrade(stream, trade);
+    DeliverTrade(stream, trade);
   } else if (trade.trade_id > stream.last_id) {
-    stream.held.push_back(trade);
+    stream.buffered.push_back(trade);
     Fetch(stream, 0);
   }
 }
 
-void MarketFeed::TellTrade(TradeStream& stream, const sdk::Trade& trade) {
+void MarketFeed::DeliverTrade(TradeStream& stream, const sdk::Trade& trade) {
   stream.last_id = trade.trade_id;
   for (auto& [id, subscriber] : stream.subscribers) {
     if (trade.trade_id > subscriber.last_id) {
       subscriber.last_id = trade.trade_id;
-      session_().Tell([handler = subscriber.handler, trade] { handler(trade); });
+      session_().Defer([handler = subscriber.handler, trade] { handler(trade); });
     }
   }
 }
@@ -216,67 +216,69 @@ void MarketFeed::Fetch(TradeStream& stream, std::int64_t pause_ms) {
     return Release(stream, true);
   }
   stream.is_fetching = true;
-  fetcher_.Ask(
+  fetcher_.Enqueue(
       {.rest_address = stream.rest_address,
        .symbol = stream.symbol->name,
        .from_id = stream.last_id + 1,
        .pause_ms = pause_ms,
        .then = [this, symbol = stream.symbol->id.value()](Result<std::vector<sdk::Trade>> trades) {
-         session_().Do([&] { TakeFetched(symbol, trades); });
+         session_().Do([&] { HandleFetched(symbol, trades); });
        }});
 }
 
-void MarketFeed::TakeFetched(std::uint32_t symbol, const Result<std::vector<sdk::Trade>>& trades) {
+void MarketFeed::HandleFetched(std::uint32_t symbol,
+                               const Result<std::vector<sdk::Trade>>& trades) {
   const auto found = trades_.find(symbol);
   if (found == trades_.end()) {
-    return;  // the subscriptions have moved
+    return;  // the subscriptions have migrated
   }
   TradeStream& stream = found->second;
-  bool is_fruitful = false;
+  bool made_progress = false;
   if (trades) {
     for (const sdk::Trade& trade : *trades) {
       if (trade.trade_id == stream.last_id + 1) {
-        TellTrade(stream, trade);
+        DeliverTrade(stream, trade);
         ++fetched_;
-        is_fruitful = true;
+        made_progress = true;
       }
     }
   }
-  stream.fruitless = is_fruitful ? 0 : stream.fruitless + 1;
-  const bool has_gap = !stream.held.empty() && stream.held.back().trade_id > stream.last_id &&
-                       std::ranges::none_of(stream.held, [&](const sdk::Trade& trade) {
+  stream.failed_fetches = made_progress ? 0 : stream.failed_fetches + 1;
+  const bool has_gap = !stream.buffered.empty() &&
+                       stream.buffered.back().trade_id > stream.last_id &&
+                       std::ranges::none_of(stream.buffered, [&](const sdk::Trade& trade) {
                          return trade.trade_id == stream.last_id + 1;
                        });
   const bool is_full = trades && trades->size() == TradeFetcher::kPage;
-  if ((!trades || has_gap || is_full) && stream.fruitless < kFruitlessFetches) {
-    return Fetch(stream, is_fruitful ? 0 : kFetchPauseMs);
+  if ((!trades || has_gap || is_full) && stream.failed_fetches < kMaxFailedFetches) {
+    return Fetch(stream, made_progress ? 0 : kFetchPauseMs);
   }
   Release(stream, has_gap);
 }
 
 void MarketFeed::Release(TradeStream& stream, bool give_up) {
   stream.is_fetching = false;
-  stream.fruitless = 0;
-  while (!stream.held.empty()) {
-    sdk::Trade trade = std::move(stream.held.front());
-    stream.held.pop_front();
+  stream.failed_fetches = 0;
+  while (!stream.buffered.empty()) {
+    sdk::Trade trade = std::move(stream.buffered.front());
+    stream.buffered.pop_front();
     if (trade.trade_id <= stream.last_id) {
       continue;
     }
     if (trade.trade_id != stream.last_id + 1 && stream.last_id != 0) {
       if (!give_up) {
-        stream.held.push_front(std::move(trade));
+        stream.buffered.push_front(std::move(trade));
         return Fetch(stream, 0);
       }
       trade.missed_before = trade.trade_id - stream.last_id - 1;
     }
-    TellTrade(stream, trade);
+    DeliverTrade(stream, trade);
   }
 }
 
 // ---- depth ----
 
-void MarketFeed::TakeDepth(std::span<const std::byte> message) {
+void MarketFeed::HandleDepth(std::span<const std::byte> message) {
   auto update = As<sbe::DepthUpdate>(message);
   const auto found = update ? depths_.find(update->symbol()) : depths_.end();
   if (found == depths_.end() || found->second.handlers.empty()) {
@@ -285,10 +287,10 @@ void MarketFeed::TakeDepth(std::span<const std::byte> message) {
   DepthStream& stream = found->second;
   const bool is_snapshot = update->snapshot() != 0;
   if (!is_snapshot && stream.last_id == 0) {
-    return;  // belongs to a subscription that was started again
+    return;  // left over from before a resubscription
   }
   if (!is_snapshot && update->firstUpdateId() != stream.last_id + 1) {
-    return BeginAnew(stream);
+    return Resubscribe(stream);
   }
   const SymbolInfo& symbol = *stream.symbol;
   stream.change.is_snapshot = is_snapshot;
@@ -308,15 +310,15 @@ void MarketFeed::TakeDepth(std::span<const std::byte> message) {
 }
 
 void MarketFeed::FinishChange(DepthStream& stream) {
-  if (stream.is_behind || (stream.change.is_snapshot && stream.last_id < stream.told_id)) {
+  if (stream.is_behind || (stream.change.is_snapshot && stream.last_id < stream.delivered_id)) {
     return CatchUp(stream);
   }
   sdk::DepthChange change = std::exchange(stream.change, {});
   change.symbol = stream.symbol->name;
   change.last_update_id = stream.last_id;
-  stream.told_id = stream.last_id;
+  stream.delivered_id = stream.last_id;
   for (const auto& [id, handler] : stream.handlers) {
-    session_().Tell([handler, change] { handler(change); });
+    session_().Defer([handler, change] { handler(change); });
   }
 }
 
@@ -329,7 +331,7 @@ void MarketFeed::CatchUp(DepthStream& stream) {
       stream.behind[key] = level;
     }
   }
-  stream.is_behind = stream.last_id < stream.told_id;
+  stream.is_behind = stream.last_id < stream.delivered_id;
   if (stream.is_behind) {
     return;
   }
@@ -340,7 +342,7 @@ void MarketFeed::CatchUp(DepthStream& stream) {
   FinishChange(stream);
 }
 
-void MarketFeed::BeginAnew(DepthStream& stream) {
+void MarketFeed::Resubscribe(DepthStream& stream) {
   const std::uint32_t symbol = stream.symbol->id.value();
   stream.last_id = 0;
   stream.change = {};

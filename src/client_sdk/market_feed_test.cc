@@ -12,89 +12,88 @@
 #include "client_sdk/scripted_client_for_test.h"
 #include "client_sdk/scripted_node_for_test.h"
 #include "client_sdk/trade_fetcher.h"
-#include "lockstep/client.h"
-#include "lockstep/market_data.h"
+#include "lockstep/sdk.h"
 #include "routing/partition_map.h"
 #include "testing/support/web_node.h"
 
 namespace lockstep {
 namespace {
 
-// Subscriptions are at the second node, because the first one takes orders.
+// Subscriptions go to the second node, because the first one handles orders.
 class SdkMarketFeedTest : public ScriptedClientTest {};
 
-TEST_F(SdkMarketFeedTest, TradesGoOnAtAnotherNodeEachOnce) {
+TEST_F(SdkMarketFeedTest, TradesContinueOnAnotherNodeWithoutDuplicates) {
   Open();
-  std::vector<sdk::Trade> told;
+  std::vector<sdk::Trade> delivered;
   std::atomic<std::size_t> count{0};
   ASSERT_NE(client_->SubscribeTrades("BTCUSDT",
                                      [&](const sdk::Trade& trade) {
-                                       told.push_back(trade);
+                                       delivered.push_back(trade);
                                        ++count;
                                      }),
             0U);
   ASSERT_TRUE(Await([this] { return b_.subscriptions() == 1; }));
   EXPECT_EQ(a_.subscriptions(), 0U);
-  b_.TellTrade(10);
-  b_.TellTrade(11);
+  b_.PublishTrade(10);
+  b_.PublishTrade(11);
   ASSERT_TRUE(Await([&] { return count == 2; }));
-  b_.Vanish();
+  b_.GoOffline();
   ASSERT_TRUE(Await([this] { return a_.subscriptions() == 1; }));
-  // The node is a little behind. Its REST API is unknown, so trades that it no longer sends are
-  // counted as missed.
+  // The node lags a little. Its REST address is unknown, so trades that it no longer sends count as
+  // missed.
   for (const std::uint64_t id : {11U, 12U, 14U}) {
-    a_.TellTrade(id);
+    a_.PublishTrade(id);
   }
   ASSERT_TRUE(Await([&] { return count == 4; }));
   client_.reset();
-  EXPECT_EQ(told[2].trade_id, 12U);
-  EXPECT_EQ(told[2].missed_before, 0U);
-  EXPECT_EQ(told[3].trade_id, 14U);
-  EXPECT_EQ(told[3].missed_before, 1U);
+  EXPECT_EQ(delivered[2].trade_id, 12U);
+  EXPECT_EQ(delivered[2].missed_before, 0U);
+  EXPECT_EQ(delivered[3].trade_id, 14U);
+  EXPECT_EQ(delivered[3].missed_before, 1U);
 }
 
 TEST_F(SdkMarketFeedTest, ABookNeverGoesBack) {
   Open();
-  std::vector<sdk::DepthChange> told;
+  std::vector<sdk::DepthChange> delivered;
   std::atomic<std::size_t> count{0};
   ASSERT_NE(client_->SubscribeDepth("BTCUSDT",
                                     [&](const sdk::DepthChange& change) {
-                                      told.push_back(change);
+                                      delivered.push_back(change);
                                       ++count;
                                     }),
             0U);
   ASSERT_TRUE(Await([this] { return b_.subscriptions() == 1; }));
-  b_.TellDepth(0, 5, 100, 1);
-  b_.TellDepth(6, 8, 101, 2);
+  b_.PublishDepth(0, 5, 100, 1);
+  b_.PublishDepth(6, 8, 101, 2);
   ASSERT_TRUE(Await([&] { return count == 2; }));
-  b_.Vanish();
+  b_.GoOffline();
   ASSERT_TRUE(Await([this] { return a_.subscriptions() == 1; }));
-  a_.TellDepth(0, 6, 100, 1);  // older than what the subscriber has
-  a_.TellDepth(7, 7, 100, 0);
-  a_.TellDepth(8, 9, 102, 3);
-  a_.TellDepth(10, 10, 103, 4);
+  a_.PublishDepth(0, 6, 100, 1);  // older than what the subscriber has
+  a_.PublishDepth(7, 7, 100, 0);
+  a_.PublishDepth(8, 9, 102, 3);
+  a_.PublishDepth(10, 10, 103, 4);
   ASSERT_TRUE(Await([&] { return count == 4; }));
   client_.reset();
-  EXPECT_TRUE(told[0].is_snapshot);
-  EXPECT_FALSE(told[1].is_snapshot);
-  EXPECT_TRUE(told[2].is_snapshot);
-  EXPECT_EQ(told[2].last_update_id, 9U);
-  ASSERT_EQ(told[2].levels.size(), 1U);
-  EXPECT_EQ(told[2].levels[0].price, "1.02");
-  EXPECT_FALSE(told[3].is_snapshot);
+  EXPECT_TRUE(delivered[0].is_snapshot);
+  EXPECT_FALSE(delivered[1].is_snapshot);
+  EXPECT_TRUE(delivered[2].is_snapshot);
+  EXPECT_EQ(delivered[2].last_update_id, 9U);
+  ASSERT_EQ(delivered[2].levels.size(), 1U);
+  EXPECT_EQ(delivered[2].levels[0].price, "1.02");
+  EXPECT_FALSE(delivered[3].is_snapshot);
 }
 
-TEST_F(SdkMarketFeedTest, AGapInABookBeginsItAnew) {
+TEST_F(SdkMarketFeedTest, AGapInDepthUpdatesResubscribes) {
   Open();
   std::atomic<std::size_t> snapshots{0};
   client_->SubscribeDepth("BTCUSDT", [&](const sdk::DepthChange& change) {
     snapshots += change.is_snapshot ? 1U : 0U;
   });
   ASSERT_TRUE(Await([this] { return b_.subscriptions() == 1; }));
-  b_.TellDepth(0, 5, 100, 1);
-  b_.TellDepth(7, 7, 100, 2);
+  b_.PublishDepth(0, 5, 100, 1);
+  b_.PublishDepth(7, 7, 100, 2);
   ASSERT_TRUE(Await([this] { return b_.subscriptions() == 2; }));
-  b_.TellDepth(0, 8, 100, 3);
+  b_.PublishDepth(0, 8, 100, 3);
   EXPECT_TRUE(Await([&] { return snapshots == 2; }));
 }
 
@@ -103,15 +102,15 @@ std::string PastTrade(std::uint64_t id) {
          R"(,"price":"1","qty":"1","time":1700000000000,"isBuyerMaker":false})";
 }
 
-TEST_F(SdkMarketFeedTest, SubscriptionsMoveWithTheirSymbol) {
+TEST_F(SdkMarketFeedTest, SubscriptionsMigrateWithTheirSymbol) {
   Open();
   ScriptedNode other(Accept);
-  // The trades on the other cluster before the client connected.
+  // The other cluster's trades from before the client connected.
   other.SetRest("/api/v3/historicalTrades", 200, "[" + PastTrade(12) + "," + PastTrade(13) + "]");
   std::mutex mutex;
   std::vector<std::uint64_t> trades;
   std::vector<std::uint64_t> books;
-  const auto told = [&](const std::vector<std::uint64_t>& what, std::size_t count) {
+  const auto delivered = [&](const std::vector<std::uint64_t>& what, std::size_t count) {
     return Await([&] {
       const std::lock_guard lock(mutex);
       return what.size() >= count;
@@ -128,19 +127,19 @@ TEST_F(SdkMarketFeedTest, SubscriptionsMoveWithTheirSymbol) {
   std::atomic<int> unwanted{0};
   const auto removed = client_->SubscribeTrades("BTCUSDT", [&](const sdk::Trade&) { ++unwanted; });
   ASSERT_TRUE(Await([this] { return b_.subscriptions() == 2; }));
-  b_.TellTrade(10);
-  b_.TellTrade(11);
-  b_.TellDepth(0, 5, 100, 1);
-  ASSERT_TRUE(told(trades, 2) && told(books, 1));
+  b_.PublishTrade(10);
+  b_.PublishTrade(11);
+  b_.PublishDepth(0, 5, 100, 1);
+  ASSERT_TRUE(delivered(trades, 2) && delivered(books, 1));
   const int wanted_before = unwanted;
-  b_.TellMove("B", other);
+  b_.NotifyMigration("B", other);
   client_->Unsubscribe(removed);  // whichever cluster has it at the moment
   ASSERT_TRUE(Await([&] { return other.subscriptions() == 2; }));
-  b_.TellTrade(12);  // the old owner's trades no longer count
-  other.TellTrade(14);
-  other.TellDepth(0, 4, 100, 1);  // older than what the subscriber has
-  other.TellDepth(5, 6, 101, 1);
-  ASSERT_TRUE(told(trades, 5) && told(books, 2));
+  b_.PublishTrade(12);  // the old owner's trades no longer count
+  other.PublishTrade(14);
+  other.PublishDepth(0, 4, 100, 1);  // older than what the subscriber has
+  other.PublishDepth(5, 6, 101, 1);
+  ASSERT_TRUE(delivered(trades, 5) && delivered(books, 2));
   // Orders go to the new cluster too.
   EXPECT_TRUE(Place().ok());
   EXPECT_EQ(other.received().size(), 1U);
@@ -150,7 +149,7 @@ TEST_F(SdkMarketFeedTest, SubscriptionsMoveWithTheirSymbol) {
   EXPECT_LE(unwanted, wanted_before + 1);
 }
 
-TEST_F(SdkMarketFeedTest, SubscriptionsLeaveAClusterThatIsTakenOutOfTheMap) {
+TEST_F(SdkMarketFeedTest, SubscriptionsLeaveAClusterThatIsRemovedFromTheMap) {
   ScriptedNode a(Accept);
   ScriptedNode b(Accept);
   const auto cluster = [](const std::string& name, const ScriptedNode& node) {
@@ -193,12 +192,12 @@ TEST_F(SdkMarketFeedTest, SubscriptionsLeaveAClusterThatIsTakenOutOfTheMap) {
   newest = 1;
   coordinator.AnswerWaiting({.body = reports()});
   ASSERT_TRUE(Await([&] { return b.subscriptions() == 1; }));
-  b.TellTrade(3);
+  b.PublishTrade(3);
   EXPECT_TRUE(Await([&] { return last == 3; }));
   client_.reset();
 }
 
-TEST_F(SdkMarketFeedTest, ASymbolThatOnlyAnotherClusterHasIsFoundByAskingANode) {
+TEST_F(SdkMarketFeedTest, ASymbolOfAnotherClusterIsFoundOverRest) {
   uses_rest_ = true;
   Open();
   ScriptedNode other(Accept);
@@ -213,7 +212,7 @@ TEST_F(SdkMarketFeedTest, ASymbolThatOnlyAnotherClusterHasIsFoundByAskingANode) 
   order.quantity = "1";
   std::atomic<int> done{0};
   client_->PlaceOrder(order,
-                      [&](const sdk::OrderAnswer& response) { done = response.ok() ? 1 : 2; });
+                      [&](const sdk::OrderResponse& response) { done = response.ok() ? 1 : 2; });
   ASSERT_TRUE(Await([&] { return done != 0; }));
   EXPECT_EQ(done, 1);
   EXPECT_TRUE(client_->PlaceOrder(order).ok());
@@ -223,15 +222,15 @@ TEST_F(SdkMarketFeedTest, ASymbolThatOnlyAnotherClusterHasIsFoundByAskingANode) 
   order.symbol = "NOSUCH";
   EXPECT_EQ(client_->PlaceOrder(order).reason, "there is no symbol 'NOSUCH'");
   done = 0;
-  client_->PlaceOrder(order, [&](const sdk::OrderAnswer& response) {
+  client_->PlaceOrder(order, [&](const sdk::OrderResponse& response) {
     done = response.outcome == sdk::Outcome::kInvalid ? 1 : 2;
   });
   ASSERT_TRUE(Await([&] { return done != 0; }));
   EXPECT_EQ(done, 1);
 }
 
-TEST(TradeFetcherTest, ReadsWhatTheRestApiSays) {
-  const auto trades = ParseTradesOf(
+TEST(TradeFetcherTest, ParsesHistoricalTrades) {
+  const auto trades = ParseHistoricalTrades(
       "BTCUSDT",
       R"([{"id":7,"price":"50000.10000000","qty":"0.00100000","time":1700000000000,"isBuyerMaker":true}])");
   ASSERT_TRUE(trades) << trades.error().message();
@@ -239,8 +238,8 @@ TEST(TradeFetcherTest, ReadsWhatTheRestApiSays) {
   EXPECT_EQ(trades->front().trade_id, 7U);
   EXPECT_EQ(trades->front().price, "50000.1");
   EXPECT_EQ(trades->front().taker_side, sdk::Side::kSell);
-  EXPECT_FALSE(ParseTradesOf("BTCUSDT", R"({"code":-1121})"));
-  EXPECT_FALSE(ParseTradesOf("BTCUSDT", R"([{"id":7}])"));
+  EXPECT_FALSE(ParseHistoricalTrades("BTCUSDT", R"({"code":-1121})"));
+  EXPECT_FALSE(ParseHistoricalTrades("BTCUSDT", R"([{"id":7}])"));
 }
 
 }  // namespace

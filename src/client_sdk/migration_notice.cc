@@ -21,25 +21,25 @@
 namespace lockstep {
 namespace {
 
-constexpr unsigned kMoved = 307;
+constexpr unsigned kTemporaryRedirect = 307;
 constexpr unsigned kServerError = 500;
 constexpr std::string_view kSecure = "tls://";
 
 }  // namespace
 
-std::optional<SymbolRedirect> ReadMove(std::span<const std::byte> redirect) {
+std::optional<SymbolRedirect> ParseSymbolRedirect(std::span<const std::byte> redirect) {
   auto codec = As<sbe::Redirect, 3>(redirect);
   if (!codec) {
     return std::nullopt;
   }
-  SymbolRedirect move;
-  move.epoch = codec->epoch();
+  SymbolRedirect migration;
+  migration.epoch = codec->epoch();
   const std::string host = InBrackets(codec->getHostAsString()) + ":";
   const std::string named = host + std::to_string(codec->sbePort());
-  move.cluster = codec->getClusterAsString();
+  migration.cluster = codec->getClusterAsString();
   std::istringstream nodes(codec->getNodesAsString());
   for (std::string address; nodes >> address;) {
-    // The message contains the other port only for the named node. Both ports use TLS, or neither
+    // The message has the HTTP port only for the named node. Either both ports use TLS or neither
     // does.
     const bool is_secure = address.starts_with(kSecure);
     const bool has_rest =
@@ -48,14 +48,14 @@ std::optional<SymbolRedirect> ReadMove(std::span<const std::byte> redirect) {
     if (has_rest && is_secure) {
       rest.insert(0, "https://");
     }
-    move.nodes.push_back({.sbe = std::move(address), .rest = std::move(rest)});
+    migration.nodes.push_back({.sbe = std::move(address), .rest = std::move(rest)});
   }
-  return move.cluster.empty() ? std::nullopt : std::optional(std::move(move));
+  return migration.cluster.empty() ? std::nullopt : std::optional(std::move(migration));
 }
 
-Result<std::optional<SymbolRedirect>> AskForMove(const std::string& rest_address,
-                                                 const std::string& symbol,
-                                                 std::int64_t timeout_ms) {
+Result<std::optional<SymbolRedirect>> QuerySymbolRedirect(const std::string& rest_address,
+                                                          const std::string& symbol,
+                                                          std::int64_t timeout_ms) {
   RestClient client(rest_address);
   const auto response =
       client.Send(MakePublicRequest("/api/v3/ticker/price", RestParameters().Add("symbol", symbol)),
@@ -66,10 +66,10 @@ Result<std::optional<SymbolRedirect>> AskForMove(const std::string& rest_address
   if (response->status >= kServerError) {
     return Error(StatusCode::kUnavailable, response->body);
   }
-  if (response->status != kMoved) {
+  if (response->status != kTemporaryRedirect) {
     return std::nullopt;
   }
-  auto move = ReadJson<SymbolRedirect>(
+  auto migration = ReadJson<SymbolRedirect>(
       response->body, "a redirect", [](JsonReader& reader, SymbolRedirect& read) {
         read.cluster = reader.Text("cluster");
         read.epoch = static_cast<std::uint64_t>(reader.Number("epoch"));
@@ -78,10 +78,10 @@ Result<std::optional<SymbolRedirect>> AskForMove(const std::string& rest_address
         });
         return Status::Ok();
       });
-  if (!move) {
-    return std::unexpected(move.error());
+  if (!migration) {
+    return std::unexpected(migration.error());
   }
-  return std::move(*move);
+  return std::move(*migration);
 }
 
 }  // namespace lockstep

@@ -12,8 +12,7 @@
 #include "client/cluster_client.h"
 #include "client/command_builder.h"
 #include "client/wire.h"
-#include "lockstep/decimal.h"
-#include "lockstep/orders.h"
+#include "lockstep/sdk.h"
 #include "lockstep_sbe/CancelAllReport.h"
 #include "lockstep_sbe/ExecutionReport.h"
 #include "lockstep_sbe/OrderListReport.h"
@@ -31,26 +30,27 @@ namespace {
 using sdk::Decimal;
 
 // The SDK uses the schema's numbers. A value from a newer exchange becomes kUnknown.
-sdk::OrderStatus StatusOf(std::uint8_t raw) {
+sdk::OrderStatus ToStatus(std::uint8_t raw) {
   return raw <= static_cast<std::uint8_t>(sdk::OrderStatus::kPendingNew)
              ? static_cast<sdk::OrderStatus>(raw)
              : sdk::OrderStatus::kUnknown;
 }
 
-sdk::Side SideOf(std::uint8_t raw) {
+sdk::Side ToSide(std::uint8_t raw) {
   return raw == sbe::Side::SELL ? sdk::Side::kSell : sdk::Side::kBuy;
 }
 
-bool IsWaiting(const sbe::ExecutionReport& report, const OrderAttributes& terms) {
-  const bool may_wait = report.orderTypeRaw() > sbe::OrderType::LIMIT_MAKER || terms.list_id != 0;
-  return may_wait && terms.working_ns == 0;
+bool IsWaiting(const sbe::ExecutionReport& report, const OrderAttributes& attributes) {
+  const bool may_be_pending =
+      report.orderTypeRaw() > sbe::OrderType::LIMIT_MAKER || attributes.list_id != 0;
+  return may_be_pending && attributes.working_ns == 0;
 }
 
-void TakeReport(std::span<const std::byte> message, const SymbolInfo& symbol,
-                sdk::OrderAnswer& response) {
+void ReadReport(std::span<const std::byte> message, const SymbolInfo& symbol,
+                sdk::OrderResponse& response) {
   if (auto report = As<sbe::ExecutionReport, 2>(message)) {
     response.order_id = report->orderId();
-    response.status = StatusOf(report->orderStatusRaw());
+    response.status = ToStatus(report->orderStatusRaw());
     response.executed_quantity = {report->cumulativeQuantity(), symbol.quantity_scale};
     response.executed_quote = {report->cumulativeQuote(), symbol.quote.scale};
   } else if (const auto list = As<sbe::OrderListReport, 4>(message)) {
@@ -63,8 +63,8 @@ void TakeReport(std::span<const std::byte> message, const SymbolInfo& symbol,
   }
 }
 
-void TakeReplay(std::span<const std::byte> message, const SymbolInfo& symbol,
-                sdk::OrderAnswer& response) {
+void ReadReplay(std::span<const std::byte> message, const SymbolInfo& symbol,
+                sdk::OrderResponse& response) {
   auto replayed = As<sbe::RequestReplayed>(message);
   if (!replayed) {
     return;
@@ -76,17 +76,18 @@ void TakeReplay(std::span<const std::byte> message, const SymbolInfo& symbol,
     return;
   }
   response.order_id = replayed->orderId();
-  response.status = StatusOf(replayed->orderStatusRaw());
+  response.status = ToStatus(replayed->orderStatusRaw());
   response.executed_quantity = {replayed->cumulativeQuantity(), symbol.quantity_scale};
   response.executed_quote = {replayed->cumulativeQuote(), symbol.quote.scale};
 }
 
-// For outcomes that are the same for commands and queries.
-void TakeFailure(Outcome outcome, std::span<const std::byte> message, const std::string& refusal,
+// Handles the outcomes that commands and queries share.
+void ReadFailure(Outcome outcome, std::span<const std::byte> message, const std::string& refusal,
                  sdk::Outcome& to, std::string& reason) {
   if (outcome == Outcome::kNeverExecuted) {
     to = sdk::Outcome::kNotExecuted;
-    reason = "no node took it before the deadline" + (refusal.empty() ? "" : " (" + refusal + ")");
+    reason = "no node accepted the request before the deadline" +
+             (refusal.empty() ? "" : " (" + refusal + ")");
     return;
   }
   if (outcome == Outcome::kMoved) {
@@ -95,7 +96,7 @@ void TakeFailure(Outcome outcome, std::span<const std::byte> message, const std:
     return;
   }
   to = outcome == Outcome::kRefused ? sdk::Outcome::kInvalid : sdk::Outcome::kUnknown;
-  reason = "no answer before the deadline";
+  reason = "no response before the deadline";
   if (auto reject = As<sbe::SessionReject, 1>(message)) {
     reason =
         NameOfError(reject->sessionErrorRaw()) + ": " + std::string(reject->getTextAsStringView());
@@ -135,8 +136,8 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
     reason = "peg_offset is above 100";
     return std::nullopt;
   }
-  const bool is_for_contract = order.holding_side != sdk::HoldingSide::kBoth || order.reduce_only ||
-                               order.trigger_on_mark || order.closes_holding;
+  const bool is_for_contract = order.holding_side != sdk::PositionSide::kBoth ||
+                               order.reduce_only || order.trigger_on_mark || order.closes_holding;
   if (is_for_contract && !symbol.perpetual) {
     reason =
         "holding_side, reduce_only, trigger_on_mark and closes_holding need a perpetual contract";
@@ -170,18 +171,18 @@ std::optional<NewOrderFields> ToFields(const sdk::NewOrder& order, const SymbolI
       .peg = order.peg == sdk::PegPrice::kNone ? std::uint8_t{0} : peg.Byte(),
       .holding_side = static_cast<sbe::HoldingSide::Value>(order.holding_side),
       .reduce_only = order.reduce_only ||
-                     (order.closes_holding && order.holding_side == sdk::HoldingSide::kBoth),
+                     (order.closes_holding && order.holding_side == sdk::PositionSide::kBoth),
       .on_mark = order.trigger_on_mark};
 }
 
 std::optional<OrderListFields> ToFields(const sdk::OrderList& list, const SymbolInfo& symbol,
                                         std::string& reason) {
   const std::size_t orders = list.orders.size();
-  const bool is_of_one_symbol = std::ranges::all_of(
+  const bool has_one_symbol = std::ranges::all_of(
       list.orders, [&](const sdk::NewOrder& order) { return order.symbol == symbol.name; });
-  if (orders == 0 || orders > 2 || (orders == 1 && !list.working) || !is_of_one_symbol ||
+  if (orders == 0 || orders > 2 || (orders == 1 && !list.working) || !has_one_symbol ||
       (list.working && list.working->symbol != symbol.name)) {
-    reason = "a list has two orders, or one and a working order, for one symbol";
+    reason = "an order list needs two orders, or one and a working order, all on one symbol";
     return std::nullopt;
   }
   if (list.client_list_id.size() > limits::kMaxClientOrderIdBytes) {
@@ -205,27 +206,27 @@ bool NeverRests(const sdk::NewOrder& order) {
           order.time_in_force != sdk::TimeInForce::kGoodTillCancel);
 }
 
-void TakeOutcome(Outcome outcome, std::span<const std::byte> message, const SymbolInfo& symbol,
-                 const std::string& refusal, sdk::OrderAnswer& response) {
+void ReadOutcome(Outcome outcome, std::span<const std::byte> message, const SymbolInfo& symbol,
+                 const std::string& refusal, sdk::OrderResponse& response) {
   response.outcome = sdk::Outcome::kDone;
   if (outcome == Outcome::kExecuted) {
-    TakeReport(message, symbol, response);
+    ReadReport(message, symbol, response);
   } else if (outcome == Outcome::kReplayed) {
-    TakeReplay(message, symbol, response);
+    ReadReplay(message, symbol, response);
   } else if (auto reject = As<sbe::Reject, 1>(message)) {
     response.outcome = sdk::Outcome::kRejected;
     response.reason = NameOfReason(reject->reasonRaw());
     response.order_id = reject->orderId();
   } else {
-    TakeFailure(outcome, message, refusal, response.outcome, response.reason);
+    ReadFailure(outcome, message, refusal, response.outcome, response.reason);
   }
 }
 
-void TakeQueryOutcome(Outcome outcome, std::span<const std::byte> message,
+void ReadQueryOutcome(Outcome outcome, std::span<const std::byte> message,
                       const std::string& refusal, sdk::Outcome& to, std::string& reason) {
   const auto end = As<sbe::QueryEnd>(message);
   if (!end) {
-    return TakeFailure(outcome, message, refusal, to, reason);
+    return ReadFailure(outcome, message, refusal, to, reason);
   }
   to = end->reasonRaw() == sbe::RejectReason::NONE ? sdk::Outcome::kDone : sdk::Outcome::kRejected;
   reason = to == sdk::Outcome::kDone ? "" : NameOfReason(end->reasonRaw());
@@ -243,8 +244,8 @@ sdk::Execution ToExecution(sbe::ExecutionReport& report, const SymbolInfo& symbo
   execution.symbol = symbol.name;
   execution.order_id = report.orderId();
   execution.request_id = {report.reply().requestIdHigh(), report.reply().requestIdLow()};
-  execution.side = SideOf(report.sideRaw());
-  execution.status = StatusOf(report.orderStatusRaw());
+  execution.side = ToSide(report.sideRaw());
+  execution.status = ToStatus(report.orderStatusRaw());
   execution.price = {report.price(), price_scale};
   execution.quantity = {report.quantity(), quantity_scale};
   execution.open_quantity = {report.leavesQuantity(), quantity_scale};
@@ -259,13 +260,13 @@ sdk::Execution ToExecution(sbe::ExecutionReport& report, const SymbolInfo& symbo
     execution.is_maker = report.liquidityRaw() == sbe::Liquidity::MAKER;
   }
   execution.time_ns = report.header().timestampNs();
-  const OrderAttributes terms = TermsOf(report, 2);
-  execution.trigger = {terms.stop_price, price_scale};
-  execution.is_waiting = IsWaiting(report, terms);
-  execution.list_id = terms.list_id;
-  execution.holding_side = static_cast<sdk::HoldingSide>(terms.holding_side);
-  execution.is_liquidation = terms.is_forced != 0;
-  execution.profit = {terms.profit, symbol.quote.scale};
+  const OrderAttributes attributes = TermsOf(report, 2);
+  execution.trigger = {attributes.stop_price, price_scale};
+  execution.is_waiting = IsWaiting(report, attributes);
+  execution.list_id = attributes.list_id;
+  execution.holding_side = static_cast<sdk::PositionSide>(attributes.holding_side);
+  execution.is_liquidation = attributes.is_forced != 0;
+  execution.profit = {attributes.profit, symbol.quote.scale};
   execution.client_order_id = report.getClientOrderIdAsString();
   return execution;
 }
@@ -274,18 +275,18 @@ sdk::OpenOrder ToOpenOrder(sbe::ExecutionReport& report, const SymbolInfo& symbo
   sdk::OpenOrder order;
   order.symbol = symbol.name;
   order.order_id = report.orderId();
-  order.side = SideOf(report.sideRaw());
-  order.status = StatusOf(report.orderStatusRaw());
+  order.side = ToSide(report.sideRaw());
+  order.status = ToStatus(report.orderStatusRaw());
   order.price = {report.price(), symbol.price_scale};
   order.quantity = {report.quantity(), symbol.quantity_scale};
   order.executed_quantity = {report.cumulativeQuantity(), symbol.quantity_scale};
-  const OrderAttributes terms = TermsOf(report, 2);
-  order.trigger = {terms.stop_price, symbol.price_scale};
-  order.is_waiting = IsWaiting(report, terms);
-  order.list_id = terms.list_id;
-  order.display_quantity = {terms.display_quantity, symbol.quantity_scale};
-  order.holding_side = static_cast<sdk::HoldingSide>(terms.holding_side);
-  order.reduce_only = terms.reduce_only != 0;
+  const OrderAttributes attributes = TermsOf(report, 2);
+  order.trigger = {attributes.stop_price, symbol.price_scale};
+  order.is_waiting = IsWaiting(report, attributes);
+  order.list_id = attributes.list_id;
+  order.display_quantity = {attributes.display_quantity, symbol.quantity_scale};
+  order.holding_side = static_cast<sdk::PositionSide>(attributes.holding_side);
+  order.reduce_only = attributes.reduce_only != 0;
   order.client_order_id = report.getClientOrderIdAsString();
   return order;
 }

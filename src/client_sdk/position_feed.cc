@@ -5,6 +5,7 @@
 
 #include "base/strong_id.h"
 #include "client/wire.h"
+#include "lockstep/sdk.h"
 #include "lockstep_sbe/HoldingUpdate.h"
 #include "lockstep_sbe/MarginCall.h"
 #include "protocol/contracts.h"
@@ -12,38 +13,38 @@
 namespace lockstep {
 namespace {
 
-// Nothing: the account has changed a setting or moved money.
-std::optional<sdk::HoldingEventType> TypeOf(const sbe::HoldingUpdate& update) {
+// Returns nullopt if the account changed a setting or made a transfer.
+std::optional<sdk::PositionEventType> ToEventType(const sbe::HoldingUpdate& update) {
   switch (update.changeRaw()) {
     case sbe::HoldingChange::TRADE:
-      return sdk::HoldingEventType::kTrade;
+      return sdk::PositionEventType::kTrade;
     case sbe::HoldingChange::FUNDING:
-      return sdk::HoldingEventType::kFunding;
+      return sdk::PositionEventType::kFunding;
     case sbe::HoldingChange::LIQUIDATION_FEE:
-      return sdk::HoldingEventType::kLiquidationFee;
+      return sdk::PositionEventType::kLiquidationFee;
     case sbe::HoldingChange::TAKEOVER:
-      return sdk::HoldingEventType::kTakeover;
+      return sdk::PositionEventType::kTakeover;
     case sbe::HoldingChange::DELEVERAGING:
-      return sdk::HoldingEventType::kDeleveraging;
+      return sdk::PositionEventType::kDeleveraging;
     case sbe::HoldingChange::DELISTING:
-      return sdk::HoldingEventType::kDelisting;
+      return sdk::PositionEventType::kDelisting;
     default:
       return std::nullopt;
   }
 }
 
-// The fields that both messages have. Nothing: the symbol is unknown.
+// Converts the fields that both messages share. Returns nullopt if the symbol is unknown.
 template <class Codec>
-std::optional<sdk::HoldingEvent> EventOf(Codec& message, sdk::HoldingEventType type,
-                                         const ReferenceData& reference) {
+std::optional<sdk::PositionEvent> ToEvent(Codec& message, sdk::PositionEventType type,
+                                          const ReferenceData& reference) {
   const SymbolInfo* const symbol = reference.FindSymbol(SymbolId(message.header().symbol()));
   if (symbol == nullptr) {
     return std::nullopt;
   }
-  sdk::HoldingEvent event;
+  sdk::PositionEvent event;
   event.type = type;
   event.symbol = symbol->name;
-  event.side = static_cast<sdk::HoldingSide>(message.sideRaw());
+  event.side = static_cast<sdk::PositionSide>(message.sideRaw());
   event.quantity = {message.quantity(), symbol->quantity_scale};
   event.isolated_margin = {message.isolatedMargin(), kContractScale};
   event.wallet = {message.wallet(), kContractScale};
@@ -51,13 +52,13 @@ std::optional<sdk::HoldingEvent> EventOf(Codec& message, sdk::HoldingEventType t
   return event;
 }
 
-std::optional<sdk::HoldingEvent> EventIn(std::span<const std::byte> message,
-                                         const ReferenceData& reference) {
+std::optional<sdk::PositionEvent> DecodeEvent(std::span<const std::byte> message,
+                                              const ReferenceData& reference) {
   if (auto call = As<sbe::MarginCall>(message)) {
-    return EventOf(*call, sdk::HoldingEventType::kMarginCall, reference);
+    return ToEvent(*call, sdk::PositionEventType::kMarginCall, reference);
   }
   auto update = Decode<sbe::HoldingUpdate>(message);
-  auto event = EventOf(update, *TypeOf(update), reference);
+  auto event = ToEvent(update, *ToEventType(update), reference);
   if (event) {
     event->profit = {update.profit(), kContractScale};
     event->fee = {update.amount(), kContractScale};
@@ -68,26 +69,26 @@ std::optional<sdk::HoldingEvent> EventIn(std::span<const std::byte> message,
 
 }  // namespace
 
-void PositionFeed::TakeMessage(std::span<const std::byte> message) {
+void PositionFeed::HandleMessage(std::span<const std::byte> message) {
   auto update = As<sbe::HoldingUpdate>(message);
   auto call = As<sbe::MarginCall>(message);
-  if (!call && !(update && TypeOf(*update))) {
+  if (!call && !(update && ToEventType(*update))) {
     return;
   }
   const sbe::EventHeader& header = call ? call->header() : update->header();
-  // What an entry does before its commands has the highest index, which becomes 0 here.
-  const Place place{header.position(), static_cast<std::uint16_t>(header.commandIndex() + 1),
-                    header.eventIndex()};
-  if (place > last_) {
-    last_ = place;
+  // Events that precede an entry's commands have the max command index, which wraps to 0 here.
+  const EventId id{header.position(), static_cast<std::uint16_t>(header.commandIndex() + 1),
+                   header.eventIndex()};
+  if (id > last_) {
+    last_ = id;
     waiting_.emplace_back(message.begin(), message.end());
   }
 }
 
-std::vector<sdk::HoldingEvent> PositionFeed::TakeEvents(const ReferenceData& reference) {
-  std::vector<sdk::HoldingEvent> events;
+std::vector<sdk::PositionEvent> PositionFeed::TakeEvents(const ReferenceData& reference) {
+  std::vector<sdk::PositionEvent> events;
   for (; !waiting_.empty(); waiting_.pop_front()) {
-    auto event = EventIn(waiting_.front(), reference);
+    auto event = DecodeEvent(waiting_.front(), reference);
     if (!event) {
       break;
     }

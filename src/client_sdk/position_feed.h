@@ -1,5 +1,6 @@
-// The events of one account's holdings in one cluster. Several nodes send all of them; the user receives
-// each one at most once. They have no numbers, so their place in the log tells them apart.
+// The position events of one account in one cluster. Every node sends all of them; the user
+// receives each one at most once. They have no sequence numbers, so they are deduplicated by log
+// position.
 //
 // Threads: call all functions with the lock of the cluster's session held.
 #pragma once
@@ -11,7 +12,7 @@
 #include <tuple>
 #include <vector>
 
-#include "lockstep/contracts.h"
+#include "lockstep/sdk.h"
 #include "protocol/reference_data.h"
 
 namespace lockstep {
@@ -19,17 +20,18 @@ namespace lockstep {
 class PositionFeed {
  public:
   // Ignores all messages except HoldingUpdate and MarginCall.
-  void TakeMessage(std::span<const std::byte> message);
-  // The events that have arrived, up to the first one whose symbol is unknown.
-  [[nodiscard]] std::vector<sdk::HoldingEvent> TakeEvents(const ReferenceData& reference);
-  // Events wait for TakeEvents. If they still do after it, the reference data should be loaded.
-  [[nodiscard]] bool WaitsForReference() const { return !waiting_.empty(); }
+  void HandleMessage(std::span<const std::byte> message);
+  // Returns the buffered events, up to the first one whose symbol is unknown.
+  [[nodiscard]] std::vector<sdk::PositionEvent> TakeEvents(const ReferenceData& reference);
+  // Whether events are buffered. If some remain after TakeEvents, the reference data should be
+  // reloaded.
+  [[nodiscard]] bool NeedsReference() const { return !waiting_.empty(); }
 
  private:
-  // Position, command and event.
-  using Place = std::tuple<std::int64_t, std::uint16_t, std::uint32_t>;
+  // Log position, command index and event index.
+  using EventId = std::tuple<std::int64_t, std::uint16_t, std::uint32_t>;
 
-  Place last_{};
+  EventId last_{};
   std::deque<std::vector<std::byte>> waiting_;
 };
 

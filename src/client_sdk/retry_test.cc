@@ -15,8 +15,7 @@
 #include "base/strong_id.h"
 #include "client_sdk/scripted_client_for_test.h"
 #include "client_sdk/scripted_node_for_test.h"
-#include "lockstep/client.h"
-#include "lockstep/orders.h"
+#include "lockstep/sdk.h"
 #include "lockstep_sbe/SessionError.h"
 
 namespace lockstep {
@@ -27,52 +26,53 @@ class SdkRetryTest : public ScriptedClientTest, public testing::WithParamInterfa
   SdkRetryTest() { transport_ = GetParam(); }
 };
 
-INSTANTIATE_TEST_SUITE_P(Ways, SdkRetryTest,
+INSTANTIATE_TEST_SUITE_P(Transports, SdkRetryTest,
                          testing::Values(sdk::Transport::kBinary, sdk::Transport::kWebSocket),
-                         [](const auto& way) {
-                           return way.param == sdk::Transport::kBinary ? "OverTcp"
-                                                                       : "OverWebSocket";
+                         [](const auto& transport) {
+                           return transport.param == sdk::Transport::kBinary ? "OverTcp"
+                                                                             : "OverWebSocket";
                          });
 
-TEST_P(SdkRetryTest, AnAnswerIsAnAnswer) {
+TEST_P(SdkRetryTest, AnAcceptedOrderIsSentOnce) {
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
   EXPECT_EQ(response.order_id, ScriptedNode::kOrderId);
   EXPECT_EQ(response.status, sdk::OrderStatus::kNew);
   EXPECT_FALSE(response.is_replayed);
-  ExpectSendings(a_, 1, IdOf(response));
-  ExpectSendings(b_, 0, {});
+  ExpectReceived(a_, 1, IdOf(response));
+  ExpectReceived(b_, 0, {});
 }
 
 TEST_P(SdkRetryTest, ARejectIsFinal) {
   a_.SetScript(
       [](const auto& request) { request.Reject(sbe::RejectReason::INSUFFICIENT_BALANCE); });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_EQ(response.outcome, sdk::Outcome::kRejected);
   EXPECT_EQ(response.reason, "INSUFFICIENT_BALANCE");
-  ExpectSendings(a_, 1, IdOf(response));
+  ExpectReceived(a_, 1, IdOf(response));
 }
 
-TEST_P(SdkRetryTest, ARefusalOfTheGatewayIsFinal) {
-  a_.SetScript([](const auto& request) { request.Refuse(sbe::SessionError::PERMISSION_DENIED); });
+TEST_P(SdkRetryTest, ASessionRejectIsFinal) {
+  a_.SetScript(
+      [](const auto& request) { request.SessionReject(sbe::SessionError::PERMISSION_DENIED); });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_EQ(response.outcome, sdk::Outcome::kInvalid);
   EXPECT_EQ(response.reason, "PERMISSION_DENIED: as the script says");
-  ExpectSendings(a_, 1, IdOf(response));
+  ExpectReceived(a_, 1, IdOf(response));
 }
 
 TEST_P(SdkRetryTest, ALeaderHintIsFollowedWithTheSameRequestId) {
   a_.SetScript([this](const auto& request) { request.Redirect(5, &b_); });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(a_, 1, IdOf(response));
-  ExpectSendings(b_, 1, IdOf(response));
+  ExpectReceived(a_, 1, IdOf(response));
+  ExpectReceived(b_, 1, IdOf(response));
   // The client remembers the leader.
-  const sdk::OrderAnswer next = Place();
+  const sdk::OrderResponse next = Place();
   EXPECT_TRUE(next.ok());
   EXPECT_EQ(a_.received().size(), 1U);
 }
@@ -81,40 +81,40 @@ TEST_P(SdkRetryTest, ANodeThatWasNotInTheListIsFoundByAHint) {
   ScriptedNode stranger(Accept);
   a_.SetScript([&](const auto& request) { request.Redirect(5, &stranger); });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(stranger, 1, IdOf(response));
+  ExpectReceived(stranger, 1, IdOf(response));
 }
 
-TEST_P(SdkRetryTest, NodesThatNameEachOtherAreAskedMoreAndMoreSlowly) {
+TEST_P(SdkRetryTest, ARedirectLoopBacksOff) {
   a_.SetScript([this](const auto& request) { request.Redirect(5, &b_); });
   b_.SetScript([this](const auto& request) { request.Redirect(5, &a_); });
   Open(milliseconds(1'000));
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_EQ(response.outcome, sdk::Outcome::kNotExecuted) << response.reason;
   // The first request, three hints, then pauses of at least 5, 10, 20, 40 and 80 ms.
   EXPECT_LE(a_.received().size() + b_.received().size(), 4U + 4U + 1'000U / 80U + 1U);
   EXPECT_GE(a_.received().size() + b_.received().size(), 4U);
 }
 
-TEST_P(SdkRetryTest, WhileNobodyLeadsAnyNodeIsAsked) {
+TEST_P(SdkRetryTest, AllNodesAreTriedWhileThereIsNoLeader) {
   a_.SetScript([](const auto& request) { request.Redirect(5, nullptr); });
-  std::atomic<int> asked{0};
+  std::atomic<int> attempts{0};
   b_.SetScript([&](const auto& request) {
-    if (++asked < 3) {
+    if (++attempts < 3) {
       request.Redirect(5, nullptr);
     } else {
       request.Report(1);
     }
   });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
   EXPECT_GE(a_.received().size(), 2U);
-  ExpectSendings(b_, 3, IdOf(response));
+  ExpectReceived(b_, 3, IdOf(response));
 }
 
-TEST_P(SdkRetryTest, ANewLeaderEventIsFollowedAtOnce) {
+TEST_P(SdkRetryTest, ANewLeaderEventIsFollowedImmediately) {
   // No node accepts the request before the event. After it, only the named node does.
   a_.SetScript([](const auto& request) { request.Redirect(5, nullptr); });
   b_.SetScript([](const auto& request) { request.Redirect(5, nullptr); });
@@ -122,190 +122,193 @@ TEST_P(SdkRetryTest, ANewLeaderEventIsFollowedAtOnce) {
   Open();
   std::thread news([&] {
     ASSERT_TRUE(Await([&] { return b_.received().size() >= 2; }));
-    b_.TellNewLeader(6, &next);
+    b_.NotifyNewLeader(6, &next);
   });
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   news.join();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(next, 1, IdOf(response));
+  ExpectReceived(next, 1, IdOf(response));
   EXPECT_GE(client_->Statistics().leader_changes_told, 1U);
 }
 
-TEST_P(SdkRetryTest, AnIdleClientHearsOfTheNewLeaderToo) {
+TEST_P(SdkRetryTest, AnIdleClientFollowsANewLeaderEvent) {
   Open();
-  a_.TellNewLeader(6, &b_);
+  a_.NotifyNewLeader(6, &b_);
   ASSERT_TRUE(Await([&] { return client_->Statistics().leader_changes_told >= 1; }));
   EXPECT_TRUE(Place().ok());
   EXPECT_TRUE(a_.received().empty());
 }
 
-TEST_P(SdkRetryTest, AConnectionThatBreaksLeadsToAnotherNode) {
+TEST_P(SdkRetryTest, FailsOverWhenTheConnectionBreaks) {
   a_.SetScript([](const auto& request) { request.CloseConnection(); });
   b_.SetScript([](const auto& request) { request.Replay(); });  // the request had reached the log
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
   EXPECT_TRUE(response.is_replayed);
   EXPECT_EQ(response.order_id, ScriptedNode::kOrderId);
-  ExpectSendings(a_, 1, IdOf(response));
-  ExpectSendings(b_, 1, IdOf(response));
+  ExpectReceived(a_, 1, IdOf(response));
+  ExpectReceived(b_, 1, IdOf(response));
 }
 
-TEST_P(SdkRetryTest, ANodeThatIsGoneIsForgotten) {
+TEST_P(SdkRetryTest, AnOfflineNodeIsSkipped) {
   for (const bool standby : {true, false}) {
     Open(milliseconds(3'000), standby);
-    a_.Vanish();
+    a_.GoOffline();
     EXPECT_TRUE(Place().ok());
     EXPECT_TRUE(a_.received().empty());
-    a_.Return();
+    a_.GoOnline();
   }
 }
 
 TEST_P(SdkRetryTest, ANodeThatComesBackIsUsedAgain) {
   Open();
-  a_.Vanish();
-  b_.Vanish();
+  a_.GoOffline();
+  b_.GoOffline();
   std::thread back([&] {
     std::this_thread::sleep_for(milliseconds(100));
-    b_.Return();
+    b_.GoOnline();
   });
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   back.join();
   EXPECT_TRUE(response.ok()) << response.reason;
 }
 
-TEST_P(SdkRetryTest, SilenceLeadsToAnotherNode) {
+TEST_P(SdkRetryTest, FailsOverAfterATimeout) {
   a_.SetScript(Ignore);
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(a_, 1, IdOf(response));
-  ExpectSendings(b_, 1, IdOf(response));
+  ExpectReceived(a_, 1, IdOf(response));
+  ExpectReceived(b_, 1, IdOf(response));
 }
 
-TEST_P(SdkRetryTest, AnOutcomeThatANodeDoesNotKnowIsAskedForElsewhere) {
+TEST_P(SdkRetryTest, AnUnknownOutcomeIsRetriedOnAnotherNode) {
   for (const auto error : {sbe::SessionError::OUTCOME_UNKNOWN, sbe::SessionError::STORAGE_FAILED}) {
-    a_.SetScript([error](const auto& request) { request.Refuse(error); });
+    a_.SetScript([error](const auto& request) { request.SessionReject(error); });
     b_.SetScript([](const auto& request) { request.Replay(); });
     Open();
-    const sdk::OrderAnswer response = Place();
+    const sdk::OrderResponse response = Place();
     EXPECT_TRUE(response.ok()) << response.reason;
     EXPECT_TRUE(response.is_replayed);
   }
 }
 
-TEST_P(SdkRetryTest, BackPressureAndLimitsAreWaitedOutAtTheSameNode) {
-  std::atomic<int> asked{0};
+TEST_P(SdkRetryTest, BackPressureAndRateLimitsAreRetriedOnTheSameNode) {
+  std::atomic<int> attempts{0};
   a_.SetScript([&](const auto& request) {
-    if (++asked < 3) {
-      request.Refuse(asked == 1 ? sbe::SessionError::BACK_PRESSURED
-                                : sbe::SessionError::TOO_MANY_REQUESTS);
+    if (++attempts < 3) {
+      request.SessionReject(attempts == 1 ? sbe::SessionError::BACK_PRESSURED
+                                          : sbe::SessionError::TOO_MANY_REQUESTS);
     } else {
       request.Report(1);
     }
   });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(a_, 3, IdOf(response));
-  ExpectSendings(b_, 0, {});
+  ExpectReceived(a_, 3, IdOf(response));
+  ExpectReceived(b_, 0, {});
 }
 
-TEST_P(SdkRetryTest, AtTheDeadlineWhatMayHaveHappenedIsUnknown) {
+TEST_P(SdkRetryTest, APossiblyExecutedRequestIsUnknownAtTheDeadline) {
   a_.SetScript(Ignore);
   b_.SetScript([](const auto& request) { request.Redirect(5, nullptr); });
   Open(milliseconds(500));
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_EQ(response.outcome, sdk::Outcome::kUnknown);
-  // Sent again with its id, the request gets an answer.
+  // Resent with the same id, the request gets a response.
   a_.SetScript([](const auto& request) { request.Replay(); });
   sdk::NewOrder order = SomeOrder();
   order.request_id = response.request_id;
-  const sdk::OrderAnswer again = client_->PlaceOrder(order);
+  const sdk::OrderResponse again = client_->PlaceOrder(order);
   EXPECT_TRUE(again.ok()) << again.reason;
   EXPECT_EQ(again.request_id, response.request_id);
 }
 
-TEST_P(SdkRetryTest, AtTheDeadlineWhatNobodyTookNeverHappened) {
+TEST_P(SdkRetryTest, ARequestThatNoNodeAcceptedIsNotExecuted) {
   a_.SetScript([](const auto& request) { request.Redirect(5, nullptr); });
-  b_.SetScript([](const auto& request) { request.Refuse(sbe::SessionError::SHUTTING_DOWN); });
+  b_.SetScript(
+      [](const auto& request) { request.SessionReject(sbe::SessionError::SHUTTING_DOWN); });
   Open(milliseconds(300));
   EXPECT_EQ(Place().outcome, sdk::Outcome::kNotExecuted);
-  a_.Vanish();
-  b_.Vanish();
-  // The first command may have been executed: it was written before the client noticed that the
-  // nodes were gone.
+  a_.GoOffline();
+  b_.GoOffline();
+  // The first command may have been executed: the client wrote it before noticing that the nodes
+  // were gone.
   static_cast<void>(Place());
   EXPECT_EQ(Place().outcome, sdk::Outcome::kNotExecuted);
 }
 
-TEST_P(SdkRetryTest, ARefusalDoesNotTellWhatAnotherNodeHasDone) {
+TEST_P(SdkRetryTest, ASessionRejectAfterATimeoutLeavesTheOutcomeUnknown) {
   a_.SetScript(Ignore);  // the command may be in this node's log
-  b_.SetScript([](const auto& request) { request.Refuse(sbe::SessionError::PERMISSION_DENIED); });
+  b_.SetScript(
+      [](const auto& request) { request.SessionReject(sbe::SessionError::PERMISSION_DENIED); });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_EQ(response.outcome, sdk::Outcome::kUnknown);
   EXPECT_EQ(response.reason, "PERMISSION_DENIED: as the script says");
-  // After a report that the symbol has moved, it is unknown as well.
+  // The outcome is also unknown after a redirect to another cluster.
   a_.SetScript(Ignore);
-  b_.SetScript([this](const auto& request) { request.Move("B", a_); });
+  b_.SetScript([this](const auto& request) { request.RedirectToCluster("B", a_); });
   Open();
   EXPECT_EQ(Place().outcome, sdk::Outcome::kUnknown);
 }
 
-TEST_P(SdkRetryTest, ANodeThatEndsTheSessionIsLeft) {
+TEST_P(SdkRetryTest, FailsOverWhenTheNodeEndsTheSession) {
   a_.SetScript([](const auto& request) { request.EndSession(sbe::SessionError::SLOW_CONSUMER); });
   b_.SetScript([](const auto& request) { request.Replay(); });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
   EXPECT_TRUE(response.is_replayed);
-  ExpectSendings(b_, 1, IdOf(response));
+  ExpectReceived(b_, 1, IdOf(response));
 }
 
-TEST_P(SdkRetryTest, ANodeThatSaysItDoesNotLeadIsLeft) {
-  a_.SetScript([](const auto& request) { request.Refuse(sbe::SessionError::NOT_LEADER); });
+TEST_P(SdkRetryTest, FailsOverOnNotLeader) {
+  a_.SetScript([](const auto& request) { request.SessionReject(sbe::SessionError::NOT_LEADER); });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(a_, 1, IdOf(response));
-  ExpectSendings(b_, 1, IdOf(response));
+  ExpectReceived(a_, 1, IdOf(response));
+  ExpectReceived(b_, 1, IdOf(response));
 }
 
-// The scripted nodes answer no ping. To an idle client they look like paused nodes.
-TEST_P(SdkRetryTest, AnIdleConnectionToANodeThatIsPausedIsReplaced) {
+// The scripted nodes ignore pings, so to an idle client they look paused.
+TEST_P(SdkRetryTest, AnIdleConnectionToAPausedNodeIsReplaced) {
   Open();
   EXPECT_TRUE(Await([this] { return client_->Statistics().connections_lost >= 1; }));
   EXPECT_TRUE(Place().ok());
 }
 
-TEST_P(SdkRetryTest, ARejectThatWasLostIsToldAgain) {
+TEST_P(SdkRetryTest, ALostRejectIsReplayed) {
   a_.SetScript([](const auto& request) { request.CloseConnection(); });
   b_.SetScript(
       [](const auto& request) { request.Replay(sbe::RejectReason::INSUFFICIENT_BALANCE); });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_EQ(response.outcome, sdk::Outcome::kRejected);
   EXPECT_EQ(response.reason, "INSUFFICIENT_BALANCE");
   EXPECT_TRUE(response.is_replayed);
 }
 
-TEST_P(SdkRetryTest, AnElectionWithoutAWinnerSendsNobodyAnywhere) {
+TEST_P(SdkRetryTest, AnElectionWithoutAWinnerKeepsTheTarget) {
   Open();
-  a_.TellNewLeader(6, nullptr);
+  a_.NotifyNewLeader(6, nullptr);
   ASSERT_TRUE(Await([&] { return client_->Statistics().leader_changes_told >= 1; }));
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(a_, 1, IdOf(response));
+  ExpectReceived(a_, 1, IdOf(response));
 }
 
-TEST_P(SdkRetryTest, AnAnswerThatComesLateIsTheAnswer) {
-  // The first node is slow, and the second does not lead. The first one's late answer counts.
+TEST_P(SdkRetryTest, ALateResponseCounts) {
+  // The first node is slow, and the second is not the leader. The first node's late response
+  // counts.
   struct Held {
     std::mutex mutex;
     std::optional<ScriptedRequest> request;
   };
-  // Owned by the nodes' scripts, because a repeated request may reach them after the test.
+  // The nodes' scripts own this, because a resent request may reach them after the test ends.
   const auto held = std::make_shared<Held>();
   a_.SetScript([held](const auto& request) {
     const std::lock_guard lock(held->mutex);
@@ -317,15 +320,15 @@ TEST_P(SdkRetryTest, AnAnswerThatComesLateIsTheAnswer) {
     request.Redirect(5, nullptr);
   });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
   EXPECT_FALSE(response.is_replayed);
 }
 
-TEST_P(SdkRetryTest, AQueryIsAnsweredByOneNodeWhole) {
+TEST_P(SdkRetryTest, AllRowsOfAQueryComeFromOneNode) {
   Open();
-  a_.CutQuery();
-  const sdk::OrdersAnswer orders = client_->OpenOrders("BTCUSDT");
+  a_.InterruptQuery();
+  const sdk::OrdersResponse orders = client_->OpenOrders("BTCUSDT");
   EXPECT_TRUE(orders.ok()) << orders.reason;
   EXPECT_EQ(orders.orders.size(), 1U);
   EXPECT_TRUE(client_->Balances().ok());
@@ -333,73 +336,73 @@ TEST_P(SdkRetryTest, AQueryIsAnsweredByOneNodeWhole) {
 
 TEST_P(SdkRetryTest, ASymbolOfAnotherClusterIsTradedThere) {
   ScriptedNode other(Accept);
-  a_.SetScript([&](const auto& request) { request.Move("B", other); });
+  a_.SetScript([&](const auto& request) { request.RedirectToCluster("B", other); });
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(a_, 1, IdOf(response));
-  ExpectSendings(other, 1, IdOf(response));
-  // The client remembers the move, also for calls that do not wait.
+  ExpectReceived(a_, 1, IdOf(response));
+  ExpectReceived(other, 1, IdOf(response));
+  // The client remembers the migration, for asynchronous calls too.
   std::atomic<bool> done{false};
-  client_->PlaceOrder(SomeOrder(), [&](const sdk::OrderAnswer& next) { done.store(next.ok()); });
+  client_->PlaceOrder(SomeOrder(), [&](const sdk::OrderResponse& next) { done.store(next.ok()); });
   EXPECT_TRUE(Await([&] { return done.load(); }));
   EXPECT_EQ(a_.received().size(), 1U);
 }
 
-TEST_P(SdkRetryTest, AFollowerOfTheWrongClusterIsEnoughToBegin) {
+TEST_P(SdkRetryTest, AFollowerOfTheWrongClusterIsEnoughToStart) {
   ScriptedNode leader(Accept);
   ScriptedNode follower([&](const auto& request) { request.Redirect(5, &leader); });
   for (ScriptedNode* node : {&a_, &b_}) {
-    node->SetScript([&](const auto& request) { request.Move("B", follower); });
+    node->SetScript([&](const auto& request) { request.RedirectToCluster("B", follower); });
   }
   Open();
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(a_, 1, IdOf(response));
-  ExpectSendings(follower, 1, IdOf(response));
-  ExpectSendings(leader, 1, IdOf(response));
+  ExpectReceived(a_, 1, IdOf(response));
+  ExpectReceived(follower, 1, IdOf(response));
+  ExpectReceived(leader, 1, IdOf(response));
 }
 
-TEST_P(SdkRetryTest, BalancesAreThoseOfTheClustersThatAnswer) {
+TEST_P(SdkRetryTest, BalancesComeFromTheClustersThatRespond) {
   ScriptedNode other(Accept);
-  a_.SetScript([&](const auto& request) { request.Move("B", other); });
+  a_.SetScript([&](const auto& request) { request.RedirectToCluster("B", other); });
   Open(milliseconds(500));
   ASSERT_TRUE(Place().ok());  // now the client knows both clusters
-  const sdk::BalancesAnswer both = client_->Balances();
+  const sdk::BalancesResponse both = client_->Balances();
   EXPECT_TRUE(both.ok());
   EXPECT_EQ(both.balances.size(), 2U);
   EXPECT_TRUE(both.missing.empty());
-  other.Vanish();
-  const sdk::BalancesAnswer one = client_->Balances();
+  other.GoOffline();
+  const sdk::BalancesResponse one = client_->Balances();
   EXPECT_TRUE(one.ok()) << one.reason;
   EXPECT_EQ(one.balances.size(), 1U);
   EXPECT_EQ(one.missing, std::vector<std::string>{"B"});
-  a_.Vanish();
-  b_.Vanish();
-  const sdk::BalancesAnswer none = client_->Balances();
+  a_.GoOffline();
+  b_.GoOffline();
+  const sdk::BalancesResponse none = client_->Balances();
   EXPECT_EQ(none.outcome, sdk::Outcome::kNotExecuted);
   EXPECT_EQ(none.missing.size(), 2U);
 }
 
-TEST_P(SdkRetryTest, ClustersThatNameEachOtherEndInAnAnswer) {
-  a_.SetScript([&](const auto& request) { request.Move("B", b_); });
-  b_.SetScript([&](const auto& request) { request.Move("A", a_); });
+TEST_P(SdkRetryTest, ARedirectLoopBetweenClustersEnds) {
+  a_.SetScript([&](const auto& request) { request.RedirectToCluster("B", b_); });
+  b_.SetScript([&](const auto& request) { request.RedirectToCluster("A", a_); });
   Open();
   EXPECT_EQ(Place().outcome, sdk::Outcome::kNotExecuted);
   std::atomic<bool> done{false};
-  client_->PlaceOrder(SomeOrder(), [&](const sdk::OrderAnswer& response) {
+  client_->PlaceOrder(SomeOrder(), [&](const sdk::OrderResponse& response) {
     done.store(response.outcome == sdk::Outcome::kNotExecuted);
   });
   EXPECT_TRUE(Await([&] { return done.load(); }));
 }
 
-TEST_P(SdkRetryTest, ManyRequestsKeepTheirOrderAcrossAChangeOfLeader) {
-  // The second node begins to lead after it has refused one command. The commands after that one
-  // must not overtake it.
+TEST_P(SdkRetryTest, RequestsKeepTheirOrderAcrossALeaderChange) {
+  // The second node becomes leader after it has redirected one command. Later commands must not
+  // overtake that one.
   a_.SetScript([this](const auto& request) { request.Redirect(5, &b_); });
-  std::atomic<int> asked{0};
+  std::atomic<int> attempts{0};
   b_.SetScript([&](const auto& request) {
-    if (++asked == 1) {
+    if (++attempts == 1) {
       request.Redirect(5, nullptr);
     } else {
       request.Report(1);
@@ -407,31 +410,31 @@ TEST_P(SdkRetryTest, ManyRequestsKeepTheirOrderAcrossAChangeOfLeader) {
   });
   Open();
   std::vector<RequestId> sent;
-  std::atomic<int> answered{0};
+  std::atomic<int> responses{0};
   for (int i = 0; i < 20; ++i) {
     sdk::NewOrder order = SomeOrder();
     order.request_id = {.high = 9, .low = static_cast<std::uint64_t>(i) + 1};
     sent.push_back({9, static_cast<std::uint64_t>(i) + 1});
-    client_->PlaceOrder(order, [&](const sdk::OrderAnswer& response) {
+    client_->PlaceOrder(order, [&](const sdk::OrderResponse& response) {
       EXPECT_TRUE(response.ok()) << response.reason;
-      ++answered;
+      ++responses;
     });
   }
-  ASSERT_TRUE(Await([&] { return answered == 20; }));
+  ASSERT_TRUE(Await([&] { return responses == 20; }));
   std::vector<RequestId> taken = b_.received();
-  taken.erase(taken.begin());  // the refused one
+  taken.erase(taken.begin());  // the redirected command
   EXPECT_EQ(taken, sent);
 }
 
-TEST_P(SdkRetryTest, WhatTheLastLeaderHasCommittedDoesNotMeanThatTheNextOneLeads) {
-  // The next leader reports the first order, which the last one has committed. It still refuses the
-  // second, and then begins to lead.
+TEST_P(SdkRetryTest, AResultFromThePreviousLeaderDoesNotEndProbing) {
+  // The next leader reports the first order, which the previous leader committed. It still
+  // redirects the second order, and only then starts to lead.
   a_.SetScript([this](const auto& request) { request.Redirect(5, &b_); });
-  std::atomic<int> asked{0};
+  std::atomic<int> attempts{0};
   b_.SetScript([&](const auto& request) {
-    const int number = ++asked;
+    const int number = ++attempts;
     if (number == 1) {
-      request.ReportForAnother(1);
+      request.ReportForOtherSession(1);
     } else if (number == 2) {
       request.Redirect(5, nullptr);
     } else {
@@ -440,19 +443,19 @@ TEST_P(SdkRetryTest, WhatTheLastLeaderHasCommittedDoesNotMeanThatTheNextOneLeads
   });
   Open();
   std::vector<RequestId> sent;
-  std::atomic<int> answered{0};
+  std::atomic<int> responses{0};
   for (std::uint64_t i = 1; i <= 20; ++i) {
     sdk::NewOrder order = SomeOrder();
     order.request_id = {.high = 9, .low = i};
     sent.push_back({9, i});
-    client_->PlaceOrder(order, [&](const sdk::OrderAnswer& response) {
+    client_->PlaceOrder(order, [&](const sdk::OrderResponse& response) {
       EXPECT_TRUE(response.ok()) << response.reason;
-      ++answered;
+      ++responses;
     });
   }
-  ASSERT_TRUE(Await([&] { return answered == 20; }));
+  ASSERT_TRUE(Await([&] { return responses == 20; }));
   std::vector<RequestId> taken = b_.received();
-  taken.erase(taken.begin() + 1);  // the refused one
+  taken.erase(taken.begin() + 1);  // the redirected command
   EXPECT_EQ(taken, sent);
 }
 

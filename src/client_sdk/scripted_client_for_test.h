@@ -1,4 +1,4 @@
-// Used by all tests of the public client: two scripted nodes and a client that is connected to
+// The fixture for all tests of the public client: two scripted nodes and a client connected to
 // them.
 #pragma once
 
@@ -14,8 +14,7 @@
 
 #include "base/strong_id.h"
 #include "client_sdk/scripted_node_for_test.h"
-#include "lockstep/client.h"
-#include "lockstep/orders.h"
+#include "lockstep/sdk.h"
 
 namespace lockstep {
 
@@ -24,7 +23,7 @@ using std::chrono::milliseconds;
 inline void Accept(const ScriptedRequest& request) { request.Report(1); }
 inline void Ignore(const ScriptedRequest&) {}
 
-// Waits for something that must happen soon.
+// Waits for a condition that must become true soon.
 inline bool Await(const std::function<bool()>& condition) {
   for (int i = 0; i < 10'000 && !condition(); ++i) {
     std::this_thread::sleep_for(milliseconds(1));
@@ -62,21 +61,21 @@ class ScriptedClientTest : public ::testing::Test {
     order.quantity = "0.001";
     return order;
   }
-  sdk::OrderAnswer Place(sdk::OrderType type = sdk::OrderType::kLimit) {
+  sdk::OrderResponse Place(sdk::OrderType type = sdk::OrderType::kLimit) {
     return client_->PlaceOrder(SomeOrder(type));
   }
 
-  // The node received the test's only command `count` times, always with the same id.
-  static void ExpectSendings(const ScriptedNode& node, std::size_t count, const RequestId& id) {
+  // Expects that the node received the test's only command `count` times, always with the same id.
+  static void ExpectReceived(const ScriptedNode& node, std::size_t count, const RequestId& id) {
     EXPECT_EQ(node.received(), std::vector<RequestId>(count, id));
   }
-  static RequestId IdOf(const sdk::OrderAnswer& response) {
+  static RequestId IdOf(const sdk::OrderResponse& response) {
     return {response.request_id.high, response.request_id.low};
   }
 
   sdk::Transport transport_ = sdk::Transport::kAutomatic;
   bool uses_rest_ = false;  // the client knows the nodes' HTTP ports
-  ScriptedNode a_{Accept};  // the client asks this node first
+  ScriptedNode a_{Accept};  // the client tries this node first
   ScriptedNode b_{Accept};
   std::unique_ptr<sdk::Client> client_;
 };

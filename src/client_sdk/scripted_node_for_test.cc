@@ -21,8 +21,10 @@
 #include "lockstep_sbe/AssetDefinition.h"
 #include "lockstep_sbe/BalanceRow.h"
 #include "lockstep_sbe/Challenge.h"
+#include "lockstep_sbe/ContractDefinition.h"
 #include "lockstep_sbe/DepthUpdate.h"
 #include "lockstep_sbe/ExecutionReport.h"
+#include "lockstep_sbe/HoldingRow.h"
 #include "lockstep_sbe/Logon.h"
 #include "lockstep_sbe/LogonAck.h"
 #include "lockstep_sbe/NewLeaderEvent.h"
@@ -50,7 +52,7 @@ constexpr std::uint32_t kSymbol = 1;
 constexpr std::uint32_t kBase = 2;
 constexpr std::uint32_t kQuote = 1;
 
-// `fill` sets the fields and texts; everything else is 0.
+// `fill` sets the fields and strings; everything else is 0.
 template <class Codec, class Fill>
 void SendMessage(int connection, Fill fill) {
   std::array<std::byte, kBytes> bytes{};
@@ -58,7 +60,7 @@ void SendMessage(int connection, Fill fill) {
   fill(codec);
   const std::size_t length = kMessageHeaderBytes + static_cast<std::size_t>(codec.encodedLength());
   WriteFrameHeader(bytes.data(), length);
-  // A client that has gone away does not receive it.
+  // Ignore errors: the client may have disconnected.
   static_cast<void>(
       send(connection, bytes.data(), kFrameHeaderBytes + length, MSG_NOSIGNAL | MSG_DONTWAIT));
 }
@@ -68,7 +70,8 @@ void PutId(Codec& codec, const RequestId& id) {
   codec.reply().requestIdHigh(id.high).requestIdLow(id.low);
 }
 
-void SendReference(int connection, const RequestId& id, const std::string& symbol) {
+void SendReference(int connection, const RequestId& id, const std::string& symbol,
+                   bool is_perpetual) {
   for (const auto& [asset, name] : {std::pair{kQuote, "USDT"}, std::pair{kBase, "BTC"}}) {
     SendMessage<sbe::AssetDefinition>(connection, [&](auto& m) {
       PutId(m, id);
@@ -82,9 +85,15 @@ void SendReference(int connection, const RequestId& id, const std::string& symbo
     m.status(sbe::TradingStatus::TRADING);
     std::memcpy(m.name(), symbol.data(), symbol.size());
   });
+  if (is_perpetual) {
+    SendMessage<sbe::ContractDefinition>(connection, [&](auto& m) {
+      PutId(m, id);
+      m.symbol(kSymbol);
+    });
+  }
   SendMessage<sbe::QueryEnd>(connection, [&](auto& m) {
     PutId(m, id);
-    m.rows(3);
+    m.rows(is_perpetual ? 4 : 3);
   });
 }
 
@@ -101,8 +110,8 @@ void SendReport(int connection, const RequestId& id, std::uint64_t sequence,
   });
 }
 
-void SendMove(int connection, const RequestId& id, std::uint16_t template_id,
-              const std::string& cluster, const ScriptedNode& node) {
+void SendClusterRedirect(int connection, const RequestId& id, std::uint16_t template_id,
+                         const std::string& cluster, const ScriptedNode& node) {
   SendMessage<sbe::Redirect>(connection, [&](auto& m) {
     m.requestIdHigh(id.high).requestIdLow(id.low).templateId(template_id).epoch(7);
     m.sbePort(node.port()).restPort(node.web_port()).putHost("127.0.0.1", 9);
@@ -112,7 +121,7 @@ void SendMove(int connection, const RequestId& id, std::uint16_t template_id,
 
 }  // namespace
 
-// ---- answers ----
+// ---- responses ----
 
 ScriptedRequest::ScriptedRequest(int connection, std::span<const std::byte> message)
     : connection_(connection), template_id_(TemplateIdOf(message)) {
@@ -126,7 +135,7 @@ void ScriptedRequest::Report(std::uint64_t sequence, sbe::ExecType::Value type,
   SendReport(connection_, id_, sequence, type, status);
 }
 
-void ScriptedRequest::ReportForAnother(std::uint64_t sequence) const {
+void ScriptedRequest::ReportForOtherSession(std::uint64_t sequence) const {
   SendReport(connection_, id_, sequence, sbe::ExecType::NEW, sbe::OrderStatus::NEW, 99);
 }
 
@@ -147,7 +156,7 @@ void ScriptedRequest::Replay(sbe::RejectReason::Value reason) const {
   });
 }
 
-void ScriptedRequest::Refuse(sbe::SessionError::Value error) const {
+void ScriptedRequest::SessionReject(sbe::SessionError::Value error) const {
   SendMessage<sbe::SessionReject>(connection_, [&](auto& m) {
     m.requestIdHigh(id_.high).requestIdLow(id_.low).sessionError(error).templateId(template_id_);
     m.putText("as the script says", 18);
@@ -166,8 +175,9 @@ void ScriptedRequest::Redirect(std::int64_t term, const ScriptedNode* leader) co
   });
 }
 
-void ScriptedRequest::Move(const std::string& cluster, const ScriptedNode& node) const {
-  SendMove(connection_, id_, template_id_, cluster, node);
+void ScriptedRequest::RedirectToCluster(const std::string& cluster,
+                                        const ScriptedNode& node) const {
+  SendClusterRedirect(connection_, id_, template_id_, cluster, node);
 }
 
 void ScriptedRequest::EndSession(sbe::SessionError::Value error) const {
@@ -231,8 +241,8 @@ void ScriptedNode::SetRest(const std::string& path, unsigned status, const std::
   rest_[path] = {.status = status, .body = body};
 }
 
-void ScriptedNode::Vanish() {
-  is_away_.store(true);
+void ScriptedNode::GoOffline() {
+  is_offline_.store(true);
   const int listener = listener_.exchange(-1);
   shutdown(listener, SHUT_RDWR);
   close(listener);
@@ -243,20 +253,20 @@ void ScriptedNode::Vanish() {
   eventfd_write(wake_, 1);
 }
 
-void ScriptedNode::Return() {
+void ScriptedNode::GoOnline() {
   Listen();
-  is_away_.store(false);
+  is_offline_.store(false);
   eventfd_write(wake_, 1);
 }
 
-void ScriptedNode::TellMove(const std::string& cluster, const ScriptedNode& node) {
+void ScriptedNode::NotifyMigration(const std::string& cluster, const ScriptedNode& node) {
   const std::lock_guard lock(mutex_);
   for (const int connection : connections_) {
-    SendMove(connection, subscription_, sbe::Subscribe::sbeTemplateId(), cluster, node);
+    SendClusterRedirect(connection, subscription_, sbe::Subscribe::sbeTemplateId(), cluster, node);
   }
 }
 
-void ScriptedNode::TellNewLeader(std::int64_t term, const ScriptedNode* leader) {
+void ScriptedNode::NotifyNewLeader(std::int64_t term, const ScriptedNode* leader) {
   const std::lock_guard lock(mutex_);
   for (const int connection : connections_) {
     SendMessage<sbe::NewLeaderEvent>(connection, [&](auto& m) {
@@ -270,14 +280,14 @@ void ScriptedNode::TellNewLeader(std::int64_t term, const ScriptedNode* leader) 
   }
 }
 
-void ScriptedNode::TellReport(std::uint64_t sequence) {
+void ScriptedNode::PublishReport(std::uint64_t sequence) {
   const std::lock_guard lock(mutex_);
   for (const int connection : connections_) {
     SendReport(connection, {}, sequence, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED);
   }
 }
 
-void ScriptedNode::TellTrade(std::uint64_t trade_id) {
+void ScriptedNode::PublishTrade(std::uint64_t trade_id) {
   const std::lock_guard lock(mutex_);
   for (const int connection : connections_) {
     SendMessage<sbe::Trade>(connection, [&](auto& m) {
@@ -287,8 +297,8 @@ void ScriptedNode::TellTrade(std::uint64_t trade_id) {
   }
 }
 
-void ScriptedNode::TellDepth(std::uint64_t first_id, std::uint64_t last_id,
-                             std::int64_t price_ticks, std::int64_t quantity_lots) {
+void ScriptedNode::PublishDepth(std::uint64_t first_id, std::uint64_t last_id,
+                                std::int64_t price_ticks, std::int64_t quantity_lots) {
   const std::lock_guard lock(mutex_);
   for (const int connection : connections_) {
     SendMessage<sbe::DepthUpdate>(connection, [&](auto& m) {
@@ -303,6 +313,11 @@ void ScriptedNode::TellDepth(std::uint64_t first_id, std::uint64_t last_id,
 std::vector<RequestId> ScriptedNode::received() const {
   const std::lock_guard lock(mutex_);
   return received_;
+}
+
+std::vector<std::byte> ScriptedNode::last_command() const {
+  const std::lock_guard lock(mutex_);
+  return last_command_;
 }
 
 std::size_t ScriptedNode::connections() const {
@@ -332,7 +347,7 @@ void ScriptedNode::Run() {
       eventfd_t ignored = 0;
       eventfd_read(wake_, &ignored);
     }
-    if ((waits[1].revents & POLLIN) != 0 && !is_away_.load()) {
+    if ((waits[1].revents & POLLIN) != 0 && !is_offline_.load()) {
       Accept();
     }
     for (std::size_t i = 2; i < waits.size(); ++i) {
@@ -351,7 +366,7 @@ void ScriptedNode::Accept() {
     return;
   }
   const std::lock_guard lock(mutex_);
-  if (is_away_.load()) {  // it was accepted before Vanish and is not among those that it ended
+  if (is_offline_.load()) {  // accepted before GoOffline, which did not close it
     close(connection);
     return;
   }
@@ -370,26 +385,32 @@ bool ScriptedNode::Serve(int connection) {
       static_cast<ssize_t>(message.size())) {
     return false;
   }
-  Take(connection, message);
+  HandleMessage(connection, message);
   return true;
 }
 
-void ScriptedNode::AnswerQuery(int connection, std::span<const std::byte> message) {
+void ScriptedNode::RespondToQuery(int connection, std::span<const std::byte> message) {
   auto query = Decode<sbe::Query>(message);
   const RequestId id = ScriptedRequest(connection, message).id();
   if (query.kind() == static_cast<std::uint8_t>(QueryKind::kReference)) {
     const std::lock_guard lock(mutex_);
-    return SendReference(connection, id, symbol_);
+    return SendReference(connection, id, symbol_, is_perpetual_);
   }
   if (query.kind() == static_cast<std::uint8_t>(QueryKind::kOpenOrders)) {
     SendReport(connection, id, 0, sbe::ExecType::STATUS, sbe::OrderStatus::NEW);
+  } else if (query.kind() == static_cast<std::uint8_t>(QueryKind::kPositions)) {
+    SendMessage<sbe::HoldingRow>(connection, [&](auto& m) {
+      PutId(m, id);
+      m.header().symbol(kSymbol);
+      m.side(sbe::HoldingSide::LONG).quantity(100);
+    });
   } else {
     SendMessage<sbe::BalanceRow>(connection, [&](auto& m) {
       PutId(m, id);
       m.asset(kQuote).free(100);
     });
   }
-  if (cuts_query_.exchange(false)) {
+  if (interrupts_query_.exchange(false)) {
     shutdown(connection, SHUT_RDWR);
     return;
   }
@@ -399,7 +420,7 @@ void ScriptedNode::AnswerQuery(int connection, std::span<const std::byte> messag
   });
 }
 
-void ScriptedNode::Take(int connection, std::span<const std::byte> message) {
+void ScriptedNode::HandleMessage(int connection, std::span<const std::byte> message) {
   const std::uint16_t template_id = TemplateIdOf(message);
   if (auto logon = As<sbe::Logon, 1>(message)) {
     if (refuses_logons_.load()) {
@@ -429,12 +450,13 @@ void ScriptedNode::Take(int connection, std::span<const std::byte> message) {
   }
   const ScriptedRequest request(connection, message);
   if (template_id == sbe::Query::sbeTemplateId()) {
-    return AnswerQuery(connection, message);
+    return RespondToQuery(connection, message);
   }
   Script script;
   {
     const std::lock_guard lock(mutex_);
     received_.push_back(request.id());
+    last_command_.assign(message.begin(), message.end());
     script = script_;
   }
   if (script) {

@@ -1,8 +1,8 @@
-// A node that answers as a test prescribes: a real server on a port of this machine. It accepts
-// every logon, uses the bytes of the schema and lists one symbol. The test decides what happens to
-// each command. The node can also be reached over WebSockets.
+// A scripted mock node: a real server on a local port, also reachable over WebSockets. It accepts
+// every logon, speaks the schema's wire format and lists one symbol. The test decides how it
+// responds to each command.
 //
-// Threads: one of its own runs the script. The functions: any.
+// Threads: the node's own thread runs the script; any thread may call the methods.
 #pragma once
 
 #include <atomic>
@@ -28,7 +28,7 @@ namespace lockstep {
 
 class ScriptedNode;
 
-// A received command, and the ways to answer it.
+// A received command, and the possible responses to it.
 class ScriptedRequest {
  public:
   ScriptedRequest(int connection, std::span<const std::byte> message);
@@ -36,20 +36,20 @@ class ScriptedRequest {
   [[nodiscard]] const RequestId& id() const { return id_; }
   [[nodiscard]] std::uint16_t template_id() const { return template_id_; }
 
-  // Sends an ExecutionReport. `sequence`: the event's number in the account.
+  // Sends an ExecutionReport. `sequence`: the account's private sequence.
   void Report(std::uint64_t sequence, sbe::ExecType::Value type = sbe::ExecType::NEW,
               sbe::OrderStatus::Value status = sbe::OrderStatus::NEW) const;
-  // Reports that the request was executed when another node had sent it.
-  void ReportForAnother(std::uint64_t sequence) const;
+  // Reports that the request was executed, but came in through another node.
+  void ReportForOtherSession(std::uint64_t sequence) const;
   void Reject(sbe::RejectReason::Value reason) const;
-  // An earlier sending of the request was executed, or rejected.
+  // Reports that an earlier attempt of the request was executed or rejected.
   void Replay(sbe::RejectReason::Value reason = sbe::RejectReason::NONE) const;
-  void Refuse(sbe::SessionError::Value error) const;
+  void SessionReject(sbe::SessionError::Value error) const;
   // Null: no leader is known.
   void Redirect(std::int64_t term, const ScriptedNode* leader) const;
-  // Another cluster has the symbol; `node` belongs to it.
-  void Move(const std::string& cluster, const ScriptedNode& node) const;
-  // The server ends the session and gives the reason.
+  // Redirects to the cluster that owns the symbol; `node` belongs to that cluster.
+  void RedirectToCluster(const std::string& cluster, const ScriptedNode& node) const;
+  // Ends the session with this reason.
   void EndSession(sbe::SessionError::Value error) const;
   void CloseConnection() const;
 
@@ -65,7 +65,7 @@ class ScriptedNode {
 
   static constexpr std::uint64_t kOrderId = 77;
 
-  // Listens at once. Null: commands are never answered.
+  // Starts listening immediately. With a null script, commands never get a response.
   explicit ScriptedNode(Script script);
   ~ScriptedNode();
   ScriptedNode(const ScriptedNode&) = delete;
@@ -83,31 +83,36 @@ class ScriptedNode {
     const std::lock_guard lock(mutex_);
     symbol_ = symbol;
   }
-  // The answer of the node's REST API for a path below /api, and its status. Without this it is
-  // 404.
+  // Replaces BTCUSDT with a perpetual contract, in which the account is long 100 lots.
+  void ListContract(const std::string& symbol) {
+    const std::lock_guard lock(mutex_);
+    symbol_ = symbol;
+    is_perpetual_ = true;
+  }
+  // Sets the REST response for a path below /api. The default is 404.
   void SetRest(const std::string& path, unsigned status, const std::string& body);
-  // Ends all connections and refuses new ones until Return is called.
-  void Vanish();
-  void Return();
-  // The next query gets one row, then the connection ends.
-  void CutQuery() { cuts_query_.store(true); }
+  // Closes all connections, and refuses new ones until GoOnline.
+  void GoOffline();
+  void GoOnline();
+  // The next query gets one row, then the connection closes.
+  void InterruptQuery() { interrupts_query_.store(true); }
   // Refuses all HTTP requests from now on.
   void RefuseHttp() { web_->Refuse(); }
   // Refuses logons with BAD_CREDENTIALS from now on.
   void RefuseLogons() { refuses_logons_.store(true); }
-  // Sent to all clients that are logged on. Null: the leader steps down and there is no new one
-  // yet.
-  void TellNewLeader(std::int64_t term, const ScriptedNode* leader);
-  // Sent to subscribers: another cluster now has the symbol.
-  void TellMove(const std::string& cluster, const ScriptedNode& node);
-  void TellReport(std::uint64_t sequence);
-  void TellTrade(std::uint64_t trade_id);
+  // Notifies all logged-on clients. Null: the leader steps down, and there is no new one yet.
+  void NotifyNewLeader(std::int64_t term, const ScriptedNode* leader);
+  // Notifies subscribers that the symbol has migrated to another cluster.
+  void NotifyMigration(const std::string& cluster, const ScriptedNode& node);
+  void PublishReport(std::uint64_t sequence);
+  void PublishTrade(std::uint64_t trade_id);
   // One bid at `price_ticks`. `first_id` 0: a snapshot.
-  void TellDepth(std::uint64_t first_id, std::uint64_t last_id, std::int64_t price_ticks,
-                 std::int64_t quantity_lots);
+  void PublishDepth(std::uint64_t first_id, std::uint64_t last_id, std::int64_t price_ticks,
+                    std::int64_t quantity_lots);
 
-  // The ids of all received commands in order, including repeated ones.
+  // The ids of all received commands in order, including duplicates.
   [[nodiscard]] std::vector<RequestId> received() const;
+  [[nodiscard]] std::vector<std::byte> last_command() const;
   [[nodiscard]] std::size_t connections() const;
   // Number of acknowledged subscriptions.
   [[nodiscard]] std::size_t subscriptions() const { return subscriptions_.load(); }
@@ -117,27 +122,29 @@ class ScriptedNode {
   void Listen();
   void Run();
   void Accept();
-  // False: the connection has ended.
+  // Returns false if the connection has closed.
   [[nodiscard]] bool Serve(int connection);
-  void Take(int connection, std::span<const std::byte> message);
-  void AnswerQuery(int connection, std::span<const std::byte> message);
+  void HandleMessage(int connection, std::span<const std::byte> message);
+  void RespondToQuery(int connection, std::span<const std::byte> message);
   void CloseAll();
 
   std::uint16_t port_ = 0;
-  int reservation_;  // so that no other process gets the port while the node is away
+  int reservation_;  // keeps other processes off the port while the node is offline
   std::atomic<int> listener_{-1};
   int wake_;
   std::atomic<bool> stopping_{false};
-  std::atomic<bool> is_away_{false};
+  std::atomic<bool> is_offline_{false};
   std::atomic<bool> refuses_logons_{false};
-  std::atomic<bool> cuts_query_{false};
+  std::atomic<bool> interrupts_query_{false};
   std::atomic<std::size_t> subscriptions_{0};
   mutable std::mutex mutex_;
   Script script_;
   std::vector<RequestId> received_;
+  std::vector<std::byte> last_command_;
   std::vector<int> connections_;
   std::string symbol_ = "BTCUSDT";
-  RequestId subscription_;  // the request of the last subscription
+  bool is_perpetual_ = false;
+  RequestId subscription_;  // the request id of the last subscription
   std::map<std::string, HttpReply, std::less<>> rest_;
   std::thread thread_;
   std::unique_ptr<testing_support::WebFront> web_;

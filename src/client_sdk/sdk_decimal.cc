@@ -56,7 +56,7 @@ std::string Decimal::ToString() const {
     return "invalid";
   }
   std::string text = DecimalText(units_, scale_);
-  // The text has eight decimals: remove the surplus ones.
+  // The text has eight decimals: trim the extra ones.
   text.resize(text.size() - static_cast<std::size_t>(kTextDecimals - scale_) -
               (scale_ == 0 ? 1U : 0U));
   return text;

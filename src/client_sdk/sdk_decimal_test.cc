@@ -8,7 +8,7 @@
 namespace lockstep::sdk {
 namespace {
 
-TEST(SdkDecimalTest, TextAndBack) {
+TEST(SdkDecimalTest, RoundTripsThroughText) {
   for (const char* text : {"0", "1", "-1.5", "50000.10", "0.00000001", "92233720368.54775807"}) {
     EXPECT_TRUE(Decimal(text).valid()) << text;
     EXPECT_EQ(Decimal(text).ToString(), text);

@@ -26,7 +26,7 @@ Subscriptions::Id Subscriptions::Add(const std::string& symbol, const Subscribe&
   const Id id = ++last_id_;
   subscribe(listing.cluster->market_feed(), id, listing.symbol);
   if (directory_.OwnerOf(symbol) != listing.cluster) {
-    Settle();  // the symbol has moved meanwhile
+    FollowMigrations();  // the symbol migrated in the meantime
   }
   return id;
 }
@@ -58,7 +58,7 @@ void Subscriptions::Remove(Id id) {
   ForgetRemoved();
 }
 
-void Subscriptions::Settle() {
+void Subscriptions::FollowMigrations() {
   std::set<std::string> symbols;
   {
     const std::lock_guard lock(mutex_);
@@ -68,29 +68,29 @@ void Subscriptions::Settle() {
     const ClusterView* const owner = directory_.OwnerOf(symbol);
     for (ClusterView* cluster : directory_.all_clusters()) {
       if (owner != nullptr && cluster != owner) {
-        Move(symbol, *cluster);
+        Migrate(symbol, *cluster);
       }
     }
   }
 }
 
-void Subscriptions::Move(const std::string& symbol, ClusterView& from) {
+void Subscriptions::Migrate(const std::string& symbol, ClusterView& from) {
   {
     const std::lock_guard lock(mutex_);
-    ++under_way_;
+    ++migrations_;
   }
-  const auto arrive = [this, symbol](const MarketFeed::Streams& streams) {
+  const auto attach = [this, symbol](const MarketFeed::Streams& streams) {
     ClusterView* const owner = directory_.OwnerOf(symbol);
-    owner->market_feed().Arrive(WithoutRemoved(streams), owner->FindSymbol(symbol));
-    for (const Id id : EndMove()) {
+    owner->market_feed().Attach(WithoutRemoved(streams), owner->FindSymbol(symbol));
+    for (const Id id : EndMigration()) {
       owner->market_feed().Unsubscribe(id);
     }
     if (directory_.OwnerOf(symbol) != owner) {
-      Settle();
+      FollowMigrations();
     }
   };
-  if (!from.market_feed().Depart(symbol, arrive)) {
-    static_cast<void>(EndMove());
+  if (!from.market_feed().Detach(symbol, attach)) {
+    static_cast<void>(EndMigration());
   }
 }
 
@@ -108,19 +108,19 @@ MarketFeed::Streams Subscriptions::WithoutRemoved(MarketFeed::Streams streams) {
   return streams;
 }
 
-std::set<Subscriptions::Id> Subscriptions::EndMove() {
+std::set<Subscriptions::Id> Subscriptions::EndMigration() {
   const std::lock_guard lock(mutex_);
   std::set<Id> removed;
   for (const auto& [id, is_being_removed] : removed_) {
     removed.insert(id);
   }
-  --under_way_;
+  --migrations_;
   ForgetRemoved();
   return removed;
 }
 
 void Subscriptions::ForgetRemoved() {
-  if (under_way_ == 0) {
+  if (migrations_ == 0) {
     std::erase_if(removed_, [](const auto& one) { return !one.second; });
   }
 }

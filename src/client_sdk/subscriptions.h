@@ -1,5 +1,5 @@
-// The subscriptions of a client's users. Each is at the cluster that has its symbol, and moves with
-// the symbol.
+// A client's market data subscriptions. Each lives in the cluster that owns its symbol, and
+// migrates with the symbol.
 //
 // Threads: any.
 // Lifetime: must outlive the directory, whose threads use it.
@@ -30,26 +30,28 @@ class Subscriptions {
   Id AddDepth(const std::string& symbol, MarketFeed::DepthHandler handler);
   void Remove(Id id);
 
-  // Moves each subscription to the cluster that now has its symbol.
-  void Settle();
+  // Migrates each subscription to the cluster that now owns its symbol.
+  void FollowMigrations();
 
  private:
   template <class Subscribe>
   Id Add(const std::string& symbol, const Subscribe& subscribe);
-  void Move(const std::string& symbol, ClusterView& from);
-  // The handlers of subscriptions that were removed since the move began are not called again.
+  void Migrate(const std::string& symbol, ClusterView& from);
+  // Drops the subscriptions that were removed since the migration started, so that their handlers
+  // are not called again.
   [[nodiscard]] MarketFeed::Streams WithoutRemoved(MarketFeed::Streams streams);
-  // Call it after a move. Returns the subscriptions that were removed since it began; they may be
-  // among the moved ones.
-  [[nodiscard]] std::set<Id> EndMove();
+  // Call this after a migration. Returns the subscriptions that were removed since it started; they
+  // may be among the migrated ones.
+  [[nodiscard]] std::set<Id> EndMigration();
   void ForgetRemoved();  // requires mutex_
 
   ClusterDirectory& directory_;
   std::atomic<Id> last_id_{0};
   std::mutex mutex_;               // guards the members below
   std::set<std::string> symbols_;  // every symbol that ever had a subscription
-  int under_way_ = 0;              // number of unfinished moves
-  // Subscriptions that unfinished moves may include although they are removed, or are being removed now (true).
+  int migrations_ = 0;             // the number of migrations in progress
+  // Subscriptions that are removed, or are being removed (true), but that a migration in progress
+  // may still include.
   std::map<Id, bool> removed_;
 };
 

@@ -10,10 +10,10 @@
 
 namespace lockstep {
 
-void TaskQueue::Run(std::function<void()> errand, std::chrono::milliseconds pause) {
+void TaskQueue::Run(std::function<void()> task, std::chrono::milliseconds pause) {
   {
     const std::lock_guard lock(mutex_);
-    tasks_.push_back({.work = std::move(errand), .pause = pause});
+    tasks_.push_back({.work = std::move(task), .pause = pause});
     if (!thread_.joinable() && !stopping_) {
       thread_ = std::thread([this] { Work(); });
     }
@@ -30,13 +30,13 @@ void TaskQueue::Work() {
     if (stopping_) {
       return;
     }
-    const Errand errand = std::move(tasks_.front());
+    const Task task = std::move(tasks_.front());
     tasks_.pop_front();
-    if (changed_.wait_for(lock, errand.pause, [this] { return stopping_; })) {
+    if (changed_.wait_for(lock, task.pause, [this] { return stopping_; })) {
       return;
     }
     lock.unlock();
-    errand.work();
+    task.work();
     lock.lock();
   }
 }

@@ -1,5 +1,5 @@
-// Runs tasks that have to wait, for example for an answer over HTTP, one after the other on its own
-// thread. The thread starts with the first task.
+// Runs blocking tasks, such as HTTP requests, one at a time on its own thread. The thread starts
+// with the first task.
 //
 // Threads: any.
 #pragma once
@@ -20,13 +20,13 @@ class TaskQueue {
   TaskQueue(const TaskQueue&) = delete;
   TaskQueue& operator=(const TaskQueue&) = delete;
 
-  // `pause`: time before this task starts. The tasks after it wait too.
-  void Run(std::function<void()> errand, std::chrono::milliseconds pause = {});
-  // Waits for the current task; the others are never run. Idempotent.
+  // `pause` delays this task, and so the tasks behind it.
+  void Run(std::function<void()> task, std::chrono::milliseconds pause = {});
+  // Waits for the current task and drops the others. Idempotent.
   void Stop();
 
  private:
-  struct Errand {
+  struct Task {
     std::function<void()> work;
     std::chrono::milliseconds pause;
   };
@@ -35,7 +35,7 @@ class TaskQueue {
 
   std::mutex mutex_;
   std::condition_variable changed_;
-  std::deque<Errand> tasks_;
+  std::deque<Task> tasks_;
   bool stopping_ = false;
   std::thread thread_;
 };

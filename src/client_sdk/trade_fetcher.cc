@@ -23,13 +23,13 @@ namespace {
 
 constexpr std::int64_t kTimeoutMs = 1'000;
 
-Result<std::vector<sdk::Trade>> Fetch(const TradeFetcher::Question& question) {
-  RestClient client(question.rest_address);
+Result<std::vector<sdk::Trade>> Fetch(const TradeFetcher::Request& request) {
+  RestClient client(request.rest_address);
   const auto response =
       client.Send(MakePublicRequest("/api/v3/historicalTrades",
                                     RestParameters()
-                                        .Add("symbol", question.symbol)
-                                        .Add("fromId", question.from_id)
+                                        .Add("symbol", request.symbol)
+                                        .Add("fromId", request.from_id)
                                         .Add("limit", std::uint64_t{TradeFetcher::kPage})),
                   kTimeoutMs);
   if (!response) {
@@ -38,16 +38,17 @@ Result<std::vector<sdk::Trade>> Fetch(const TradeFetcher::Question& question) {
   if (response->status != 200) {
     return Error(StatusCode::kUnavailable, response->body);
   }
-  return ParseTradesOf(question.symbol, response->body);
+  return ParseHistoricalTrades(request.symbol, response->body);
 }
 
 }  // namespace
 
-Result<std::vector<sdk::Trade>> ParseTradesOf(std::string_view symbol, std::string_view body) {
+Result<std::vector<sdk::Trade>> ParseHistoricalTrades(std::string_view symbol,
+                                                      std::string_view body) {
   rapidjson::Document document;
   document.Parse(body.data(), body.size());
   if (document.HasParseError() || !document.IsArray()) {
-    return Error(StatusCode::kCorruption, "historicalTrades is no array");
+    return Error(StatusCode::kCorruption, "historicalTrades is not an array");
   }
   std::vector<sdk::Trade> trades;
   trades.reserve(document.Size());
@@ -67,9 +68,9 @@ Result<std::vector<sdk::Trade>> ParseTradesOf(std::string_view symbol, std::stri
   return trades;
 }
 
-void TradeFetcher::Ask(Question question) {
-  const std::chrono::milliseconds pause(question.pause_ms);
-  tasks_.Run([question = std::move(question)] { question.then(Fetch(question)); }, pause);
+void TradeFetcher::Enqueue(Request request) {
+  const std::chrono::milliseconds pause(request.pause_ms);
+  tasks_.Run([request = std::move(request)] { request.then(Fetch(request)); }, pause);
 }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Fetches past trades from a node's REST API, one request after the other.
+// Fetches historical trades from a node's REST API, one request at a time.
 //
 // Threads: any.
 #pragma once
@@ -20,25 +20,26 @@ class TradeFetcher {
  public:
   static constexpr std::size_t kPage = 1'000;
 
-  struct Question {
+  struct Request {
     std::string rest_address;  // see NodeAddresses::web
     std::string symbol;
     std::uint64_t from_id = 0;
-    std::int64_t pause_ms = 0;  // time before the request
-    // Called on the fetcher's thread with at most kPage trades from `from_id` on, sorted by id.
+    std::int64_t pause_ms = 0;  // delay before the request
+    // Called on the fetcher's thread with at most kPage trades, starting at `from_id` and sorted by
+    // id.
     std::function<void(Result<std::vector<sdk::Trade>>)> then;
   };
 
-  void Ask(Question question);
-  // Requests without an answer never get one. Idempotent.
+  void Enqueue(Request request);
+  // Drops the queued requests without calling them back. Idempotent.
   void Stop() { tasks_.Stop(); }
 
  private:
   TaskQueue tasks_;
 };
 
-// Parses an answer of historicalTrades. kCorruption: this is something else.
-[[nodiscard]] Result<std::vector<sdk::Trade>> ParseTradesOf(std::string_view symbol,
-                                                            std::string_view body);
+// Parses a historicalTrades response. kCorruption: the body is malformed.
+[[nodiscard]] Result<std::vector<sdk::Trade>> ParseHistoricalTrades(std::string_view symbol,
+                                                                    std::string_view body);
 
 }  // namespace lockstep

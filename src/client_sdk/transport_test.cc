@@ -1,4 +1,4 @@
-// Tests which way the public client uses to reach nodes when some of their ports are closed to it.
+// Tests which transport the public client uses when some of the nodes' ports are blocked.
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 #include "client/sbe_client.h"
 #include "client_sdk/scripted_client_for_test.h"
 #include "client_sdk/scripted_node_for_test.h"
-#include "lockstep/client.h"
+#include "lockstep/sdk.h"
 #include "testing/support/failed_open.h"
 #include "testing/support/local_listener.h"
 
@@ -41,8 +41,8 @@ class SdkTransportTest : public ScriptedClientTest {
   }
 };
 
-TEST_F(SdkTransportTest, WhereTheBinaryPortIsClosedItGoesOverHttp) {
-  // A port on which nothing listens, and one that never answers, as behind a firewall that drops
+TEST_F(SdkTransportTest, FallsBackToAWebSocketIfTheBinaryPortIsClosed) {
+  // A port that refuses connections, and one that never responds, as behind a firewall that drops
   // packets.
   for (const int backlog : {LocalListener::kRefuses, 64}) {
     const LocalListener first(backlog);
@@ -57,7 +57,7 @@ TEST_F(SdkTransportTest, WhereTheBinaryPortIsClosedItGoesOverHttp) {
   }
 }
 
-TEST_F(SdkTransportTest, WhereItIsOpenNobodyAsksForMore) {
+TEST_F(SdkTransportTest, UsesNoWebSocketIfTheBinaryPortIsOpen) {
   ASSERT_EQ(Open({{.sbe = a_.address(), .rest = a_.web_address()}}), "");
   EXPECT_TRUE(Place().ok());
   EXPECT_EQ(client_->Statistics().websockets, 0U);
@@ -67,13 +67,13 @@ TEST_F(SdkTransportTest, ANodeMayBeKnownByItsHttpPortAlone) {
   // The message names both ports of the leader; the client uses the open one.
   a_.SetScript([this](const auto& request) { request.Redirect(5, &b_); });
   ASSERT_EQ(Open({{.sbe = "", .rest = a_.web_address()}}, sdk::Transport::kWebSocket), "");
-  const sdk::OrderAnswer response = Place();
+  const sdk::OrderResponse response = Place();
   EXPECT_TRUE(response.ok()) << response.reason;
-  ExpectSendings(b_, 1, IdOf(response));
+  ExpectReceived(b_, 1, IdOf(response));
   EXPECT_EQ(client_->Statistics().websockets, client_->Statistics().connections);
 }
 
-TEST_F(SdkTransportTest, WhatIsMissingIsSaid) {
+TEST_F(SdkTransportTest, OpenReportsAMissingAddress) {
   EXPECT_NE(Open({{.sbe = "", .rest = "127.0.0.1:1"}}, sdk::Transport::kBinary), "");
   EXPECT_NE(Open({{.sbe = "127.0.0.1:1", .rest = ""}}, sdk::Transport::kWebSocket), "");
   EXPECT_NE(Open({{.sbe = "", .rest = ""}}), "");
@@ -84,31 +84,31 @@ TEST_F(SdkTransportTest, WhatIsMissingIsSaid) {
       << error;
 }
 
-// The test sets the clock: a connection checks every ten seconds whether the better way works.
-TEST_F(SdkTransportTest, AWebSocketIsLeftWhenTheBinaryPortOpens) {
+// The test controls the clock: a link checks every ten seconds whether the binary port works.
+TEST_F(SdkTransportTest, SwitchesBackWhenTheBinaryPortOpens) {
   const SystemClock clock;
-  NodeLink link({a_.address(), a_.web_address()}, NodeWay::kEither);
+  NodeLink link({a_.address(), a_.web_address()}, NodeTransport::kEither);
   const Credentials credentials{.api_key = "key", .api_secret = "secret", .private_key = {}};
   const auto is_ready = [&] {
     const bool is_heard = link.Receive(credentials, [] { return LogonOptions(); }).has_value();
     return (is_heard || !link.IsClosed()) && link.IsReady();
   };
-  // The connection is closed before the binary port has answered.
+  // The connection is closed before the binary port responds.
   std::int64_t now_ns = clock.MonotonicNs();
   ASSERT_TRUE(link.Open(now_ns));
   link.Close(now_ns + 1);
-  EXPECT_EQ(link.next_try_ns(), 0) << "the other way is tried at once";
+  EXPECT_EQ(link.next_try_ns(), 0) << "the other transport is tried immediately";
   ASSERT_TRUE(link.Open(now_ns));
   ASSERT_TRUE(Await(is_ready));
   EXPECT_TRUE(link.is_over_web());
-  EXPECT_FALSE(link.KnowsBetterWay(now_ns + 1'000'000'000));
+  EXPECT_FALSE(link.HasBetterTransport(now_ns + 1'000'000'000));
   now_ns += 11'000'000'000;
-  EXPECT_TRUE(Await([&] { return link.KnowsBetterWay(now_ns); }));
+  EXPECT_TRUE(Await([&] { return link.HasBetterTransport(now_ns); }));
   link.Close(0);
   ASSERT_TRUE(link.Open(now_ns));
   ASSERT_TRUE(Await(is_ready));
   EXPECT_FALSE(link.is_over_web());
-  EXPECT_FALSE(link.KnowsBetterWay(now_ns));
+  EXPECT_FALSE(link.HasBetterTransport(now_ns));
 }
 
 }  // namespace

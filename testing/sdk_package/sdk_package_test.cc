@@ -1,4 +1,4 @@
-// The example must compile with an installed package, outside of the source tree, and trade.
+// The example must compile against an installed package, outside the source tree, and trade.
 
 #include <gtest/gtest.h>
 #include <sys/wait.h>
@@ -20,36 +20,37 @@ namespace {
 using testing_support::BuildDirectory;
 using testing_support::SourceDirectory;
 
-struct Ended {
+struct ShellResult {
   int exit_code = -1;
   std::string output;
 };
 
-Ended RunShell(const std::string& command) {
-  Ended ended;
+ShellResult RunShell(const std::string& command) {
+  ShellResult result;
   FILE* pipe = popen(("(" + command + ") 2>&1").c_str(), "r");
   std::array<char, 4'096> buffer{};
   while (const std::size_t count = std::fread(buffer.data(), 1, buffer.size(), pipe)) {
-    ended.output.append(buffer.data(), count);
+    result.output.append(buffer.data(), count);
   }
   const int status = pclose(pipe);
-  ended.exit_code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
-  return ended;
+  result.exit_code = WIFEXITED(status) ? WEXITSTATUS(status) : -1;
+  return result;
 }
 
 TEST(SdkPackageTest, TheExampleIsBuiltFromTheInstalledPackageAndTrades) {
   const TemporaryDirectory directory;
   const std::string prefix = directory.Path("prefix");
   const std::string example = directory.Path("trade");
-  const Ended installed = RunShell("cmake --install '" + BuildDirectory() +
-                                   "' --component sdk --prefix '" + prefix + "'");
+  const ShellResult installed = RunShell("cmake --install '" + BuildDirectory() +
+                                         "' --component sdk --prefix '" + prefix + "'");
   ASSERT_EQ(installed.exit_code, 0) << installed.output;
   std::filesystem::copy(SourceDirectory() + "/examples/trade", example);
-  const Ended built = RunShell("cd '" + example + "' && cmake -S . -B build -DCMAKE_PREFIX_PATH='" +
-                               prefix + "' && cmake --build build");
+  const ShellResult built =
+      RunShell("cd '" + example + "' && cmake -S . -B build -DCMAKE_PREFIX_PATH='" + prefix +
+               "' && cmake --build build");
   ASSERT_EQ(built.exit_code, 0) << built.output;
 
-  // Its own Coordinator, so that both kinds of address work.
+  // The exchange embeds a Coordinator, so that both kinds of address work.
   const auto exchange = LocalExchange::Start(BuildDirectory() + "/lockstep", directory.Path("data"),
                                              {"--coordinator", "embedded", "--cluster", "A"});
   ASSERT_TRUE(exchange) << exchange.error().message();
@@ -57,17 +58,17 @@ TEST(SdkPackageTest, TheExampleIsBuiltFromTheInstalledPackageAndTrades) {
   ASSERT_TRUE(keys) << keys.error().message();
   for (const std::string& address :
        {(*exchange)->sbe_address(), "http://" + (*exchange)->http_address()}) {
-    const Ended traded =
+    const ShellResult traded =
         RunShell("LOCKSTEP_API_KEY='" + keys->maker.api_key + "' LOCKSTEP_API_SECRET='" +
                  keys->maker.api_secret + "' '" + example + "/build/trade' " + address);
     EXPECT_EQ(traded.exit_code, 0) << traded.output;
     EXPECT_NE(traded.output.find(" rests\n"), std::string::npos) << traded.output;
     EXPECT_NE(traded.output.find("cancelled\n"), std::string::npos) << traded.output;
   }
-  const Ended refused = RunShell("LOCKSTEP_API_KEY=nobody LOCKSTEP_API_SECRET=x '" + example +
-                                 "/build/trade' " + (*exchange)->sbe_address());
-  EXPECT_EQ(refused.exit_code, 1);
-  EXPECT_NE(refused.output.find("BAD_CREDENTIALS"), std::string::npos) << refused.output;
+  const ShellResult rejected = RunShell("LOCKSTEP_API_KEY=nobody LOCKSTEP_API_SECRET=x '" +
+                                        example + "/build/trade' " + (*exchange)->sbe_address());
+  EXPECT_EQ(rejected.exit_code, 1);
+  EXPECT_NE(rejected.output.find("BAD_CREDENTIALS"), std::string::npos) << rejected.output;
 }
 
 }  // namespace

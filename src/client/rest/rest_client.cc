@@ -20,10 +20,10 @@ namespace lockstep {
 namespace {
 
 constexpr std::size_t kResponseReadBytes = 65'536;
-// Pauses between two attempts. The first is shorter than a restart of the exchange; a few of the
-// longest are longer than one.
+// Backoff between attempts. The first pause is shorter than a restart of the exchange; a few of the
+// longest pauses outlast one.
 constexpr std::chrono::milliseconds kFirstPause{10};
-constexpr std::chrono::milliseconds kLongestPause{200};
+constexpr std::chrono::milliseconds kMaxPause{200};
 
 HttpHeaders HeadersOf(const RestRequest& request) {
   HttpHeaders headers;
@@ -36,7 +36,7 @@ HttpHeaders HeadersOf(const RestRequest& request) {
   return headers;
 }
 
-RestResponse AnswerOf(HttpResponseParser& parser) {
+RestResponse ToResponse(HttpResponseParser& parser) {
   RestResponse response;
   response.status = parser.status();
   const std::string_view retry_after = parser.Header("Retry-After");
@@ -76,7 +76,7 @@ class RestClient::Impl {
     if (!received.ok()) {
       socket_.reset();
     }
-    return received.ok() ? Result<RestResponse>(AnswerOf(parser)) : std::unexpected(received);
+    return received.ok() ? Result<RestResponse>(ToResponse(parser)) : std::unexpected(received);
   }
 
   // Sends the request and reads until the response is complete.
@@ -90,7 +90,7 @@ class RestClient::Impl {
     if (written.code() == StatusCode::kUnavailable) {
       return written;
     }
-    // A server may answer before it has read a large request, and close the connection.
+    // A server may respond and close the connection before it has read a large request.
     std::array<char, kResponseReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     bool has_more = false;
     while (parser.state() == HttpResponseParser::State::kNeedsMore) {
@@ -146,7 +146,7 @@ Result<RestResponse> RestClient::SendUntilAnswered(const RestRequest& request,
     }
     // Nothing signals that a server is back, so poll.
     std::this_thread::sleep_for(pause);
-    pause = std::min(2 * pause, kLongestPause);
+    pause = std::min(2 * pause, kMaxPause);
   }
 }
 

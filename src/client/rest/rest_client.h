@@ -1,10 +1,11 @@
-// One kept HTTP connection to the REST API of an exchange.
+// One keep-alive HTTP connection to an exchange's REST API.
 //
-// Shape: blocking, one request at a time; connects when it must. If the server has closed the kept
-// connection, the request is sent again on a new one, once: the exchange executes the same bytes
-// once. Errors: kInvalidArgument (the address, the request, or a server that is not trusted), kIoError
-// (no connection, or it broke before the answer), kUnavailable (no answer in time), kCorruption (the
-// answer is not HTTP). After the last three the fate of the request is unknown: send it again.
+// Shape: blocking, one request at a time; connects on demand. If the server has closed the
+// connection, the client resends the request once on a new one: the exchange deduplicates identical
+// requests.
+// Errors: kInvalidArgument (a bad address or request, or an untrusted server), kIoError (no
+// connection, or it broke before the response), kUnavailable (timeout), kCorruption (the response
+// is not HTTP). After the last three the request's outcome is unknown: resend it.
 // Threads: one at a time.
 #pragma once
 
@@ -18,17 +19,17 @@
 namespace lockstep {
 
 struct RestResponse {
-  unsigned status = 0;              // HTTP's
+  unsigned status = 0;              // the HTTP status
   std::uint32_t retry_after_s = 0;  // with 429
   std::string body;
 
-  // False for 5xx: the fate of the request is unknown; send the same bytes again.
+  // False for 5xx: the request's outcome is unknown, so resend the same bytes.
   [[nodiscard]] bool IsDefinite() const { return status < 500; }
 };
 
 class RestClient {
  public:
-  // `address`: as ParseAddress takes it. The first Send connects.
+  // `address`: any form that ParseAddress accepts. The first Send connects.
   explicit RestClient(std::string address);
   ~RestClient();
   RestClient(const RestClient&) = delete;
@@ -37,8 +38,8 @@ class RestClient {
   [[nodiscard]] Result<RestResponse> Send(const RestRequest& request,
                                           std::int64_t timeout_ms = 5'000);
 
-  // Sends the same bytes again until an answer is definite, for at most `patience_ms`. Then returns
-  // the last error, or kUnavailable with the text of a 5xx.
+  // Resends the same bytes until a response is definite, for at most `retry_for_ms`. Then returns
+  // the last error, or kUnavailable with the body of a 5xx.
   [[nodiscard]] Result<RestResponse> SendUntilAnswered(const RestRequest& request,
                                                        std::int64_t patience_ms = 30'000);
 

@@ -21,9 +21,8 @@ std::string Http(const std::string& status, const std::string& body) {
          body;
 }
 
-// A server that accepts one connection after the other. On each it sends one scripted answer for
-// each request, and then closes the connection. After an empty answer it waits until the client
-// closes.
+// A server that accepts connections one at a time. On each it sends one scripted response per
+// request, then closes the connection. For an empty response it waits until the client closes.
 class ScriptedServer {
  public:
   using Responses = std::vector<std::string>;
@@ -84,8 +83,8 @@ RestRequest SomeOrder() {
                            1'700'000'000'000'000, 5'000);
 }
 
-// The example in the documentation of the API.
-TEST(RestRequest, IsSignedAsTheDocumentsShow) {
+// The example from the API documentation.
+TEST(RestRequest, MatchesTheDocumentedSignature) {
   EXPECT_EQ(SignatureOf("symbol=LTCBTC&side=BUY&type=LIMIT&timeInForce=GTC&quantity=1&price=0.1&"
                         "recvWindow=5000&timestamp=1499827319559",
                         "NhqPtmdSJYdKjVHjA7PZj4Mge3R5YNiP1e3UZjInClVN65XAbvqqM6A7H5fATj0j"),
@@ -101,7 +100,7 @@ TEST(RestRequest, SignsWhatItSends) {
   EXPECT_EQ(request.api_key, "key");
 }
 
-TEST(RestRequest, EncodesWhatIsNotPlain) {
+TEST(RestRequest, PercentEncodesReservedCharacters) {
   RestParameters parameters;
   parameters.Add("symbols", R"(["A","B"])").Add("id", "a-b_c.d~e/f:g \xC3\xA9");
   EXPECT_EQ(parameters.text(), "symbols=%5B%22A%22%2C%22B%22%5D&id=a-b_c.d~e%2Ff%3Ag%20%C3%A9");
@@ -125,7 +124,7 @@ TEST(RestClient, KeepsItsConnection) {
   EXPECT_FALSE(requests[1].contains("X-MBX-APIKEY")) << requests[1];
 }
 
-TEST(RestClient, RepeatsByANewConnectionWhenTheOldOneIsGone) {
+TEST(RestClient, ResendsOnANewConnectionIfTheOldOneIsClosed) {
   ScriptedServer server({{Http("200 OK", "1")}, {Http("200 OK", "2")}});
   RestClient client(server.address());
   ASSERT_TRUE(client.Send(SomeOrder()));
@@ -134,7 +133,7 @@ TEST(RestClient, RepeatsByANewConnectionWhenTheOldOneIsGone) {
   EXPECT_EQ(second->body, "2");
 }
 
-TEST(RestClient, SendsTheSameBytesUntilItIsAnswered) {
+TEST(RestClient, ResendsTheSameBytesUntilTheResponseIsDefinite) {
   ScriptedServer server(
       {{Http("503 Service Unavailable", "unknown"), "HTTP/1.1 200"}, {Http("200 OK", "done")}});
   RestClient client(server.address());
@@ -147,7 +146,7 @@ TEST(RestClient, SendsTheSameBytesUntilItIsAnswered) {
   EXPECT_EQ(requests[0], requests[2]);
 }
 
-TEST(RestClient, SaysThatNoAnswerCame) {
+TEST(RestClient, SendTimesOut) {
   ScriptedServer server({{""}});
   RestClient client(server.address());
   const auto response = client.Send(SomeOrder(), 50);
@@ -155,7 +154,7 @@ TEST(RestClient, SaysThatNoAnswerCame) {
   EXPECT_EQ(response.error().code(), StatusCode::kUnavailable) << response.error().message();
 }
 
-TEST(RestClient, SaysThatItsPatienceIsAtAnEnd) {
+TEST(RestClient, RetriesTimeOut) {
   ScriptedServer server({{Http("503 Service Unavailable", "unknown"), ""}});
   RestClient client(server.address());
   const auto response = client.SendUntilAnswered(SomeOrder(), 200);
@@ -163,8 +162,9 @@ TEST(RestClient, SaysThatItsPatienceIsAtAnEnd) {
   EXPECT_EQ(response.error().code(), StatusCode::kUnavailable) << response.error().message();
 }
 
-// The server refuses a request by its headers, and closes the connection with the body unread.
-TEST(RestClient, ReadsAnAnswerThatComesBeforeTheRequestIsSent) {
+// The server rejects a request based on its headers, and closes the connection with the body
+// unread.
+TEST(RestClient, ReadsAResponseThatArrivesBeforeTheRequestIsFullySent) {
   ScriptedServer server({{Http("413 Payload Too Large", "too large")}});
   RestClient client(server.address());
   const auto response = client.Send({.method = RestMethod::kPost,
@@ -176,7 +176,7 @@ TEST(RestClient, ReadsAnAnswerThatComesBeforeTheRequestIsSent) {
   EXPECT_EQ(response->body, "too large");
 }
 
-TEST(RestClient, TellsWhatIsNoHttp) {
+TEST(RestClient, ReportsANonHttpResponseAsCorruption) {
   ScriptedServer server({{"SSH-2.0-OpenSSH\r\n\r\n"}});
   RestClient client(server.address());
   const auto response = client.Send(SomeOrder());

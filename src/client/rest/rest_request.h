@@ -1,7 +1,7 @@
-// Requests of the REST API, signed if necessary.
+// REST API requests, signed where necessary.
 //
-// A request may be sent again: the bytes are the same, so the exchange executes it once and repeats
-// its first answer.
+// A request is safe to resend: the bytes are identical, so the exchange executes it once and
+// repeats its first response.
 // Threads: any.
 #pragma once
 
@@ -16,7 +16,7 @@ namespace lockstep {
 
 using RestMethod = HttpMethod;
 
-// The pairs of a query in the order in which they were added. Names and values are percent-encoded.
+// Query parameters in insertion order. Names and values are percent-encoded.
 class RestParameters {
  public:
   RestParameters& Add(std::string_view name, std::string_view value);
@@ -41,8 +41,8 @@ struct RestRequest {
                                             const RestParameters& parameters = {});
 
 // `timestamp_us`: wall time. The exchange accepts the request from 5 s before this time until
-// `recv_window_ms` (at most 60,000) after it. Two equal requests of one account with the same time
-// stamp count as one request.
+// `recv_window_ms` (at most 60,000) after it. Two identical requests of one account with the same
+// timestamp count as one.
 [[nodiscard]] RestRequest MakeSignedRequest(RestMethod method, std::string_view path,
                                             RestParameters parameters,
                                             const Credentials& credentials,

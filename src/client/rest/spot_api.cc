@@ -10,7 +10,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint64_t kRowsOfPage = 1'000;
+constexpr std::uint64_t kRowsPerPage = 1'000;
 constexpr int kNothingOpen = -2011;
 constexpr std::string_view kOrderPath = "/api/v3/order";
 constexpr std::string_view kOpenOrdersPath = "/api/v3/openOrders";
@@ -50,7 +50,7 @@ RestRequest SpotApi::Sign(RestMethod method, std::string_view path, RestParamete
                            options_.recv_window_ms);
 }
 
-Result<std::string> SpotApi::Ask(const RestRequest& request) {
+Result<std::string> SpotApi::Call(const RestRequest& request) {
   auto response = rest_.SendUntilAnswered(request, options_.patience_ms);
   if (!response) {
     return std::unexpected(response.error());
@@ -59,72 +59,73 @@ Result<std::string> SpotApi::Ask(const RestRequest& request) {
 }
 
 Result<SpotOrder> SpotApi::PlaceOrder(const OrderFields& order) {
-  return Parsed(Ask(Sign(RestMethod::kPost, kOrderPath, PlaceParameters(order))), &ParseOrder);
+  return Parsed(Call(Sign(RestMethod::kPost, kOrderPath, PlaceParameters(order))), &ParseOrder);
 }
 
 Result<SpotOrder> SpotApi::CancelOrder(std::string_view symbol, std::uint64_t order_id) {
   RestParameters parameters;
   parameters.Add("symbol", symbol).Add("orderId", order_id);
-  return Parsed(Ask(Sign(RestMethod::kDelete, kOrderPath, parameters)), &ParseOrder);
+  return Parsed(Call(Sign(RestMethod::kDelete, kOrderPath, parameters)), &ParseOrder);
 }
 
 Result<SpotCancelReplace> SpotApi::ReplaceOrder(std::uint64_t cancel_order_id,
                                                 const OrderFields& order) {
   RestParameters parameters = PlaceParameters(order);
   parameters.Add("cancelReplaceMode", "ALLOW_FAILURE").Add("cancelOrderId", cancel_order_id);
-  return Parsed(Ask(Sign(RestMethod::kPost, "/api/v3/order/cancelReplace", parameters)),
+  return Parsed(Call(Sign(RestMethod::kPost, "/api/v3/order/cancelReplace", parameters)),
                 &ParseCancelReplace);
 }
 
 Result<std::vector<SpotOrder>> SpotApi::CancelOpenOrders(std::string_view symbol) {
   RestParameters parameters;
   parameters.Add("symbol", symbol);
-  const auto body = Ask(Sign(RestMethod::kDelete, kOpenOrdersPath, parameters));
+  const auto body = Call(Sign(RestMethod::kDelete, kOpenOrdersPath, parameters));
   if (!body) {
     return std::unexpected(body.error());
   }
-  const auto refusal = ParseRefusal(*body);
-  return refusal && refusal->code == kNothingOpen ? std::vector<SpotOrder>() : ParseOrders(*body);
+  const auto rejection = ParseRefusal(*body);
+  return rejection && rejection->code == kNothingOpen ? std::vector<SpotOrder>()
+                                                      : ParseOrders(*body);
 }
 
 Result<std::vector<SpotOrder>> SpotApi::OpenOrders(std::string_view symbol) {
   RestParameters parameters;
   parameters.Add("symbol", symbol);
-  return Parsed(Ask(Sign(RestMethod::kGet, kOpenOrdersPath, parameters)), &ParseOrders);
+  return Parsed(Call(Sign(RestMethod::kGet, kOpenOrdersPath, parameters)), &ParseOrders);
 }
 
 Result<std::vector<SpotOrder>> SpotApi::AllOrders(std::string_view symbol,
                                                   std::uint64_t from_order_id) {
   RestParameters parameters;
-  parameters.Add("symbol", symbol).Add("orderId", from_order_id).Add("limit", kRowsOfPage);
-  return Parsed(Ask(Sign(RestMethod::kGet, "/api/v3/allOrders", parameters)), &ParseOrders);
+  parameters.Add("symbol", symbol).Add("orderId", from_order_id).Add("limit", kRowsPerPage);
+  return Parsed(Call(Sign(RestMethod::kGet, "/api/v3/allOrders", parameters)), &ParseOrders);
 }
 
 Result<std::vector<SpotTrade>> SpotApi::MyTrades(std::string_view symbol,
                                                  std::uint64_t from_trade_id) {
   RestParameters parameters;
-  parameters.Add("symbol", symbol).Add("fromId", from_trade_id).Add("limit", kRowsOfPage);
-  return Parsed(Ask(Sign(RestMethod::kGet, "/api/v3/myTrades", parameters)), &ParseTrades);
+  parameters.Add("symbol", symbol).Add("fromId", from_trade_id).Add("limit", kRowsPerPage);
+  return Parsed(Call(Sign(RestMethod::kGet, "/api/v3/myTrades", parameters)), &ParseTrades);
 }
 
 Result<std::vector<SpotBalance>> SpotApi::Account() {
-  return Parsed(Ask(Sign(RestMethod::kGet, "/api/v3/account", {})), &ParseBalances);
+  return Parsed(Call(Sign(RestMethod::kGet, "/api/v3/account", {})), &ParseBalances);
 }
 
 Result<SpotDepth> SpotApi::Depth(std::string_view symbol, std::uint32_t limit) {
   RestParameters parameters;
   parameters.Add("symbol", symbol).Add("limit", std::uint64_t{limit});
-  return Parsed(Ask(MakePublicRequest("/api/v3/depth", parameters)), &ParseDepth);
+  return Parsed(Call(MakePublicRequest("/api/v3/depth", parameters)), &ParseDepth);
 }
 
 Result<SpotSymbol> SpotApi::Symbol(std::string_view symbol) {
   RestParameters parameters;
   parameters.Add("symbol", symbol);
-  return Parsed(Ask(MakePublicRequest("/api/v3/exchangeInfo", parameters)), &ParseSymbol);
+  return Parsed(Call(MakePublicRequest("/api/v3/exchangeInfo", parameters)), &ParseSymbol);
 }
 
 Result<std::int64_t> SpotApi::ServerTimeMs() {
-  return Parsed(Ask(MakePublicRequest("/api/v3/time")), &ParseServerTimeMs);
+  return Parsed(Call(MakePublicRequest("/api/v3/time")), &ParseServerTimeMs);
 }
 
 }  // namespace lockstep

@@ -1,9 +1,9 @@
 // The signed REST API for one account.
 //
-// Each call blocks until a definite answer arrives. If an answer is lost, the same bytes are sent
-// again, for at most `patience_ms`. Errors: those of RestClient::SendUntilAnswered (the fate of the
-// request is unknown), kInvalidArgument with code and text when the exchange refuses, and kCorruption
-// when its answer is malformed.
+// Each call blocks until a definite response arrives. If a response is lost, the same bytes are
+// resent for at most `retry_for_ms`.
+// Errors: as for RestClient::SendWithRetries (the request's outcome is unknown); kInvalidArgument
+// with code and text if the exchange rejects the request; kCorruption if its response is malformed.
 // Threads: one at a time.
 #pragma once
 
@@ -22,7 +22,7 @@
 namespace lockstep {
 
 struct SpotApiOptions {
-  std::uint32_t recv_window_ms = 60'000;  // requests may be repeated for this long
+  std::uint32_t recv_window_ms = 60'000;  // requests can be resent for this long
   std::int64_t patience_ms = 30'000;
 };
 
@@ -30,14 +30,14 @@ struct OrderFields {
   std::string_view symbol;
   std::string_view side;           // "BUY", "SELL"
   std::string_view type;           // "LIMIT", "MARKET", "STOP_LOSS_LIMIT", …
-  std::string_view time_in_force;  // only for types with a limit; empty: none
+  std::string_view time_in_force;  // only for limit types; empty: none
   std::int64_t price_e8 = 0;       // 0: none
   std::int64_t quantity_e8 = 0;
   std::string_view client_order_id;  // empty: the exchange generates an id
-  std::int64_t stop_price_e8 = 0;    // of types with a trigger
+  std::int64_t stop_price_e8 = 0;    // for conditional orders
 };
 
-// The parameters of POST order, with a FULL answer.
+// The parameters of POST /api/v3/order, with the response type FULL.
 [[nodiscard]] RestParameters PlaceParameters(const OrderFields& order);
 
 class SpotApi {
@@ -49,10 +49,10 @@ class SpotApi {
   // Places the new order even if the old one was no longer open.
   [[nodiscard]] Result<SpotCancelReplace> ReplaceOrder(std::uint64_t cancel_order_id,
                                                        const OrderFields& order);
-  // The cancelled orders; empty when none was open.
+  // Returns the cancelled orders; empty if none was open.
   [[nodiscard]] Result<std::vector<SpotOrder>> CancelOpenOrders(std::string_view symbol);
   [[nodiscard]] Result<std::vector<SpotOrder>> OpenOrders(std::string_view symbol);
-  // One page: at most 1,000 orders from this id on, ascending.
+  // Returns one page: at most 1,000 orders from this id on, in ascending order.
   [[nodiscard]] Result<std::vector<SpotOrder>> AllOrders(std::string_view symbol,
                                                          std::uint64_t from_order_id);
   [[nodiscard]] Result<std::vector<SpotTrade>> MyTrades(std::string_view symbol,
@@ -62,14 +62,15 @@ class SpotApi {
   [[nodiscard]] Result<SpotSymbol> Symbol(std::string_view symbol);
   [[nodiscard]] Result<std::int64_t> ServerTimeMs();
 
-  // Signs a request with the present time, which is later than that of any earlier request.
+  // Signs a request with the current time, which is kept later than any earlier request's
+  // timestamp.
   [[nodiscard]] RestRequest Sign(RestMethod method, std::string_view path,
                                  RestParameters parameters);
   [[nodiscard]] RestClient& rest() { return rest_; }
 
  private:
-  // The answer's body, also when the exchange refuses.
-  [[nodiscard]] Result<std::string> Ask(const RestRequest& request);
+  // Returns the response body, even for a rejection.
+  [[nodiscard]] Result<std::string> Call(const RestRequest& request);
 
   SystemClock clock_;
   RestClient rest_;

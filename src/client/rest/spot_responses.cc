@@ -21,8 +21,9 @@ constexpr int kScale = 8;
 class Reader {
  public:
   [[nodiscard]] Status status() const {
-    return wrong_.empty() ? Status::Ok()
-                          : Status(StatusCode::kCorruption, "the answer's " + wrong_ + " is wrong");
+    return bad_field_.empty()
+               ? Status::Ok()
+               : Status(StatusCode::kCorruption, "the response's " + bad_field_ + " is invalid");
   }
 
   const Json& Member(const Json& object, const char* name) {
@@ -32,7 +33,7 @@ class Reader {
         return member->value;
       }
     }
-    Note(name);
+    RecordError(name);
     return nothing_;
   }
   static bool Has(const Json& object, const char* name) {
@@ -41,12 +42,13 @@ class Reader {
 
   std::string Text(const Json& object, const char* name) {
     const Json& value = Member(object, name);
-    return value.IsString() ? std::string(value.GetString(), value.GetStringLength()) : Note(name);
+    return value.IsString() ? std::string(value.GetString(), value.GetStringLength())
+                            : RecordError(name);
   }
   std::uint64_t Number(const Json& object, const char* name) {
     const Json& value = Member(object, name);
     if (!value.IsUint64()) {
-      Note(name);
+      RecordError(name);
       return 0;
     }
     return value.GetUint64();
@@ -54,7 +56,7 @@ class Reader {
   bool Boolean(const Json& object, const char* name) {
     const Json& value = Member(object, name);
     if (!value.IsBool()) {
-      Note(name);
+      RecordError(name);
       return false;
     }
     return value.GetBool();
@@ -66,7 +68,7 @@ class Reader {
     std::int64_t units = 0;
     if (!value.IsString() || ParseDecimal({value.GetString(), value.GetStringLength()}, kScale,
                                           units) != DecimalError::kNone) {
-      Note(name);
+      RecordError(name);
     }
     return units;
   }
@@ -74,7 +76,7 @@ class Reader {
   auto Rows(const Json& array, const char* name, Read read) {
     std::vector<decltype(read(array))> rows;
     if (!array.IsArray()) {
-      Note(name);
+      RecordError(name);
       return rows;
     }
     rows.reserve(array.Size());
@@ -85,18 +87,18 @@ class Reader {
   }
 
  private:
-  std::string Note(const char* name) {
-    if (wrong_.empty()) {
-      wrong_ = name;
+  std::string RecordError(const char* name) {
+    if (bad_field_.empty()) {
+      bad_field_ = name;
     }
     return {};
   }
 
   Json nothing_;
-  std::string wrong_;
+  std::string bad_field_;
 };
 
-std::optional<ApiRefusal> RefusalOf(const Json& json) {
+std::optional<ApiRefusal> ToRejection(const Json& json) {
   if (!json.IsObject()) {
     return std::nullopt;
   }
@@ -109,18 +111,19 @@ std::optional<ApiRefusal> RefusalOf(const Json& json) {
   return ApiRefusal{.code = code->value.GetInt(), .message = message->value.GetString()};
 }
 
-// Parses the answer, returns a refusal as an error, and reads the rest with `read(json, reader)`.
+// Parses the response. Returns a rejection as an error, and reads anything else with `read(json,
+// reader)`.
 template <class Read>
 auto Parse(std::string_view body, Read read)
     -> Result<decltype(read(std::declval<const Json&>(), std::declval<Reader&>()))> {
   rapidjson::Document document;
   document.Parse(body.data(), body.size());
   if (document.HasParseError()) {
-    return Error(StatusCode::kCorruption, "the answer is no JSON: " + std::string(body));
+    return Error(StatusCode::kCorruption, "the response is not JSON: " + std::string(body));
   }
-  if (const auto refusal = RefusalOf(document)) {
+  if (const auto rejection = ToRejection(document)) {
     return Error(StatusCode::kInvalidArgument,
-                 std::to_string(refusal->code) + " " + refusal->message);
+                 std::to_string(rejection->code) + " " + rejection->message);
   }
   Reader reader;
   auto value = read(document, reader);
@@ -184,7 +187,7 @@ SpotDepth::Level ReadLevel(const Json& json, Reader& reader) {
 
 std::optional<SpotOrder> ReadHalf(const Json& json, const char* name, Reader& reader) {
   const Json& half = reader.Member(json, name);
-  if (half.IsNull() || RefusalOf(half)) {
+  if (half.IsNull() || ToRejection(half)) {
     return std::nullopt;
   }
   return ReadOrder(half, reader);
@@ -213,7 +216,7 @@ SpotReport ReadReport(const Json& event, Reader& reader) {
 std::optional<ApiRefusal> ParseRefusal(std::string_view body) {
   rapidjson::Document document;
   document.Parse(body.data(), body.size());
-  return document.HasParseError() ? std::nullopt : RefusalOf(document);
+  return document.HasParseError() ? std::nullopt : ToRejection(document);
 }
 
 Result<SpotOrder> ParseOrder(std::string_view body) { return Parse(body, &ReadOrder); }
@@ -247,14 +250,14 @@ Result<SpotCancelReplace> ParseCancelReplace(std::string_view body) {
   rapidjson::Document document;
   document.Parse(body.data(), body.size());
   if (document.HasParseError()) {
-    return Error(StatusCode::kCorruption, "the answer is no JSON: " + std::string(body));
+    return Error(StatusCode::kCorruption, "the response is not JSON: " + std::string(body));
   }
   Reader reader;
   const Json* halves = &document;
-  if (const auto refusal = RefusalOf(document)) {
+  if (const auto rejection = ToRejection(document)) {
     if (!Reader::Has(document, "data")) {
       return Error(StatusCode::kInvalidArgument,
-                   std::to_string(refusal->code) + " " + refusal->message);
+                   std::to_string(rejection->code) + " " + rejection->message);
     }
     halves = &reader.Member(document, "data");
   }

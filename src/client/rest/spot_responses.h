@@ -1,8 +1,8 @@
-// Parses answers of the REST API.
+// Parses REST API responses.
 //
-// Amounts are exact, in units of 10^-8 of their asset (prices: of the quote asset). Errors of each
-// Parse*: kInvalidArgument with code and text when the exchange refused ({"code","msg"}), kCorruption
-// when the answer is malformed.
+// Amounts are exact, in units of 10^-8 of their asset (the quote asset for prices).
+// Errors of each Parse*: kInvalidArgument with code and text for a rejection ({"code","msg"});
+// kCorruption for a malformed response.
 // Threads: any.
 #pragma once
 
@@ -31,26 +31,26 @@ struct SpotFill {
   std::string commission_asset;
 };
 
-// An order in the answer to placing, cancelling or a query. Members that the answer lacks are 0 or
-// empty.
+// An order in the response to a new order, a cancel or a query. Members that the response lacks are
+// 0 or empty.
 struct SpotOrder {
   std::uint64_t order_id = 0;
   std::string client_order_id;
-  std::string original_client_order_id;  // in the answer to a cancel: the order's own id
+  std::string original_client_order_id;  // in a cancel response: the order's own id
   std::string status;                    // "NEW", "PARTIALLY_FILLED", …
   std::string side;                      // "BUY", "SELL"
   std::int64_t price_e8 = 0;
   std::int64_t quantity_e8 = 0;
   std::int64_t executed_e8 = 0;
   std::int64_t executed_quote_e8 = 0;
-  std::int64_t time_ms =
-      0;  // when the command was executed; in a query's answer: when it was placed
-  std::vector<SpotFill> fills;  // in the answer to placing with newOrderRespType=FULL
+  // When the command was executed; in a query response, when the order was placed.
+  std::int64_t time_ms = 0;
+  std::vector<SpotFill> fills;  // for a new order with newOrderRespType=FULL
 
   [[nodiscard]] bool IsOpen() const { return status == "NEW" || status == "PARTIALLY_FILLED"; }
 };
 
-// The two halves of a cancelReplace. A half that failed or was not tried is missing.
+// The two halves of a cancelReplace. A half that failed or was not attempted is missing.
 struct SpotCancelReplace {
   std::optional<SpotOrder> cancelled;
   std::optional<SpotOrder> placed;
@@ -90,14 +90,14 @@ struct SpotSymbol {
   std::int64_t lot_e8 = 0;
 };
 
-// Nothing: the exchange did not refuse.
+// Returns nullopt if the body is not a rejection.
 [[nodiscard]] std::optional<ApiRefusal> ParseRefusal(std::string_view body);
 
 [[nodiscard]] Result<SpotOrder> ParseOrder(std::string_view body);
 [[nodiscard]] Result<std::vector<SpotOrder>> ParseOrders(std::string_view body);
-// From an amend's answer: the order after it.
+// Parses an amend response into the amended order.
 [[nodiscard]] Result<SpotOrder> ParseAmendedOrder(std::string_view body);
-// Accepts also a cancelReplace of which a half or both halves failed (-2021, -2022).
+// Also accepts a cancelReplace in which one or both halves failed (-2021, -2022).
 [[nodiscard]] Result<SpotCancelReplace> ParseCancelReplace(std::string_view body);
 [[nodiscard]] Result<std::vector<SpotTrade>> ParseTrades(std::string_view body);
 [[nodiscard]] Result<std::vector<SpotBalance>> ParseBalances(std::string_view body);
@@ -113,7 +113,7 @@ struct SpotReport {
   std::int64_t last_price_e8 = 0;
   std::int64_t last_quantity_e8 = 0;
 };
-// Nothing: the text is another event, or an answer.
+// Returns nullopt if the message is another event, or a response.
 [[nodiscard]] Result<std::optional<SpotReport>> ParseReport(std::string_view message);
 
 }  // namespace lockstep

@@ -37,19 +37,19 @@ TEST(SpotResponses, OrderWithItsFills) {
   EXPECT_EQ(order->fills[0].commission_asset, "BTC");
 }
 
-TEST(SpotResponses, RefusalsHaveCodeAndText) {
+TEST(SpotResponses, RejectionsHaveCodeAndText) {
   const std::string body = R"({"code":-2011,"msg":"Unknown order sent."})";
   const auto order = ParseOrder(body);
   ASSERT_FALSE(order);
   EXPECT_EQ(order.error().code(), StatusCode::kInvalidArgument);
   EXPECT_EQ(order.error().message(), "-2011 Unknown order sent.");
-  const auto refusal = ParseRefusal(body);
-  ASSERT_TRUE(refusal);
-  EXPECT_EQ(refusal->code, -2011);
+  const auto rejection = ParseRefusal(body);
+  ASSERT_TRUE(rejection);
+  EXPECT_EQ(rejection->code, -2011);
   EXPECT_FALSE(ParseRefusal(kPlaced));
 }
 
-TEST(SpotResponses, WhatIsMissingOrWrongIsCorruption) {
+TEST(SpotResponses, MissingOrMalformedFieldsAreCorruption) {
   for (const std::string& body :
        {std::string("<html>"), std::string(), std::string("[]"), std::string("null"),
         Without(kPlaced, R"("orderId":7,)"), Without(kPlaced, R"("origQty":"0.00150000",)"),
@@ -65,7 +65,7 @@ TEST(SpotResponses, WhatIsMissingOrWrongIsCorruption) {
   EXPECT_EQ(ParseServerTimeMs(R"({"serverTime":"soon"})").error().code(), StatusCode::kCorruption);
 }
 
-TEST(SpotResponses, CancelReplaceDoneHalf) {
+TEST(SpotResponses, CancelReplaceMayPartiallyFail) {
   const auto done = ParseCancelReplace(
       R"({"cancelResult":"SUCCESS","newOrderResult":"SUCCESS","cancelResponse":)" + kPlaced +
       R"(,"newOrderResponse":)" + kPlaced + "}");

@@ -25,7 +25,7 @@ class StreamClient::Impl {
       : socket_(std::move(socket)),
         websocket_(socket_.authority(), path, WebSocketClient::Messages::kText) {}
 
-  Status ShakeHands(Deadline deadline) {
+  Status Handshake(Deadline deadline) {
     while (!websocket_.is_open()) {
       if (!websocket_.end().ok()) {
         return websocket_.end();
@@ -46,10 +46,10 @@ class StreamClient::Impl {
     }
     websocket_.Send(text);
     if (Status written = Write(DeadlineAfter(timeout_ms)); !written.ok()) {
-      end_ = {StatusCode::kIoError, written.message()};  // a part of a message may have been sent
+      end_ = {StatusCode::kIoError, written.message()};  // a partial message may have been sent
       return end_;
     }
-    // Answers the server's pings. Receive reports errors.
+    // Respond to the server's pings. Receive reports any error.
     static_cast<void>(AwaitMessage(DeadlineAfter(0)));
     return Status::Ok();
   }
@@ -70,7 +70,7 @@ class StreamClient::Impl {
       if (!next_) {
         next_ = websocket_.Next();
       }
-      if (!websocket_.unsent().empty()) {  // an answer to a ping; what does not fit is sent later
+      if (!websocket_.unsent().empty()) {  // a pong; whatever does not fit is sent later
         static_cast<void>(Write(DeadlineAfter(0)));
       }
       if (next_) {
@@ -86,7 +86,7 @@ class StreamClient::Impl {
     }
   }
 
-  // Writes everything that waits.
+  // Writes all queued bytes.
   Status Write(Deadline deadline) {
     while (!websocket_.unsent().empty()) {
       const auto written = socket_.WriteSome(websocket_.unsent(), deadline);
@@ -98,7 +98,7 @@ class StreamClient::Impl {
     return Status::Ok();
   }
 
-  // Reads once, and passes the bytes on.
+  // Reads once, and feeds the bytes to the WebSocket.
   Status Read(Deadline deadline) {
     std::array<char, kFrameReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     const auto read = socket_.Read(bytes, deadline);
@@ -111,8 +111,8 @@ class StreamClient::Impl {
 
   BlockingSocket socket_;
   WebSocketClient websocket_;
-  std::optional<std::string_view> next_;  // has arrived, and was not returned yet
-  Status end_;                            // of the connection
+  std::optional<std::string_view> next_;  // received, but not returned yet
+  Status end_;                            // why the connection ended
 };
 
 StreamClient::StreamClient(std::unique_ptr<Impl> impl) : impl_(std::move(impl)) {}
@@ -128,7 +128,7 @@ Result<std::unique_ptr<StreamClient>> StreamClient::Open(const std::string& addr
     return std::unexpected(socket.error());
   }
   auto impl = std::make_unique<Impl>(std::move(*socket), path);
-  if (Status status = impl->ShakeHands(deadline); !status.ok()) {
+  if (Status status = impl->Handshake(deadline); !status.ok()) {
     return Error(status.code(), address + path + ": " + status.message());
   }
   return std::unique_ptr<StreamClient>(new StreamClient(std::move(impl)));

@@ -1,11 +1,11 @@
 // One WebSocket to an exchange: market streams (/ws, /stream), or the WebSocket API (/ws-api/v3)
 // with its user data stream.
 //
-// Shape: polled; holds one message. The server closes a connection whose client reads too slowly.
-// Receive and Send answer the server's pings: call one of them at least every minute.
-// Errors: kInvalidArgument (the address, or the server refuses the WebSocket or is not trusted),
-// kUnavailable (the time passed; nothing is lost), kIoError (the connection has ended; open another
-// one, and ask by REST for what was missed).
+// Shape: polled; buffers one message. The server disconnects slow consumers. Receive and Send
+// respond to the server's pings: call one of them at least once a minute.
+// Errors: kInvalidArgument (a bad address, a refused WebSocket or an untrusted server),
+// kUnavailable (timeout; nothing is lost), kIoError (the connection has closed; open a new one, and
+// fetch missed data over REST).
 // Threads: one at a time.
 #pragma once
 
@@ -21,7 +21,7 @@ namespace lockstep {
 
 class StreamClient {
  public:
-  // `address`: as ParseAddress takes it. `path` begins with '/', and may have a query.
+  // `address`: any form that ParseAddress accepts. `path` starts with '/', and may have a query.
   [[nodiscard]] static Result<std::unique_ptr<StreamClient>> Open(const std::string& address,
                                                                   const std::string& path,
                                                                   std::int64_t timeout_ms = 5'000);
@@ -30,7 +30,8 @@ class StreamClient {
   StreamClient& operator=(const StreamClient&) = delete;
 
   [[nodiscard]] Status Send(std::string_view text, std::int64_t timeout_ms = 5'000);
-  // The next message; valid until the next call of this object. 0: does not wait.
+  // Returns the next message, valid until the next call on this object. A timeout of 0 does not
+  // block.
   [[nodiscard]] Result<std::string_view> Receive(std::int64_t timeout_ms);
 
  private:
@@ -39,9 +40,9 @@ class StreamClient {
   std::unique_ptr<Impl> impl_;
 };
 
-// Opens the WebSocket API and subscribes to the account's user data stream by
-// userDataStream.subscribe.signature. Receive then returns {"subscriptionId":…,"event":…}. Errors:
-// those of Open, and kInvalidArgument with the exchange's answer when it refuses.
+// Opens the WebSocket API and subscribes to the account's user data stream with
+// userDataStream.subscribe.signature. Receive then returns {"subscriptionId":…,"event":…}.
+// Errors: as for Open, and kInvalidArgument with the exchange's response if it rejects the request.
 [[nodiscard]] Result<std::unique_ptr<StreamClient>> OpenUserDataStream(
     const std::string& address, const Credentials& credentials, std::int64_t timeout_ms = 5'000);
 

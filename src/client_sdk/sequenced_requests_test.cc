@@ -1,4 +1,5 @@
-// The public client counts its commands, so that the exchange can remember them with little memory.
+// The public client sends sequenced requests, so that the exchange can deduplicate them with little
+// memory.
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -6,14 +7,14 @@
 #include "base/strong_id.h"
 #include "client_sdk/scripted_client_for_test.h"
 #include "client_sdk/scripted_node_for_test.h"
-#include "lockstep/orders.h"
+#include "lockstep/sdk.h"
 
 namespace lockstep {
 namespace {
 
-class SdkNumberedOrdersTest : public ScriptedClientTest {};
+class SdkSequencedRequestsTest : public ScriptedClientTest {};
 
-TEST_F(SdkNumberedOrdersTest, ASeriesGoesOnUntilAnOutcomeIsUnknown) {
+TEST_F(SdkSequencedRequestsTest, ASeriesContinuesUntilAnOutcomeIsUnknown) {
   Open(milliseconds(500));
   const RequestId first = IdOf(Place());
   EXPECT_EQ(first.low, 1U);
@@ -22,10 +23,10 @@ TEST_F(SdkNumberedOrdersTest, ASeriesGoesOnUntilAnOutcomeIsUnknown) {
   }
   a_.SetScript(Ignore);
   b_.SetScript(Ignore);
-  const sdk::OrderAnswer lost = Place();
+  const sdk::OrderResponse lost = Place();
   EXPECT_EQ(lost.outcome, sdk::Outcome::kUnknown);
   EXPECT_EQ(IdOf(lost), (RequestId{first.high, 301}));
-  // The program may send the lost order again. No later number may push it out of its series.
+  // The program may resend the lost order, so no later number may push it out of its series.
   a_.SetScript(Accept);
   b_.SetScript(Accept);
   const RequestId next = IdOf(Place());
