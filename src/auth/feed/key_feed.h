@@ -12,7 +12,7 @@
 // until the service responds.
 //
 // Threads: any thread may call keys(), GetSummary() and AwaitContact; the other methods belong to
-// the owner. The feed's thread calls `log` and `on_change`.
+// the owner. The feed's thread calls `log_line` and `on_change`.
 #pragma once
 
 #include <atomic>
