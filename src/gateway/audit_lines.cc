@@ -25,14 +25,14 @@ std::string IntentMembers(const AuditAttempt& attempt) {
   return text;
 }
 
-std::string RefusalMembers(const AuditAttempt& attempt, const AuditRefusal& refusal) {
+std::string RejectionMembers(const AuditAttempt& attempt, const AuditRejection& rejection) {
   std::string text;
   JsonWriter json(text);
   WriteAttempt(json, "ATTEMPT", attempt);
-  json.Field("code", refusal.code);
-  json.Field("reason", refusal.reason);
-  if (refusal.not_written != 0) {
-    json.Field("notWritten", refusal.not_written);
+  json.Field("code", rejection.code);
+  json.Field("reason", rejection.reason);
+  if (rejection.not_written != 0) {
+    json.Field("notWritten", rejection.not_written);
   }
   return text;
 }

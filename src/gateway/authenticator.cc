@@ -14,7 +14,7 @@
 
 namespace lockstep {
 
-static_assert(std::endian::native == std::endian::little, "the timestamp is signed as it lies");
+static_assert(std::endian::native == std::endian::little, "the timestamp is signed in host order");
 
 LogonChallenge NewChallenge() {
   LogonChallenge challenge;
@@ -23,10 +23,10 @@ LogonChallenge NewChallenge() {
 }
 
 Authenticator::Authenticator(const KeyStore& keys, std::int64_t window_ns)
-    : keys_(keys), window_ns_(window_ns), nobody_(NewChallenge()) {
+    : keys_(keys), window_ns_(window_ns), dummy_hmac_(NewChallenge()) {
   LOCKSTEP_ASSERT(sodium_init() >= 0);
   std::array<unsigned char, crypto_sign_ed25519_SECRETKEYBYTES> secret{};
-  crypto_sign_ed25519_keypair(reinterpret_cast<unsigned char*>(nobody_ed25519_.data()),
+  crypto_sign_ed25519_keypair(reinterpret_cast<unsigned char*>(dummy_ed25519_.data()),
                               secret.data());
 }
 
@@ -34,7 +34,7 @@ bool Authenticator::IsSignedBy(const KeyRecord* key, const LogonClaim& claim,
                                const LogonChallenge& challenge) const {
   const auto timestamp = std::as_bytes(std::span(&claim.timestamp_ns, 1));
   if (claim.signature.empty()) {
-    const HmacSha256Key& hmac = key == nullptr ? nobody_ : key->hmac;
+    const HmacSha256Key& hmac = key == nullptr ? dummy_hmac_ : key->hmac;
     return hmac.Verify({challenge, timestamp}, claim.mac);
   }
   Ed25519Signature signature{};
@@ -45,7 +45,7 @@ bool Authenticator::IsSignedBy(const KeyRecord* key, const LogonClaim& claim,
   std::array<std::byte, kChallengeBytes + sizeof(claim.timestamp_ns)> text{};
   std::ranges::copy(timestamp, std::ranges::copy(challenge, text.begin()).out);
   const bool has_key = key != nullptr && key->ed25519 != nullptr;
-  return VerifyEd25519(has_key ? *key->ed25519 : nobody_ed25519_, text, signature) && has_key;
+  return VerifyEd25519(has_key ? *key->ed25519 : dummy_ed25519_, text, signature) && has_key;
 }
 
 LogonResult Authenticator::Verify(const LogonClaim& claim, const LogonChallenge& challenge,
@@ -56,7 +56,7 @@ LogonResult Authenticator::Verify(const LogonClaim& claim, const LogonChallenge&
       !found->addresses.Admits(claim.peer)) {
     return LogonResult::kBadCredentials;
   }
-  // Compared without a subtraction, which a timestamp at either end of its range would overflow.
+  // Avoids subtracting the timestamp, which would overflow at either end of its range.
   if (claim.timestamp_ns < wall_ns - window_ns_ || claim.timestamp_ns > wall_ns + window_ns_) {
     return LogonResult::kTimestampOutsideWindow;
   }

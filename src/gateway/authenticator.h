@@ -1,10 +1,9 @@
-// Decides whether a Logon is accepted: the key exists, is enabled and may be used from this
-// address, the code covers this connection's challenge, and the timestamp is close to the gateway's
-// clock.
+// Verifies a Logon: the key exists, is enabled and is allowed from this address, the signature
+// covers this connection's challenge, and the timestamp is close to the gateway's clock.
 //
-// An unknown key, a disabled key, a wrong code and a wrong address get the same answer after the
-// same arithmetic, so a stranger cannot find out which keys exist or how they sign. The timestamp
-// is checked last: only the holder of the secret learns that the clock is wrong.
+// An unknown key, a disabled key, a bad signature and a disallowed address all get the same
+// response after the same computation, so an attacker cannot learn which keys exist or how they
+// sign. The timestamp is checked last, so only the holder of the secret learns of clock skew.
 //
 // Threads: immutable.
 #pragma once
@@ -23,8 +22,8 @@ namespace lockstep {
 inline constexpr std::size_t kChallengeBytes = 32;
 using LogonChallenge = std::array<std::byte, kChallengeBytes>;
 
-// From the system's random source and never repeated, so a recorded Logon is worthless on another
-// connection.
+// Challenges come from the system's random source and never repeat, so a recorded Logon cannot be
+// replayed on another connection.
 LogonChallenge NewChallenge();
 
 struct LogonClaim {
@@ -41,7 +40,7 @@ class Authenticator {
  public:
   Authenticator(const KeyStore& keys, std::int64_t window_ns);
 
-  // kAccepted: `key` is set. `wall_ns`: the gateway's clock.
+  // Sets `key` if the result is kAccepted. `wall_ns` is the gateway's clock.
   [[nodiscard]] LogonResult Verify(const LogonClaim& claim, const LogonChallenge& challenge,
                                    std::int64_t wall_ns,
                                    std::shared_ptr<const KeyRecord>& key) const;
@@ -54,9 +53,9 @@ class Authenticator {
 
   const KeyStore& keys_;
   std::int64_t window_ns_;
-  // Used in place of a key that was not found or that signs by another method.
-  HmacSha256Key nobody_;
-  Ed25519PublicKey nobody_ed25519_;
+  // Dummy keys, used when the key is unknown or uses the other signature method.
+  HmacSha256Key dummy_hmac_;
+  Ed25519PublicKey dummy_ed25519_;
 };
 
 }  // namespace lockstep

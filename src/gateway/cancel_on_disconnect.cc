@@ -4,12 +4,12 @@ namespace lockstep {
 
 std::size_t CancelOnDisconnect::Retry(std::int64_t received_ns) {
   std::size_t sent = 0;
-  while (!waiting_.empty()) {
-    const auto first = waiting_.begin();
+  while (!pending_.empty()) {
+    const auto first = pending_.begin();
     if (!ingress_.SubmitDisconnectCancel({first->second, first->first}, received_ns)) {
       break;
     }
-    waiting_.erase(first);
+    pending_.erase(first);
     ++sent;
   }
   return sent;

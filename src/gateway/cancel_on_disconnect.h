@@ -1,9 +1,9 @@
 // Cancels the orders of an account when its session ends, even if the ingress ring is full at that
 // moment.
 //
-// Shape: at most one waiting entry for each account, since one CancelAll of the account is enough.
-// Half-failure: if the gateway's process dies, nothing is cancelled, and after the restart the
-// orders are as the log has them.
+// Shape: at most one pending entry per account, since one CancelAll covers the whole account.
+// Half-failure: if the gateway process dies, pending cancels are lost, and after the restart the
+// orders are as the log left them.
 //
 // Threads: the gateway's I/O thread.
 #pragma once
@@ -20,19 +20,19 @@ class CancelOnDisconnect {
  public:
   explicit CancelOnDisconnect(IngressAdapter& ingress) : ingress_(ingress) {}
 
-  void Add(const Origin& origin) { waiting_.insert({origin.account, origin.session}); }
+  void Add(const Origin& origin) { pending_.insert({origin.account, origin.session}); }
 
-  // Sends the waiting cancels until the ring is full. Returns how many were sent.
+  // Submits pending cancels until the ring is full. Returns how many were submitted.
   std::size_t Retry(std::int64_t received_ns);
 
-  // For when commands are no longer accepted: forgets the waiting cancels.
-  void Clear() { waiting_.clear(); }
+  // Drops the pending cancels. Called when the node stops accepting commands.
+  void Clear() { pending_.clear(); }
 
-  [[nodiscard]] bool empty() const { return waiting_.empty(); }
+  [[nodiscard]] bool empty() const { return pending_.empty(); }
 
  private:
   IngressAdapter& ingress_;
-  std::map<AccountId, SessionId> waiting_;
+  std::map<AccountId, SessionId> pending_;
 };
 
 }  // namespace lockstep

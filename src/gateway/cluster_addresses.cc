@@ -6,7 +6,7 @@
 namespace lockstep {
 namespace {
 
-// Only characters that cannot end the host part of a URL or a header field.
+// Accepts only characters that cannot terminate the host part of a URL or a header field.
 bool IsHost(std::string_view host) {
   return !host.empty() && host.size() <= ClusterAddresses::kMaxHostBytes &&
          std::ranges::all_of(host, [](char c) {
@@ -20,18 +20,18 @@ std::string HostAndPort(const std::string& host, std::uint16_t port) {
   return (is_v6 ? "[" + host + "]" : host) + ":" + std::to_string(port);
 }
 
-std::string_view WhatIsWrong(const MemberAddress& address) {
+std::string_view ValidationError(const MemberAddress& address) {
   if (address.member < 0) {
-    return "an id is 0 or more";
+    return "the id must not be negative";
   }
   if (address.scheme != "http" && address.scheme != "https") {
-    return "the scheme is http or https";
+    return "the scheme must be http or https";
   }
   if (!IsHost(address.host) || !IsHost(address.SbeHost())) {
-    return "the host is a name or a numeric address of at most 254 characters";
+    return "the host must be a name or a numeric address of at most 254 characters";
   }
   if (address.rest_port == 0 || address.sbe_port == 0) {
-    return "a port is 1 to 65535";
+    return "ports must be 1 to 65535";
   }
   return {};
 }
@@ -45,13 +45,13 @@ std::string MemberAddress::SbeAddress() const { return HostAndPort(SbeHost(), sb
 Result<ClusterAddresses> ClusterAddresses::Make(std::vector<MemberAddress> members) {
   ClusterAddresses addresses;
   for (MemberAddress& member : members) {
-    std::string_view wrong = WhatIsWrong(member);
-    if (wrong.empty() && addresses.Find(member.member) != nullptr) {
-      wrong = "it is there twice";
+    std::string_view problem = ValidationError(member);
+    if (problem.empty() && addresses.Find(member.member) != nullptr) {
+      problem = "duplicate id";
     }
-    if (!wrong.empty()) {
+    if (!problem.empty()) {
       return Error(StatusCode::kInvalidArgument,
-                   "member " + std::to_string(member.member) + ": " + std::string(wrong));
+                   "member " + std::to_string(member.member) + ": " + std::string(problem));
     }
     addresses.members_.push_back(std::move(member));
   }

@@ -1,6 +1,6 @@
 // The configured addresses at which clients reach the members of the cluster.
 //
-// Threads: any; immutable once made.
+// Threads: any; immutable after construction.
 #pragma once
 
 #include <cstddef>
@@ -15,13 +15,13 @@ namespace lockstep {
 
 struct MemberAddress {
   std::int32_t member = 0;
-  std::string scheme = "http";  // of REST: "http" or "https"
-  std::string host;             // of REST; a name or a numeric address, IPv6 without brackets
+  std::string scheme = "http";  // for REST: "http" or "https"
+  std::string host;             // for REST; a name or a numeric address, IPv6 without brackets
   std::uint16_t rest_port = 0;
-  std::string sbe_host = {};  // empty: the same host
+  std::string sbe_host = {};  // empty: same as `host`
   std::uint16_t sbe_port = 0;
 
-  // "http://host:port", without a '/' at the end.
+  // "http://host:port", without a trailing '/'.
   [[nodiscard]] std::string RestUrl() const;
   [[nodiscard]] const std::string& SbeHost() const { return sbe_host.empty() ? host : sbe_host; }
   // "host:port".
@@ -30,16 +30,17 @@ struct MemberAddress {
 
 class ClusterAddresses {
  public:
-  // The longest host that a Redirect of the binary protocol has room for.
+  // The longest host name that fits in a Redirect of the binary protocol.
   static constexpr std::size_t kMaxHostBytes = 254;
 
-  // Without members.
+  // Creates an empty member list.
   ClusterAddresses() = default;
-  // kInvalidArgument names the member: its id is negative or repeated, its scheme is not http or
-  // https, its host is empty, too long or has other characters than a host's, or a port is 0.
+  // Fails with kInvalidArgument, naming the member, if its id is negative or a duplicate, its
+  // scheme is not http or https, its host is empty, too long or has invalid characters, or a port
+  // is 0.
   static Result<ClusterAddresses> Make(std::vector<MemberAddress> members);
 
-  // Null: not a member.
+  // Returns null for an unknown member.
   [[nodiscard]] const MemberAddress* Find(std::int32_t member) const;
   [[nodiscard]] const std::vector<MemberAddress>& members() const { return members_; }
 

@@ -2,7 +2,7 @@
 
 namespace lockstep {
 
-LeaderHint ClusterMembership::HintOf(std::int32_t member) const {
+LeaderHint ClusterMembership::HintFor(std::int32_t member) const {
   return {.leader = member,
           .address = member == Leadership::kNoLeader ? nullptr : addresses_.Find(member),
           .term = term()};
@@ -10,7 +10,7 @@ LeaderHint ClusterMembership::HintOf(std::int32_t member) const {
 
 LeaderHint ClusterMembership::Hint() const {
   const std::int32_t leader = leadership_.leader();
-  return leader == self_ ? LeaderHint{.term = term()} : HintOf(leader);
+  return leader == self_ ? LeaderHint{.term = term()} : HintFor(leader);
 }
 
 std::optional<std::string> ClusterMembership::WhyNotLeading(std::int64_t now_ns) const {
@@ -24,7 +24,7 @@ std::optional<std::string> ClusterMembership::WhyNotLeading(std::int64_t now_ns)
                                     : std::optional<std::string>("leader without a lease");
 }
 
-void ClusterMembership::NoteTerm(std::int64_t term) {
+void ClusterMembership::RecordTerm(std::int64_t term) {
   std::int64_t known = term_.load(std::memory_order_relaxed);
   while (known < term && !term_.compare_exchange_weak(known, term, std::memory_order_relaxed)) {
   }
@@ -36,7 +36,7 @@ std::string LeaderJsonMembers(const LeaderHint& hint) {
   if (hint.address == nullptr) {
     return json + R"(,"rest":null,"sbe":null)";
   }
-  // A host has no characters that JSON escapes.
+  // Host names need no JSON escaping.
   return json + ",\"rest\":\"" + hint.address->RestUrl() + "\",\"sbe\":\"" +
          hint.address->SbeAddress() + "\"";
 }

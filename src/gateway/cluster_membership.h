@@ -1,5 +1,5 @@
-// The cluster as the gateways of one node see it: whether this node takes commands, whether it may
-// answer questions, and where a client is sent if not.
+// The cluster as one node's gateways see it: whether this node accepts commands, whether it may
+// serve queries, and where to redirect clients otherwise.
 //
 // Lifetime: outlives the gateways and the sequencer's thread.
 // Threads: any.
@@ -17,11 +17,11 @@
 
 namespace lockstep {
 
-// The leader, for a client that has come to another node.
+// Identifies the leader to a client that reached another node.
 struct LeaderHint {
   std::int32_t leader = Leadership::kNoLeader;
-  const MemberAddress* address = nullptr;  // null: there is no node to send the client to
-  std::int64_t term = 0;                   // the newest term that this node knows; 0: none
+  const MemberAddress* address = nullptr;  // null: no node to redirect the client to
+  std::int64_t term = 0;                   // the latest term that this node knows; 0: none
 };
 
 class ClusterMembership {
@@ -45,18 +45,18 @@ class ClusterMembership {
     return leadership_.HoldsLease(now_ns);
   }
 
-  // The leader, if it is another node. Without an address while no leader is known or this node
-  // itself is named.
+  // Returns the leader if it is another node. The hint has no address while the leader is unknown
+  // or is this node.
   [[nodiscard]] LeaderHint Hint() const;
-  // The same for any member, this node included.
-  [[nodiscard]] LeaderHint HintOf(std::int32_t member) const;
+  // Returns the hint for any member, including this node.
+  [[nodiscard]] LeaderHint HintFor(std::int32_t member) const;
 
-  // Why /leaderz is not 200 here. Nothing: this node takes commands and holds its lease.
+  // The reason why /leaderz is not 200; nullopt if this node accepts commands and holds its lease.
   [[nodiscard]] std::optional<std::string> WhyNotLeading(std::int64_t now_ns) const;
 
-  // A term has begun in the log. Gateways call this when the event ring tells them.
-  void NoteTerm(std::int64_t term);
-  // The sequencer knows a new leader before its term has come through the event ring.
+  // Gateways call this when the event ring reports the start of a term.
+  void RecordTerm(std::int64_t term);
+  // The sequencer learns of a new leader before the term arrives through the event ring.
   [[nodiscard]] std::int64_t term() const {
     return std::max(term_.load(std::memory_order_relaxed), leadership_.term());
   }
@@ -68,9 +68,9 @@ class ClusterMembership {
   std::atomic<std::int64_t> term_{0};
 };
 
-// The members of a JSON object that name the leader, without braces:
-// "leader":2,"term":7,"rest":"http://b:8080","sbe":"b:9090". Without an address, rest and sbe are
-// null.
+// Returns the JSON members that identify the leader, without braces:
+// "leader":2,"term":7,"rest":"http://b:8080","sbe":"b:9090". If the hint has no address, rest and
+// sbe are null.
 [[nodiscard]] std::string LeaderJsonMembers(const LeaderHint& hint);
 
 }  // namespace lockstep

@@ -25,7 +25,7 @@ void CommandsInFlight::OnLeadershipTerm(std::int64_t term, std::uint64_t ended_e
   if (cluster_ == nullptr) {
     return;
   }
-  cluster_->NoteTerm(term);
+  cluster_->RecordTerm(term);
   OnLeadership();
   if (ended_epoch != Leadership::kNoIngressEpoch) {
     SettleAll(Resolution::kNeverHappened, ended_epoch);
@@ -40,7 +40,7 @@ void CommandsInFlight::OnTick() {
   const std::int64_t now_ns = clock_.MonotonicNs();
   if (now_ns >= storage_hold_until_ns_) {
     storage_hold_until_ns_ = INT64_MAX;
-    SettleAll(Resolution::kUnknownAsStorageFailed, Leadership::kNoIngressEpoch);
+    SettleAll(Resolution::kStorageFailed, Leadership::kNoIngressEpoch);
   }
   if (cluster_ == nullptr) {
     return;

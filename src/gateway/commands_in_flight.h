@@ -1,20 +1,20 @@
-// The commands that a gateway has written and that have no result yet, and what becomes of them
-// when this node stops leading or its storage fails.
+// Tracks the commands that a gateway has written and that have no result yet, and resolves them
+// when this node loses leadership or its storage fails.
 //
-// A command has one of three fates, whichever comes first:
+// A command resolves in one of three ways, whichever comes first:
 //
-//   answered        its events come
-//   never happened  the event LeadershipTerm comes, and its endedTenure covers the command
-//   unknown         kHoldNs have passed since its tenure ended, or since storage failed
+//   answered        its events arrive
+//   never happened  a LeadershipTerm event arrives whose endedTenure covers the command
+//   unknown         kHoldNs has passed since its ingress epoch ended, or since storage failed
 //
-// A tenure is an unbroken time in which this node takes commands (base/leadership.h). The gateway
-// reads the tenure's number before it writes a command, and again afterwards. If the tenure ended
-// in between, nobody can say whether the sequencer has dropped the command. LeadershipTerm then
-// proves nothing about it: the command is answered or unknown.
+// An ingress epoch is an unbroken period in which this node accepts commands (base/leadership.h).
+// The gateway reads the epoch before and after it writes a command. If the epoch ended in between,
+// the sequencer may or may not have dropped the command. LeadershipTerm then proves nothing, so the
+// command is either answered or unknown.
 //
-// Shape: each gateway loop has one CommandsInFlight, which learns what happens to this node. Each
-// user (a binary session, the desk of orders, the desk of operators' acts) has a CommandTable of
-// its own commands, and says in OnResolution what to do when one is not answered.
+// Shape: each gateway loop has one CommandsInFlight, which follows the node's state. Each user (a
+// binary session, OrderSubmitter, AdminExecutor) keeps its own commands in a CommandTable and
+// handles the unanswered ones in OnResolution.
 //
 // Threads: one gateway's loop.
 #pragma once
@@ -35,26 +35,26 @@
 
 namespace lockstep {
 
-// What became of a command that was not answered.
+// The outcome of a command that was not answered.
 enum class Resolution : std::uint8_t {
   kNeverHappened,
-  kUnknown,  // its tenure ended too long ago
-  kUnknownAsStorageFailed,
+  kUnknown,  // its ingress epoch ended at least kHoldNs ago
+  kStorageFailed,
 };
 
-// What a table remembers of each command: its records derive from this. An operator's act is one
-// record although it may be written as several commands, in more than one tenure.
+// The base of a CommandTable's records. An admin action is one record, although it may be written
+// as several commands in more than one ingress epoch.
 struct WrittenCommand {
   enum class Result : std::uint8_t { kNone, kPart, kWhole };
 
   std::uint64_t first_epoch =
       Leadership::kNoIngressEpoch;  // kNoIngressEpoch: not written, or no cluster
   std::uint64_t last_epoch = Leadership::kNoIngressEpoch;
-  bool epoch_ended_meanwhile = false;  // while it was being written
-  Result result = Result::kNone;       // what its events have told so far; the user sets it
+  bool epoch_ended_meanwhile = false;  // during the write
+  Result result = Result::kNone;       // how much its events have reported; the user sets it
 
-  // Whether this fate has met the command. `tenure`: the last one that the fate is about.
-  [[nodiscard]] bool Meets(Resolution resolution, std::uint64_t ingress_epoch) const {
+  // Whether `resolution` applies to the command. `ingress_epoch` is the last epoch it covers.
+  [[nodiscard]] bool IsResolvedBy(Resolution resolution, std::uint64_t ingress_epoch) const {
     switch (resolution) {
       case Resolution::kNeverHappened:
         return result == Result::kNone && last_epoch != Leadership::kNoIngressEpoch &&
@@ -62,7 +62,7 @@ struct WrittenCommand {
       case Resolution::kUnknown:
         return result != Result::kWhole && first_epoch != Leadership::kNoIngressEpoch &&
                first_epoch <= ingress_epoch;
-      case Resolution::kUnknownAsStorageFailed:
+      case Resolution::kStorageFailed:
         return true;
     }
     return false;
@@ -74,8 +74,8 @@ class CommandsInFlight {
   // Some clients give up after 1 s.
   static constexpr std::int64_t kHoldNs = 900'000'000;
 
-  // `cluster` null: the node is alone, and always takes commands. `counters` counts the commands
-  // that were not answered.
+  // A null `cluster` means a standalone node, which always accepts commands. `counters` counts the
+  // unanswered commands.
   CommandsInFlight(ClusterMembership* cluster, const Clock& clock, ClusterCounters& counters)
       : cluster_(cluster), clock_(clock), counters_(counters) {}
   CommandsInFlight(const CommandsInFlight&) = delete;
@@ -85,8 +85,8 @@ class CommandsInFlight {
 
   enum class Written : std::uint8_t { kYes, kNotLeading, kRingFull };
 
-  // Calls `write`, which returns false when the ring is full, and notes the tenure in `command`.
-  // `only_in`: the command may not be written in another tenure. kNoIngressEpoch: it may.
+  // Calls `write`, which returns false when the ring is full, and records the ingress epoch in
+  // `command`. Unless `only_in` is kNoIngressEpoch, the command is written only in that epoch.
   template <class Write>
   [[nodiscard]] Written Send(WrittenCommand& command, Write write,
                              std::uint64_t only_in = Leadership::kNoIngressEpoch) const {
@@ -109,33 +109,33 @@ class CommandsInFlight {
     return Written::kYes;
   }
 
-  // Null: the node is alone.
+  // Null on a standalone node.
   [[nodiscard]] ClusterMembership* cluster() const { return cluster_; }
   [[nodiscard]] bool TakesCommands() const {
     return cluster_ == nullptr || ingress_epoch() != Leadership::kNoIngressEpoch;
   }
-  // kNoIngressEpoch: this node takes no commands, or is alone.
+  // kNoIngressEpoch if this node accepts no commands or is standalone.
   [[nodiscard]] std::uint64_t ingress_epoch() const {
     return cluster_ == nullptr || has_resigned_ ? Leadership::kNoIngressEpoch
                                                 : cluster_->leadership().ingress_epoch();
   }
 
-  // Until when the command is held for its result (monotonic clock). INT64_MAX: its tenure has not
-  // ended, or ended so long ago that nothing is held any more.
+  // The deadline for the command's result (monotonic clock). INT64_MAX if its ingress epoch has not
+  // ended, or the hold has already expired.
   [[nodiscard]] std::int64_t HeldUntil(const WrittenCommand& command) const;
 
-  // This node is about to leave the cluster: it writes no more commands.
+  // Stops writing commands, because this node is about to leave the cluster.
   void Resign() { has_resigned_ = true; }
   [[nodiscard]] bool has_resigned() const { return has_resigned_; }
 
-  // ---- what happens to this node ----
+  // ---- node state changes ----
 
   // Leadership has changed.
   void OnLeadership();
-  // The event has come by the ring, after the events of all entries before it.
+  // The event arrives through the ring, after the events of all earlier entries.
   void OnLeadershipTerm(std::int64_t term, std::uint64_t ended_epoch);
   void OnStorage(bool has_failed);
-  // A few times a second.
+  // Call a few times per second.
   void OnTick();
 
  private:
@@ -148,7 +148,7 @@ class CommandsInFlight {
     virtual void Settle(Resolution resolution, std::uint64_t ingress_epoch) = 0;
   };
   struct Hold {
-    std::uint64_t ingress_epoch;  // the last that it holds for
+    std::uint64_t ingress_epoch;  // the last epoch that the hold covers
     std::int64_t until_ns;
   };
 
@@ -165,8 +165,8 @@ class CommandsInFlight {
   std::int64_t storage_hold_until_ns_ = INT64_MAX;  // INT64_MAX: storage works, or the hold is over
 };
 
-// One user's commands, in the order in which they were written.
-// Lifetime: within that of the CommandsInFlight.
+// One user's commands, in the order written.
+// Lifetime: must not outlive the CommandsInFlight.
 // Cost: a command reuses the memory of an earlier one.
 template <class Command>
 class CommandTable final : private CommandsInFlight::Table {
@@ -177,7 +177,7 @@ class CommandTable final : private CommandsInFlight::Table {
   class User {
    public:
     virtual ~User() = default;
-    // These commands, oldest first, have met `fate` and are no longer in the table.
+    // Receives the commands that `resolution` applies to, oldest first, after their removal.
     virtual void OnResolution(Resolution resolution, Commands& commands) = 0;
   };
 
@@ -190,7 +190,7 @@ class CommandTable final : private CommandsInFlight::Table {
   CommandTable(const CommandTable&) = delete;
   CommandTable& operator=(const CommandTable&) = delete;
 
-  // Makes an empty record, the newest.
+  // Appends an empty record.
   Place Add() {
     if (spare_.empty()) {
       return commands_.emplace(commands_.end());
@@ -199,13 +199,13 @@ class CommandTable final : private CommandsInFlight::Table {
     return std::prev(commands_.end());
   }
 
-  // The command has been answered.
+  // Removes a command that has been answered.
   void Remove(Place place) {
     if (spare_.size() >= kMaxSpare) {
       commands_.erase(place);
       return;
     }
-    // Lets go of all that the command held, and costs less than an assignment.
+    // Releases everything the command owned, and is cheaper than an assignment.
     std::destroy_at(std::addressof(*place));
     std::construct_at(std::addressof(*place));
     spare_.splice(spare_.begin(), commands_, place);
@@ -217,21 +217,21 @@ class CommandTable final : private CommandsInFlight::Table {
   [[nodiscard]] bool empty() const { return commands_.empty(); }
 
  private:
-  // Records that are kept for later commands: as many as are usually in flight under full load.
+  // Spare records kept for reuse: about as many as are in flight under full load.
   static constexpr std::size_t kMaxSpare = 1'024;
 
   void Settle(Resolution resolution, std::uint64_t ingress_epoch) override {
-    Commands met;
+    Commands resolved;
     for (auto command = commands_.begin(); command != commands_.end();) {
       const auto next = std::next(command);
-      if (command->Meets(resolution, ingress_epoch)) {
-        met.splice(met.end(), commands_, command);
+      if (command->IsResolvedBy(resolution, ingress_epoch)) {
+        resolved.splice(resolved.end(), commands_, command);
       }
       command = next;
     }
-    if (!met.empty()) {
-      in_flight_.CountResolution(resolution, met.size());
-      user_.OnResolution(resolution, met);
+    if (!resolved.empty()) {
+      in_flight_.CountResolution(resolution, resolved.size());
+      user_.OnResolution(resolution, resolved);
     }
   }
 

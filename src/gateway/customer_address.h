@@ -1,5 +1,5 @@
-// Limits for each address count a customer as one: by IPv4 address, or by the /64 network of an
-// IPv6 address, since providers give each customer a /64.
+// Per-address limits treat one customer as one address: an IPv4 address, or the /64 network of an
+// IPv6 address, since providers assign each customer a /64.
 #pragma once
 
 #include <string>
@@ -7,7 +7,7 @@
 
 namespace lockstep {
 
-// A key for tables. `address`: numeric.
+// Returns the customer's look-up key. `address` is numeric.
 [[nodiscard]] std::string CustomerOf(std::string_view address);
 
 }  // namespace lockstep

@@ -36,8 +36,8 @@
 namespace lockstep {
 namespace {
 
-// Whether all sessions of the account get the event, and not only the one that has caused it. Reports of
-// lists and holdings have no number: what they say follows from other events, or from a query.
+// Whether the event goes to all sessions of the account, not just the originating one. Order list
+// and position reports have no sequence number, because other events or a query imply them.
 bool IsForAccount(std::uint16_t template_id, std::uint64_t private_sequence) {
   return private_sequence != 0 || template_id == sbe::OrderListReport::sbeTemplateId() ||
          template_id == sbe::HoldingUpdate::sbeTemplateId() ||
@@ -76,14 +76,14 @@ void EgressPublisher::Remove(SessionId id) {
 }
 
 std::size_t EgressPublisher::Poll(std::size_t limit) {
-  const std::size_t taken =
+  const std::size_t handled =
       reader_.Poll([this](std::span<const std::byte> message) { OnEvent(message); }, limit);
   for (Registered* entry : touched_) {
     entry->touched = false;
     entry->session->FlushEvents();
   }
   touched_.clear();
-  return taken;
+  return handled;
 }
 
 void EgressPublisher::OnEvent(std::span<const std::byte> message) {
@@ -132,7 +132,7 @@ void EgressPublisher::OnEvent(std::span<const std::byte> message) {
       Hold(template_id, message);
       break;
     default:
-      break;  // public events are for market data
+      break;  // public events belong to market data
   }
 }
 
@@ -172,7 +172,7 @@ void EgressPublisher::Release(const EntryLatencies::Stamps& stamps, bool answers
   for (Pending& pending : held_) {
     PrivateEvent& event = pending.event;
     if (answers_query) {
-      // QueryEnd tells the account's last private sequence; it has none of its own.
+      // QueryEnd reports the account's last private sequence and has none of its own.
       event.answers_query = true;
       event.private_sequence = 0;
     }
@@ -202,18 +202,18 @@ void EgressPublisher::Route(PrivateEvent& event, std::uint64_t origin_session) {
     if (of_account != sessions_of_account_.end()) {
       for (const std::uint64_t id : of_account->second) {
         if (id != origin_session) {
-          Hand(sessions_.at(id), event);
+          Deliver(sessions_.at(id), event);
         }
       }
     }
   }
   if (origin != sessions_.end()) {
     event.own = true;
-    Hand(origin->second, event);
+    Deliver(origin->second, event);
   }
 }
 
-void EgressPublisher::Hand(Registered& to, const PrivateEvent& event) {
+void EgressPublisher::Deliver(Registered& to, const PrivateEvent& event) {
   to.session->OnPrivateEvent(event);
   if (!to.touched) {
     to.touched = true;

@@ -1,17 +1,17 @@
-// The way out: hands private events from the event ring to the sessions that they concern.
+// Egress: routes private events from the event ring to the sessions that they concern.
 //
-// A reply cannot leave before its command is committed: the ring is the only source of replies, and
-// the engine applies only committed commands.
+// A response cannot leave before its command is committed: the ring is the only source of
+// responses, and the engine applies only committed commands.
 //
 // Rules:
 // - An event with a private sequence goes to every session of its account. If another account's
-//   session caused it (an admin's deposit), it goes to that session too.
-// - An event without one goes to the session that caused it.
-// - The events of a log entry are held until its BatchEnd, which brings matchedNs. The answer to a
-//   query is held until its QueryEnd, and its matchedNs is 0.
-// - Numbered events are first kept in the PrivateEventStore, if there is one. Those of a replay are
-//   kept but not sent.
-// - The observer sees every event of the ring, public ones too, before the sessions do.
+//   session caused the event (an admin's deposit), that session gets it too.
+// - An event without a private sequence goes to the session that caused it.
+// - A log entry's events are held until its BatchEnd, which carries matchedNs. A query response is
+//   held until its QueryEnd, and its matchedNs is 0.
+// - Numbered events first go into the PrivateEventStore, if there is one. Replayed events are
+//   stored but not sent.
+// - The observer sees every ring event, including public ones, before the sessions do.
 //
 // Threads: the gateway's I/O thread, which also reads the ring.
 #pragma once
@@ -31,12 +31,12 @@
 
 namespace lockstep {
 
-// One framed private event, with what its routing needs. Valid during the call that passes it.
+// One framed private event and its routing fields. Valid only during the call that passes it.
 struct PrivateEvent {
   std::uint16_t template_id;
   std::uint16_t command_index;
-  bool answers_query;  // part of the answer to a Query: never numbered
-  bool own;            // caused by the session that it is handed to
+  bool answers_query;  // part of a query response, so never numbered
+  bool own;            // caused by the receiving session
   std::int64_t position;
   AccountId account;
   std::uint64_t private_sequence;  // 0: not numbered
@@ -67,27 +67,26 @@ class EventObserver {
 
 class EgressPublisher {
  public:
-  // `store` null: nothing is kept for resend. `observer` may be null.
+  // With a null `store`, nothing is kept for resend. `observer` may be null.
   EgressPublisher(EventRing::Reader& reader, PrivateEventStore* store, const Clock& clock,
                   NodeId node, EventObserver* observer = nullptr);
 
-  // From now on the session gets the events that its own messages cause.
+  // Subscribes the session to the events that its own messages cause.
   void Register(SessionId id, EgressSession& session);
-  // From now on the session also gets the numbered events of its account. Once for each session,
-  // after Register.
+  // Also subscribes the session to its account's numbered events. Call once, after Register.
   void Join(SessionId id, AccountId account);
   void Remove(SessionId id);
 
-  // Handles up to `limit` events of the ring, then flushes each session that got any. Returns the
+  // Handles up to `limit` ring events, then flushes each session that received any. Returns the
   // number of events handled.
   std::size_t Poll(std::size_t limit);
 
-  // Of the commands of the sessions here. Any thread.
+  // Latencies of these sessions' commands. Any thread may read them.
   [[nodiscard]] const OrderLatencies& latencies() const { return latencies_; }
 
  private:
   struct Pending {
-    PrivateEvent event;  // `framed` is set when the batch is complete: the buffer may move before
+    PrivateEvent event;  // `framed` is set when the batch ends: the buffer may move until then
     std::uint64_t origin_session;
     std::size_t offset;
     std::size_t length;
@@ -102,7 +101,7 @@ class EgressPublisher {
   void Hold(std::uint16_t template_id, std::span<const std::byte> message);
   void Release(const EntryLatencies::Stamps& stamps, bool answers_query, bool replaying);
   void Route(PrivateEvent& event, std::uint64_t origin_session);
-  void Hand(Registered& to, const PrivateEvent& event);
+  void Deliver(Registered& to, const PrivateEvent& event);
 
   EventRing::Reader& reader_;
   PrivateEventStore* store_;

@@ -1,5 +1,4 @@
-// Tables of errors: a row for each kind, in the order of its enumeration, with HTTP status, code
-// and text.
+// Error tables: one row per kind, in enum order, with HTTP status, code and text.
 //
 // Threads: pure.
 #pragma once
@@ -16,7 +15,7 @@ struct ErrorRow {
   Kind kind;
   unsigned status;
   int code;
-  std::string_view text;  // each "{}" stands for an argument
+  std::string_view text;  // each "{}" is a placeholder for an argument
 };
 
 template <class Rows>
@@ -31,16 +30,16 @@ consteval bool IsIndexedByKind(const Rows& rows) {
 
 [[nodiscard]] inline std::string Sentence(std::string_view text,
                                           std::initializer_list<std::string_view> arguments) {
-  std::string sentence;
+  std::string message;
   for (const std::string_view argument : arguments) {
-    const std::size_t place = text.find("{}");
-    if (place == std::string_view::npos) {
+    const std::size_t placeholder = text.find("{}");
+    if (placeholder == std::string_view::npos) {
       break;
     }
-    sentence.append(text.substr(0, place)).append(argument);
-    text.remove_prefix(place + 2);
+    message.append(text.substr(0, placeholder)).append(argument);
+    text.remove_prefix(placeholder + 2);
   }
-  return sentence.append(text);
+  return message.append(text);
 }
 
 }  // namespace lockstep

@@ -1,7 +1,7 @@
-// The two headers that every private event begins with: EventHeader, then ReplyHeader, which names
+// The two headers that start every private event: EventHeader, then ReplyHeader, which identifies
 // the command that caused the event.
 //
-// `message`: a private event without its frame, which must outlive the header returned.
+// `message` is a private event without its frame header, and must outlive the returned header.
 #pragma once
 
 #include <cstddef>
@@ -29,7 +29,7 @@ static_assert(sbe::QueryEnd::replyEncodingOffset() == sbe::EventHeader::encodedL
           message.size(), sbe::ReplyHeader::sbeSchemaVersion()};
 }
 
-// Of the command that caused the event.
+// Returns the request id of the command that caused the event.
 [[nodiscard]] inline RequestId RequestIdOfEvent(std::span<const std::byte> message) {
   const sbe::ReplyHeader reply = ReplyHeaderOf(message);
   return {.high = reply.requestIdHigh(), .low = reply.requestIdLow()};

@@ -1,4 +1,4 @@
-// What a gateway has done since it started, for metrics. Its I/O thread writes, any thread reads.
+// A gateway's metrics counters since startup. Its I/O thread writes, any thread reads.
 #pragma once
 
 #include "base/counter.h"
@@ -13,8 +13,8 @@ struct GatewayCounters {
   Counter logon_failures{0};
   Counter commands_accepted{0};  // written to the ingress ring
   Counter queries_accepted{0};
-  Counter messages_refused{0};  // answered with SessionReject
-  Counter back_pressured{0};    // of those: because the ring was full
+  Counter messages_refused{0};  // rejected with SessionReject
+  Counter back_pressured{0};    // messages rejected because the ring was full
   Counter malformed{0};
   Counter slow_consumers{0};
   Counter heartbeat_timeouts{0};

@@ -1,5 +1,5 @@
-// What a binary gateway grants each client. Each limit keeps a broken or hostile client from
-// harming the others.
+// The binary gateway's per-client limits. Each one keeps a broken or hostile client from harming
+// the others.
 #pragma once
 
 #include <chrono>
@@ -11,26 +11,25 @@
 
 namespace lockstep {
 
-// After this many events of the ring the sockets get their turn, so that a burst does not keep them
-// waiting.
+// The loop serves its sockets after this many ring events, so that a burst cannot starve them.
 inline constexpr std::size_t kEventsAtATime = 1'024;
-// How often a gateway looks at its time-outs. They are longer than this, and idle wake-ups cost.
+// How often a gateway checks its timeouts. They are all longer, and idle wake-ups cost CPU.
 inline constexpr std::chrono::milliseconds kGatewayTick{50};
 
 struct GatewayLimits {
   // ---- connections ----
-  // These two limit file descriptors and the memory of sessions, and keep one client from taking
-  // all places. An IPv6 address counts together with its /64.
+  // These two bound file descriptors and session memory, and keep one client from taking all slots.
+  // IPv6 addresses are counted by /64.
   std::size_t max_connections = 1'024;
   std::size_t max_connections_per_address = 256;
 
   // ---- time, in ns of the monotonic clock ----
   // From connect to LogonAck. Limits how long a half-open or silent peer holds a connection.
   std::int64_t logon_timeout_ns = 5'000'000'000;
-  // The server sends a Heartbeat after this long without another message.
+  // The server sends a Heartbeat after this long without any other message.
   std::int64_t heartbeat_interval_ns = 5'000'000'000;
-  // The peer counts as dead after this long without a whole message. Bytes that never make a
-  // message do not count. Three heartbeat intervals: a stalled peer may miss two heartbeats.
+  // The peer is considered dead after this long without a complete message; partial messages do not
+  // count. Three heartbeat intervals let a stalled peer miss two heartbeats.
   std::int64_t idle_timeout_ns = 15'000'000'000;
   // How far Logon.timestampNs may be from the gateway's wall clock, in either direction.
   std::int64_t timestamp_window_ns = 5'000'000'000;
@@ -38,24 +37,24 @@ struct GatewayLimits {
   std::int64_t linger_ns = 1'000'000'000;
 
   // ---- bytes ----
-  // With frame header. No client message is larger than the largest command.
+  // Includes the frame header. No client message is larger than the largest command.
   std::size_t max_inbound_message_bytes = limits::kMaxCommandBytes + kFrameHeaderBytes;
-  // Queued for one slow reader; above this the session ends with SLOW_CONSUMER. Large enough for
-  // the order-by-order image of a book with a million orders (32 bytes each).
+  // The max backlog of a slow reader; above it the session ends with SLOW_CONSUMER. Large enough
+  // for the order-by-order snapshot of a book with a million orders (32 bytes each).
   std::size_t max_outbound_bytes = std::size_t{48} << 20U;
-  // A resend fills the queue up to this and continues when the peer has read, so it never reaches
-  // the limit above.
+  // A resend fills the queue up to this size and continues once the peer has read, so it never
+  // reaches max_outbound_bytes.
   std::size_t resend_window_bytes = std::size_t{256} << 10U;
-  // All private events held for resend, of all accounts together.
+  // Total size of the private events stored for resend, across all accounts.
   std::size_t private_event_bytes = std::size_t{64} << 20U;
 
   // ---- counts ----
-  // Messages of one session per second; a burst may use a whole second's worth at once. 0: no
-  // limit. High, because the sequencer's back pressure already protects the log.
+  // Messages per second per session; a burst may use a whole second's allowance. 0: no limit. The
+  // default is high because the sequencer's back pressure already protects the log.
   std::uint32_t max_messages_per_second = 1'000'000;
-  // Commands and queries of one session without an answer; limits the memory that remembers them.
+  // Outstanding commands and queries per session; bounds the memory that tracks them.
   std::size_t max_in_flight = 65'536;
-  // Pairs of symbol and kind for one session: enough for every kind of every symbol.
+  // (symbol, kind) pairs per session: enough for every kind of every symbol.
   std::size_t max_subscriptions = 1'024;
 };
 

@@ -23,17 +23,17 @@ void IngressAdapter::StampHeader(std::span<std::byte> message, const Origin& ori
 }
 
 bool IngressAdapter::Write(IngressRing& ring, std::span<const std::byte> message) {
-  if (!after_turn_) {
+  if (!after_iteration_) {
     return ring.TryWrite(message);
   }
   if (!ring.TryWriteQuietly(message)) {
     return false;
   }
-  if (++untold_ >= kMaxUntold) {
+  if (++unsignalled_ >= kMaxUnsignalled) {
     WakeReaders();
-  } else if (!std::exchange(turn_end_awaited_, true)) {
-    after_turn_([this] {
-      turn_end_awaited_ = false;
+  } else if (!std::exchange(wakeup_scheduled_, true)) {
+    after_iteration_([this] {
+      wakeup_scheduled_ = false;
       WakeReaders();
     });
   }
@@ -41,7 +41,7 @@ bool IngressAdapter::Write(IngressRing& ring, std::span<const std::byte> message
 }
 
 void IngressAdapter::WakeReaders() {
-  if (std::exchange(untold_, 0) != 0) {
+  if (std::exchange(unsignalled_, 0) != 0) {
     commands_.Tell();
     queries_.Tell();
   }
@@ -70,7 +70,7 @@ bool IngressAdapter::SubmitDisconnectCancel(const Origin& origin, std::int64_t r
 bool IngressAdapter::SubmitSequenceQuery(const Origin& origin, std::int64_t received_ns) {
   std::array<std::byte, limits::kMaxCommandBytes> buffer{};
   auto query = Encode<sbe::Query>(buffer.data(), buffer.size());
-  // Balances: they have few rows and need no symbol.
+  // A balance query has few rows and needs no symbol.
   query.kind(static_cast<std::uint8_t>(QueryKind::kBalances));
   query.putOrigClientOrderId("", 0);
   const std::span message(buffer.data(), kMessageHeaderBytes + query.encodedLength());

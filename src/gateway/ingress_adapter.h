@@ -1,9 +1,9 @@
-// The way in: turns a checked client message into a command or a query on its ingress ring.
+// Ingress: writes a validated client message to the command ring or the query ring.
 //
-// The client chooses only the request id of the message's header. The gateway overwrites all other
-// fields in place: node, session, account, time of receipt. When a ring is full the call returns
-// false and nothing waits. The readers of the rings are woken at the end of the loop's turn, so
-// they take everything that came in this turn as one log entry with one sync.
+// The client controls only the request id in the message header. The gateway overwrites all other
+// fields in place: node, session, account and receive time. If a ring is full, the call returns
+// false without blocking. The rings' readers are woken at the end of the loop iteration, so
+// everything received in one iteration becomes one log entry with one sync.
 //
 // Threads: one gateway's I/O thread; the rings accept several writers.
 #pragma once
@@ -19,41 +19,44 @@
 
 namespace lockstep {
 
-// The sender, for the message's header.
+// The sender, as stamped into the message header.
 struct Origin {
   SessionId session;
   AccountId account;
-  std::uint16_t flags = 0;  // of CommandHeader
+  std::uint16_t flags = 0;  // CommandHeader flags
 };
 
 class IngressAdapter {
  public:
-  // Calls its argument on the I/O thread when the work that is ready now has been done, or soon in
-  // any case.
-  using AfterTurn = std::function<void(std::function<void()>)>;
+  // Runs its argument on the I/O thread once the currently ready work is done, and soon in any
+  // case.
+  using AfterIteration = std::function<void(std::function<void()>)>;
 
-  // Without `after_turn`, each message wakes the readers.
+  // Without `after_iteration`, each message wakes the readers.
   IngressAdapter(IngressRing& commands, IngressRing& queries, NodeId node,
-                 AfterTurn after_turn = nullptr)
-      : commands_(commands), queries_(queries), node_(node), after_turn_(std::move(after_turn)) {}
+                 AfterIteration after_iteration = nullptr)
+      : commands_(commands),
+        queries_(queries),
+        node_(node),
+        after_iteration_(std::move(after_iteration)) {}
 
-  // `message`: its shape has been checked against kCommandShapes. False: the ring is full.
+  // `message` must have passed the kCommandShapes check. Returns false if the ring is full.
   [[nodiscard]] bool SubmitCommand(std::span<std::byte> message, const Origin& origin,
                                    std::int64_t received_ns);
 
-  // `message`: a Query whose shape has been checked. False: the ring is full.
+  // `message` must be a Query that passed the shape check. Returns false if the ring is full.
   [[nodiscard]] bool SubmitQuery(std::span<std::byte> message, const Origin& origin,
                                  std::int64_t received_ns);
 
-  // CancelAll for every symbol, with reason DISCONNECT. False: the ring is full.
+  // Submits CancelAll for every symbol, with reason DISCONNECT. False: the ring is full.
   [[nodiscard]] bool SubmitDisconnectCancel(const Origin& origin, std::int64_t received_ns);
 
-  // A query whose QueryEnd tells the account's last private sequence. False: the ring is full.
+  // Submits a query whose QueryEnd has the account's last private sequence. False: ring full.
   [[nodiscard]] bool SubmitSequenceQuery(const Origin& origin, std::int64_t received_ns);
 
  private:
-  // After this many messages the readers are woken at once, not at the end of the turn.
-  static constexpr int kMaxUntold = 32;
+  // After this many messages the readers are woken immediately, not at the end of the iteration.
+  static constexpr int kMaxUnsignalled = 32;
 
   void StampHeader(std::span<std::byte> message, const Origin& origin, std::int64_t received_ns);
   [[nodiscard]] bool Write(IngressRing& ring, std::span<const std::byte> message);
@@ -62,9 +65,9 @@ class IngressAdapter {
   IngressRing& commands_;
   IngressRing& queries_;
   NodeId node_;
-  AfterTurn after_turn_;
-  int untold_ = 0;
-  bool turn_end_awaited_ = false;
+  AfterIteration after_iteration_;
+  int unsignalled_ = 0;
+  bool wakeup_scheduled_ = false;
 };
 
 }  // namespace lockstep

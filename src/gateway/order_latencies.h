@@ -1,8 +1,8 @@
-// How long orders, cancels and amends took in this process, for metrics: from the stamps that their
-// events carry (docs/protocol.md, "Stamps").
+// Latency metrics for orders, cancels and amends in this process, computed from the timestamps that
+// their events carry (docs/protocol.md).
 //
-// Cost: two records for each log entry, and two for each time at which the gateway has read
-// commands of that entry. Commands that came together are counted together.
+// Cost: two histogram updates per log entry, and two per distinct receive time in that entry.
+// Commands received together are recorded together.
 // Threads: one gateway loop records, any thread reads.
 #pragma once
 
@@ -19,7 +19,7 @@ struct OrderLatencies {
   LatencyHistogram total;         // from received to sent
 };
 
-// Counts the commands of one log entry that are answered here.
+// Records the commands of one log entry that this gateway responds to.
 class EntryLatencies {
  public:
   struct Stamps {
@@ -30,22 +30,22 @@ class EntryLatencies {
 
   EntryLatencies(OrderLatencies& into, const Stamps& stamps) : into_(into), stamps_(stamps) {}
 
-  // An event of a command. The events of one command come one after the other.
+  // Call for each event. The events of one command are contiguous.
   void OnEvent(std::uint16_t command_index, std::int64_t received_ns) {
     if (command_index == command_index_) {
       return;
     }
     command_index_ = command_index;
     if (received_ns != received_ns_) {
-      RecordTogether();
+      RecordGroup();
       received_ns_ = received_ns;
     }
-    ++together_;
+    ++group_size_;
   }
 
-  // After the last event.
+  // Call after the last event.
   void Finish() {
-    RecordTogether();
+    RecordGroup();
     if (commands_ != 0) {
       into_.to_matched.RecordMany(stamps_.matched_ns - stamps_.sequenced_ns, commands_);
       into_.to_sent.RecordMany(stamps_.sent_ns - stamps_.matched_ns, commands_);
@@ -53,12 +53,12 @@ class EntryLatencies {
   }
 
  private:
-  void RecordTogether() {
-    if (together_ != 0) {
-      into_.to_sequenced.RecordMany(stamps_.sequenced_ns - received_ns_, together_);
-      into_.total.RecordMany(stamps_.sent_ns - received_ns_, together_);
-      commands_ += together_;
-      together_ = 0;
+  void RecordGroup() {
+    if (group_size_ != 0) {
+      into_.to_sequenced.RecordMany(stamps_.sequenced_ns - received_ns_, group_size_);
+      into_.total.RecordMany(stamps_.sent_ns - received_ns_, group_size_);
+      commands_ += group_size_;
+      group_size_ = 0;
     }
   }
 
@@ -66,8 +66,8 @@ class EntryLatencies {
   const Stamps stamps_;
   std::int32_t command_index_ = -1;
   std::int64_t received_ns_ = 0;
-  std::uint64_t together_ = 0;  // commands received at received_ns_, not yet recorded
-  std::uint64_t commands_ = 0;  // recorded
+  std::uint64_t group_size_ = 0;  // commands received at received_ns_, not yet recorded
+  std::uint64_t commands_ = 0;    // recorded
 };
 
 }  // namespace lockstep

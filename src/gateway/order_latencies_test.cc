@@ -16,7 +16,7 @@ std::uint64_t CountOf(const LatencyHistogram& histogram) {
   return count;
 }
 
-// An entry with three commands. The gateway has read the first two at once; the first has two
+// An entry with three commands. The gateway received the first two together, and the first has two
 // events.
 TEST(OrderLatencies, EachCommandCountsOnceInEachStage) {
   OrderLatencies latencies;
@@ -36,7 +36,7 @@ TEST(OrderLatencies, EachCommandCountsOnceInEachStage) {
   EXPECT_EQ(CountOf(latencies.total), 3);
 }
 
-TEST(OrderLatencies, AnEntryOfOtherNodesCountsNothing) {
+TEST(OrderLatencies, EntryFromOtherNodesRecordsNothing) {
   OrderLatencies latencies;
   EntryLatencies(latencies, {.sequenced_ns = 1, .matched_ns = 2, .sent_ns = 3}).Finish();
   EXPECT_EQ(CountOf(latencies.to_matched) + CountOf(latencies.total), 0);

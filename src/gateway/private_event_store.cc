@@ -51,7 +51,7 @@ void PrivateEventStore::Add(AccountId account_id, std::uint64_t sequence,
   const std::size_t needed = sizeof(EventLength) + framed_event.size();
   if (account.chunks.empty() || account.chunks.back().bytes.size() + needed > kChunkBytes) {
     account.chunks.push_back({sequence, 0, {}});
-    // A full store drops a chunk for each new one.
+    // A full store drops a chunk for each new one, so reuse its memory.
     if (spare_.capacity() == kChunkBytes && account.chunks.size() > 1) {
       account.chunks.back().bytes.swap(spare_);
       account.chunks.back().bytes.clear();
@@ -62,8 +62,8 @@ void PrivateEventStore::Add(AccountId account_id, std::uint64_t sequence,
   const std::size_t size_before = chunk.bytes.size();
   const std::size_t capacity_before = chunk.bytes.capacity();
   if (size_before + needed > capacity_before) {
-    // Grows the chunk explicitly, so that none takes more than kChunkBytes. An account that has
-    // filled a chunk before gets a whole one at once.
+    // Grow the chunk explicitly, so that it never exceeds kChunkBytes. An account that has already
+    // filled a chunk gets a full-size one immediately.
     const std::size_t more = account.chunks.size() > 1 ? kChunkBytes : 2 * capacity_before;
     chunk.bytes.reserve(std::max(std::min(more, kChunkBytes), size_before + needed));
     Resize(account_id, account, account.bytes + chunk.bytes.capacity() - capacity_before);
@@ -80,7 +80,7 @@ void PrivateEventStore::Add(AccountId account_id, std::uint64_t sequence,
   }
 }
 
-void PrivateEventStore::NoteLast(AccountId account_id, std::uint64_t sequence) {
+void PrivateEventStore::RecordLast(AccountId account_id, std::uint64_t sequence) {
   Account& account = accounts_[account_id.value()];
   if (sequence > account.last) {
     Drop(account_id, account);
@@ -115,7 +115,7 @@ std::uint64_t PrivateEventStore::Read(
   if (chunk == chunks.begin()) {
     return from;
   }
-  std::size_t handed = 0;
+  std::size_t delivered = 0;
   std::uint64_t next = from;
   for (--chunk; chunk != chunks.end(); ++chunk) {
     std::uint64_t sequence = chunk->first_sequence;
@@ -126,11 +126,11 @@ std::uint64_t PrivateEventStore::Read(
       if (sequence < next) {
         continue;
       }
-      if (sequence > to || handed >= max_bytes) {
+      if (sequence > to || delivered >= max_bytes) {
         return next;
       }
       handler(event);
-      handed += length;
+      delivered += length;
       ++next;
     }
   }

@@ -28,7 +28,7 @@ std::vector<std::uint64_t> Get(const PrivateEventStore& store, AccountId account
   return numbers;
 }
 
-TEST(PrivateEventStore, GivesBackARangeInOrder) {
+TEST(PrivateEventStore, ReturnsARangeInOrder) {
   PrivateEventStore store(1 << 20);
   for (std::uint64_t i = 1; i <= 5'000; ++i) {
     Put(store, kBusy, i, 100);
@@ -50,7 +50,7 @@ TEST(PrivateEventStore, GivesBackARangeInOrder) {
   EXPECT_EQ(next, 11U);
 }
 
-TEST(PrivateEventStore, TheLargestHolderPaysForTheBound) {
+TEST(PrivateEventStore, EvictsFromTheLargestAccount) {
   PrivateEventStore store(std::size_t{1} << 20U);
   Put(store, kQuiet, 1);
   for (std::uint64_t i = 1; i <= 50'000; ++i) {
@@ -64,24 +64,24 @@ TEST(PrivateEventStore, TheLargestHolderPaysForTheBound) {
   EXPECT_EQ(Get(store, kBusy, store.First(kBusy), 50'000, SIZE_MAX, next).back(), 50'000U);
 }
 
-TEST(PrivateEventStore, HasNoHoles) {
+TEST(PrivateEventStore, HasNoGaps) {
   PrivateEventStore store(1 << 20);
   Put(store, kBusy, 1);
   Put(store, kBusy, 2);
-  Put(store, kBusy, 2);  // seen already
+  Put(store, kBusy, 2);  // duplicate
   Put(store, kBusy, 10);
   EXPECT_EQ(store.First(kBusy), 10U);
   EXPECT_EQ(store.Last(kBusy), 10U);
-  store.NoteLast(kBusy, 5);
+  store.RecordLast(kBusy, 5);
   EXPECT_EQ(store.First(kBusy), 10U);
-  store.NoteLast(kBusy, 500);
+  store.RecordLast(kBusy, 500);
   EXPECT_EQ(store.First(kBusy), 501U);
   EXPECT_EQ(store.Last(kBusy), 500U);
   Put(store, kBusy, 501);
   EXPECT_EQ(store.First(kBusy), 501U);
 }
 
-TEST(PrivateEventStore, UnknownAccountHasNothing) {
+TEST(PrivateEventStore, UnknownAccountHasNoEvents) {
   const PrivateEventStore store(1 << 20);
   std::uint64_t next = 0;
   EXPECT_EQ(store.Last(kQuiet), 0U);

@@ -15,15 +15,15 @@ void AdminAudit::Conclude(const AuditOutcome& outcome) {
   log_.Append(AuditLog::Kind::kOutcome, OutcomeMembers(outcome), nullptr);
 }
 
-void AdminAudit::NoteRefused(const AuditAttempt& attempt, const ApiError& error) {
+void AdminAudit::RecordRejection(const AuditAttempt& attempt, const ApiError& error) {
   if (!throttle_.Take(clock_.MonotonicNs())) {
     ++not_written_;
     return;
   }
   log_.Append(AuditLog::Kind::kNote,
-              RefusalMembers(attempt, {.code = error.code,
-                                       .reason = error.message,
-                                       .not_written = std::exchange(not_written_, 0)}),
+              RejectionMembers(attempt, {.code = error.code,
+                                         .reason = error.message,
+                                         .not_written = std::exchange(not_written_, 0)}),
               nullptr);
 }
 

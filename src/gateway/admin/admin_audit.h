@@ -1,8 +1,8 @@
-// Writes the admin API's lines into the audit log: what an operator is about to do, its outcome,
-// and what was refused before it began.
+// Writes the admin API's audit log lines: an operator's intent, its outcome, and requests that were
+// rejected up front.
 //
-// Refused requests must not fill the disk: at most kRefusalsPerSecond of them are written, and the
-// next line says how many were left out.
+// Rejected requests must not fill the disk, so at most kRefusalsPerSecond are logged, and the next
+// line reports how many were skipped.
 //
 // Threads: the trading loop; results are posted to it.
 #pragma once
@@ -28,11 +28,11 @@ class AdminAudit {
   AdminAudit(AuditLog& log, IoThread& loop, const Clock& clock)
       : log_(log), loop_(loop), clock_(clock), throttle_(kRefusalsPerSecond) {}
 
-  // Calls `done` with the number of the line, or with the reason why it could not be written.
+  // Calls `done` with the line number, or with the write error.
   void Announce(const AuditAttempt& attempt, Done done);
-  // Nobody waits for this line: while the disk does not take it, the audit log keeps it.
+  // Does not wait for the write: the audit log buffers the line until the disk accepts it.
   void Conclude(const AuditOutcome& outcome);
-  void NoteRefused(const AuditAttempt& attempt, const ApiError& error);
+  void RecordRejection(const AuditAttempt& attempt, const ApiError& error);
 
  private:
   AuditLog& log_;

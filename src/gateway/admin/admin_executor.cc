@@ -24,8 +24,8 @@
 namespace lockstep {
 namespace {
 
-// The outcome of a command, from its last event. Nothing: this is not the last one.
-std::optional<StepOutcome> OutcomeOf(const PrivateEvent& event) {
+// Returns a command's outcome from its last event, and nullopt for any other event.
+std::optional<StepOutcome> ToOutcome(const PrivateEvent& event) {
   if ((EventHeaderOf(event.message()).flags() & kEventLastOfCommand) == 0) {
     return std::nullopt;
   }
@@ -57,7 +57,7 @@ std::optional<StepOutcome> OutcomeOf(const PrivateEvent& event) {
       return outcome;
     }
     case sbe::MoveReport::sbeTemplateId():
-      outcome.move = MigrationStateOf(event.message());
+      outcome.migration = MigrationStateOf(event.message());
       return outcome;
     case sbe::Reject::sbeTemplateId():
       outcome.reason = Decode<sbe::Reject>(event.message()).reason();
@@ -68,7 +68,7 @@ std::optional<StepOutcome> OutcomeOf(const PrivateEvent& event) {
       outcome.reason = replayed.reason();
       outcome.position = replayed.firstPosition();
       outcome.count = static_cast<std::uint64_t>(replayed.cumulativeQuantity());
-      outcome.transfer.number = replayed.orderId();  // of a TransferOut
+      outcome.transfer.number = replayed.orderId();  // for a TransferOut
       return outcome;
     }
     default:
@@ -87,7 +87,7 @@ AdminExecutor::AdminExecutor(SessionId session, const Parts& parts)
 
 AdminExecutor::~AdminExecutor() { parts_.egress.Remove(session_); }
 
-void AdminExecutor::Do(const ApiCall& call, AdminAction action, const AuditAttempt& intent) {
+void AdminExecutor::Execute(const ApiCall& call, AdminAction action, const AuditAttempt& intent) {
   std::optional<ApiError> error;
   if (refusal_) {
     error = MakeError(*refusal_);
@@ -97,7 +97,7 @@ void AdminExecutor::Do(const ApiCall& call, AdminAction action, const AuditAttem
     error = MakeAdminError(AdminErrorKind::kRulesChanging);
   }
   if (error) {
-    parts_.audit.NoteRefused(intent, *error);
+    parts_.audit.RecordRejection(intent, *error);
     call.Refuse(*error);
     return;
   }
@@ -106,9 +106,9 @@ void AdminExecutor::Do(const ApiCall& call, AdminAction action, const AuditAttem
   entry.action = std::move(action);
   entry.name = intent.action;
   entry.received_ns = call.received_ns;
-  if (parts_.gate.is_clustered()) {
+  if (parts_.router.is_clustered()) {
     entry.call = call;
-    entry.call->reply = nullptr;  // it is among the waiters
+    entry.call->reply = nullptr;  // the waiters hold the reply
   }
   parts_.audit.Announce(intent, [this, key = entry.key](const Result<std::uint64_t>& number) {
     OnIntent(key, number);
@@ -118,7 +118,7 @@ void AdminExecutor::Do(const ApiCall& call, AdminAction action, const AuditAttem
 void AdminExecutor::OnIntent(const RequestKey& key, const Result<std::uint64_t>& number) {
   const auto action = actions_.Find(key);
   if (action == actions_.end()) {
-    // The act was answered as unknown when storage failed, so it must not be done any more.
+    // A storage failure already reported the action as unknown, so it must not execute now.
     if (number) {
       parts_.audit.Conclude({.intent = *number,
                              .result = "REFUSED",
@@ -134,15 +134,15 @@ void AdminExecutor::OnIntent(const RequestKey& key, const Result<std::uint64_t>&
   }
   action->intent = *number;
   if (refusal_) {
-    Refuse(action, MakeError(*refusal_));
+    Reject(action, MakeError(*refusal_));
   } else if (SendSteps(*action)) {
     if (action->action.steps.empty()) {
       Complete(action);
     }
   } else if (action->sent != 0) {
     unsent_.push_back(key);
-  } else if (parts_.gate.Admits(LeaderRouter::Need::kCommands)) {
-    Refuse(action, MakeError(ErrorKind::kBusy));
+  } else if (parts_.router.Admits(LeaderRouter::Need::kCommands)) {
+    Reject(action, MakeError(ErrorKind::kBusy));
   } else {
     PassToLeaderRouter(*action);
     actions_.Remove(action);
@@ -172,21 +172,21 @@ void AdminExecutor::OnPrivateEvent(const PrivateEvent& event) {
   if (!event.own) {
     return;
   }
-  const auto outcome = OutcomeOf(event);
+  const auto outcome = ToOutcome(event);
   if (!outcome) {
     return;
   }
   const auto found = steps_.find(RequestIdOfEvent(event.message()));
   if (found == steps_.end()) {
-    return;  // it was answered as unknown
+    return;  // already reported as unknown
   }
-  const StepPlace place = found->second;
+  const StepRef step_ref = found->second;
   steps_.erase(found);
-  const auto action = actions_.Find(place.action);
+  const auto action = actions_.Find(step_ref.action);
   if (action == actions_.end()) {
     return;
   }
-  action->outcomes[place.step] = *outcome;
+  action->outcomes[step_ref.step] = *outcome;
   if (++action->answered < action->action.steps.size()) {
     action->result = WrittenCommand::Result::kPart;
   } else {
@@ -202,41 +202,42 @@ void AdminExecutor::FlushEvents() {
 }
 
 void AdminExecutor::Complete(Actions::Place action) {
-  AuditOutcome told{.intent = action->intent, .result = "DONE"};
+  AuditOutcome audit_outcome{.intent = action->intent, .result = "DONE"};
   std::vector<StepOutcome> outcomes;
   auto reason = sbe::RejectReason::NONE;
   for (const auto& outcome : action->outcomes) {
     outcomes.push_back(*outcome);
-    told.position = std::max(told.position, outcome->position);
-    told.already_applied = told.already_applied || outcome->already_applied || outcome->replayed;
+    audit_outcome.position = std::max(audit_outcome.position, outcome->position);
+    audit_outcome.already_applied =
+        audit_outcome.already_applied || outcome->already_applied || outcome->replayed;
     if (reason == sbe::RejectReason::NONE) {
       reason = outcome->reason;
     }
   }
   if (reason != sbe::RejectReason::NONE) {
     const ApiError error = MakeAdminError(reason, action->action.what);
-    told.result = "REFUSED";
-    told.code = error.code;
-    told.reason = error.message;
-    parts_.audit.Conclude(told);
+    audit_outcome.result = "REFUSED";
+    audit_outcome.code = error.code;
+    audit_outcome.reason = error.message;
+    parts_.audit.Conclude(audit_outcome);
     Finish(action, AnswerOf(error));
     return;
   }
-  parts_.audit.Conclude(told);
+  parts_.audit.Conclude(audit_outcome);
   ApiResponse response;
   JsonWriter json(response.body);
   json.BeginObject();
   json.Field("act", action->name);
   action->action.write_response(json, outcomes);
-  if (told.position != 0) {
-    json.Field("position", told.position);
+  if (audit_outcome.position != 0) {
+    json.Field("position", audit_outcome.position);
   }
   json.Field("audit", action->intent);
   json.EndObject();
   Finish(action, std::move(response));
 }
 
-void AdminExecutor::Refuse(Actions::Place action, const ApiError& error) {
+void AdminExecutor::Reject(Actions::Place action, const ApiError& error) {
   parts_.audit.Conclude(
       {.intent = action->intent, .result = "REFUSED", .code = error.code, .reason = error.message});
   Finish(action, AnswerOf(error));
@@ -257,7 +258,7 @@ void AdminExecutor::OnTick() {
   actions_.ForgetOldResponses();
 }
 
-// ---- when this node has stopped leading, or its storage has failed ----
+// ---- after loss of leadership or a storage failure ----
 
 void AdminExecutor::OnResolution(Resolution resolution, Actions::Table::Commands& actions) {
   for (ActionInFlight& action : actions) {
@@ -267,7 +268,7 @@ void AdminExecutor::OnResolution(Resolution resolution, Actions::Table::Commands
     if (resolution == Resolution::kNeverHappened) {
       PassToLeaderRouter(action);
     } else {
-      AnswerAsUnknown(action);
+      RespondUnknown(action);
     }
   }
 }
@@ -283,12 +284,12 @@ void AdminExecutor::PassToLeaderRouter(ActionInFlight& action) {
   for (const auto& waiter : actions_.Release(action)) {
     ApiCall call = *action.call;
     call.reply = waiter;
-    // It cannot be served here later: the intent's line already has its outcome.
-    parts_.gate.Divert(call, LeaderRouter::Need::kCommands, nullptr, until_ns);
+    // The action cannot run here later, because its intent already has an outcome.
+    parts_.router.Divert(call, LeaderRouter::Need::kCommands, nullptr, until_ns);
   }
 }
 
-void AdminExecutor::AnswerAsUnknown(ActionInFlight& action) {
+void AdminExecutor::RespondUnknown(ActionInFlight& action) {
   const ApiError error = MakeError(ErrorKind::kTimeout);
   if (action.intent != 0) {
     parts_.audit.Conclude({.intent = action.intent,

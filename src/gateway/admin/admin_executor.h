@@ -1,18 +1,19 @@
-// Operators' acts: the intent goes into the audit log, then the commands to the engine, then the
-// outcome into the audit log and the answer to the operator.
+// Executes admin actions: logs the intent, submits the commands to the engine, then logs the
+// outcome and responds to the operator.
 //
-// Shape: one answer for each request, however often it is sent (signed_requests.h). An act may take
-// several commands, its steps. An act whose intent cannot be made durable is not done. When the
-// ring is full after the first step, the others follow as soon as there is room. The answer does
-// not wait for the outcome's line, which the audit log keeps until the disk takes it.
+// Shape: a request gets one response, however often it is sent (signed_requests.h). An action may
+// consist of several commands, its steps. An action does not execute unless its intent is durable.
+// If the ring fills up after the first step, the others follow as soon as there is room. The
+// response does not wait for the outcome line, which the audit log buffers until the disk accepts
+// it.
 //
-// When this node stops leading or its storage fails, an act without all of its results meets one of
-// the fates of commands_in_flight.h. If no step ever happened, the outcome is REFUSED and the
-// request goes to the leader. Otherwise the outcome is UNKNOWN and the answer kTimeout: when the
-// same bytes are sent again, the steps that are missing are done. If the process ends after the
-// intent, the log of commands tells whether the act was done.
+// When this node loses leadership or its storage fails, an incomplete action is resolved as in
+// commands_in_flight.h. If no step happened, the outcome is REFUSED and the request is redirected
+// to the leader. Otherwise the outcome is UNKNOWN and the response is kTimeout; resending the same
+// bytes executes the missing steps. If the process exits after the intent, the command log shows
+// whether the action executed.
 //
-// Threads: the trading loop alone.
+// Threads: the trading loop only.
 #pragma once
 
 #include <cstddef>
@@ -42,11 +43,11 @@ struct ActionInFlight : SignedRequest {
   AdminAction action;
   std::string_view name;
   std::int64_t received_ns = 0;
-  std::uint64_t intent = 0;  // number of its line in the audit log; 0: not durable yet
+  std::uint64_t intent = 0;  // audit log line number; 0: not durable yet
   std::size_t sent = 0;      // steps
   std::vector<std::optional<StepOutcome>> outcomes;
   std::size_t answered = 0;     // steps
-  std::optional<ApiCall> call;  // to send it elsewhere; in a cluster only
+  std::optional<ApiCall> call;  // kept for a redirect; set only in a cluster
 };
 
 class AdminExecutor final : public EgressSession, private CommandTable<ActionInFlight>::User {
@@ -58,28 +59,28 @@ class AdminExecutor final : public EgressSession, private CommandTable<ActionInF
     const Clock& clock;
     GatewayCounters& counters;
     CommandsInFlight& in_flight;
-    LeaderRouter& gate;
+    LeaderRouter& router;
   };
   static constexpr std::size_t kMaxInFlight = 1'024;
-  static constexpr std::size_t kResponseBytes = std::size_t{8} << 20U;  // some 16,000 answers
+  static constexpr std::size_t kResponseBytes = std::size_t{8} << 20U;  // about 16,000 responses
 
   AdminExecutor(SessionId session, const Parts& parts);
   ~AdminExecutor() override;
   AdminExecutor(const AdminExecutor&) = delete;
   AdminExecutor& operator=(const AdminExecutor&) = delete;
 
-  // Answers a request that is known here: at once, or together with the first. False: it is new.
+  // Responds to a duplicate request, immediately or together with the original. False: it is new.
   [[nodiscard]] bool AnswerKnown(const ApiCall& call) { return actions_.AnswerKnown(call); }
 
-  // Answers `call`, later or at once when it cannot be done. `intent`: what the audit log says of
-  // it. Requires !AnswerKnown(call).
-  void Do(const ApiCall& call, AdminAction action, const AuditAttempt& intent);
+  // Executes the action and responds to `call`, immediately if the action is rejected. `intent`
+  // describes the action for the audit log. `call` must not be a duplicate.
+  void Execute(const ApiCall& call, AdminAction action, const AuditAttempt& intent);
 
-  // From now on new acts are answered with `error`. Nothing: they are accepted again.
+  // Rejects new actions with `error`; nullopt accepts them again.
   void SetRefusal(std::optional<ErrorKind> error) { refusal_ = error; }
   [[nodiscard]] const std::optional<ErrorKind>& refusal() const { return refusal_; }
 
-  // A few times a second.
+  // Call a few times per second.
   void OnTick();
 
   [[nodiscard]] std::size_t in_flight() const { return actions_.in_flight(); }
@@ -92,32 +93,32 @@ class AdminExecutor final : public EgressSession, private CommandTable<ActionInF
   struct IdHash {
     std::size_t operator()(const RequestId& id) const { return id.high ^ id.low; }
   };
-  struct StepPlace {
+  struct StepRef {
     RequestKey action;
     std::size_t step;
   };
 
   void OnIntent(const RequestKey& key, const Result<std::uint64_t>& number);
-  // Sends the steps that have not been sent. False: not all of them yet.
+  // Submits the remaining steps. Returns false if some are still unsent.
   bool SendSteps(ActionInFlight& action);
-  // All steps have their outcome.
+  // Called when every step has its outcome.
   void Complete(Actions::Place action);
-  // Before any step was sent.
-  void Refuse(Actions::Place action, const ApiError& error);
+  // Rejects an action before any step was sent.
+  void Reject(Actions::Place action, const ApiError& error);
   void Finish(Actions::Place action, ApiResponse response);
   void OnResolution(Resolution resolution, Actions::Table::Commands& actions) override;
-  // No step has happened, and none ever will.
+  // Redirects an action none of whose steps happened or ever will.
   void PassToLeaderRouter(ActionInFlight& action);
-  void AnswerAsUnknown(ActionInFlight& action);
+  void RespondUnknown(ActionInFlight& action);
 
   SessionId session_;
   Parts parts_;
   std::optional<ErrorKind> refusal_;
   Actions actions_;
-  std::unordered_map<RequestId, StepPlace, IdHash> steps_;  // by the id of the step's command
-  std::vector<Actions::Place> complete_;                    // since the last flush
-  std::vector<RequestKey> unsent_;                    // with steps that the ring had no room for
-  std::unordered_set<std::uint32_t> rules_changing_;  // symbols
+  std::unordered_map<RequestId, StepRef, IdHash> steps_;  // keyed by the step's request id
+  std::vector<Actions::Place> complete_;                  // since the last flush
+  std::vector<RequestKey> unsent_;                    // actions with steps that found the ring full
+  std::unordered_set<std::uint32_t> rules_changing_;  // symbol ids
 };
 
 }  // namespace lockstep

@@ -20,10 +20,10 @@
 namespace lockstep {
 namespace {
 
-class HttpResponse final : public ApiReply {
+class HttpApiReply final : public ApiReply {
  public:
-  // `target`: path and query of the request, for a redirect.
-  HttpResponse(std::shared_ptr<HttpResponder> responder, std::string target)
+  // `target` is the request's path and query, for a redirect.
+  HttpApiReply(std::shared_ptr<HttpResponder> responder, std::string target)
       : responder_(std::move(responder)), target_(std::move(target)) {}
 
   void Send(ApiResponse response) override {
@@ -44,8 +44,8 @@ class HttpResponse final : public ApiReply {
   std::string target_;
 };
 
-// A request that waits for a leader: everything that is needed to handle it later.
-struct Waiting {
+// A request that is waiting for a leader, with everything needed to handle it later.
+struct HeldRequest {
   const AdminEndpoint& endpoint;
   ApiCall call;
   Parameters parameters;
@@ -57,26 +57,26 @@ struct Waiting {
 
 class AdminGateway::Impl final : public HttpHandler {
  public:
-  explicit Impl(const Surroundings& around)
-      : reference_(around.shared.reference),
-        keys_(around.keys),
-        trading_(around.trading),
-        partition_(around.partition),
-        authorization_(around.keys, around.clock),
-        in_flight_(around.shared.in_flight),
-        gate_(around.shared.gate),
-        audit_(around.audit, around.trading, around.clock),
-        desk_(SessionId(around.shared.first_session), {.ingress = around.shared.ingress,
-                                                       .egress = around.shared.egress,
-                                                       .audit = audit_,
-                                                       .clock = around.clock,
-                                                       .counters = counters_,
-                                                       .in_flight = in_flight_,
-                                                       .gate = gate_}),
-        queries_(SessionId(around.shared.first_session + 1), around.shared.ingress,
-                 around.shared.egress, counters_),
-        reads_(reference_, queries_, around.audit, around.history, trading_,
-               static_cast<std::uint64_t>(around.clock.WallNs())) {
+  explicit Impl(const Surroundings& deps)
+      : reference_(deps.shared.reference),
+        keys_(deps.keys),
+        trading_(deps.trading),
+        partition_(deps.partition),
+        authorization_(deps.keys, deps.clock),
+        in_flight_(deps.shared.in_flight),
+        router_(deps.shared.gate),
+        audit_(deps.audit, deps.trading, deps.clock),
+        executor_(SessionId(deps.shared.first_session), {.ingress = deps.shared.ingress,
+                                                         .egress = deps.shared.egress,
+                                                         .audit = audit_,
+                                                         .clock = deps.clock,
+                                                         .counters = counters_,
+                                                         .in_flight = in_flight_,
+                                                         .router = router_}),
+        queries_(SessionId(deps.shared.first_session + 1), deps.shared.ingress, deps.shared.egress,
+                 counters_),
+        reads_(reference_, queries_, deps.audit, deps.history, trading_,
+               static_cast<std::uint64_t>(deps.clock.WallNs())) {
     trading_.Every(kGatewayTick, [this] { OnTick(); });
   }
 
@@ -84,8 +84,8 @@ class AdminGateway::Impl final : public HttpHandler {
     const AdminEndpointMatch match = FindAdminEndpoint(request.method(), request.path());
     ApiCall call;
     call.received_ns = request.received_ns();
-    call.reply = std::make_shared<HttpResponse>(
-        std::move(responder), gate_.is_clustered() ? TargetOf(request) : std::string());
+    call.reply = std::make_shared<HttpApiReply>(
+        std::move(responder), router_.is_clustered() ? TargetOf(request) : std::string());
     if (match.endpoint == nullptr) {
       call.Refuse(
           MakeError(match.path_known ? ErrorKind::kMethodNotAllowed : ErrorKind::kNotFound));
@@ -96,7 +96,7 @@ class AdminGateway::Impl final : public HttpHandler {
 
   void SetRefusal(TradingRefusal refusal) {
     trading_.Post([this, refusal] {
-      desk_.SetRefusal(ErrorOf(refusal));
+      executor_.SetRefusal(ErrorOf(refusal));
       in_flight_.OnStorage(refusal == TradingRefusal::kStorageFailed);
     });
   }
@@ -105,8 +105,8 @@ class AdminGateway::Impl final : public HttpHandler {
     auto drained = std::make_shared<std::promise<void>>();
     auto done = drained->get_future();
     trading_.Post([this, drained] {
-      if (!desk_.refusal()) {  // if storage has failed, the hold goes on
-        desk_.SetRefusal(ErrorKind::kShuttingDown);
+      if (!executor_.refusal()) {  // a storage failure takes precedence
+        executor_.SetRefusal(ErrorKind::kShuttingDown);
       }
       drained_ = drained;
       OnTick();
@@ -122,26 +122,27 @@ class AdminGateway::Impl final : public HttpHandler {
                              authorization_, reference_);
     const AuditAttempt& attempt = received.attempt();
     if (!received.identity()) {
-      Refuse(call, attempt, received.identity().error());
+      Reject(call, attempt, received.identity().error());
       return;
     }
     call.identity = *received.identity();
-    if (!endpoint.action.empty() && desk_.AnswerKnown(call)) {
+    if (!endpoint.action.empty() && executor_.AnswerKnown(call)) {
       return;
     }
-    if (gate_.Admits(NeedOf(endpoint))) {
+    if (router_.Admits(NeedOf(endpoint))) {
       Serve(endpoint, call, attempt, received.reader());
-    } else if (!gate_.Redirect(call)) {
-      auto waiting = std::make_shared<Waiting>(Waiting{.endpoint = endpoint,
-                                                       .call = call,
-                                                       .parameters = received.parameters().Copy(),
-                                                       .json = std::string(attempt.parameters),
-                                                       .peer = std::string(attempt.peer)});
-      gate_.Hold(call, NeedOf(endpoint), [this, waiting] { Resume(*waiting); });
+    } else if (!router_.Redirect(call)) {
+      auto held =
+          std::make_shared<HeldRequest>(HeldRequest{.endpoint = endpoint,
+                                                    .call = call,
+                                                    .parameters = received.parameters().Copy(),
+                                                    .json = std::string(attempt.parameters),
+                                                    .peer = std::string(attempt.peer)});
+      router_.Hold(call, NeedOf(endpoint), [this, held] { Resume(*held); });
     }
   }
 
-  // In the audit log.
+  // Returns the endpoint's name in the audit log.
   static std::string_view NameOf(const AdminEndpoint& endpoint) {
     return endpoint.action.empty() ? endpoint.path : endpoint.action;
   }
@@ -153,28 +154,28 @@ class AdminGateway::Impl final : public HttpHandler {
   void Serve(const AdminEndpoint& endpoint, const ApiCall& call, const AuditAttempt& attempt,
              ParameterReader& reader) {
     if (endpoint.action.empty()) {
-      reads_.Answer(endpoint.id, call, reader);
+      reads_.Handle(endpoint.id, call, reader);
     } else {
-      Action(endpoint, call, attempt, reader);
+      RunAction(endpoint, call, attempt, reader);
     }
   }
 
-  void Resume(Waiting& waiting) {
-    if (!waiting.endpoint.action.empty() && desk_.AnswerKnown(waiting.call)) {
-      return;  // the same request came again meanwhile
+  void Resume(HeldRequest& held) {
+    if (!held.endpoint.action.empty() && executor_.AnswerKnown(held.call)) {
+      return;  // a duplicate arrived in the meantime
     }
     const AuditAttempt attempt{.by = "HTTP",
-                               .action = NameOf(waiting.endpoint),
-                               .parameters = waiting.json,
-                               .api_key = waiting.call.identity.api_key,
-                               .account = waiting.call.identity.account,
-                               .peer = waiting.peer};
-    ParameterReader reader(waiting.parameters, reference_);
-    Serve(waiting.endpoint, waiting.call, attempt, reader);
+                               .action = NameOf(held.endpoint),
+                               .parameters = held.json,
+                               .api_key = held.call.identity.api_key,
+                               .account = held.call.identity.account,
+                               .peer = held.peer};
+    ParameterReader reader(held.parameters, reference_);
+    Serve(held.endpoint, held.call, attempt, reader);
   }
 
-  void Action(const AdminEndpoint& endpoint, const ApiCall& call, const AuditAttempt& attempt,
-              ParameterReader& reader) {
+  void RunAction(const AdminEndpoint& endpoint, const ApiCall& call, const AuditAttempt& attempt,
+                 ParameterReader& reader) {
     if (endpoint.id == AdminEndpointId::kCreateSymbol) {
       CheckPlacement(reader);
     }
@@ -183,14 +184,14 @@ class AdminGateway::Impl final : public HttpHandler {
         reader, reference_);
     reader.CheckAllRead();
     if (reader.failed()) {
-      Refuse(call, attempt, *reader.error());
+      Reject(call, attempt, *reader.error());
     } else {
-      desk_.Do(call, std::move(action), attempt);
+      executor_.Execute(call, std::move(action), attempt);
     }
   }
 
-  // A request for a new market may name one cluster; then no other cluster accepts it. Where there
-  // is a Coordinator it must name one, since nobody can trade in a market that is not in the map.
+  // A request for a new market may name a cluster, and then no other cluster accepts it. With a
+  // Coordinator the name is mandatory, because a market that is not in the map cannot be traded.
   void CheckPlacement(ParameterReader& reader) const {
     const auto cluster = reader.Optional("cluster");
     if (!cluster && partition_ != nullptr) {
@@ -205,19 +206,19 @@ class AdminGateway::Impl final : public HttpHandler {
     }
   }
 
-  // Requests with an unknown key are only counted: the transport does that.
-  void Refuse(const ApiCall& call, AuditAttempt attempt, const ApiError& error) {
+  // Requests with an unknown key are not audited; the transport only counts them.
+  void Reject(const ApiCall& call, AuditAttempt attempt, const ApiError& error) {
     Count(counters_.messages_refused);
     if (const auto key = keys_.Find(attempt.api_key)) {
       attempt.account = key->account;
-      audit_.NoteRefused(attempt, error);
+      audit_.RecordRejection(attempt, error);
     }
     call.Refuse(error);
   }
 
   void OnTick() {
-    desk_.OnTick();
-    if (drained_ != nullptr && desk_.in_flight() == 0 && queries_.in_flight() == 0) {
+    executor_.OnTick();
+    if (drained_ != nullptr && executor_.in_flight() == 0 && queries_.in_flight() == 0) {
       std::exchange(drained_, nullptr)->set_value();
     }
   }
@@ -229,16 +230,15 @@ class AdminGateway::Impl final : public HttpHandler {
   GatewayCounters counters_;
   Authorization authorization_;
   CommandsInFlight& in_flight_;
-  LeaderRouter& gate_;
+  LeaderRouter& router_;
   AdminAudit audit_;
-  AdminExecutor desk_;
+  AdminExecutor executor_;
   EngineQueries queries_;
   AdminReads reads_;
   std::shared_ptr<std::promise<void>> drained_;  // set while draining
 };
 
-AdminGateway::AdminGateway(const Surroundings& surroundings)
-    : impl_(std::make_unique<Impl>(surroundings)) {}
+AdminGateway::AdminGateway(const Surroundings& deps) : impl_(std::make_unique<Impl>(deps)) {}
 
 AdminGateway::~AdminGateway() = default;
 

@@ -1,14 +1,13 @@
-// The operators' API over HTTP, independent of any transport: route /admin. docs/admin.md describes
-// it for operators.
+// The admin API over HTTP, independent of the transport: route /admin. docs/admin.md describes it
+// for operators.
 //
-// Shape: everything runs on the trading loop, together with the gateway in Binance's dialect, whose
-// reader of the event ring it shares. Requests are signed like those of the dialect and need
-// kPermissionAdmin.
+// Shape: everything runs on the trading loop and shares the Binance gateway's event ring reader.
+// Requests are signed as in the Binance API and need kPermissionAdmin.
 //
-// Lifetime: made after the dialect's gateway and before the loop starts. Destroyed before that
-// gateway, after the loop and the audit log have stopped.
+// Lifetime: construct it after the Binance gateway and before the loop starts. Destroy it before
+// that gateway, after the loop and the audit log have stopped.
 //
-// Threads: SetRefusal, Drain and counters() from any thread.
+// Threads: any thread may call SetRefusal, Drain and counters().
 #pragma once
 
 #include <cstdint>
@@ -31,8 +30,7 @@ namespace lockstep {
 
 class AdminGateway {
  public:
-  // Reads a page of a symbol's history, and calls `done` on any thread: see
-  // HistoryRecorder::AskRows.
+  // Reads a page of a symbol's history from the HistoryRecorder, and calls `done` on any thread.
   using HistoryReader = std::function<void(SymbolId symbol, RowsPlace after,
                                            std::function<void(Result<HistoryPage>)> done)>;
   struct Surroundings {
@@ -44,14 +42,14 @@ class AdminGateway {
     HistoryReader history{};
     const PartitionView* partition = nullptr;  // null: there are no other clusters
   };
-  explicit AdminGateway(const Surroundings& surroundings);
+  explicit AdminGateway(const Surroundings& deps);
   ~AdminGateway();
   AdminGateway(const AdminGateway&) = delete;
   AdminGateway& operator=(const AdminGateway&) = delete;
 
   [[nodiscard]] HttpHandler& handler();
 
-  // The same as in BinanceGateway.
+  // Both behave as in BinanceGateway.
   void SetRefusal(TradingRefusal refusal);
   bool Drain(std::int64_t timeout_ns);
 

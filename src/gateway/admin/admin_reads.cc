@@ -23,15 +23,14 @@
 namespace lockstep {
 namespace {
 
-// An account, put together from three questions to the engine. The last one that is answered sends
-// it.
+// An account, assembled from three engine queries. The last query to complete sends the response.
 struct AccountResponse {
   ApiCall call;
   AccountId account;
   QueryResponse status;
   QueryResponse balances;
   QueryResponse orders;
-  int open_questions = 3;
+  int pending_queries = 3;
 };
 
 void WriteAccount(const AccountResponse& from, const ReferenceData& reference) {
@@ -39,7 +38,7 @@ void WriteAccount(const AccountResponse& from, const ReferenceData& reference) {
   JsonWriter json(response.body);
   json.BeginObject();
   json.Field("accountId", from.account.value());
-  json.Field("status", AdminWordOf(from.status.account_status));
+  json.Field("status", ToAdminName(from.status.account_status));
   json.Field("openOrders", from.orders.rows);
   json.Field("moreOpenOrders", from.orders.more);
   const TermsInfo& terms = from.balances.terms;
@@ -68,7 +67,7 @@ void WriteAccount(const AccountResponse& from, const ReferenceData& reference) {
 }
 
 void OnAccountPart(AccountResponse& response, const ReferenceData& reference) {
-  if (--response.open_questions != 0) {
+  if (--response.pending_queries != 0) {
     return;
   }
   if (response.status.reason != sbe::RejectReason::NONE) {
@@ -80,7 +79,7 @@ void OnAccountPart(AccountResponse& response, const ReferenceData& reference) {
 
 }  // namespace
 
-void AdminReads::Answer(AdminEndpointId endpoint, const ApiCall& call, ParameterReader& reader) {
+void AdminReads::Handle(AdminEndpointId endpoint, const ApiCall& call, ParameterReader& reader) {
   switch (endpoint) {
     case AdminEndpointId::kAssets:
       return Assets(call, reader);
@@ -94,8 +93,8 @@ void AdminReads::Answer(AdminEndpointId endpoint, const ApiCall& call, Parameter
       return Audit(call, reader);
     case AdminEndpointId::kTransfers:
       return Transfers(call, reader);
-    case AdminEndpointId::kMoves:
-      return Moves(call, reader);
+    case AdminEndpointId::kMigrations:
+      return Migrations(call, reader);
     default:
       break;
   }
@@ -151,13 +150,13 @@ void AdminReads::Account(const ApiCall& call, ParameterReader& reader) {
   response->call = call;
   response->account = account;
   const auto into = [this, response](QueryResponse AccountResponse::* part) {
-    return [this, response, part](const QueryResponse& told) {
-      (*response).*part = told;
+    return [this, response, part](const QueryResponse& result) {
+      (*response).*part = result;
       OnAccountPart(*response, reference_);
     };
   };
-  // If the engine is too busy for one question, refuse the request here: the answers to the other
-  // questions will not complete it.
+  // If the engine is too busy for any one query, reject the request here, because the other queries
+  // cannot complete it.
   if (!queries_.AskAccount(account, call.received_ns, into(&AccountResponse::status)) ||
       !queries_.AskBalances(account, call.received_ns, into(&AccountResponse::balances)) ||
       !queries_.AskOpenOrderCount(account, call.received_ns, into(&AccountResponse::orders))) {
@@ -171,14 +170,14 @@ void AdminReads::Transfers(const ApiCall& call, ParameterReader& reader) {
     return;
   }
   if (!queries_.AskTransfers(AccountId(), cluster, call.received_ns,
-                             [call](const QueryResponse& told) {
-                               call.reply->Send({.status = 200, .body = ToJson(told.transfers)});
+                             [call](const QueryResponse& result) {
+                               call.reply->Send({.status = 200, .body = ToJson(result.transfers)});
                              })) {
     call.Refuse(MakeError(ErrorKind::kBusy));
   }
 }
 
-void AdminReads::Moves(const ApiCall& call, ParameterReader& reader) {
+void AdminReads::Migrations(const ApiCall& call, ParameterReader& reader) {
   constexpr std::array<std::pair<std::string_view, QueryKind>, 3> kKinds = {
       {{"PARTS", QueryKind::kSymbolParts},
        {"REST", QueryKind::kSymbolRest},
@@ -204,8 +203,8 @@ void AdminReads::Moves(const ApiCall& call, ParameterReader& reader) {
   query.after = needs_rows ? query.after : UINT64_MAX;
   if (!queries_.AskMove(
           query, call.received_ns,
-          [this, call, is_history, place, symbol = query.symbol](const QueryResponse& told) {
-            MoveRows rows = told.move;
+          [this, call, is_history, place, symbol = query.symbol](const QueryResponse& result) {
+            MoveRows rows = result.move;
             rows.process = process_;
             if (is_history) {
               return History(call, symbol, place, std::move(rows));

@@ -1,4 +1,4 @@
-// The endpoints that only read.
+// The read-only admin endpoints.
 //
 // Threads: the trading loop.
 #pragma once
@@ -20,7 +20,7 @@ namespace lockstep {
 
 class AdminReads {
  public:
-  // `process`: a number that no other process of the cluster has.
+  // `process` must be unique among the cluster's processes.
   AdminReads(const ReferenceData& reference, EngineQueries& queries, AuditLog& audit,
              AdminGateway::HistoryReader history, IoThread& loop, std::uint64_t process)
       : reference_(reference),
@@ -30,8 +30,8 @@ class AdminReads {
         loop_(loop),
         process_(process) {}
 
-  // Answers `call`, now or later. Requires an endpoint that only reads.
-  void Answer(AdminEndpointId endpoint, const ApiCall& call, ParameterReader& reader);
+  // Responds to `call`, now or later. Requires a read-only endpoint.
+  void Handle(AdminEndpointId endpoint, const ApiCall& call, ParameterReader& reader);
 
  private:
   void Assets(const ApiCall& call, ParameterReader& reader) const;
@@ -40,8 +40,8 @@ class AdminReads {
   void Account(const ApiCall& call, ParameterReader& reader);
   void Audit(const ApiCall& call, ParameterReader& reader);
   void Transfers(const ApiCall& call, ParameterReader& reader);
-  void Moves(const ApiCall& call, ParameterReader& reader);
-  // `rows`: what the engine says of the symbol.
+  void Migrations(const ApiCall& call, ParameterReader& reader);
+  // `rows` holds the engine's migration state for the symbol.
   void History(const ApiCall& call, SymbolId symbol, std::string_view place, MoveRows rows);
 
   const ReferenceData& reference_;

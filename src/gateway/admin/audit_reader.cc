@@ -21,19 +21,18 @@ AuditRange ReadAuditRange(ParameterReader& reader) {
 }
 
 void ReadAuditLines(AuditLog& audit, IoThread& loop, const AuditRange& range,
-                    std::function<void(ApiResponse)> response) {
-  audit.Read(
-      range.from, range.limit,
-      [&loop, response = std::move(response)](const Result<std::vector<std::string>>& read) {
-        ApiResponse lines;
-        if (!read) {
-          lines = AnswerOf(MakeError(ErrorKind::kUnknown));
-        } else {
-          JsonWriter json(lines.body);
-          json.List(*read, [&](const std::string& line) { json.Raw(line); });
-        }
-        loop.Post([response, lines = std::move(lines)]() mutable { response(std::move(lines)); });
-      });
+                    std::function<void(ApiResponse)> done) {
+  audit.Read(range.from, range.limit,
+             [&loop, done = std::move(done)](const Result<std::vector<std::string>>& read) {
+               ApiResponse lines;
+               if (!read) {
+                 lines = AnswerOf(MakeError(ErrorKind::kUnknown));
+               } else {
+                 JsonWriter json(lines.body);
+                 json.List(*read, [&](const std::string& line) { json.Raw(line); });
+               }
+               loop.Post([done, lines = std::move(lines)]() mutable { done(std::move(lines)); });
+             });
 }
 
 }  // namespace lockstep

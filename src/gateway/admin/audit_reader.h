@@ -1,6 +1,6 @@
-// Answers GET /admin/v1/audit: lines of the audit log as a JSON list.
+// Serves GET /admin/v1/audit: audit log lines as a JSON array.
 //
-// Threads: the loop's.
+// Threads: the loop thread.
 #pragma once
 
 #include <cstddef>
@@ -15,13 +15,13 @@
 namespace lockstep {
 
 struct AuditRange {
-  std::uint64_t from = 0;  // number of the first line; 0: the newest ones
+  std::uint64_t from = 0;  // the first line number; 0: the newest lines
   std::size_t limit = 0;
 };
 [[nodiscard]] AuditRange ReadAuditRange(ParameterReader& reader);
 
-// Calls `answer` later, on the loop.
+// Calls `done` later, on the loop.
 void ReadAuditLines(AuditLog& audit, IoThread& loop, const AuditRange& range,
-                    std::function<void(ApiResponse)> response);
+                    std::function<void(ApiResponse)> done);
 
 }  // namespace lockstep

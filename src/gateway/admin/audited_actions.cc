@@ -8,13 +8,13 @@
 
 namespace lockstep {
 
-AuditedActions::AuditedActions(const Surroundings& around)
-    : keys_(around.keys),
-      endpoint_(around.endpoint),
-      authorization_(around.keys, around.clock),
-      audit_(around.audit, around.loop, around.clock) {}
+AuditedActions::AuditedActions(const Surroundings& deps)
+    : keys_(deps.keys),
+      endpoint_(deps.endpoint),
+      authorization_(deps.keys, deps.clock),
+      audit_(deps.audit, deps.loop, deps.clock) {}
 
-void AuditedActions::Refuse(HttpResponder& responder, const ApiError& error) {
+void AuditedActions::Reject(HttpResponder& responder, const ApiError& error) {
   HttpReply reply;
   reply.status = error.status;
   AppendErrorJson(reply.body, error);
@@ -34,59 +34,60 @@ ApiError AuditedActions::ErrorOf(const Status& status) {
 }
 
 void AuditedActions::Admit(std::string_view name, const HttpRequest& request,
-                           HttpResponder& responder, const LetIn& let_in) {
-  OperatorRequest received(request, name, endpoint_, authorization_, nothing_);
-  const auto refuse = [&](const ApiError& why) {
+                           HttpResponder& responder, const OnAdmitted& on_admitted) {
+  OperatorRequest received(request, name, endpoint_, authorization_, no_symbols_);
+  const auto reject = [&](const ApiError& error) {
     if (const auto key = keys_.Find(received.attempt().api_key)) {
-      AuditAttempt refused = received.attempt();
-      refused.account = key->account;
-      audit_.NoteRefused(refused, why);
+      AuditAttempt rejected = received.attempt();
+      rejected.account = key->account;
+      audit_.RecordRejection(rejected, error);
     }
-    Refuse(responder, why);
+    Reject(responder, error);
   };
   if (!received.identity()) {
-    return refuse(received.identity().error());
+    return reject(received.identity().error());
   }
-  let_in(received.reader(), received.attempt(), refuse);
+  on_admitted(received.reader(), received.attempt(), reject);
 }
 
 void AuditedActions::Show(std::string_view name, const HttpRequest& request,
                           HttpResponder& responder,
-                          const std::function<void(ParameterReader&)>& response) {
+                          const std::function<void(ParameterReader&)>& respond) {
   Admit(name, request, responder,
-        [&](ParameterReader& reader, const AuditAttempt& /*attempt*/,
-            const RefuseAction& /*refuse*/) { response(reader); });
+        [&](ParameterReader& reader, const AuditAttempt& /*attempt*/, const RejectFn& /*refuse*/) {
+          respond(reader);
+        });
 }
 
 void AuditedActions::Run(std::string_view name, const HttpRequest& request,
                          const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare) {
   Admit(name, request, *responder,
-        [&](ParameterReader& reader, const AuditAttempt& attempt, const RefuseAction& refuse) {
-          Deed deed = prepare(reader);
+        [&](ParameterReader& reader, const AuditAttempt& attempt, const RejectFn& reject) {
+          Task task = prepare(reader);
           reader.CheckAllRead();
           if (reader.failed()) {
-            return refuse(*reader.error());
+            return reject(*reader.error());
           }
-          audit_.Announce(attempt, [this, name, deed = std::move(deed),
+          audit_.Announce(attempt, [this, name, task = std::move(task),
                                     responder](const Result<std::uint64_t>& number) {
             if (number) {
-              Do(name, deed, *number, responder);
+              Execute(name, task, *number, responder);
             } else {
-              Refuse(*responder,
+              Reject(*responder,
                      MakeAdminError(AdminErrorKind::kAuditUnavailable, number.error().message()));
             }
           });
         });
 }
 
-void AuditedActions::Do(std::string_view name, const Deed& deed, std::uint64_t intent,
-                        const std::shared_ptr<HttpResponder>& responder) {
-  deed([this, name, intent, responder](const Result<std::string>& done) {
+void AuditedActions::Execute(std::string_view name, const Task& task, std::uint64_t intent,
+                             const std::shared_ptr<HttpResponder>& responder) {
+  task([this, name, intent, responder](const Result<std::string>& done) {
     if (!done) {
-      const ApiError refusal = ErrorOf(done.error());
+      const ApiError error = ErrorOf(done.error());
       audit_.Conclude(
-          {.intent = intent, .result = "REFUSED", .code = refusal.code, .reason = refusal.message});
-      return Refuse(*responder, refusal);
+          {.intent = intent, .result = "REFUSED", .code = error.code, .reason = error.message});
+      return Reject(*responder, error);
     }
     audit_.Conclude({.intent = intent, .result = "DONE"});
     HttpReply reply;

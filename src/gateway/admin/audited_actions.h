@@ -1,8 +1,8 @@
-// Operators' acts that are not commands to the market. Requests are signed like those of Binance's
-// API, need kPermissionAdmin, and are in the audit log before they are carried out.
+// Admin actions that are not engine commands. Requests are signed as in the Binance API, need
+// kPermissionAdmin, and are written to the audit log before they execute.
 //
-// Lifetime: outlives the acts that it has announced, so stop the audit log before destroying it.
-// Threads: the given loop; acts may end on it later.
+// Lifetime: must outlive the actions it has announced, so stop the audit log before destroying it.
+// Threads: the given loop; actions may complete on it later.
 #pragma once
 
 #include <cstdint>
@@ -30,41 +30,41 @@ class AuditedActions {
     const KeyStore& keys;
     AuditLog& audit;
     IoThread& loop;
-    std::uint64_t endpoint;  // part of a request's id; each handler has its own number
+    std::uint64_t endpoint;  // part of the request id; unique to each handler
   };
-  explicit AuditedActions(const Surroundings& around);
+  explicit AuditedActions(const Surroundings& deps);
 
-  // Called once, on the loop, with the outcome. The text holds JSON members for the answer, without
-  // braces; it may be empty.
+  // Called once, on the loop, with the outcome. The string holds the response's JSON members,
+  // without braces, and may be empty.
   using Finish = std::function<void(const Result<std::string>&)>;
-  using Deed = std::function<void(Finish)>;
-  // Reads the parameters that it needs, and returns what is to be done.
-  using Prepare = std::function<Deed(ParameterReader&)>;
+  using Task = std::function<void(Finish)>;
+  // Parses the action's parameters, and returns the task to run.
+  using Prepare = std::function<Task(ParameterReader&)>;
   // `name` must be a string literal.
   void Run(std::string_view name, const HttpRequest& request,
            const std::shared_ptr<HttpResponder>& responder, const Prepare& prepare);
 
-  // For requests that only read: they are in the audit log only when they are refused. `answer` is
-  // called during this call, or never.
+  // Serves a read-only request, which is audited only if it is rejected. `respond` is called
+  // synchronously, or not at all.
   void Show(std::string_view name, const HttpRequest& request, HttpResponder& responder,
-            const std::function<void(ParameterReader&)>& response);
+            const std::function<void(ParameterReader&)>& respond);
 
-  static void Refuse(HttpResponder& responder, const ApiError& error);
+  static void Reject(HttpResponder& responder, const ApiError& error);
   [[nodiscard]] static ApiError ErrorOf(const Status& status);
 
  private:
-  using RefuseAction = std::function<void(const ApiError&)>;
-  using LetIn = std::function<void(ParameterReader&, const AuditAttempt&, const RefuseAction&)>;
-  // Calls `let_in` if the sender may do this. Otherwise refuses the request.
+  using RejectFn = std::function<void(const ApiError&)>;
+  using OnAdmitted = std::function<void(ParameterReader&, const AuditAttempt&, const RejectFn&)>;
+  // Calls `on_admitted` if the sender is authorized, and otherwise rejects the request.
   void Admit(std::string_view name, const HttpRequest& request, HttpResponder& responder,
-             const LetIn& let_in);
-  // After the audit log has the intent.
-  void Do(std::string_view name, const Deed& deed, std::uint64_t intent,
-          const std::shared_ptr<HttpResponder>& responder);
+             const OnAdmitted& on_admitted);
+  // Called once the intent is in the audit log.
+  void Execute(std::string_view name, const Task& task, std::uint64_t intent,
+               const std::shared_ptr<HttpResponder>& responder);
 
   const KeyStore& keys_;
   const std::uint64_t endpoint_;
-  const ReferenceData nothing_;  // no parameter names a symbol
+  const ReferenceData no_symbols_;  // no parameter names a symbol
   Authorization authorization_;
   AdminAudit audit_;
 };

@@ -14,51 +14,51 @@
 namespace lockstep {
 namespace {
 
-using Deed = std::function<Status()>;
+using Task = std::function<Status()>;
 
 constexpr std::string_view kStatusPath = "/cluster/v1/status";
-// Part of a request's id; larger than those of the operators' other endpoints.
+// Part of the request id; greater than the ids of the other admin endpoints.
 constexpr std::uint64_t kEndpoint = 1'000;
 
 }  // namespace
 
-// A request that only reads: it is in the audit log only when it is refused.
-struct ClusterHandler::Look {
+// A read-only request, which is audited only if it is rejected.
+struct ClusterHandler::ReadEndpoint {
   std::string_view path;
   std::string_view name;
-  void (*response)(ClusterControl& control, IoThread& trading, ParameterReader& reader,
-                   const std::shared_ptr<HttpResponder>& responder);
+  void (*respond)(ClusterControl& control, IoThread& trading, ParameterReader& reader,
+                  const std::shared_ptr<HttpResponder>& responder);
 };
 
 struct ClusterHandler::Action {
   std::string_view path;
   std::string_view name;  // in the audit log
-  // Reads the parameters that it needs, and returns what is to be done.
-  Deed (*prepare)(ClusterControl& control, ParameterReader& reader);
+  // Parses the action's parameters, and returns the task to run.
+  Task (*prepare)(ClusterControl& control, ParameterReader& reader);
 };
 
 namespace {
 
-Deed Snapshot(ClusterControl& control, ParameterReader& /*reader*/) {
+Task Snapshot(ClusterControl& control, ParameterReader& /*reader*/) {
   return [&control] { return control.RequestSnapshot(); };
 }
-Deed StepDown(ClusterControl& control, ParameterReader& /*reader*/) {
+Task StepDown(ClusterControl& control, ParameterReader& /*reader*/) {
   return [&control] { return control.RequestStepDown(); };
 }
-Deed Crash(ClusterControl& control, ParameterReader& /*reader*/) {
+Task Crash(ClusterControl& control, ParameterReader& /*reader*/) {
   return [&control] { return control.Crash(); };
 }
-Deed Purge(ClusterControl& control, ParameterReader& reader) {
+Task Purge(ClusterControl& control, ParameterReader& reader) {
   reader.Mandatory("position");
   const std::int64_t position = reader.Integer("position").value_or(0);
   return [&control, position] { return control.RequestPurge(position); };
 }
-Deed ActivateRules(ClusterControl& control, ParameterReader& reader) {
+Task ActivateRules(ClusterControl& control, ParameterReader& reader) {
   reader.Mandatory("rules");
   const std::int64_t rules = reader.Integer("rules").value_or(0);
   return [&control, rules] { return control.RequestRules(rules); };
 }
-Deed GiveUpMembers(ClusterControl& control, ParameterReader& reader) {
+Task GiveUpMembers(ClusterControl& control, ParameterReader& reader) {
   std::vector<std::int32_t> members;
   for (const auto word : std::views::split(reader.Mandatory("without"), ',')) {
     const char* const end = word.data() + word.size();
@@ -70,10 +70,10 @@ Deed GiveUpMembers(ClusterControl& control, ParameterReader& reader) {
   };
 }
 
-Deed Backup(ClusterControl& control, ParameterReader& /*reader*/) {
+Task Backup(ClusterControl& control, ParameterReader& /*reader*/) {
   return [&control] { return control.BeginBackup(); };
 }
-Deed EndBackup(ClusterControl& control, ParameterReader& /*reader*/) {
+Task EndBackup(ClusterControl& control, ParameterReader& /*reader*/) {
   return [&control] { return control.EndBackup(); };
 }
 
@@ -84,22 +84,22 @@ void ShowBackup(ClusterControl& control, IoThread& /*trading*/, ParameterReader&
   responder->Send(std::move(reply));
 }
 
-// Another thread reads the file. The answer leaves on this loop, which alone may destroy the
-// responder.
+// Another thread reads the file. The response is sent on this loop, because only the loop may
+// destroy the responder.
 void SendBackupData(ClusterControl& control, IoThread& trading, ParameterReader& reader,
                     const std::shared_ptr<HttpResponder>& responder) {
   std::string file(reader.Mandatory("file"));
   const std::int64_t offset = reader.Integer("offset").value_or(0);
   reader.CheckAllRead();
   if (reader.failed()) {
-    return AuditedActions::Refuse(*responder, *reader.error());
+    return AuditedActions::Reject(*responder, *reader.error());
   }
   control.ReadBackup(
       std::move(file), offset,
       [&trading, responder = responder](Result<std::string> bytes) mutable {
         trading.Post([responder = std::move(responder), bytes = std::move(bytes)]() mutable {
           if (!bytes) {
-            return AuditedActions::Refuse(*responder, AuditedActions::ErrorOf(bytes.error()));
+            return AuditedActions::Reject(*responder, AuditedActions::ErrorOf(bytes.error()));
           }
           HttpReply reply;
           reply.body = std::move(*bytes);
@@ -111,13 +111,13 @@ void SendBackupData(ClusterControl& control, IoThread& trading, ParameterReader&
 
 }  // namespace
 
-ClusterHandler::ClusterHandler(const Surroundings& around)
-    : trading_(around.trading),
-      control_(around.control),
-      actions_({.clock = around.clock,
-                .keys = around.control.BelievedKeys(around.keys),
-                .audit = around.audit,
-                .loop = around.trading,
+ClusterHandler::ClusterHandler(const Surroundings& deps)
+    : trading_(deps.trading),
+      control_(deps.control),
+      actions_({.clock = deps.clock,
+                .keys = deps.control.BelievedKeys(deps.keys),
+                .audit = deps.audit,
+                .loop = deps.trading,
                 .endpoint = kEndpoint}) {}
 
 void ClusterHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
@@ -131,34 +131,35 @@ void ClusterHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResp
       Action{.path = "/cluster/v1/backup", .name = "BACK_UP", .prepare = &Backup},
       Action{.path = "/cluster/v1/backup/end", .name = "END_BACKUP", .prepare = &EndBackup},
   };
-  static constexpr std::array kLooks = {
-      Look{.path = "/cluster/v1/backup", .name = "READ_BACKUP", .response = &ShowBackup},
-      Look{.path = "/cluster/v1/backup/data", .name = "READ_BACKUP", .response = &SendBackupData},
+  static constexpr std::array kReads = {
+      ReadEndpoint{.path = "/cluster/v1/backup", .name = "READ_BACKUP", .respond = &ShowBackup},
+      ReadEndpoint{
+          .path = "/cluster/v1/backup/data", .name = "READ_BACKUP", .respond = &SendBackupData},
   };
   if (request.path() == kStatusPath) {
     if (request.method() != HttpMethod::kGet) {
-      return AuditedActions::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+      return AuditedActions::Reject(*responder, MakeError(ErrorKind::kMethodNotAllowed));
     }
     HttpReply reply;
     reply.body = control_.StatusJson();
     return responder->Send(std::move(reply));
   }
   const auto action = std::ranges::find(kActions, request.path(), &Action::path);
-  const auto look = std::ranges::find(kLooks, request.path(), &Look::path);
+  const auto read = std::ranges::find(kReads, request.path(), &ReadEndpoint::path);
   if (action != kActions.end() && request.method() == HttpMethod::kPost) {
     return actions_.Run(action->name, request, responder, [this, action](ParameterReader& reader) {
-      return [deed = action->prepare(control_, reader)](const AuditedActions::Finish& finish) {
-        const Status done = deed();
+      return [task = action->prepare(control_, reader)](const AuditedActions::Finish& finish) {
+        const Status done = task();
         finish(done.ok() ? Result<std::string>() : std::unexpected(done));
       };
     });
   }
-  if (look != kLooks.end() && request.method() == HttpMethod::kGet) {
-    return actions_.Show(look->name, request, *responder, [&](ParameterReader& reader) {
-      look->response(control_, trading_, reader, responder);
+  if (read != kReads.end() && request.method() == HttpMethod::kGet) {
+    return actions_.Show(read->name, request, *responder, [&](ParameterReader& reader) {
+      read->respond(control_, trading_, reader, responder);
     });
   }
-  AuditedActions::Refuse(*responder, MakeError(action == kActions.end() && look == kLooks.end()
+  AuditedActions::Reject(*responder, MakeError(action == kActions.end() && read == kReads.end()
                                                    ? ErrorKind::kNotFound
                                                    : ErrorKind::kMethodNotAllowed));
 }

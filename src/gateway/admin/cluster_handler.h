@@ -1,18 +1,18 @@
-// One node of a cluster over HTTP: route /cluster.
+// The HTTP API of one cluster node: route /cluster.
 //
-//   GET  /cluster/v1/status      not signed: for everybody who can reach the node
-//   POST /cluster/v1/snapshot    signed, kPermissionAdmin, in the audit log, like all POSTs below
+//   GET  /cluster/v1/status      unsigned: open to anyone who can reach the node
+//   POST /cluster/v1/snapshot    signed, kPermissionAdmin and audited, like all POSTs below
 //   POST /cluster/v1/step-down
-//   POST /cluster/v1/crash       only with --dev: ends the node as kill -9 does
+//   POST /cluster/v1/crash       only with --dev: kills the node as kill -9 does
 //   POST /cluster/v1/purge       position
 //   POST /cluster/v1/rules       rules: activates them
 //   POST /cluster/v1/recover     without, clusterId: stops waiting for these members
-//   POST /cluster/v1/backup      makes a copy of the node's log, snapshot and history
-//   POST /cluster/v1/backup/end  the copy has been fetched
-//   GET  /cluster/v1/backup      signed, kPermissionAdmin: the state of the copy, and its contents
-//   GET  /cluster/v1/backup/data file, offset: some bytes of a file of the copy
+//   POST /cluster/v1/backup      backs up the node's log, snapshot and history
+//   POST /cluster/v1/backup/end  confirms that the backup has been fetched
+//   GET  /cluster/v1/backup      signed, kPermissionAdmin: the backup's state and manifest
+//   GET  /cluster/v1/backup/data file, offset: a chunk of a backup file
 //
-// These requests are about the node that gets them, so none is redirected.
+// These requests concern the node that receives them, so none is redirected.
 //
 // Threads: the trading loop.
 #pragma once
@@ -38,13 +38,13 @@ class ClusterHandler final : public HttpHandler {
     IoThread& trading;
     ClusterControl& control;
   };
-  explicit ClusterHandler(const Surroundings& around);
+  explicit ClusterHandler(const Surroundings& deps);
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 
  private:
   struct Action;
-  struct Look;
+  struct ReadEndpoint;
 
   IoThread& trading_;
   ClusterControl& control_;

@@ -1,7 +1,6 @@
-// A signed request of an operator: its parameters, its sender, and what the audit log says about
-// it.
+// A signed admin request: its parameters, its sender, and its description for the audit log.
 //
-// Lifetime: the HTTP request outlives it.
+// Lifetime: must not outlive the HTTP request.
 #pragma once
 
 #include <cstdint>
@@ -19,14 +18,14 @@ namespace lockstep {
 
 class OperatorRequest {
  public:
-  // Checks signature, time and the permission ADMIN. `act`: its name in the audit log, which
-  // outlives this. `endpoint`: part of the request's id.
+  // Checks the signature, the timestamp and the ADMIN permission. `action` is the name in the audit
+  // log and must outlive this object. `endpoint` is part of the request id.
   OperatorRequest(const HttpRequest& request, std::string_view action, std::uint64_t endpoint,
                   const Authorization& authorization, const ReferenceData& reference);
   OperatorRequest(const OperatorRequest&) = delete;
   OperatorRequest& operator=(const OperatorRequest&) = delete;
 
-  // Or why the request is refused.
+  // The sender's identity, or the reason why the request is rejected.
   [[nodiscard]] const ApiResult<Identity>& identity() const { return identity_; }
   [[nodiscard]] const AuditAttempt& attempt() const { return attempt_; }
   [[nodiscard]] const Parameters& parameters() const { return parameters_; }

@@ -16,25 +16,25 @@ namespace lockstep {
 namespace {
 
 constexpr std::string_view kPath = "/node/v1/revocation";
-// Part of a request's id; no other handler has the same.
+// Part of the request id; unique to this handler.
 constexpr std::uint64_t kRevocationEndpoint = 3'000;
-constexpr std::size_t kMaxWaiting = 1'000;
+constexpr std::size_t kMaxQueued = 1'000;
 
 }  // namespace
 
-RevocationHandler::RevocationHandler(const Surroundings& around)
-    : loop_(around.loop),
-      revoked_(around.revoked),
-      actions_({.clock = around.clock,
-                .keys = around.keys,
-                .audit = around.audit,
-                .loop = around.loop,
+RevocationHandler::RevocationHandler(const Surroundings& deps)
+    : loop_(deps.loop),
+      revoked_(deps.revoked),
+      actions_({.clock = deps.clock,
+                .keys = deps.keys,
+                .audit = deps.audit,
+                .loop = deps.loop,
                 .endpoint = kRevocationEndpoint}) {}
 
 void RevocationHandler::Handle(const HttpRequest& request,
                                std::shared_ptr<HttpResponder> responder) {
   if (request.path() != kPath || request.method() != HttpMethod::kPost) {
-    return AuditedActions::Refuse(
+    return AuditedActions::Reject(
         *responder,
         MakeError(request.path() == kPath ? ErrorKind::kMethodNotAllowed : ErrorKind::kNotFound));
   }
@@ -50,15 +50,15 @@ void RevocationHandler::Handle(const HttpRequest& request,
 
 void RevocationHandler::Revoke(const std::string& key, const AuditedActions::Finish& finish) {
   if (!disk_) {
-    disk_.emplace("revocations", ThreadKind::kPrompt, kMaxWaiting);
+    disk_.emplace("revocations", ThreadKind::kPrompt, kMaxQueued);
   }
-  // `finish` goes back to the loop, which alone may destroy it.
-  const bool taken = disk_->TryPost([this, key, waiting = finish]() mutable {
-    loop_.Post([waiting = std::move(waiting), done = revoked_.Revoke(key)] {
-      waiting(done.ok() ? Result<std::string>() : std::unexpected(done));
+  // `finish` is moved back to the loop, because only the loop may destroy it.
+  const bool queued = disk_->TryPost([this, key, callback = finish]() mutable {
+    loop_.Post([callback = std::move(callback), done = revoked_.Revoke(key)] {
+      callback(done.ok() ? Result<std::string>() : std::unexpected(done));
     });
   });
-  if (!taken) {
+  if (!queued) {
     finish(Error(StatusCode::kUnavailable, "Too many keys are being revoked; try again."));
   }
 }

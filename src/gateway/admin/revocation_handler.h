@@ -1,11 +1,11 @@
 // Revokes keys on this node only, with or without an Auth service: route /node.
 //
-//   POST /node/v1/revocation  key=…  signed, kPermissionAdmin, in the audit log
+//   POST /node/v1/revocation  key=…  signed, kPermissionAdmin, audited
 //
 // docs/auth.md says when an operator needs this.
 //
-// Lifetime: the loop and the keys outlive it.
-// Threads: the loop; the disk has a thread of its own from the first revocation on.
+// Lifetime: the loop and the keys outlive the handler.
+// Threads: the loop thread; the first revocation starts a separate thread for disk writes.
 #pragma once
 
 #include <memory>
@@ -31,7 +31,7 @@ class RevocationHandler final : public HttpHandler {
     IoThread& loop;
     RevokedKeys& revoked;
   };
-  explicit RevocationHandler(const Surroundings& around);
+  explicit RevocationHandler(const Surroundings& deps);
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 

@@ -11,8 +11,8 @@
 namespace lockstep {
 namespace {
 
-// Removes the text up to the next point, and returns it.
-std::string_view TakeField(std::string_view& text) {
+// Removes and returns the text up to the next '.'.
+std::string_view PopField(std::string_view& text) {
   const std::size_t end = std::min(text.find('.'), text.size());
   const std::string_view field = text.substr(0, end);
   text.remove_prefix(std::min(end + 1, text.size()));
@@ -20,7 +20,7 @@ std::string_view TakeField(std::string_view& text) {
 }
 
 template <class Number>
-std::optional<Number> NumberIn(std::string_view field) {
+std::optional<Number> ParseField(std::string_view field) {
   Number number = 0;
   const auto [end, error] = std::from_chars(field.data(), field.data() + field.size(), number);
   if (error != std::errc() || end != field.data() + field.size()) {
@@ -38,9 +38,9 @@ std::string ToText(const RowsPlace& place, std::uint64_t process) {
 
 RowsPlace ParseRowsPlace(std::string_view text, std::uint64_t process) {
   using Reads = RowsPlace::Reads;
-  const auto position = NumberIn<std::int64_t>(TakeField(text));
-  const std::string_view reads = TakeField(text);
-  const auto reader = NumberIn<std::uint64_t>(TakeField(text));
+  const auto position = ParseField<std::int64_t>(PopField(text));
+  const std::string_view reads = PopField(text);
+  const auto reader = ParseField<std::uint64_t>(PopField(text));
   if (!position) {
     return {};
   }

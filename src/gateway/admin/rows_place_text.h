@@ -1,5 +1,4 @@
-// How far a Coordinator has read the rows of a leaving symbol, as the text that it sends back for the
-// next page.
+// The text form of the cursor with which a Coordinator pages through a migrating symbol's rows.
 #pragma once
 
 #include <cstdint>
@@ -10,9 +9,9 @@
 
 namespace lockstep {
 
-// `process`: of the node that reads. Only there a key among the changes has a meaning.
+// `process` identifies the reading node. A key among the changes is valid only in that process.
 [[nodiscard]] std::string ToText(const RowsPlace& place, std::uint64_t process);
-// With any other text than these, or a position, the reading begins with the first row.
+// Accepts the output of ToText or a bare log position. Any other text starts at the first row.
 [[nodiscard]] RowsPlace ParseRowsPlace(std::string_view text, std::uint64_t process);
 
 }  // namespace lockstep

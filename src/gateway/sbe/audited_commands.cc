@@ -25,8 +25,8 @@
 namespace lockstep {
 namespace {
 
-// The admin API's names for the same acts.
-std::string_view ActionOf(std::uint16_t template_id) {
+// Returns the admin API's name for the same action.
+std::string_view ActionName(std::uint16_t template_id) {
   switch (template_id) {
     case sbe::CreateAsset::sbeTemplateId():
       return "CREATE_ASSET";
@@ -64,10 +64,10 @@ std::string CommandJson(std::span<const std::byte> command) {
   return text;
 }
 
-AuditAttempt AttemptOf(const AuditedCommands::Sender& sender, std::span<const std::byte> command,
+AuditAttempt ToAttempt(const AuditedCommands::Sender& sender, std::span<const std::byte> command,
                        std::string_view parameters) {
   return {.by = "SBE",
-          .action = ActionOf(ReadMessageHeader(command).template_id),
+          .action = ActionName(ReadMessageHeader(command).template_id),
           .parameters = parameters,
           .api_key = sender.api_key,
           .account = sender.account,
@@ -87,7 +87,7 @@ AuditedCommands::AuditedCommands(AuditLog& log, const Clock& clock, NodeId node,
 
 void AuditedCommands::Announce(const Sender& sender, std::span<const std::byte> command) {
   const std::string parameters = CommandJson(command);
-  log_.Append(AuditLog::Kind::kIntent, IntentMembers(AttemptOf(sender, command, parameters)),
+  log_.Append(AuditLog::Kind::kIntent, IntentMembers(ToAttempt(sender, command, parameters)),
               [this, session = sender.session](const Result<std::uint64_t>& number) {
                 post_([this, session, number] { on_announced_(session, number); });
               });
@@ -100,7 +100,7 @@ void AuditedCommands::Sent(SessionId session, const RequestId& id, std::uint64_t
 void AuditedCommands::NotDone(SessionId session, const RequestId& id, int code,
                               std::string_view reason) {
   if (const std::uint64_t intent = TakeIntent(session.value(), id); intent != 0) {
-    Refused(intent, code, reason);
+    Rejected(intent, code, reason);
   }
 }
 
@@ -122,23 +122,23 @@ std::uint64_t AuditedCommands::TakeIntent(std::uint64_t session, const RequestId
   return intent;
 }
 
-void AuditedCommands::Refused(std::uint64_t intent, int code, std::string_view reason) {
+void AuditedCommands::Rejected(std::uint64_t intent, int code, std::string_view reason) {
   log_.Append(
       AuditLog::Kind::kOutcome,
       OutcomeMembers({.intent = intent, .result = "REFUSED", .code = code, .reason = reason}),
       nullptr);
 }
 
-void AuditedCommands::NoteRefused(const Sender& sender, std::span<const std::byte> command,
-                                  int code, std::string_view reason) {
+void AuditedCommands::RecordRejection(const Sender& sender, std::span<const std::byte> command,
+                                      int code, std::string_view reason) {
   if (!throttle_.Take(clock_.MonotonicNs())) {
     ++not_written_;
     return;
   }
   const std::string parameters = CommandJson(command);
   log_.Append(AuditLog::Kind::kNote,
-              RefusalMembers(
-                  AttemptOf(sender, command, parameters),
+              RejectionMembers(
+                  ToAttempt(sender, command, parameters),
                   {.code = code, .reason = reason, .not_written = std::exchange(not_written_, 0)}),
               nullptr);
 }

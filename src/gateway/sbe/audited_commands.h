@@ -1,15 +1,15 @@
-// Puts the operators' commands of the binary gateway into the audit log: each has a durable line
-// (its intent) before it is sent, and a second line with its outcome.
+// Audits the binary gateway's admin commands: each gets a durable line (its intent) before it is
+// submitted, and a second line with its outcome.
 //
-// The session holds a command until its intent is durable (`on_announced`). The outcome is read
-// from the event ring, so it is written even if the session has ended. How a reply is recognised:
+// The session holds a command until its intent is durable (`on_announced`). The outcome comes from
+// the event ring, so it is logged even if the session has ended. Matching a reply relies on this:
 //
-// - Replies to commands of one session with the same request id come in the order of the commands.
-// - Only operators' commands cause these events. The answer to a query looks the same, but ends
-//   with a QueryEnd instead of a BatchEnd.
+// - Within a session, replies to commands with the same request id arrive in command order.
+// - Only admin commands cause these events. A query response looks the same, but ends with a
+//   QueryEnd instead of a BatchEnd.
 //
-// If the reply never comes (the process ends, storage fails, or this node stops leading after the
-// session has ended), the intent has no outcome here; the log of commands has it.
+// If the reply never arrives (the process exits, storage fails, or this node loses leadership after
+// the session has ended), the audit log has no outcome, but the command log does.
 //
 // Threads: the gateway's I/O thread; the results of Announce are posted to it.
 #pragma once
@@ -46,23 +46,23 @@ class AuditedCommands final : public EventObserver {
   // Runs work on the I/O thread.
   // Threads: any.
   using Post = std::function<void(std::function<void()>)>;
-  // The session's oldest announced command has its line, or the reason why not. A session that does
-  // not send the command then calls Refused.
+  // Reports the line number of the session's oldest announced command, or the write error. If the
+  // session then does not submit the command, it calls Rejected.
   using OnAnnounced = std::function<void(SessionId session, const Result<std::uint64_t>& number)>;
 
   AuditedCommands(AuditLog& log, const Clock& clock, NodeId node, Post post,
                   OnAnnounced on_announced);
 
   void Announce(const Sender& sender, std::span<const std::byte> command);
-  // The command of this intent has been sent to the engine.
+  // Records that the intent's command was submitted to the engine.
   void Sent(SessionId session, const RequestId& id, std::uint64_t intent);
-  // A command that was sent never happened. Ignores commands that are not an operator's.
+  // Records that a submitted command never happened. Ignores non-admin commands.
   void NotDone(SessionId session, const RequestId& id, int code, std::string_view reason);
-  // The gateway has refused a command after it was announced.
-  void Refused(std::uint64_t intent, int code, std::string_view reason);
-  // A command was refused before it was announced.
-  void NoteRefused(const Sender& sender, std::span<const std::byte> command, int code,
-                   std::string_view reason);
+  // Records that the gateway rejected a command after announcing it.
+  void Rejected(std::uint64_t intent, int code, std::string_view reason);
+  // Records that the gateway rejected a command before announcing it.
+  void RecordRejection(const Sender& sender, std::span<const std::byte> command, int code,
+                       std::string_view reason);
 
   void OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) override;
 
@@ -80,7 +80,7 @@ class AuditedCommands final : public EventObserver {
   };
   void Hold(std::uint16_t template_id, std::span<const std::byte> message);
   void Conclude(const Reply& reply);
-  // Removes and returns the oldest intent of this command. 0: none.
+  // Removes and returns the oldest intent with this request id; 0: none.
   std::uint64_t TakeIntent(std::uint64_t session, const RequestId& id);
 
   AuditLog& log_;
@@ -90,8 +90,8 @@ class AuditedCommands final : public EventObserver {
   OnAnnounced on_announced_;
   Throttle throttle_;
   std::uint64_t not_written_ = 0;
-  std::unordered_map<std::uint64_t, std::deque<SentIntent>> intents_of_session_;  // sent
-  std::vector<Reply> held_;  // of the log entry that is being read
+  std::unordered_map<std::uint64_t, std::deque<SentIntent>> intents_of_session_;  // submitted
+  std::vector<Reply> held_;  // replies in the current log entry
 };
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Each bound of the gateway. The other clients are served while one of them misbehaves.
+// Tests each gateway limit, and that other clients are still served while one misbehaves.
 #include <gtest/gtest.h>
 
 #include "base/limits.h"
@@ -11,8 +11,8 @@
 namespace lockstep {
 namespace {
 
-void ExpectStillServing(GatewayFixture& world) {
-  WireClient client = world.LoggedOn(world.other);
+void ExpectStillServing(GatewayFixture& fixture) {
+  WireClient client = fixture.LoggedOn(fixture.other);
   client.SendMessage(QueryMessage(1));
   EXPECT_EQ(TemplateOf(client.Receive()), 72U);
 }
@@ -25,8 +25,8 @@ Bytes RawHeader(std::uint32_t length, std::uint16_t encoding) {
   return bytes;
 }
 
-TEST(Bounds, MalformedFramesAreNamedAndEndTheConnection) {
-  GatewayFixture world;
+TEST(Bounds, MalformedFramesAreReportedAndCloseTheConnection) {
+  GatewayFixture fixture;
   const struct {
     Bytes bytes;
     sbe::SessionError::Value error;
@@ -39,19 +39,19 @@ TEST(Bounds, MalformedFramesAreNamedAndEndTheConnection) {
       {RawHeader(20, 0x5BE0), sbe::SessionError::MALFORMED},
   };
   for (const auto& bad : cases) {
-    WireClient before = world.Connect();
+    WireClient before = fixture.Connect();
     before.SendRaw(bad.bytes);
     ExpectEndAfterReject(before, bad.error);
-    WireClient after = world.LoggedOn(world.trader);
+    WireClient after = fixture.LoggedOn(fixture.trader);
     after.SendRaw(bad.bytes);
     ExpectEndAfterReject(after, bad.error);
   }
-  EXPECT_EQ(world.server->counters().malformed.load(), 10U);
-  ExpectStillServing(world);
+  EXPECT_EQ(fixture.server->counters().malformed.load(), 10U);
+  ExpectStillServing(fixture);
 }
 
-TEST(Bounds, MalformedMessagesAreNamedAndEndTheConnection) {
-  GatewayFixture world;
+TEST(Bounds, MalformedMessagesAreReportedAndCloseTheConnection) {
+  GatewayFixture fixture;
   Bytes short_block = NewOrderMessage(1);
   short_block[0] = std::byte{10};
   Bytes cut_data = NewOrderMessage(1);
@@ -61,16 +61,16 @@ TEST(Bounds, MalformedMessagesAreNamedAndEndTheConnection) {
   Bytes other_schema = NewOrderMessage(1);
   other_schema[4] = std::byte{1};
   for (const Bytes& bad : {short_block, cut_data, long_data, other_schema}) {
-    WireClient client = world.LoggedOn(world.trader);
+    WireClient client = fixture.LoggedOn(fixture.trader);
     client.SendMessage(bad);
     ExpectEndAfterReject(client, sbe::SessionError::MALFORMED);
   }
-  ExpectStillServing(world);
+  ExpectStillServing(fixture);
 }
 
-TEST(Bounds, UnknownTemplateIsRefusedAndTheSessionGoesOn) {
-  GatewayFixture world;
-  WireClient client = world.LoggedOn(world.trader);
+TEST(Bounds, UnknownTemplateIsRejectedAndTheSessionContinues) {
+  GatewayFixture fixture;
+  WireClient client = fixture.LoggedOn(fixture.trader);
   Bytes unknown = NewOrderMessage(1);
   for (const int id : {0, 30, 31, 39, 40, 82, 83, 101, 255}) {
     unknown[2] = static_cast<std::byte>(id);
@@ -80,69 +80,69 @@ TEST(Bounds, UnknownTemplateIsRefusedAndTheSessionGoesOn) {
 }
 
 TEST(Bounds, TricklingSenderIsDropped) {
-  GatewayFixture world;
-  WireClient before = world.Connect();
-  // The logon timer starts when a loop accepts the connection, which the challenge proves.
+  GatewayFixture fixture;
+  WireClient before = fixture.Connect();
+  // The logon timer starts when a loop accepts the connection; the Challenge proves that it has.
   ASSERT_EQ(TemplateOf(before.Receive()), sbe::Challenge::sbeTemplateId());
-  WireClient after = world.LoggedOn(world.trader);
+  WireClient after = fixture.LoggedOn(fixture.trader);
   const Bytes order = Framed(NewOrderMessage(1));
   std::size_t at = 0;
   for (int second = 0; second < 16; ++second) {
-    // Bytes arrive, but never a whole message.
+    // Bytes arrive, but never a complete message.
     if (second < 5) {
       before.SendRaw(std::span(order).subspan(at, 1));
     }
     after.SendRaw(std::span(order).subspan(at, 1));
     ++at;
-    world.clock.AdvanceNs(kNsPerSecond);
+    fixture.clock.AdvanceNs(kNsPerSecond);
   }
   ExpectEndAfterReject(before, sbe::SessionError::LOGON_TIMEOUT);
   ExpectEndAfterReject(after, sbe::SessionError::HEARTBEAT_TIMEOUT);
-  ExpectStillServing(world);
+  ExpectStillServing(fixture);
 }
 
-TEST(Bounds, SlowReaderIsEndedAndNobodyWaits) {
+TEST(Bounds, SlowReaderIsDisconnectedWithoutBlockingOthers) {
   GatewayLimits limits;
   limits.max_outbound_bytes = std::size_t{1} << 20U;
-  GatewayFixture world(limits);
-  WireClient slow = world.LoggedOn(world.trader);
-  WireClient quick = world.LoggedOn(world.watcher);
+  GatewayFixture fixture(limits);
+  WireClient slow = fixture.LoggedOn(fixture.trader);
+  WireClient quick = fixture.LoggedOn(fixture.watcher);
   std::uint64_t expected = 0;
-  while (world.server->counters().slow_consumers.load() == 0 && expected < 200'000) {
-    world.engine->EmitNumbered(AccountId(1), 100);
+  while (fixture.server->counters().slow_consumers.load() == 0 && expected < 200'000) {
+    fixture.engine->EmitNumbered(AccountId(1), 100);
     for (int i = 0; i < 100; ++i) {
       ASSERT_EQ(PrivateSequenceOf(quick.Receive()), ++expected);
     }
   }
-  EXPECT_EQ(world.server->counters().slow_consumers.load(), 1U);
-  // The client can still read what was queued, and then the reason for the end.
+  EXPECT_EQ(fixture.server->counters().slow_consumers.load(), 1U);
+  // The client can still read the queued messages, followed by the disconnect reason.
   ExpectEndAfterReject(slow, sbe::SessionError::SLOW_CONSUMER);
-  ExpectStillServing(world);
+  ExpectStillServing(fixture);
 }
 
-TEST(Bounds, WhoAsksForEchoesAndReadsNoneIsEnded) {
+TEST(Bounds, ClientThatNeverReadsItsEchoesIsDisconnected) {
   GatewayLimits limits;
   limits.max_outbound_bytes = std::size_t{1} << 20U;
-  GatewayFixture world(limits);
-  WireClient client = world.LoggedOn(world.trader);
+  GatewayFixture fixture(limits);
+  WireClient client = fixture.LoggedOn(fixture.trader);
   Bytes heartbeats;
   for (int i = 0; i < 10'000; ++i) {
     const Bytes heartbeat = Framed(HeartbeatMessage(true));
     heartbeats.insert(heartbeats.end(), heartbeat.begin(), heartbeat.end());
   }
-  // First the buffers of the sockets fill, which takes some megabytes.
-  for (int i = 0; i < 100 && world.server->counters().slow_consumers.load() == 0; ++i) {
+  // The socket buffers fill first, which takes a few megabytes.
+  for (int i = 0; i < 100 && fixture.server->counters().slow_consumers.load() == 0; ++i) {
     client.SendRaw(heartbeats);
   }
   ExpectEndAfterReject(client, sbe::SessionError::SLOW_CONSUMER);
-  ExpectStillServing(world);
+  ExpectStillServing(fixture);
 }
 
-TEST(Bounds, FloodAboveTheRateIsRefusedMessageByMessage) {
+TEST(Bounds, MessagesAboveTheRateLimitAreRejectedIndividually) {
   GatewayLimits limits;
   limits.max_messages_per_second = 10;
-  GatewayFixture world(limits);
-  WireClient client = world.LoggedOn(world.trader);  // the Logon counts as one of ten messages
+  GatewayFixture fixture(limits);
+  WireClient client = fixture.LoggedOn(fixture.trader);  // the Logon counts as one of ten messages
   for (std::uint64_t i = 1; i <= 9; ++i) {
     client.SendMessage(NewOrderMessage(i));
     EXPECT_EQ(PrivateSequenceOf(client.Receive()), i);
@@ -153,38 +153,38 @@ TEST(Bounds, FloodAboveTheRateIsRefusedMessageByMessage) {
   auto reject = Decode<sbe::SessionReject>(message);
   EXPECT_EQ(reject.retryAfterMs(), 100U);
   EXPECT_EQ(reject.requestIdLow(), 99U);
-  world.clock.AdvanceNs(kNsPerSecond / 10);
+  fixture.clock.AdvanceNs(kNsPerSecond / 10);
   client.SendMessage(NewOrderMessage(100));
   EXPECT_EQ(PrivateSequenceOf(client.Receive()), 10U);
 }
 
-TEST(Bounds, FullRingIsBackPressureWithTheRequestId) {
-  GatewayFixture world({}, nullptr, 4'096);
-  world.engine->HoldCommands(true);
-  WireClient client = world.LoggedOn(world.trader);
+TEST(Bounds, FullRingReportsBackPressureWithTheRequestId) {
+  GatewayFixture fixture({}, nullptr, 4'096);
+  fixture.engine->HoldCommands(true);
+  WireClient client = fixture.LoggedOn(fixture.trader);
   for (std::uint64_t i = 1; i <= 100; ++i) {
     client.SendMessage(NewOrderMessage(i));
   }
   const Bytes message = client.Receive();
   ExpectReject(message, sbe::SessionError::BACK_PRESSURED, false);
   EXPECT_GT(Decode<sbe::SessionReject>(message).retryAfterMs(), 0U);
-  const std::uint64_t refused = Decode<sbe::SessionReject>(message).requestIdLow();
-  EXPECT_GT(refused, 10U);
-  world.engine->HoldCommands(false);
-  EXPECT_EQ(world.engine->AwaitCommands(refused - 1).size(), refused - 1);
+  const std::uint64_t rejected = Decode<sbe::SessionReject>(message).requestIdLow();
+  EXPECT_GT(rejected, 10U);
+  fixture.engine->HoldCommands(false);
+  EXPECT_EQ(fixture.engine->AwaitCommands(rejected - 1).size(), rejected - 1);
 }
 
 TEST(Bounds, TooManyInFlight) {
   GatewayLimits limits;
   limits.max_in_flight = 3;
-  GatewayFixture world(limits);
-  world.engine->HoldCommands(true);
-  WireClient client = world.LoggedOn(world.trader);
+  GatewayFixture fixture(limits);
+  fixture.engine->HoldCommands(true);
+  WireClient client = fixture.LoggedOn(fixture.trader);
   for (std::uint64_t i = 1; i <= 4; ++i) {
     client.SendMessage(NewOrderMessage(i));
   }
   ExpectReject(client.Receive(), sbe::SessionError::TOO_MANY_REQUESTS, false);
-  world.engine->HoldCommands(false);
+  fixture.engine->HoldCommands(false);
   for (std::uint64_t i = 1; i <= 3; ++i) {
     EXPECT_EQ(PrivateSequenceOf(client.Receive()), i);
   }
@@ -192,47 +192,47 @@ TEST(Bounds, TooManyInFlight) {
   EXPECT_EQ(PrivateSequenceOf(client.Receive()), 4U);
 }
 
-TEST(Bounds, ConnectionsInAllAndFromOneAddress) {
-  for (const bool in_all : {true, false}) {
+TEST(Bounds, ConnectionsAreLimitedInTotalAndPerAddress) {
+  for (const bool total_limit : {true, false}) {
     GatewayLimits limits;
-    (in_all ? limits.max_connections : limits.max_connections_per_address) = 2;
-    GatewayFixture world(limits);
-    WireClient first = world.LoggedOn(world.trader);
+    (total_limit ? limits.max_connections : limits.max_connections_per_address) = 2;
+    GatewayFixture fixture(limits);
+    WireClient first = fixture.LoggedOn(fixture.trader);
     {
-      WireClient second = world.LoggedOn(world.trader);
-      WireClient third = world.Connect();
+      WireClient second = fixture.LoggedOn(fixture.trader);
+      WireClient third = fixture.Connect();
       ExpectEndAfterReject(third, sbe::SessionError::TOO_MANY_CONNECTIONS);
       second.SendMessage(LogoutMessage());
       EXPECT_TRUE(second.Receive().empty());
     }
-    // The place is free again when the server has noticed the end of the connection.
+    // The slot is free again once the server notices the disconnect.
     Bytes message;
     do {
-      WireClient again = world.Connect();
+      WireClient again = fixture.Connect();
       message = again.Receive();
     } while (TemplateOf(message) == sbe::SessionReject::sbeTemplateId());
     EXPECT_EQ(TemplateOf(message), sbe::Challenge::sbeTemplateId());
   }
 }
 
-TEST(Bounds, HalfOpenConnectionsFreeTheirPlaces) {
+TEST(Bounds, HalfOpenConnectionsFreeTheirSlots) {
   GatewayLimits limits;
   limits.max_connections = 50;
-  GatewayFixture world(limits);
+  GatewayFixture fixture(limits);
   std::vector<WireClient> silent;
   for (int i = 0; i < 50; ++i) {
-    silent.push_back(world.Connect());
+    silent.push_back(fixture.Connect());
     ASSERT_EQ(TemplateOf(silent.back().Receive()), 80U);
   }
-  world.clock.AdvanceNs(5 * kNsPerSecond);
+  fixture.clock.AdvanceNs(5 * kNsPerSecond);
   for (WireClient& client : silent) {
     ExpectEndAfterReject(client, sbe::SessionError::LOGON_TIMEOUT);
     client.Reset();
   }
-  while (world.server->counters().connections_open.load() != 0) {
+  while (fixture.server->counters().connections_open.load() != 0) {
     std::this_thread::yield();
   }
-  ExpectStillServing(world);
+  ExpectStillServing(fixture);
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// Facts about a client's message that follow from its template and the place of its fields.
+// Classifies a client message and reads its routing fields by template id and offset.
 #pragma once
 
 #include <cstddef>
@@ -10,13 +10,13 @@
 namespace lockstep {
 
 [[nodiscard]] bool IsOrderCommand(std::uint16_t template_id);
-// An operator's command: it needs kPermissionAdmin.
+// Admin commands need kPermissionAdmin.
 [[nodiscard]] bool IsAdminCommand(std::uint16_t template_id);
 
-// The request id of a message of any shape; zeros if it has none.
+// Returns the request id of any message, even a malformed one; zero if it has none.
 [[nodiscard]] RequestId RequestIdOf(std::span<const std::byte> message, std::uint16_t template_id);
 
-// The symbol of an order command, a Query or a Subscribe; 0: no symbol, or all.
+// Returns the symbol of an order command, a Query or a Subscribe; 0: no symbol, or all symbols.
 [[nodiscard]] std::uint32_t SymbolOf(std::span<const std::byte> message, std::uint16_t template_id);
 
 }  // namespace lockstep

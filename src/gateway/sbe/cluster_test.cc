@@ -1,5 +1,5 @@
-// Sessions at a node of a cluster: Redirect, NewLeaderEvent, and the fate of commands in flight
-// when the node stops leading.
+// Sessions on a cluster node: Redirect, NewLeaderEvent, and the resolution of in-flight commands
+// when the node loses leadership.
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -25,11 +25,11 @@ namespace lockstep {
 namespace {
 
 ClusterAddresses ThreeMembers() {
-  auto made = ClusterAddresses::Make(
+  auto created = ClusterAddresses::Make(
       {{.member = 1, .host = "node-a", .rest_port = 8081, .sbe_port = 9091},
        {.member = 2, .host = "node-b", .rest_port = 8082, .sbe_port = 9092},
        {.member = 3, .host = "node-c", .rest_port = 8083, .sbe_port = 9093}});
-  return made ? *made : ClusterAddresses();
+  return created ? *created : ClusterAddresses();
 }
 
 class SbeClusterTest : public testing::Test {
@@ -37,26 +37,26 @@ class SbeClusterTest : public testing::Test {
   void Lead(std::int64_t term = 1) {
     leadership_.SetLeader(1);
     leadership_.Open(term);
-    testing_support::GrantLease(leadership_, world_.clock.MonotonicNs() + 60'000 * kNsPerMs);
+    testing_support::GrantLease(leadership_, fixture_.clock.MonotonicNs() + 60'000 * kNsPerMs);
   }
-  void Lose(std::int32_t leader = Leadership::kNoLeader) {
+  void LoseLeadership(std::int32_t leader = Leadership::kNoLeader) {
     leadership_.Close();
     leadership_.SetLeader(leader);
   }
   // Sends an order that reaches the ring and stays there.
   void SendHeld(WireClient& client, std::uint64_t request) {
-    const std::uint64_t before = world_.server->counters().commands_accepted.load();
-    world_.engine->HoldCommands(true);
+    const std::uint64_t before = fixture_.server->counters().commands_accepted.load();
+    fixture_.engine->HoldCommands(true);
     client.SendMessage(NewOrderMessage(request));
-    while (world_.server->counters().commands_accepted.load() == before) {
+    while (fixture_.server->counters().commands_accepted.load() == before) {
       std::this_thread::yield();
     }
   }
 
-  // Waits until the server counts no command in flight.
+  // Waits until the server has no command in flight.
   void ExpectDrains(WireClient& client) {
-    auto drained =
-        std::async(std::launch::async, [this] { return world_.server->Drain(60'000 * kNsPerMs); });
+    auto drained = std::async(std::launch::async,
+                              [this] { return fixture_.server->Drain(60'000 * kNsPerMs); });
     ExpectEndAfterReject(client, sbe::SessionError::SHUTTING_DOWN);
     client.Close();
     EXPECT_TRUE(drained.get());
@@ -64,7 +64,7 @@ class SbeClusterTest : public testing::Test {
 
   Leadership leadership_;
   ClusterMembership cluster_{leadership_, ThreeMembers(), 1};
-  GatewayFixture world_{{}, nullptr, std::size_t{1} << 16U, &cluster_};
+  GatewayFixture fixture_{{}, nullptr, std::size_t{1} << 16U, &cluster_};
 };
 
 void ExpectRedirect(const Bytes& message, std::uint64_t request, std::int32_t leader) {
@@ -94,11 +94,11 @@ void ExpectNewLeader(const Bytes& message, std::int32_t leader) {
   EXPECT_EQ(Decode<sbe::NewLeaderEvent>(message).leader(), leader);
 }
 
-TEST_F(SbeClusterTest, AFollowerTakesSessionsAndRedirectsWhatNeedsTheLeader) {
-  WireClient client = world_.LoggedOn(world_.trader);
+TEST_F(SbeClusterTest, FollowerAcceptsSessionsAndRedirectsLeaderRequests) {
+  WireClient client = fixture_.LoggedOn(fixture_.trader);
   client.SendMessage(NewOrderMessage(1));
   ExpectRedirect(client.Receive(), 1, Leadership::kNoLeader);
-  Lose(2);
+  LoseLeadership(2);
   ExpectNewLeader(client.Receive(), 2);
   client.SendMessage(NewOrderMessage(2));
   const Bytes redirect = client.Receive();
@@ -106,51 +106,51 @@ TEST_F(SbeClusterTest, AFollowerTakesSessionsAndRedirectsWhatNeedsTheLeader) {
   EXPECT_EQ(Decode<sbe::Redirect>(redirect).templateId(), sbe::NewOrder::sbeTemplateId());
   client.SendMessage(QueryMessage(3));
   ExpectRedirect(client.Receive(), 3, 2);
-  EXPECT_EQ(world_.server->cluster_counters().redirected.load(), 2U);
-  EXPECT_EQ(world_.server->cluster_counters().no_leader.load(), 1U);
+  EXPECT_EQ(fixture_.server->cluster_counters().redirected.load(), 2U);
+  EXPECT_EQ(fixture_.server->cluster_counters().no_leader.load(), 1U);
   Lead();
   ExpectNewLeader(client.Receive(), 1);
   client.SendMessage(NewOrderMessage(4));
   ExpectReport(client.Receive(), 4);
-  EXPECT_EQ(world_.engine->AwaitCommands(1).size(), 1U) << "nothing before it reached the ring";
+  EXPECT_EQ(fixture_.engine->AwaitCommands(1).size(), 1U) << "nothing before it reached the ring";
 }
 
-TEST_F(SbeClusterTest, QuestionsNeedTheLease) {
+TEST_F(SbeClusterTest, QueriesNeedTheLease) {
   Lead();
-  WireClient client = world_.LoggedOn(world_.trader);
+  WireClient client = fixture_.LoggedOn(fixture_.trader);
   client.SendMessage(QueryMessage(1));
   EXPECT_EQ(TemplateOf(client.ReceiveTemplate(sbe::QueryEnd::sbeTemplateId())),
             sbe::QueryEnd::sbeTemplateId());
-  testing_support::GrantLease(leadership_, world_.clock.MonotonicNs());
+  testing_support::GrantLease(leadership_, fixture_.clock.MonotonicNs());
   client.SendMessage(QueryMessage(2));
   ExpectRedirect(client.ReceiveTemplate(sbe::Redirect::sbeTemplateId()), 2, Leadership::kNoLeader);
   client.SendMessage(NewOrderMessage(3));
   ExpectReport(client.Receive(), 3);
-  testing_support::GrantLease(leadership_, world_.clock.MonotonicNs() + kNsPerMs);
+  testing_support::GrantLease(leadership_, fixture_.clock.MonotonicNs() + kNsPerMs);
   client.SendMessage(QueryMessage(4));
   EXPECT_EQ(TemplateOf(client.Receive()), sbe::QueryEnd::sbeTemplateId());
 }
 
-TEST_F(SbeClusterTest, WhatNeverHappenedIsRedirectedAndTheRestAnsweredInItsPlace) {
+TEST_F(SbeClusterTest, DroppedCommandsAreRedirectedAndLaterOnesAreAnswered) {
   Lead();
-  WireClient client = world_.LoggedOn(world_.trader);
+  WireClient client = fixture_.LoggedOn(fixture_.trader);
   SendHeld(client, 1);
   SendHeld(client, 2);
-  Lose();
-  world_.engine->DropCommands();
+  LoseLeadership();
+  fixture_.engine->DropCommands();
   Lead(2);
   SendHeld(client, 3);
-  world_.engine->BeginTerm(2, 1, 1);
+  fixture_.engine->BeginTerm(2, 1, 1);
   ExpectRedirect(client.ReceiveTemplate(sbe::Redirect::sbeTemplateId()), 1, Leadership::kNoLeader);
   ExpectRedirect(client.Receive(), 2, Leadership::kNoLeader);
-  world_.engine->HoldCommands(false);
+  fixture_.engine->HoldCommands(false);
   ExpectReport(client.ReceiveTemplate(sbe::ExecutionReport::sbeTemplateId()), 3);
-  EXPECT_EQ(world_.server->cluster_counters().never_happened.load(), 2U);
-  // The session counts no command in flight any more.
+  EXPECT_EQ(fixture_.server->cluster_counters().never_happened.load(), 2U);
+  // The session has no command in flight any more.
   ExpectDrains(client);
 }
 
-Bytes OrderQuotaGuard(std::uint64_t number, unsigned more_flags = 0) {
+Bytes SequencedOrder(std::uint64_t number, unsigned more_flags = 0) {
   Bytes order = NewOrderMessage(number);
   sbe::CommandHeader(SbeBuffer(order.data()), kMessageHeaderBytes, order.size(),
                      sbe::CommandHeader::sbeSchemaVersion())
@@ -158,104 +158,104 @@ Bytes OrderQuotaGuard(std::uint64_t number, unsigned more_flags = 0) {
   return order;
 }
 
-// The same node leads again, and the client does not know yet that it has dropped something. The
-// market may still have the rules of an older version.
-TEST_F(SbeClusterTest, NoCountedRequestOvertakesOneThatWasDropped) {
+// The same node leads again, and the client does not yet know that it dropped commands. The
+// exchange may still be running under older rules.
+TEST_F(SbeClusterTest, NoSequencedRequestOvertakesADroppedOne) {
   Lead();
-  WireClient client = world_.LoggedOn(world_.trader, {.begins_again = true});
-  world_.engine->HoldCommands(true);
-  client.SendMessage(OrderQuotaGuard(1));
-  client.SendMessage(OrderQuotaGuard(2));
-  while (world_.server->counters().commands_accepted.load() < 2) {
+  WireClient client = fixture_.LoggedOn(fixture_.trader, {.flags_resends = true});
+  fixture_.engine->HoldCommands(true);
+  client.SendMessage(SequencedOrder(1));
+  client.SendMessage(SequencedOrder(2));
+  while (fixture_.server->counters().commands_accepted.load() < 2) {
     std::this_thread::yield();
   }
-  Lose();
-  world_.engine->DropCommands();
+  LoseLeadership();
+  fixture_.engine->DropCommands();
   Lead(2);
-  client.SendMessage(OrderQuotaGuard(3));
+  client.SendMessage(SequencedOrder(3));
   ExpectRedirect(client.ReceiveTemplate(sbe::Redirect::sbeTemplateId()), 3, Leadership::kNoLeader);
-  world_.engine->BeginTerm(2, 1, 1);
+  fixture_.engine->BeginTerm(2, 1, 1);
   ExpectRedirect(client.ReceiveTemplate(sbe::Redirect::sbeTemplateId()), 1, Leadership::kNoLeader);
   ExpectRedirect(client.Receive(), 2, Leadership::kNoLeader);
-  client.SendMessage(OrderQuotaGuard(4));
+  client.SendMessage(SequencedOrder(4));
   ExpectRedirect(client.Receive(), 4, Leadership::kNoLeader);
-  world_.engine->HoldCommands(false);
-  client.SendMessage(OrderQuotaGuard(1, kCommandBeginsAgain));
+  fixture_.engine->HoldCommands(false);
+  client.SendMessage(SequencedOrder(1, kCommandBeginsAgain));
   for (const std::uint64_t number : {2U, 3U, 4U}) {
-    client.SendMessage(OrderQuotaGuard(number));
+    client.SendMessage(SequencedOrder(number));
   }
   for (const std::uint64_t number : {1U, 2U, 3U, 4U}) {
     ExpectReport(client.Receive(), number);
   }
 }
 
-TEST_F(SbeClusterTest, AResultBeforeTheTermIsTheAnswer) {
+TEST_F(SbeClusterTest, ResultBeforeTheTermAnswersTheCommand) {
   Lead();
-  WireClient client = world_.LoggedOn(world_.trader);
+  WireClient client = fixture_.LoggedOn(fixture_.trader);
   SendHeld(client, 1);
-  Lose();
-  world_.engine->HoldCommands(false);
+  LoseLeadership();
+  fixture_.engine->HoldCommands(false);
   ExpectReport(client.Receive(), 1);
-  world_.engine->BeginTerm(2, 1, 2);
-  Lose(2);
+  fixture_.engine->BeginTerm(2, 1, 2);
+  LoseLeadership(2);
   ExpectNewLeader(client.Receive(), 2);
-  EXPECT_EQ(world_.server->cluster_counters().never_happened.load(), 0U);
+  EXPECT_EQ(fixture_.server->cluster_counters().never_happened.load(), 0U);
 }
 
-TEST_F(SbeClusterTest, WithoutAWordOfItTheOutcomeIsUnknownAndALateResultStillComes) {
+TEST_F(SbeClusterTest, OutcomeIsUnknownAfterTheHoldAndALateResultStillArrives) {
   Lead();
-  WireClient client = world_.LoggedOn(world_.trader);
+  WireClient client = fixture_.LoggedOn(fixture_.trader);
   SendHeld(client, 1);
-  Lose(2);
+  LoseLeadership(2);
   ExpectNewLeader(client.Receive(), 2);
-  world_.clock.AdvanceNs(901 * kNsPerMs);
+  fixture_.clock.AdvanceNs(901 * kNsPerMs);
   const Bytes reject = client.Receive();
   ExpectReject(reject, sbe::SessionError::OUTCOME_UNKNOWN, false);
   EXPECT_EQ(Decode<sbe::SessionReject>(reject).requestIdLow(), 1U);
   Lead(3);
   ExpectNewLeader(client.Receive(), 1);
   SendHeld(client, 2);
-  world_.engine->HoldCommands(false);
+  fixture_.engine->HoldCommands(false);
   ExpectReport(client.Receive(), 1);
   ExpectReport(client.Receive(), 2);
   ExpectDrains(client);
 }
 
-TEST_F(SbeClusterTest, ALeaderAnnouncesItsSuccessorBeforeItLeaves) {
+TEST_F(SbeClusterTest, LeaderAnnouncesItsSuccessorBeforeSteppingDown) {
   Lead();
-  WireClient client = world_.LoggedOn(world_.trader);
-  WireClient other = world_.LoggedOn(world_.other);
+  WireClient client = fixture_.LoggedOn(fixture_.trader);
+  WireClient other = fixture_.LoggedOn(fixture_.other);
   leadership_.Close();
-  world_.server->AnnounceLeader(Leadership::kNoLeader);
+  fixture_.server->AnnounceLeader(Leadership::kNoLeader);
   ExpectNewLeader(client.ReceiveTemplate(sbe::NewLeaderEvent::sbeTemplateId()),
                   Leadership::kNoLeader);
   ExpectNewLeader(other.ReceiveTemplate(sbe::NewLeaderEvent::sbeTemplateId()),
                   Leadership::kNoLeader);
-  world_.server->AnnounceLeader(3);
+  fixture_.server->AnnounceLeader(3);
   const Bytes event = client.Receive();
   ExpectNewLeader(event, 3);
   auto decoded = Decode<sbe::NewLeaderEvent>(event);
   EXPECT_EQ(decoded.sbePort(), 9093U);
   EXPECT_EQ(decoded.restPort(), 8083U);
   EXPECT_EQ(decoded.getHostAsString(), "node-c");
-  leadership_.SetLeader(3);  // sessions know this already
+  leadership_.SetLeader(3);  // the sessions already know this
   client.SendMessage(NewOrderMessage(1));
   ExpectRedirect(client.Receive(), 1, 3);
 }
 
-TEST_F(SbeClusterTest, OnlyANodeThatLeadsCancelsOnDisconnect) {
+TEST_F(SbeClusterTest, OnlyTheLeaderCancelsOnDisconnect) {
   Lead();
-  WireClient client = world_.LoggedOn(world_.trader, {.cancel_on_disconnect = true});
-  Lose(2);
+  WireClient client = fixture_.LoggedOn(fixture_.trader, {.cancel_on_disconnect = true});
+  LoseLeadership(2);
   ExpectNewLeader(client.ReceiveTemplate(sbe::NewLeaderEvent::sbeTemplateId()), 2);
   client.SendMessage(LogoutMessage());
   EXPECT_TRUE(client.Receive().empty());
   Lead(2);
-  WireClient next = world_.LoggedOn(world_.trader);
+  WireClient next = fixture_.LoggedOn(fixture_.trader);
   next.SendMessage(NewOrderMessage(1));
-  const auto commands = world_.engine->AwaitCommands(1);
+  const auto commands = fixture_.engine->AwaitCommands(1);
   EXPECT_EQ(TemplateOf(commands.at(0)), sbe::NewOrder::sbeTemplateId());
-  EXPECT_EQ(world_.server->counters().cancels_on_disconnect.load(), 0U);
+  EXPECT_EQ(fixture_.server->counters().cancels_on_disconnect.load(), 0U);
 }
 
 }  // namespace

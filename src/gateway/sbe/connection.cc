@@ -9,10 +9,10 @@
 namespace lockstep {
 namespace {
 
-// Read before other connections have their turn.
+// Max bytes to read before serving other connections.
 constexpr std::size_t kReadBytes = std::size_t{16} << 10U;
-// Segments that one system call writes.
-constexpr std::size_t kPartsAtATime = 64;
+// Max segments per system call.
+constexpr std::size_t kMaxPartsPerWrite = 64;
 
 }  // namespace
 
@@ -63,7 +63,7 @@ void Connection::Flush() {
 bool Connection::WriteQueued() {
   OutboundQueue& queue = session_.outbound();
   while (!queue.empty()) {
-    std::array<iovec, kPartsAtATime> parts;
+    std::array<iovec, kMaxPartsPerWrite> parts;
     const WriteResult written = Write(std::span(parts).first(queue.Gather(parts)));
     if (written.failed) {
       return false;

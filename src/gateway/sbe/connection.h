@@ -1,10 +1,10 @@
 // One connection of the binary gateway: moves bytes between its socket and its Session.
 //
-// All that the session has queued is written in one gather call; the rest waits until the socket
-// takes more. Closing: the queue is written, the sending side is shut, and what the peer still
-// sends is read and dropped until the peer closes or GatewayLimits::linger_ns has passed. Otherwise
-// the system would reset the connection, and the peer would lose the last message.
-// Lifetime: held by the server's tables and by work under way.
+// The session's whole queue is written with one gather call; the remainder waits until the socket
+// is writable. To close, the connection flushes the queue and shuts down its sending side. It then
+// discards input until the peer closes or GatewayLimits::linger_ns has passed. Otherwise the kernel
+// would reset the connection, and the peer would lose the last message.
+// Lifetime: shared by the server's tables and by pending work.
 // Threads: the gateway's I/O thread.
 #pragma once
 
@@ -25,7 +25,7 @@ class Connection;
 class ConnectionOwner {
  public:
   virtual ~ConnectionOwner() = default;
-  // The session accepts no more messages: cancel on disconnect is due. Once for each connection.
+  // The session accepts no more messages, so cancel on disconnect is due. Called once.
   virtual void OnSessionEnded(Connection& connection) = 0;
   // The socket is closed. The owner must keep the connection until this call has returned.
   virtual void OnClosed(Connection& connection) = 0;
@@ -36,12 +36,12 @@ class Connection final : public TcpConnection, public SessionTransport {
   Connection(AcceptedSocket accepted, ConnectionTable& table, SessionId id,
              SessionServices& services, ConnectionOwner& owner);
 
-  // Sends the Challenge and begins to read. Once, after the table has the connection.
+  // Sends the Challenge and starts reading. Call once, after adding the connection to the table.
   void Start();
   void Flush() override;
   [[nodiscard]] std::string PeerAddress() const override { return peer(); }
   void OnTick();
-  // The peer has had its time to read the last message.
+  // The linger period has expired.
   void OnDeadline(std::int64_t /*now_ns*/) override { Close(); }
 
   [[nodiscard]] Session& session() { return session_; }
@@ -58,7 +58,7 @@ class Connection final : public TcpConnection, public SessionTransport {
   SessionServices& services_;
   ConnectionOwner& owner_;
   Session session_;
-  bool is_blocked_ = false;  // the socket takes no more
+  bool is_blocked_ = false;  // the socket's send buffer is full
   bool session_ended_ = false;
   bool sending_shut_ = false;
 };

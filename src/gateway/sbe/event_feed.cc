@@ -12,7 +12,7 @@
 namespace lockstep {
 namespace {
 
-// Queues a copy of `framed`. `change` may first change the copy's ReplyHeader.
+// Queues a copy of `framed` after `change` has modified the copy's ReplyHeader.
 template <class Change>
 void AppendChanged(std::span<const std::byte> framed, OutboundQueue& queue, const Change& change) {
   std::array<std::byte, kFrameHeaderBytes + limits::kMaxEventBytes> copy;

@@ -1,9 +1,9 @@
-// Tracks which numbered events of its account one session has been sent, and which come next.
+// Tracks which of its account's numbered events a session has been sent, and which come next.
 //
-// A session is "live" when it has been sent everything up to the newest event; each new event is
-// then sent at once. It is not live while a resend runs or its reader is too slow. Then Pump fills
-// the queue from the store, first with the resend and then with the events that have come
-// meanwhile, until the session is live again. So no event is missing and none is sent twice.
+// A session is live when it has been sent everything up to the newest event; each new event then
+// goes out immediately. A session is not live during a resend or while its client reads too slowly.
+// Pump then fills the queue from the store, first with the resend and then with the events that
+// arrived meanwhile, until the session is live again. No event is skipped or sent twice.
 //
 // Threads: the gateway's I/O thread.
 #pragma once
@@ -24,22 +24,21 @@ class EventFeed {
   EventFeed(const PrivateEventStore& store, const Clock& clock, std::size_t window_bytes)
       : store_(store), clock_(clock), window_bytes_(window_bytes) {}
 
-  // From now on the session gets the account's events after `last_sequence`.
+  // Starts the feed with the account's events after `last_sequence`.
   void Begin(AccountId account, std::uint64_t last_sequence);
 
-  // Sends the events `from` to `to` again, then a ResendEnd. `to` 0: up to the newest event that
-  // was sent. False: a resend is already running.
+  // Resends events `from` to `to`, then a ResendEnd. A `to` of 0 means the newest event sent.
+  // Returns false if a resend is already in progress.
   [[nodiscard]] bool StartResend(std::uint64_t from, std::uint64_t to);
 
-  // Whether to send the event with this number at once; it then counts as sent. The store already
-  // has it.
+  // Whether to send this event immediately; if so, it counts as sent. The store already has it.
   [[nodiscard]] bool TakeLive(std::uint64_t sequence);
 
-  // Fills `queue` up to the window. False: the reader was so slow that the store has dropped events
-  // that were still to be sent.
+  // Fills `queue` up to the window. Returns false if the client was so slow that the store has
+  // evicted unsent events.
   [[nodiscard]] bool Pump(OutboundQueue& queue);
 
-  // Queues one event for a session without READ, which gets no account-wide numbers.
+  // Queues one event for a session without READ, which gets no private sequence numbers.
   static void AppendWithoutNumber(std::span<const std::byte> framed, OutboundQueue& queue);
 
   [[nodiscard]] bool resending() const { return resend_.has_value(); }

@@ -30,7 +30,7 @@ void AddEvent(PrivateEventStore& store, std::uint64_t sequence) {
   store.Add(kAccount, sequence, std::span(buffer).first(kFrameHeaderBytes + message_bytes));
 }
 
-// Empties the queue. Returns the number of each event, and 0 for a ResendEnd.
+// Drains the queue. Returns each event's sequence number, and 0 for a ResendEnd.
 std::vector<std::uint64_t> ReadAll(OutboundQueue& queue) {
   std::vector<std::byte> bytes;
   while (!queue.empty()) {
@@ -51,7 +51,7 @@ std::vector<std::uint64_t> ReadAll(OutboundQueue& queue) {
   return numbers;
 }
 
-TEST(EventFeed, AResendToAReaderThatLagsRepeatsNothingThatIsStillToCome) {
+TEST(EventFeed, ResendToALaggingReaderDoesNotDuplicateUnsentEvents) {
   PrivateEventStore store(std::size_t{1} << 20U);
   const SimulatedClock clock{0};
   constexpr std::size_t kOneEvent = 1;  // a window that one event fills

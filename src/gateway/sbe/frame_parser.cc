@@ -8,8 +8,8 @@ namespace lockstep {
 
 std::size_t FrameParser::Measure(std::span<const std::byte> header) {
   const FrameHeader frame = ReadFrameHeader(header);
-  // Checks the encoding first, so that a peer with another protocol gets the right error, whatever
-  // its first bytes mean as a length.
+  // Check the encoding first, so that a peer speaking another protocol gets the right error,
+  // whatever length its first bytes decode to.
   if (frame.encoding != kFrameEncodingSbe) {
     error_ = FrameError::kWrongEncoding;
   } else if (frame.length < kFrameHeaderBytes + kMessageHeaderBytes) {

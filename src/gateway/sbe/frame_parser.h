@@ -1,9 +1,9 @@
-// Cuts a byte stream, which arrives in pieces, into framed messages (protocol/frame.h).
+// Splits a byte stream into framed messages (protocol/frame.h).
 //
-// Shape: holds at most one incomplete message; complete ones are passed on without a copy. After an
-// error the rest of the stream is useless, since nobody can tell where the next message begins.
+// Shape: buffers at most one incomplete message; complete ones are passed on without a copy. After
+// an error the rest of the stream is unusable, because the next message boundary is unknown.
 //
-// Threads: one.
+// Threads: not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -24,23 +24,23 @@ enum class FrameError : std::uint8_t {
 
 class FrameParser {
  public:
-  // `max_message_bytes`: with the frame header.
+  // `max_message_bytes` includes the frame header.
   explicit FrameParser(std::size_t max_message_bytes) : max_message_bytes_(max_message_bytes) {}
 
-  // Passes each whole message, without its frame header, to `handler(std::span<std::byte>) ->
-  // bool`. The handler may change the bytes. If it returns false, the rest of `bytes` is dropped.
-  // An error is returned by this call and all later ones.
+  // Passes each complete message, without its frame header, to `handler(std::span<std::byte>) ->
+  // bool`. The handler may modify the bytes. If it returns false, the rest of `bytes` is dropped.
+  // Errors are sticky: all later calls return the same one.
   template <class Handler>
   FrameError Feed(std::span<std::byte> bytes, Handler&& handler);
 
-  // Bytes of a message that is not complete yet.
+  // Size of the buffered incomplete message.
   [[nodiscard]] std::size_t PartialBytes() const { return partial_.size(); }
 
  private:
   // Reads a frame header. Sets `error_`, or returns the length of the whole frame.
   std::size_t Measure(std::span<const std::byte> header);
-  // Moves bytes from the front of `from` to the partial message until it has `target` bytes. False:
-  // there are not enough.
+  // Moves bytes from the front of `from` to the partial message until it has `target` bytes.
+  // Returns false if there are not enough.
   bool FillPartial(std::span<std::byte>& from, std::size_t target);
 
   std::size_t max_message_bytes_;
@@ -72,9 +72,9 @@ FrameError FrameParser::Feed(std::span<std::byte> bytes, Handler&& handler) {
     if (error_ != FrameError::kNone || !FillPartial(bytes, length)) {
       break;
     }
-    const bool go_on = handler(std::span(partial_).subspan(kFrameHeaderBytes));
+    const bool keep_reading = handler(std::span(partial_).subspan(kFrameHeaderBytes));
     partial_.clear();
-    if (!go_on) {
+    if (!keep_reading) {
       break;
     }
   }

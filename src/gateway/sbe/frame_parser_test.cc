@@ -30,7 +30,7 @@ Bytes ThreeFrames() {
   return stream;
 }
 
-// Feeds the parser with `stream`, cut at `cuts`. Returns the messages.
+// Feeds `stream` to the parser, split at `cuts`. Returns the messages.
 std::vector<Bytes> Parse(Bytes stream, const std::vector<std::size_t>& cuts, FrameError& error) {
   FrameParser parser(kMax);
   std::vector<Bytes> messages;
@@ -47,7 +47,7 @@ std::vector<Bytes> Parse(Bytes stream, const std::vector<std::size_t>& cuts, Fra
   return messages;
 }
 
-TEST(FrameParser, EverySplitInThreeGivesTheSameMessages) {
+TEST(FrameParser, EveryThreeWaySplitGivesTheSameMessages) {
   const Bytes stream = ThreeFrames();
   FrameError error = FrameError::kNone;
   const std::vector<Bytes> whole = Parse(stream, {}, error);
@@ -75,7 +75,7 @@ struct BadHeader {
   FrameError error;
 };
 
-TEST(FrameParser, BadHeadersAreNamedAtEverySplit) {
+TEST(FrameParser, BadHeadersAreReportedAtEverySplit) {
   const BadHeader cases[] = {
       {{0, 0, 0, 0, 0xEB, 0x50}, FrameError::kTooShort},
       {{0, 0, 0, 13, 0xEB, 0x50}, FrameError::kTooShort},
@@ -97,7 +97,7 @@ TEST(FrameParser, BadHeadersAreNamedAtEverySplit) {
   }
 }
 
-TEST(FrameParser, StaysWrong) {
+TEST(FrameParser, ErrorIsSticky) {
   FrameParser parser(kMax);
   Bytes bad(6, std::byte{0});
   const auto none = [](std::span<std::byte>) { return true; };
@@ -109,7 +109,7 @@ TEST(FrameParser, StaysWrong) {
   EXPECT_EQ(messages, 0U);
 }
 
-TEST(FrameParser, HoldsNoMoreThanOneMessage) {
+TEST(FrameParser, BuffersAtMostOneMessage) {
   FrameParser parser(kMax);
   Bytes stream = ThreeFrames();
   const auto none = [](std::span<std::byte>) { return true; };
@@ -119,7 +119,7 @@ TEST(FrameParser, HoldsNoMoreThanOneMessage) {
   }
 }
 
-TEST(FrameParser, StopsWhenTheHandlerSaysSo) {
+TEST(FrameParser, StopsWhenTheHandlerReturnsFalse) {
   FrameParser parser(kMax);
   Bytes stream = ThreeFrames();
   std::size_t messages = 0;

@@ -65,10 +65,10 @@ Bytes Message(Fill&& fill) {
 
 }  // namespace
 
-EngineStandIn::EngineStandIn(IngressRing& commands, IngressRing& queries, EventRing& events)
+FakeEngine::FakeEngine(IngressRing& commands, IngressRing& queries, EventRing& events)
     : commands_(commands), queries_(queries), events_(events), thread_([this] { Run(); }) {}
 
-EngineStandIn::~EngineStandIn() {
+FakeEngine::~FakeEngine() {
   {
     const std::lock_guard lock(mutex_);
     stopping_ = true;
@@ -77,7 +77,7 @@ EngineStandIn::~EngineStandIn() {
   thread_.join();
 }
 
-void EngineStandIn::Run() {
+void FakeEngine::Run() {
   for (;;) {
     {
       const std::lock_guard lock(mutex_);
@@ -86,7 +86,7 @@ void EngineStandIn::Run() {
       }
     }
     if (!DoWork()) {
-      // Commands notify the waker of the other ring, so they wait for a millisecond at most.
+      // Commands notify the other ring's waker, so they wait at most a millisecond.
       queries_.waker().Arm();
       queries_.waker().Wait(1'000'000);
       queries_.waker().Disarm();
@@ -94,14 +94,14 @@ void EngineStandIn::Run() {
   }
 }
 
-bool EngineStandIn::DoWork() {
+bool FakeEngine::DoWork() {
   std::deque<std::function<void()>> tasks;
   bool hold = false;
   {
     const std::lock_guard lock(mutex_);
     tasks.swap(tasks_);
-    hold = hold_;
-    holds_ = hold;
+    hold = hold_requested_;
+    is_holding_ = hold;
   }
   changed_.notify_all();
   for (const auto& task : tasks) {
@@ -111,21 +111,21 @@ bool EngineStandIn::DoWork() {
   if (!hold) {
     taken += commands_.Read(
         [this](std::span<const std::byte> message) {
-          Answer(Bytes(message.begin(), message.end()));
+          HandleCommand(Bytes(message.begin(), message.end()));
           return true;
         },
         16);
   }
   taken += queries_.Read(
       [this](std::span<const std::byte> message) {
-        AnswerQuery(Bytes(message.begin(), message.end()));
+        HandleQuery(Bytes(message.begin(), message.end()));
         return true;
       },
       16);
   return taken != 0;
 }
 
-void EngineStandIn::WriteNumbered(AccountId account, const Bytes* cause) {
+void FakeEngine::WriteNumbered(AccountId account, const Bytes* cause) {
   std::byte* at = events_.Claim(limits::kMaxEventBytes);
   auto report = Encode<sbe::ExecutionReport>(at, limits::kMaxEventBytes);
   std::memset(at + kMessageHeaderBytes, 0, sbe::ExecutionReport::sbeBlockLength());
@@ -136,7 +136,7 @@ void EngineStandIn::WriteNumbered(AccountId account, const Bytes* cause) {
   events_.Commit(kMessageHeaderBytes + report.encodedLength());
 }
 
-void EngineStandIn::EndBatch(bool replaying) {
+void FakeEngine::EndBatch(bool replaying) {
   std::byte* at = events_.Claim(limits::kMaxEventBytes);
   auto end = Encode<sbe::BatchEnd>(at, limits::kMaxEventBytes);
   end.position(position_).timestampNs(position_ * 1'000).matchedNs(4'242).bootId(1);
@@ -145,7 +145,7 @@ void EngineStandIn::EndBatch(bool replaying) {
   events_.Publish();
 }
 
-void EngineStandIn::Answer(const Bytes& command) {
+void FakeEngine::HandleCommand(const Bytes& command) {
   ++position_;
   if (TemplateOf(command) == sbe::NewOrder::sbeTemplateId()) {
     WriteNumbered(AccountId(HeaderOf(command).account()), &command);
@@ -162,7 +162,7 @@ void EngineStandIn::Answer(const Bytes& command) {
   changed_.notify_all();
 }
 
-void EngineStandIn::AnswerQuery(const Bytes& query) {
+void FakeEngine::HandleQuery(const Bytes& query) {
   std::byte* at = events_.Claim(limits::kMaxEventBytes);
   auto end = Encode<sbe::QueryEnd>(at, limits::kMaxEventBytes);
   FillHeaders(end, position_, &query);
@@ -172,13 +172,13 @@ void EngineStandIn::AnswerQuery(const Bytes& query) {
   events_.Publish();
 }
 
-void EngineStandIn::HoldCommands(bool hold) {
+void FakeEngine::HoldCommands(bool hold) {
   std::unique_lock lock(mutex_);
-  hold_ = hold;
-  changed_.wait(lock, [&] { return holds_ == hold; });
+  hold_requested_ = hold;
+  changed_.wait(lock, [&] { return is_holding_ == hold; });
 }
 
-void EngineStandIn::EmitNumbered(AccountId account, int count, bool replaying) {
+void FakeEngine::EmitNumbered(AccountId account, int count, bool replaying) {
   {
     const std::lock_guard lock(mutex_);
     tasks_.emplace_back([this, account, count, replaying] {
@@ -192,7 +192,7 @@ void EngineStandIn::EmitNumbered(AccountId account, int count, bool replaying) {
   queries_.waker().Notify();
 }
 
-void EngineStandIn::DropCommands() {
+void FakeEngine::DropCommands() {
   std::promise<void> dropped;
   {
     const std::lock_guard lock(mutex_);
@@ -205,7 +205,7 @@ void EngineStandIn::DropCommands() {
   dropped.get_future().wait();
 }
 
-void EngineStandIn::BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t leader) {
+void FakeEngine::BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t leader) {
   {
     const std::lock_guard lock(mutex_);
     tasks_.emplace_back([this, term, ended_epoch, leader] {
@@ -219,7 +219,7 @@ void EngineStandIn::BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std:
   queries_.waker().Notify();
 }
 
-void EngineStandIn::ActivateRules(std::uint32_t rules) {
+void FakeEngine::ActivateRules(std::uint32_t rules) {
   {
     const std::lock_guard lock(mutex_);
     tasks_.emplace_back([this, rules] {
@@ -234,16 +234,16 @@ void EngineStandIn::ActivateRules(std::uint32_t rules) {
   queries_.waker().Notify();
 }
 
-void EngineStandIn::SetPrivateSequence(AccountId account, std::uint64_t sequence) {
+void FakeEngine::SetPrivateSequence(AccountId account, std::uint64_t sequence) {
   const std::lock_guard lock(mutex_);
   tasks_.emplace_back([this, account, sequence] { sequences_[account.value()] = sequence; });
 }
 
-std::vector<Bytes> EngineStandIn::AwaitCommands(std::size_t count) {
+std::vector<Bytes> FakeEngine::AwaitCommands(std::size_t count) {
   std::unique_lock lock(mutex_);
-  const bool came =
+  const bool arrived =
       changed_.wait_for(lock, std::chrono::seconds(10), [&] { return seen_.size() >= count; });
-  EXPECT_TRUE(came) << "only " << seen_.size() << " of " << count << " commands came";
+  EXPECT_TRUE(arrived) << "only " << seen_.size() << " of " << count << " commands arrived";
   return seen_;
 }
 
@@ -266,8 +266,8 @@ void WireClient::Close() {
 }
 
 void WireClient::Reset() {
-  const linger at_once{.l_onoff = 1, .l_linger = 0};
-  setsockopt(fd_, SOL_SOCKET, SO_LINGER, &at_once, sizeof(at_once));
+  const linger no_linger{.l_onoff = 1, .l_linger = 0};
+  setsockopt(fd_, SOL_SOCKET, SO_LINGER, &no_linger, sizeof(no_linger));
   Close();
 }
 
@@ -288,7 +288,7 @@ Bytes WireClient::Receive() {
     while (!to.empty()) {
       const ssize_t got = recv(fd_, to.data(), to.size(), 0);
       if (got < 0 && (errno == EAGAIN || errno == EWOULDBLOCK)) {
-        ADD_FAILURE() << "nothing came within 10 s";
+        ADD_FAILURE() << "nothing arrived within 10 s";
       }
       if (got <= 0) {
         return false;
@@ -344,7 +344,7 @@ GatewayFixture::GatewayFixture(const GatewayLimits& limits, MarketDataFeed* feed
   server = std::make_unique<SbeServer>(config, clock, *all_keys, commands, queries, readers, feed,
                                        nullptr, cluster, partition);
   server->Start();
-  engine = std::make_unique<EngineStandIn>(commands, queries, events);
+  engine = std::make_unique<FakeEngine>(commands, queries, events);
   const Status listening = server->Listen();
   EXPECT_TRUE(listening.ok()) << listening.message();
 }
@@ -354,11 +354,11 @@ GatewayFixture::~GatewayFixture() {
   engine.reset();
 }
 
-Bytes GatewayFixture::LogonMessage(const Bytes& challenge, const ApiCredentials& who,
+Bytes GatewayFixture::LogonMessage(const Bytes& challenge, const ApiCredentials& credentials,
                                    const WireLogon& options) const {
   auto sent = Decode<sbe::Challenge>(challenge);
   const std::int64_t timestamp_ns = clock.WallNs() + options.timestamp_offset_ns;
-  const HmacSha256Key key(std::as_bytes(std::span(who.api_secret)));
+  const HmacSha256Key key(std::as_bytes(std::span(credentials.api_secret)));
   const Mac mac =
       key.Sign({std::as_bytes(std::span(sent.challenge(), sbe::Challenge::challengeLength())),
                 std::as_bytes(std::span(&timestamp_ns, 1))});
@@ -366,26 +366,27 @@ Bytes GatewayFixture::LogonMessage(const Bytes& challenge, const ApiCredentials&
     logon.timestampNs(timestamp_ns).lastPrivateSequence(options.resend_after.value_or(0));
     logon.cancelOnDisconnect(options.cancel_on_disconnect ? 1 : 0);
     logon.resend(options.resend_after.has_value() ? 1 : 0)
-        .countsRequests(options.begins_again      ? kCountsAndBeginsAgain
-                        : options.counts_requests ? std::uint8_t{1}
-                                                  : std::uint8_t{0});
+        .countsRequests(options.flags_resends        ? kCountsAndBeginsAgain
+                        : options.sequences_requests ? std::uint8_t{1}
+                                                     : std::uint8_t{0});
     logon.reserved8(0).reserved32(0);
     std::memcpy(logon.mac(), mac.data(), mac.size());
-    logon.putApiKey(who.api_key);
+    logon.putApiKey(credentials.api_key);
   });
 }
 
-WireClient GatewayFixture::ConnectAndLogon(const ApiCredentials& who,
+WireClient GatewayFixture::ConnectAndLogon(const ApiCredentials& credentials,
                                            const WireLogon& options) const {
   WireClient client = Connect();
   const Bytes challenge = client.Receive();
   EXPECT_EQ(TemplateOf(challenge), sbe::Challenge::sbeTemplateId());
-  client.SendMessage(LogonMessage(challenge, who, options));
+  client.SendMessage(LogonMessage(challenge, credentials, options));
   return client;
 }
 
-WireClient GatewayFixture::LoggedOn(const ApiCredentials& who, const WireLogon& options) const {
-  WireClient client = ConnectAndLogon(who, options);
+WireClient GatewayFixture::LoggedOn(const ApiCredentials& credentials,
+                                    const WireLogon& options) const {
+  WireClient client = ConnectAndLogon(credentials, options);
   EXPECT_EQ(TemplateOf(client.Receive()), sbe::LogonAck::sbeTemplateId());
   return client;
 }

@@ -1,6 +1,6 @@
-// A gateway for tests, with real sockets on one side and the real rings on the other. A stand-in
-// for the engine reads the two ingress rings and writes the event ring. It numbers and answers like
-// the engine, but has no market.
+// A test gateway with real sockets on one side and real rings on the other. A fake engine reads the
+// two ingress rings and writes the event ring. It numbers events and responds like the real engine,
+// but has no order books.
 #pragma once
 
 #include <condition_variable>
@@ -31,37 +31,37 @@ namespace lockstep {
 
 using Bytes = std::vector<std::byte>;
 
-// Answers NewOrder with a numbered ExecutionReport(NEW), all other commands with a CancelAllReport,
-// and queries with QueryEnd.
-class EngineStandIn {
+// Responds to NewOrder with a numbered ExecutionReport(NEW), to all other commands with a
+// CancelAllReport, and to queries with QueryEnd.
+class FakeEngine {
  public:
-  EngineStandIn(IngressRing& commands, IngressRing& queries, EventRing& events);
-  ~EngineStandIn();
-  EngineStandIn(const EngineStandIn&) = delete;
-  EngineStandIn& operator=(const EngineStandIn&) = delete;
+  FakeEngine(IngressRing& commands, IngressRing& queries, EventRing& events);
+  ~FakeEngine();
+  FakeEngine(const FakeEngine&) = delete;
+  FakeEngine& operator=(const FakeEngine&) = delete;
 
-  // While true, commands stay in the ring. This holds as soon as the call returns. Queries are
-  // still answered.
+  // While true, commands stay in the ring. Takes effect before the call returns. Queries are still
+  // served.
   void HoldCommands(bool hold);
-  // Writes a log entry with `count` numbered events of the account, caused by no session here.
+  // Writes a log entry with `count` numbered events for the account, from no local session.
   void EmitNumbered(AccountId account, int count, bool replaying = false);
-  // The next event of the account has the number after `sequence`, as after a snapshot.
+  // Continues the account's sequence after `sequence`, as after loading a snapshot.
   void SetPrivateSequence(AccountId account, std::uint64_t sequence);
-  // Removes all commands from the ring without an answer, like a sequencer that has stopped
-  // leading. Returns when that is done.
+  // Discards all commands in the ring, like a sequencer that has lost leadership. Blocks until
+  // done.
   void DropCommands();
-  // Writes a LeadershipTerm after all answers so far.
+  // Writes a LeadershipTerm after all responses so far.
   void BeginTerm(std::int64_t term, std::uint64_t ended_epoch, std::int32_t leader);
-  // The market has these rules from now on.
+  // Emits a RulesActivated event.
   void ActivateRules(std::uint32_t rules);
-  // Waits until `count` commands in all were read from the ring, and returns them.
+  // Waits until `count` commands in total have been read from the ring, and returns them.
   std::vector<Bytes> AwaitCommands(std::size_t count);
 
  private:
   void Run();
   bool DoWork();
-  void Answer(const Bytes& command);
-  void AnswerQuery(const Bytes& query);
+  void HandleCommand(const Bytes& command);
+  void HandleQuery(const Bytes& query);
   void WriteNumbered(AccountId account, const Bytes* cause);
   void EndBatch(bool replaying);
 
@@ -71,8 +71,8 @@ class EngineStandIn {
   std::mutex mutex_;
   std::condition_variable changed_;
   bool stopping_ = false;
-  bool hold_ = false;   // as asked for
-  bool holds_ = false;  // as the current round of Run does it
+  bool hold_requested_ = false;  // set by HoldCommands
+  bool is_holding_ = false;      // as seen by the current iteration of Run
   std::deque<std::function<void()>> tasks_;
   std::vector<Bytes> seen_;
   std::map<std::uint64_t, std::uint64_t> sequences_;
@@ -80,7 +80,7 @@ class EngineStandIn {
   std::thread thread_;
 };
 
-// A blocking client on 127.0.0.1. Every read ends within 10 s, or the test fails.
+// A blocking client on 127.0.0.1. A read that takes over 10 s fails the test.
 class WireClient {
  public:
   explicit WireClient(std::uint16_t port);
@@ -91,13 +91,12 @@ class WireClient {
 
   void SendRaw(std::span<const std::byte> bytes);
   void SendMessage(std::span<const std::byte> message);
-  // The next message. Empty: the server has closed the connection.
+  // Returns the next message; empty if the server has closed the connection.
   Bytes Receive();
-  // The next message of this template. Messages before it are dropped. Empty: the server has closed
-  // the connection.
+  // Skips to the next message with this template; empty if the server has closed the connection.
   Bytes ReceiveTemplate(std::uint16_t template_id);
   void Close();
-  // Resets the connection (RST) instead of closing it in order.
+  // Resets the connection (RST) instead of closing it gracefully.
   void Reset();
   [[nodiscard]] int fd() const { return fd_; }
 
@@ -109,8 +108,8 @@ struct WireLogon {
   bool cancel_on_disconnect = false;
   std::optional<std::uint64_t> resend_after = std::nullopt;
   std::int64_t timestamp_offset_ns = 0;
-  bool counts_requests = false;
-  bool begins_again = false;  // sets kCommandBeginsAgain
+  bool sequences_requests = false;
+  bool flags_resends = false;  // sets kCommandBeginsAgain
 };
 
 class GatewayFixture {
@@ -122,18 +121,19 @@ class GatewayFixture {
   ~GatewayFixture();
 
   WireClient Connect() const { return WireClient(server->port()); }
-  // The bytes of a Logon that answers `challenge`.
-  Bytes LogonMessage(const Bytes& challenge, const ApiCredentials& who,
+  // Builds the Logon that responds to `challenge`.
+  Bytes LogonMessage(const Bytes& challenge, const ApiCredentials& credentials,
                      const WireLogon& options = {}) const;
   // Connects and logs on. The caller reads the LogonAck.
-  WireClient ConnectAndLogon(const ApiCredentials& who, const WireLogon& options = {}) const;
+  WireClient ConnectAndLogon(const ApiCredentials& credentials,
+                             const WireLogon& options = {}) const;
   // Connects, logs on and reads the LogonAck.
-  WireClient LoggedOn(const ApiCredentials& who, const WireLogon& options = {}) const;
+  WireClient LoggedOn(const ApiCredentials& credentials, const WireLogon& options = {}) const;
 
   const TemporaryDirectory directory;
   SimulatedClock clock{1'700'000'000'000'000'000};
   std::unique_ptr<EmbeddedKeyStore> keys;
-  KeyTable bound;  // keys of the Auth service, which come before `keys` and may have addresses
+  KeyTable bound;  // Auth service keys, which override `keys` and may be bound to addresses
   std::unique_ptr<LayeredKeyStore> all_keys;
   ApiCredentials trader;   // account 1: READ, TRADE
   ApiCredentials other;    // account 2: READ, TRADE
@@ -142,7 +142,7 @@ class GatewayFixture {
   IngressRing commands;
   IngressRing queries;
   EventRing events;
-  std::unique_ptr<EngineStandIn> engine;
+  std::unique_ptr<FakeEngine> engine;
   std::unique_ptr<SbeServer> server;
 };
 
@@ -158,10 +158,10 @@ Bytes Framed(std::span<const std::byte> message);
 
 // ---- messages from the server ----
 void ExpectReject(const Bytes& message, sbe::SessionError::Value error, bool closing);
-// Skips to the next SessionReject and expects that it is closing and the last message.
+// Skips to the next SessionReject and expects it to be the closing, final message.
 void ExpectEndAfterReject(WireClient& client, sbe::SessionError::Value error);
 std::uint16_t TemplateOf(const Bytes& message);
-// 0: the message is no event, or has no number.
+// Returns 0 unless the message is a numbered ExecutionReport.
 std::uint64_t PrivateSequenceOf(const Bytes& message);
 
 }  // namespace lockstep

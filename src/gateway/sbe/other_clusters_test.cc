@@ -1,4 +1,4 @@
-// Sessions at a node of one of several clusters: messages about symbols of another cluster.
+// Sessions in a multi-cluster deployment: messages for another cluster's symbols.
 #include <gtest/gtest.h>
 
 #include <atomic>
@@ -21,7 +21,7 @@
 namespace lockstep {
 namespace {
 
-// About a symbol that is traded on cluster B.
+// Builds an order for a symbol that cluster B trades.
 Bytes OrderElsewhere(std::uint64_t request) {
   Bytes bytes = NewOrderMessage(request);
   sbe::NewOrder order;
@@ -32,13 +32,13 @@ Bytes OrderElsewhere(std::uint64_t request) {
   return bytes;
 }
 
-TEST(SbeOtherClusters, AnOrderForAnotherIsAnsweredWithItsLeaderAndNodes) {
+TEST(SbeOtherClusters, OrderForAnotherClusterIsRedirectedWithItsLeaderAndNodes) {
   PartitionView view("A");
-  GatewayFixture world({}, nullptr, std::size_t{1} << 16U, nullptr, &view);
-  WireClient client = world.LoggedOn(world.trader);
+  GatewayFixture fixture({}, nullptr, std::size_t{1} << 16U, nullptr, &view);
+  WireClient client = fixture.LoggedOn(fixture.trader);
   client.SendMessage(NewOrderMessage(1));
-  const Bytes refusal = client.Receive();
-  auto early = Decode<sbe::SessionReject>(refusal);
+  const Bytes rejection = client.Receive();
+  auto early = Decode<sbe::SessionReject>(rejection);
   EXPECT_EQ(early.sessionError(), sbe::SessionError::BACK_PRESSURED);
   EXPECT_GT(early.retryAfterMs(), 0U);
 
@@ -56,7 +56,7 @@ TEST(SbeOtherClusters, AnOrderForAnotherIsAnsweredWithItsLeaderAndNodes) {
   EXPECT_EQ(redirect.getClusterAsString(), "B");
   EXPECT_EQ(redirect.getNodesAsString(), "b-0:9001 b-1:9001");
 
-  // The scheme in the list of nodes says that they speak TLS.
+  // The scheme in the node list indicates that the nodes use TLS.
   PartitionState::Parts parts = testing_support::TwoClusters()->parts();
   for (PartitionNode& node : parts.map.clusters[1].nodes) {
     node.sbe.insert(0, "tls://");
@@ -72,10 +72,10 @@ TEST(SbeOtherClusters, AnOrderForAnotherIsAnsweredWithItsLeaderAndNodes) {
 
   client.SendMessage(NewOrderMessage(3));
   EXPECT_EQ(TemplateOf(client.Receive()), sbe::ExecutionReport::sbeTemplateId());
-  EXPECT_EQ(world.engine->AwaitCommands(1).size(), 1U) << "the others never reached the ring";
+  EXPECT_EQ(fixture.engine->AwaitCommands(1).size(), 1U) << "the others never reached the ring";
 }
 
-// Answers nothing and remembers which subscribers have disconnected.
+// Sends no data, and records subscribe and unsubscribe calls.
 class SilentFeed final : public MarketDataFeed {
  public:
   void Subscribe(SubscriberId, MarketDataSink&, SymbolId, FeedKind, RequestId) override {
@@ -90,12 +90,12 @@ class SilentFeed final : public MarketDataFeed {
   std::atomic<std::uint32_t> unsubscribed{0};
 };
 
-TEST(SbeOtherClusters, MarketDataOfASymbolThatMovesEndsWithItsNewOwner) {
+TEST(SbeOtherClusters, SubscriptionToAMigratedSymbolEndsWithARedirect) {
   PartitionView view("B");
-  view.Set(testing_support::TwoClusters(2));  // B has both symbols
+  view.Set(testing_support::TwoClusters(2));  // B owns both symbols
   SilentFeed feed;
-  GatewayFixture world({}, &feed, std::size_t{1} << 16U, nullptr, &view);
-  WireClient client = world.LoggedOn(world.trader);
+  GatewayFixture fixture({}, &feed, std::size_t{1} << 16U, nullptr, &view);
+  WireClient client = fixture.LoggedOn(fixture.trader);
   client.SendMessage(SubscribeMessage(1, 1));
   client.SendMessage(SubscribeMessage(2, 1));
   client.SendMessage(HeartbeatMessage(true));
@@ -105,7 +105,7 @@ TEST(SbeOtherClusters, MarketDataOfASymbolThatMovesEndsWithItsNewOwner) {
   const Bytes end = client.ReceiveTemplate(sbe::Redirect::sbeTemplateId());
   ASSERT_FALSE(end.empty());
   auto redirect = Decode<sbe::Redirect>(end);
-  EXPECT_EQ(redirect.requestIdLow(), 1U) << "the subscription's";
+  EXPECT_EQ(redirect.requestIdLow(), 1U) << "the subscription's request id";
   EXPECT_EQ(redirect.templateId(), sbe::Subscribe::sbeTemplateId());
   EXPECT_EQ(redirect.getHostAsString(), "a-0");
   EXPECT_EQ(redirect.getClusterAsString(), "A");

@@ -1,8 +1,8 @@
-// The bytes that wait to be written to one socket, in order: own bytes, and buffers shared with
+// The bytes waiting to be written to one socket, in order: private bytes, and buffers shared with
 // other sockets.
 //
-// Shape: segments. Small appends join the last own segment, so that a batch's events leave with one
-// gather write of few pieces.
+// Shape: a list of segments. Small appends extend the last private segment, so a batch's events go
+// out in one gather write with few pieces.
 //
 // Threads: the gateway's I/O thread.
 #pragma once
@@ -38,7 +38,7 @@ class OutboundQueue {
 
   struct Segment {
     std::vector<std::byte> own;
-    std::shared_ptr<const std::vector<std::byte>> shared;  // null: own bytes
+    std::shared_ptr<const std::vector<std::byte>> shared;  // null: the bytes are in `own`
     std::size_t written = 0;
 
     [[nodiscard]] std::span<const std::byte> Rest() const {

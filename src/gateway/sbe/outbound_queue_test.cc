@@ -22,7 +22,7 @@ Bytes Gathered(const OutboundQueue& queue) {
   return all;
 }
 
-TEST(OutboundQueue, KeepsTheOrderOfOwnAndSharedBytesUnderAnyPartialWrites) {
+TEST(OutboundQueue, KeepsPrivateAndSharedBytesInOrderUnderPartialWrites) {
   std::mt19937 random(7);
   OutboundQueue queue;
   Bytes expected;
@@ -45,7 +45,7 @@ TEST(OutboundQueue, KeepsTheOrderOfOwnAndSharedBytesUnderAnyPartialWrites) {
   }
 }
 
-TEST(OutboundQueue, SharedBuffersAreLetGoWhenWritten) {
+TEST(OutboundQueue, SharedBuffersAreReleasedWhenWritten) {
   OutboundQueue queue;
   auto buffer = std::make_shared<const Bytes>(10);
   queue.AppendShared(buffer);

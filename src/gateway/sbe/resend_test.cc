@@ -15,8 +15,8 @@ namespace {
 
 constexpr AccountId kTrader{1};
 
-// Reads the numbered events from `first` to `last`, checks that there is neither a gap nor a
-// repeat, and returns the ResendEnd that came between them.
+// Reads the numbered events `first` to `last`, checks for gaps and duplicates, and returns the
+// ResendEnd that arrived among them.
 Bytes ExpectRun(WireClient& client, std::uint64_t first, std::uint64_t last) {
   Bytes resend_end;
   for (std::uint64_t expected = first; expected <= last;) {
@@ -35,10 +35,10 @@ Bytes ExpectRun(WireClient& client, std::uint64_t first, std::uint64_t last) {
   return resend_end;
 }
 
-TEST(Resend, LogonBringsWhatWasMissedThenLiveEvents) {
-  GatewayFixture world;
-  world.engine->EmitNumbered(kTrader, 10);
-  WireClient client = world.LoggedOn(world.trader, {.resend_after = 4});
+TEST(Resend, LogonDeliversMissedEventsThenLiveEvents) {
+  GatewayFixture fixture;
+  fixture.engine->EmitNumbered(kTrader, 10);
+  WireClient client = fixture.LoggedOn(fixture.trader, {.resend_after = 4});
   ExpectRun(client, 5, 10);
   const Bytes message = client.Receive();
   ASSERT_EQ(TemplateOf(message), sbe::ResendEnd::sbeTemplateId());
@@ -47,40 +47,40 @@ TEST(Resend, LogonBringsWhatWasMissedThenLiveEvents) {
   EXPECT_EQ(end.toSequence(), 10U);
   EXPECT_EQ(end.firstAvailable(), 1U);
   EXPECT_EQ(end.sentCount(), 6U);
-  world.engine->EmitNumbered(kTrader, 3);
+  fixture.engine->EmitNumbered(kTrader, 3);
   ExpectRun(client, 11, 13);
 }
 
-TEST(Resend, WithoutResendOnlyWhatIsNew) {
-  GatewayFixture world;
-  world.engine->EmitNumbered(kTrader, 10);
-  WireClient client = world.LoggedOn(world.trader);
-  world.engine->EmitNumbered(kTrader, 2);
+TEST(Resend, LogonWithoutResendDeliversOnlyNewEvents) {
+  GatewayFixture fixture;
+  fixture.engine->EmitNumbered(kTrader, 10);
+  WireClient client = fixture.LoggedOn(fixture.trader);
+  fixture.engine->EmitNumbered(kTrader, 2);
   ExpectRun(client, 11, 12);
 }
 
-TEST(Resend, ReplayedEventsAreKeptAndNotSent) {
-  GatewayFixture world;
-  WireClient early = world.LoggedOn(world.trader);
-  world.engine->EmitNumbered(kTrader, 5, true);
-  world.engine->EmitNumbered(kTrader, 1, false);
+TEST(Resend, ReplayedEventsAreStoredButNotSent) {
+  GatewayFixture fixture;
+  WireClient early = fixture.LoggedOn(fixture.trader);
+  fixture.engine->EmitNumbered(kTrader, 5, true);
+  fixture.engine->EmitNumbered(kTrader, 1, false);
   // A session that was connected during the replay gets the missing events in order.
   ExpectRun(early, 1, 6);
-  WireClient late = world.LoggedOn(world.trader, {.resend_after = 0});
+  WireClient late = fixture.LoggedOn(fixture.trader, {.resend_after = 0});
   ExpectRun(late, 1, 6);
 }
 
-TEST(Resend, WhatIsNoLongerHeldIsToldByFirstAvailable) {
-  GatewayFixture world;
-  // As after a start from a snapshot: the numbers continue, but the old events are not stored.
-  world.engine->SetPrivateSequence(kTrader, 100);
-  WireClient client = world.LoggedOn(world.trader, {.resend_after = 90});
+TEST(Resend, FirstAvailableReportsEventsThatAreNoLongerStored) {
+  GatewayFixture fixture;
+  // As after a start from a snapshot: the sequence continues, but the old events are not stored.
+  fixture.engine->SetPrivateSequence(kTrader, 100);
+  WireClient client = fixture.LoggedOn(fixture.trader, {.resend_after = 90});
   const Bytes first_end = client.Receive();
   ASSERT_EQ(TemplateOf(first_end), sbe::ResendEnd::sbeTemplateId());
   auto nothing = Decode<sbe::ResendEnd>(first_end);
   EXPECT_EQ(nothing.firstAvailable(), 101U);
   EXPECT_EQ(nothing.sentCount(), 0U);
-  world.engine->EmitNumbered(kTrader, 5);
+  fixture.engine->EmitNumbered(kTrader, 5);
   ExpectRun(client, 101, 105);
   client.SendMessage(ResendRequestMessage(1, 103));
   ExpectRun(client, 101, 103);
@@ -93,20 +93,20 @@ TEST(Resend, WhatIsNoLongerHeldIsToldByFirstAvailable) {
   EXPECT_EQ(end.sentCount(), 3U);
 }
 
-TEST(Resend, LongResendMeetsLiveEventsWithoutGapOrRepeat) {
+TEST(Resend, LongResendJoinsLiveEventsWithoutGapOrDuplicate) {
   GatewayLimits limits;
   limits.resend_window_bytes = 4'096;
-  GatewayFixture world(limits);
+  GatewayFixture fixture(limits);
   constexpr int kBefore = 20'000;
   constexpr int kRounds = 200;
   constexpr int kEach = 10;
   for (int i = 0; i < kBefore / 1'000; ++i) {
-    world.engine->EmitNumbered(kTrader, 1'000);
+    fixture.engine->EmitNumbered(kTrader, 1'000);
   }
-  WireClient client = world.LoggedOn(world.trader, {.resend_after = 0});
+  WireClient client = fixture.LoggedOn(fixture.trader, {.resend_after = 0});
   std::thread live([&] {
     for (int i = 0; i < kRounds; ++i) {
-      world.engine->EmitNumbered(kTrader, kEach);
+      fixture.engine->EmitNumbered(kTrader, kEach);
     }
   });
   const Bytes end = ExpectRun(client, 1, kBefore + kRounds * kEach);
@@ -118,9 +118,9 @@ TEST(Resend, LongResendMeetsLiveEventsWithoutGapOrRepeat) {
 TEST(Resend, OneAtATime) {
   GatewayLimits limits;
   limits.resend_window_bytes = 1'024;
-  GatewayFixture world(limits);
-  world.engine->EmitNumbered(kTrader, 1'000);
-  WireClient client = world.LoggedOn(world.trader);
+  GatewayFixture fixture(limits);
+  fixture.engine->EmitNumbered(kTrader, 1'000);
+  WireClient client = fixture.LoggedOn(fixture.trader);
   Bytes two = Framed(ResendRequestMessage(1, 0));
   const Bytes copy = two;
   two.insert(two.end(), copy.begin(), copy.end());
@@ -130,11 +130,11 @@ TEST(Resend, OneAtATime) {
   EXPECT_FALSE(client.ReceiveTemplate(sbe::ResendEnd::sbeTemplateId()).empty());
 }
 
-TEST(Sessions, AllSessionsOfAnAccountGetNumberedEventsAndNoOther) {
-  GatewayFixture world;
-  WireClient first = world.LoggedOn(world.trader);
-  WireClient second = world.LoggedOn(world.watcher);
-  WireClient other = world.LoggedOn(world.other);
+TEST(Sessions, NumberedEventsGoToAllSessionsOfTheirAccountOnly) {
+  GatewayFixture fixture;
+  WireClient first = fixture.LoggedOn(fixture.trader);
+  WireClient second = fixture.LoggedOn(fixture.watcher);
+  WireClient other = fixture.LoggedOn(fixture.other);
   first.SendMessage(NewOrderMessage(1));
   EXPECT_EQ(PrivateSequenceOf(first.Receive()), 1U);
   EXPECT_EQ(PrivateSequenceOf(second.Receive()), 1U);
@@ -144,12 +144,12 @@ TEST(Sessions, AllSessionsOfAnAccountGetNumberedEventsAndNoOther) {
   EXPECT_EQ(Decode<sbe::ExecutionReport>(report).header().account(), 2U);
 }
 
-TEST(Sessions, UnnumberedEventsGoToTheirOriginAlone) {
-  GatewayFixture world;
-  world.engine->EmitNumbered(kTrader,
-                             7);  // a QueryEnd contains the last number, but has none itself
-  WireClient first = world.LoggedOn(world.trader);
-  WireClient second = world.LoggedOn(world.trader);
+TEST(Sessions, UnnumberedEventsGoOnlyToTheirOrigin) {
+  GatewayFixture fixture;
+  // A QueryEnd reports the last sequence number, but has none itself.
+  fixture.engine->EmitNumbered(kTrader, 7);
+  WireClient first = fixture.LoggedOn(fixture.trader);
+  WireClient second = fixture.LoggedOn(fixture.trader);
   first.SendMessage(QueryMessage(1));
   EXPECT_EQ(TemplateOf(first.Receive()), 72U);
   second.SendMessage(NewOrderMessage(2));

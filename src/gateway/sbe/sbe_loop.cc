@@ -40,7 +40,7 @@ SbeLoop::SbeLoop(const SbeLoopServices& shared, EventRing::Reader& reader, Sessi
                  .partition = shared.partition}),
       table_(thread_, clock_,
              {.connections_open = shared.counters.connections_open,
-              // Sessions count what they receive by themselves.
+              // Sessions count their own received bytes.
               .bytes_received = shared.port_counters.bytes_received,
               .bytes_sent = shared.counters.bytes_sent}),
       next_session_(ids.first),
@@ -68,14 +68,14 @@ void SbeLoop::Start() {
 }
 
 void SbeLoop::PumpEvents() {
-  const std::size_t taken = services_.egress.Poll(kEventsAtATime);
-  if (taken < kEventsAtATime && connections_.empty()) {
+  const std::size_t handled = services_.egress.Poll(kEventsAtATime);
+  if (handled < kEventsAtATime && connections_.empty()) {
     Doze();
   }
 }
 
-// Without clients the events are only stored for later resends, which may wait. The engine then
-// does not pay for waking this thread.
+// With no clients, events are only stored for later resends, which is not urgent. Dozing saves the
+// engine the cost of waking this thread.
 void SbeLoop::Doze() {
   is_dozing_ = true;
   reader_.Doze(true);
@@ -88,11 +88,11 @@ void SbeLoop::Doze() {
 void SbeLoop::Deliver(std::span<const SubscriberId> subscribers,
                       std::shared_ptr<const std::vector<std::byte>> framed_messages) {
   if (deliveries_.Put({{subscribers.begin(), subscribers.end()}, std::move(framed_messages)})) {
-    thread_.Post([this] { DeliverWaiting(); });
+    thread_.Post([this] { DeliverPending(); });
   }
 }
 
-void SbeLoop::DeliverWaiting() {
+void SbeLoop::DeliverPending() {
   deliveries_.Take(delivering_);
   for (const Delivery& delivery : delivering_) {
     for (const SubscriberId subscriber : delivery.subscribers) {
@@ -101,8 +101,7 @@ void SbeLoop::DeliverWaiting() {
       }
     }
   }
-  // Flushing an empty queue costs nothing, so a connection that occurs several times is written
-  // once.
+  // Flushing an empty queue is free, so a connection that appears several times is written once.
   for (const Delivery& delivery : delivering_) {
     for (const SubscriberId subscriber : delivery.subscribers) {
       if (Connection* connection = Find(subscriber.value())) {
@@ -149,7 +148,7 @@ void SbeLoop::OnAnnounced(SessionId session, const Result<std::uint64_t>& intent
     connection->session().OnAnnounced(intent);
     connection->Flush();
   } else if (intent) {
-    audited_->Refused(*intent, sbe::SessionError::NOT_LOGGED_ON, "the session had ended");
+    audited_->Rejected(*intent, sbe::SessionError::NOT_LOGGED_ON, "the session had ended");
   }
 }
 
@@ -164,7 +163,7 @@ bool SbeLoop::AnythingInFlight() const {
 }
 
 void SbeLoop::AdvanceDrain() {
-  if (drain_ == DrainPhase::kAnswering && !AnythingInFlight()) {
+  if (drain_ == DrainPhase::kResponding && !AnythingInFlight()) {
     drain_ = DrainPhase::kCancelling;
   }
   if (drain_ == DrainPhase::kCancelling) {
@@ -180,7 +179,8 @@ void SbeLoop::AdvanceDrain() {
     if (all_sent && !AnythingInFlight()) {
       drain_ = DrainPhase::kClosing;
       for (const auto& [id, connection] : connections_) {
-        connection->session().Close(sbe::SessionError::SHUTTING_DOWN, "the exchange shuts down");
+        connection->session().Close(sbe::SessionError::SHUTTING_DOWN,
+                                    "the exchange is shutting down");
         connection->Flush();
       }
     }
@@ -195,9 +195,9 @@ std::future<void> SbeLoop::Drain() {
   auto drained = drained_.get_future();
   thread_.Post([this] {
     if (services_.stop.error == sbe::SessionError::NONE) {
-      services_.stop = {sbe::SessionError::SHUTTING_DOWN, "the exchange shuts down"};
+      services_.stop = {sbe::SessionError::SHUTTING_DOWN, "the exchange is shutting down"};
     }
-    drain_ = DrainPhase::kAnswering;
+    drain_ = DrainPhase::kResponding;
     AdvanceDrain();
   });
   return drained;
@@ -207,7 +207,7 @@ void SbeLoop::Stop() {
   if (!std::exchange(is_running_, false)) {
     return;
   }
-  // On the loop, after all work that was posted before.
+  // Runs on the loop, after all previously posted work.
   std::promise<void> closed;
   thread_.Post([this, &closed] {
     table_.CloseConnections();
@@ -221,12 +221,12 @@ void SbeLoop::Stop() {
 void SbeLoop::Serve(AcceptedSocket accepted) {
   // Shared, because posted work must be copyable.
   thread_.Post([this, socket = std::make_shared<AcceptedSocket>(std::move(accepted))] {
-    Welcome(std::move(*socket));
+    AddConnection(std::move(*socket));
   });
 }
 
-void SbeLoop::Welcome(AcceptedSocket accepted) {
-  if (drain_ != DrainPhase::kNot) {
+void SbeLoop::AddConnection(AcceptedSocket accepted) {
+  if (drain_ != DrainPhase::kNotDraining) {
     return;
   }
   const SessionId id(next_session_);

@@ -1,10 +1,10 @@
-// One loop of the binary gateway: a thread with its connections and sessions, a reader of the event
-// ring, and the timers.
+// One loop of the binary gateway: a thread with its connections and sessions, an event ring reader
+// and timers.
 //
-// All loops read all events. So each loop stores the private events of all accounts, and any client
-// can ask any loop for those that it has missed.
+// Every loop reads every event and stores the private events of all accounts, so any loop can serve
+// any client's resend request.
 //
-// Threads: the constructor's thread calls Start and Stop; any thread the other public methods.
+// Threads: the constructing thread calls Start and Stop; any thread may call the other methods.
 #pragma once
 
 #include <cstdint>
@@ -41,7 +41,7 @@
 
 namespace lockstep {
 
-// What all loops of a gateway share; see SbeServer's constructor. Outlives them.
+// The services that all loops of a gateway share; see SbeServer's constructor. Outlives the loops.
 struct SbeLoopServices {
   const SbeServerConfig& config;
   const Clock& clock;
@@ -74,10 +74,10 @@ class SbeLoop final : public MarketDataSink, public ConnectionOwner {
   void Serve(AcceptedSocket accepted);
   void SetRefusal(GatewayRefusal refusal, const std::string& text);
   void AnnounceLeader(std::int32_t member);
-  // Refuses new commands. The future is ready when all commands are answered, the orders of sessions
-  // with cancel on disconnect are cancelled, and all connections are closed.
+  // Rejects new commands. The future is ready once every command has its response, cancel on
+  // disconnect has run, and all connections are closed.
   [[nodiscard]] std::future<void> Drain();
-  // Closes all connections and ends the thread. Idempotent.
+  // Closes all connections and stops the thread. Idempotent.
   void Stop();
   void Deliver(std::span<const SubscriberId> subscribers,
                std::shared_ptr<const std::vector<std::byte>> framed_messages) override;
@@ -86,7 +86,7 @@ class SbeLoop final : public MarketDataSink, public ConnectionOwner {
   [[nodiscard]] const OrderLatencies& latencies() const { return services_.egress.latencies(); }
 
  private:
-  enum class DrainPhase : std::uint8_t { kNot, kAnswering, kCancelling, kClosing, kDone };
+  enum class DrainPhase : std::uint8_t { kNotDraining, kResponding, kCancelling, kClosing, kDone };
   struct Delivery {
     std::vector<SubscriberId> subscribers;
     std::shared_ptr<const std::vector<std::byte>> framed_messages;
@@ -94,10 +94,10 @@ class SbeLoop final : public MarketDataSink, public ConnectionOwner {
 
   void OnSessionEnded(Connection& connection) override;
   void OnClosed(Connection& connection) override;
-  void Welcome(AcceptedSocket accepted);
+  void AddConnection(AcceptedSocket accepted);
   void PumpEvents();
   void Doze();
-  void DeliverWaiting();
+  void DeliverPending();
   void OnTick();
   void OnAnnounced(SessionId session, const Result<std::uint64_t>& intent);
   void TellLeader(const LeaderHint& leader);
@@ -111,19 +111,19 @@ class SbeLoop final : public MarketDataSink, public ConnectionOwner {
   SessionServices services_;
   std::shared_ptr<const void> alive_ = std::make_shared<int>(0);
 
-  // After all that a connection uses: work that never ran may hold the last reference to one.
+  // Declared after everything a connection uses: unexecuted work may hold its last reference.
   IoThread thread_{"sbe"};
   ConnectionTable table_;
-  bool is_running_ = false;  // the controlling thread's
-  bool is_dozing_ = false;   // this loop's, like all that follows
+  bool is_running_ = false;  // controlling thread only
+  bool is_dozing_ = false;   // loop thread only, like all members below
   std::uint64_t next_session_;
   const std::uint64_t session_step_;
   std::unordered_map<std::uint64_t, std::shared_ptr<Connection>> connections_;  // by session
-  DrainPhase drain_ = DrainPhase::kNot;
+  DrainPhase drain_ = DrainPhase::kNotDraining;
   std::promise<void> drained_;
 
   Mailbox<Delivery> deliveries_;
-  std::vector<Delivery> delivering_;  // this loop's
+  std::vector<Delivery> delivering_;  // loop thread only
 };
 
 }  // namespace lockstep

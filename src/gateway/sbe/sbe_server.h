@@ -1,25 +1,25 @@
 // The binary gateway: SBE messages over TCP, framed by the FIX Simple Open Framing Header.
 // docs/protocol.md describes what a client sees.
 //
-// Shape: each loop is a thread that reads and writes its clients' sockets and reads the event ring.
-// The first loop accepts connections and gives them to all loops in turn. A slow, silent or broken
-// client costs at most what GatewayLimits grants it, and never delays the other clients.
-// Replies come only from the event ring, so none leaves before its command is committed.
+// Shape: each loop is a thread that serves its clients' sockets and reads the event ring. The first
+// loop accepts connections and distributes them round-robin. A slow, silent or broken client costs
+// at most what GatewayLimits allows, and never delays other clients. Responses come only from the
+// event ring, so none leaves before its command is committed.
 //
-// Use:
+// Usage:
 //
-//   Start()   before the engine replays its log. The ring must be read, and the replayed private
-//             events are stored for resends.
-//   Listen()  when the exchange can serve
+//   Start()   before the engine replays its log: the ring needs a reader, and the replayed private
+//             events are stored for resends
+//   Listen()  when the exchange is ready to serve
 //   Drain()   on SIGTERM
-//   Stop()    ends the thread, like the destructor
+//   Stop()    stops the threads, as the destructor does
 //
-// In a cluster every node accepts every session. A node answers a command or query that it may not
-// serve with a Redirect. When it stops leading, it also answers a command in flight with a Redirect
-// if that command provably never happened, and with OUTCOME_UNKNOWN if that is not known in time.
+// In a cluster, every node accepts every session. A node that cannot serve a command or query
+// responds with a Redirect. When a node loses leadership, an in-flight command gets a Redirect if
+// it provably never happened, and OUTCOME_UNKNOWN if the outcome is not known in time.
 //
-// Threads: any for Connect, SetRefusal, AnnounceLeader, Deliver and the counters. One controlling
-// thread calls all other methods.
+// Threads: any thread may call Connect, SetRefusal, AnnounceLeader and the counter accessors. One
+// controlling thread calls all other methods.
 #pragma once
 
 #include <cstddef>
@@ -49,15 +49,15 @@ namespace lockstep {
 
 struct SbeServerConfig {
   std::string address = "127.0.0.1";  // IPv4 or IPv6, numeric
-  std::uint16_t port = 0;             // 0: the system chooses, see port()
-  // The engine's events name the node whose gateway got their command. It must be this id.
+  std::uint16_t port = 0;             // 0: an ephemeral port, see port()
+  // Engine events identify the node whose gateway received the command. This is that id.
   NodeId node = NodeId(1);
   GatewayLimits limits;
-  CertificateFiles tls = {};  // empty: without TLS
+  CertificateFiles tls = {};  // empty: no TLS
 };
 
-// Why the server refuses commands. The values are those of the schema's SessionError, so that this
-// header needs no generated code.
+// Why the server rejects commands. The values match the schema's SessionError, so that this header
+// needs no generated code.
 enum class GatewayRefusal : std::uint16_t {
   kNone = 0,
   kBackPressured = 14,
@@ -68,14 +68,14 @@ enum class GatewayRefusal : std::uint16_t {
 
 class SbeServer final {
  public:
-  // Everything that is passed must outlive the server.
+  // All arguments must outlive the server.
   //
-  //   readers      one for each loop; only the server reads from them
-  //   market_data  null: Subscribe is refused
-  //   audit        null: no audit lines for the commands of operators. Otherwise the owner stops it
-  //                before it destroys the server, because the log calls the server until then.
-  //   cluster      null: the node is alone
-  //   partition    null: this cluster has all symbols
+  //   readers      one per loop; only the server reads from them
+  //   market_data  null: Subscribe is rejected
+  //   audit        null: admin commands are not audited. Otherwise the owner must stop the log
+  //                before destroying the server, because the log calls back into the server.
+  //   cluster      null: the node is standalone
+  //   partition    null: this cluster owns all symbols
   SbeServer(const SbeServerConfig& config, const Clock& clock, const KeyStore& keys,
             IngressRing& commands, IngressRing& queries,
             const std::vector<EventRing::Reader*>& readers, MarketDataFeed* market_data,
@@ -88,40 +88,40 @@ class SbeServer final {
   // Starts the loops.
   void Start();
 
-  // Opens the port. Requires Start. Errors: those of Listener::Open.
+  // Opens the port. Requires Start. Returns any error from Listener::Open.
   [[nodiscard]] Status Listen();
 
-  // Makes a connection within the process, as if a client at `peer_address` (numeric) had connected
-  // to the port. Returns the client's end, a non-blocking socket. While the port is not open, the
-  // server closes its end at once. kIoError: the process has no file descriptor left;
-  // kInvalidArgument: the address.
+  // Creates an in-process connection, as if a client at `peer_address` (numeric) had connected to
+  // the port. Returns the client's end, a non-blocking socket. If the port is not open, the server
+  // closes its end immediately. kIoError: the process is out of file descriptors. kInvalidArgument:
+  // the address is invalid.
   [[nodiscard]] Result<FileDescriptor> Connect(const std::string& peer_address);
 
   // The open port, after Listen.
   [[nodiscard]] std::uint16_t port() const;
 
-  // From now on commands are answered with this error and text. kNone: they are accepted again.
-  // Queries and market data continue. With kStorageFailed, commands in flight are answered with
-  // "outcome unknown" unless their answer comes within CommandsInFlight::kHoldNs.
+  // Rejects new commands with this error and text; kNone accepts them again. Queries and market
+  // data continue. With kStorageFailed, an in-flight command gets "outcome unknown" unless its
+  // response arrives within CommandsInFlight::kHoldNs.
   void SetRefusal(GatewayRefusal refusal, const std::string& text);
 
-  // Sends a NewLeaderEvent to every session that is logged on. A leader calls this before it steps
-  // down, with kNoLeader if the next leader is unknown. Changes that Leadership reports are sent
-  // without a call. Requires a cluster.
+  // Sends a NewLeaderEvent to every logged-on session. A leader calls this before it steps down,
+  // with kNoLeader if its successor is unknown. Changes that Leadership reports are sent
+  // automatically. Requires a cluster.
   void AnnounceLeader(std::int32_t member);
 
-  // Refuses new connections and new commands (SHUTTING_DOWN). Waits until all commands in flight
-  // are answered, the orders of sessions with cancel on disconnect are cancelled and all
-  // connections are closed. The sequencer and the engine must still run. False: this took longer
-  // than `timeout_ns`, and the remaining connections were cut.
+  // Rejects new connections and new commands (SHUTTING_DOWN). Waits until every in-flight command
+  // has its response, cancel on disconnect has run, and all connections are closed. The sequencer
+  // and the engine must still be running. Returns false if `timeout_ns` expired and the remaining
+  // connections were dropped.
   bool Drain(std::int64_t timeout_ns);
 
-  // Closes all connections and ends the thread. Idempotent.
+  // Closes all connections and stops the threads. Idempotent.
   void Stop();
 
   [[nodiscard]] const GatewayCounters& counters() const;
   [[nodiscard]] const ClusterCounters& cluster_counters() const;
-  [[nodiscard]] std::vector<const OrderLatencies*> latencies() const;  // of each loop
+  [[nodiscard]] std::vector<const OrderLatencies*> latencies() const;  // one per loop
 
  private:
   class Impl;

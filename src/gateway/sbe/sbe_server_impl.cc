@@ -38,8 +38,8 @@ SbeServer::Impl::Impl(const SbeServerConfig& config, const Clock& clock, const K
                 .counters = counters_,
                 .cluster_counters = cluster_counters_,
                 .port_counters = port_counters_} {
-  // The ids begin with the current time. So a reply in the log to a session from before a restart of
-  // this node finds no session here.
+  // Session ids start at the current time, so a logged reply to a session from before this node's
+  // restart matches no current session.
   const auto now = static_cast<std::uint64_t>(clock.WallNs());
   for (EventRing::Reader* const reader : readers) {
     loops_.push_back(std::make_unique<SbeLoop>(
@@ -86,22 +86,22 @@ Result<FileDescriptor> SbeServer::Impl::Connect(const std::string& peer_address)
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, ends.data()) != 0) {
     return std::unexpected(IoError("a connection within the process", "socketpair", errno));
   }
-  FileDescriptor theirs(ends[1]);
+  FileDescriptor client_end(ends[1]);
   // Shared, because posted work must be copyable.
-  port_thread().Post([this, peer_address, ours = std::make_shared<FileDescriptor>(ends[0])] {
+  port_thread().Post([this, peer_address, server_end = std::make_shared<FileDescriptor>(ends[0])] {
     if (is_listening_) {
-      listener_->Admit(std::move(*ours), peer_address);
+      listener_->Admit(std::move(*server_end), peer_address);
     }
   });
-  return theirs;
+  return client_end;
 }
 
 void SbeServer::Impl::OnAccepted(AcceptedSocket accepted) {
   if (!is_listening_) {
-    return;  // it came out of its TLS handshake after the port was closed
+    return;  // its TLS handshake finished after the port was closed
   }
   if (!accepted.place.granted()) {
-    TurnAway(std::move(accepted));
+    RejectConnection(std::move(accepted));
     return;
   }
   Count(counters_.connections_accepted);
@@ -109,7 +109,7 @@ void SbeServer::Impl::OnAccepted(AcceptedSocket accepted) {
   next_loop_ = (next_loop_ + 1) % loops_.size();
 }
 
-void SbeServer::Impl::TurnAway(AcceptedSocket accepted) {
+void SbeServer::Impl::RejectConnection(AcceptedSocket accepted) {
   Count(counters_.connections_refused);
   const bool is_full = accepted.place.reached() == ConnectionLimits::Bound::kInAll;
   const FramedMessage reject =

@@ -1,4 +1,4 @@
-// The inside of SbeServer: the port, and the loops that share its connections.
+// The implementation of SbeServer: the listener, and the loops that share its connections.
 #pragma once
 
 #include <cstddef>
@@ -34,11 +34,11 @@ class SbeServer::Impl {
   [[nodiscard]] const std::vector<std::unique_ptr<SbeLoop>>& loops() const { return loops_; }
 
  private:
-  // The loop that accepts connections and gives them to all loops in turn.
+  // The loop that accepts connections and distributes them round-robin.
   [[nodiscard]] IoThread& port_thread() { return loops_.front()->thread(); }
   void StopListening();
   void OnAccepted(AcceptedSocket accepted);
-  void TurnAway(AcceptedSocket accepted);
+  void RejectConnection(AcceptedSocket accepted);
 
   const SbeServerConfig config_;
   GatewayCounters counters_;
@@ -47,8 +47,8 @@ class SbeServer::Impl {
   const SbeLoopServices services_;
   std::vector<std::unique_ptr<SbeLoop>> loops_;
   std::uint16_t port_ = 0;
-  bool is_listening_ = false;           // the port's thread's
-  std::size_t next_loop_ = 0;           // the port's thread's
+  bool is_listening_ = false;           // port thread only
+  std::size_t next_loop_ = 0;           // port thread only
   std::unique_ptr<Listener> listener_;  // null before Listen and after Stop
 };
 

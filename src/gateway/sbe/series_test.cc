@@ -1,4 +1,4 @@
-// Counted requests: when the gateway marks them for the engine, and how many may have no answer.
+// Sequenced requests: when the gateway flags them for the engine, and how many may be outstanding.
 #include <gtest/gtest.h>
 #include <sched.h>
 
@@ -20,53 +20,53 @@ sbe::CommandHeader HeaderOf(const Bytes& command) {
           sbe::CommandHeader::sbeSchemaVersion()};
 }
 
-Bytes OrderQuotaGuard(std::uint64_t number) {
+Bytes SequencedOrder(std::uint64_t number) {
   Bytes order = NewOrderMessage(number);
   HeaderOf(order).flags(kCommandIsSequenced);
   return order;
 }
 
-TEST(SeriesTest, RequestsAreCountedOnlyIfClientAndMarketCount) {
-  GatewayFixture world;
-  WireClient old = world.LoggedOn(world.trader);
-  WireClient counting = world.LoggedOn(world.trader, {.counts_requests = true});
-  std::vector<bool> is_counted;
+TEST(SeriesTest, RequestsAreSequencedOnlyIfClientAndRulesSupportIt) {
+  GatewayFixture fixture;
+  WireClient old = fixture.LoggedOn(fixture.trader);
+  WireClient sequencing = fixture.LoggedOn(fixture.trader, {.sequences_requests = true});
+  std::vector<bool> is_sequenced;
   const auto send = [&](WireClient& client, const Bytes& order) {
     client.SendMessage(order);
-    const std::vector<Bytes> commands = world.engine->AwaitCommands(is_counted.size() + 1);
-    is_counted.push_back(HeaderOf(commands.back()).flags() == kCommandIsSequenced);
+    const std::vector<Bytes> commands = fixture.engine->AwaitCommands(is_sequenced.size() + 1);
+    is_sequenced.push_back(HeaderOf(commands.back()).flags() == kCommandIsSequenced);
   };
-  send(counting, OrderQuotaGuard(1));
-  world.engine->ActivateRules(kRulesOfSequencedRequests);
-  // Each client may have an event loop of its own. The answer follows the event in the ring, so its
-  // loop then knows the rules.
-  for (WireClient* client : {&old, &counting}) {
+  send(sequencing, SequencedOrder(1));
+  fixture.engine->ActivateRules(kRulesOfSequencedRequests);
+  // Each client may be on a different loop. The response follows the event in the ring, so by then
+  // that loop knows the rules.
+  for (WireClient* client : {&old, &sequencing}) {
     client->SendMessage(QueryMessage(1));
     client->ReceiveTemplate(sbe::QueryEnd::sbeTemplateId());
   }
-  send(old, OrderQuotaGuard(2));
-  send(counting, OrderQuotaGuard(3));
-  Bytes random = OrderQuotaGuard(4);
+  send(old, SequencedOrder(2));
+  send(sequencing, SequencedOrder(3));
+  Bytes random = SequencedOrder(4);
   HeaderOf(random).flags(0);
-  send(counting, random);
-  EXPECT_EQ(is_counted, (std::vector<bool>{false, false, true, false}));
+  send(sequencing, random);
+  EXPECT_EQ(is_sequenced, (std::vector<bool>{false, false, true, false}));
 }
 
-// Another node may have sent the answer first, so the client cannot know that it is too early.
-TEST(SeriesTest, ANumberThatWouldPushOutOneWithoutAnswerWaitsForIt) {
-  GatewayFixture world;
-  world.engine->ActivateRules(kRulesOfSequencedRequests);
-  WireClient client = world.LoggedOn(world.trader, {.counts_requests = true});
-  world.engine->HoldCommands(true);
+// Another node may have responded first, so the client cannot know that its request is early.
+TEST(SeriesTest, RequestThatWouldEvictAnOutstandingOneWaitsForIt) {
+  GatewayFixture fixture;
+  fixture.engine->ActivateRules(kRulesOfSequencedRequests);
+  WireClient client = fixture.LoggedOn(fixture.trader, {.sequences_requests = true});
+  fixture.engine->HoldCommands(true);
   constexpr std::uint64_t kOrders = 2 * RequestWindow::kNumbers;
   for (std::uint64_t number = 1; number <= kOrders; ++number) {
-    client.SendMessage(OrderQuotaGuard(number));
+    client.SendMessage(SequencedOrder(number));
   }
-  // Another series has numbers of its own, but must not overtake.
-  Bytes other = OrderQuotaGuard(1'000);
+  // Another series has its own numbers, but must not overtake.
+  Bytes other = SequencedOrder(1'000);
   HeaderOf(other).requestIdHigh(8);
   client.SendMessage(other);
-  world.engine->HoldCommands(false);
+  fixture.engine->HoldCommands(false);
   std::vector<std::uint64_t> answered;
   while (answered.size() <= kOrders) {
     const Bytes response = client.Receive();
@@ -79,20 +79,20 @@ TEST(SeriesTest, ANumberThatWouldPushOutOneWithoutAnswerWaitsForIt) {
   EXPECT_EQ(answered, sent);
 }
 
-// If one was refused, those behind it would be executed before it.
+// If one request were rejected, the later ones would execute before it.
 TEST(SeriesTest, WaitsWhileTheRingIsFull) {
-  GatewayFixture world({}, nullptr, 4'096);
-  world.engine->ActivateRules(kRulesOfSequencedRequests);
-  WireClient client = world.LoggedOn(world.trader, {.counts_requests = true});
-  world.engine->HoldCommands(true);
+  GatewayFixture fixture({}, nullptr, 4'096);
+  fixture.engine->ActivateRules(kRulesOfSequencedRequests);
+  WireClient client = fixture.LoggedOn(fixture.trader, {.sequences_requests = true});
+  fixture.engine->HoldCommands(true);
   constexpr std::uint64_t kOrders = RequestWindow::kNumbers;
   for (std::uint64_t number = 1; number <= kOrders; ++number) {
-    client.SendMessage(OrderQuotaGuard(number));
+    client.SendMessage(SequencedOrder(number));
   }
-  while (world.server->counters().back_pressured.load() == 0) {
+  while (fixture.server->counters().back_pressured.load() == 0) {
     sched_yield();
   }
-  world.engine->HoldCommands(false);
+  fixture.engine->HoldCommands(false);
   for (std::uint64_t number = 1; number <= kOrders; ++number) {
     const Bytes response = client.Receive();
     ASSERT_EQ(TemplateOf(response), sbe::ExecutionReport::sbeTemplateId());

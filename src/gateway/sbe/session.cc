@@ -26,7 +26,7 @@ constexpr MessageShape kSessionShapes[] = {
     ShapeOf<sbe::ResendRequest>(0), ShapeOf<sbe::Subscribe>(0), ShapeOf<sbe::Query>(1),
 };
 
-bool IsRefusedForMigration(const PrivateEvent& event) {
+bool IsMigrationReject(const PrivateEvent& event) {
   const std::uint16_t id = event.template_id;
   return (id == sbe::Reject::sbeTemplateId() &&
           Decode<sbe::Reject>(event.message()).reason() == sbe::RejectReason::SYMBOL_MOVES) ||
@@ -36,7 +36,7 @@ bool IsRefusedForMigration(const PrivateEvent& event) {
 
 std::uint32_t Milliseconds(std::int64_t ns) { return static_cast<std::uint32_t>(ns / 1'000'000); }
 
-std::string_view TextOf(FrameError error) {
+std::string_view FrameErrorText(FrameError error) {
   switch (error) {
     case FrameError::kNone:
       break;
@@ -89,9 +89,9 @@ void Session::OnBytes(std::span<std::byte> bytes) {
       parser_.Feed(bytes, [this](std::span<std::byte> message) { return OnMessage(message); });
   if (error == FrameError::kTooLarge && state_ != State::kClosing) {
     Count(services_.counters.malformed);
-    Close(Error::MESSAGE_TOO_LARGE, TextOf(error));
+    Close(Error::MESSAGE_TOO_LARGE, FrameErrorText(error));
   } else if (error != FrameError::kNone && state_ != State::kClosing) {
-    CloseMalformed(TextOf(error));
+    CloseMalformed(FrameErrorText(error));
   }
 }
 
@@ -105,7 +105,7 @@ bool Session::OnMessage(std::span<std::byte> message) {
     return false;
   }
   if (!throttle_.Take(now_ns)) {
-    RefuseMessage(message, Error::TOO_MANY_REQUESTS, "messages per second",
+    RejectMessage(message, Error::TOO_MANY_REQUESTS, "messages per second",
                   throttle_.RetryAfterMs(now_ns));
     return state_ != State::kClosing;
   }
@@ -113,7 +113,7 @@ bool Session::OnMessage(std::span<std::byte> message) {
   const ShapeError shape =
       command ? CheckShape(message, kCommandShapes) : CheckShape(message, kSessionShapes);
   if (shape == ShapeError::kUnknownTemplate) {
-    RefuseMessage(message, Error::UNKNOWN_TEMPLATE, "no client message has this template id");
+    RejectMessage(message, Error::UNKNOWN_TEMPLATE, "no client message has this template id");
   } else if (shape == ShapeError::kMalformed) {
     CloseMalformed("message shorter than its fields");
   } else if (!command && template_id != sbe::Query::sbeTemplateId()) {
@@ -121,7 +121,7 @@ bool Session::OnMessage(std::span<std::byte> message) {
   } else if (state_ == State::kAwaitingLogon) {
     Close(Error::NOT_LOGGED_ON, "log on first");
   } else if (state_ == State::kLoggingOn) {
-    RefuseMessage(message, Error::NOT_LOGGED_ON, "wait for LogonAck");
+    RejectMessage(message, Error::NOT_LOGGED_ON, "wait for LogonAck");
   } else if (command) {
     OnCommand(message);
   } else {
@@ -147,7 +147,7 @@ void Session::OnSessionMessage(std::uint16_t template_id, std::span<const std::b
   if (state_ == State::kAwaitingLogon) {
     Close(Error::NOT_LOGGED_ON, "log on first");
   } else if (state_ == State::kLoggingOn) {
-    RefuseMessage(message, Error::NOT_LOGGED_ON, "wait for LogonAck");
+    RejectMessage(message, Error::NOT_LOGGED_ON, "wait for LogonAck");
   } else if (template_id == sbe::ResendRequest::sbeTemplateId()) {
     OnResendRequest(message);
   } else {
@@ -157,7 +157,7 @@ void Session::OnSessionMessage(std::uint16_t template_id, std::span<const std::b
 
 void Session::OnLogon(std::span<const std::byte> message) {
   if (state_ != State::kAwaitingLogon) {
-    RefuseMessage(message, Error::ALREADY_LOGGED_ON, "this connection is logged on");
+    RejectMessage(message, Error::ALREADY_LOGGED_ON, "this connection is logged on");
     return;
   }
   auto logon = Decode<sbe::Logon>(message);
@@ -169,13 +169,13 @@ void Session::OnLogon(std::span<const std::byte> message) {
     claim.signature = logon.getSignatureAsStringView();
   }
   const KeyStore& keys = services_.authenticator.keys();
-  // Read before the key, so that the next tick sees a change between both reads.
+  // Read the generation before the key, so that the next tick notices a change in between.
   key_generation_ = keys.generation();
   std::shared_ptr<const KeyRecord> key;
   const Authenticator& authenticator = services_.authenticator;
   LogonResult result = authenticator.Verify(claim, challenge_, received_wall_ns_, key);
   if (result == LogonResult::kTimestampOutsideWindow) {
-    // The machine's clock may have been set while the process's clock has not followed yet.
+    // The system clock may have been stepped, and the process clock may not have caught up yet.
     result = authenticator.Verify(claim, challenge_, MachineNsOf(services_.clock), key);
   }
   switch (result) {
@@ -193,14 +193,14 @@ void Session::OnLogon(std::span<const std::byte> message) {
   account_ = key->account;
   permissions_ = key->permissions;
   api_key_ = claim.api_key;
-  cancel_wanted_ = logon.cancelOnDisconnect() != 0;
-  resend_wanted_ = logon.resend() != 0;
-  counts_requests_ = logon.countsRequests() != 0;
-  begins_again_ = logon.countsRequests() == kCountsAndBeginsAgain;
+  cancel_requested_ = logon.cancelOnDisconnect() != 0;
+  resend_requested_ = logon.resend() != 0;
+  sequences_requests_ = logon.countsRequests() != 0;
+  flags_resends_ = logon.countsRequests() == kCountsAndBeginsAgain;
   resend_after_ = logon.lastPrivateSequence();
   state_ = State::kLoggingOn;
-  // The engine answers this query at a definite place among its events. Events up to the account's
-  // last number have passed here before the answer, and all others come after it.
+  // The engine's response marks a definite point in its event stream: events up to the account's
+  // last sequence number arrive before the response, and all others after it.
   if (!services_.ingress.SubmitSequenceQuery(origin(), received_wall_ns_)) {
     Close(Error::BACK_PRESSURED, "too busy to log on, connect again");
   }
@@ -208,19 +208,19 @@ void Session::OnLogon(std::span<const std::byte> message) {
 
 void Session::CompleteLogon(std::uint64_t last_private_sequence) {
   state_ = State::kActive;
-  cancel_on_disconnect_ = cancel_wanted_;
-  services_.events.NoteLast(account_, last_private_sequence);
+  cancel_on_disconnect_ = cancel_requested_;
+  services_.events.RecordLast(account_, last_private_sequence);
   services_.egress.Join(id_, account_);
   Count(services_.counters.sessions_open);
   Send(MakeLogonAck(account_, id_, last_private_sequence, permissions_,
                     Milliseconds(services_.limits.heartbeat_interval_ns))
            .bytes());
   event_feed_.Begin(account_, last_private_sequence);
-  if (resend_wanted_ && !MayRead()) {
-    // A client without READ has nothing to be resent, but it may wait for the end of its resend.
+  if (resend_requested_ && !MayRead()) {
+    // A client without READ gets no resent events, but may be waiting for the ResendEnd.
     Send(MakeResendEnd(resend_after_ + 1, last_private_sequence, last_private_sequence + 1, 0)
              .bytes());
-  } else if (resend_wanted_ && event_feed_.StartResend(resend_after_ + 1, 0)) {
+  } else if (resend_requested_ && event_feed_.StartResend(resend_after_ + 1, 0)) {
     PumpEvents();
   }
 }
@@ -233,12 +233,12 @@ void Session::OnHeartbeat(std::span<const std::byte> message) {
 
 void Session::OnResendRequest(std::span<const std::byte> message) {
   if (!MayRead()) {
-    RefuseMessage(message, Error::PERMISSION_DENIED, kMayNotReadText);
+    RejectMessage(message, Error::PERMISSION_DENIED, kMayNotReadText);
     return;
   }
   auto request = Decode<sbe::ResendRequest>(message);
   if (!event_feed_.StartResend(request.fromSequence(), request.toSequence())) {
-    RefuseMessage(message, Error::TOO_MANY_REQUESTS, "a resend is under way: wait for ResendEnd");
+    RejectMessage(message, Error::TOO_MANY_REQUESTS, "a resend is in progress: wait for ResendEnd");
     return;
   }
   PumpEvents();
@@ -248,7 +248,7 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
   auto request = Decode<sbe::Subscribe>(message);
   const auto kind = static_cast<std::uint8_t>(request.kindRaw());
   if (services_.market_data == nullptr) {
-    RefuseMessage(message, Error::UNKNOWN_SYMBOL, "no market data on this gateway");
+    RejectMessage(message, Error::UNKNOWN_SYMBOL, "no market data on this gateway");
     return;
   }
   if (kind < static_cast<std::uint8_t>(FeedKind::kTrades) ||
@@ -272,7 +272,7 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
   subscriptions_.insert_or_assign({symbol.value(), kind}, request_id);
   if (subscriptions_.size() > services_.limits.max_subscriptions) {
     subscriptions_.erase({symbol.value(), kind});
-    RefuseMessage(message, Error::TOO_MANY_SUBSCRIPTIONS, "unsubscribe from something first");
+    RejectMessage(message, Error::TOO_MANY_SUBSCRIPTIONS, "unsubscribe from something first");
     return;
   }
   services_.market_data->Subscribe(subscriber, *services_.market_data_sink, symbol, feed_kind,
@@ -281,7 +281,7 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
 
 void Session::OnPrivateEvent(const PrivateEvent& event) {
   if (event.own && !event.answers_query) {
-    NoteAnswered(event);
+    OnCommandEvent(event);
   }
   if (state_ == State::kLoggingOn) {
     if (event.template_id == sbe::QueryEnd::sbeTemplateId()) {
@@ -296,7 +296,7 @@ void Session::OnPrivateEvent(const PrivateEvent& event) {
   if (event.template_id == sbe::QueryEnd::sbeTemplateId() && queries_ > 0) {
     --queries_;
   }
-  if (event.own && IsRefusedForMigration(event)) {
+  if (event.own && IsMigrationReject(event)) {
     RespondMigrating(event);
     return;
   }
@@ -304,7 +304,7 @@ void Session::OnPrivateEvent(const PrivateEvent& event) {
     if (event.own) {
       Count(services_.counters.private_events_sent);
       EventFeed::AppendWithoutNumber(event.framed, outbound_);
-      NoteSent();
+      OnQueued();
     }
     return;
   }
@@ -313,7 +313,7 @@ void Session::OnPrivateEvent(const PrivateEvent& event) {
     Count(services_.counters.private_events_sent);
     Send(event.framed);
   } else {
-    // The events before this one are still to be sent from the store; this one follows them.
+    // Earlier events must be sent from the store first.
     PumpEvents();
   }
 }
@@ -323,7 +323,7 @@ void Session::OnMarketData(std::shared_ptr<const std::vector<std::byte>> framed_
     return;
   }
   outbound_.AppendShared(std::move(framed_messages));
-  NoteSent();
+  OnQueued();
 }
 
 bool Session::OnTick() {
@@ -339,11 +339,11 @@ bool Session::OnTick() {
     return false;
   }
   CheckKeyStillValid();
-  EndMovedSubscriptions();
-  SendHeld();  // there may be room in the ring now
+  EndMigratedSubscriptions();
+  SendHeld();  // the ring may have room now
   if (state_ == State::kActive && now_ns - last_received_ns_ >= services_.limits.idle_timeout_ns) {
     Count(services_.counters.heartbeat_timeouts);
-    Close(Error::HEARTBEAT_TIMEOUT, "no whole message for too long");
+    Close(Error::HEARTBEAT_TIMEOUT, "no complete message within the idle timeout");
   }
   if (state_ == State::kActive &&
       now_ns - last_sent_ns_ >= services_.limits.heartbeat_interval_ns) {
@@ -369,7 +369,7 @@ void Session::CheckKeyStillValid() {
     return;
   }
   if (!MayRead() && (key->permissions & kPermissionRead) != 0) {
-    event_feed_.Begin(account_, services_.events.Last(account_));  // from now on
+    event_feed_.Begin(account_, services_.events.Last(account_));  // new events only
   }
   permissions_ = key->permissions;
 }
@@ -383,7 +383,7 @@ void Session::PumpEvents() {
   const std::size_t before = outbound_.size();
   if (!event_feed_.Pump(outbound_)) {
     Count(services_.counters.slow_consumers);
-    Close(Error::SLOW_CONSUMER, "events still to be sent are no longer held");
+    Close(Error::SLOW_CONSUMER, "unsent events are no longer stored");
   }
   if (outbound_.size() != before) {
     last_sent_ns_ = services_.clock.MonotonicNs();
@@ -416,7 +416,7 @@ void Session::CloseMalformed(std::string_view text) {
   Close(Error::MALFORMED, text);
 }
 
-void Session::RefuseMessage(std::span<const std::byte> message, sbe::SessionError::Value error,
+void Session::RejectMessage(std::span<const std::byte> message, sbe::SessionError::Value error,
                             std::string_view text, std::uint32_t retry_after_ms) {
   Count(services_.counters.messages_refused);
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
@@ -434,15 +434,15 @@ bool Session::TakeCancelOnDisconnect() { return std::exchange(cancel_on_disconne
 void Session::Send(std::span<const std::byte> framed_message) {
   if (state_ != State::kClosing) {
     outbound_.Append(framed_message);
-    NoteSent();
+    OnQueued();
   }
 }
 
-void Session::NoteSent() {
+void Session::OnQueued() {
   last_sent_ns_ = services_.clock.MonotonicNs();
   if (outbound_.size() > services_.limits.max_outbound_bytes) {
     Count(services_.counters.slow_consumers);
-    Close(Error::SLOW_CONSUMER, "too many bytes wait for this reader");
+    Close(Error::SLOW_CONSUMER, "too many bytes are queued for this client");
   }
 }
 

@@ -1,17 +1,15 @@
-// One connection of the binary gateway, from its first byte to its last: handles each message that
-// comes in, and collects what goes out.
+// The protocol state of one binary gateway connection: handles each inbound message and queues the
+// outbound ones.
 //
-// It knows no socket: bytes come in through OnBytes and leave through outbound(). States
+// A session has no socket: bytes enter through OnBytes and leave through outbound(). States
 // (docs/protocol.md):
 //
 //   kAwaitingLogon  until a Logon is accepted
-//   kLoggingOn      until the engine has told the account's last private sequence
+//   kLoggingOn      until the engine has reported the account's last private sequence
 //   kActive
-//   kClosing        nothing comes in and nothing is added; the connection writes what is queued and
-//                   closes
+//   kClosing        nothing is read or queued; the connection flushes the queue and closes
 //
-// All limits of GatewayLimits for a single session are checked here. Nothing that a peer sends can
-// fail an assertion.
+// The session enforces all per-session GatewayLimits. No input from a peer can fail an assertion.
 //
 // Threads: the gateway's I/O thread.
 #pragma once
@@ -65,7 +63,7 @@ class SessionTransport {
 struct SentCommand : WrittenCommand {
   std::uint16_t template_id = 0;
   RequestId request_id;
-  bool is_counted = false;
+  bool is_sequenced = false;
 };
 
 class Session final : public EgressSession, private CommandTable<SentCommand>::User {
@@ -80,32 +78,33 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   Session(const Session&) = delete;
   Session& operator=(const Session&) = delete;
 
-  // `bytes`: as they were received; the session changes them. The caller flushes afterwards.
+  // Handles received bytes, modifying them in place. The caller flushes afterwards.
   void OnBytes(std::span<std::byte> bytes);
   void OnPrivateEvent(const PrivateEvent& event) override;
   void FlushEvents() override { transport_.Flush(); }
   void OnMarketData(std::shared_ptr<const std::vector<std::byte>> framed_messages);
 
-  // Time-outs, heartbeats, revoked keys. A few times a second. True: there is something to flush.
+  // Checks timeouts, heartbeats and key revocation. Call a few times per second. Returns true if
+  // there is something to flush.
   [[nodiscard]] bool OnTick();
 
-  // The queue has become short enough for the next events of a resend.
+  // The outbound queue has room for the next events of a resend.
   void OnDrained();
 
-  // The audit log has written the line of the oldest command that waits for it, or could not.
+  // The audit log has written the intent of the oldest waiting command, or has failed to.
   void OnAnnounced(const Result<std::uint64_t>& intent);
 
   // Ends the session with a SessionReject.
   void Close(sbe::SessionError::Value error, std::string_view text);
 
-  // Tells a session that is logged on who leads.
+  // Sends a NewLeaderEvent if the session is logged on.
   void TellLeader(const LeaderHint& hint);
 
-  // Whether the account's orders must be cancelled since this session ends. True only once, and
-  // only if the session was logged on and had asked for it.
+  // Whether the end of this session must cancel the account's orders. Returns true only once, and
+  // only if the session was logged on and requested cancel on disconnect.
   [[nodiscard]] bool TakeCancelOnDisconnect();
 
-  // Sends that cancel now, and counts it as a command in flight. False: it could not be written.
+  // Submits that cancel now and tracks it as in flight. False: it could not be written.
   [[nodiscard]] bool SubmitDisconnectCancel();
 
   [[nodiscard]] bool cancel_on_disconnect() const { return cancel_on_disconnect_; }
@@ -113,13 +112,13 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   [[nodiscard]] Origin origin() const { return {id_, account_}; }
   [[nodiscard]] State state() const { return state_; }
   [[nodiscard]] OutboundQueue& outbound() { return outbound_; }
-  // Commands and queries without an answer.
+  // The number of outstanding commands and queries.
   [[nodiscard]] std::size_t InFlightCount() const {
     return commands_.size() + queries_ + held_.size();
   }
 
  private:
-  // False: stop reading messages.
+  // Returns false to stop reading messages.
   bool OnMessage(std::span<std::byte> message);
   void OnLogon(std::span<const std::byte> message);
   void CompleteLogon(std::uint64_t last_private_sequence);
@@ -128,58 +127,57 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   void OnSubscribe(std::span<const std::byte> message);
   void OnQuery(std::span<std::byte> message);
   void OnCommand(std::span<std::byte> message);
-  // False: the message's symbol belongs to another cluster, and the message has been answered.
+  // Returns false, after responding to the client, if this cluster does not own the symbol.
   [[nodiscard]] bool IsServedHere(std::span<const std::byte> message);
-  void SendToOwner(const RequestId& request_id, std::uint16_t template_id,
-                   const PartitionView::Found& owner);
-  // The engine has refused this because the symbol is moving to another cluster: the client sends it
-  // again, here or there.
+  void RedirectToOwner(const RequestId& request_id, std::uint16_t template_id,
+                       const PartitionView::Found& owner);
+  // Handles an engine reject for a symbol that is migrating. The client retries, either here or on
+  // the target cluster.
   void RespondMigrating(const PrivateEvent& event);
-  // Ends subscriptions for symbols that have moved to another cluster, with the Redirect that a new
-  // subscription would get.
-  void EndMovedSubscriptions();
-  // Answers a message that this node may not serve.
-  void Divert(const RequestId& request_id, std::uint16_t template_id);
-  // Removes the command that this event answers from commands_.
-  void NoteAnswered(const PrivateEvent& event);
+  // Ends subscriptions to symbols that have migrated, with the Redirect that a new subscription
+  // would get.
+  void EndMigratedSubscriptions();
+  // Redirects a message that this node cannot serve.
+  void RedirectToLeader(const RequestId& request_id, std::uint16_t template_id);
+  // Removes the command that this event responds to from commands_.
+  void OnCommandEvent(const PrivateEvent& event);
   void OnResolution(Resolution resolution, CommandTable<SentCommand>::Commands& commands) override;
   void Hold(std::span<const std::byte> message, bool announced);
-  // Sends the commands that wait for nothing more.
+  // Submits the held commands that are no longer blocked.
   void SendHeld();
-  // False: the message is a counted request, and one of its series that it would push out of the
-  // engine's memory has no answer yet.
+  // Returns false if the message is a sequenced request that would evict an outstanding request of
+  // its series from the engine's deduplication window.
   [[nodiscard]] bool FitsItsSeries(std::span<const std::byte> message) const;
-  // `intent` 0: the command was not announced. False: it was refused.
-  enum class Sending : std::uint8_t {
+  // The result of SendCommand, whose `intent` is 0 for a command that is not audited.
+  enum class SendResult : std::uint8_t {
     kDone,
-    kRefused,  // the client knows
-    kNoRoom,   // only for counted requests: hold the command, or those behind it overtake it
+    kRejected,  // the client has been notified
+    kNoRoom,    // sequenced requests only: hold the command, or later ones would overtake it
   };
-  [[nodiscard]] Sending SendCommand(std::span<std::byte> message, std::int64_t received_ns,
-                                    std::uint64_t intent);
-  // Whether the message is a counted request. Under old rules, the engine remembers its id like any
-  // other, but it keeps its place among the others.
+  [[nodiscard]] SendResult SendCommand(std::span<std::byte> message, std::int64_t received_ns,
+                                       std::uint64_t intent);
+  // Whether the message is a sequenced request. Under older rules the engine deduplicates it like
+  // any other request, but the gateway still keeps it in order.
   [[nodiscard]] bool IsSequenced(std::span<const std::byte> message) const;
-  // The client sends everything again that has no answer, beginning with this message.
-  void BeginAgain(std::span<const std::byte> message);
-  // Whether no earlier command may still be dropped or sent again, so that this one does not
-  // overtake it.
+  // Handles kCommandBeginsAgain: the client resends all outstanding requests, starting here.
+  void HandleResendFlag(std::span<const std::byte> message);
+  // Whether no earlier command can still be dropped or resent, so the next cannot overtake one.
   [[nodiscard]] bool KeepsOrder();
-  void NoteEnd(const SentCommand& command);
+  void ReleaseFromSeries(const SentCommand& command);
   [[nodiscard]] AuditedCommands::Sender sender() const;
   void OnSessionMessage(std::uint16_t template_id, std::span<const std::byte> message);
 
   // Does nothing once the session is closing.
   void Send(std::span<const std::byte> framed_message);
-  // outbound_ has grown: ends the session if its reader is too slow.
-  void NoteSent();
-  void RefuseMessage(std::span<const std::byte> message, sbe::SessionError::Value error,
+  // Called after outbound_ has grown. Ends the session if the client reads too slowly.
+  void OnQueued();
+  void RejectMessage(std::span<const std::byte> message, sbe::SessionError::Value error,
                      std::string_view text, std::uint32_t retry_after_ms = 0);
   void CloseMalformed(std::string_view text);
   void EnterClosing();
   void PumpEvents();
   void CheckKeyStillValid();
-  // Without READ, a session gets only the answers to its own commands.
+  // Without READ, a session gets only the responses to its own commands.
   [[nodiscard]] bool MayRead() const { return (permissions_ & kPermissionRead) != 0; }
 
   SessionId id_;
@@ -195,16 +193,15 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   // Position and command index of the last answered command.
   std::int64_t answered_position_ = -1;
   std::uint16_t answered_command_index_ = 0;
-  // Commands that wait for the audit log or for their series, and the commands after them, which must
-  // keep their order.
+  // A command that waits for the audit log or for its series, or is queued behind one that does.
   struct Held {
     std::vector<std::byte> message;
-    bool waits;  // for its line in the audit log
+    bool waits;  // for its audit log line
     std::uint64_t intent;
-    std::int64_t received_ns;  // wall
+    std::int64_t received_ns;  // wall clock
   };
   std::deque<Held> held_;
-  // For each series of counted requests, by the high half of their ids: those without an answer.
+  // The outstanding sequenced requests of each series, keyed by the high half of the request id.
   std::map<std::uint64_t, RequestWindow> series_;
   std::size_t queries_ = 0;
 
@@ -213,22 +210,22 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   std::string api_key_;
   std::uint64_t key_generation_ = 0;
   std::uint32_t permissions_ = 0;
-  bool cancel_wanted_ = false;
-  bool cancel_on_disconnect_ =
-      false;  // cancel_wanted_, from the logon until TakeCancelOnDisconnect
-  bool counts_requests_ = false;
-  bool begins_again_ = false;  // the client says when it does so (kCommandBeginsAgain)
-  bool was_diverted_ = false;  // and has not begun again since
-  // The tenure in which the counted requests follow each other.
+  bool cancel_requested_ = false;
+  // Equals cancel_requested_ from logon until TakeCancelOnDisconnect.
+  bool cancel_on_disconnect_ = false;
+  bool sequences_requests_ = false;
+  bool flags_resends_ = false;   // the client flags its resends (kCommandBeginsAgain)
+  bool was_redirected_ = false;  // redirected, and the client has not resent since
+  // The ingress epoch in which the sequenced requests are known to be in order.
   std::uint64_t ordered_epoch_ = Leadership::kNoIngressEpoch;
-  bool resend_wanted_ = false;
+  bool resend_requested_ = false;
   std::uint64_t resend_after_ = 0;
 
-  // By symbol and kind: the request that made the subscription.
+  // The request id of each subscription, by symbol and kind.
   std::map<std::pair<std::uint32_t, std::uint8_t>, RequestId> subscriptions_;
-  std::uint64_t map_epoch_ = 0;  // of the partition map that they were last compared with
+  std::uint64_t map_epoch_ = 0;  // partition map epoch at the last subscription check
   std::int64_t received_wall_ns_ = 0;
-  std::int64_t started_ns_;  // these three: monotonic
+  std::int64_t started_ns_;  // these three use the monotonic clock
   std::int64_t last_received_ns_;
   std::int64_t last_sent_ns_;
 };

@@ -23,7 +23,7 @@ using Error = sbe::SessionError;
 constexpr std::uint32_t kBackPressureRetryMs = 10;
 // An election takes tenths of a second.
 constexpr std::uint32_t kNoLeaderRetryMs = 50;
-// A symbol pauses for about as long when it moves.
+// About as long as a symbol pauses during a migration.
 constexpr std::uint32_t kMigratingRetryMs = 20;
 // A new map reaches all nodes within this time.
 constexpr std::uint32_t kNoMapRetryMs = 500;
@@ -32,20 +32,20 @@ constexpr std::string_view kUnknownText = "outcome unknown, retry with the same 
 }  // namespace
 
 void Session::OnQuery(std::span<std::byte> message) {
-  BeginAgain(message);
+  HandleResendFlag(message);
   if (!MayRead()) {
-    RefuseMessage(message, Error::PERMISSION_DENIED, kMayNotReadText);
+    RejectMessage(message, Error::PERMISSION_DENIED, kMayNotReadText);
   } else if (!IsServedHere(message)) {
     return;
   } else if (const auto* const cluster = services_.in_flight.cluster();
              cluster != nullptr && !cluster->MayResponseQueries(services_.clock.MonotonicNs())) {
     const std::uint16_t template_id = ReadMessageHeader(message).template_id;
-    Divert(RequestIdOf(message, template_id), template_id);
+    RedirectToLeader(RequestIdOf(message, template_id), template_id);
   } else if (InFlightCount() >= services_.limits.max_in_flight) {
-    RefuseMessage(message, Error::TOO_MANY_REQUESTS, "too many requests without an answer");
+    RejectMessage(message, Error::TOO_MANY_REQUESTS, "too many outstanding requests");
   } else if (!services_.ingress.SubmitQuery(message, origin(), received_wall_ns_)) {
     Count(services_.counters.back_pressured);
-    RefuseMessage(message, Error::BACK_PRESSURED, "the engine is behind", kBackPressureRetryMs);
+    RejectMessage(message, Error::BACK_PRESSURED, "the engine is behind", kBackPressureRetryMs);
   } else {
     ++queries_;
     Count(services_.counters.queries_accepted);
@@ -53,31 +53,31 @@ void Session::OnQuery(std::span<std::byte> message) {
 }
 
 void Session::OnCommand(std::span<std::byte> message) {
-  BeginAgain(message);
+  HandleResendFlag(message);
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
   const std::uint32_t needed = IsAdminCommand(template_id)                      ? kPermissionAdmin
                                : template_id == sbe::PostPrice::sbeTemplateId() ? kPermissionFeed
                                                                                 : kPermissionTrade;
   const bool audited = needed == kPermissionAdmin && services_.audited != nullptr;
   if ((permissions_ & needed) == 0) {
-    const std::string_view text = needed == kPermissionAdmin  ? "this key is not an ADMIN's"
-                                  : needed == kPermissionFeed ? "this key is not a FEED's"
+    const std::string_view text = needed == kPermissionAdmin ? "this key lacks the ADMIN permission"
+                                  : needed == kPermissionFeed ? "this key lacks the FEED permission"
                                                               : "this key may not TRADE";
     if (audited) {
-      services_.audited->NoteRefused(sender(), message, Error::PERMISSION_DENIED, text);
+      services_.audited->RecordRejection(sender(), message, Error::PERMISSION_DENIED, text);
     }
-    RefuseMessage(message, Error::PERMISSION_DENIED, text);
+    RejectMessage(message, Error::PERMISSION_DENIED, text);
   } else if (services_.stop.error != Error::NONE) {
-    RefuseMessage(message, services_.stop.error, services_.stop.text);
+    RejectMessage(message, services_.stop.error, services_.stop.text);
   } else if (!IsServedHere(message)) {
     return;
   } else if (!services_.in_flight.TakesCommands()) {
-    Divert(RequestIdOf(message, template_id), template_id);
+    RedirectToLeader(RequestIdOf(message, template_id), template_id);
   } else if (InFlightCount() >= services_.limits.max_in_flight) {
-    RefuseMessage(message, Error::TOO_MANY_REQUESTS, "too many requests without an answer");
+    RejectMessage(message, Error::TOO_MANY_REQUESTS, "too many outstanding requests");
   } else if (audited || !held_.empty() || !FitsItsSeries(message)) {
     Hold(message, audited);
-  } else if (SendCommand(message, received_wall_ns_, 0) == Sending::kNoRoom) {
+  } else if (SendCommand(message, received_wall_ns_, 0) == SendResult::kNoRoom) {
     Hold(message, false);
   }
 }
@@ -101,7 +101,7 @@ void Session::OnAnnounced(const Result<std::uint64_t>& intent) {
   const auto oldest = std::ranges::find_if(held_, [](const Held& held) { return held.waits; });
   if (state_ != State::kActive || oldest == held_.end()) {
     if (intent) {
-      services_.audited->Refused(*intent, Error::NOT_LOGGED_ON, "the session had ended");
+      services_.audited->Rejected(*intent, Error::NOT_LOGGED_ON, "the session had ended");
     }
     return;
   }
@@ -109,7 +109,7 @@ void Session::OnAnnounced(const Result<std::uint64_t>& intent) {
   if (intent) {
     oldest->intent = *intent;
   } else {
-    RefuseMessage(oldest->message, Error::STORAGE_FAILED,
+    RejectMessage(oldest->message, Error::STORAGE_FAILED,
                   "not done, the audit log cannot be written: " + intent.error().message());
     held_.erase(oldest);
   }
@@ -121,13 +121,13 @@ void Session::SendHeld() {
          FitsItsSeries(held_.front().message)) {
     Held held = std::move(held_.front());
     held_.pop_front();
-    const Sending sent = SendCommand(held.message, held.received_ns, held.intent);
-    if (sent == Sending::kNoRoom) {
+    const SendResult sent = SendCommand(held.message, held.received_ns, held.intent);
+    if (sent == SendResult::kNoRoom) {
       held_.push_front(std::move(held));
       return;
     }
-    if (sent == Sending::kRefused && held.intent != 0) {
-      services_.audited->Refused(
+    if (sent == SendResult::kRejected && held.intent != 0) {
+      services_.audited->Rejected(
           held.intent,
           services_.in_flight.TakesCommands() ? Error::BACK_PRESSURED : Error::NOT_LEADER,
           "the gateway takes none now");
@@ -135,26 +135,26 @@ void Session::SendHeld() {
   }
 }
 
-Session::Sending Session::SendCommand(std::span<std::byte> message, std::int64_t received_ns,
-                                      std::uint64_t intent) {
+Session::SendResult Session::SendCommand(std::span<std::byte> message, std::int64_t received_ns,
+                                         std::uint64_t intent) {
   const std::uint16_t template_id = ReadMessageHeader(message).template_id;
   const RequestId request_id = RequestIdOf(message, template_id);
   if (services_.stop.error != Error::NONE) {  // this may have changed while the command was held
-    RefuseMessage(message, services_.stop.error, services_.stop.text);
-    return Sending::kRefused;
+    RejectMessage(message, services_.stop.error, services_.stop.text);
+    return SendResult::kRejected;
   }
   SentCommand command;
   command.request_id = request_id;
   command.template_id = template_id;
-  command.is_counted = IsSequenced(message);
+  command.is_sequenced = IsSequenced(message);
   Origin from = origin();
   std::uint64_t only_in = Leadership::kNoIngressEpoch;
-  if (command.is_counted) {
+  if (command.is_sequenced) {
     from.flags = services_.rules < kRulesOfSequencedRequests ? 0 : kCommandIsSequenced;
-    if (begins_again_) {
+    if (flags_resends_) {
       if (!KeepsOrder()) {
-        Divert(request_id, template_id);
-        return Sending::kRefused;
+        RedirectToLeader(request_id, template_id);
+        return SendResult::kRejected;
       }
       only_in = ordered_epoch_;
     }
@@ -166,50 +166,50 @@ Session::Sending Session::SendCommand(std::span<std::byte> message, std::int64_t
     case CommandsInFlight::Written::kYes:
       break;
     case CommandsInFlight::Written::kNotLeading:
-      Divert(request_id, template_id);
-      return Sending::kRefused;
+      RedirectToLeader(request_id, template_id);
+      return SendResult::kRejected;
     case CommandsInFlight::Written::kRingFull:
       Count(services_.counters.back_pressured);
-      if (command.is_counted) {
-        return Sending::kNoRoom;
+      if (command.is_sequenced) {
+        return SendResult::kNoRoom;
       }
-      RefuseMessage(message, Error::BACK_PRESSURED, "the sequencer is behind",
+      RejectMessage(message, Error::BACK_PRESSURED, "the sequencer is behind",
                     kBackPressureRetryMs);
-      return Sending::kRefused;
+      return SendResult::kRejected;
   }
   if (intent != 0) {
     services_.audited->Sent(id_, request_id, intent);
   }
   *commands_.Add() = command;
-  if (command.is_counted) {
+  if (command.is_sequenced) {
     series_[request_id.high].Open(request_id.low);
   }
   Count(services_.counters.commands_accepted);
-  return Sending::kDone;
+  return SendResult::kDone;
 }
 
-void Session::BeginAgain(std::span<const std::byte> message) {
+void Session::HandleResendFlag(std::span<const std::byte> message) {
   const sbe::CommandHeader header(SbeBuffer(message.data()), kMessageHeaderBytes, message.size(),
                                   sbe::CommandHeader::sbeSchemaVersion());
-  if (!begins_again_ || (header.flags() & kCommandBeginsAgain) == 0) {
+  if (!flags_resends_ || (header.flags() & kCommandBeginsAgain) == 0) {
     return;
   }
-  // It sends those that are held here again, too.
+  // The client also resends the commands that are held here.
   std::erase_if(held_, [](const Held& held) { return !held.waits && held.intent == 0; });
-  was_diverted_ = false;
+  was_redirected_ = false;
   ordered_epoch_ = services_.in_flight.ingress_epoch();
 }
 
 bool Session::KeepsOrder() {
   const std::uint64_t ingress_epoch = services_.in_flight.ingress_epoch();
-  if (commands_.empty() && !was_diverted_) {
+  if (commands_.empty() && !was_redirected_) {
     ordered_epoch_ = ingress_epoch;
   }
-  return !was_diverted_ && ingress_epoch == ordered_epoch_;
+  return !was_redirected_ && ingress_epoch == ordered_epoch_;
 }
 
 bool Session::IsSequenced(std::span<const std::byte> message) const {
-  if (!counts_requests_) {
+  if (!sequences_requests_) {
     return false;
   }
   const sbe::CommandHeader header(SbeBuffer(message.data()), kMessageHeaderBytes, message.size(),
@@ -217,8 +217,8 @@ bool Session::IsSequenced(std::span<const std::byte> message) const {
   return (header.flags() & kCommandIsSequenced) != 0;
 }
 
-// The client may know an answer before this gateway: another node may have sent it. So a request that
-// comes too early is held, not refused.
+// The client may have a response before this gateway does, because another node may have sent it.
+// So an early request is held, not rejected.
 bool Session::FitsItsSeries(std::span<const std::byte> message) const {
   if (!IsSequenced(message)) {
     return true;
@@ -228,24 +228,24 @@ bool Session::FitsItsSeries(std::span<const std::byte> message) const {
   return series == series_.end() || series->second.Allows(id.low);
 }
 
-// The command was answered, or will not be.
-void Session::NoteEnd(const SentCommand& command) {
-  const auto series = command.is_counted ? series_.find(command.request_id.high) : series_.end();
+// Called when the command has been answered, or never will be.
+void Session::ReleaseFromSeries(const SentCommand& command) {
+  const auto series = command.is_sequenced ? series_.find(command.request_id.high) : series_.end();
   if (series == series_.end()) {
     return;
   }
   series->second.Close(command.request_id.low);
-  // Most clients have one series. Keep it, because it is used again at once.
+  // Most clients have one series. Keep it, because it will be reused immediately.
   if (series_.size() > 1 && series->second.IsClosed()) {
     series_.erase(series);
   }
 }
 
-// The session's commands reach the engine in the order in which they were sent. So the first event
-// of a command answers the oldest one with its request id. That is nearly always the first in the
-// table: only commands that never reached the engine stand before it. All events of a command have
-// the same position and command index.
-void Session::NoteAnswered(const PrivateEvent& event) {
+// A session's commands reach the engine in the order sent, so a command's first event responds to
+// the oldest command with that request id. That is nearly always the first in the table: only
+// commands that never reached the engine precede it. All events of a command share one log position
+// and command index.
+void Session::OnCommandEvent(const PrivateEvent& event) {
   if (event.position == answered_position_ && event.command_index == answered_command_index_) {
     return;
   }
@@ -254,18 +254,18 @@ void Session::NoteAnswered(const PrivateEvent& event) {
   if (oldest != commands_.end()) {
     answered_position_ = event.position;
     answered_command_index_ = event.command_index;
-    NoteEnd(*oldest);
+    ReleaseFromSeries(*oldest);
     commands_.Remove(oldest);
     SendHeld();
   }
 }
 
 void Session::OnResolution(Resolution resolution, CommandTable<SentCommand>::Commands& commands) {
-  // If the client has begun again since, it has sent them again.
-  bool has_lost = was_diverted_;
+  // If the client has started a resend since, that resend covers these commands.
+  bool needs_resend = was_redirected_;
   for (const SentCommand& command : commands) {
-    has_lost |= command.last_epoch >= ordered_epoch_;
-    NoteEnd(command);
+    needs_resend |= command.last_epoch >= ordered_epoch_;
+    ReleaseFromSeries(command);
     if (resolution != Resolution::kNeverHappened) {
       Send(MakeSessionReject({.request_id = command.request_id,
                               .error = resolution == Resolution::kUnknown ? Error::OUTCOME_UNKNOWN
@@ -282,15 +282,15 @@ void Session::OnResolution(Resolution resolution, CommandTable<SentCommand>::Com
                                  "it never reached the log: this node did not lead any more");
     }
     if (state_ == State::kActive) {
-      Divert(command.request_id, command.template_id);
+      RedirectToLeader(command.request_id, command.template_id);
     }
   }
-  was_diverted_ = has_lost;
+  was_redirected_ = needs_resend;
   SendHeld();
   transport_.Flush();
 }
 
-// ---- among clusters ----
+// ---- routing between clusters ----
 
 bool Session::IsServedHere(std::span<const std::byte> message) {
   if (services_.partition == nullptr) {
@@ -306,21 +306,21 @@ bool Session::IsServedHere(std::span<const std::byte> message) {
     case PartitionView::Place::kHere:
       return true;
     case PartitionView::Place::kElsewhere:
-      SendToOwner(RequestIdOf(message, template_id), template_id, found);
+      RedirectToOwner(RequestIdOf(message, template_id), template_id, found);
       break;
     case PartitionView::Place::kNowhere:
-      RefuseMessage(message, Error::UNKNOWN_SYMBOL, "no cluster has this symbol");
+      RejectMessage(message, Error::UNKNOWN_SYMBOL, "no cluster has this symbol");
       break;
     case PartitionView::Place::kNotKnown:
-      RefuseMessage(message, Error::BACK_PRESSURED,
-                    "no Coordinator has said yet who has this symbol", kNoMapRetryMs);
+      RejectMessage(message, Error::BACK_PRESSURED, "the partition map is not available yet",
+                    kNoMapRetryMs);
       break;
   }
   return false;
 }
 
-void Session::SendToOwner(const RequestId& request_id, std::uint16_t template_id,
-                          const PartitionView::Found& owner) {
+void Session::RedirectToOwner(const RequestId& request_id, std::uint16_t template_id,
+                              const PartitionView::Found& owner) {
   Count(services_.cluster_counters.redirected);
   Send(MakeRedirect({.request_id = request_id, .template_id = template_id, .retry_after_ms = 0},
                     owner)
@@ -336,7 +336,7 @@ void Session::RespondMigrating(const PrivateEvent& event) {
     const PartitionView::Found found =
         services_.partition->Find(EventHeaderOf(event.message()).symbol());
     if (found.place == PartitionView::Place::kElsewhere) {
-      return SendToOwner(request_id, template_id, found);
+      return RedirectToOwner(request_id, template_id, found);
     }
   }
   Send(MakeSessionReject({.request_id = request_id,
@@ -348,7 +348,7 @@ void Session::RespondMigrating(const PrivateEvent& event) {
            .bytes());
 }
 
-void Session::EndMovedSubscriptions() {
+void Session::EndMigratedSubscriptions() {
   const auto map = services_.partition == nullptr || subscriptions_.empty()
                        ? nullptr
                        : services_.partition->state();
@@ -365,16 +365,16 @@ void Session::EndMovedSubscriptions() {
     services_.market_data->Unsubscribe(SubscriberId(id_.value()), *services_.market_data_sink,
                                        SymbolId(what.first), static_cast<FeedKind>(what.second),
                                        request_id);
-    SendToOwner(request_id, sbe::Subscribe::sbeTemplateId(), found);
+    RedirectToOwner(request_id, sbe::Subscribe::sbeTemplateId(), found);
     return true;
   });
 }
 
-// ---- in a cluster ----
+// ---- routing within a cluster ----
 
-void Session::Divert(const RequestId& request_id, std::uint16_t template_id) {
-  was_diverted_ = true;
-  // A node that takes commands but has no lease may be the only one that leads.
+void Session::RedirectToLeader(const RequestId& request_id, std::uint16_t template_id) {
+  was_redirected_ = true;
+  // A node that accepts commands but holds no lease may still be the only leader.
   const ClusterMembership& cluster = *services_.in_flight.cluster();
   const LeaderHint hint =
       cluster.TakesCommands() ? LeaderHint{.term = cluster.term()} : cluster.Hint();

@@ -1,4 +1,4 @@
-// From connect to the end of a session: all kinds of logon, permissions, heartbeats, logout.
+// The session life cycle: logon, permissions, heartbeats and logout.
 #include <gtest/gtest.h>
 
 #include "base/time_units.h"
@@ -18,9 +18,9 @@ namespace lockstep {
 namespace {
 
 TEST(SessionLife, LogonIsAcknowledgedWithAccountAndPermissions) {
-  GatewayFixture world;
-  world.engine->SetPrivateSequence(AccountId(1), 500);
-  WireClient client = world.ConnectAndLogon(world.trader);
+  GatewayFixture fixture;
+  fixture.engine->SetPrivateSequence(AccountId(1), 500);
+  WireClient client = fixture.ConnectAndLogon(fixture.trader);
   const Bytes message = client.Receive();
   ASSERT_EQ(TemplateOf(message), sbe::LogonAck::sbeTemplateId());
   auto ack = Decode<sbe::LogonAck>(message);
@@ -30,9 +30,9 @@ TEST(SessionLife, LogonIsAcknowledgedWithAccountAndPermissions) {
   EXPECT_EQ(ack.heartbeatIntervalMs(), 5'000U);
 }
 
-TEST(SessionLife, OrderReachesTheRingUnderTheGatewaysHeader) {
-  GatewayFixture world;
-  WireClient client = world.LoggedOn(world.trader);
+TEST(SessionLife, OrderReachesTheRingWithTheGatewaysHeader) {
+  GatewayFixture fixture;
+  WireClient client = fixture.LoggedOn(fixture.trader);
   client.SendMessage(NewOrderMessage(77));
   const Bytes report = client.Receive();
   ASSERT_EQ(TemplateOf(report), sbe::ExecutionReport::sbeTemplateId());
@@ -41,80 +41,80 @@ TEST(SessionLife, OrderReachesTheRingUnderTheGatewaysHeader) {
   EXPECT_EQ(reply.requestIdLow(), 77U);
   EXPECT_EQ(reply.privateSequence(), 1U);
   EXPECT_EQ(reply.matchedNs(), 4'242);
-  EXPECT_EQ(reply.receivedNs(), world.clock.WallNs());
-  EXPECT_EQ(reply.sentNs(), world.clock.WallNs());
+  EXPECT_EQ(reply.receivedNs(), fixture.clock.WallNs());
+  EXPECT_EQ(reply.sentNs(), fixture.clock.WallNs());
 
-  const Bytes command = world.engine->AwaitCommands(1).at(0);
+  const Bytes command = fixture.engine->AwaitCommands(1).at(0);
   auto header = Decode<sbe::NewOrder>(command).header();
   EXPECT_EQ(header.account(), 1U);
   EXPECT_EQ(header.originNode(), 1U);
   EXPECT_EQ(header.flags(), 0U);
   EXPECT_EQ(header.reserved(), 0U);
-  EXPECT_EQ(header.gatewayReceivedNs(), world.clock.WallNs());
+  EXPECT_EQ(header.gatewayReceivedNs(), fixture.clock.WallNs());
   EXPECT_EQ(header.requestIdLow(), 77U);
 }
 
-TEST(SessionLife, WrongSecretUnknownKeyAndDisabledKeyGetTheSameAnswer) {
-  GatewayFixture world;
-  ApiCredentials wrong_secret = world.trader;
+TEST(SessionLife, WrongSecretUnknownKeyAndDisabledKeyGetTheSameResponse) {
+  GatewayFixture fixture;
+  ApiCredentials wrong_secret = fixture.trader;
   wrong_secret.api_secret[0] = wrong_secret.api_secret[0] == 'x' ? 'y' : 'x';
-  ApiCredentials unknown = world.trader;
+  ApiCredentials unknown = fixture.trader;
   unknown.api_key = "nobody";
-  ASSERT_TRUE(world.keys->SetEnabled(world.other.api_key, false).ok());
-  for (const ApiCredentials& who : {wrong_secret, unknown, world.other}) {
-    WireClient client = world.ConnectAndLogon(who);
+  ASSERT_TRUE(fixture.keys->SetEnabled(fixture.other.api_key, false).ok());
+  for (const ApiCredentials& credentials : {wrong_secret, unknown, fixture.other}) {
+    WireClient client = fixture.ConnectAndLogon(credentials);
     ExpectEndAfterReject(client, sbe::SessionError::BAD_CREDENTIALS);
   }
-  EXPECT_EQ(world.server->counters().logon_failures.load(), 3U);
+  EXPECT_EQ(fixture.server->counters().logon_failures.load(), 3U);
 }
 
 TEST(SessionLife, TimestampMustBeWithinFiveSecondsEitherWay) {
-  GatewayFixture world;
+  GatewayFixture fixture;
   for (const std::int64_t offset : {-5 * kNsPerSecond, 5 * kNsPerSecond}) {
-    WireClient client = world.LoggedOn(world.trader, {.timestamp_offset_ns = offset});
+    WireClient client = fixture.LoggedOn(fixture.trader, {.timestamp_offset_ns = offset});
   }
   for (const std::int64_t offset :
-       {-5 * kNsPerSecond - 1, 5 * kNsPerSecond + 1, INT64_MAX - world.clock.WallNs()}) {
-    WireClient client = world.ConnectAndLogon(world.trader, {.timestamp_offset_ns = offset});
+       {-5 * kNsPerSecond - 1, 5 * kNsPerSecond + 1, INT64_MAX - fixture.clock.WallNs()}) {
+    WireClient client = fixture.ConnectAndLogon(fixture.trader, {.timestamp_offset_ns = offset});
     ExpectEndAfterReject(client, sbe::SessionError::TIMESTAMP_OUTSIDE_WINDOW);
   }
 }
 
-TEST(SessionLife, RecordedLogonIsWorthNothingOnAnotherConnection) {
-  GatewayFixture world;
-  WireClient first = world.Connect();
-  const Bytes logon = world.LogonMessage(first.Receive(), world.trader);
+TEST(SessionLife, RecordedLogonCannotBeReplayedOnAnotherConnection) {
+  GatewayFixture fixture;
+  WireClient first = fixture.Connect();
+  const Bytes logon = fixture.LogonMessage(first.Receive(), fixture.trader);
   first.SendMessage(logon);
   EXPECT_EQ(TemplateOf(first.Receive()), sbe::LogonAck::sbeTemplateId());
-  WireClient second = world.Connect();
+  WireClient second = fixture.Connect();
   second.Receive();
   second.SendMessage(logon);
   ExpectEndAfterReject(second, sbe::SessionError::BAD_CREDENTIALS);
 }
 
 TEST(SessionLife, SilentPeerIsDroppedWhenLogonIsLate) {
-  GatewayFixture world;
-  WireClient client = world.Connect();
+  GatewayFixture fixture;
+  WireClient client = fixture.Connect();
   client.Receive();
-  world.clock.AdvanceNs(5 * kNsPerSecond);
+  fixture.clock.AdvanceNs(5 * kNsPerSecond);
   ExpectEndAfterReject(client, sbe::SessionError::LOGON_TIMEOUT);
 }
 
-TEST(SessionLife, NothingButLogonBeforeLogon) {
-  GatewayFixture world;
+TEST(SessionLife, RequestsBeforeLogonEndTheSession) {
+  GatewayFixture fixture;
   for (const Bytes& message :
        {NewOrderMessage(1), QueryMessage(1), ResendRequestMessage(1, 0), SubscribeMessage(1, 1)}) {
-    WireClient client = world.Connect();
+    WireClient client = fixture.Connect();
     client.Receive();
     client.SendMessage(message);
     ExpectEndAfterReject(client, sbe::SessionError::NOT_LOGGED_ON);
   }
 }
 
-TEST(SessionLife, SecondLogonIsRefusedAndTheSessionGoesOn) {
-  GatewayFixture world;
-  WireClient client = world.Connect();
-  const Bytes logon = world.LogonMessage(client.Receive(), world.trader);
+TEST(SessionLife, SecondLogonIsRejectedAndTheSessionContinues) {
+  GatewayFixture fixture;
+  WireClient client = fixture.Connect();
+  const Bytes logon = fixture.LogonMessage(client.Receive(), fixture.trader);
   client.SendMessage(logon);
   client.ReceiveTemplate(sbe::LogonAck::sbeTemplateId());
   client.SendMessage(logon);
@@ -124,27 +124,27 @@ TEST(SessionLife, SecondLogonIsRefusedAndTheSessionGoesOn) {
 }
 
 TEST(SessionLife, PermissionsSeparateReadTradeAndAdmin) {
-  GatewayFixture world;
-  WireClient watcher = world.LoggedOn(world.watcher);
+  GatewayFixture fixture;
+  WireClient watcher = fixture.LoggedOn(fixture.watcher);
   watcher.SendMessage(NewOrderMessage(1));
   ExpectReject(watcher.Receive(), sbe::SessionError::PERMISSION_DENIED, false);
   watcher.SendMessage(QueryMessage(2));
   EXPECT_EQ(TemplateOf(watcher.Receive()), sbe::QueryEnd::sbeTemplateId());
 
-  WireClient trader = world.LoggedOn(world.trader);
+  WireClient trader = fixture.LoggedOn(fixture.trader);
   trader.SendMessage(CreateAccountMessage(3));
-  const Bytes refused = trader.Receive();
-  ExpectReject(refused, sbe::SessionError::PERMISSION_DENIED, false);
-  EXPECT_EQ(Decode<sbe::SessionReject>(refused).templateId(), 14U);
+  const Bytes rejected = trader.Receive();
+  ExpectReject(rejected, sbe::SessionError::PERMISSION_DENIED, false);
+  EXPECT_EQ(Decode<sbe::SessionReject>(rejected).templateId(), 14U);
 
-  WireClient admin = world.LoggedOn(world.admin);
+  WireClient admin = fixture.LoggedOn(fixture.admin);
   admin.SendMessage(CreateAccountMessage(3));
   EXPECT_EQ(TemplateOf(admin.Receive()), sbe::CancelAllReport::sbeTemplateId());
 }
 
-TEST(SessionLife, TickBelongsToTheSequencerAlone) {
-  GatewayFixture world;
-  WireClient admin = world.LoggedOn(world.admin);
+TEST(SessionLife, OnlyTheSequencerMaySendTick) {
+  GatewayFixture fixture;
+  WireClient admin = fixture.LoggedOn(fixture.admin);
   Bytes tick = CreateAccountMessage(3);
   tick[2] = std::byte{20};
   admin.SendMessage(tick);
@@ -152,41 +152,41 @@ TEST(SessionLife, TickBelongsToTheSequencerAlone) {
 }
 
 TEST(SessionLife, RevokedKeyEndsItsSessions) {
-  GatewayFixture world;
-  WireClient client = world.LoggedOn(world.trader);
-  ASSERT_TRUE(world.keys->SetEnabled(world.trader.api_key, false).ok());
+  GatewayFixture fixture;
+  WireClient client = fixture.LoggedOn(fixture.trader);
+  ASSERT_TRUE(fixture.keys->SetEnabled(fixture.trader.api_key, false).ok());
   ExpectEndAfterReject(client, sbe::SessionError::BAD_CREDENTIALS);
 }
 
-TEST(SessionLife, AnAddressThatIsTakenFromTheKeyEndsItsSessions) {
-  GatewayFixture world;
+TEST(SessionLife, RemovingAnAddressFromTheKeyEndsItsSessions) {
+  GatewayFixture fixture;
   const auto allow = [&](std::string_view addresses) {
     const auto key = std::make_shared<KeyRecord>(AccountId(1), kPermissionRead | kPermissionTrade,
-                                                 true, world.trader.api_secret);
+                                                 true, fixture.trader.api_secret);
     key->addresses = AddressList({ParseAddressRange(addresses).value()});
-    world.bound.Put(world.trader.api_key, key);
+    fixture.bound.Put(fixture.trader.api_key, key);
   };
   allow("127.0.0.0/8");
-  WireClient client = world.LoggedOn(world.trader);
+  WireClient client = fixture.LoggedOn(fixture.trader);
   allow("127.0.0.1");
   client.SendMessage(NewOrderMessage(1));
-  EXPECT_EQ(PrivateSequenceOf(client.Receive()), 1U) << "it is still one of them";
+  EXPECT_EQ(PrivateSequenceOf(client.Receive()), 1U) << "the address is still allowed";
   allow("192.0.2.0/24");
   ExpectEndAfterReject(client, sbe::SessionError::BAD_CREDENTIALS);
 }
 
-TEST(SessionLife, WithoutReadASessionGetsTheAnswersToItsOwnCommandsAlone) {
-  GatewayFixture world;
-  const auto trade_only = world.keys->Create(AccountId(1), kPermissionTrade).value();
-  WireClient client = world.LoggedOn(trade_only, {.resend_after = 0});
+TEST(SessionLife, SessionWithoutReadGetsOnlyResponsesToItsOwnCommands) {
+  GatewayFixture fixture;
+  const auto trade_only = fixture.keys->Create(AccountId(1), kPermissionTrade).value();
+  WireClient client = fixture.LoggedOn(trade_only, {.resend_after = 0});
   const Bytes nothing = client.Receive();
   ASSERT_EQ(TemplateOf(nothing), sbe::ResendEnd::sbeTemplateId());
   EXPECT_EQ(Decode<sbe::ResendEnd>(nothing).sentCount(), 0U);
   client.SendMessage(ResendRequestMessage(1, 0));
   ExpectReject(client.Receive(), sbe::SessionError::PERMISSION_DENIED, false);
 
-  WireClient reader = world.LoggedOn(world.watcher);
-  world.engine->EmitNumbered(AccountId(1), 3);
+  WireClient reader = fixture.LoggedOn(fixture.watcher);
+  fixture.engine->EmitNumbered(AccountId(1), 3);
   for (std::uint64_t number = 1; number <= 3; ++number) {
     EXPECT_EQ(PrivateSequenceOf(reader.Receive()), number);
   }
@@ -194,27 +194,27 @@ TEST(SessionLife, WithoutReadASessionGetsTheAnswersToItsOwnCommandsAlone) {
   const Bytes report = client.Receive();
   ASSERT_EQ(TemplateOf(report), sbe::ExecutionReport::sbeTemplateId());
   EXPECT_EQ(Decode<sbe::ExecutionReport>(report).reply().requestIdLow(), 77U)
-      << "nothing of what others caused";
-  EXPECT_EQ(PrivateSequenceOf(report), 0U) << "where there is a gap there is no number";
+      << "no events that other sessions caused";
+  EXPECT_EQ(PrivateSequenceOf(report), 0U) << "a partial stream carries no sequence numbers";
   EXPECT_EQ(PrivateSequenceOf(reader.Receive()), 4U);
 }
 
 TEST(SessionLife, HeartbeatsKeepTheSessionAndSilenceEndsIt) {
-  GatewayFixture world;
-  WireClient client = world.LoggedOn(world.trader);
+  GatewayFixture fixture;
+  WireClient client = fixture.LoggedOn(fixture.trader);
   for (int i = 0; i < 4; ++i) {
-    world.clock.AdvanceNs(5 * kNsPerSecond);
+    fixture.clock.AdvanceNs(5 * kNsPerSecond);
     EXPECT_EQ(TemplateOf(client.Receive()), sbe::Heartbeat::sbeTemplateId());
     client.SendMessage(HeartbeatMessage(true));
     EXPECT_EQ(TemplateOf(client.Receive()), sbe::Heartbeat::sbeTemplateId());
   }
-  world.clock.AdvanceNs(15 * kNsPerSecond);
+  fixture.clock.AdvanceNs(15 * kNsPerSecond);
   ExpectEndAfterReject(client, sbe::SessionError::HEARTBEAT_TIMEOUT);
 }
 
-TEST(SessionLife, LogoutClosesWithoutAWord) {
-  GatewayFixture world;
-  WireClient client = world.LoggedOn(world.trader);
+TEST(SessionLife, LogoutClosesWithoutAResponse) {
+  GatewayFixture fixture;
+  WireClient client = fixture.LoggedOn(fixture.trader);
   client.SendMessage(LogoutMessage());
   EXPECT_TRUE(client.Receive().empty());
 }

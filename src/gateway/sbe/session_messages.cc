@@ -34,7 +34,7 @@ std::uint8_t LengthOf(std::string_view text) { return static_cast<std::uint8_t>(
 
 }  // namespace
 
-// `fill` sets every field of the codec that it gets.
+// `fill` must set every field of the codec.
 template <class Codec, class Fill>
 FramedMessage MakeFramed(Fill&& fill) {
   FramedMessage framed;
@@ -64,39 +64,39 @@ FramedMessage MakeLogonAck(AccountId account, SessionId session, std::uint64_t p
   });
 }
 
-FramedMessage MakeSessionReject(const Refusal& refusal) {
+FramedMessage MakeSessionReject(const Rejection& rejection) {
   return MakeFramed<sbe::SessionReject>([&](sbe::SessionReject& message) {
-    message.requestIdHigh(refusal.request_id.high).requestIdLow(refusal.request_id.low);
-    message.sessionError(refusal.error).templateId(refusal.template_id);
-    message.closing(refusal.closing ? 1 : 0).reserved8(0).reserved16(0);
-    message.retryAfterMs(refusal.retry_after_ms).reserved32(0);
-    const std::string_view text = refusal.text.substr(0, kMaxTextBytes);
+    message.requestIdHigh(rejection.request_id.high).requestIdLow(rejection.request_id.low);
+    message.sessionError(rejection.error).templateId(rejection.template_id);
+    message.closing(rejection.closing ? 1 : 0).reserved8(0).reserved16(0);
+    message.retryAfterMs(rejection.retry_after_ms).reserved32(0);
+    const std::string_view text = rejection.text.substr(0, kMaxTextBytes);
     message.putText(text.data(), static_cast<std::uint8_t>(text.size()));
   });
 }
 
-FramedMessage MakeRedirect(const Diversion& diversion, const LeaderHint& hint) {
+FramedMessage MakeRedirect(const RedirectInfo& redirect, const LeaderHint& hint) {
   return MakeFramed<sbe::Redirect>([&](sbe::Redirect& message) {
-    const MemberAddress nowhere;
+    const MemberAddress no_address;
     const bool known = hint.address != nullptr;
-    const MemberAddress& address = known ? *hint.address : nowhere;
-    message.requestIdHigh(diversion.request_id.high).requestIdLow(diversion.request_id.low);
+    const MemberAddress& address = known ? *hint.address : no_address;
+    message.requestIdHigh(redirect.request_id.high).requestIdLow(redirect.request_id.low);
     message.term(hint.term).leader(known ? hint.leader : Leadership::kNoLeader);
-    message.retryAfterMs(known ? 0 : diversion.retry_after_ms);
+    message.retryAfterMs(known ? 0 : redirect.retry_after_ms);
     message.restPort(address.rest_port).sbePort(address.sbe_port);
-    message.templateId(diversion.template_id).reserved16(0).epoch(0);
+    message.templateId(redirect.template_id).reserved16(0).epoch(0);
     message.putHost(address.SbeHost().data(), LengthOf(address.SbeHost()));
     message.putCluster("", 0).putNodes("", 0);
   });
 }
 
-FramedMessage MakeRedirect(const Diversion& diversion, const PartitionView::Found& owner) {
+FramedMessage MakeRedirect(const RedirectInfo& redirect, const PartitionView::Found& owner) {
   return MakeFramed<sbe::Redirect>([&](sbe::Redirect& message) {
     const Address sbe = ParseAddress(owner.node->sbe).value_or(Address());
-    message.requestIdHigh(diversion.request_id.high).requestIdLow(diversion.request_id.low);
+    message.requestIdHigh(redirect.request_id.high).requestIdLow(redirect.request_id.low);
     message.term(0).leader(owner.node->node).retryAfterMs(0);
     message.restPort(ParseAddress(owner.node->rest).value_or(Address()).port).sbePort(sbe.port);
-    message.templateId(diversion.template_id).reserved16(0);
+    message.templateId(redirect.template_id).reserved16(0);
     message.epoch(owner.state->map().epoch);
     message.putHost(sbe.host.data(), LengthOf(sbe.host));
     message.putCluster(owner.cluster->name.data(), LengthOf(owner.cluster->name));
@@ -112,8 +112,8 @@ FramedMessage MakeRedirect(const Diversion& diversion, const PartitionView::Foun
 
 FramedMessage MakeNewLeaderEvent(const LeaderHint& hint) {
   return MakeFramed<sbe::NewLeaderEvent>([&](sbe::NewLeaderEvent& message) {
-    const MemberAddress nowhere;
-    const MemberAddress& address = hint.address != nullptr ? *hint.address : nowhere;
+    const MemberAddress no_address;
+    const MemberAddress& address = hint.address != nullptr ? *hint.address : no_address;
     message.term(hint.term).leader(hint.leader);
     message.restPort(address.rest_port).sbePort(address.sbe_port);
     message.putHost(address.SbeHost().data(), static_cast<std::uint8_t>(address.SbeHost().size()));

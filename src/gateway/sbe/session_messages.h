@@ -1,4 +1,4 @@
-// The messages that the gateway itself writes, encoded and framed. Values are in the units of
+// Encodes and frames the messages that the gateway itself originates. Values use the units of
 // schema/lockstep.xml.
 #pragma once
 
@@ -30,20 +30,20 @@ class FramedMessage {
 };
 
 // The contents of a SessionReject.
-struct Refusal {
+struct Rejection {
   RequestId request_id;
   sbe::SessionError::Value error = sbe::SessionError::NONE;
-  std::uint16_t template_id = 0;  // of the message that was refused, 0: no particular message
+  std::uint16_t template_id = 0;  // of the rejected message; 0: no particular message
   bool closing = false;
   std::uint32_t retry_after_ms = 0;
-  std::string_view text;  // cut at 254 bytes
+  std::string_view text;  // truncated to 254 bytes
 };
 
-// The contents of a Redirect. If `hint` has no address, no leader is known and the client tries
-// again after `retry_after_ms`.
-struct Diversion {
+// The contents of a Redirect. If `hint` has no address, no leader is known and the client retries
+// after `retry_after_ms`.
+struct RedirectInfo {
   RequestId request_id;
-  std::uint16_t template_id = 0;  // of the message that was not served
+  std::uint16_t template_id = 0;  // of the redirected message
   std::uint32_t retry_after_ms = 0;
 };
 
@@ -51,10 +51,10 @@ FramedMessage MakeChallenge(std::int64_t server_time_ns, std::uint32_t heartbeat
                             std::uint32_t max_message_bytes, const LogonChallenge& challenge);
 FramedMessage MakeLogonAck(AccountId account, SessionId session, std::uint64_t private_sequence,
                            std::uint32_t permissions, std::uint32_t heartbeat_interval_ms);
-FramedMessage MakeSessionReject(const Refusal& refusal);
-FramedMessage MakeRedirect(const Diversion& diversion, const LeaderHint& hint);
-// For a symbol that is traded on another cluster. Requires PartitionView::Place::kElsewhere.
-FramedMessage MakeRedirect(const Diversion& diversion, const PartitionView::Found& owner);
+FramedMessage MakeSessionReject(const Rejection& rejection);
+FramedMessage MakeRedirect(const RedirectInfo& redirect, const LeaderHint& hint);
+// Redirects to the cluster that trades the symbol. Requires PartitionView::Place::kElsewhere.
+FramedMessage MakeRedirect(const RedirectInfo& redirect, const PartitionView::Found& owner);
 FramedMessage MakeNewLeaderEvent(const LeaderHint& hint);
 FramedMessage MakeHeartbeat(std::int64_t sent_ns, bool echo);
 FramedMessage MakeResendEnd(std::uint64_t from_sequence, std::uint64_t to_sequence,

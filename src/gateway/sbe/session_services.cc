@@ -41,24 +41,24 @@ void SessionServices::OnRingEvent(std::uint16_t template_id, std::span<const std
 std::optional<LeaderHint> SessionServices::OnLeadership() {
   in_flight.OnLeadership();
   if (!in_flight.TakesCommands()) {
-    // Sent later, when this node leads again, they would cancel orders that clients have placed in
-    // the meantime.
+    // If these cancels were sent once this node leads again, they would hit orders placed in the
+    // meantime.
     cancels.Clear();
   }
   const std::int32_t leader = in_flight.cluster()->leadership().leader();
   if (leader == Leadership::kNoLeader) {
-    told_leader = leader;
+    announced_leader = leader;
   }
-  return leader == told_leader ? std::nullopt : std::optional(Announce(leader));
+  return leader == announced_leader ? std::nullopt : std::optional(Announce(leader));
 }
 
 LeaderHint SessionServices::Announce(std::int32_t member) {
-  told_leader = member;
-  return in_flight.cluster()->HintOf(member);
+  announced_leader = member;
+  return in_flight.cluster()->HintFor(member);
 }
 
 void SessionServices::OnSessionEnded(Session& session) {
-  // Only a node that leads can keep the promise.
+  // Only the leader can honour cancel on disconnect.
   if (session.TakeCancelOnDisconnect() && stop.error != sbe::SessionError::STORAGE_FAILED &&
       in_flight.TakesCommands()) {
     Count(counters.cancels_on_disconnect);

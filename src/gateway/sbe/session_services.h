@@ -1,8 +1,8 @@
-// What all sessions of one loop of the binary gateway share: the ways to the engine and back, the commands in
-// flight, and what the sessions must know of the cluster. It knows no sockets.
+// The state that all sessions of one binary gateway loop share: ingress, egress, in-flight commands
+// and the view of the cluster. Knows nothing of sockets.
 //
 // Lifetime: outlives the sessions.
-// Threads: the loop's.
+// Threads: the loop thread.
 #pragma once
 
 #include <cstdint>
@@ -35,14 +35,14 @@ namespace lockstep {
 
 class Session;
 
-// Why the gateway accepts no new commands now; error NONE: it does.
+// Why the gateway currently rejects new commands; error NONE means it accepts them.
 struct CommandStop {
   sbe::SessionError::Value error = sbe::SessionError::NONE;
   std::string text;
 };
 
 struct SessionServices final : EventObserver {
-  // All outlive the services.
+  // All parts must outlive the services.
   struct Parts {
     const GatewayLimits& limits;
     const Clock& clock;
@@ -51,25 +51,25 @@ struct SessionServices final : EventObserver {
     IngressRing& queries;
     EventRing::Reader& reader;
     NodeId node;
-    MarketDataFeed* market_data;  // null: no market data here
+    MarketDataFeed* market_data;  // null: this gateway has no market data
     MarketDataSink* market_data_sink;
     GatewayCounters& counters;
     ClusterCounters& cluster_counters;
-    ClusterMembership* cluster = nullptr;  // null: the node is alone
-    AuditedCommands* audited = nullptr;    // null: operators' commands are not audited here
+    ClusterMembership* cluster = nullptr;  // null: the node is standalone
+    AuditedCommands* audited = nullptr;    // null: admin commands are not audited here
     PartitionView* partition = nullptr;    // null: all symbols belong to this node
   };
   explicit SessionServices(const Parts& parts);
 
-  // Passes the events on that concern no single session.
+  // Forwards the events that are not specific to a session.
   void OnRingEvent(std::uint16_t template_id, std::span<const std::byte> message) override;
 
-  // Leadership has changed. Returns the leader if the sessions do not know it yet.
+  // Handles a leadership change. Returns the leader if the sessions have not been notified yet.
   [[nodiscard]] std::optional<LeaderHint> OnLeadership();
-  // For a notice to all sessions that this member leads now.
+  // Records `member` as the announced leader, and returns the hint to send to all sessions.
   [[nodiscard]] LeaderHint Announce(std::int32_t member);
 
-  // Cancels the account's orders if the session has asked for it.
+  // Cancels the account's orders if the session requested cancel on disconnect.
   void OnSessionEnded(Session& session);
 
   const GatewayLimits& limits;
@@ -87,8 +87,8 @@ struct SessionServices final : EventObserver {
   MarketDataSink* const market_data_sink;
   AuditedCommands* const audited;
   PartitionView* const partition;
-  std::uint32_t rules = 0;                           // the rules number in force (protocol/rules.h)
-  std::int32_t told_leader = Leadership::kNoLeader;  // to the sessions
+  std::uint32_t rules = 0;                                // the active rules (protocol/rules.h)
+  std::int32_t announced_leader = Leadership::kNoLeader;  // last sent to the sessions
 };
 
 }  // namespace lockstep

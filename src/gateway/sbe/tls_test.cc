@@ -1,4 +1,4 @@
-// The binary gateway in TLS, with OpenSSL's own client and with clients that speak no TLS.
+// The binary gateway over TLS, with OpenSSL's own client and with plaintext clients.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -46,22 +46,22 @@ class SbeTlsTest : public testing::Test {
     const Bytes framed = Framed(message);
     connection.Send({reinterpret_cast<const char*>(framed.data()), framed.size()});
   }
-  static void LogOn(const GatewayFixture& world, TlsConnection& connection,
+  static void LogOn(const GatewayFixture& fixture, TlsConnection& connection,
                     const WireLogon& options = {}) {
     const Bytes challenge = Receive(connection);
     ASSERT_EQ(TemplateOf(challenge), sbe::Challenge::sbeTemplateId());
-    Send(connection, world.LogonMessage(challenge, world.trader, options));
+    Send(connection, fixture.LogonMessage(challenge, fixture.trader, options));
     ASSERT_EQ(TemplateOf(Receive(connection)), sbe::LogonAck::sbeTemplateId());
   }
   TemporaryDirectory directory_;
   GatewayLimits limits_;
 };
 
-TEST_F(SbeTlsTest, OrdersTravelInIt) {
-  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
-  TlsConnection client(world.server->port());
+TEST_F(SbeTlsTest, CarriesOrders) {
+  GatewayFixture fixture(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  TlsConnection client(fixture.server->port());
   ASSERT_TRUE(client.is_secure());
-  LogOn(world, client);
+  LogOn(fixture, client);
   for (std::uint64_t request = 1; request <= 3; ++request) {
     Send(client, NewOrderMessage(request));
     const Bytes report = Receive(client);
@@ -72,18 +72,18 @@ TEST_F(SbeTlsTest, OrdersTravelInIt) {
   Send(client, LogoutMessage());
   while (!Receive(client).empty()) {
   }
-  EXPECT_TRUE(client.closed()) << "an end in order";
+  EXPECT_TRUE(client.closed()) << "a graceful close";
 }
 
-// A reader that begins late, with more events than the socket, a record and the window hold.
-TEST_F(SbeTlsTest, NothingIsLostToASlowReader) {
+// A client starts reading late, with more events than the socket, a TLS record and the window hold.
+TEST_F(SbeTlsTest, SlowReaderLosesNothing) {
   constexpr int kEvents = 40'000;
-  constexpr int kAtATime = 1'000;
-  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
-  TlsConnection client(world.server->port());
-  LogOn(world, client);
-  for (int i = 0; i < kEvents / kAtATime; ++i) {
-    world.engine->EmitNumbered(AccountId(1), kAtATime);
+  constexpr int kBatchSize = 1'000;
+  GatewayFixture fixture(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  TlsConnection client(fixture.server->port());
+  LogOn(fixture, client);
+  for (int i = 0; i < kEvents / kBatchSize; ++i) {
+    fixture.engine->EmitNumbered(AccountId(1), kBatchSize);
   }
   for (std::uint64_t expected = 1; expected <= kEvents;) {
     const Bytes message = Receive(client);
@@ -95,38 +95,38 @@ TEST_F(SbeTlsTest, NothingIsLostToASlowReader) {
   }
 }
 
-TEST_F(SbeTlsTest, WhoSpeaksSomethingElseIsEnded) {
+TEST_F(SbeTlsTest, ClientWithoutSupportedTlsIsDisconnected) {
   limits_.logon_timeout_ns = 300'000'000;
-  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
-  EXPECT_FALSE(TlsConnection(world.server->port(), TLS1_2_VERSION).is_secure());
-  WireClient silent = world.Connect();
-  EXPECT_TRUE(silent.Receive().empty()) << "not a word without TLS";
-  WireClient plain = world.Connect();
+  GatewayFixture fixture(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  EXPECT_FALSE(TlsConnection(fixture.server->port(), TLS1_2_VERSION).is_secure());
+  WireClient silent = fixture.Connect();
+  EXPECT_TRUE(silent.Receive().empty()) << "nothing is sent without TLS";
+  WireClient plain = fixture.Connect();
   plain.SendMessage(HeartbeatMessage(true));
   EXPECT_TRUE(plain.Receive().empty());
-  EXPECT_EQ(world.server->counters().connections_open.load(), 0U);
-  // The places of the three connections are free again.
-  EXPECT_TRUE(TlsConnection(world.server->port()).is_secure());
+  EXPECT_EQ(fixture.server->counters().connections_open.load(), 0U);
+  // The three connections' slots are free again.
+  EXPECT_TRUE(TlsConnection(fixture.server->port()).is_secure());
 }
 
-TEST_F(SbeTlsTest, AClientPastTheBoundReadsWhyInTls) {
+TEST_F(SbeTlsTest, ClientOverTheLimitReceivesTheReasonOverTls) {
   limits_.max_connections_per_address = 1;
-  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
-  TlsConnection first(world.server->port());
-  LogOn(world, first);
-  TlsConnection second(world.server->port());
+  GatewayFixture fixture(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  TlsConnection first(fixture.server->port());
+  LogOn(fixture, first);
+  TlsConnection second(fixture.server->port());
   ASSERT_TRUE(second.is_secure());
   ExpectReject(Receive(second), sbe::SessionError::TOO_MANY_CONNECTIONS, true);
   EXPECT_TRUE(Receive(second).empty());
 }
 
-TEST_F(SbeTlsTest, AChangedCertificateIsTakenByNewConnections) {
-  GatewayFixture world(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
-  TlsConnection old(world.server->port());
-  LogOn(world, old);
+TEST_F(SbeTlsTest, NewConnectionsUseARenewedCertificate) {
+  GatewayFixture fixture(limits_, nullptr, std::size_t{1} << 16U, nullptr, nullptr, files());
+  TlsConnection old(fixture.server->port());
+  LogOn(fixture, old);
   testing_support::WriteCertificate(directory_.path(), "next");
   const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(20);
-  while (TlsConnection(world.server->port()).ServerName() != "next") {
+  while (TlsConnection(fixture.server->port()).ServerName() != "next") {
     ASSERT_LT(std::chrono::steady_clock::now(), end);
     std::this_thread::yield();
   }
@@ -135,7 +135,7 @@ TEST_F(SbeTlsTest, AChangedCertificateIsTakenByNewConnections) {
   EXPECT_EQ(TemplateOf(Receive(old)), sbe::ExecutionReport::sbeTemplateId());
 }
 
-TEST_F(SbeTlsTest, APortWithoutItsCertificateIsNotOpened) {
+TEST_F(SbeTlsTest, ListenFailsWithoutTheCertificate) {
   IngressRing commands(1U << 16U);
   IngressRing queries(1U << 16U);
   EventRing events(1U << 16U, 1'000'000'000, [] {});

@@ -22,30 +22,30 @@ namespace {
 constexpr std::uint16_t kNormal = 1000;
 constexpr std::uint16_t kPolicy = 1008;
 constexpr std::size_t kWebReadBytes = std::size_t{64} << 10U;
-// No more is read from the gateway while so many bytes are queued for the client.
+// Reading from the gateway pauses while this many bytes are queued for the client.
 constexpr std::size_t kWindowBytes = std::size_t{512} << 10U;
-constexpr std::chrono::milliseconds kLookAgain{2};
-// The gateway reads at once unless it is busy for a moment. More bytes mean that it hangs.
-constexpr std::size_t kMaxWaitingBytes = std::size_t{4} << 20U;
+constexpr std::chrono::milliseconds kPollInterval{2};
+// The gateway reads promptly unless it is briefly busy. A larger backlog means that it is stuck.
+constexpr std::size_t kMaxPendingBytes = std::size_t{4} << 20U;
 
-class Passage final : public WebSocketSession, public ReadyHandler {
+class Tunnel final : public WebSocketSession, public ReadyHandler {
  public:
-  Passage(IoThread& loop, WebSocketChannel& channel, FileDescriptor server)
+  Tunnel(IoThread& loop, WebSocketChannel& channel, FileDescriptor server)
       : loop_(loop), channel_(channel), server_(std::move(server)) {
     if (!loop_.Add(server_.get(), *this)) {
       server_.Close();
       channel_.Close(kPolicy, "too many connections");
     }
   }
-  ~Passage() override { End(); }
-  Passage(const Passage&) = delete;
-  Passage& operator=(const Passage&) = delete;
+  ~Tunnel() override { End(); }
+  Tunnel(const Tunnel&) = delete;
+  Tunnel& operator=(const Tunnel&) = delete;
 
   void OnText(std::string_view bytes, std::int64_t /*received_ns*/) override {
-    waiting_ += bytes;
+    pending_ += bytes;
     Write();
-    if (waiting_.size() > kMaxWaitingBytes) {
-      channel_.Close(kPolicy, "too many bytes wait for the binary gateway");
+    if (pending_.size() > kMaxPendingBytes) {
+      channel_.Close(kPolicy, "too many bytes are queued for the binary gateway");
     }
   }
   void OnClosed() override { End(); }
@@ -69,9 +69,9 @@ class Passage final : public WebSocketSession, public ReadyHandler {
 
   void Write() {
     std::size_t written = 0;
-    while (server_.IsOpen() && written < waiting_.size()) {
+    while (server_.IsOpen() && written < pending_.size()) {
       const ssize_t count =
-          send(server_.get(), waiting_.data() + written, waiting_.size() - written, MSG_NOSIGNAL);
+          send(server_.get(), pending_.data() + written, pending_.size() - written, MSG_NOSIGNAL);
       if (count < 0 && errno == EINTR) {
         continue;
       }
@@ -80,7 +80,7 @@ class Passage final : public WebSocketSession, public ReadyHandler {
       }
       written += static_cast<std::size_t>(count);
     }
-    waiting_.erase(0, written);
+    pending_.erase(0, written);
   }
 
   void Read() {
@@ -104,7 +104,7 @@ class Passage final : public WebSocketSession, public ReadyHandler {
   // Nothing signals that the client has read, so poll.
   void Pause() {
     is_paused_ = true;
-    loop_.After(kLookAgain, [this, alive = std::weak_ptr<int>(alive_)] {
+    loop_.After(kPollInterval, [this, alive = std::weak_ptr<int>(alive_)] {
       if (!alive.expired()) {
         is_paused_ = false;
         Read();
@@ -115,7 +115,7 @@ class Passage final : public WebSocketSession, public ReadyHandler {
   IoThread& loop_;
   WebSocketChannel& channel_;
   FileDescriptor server_;
-  std::string waiting_;  // for the gateway
+  std::string pending_;  // bytes not yet written to the gateway
   bool is_paused_ = false;
   std::shared_ptr<int> alive_ = std::make_shared<int>(0);
 };
@@ -125,7 +125,7 @@ class Passage final : public WebSocketSession, public ReadyHandler {
 std::unique_ptr<WebSocketSession> SbeWebSocketTransport::Open(const HttpRequest& request,
                                                               WebSocketChannel& channel) {
   auto server = connect_(std::string(request.peer_address()));
-  return server ? std::make_unique<Passage>(loop_, channel, std::move(*server)) : nullptr;
+  return server ? std::make_unique<Tunnel>(loop_, channel, std::move(*server)) : nullptr;
 }
 
 }  // namespace lockstep

@@ -1,11 +1,11 @@
-// The binary protocol at the HTTP port. The binary messages of a WebSocket carry the same bytes as
-// a TCP connection, cut anywhere. This is for clients behind a firewall that only allows HTTP.
+// The binary protocol on the HTTP port, for clients behind a firewall that allows only HTTP. Binary
+// WebSocket messages carry the same bytes as a TCP connection, split at any point.
 //
-// Shape: each WebSocket has its own connection to the binary gateway, with the bounds and the
-// session of any other connection. This class only copies bytes. While the client does not read, it
-// reads nothing from the gateway, so that the gateway's bound for slow readers holds.
-// Lifetime: outlives the web server. The loop outlives it.
-// Threads: the loop's.
+// Shape: each WebSocket has its own connection to the binary gateway, with an ordinary session and
+// the usual limits. This class only copies bytes. While the client is not reading, the transport
+// stops reading from the gateway, so that the gateway's slow consumer limit applies.
+// Lifetime: outlives the web server, and the loop outlives the transport.
+// Threads: the loop thread.
 #pragma once
 
 #include <functional>
@@ -20,14 +20,14 @@
 
 namespace lockstep {
 
-// For a route with `takes_bytes`.
+// Requires a route with `takes_bytes`.
 class SbeWebSocketTransport final : public WebSocketHandler {
  public:
-  // Returns a non-blocking socket that is connected to the gateway, for a client with this numeric
-  // address: SbeServer::Connect.
+  // Returns a non-blocking socket connected to the gateway, for a client with this numeric address.
+  // See SbeServer::Connect.
   using Connect = std::function<Result<FileDescriptor>(const std::string& peer_address)>;
 
-  // `loop`: the loop of the route.
+  // `loop` is the route's loop.
   SbeWebSocketTransport(Connect connect, IoThread& loop)
       : connect_(std::move(connect)), loop_(loop) {}
 

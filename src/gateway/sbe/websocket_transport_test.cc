@@ -1,4 +1,4 @@
-// The binary protocol in a WebSocket, with the real gateway.
+// The binary protocol over a WebSocket, with the real gateway.
 #include "gateway/sbe/websocket_transport.h"
 
 #include <gtest/gtest.h>
@@ -32,13 +32,13 @@ class SbeWebSocketTransportTest : public testing::Test {
  protected:
   SbeWebSocketTransportTest() {
     port_.Start({{.path = "/sbe",
-                  .websocket = &door_,
+                  .websocket = &transport_,
                   .max_messages_per_second = 1'000'000,
                   .takes_bytes = true}});
   }
   ~SbeWebSocketTransportTest() override { port_.Stop(); }
 
-  // The next message of the binary protocol. Empty: the WebSocket was closed.
+  // Returns the next binary protocol message; empty if the WebSocket was closed.
   Bytes Receive(RawConnection& connection) {
     for (;;) {
       const auto bytes = std::as_bytes(std::span(received_));
@@ -62,21 +62,21 @@ class SbeWebSocketTransportTest : public testing::Test {
     return {reinterpret_cast<const char*>(framed.data()), framed.size()};
   }
 
-  GatewayFixture world_;
+  GatewayFixture fixture_;
   TestPort port_;
-  SbeWebSocketTransport door_{
-      [this](const std::string& peer) { return world_.server->Connect(peer); }, port_.trading()};
+  SbeWebSocketTransport transport_{
+      [this](const std::string& peer) { return fixture_.server->Connect(peer); }, port_.trading()};
   std::string received_;
   unsigned close_code_ = 0;
 };
 
-TEST_F(SbeWebSocketTransportTest, ASessionIsAsOverTcp) {
+TEST_F(SbeWebSocketTransportTest, SessionBehavesAsOverTcp) {
   RawConnection connection(port_.port());
   ASSERT_TRUE(connection.Upgrade("/sbe").starts_with("HTTP/1.1 101 "));
   const Bytes challenge = Receive(connection);
   ASSERT_EQ(TemplateOf(challenge), sbe::Challenge::sbeTemplateId());
-  // Messages of the binary protocol may be cut anywhere.
-  const std::string logon = Framed(world_.LogonMessage(challenge, world_.trader));
+  // Binary protocol messages may be split at any point.
+  const std::string logon = Framed(fixture_.LogonMessage(challenge, fixture_.trader));
   connection.Send(ClientFrame(kBinary, logon.substr(0, 5)));
   connection.Send(ClientFrame(kBinary, logon.substr(5)));
   ASSERT_EQ(TemplateOf(Receive(connection)), sbe::LogonAck::sbeTemplateId());
@@ -90,30 +90,30 @@ TEST_F(SbeWebSocketTransportTest, ASessionIsAsOverTcp) {
   EXPECT_EQ(close_code_, 1000U);
 }
 
-TEST_F(SbeWebSocketTransportTest, WhoLeavesIsGoneForTheGatewayToo) {
+TEST_F(SbeWebSocketTransportTest, ClientDisconnectClosesTheGatewayConnection) {
   {
     RawConnection connection(port_.port());
     connection.Upgrade("/sbe");
     ASSERT_FALSE(Receive(connection).empty());
-    EXPECT_EQ(world_.server->counters().connections_open, 1U);
+    EXPECT_EQ(fixture_.server->counters().connections_open, 1U);
   }
-  for (int i = 0; i < 10'000 && world_.server->counters().connections_open != 0; ++i) {
+  for (int i = 0; i < 10'000 && fixture_.server->counters().connections_open != 0; ++i) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
-  EXPECT_EQ(world_.server->counters().connections_open, 0U);
+  EXPECT_EQ(fixture_.server->counters().connections_open, 0U);
 }
 
-// More than all buffers hold: nothing is lost, and the gateway waits.
-TEST_F(SbeWebSocketTransportTest, ASlowReaderGetsAllOfIt) {
-  constexpr int kEvents = 40'000;  // of about 250 bytes each
-  constexpr int kAtOnce = 100;
+// Sends more than all buffers hold: the gateway waits, and nothing is lost.
+TEST_F(SbeWebSocketTransportTest, SlowReaderGetsEveryEvent) {
+  constexpr int kEvents = 40'000;  // about 250 bytes each
+  constexpr int kBatchSize = 100;
   RawConnection connection(port_.port());
   connection.Upgrade("/sbe");
   const Bytes challenge = Receive(connection);
-  connection.Send(ClientFrame(kBinary, Framed(world_.LogonMessage(challenge, world_.trader))));
+  connection.Send(ClientFrame(kBinary, Framed(fixture_.LogonMessage(challenge, fixture_.trader))));
   ASSERT_EQ(TemplateOf(Receive(connection)), sbe::LogonAck::sbeTemplateId());
-  for (int i = 0; i < kEvents / kAtOnce; ++i) {
-    world_.engine->EmitNumbered(AccountId(1), kAtOnce);
+  for (int i = 0; i < kEvents / kBatchSize; ++i) {
+    fixture_.engine->EmitNumbered(AccountId(1), kBatchSize);
   }
   std::uint64_t last = 0;
   while (last < kEvents) {

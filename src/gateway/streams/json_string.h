@@ -1,4 +1,4 @@
-// Text as a JSON string.
+// Encodes text as a JSON string.
 #pragma once
 
 #include <string>
@@ -6,7 +6,7 @@
 
 namespace lockstep {
 
-// With quotes, and with escapes where JSON needs them.
+// Adds the quotes, and escapes characters where JSON requires it.
 [[nodiscard]] std::string JsonString(std::string_view text);
 
 }  // namespace lockstep

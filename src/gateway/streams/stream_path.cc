@@ -79,7 +79,7 @@ std::string Lower(std::string_view text) {
   return lower;
 }
 
-// The feed knows a contract by the whole name of its symbol.
+// The feed identifies a contract by its full symbol name.
 std::string NameForContract(std::string_view name) {
   const std::size_t at = name.find('@');
   if (at == std::string_view::npos ||
@@ -87,11 +87,11 @@ std::string NameForContract(std::string_view name) {
     return std::string(name);
   }
   const std::string_view kind = name.substr(at);
-  const bool has_usual_period = kind.starts_with("@depth") && !kind.ends_with("ms");
+  const bool has_default_period = kind.starts_with("@depth") && !kind.ends_with("ms");
   return std::string(name.substr(0, at))
       .append(".p")
       .append(kind)
-      .append(has_usual_period ? "@250ms" : "");
+      .append(has_default_period ? "@250ms" : "");
 }
 
 }  // namespace
@@ -120,7 +120,7 @@ StreamPath ParseStreamPath(std::string_view path, std::string_view query) {
   return result;
 }
 
-std::string FeedNameOf(std::string_view name, bool of_futures) {
+std::string ToFeedName(std::string_view name, bool of_futures) {
   if (of_futures && !name.starts_with('/')) {
     return NameForContract(name);
   }

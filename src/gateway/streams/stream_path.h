@@ -1,4 +1,4 @@
-// The streams and options in the address of a stream connection.
+// Parses the streams and options in a stream connection's URL.
 #pragma once
 
 #include <array>
@@ -9,28 +9,28 @@
 namespace lockstep {
 
 struct StreamPath {
-  bool combined = false;           // messages are wrapped with the name of their stream
-  std::vector<std::string> names;  // subscribed from the start, percent-decoded
-  // An edge subscribes before a market comes here from another cluster, or before this node knows
-  // that it has come. Other clients learn which cluster has the market.
+  bool combined = false;           // wrap each message with its stream name
+  std::vector<std::string> names;  // initial subscriptions, percent-decoded
+  // Lets an edge subscribe before a symbol has migrated here, or before this node knows that it
+  // has. Other clients get an error that names the symbol's cluster.
   bool any_cluster = false;
-  bool of_futures = false;  // names are those of perpetual contracts
+  bool of_futures = false;  // the names refer to perpetual contracts
 };
 
 inline constexpr std::string_view kAnyClusterParameter = "cluster=any";
 
-// Where market streams are. The last three are for perpetual contracts; Binance has /public and /market on
-// a host of their own, for which /fstream may stand.
+// The URL roots of market streams. The last three are for perpetual contracts; Binance serves
+// /public and /market on a separate host, which /fstream can stand in for.
 inline constexpr std::array kStreamRoots = {"/ws", "/stream", "/fstream", "/public", "/market"};
 
-// `path` is /ws… or /stream…, for futures behind their roots, `query` the text after '?'. Text that is no stream's name (a bare
-// number, nothing) is ignored.
+// `path` is /ws… or /stream…, prefixed by a futures root for futures. `query` is the text after
+// '?'. Segments that are not stream names (empty, or a bare number) are ignored.
 [[nodiscard]] StreamPath ParseStreamPath(std::string_view path, std::string_view query);
 
-// The feed's name for a stream that a client has named.
-[[nodiscard]] std::string FeedNameOf(std::string_view name, bool of_futures = false);
+// Converts a client's stream name to the feed's name.
+[[nodiscard]] std::string ToFeedName(std::string_view name, bool of_futures = false);
 
-// The symbol of a stream with this feed name, in capitals; empty: none, or all symbols.
+// Returns the upper-case symbol of a feed stream; empty if it covers no symbol or all symbols.
 [[nodiscard]] std::string SymbolOfStream(std::string_view feed_name);
 
 }  // namespace lockstep

@@ -17,7 +17,7 @@ namespace {
 
 // Valid requests are nested at most 2 deep.
 constexpr int kMaxDepth = 16;
-// A UUID has 36.
+// A UUID needs 36 bytes.
 constexpr std::size_t kMaxIdBytes = 128;
 constexpr std::size_t kMaxIdDigits = 20;
 
@@ -25,22 +25,22 @@ struct JsonValue {
   enum class Kind : std::uint8_t { kAbsent, kNull, kBool, kNumber, kString, kArray, kObject };
   Kind kind = Kind::kAbsent;
   bool boolean = false;
-  std::string text = {};  // a number as it was sent, a string decoded
+  std::string text = {};  // a number verbatim, a string decoded
 };
 
-// Collects the three fields that matter while the reader checks the whole text. The reader is the
-// iterative one, so nothing recurses.
+// Collects the three relevant fields while the reader validates the whole text. The reader is
+// iterative, so nothing recurses.
 class Collector : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Collector> {
  public:
   using Kind = JsonValue::Kind;
 
-  bool Null() { return Take({.kind = Kind::kNull}); }
-  bool Bool(bool value) { return Take({.kind = Kind::kBool, .boolean = value}); }
+  bool Null() { return Collect({.kind = Kind::kNull}); }
+  bool Bool(bool value) { return Collect({.kind = Kind::kBool, .boolean = value}); }
   bool RawNumber(const char* text, rapidjson::SizeType length, bool) {
-    return Take({.kind = Kind::kNumber, .text = std::string(text, length)});
+    return Collect({.kind = Kind::kNumber, .text = std::string(text, length)});
   }
   bool String(const char* text, rapidjson::SizeType length, bool) {
-    return Take({.kind = Kind::kString, .text = std::string(text, length)});
+    return Collect({.kind = Kind::kString, .text = std::string(text, length)});
   }
   bool Key(const char* text, rapidjson::SizeType length, bool) {
     if (depth_ == 1) {
@@ -60,7 +60,7 @@ class Collector : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Collect
   std::vector<JsonValue> elements;  // of params
 
  private:
-  bool Take(JsonValue value) {
+  bool Collect(JsonValue value) {
     if (depth_ == 0) {
       root = std::move(value);
     } else if (depth_ == 1 && root.kind == Kind::kObject) {
@@ -78,7 +78,7 @@ class Collector : public rapidjson::BaseReaderHandler<rapidjson::UTF8<>, Collect
     return true;
   }
   bool Enter(JsonValue value) {
-    Take(std::move(value));
+    Collect(std::move(value));
     return ++depth_ <= kMaxDepth;
   }
   bool Leave() {
@@ -99,8 +99,8 @@ bool IsInteger(std::string_view text) {
   return text.size() <= kMaxIdDigits && text.find_first_not_of("0123456789") == text.npos;
 }
 
-// The id as the answer repeats it; nothing: it is not a valid id.
-std::optional<std::string> IdOf(const JsonValue& id) {
+// Returns the id as the response echoes it, or nullopt if the id is invalid.
+std::optional<std::string> ToResponseId(const JsonValue& id) {
   switch (id.kind) {
     case Kind::kAbsent:
     case Kind::kNull:
@@ -114,7 +114,7 @@ std::optional<std::string> IdOf(const JsonValue& id) {
   }
 }
 
-std::optional<StreamMethod> MethodOf(std::string_view name) {
+std::optional<StreamMethod> ParseMethod(std::string_view name) {
   constexpr std::array<std::pair<std::string_view, StreamMethod>, 5> kMethods = {
       {{"SUBSCRIBE", StreamMethod::kSubscribe},
        {"UNSUBSCRIBE", StreamMethod::kUnsubscribe},
@@ -129,8 +129,8 @@ std::optional<StreamMethod> MethodOf(std::string_view name) {
   return std::nullopt;
 }
 
-// Moves the parameters into `request`, or returns why they are wrong for the method.
-std::optional<StreamRequestError> TakeParameters(Collector& collected, StreamRequest& request) {
+// Moves the parameters into `request`, or returns why they are invalid for the method.
+std::optional<StreamRequestError> ReadParameters(Collector& collected, StreamRequest& request) {
   const auto error = [&](int code, std::string text) {
     return StreamRequestError{.code = code, .text = std::move(text), .id = request.id};
   };
@@ -155,10 +155,10 @@ std::optional<StreamRequestError> TakeParameters(Collector& collected, StreamReq
     }
     return std::nullopt;
   }
-  const std::size_t wanted = request.method == StreamMethod::kSetProperty ? 2 : 1;
-  if (elements.size() != wanted) {
-    return error(2, elements.size() > wanted ? "Invalid request: too many parameters"
-                                             : "Invalid request: too few parameters");
+  const std::size_t expected_count = request.method == StreamMethod::kSetProperty ? 2 : 1;
+  if (elements.size() != expected_count) {
+    return error(2, elements.size() > expected_count ? "Invalid request: too many parameters"
+                                                     : "Invalid request: too few parameters");
   }
   if (elements[0].kind != Kind::kString) {
     return error(2, "Invalid request: property name must be a string");
@@ -166,7 +166,7 @@ std::optional<StreamRequestError> TakeParameters(Collector& collected, StreamReq
   if (elements[0].text != "combined") {
     return error(0, "Unknown property");
   }
-  if (wanted == 2) {
+  if (expected_count == 2) {
     if (elements[1].kind != Kind::kBool) {
       return error(1, "Invalid value type: expected Boolean");
     }
@@ -200,7 +200,7 @@ std::expected<StreamRequest, StreamRequestError> ParseStreamRequest(std::string_
   if (collected.root.kind != Kind::kObject) {
     return error("not an object");
   }
-  std::optional<std::string> id = IdOf(collected.id);
+  std::optional<std::string> id = ToResponseId(collected.id);
   if (!id) {
     return error("request ID must be an integer, a short string or null");
   }
@@ -212,7 +212,7 @@ std::expected<StreamRequest, StreamRequestError> ParseStreamRequest(std::string_
   if (collected.method.kind != Kind::kString) {
     return error("method must be a string", request.id);
   }
-  const std::optional<StreamMethod> method = MethodOf(collected.method.text);
+  const std::optional<StreamMethod> method = ParseMethod(collected.method.text);
   if (!method) {
     return error(
         "unknown variant, expected one of `SUBSCRIBE`, `UNSUBSCRIBE`, "
@@ -220,8 +220,8 @@ std::expected<StreamRequest, StreamRequestError> ParseStreamRequest(std::string_
         request.id);
   }
   request.method = *method;
-  if (auto wrong = TakeParameters(collected, request)) {
-    return std::unexpected(std::move(*wrong));
+  if (auto problem = ReadParameters(collected, request)) {
+    return std::unexpected(std::move(*problem));
   }
   return request;
 }

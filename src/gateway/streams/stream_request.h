@@ -1,7 +1,7 @@
 // One request of a market stream client: {"method":…,"params":[…],"id":…}.
 //
-// If a field occurs twice, the last one counts. Unknown fields are ignored.
-// Bounds: the transport limits the text; nesting and the length of an id are limited here.
+// If a field occurs twice, the last one wins. Unknown fields are ignored.
+// Limits: the transport limits the text's size; the parser limits nesting and the id's length.
 //
 // Threads: pure.
 #pragma once
@@ -25,13 +25,13 @@ enum class StreamMethod : std::uint8_t {
 
 struct StreamRequest {
   StreamMethod method = StreamMethod::kListSubscriptions;
-  std::string id = "null";         // a JSON value, repeated in the answer
+  std::string id = "null";         // a JSON value, echoed in the response
   std::vector<std::string> names;  // kSubscribe, kUnsubscribe: as given
   bool combined = false;           // kSetProperty
 };
 
-// The answer {"error":{"code":…,"msg":…},"id":…}. Codes: 0 unknown property, 1 not a Boolean, 2 not
-// a valid request, 3 not JSON.
+// The response {"error":{"code":…,"msg":…},"id":…}. Codes: 0 unknown property, 1 not a Boolean, 2
+// invalid request, 3 invalid JSON.
 struct StreamRequestError {
   int code = 2;
   std::string text;

@@ -26,7 +26,7 @@ StreamRequestError Bad(std::string_view text) {
   return request ? StreamRequestError{} : request.error();
 }
 
-TEST(StreamRequestTest, TheMethodsAreUnderstood) {
+TEST(StreamRequestTest, ParsesMethods) {
   const StreamRequest request =
       Good(R"({"method":"SUBSCRIBE","params":["btcusdt@trade","!miniTicker@arr"],"id":7})");
   EXPECT_EQ(request.method, StreamMethod::kSubscribe);
@@ -39,7 +39,7 @@ TEST(StreamRequestTest, TheMethodsAreUnderstood) {
   EXPECT_TRUE(Good(R"({"method":"SET_PROPERTY","params":["combined",true],"id":1})").combined);
 }
 
-TEST(StreamRequestTest, IdsComeBackAsTheyWere) {
+TEST(StreamRequestTest, EchoesIdsUnchanged) {
   const auto id = [](const std::string& value) {
     return Good(R"({"id":)" + value + R"(,"method":"LIST_SUBSCRIPTIONS"})").id;
   };
@@ -53,7 +53,7 @@ TEST(StreamRequestTest, IdsComeBackAsTheyWere) {
   EXPECT_EQ(Bad(R"({"id":")" + std::string(200, 'x') + R"("})").code, 2);
 }
 
-TEST(StreamRequestTest, RepeatedAndUnknownFieldsDoNoHarm) {
+TEST(StreamRequestTest, ToleratesRepeatedAndUnknownFields) {
   const StreamRequest request =
       Good(R"({"x":{"method":1,"params":[[]]},"method":"FOO","params":["a"],"method":"SUBSCRIBE",)"
            R"("params":["b"],"id":1,"id":2})");
@@ -79,7 +79,7 @@ TEST(StreamRequestTest, WrongTypesAreCode2AndKeepTheId) {
   EXPECT_EQ(Bad(R"({"id":5,"method":"SET_PROPERTY","params":["combined",1]})").code, 1);
 }
 
-TEST(StreamRequestTest, WhatIsNoJsonIsCode3) {
+TEST(StreamRequestTest, InvalidJsonIsCode3) {
   for (const char* text : {"", " ", "{", "}", R"({"id":1)", R"({"id":1}x)", "nul", R"({"a":01})",
                            R"({"a":"\ud800"})", "\x01", R"(["a",])"}) {
     EXPECT_EQ(Bad(text).code, 3) << text;
@@ -97,7 +97,7 @@ TEST(StreamRequestTest, DepthIsBounded) {
   EXPECT_EQ(Bad(objects).code, 2);
 }
 
-TEST(StreamPathTest, PathsOfRealClients) {
+TEST(StreamPathTest, ParsesPathsFromRealClients) {
   const auto names = [](std::string_view path, std::string_view query = {}) {
     return ParseStreamPath(path, query).names;
   };
@@ -118,13 +118,13 @@ TEST(StreamPathTest, PathsOfRealClients) {
   EXPECT_TRUE(ParseStreamPath("/stream/what?", {}).combined);
 }
 
-TEST(StreamPathTest, OurTopicsAreNamesOfStreams) {
-  EXPECT_EQ(FeedNameOf("/topic/market/trade/BTCUSDT"), "btcusdt@trade");
-  EXPECT_EQ(FeedNameOf("/topic/market/depth/BTCUSDT"), "btcusdt@depth@100ms");
-  EXPECT_EQ(FeedNameOf("BTCUSDT@trade"), "BTCUSDT@trade");
+TEST(StreamPathTest, TopicsMapToStreamNames) {
+  EXPECT_EQ(ToFeedName("/topic/market/trade/BTCUSDT"), "btcusdt@trade");
+  EXPECT_EQ(ToFeedName("/topic/market/depth/BTCUSDT"), "btcusdt@depth@100ms");
+  EXPECT_EQ(ToFeedName("BTCUSDT@trade"), "BTCUSDT@trade");
 }
 
-TEST(StreamPathTest, TheSymbolOfAStreamSaysWhereItIs) {
+TEST(StreamPathTest, ExtractsTheSymbolFromAStreamName) {
   EXPECT_EQ(SymbolOfStream("btcusdt@depth@100ms"), "BTCUSDT");
   EXPECT_EQ(SymbolOfStream("/topic/market/auction/BTCUSDT"), "BTCUSDT");
   EXPECT_EQ(SymbolOfStream("/topic/cluster/leader"), "");

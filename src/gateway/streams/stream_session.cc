@@ -9,8 +9,8 @@
 namespace lockstep {
 namespace {
 
-// The characters in names of streams and topics. A name from an address may have any bytes, and is
-// written into texts and sent to other nodes.
+// Restricts the characters of stream and topic names. A name from a URL may contain any bytes, and
+// ends up in error texts and in requests to other nodes.
 bool HasNameCharacters(std::string_view text) {
   return std::ranges::all_of(text, [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
@@ -18,7 +18,7 @@ bool HasNameCharacters(std::string_view text) {
   });
 }
 
-std::string ElsewhereText(const std::string& name, const PartitionCluster& owner) {
+std::string OtherClusterText(const std::string& name, const PartitionCluster& owner) {
   std::string text = "Invalid request: " + name + " is served by cluster " + owner.name + ", at";
   for (const PartitionNode& node : owner.nodes) {
     text.append(" ").append(node.web_socket);
@@ -26,7 +26,7 @@ std::string ElsewhereText(const std::string& name, const PartitionCluster& owner
   return text;
 }
 
-std::shared_ptr<const std::string> WrappingOf(std::string_view name) {
+std::shared_ptr<const std::string> WrapperFor(std::string_view name) {
   return std::make_shared<const std::string>(R"({"stream":)" + JsonString(name) + R"(,"data":)");
 }
 
@@ -41,8 +41,8 @@ StreamSession::StreamSession(SubscriberId subscriber, const StreamPath& path,
       any_cluster_(path.any_cluster),
       of_futures_(path.of_futures) {
   services_.sessions.emplace(subscriber_.value(), this);
-  if (std::string why_not = WhyNot(path.names); !why_not.empty()) {
-    SendError({.code = 2, .text = std::move(why_not), .id = "null"});
+  if (std::string problem = SubscriptionError(path.names); !problem.empty()) {
+    SendError({.code = 2, .text = std::move(problem), .id = "null"});
     return;
   }
   Subscribe(path.names);
@@ -50,7 +50,7 @@ StreamSession::StreamSession(SubscriberId subscriber, const StreamPath& path,
 
 void StreamSession::OnClosed() {
   services_.sessions.erase(subscriber_.value());
-  services_.streams_in_all -= names_.size();
+  services_.total_streams -= names_.size();
   if (services_.feed != nullptr && !names_.empty()) {
     services_.feed->ForgetStreams(subscriber_, *services_.sink);
   }
@@ -58,14 +58,14 @@ void StreamSession::OnClosed() {
 
 void StreamSession::OnText(std::string_view text, std::int64_t) {
   const auto request = ParseStreamRequest(text);
-  request ? Answer(*request) : SendError(request.error());
+  request ? Handle(*request) : SendError(request.error());
 }
 
-void StreamSession::Answer(const StreamRequest& request) {
+void StreamSession::Handle(const StreamRequest& request) {
   switch (request.method) {
     case StreamMethod::kSubscribe:
-      if (std::string why_not = WhyNot(request.names); !why_not.empty()) {
-        SendError({.code = 2, .text = std::move(why_not), .id = request.id});
+      if (std::string problem = SubscriptionError(request.names); !problem.empty()) {
+        SendError({.code = 2, .text = std::move(problem), .id = request.id});
         return;
       }
       SendResult("null", request.id);
@@ -76,7 +76,7 @@ void StreamSession::Answer(const StreamRequest& request) {
       Unsubscribe(request.names);
       break;
     case StreamMethod::kListSubscriptions:
-      SendResult(ListOfNames(), request.id);
+      SendResult(NamesJson(), request.id);
       break;
     case StreamMethod::kSetProperty:
       combined_ = request.combined;
@@ -102,20 +102,20 @@ void StreamSession::SendError(const StreamRequestError& error) {
                     JsonString(error.text) + R"(},"id":)" + error.id + "}");
 }
 
-std::string StreamSession::WhyNot(const std::vector<std::string>& names) const {
+std::string StreamSession::SubscriptionError(const std::vector<std::string>& names) const {
   std::set<std::string> added;
   for (const std::string& name : names) {
     if (name.empty() || name.size() > services_.limits.max_name_bytes) {
-      return "Invalid request: no stream has a name of this length";
+      return "Invalid request: invalid stream name length";
     }
     if (!HasNameCharacters(name)) {
-      return "Invalid request: no stream has a name of such characters";
+      return "Invalid request: invalid characters in stream name";
     }
-    std::string feed_name = FeedNameOf(name, of_futures_);
+    std::string feed_name = ToFeedName(name, of_futures_);
     if (services_.partition != nullptr && !any_cluster_) {
       const auto found = services_.partition->Find(SymbolOfStream(feed_name));
       if (found.place == PartitionView::Place::kElsewhere) {
-        return ElsewhereText(name, *found.cluster);
+        return OtherClusterText(name, *found.cluster);
       }
     }
     if (!names_.contains(feed_name)) {
@@ -125,21 +125,21 @@ std::string StreamSession::WhyNot(const std::vector<std::string>& names) const {
   if (names_.size() + added.size() > services_.limits.max_streams_per_connection) {
     return "Invalid request: too many streams on this connection";
   }
-  if (services_.streams_in_all + added.size() > services_.limits.max_streams_in_all) {
-    return "Invalid request: too many streams are subscribed to already";
+  if (services_.total_streams + added.size() > services_.limits.max_streams_in_all) {
+    return "Invalid request: too many streams on this server";
   }
   return {};
 }
 
 void StreamSession::Subscribe(const std::vector<std::string>& names) {
-  std::set<std::string> asked;
+  std::set<std::string> requested;
   for (const std::string& name : names) {
-    std::string feed_name = FeedNameOf(name, of_futures_);
-    if (!asked.insert(feed_name).second) {
-      continue;  // a name given twice would cost the feed twice
+    std::string feed_name = ToFeedName(name, of_futures_);
+    if (!requested.insert(feed_name).second) {
+      continue;  // a duplicate name would double the feed's work
     }
     if (names_.emplace(feed_name, Subscription{.name = name}).second) {
-      ++services_.streams_in_all;
+      ++services_.total_streams;
     }
     if (services_.feed != nullptr) {
       services_.feed->SubscribeStream(subscriber_, *services_.sink, std::move(feed_name));
@@ -153,18 +153,18 @@ void StreamSession::Subscribe(const std::vector<std::string>& names) {
 
 void StreamSession::Unsubscribe(const std::vector<std::string>& names) {
   for (const std::string& name : names) {
-    std::string feed_name = FeedNameOf(name, of_futures_);
+    std::string feed_name = ToFeedName(name, of_futures_);
     if (names_.erase(feed_name) == 0) {
       continue;
     }
-    --services_.streams_in_all;
+    --services_.total_streams;
     if (services_.feed != nullptr) {
       services_.feed->UnsubscribeStream(subscriber_, *services_.sink, std::move(feed_name));
     }
   }
 }
 
-std::string StreamSession::ListOfNames() const {
+std::string StreamSession::NamesJson() const {
   std::string list = "[";
   for (const auto& [feed_name, subscription] : names_) {
     list += list.size() == 1 ? "" : ",";
@@ -177,10 +177,10 @@ void StreamSession::OnMessage(Delivery& delivery, bool is_last) {
   const StreamMessage& message = *delivery.message;
   const auto subscribed = names_.find(message.stream);
   if (subscribed == names_.end()) {
-    return;  // the client unsubscribed while the message was on its way
+    return;  // the client unsubscribed while the message was in flight
   }
   Subscription& subscription = subscribed->second;
-  // An edge fills a gap from another node or cluster.
+  // An edge fills gaps itself, from another node or cluster.
   if (subscription.last_number != 0 && message.range.first > subscription.last_number + 1 &&
       !any_cluster_) {
     channel_.Close(kCloseServiceRestart, "a stream has a gap");
@@ -192,11 +192,11 @@ void StreamSession::OnMessage(Delivery& delivery, bool is_last) {
   if (combined_) {
     if (subscription.name == message.stream) {
       if (!delivery.wrapping) {
-        delivery.wrapping = WrappingOf(message.stream);
+        delivery.wrapping = WrapperFor(message.stream);
       }
       text.owner = delivery.wrapping;
     } else {
-      text.owner = WrappingOf(subscription.name);
+      text.owner = WrapperFor(subscription.name);
     }
     text.prefix = *text.owner;
     text.suffix = "}";

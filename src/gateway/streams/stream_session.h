@@ -1,10 +1,10 @@
-// One client of market streams: its subscriptions, its requests, and the format of its messages.
+// One market stream client: its subscriptions, its requests and its message format.
 //
-// Errors change nothing: a request is checked completely before any part of it is carried out. The
-// answer to SUBSCRIBE is queued before the feed gets the subscription, so it comes before the first
+// A failed request changes nothing, because it is fully validated before it is applied. The
+// response to SUBSCRIBE is queued before the feed gets the subscription, so it precedes the first
 // event.
 //
-// A numbered stream has no gap: the session closes the connection instead, with code 1012.
+// A numbered stream never has a gap: the session closes the connection with code 1012 instead.
 //
 // Threads: the stream loop.
 #pragma once
@@ -33,22 +33,22 @@ inline constexpr std::string_view kLeaderTopic = "/topic/cluster/leader";
 struct StreamLimits {
   // The same as Binance's limit.
   std::size_t max_streams_per_connection = 1'024;
-  // For all connections together: enough for ten thousand. Each costs an entry here and one in the
-  // feed.
+  // Across all connections: enough for ten thousand clients. Each stream costs one entry here and
+  // one in the feed.
   std::size_t max_streams_in_all = 1'000'000;
-  // The longest names are those of our own topics.
+  // Lockstep's own topics have the longest names.
   std::size_t max_name_bytes = 64;
 };
 
-// What the sessions of one handler share. Outlives them.
+// The state that one handler's sessions share. Outlives the sessions.
 struct StreamServices {
   StreamLimits limits;
   StreamFeed* feed = nullptr;  // null: there is no market data
   StreamSink* sink = nullptr;
-  std::size_t streams_in_all = 0;
+  std::size_t total_streams = 0;
   std::unordered_map<std::uint64_t, class StreamSession*> sessions;  // by subscriber
-  std::shared_ptr<const StreamMessage> leader =
-      nullptr;                               // the last message of kLeaderTopic; null: none yet
+  // The last message on kLeaderTopic; null: none yet.
+  std::shared_ptr<const StreamMessage> leader = nullptr;
   const PartitionView* partition = nullptr;  // null: all symbols belong to this node
 };
 
@@ -61,13 +61,12 @@ class StreamSession final : public WebSocketSession {
   void OnText(std::string_view text, std::int64_t received_ns) override;
   void OnClosed() override;
 
-  // One message for all of its subscribers. The first session that wants it wrapped makes the
-  // wrapping.
+  // One message for all its subscribers. The first session that needs the wrapper builds it.
   struct Delivery {
     std::shared_ptr<const StreamMessage> message;
     std::shared_ptr<const std::string> wrapping;  // {"stream":"…","data":
   };
-  // `is_last`: no other message follows in this turn of the loop, so this one is written at once.
+  // `is_last`: no other message follows in this loop iteration, so write this one immediately.
   void OnMessage(Delivery& delivery, bool is_last = false);
 
  private:
@@ -76,14 +75,14 @@ class StreamSession final : public WebSocketSession {
     std::uint64_t last_number = 0;  // of the last message; 0: none, or not a numbered stream
   };
 
-  void Answer(const StreamRequest& request);
+  void Handle(const StreamRequest& request);
   void SendResult(std::string_view result, std::string_view id);
   void SendError(const StreamRequestError& error);
-  // The reason why `names` cannot all be added; empty: they can.
-  [[nodiscard]] std::string WhyNot(const std::vector<std::string>& names) const;
+  // Returns the reason why `names` cannot all be added; empty if they can.
+  [[nodiscard]] std::string SubscriptionError(const std::vector<std::string>& names) const;
   void Subscribe(const std::vector<std::string>& names);
   void Unsubscribe(const std::vector<std::string>& names);
-  [[nodiscard]] std::string ListOfNames() const;
+  [[nodiscard]] std::string NamesJson() const;
 
   const SubscriberId subscriber_;
   WebSocketChannel& channel_;
@@ -91,7 +90,7 @@ class StreamSession final : public WebSocketSession {
   bool combined_;
   bool any_cluster_;
   bool of_futures_;
-  std::map<std::string, Subscription, std::less<>> names_;  // by the feed's name
+  std::map<std::string, Subscription, std::less<>> names_;  // keyed by feed name
 };
 
 }  // namespace lockstep

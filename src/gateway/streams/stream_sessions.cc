@@ -21,10 +21,10 @@ std::optional<HttpReply> StreamSessions::Refuse(const HttpRequest& request) {
   PartitionView::Found owner;
   const StreamPath path = ParseStreamPath(request.path(), request.query());
   for (const std::string& name : path.names) {
-    const auto found = services_.partition->Find(SymbolOfStream(FeedNameOf(name, path.of_futures)));
+    const auto found = services_.partition->Find(SymbolOfStream(ToFeedName(name, path.of_futures)));
     if (found.place != PartitionView::Place::kElsewhere ||
         (owner.cluster != nullptr && owner.cluster->name != found.cluster->name)) {
-      return std::nullopt;  // the session will answer with the error
+      return std::nullopt;  // the session will report the error
     }
     owner = found;
   }
@@ -45,30 +45,30 @@ std::unique_ptr<WebSocketSession> StreamSessions::Open(const HttpRequest& reques
 
 void StreamSessions::DeliverStream(std::span<const SubscriberId> subscribers,
                                    std::shared_ptr<const StreamMessage> message) {
-  if (waiting_.Put({{subscribers.begin(), subscribers.end()}, std::move(message)})) {
-    loop_.Post([this] { DeliverWaiting(); });
+  if (pending_.Put({{subscribers.begin(), subscribers.end()}, std::move(message)})) {
+    loop_.Post([this] { DeliverPending(); });
   }
 }
 
-void StreamSessions::DeliverWaiting() {
-  waiting_.Take(delivering_);
-  for (Waiting& waiting : delivering_) {
-    Deliver(waiting, &waiting == &delivering_.back());
+void StreamSessions::DeliverPending() {
+  pending_.Take(delivering_);
+  for (Pending& pending : delivering_) {
+    Deliver(pending, &pending == &delivering_.back());
   }
   delivering_.clear();
 }
 
-// Writing to a thousand sockets takes milliseconds. So each message begins with another subscriber,
-// and over time all of them wait equally long.
-void StreamSessions::Deliver(Waiting& waiting, bool is_last) {
-  // Steps by the golden ratio visit all parts of the list evenly, whatever its length.
+// Writing to a thousand sockets takes milliseconds, so each message starts with a different
+// subscriber. Over time, all subscribers see the same delay.
+void StreamSessions::Deliver(Pending& pending, bool is_last) {
+  // Golden-ratio steps cover the list evenly, whatever its length.
   constexpr std::uint32_t kStep = 2'654'435'769;
   first_receiver_ += kStep;
-  const std::size_t count = waiting.subscribers.size();
+  const std::size_t count = pending.subscribers.size();
   std::size_t next = (std::uint64_t{first_receiver_} * count) >> 32U;
-  StreamSession::Delivery delivery{.message = std::move(waiting.message), .wrapping = nullptr};
+  StreamSession::Delivery delivery{.message = std::move(pending.message), .wrapping = nullptr};
   for (std::size_t i = 0; i < count; ++i) {
-    const auto session = services_.sessions.find(waiting.subscribers[next].value());
+    const auto session = services_.sessions.find(pending.subscribers[next].value());
     if (session != services_.sessions.end()) {
       session->second->OnMessage(delivery, is_last);
     }
@@ -76,7 +76,7 @@ void StreamSessions::Deliver(Waiting& waiting, bool is_last) {
   }
 }
 
-// ---- the leader's topic ----
+// ---- the leader topic ----
 
 void StreamSessions::FollowLeader(ClusterMembership& cluster, const Clock& clock) {
   cluster_ = &cluster;
@@ -85,26 +85,26 @@ void StreamSessions::FollowLeader(ClusterMembership& cluster, const Clock& clock
     loop_.Post([this] {
       const std::int32_t leader = cluster_->leadership().leader();
       if (leader == Leadership::kNoLeader) {
-        told_leader_ = leader;
-      } else if (leader != told_leader_) {
-        TellLeader(leader);
+        announced_leader_ = leader;
+      } else if (leader != announced_leader_) {
+        NotifyLeader(leader);
       }
     });
   });
 }
 
 void StreamSessions::AnnounceLeader(std::int32_t member) {
-  loop_.Post([this, member] { TellLeader(member); });
+  loop_.Post([this, member] { NotifyLeader(member); });
 }
 
-void StreamSessions::TellLeader(std::int32_t member) {
-  told_leader_ = member;
+void StreamSessions::NotifyLeader(std::int32_t member) {
+  announced_leader_ = member;
   services_.leader = std::make_shared<const StreamMessage>(StreamMessage{
       .stream = std::string(kLeaderTopic),
       .payload = R"({"e":"leader","E":)" + std::to_string(clock_->WallNs() / kNsPerMs) + "," +
-                 LeaderJsonMembers(cluster_->HintOf(member)) + "}"});
+                 LeaderJsonMembers(cluster_->HintFor(member)) + "}"});
   StreamSession::Delivery delivery{.message = services_.leader, .wrapping = nullptr};
-  // A session may end while it gets the message.
+  // A session may close while it receives the message.
   std::vector<std::uint64_t> subscribers;
   subscribers.reserve(services_.sessions.size());
   for (const auto& [subscriber, session] : services_.sessions) {

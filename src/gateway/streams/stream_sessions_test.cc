@@ -36,7 +36,7 @@ using testing_support::FakeRequest;
 using testing_support::RawConnection;
 using testing_support::TestPort;
 
-// Remembers the subscriptions, and delivers when the test says so.
+// Records subscriptions, and delivers messages when the test publishes them.
 class FakeFeed final : public StreamFeed {
  public:
   void SubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override {
@@ -73,14 +73,14 @@ class FakeFeed final : public StreamFeed {
   std::map<std::string, std::set<SubscriberId>> subscribers_;
 };
 
-// Sessions without sockets; the loop runs when the test says so.
+// Sessions without sockets; the test runs the loop.
 class StreamSessionsTest : public testing::Test {
  protected:
   struct Client {
     FakeChannel channel;
     std::unique_ptr<WebSocketSession> session;
 
-    std::string Ask(std::string_view text) {
+    std::string Request(std::string_view text) {
       session->OnText(text, 1);
       return channel.Take();
     }
@@ -125,7 +125,7 @@ TEST_F(StreamSessionsTest, RawAndWrappedMessages) {
   EXPECT_THAT(other.channel.sent, IsEmpty());
 }
 
-TEST_F(StreamSessionsTest, AGapClosesTheConnectionUnlessItIsAnEdges) {
+TEST_F(StreamSessionsTest, GapClosesTheConnectionUnlessTheClientIsAnEdge) {
   Client& bot = Open("/ws/btcusdt@depth");
   Client& edge = Open("/ws/btcusdt@depth?cluster=any");
   feed_.Publish("btcusdt@depth", "a", {.first = 5, .last = 9});
@@ -138,45 +138,45 @@ TEST_F(StreamSessionsTest, AGapClosesTheConnectionUnlessItIsAnEdges) {
   EXPECT_EQ(edge.channel.closed_with, 0);
 }
 
-TEST_F(StreamSessionsTest, RequestsAreAnsweredAsBinanceDoes) {
+TEST_F(StreamSessionsTest, ResponsesMatchBinance) {
   Client& client = Open("/ws");
-  EXPECT_EQ(client.Ask(R"({"method":"SUBSCRIBE","params":["a@trade","b@trade"],"id":1})"),
+  EXPECT_EQ(client.Request(R"({"method":"SUBSCRIBE","params":["a@trade","b@trade"],"id":1})"),
             R"({"result":null,"id":1})");
-  EXPECT_EQ(client.Ask(R"({"method":"LIST_SUBSCRIPTIONS","id":"x"})"),
+  EXPECT_EQ(client.Request(R"({"method":"LIST_SUBSCRIPTIONS","id":"x"})"),
             R"({"result":["a@trade","b@trade"],"id":"x"})");
-  EXPECT_EQ(client.Ask(R"({"method":"GET_PROPERTY","params":["combined"],"id":2})"),
+  EXPECT_EQ(client.Request(R"({"method":"GET_PROPERTY","params":["combined"],"id":2})"),
             R"({"result":false,"id":2})");
-  EXPECT_EQ(client.Ask(R"({"method":"SET_PROPERTY","params":["combined",true],"id":3})"),
+  EXPECT_EQ(client.Request(R"({"method":"SET_PROPERTY","params":["combined",true],"id":3})"),
             R"({"result":null,"id":3})");
   feed_.Publish("a@trade", "1");
   RunLoop();
   EXPECT_EQ(client.channel.Take(), R"({"stream":"a@trade","data":1})");
-  EXPECT_EQ(client.Ask(R"({"method":"UNSUBSCRIBE","params":["a@trade","never"],"id":null})"),
+  EXPECT_EQ(client.Request(R"({"method":"UNSUBSCRIBE","params":["a@trade","never"],"id":null})"),
             R"({"result":null,"id":null})");
   EXPECT_EQ(feed_.subscribers("a@trade"), 0U);
-  EXPECT_EQ(client.Ask("{"), R"({"error":{"code":3,"msg":"Invalid JSON: Missing a name for )"
-                             R"(object member. At byte 1."},"id":null})");
-  EXPECT_EQ(client.Ask(R"({"method":"SUBSCRIBE","params":["c@trade",5],"id":4})"),
+  EXPECT_EQ(client.Request("{"), R"({"error":{"code":3,"msg":"Invalid JSON: Missing a name for )"
+                                 R"(object member. At byte 1."},"id":null})");
+  EXPECT_EQ(client.Request(R"({"method":"SUBSCRIBE","params":["c@trade",5],"id":4})"),
             R"({"error":{"code":2,"msg":"Invalid request: a stream name must be a string"},)"
             R"("id":4})");
   EXPECT_EQ(feed_.subscribers("c@trade"), 0U) << "an error changes nothing";
 }
 
-TEST_F(StreamSessionsTest, WhatWasOnItsWayWhenUnsubscribedIsDropped) {
+TEST_F(StreamSessionsTest, InFlightMessagesAreDroppedAfterUnsubscribe) {
   Client& client = Open("/ws/a@trade");
   feed_.Publish("a@trade", "1");
-  client.Ask(R"({"method":"UNSUBSCRIBE","params":["a@trade"],"id":1})");
+  client.Request(R"({"method":"UNSUBSCRIBE","params":["a@trade"],"id":1})");
   RunLoop();
   EXPECT_THAT(client.channel.sent, IsEmpty());
 }
 
-TEST_F(StreamSessionsTest, OurTopicsKeepTheirNames) {
+TEST_F(StreamSessionsTest, TopicsKeepTheirNames) {
   Client& client = Open("/stream");
-  client.Ask(R"({"method":"SUBSCRIBE","params":["/topic/market/trade/BTCUSDT"],"id":1})");
+  client.Request(R"({"method":"SUBSCRIBE","params":["/topic/market/trade/BTCUSDT"],"id":1})");
   feed_.Publish("btcusdt@trade", "1");
   RunLoop();
   EXPECT_EQ(client.channel.Take(), R"({"stream":"/topic/market/trade/BTCUSDT","data":1})");
-  EXPECT_EQ(client.Ask(R"({"method":"LIST_SUBSCRIPTIONS","id":1})"),
+  EXPECT_EQ(client.Request(R"({"method":"LIST_SUBSCRIPTIONS","id":1})"),
             R"({"result":["/topic/market/trade/BTCUSDT"],"id":1})");
 }
 
@@ -184,28 +184,28 @@ TEST_F(StreamSessionsTest, StreamsAreBounded) {
   sessions_ = std::make_unique<StreamSessions>(
       loop_, &feed_, StreamLimits{.max_streams_per_connection = 3, .max_streams_in_all = 4});
   Client& first = Open("/ws/a/b");
-  EXPECT_THAT(first.Ask(R"({"method":"SUBSCRIBE","params":["c","d"],"id":1})"),
+  EXPECT_THAT(first.Request(R"({"method":"SUBSCRIBE","params":["c","d"],"id":1})"),
               testing::HasSubstr("too many streams on this connection"));
   EXPECT_EQ(feed_.subscribers("c"), 0U);
-  EXPECT_EQ(first.Ask(R"({"method":"SUBSCRIBE","params":["c","b","a"],"id":1})"),
+  EXPECT_EQ(first.Request(R"({"method":"SUBSCRIBE","params":["c","b","a"],"id":1})"),
             R"({"result":null,"id":1})");
   Client& second = Open("/ws/a/b");
   EXPECT_THAT(second.channel.Take(), testing::HasSubstr(R"({"error":{"code":2,)"));
   first.session->OnClosed();
   first.session.reset();
   EXPECT_EQ(feed_.subscribers("a"), 0U);
-  EXPECT_EQ(second.Ask(R"({"method":"SUBSCRIBE","params":["a","b"],"id":1})"),
+  EXPECT_EQ(second.Request(R"({"method":"SUBSCRIBE","params":["a","b"],"id":1})"),
             R"({"result":null,"id":1})");
-  EXPECT_THAT(
-      second.Ask(R"({"method":"SUBSCRIBE","params":[")" + std::string(65, 'x') + R"("],"id":1})"),
-      testing::HasSubstr("name of this length"));
+  EXPECT_THAT(second.Request(R"({"method":"SUBSCRIBE","params":[")" + std::string(65, 'x') +
+                             R"("],"id":1})"),
+              testing::HasSubstr("invalid stream name length"));
   for (const char* address : {"/ws/%FF", "/ws/a@x%22", "/ws/a%20b", "/ws/a%5C"}) {
-    EXPECT_THAT(Open(address).channel.Take(), testing::HasSubstr("such characters"));
+    EXPECT_THAT(Open(address).channel.Take(), testing::HasSubstr("invalid characters"));
   }
   EXPECT_THAT(Open("/ws/a@kline_1d@+08:00").channel.sent, IsEmpty());
 }
 
-TEST_F(StreamSessionsTest, TheLeaderTopicTellsEachChangeAndTheLastToWhoComesLater) {
+TEST_F(StreamSessionsTest, LeaderTopicReportsEachChangeAndTheCurrentLeaderOnSubscribe) {
   Leadership leadership;
   auto members = ClusterAddresses::Make(
       {{.member = 1, .host = "node-a", .rest_port = 8081, .sbe_port = 9091},
@@ -218,17 +218,17 @@ TEST_F(StreamSessionsTest, TheLeaderTopicTellsEachChangeAndTheLastToWhoComesLate
       R"({"method":"SUBSCRIBE","params":["/topic/cluster/leader"],"id":1})";
   Client& first = Open("/ws");
   Client& other = Open("/ws/btcusdt@trade");
-  EXPECT_EQ(first.Ask(kSubscribe), R"({"result":null,"id":1})");
-  EXPECT_THAT(first.channel.sent, IsEmpty()) << "nobody leads yet";
-  cluster.NoteTerm(4);
-  leadership.SetLeader(2, 5);  // the beginning of its term has not been applied yet
+  EXPECT_EQ(first.Request(kSubscribe), R"({"result":null,"id":1})");
+  EXPECT_THAT(first.channel.sent, IsEmpty()) << "there is no leader yet";
+  cluster.RecordTerm(4);
+  leadership.SetLeader(2, 5);  // the start of its term has not been applied yet
   RunLoop();
   const std::string second_leads =
       R"({"e":"leader","E":1700000000000,"leader":2,"term":5,"rest":"http://node-b:8082",)"
       R"("sbe":"node-b:9092"})";
   EXPECT_THAT(first.channel.sent, ElementsAre(second_leads));
   Client& late = Open("/stream");
-  EXPECT_EQ(late.Ask(kSubscribe), R"({"result":null,"id":1})");
+  EXPECT_EQ(late.Request(kSubscribe), R"({"result":null,"id":1})");
   EXPECT_EQ(late.channel.Take(),
             R"({"stream":"/topic/cluster/leader","data":)" + second_leads + "}");
   first.channel.sent.clear();
@@ -240,17 +240,17 @@ TEST_F(StreamSessionsTest, TheLeaderTopicTellsEachChangeAndTheLastToWhoComesLate
   EXPECT_EQ(first.channel.Take(), R"({"e":"leader","E":1700000000000,"leader":-1,"term":5,)"
                                   R"("rest":null,"sbe":null})");
   sessions_->AnnounceLeader(1);
-  leadership.SetLeader(1);  // the subscribers know that already
+  leadership.SetLeader(1);  // the subscribers already know this
   RunLoop();
   EXPECT_EQ(first.channel.sent.size(), 1U);
   EXPECT_THAT(other.channel.sent, IsEmpty());
 }
 
-TEST_F(StreamSessionsTest, AStreamOfAnotherClusterIsNotSubscribedToInVain) {
+TEST_F(StreamSessionsTest, StreamOfAnotherClusterIsRedirectedOrRejected) {
   PartitionView view("A");
   sessions_->FollowMap(view);
   const std::string other = "/stream?streams=ethusdt@trade/ethusdt@depth";
-  EXPECT_FALSE(sessions_->Refuse(FakeRequest(other)));  // no cluster has it
+  EXPECT_FALSE(sessions_->Refuse(FakeRequest(other)));  // no cluster owns it
   view.Set(testing_support::TwoClusters());
   const auto elsewhere = sessions_->Refuse(FakeRequest(other));
   ASSERT_TRUE(elsewhere);
@@ -266,18 +266,18 @@ TEST_F(StreamSessionsTest, AStreamOfAnotherClusterIsNotSubscribedToInVain) {
   EXPECT_THAT(Open("/ws/btcusdt@trade/ethusdt@trade").channel.Take(), testing::HasSubstr(kWhere));
   Client& client = Open("/ws/btcusdt@trade");
   EXPECT_EQ(
-      client.Ask(R"({"method":"SUBSCRIBE","params":["ethusdt@trade"],"id":1})"),
+      client.Request(R"({"method":"SUBSCRIBE","params":["ethusdt@trade"],"id":1})"),
       R"({"error":{"code":2,"msg":"Invalid request: )" + std::string(kWhere) + R"("},"id":1})");
   EXPECT_EQ(feed_.subscribers("ethusdt@trade"), 0U);
-  EXPECT_EQ(client.Ask(R"({"method":"SUBSCRIBE","params":["/topic/cluster/leader"],"id":2})"),
+  EXPECT_EQ(client.Request(R"({"method":"SUBSCRIBE","params":["/topic/cluster/leader"],"id":2})"),
             R"({"result":null,"id":2})");
   EXPECT_EQ(Open("/stream?cluster=any")
-                .Ask(R"({"method":"SUBSCRIBE","params":["ethusdt@trade"],"id":3})"),
+                .Request(R"({"method":"SUBSCRIBE","params":["ethusdt@trade"],"id":3})"),
             R"({"result":null,"id":3})");
   EXPECT_EQ(feed_.subscribers("ethusdt@trade"), 1U);
 }
 
-// Notes in which order the clients get a message.
+// Records the order in which the clients receive a message.
 class OrderedChannel final : public WebSocketChannel {
  public:
   OrderedChannel(std::size_t number, std::vector<std::size_t>& order)
@@ -292,7 +292,7 @@ class OrderedChannel final : public WebSocketChannel {
   std::vector<std::size_t>& order_;
 };
 
-TEST_F(StreamSessionsTest, NoSubscriberIsAlwaysTheLast) {
+TEST_F(StreamSessionsTest, NoSubscriberIsAlwaysLast) {
   constexpr std::size_t kClients = 7;
   constexpr int kRounds = 20;
   std::vector<std::size_t> order;
@@ -318,14 +318,14 @@ TEST_F(StreamSessionsTest, NoSubscriberIsAlwaysTheLast) {
   }
 }
 
-TEST_F(StreamSessionsTest, WithoutAFeedClientsAreAnswered) {
+TEST_F(StreamSessionsTest, ClientsGetResponsesWithoutAFeed) {
   sessions_ = std::make_unique<StreamSessions>(loop_, nullptr);
   Client& client = Open("/ws/a@trade");
-  EXPECT_EQ(client.Ask(R"({"method":"SUBSCRIBE","params":["b"],"id":1})"),
+  EXPECT_EQ(client.Request(R"({"method":"SUBSCRIBE","params":["b"],"id":1})"),
             R"({"result":null,"id":1})");
 }
 
-// Over real sockets, published from another thread.
+// Uses real sockets, and publishes from another thread.
 class StreamSessionsOverSockets : public testing::Test {
  protected:
   StreamSessionsOverSockets() {
@@ -349,7 +349,7 @@ class StreamSessionsOverSockets : public testing::Test {
   StreamSessions sessions_{port_.stream(), &feed_};
 };
 
-TEST_F(StreamSessionsOverSockets, TheAnswerComesFirstAndNothingIsLost) {
+TEST_F(StreamSessionsOverSockets, ResponseComesFirstAndNothingIsLost) {
   constexpr int kMessages = 20'000;
   RawConnection client(port_.port());
   client.Upgrade("/ws/1");
@@ -370,8 +370,8 @@ TEST_F(StreamSessionsOverSockets, TheAnswerComesFirstAndNothingIsLost) {
   publisher.join();
 }
 
-// More than the socket takes: the rest of a message waits, and the next ones behind it.
-TEST_F(StreamSessionsOverSockets, ALateReaderGetsEachMessageWhole) {
+// Sends more than the socket accepts: the rest of a message waits, and later ones queue behind it.
+TEST_F(StreamSessionsOverSockets, LateReaderGetsEachMessageIntact) {
   constexpr char kLast = 'g';
   const auto message = [](char letter) { return std::string(std::size_t{1} << 20U, letter); };
   RawConnection client(port_.port());

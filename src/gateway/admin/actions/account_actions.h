@@ -1,4 +1,4 @@
-// Acts that set fees by volume, and what applies to one account only.
+// Admin actions that set volume-based fee tiers and per-account settings.
 #pragma once
 
 #include "gateway/admin/actions/admin_action.h"
@@ -8,7 +8,8 @@
 
 namespace lockstep {
 
-// PUT /admin/v1/fees/tier: tier, asset, volume (in whole units; 0 removes the tier), makerFee, takerFee.
+// PUT /admin/v1/fees/tier: tier, asset, volume (in whole units; 0 removes the tier), makerFee,
+// takerFee.
 [[nodiscard]] AdminAction MakeFeeTier(const ActionRequest& request, ParameterReader& reader,
                                       const ReferenceData& reference);
 // PUT /admin/v1/account/fees: accountId, and makerFee with takerFee, or standard=true.

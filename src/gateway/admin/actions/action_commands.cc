@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kNameBytes = 16;
 
-// The buffer is zero after the name.
+// The buffer is zeroed, so the name needs no padding.
 void PutName(char* to, const std::string& name) {
   std::copy_n(name.data(), std::min(name.size(), kNameBytes), to);
 }
@@ -41,7 +41,7 @@ void PutRules(Codec& codec, const SymbolRules& rules) {
 
 template <class Codec>
 Codec AdminCommand::Begin(const RequestId& id) {
-  // The buffer is zero, and so are reserved fields and fields that are not set.
+  // The buffer is zeroed, so reserved and unset fields are 0.
   Codec codec = Encode<Codec>(buffer_.data(), buffer_.size());
   codec.header().requestIdHigh(id.high).requestIdLow(id.low);
   return codec;
@@ -170,21 +170,21 @@ AdminCommand AdminCommand::Delist(SymbolId symbol, const RequestId& id) {
 }
 
 template <class Codec>
-AdminCommand AdminCommand::AdjustBalance(const FundsMove& move, const RequestId& id) {
+AdminCommand AdminCommand::AdjustBalance(const BalanceAdjustment& adjustment, const RequestId& id) {
   AdminCommand command;
   auto codec = command.Begin<Codec>(id);
-  codec.targetAccount(move.account.value()).amount(move.amount);
-  codec.source(move.source).number(move.number).asset(move.asset->id.value());
+  codec.targetAccount(adjustment.account.value()).amount(adjustment.amount);
+  codec.source(adjustment.source).number(adjustment.number).asset(adjustment.asset->id.value());
   command.End(codec);
   return command;
 }
 
-AdminCommand AdminCommand::Deposit(const FundsMove& move, const RequestId& id) {
-  return AdjustBalance<sbe::Deposit>(move, id);
+AdminCommand AdminCommand::Deposit(const BalanceAdjustment& adjustment, const RequestId& id) {
+  return AdjustBalance<sbe::Deposit>(adjustment, id);
 }
 
-AdminCommand AdminCommand::Withdraw(const FundsMove& move, const RequestId& id) {
-  return AdjustBalance<sbe::Withdraw>(move, id);
+AdminCommand AdminCommand::Withdraw(const BalanceAdjustment& adjustment, const RequestId& id) {
+  return AdjustBalance<sbe::Withdraw>(adjustment, id);
 }
 
 AdminCommand AdminCommand::TransferOut(const AssetInfo& asset, std::int64_t amount,
@@ -229,7 +229,7 @@ AdminCommand AdminCommand::EndTransfer(const std::string& target, std::uint64_t 
                       : End<sbe::TransferBack>(target, number, id);
 }
 
-AdminCommand AdminCommand::MoveSymbol(const MoveStepRequest& step, const RequestId& id) {
+AdminCommand AdminCommand::MoveSymbol(const MigrationStepRequest& step, const RequestId& id) {
   AdminCommand command;
   auto codec = command.Begin<sbe::MoveSymbol>(id);
   codec.number(step.number).hash(step.hash).parts(step.parts).symbol(step.symbol).step(step.step);

@@ -1,6 +1,6 @@
-// The SBE commands of operators' acts. The ingress adapter fills in their header, except the
-// request id. Numbers are in the schema's units. Values are not checked here: the reader of the
-// request and the engine check them.
+// Builds the SBE commands of admin actions. The ingress adapter fills in the header, except for the
+// request id. Numbers use the schema's units. The request parser and the engine validate the
+// values; this file does not.
 #pragma once
 
 #include <array>
@@ -38,13 +38,13 @@ struct NewSymbol {
   SymbolRules rules;
 };
 
-// Of one account: parts of the traded amount, in parts per million.
+// One account's fee rates, in parts per million of the traded amount.
 struct AccountFees {
   std::int32_t maker_ppm = 0;
   std::int32_t taker_ppm = 0;
 };
 
-struct FundsMove {
+struct BalanceAdjustment {
   AccountId account;
   const AssetInfo* asset = nullptr;
   std::int64_t amount = 0;
@@ -52,23 +52,23 @@ struct FundsMove {
   std::uint64_t number = 0;
 };
 
-// A step of a symbol's move to another cluster.
-struct MoveStepRequest {
+// A step in a symbol's migration to another cluster.
+struct MigrationStepRequest {
   std::uint32_t symbol = 0;
   std::uint64_t number = 0;
   sbe::MoveStep::Value step = sbe::MoveStep::NONE;
-  std::string cluster;  // the other one
+  std::string cluster;  // the other cluster
   std::uint32_t parts = 0;
   std::uint64_t hash = 0;
 };
 
 struct ImportRequest {
   std::uint32_t symbol = 0;
-  std::uint64_t number = 0;  // of the move
+  std::uint64_t number = 0;  // the migration's number
   std::uint32_t copier = 0;
 };
 
-// The terms of a perpetual contract, in the units of SetContract.
+// The spec of a perpetual contract, in the units of SetContract.
 struct ContractRequest {
   SymbolId symbol;
   std::int64_t first_mark = 0;
@@ -97,28 +97,28 @@ class AdminCommand {
   static AdminCommand SetFeeTier(const FeeTierInfo& tier, const RequestId& id);
   static AdminCommand SetAccountFees(AccountId account, const AccountFees& fees,
                                      const RequestId& id);
-  // `group`: 0: the account is in none.
+  // A `group` of 0 removes the account from its group.
   static AdminCommand SetTradeGroup(AccountId account, std::uint32_t group, const RequestId& id);
-  // For a term without a value.
+  // Sets an account profile entry that has no value.
   static AdminCommand SetAccountTerm(AccountId account, sbe::AccountTerm::Value term,
                                      const RequestId& id);
   static AdminCommand SetContract(const ContractRequest& contract, const RequestId& id);
   static AdminCommand Delist(SymbolId symbol, const RequestId& id);
-  static AdminCommand Deposit(const FundsMove& move, const RequestId& id);
-  static AdminCommand Withdraw(const FundsMove& move, const RequestId& id);
-  // For the account in whose name it is sent. `target`: a cluster.
+  static AdminCommand Deposit(const BalanceAdjustment& adjustment, const RequestId& id);
+  static AdminCommand Withdraw(const BalanceAdjustment& adjustment, const RequestId& id);
+  // Debits the account on whose behalf the command is sent. `target` is a cluster.
   static AdminCommand TransferOut(const AssetInfo& asset, std::int64_t amount,
                                   const std::string& target, const RequestId& id);
   static AdminCommand TransferIn(const std::string& source, const ListedTransfer& transfer,
                                  std::uint64_t settled, const RequestId& id);
-  // TransferDone if the target has credited it, otherwise TransferBack.
+  // Builds TransferDone if the target has credited the transfer, otherwise TransferBack.
   static AdminCommand EndTransfer(const std::string& target, std::uint64_t number,
                                   bool was_credited, const RequestId& id);
-  static AdminCommand MoveSymbol(const MoveStepRequest& step, const RequestId& id);
-  // `part`: kSymbolPartBytes.
+  static AdminCommand MoveSymbol(const MigrationStepRequest& step, const RequestId& id);
+  // `part` must be kSymbolPartBytes long.
   static AdminCommand ImportPart(const ImportRequest& import, std::span<const std::byte> part,
                                  const RequestId& id);
-  // Cancels on every symbol, for the account in whose name it is sent.
+  // Cancels on every symbol, for the account on whose behalf the command is sent.
   static AdminCommand CancelAll(const RequestId& id);
 
  private:
@@ -129,7 +129,7 @@ class AdminCommand {
   template <class Codec>
   static AdminCommand End(const std::string& target, std::uint64_t number, const RequestId& id);
   template <class Codec>
-  static AdminCommand AdjustBalance(const FundsMove& move, const RequestId& id);
+  static AdminCommand AdjustBalance(const BalanceAdjustment& adjustment, const RequestId& id);
 
   std::array<std::byte, limits::kMaxCommandBytes> buffer_{};
   std::size_t size_ = 0;

@@ -23,8 +23,8 @@ AdminAction MakeCreateAsset(const ActionRequest& request, ParameterReader& reade
   }
   AdminAction action = OneStep(request, AdminCommand::CreateAsset(asset, request.id), asset.name);
   action.write_response = [&reference, name = asset.name](JsonWriter& json, const Outcomes&) {
-    if (const AssetInfo* const made = reference.FindAsset(name)) {
-      WriteAssetMembers(json, *made);
+    if (const AssetInfo* const created = reference.FindAsset(name)) {
+      WriteAssetMembers(json, *created);
     }
   };
   return action;
@@ -39,8 +39,8 @@ AdminAction MakeCreateSymbol(const ActionRequest& request, ParameterReader& read
   AdminAction action =
       OneStep(request, AdminCommand::CreateSymbol(symbol, request.id), symbol.name);
   action.write_response = [&reference, name = symbol.name](JsonWriter& json, const Outcomes&) {
-    if (const SymbolInfo* const made = reference.FindSymbol(name)) {
-      WriteSymbolMembers(json, *made);
+    if (const SymbolInfo* const created = reference.FindSymbol(name)) {
+      WriteSymbolMembers(json, *created);
     }
   };
   return action;
@@ -48,36 +48,36 @@ AdminAction MakeCreateSymbol(const ActionRequest& request, ParameterReader& read
 
 AdminAction MakeSymbolStatus(const ActionRequest& request, ParameterReader& reader,
                              const ReferenceData& reference) {
-  const StatusRequest asked = ReadSymbolStatus(reader, reference);
+  const StatusRequest parsed = ReadSymbolStatus(reader, reference);
   if (reader.failed()) {
     return {};
   }
   AdminAction action;
   std::vector<std::string> names;
-  for (const SymbolInfo* symbol : asked.symbols) {
+  for (const SymbolInfo* symbol : parsed.symbols) {
     action.steps.push_back({.command = AdminCommand::SetSymbolStatus(
-                                symbol->id, asked.status, StepId(request.id, action.steps.size())),
+                                symbol->id, parsed.status, StepId(request.id, action.steps.size())),
                             .account = request.account});
     names.push_back(symbol->name);
   }
-  action.write_response = [status = asked.status, names = std::move(names)](JsonWriter& json,
-                                                                            const Outcomes&) {
-    json.Field("status", AdminWordOf(status));
+  action.write_response = [status = parsed.status, names = std::move(names)](JsonWriter& json,
+                                                                             const Outcomes&) {
+    json.Field("status", ToAdminName(status));
     json.ListField("symbols", names);
   };
   return action;
 }
 
 AdminAction MakeRules(const ActionRequest& request, ParameterReader& reader,
-                      const RulesRequest& asked) {
+                      const RulesRequest& parsed) {
   if (reader.failed()) {
     return {};
   }
   AdminAction action =
-      OneStep(request, AdminCommand::SetSymbolRules(asked.symbol->id, asked.rules, request.id),
-              asked.symbol->name);
-  action.rules_of = asked.symbol->id;
-  action.write_response = [symbol = asked.symbol](JsonWriter& json, const Outcomes&) {
+      OneStep(request, AdminCommand::SetSymbolRules(parsed.symbol->id, parsed.rules, request.id),
+              parsed.symbol->name);
+  action.rules_of = parsed.symbol->id;
+  action.write_response = [symbol = parsed.symbol](JsonWriter& json, const Outcomes&) {
     WriteSymbolMembers(json, *symbol);
   };
   return action;
@@ -89,13 +89,13 @@ AdminAction MakeCreateAccount(const ActionRequest& request, ParameterReader& rea
                                "account " + std::to_string(account.value()));
   action.write_response = [account](JsonWriter& json, const Outcomes&) {
     json.Field("accountId", account.value());
-    json.Field("status", AdminWordOf(sbe::AccountStatus::ACTIVE));
+    json.Field("status", ToAdminName(sbe::AccountStatus::ACTIVE));
   };
   return action;
 }
 
-// A disabled account has no orders left: the cancel follows at once, and no order of the account
-// can come in between.
+// Disabling an account cancels all its orders: the cancel follows immediately, and the account
+// cannot place an order in between.
 AdminAction MakeAccountStatus(const ActionRequest& request, ParameterReader& reader) {
   const AccountId account = ReadAccountId(reader);
   const auto status = ReadAccountStatus(reader);
@@ -108,7 +108,7 @@ AdminAction MakeAccountStatus(const ActionRequest& request, ParameterReader& rea
   }
   action.write_response = [account, status, cancels](JsonWriter& json, const Outcomes& outcomes) {
     json.Field("accountId", account.value());
-    json.Field("status", AdminWordOf(status));
+    json.Field("status", ToAdminName(status));
     if (cancels) {
       json.Field("cancelledOrders", outcomes.back().count);
     }
@@ -116,24 +116,25 @@ AdminAction MakeAccountStatus(const ActionRequest& request, ParameterReader& rea
   return action;
 }
 
-AdminAction MakeFundsMove(const ActionRequest& request, ParameterReader& reader,
-                          const ReferenceData& reference) {
-  const FundsMove move = ReadFundsMove(reader, reference);
+AdminAction MakeBalanceAdjustment(const ActionRequest& request, ParameterReader& reader,
+                                  const ReferenceData& reference) {
+  const BalanceAdjustment adjustment = ReadBalanceAdjustment(reader, reference);
   if (reader.failed()) {
     return {};
   }
   AdminAction action = OneStep(request,
                                request.endpoint == AdminEndpointId::kDeposit
-                                   ? AdminCommand::Deposit(move, request.id)
-                                   : AdminCommand::Withdraw(move, request.id),
-                               "account " + std::to_string(move.account.value()));
-  action.write_response = [move, asset = *move.asset](JsonWriter& json, const Outcomes& outcomes) {
+                                   ? AdminCommand::Deposit(adjustment, request.id)
+                                   : AdminCommand::Withdraw(adjustment, request.id),
+                               "account " + std::to_string(adjustment.account.value()));
+  action.write_response = [adjustment, asset = *adjustment.asset](JsonWriter& json,
+                                                                  const Outcomes& outcomes) {
     const StepOutcome& outcome = outcomes.front();
-    json.Field("accountId", move.account.value());
+    json.Field("accountId", adjustment.account.value());
     json.Field("asset", asset.name);
-    json.DecimalField("amount", move.amount, asset.scale);
-    json.Field("source", move.source);
-    json.Field("number", move.number);
+    json.DecimalField("amount", adjustment.amount, asset.scale);
+    json.Field("source", adjustment.source);
+    json.Field("number", adjustment.number);
     json.Field("alreadyApplied", outcome.already_applied || outcome.replayed);
     if (outcome.balance) {
       json.DecimalField("free", outcome.balance->free, asset.scale);
@@ -171,7 +172,7 @@ AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
       return MakeAccountStatus(request, reader);
     case AdminEndpointId::kDeposit:
     case AdminEndpointId::kWithdraw:
-      return MakeFundsMove(request, reader, reference);
+      return MakeBalanceAdjustment(request, reader, reference);
     case AdminEndpointId::kTransfer:
       return MakeTransfer(request, reader, reference);
     case AdminEndpointId::kTransfersIn:
@@ -188,10 +189,10 @@ AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
       return MakeContract(request, reader);
     case AdminEndpointId::kDelistContract:
       return MakeDelisting(request, reader);
-    case AdminEndpointId::kMoveStep:
-      return MakeMoveStep(request, reader);
-    case AdminEndpointId::kMoveImport:
-      return MakeMoveImport(request, reader);
+    case AdminEndpointId::kMigrationStep:
+      return MakeMigrationStep(request, reader);
+    case AdminEndpointId::kMigrationImport:
+      return MakeMigrationImport(request, reader);
     default:
       break;
   }

@@ -1,7 +1,8 @@
-// One act of an operator: the commands that carry it out, their outcomes, and the answer.
+// One admin action: the commands that carry it out, their outcomes, and the response.
 //
-// All commands are made before the first is sent, so the audit log announces exactly what is sent.
-// If a request is wrong, its maker reports the error in the reader and the act must not be used.
+// All commands are built before the first is sent, so the audit log announces exactly what is sent.
+// For an invalid request, the builder records the error in the reader and the action must not be
+// used.
 #pragma once
 
 #include <cstdint>
@@ -24,53 +25,52 @@
 
 namespace lockstep {
 
-// The engine's answer to one command.
+// The engine's response to one command.
 struct StepOutcome {
   sbe::RejectReason::Value reason = sbe::RejectReason::NONE;
   std::int64_t position = 0;
-  // The command was already carried out when the same request was sent before; only `count` is
-  // known of its outcome.
+  // An earlier copy of the same request already executed the command; only `count` is known.
   bool replayed = false;
-  bool already_applied = false;           // of Deposit and Withdraw
-  std::optional<BalanceOfAsset> balance;  // of Deposit and Withdraw
-  std::uint64_t count = 0;                // of CancelAll: cancelled orders
+  bool already_applied = false;           // for Deposit and Withdraw
+  std::optional<BalanceOfAsset> balance;  // for Deposit and Withdraw
+  std::uint64_t count = 0;                // for CancelAll: the cancelled orders
   struct Transfer {
     std::uint64_t number = 0;
     std::uint64_t next = 0;  // the number that the target expects next
     sbe::TransferState::Value state = sbe::TransferState::NONE;
   };
-  Transfer transfer;    // of the commands of transfers
-  MigrationState move;  // of the commands that move symbols
+  Transfer transfer;         // for transfer commands
+  MigrationState migration;  // for migration commands
 };
 
 struct ActionStep {
   AdminCommand command;
-  AccountId account;  // in whose name the command is sent
+  AccountId account;  // on whose behalf the command is sent
 };
 
 struct AdminAction {
   std::vector<ActionStep> steps;
-  SymbolId rules_of;  // the symbol whose rules the act replaces; none: it replaces no rules
-  std::string what;   // what the act is about, for error texts: "BTCUSDT"
-  // Writes the members of the answer. Called when no step was rejected.
+  SymbolId rules_of;  // the symbol whose rules the action replaces, if any
+  std::string what;   // the action's subject, for error texts: "BTCUSDT"
+  // Writes the response's JSON members. Called only if no step was rejected.
   std::function<void(JsonWriter& json, const std::vector<StepOutcome>& outcomes)> write_response;
 };
 
 struct ActionRequest {
   AdminEndpointId endpoint;
-  RequestId id;       // of the first command; the others have the next ids
-  AccountId account;  // the operator's
+  RequestId id;       // the first command's id; the others follow consecutively
+  AccountId account;  // the operator's account
 };
 
-// An act of one command, without its answer.
+// Builds a single-command action, without a response writer.
 [[nodiscard]] AdminAction OneStep(const ActionRequest& request, const AdminCommand& command,
                                   std::string what);
 
-// Requires an endpoint that is an act. `reference` outlives the act.
+// The endpoint must not be read-only. `reference` must outlive the action.
 [[nodiscard]] AdminAction MakeAction(const ActionRequest& request, ParameterReader& reader,
                                      const ReferenceData& reference);
 
-// The id of an act's step.
+// Returns the request id of an action's step.
 [[nodiscard]] inline RequestId StepId(const RequestId& action, std::size_t step) {
   return {.high = action.high, .low = action.low + step};
 }

@@ -27,14 +27,14 @@ constexpr std::array kEndpoints = {
     AdminEndpoint{Id::kTransfer, kPost, "/admin/v1/transfer", "TRANSFER"},
     AdminEndpoint{Id::kTransfersIn, kPost, "/admin/v1/transfers/in", "TRANSFERS_IN"},
     AdminEndpoint{Id::kTransfersEnd, kPost, "/admin/v1/transfers/end", "TRANSFERS_END"},
-    AdminEndpoint{Id::kMoveStep, kPost, "/admin/v1/moves/step", "MOVE_SYMBOL"},
-    AdminEndpoint{Id::kMoveImport, kPost, "/admin/v1/moves/import", "IMPORT_SYMBOL"},
+    AdminEndpoint{Id::kMigrationStep, kPost, "/admin/v1/moves/step", "MOVE_SYMBOL"},
+    AdminEndpoint{Id::kMigrationImport, kPost, "/admin/v1/moves/import", "IMPORT_SYMBOL"},
     AdminEndpoint{Id::kAssets, kGet, "/admin/v1/assets", ""},
     AdminEndpoint{Id::kSymbols, kGet, "/admin/v1/symbols", ""},
     AdminEndpoint{Id::kAccount, kGet, "/admin/v1/account", ""},
     AdminEndpoint{Id::kAudit, kGet, "/admin/v1/audit", ""},
     AdminEndpoint{Id::kTransfers, kGet, "/admin/v1/transfers", ""},
-    AdminEndpoint{Id::kMoves, kGet, "/admin/v1/moves", ""},
+    AdminEndpoint{Id::kMigrations, kGet, "/admin/v1/moves", ""},
 };
 
 }  // namespace

@@ -1,4 +1,4 @@
-// The one table of the operators' endpoints; docs/openapi-admin.yaml describes the same.
+// The table of admin endpoints, which docs/openapi-admin.yaml must match.
 #pragma once
 
 #include <cstdint>
@@ -9,7 +9,7 @@
 
 namespace lockstep {
 
-// The numbers are part of request ids, so a new endpoint is added at the end.
+// The values are part of request ids, so add new endpoints at the end.
 enum class AdminEndpointId : std::uint8_t {
   kCreateAsset,
   kCreateSymbol,
@@ -28,9 +28,9 @@ enum class AdminEndpointId : std::uint8_t {
   kTransfersIn,
   kTransfersEnd,
   kTransfers,
-  kMoveStep,
-  kMoveImport,
-  kMoves,
+  kMigrationStep,
+  kMigrationImport,
+  kMigrations,
   kFeeTier,
   kFeeTiers,
   kAccountFees,
@@ -43,7 +43,7 @@ struct AdminEndpoint {
   AdminEndpointId id;
   HttpMethod method;
   std::string_view path;    // "/admin/v1/symbol"
-  std::string_view action;  // its name in the audit log; empty: it only reads
+  std::string_view action;  // the name in the audit log; empty: read-only
 };
 
 [[nodiscard]] std::span<const AdminEndpoint> AdminEndpoints();

@@ -1,4 +1,4 @@
-// The table of endpoints, and the description of it for tools.
+// Checks the endpoint table, and that the OpenAPI description matches it.
 #include "gateway/admin/actions/admin_endpoint.h"
 
 #include <gtest/gtest.h>
@@ -13,7 +13,7 @@
 namespace lockstep {
 namespace {
 
-std::string KeyOf(HttpMethod method) {
+std::string ToOpenApiKey(HttpMethod method) {
   switch (method) {
     case HttpMethod::kGet:
       return "get";
@@ -39,7 +39,7 @@ TEST(AdminEndpoint, IsFoundByMethodAndPath) {
   EXPECT_FALSE(FindAdminEndpoint(HttpMethod::kGet, "/admin/v1/audit/").path_known);
 }
 
-TEST(AdminEndpoint, OpenApiDescribesEachAndNoOther) {
+TEST(AdminEndpoint, OpenApiDescribesExactlyTheServedEndpoints) {
   std::set<std::pair<std::string, std::string>> described;
   std::ifstream file(testing_support::SourceDirectory() + "/docs/openapi-admin.yaml");
   ASSERT_TRUE(file);
@@ -61,7 +61,7 @@ TEST(AdminEndpoint, OpenApiDescribesEachAndNoOther) {
   }
   std::set<std::pair<std::string, std::string>> served;
   for (const AdminEndpoint& endpoint : AdminEndpoints()) {
-    served.emplace(endpoint.path, KeyOf(endpoint.method));
+    served.emplace(endpoint.path, ToOpenApiKey(endpoint.method));
   }
   EXPECT_EQ(described, served);
 }

@@ -19,19 +19,19 @@ constexpr std::array<std::pair<Trading::Value, std::string_view>, 6> kTrading = 
 constexpr std::array<std::pair<Account::Value, std::string_view>, 2> kAccount = {
     {{Account::ACTIVE, "ACTIVE"}, {Account::DISABLED, "DISABLED"}}};
 
-std::string_view WordIn(const auto& table, auto value) {
-  for (const auto& [status, word] : table) {
+std::string_view FindName(const auto& table, auto value) {
+  for (const auto& [status, text] : table) {
     if (status == value) {
-      return word;
+      return text;
     }
   }
   return "NONE";
 }
 
 template <class Value>
-std::optional<Value> ValueIn(const auto& table, std::string_view word) {
+std::optional<Value> FindValue(const auto& table, std::string_view text) {
   for (const auto& [status, name] : table) {
-    if (name == word) {
+    if (name == text) {
       return status;
     }
   }
@@ -40,15 +40,15 @@ std::optional<Value> ValueIn(const auto& table, std::string_view word) {
 
 }  // namespace
 
-std::string_view AdminWordOf(Trading::Value status) { return WordIn(kTrading, status); }
-std::string_view AdminWordOf(Account::Value status) { return WordIn(kAccount, status); }
+std::string_view ToAdminName(Trading::Value status) { return FindName(kTrading, status); }
+std::string_view ToAdminName(Account::Value status) { return FindName(kAccount, status); }
 
-std::optional<Trading::Value> TradingStatusOf(std::string_view word) {
-  return ValueIn<Trading::Value>(kTrading, word);
+std::optional<Trading::Value> ParseTradingStatus(std::string_view text) {
+  return FindValue<Trading::Value>(kTrading, text);
 }
 
-std::optional<Account::Value> AccountStatusOf(std::string_view word) {
-  return ValueIn<Account::Value>(kAccount, word);
+std::optional<Account::Value> ParseAccountStatus(std::string_view text) {
+  return FindValue<Account::Value>(kAccount, text);
 }
 
 }  // namespace lockstep

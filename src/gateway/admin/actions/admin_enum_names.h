@@ -1,4 +1,4 @@
-// The admin API's words for statuses, in both directions.
+// Converts statuses to and from their admin API names.
 #pragma once
 
 #include <optional>
@@ -9,11 +9,11 @@
 
 namespace lockstep {
 
-[[nodiscard]] std::string_view AdminWordOf(sbe::TradingStatus::Value status);
-[[nodiscard]] std::string_view AdminWordOf(sbe::AccountStatus::Value status);
+[[nodiscard]] std::string_view ToAdminName(sbe::TradingStatus::Value status);
+[[nodiscard]] std::string_view ToAdminName(sbe::AccountStatus::Value status);
 
-// Nothing: the word is unknown.
-[[nodiscard]] std::optional<sbe::TradingStatus::Value> TradingStatusOf(std::string_view word);
-[[nodiscard]] std::optional<sbe::AccountStatus::Value> AccountStatusOf(std::string_view word);
+// Both return nullopt for an unknown name.
+[[nodiscard]] std::optional<sbe::TradingStatus::Value> ParseTradingStatus(std::string_view text);
+[[nodiscard]] std::optional<sbe::AccountStatus::Value> ParseAccountStatus(std::string_view text);
 
 }  // namespace lockstep

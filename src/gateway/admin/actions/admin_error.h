@@ -1,6 +1,6 @@
-// Errors of the admin API in addition to those of the dialect (gateway/api/api_error.h): codes from
-// -9001 on, each with its own HTTP status and text. Their one table is in the .cc; docs/admin.md
-// shows it.
+// The errors that the admin API adds to the Binance API's (gateway/api/api_error.h): codes from
+// -9001 on, each with its own HTTP status and text. The table is in admin_error.cc, and
+// docs/admin.md lists it.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 
 namespace lockstep {
 
-// "{}" in a text stands for the argument of MakeAdminError.
+// "{}" in a text is a placeholder for the argument of MakeAdminError.
 enum class AdminErrorKind : std::uint8_t {
   kUnknownAccount,       // -9001
   kUnknownAsset,         // -9002
@@ -28,13 +28,13 @@ enum class AdminErrorKind : std::uint8_t {
   kAccountDisabled,      // -9013
   kNumberPassed,         // -9014
   kNumberForgotten,      // -9015
-  kUnsafeTerms,          // -9016 {why}
+  kUnsafeParameters,     // -9016 {why}
   kRefused,              // -9017 {the engine's reason}
 };
 
 [[nodiscard]] ApiError MakeAdminError(AdminErrorKind kind, std::string_view argument = {});
 
-// For a rejection by the engine. `what`: what the act was about, for the text.
+// Converts an engine reject reason. `what` is the action's subject, for the text.
 [[nodiscard]] ApiError MakeAdminError(sbe::RejectReason::Value reason, std::string_view what);
 
 }  // namespace lockstep

@@ -8,7 +8,7 @@
 namespace lockstep {
 namespace {
 
-bool OnlyAuthorizes(std::string_view name) {
+bool IsAuthParameter(std::string_view name) {
   return name == "signature" || name == "timestamp" || name == "recvWindow" || name == "apiKey";
 }
 
@@ -24,7 +24,7 @@ void WriteSymbolMembers(JsonWriter& json, const SymbolInfo& symbol) {
   const FilterInfo& filters = symbol.filters;
   json.Field("symbol", symbol.name);
   json.Field("symbolId", symbol.id.value());
-  json.Field("status", AdminWordOf(symbol.status));
+  json.Field("status", ToAdminName(symbol.status));
   json.Field("baseAsset", symbol.base.name);
   json.Field("quoteAsset", symbol.quote.name);
   json.Field("priceScale", symbol.price_scale);
@@ -56,7 +56,7 @@ std::string ParametersJson(const Parameters& parameters) {
   JsonWriter json(text);
   json.BeginObject();
   for (const Parameter& parameter : parameters.all()) {
-    if (!OnlyAuthorizes(parameter.name)) {
+    if (!IsAuthParameter(parameter.name)) {
       std::string name;
       JsonWriter::AppendQuoted(name, parameter.name);
       json.Raw(name + ":");

@@ -1,5 +1,5 @@
-// Assets, symbols and requests as the admin API writes them: members of an object that the caller
-// has opened.
+// The admin API's JSON for assets, symbols and requests. The Write functions add members to an
+// object that the caller has opened.
 #pragma once
 
 #include <string>
@@ -11,10 +11,10 @@
 namespace lockstep {
 
 void WriteAssetMembers(JsonWriter& json, const AssetInfo& asset);
-// A filter that is off is 0.
+// A disabled filter is written as 0.
 void WriteSymbolMembers(JsonWriter& json, const SymbolInfo& symbol);
 
-// {"symbol":"BTCUSDT",…}: the parameters as text, without those that only authorize the request.
+// Returns the parameters as a JSON object, {"symbol":"BTCUSDT",…}, without the authentication ones.
 [[nodiscard]] std::string ParametersJson(const Parameters& parameters);
 
 }  // namespace lockstep

@@ -22,7 +22,7 @@ constexpr std::size_t kMaxNameBytes = 16;
 constexpr std::string_view kNameRange = "^[A-Z0-9-_.]{1,16}$";
 constexpr std::string_view kDecimalRange = "^-?([0-9]{1,20})(\\.[0-9]{1,20})?$";
 
-// The characters of names that traders' requests can contain: the dialect accepts no others.
+// Allows only the characters that the Binance API accepts in a name.
 bool IsName(std::string_view text) {
   return text.size() <= kMaxNameBytes && std::ranges::all_of(text, [](char c) {
            return (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' || c == '_' ||
@@ -38,20 +38,20 @@ std::string ReadName(ParameterReader& reader, std::string_view name) {
   return std::string(text);
 }
 
-// A whole number between the bounds, both included.
+// Reads an integer within the inclusive bounds.
 std::optional<std::int64_t> ReadInteger(ParameterReader& reader, std::string_view name,
-                                        std::int64_t least, std::int64_t most) {
+                                        std::int64_t min_value, std::int64_t max_value) {
   const auto value = reader.Integer(name);
-  if (value && (*value < least || *value > most)) {
+  if (value && (*value < min_value || *value > max_value)) {
     reader.Fail(ErrorKind::kInvalidParameter, name);
     return std::nullopt;
   }
   return value;
 }
 
-// A decimal in units of 10^-scale, at least `least` units.
+// Reads a decimal in units of 10^-scale, within the inclusive bounds.
 std::optional<std::int64_t> ReadUnits(ParameterReader& reader, std::string_view name, int scale,
-                                      std::int64_t least, std::int64_t most) {
+                                      std::int64_t min_value, std::int64_t max_value) {
   const auto text = reader.Optional(name);
   if (!text) {
     return std::nullopt;
@@ -59,7 +59,7 @@ std::optional<std::int64_t> ReadUnits(ParameterReader& reader, std::string_view 
   std::int64_t units = 0;
   switch (ParseDecimal(*text, scale, units)) {
     case DecimalError::kNone:
-      if (units >= least && units <= most) {
+      if (units >= min_value && units <= max_value) {
         return units;
       }
       reader.Fail(ErrorKind::kInvalidParameter, name);
@@ -90,17 +90,17 @@ bool SetPpm(ParameterReader& reader, std::string_view name, std::uint32_t& to) {
   return ppm.has_value();
 }
 
-bool SetCount(ParameterReader& reader, std::string_view name, std::uint32_t most,
+bool SetCount(ParameterReader& reader, std::string_view name, std::uint32_t max_value,
               std::uint32_t& to) {
-  const auto count = ReadInteger(reader, name, 0, most);
+  const auto count = ReadInteger(reader, name, 0, max_value);
   to = static_cast<std::uint32_t>(count.value_or(to));
   return count.has_value();
 }
 
 void CheckOrdered(ParameterReader& reader, std::int64_t low, std::int64_t high,
-                  std::string_view name_of_high) {
+                  std::string_view high_name) {
   if (high != 0 && low > high) {
-    reader.Fail(ErrorKind::kInvalidParameter, name_of_high);
+    reader.Fail(ErrorKind::kInvalidParameter, high_name);
   }
 }
 
@@ -125,13 +125,13 @@ bool SetFilters(ParameterReader& reader, const Scales& scales, FilterInfo& filte
   any = SetPpm(reader, "askMultiplierUp", filters.ask_multiplier_up_ppm) || any;
   any = SetPpm(reader, "askMultiplierDown", filters.ask_multiplier_down_ppm) || any;
   any = SetCount(reader, "maxNumOrders", UINT32_MAX, filters.max_open_orders) || any;
-  // Older rules have none of these limits.
+  // Older rules support none of these limits.
   SymbolLimits& limits = filters.limits;
   const bool has_limits = reader.rules() >= kRulesOfLimits;
-  const std::uint32_t most = has_limits ? UINT32_MAX : 0;
-  any = SetCount(reader, "maxNumAlgoOrders", most, limits.max_trigger_orders) || any;
-  any = SetCount(reader, "maxNumIcebergOrders", most, limits.max_icebergs) || any;
-  any = SetCount(reader, "maxNumOrderLists", most, limits.max_order_lists) || any;
+  const std::uint32_t max_value = has_limits ? UINT32_MAX : 0;
+  any = SetCount(reader, "maxNumAlgoOrders", max_value, limits.max_trigger_orders) || any;
+  any = SetCount(reader, "maxNumIcebergOrders", max_value, limits.max_icebergs) || any;
+  any = SetCount(reader, "maxNumOrderLists", max_value, limits.max_order_lists) || any;
   if (const auto lots =
           ReadUnits(reader, "maxPosition", scales.quantity, 0, has_limits ? INT64_MAX : 0)) {
     limits.max_position = *lots;
@@ -148,8 +148,8 @@ bool SetFilters(ParameterReader& reader, const Scales& scales, FilterInfo& filte
   return any;
 }
 
-// Sets upper bounds that the operator of a new symbol has not given. A given 0 stays 0.
-void BoundWhatIsOpen(const ParameterReader& reader, const Scales& scales, FilterInfo& filters) {
+// Applies default upper bounds where a new symbol's request omits them. An explicit 0 stays 0.
+void ApplyDefaultBounds(const ParameterReader& reader, const Scales& scales, FilterInfo& filters) {
   const auto bound = [&reader](std::string_view name, int scale, std::int64_t low,
                                std::int64_t& high) {
     if (!reader.Has(name) && low <= DefaultUpperBound(scale)) {
@@ -163,9 +163,9 @@ void BoundWhatIsOpen(const ParameterReader& reader, const Scales& scales, Filter
 
 std::optional<sbe::TradingStatus::Value> ReadTradingStatus(ParameterReader& reader,
                                                            std::string_view name) {
-  const auto word = reader.Optional(name);
-  const auto status = word ? TradingStatusOf(*word) : std::nullopt;
-  if (word && !status) {
+  const auto text = reader.Optional(name);
+  const auto status = text ? ParseTradingStatus(*text) : std::nullopt;
+  if (text && !status) {
     reader.Fail(ErrorKind::kInvalidParameter, name);
   }
   return status;
@@ -182,7 +182,7 @@ Id ReadNewId(ParameterReader& reader, std::string_view name, const auto& by_id) 
   return given ? Id(static_cast<std::uint32_t>(*given)) : NextFree<Id>(by_id);
 }
 
-RulesRequest RulesOf(const SymbolInfo* symbol) {
+RulesRequest CurrentRules(const SymbolInfo* symbol) {
   RulesRequest request{.symbol = symbol, .rules = {}};
   if (symbol != nullptr) {
     request.rules = {.filters = symbol->filters,
@@ -194,10 +194,10 @@ RulesRequest RulesOf(const SymbolInfo* symbol) {
 
 }  // namespace
 
-std::int64_t MandatoryInteger(ParameterReader& reader, std::string_view name, std::int64_t least,
-                              std::int64_t most) {
+std::int64_t MandatoryInteger(ParameterReader& reader, std::string_view name,
+                              std::int64_t min_value, std::int64_t max_value) {
   static_cast<void>(reader.Mandatory(name));
-  return ReadInteger(reader, name, least, most).value_or(0);
+  return ReadInteger(reader, name, min_value, max_value).value_or(0);
 }
 
 bool SetFee(ParameterReader& reader, std::string_view name, std::int32_t& to) {
@@ -235,7 +235,7 @@ NewSymbol ReadNewSymbol(ParameterReader& reader, const ReferenceData& reference)
   if (symbol.base == symbol.quote) {
     reader.Fail(ErrorKind::kInvalidParameter, "quoteAsset");
   }
-  // An amount is price times quantity, so it must not be finer than the engine can calculate.
+  // An amount is price times quantity, so its precision must not exceed the engine's.
   const int quantity_scale =
       static_cast<int>(MandatoryInteger(reader, "quantityScale", 0, symbol.base->scale));
   const int price_scale = static_cast<int>(MandatoryInteger(
@@ -249,7 +249,7 @@ NewSymbol ReadNewSymbol(ParameterReader& reader, const ReferenceData& reference)
       .price = price_scale, .quantity = quantity_scale, .notional = symbol.quote->scale};
   symbol.rules.filters = DefaultFilters(symbol.name, reader.rules());
   static_cast<void>(SetFilters(reader, scales, symbol.rules.filters));
-  BoundWhatIsOpen(reader, scales, symbol.rules.filters);
+  ApplyDefaultBounds(reader, scales, symbol.rules.filters);
   static_cast<void>(SetFee(reader, "makerFee", symbol.rules.maker_fee_ppm));
   static_cast<void>(SetFee(reader, "takerFee", symbol.rules.taker_fee_ppm));
   CheckSafeFees(reader, symbol.rules.maker_fee_ppm, symbol.rules.taker_fee_ppm);
@@ -285,7 +285,7 @@ StatusRequest ReadSymbolStatus(ParameterReader& reader, const ReferenceData& ref
 }
 
 RulesRequest ReadFilters(ParameterReader& reader) {
-  RulesRequest request = RulesOf(reader.Symbol());
+  RulesRequest request = CurrentRules(reader.Symbol());
   if (request.symbol != nullptr) {
     const Scales scales{.price = request.symbol->price_scale,
                         .quantity = request.symbol->quantity_scale,
@@ -298,7 +298,7 @@ RulesRequest ReadFilters(ParameterReader& reader) {
 }
 
 RulesRequest ReadFees(ParameterReader& reader) {
-  RulesRequest request = RulesOf(reader.Symbol());
+  RulesRequest request = CurrentRules(reader.Symbol());
   const bool maker = SetFee(reader, "makerFee", request.rules.maker_fee_ppm);
   const bool taker = SetFee(reader, "takerFee", request.rules.taker_fee_ppm);
   if (!maker && !taker) {
@@ -318,7 +318,7 @@ AccountId ReadAccountId(ParameterReader& reader) {
 }
 
 sbe::AccountStatus::Value ReadAccountStatus(ParameterReader& reader) {
-  const auto status = AccountStatusOf(reader.Mandatory("status"));
+  const auto status = ParseAccountStatus(reader.Mandatory("status"));
   if (!status) {
     reader.Fail(ErrorKind::kInvalidParameter, "status");
   }
@@ -326,23 +326,23 @@ sbe::AccountStatus::Value ReadAccountStatus(ParameterReader& reader) {
 }
 
 AssetAmount ReadAssetAmount(ParameterReader& reader, const ReferenceData& reference) {
-  AssetAmount money{.asset = ReadAsset(reader, reference, "asset")};
+  AssetAmount funds{.asset = ReadAsset(reader, reference, "asset")};
   static_cast<void>(reader.Mandatory("amount"));
-  if (money.asset != nullptr) {
-    money.amount = ReadUnits(reader, "amount", money.asset->scale, 1, INT64_MAX).value_or(0);
+  if (funds.asset != nullptr) {
+    funds.amount = ReadUnits(reader, "amount", funds.asset->scale, 1, INT64_MAX).value_or(0);
   }
-  return money;
+  return funds;
 }
 
-FundsMove ReadFundsMove(ParameterReader& reader, const ReferenceData& reference) {
-  FundsMove move;
-  move.account = ReadAccountId(reader);
-  const AssetAmount money = ReadAssetAmount(reader, reference);
-  move.asset = money.asset;
-  move.amount = money.amount;
-  move.source = static_cast<std::uint64_t>(MandatoryInteger(reader, "source", 1, INT64_MAX));
-  move.number = static_cast<std::uint64_t>(MandatoryInteger(reader, "number", 1, INT64_MAX));
-  return move;
+BalanceAdjustment ReadBalanceAdjustment(ParameterReader& reader, const ReferenceData& reference) {
+  BalanceAdjustment adjustment;
+  adjustment.account = ReadAccountId(reader);
+  const AssetAmount funds = ReadAssetAmount(reader, reference);
+  adjustment.asset = funds.asset;
+  adjustment.amount = funds.amount;
+  adjustment.source = static_cast<std::uint64_t>(MandatoryInteger(reader, "source", 1, INT64_MAX));
+  adjustment.number = static_cast<std::uint64_t>(MandatoryInteger(reader, "number", 1, INT64_MAX));
+  return adjustment;
 }
 
 }  // namespace lockstep

@@ -1,8 +1,7 @@
-// Reads operators' requests from their parameters, and checks every rule of the engine that can be
-// checked with the request and the definitions. Errors name the parameter. docs/admin.md has the
-// names.
+// Parses admin requests, and checks every engine rule that needs only the request and the reference
+// data. Errors name the parameter; docs/admin.md lists the parameters.
 //
-// Each function reports an error in the reader; its result must not be used then.
+// Each function records errors in the reader. After an error, its result must not be used.
 #pragma once
 
 #include <cstdint>
@@ -15,31 +14,31 @@
 
 namespace lockstep {
 
-// 0 if it is missing or not between the bounds, both included.
+// Returns 0 if the parameter is missing or outside the inclusive bounds.
 [[nodiscard]] std::int64_t MandatoryInteger(ParameterReader& reader, std::string_view name,
-                                            std::int64_t least, std::int64_t most);
-// A part of the traded amount, -1 to 1, in parts per million. Sets `to` if the parameter is given, and
+                                            std::int64_t min_value, std::int64_t max_value);
+// Reads a fee rate from -1 to 1 as parts per million. Sets `to` if the parameter is given, and
 // returns whether it was.
 [[nodiscard]] bool SetFee(ParameterReader& reader, std::string_view name, std::int32_t& to);
-// Null: unknown.
+// Returns null for an unknown asset.
 [[nodiscard]] const AssetInfo* ReadAsset(ParameterReader& reader, const ReferenceData& reference,
                                          std::string_view name);
 
-// If no id is given, the next free one.
+// Assigns the next free id if the request gives none.
 [[nodiscard]] AssetInfo ReadNewAsset(ParameterReader& reader, const ReferenceData& reference);
 [[nodiscard]] NewSymbol ReadNewSymbol(ParameterReader& reader, const ReferenceData& reference);
 
 struct StatusRequest {
   sbe::TradingStatus::Value status = sbe::TradingStatus::NONE;
-  std::vector<const SymbolInfo*> symbols;  // to be changed
+  std::vector<const SymbolInfo*> symbols;  // the symbols to change
 };
-// One symbol; with all=true, all that are not CLOSED, or all that have the status `from`.
+// Selects one symbol. With all=true, selects all that are not CLOSED, or all with status `from`.
 [[nodiscard]] StatusRequest ReadSymbolStatus(ParameterReader& reader,
                                              const ReferenceData& reference);
 
 struct RulesRequest {
   const SymbolInfo* symbol = nullptr;
-  SymbolRules rules;  // as they are, with the given changes
+  SymbolRules rules;  // the current rules with the requested changes
 };
 [[nodiscard]] RulesRequest ReadFilters(ParameterReader& reader);
 [[nodiscard]] RulesRequest ReadFees(ParameterReader& reader);
@@ -51,6 +50,7 @@ struct AssetAmount {
   std::int64_t amount = 0;
 };
 [[nodiscard]] AssetAmount ReadAssetAmount(ParameterReader& reader, const ReferenceData& reference);
-[[nodiscard]] FundsMove ReadFundsMove(ParameterReader& reader, const ReferenceData& reference);
+[[nodiscard]] BalanceAdjustment ReadBalanceAdjustment(ParameterReader& reader,
+                                                      const ReferenceData& reference);
 
 }  // namespace lockstep

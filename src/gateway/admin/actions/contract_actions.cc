@@ -16,13 +16,13 @@
 namespace lockstep {
 namespace {
 
-constexpr int kMoney = 8;  // decimals of money, marks and funding rates
-// Binance's terms, unless the operator names others.
-constexpr std::string_view kUsualTiers = "0:20:0.02";
-constexpr std::int64_t kUsualHours = 8;
-constexpr std::int64_t kUsualInterest = 10'000;       // 0.01 %
-constexpr std::int64_t kUsualCap = 300'000;           // 0.3 %
-constexpr std::int32_t kUsualLiquidationFee = 5'000;  // 0.5 %
+constexpr int kDecimals = 8;  // for amounts, mark prices and funding rates
+// The defaults match Binance's contract spec.
+constexpr std::string_view kDefaultTiers = "0:20:0.02";
+constexpr std::int64_t kDefaultHours = 8;
+constexpr std::int64_t kDefaultInterest = 10'000;       // 0.01 %
+constexpr std::int64_t kDefaultCap = 300'000;           // 0.3 %
+constexpr std::int32_t kDefaultLiquidationFee = 5'000;  // 0.5 %
 
 std::vector<std::string_view> Split(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
@@ -37,15 +37,16 @@ std::vector<std::string_view> Split(std::string_view text, char separator) {
 }
 
 template <class Number>
-std::optional<Number> NumberOf(std::string_view text) {
+std::optional<Number> ParseNumber(std::string_view text) {
   Number number{};
   const auto [stop, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   return error == std::errc() && stop == text.data() + text.size() ? std::optional(number)
                                                                    : std::nullopt;
 }
 
-// "0:125:0.004,50000:100:0.005": from this notional on, the highest leverage and the maintenance margin.
-std::optional<TierRows> TiersOf(std::string_view text) {
+// Parses "0:125:0.004,50000:100:0.005": each tier's notional floor, max leverage and maintenance
+// margin rate.
+std::optional<TierRows> ParseTiers(std::string_view text) {
   TierRows tiers{};
   const std::vector<std::string_view> rows = Split(text, ',');
   if (rows.size() > tiers.size()) {
@@ -55,11 +56,11 @@ std::optional<TierRows> TiersOf(std::string_view text) {
     const std::vector<std::string_view> parts = Split(rows[i], ':');
     std::int64_t rate = 0;
     if (parts.size() != 3 ||
-        ParseDecimal(parts[0], kMoney, tiers[i].floor) != DecimalError::kNone ||
+        ParseDecimal(parts[0], kDecimals, tiers[i].floor) != DecimalError::kNone ||
         ParseDecimal(parts[2], kPpmScale, rate) != DecimalError::kNone || rate > limits::kPpm) {
       return std::nullopt;
     }
-    const auto leverage = NumberOf<std::int32_t>(parts[1]);
+    const auto leverage = ParseNumber<std::int32_t>(parts[1]);
     if (!leverage || *leverage < 1) {
       return std::nullopt;
     }
@@ -69,9 +70,9 @@ std::optional<TierRows> TiersOf(std::string_view text) {
   return tiers;
 }
 
-// "1001:1,1002:1,1003:1:own": the account that posts the prices, its weight, and whether it is this
+// Parses "1001:1,1002:1,1003:1:own": each feed's account, its weight, and whether the feed is this
 // exchange's own spot market.
-std::optional<FeedRows> FeedsOf(std::string_view text) {
+std::optional<FeedRows> ParseFeeds(std::string_view text) {
   FeedRows feeds{};
   const std::vector<std::string_view> rows = Split(text, ',');
   if (rows.size() > feeds.size()) {
@@ -79,9 +80,9 @@ std::optional<FeedRows> FeedsOf(std::string_view text) {
   }
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const std::vector<std::string_view> parts = Split(rows[i], ':');
-    const auto account = NumberOf<std::uint32_t>(parts[0]);
+    const auto account = ParseNumber<std::uint32_t>(parts[0]);
     const auto weight =
-        parts.size() < 2 ? std::optional<std::uint16_t>(1) : NumberOf<std::uint16_t>(parts[1]);
+        parts.size() < 2 ? std::optional<std::uint16_t>(1) : ParseNumber<std::uint16_t>(parts[1]);
     const bool is_own = parts.size() == 3 && parts[2] == "own";
     if (!account || !weight || parts.size() > 3 || (parts.size() == 3 && !is_own)) {
       return std::nullopt;
@@ -103,10 +104,10 @@ AdminAction MakeContract(const ActionRequest& request, ParameterReader& reader) 
     contract.fund =
         static_cast<std::uint64_t>(MandatoryInteger(reader, "fundAccountId", 1, INT64_MAX));
     static_cast<void>(reader.Mandatory("firstMark"));
-    contract.first_mark = reader.Decimal("firstMark", kMoney, "PRICE_FILTER").value_or(0);
+    contract.first_mark = reader.Decimal("firstMark", kDecimals, "PRICE_FILTER").value_or(0);
   }
-  const auto tiers = TiersOf(reader.Optional("tiers").value_or(kUsualTiers));
-  const auto feeds = FeedsOf(reader.Mandatory("feeds"));
+  const auto tiers = ParseTiers(reader.Optional("tiers").value_or(kDefaultTiers));
+  const auto feeds = ParseFeeds(reader.Mandatory("feeds"));
   if (!tiers) {
     reader.Fail(ErrorKind::kInvalidParameter, "tiers");
   }
@@ -114,15 +115,15 @@ AdminAction MakeContract(const ActionRequest& request, ParameterReader& reader) 
     reader.Fail(ErrorKind::kInvalidParameter, "feeds");
   }
   contract.hours = static_cast<std::uint16_t>(
-      reader.Has("fundingHours") ? MandatoryInteger(reader, "fundingHours", 1, 24) : kUsualHours);
+      reader.Has("fundingHours") ? MandatoryInteger(reader, "fundingHours", 1, 24) : kDefaultHours);
   contract.interest =
-      reader.Decimal("fundingInterest", kMoney, "LOT_SIZE").value_or(kUsualInterest);
-  contract.cap = reader.Decimal("fundingCap", kMoney, "LOT_SIZE").value_or(kUsualCap);
+      reader.Decimal("fundingInterest", kDecimals, "LOT_SIZE").value_or(kDefaultInterest);
+  contract.cap = reader.Decimal("fundingCap", kDecimals, "LOT_SIZE").value_or(kDefaultCap);
   if (tiers && symbol != nullptr) {
     CheckSafeTiers(reader, *tiers, symbol->maker_fee_ppm, symbol->taker_fee_ppm);
     contract.cap = SafeFundingCap(contract.cap, *tiers, reader.rules());
   }
-  contract.liquidation_fee_ppm = kUsualLiquidationFee;
+  contract.liquidation_fee_ppm = kDefaultLiquidationFee;
   static_cast<void>(SetFee(reader, "liquidationFee", contract.liquidation_fee_ppm));
   if (reader.failed()) {
     return {};

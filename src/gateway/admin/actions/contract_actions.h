@@ -1,4 +1,4 @@
-// The acts that make a symbol a perpetual contract, change its terms, and delist it.
+// Admin actions that turn a symbol into a perpetual contract, change its spec, and delist it.
 #pragma once
 
 #include "gateway/admin/actions/admin_action.h"

@@ -17,13 +17,13 @@
 namespace lockstep {
 namespace {
 
-// So that one act never fills the ring of commands.
-constexpr std::size_t kMaxPartsAtOnce = 200;
+// Keeps one action from filling the command ring.
+constexpr std::size_t kMaxPartsPerAction = 200;
 constexpr std::size_t kPartDigits = 2 * kSymbolPartBytes;
 
-std::uint64_t ReadNumber(ParameterReader& reader, std::string_view name, bool is_needed) {
+std::uint64_t ReadNumber(ParameterReader& reader, std::string_view name, bool is_required) {
   const std::string_view text =
-      is_needed ? reader.Mandatory(name) : reader.Optional(name).value_or("0");
+      is_required ? reader.Mandatory(name) : reader.Optional(name).value_or("0");
   std::uint64_t number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   if (error != std::errc() || end != text.data() + text.size()) {
@@ -45,12 +45,12 @@ sbe::MoveStep::Value ReadStep(ParameterReader& reader) {
   return sbe::MoveStep::NONE;
 }
 
-// The state after the last command, with the first reason for which a part was refused.
-void WriteLast(JsonWriter& json, const std::vector<StepOutcome>& outcomes) {
-  MigrationState state = outcomes.back().move;
+// Writes the state after the last command, with the first reject reason of any part.
+void WriteFinalState(JsonWriter& json, const std::vector<StepOutcome>& outcomes) {
+  MigrationState state = outcomes.back().migration;
   for (const StepOutcome& outcome : outcomes) {
-    if (!outcome.move.reason.empty() && outcome.move.reason != "NONE") {
-      state.reason = outcome.move.reason;
+    if (!outcome.migration.reason.empty() && outcome.migration.reason != "NONE") {
+      state.reason = outcome.migration.reason;
       break;
     }
   }
@@ -59,8 +59,8 @@ void WriteLast(JsonWriter& json, const std::vector<StepOutcome>& outcomes) {
 
 }  // namespace
 
-AdminAction MakeMoveStep(const ActionRequest& request, ParameterReader& reader) {
-  const MoveStepRequest step{
+AdminAction MakeMigrationStep(const ActionRequest& request, ParameterReader& reader) {
+  const MigrationStepRequest step{
       .symbol = static_cast<std::uint32_t>(ReadNumber(reader, "symbolId", true)),
       .number = ReadNumber(reader, "number", true),
       .step = ReadStep(reader),
@@ -74,17 +74,17 @@ AdminAction MakeMoveStep(const ActionRequest& request, ParameterReader& reader) 
   action.steps.push_back(
       {.command = AdminCommand::MoveSymbol(step, request.id), .account = request.account});
   action.what = "symbol " + std::to_string(step.symbol);
-  action.write_response = WriteLast;
+  action.write_response = WriteFinalState;
   return action;
 }
 
-AdminAction MakeMoveImport(const ActionRequest& request, ParameterReader& reader) {
+AdminAction MakeMigrationImport(const ActionRequest& request, ParameterReader& reader) {
   const ImportRequest import{
       .symbol = static_cast<std::uint32_t>(ReadNumber(reader, "symbolId", true)),
       .number = ReadNumber(reader, "number", true),
       .copier = static_cast<std::uint32_t>(ReadNumber(reader, "copier", false))};
   std::string_view list = reader.Mandatory("list");
-  if (list.size() % kPartDigits != 0 || list.size() / kPartDigits > kMaxPartsAtOnce) {
+  if (list.size() % kPartDigits != 0 || list.size() / kPartDigits > kMaxPartsPerAction) {
     reader.Fail(ErrorKind::kInvalidParameter, "list");
     return {};
   }
@@ -100,7 +100,7 @@ AdminAction MakeMoveImport(const ActionRequest& request, ParameterReader& reader
         {.command = AdminCommand::ImportPart(import, part, id), .account = request.account});
   }
   action.what = "symbol " + std::to_string(import.symbol);
-  action.write_response = WriteLast;
+  action.write_response = WriteFinalState;
   return action;
 }
 

@@ -1,5 +1,5 @@
-// The steps with which a Coordinator moves a symbol from one cluster to another: docs/matching.md,
-// "Moves of symbols". The answer is what this log says of the symbol afterwards.
+// The admin actions with which a Coordinator migrates a symbol between clusters (docs/matching.md).
+// Each response reports the symbol's resulting migration state in this cluster's log.
 #pragma once
 
 #include "gateway/admin/actions/admin_action.h"
@@ -7,10 +7,11 @@
 
 namespace lockstep {
 
-// POST /admin/v1/moves/step: symbolId, number, step, cluster (the other one), parts and hash.
-[[nodiscard]] AdminAction MakeMoveStep(const ActionRequest& request, ParameterReader& reader);
-// POST /admin/v1/moves/import: symbolId, number, list (parts as hexadecimal text, one behind the
-// other), first (the number of the first of them; without it they are remembered requests).
-[[nodiscard]] AdminAction MakeMoveImport(const ActionRequest& request, ParameterReader& reader);
+// POST /admin/v1/moves/step: symbolId, number, step, cluster (the other cluster), parts and hash.
+[[nodiscard]] AdminAction MakeMigrationStep(const ActionRequest& request, ParameterReader& reader);
+// POST /admin/v1/moves/import: symbolId, number, list (the concatenated parts, hex-encoded) and
+// copier (identifies the Coordinator that is copying).
+[[nodiscard]] AdminAction MakeMigrationImport(const ActionRequest& request,
+                                              ParameterReader& reader);
 
 }  // namespace lockstep

@@ -10,9 +10,9 @@
 namespace lockstep {
 namespace {
 
-void RefuseIf(bool is_unsafe, ParameterReader& reader, const std::string& why) {
+void RejectIf(bool is_unsafe, ParameterReader& reader, const std::string& reason) {
   if (is_unsafe && reader.rules() >= kRulesOfSolvency) {
-    reader.Fail(MakeAdminError(AdminErrorKind::kUnsafeTerms, why));
+    reader.Fail(MakeAdminError(AdminErrorKind::kUnsafeParameters, reason));
   }
 }
 
@@ -25,7 +25,7 @@ FilterInfo DefaultFilters(std::string_view symbol, std::uint32_t rules) {
   }
   filters.max_open_orders = 200;
   if (IsContractName(symbol)) {
-    // Around the mark, and only for prices that are worse than the mark for the order's owner.
+    // The band is relative to the mark price, and limits only prices that are worse for the trader.
     filters.bid_multiplier_up_ppm = 1'150'000;
     filters.ask_multiplier_down_ppm = 850'000;
     return filters;
@@ -39,17 +39,17 @@ FilterInfo DefaultFilters(std::string_view symbol, std::uint32_t rules) {
 }
 
 void CheckSafeFees(ParameterReader& reader, std::int32_t maker_ppm, std::int32_t taker_ppm) {
-  RefuseIf(maker_ppm + taker_ppm < 0, reader,
+  RejectIf(maker_ppm + taker_ppm < 0, reader,
            "a rebate must not be above the other side's fee, from which it is paid");
 }
 
 void CheckSafeTiers(ParameterReader& reader, const TierRows& tiers, std::int32_t maker_ppm,
                     std::int32_t taker_ppm) {
-  RefuseIf(std::max(maker_ppm, taker_ppm) >= tiers.front().maintenance_ppm, reader,
+  RejectIf(std::max(maker_ppm, taker_ppm) >= tiers.front().maintenance_ppm, reader,
            "the fees must be below the first tier's maintenance rate, or a healthy position may be "
-           "unable to pay for its closing");
+           "unable to pay its closing fee");
   for (const TierRow& tier : tiers) {
-    RefuseIf(std::int64_t{tier.highest_leverage} * tier.maintenance_ppm >= limits::kPpm, reader,
+    RejectIf(std::int64_t{tier.highest_leverage} * tier.maintenance_ppm >= limits::kPpm, reader,
              "at a leverage of " + std::to_string(tier.highest_leverage) +
                  ", the initial margin is not above the tier's maintenance rate");
   }

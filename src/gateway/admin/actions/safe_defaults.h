@@ -1,5 +1,5 @@
-// The terms that a symbol or contract gets unless the operator names others, and the terms that are
-// refused because they would break an invariant of docs/solvency.md. Both apply since rules 8.
+// The default parameters of symbols and contracts, and checks that reject parameters which would
+// break an invariant in docs/solvency.md. Both apply from rules 8 on.
 #pragma once
 
 #include <cstdint>
@@ -11,15 +11,15 @@
 
 namespace lockstep {
 
-// Of a new symbol with this name: a price band, and limits for what one account may have open.
+// Returns a new symbol's filters: a price band, and per-account limits on open orders.
 [[nodiscard]] FilterInfo DefaultFilters(std::string_view symbol, std::uint32_t rules);
 
-// These let the reader fail, with the reason.
+// Both record the reason for a rejection in the reader.
 void CheckSafeFees(ParameterReader& reader, std::int32_t maker_ppm, std::int32_t taker_ppm);
 void CheckSafeTiers(ParameterReader& reader, const TierRows& tiers, std::int32_t maker_ppm,
                     std::int32_t taker_ppm);
 
-// `cap`, or the lower limit that the engine applies anyway: the published cap is the one in force.
+// Clamps `cap` to the limit that the engine applies anyway, so the published cap is the real one.
 [[nodiscard]] std::int64_t SafeFundingCap(std::int64_t cap, const TierRows& tiers,
                                           std::uint32_t rules);
 

@@ -17,7 +17,7 @@ namespace {
 
 using Outcomes = std::vector<StepOutcome>;
 
-// So that one act never fills the ring of commands.
+// Keeps one action from filling the command ring.
 constexpr std::size_t kMaxTransfers = 500;
 
 std::string ReadCluster(ParameterReader& reader, std::string_view name) {
@@ -66,17 +66,17 @@ void WriteResults(JsonWriter& json, const std::vector<std::uint64_t>& numbers,
 AdminAction MakeTransfer(const ActionRequest& request, ParameterReader& reader,
                          const ReferenceData& reference) {
   const AccountId account = ReadAccountId(reader);
-  const AssetAmount money = ReadAssetAmount(reader, reference);
+  const AssetAmount funds = ReadAssetAmount(reader, reference);
   const std::string to = ReadCluster(reader, "to");
   if (reader.failed()) {
     return {};
   }
   AdminAction action;
   action.steps.push_back(
-      {.command = AdminCommand::TransferOut(*money.asset, money.amount, to, request.id),
+      {.command = AdminCommand::TransferOut(*funds.asset, funds.amount, to, request.id),
        .account = account});
   action.what = "account " + std::to_string(account.value());
-  action.write_response = [account, to, amount = money.amount, asset = *money.asset](
+  action.write_response = [account, to, amount = funds.amount, asset = *funds.asset](
                               JsonWriter& json, const Outcomes& outcomes) {
     json.Field("accountId", account.value());
     json.Field("asset", asset.name);
@@ -115,8 +115,8 @@ AdminAction MakeTransfersEnd(const ActionRequest& request, ParameterReader& read
   const std::string target = ReadCluster(reader, "target");
   std::vector<std::uint64_t> numbers = ReadNumbers(reader, "credited");
   const std::size_t credited = numbers.size();
-  const std::vector<std::uint64_t> refused = ReadNumbers(reader, "refused");
-  numbers.insert(numbers.end(), refused.begin(), refused.end());
+  const std::vector<std::uint64_t> rejected = ReadNumbers(reader, "refused");
+  numbers.insert(numbers.end(), rejected.begin(), rejected.end());
   if (numbers.size() > kMaxTransfers) {
     reader.Fail(ErrorKind::kInvalidParameter, "credited");
     return {};

@@ -1,5 +1,5 @@
-// Acts that move money between clusters: an operator's transfer for an account, and the steps with
-// which a Coordinator drives all transfers to their end.
+// Admin actions that transfer funds between clusters: an operator's transfer for an account, and
+// the steps with which a Coordinator completes all transfers.
 #pragma once
 
 #include "gateway/admin/actions/admin_action.h"
@@ -11,11 +11,11 @@ namespace lockstep {
 // POST /admin/v1/transfer: accountId, asset, amount, to (a cluster).
 [[nodiscard]] AdminAction MakeTransfer(const ActionRequest& request, ParameterReader& reader,
                                        const ReferenceData& reference);
-// POST /admin/v1/transfers/in: source (a cluster), settled (a number), list (a TransferList of the
-// source, as JSON).
+// POST /admin/v1/transfers/in: source (a cluster), settled (a number), list (the source's
+// TransferList, as JSON).
 [[nodiscard]] AdminAction MakeTransfersIn(const ActionRequest& request, ParameterReader& reader);
-// POST /admin/v1/transfers/end: target (a cluster), credited and refused (numbers, with commas
-// between them).
+// POST /admin/v1/transfers/end: target (a cluster), credited and refused (comma-separated transfer
+// numbers).
 [[nodiscard]] AdminAction MakeTransfersEnd(const ActionRequest& request, ParameterReader& reader);
 
 }  // namespace lockstep
