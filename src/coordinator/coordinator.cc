@@ -25,14 +25,14 @@ namespace lockstep {
 namespace {
 
 using Finish = AuditedActions::Finish;
-using Deed = AuditedActions::Deed;
+using Task = AuditedActions::Task;
 
-constexpr std::uint64_t kEndpoint = 2'000;  // part of a request's id
+constexpr std::uint64_t kEndpoint = 2'000;  // part of the request id
 constexpr unsigned kOk = 200;
 constexpr std::string_view kOwnMarkets = "/coordinator/v1/symbol";
-constexpr std::string_view kNodesMarkets = "/admin/v1/symbol";
-constexpr std::string_view kNodesContracts = "/admin/v1/contract";
-constexpr std::string_view kNodesAudit = "/admin/v1/audit";
+constexpr std::string_view kNodeMarkets = "/admin/v1/symbol";
+constexpr std::string_view kNodeContracts = "/admin/v1/contract";
+constexpr std::string_view kNodeAudit = "/admin/v1/audit";
 
 std::string EpochMember(std::uint64_t epoch) { return "\"epoch\":" + std::to_string(epoch); }
 
@@ -62,7 +62,7 @@ PlacedSymbol ReadPlacement(ParameterReader& reader) {
   return symbol;
 }
 
-HttpReply ReplyOf(HttpResult response) {
+HttpReply ToReply(HttpResult response) {
   HttpReply reply{.status = response.status, .body = std::move(response.body)};
   if (const std::string_view wait = response.Header("Retry-After"); !wait.empty()) {
     reply.headers.emplace_back("Retry-After", std::string(wait));
@@ -74,23 +74,23 @@ HttpReply ReplyOf(HttpResult response) {
 
 class Coordinator::Impl final : public HttpHandler {
  public:
-  explicit Impl(const Surroundings& around)
-      : client_(around.loop),
-        keeper_(around.store, around.loop, [this] { OnMap(); }),
-        registry_(around.loop, client_, around.clock, [this] { OnReports(); }),
-        readers_(around.loop, around.clock, keeper_, registry_),
-        calls_(around.loop, client_, around.clock, [this] { return state_; }, {}),
-        operator_calls_(around.clock, calls_, around.operator_key),
-        transfers_(around.loop, operator_calls_),
-        moves_(around.loop, operator_calls_, keeper_),
-        actions_({.clock = around.clock,
-                  .keys = around.keys,
-                  .audit = around.audit,
-                  .loop = around.loop,
+  explicit Impl(const Surroundings& deps)
+      : client_(deps.loop),
+        keeper_(deps.store, deps.loop, [this] { OnMap(); }),
+        registry_(deps.loop, client_, deps.clock, [this] { OnReports(); }),
+        readers_(deps.loop, deps.clock, keeper_, registry_),
+        calls_(deps.loop, client_, deps.clock, [this] { return state_; }, {}),
+        operator_calls_(deps.clock, calls_, deps.operator_key),
+        transfers_(deps.loop, operator_calls_),
+        migrations_(deps.loop, operator_calls_, keeper_),
+        actions_({.clock = deps.clock,
+                  .keys = deps.keys,
+                  .audit = deps.audit,
+                  .loop = deps.loop,
                   .endpoint = kEndpoint}),
-        audit_(around.audit),
-        loop_(around.loop),
-        clock_(around.clock) {}
+        audit_(deps.audit),
+        loop_(deps.loop),
+        clock_(deps.clock) {}
 
   Status Start() { return keeper_.Start(); }
   void Stop() { keeper_.Stop(); }
@@ -114,33 +114,33 @@ class Coordinator::Impl final : public HttpHandler {
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
     const std::string_view path = request.path();
     const HttpMethod method = request.method();
-    if (method == HttpMethod::kGet && (path == "/coordinator/v1/audit" || path == kNodesAudit)) {
+    if (method == HttpMethod::kGet && (path == "/coordinator/v1/audit" || path == kNodeAudit)) {
       return ShowAudit(request, responder);
     }
-    for (const std::string_view markets : {kOwnMarkets, kNodesMarkets}) {
+    for (const std::string_view markets : {kOwnMarkets, kNodeMarkets}) {
       if (path.starts_with(markets)) {
-        return HandleMarket(request, std::string(kNodesMarkets).append(path.substr(markets.size())),
+        return HandleMarket(request, std::string(kNodeMarkets).append(path.substr(markets.size())),
                             responder);
       }
     }
-    if (path == kNodesContracts) {
+    if (path == kNodeContracts) {
       return HandleMarket(request, std::string(path), responder);
     }
     if (method == HttpMethod::kGet && path == "/coordinator/v1/map") {
-      readers_.AnswerMap(request, std::move(responder));
+      readers_.HandleMap(request, std::move(responder));
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/nodes") {
-      readers_.AnswerNodes(request, std::move(responder));
+      readers_.HandleNodes(request, std::move(responder));
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/exchangeInfo") {
       responder->Send(
           {.status = kOk, .body = JoinExchangeInfo(registry_.ExchangeInfo(), clock_.WallNs())});
     } else if (method == HttpMethod::kGet && path == "/coordinator/v1/moves") {
-      responder->Send({.status = kOk, .body = MovesJson()});
+      responder->Send({.status = kOk, .body = MigrationsJson()});
     } else if (path == "/coordinator/v1/cluster" || path == "/coordinator/v1/placement") {
-      Change(request, responder);
+      HandleChange(request, responder);
     } else if (path == "/coordinator/v1/move") {
-      Move(request, responder);
+      HandleMigration(request, responder);
     } else {
-      AuditedActions::Refuse(*responder, MakeError(ErrorKind::kNotFound));
+      AuditedActions::Reject(*responder, MakeError(ErrorKind::kNotFound));
     }
   }
 
@@ -149,7 +149,7 @@ class Coordinator::Impl final : public HttpHandler {
     registry_.Follow(keeper_.map());
     readers_.OnMap(keeper_.map());
     transfers_.Follow(keeper_.map());
-    moves_.Follow(keeper_.map());
+    migrations_.Follow(keeper_.map());
     OnReports();
   }
 
@@ -159,11 +159,11 @@ class Coordinator::Impl final : public HttpHandler {
     readers_.OnReports();
   }
 
-  [[nodiscard]] std::string MovesJson() const {
+  [[nodiscard]] std::string MigrationsJson() const {
     return JsonObject([&](JsonWriter& json) {
-      json.ObjectsField("moves", keeper_.map().moves, [&](const ListedMove& move) {
-        WriteMove(json, move);
-        json.Field("waitsFor", moves_.WaitsFor(move.symbol));
+      json.ObjectsField("moves", keeper_.map().migrations, [&](const ListedMove& migration) {
+        WriteMigration(json, migration);
+        json.Field("waitsFor", migrations_.StallReason(migration.symbol));
       });
     });
   }
@@ -173,7 +173,7 @@ class Coordinator::Impl final : public HttpHandler {
       const AuditRange range = ReadAuditRange(reader);
       reader.CheckAllRead();
       if (reader.failed()) {
-        return AuditedActions::Refuse(*responder, *reader.error());
+        return AuditedActions::Reject(*responder, *reader.error());
       }
       ReadAuditLines(audit_, loop_, range, [responder](ApiResponse response) {
         responder->Send({.status = response.status, .body = std::move(response.body)});
@@ -181,18 +181,18 @@ class Coordinator::Impl final : public HttpHandler {
     });
   }
 
-  // ---- changes of the map ----
+  // ---- map changes ----
 
-  void Change(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
+  void HandleChange(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
     const bool is_cluster = request.path() == "/coordinator/v1/cluster";
     if (request.method() == HttpMethod::kPut) {
       actions_.Run(is_cluster ? "SET_CLUSTER" : "PLACE_SYMBOL", request, responder,
                    [this, is_cluster](ParameterReader& reader) {
                      return is_cluster
-                                ? Changing([cluster = ReadCluster(reader)](PartitionMap& map) {
+                                ? ChangeTask([cluster = ReadCluster(reader)](PartitionMap& map) {
                                     return SetCluster(map, cluster);
                                   })
-                                : Changing([symbol = ReadPlacement(reader)](PartitionMap& map) {
+                                : ChangeTask([symbol = ReadPlacement(reader)](PartitionMap& map) {
                                     return PlaceSymbol(map, symbol);
                                   });
                    });
@@ -200,35 +200,36 @@ class Coordinator::Impl final : public HttpHandler {
       actions_.Run(is_cluster ? "REMOVE_CLUSTER" : "REMOVE_SYMBOL", request, responder,
                    [this, is_cluster](ParameterReader& reader) {
                      const std::string name(reader.Mandatory(is_cluster ? "cluster" : "symbol"));
-                     return Changing([is_cluster, name](PartitionMap& map) {
+                     return ChangeTask([is_cluster, name](PartitionMap& map) {
                        return is_cluster ? RemoveCluster(map, name) : RemoveSymbol(map, name);
                      });
                    });
     } else {
-      AuditedActions::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+      AuditedActions::Reject(*responder, MakeError(ErrorKind::kMethodNotAllowed));
     }
   }
 
-  void Move(const HttpRequest& request, const std::shared_ptr<HttpResponder>& responder) {
+  void HandleMigration(const HttpRequest& request,
+                       const std::shared_ptr<HttpResponder>& responder) {
     if (request.method() == HttpMethod::kPost) {
       actions_.Run("MOVE_SYMBOL", request, responder, [this](ParameterReader& reader) {
-        return Changing([symbol = std::string(reader.Mandatory("symbol")),
-                         to = std::string(reader.Mandatory("to"))](PartitionMap& map) {
-          return BeginMove(map, symbol, to);
+        return ChangeTask([symbol = std::string(reader.Mandatory("symbol")),
+                           to = std::string(reader.Mandatory("to"))](PartitionMap& map) {
+          return BeginMigration(map, symbol, to);
         });
       });
     } else if (request.method() == HttpMethod::kDelete) {
       actions_.Run("CALL_OFF_MOVE", request, responder, [this](ParameterReader& reader) {
-        return Changing([symbol = std::string(reader.Mandatory("symbol"))](PartitionMap& map) {
-          return CallOffMove(map, symbol, "an operator has called it off");
+        return ChangeTask([symbol = std::string(reader.Mandatory("symbol"))](PartitionMap& map) {
+          return AbortMigration(map, symbol, "an operator has called it off");
         });
       });
     } else {
-      AuditedActions::Refuse(*responder, MakeError(ErrorKind::kMethodNotAllowed));
+      AuditedActions::Reject(*responder, MakeError(ErrorKind::kMethodNotAllowed));
     }
   }
 
-  Deed Changing(MapKeeper::Change change) {
+  Task ChangeTask(MapKeeper::Change change) {
     return [this, change = std::move(change)](const Finish& finish) {
       keeper_.Apply(change, [finish](const Result<std::uint64_t>& epoch) {
         finish(epoch ? Result<std::string>(EpochMember(*epoch)) : std::unexpected(epoch.error()));
@@ -236,59 +237,59 @@ class Coordinator::Impl final : public HttpHandler {
     };
   }
 
-  // ---- markets: the operators' API of the clusters ----
+  // ---- markets: the clusters' admin API ----
 
-  // `path`: that of the same request at a node.
+  // `path` is the same request's path on a node.
   void HandleMarket(const HttpRequest& request, const std::string& path,
                     const std::shared_ptr<HttpResponder>& responder) {
-    auto relayed = std::make_shared<RelayedRequest>(RelayedOf(request));
+    auto relayed = std::make_shared<RelayedRequest>(ToRelayedRequest(request));
     relayed->target = path;
     if (!request.query().empty()) {
       relayed->target.append("?").append(request.query());
     }
-    if (request.method() == HttpMethod::kPost && path == kNodesMarkets) {
+    if (request.method() == HttpMethod::kPost && path == kNodeMarkets) {
       return actions_.Run("LIST_SYMBOL", request, responder, [&](ParameterReader& reader) {
         const PlacedSymbol symbol = ReadPlacement(reader);
         reader.IgnoreOthers();
-        return Listing(symbol, relayed);
+        return ListingTask(symbol, relayed);
       });
     }
     // The cluster checks the signature and writes its own audit log.
     Parameters parameters;
     if (parameters.AddUrlEncoded(request.query(), request.body())) {
-      return AuditedActions::Refuse(*responder, MakeError(ErrorKind::kIllegalEncoding));
+      return AuditedActions::Reject(*responder, MakeError(ErrorKind::kIllegalEncoding));
     }
     const Parameter* const name = parameters.Find("symbol");
     if (name == nullptr) {
-      return AuditedActions::Refuse(*responder,
+      return AuditedActions::Reject(*responder,
                                     MakeError(ErrorKind::kMandatoryParameter, "symbol"));
     }
     const PlacedSymbol* const placed = keeper_.map().FindSymbol(name->value);
     if (placed == nullptr) {
-      return AuditedActions::Refuse(*responder, MakeError(ErrorKind::kInvalidSymbol));
+      return AuditedActions::Reject(*responder, MakeError(ErrorKind::kInvalidSymbol));
     }
     calls_.Send(
-        placed->cluster, ClusterCalls::Whom::kLeader, relayed,
-        [responder](HttpResult response) { responder->Send(ReplyOf(std::move(response))); });
+        placed->cluster, ClusterCalls::Recipient::kLeader, relayed,
+        [responder](HttpResult response) { responder->Send(ToReply(std::move(response))); });
   }
 
-  // Create the market first, then place it in the map: no node accepts orders for it before that.
-  // If this is interrupted, the operator repeats the request or places the symbol separately.
-  Deed Listing(const PlacedSymbol& symbol, std::shared_ptr<const RelayedRequest> relayed) {
+  // Creates the market first, then adds it to the map; until then no node accepts orders for it. If
+  // this is interrupted, the operator repeats the request or places the symbol separately.
+  Task ListingTask(const PlacedSymbol& symbol, std::shared_ptr<const RelayedRequest> relayed) {
     return [this, symbol, relayed = std::move(relayed)](const Finish& finish) {
-      PartitionMap tried = keeper_.map();
-      if (Status possible = PlaceSymbol(tried, symbol); !possible.ok()) {
+      PartitionMap trial = keeper_.map();
+      if (Status possible = PlaceSymbol(trial, symbol); !possible.ok()) {
         return finish(std::unexpected(possible));
       }
       calls_.Send(
-          symbol.cluster, ClusterCalls::Whom::kLeader, relayed,
+          symbol.cluster, ClusterCalls::Recipient::kLeader, relayed,
           [this, symbol, finish](const HttpResult& response) {
             if (response.status != kOk) {
               return finish(Error(
                   response.status < 500 ? StatusCode::kInvalidArgument : StatusCode::kUnavailable,
                   "cluster " + symbol.cluster + ": " + response.body));
             }
-            Changing([symbol](PartitionMap& map) { return PlaceSymbol(map, symbol); })(finish);
+            ChangeTask([symbol](PartitionMap& map) { return PlaceSymbol(map, symbol); })(finish);
           });
     };
   }
@@ -301,14 +302,14 @@ class Coordinator::Impl final : public HttpHandler {
   ClusterCalls calls_;
   OperatorCalls operator_calls_;
   TransferDriver transfers_;
-  MigrationDriver moves_;
+  MigrationDriver migrations_;
   AuditedActions actions_;
   AuditLog& audit_;
   IoThread& loop_;
   const Clock& clock_;
 };
 
-Coordinator::Coordinator(const Surroundings& around) : impl_(std::make_unique<Impl>(around)) {}
+Coordinator::Coordinator(const Surroundings& deps) : impl_(std::make_unique<Impl>(deps)) {}
 
 Coordinator::~Coordinator() = default;
 
@@ -321,7 +322,7 @@ Status Coordinator::Problem() const { return impl_->Problem(); }
 HttpHandler& Coordinator::admin() { return *impl_; }
 
 std::vector<WebRoute> Coordinator::Routes() {
-  // Always serve: nodes ask for the map while they start.
+  // Always serve, because nodes request the map during startup.
   return {{.path = "/coordinator", .http = impl_.get(), .always_serves = true},
           {.path = "/coordinator/v1/map/stream", .websocket = &impl_->readers()}};
 }

@@ -1,11 +1,11 @@
-// The Coordinator without its port: it keeps which cluster owns which symbol, and reports which
-// nodes lead. docs/openapi-coordinator.yaml describes its API.
+// The Coordinator service, without its listener: it records which cluster owns each symbol, and
+// reports which nodes lead. docs/openapi-coordinator.yaml describes its API.
 //
 // Shape: everything runs on the given loop, except for the store's thread. Trading does not depend
 // on the Coordinator, because nodes and clients keep the last map.
 // Lifetime: construct it before the loop starts; destroy it after the loop and the audit log have
 // stopped.
-// Threads: any thread may call Problem; the other methods belong to the owner.
+// Threads: any thread may call Problem; only the owner calls the other methods.
 #pragma once
 
 #include <memory>
@@ -31,15 +31,15 @@ class Coordinator {
     AuditLog& audit;
     IoThread& loop;
     RecordStore& store;
-    // With it the Coordinator drives transfers and moves between the clusters. Empty: it does not.
+    // The key for driving transfers and migrations between clusters. Empty: both are disabled.
     OperatorCalls::Key operator_key = {};
   };
-  explicit Coordinator(const Surroundings& around);
+  explicit Coordinator(const Surroundings& deps);
   ~Coordinator();
   Coordinator(const Coordinator&) = delete;
   Coordinator& operator=(const Coordinator&) = delete;
 
-  // Reads the map. Errors: those of the store.
+  // Loads the map. Returns any error from the store.
   [[nodiscard]] Status Start();
   void Stop();
 
@@ -47,8 +47,8 @@ class Coordinator {
   void Begin(PartitionCluster own, std::vector<PlacedSymbol> symbols);
 
   [[nodiscard]] std::vector<WebRoute> Routes();
-  // Forwards the operators' requests about markets to the clusters. For the route /admin of a
-  // process that has no market of its own.
+  // Forwards admin requests about markets to the clusters. Serves the /admin route in a process
+  // that has no markets of its own.
   [[nodiscard]] HttpHandler& admin();
 
   // Why the map cannot be changed now; Ok if it can.

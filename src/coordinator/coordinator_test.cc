@@ -1,4 +1,4 @@
-// The rules for changes of the map, and two map keepers that share a store.
+// The rules for map changes, and two map keepers that share a store.
 #include <gtest/gtest.h>
 
 #include <future>
@@ -27,7 +27,7 @@ PlacedSymbol Symbol(const std::string& name, std::uint32_t id, const std::string
   return {.symbol = name, .market = "SPOT", .id = id, .cluster = cluster};
 }
 
-TEST(MapChanges, ASymbolHasOneOwner) {
+TEST(MapChanges, SymbolHasOneOwner) {
   PartitionMap map;
   ASSERT_TRUE(SetCluster(map, Cluster("A")).ok());
   ASSERT_TRUE(SetCluster(map, Cluster("B", "8090")).ok());
@@ -85,7 +85,7 @@ class MapKeeperTest : public ::testing::Test {
   const std::string path_ = directory_.path() + "/coordinator.db";
 };
 
-TEST_F(MapKeeperTest, EachChangeIsAnEpochAndStaysOverARestart) {
+TEST_F(MapKeeperTest, EachChangeGetsAnEpochAndSurvivesARestart) {
   {
     Keeper one(path_);
     one.loop.Start();
@@ -99,7 +99,7 @@ TEST_F(MapKeeperTest, EachChangeIsAnEpochAndStaysOverARestart) {
   EXPECT_EQ(again.keeper.map().clusters, std::vector{Cluster("A", "8090")});
 }
 
-TEST_F(MapKeeperTest, EpochsGrowOverAStoreThatWasSetBack) {
+TEST_F(MapKeeperTest, EpochsKeepIncreasingAfterTheStoreIsRolledBack) {
   Keeper one(path_);
   one.loop.Start();
   ASSERT_EQ(one.Apply(Cluster("A")).value_or(0), 1U);
@@ -117,7 +117,7 @@ TEST_F(MapKeeperTest, EpochsGrowOverAStoreThatWasSetBack) {
   EXPECT_EQ(one.keeper.map().clusters, (std::vector{Cluster("A"), Cluster("C", "8070")}));
 }
 
-TEST_F(MapKeeperTest, TwoOnOneStoreSeeAndLoseNothingOfEachOther) {
+TEST_F(MapKeeperTest, TwoKeepersOnOneStoreSeeAllOfEachOthersChanges) {
   constexpr std::uint64_t kEach = 20;
   Keeper left(path_);
   Keeper right(path_);

@@ -8,17 +8,17 @@ namespace lockstep {
 namespace {
 
 Status Adopt(PartitionMap& map, PartitionMap changed) {
-  if (std::string wrong = WhatIsWrong(changed); !wrong.empty()) {
-    return {StatusCode::kInvalidArgument, std::move(wrong)};
+  if (std::string problem = ValidationError(changed); !problem.empty()) {
+    return {StatusCode::kInvalidArgument, std::move(problem)};
   }
   map = std::move(changed);
   return Status::Ok();
 }
 
-// Null: the map does not list this move in this phase.
-ListedMove* Find(PartitionMap& map, const ListedMove& move, MigrationPhase phase) {
-  const auto known = std::ranges::find(map.moves, move.symbol, &ListedMove::symbol);
-  return known != map.moves.end() && known->number == move.number && known->phase == phase
+// Returns null unless the map lists this migration in this phase.
+ListedMove* Find(PartitionMap& map, const ListedMove& migration, MigrationPhase phase) {
+  const auto known = std::ranges::find(map.migrations, migration.symbol, &ListedMove::symbol);
+  return known != map.migrations.end() && known->number == migration.number && known->phase == phase
              ? &*known
              : nullptr;
 }
@@ -62,9 +62,10 @@ Status PlaceSymbol(PartitionMap& map, const PlacedSymbol& symbol) {
 }
 
 Status RemoveSymbol(PartitionMap& map, std::string_view symbol) {
-  if (const ListedMove* const move = map.FindMove(symbol);
-      move != nullptr && move->phase != MigrationPhase::kSettled) {
-    return {StatusCode::kAlreadyExists, std::string(symbol) + " is moving to cluster " + move->to};
+  if (const ListedMove* const migration = map.FindMove(symbol);
+      migration != nullptr && migration->phase != MigrationPhase::kSettled) {
+    return {StatusCode::kAlreadyExists,
+            std::string(symbol) + " is moving to cluster " + migration->to};
   }
   const auto removed = std::erase_if(
       map.symbols, [symbol](const PlacedSymbol& one) { return one.symbol == symbol; });
@@ -73,7 +74,7 @@ Status RemoveSymbol(PartitionMap& map, std::string_view symbol) {
              : Status::Ok();
 }
 
-Status BeginMove(PartitionMap& map, std::string_view symbol, std::string_view to) {
+Status BeginMigration(PartitionMap& map, std::string_view symbol, std::string_view to) {
   const PlacedSymbol* const placed = map.FindSymbol(symbol);
   if (placed == nullptr) {
     return {StatusCode::kNotFound, "no cluster owns a symbol " + std::string(symbol)};
@@ -101,49 +102,50 @@ Status BeginMove(PartitionMap& map, std::string_view symbol, std::string_view to
                   .phase = MigrationPhase::kMoving,
                   .is_called_off = false,
                   .reason = {}};
-  std::erase_if(map.moves, [&](const ListedMove& move) { return move.symbol == symbol; });
-  map.moves.push_back(std::move(next));
+  std::erase_if(map.migrations,
+                [&](const ListedMove& migration) { return migration.symbol == symbol; });
+  map.migrations.push_back(std::move(next));
   return Status::Ok();
 }
 
-Status CallOffMove(PartitionMap& map, std::string_view symbol, std::string_view reason) {
-  const auto move = std::ranges::find(map.moves, symbol, &ListedMove::symbol);
-  if (move == map.moves.end() || move->phase == MigrationPhase::kSettled) {
+Status AbortMigration(PartitionMap& map, std::string_view symbol, std::string_view reason) {
+  const auto migration = std::ranges::find(map.migrations, symbol, &ListedMove::symbol);
+  if (migration == map.migrations.end() || migration->phase == MigrationPhase::kSettled) {
     return {StatusCode::kNotFound, std::string(symbol) + " is not moving"};
   }
-  if (move->phase != MigrationPhase::kMoving) {
+  if (migration->phase != MigrationPhase::kMoving) {
     return {StatusCode::kAlreadyExists,
-            "too late: cluster " + move->to + " trades " + std::string(symbol)};
+            "too late: cluster " + migration->to + " trades " + std::string(symbol)};
   }
-  if (!move->is_called_off) {
-    move->is_called_off = true;
-    move->reason = reason;
+  if (!migration->is_called_off) {
+    migration->is_called_off = true;
+    migration->reason = reason;
   }
   return Status::Ok();
 }
 
-Status NameTarget(PartitionMap& map, const ListedMove& move) {
-  ListedMove* const known = Find(map, move, MigrationPhase::kMoving);
-  const auto placed = std::ranges::find(map.symbols, move.symbol, &PlacedSymbol::symbol);
+Status AssignToTarget(PartitionMap& map, const ListedMove& migration) {
+  ListedMove* const known = Find(map, migration, MigrationPhase::kMoving);
+  const auto placed = std::ranges::find(map.symbols, migration.symbol, &PlacedSymbol::symbol);
   if (known != nullptr && placed != map.symbols.end()) {
-    placed->cluster = move.to;
+    placed->cluster = migration.to;
     known->phase = MigrationPhase::kNamed;
-    // It may have been called off too late.
+    // An abort may have been requested too late.
     known->is_called_off = false;
     known->reason.clear();
   }
   return Status::Ok();
 }
 
-Status SettleMove(PartitionMap& map, const ListedMove& move) {
-  if (ListedMove* const known = Find(map, move, move.phase)) {
+Status SettleMigration(PartitionMap& map, const ListedMove& migration) {
+  if (ListedMove* const known = Find(map, migration, migration.phase)) {
     known->phase = MigrationPhase::kSettled;
   }
   return Status::Ok();
 }
 
-Status RenumberMove(PartitionMap& map, const ListedMove& move, std::uint64_t number) {
-  if (ListedMove* const known = Find(map, move, MigrationPhase::kMoving)) {
+Status RenumberMigration(PartitionMap& map, const ListedMove& migration, std::uint64_t number) {
+  if (ListedMove* const known = Find(map, migration, MigrationPhase::kMoving)) {
     known->number = number;
   }
   return Status::Ok();

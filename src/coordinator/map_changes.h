@@ -1,8 +1,8 @@
-// The changes that operators may make to the partition map. Each function either changes the map or
-// returns the reason why not and leaves it unchanged. The map keeper assigns the next epoch.
+// The changes that operators may make to the partition map. Each function either changes the map,
+// or returns an error and leaves the map unchanged. The map keeper assigns the next epoch.
 //
-// A move of a symbol to another cluster takes several of them, between which its orders and funds go
-// along (migration_driver.h).
+// A symbol migration takes several changes, between which the symbol's orders and funds are copied
+// (migration_driver.h).
 #pragma once
 
 #include <cstdint>
@@ -17,24 +17,26 @@ namespace lockstep {
 [[nodiscard]] Status SetCluster(PartitionMap& map, const PartitionCluster& cluster);
 // kNotFound; kAlreadyExists: the cluster still owns symbols.
 [[nodiscard]] Status RemoveCluster(PartitionMap& map, std::string_view name);
-// Gives a symbol without an owner to a cluster. Does nothing if that cluster already owns it.
+// Assigns an unowned symbol to a cluster. Does nothing if that cluster already owns the symbol.
 // kInvalidArgument; kAlreadyExists: another cluster owns it.
 [[nodiscard]] Status PlaceSymbol(PartitionMap& map, const PlacedSymbol& symbol);
 // Removes a symbol from the map. No cluster serves it afterwards, but its cluster keeps the data.
 // kNotFound.
 [[nodiscard]] Status RemoveSymbol(PartitionMap& map, std::string_view symbol);
 
-// Begins a move of the symbol. Does nothing if it is under way already. kNotFound; kInvalidArgument:
-// the target; kAlreadyExists: the last move is not over.
-[[nodiscard]] Status BeginMove(PartitionMap& map, std::string_view symbol, std::string_view to);
-// Asks that a move be called off. kNotFound: none is under way; kAlreadyExists: the target has opened
-// the symbol.
-[[nodiscard]] Status CallOffMove(PartitionMap& map, std::string_view symbol,
-                                 std::string_view reason);
-// The steps of a move that is under way. They change nothing if the map does not list this very move
-// in the phase before: another Coordinator was faster.
-[[nodiscard]] Status NameTarget(PartitionMap& map, const ListedMove& move);
-[[nodiscard]] Status SettleMove(PartitionMap& map, const ListedMove& move);
-[[nodiscard]] Status RenumberMove(PartitionMap& map, const ListedMove& move, std::uint64_t number);
+// Starts a migration, unless the same one is already in progress. kNotFound; kInvalidArgument: the
+// target is invalid; kAlreadyExists: the previous migration has not finished.
+[[nodiscard]] Status BeginMigration(PartitionMap& map, std::string_view symbol,
+                                    std::string_view to);
+// Requests that a migration be aborted. kNotFound: none is in progress; kAlreadyExists: the target
+// has already opened the symbol.
+[[nodiscard]] Status AbortMigration(PartitionMap& map, std::string_view symbol,
+                                    std::string_view reason);
+// The steps of a migration in progress. Each does nothing unless the map lists this exact migration
+// in the preceding phase, since another Coordinator may have been faster.
+[[nodiscard]] Status AssignToTarget(PartitionMap& map, const ListedMove& migration);
+[[nodiscard]] Status SettleMigration(PartitionMap& map, const ListedMove& migration);
+[[nodiscard]] Status RenumberMigration(PartitionMap& map, const ListedMove& migration,
+                                       std::uint64_t number);
 
 }  // namespace lockstep

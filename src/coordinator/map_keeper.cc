@@ -15,15 +15,15 @@ namespace lockstep {
 namespace {
 
 constexpr char kRecord[] = "partition-map";
-// How often to look for another Coordinator's changes.
-constexpr auto kLook = std::chrono::milliseconds(100);
+// How often to poll for other Coordinators' changes.
+constexpr auto kPollInterval = std::chrono::milliseconds(100);
 
-std::vector<std::byte> BytesOf(const std::string& text) {
+std::vector<std::byte> ToBytes(const std::string& text) {
   const auto bytes = std::as_bytes(std::span(text));
   return {bytes.begin(), bytes.end()};
 }
 
-std::unexpected<Status> Refusal(const Status& problem) {
+std::unexpected<Status> StoreUnavailable(const Status& problem) {
   return Error(StatusCode::kUnavailable,
                "the map cannot be changed at present: " + problem.message());
 }
@@ -39,7 +39,7 @@ Status MapKeeper::Start() {
     return stored.error();
   }
   map_ = std::move(stored->map);
-  told_epoch_ = map_.epoch;
+  published_epoch_ = map_.epoch;
   on_change_();
   thread_ = std::thread([this] { Run(); });
   return Status::Ok();
@@ -51,14 +51,14 @@ void MapKeeper::Apply(Change change, Done done) {
   {
     const std::lock_guard lock(mutex_);
     if (!problem_.ok()) {
-      return Answer(std::move(done), Refusal(problem_));
+      return Complete(std::move(done), StoreUnavailable(problem_));
     }
-    asked_.push_back({.change = std::move(change), .done = std::move(done)});
+    pending_.push_back({.change = std::move(change), .done = std::move(done)});
   }
   wake_.notify_all();
 }
 
-void MapKeeper::Answer(Done done, Result<std::uint64_t> result) {
+void MapKeeper::Complete(Done done, Result<std::uint64_t> result) {
   loop_.Post([done = std::move(done), result = std::move(result)] { done(result); });
 }
 
@@ -71,22 +71,23 @@ void MapKeeper::Run() {
   DescribeThread("map-keeper", ThreadKind::kPatient);
   std::unique_lock lock(mutex_);
   while (!stop_) {
-    wake_.wait_for(lock, kLook, [this] { return stop_ || !asked_.empty(); });
-    std::deque<Asked> asked = std::exchange(asked_, {});
+    wake_.wait_for(lock, kPollInterval, [this] { return stop_ || !pending_.empty(); });
+    std::deque<PendingChange> pending = std::exchange(pending_, {});
     lock.unlock();
-    for (Asked& one : asked) {
-      Answer(std::move(one.done), Commit(one.change));
+    for (PendingChange& one : pending) {
+      Complete(std::move(one.done), Commit(one.change));
     }
     const auto stored = Read();
     if (stored) {
-      Tell(stored->map);
+      Publish(stored->map);
     }
     lock.lock();
     problem_ = stored ? Status::Ok() : stored.error();
-    // Refuse the changes that arrived meanwhile at once. Otherwise each would wait for another
-    // failure of the store.
-    for (Asked& one : problem_.ok() ? std::deque<Asked>() : std::exchange(asked_, {})) {
-      Answer(std::move(one.done), Refusal(problem_));
+    // Immediately reject the changes that arrived meanwhile. Otherwise each would wait for its own
+    // store failure.
+    for (PendingChange& one :
+         problem_.ok() ? std::deque<PendingChange>() : std::exchange(pending_, {})) {
+      Complete(std::move(one.done), StoreUnavailable(problem_));
     }
   }
 }
@@ -111,7 +112,7 @@ Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
   for (;;) {
     auto stored = Read();
     if (!stored) {
-      return Refusal(stored.error());
+      return StoreUnavailable(stored.error());
     }
     PartitionMap changed = stored->map;
     if (Status status = change(changed); !status.ok()) {
@@ -121,12 +122,12 @@ Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
       return changed.epoch;
     }
     // If the store was restored from a backup, skip the epochs that readers have already seen.
-    changed.epoch = std::max(changed.epoch, told_epoch_) + 1;
+    changed.epoch = std::max(changed.epoch, published_epoch_) + 1;
     const RecordWrite write{
-        .name = kRecord, .value = BytesOf(ToJson(changed)), .expected_version = stored->version};
+        .name = kRecord, .value = ToBytes(ToJson(changed)), .expected_version = stored->version};
     const Status committed = store_.Commit(std::span(&write, 1));
     if (committed.ok()) {
-      Tell(changed);
+      Publish(changed);
       return changed.epoch;
     }
     if (committed.code() != StatusCode::kAlreadyExists) {
@@ -137,11 +138,11 @@ Result<std::uint64_t> MapKeeper::Commit(const Change& change) {
   }
 }
 
-void MapKeeper::Tell(const PartitionMap& map) {
-  if (map.epoch <= told_epoch_) {
+void MapKeeper::Publish(const PartitionMap& map) {
+  if (map.epoch <= published_epoch_) {
     return;
   }
-  told_epoch_ = map.epoch;
+  published_epoch_ = map.epoch;
   loop_.Post([this, map] {
     map_ = map;
     on_change_();

@@ -1,10 +1,10 @@
 // Keeps the partition map in its store and in memory.
 //
-// The map is one record, so each change is atomic. If two Coordinators change it at the same time,
-// the second change is applied to the result of the first. One thread does all reading and writing
-// and also looks for changes by other Coordinators. While the store fails, the map in memory stays
-// as it is and changes are refused.
-// Threads: any thread may call Problem; Start and Stop belong to the owner, the other methods to
+// The map is one record, so each change is atomic. If two Coordinators change it concurrently, the
+// second change is applied to the result of the first. One thread does all reads and writes, and
+// polls for other Coordinators' changes. While the store is failing, the in-memory map stays
+// unchanged and changes are rejected.
+// Threads: any thread may call Problem; the owner calls Start and Stop; the other methods run on
 // the loop.
 #pragma once
 
@@ -25,12 +25,11 @@ namespace lockstep {
 
 class MapKeeper {
  public:
-  // Changes the map, or returns the reason why not. Runs on the keeper's thread, possibly more than
-  // once.
+  // Changes the map, or returns an error. Runs on the keeper's thread, possibly more than once.
   using Change = std::function<Status(PartitionMap&)>;
-  // Receives the epoch of the map that contains the change, or the reason for a refusal.
-  // kUnavailable: the store has failed and nothing has changed, unless the text says that this is
-  // unknown. Runs on the loop.
+  // Receives the epoch of the map that contains the change, or an error. kUnavailable: the store
+  // has failed and nothing has changed, unless the text says that the outcome is unknown. Runs on
+  // the loop.
   using Done = std::function<void(const Result<std::uint64_t>&)>;
 
   // Calls `on_change` on the loop whenever the map has changed.
@@ -50,7 +49,7 @@ class MapKeeper {
   [[nodiscard]] Status Problem() const;
 
  private:
-  struct Asked {
+  struct PendingChange {
     Change change;
     Done done;
   };
@@ -62,19 +61,19 @@ class MapKeeper {
   void Run();
   [[nodiscard]] Result<Stored> Read();
   [[nodiscard]] Result<std::uint64_t> Commit(const Change& change);
-  void Answer(Done done, Result<std::uint64_t> result);
-  // Sends the map to the loop if it is newer than the loop's.
-  void Tell(const PartitionMap& map);
+  void Complete(Done done, Result<std::uint64_t> result);
+  // Posts the map to the loop if it is newer than the last one posted.
+  void Publish(const PartitionMap& map);
 
   RecordStore& store_;
   IoThread& loop_;
   const std::function<void()> on_change_;
-  PartitionMap map_;              // used by the loop only
-  std::uint64_t told_epoch_ = 0;  // used by the thread only
+  PartitionMap map_;                   // loop thread only
+  std::uint64_t published_epoch_ = 0;  // keeper thread only
 
   mutable std::mutex mutex_;  // guards the following members
   std::condition_variable wake_;
-  std::deque<Asked> asked_;
+  std::deque<PendingChange> pending_;
   Status problem_;
   bool stop_ = false;
   std::thread thread_;

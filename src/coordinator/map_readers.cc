@@ -13,11 +13,11 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kLongestWaitMs = 60'000;
+constexpr std::int64_t kMaxWaitMs = 60'000;
 constexpr auto kTick = std::chrono::milliseconds(50);
 constexpr unsigned kNotModified = 304;
 
-std::string TagOf(std::uint64_t epoch) { return '"' + std::to_string(epoch) + '"'; }
+std::string ToETag(std::uint64_t epoch) { return '"' + std::to_string(epoch) + '"'; }
 
 }  // namespace
 
@@ -40,7 +40,7 @@ MapReaders::MapReaders(IoThread& loop, const Clock& clock, const MapKeeper& keep
       keeper_(keeper),
       registry_(registry),
       map_json_(std::make_shared<const std::string>(ToJson(PartitionMap()))) {
-  loop.Every(kTick, [this] { Review(); });
+  loop.Every(kTick, [this] { CheckWaiters(); });
 }
 
 void MapReaders::OnMap(const PartitionMap& map) {
@@ -49,38 +49,38 @@ void MapReaders::OnMap(const PartitionMap& map) {
   for (WebSocketChannel* const stream : streams_) {
     stream->Send({.prefix = {}, .text = map_json_, .suffix = {}, .owner = nullptr});
   }
-  Review();
+  CheckWaiters();
 }
 
-void MapReaders::OnReports() { Review(); }
+void MapReaders::OnReports() { CheckWaiters(); }
 
-void MapReaders::AnswerMap(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
-  if (request.Header("If-None-Match") == TagOf(epoch_)) {
+void MapReaders::HandleMap(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
+  if (request.Header("If-None-Match") == ToETag(epoch_)) {
     return responder->Send({.status = kNotModified, .body = {}});
   }
-  Answer(request, std::move(responder), true);
+  Handle(request, std::move(responder), true);
 }
 
-void MapReaders::AnswerNodes(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
-  Answer(request, std::move(responder), false);
+void MapReaders::HandleNodes(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
+  Handle(request, std::move(responder), false);
 }
 
-void MapReaders::Answer(const HttpRequest& request, std::shared_ptr<HttpResponder> responder,
+void MapReaders::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder,
                         bool wants_map) {
   Parameters parameters;
-  const ReferenceData nothing;
+  const ReferenceData no_symbols;
   std::optional<ApiError> error = parameters.AddUrlEncoded(request.query());
-  ParameterReader reader(parameters, nothing);
+  ParameterReader reader(parameters, no_symbols);
   const auto known = reader.Integer(wants_map ? "epoch" : "version");
-  const std::int64_t wait_ms = std::min(reader.Integer("waitMs").value_or(0), kLongestWaitMs);
+  const std::int64_t wait_ms = std::min(reader.Integer("waitMs").value_or(0), kMaxWaitMs);
   reader.CheckAllRead();
   if (!error) {
     error = reader.error();
   }
   if (error) {
-    HttpReply refusal{.status = error->status, .body = {}};
-    AppendErrorJson(refusal.body, *error);
-    return responder->Send(std::move(refusal));
+    HttpReply rejection{.status = error->status, .body = {}};
+    AppendErrorJson(rejection.body, *error);
+    return responder->Send(std::move(rejection));
   }
   if (!known || static_cast<std::uint64_t>(*known) != Newest(wants_map)) {
     return SendNewest(wants_map, *responder);
@@ -89,7 +89,7 @@ void MapReaders::Answer(const HttpRequest& request, std::shared_ptr<HttpResponde
                       .known = static_cast<std::uint64_t>(*known),
                       .until_ns = clock_.MonotonicNs() + wait_ms * kNsPerMs,
                       .responder = std::move(responder)});
-  Review();
+  CheckWaiters();
 }
 
 std::uint64_t MapReaders::Newest(bool wants_map) const {
@@ -105,12 +105,12 @@ std::string MapReaders::ReportsJson() const {
 void MapReaders::SendNewest(bool wants_map, HttpResponder& responder) const {
   HttpReply reply{.status = 200, .body = wants_map ? *map_json_ : ReportsJson()};
   if (wants_map) {
-    reply.headers.emplace_back("ETag", TagOf(epoch_));
+    reply.headers.emplace_back("ETag", ToETag(epoch_));
   }
   responder.Send(std::move(reply));
 }
 
-void MapReaders::Review() {
+void MapReaders::CheckWaiters() {
   if (waiters_.empty()) {
     return;
   }
@@ -124,7 +124,7 @@ void MapReaders::Review() {
     } else if (waiter.wants_map) {
       waiter.responder->Send({.status = kNotModified, .body = {}});
     } else {
-      SendNewest(false, *waiter.responder);  // the ages and positions in it have changed
+      SendNewest(false, *waiter.responder);  // the ages and log positions have changed
     }
     return true;
   });

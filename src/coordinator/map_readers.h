@@ -1,7 +1,7 @@
-// Serves the clients that read the map and the nodes' reports: by a single request, by a request
-// that waits for the next change, or over a WebSocket.
+// Serves the map and the node reports to clients: by plain request, by long poll, or over a
+// WebSocket.
 //
-// Threads: the loop's.
+// Threads: the loop thread.
 #pragma once
 
 #include <cstdint>
@@ -28,11 +28,11 @@ class MapReaders final : public WebSocketHandler {
   void OnReports();
 
   // GET map, with the optional parameters epoch and waitMs, and the header If-None-Match.
-  void AnswerMap(const HttpRequest& request, std::shared_ptr<HttpResponder> responder);
+  void HandleMap(const HttpRequest& request, std::shared_ptr<HttpResponder> responder);
   // GET nodes, with the optional parameters version and waitMs.
-  void AnswerNodes(const HttpRequest& request, std::shared_ptr<HttpResponder> responder);
+  void HandleNodes(const HttpRequest& request, std::shared_ptr<HttpResponder> responder);
 
-  // map/stream: sends the map at once, then each new one.
+  // map/stream: sends the current map immediately, then each new one.
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
                                                        WebSocketChannel& channel) override;
 
@@ -40,16 +40,16 @@ class MapReaders final : public WebSocketHandler {
   class Stream;
   struct Waiter {
     bool wants_map;
-    std::uint64_t known;  // the epoch or version that the client knows
+    std::uint64_t known;  // the epoch or version that the client has
     std::int64_t until_ns;
     std::shared_ptr<HttpResponder> responder;
   };
 
-  void Answer(const HttpRequest& request, std::shared_ptr<HttpResponder> responder, bool wants_map);
+  void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder, bool wants_map);
   [[nodiscard]] std::uint64_t Newest(bool wants_map) const;
   void SendNewest(bool wants_map, HttpResponder& responder) const;
   [[nodiscard]] std::string ReportsJson() const;
-  void Review();
+  void CheckWaiters();
 
   const Clock& clock_;
   const MapKeeper& keeper_;

@@ -1,4 +1,4 @@
-// A client that waits for the map gets an answer when the map changes or when its time is over.
+// A long poll for the map returns when the map changes or the wait times out.
 #include "coordinator/map_readers.h"
 
 #include <gmock/gmock.h>
@@ -39,10 +39,10 @@ class MapReadersTest : public ::testing::Test {
     std::shared_ptr<std::optional<HttpReply>> reply_;
   };
 
-  // Contains the answer as soon as there is one.
-  std::shared_ptr<std::optional<HttpReply>> AskForMap(const std::string& query) {
+  // The result holds the response as soon as there is one.
+  std::shared_ptr<std::optional<HttpReply>> RequestMap(const std::string& query) {
     const auto reply = std::make_shared<std::optional<HttpReply>>();
-    readers_.AnswerMap(FakeRequest("/coordinator/v1/map" + query),
+    readers_.HandleMap(FakeRequest("/coordinator/v1/map" + query),
                        std::make_shared<Responder>(reply));
     return reply;
   }
@@ -58,28 +58,28 @@ class MapReadersTest : public ::testing::Test {
   MapReaders readers_{loop_, clock_, keeper_, registry_};
 };
 
-TEST_F(MapReadersTest, AMapIsToldAtOnceOrWhenItChanges) {
+TEST_F(MapReadersTest, MapIsReturnedImmediatelyOrWhenItChanges) {
   readers_.OnMap({.epoch = 1, .clusters = {}, .symbols = {}});
-  EXPECT_THAT(AskForMap("").get()->value().body, HasSubstr(R"("epoch":1)"));
-  EXPECT_THAT(AskForMap("?epoch=0&waitMs=60000").get()->value().body, HasSubstr(R"("epoch":1)"));
-  const auto waiting = AskForMap("?epoch=1&waitMs=60000");
+  EXPECT_THAT(RequestMap("").get()->value().body, HasSubstr(R"("epoch":1)"));
+  EXPECT_THAT(RequestMap("?epoch=0&waitMs=60000").get()->value().body, HasSubstr(R"("epoch":1)"));
+  const auto waiting = RequestMap("?epoch=1&waitMs=60000");
   EXPECT_FALSE(waiting->has_value());
   readers_.OnMap({.epoch = 2, .clusters = {}, .symbols = {}});
   ASSERT_TRUE(waiting->has_value());
   EXPECT_THAT(waiting->value().body, HasSubstr(R"("epoch":2)"));
 }
 
-TEST_F(MapReadersTest, WhoseTimeIsOverHearsThatNothingHasChanged) {
+TEST_F(MapReadersTest, TimedOutPollReturnsNotModified) {
   readers_.OnMap({.epoch = 1, .clusters = {}, .symbols = {}});
-  const auto waiting = AskForMap("?epoch=1&waitMs=1");
+  const auto waiting = RequestMap("?epoch=1&waitMs=1");
   while (!waiting->has_value()) {
     loop_.Turn(true);
   }
   EXPECT_EQ(waiting->value().status, 304U);
-  EXPECT_EQ(AskForMap("?epoch=x")->value().status, 400U);
+  EXPECT_EQ(RequestMap("?epoch=x")->value().status, 400U);
 }
 
-TEST_F(MapReadersTest, ASocketGetsTheMapAndEachNewOneUntilItEnds) {
+TEST_F(MapReadersTest, WebSocketGetsTheMapAndEachUpdateUntilItCloses) {
   readers_.OnMap({.epoch = 1, .clusters = {}, .symbols = {}});
   FakeChannel channel;
   const auto stream = readers_.Open(FakeRequest("/coordinator/v1/map/stream"), channel);

@@ -17,20 +17,20 @@ namespace lockstep {
 namespace {
 
 constexpr std::chrono::milliseconds kInterval{20};
-constexpr int kTurnsAfterFailure = 25;
-// Edges subscribe to the symbol's streams at the target when they see the move in the map.
-constexpr int kTurnsForEdges = 6;
+constexpr int kTicksAfterFailure = 25;
+// Gives edges time to see the migration in the map and subscribe to the target's streams.
+constexpr int kTicksForEdges = 6;
 constexpr std::size_t kMaxRows = 150;  // a node accepts bodies of up to 64 KiB
 
-// The symbol is frozen when so few rows have changed during the last round. On a busy market that may
-// never be: then when the rounds no longer get shorter.
-constexpr std::size_t kFewRows = 200;
+// The symbol is frozen once a round copies no more than this many rows. A busy market may never get
+// there, so it is also frozen when the rounds stop getting shorter.
+constexpr std::size_t kFreezeThresholdRows = 200;
 constexpr int kMaxRounds = 20;
 
-// So often it looks whether another Coordinator goes on: every tenth of a second.
-constexpr int kTurnsBetweenLooks = 5;
-constexpr int kLooks = 20;
-constexpr int kLooksWhileClientsWait = 3;
+// The driver checks another Coordinator's progress every 100 ms.
+constexpr int kTicksBetweenPolls = 5;
+constexpr int kMaxIdlePolls = 20;
+constexpr int kMaxIdlePollsWhileFrozen = 3;
 
 constexpr std::string_view kOpen = "OPEN";
 constexpr std::string_view kLeaving = "LEAVING";
@@ -38,26 +38,26 @@ constexpr std::string_view kFrozen = "FROZEN";
 constexpr std::string_view kComing = "COMING";
 constexpr std::string_view kAway = "AWAY";
 
-bool GoesAlong(const std::string& row) {
+bool MigratesWithSymbol(const std::string& row) {
   MigratedRequest request{};
   return HexDecode(row, std::as_writable_bytes(std::span(&request, 1))) && GoesWithSymbol(request);
 }
 
-// Whether the row is whole, or the last piece of one.
+// Whether this is a whole row, or the last piece of one.
 bool EndsRow(const std::string& row) {
   MovedHistory piece{};
   return !HexDecode(row, std::as_writable_bytes(std::span(&piece, 1))) ||
          piece.kind != MovedHistory::kKind || piece.is_last != 0;
 }
 
-// The symbol's definition with what the target must know of the copy.
-std::string WithProgress(const std::string& definition, std::int64_t copied, bool is_anew) {
+// Adds the copy's progress to the symbol definition, for the target.
+std::string WithProgress(const std::string& definition, std::int64_t copied, bool is_full_copy) {
   MigratedSymbol symbol{};
   if (!HexDecode(definition, std::as_writable_bytes(std::span(&symbol, 1)))) {
-    return definition;  // the target will refuse it
+    return definition;  // the target will reject it
   }
   symbol.copied = copied;
-  symbol.is_anew = is_anew ? std::uint8_t{1} : std::uint8_t{0};
+  symbol.is_anew = is_full_copy ? std::uint8_t{1} : std::uint8_t{0};
   return HexEncode(BytesOfPart(symbol));
 }
 
@@ -66,145 +66,152 @@ std::string WithProgress(const std::string& definition, std::int64_t copied, boo
 MigrationDriver::MigrationDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper)
     : calls_(calls), keeper_(keeper), copier_(std::random_device()()) {
   if (calls_.MaySend()) {
-    loop.Every(kInterval, [this] { GoOn(); });
+    loop.Every(kInterval, [this] { Advance(); });
   }
 }
 
 void MigrationDriver::Follow(const PartitionMap& map) {
-  for (const ListedMove& move : map.moves) {
-    const ListedMove* const known = map_.FindMove(move.symbol);
-    if (map_.epoch != 0 && (known == nullptr || known->number != move.number)) {
-      pauses_[move.symbol] = kTurnsForEdges;
+  for (const ListedMove& migration : map.migrations) {
+    const ListedMove* const known = map_.FindMove(migration.symbol);
+    if (map_.epoch != 0 && (known == nullptr || known->number != migration.number)) {
+      pauses_[migration.symbol] = kTicksForEdges;
     }
   }
   map_ = map;
 }
 
-void MigrationDriver::GoOn() {
-  for (const ListedMove& move : map_.moves) {
-    if (int& pause = pauses_[move.symbol]; pause > 0) {
+void MigrationDriver::Advance() {
+  for (const ListedMove& migration : map_.migrations) {
+    if (int& pause = pauses_[migration.symbol]; pause > 0) {
       --pause;
       continue;
     }
-    const PlacedSymbol* const symbol = map_.FindSymbol(move.symbol);
-    if (move.phase != MigrationPhase::kSettled && symbol != nullptr &&
-        at_work_.insert(move.symbol).second) {
-      Begin(move, symbol->id);
+    const PlacedSymbol* const symbol = map_.FindSymbol(migration.symbol);
+    if (migration.phase != MigrationPhase::kSettled && symbol != nullptr &&
+        in_progress_.insert(migration.symbol).second) {
+      Begin(migration, symbol->id);
     }
   }
 }
 
-// Asks the source, then the target.
-void MigrationDriver::Begin(const ListedMove& move, std::uint32_t symbol_id) {
+// Queries the source's state, then the target's.
+void MigrationDriver::Begin(const ListedMove& migration, std::uint32_t symbol_id) {
   const auto job = std::make_shared<Job>();
-  job->move = move;
+  job->migration = migration;
   job->symbol_id = symbol_id;
-  Log(job, move.from, "",
-      [this, job] { Log(job, job->move.to, "", [this, job] { Decide(job); }); });
+  RunStep(job, migration.from, "",
+          [this, job] { RunStep(job, job->migration.to, "", [this, job] { Decide(job); }); });
 }
 
-void MigrationDriver::Decide(const Step& job) {
-  const ListedMove& move = job->move;
-  const MigrationState& here = job->here;
-  const MigrationState& there = job->there;
+void MigrationDriver::Decide(const JobPtr& job) {
+  const ListedMove& migration = job->migration;
+  const MigrationState& source = job->source;
+  const MigrationState& target = job->target;
   const auto settle = [this, job] {
-    Change(job, [move = job->move](PartitionMap& map) { return SettleMove(map, move); });
+    Change(job, [migration = job->migration](PartitionMap& map) {
+      return SettleMigration(map, migration);
+    });
   };
-  if (there.number == move.number && there.role == kOpen) {
-    // The source waits for this, and holds requests until then.
-    if (here.number == move.number && here.role == kFrozen) {
-      Log(job, move.from, "EXPORT_DONE",
-          [this, job] { job->here.role == kAway ? Decide(job) : End(job); });
-    } else if (move.phase == MigrationPhase::kMoving) {
-      Change(job, [move](PartitionMap& map) { return NameTarget(map, move); });
-    } else if (here.number == move.number && here.parts != 0) {
-      Log(job, move.from, "EXPORT_DONE", [this, job] { Decide(job); });  // removes some orders
+  if (target.number == migration.number && target.role == kOpen) {
+    // The source holds requests until it gets this step.
+    if (source.number == migration.number && source.role == kFrozen) {
+      RunStep(job, migration.from, "EXPORT_DONE",
+              [this, job] { job->source.role == kAway ? Decide(job) : End(job); });
+    } else if (migration.phase == MigrationPhase::kMoving) {
+      Change(job, [migration](PartitionMap& map) { return AssignToTarget(map, migration); });
+    } else if (source.number == migration.number && source.parts != 0) {
+      // Each repeat of this step removes some orders from the source.
+      RunStep(job, migration.from, "EXPORT_DONE", [this, job] { Decide(job); });
     } else {
       settle();
     }
-  } else if (there.number == move.number && there.role == kAway) {
-    // The target will never open it.
-    if (here.number == move.number && here.role == kOpen) {
+  } else if (target.number == migration.number && target.role == kAway) {
+    // The target will never open the symbol.
+    if (source.number == migration.number && source.role == kOpen) {
       settle();
     } else {
-      Log(job, move.from, "EXPORT_BACK", [this, job] { End(job); });
+      RunStep(job, migration.from, "EXPORT_BACK", [this, job] { End(job); });
     }
-  } else if (std::max(here.number, there.number) > move.number) {
-    // The map was lost, and counts from the beginning.
-    const std::uint64_t next = std::max(here.number, there.number) + 1;
-    Change(job, [move, next](PartitionMap& map) { return RenumberMove(map, move, next); });
-  } else if (move.is_called_off) {
-    Log(job, move.to, "IMPORT_BACK", [this, job] { End(job); });
+  } else if (std::max(source.number, target.number) > migration.number) {
+    // The map was lost, so its migration numbers have restarted.
+    const std::uint64_t next = std::max(source.number, target.number) + 1;
+    Change(job, [migration, next](PartitionMap& map) {
+      return RenumberMigration(map, migration, next);
+    });
+  } else if (migration.is_called_off) {
+    RunStep(job, migration.to, "IMPORT_BACK", [this, job] { End(job); });
   } else {
     Copy(job);
   }
 }
 
-// ---- the copy ----
+// ---- copying ----
 
-MigrationDriver::Copied& MigrationDriver::CopiedOf(const Step& job) {
-  Copied& copied = copied_[job->move.symbol];
-  if (copied.move != job->move.number) {
-    copied = Copied();
-    copied.move = job->move.number;
-    if (job->there.role == kComing && job->there.number == job->move.number) {
-      copied.position = job->there.copied;
+MigrationDriver::CopyProgress& MigrationDriver::ProgressOf(const JobPtr& job) {
+  CopyProgress& copied = progress_[job->migration.symbol];
+  if (copied.migration != job->migration.number) {
+    copied = CopyProgress();
+    copied.migration = job->migration.number;
+    if (job->target.role == kComing && job->target.number == job->migration.number) {
+      copied.position = job->target.copied;
       copied.place = std::to_string(copied.position);
     }
   }
   return copied;
 }
 
-bool MigrationDriver::IsLeftToOther(const Step& job) {
-  const MigrationState& there = job->there;
-  if (there.role != kComing || there.number != job->move.number || there.copier == copier_) {
+bool MigrationDriver::IsAnotherCopierActive(const JobPtr& job) {
+  const MigrationState& target = job->target;
+  if (target.role != kComing || target.number != job->migration.number ||
+      target.copier == copier_) {
     return false;
   }
-  Other& other = others_[job->move.symbol];
-  if (other.copier != there.copier || other.parts != there.parts) {
-    other = {.copier = there.copier, .parts = there.parts};
+  OtherCopier& other = other_copiers_[job->migration.symbol];
+  if (other.copier != target.copier || other.parts != target.parts) {
+    other = {.copier = target.copier, .parts = target.parts};
   }
-  return ++other.looks <= (job->here.role == kFrozen ? kLooksWhileClientsWait : kLooks);
+  return ++other.idle_polls <=
+         (job->source.role == kFrozen ? kMaxIdlePollsWhileFrozen : kMaxIdlePolls);
 }
 
-void MigrationDriver::Copy(const Step& job) {
-  if (job->here.number < job->move.number) {
-    return Log(job, job->move.from, "EXPORT_AHEAD", [this, job] { End(job); });
+void MigrationDriver::Copy(const JobPtr& job) {
+  if (job->source.number < job->migration.number) {
+    return RunStep(job, job->migration.from, "EXPORT_AHEAD", [this, job] { End(job); });
   }
-  if (job->here.role != kLeaving && job->here.role != kFrozen) {
+  if (job->source.role != kLeaving && job->source.role != kFrozen) {
     return End(job);
   }
-  if (!job->is_begun && IsLeftToOther(job)) {
-    pauses_[job->move.symbol] = kTurnsBetweenLooks;
+  if (!job->is_started && IsAnotherCopierActive(job)) {
+    pauses_[job->migration.symbol] = kTicksBetweenPolls;
     return End(job);
   }
   job->count = 0;
   job->has_definition = false;
-  if (job->is_begun && job->here.role == kFrozen) {
-    // Clients wait, so all questions are asked at once.
-    const auto left = std::make_shared<int>(3);
-    const Next one = [this, job, left] {
-      if (--*left == 0) {
+  if (job->is_started && job->source.role == kFrozen) {
+    // Clients are waiting, so run all queries in parallel.
+    const auto remaining = std::make_shared<int>(3);
+    const Next on_done = [this, job, remaining] {
+      if (--*remaining == 0) {
         OnCopied(job);
       }
     };
-    CopyRest(job, one);
-    CopyRequests(job, 0, one);
-    return CopyHistory(job, one);
+    CopyRest(job, on_done);
+    CopyRequests(job, 0, on_done);
+    return CopyHistory(job, on_done);
   }
   CopyRest(job, [this, job] {
     CopyRequests(job, 0, [this, job] { CopyHistory(job, [this, job] { OnCopied(job); }); });
   });
 }
 
-void MigrationDriver::CopyRest(const Step& job, const Next& next) {
+void MigrationDriver::CopyRest(const JobPtr& job, const Next& next) {
   ReadAll(
       job, "REST", 0,
       [this, job](const MoveRows& rows) {
         if (!job->has_definition && !rows.rows.empty()) {
           job->has_definition = true;
           job->position = rows.position;
-          job->rows.push_back(WithProgress(rows.rows.front(), CopiedOf(job).position, false));
+          job->rows.push_back(WithProgress(rows.rows.front(), ProgressOf(job).position, false));
           ++job->count;
           job->last.assign(rows.rows.begin() + 1, rows.rows.end());
           return;
@@ -214,15 +221,15 @@ void MigrationDriver::CopyRest(const Step& job, const Next& next) {
       next);
 }
 
-void MigrationDriver::CopyRequests(const Step& job, std::uint64_t after, const Next& next) {
+void MigrationDriver::CopyRequests(const JobPtr& job, std::uint64_t after, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", "REQUESTS").Add("after", after);
-  parameters.Add("since", static_cast<std::uint64_t>(CopiedOf(job).position));
-  // The analyzer loses sight of the functions within the function.
+  parameters.Add("since", static_cast<std::uint64_t>(ProgressOf(job).position));
+  // The analyzer loses track of the nested lambdas.
   // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
   Read(job, std::move(parameters), [this, job, next](const MoveRows& page) {
     const std::size_t before = job->rows.size();
-    std::ranges::copy_if(page.rows, std::back_inserter(job->rows), GoesAlong);
+    std::ranges::copy_if(page.rows, std::back_inserter(job->rows), MigratesWithSymbol);
     job->count += job->rows.size() - before;
     Send(job, kMaxRows, [this, job, next, after = page.after, more = page.more] {
       more ? CopyRequests(job, after, next) : next();
@@ -230,105 +237,105 @@ void MigrationDriver::CopyRequests(const Step& job, std::uint64_t after, const N
   });
 }
 
-void MigrationDriver::CopyHistory(const Step& job, const Next& next) {
+void MigrationDriver::CopyHistory(const JobPtr& job, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", "HISTORY");
-  if (const std::string& place = CopiedOf(job).place; !place.empty()) {
+  if (const std::string& place = ProgressOf(job).place; !place.empty()) {
     parameters.Add("place", place);
   }
   Read(job, std::move(parameters), [this, job, next](const MoveRows& page) {
-    if (page.state.role != job->here.role) {
+    if (page.state.role != job->source.role) {
       return End(job);
     }
-    CopiedOf(job).place = page.place;
+    ProgressOf(job).place = page.place;
     job->rows.insert(job->rows.end(), page.rows.begin(), page.rows.end());
     job->count += page.rows.size();
-    // What has changed since this round began belongs to the next one. Otherwise the copying would
-    // never end on a market that changes faster.
-    const bool is_enough = job->here.role != kFrozen && page.position >= job->position;
+    // Changes since the start of this round belong to the next round. Otherwise the copy would
+    // never finish on a market that changes faster than it is copied.
+    const bool is_enough = job->source.role != kFrozen && page.position >= job->position;
     Send(job, kMaxRows, [this, job, next, more = page.more && !is_enough] {
       more ? CopyHistory(job, next) : next();
     });
   });
 }
 
-void MigrationDriver::OnCopied(const Step& job) {
+void MigrationDriver::OnCopied(const JobPtr& job) {
   job->rows.insert(job->rows.end(), job->last.begin(), job->last.end());
   job->last.clear();
   Send(job, 0, [this, job] {
-    Copied& copied = CopiedOf(job);
+    CopyProgress& copied = ProgressOf(job);
     copied.position = job->position;
-    job->is_begun = true;
-    if (job->here.role == kFrozen) {
+    job->is_started = true;
+    if (job->source.role == kFrozen) {
       return Open(job);
     }
     const bool is_shorter = copied.count == 0 || job->count < copied.count;
     copied.count = job->count;
-    if (job->count > kFewRows && is_shorter && ++copied.rounds < kMaxRounds) {
+    if (job->count > kFreezeThresholdRows && is_shorter && ++copied.rounds < kMaxRounds) {
       return Copy(job);
     }
-    Log(job, job->move.from, "EXPORT_SYMBOL",
-        [this, job] { job->here.role == kFrozen ? Copy(job) : End(job); });
+    RunStep(job, job->migration.from, "EXPORT_SYMBOL",
+            [this, job] { job->source.role == kFrozen ? Copy(job) : End(job); });
   });
 }
 
-void MigrationDriver::Open(const Step& job) {
-  Log(job, job->move.to, "OPEN_IMPORTED", [this, job] {
-    if (job->there.role != kComing) {
+void MigrationDriver::Open(const JobPtr& job) {
+  RunStep(job, job->migration.to, "OPEN_IMPORTED", [this, job] {
+    if (job->target.role != kComing) {
       return Decide(job);
     }
-    if (!job->there.reason.empty() && job->there.reason != "NONE") {
-      return CallOff(job, job->there.reason);
+    if (!job->target.reason.empty() && job->target.reason != "NONE") {
+      return Abort(job, job->target.reason);
     }
     if (job->is_whole) {
-      return CallOff(job, "its copy differs");
+      return Abort(job, "its copy differs");
     }
     CopyWhole(job);
   });
 }
 
-void MigrationDriver::CopyWhole(const Step& job) {
+void MigrationDriver::CopyWhole(const JobPtr& job) {
   job->is_whole = true;
-  const auto take = [job](const MoveRows& rows) {
+  const auto on_rows = [job](const MoveRows& rows) {
     job->rows.insert(job->rows.end(), rows.rows.begin(), rows.rows.end());
   };
-  ReadAll(job, "PARTS", 0, take, [this, job, take] {
+  ReadAll(job, "PARTS", 0, on_rows, [this, job, on_rows] {
     if (!job->rows.empty()) {
-      job->rows.front() = WithProgress(job->rows.front(), CopiedOf(job).position, true);
+      job->rows.front() = WithProgress(job->rows.front(), ProgressOf(job).position, true);
     }
-    // Behind the definition and the filters.
-    ReadAll(job, "REST", 2, take, [this, job] { Send(job, 0, [this, job] { Open(job); }); });
+    // Skip the definition and the filters.
+    ReadAll(job, "REST", 2, on_rows, [this, job] { Send(job, 0, [this, job] { Open(job); }); });
   });
 }
 
-void MigrationDriver::Read(const Step& job, RestParameters parameters, const TakeRows& take) {
+void MigrationDriver::Read(const JobPtr& job, RestParameters parameters, const OnRows& on_rows) {
   parameters.Add("symbolId", std::uint64_t{job->symbol_id});
   calls_.Send(
-      job->move.from, HttpMethod::kGet, "/admin/v1/moves", std::move(parameters),
-      [this, job, take](const std::string& body) {
+      job->migration.from, HttpMethod::kGet, "/admin/v1/moves", std::move(parameters),
+      [this, job, on_rows](const std::string& body) {
         auto rows = ParseMoveRows(body);
-        rows ? take(std::move(*rows)) : Fail(job, rows.error().message());
+        rows ? on_rows(std::move(*rows)) : Fail(job, rows.error().message());
       },
       [this, job](const std::string& reason) { Fail(job, reason); });
 }
 
-void MigrationDriver::ReadAll(const Step& job, std::string_view what, std::uint64_t after,
-                              const TakeRows& take, const Next& next) {
+void MigrationDriver::ReadAll(const JobPtr& job, std::string_view what, std::uint64_t after,
+                              const OnRows& on_rows, const Next& next) {
   RestParameters parameters;
   parameters.Add("what", what).Add("after", after);
-  Read(job, std::move(parameters), [this, job, what, take, next](const MoveRows& rows) {
-    take(rows);
-    rows.more ? ReadAll(job, what, rows.after, take, next) : next();
+  Read(job, std::move(parameters), [this, job, what, on_rows, next](const MoveRows& rows) {
+    on_rows(rows);
+    rows.more ? ReadAll(job, what, rows.after, on_rows, next) : next();
   });
 }
 
-void MigrationDriver::Send(const Step& job, std::size_t most, const Next& next) {
-  if (job->rows.size() <= most) {
+void MigrationDriver::Send(const JobPtr& job, std::size_t max_left, const Next& next) {
+  if (job->rows.size() <= max_left) {
     return next();
   }
   std::size_t count = std::min(kMaxRows, job->rows.size());
   while (count > 1 && !EndsRow(job->rows[count - 1])) {
-    --count;  // the pieces of a row must follow each other
+    --count;  // the pieces of a row must stay together
   }
   std::string list;
   for (std::size_t i = 0; i < count; ++i) {
@@ -336,42 +343,44 @@ void MigrationDriver::Send(const Step& job, std::size_t most, const Next& next) 
   }
   job->rows.erase(job->rows.begin(), job->rows.begin() + static_cast<std::ptrdiff_t>(count));
   RestParameters parameters;
-  parameters.Add("symbolId", std::uint64_t{job->symbol_id}).Add("number", job->move.number);
+  parameters.Add("symbolId", std::uint64_t{job->symbol_id}).Add("number", job->migration.number);
   parameters.Add("copier", std::uint64_t{copier_}).Add("list", list);
   calls_.Send(
-      job->move.to, HttpMethod::kPost, "/admin/v1/moves/import", std::move(parameters),
-      [this, job, most, next](const std::string& body) {
+      job->migration.to, HttpMethod::kPost, "/admin/v1/moves/import", std::move(parameters),
+      [this, job, max_left, next](const std::string& body) {
         const auto state = ParseMigrationState(body);
         if (state && state->reason == "SYMBOL_MOVES") {
-          return Fail(job, "another Coordinator copies it");  // or it is open there
+          // Or the symbol is already open on the target.
+          return Fail(job, "another Coordinator is copying the symbol");
         }
         if (!state || (!state->reason.empty() && state->reason != "NONE")) {
-          // What the target has refused once, it would refuse again.
-          return CallOff(job, state ? state->reason : "a wrong answer");
+          // The target would reject a retry too.
+          return Abort(job, state ? state->reason : "an invalid response");
         }
-        Send(job, most, next);
+        Send(job, max_left, next);
       },
       [this, job](const std::string& reason) { Fail(job, reason); });
 }
 
-void MigrationDriver::CallOff(const Step& job, const std::string& reason) {
-  Change(job, [move = job->move, reason](PartitionMap& map) {
-    return CallOffMove(map, move.symbol, "cluster " + move.to + " refuses it: " + reason);
+void MigrationDriver::Abort(const JobPtr& job, const std::string& reason) {
+  Change(job, [migration = job->migration, reason](PartitionMap& map) {
+    return AbortMigration(map, migration.symbol,
+                          "cluster " + migration.to + " rejected the symbol: " + reason);
   });
 }
 
-// ---- steps, answers and the map ----
+// ---- steps, responses and the map ----
 
-// `step` empty: only asks.
-void MigrationDriver::Log(const Step& job, const std::string& cluster, std::string_view step,
-                          const Next& next) {
-  const bool is_source = cluster == job->move.from;
+// An empty `step` only queries the state.
+void MigrationDriver::RunStep(const JobPtr& job, const std::string& cluster, std::string_view step,
+                              const Next& next) {
+  const bool is_source = cluster == job->migration.from;
   RestParameters parameters;
   parameters.Add("symbolId", std::uint64_t{job->symbol_id});
   if (!step.empty()) {
-    parameters.Add("number", job->move.number).Add("step", step);
-    parameters.Add("cluster", is_source ? job->move.to : job->move.from);
-    parameters.Add("parts", std::uint64_t{job->here.parts}).Add("hash", job->here.hash);
+    parameters.Add("number", job->migration.number).Add("step", step);
+    parameters.Add("cluster", is_source ? job->migration.to : job->migration.from);
+    parameters.Add("parts", std::uint64_t{job->source.parts}).Add("hash", job->source.hash);
   }
   calls_.Send(
       cluster, step.empty() ? HttpMethod::kGet : HttpMethod::kPost,
@@ -379,33 +388,33 @@ void MigrationDriver::Log(const Step& job, const std::string& cluster, std::stri
       [this, job, is_source, next](const std::string& body) {
         auto state = ParseMigrationState(body);
         if (!state || state->role.empty()) {
-          return Fail(job, "a wrong answer");
+          return Fail(job, "an invalid response");
         }
-        (is_source ? job->here : job->there) = std::move(*state);
+        (is_source ? job->source : job->target) = std::move(*state);
         next();
       },
       [this, job](const std::string& reason) { Fail(job, reason); });
 }
 
-void MigrationDriver::Change(const Step& job, MapKeeper::Change change) {
+void MigrationDriver::Change(const JobPtr& job, MapKeeper::Change change) {
   keeper_.Apply(std::move(change),
                 [this, job](const Result<std::uint64_t>& /*epoch*/) { End(job); });
 }
 
-void MigrationDriver::Fail(const Step& job, const std::string& reason) {
-  pauses_[job->move.symbol] = kTurnsAfterFailure;
+void MigrationDriver::Fail(const JobPtr& job, const std::string& reason) {
+  pauses_[job->migration.symbol] = kTicksAfterFailure;
   End(job);
-  waits_[job->move.symbol] = reason;
+  stall_reasons_[job->migration.symbol] = reason;
 }
 
-void MigrationDriver::End(const Step& job) {
-  at_work_.erase(job->move.symbol);
-  waits_.erase(job->move.symbol);
+void MigrationDriver::End(const JobPtr& job) {
+  in_progress_.erase(job->migration.symbol);
+  stall_reasons_.erase(job->migration.symbol);
 }
 
-std::string MigrationDriver::WaitsFor(const std::string& symbol) const {
-  const auto found = waits_.find(symbol);
-  return found == waits_.end() ? std::string() : found->second;
+std::string MigrationDriver::StallReason(const std::string& symbol) const {
+  const auto found = stall_reasons_.find(symbol);
+  return found == stall_reasons_.end() ? std::string() : found->second;
 }
 
 }  // namespace lockstep

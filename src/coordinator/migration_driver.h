@@ -1,12 +1,13 @@
-// Moves symbols from one cluster to another: docs/clusters.md, "Move a symbol".
+// Migrates symbols between clusters (docs/clusters.md).
 //
-// The map lists each move that is under way, and both logs say how far it is. The driver asks them
-// and does the next step, again and again. So another Coordinator, or this one after a crash, simply
-// goes on; two at once do no harm. But only one copies the symbol, so that nothing old replaces what
-// is newer: the target takes parts of the last one that has begun.
+// The map lists each migration in progress, and the two clusters' logs record how far it has got.
+// The driver repeatedly queries both and performs the next step. So another Coordinator, or this
+// one after a crash, simply continues, and two can safely run at once. Only one copies the symbol,
+// so that stale data never overwrites newer data: the target accepts parts only from the copier
+// that started last.
 //
-// Threads: the loop's.
-// Lifetime: as ClusterCalls.
+// Threads: the loop thread.
+// Lifetime: same as ClusterCalls.
 #pragma once
 
 #include <cstddef>
@@ -31,86 +32,87 @@ class MigrationDriver {
  public:
   MigrationDriver(IoThread& loop, OperatorCalls& calls, MapKeeper& keeper);
 
-  // The map has changed.
+  // Call when the map has changed.
   void Follow(const PartitionMap& map);
 
-  // Why the move of this symbol does not go on at present; empty: it does, or there is none.
-  [[nodiscard]] std::string WaitsFor(const std::string& symbol) const;
+  // Returns why the symbol's migration is stalled; empty if it is progressing or there is none.
+  [[nodiscard]] std::string StallReason(const std::string& symbol) const;
 
  private:
   struct Job {
-    ListedMove move;
+    ListedMove migration;
     std::uint32_t symbol_id = 0;
-    MigrationState here;            // what the source's log says
-    MigrationState there;           // and the target's
-    std::vector<std::string> rows;  // for the target
-    std::vector<std::string> last;  // also, but behind all others
-    std::size_t count = 0;          // of rows since the copying began
-    std::int64_t position = 0;      // of the source's log when it began
-    bool has_definition = false;    // among the rows
-    bool is_begun = false;          // the target has the symbol
-    bool is_whole = false;          // all parts were copied while the symbol stood still
+    MigrationState source;          // the state in the source's log
+    MigrationState target;          // the state in the target's log
+    std::vector<std::string> rows;  // to send to the target
+    std::vector<std::string> last;  // to send after all other rows
+    std::size_t count = 0;          // rows copied in this round
+    std::int64_t position = 0;      // the source's log position when the round started
+    bool has_definition = false;    // the rows include the symbol definition
+    bool is_started = false;        // the target has the symbol
+    bool is_whole = false;          // all parts were copied while the symbol was frozen
   };
-  using Step = std::shared_ptr<Job>;
+  using JobPtr = std::shared_ptr<Job>;
   using Next = std::function<void()>;
-  // What has been copied of a symbol. If it is lost, the target knows nearly the same.
-  struct Copied {
-    std::uint64_t move = 0;     // number
-    std::int64_t position = 0;  // everything that the source had there
-    std::string place;          // of its history
-    std::size_t count = 0;      // of rows in the last round; 0: there was none
+  // A symbol's copy progress. If it is lost, the target's state has nearly the same information.
+  struct CopyProgress {
+    std::uint64_t migration = 0;  // the migration's number
+    std::int64_t position = 0;    // everything up to this source log position is copied
+    std::string place;            // the history cursor
+    std::size_t count = 0;        // rows in the last round; 0: no round yet
     int rounds = 0;
   };
-  // Another Coordinator copies the symbol.
-  struct Other {
+  // The progress of another Coordinator that is copying the symbol.
+  struct OtherCopier {
     std::uint32_t copier = 0;
-    std::uint32_t parts = 0;  // that the target has taken
-    int looks = 0;            // since then
+    std::uint32_t parts = 0;  // parts that the target has accepted
+    int idle_polls = 0;       // polls since `parts` last changed
   };
 
-  void GoOn();
-  void Begin(const ListedMove& move, std::uint32_t symbol_id);
-  void Decide(const Step& job);
+  void Advance();
+  void Begin(const ListedMove& migration, std::uint32_t symbol_id);
+  void Decide(const JobPtr& job);
 
-  // One round: copies what has changed since the last time, and then freezes or opens the symbol.
-  void Copy(const Step& job);
-  void CopyRest(const Step& job, const Next& next);
-  void CopyRequests(const Step& job, std::uint64_t after, const Next& next);
-  void CopyHistory(const Step& job, const Next& next);
-  void OnCopied(const Step& job);
-  void Open(const Step& job);
-  // The copy differs from the frozen symbol: all parts replace it.
-  void CopyWhole(const Step& job);
-  Copied& CopiedOf(const Step& job);
-  // Whether another Coordinator copies the symbol, and goes on.
-  [[nodiscard]] bool IsLeftToOther(const Step& job);
+  // Runs one round: copies the changes since the last round, then freezes or opens the symbol.
+  void Copy(const JobPtr& job);
+  void CopyRest(const JobPtr& job, const Next& next);
+  void CopyRequests(const JobPtr& job, std::uint64_t after, const Next& next);
+  void CopyHistory(const JobPtr& job, const Next& next);
+  void OnCopied(const JobPtr& job);
+  void Open(const JobPtr& job);
+  // Copies all parts again, because the copy differs from the frozen symbol.
+  void CopyWhole(const JobPtr& job);
+  CopyProgress& ProgressOf(const JobPtr& job);
+  // Whether another Coordinator is copying the symbol and making progress.
+  [[nodiscard]] bool IsAnotherCopierActive(const JobPtr& job);
 
-  using TakeRows = std::function<void(MoveRows)>;
-  // One page of rows from the source.
-  void Read(const Step& job, RestParameters parameters, const TakeRows& take);
-  // All rows of a kind.
-  void ReadAll(const Step& job, std::string_view what, std::uint64_t after, const TakeRows& take,
+  using OnRows = std::function<void(MoveRows)>;
+  // Reads one page of rows from the source.
+  void Read(const JobPtr& job, RestParameters parameters, const OnRows& on_rows);
+  // Reads all rows of one kind.
+  void ReadAll(const JobPtr& job, std::string_view what, std::uint64_t after, const OnRows& on_rows,
                const Next& next);
-  // Sends rows to the target, as many as one request holds, until at most `most` are left.
-  void Send(const Step& job, std::size_t most, const Next& next);
+  // Sends rows to the target in full-size requests, until at most `max_left` remain.
+  void Send(const JobPtr& job, std::size_t max_left, const Next& next);
 
-  void Log(const Step& job, const std::string& cluster, std::string_view step, const Next& next);
-  void Change(const Step& job, MapKeeper::Change change);
-  void CallOff(const Step& job, const std::string& reason);
-  // The step is over, successful or not: the next one begins soon.
-  void End(const Step& job);
-  // The same, but no earlier than in half a second: a cluster does not answer, or refuses.
-  void Fail(const Step& job, const std::string& reason);
+  void RunStep(const JobPtr& job, const std::string& cluster, std::string_view step,
+               const Next& next);
+  void Change(const JobPtr& job, MapKeeper::Change change);
+  void Abort(const JobPtr& job, const std::string& reason);
+  // Ends the step, successful or not. The next step starts soon.
+  void End(const JobPtr& job);
+  // Ends the step and backs off for half a second, after a cluster timed out or rejected it.
+  void Fail(const JobPtr& job, const std::string& reason);
 
   OperatorCalls& calls_;
   MapKeeper& keeper_;
   PartitionMap map_;
-  std::set<std::string> at_work_;         // symbols
-  std::map<std::string, int> pauses_;     // by symbol: so many turns
-  std::map<std::string, Copied> copied_;  // by symbol
-  std::map<std::string, Other> others_;
-  std::map<std::string, std::string> waits_;  // by symbol: for what
-  const std::uint32_t copier_;                // this process
+  std::set<std::string> in_progress_;             // symbols
+  std::map<std::string, int> pauses_;             // by symbol: ticks left to wait
+  std::map<std::string, CopyProgress> progress_;  // by symbol
+  std::map<std::string, OtherCopier> other_copiers_;
+  std::map<std::string, std::string> stall_reasons_;  // by symbol: why it is stalled
+  const std::uint32_t copier_;                        // identifies this process
 };
 
 }  // namespace lockstep

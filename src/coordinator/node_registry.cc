@@ -10,13 +10,13 @@
 namespace lockstep {
 namespace {
 
-constexpr auto kAskNodes = std::chrono::milliseconds(100);
-constexpr auto kAskSymbols = std::chrono::milliseconds(2'000);
+constexpr auto kNodePollInterval = std::chrono::milliseconds(100);
+constexpr auto kSymbolPollInterval = std::chrono::milliseconds(2'000);
 constexpr auto kNodeTimeout = std::chrono::milliseconds(500);
 constexpr auto kSymbolsTimeout = std::chrono::milliseconds(2'000);
-// Treat a node that accepts connections but does not answer as busy for this long. After that it
-// counts as stopped.
-constexpr std::int64_t kSlowForNs = 1'500'000'000;
+// A node that accepts connections but does not respond counts as busy for this long, and then as
+// down.
+constexpr std::int64_t kBusyGraceNs = 1'500'000'000;
 constexpr unsigned kOk = 200;
 
 NodeRole RoleOf(const NodeStatus& status) {
@@ -35,8 +35,8 @@ NodeRegistry::NodeRegistry(IoThread& loop, HttpClient& client, const Clock& cloc
       on_change_(std::move(on_change)),
       version_(static_cast<std::uint64_t>(clock.WallNs() / kNsPerMs)),
       info_version_(version_) {
-  loop.Every(kAskNodes, [this] { AskNodes(); });
-  loop.Every(kAskSymbols, [this] { AskSymbols(); });
+  loop.Every(kNodePollInterval, [this] { PollNodes(); });
+  loop.Every(kSymbolPollInterval, [this] { PollSymbols(); });
 }
 
 void NodeRegistry::Follow(const PartitionMap& map) {
@@ -57,7 +57,7 @@ void NodeRegistry::Follow(const PartitionMap& map) {
   std::erase_if(info_, [&map](const auto& one) { return map.FindCluster(one.first) == nullptr; });
   ++version_;
   ++info_version_;
-  AskSymbols();
+  PollSymbols();
 }
 
 NodeReports NodeRegistry::Reports() const {
@@ -69,11 +69,12 @@ NodeReports NodeRegistry::Reports() const {
   for (const PartitionCluster& cluster : map_.clusters) {
     for (const PartitionNode& node : cluster.nodes) {
       const Node& known = nodes_.at({cluster.name, node.rest});
-      if (!known.is_judged) {
+      if (!known.was_polled) {
         continue;
       }
       reports.nodes.push_back(known.report);
-      reports.nodes.back().age_ms = known.heard_ns < 0 ? -1 : (now_ns - known.heard_ns) / kNsPerMs;
+      reports.nodes.back().age_ms =
+          known.last_response_ns < 0 ? -1 : (now_ns - known.last_response_ns) / kNsPerMs;
     }
   }
   return reports;
@@ -93,21 +94,21 @@ ExchangeInfoParts NodeRegistry::ExchangeInfo() const {
   return all;
 }
 
-void NodeRegistry::NoteChange() {
+void NodeRegistry::OnChange() {
   ++version_;
   on_change_();
 }
 
-void NodeRegistry::AskNodes() {
+void NodeRegistry::PollNodes() {
   for (auto& [key, node] : nodes_) {
-    if (!node.is_being_asked) {
-      node.is_being_asked = true;
-      AskNode(key);
+    if (!node.poll_in_flight) {
+      node.poll_in_flight = true;
+      PollNode(key);
     }
   }
 }
 
-void NodeRegistry::AskNode(const Key& key) {
+void NodeRegistry::PollNode(const Key& key) {
   client_.Send({.address = key.second, .target = "/cluster/v1/status", .timeout = kNodeTimeout},
                [this, key](const Result<HttpResult>& response) { OnStatus(key, response); });
 }
@@ -118,10 +119,10 @@ void NodeRegistry::OnStatus(const Key& key, const Result<HttpResult>& response) 
     return;
   }
   Node& node = found->second;
-  node.is_being_asked = false;
+  node.poll_in_flight = false;
   const std::int64_t now_ns = clock_.MonotonicNs();
-  if (!response && response.error().code() == StatusCode::kIoError && node.heard_ns >= 0 &&
-      now_ns - node.heard_ns < kSlowForNs) {
+  if (!response && response.error().code() == StatusCode::kIoError && node.last_response_ns >= 0 &&
+      now_ns - node.last_response_ns < kBusyGraceNs) {
     return;
   }
   NodeReport report = node.report;
@@ -133,19 +134,19 @@ void NodeRegistry::OnStatus(const Key& key, const Result<HttpResult>& response) 
     report.role = RoleOf(*status);
     report.term = std::max<std::int64_t>(0, status->term);
     report.applied_position = status->applied;
-    node.heard_ns = now_ns;
+    node.last_response_ns = now_ns;
   }
-  const bool is_news = !std::exchange(node.is_judged, true) || report.role != node.report.role ||
-                       report.term != node.report.term;
+  const bool has_changed = !std::exchange(node.was_polled, true) ||
+                           report.role != node.report.role || report.term != node.report.term;
   node.report = std::move(report);
-  if (is_news) {
-    NoteChange();
+  if (has_changed) {
+    OnChange();
   }
 }
 
-void NodeRegistry::AskSymbols() {
+void NodeRegistry::PollSymbols() {
   for (const PartitionCluster& cluster : map_.clusters) {
-    // Ask the leader if one is known, otherwise a follower, otherwise any node.
+    // Query the leader if one is known, otherwise a follower, otherwise any reachable node.
     const PartitionNode* best = nullptr;
     NodeRole best_role = NodeRole::kUnreachable;
     for (const PartitionNode& node : cluster.nodes) {
@@ -173,8 +174,7 @@ void NodeRegistry::OnSymbols(const std::string& cluster, const Result<HttpResult
   if (!parts) {
     return;
   }
-  // A node also lists symbols of other clusters, which it has learned from the Coordinator: ignore
-  // them.
+  // Ignore other clusters' symbols, which the node has learned from the Coordinator.
   std::erase_if(parts->symbols, [&](const ListedSymbol& symbol) {
     const PlacedSymbol* const placed = map_.FindSymbol(symbol.symbol);
     return placed == nullptr || placed->cluster != cluster;
@@ -183,7 +183,7 @@ void NodeRegistry::OnSymbols(const std::string& cluster, const Result<HttpResult
   if (known != *parts) {
     known = std::move(*parts);
     ++info_version_;
-    NoteChange();
+    OnChange();
   }
 }
 

@@ -1,9 +1,9 @@
-// The state that the nodes of all clusters report: role, position in the log, and symbols. These
-// are hints for clients; nothing here decides which node leads.
+// The state that the nodes of all clusters report: role, log position and symbols. These are hints
+// for clients; nothing here decides which node leads.
 //
-// The Coordinator asks the nodes at the map's addresses several times a second. So no other process
-// can pretend to be a node, and every reported address can be reached.
-// Threads: the loop's.
+// The Coordinator polls the addresses in the map several times per second. So no other process can
+// impersonate a node, and every reported address is reachable.
+// Threads: the loop thread.
 #pragma once
 
 #include <cstdint>
@@ -29,31 +29,30 @@ class NodeRegistry {
   NodeRegistry(const NodeRegistry&) = delete;
   NodeRegistry& operator=(const NodeRegistry&) = delete;
 
-  // Asks the nodes of this map from now on. Keeps the reports of nodes that were in the last map
-  // too.
+  // Polls this map's nodes from now on. Keeps the reports of nodes that were also in the last map.
   void Follow(const PartitionMap& map);
 
-  // The reports in the order of the map, without nodes that have had no time to answer yet. The
-  // versions grow with each change, even over a restart.
+  // Returns the reports in map order, omitting nodes whose first poll is still pending. The
+  // versions increase with each change, even across a restart.
   [[nodiscard]] NodeReports Reports() const;
-  // The symbols of all clusters, each as its owner has last described it.
+  // Returns the symbols of all clusters, each as its owner last described it.
   [[nodiscard]] ExchangeInfoParts ExchangeInfo() const;
 
  private:
   struct Node {
     NodeReport report;
-    std::int64_t heard_ns = -1;  // monotonic; time of the last answer
-    bool is_being_asked = false;
-    bool is_judged = false;  // has answered or failed to answer
+    std::int64_t last_response_ns = -1;  // monotonic time of the last response
+    bool poll_in_flight = false;
+    bool was_polled = false;  // at least one poll has succeeded or failed
   };
   using Key = std::pair<std::string, std::string>;  // cluster, address
 
-  void AskNodes();
-  void AskNode(const Key& key);
+  void PollNodes();
+  void PollNode(const Key& key);
   void OnStatus(const Key& key, const Result<HttpResult>& response);
-  void AskSymbols();
+  void PollSymbols();
   void OnSymbols(const std::string& cluster, const Result<HttpResult>& response);
-  void NoteChange();
+  void OnChange();
 
   HttpClient& client_;
   const Clock& clock_;

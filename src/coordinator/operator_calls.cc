@@ -13,16 +13,16 @@ namespace {
 
 constexpr unsigned kOk = 200;
 constexpr std::int64_t kNsPerUs = 1'000;
-// The clocks of the clusters may differ. A late request is harmless.
-constexpr std::uint32_t kValidMs = 60'000;
+// The clusters' clocks may differ, and a late request is harmless.
+constexpr std::uint32_t kRecvWindowMs = 60'000;
 
-std::string ReasonOf(const std::string& refusal) {
-  return ReadJson<std::string>(refusal, "a refusal",
+std::string ErrorMessage(const std::string& body_text) {
+  return ReadJson<std::string>(body_text, "an error response",
                                [](JsonReader& reader, std::string& text) {
                                  text = reader.Text("msg");
                                  return Status::Ok();
                                })
-      .value_or(refusal);
+      .value_or(body_text);
 }
 
 }  // namespace
@@ -31,9 +31,9 @@ void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::str
                          RestParameters parameters, Text done, Text failed) {
   const auto key = key_();
   if (!key) {
-    return failed("there is no operator's key");
+    return failed("no operator key is available");
   }
-  parameters.Add("recvWindow", std::uint64_t{kValidMs});
+  parameters.Add("recvWindow", std::uint64_t{kRecvWindowMs});
   parameters.Add("timestamp", static_cast<std::uint64_t>(clock_.WallNs() / kNsPerUs));
   std::string text = parameters.text();
   const Mac mac = key->record->hmac.Sign({std::as_bytes(std::span(text))});
@@ -50,10 +50,10 @@ void OperatorCalls::Send(const std::string& cluster, HttpMethod method, std::str
     request->body = std::move(text);
   }
   calls_.Send(
-      cluster, ClusterCalls::Whom::kLeader, std::move(request),
+      cluster, ClusterCalls::Recipient::kLeader, std::move(request),
       [cluster, done = std::move(done), failed = std::move(failed)](const HttpResult& response) {
         response.status == kOk ? done(response.body)
-                               : failed("cluster " + cluster + ": " + ReasonOf(response.body));
+                               : failed("cluster " + cluster + ": " + ErrorMessage(response.body));
       });
 }
 

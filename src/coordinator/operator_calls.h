@@ -1,8 +1,8 @@
-// Requests of a Coordinator to the leaders of clusters, signed with an operator's key.
+// Sends a Coordinator's requests to cluster leaders, signed with an operator key.
 //
-// The answers come from committed entries of the logs.
-// Threads: the loop's.
-// Lifetime: as ClusterCalls.
+// The responses reflect committed log entries.
+// Threads: the loop thread.
+// Lifetime: same as ClusterCalls.
 #pragma once
 
 #include <functional>
@@ -21,16 +21,16 @@ namespace lockstep {
 
 class OperatorCalls {
  public:
-  // Returns a key with kPermissionAdmin on all clusters; nothing: there is none, and calls fail.
+  // Returns a key with kPermissionAdmin on all clusters. If it returns nullopt, calls fail.
   using Key = std::function<std::optional<NamedKey>()>;
 
   OperatorCalls(const Clock& clock, ClusterCalls& calls, Key key)
       : clock_(clock), calls_(calls), key_(std::move(key)) {}
 
-  // False: there will never be a key.
+  // Returns false if there will never be a key.
   [[nodiscard]] bool MaySend() const { return key_ != nullptr; }
 
-  // Calls `done` with the text of a 200. Any other answer: calls `failed` with its reason.
+  // Send calls `done` with the body of a 200 response, and otherwise `failed` with the reason.
   using Text = std::function<void(const std::string& body)>;
   void Send(const std::string& cluster, HttpMethod method, std::string_view path,
             RestParameters parameters, Text done, Text failed);

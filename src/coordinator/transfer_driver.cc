@@ -7,8 +7,8 @@
 namespace lockstep {
 namespace {
 
-// An order may wait for its money. But each request counts against the Coordinator's address, so the
-// driver sends few of them, with many transfers in each.
+// An order may be waiting for its funds, but each request counts against the Coordinator's rate
+// limit. So the driver sends few requests, each with many transfers.
 constexpr std::chrono::milliseconds kTransferInterval{100};
 constexpr std::size_t kMaxTransfers = 150;  // a node accepts bodies of up to 64 KiB
 
@@ -16,7 +16,7 @@ constexpr std::size_t kMaxTransfers = 150;  // a node accepts bodies of up to 64
 
 TransferDriver::TransferDriver(IoThread& loop, OperatorCalls& calls) : calls_(calls) {
   if (calls_.MaySend()) {
-    loop.Every(kTransferInterval, [this] { AskAll(); });
+    loop.Every(kTransferInterval, [this] { PollAll(); });
   }
 }
 
@@ -27,52 +27,52 @@ void TransferDriver::Follow(const PartitionMap& map) {
   }
 }
 
-void TransferDriver::AskAll() {
+void TransferDriver::PollAll() {
   if (clusters_.size() < 2) {
     return;
   }
   for (const std::string& source : clusters_) {
-    if (asked_.insert(source).second) {
-      Ask(source, "");
+    if (polling_.insert(source).second) {
+      Poll(source, "");
     }
   }
 }
 
-// `target`: empty for all.
-void TransferDriver::Ask(const std::string& source, const std::string& target) {
+// An empty `target` selects all targets.
+void TransferDriver::Poll(const std::string& source, const std::string& target) {
   RestParameters parameters;
   if (!target.empty()) {
     parameters.Add("cluster", target);
   }
-  const auto forget = [this, source, target] {
+  const auto release = [this, source, target] {
     if (target.empty()) {
-      asked_.erase(source);
+      polling_.erase(source);
     } else {
-      at_work_.erase({source, target});
+      in_progress_.erase({source, target});
     }
   };
   calls_.Send(
       source, HttpMethod::kGet, "/admin/v1/transfers", std::move(parameters),
-      [this, source, target, forget](const std::string& body) {
-        forget();
+      [this, source, target, release](const std::string& body) {
+        release();
         if (const auto list = ParseTransferList(body)) {
           OnList(source, target, *list);
         }
       },
-      [forget](const std::string&) { forget(); });
+      [release](const std::string&) { release(); });
 }
 
 void TransferDriver::OnList(const std::string& source, const std::string& target,
                             const TransferList& list) {
   for (const ClusterPair& pair : list.clusters) {
-    // A target that is not in the map may come back: the money waits.
+    // A target that is not in the map may return, so the funds stay in transit.
     if (pair.open == 0 || std::ranges::find(clusters_, pair.cluster) == clusters_.end() ||
-        !at_work_.insert({source, pair.cluster}).second) {
+        !in_progress_.insert({source, pair.cluster}).second) {
       continue;
     }
     if (list.more && target.empty()) {
-      // The transfers to one cluster may leave no room in the answer for those to another.
-      Ask(source, pair.cluster);
+      // Transfers to one cluster may crowd those to another out of the response.
+      Poll(source, pair.cluster);
       continue;
     }
     Batch batch{
@@ -98,20 +98,20 @@ void TransferDriver::Deliver(const Batch& batch) {
         const auto results = ParseTransferResults(body);
         OnDelivered(batch, results ? *results : std::vector<TransferResult>());
       },
-      [this, batch](const std::string&) { at_work_.erase({batch.source, batch.target}); });
+      [this, batch](const std::string&) { in_progress_.erase({batch.source, batch.target}); });
 }
 
 void TransferDriver::OnDelivered(const Batch& batch, const std::vector<TransferResult>& results) {
   std::string credited;
-  std::string refused;
+  std::string rejected;
   for (const TransferResult& result : results) {
     if (result.state == "CREDITED" || result.state == "REFUSED") {
-      std::string& list = result.state == "CREDITED" ? credited : refused;
+      std::string& list = result.state == "CREDITED" ? credited : rejected;
       list.append(list.empty() ? "" : ",").append(std::to_string(result.number));
     }
   }
-  const auto finish = [this, batch] { at_work_.erase({batch.source, batch.target}); };
-  if (credited.empty() && refused.empty()) {
+  const auto finish = [this, batch] { in_progress_.erase({batch.source, batch.target}); };
+  if (credited.empty() && rejected.empty()) {
     return finish();
   }
   RestParameters parameters;
@@ -119,8 +119,8 @@ void TransferDriver::OnDelivered(const Batch& batch, const std::vector<TransferR
   if (!credited.empty()) {
     parameters.Add("credited", credited);
   }
-  if (!refused.empty()) {
-    parameters.Add("refused", refused);
+  if (!rejected.empty()) {
+    parameters.Add("refused", rejected);
   }
   calls_.Send(
       batch.source, HttpMethod::kPost, "/admin/v1/transfers/end", std::move(parameters),

@@ -1,11 +1,11 @@
-// Brings all open transfers of money between clusters to their end: docs/clusters.md, "Transfers".
+// Completes all open transfers of funds between clusters (docs/clusters.md, "Transfers").
 //
-// It remembers nothing. Again and again it asks the leader of each cluster for the open transfers,
-// gives them to the leaders of the targets, and tells the source what each target has answered. So
-// another Coordinator, or this one after a crash, simply goes on; two at once do no harm.
+// The driver is stateless. It polls each cluster's leader for open transfers, delivers them to the
+// targets' leaders, and reports each result back to the source. So another Coordinator, or this one
+// after a crash, simply continues, and two can safely run at once.
 //
-// Threads: the loop's.
-// Lifetime: as ClusterCalls.
+// Threads: the loop thread.
+// Lifetime: same as ClusterCalls.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ namespace lockstep {
 
 class TransferDriver {
  public:
-  // Without an operator's key, transfers wait.
+  // Without an operator key, transfers stay open.
   TransferDriver(IoThread& loop, OperatorCalls& calls);
 
   void Follow(const PartitionMap& map);
@@ -37,16 +37,16 @@ class TransferDriver {
     std::vector<ListedTransfer> transfers;
   };
 
-  void AskAll();
-  void Ask(const std::string& source, const std::string& target);
+  void PollAll();
+  void Poll(const std::string& source, const std::string& target);
   void OnList(const std::string& source, const std::string& target, const TransferList& list);
   void Deliver(const Batch& batch);
   void OnDelivered(const Batch& batch, const std::vector<TransferResult>& results);
 
   OperatorCalls& calls_;
   std::vector<std::string> clusters_;
-  std::set<std::string> asked_;                            // sources without an answer yet
-  std::set<std::pair<std::string, std::string>> at_work_;  // source and target
+  std::set<std::string> polling_;                              // sources with a poll in flight
+  std::set<std::pair<std::string, std::string>> in_progress_;  // source and target
 };
 
 }  // namespace lockstep

@@ -21,12 +21,12 @@ namespace {
 
 constexpr auto kTick = std::chrono::milliseconds(200);
 constexpr std::string_view kId = R"({"id":)";
-constexpr std::string_view kBehindId = R"(,"status":)";
+constexpr std::string_view kAfterId = R"(,"status":)";
 // A path that only a leader accepts.
 constexpr const char* kApiPath = "/ws-api/v3";
 
 // Methods that go to every cluster: they concern the whole account, the session or all symbols.
-bool ConcernsAll(EndpointId id) {
+bool GoesToAllClusters(EndpointId id) {
   switch (id) {
     case EndpointId::kAccount:
     case EndpointId::kOpenOrders:
@@ -45,33 +45,34 @@ bool ConcernsAll(EndpointId id) {
   }
 }
 
-// Of these, a request that one cluster does not confirm has failed.
-bool NeedsAll(EndpointId id) { return MergeOf(id) == &TakeCommon; }
+// Whether the request fails unless every cluster confirms it.
+bool NeedsAllClusters(EndpointId id) { return FindMerge(id) == &TakeCommon; }
 
 bool Subscribes(EndpointId id) {
   return id == EndpointId::kSubscribeUserData || id == EndpointId::kSubscribeBySession ||
          id == EndpointId::kLogon;
 }
 
-// The id after {"id":, as the client wrote it. Empty: the text is no answer.
-std::string_view IdOf(std::string_view text) {
-  const std::size_t end = text.find(kBehindId);
+// Returns the id after {"id":, as the client wrote it; empty if the text is not a response.
+std::string_view ResponseId(std::string_view text) {
+  const std::size_t end = text.find(kAfterId);
   return text.starts_with(kId) && end != std::string_view::npos
              ? text.substr(kId.size(), end - kId.size())
              : std::string_view();
 }
 
 // `error`: {"code":…,"msg":…}
-std::string Refusal(const std::string& id, const std::string& error) {
+std::string ErrorResponse(const std::string& id, const std::string& error) {
   return std::string(kId) + id + R"(,"status":503,"error":)" + error + "}";
 }
 
-std::string Unanswered(const std::string& id, const std::string& cluster, bool may_be_done) {
-  return Refusal(id, ClusterCalls::NoResponseOf(cluster, may_be_done).body);
+std::string TimeoutResponse(const std::string& id, const std::string& cluster,
+                            bool may_have_executed) {
+  return ErrorResponse(id, ClusterCalls::UnavailableResponse(cluster, may_have_executed).body);
 }
 
-// The request with other `symbols`. Only public requests are changed: they have no signature.
-std::string TextWith(const WebSocketRequest& request, const std::vector<std::string>& symbols) {
+// Rebuilds the request with different `symbols`. Only public requests, which are unsigned, change.
+std::string WithSymbols(const WebSocketRequest& request, const std::vector<std::string>& symbols) {
   std::string text(kId);
   text.append(request.id).append(R"(,"method":)");
   JsonWriter::AppendQuoted(text, request.method);
@@ -107,7 +108,7 @@ class ApiRelay::Client final : public WebSocketSession {
     *alive_ = nullptr;
     owner_.clients_.erase(this);
     for (const auto& entry : upstreams_) {
-      owner_.around_.upstream.loop().Post([upstream = entry.second] { upstream->Close(); });
+      owner_.deps_.upstream.loop().Post([upstream = entry.second] { upstream->Close(); });
     }
   }
 
@@ -115,34 +116,34 @@ class ApiRelay::Client final : public WebSocketSession {
     WebSocketRequest request;
     const bool is_request = ReadWebSocketRequest(text, request);
     const Endpoint* const endpoint = is_request ? FindEndpoint(request.method) : nullptr;
-    const std::vector<Part> parts = PartsOf(text, endpoint, request);
+    const std::vector<Part> parts = SplitRequest(text, endpoint, request);
     if (parts.empty()) {
       std::string error;
       AppendErrorJson(error, MakeError(ErrorKind::kNoLeader));
-      return channel_->SendText(Refusal(request.id, error));
+      return channel_->SendText(ErrorResponse(request.id, error));
     }
-    Waiting waiting{.id = request.id,
-                    .endpoint = endpoint == nullptr ? EndpointId::kPing : endpoint->id,
-                    .missing = {},
-                    .responses = {}};
+    PendingRequest pending{.id = request.id,
+                           .endpoint = endpoint == nullptr ? EndpointId::kPing : endpoint->id,
+                           .missing = {},
+                           .responses = {}};
     for (const Part& part : parts) {
-      waiting.missing.insert(part.cluster);
+      pending.missing.insert(part.cluster);
     }
-    waiting_.push_back(std::move(waiting));
+    pending_.push_back(std::move(pending));
     const bool subscribes = endpoint != nullptr && Subscribes(endpoint->id);
     is_subscribed_ = is_subscribed_ || subscribes;
     for (const Part& part : parts) {
       if (subscribes) {
         subscribed_at_.insert(part.cluster);
       }
-      owner_.around_.upstream.loop().Post(
-          [upstream = UpstreamOf(part.cluster), text = part.text] { upstream->Send(text); });
+      owner_.deps_.upstream.loop().Post(
+          [upstream = UpstreamFor(part.cluster), text = part.text] { upstream->Send(text); });
     }
   }
 
-  // Tries to reach the clusters that a subscription lacks.
+  // Tries to reach the clusters that the subscription is missing.
   void OnTick() {
-    const auto state = owner_.around_.state();
+    const auto state = owner_.deps_.state();
     if (channel_ == nullptr || !is_subscribed_ || state == nullptr) {
       return;
     }
@@ -153,20 +154,21 @@ class ApiRelay::Client final : public WebSocketSession {
     }
   }
 
-  // A cluster can be reached. If a subscription lacks it, the client must subscribe again.
-  void OnReturn(const std::string& cluster) {
+  // Called when a cluster is reachable again. A client whose subscription misses it must
+  // resubscribe.
+  void OnClusterRecovered(const std::string& cluster) {
     if (channel_ != nullptr && is_subscribed_ && !subscribed_at_.contains(cluster)) {
-      channel_->Close(kCloseServiceRestart, "a cluster has come back");
+      channel_->Close(kCloseServiceRestart, "a cluster has recovered");
     }
   }
 
  private:
-  struct Waiting {
+  struct PendingRequest {
     std::string id;
     EndpointId endpoint;
     std::set<std::string> missing;                 // clusters
     std::map<std::string, std::string> responses;  // by cluster
-    std::string absent = {};                       // a cluster without which the request has failed
+    std::string absent = {};                       // a required cluster that failed to respond
   };
 
   struct Part {
@@ -174,10 +176,11 @@ class ApiRelay::Client final : public WebSocketSession {
     std::string text;
   };
 
-  // The request for each cluster that must answer. Empty: no cluster is known, or one that is needed is away.
-  [[nodiscard]] std::vector<Part> PartsOf(std::string_view text, const Endpoint* endpoint,
-                                          WebSocketRequest& request) const {
-    const auto state = owner_.around_.state();
+  // Returns the request for each cluster that must respond. Empty if no cluster is known, or a
+  // required one is down.
+  [[nodiscard]] std::vector<Part> SplitRequest(std::string_view text, const Endpoint* endpoint,
+                                               WebSocketRequest& request) const {
+    const auto state = owner_.deps_.state();
     std::vector<Part> parts;
     if (state == nullptr) {
       return parts;
@@ -193,7 +196,7 @@ class ApiRelay::Client final : public WebSocketSession {
       for (const auto& [cluster, names] : by_cluster) {
         parts.push_back(
             {.cluster = cluster,
-             .text = by_cluster.size() == 1 ? std::string(text) : TextWith(request, names)});
+             .text = by_cluster.size() == 1 ? std::string(text) : WithSymbols(request, names)});
       }
       if (!parts.empty()) {
         return parts;
@@ -202,23 +205,23 @@ class ApiRelay::Client final : public WebSocketSession {
     for (const PartitionCluster& cluster : state->map().clusters) {
       if (!state->IsAway(cluster.name) && !owner_.awaited_.contains(cluster.name)) {
         parts.push_back({.cluster = cluster.name, .text = std::string(text)});
-      } else if (endpoint != nullptr && NeedsAll(endpoint->id)) {
+      } else if (endpoint != nullptr && NeedsAllClusters(endpoint->id)) {
         return {};
       }
     }
-    if (parts.size() > 1 && (endpoint == nullptr || !ConcernsAll(endpoint->id))) {
+    if (parts.size() > 1 && (endpoint == nullptr || !GoesToAllClusters(endpoint->id))) {
       parts.resize(1);
     }
     return parts;
   }
 
-  std::shared_ptr<ClusterSocket> UpstreamOf(const std::string& cluster) {
+  std::shared_ptr<ClusterSocket> UpstreamFor(const std::string& cluster) {
     auto& upstream = upstreams_[cluster];
     if (upstream == nullptr) {
       upstream = std::make_shared<ClusterSocket>(
-          owner_.around_, cluster, path_, std::string(channel_->peer_address()),
-          owner_.awaited_.contains(cluster) ? ClusterSocket::kShortPatienceNs
-                                            : ClusterSocket::kPatienceNs,
+          owner_.deps_, cluster, path_, std::string(channel_->peer_address()),
+          owner_.awaited_.contains(cluster) ? ClusterSocket::kShortConnectTimeoutNs
+                                            : ClusterSocket::kConnectTimeoutNs,
           ClusterSocket::Events{.text =
                                     [alive = alive_, cluster](const std::string& text) {
                                       if (*alive != nullptr) {
@@ -231,22 +234,22 @@ class ApiRelay::Client final : public WebSocketSession {
                                         (*alive)->OnUpstreamEnd(cluster, was_open);
                                       }
                                     }});
-      owner_.around_.upstream.loop().Post([upstream] { upstream->Connect(); });
+      owner_.deps_.upstream.loop().Post([upstream] { upstream->Connect(); });
     }
     return upstream;
   }
 
   void OnUpstreamText(const std::string& cluster, const std::string& text) {
-    const std::string_view id = IdOf(text);
-    const auto waiting = std::ranges::find_if(waiting_, [&](const Waiting& one) {
+    const std::string_view id = ResponseId(text);
+    const auto pending = std::ranges::find_if(pending_, [&](const PendingRequest& one) {
       return one.id == id && one.missing.contains(cluster);
     });
-    if (id.empty() || waiting == waiting_.end()) {
+    if (id.empty() || pending == pending_.end()) {
       return channel_->SendText(text);  // an event
     }
-    waiting->responses[cluster] = text;
-    waiting->missing.erase(cluster);
-    AnswerIfWhole(waiting);
+    pending->responses[cluster] = text;
+    pending->missing.erase(cluster);
+    RespondIfComplete(pending);
   }
 
   void OnUpstreamEnd(const std::string& cluster, bool was_open) {
@@ -257,22 +260,22 @@ class ApiRelay::Client final : public WebSocketSession {
     }
     const bool closes = was_open && is_subscribed_;
     std::vector<std::string> responses;
-    for (Waiting& waiting : std::exchange(waiting_, {})) {
-      const bool is_concerned = waiting.missing.erase(cluster) != 0;
-      if (is_concerned && NeedsAll(waiting.endpoint)) {
-        waiting.absent = cluster;
+    for (PendingRequest& pending : std::exchange(pending_, {})) {
+      const bool is_affected = pending.missing.erase(cluster) != 0;
+      if (is_affected && NeedsAllClusters(pending.endpoint)) {
+        pending.absent = cluster;
       }
-      if (closes || (is_concerned && was_open)) {
-        responses.push_back(Unanswered(waiting.id, cluster, true));
-      } else if (!waiting.missing.empty()) {
-        waiting_.push_back(std::move(waiting));
-      } else if (waiting.responses.empty()) {
-        responses.push_back(Unanswered(waiting.id, cluster, false));
+      if (closes || (is_affected && was_open)) {
+        responses.push_back(TimeoutResponse(pending.id, cluster, true));
+      } else if (!pending.missing.empty()) {
+        pending_.push_back(std::move(pending));
+      } else if (pending.responses.empty()) {
+        responses.push_back(TimeoutResponse(pending.id, cluster, false));
       } else {
-        responses.push_back(AnswerOf(waiting));  // of the other clusters
+        responses.push_back(MergeResponses(pending));  // from the other clusters
       }
     }
-    // The channel may end this session within a call: `alive` shows that.
+    // The channel may close this session during a call; `alive` detects that.
     const auto alive = alive_;
     for (std::string& response : responses) {
       if (*alive != nullptr) {
@@ -280,31 +283,31 @@ class ApiRelay::Client final : public WebSocketSession {
       }
     }
     if (closes && *alive != nullptr) {
-      channel_->Close(kCloseServiceRestart, "a cluster has another leader");
+      channel_->Close(kCloseServiceRestart, "a cluster has a new leader");
     }
   }
 
-  void AnswerIfWhole(std::vector<Waiting>::iterator waiting) {
-    if (waiting->missing.empty()) {
-      std::string response = AnswerOf(*waiting);
-      waiting_.erase(waiting);
+  void RespondIfComplete(std::vector<PendingRequest>::iterator pending) {
+    if (pending->missing.empty()) {
+      std::string response = MergeResponses(*pending);
+      pending_.erase(pending);
       channel_->SendText(std::move(response));
     }
   }
 
-  static std::string AnswerOf(Waiting& waiting) {
-    if (!waiting.absent.empty()) {
-      return Unanswered(waiting.id, waiting.absent, true);
+  static std::string MergeResponses(PendingRequest& pending) {
+    if (!pending.absent.empty()) {
+      return TimeoutResponse(pending.id, pending.absent, true);
     }
-    if (waiting.responses.size() == 1) {
-      return std::move(waiting.responses.begin()->second);
+    if (pending.responses.size() == 1) {
+      return std::move(pending.responses.begin()->second);
     }
     std::vector<std::string> responses;
-    responses.reserve(waiting.responses.size());
-    for (auto& [cluster, response] : waiting.responses) {
+    responses.reserve(pending.responses.size());
+    for (auto& [cluster, response] : pending.responses) {
       responses.push_back(std::move(response));
     }
-    return MergeResults(responses, MergeOf(waiting.endpoint));
+    return MergeResults(responses, FindMerge(pending.endpoint));
   }
 
   ApiRelay& owner_;
@@ -312,13 +315,13 @@ class ApiRelay::Client final : public WebSocketSession {
   WebSocketChannel* channel_;  // null: the client has disconnected
   const std::shared_ptr<Client*> alive_;
   std::map<std::string, std::shared_ptr<ClusterSocket>> upstreams_;  // by cluster
-  std::vector<Waiting> waiting_;                                     // oldest first
+  std::vector<PendingRequest> pending_;                              // oldest first
   bool is_subscribed_ = false;
-  std::set<std::string> subscribed_at_;  // clusters with a subscription on the present connections
+  std::set<std::string> subscribed_at_;  // clusters with a subscription on the current connections
 };
 
 ApiRelay::ApiRelay(IoThread& trading, Connector& upstream, const Clock& clock, State state)
-    : around_{.trading = trading, .upstream = upstream, .clock = clock, .state = std::move(state)} {
+    : deps_{.trading = trading, .upstream = upstream, .clock = clock, .state = std::move(state)} {
   trading.Every(kTick, [this] {
     for (Client* const client : std::vector<Client*>(clients_.begin(), clients_.end())) {
       client->OnTick();
@@ -332,25 +335,25 @@ void ApiRelay::Await(const std::string& cluster) {
     return;
   }
   socket = std::make_shared<ClusterSocket>(
-      around_, cluster, kApiPath, "", ClusterSocket::kForEver,
+      deps_, cluster, kApiPath, "", ClusterSocket::kNoTimeout,
       ClusterSocket::Events{
-          .opened = [this, cluster] { OnReturn(cluster); },
+          .opened = [this, cluster] { OnClusterRecovered(cluster); },
           .text = [](const std::string&) {},
           .ended =
               [this, cluster](bool was_open) {
-                if (!was_open) {  // the map no longer has it; otherwise it is back
+                if (!was_open) {  // the cluster left the map; otherwise it has recovered
                   awaited_.erase(cluster);
                 }
               }});
-  around_.upstream.loop().Post([socket] { socket->Connect(); });
+  deps_.upstream.loop().Post([socket] { socket->Connect(); });
 }
 
-void ApiRelay::OnReturn(const std::string& cluster) {
+void ApiRelay::OnClusterRecovered(const std::string& cluster) {
   if (const auto found = awaited_.extract(cluster)) {
-    around_.upstream.loop().Post([socket = found.mapped()] { socket->Close(); });
+    deps_.upstream.loop().Post([socket = found.mapped()] { socket->Close(); });
   }
   for (Client* const client : std::vector<Client*>(clients_.begin(), clients_.end())) {
-    client->OnReturn(cluster);
+    client->OnClusterRecovered(cluster);
   }
 }
 

@@ -1,20 +1,19 @@
-// The WebSocket API for clients that know only one address. Each message goes unchanged to the leader
-// of the cluster that can answer it; user data streams of all clusters come on the one socket.
+// The WebSocket API for clients that know only one address. Each message is forwarded unchanged to
+// the leader of the cluster that can serve it; one socket carries all clusters' user data streams.
 //
-// A client has one connection to each cluster that it uses, opened when it is first needed. Requests
-// about the whole account go to all clusters, and their answers are merged; clusters that cannot be
-// reached are left out.
+// A client has one connection to each cluster that it uses, opened on demand. Account-wide requests
+// go to all clusters and their responses are merged, omitting unreachable clusters.
 //
-// When a connection to a cluster ends:
-// - Requests without an answer are answered with "execution status unknown".
-// - A client that has subscribed or logged on is then closed with 1012. Standard clients connect and
-//   subscribe again, as they do at a node.
+// When a connection to a cluster closes:
+// - Outstanding requests fail with "execution status unknown".
+// - A client that has subscribed or logged on is then closed with 1012. Standard clients reconnect
+//   and resubscribe, as they do with a node.
 //
-// A client is also closed with 1012 when a cluster is back that its subscription lacks. A cluster
-// counts as back when a connection to its leader has opened, so no Coordinator is needed.
+// A client is also closed with 1012 when a cluster that its subscription is missing recovers. A
+// cluster has recovered once a connection to its leader opens, so this needs no Coordinator.
 //
-// Threads: the trading loop's; the connections to clusters belong to `upstream`'s loop.
-// Lifetime: outlives the server and the running of both loops.
+// Threads: the trading loop; the connections to clusters run on `upstream`'s loop.
+// Lifetime: outlives the server; destroy it after both loops have stopped.
 #pragma once
 
 #include <functional>
@@ -50,9 +49,9 @@ class ApiRelay final : public WebSocketHandler {
 
   // Tries to reach a cluster until a connection opens.
   void Await(const std::string& cluster);
-  void OnReturn(const std::string& cluster);
+  void OnClusterRecovered(const std::string& cluster);
 
-  const ClusterSocket::Surroundings around_;
+  const ClusterSocket::Surroundings deps_;
   std::set<Client*> clients_;
   std::map<std::string, std::shared_ptr<ClusterSocket>> awaited_;  // by cluster
 };

@@ -1,4 +1,4 @@
-// The WebSocket API before two clusters, while their nodes die and come back, over real sockets.
+// The WebSocket API in front of two clusters whose nodes fail and recover, over real sockets.
 #include "edge/api_relay.h"
 
 #include <gmock/gmock.h>
@@ -48,7 +48,8 @@ class ApiRelayTest : public ::testing::Test {
     upstream_.Stop();
   }
 
-  // A node that answers each request with its id and `result`. An order ends the socket.
+  // Starts a node that responds to each request with its id and `result`. An order closes the
+  // socket.
   static std::unique_ptr<WebNode> StartNode(const std::string& result, std::uint16_t port = 0) {
     return std::make_unique<WebNode>([](const HttpRequest&) { return HttpReply(); },
                                      [result](std::string_view text) {
@@ -64,7 +65,7 @@ class ApiRelayTest : public ::testing::Test {
   }
 
   void Open() { session_ = relay_.Open(FakeRequest("/ws-api/v3"), channel_); }
-  std::string Ask(std::string_view text) {
+  std::string Request(std::string_view text) {
     session_->OnText(text, 1);
     while (channel_.sent.empty()) {
       loop_.Turn(true);
@@ -86,30 +87,31 @@ class ApiRelayTest : public ::testing::Test {
   std::unique_ptr<WebSocketSession> session_;
 };
 
-TEST_F(ApiRelayTest, AnOrderThatWasSentToANodeWhichEndsMayHaveBeenDone) {
+TEST_F(ApiRelayTest, OrderSentToANodeThatDisconnectsHasAnUnknownOutcome) {
   Open();
-  const std::string response = Ask(kPlaceOnB);
+  const std::string response = Request(kPlaceOnB);
   EXPECT_THAT(response, HasSubstr(R"({"id":"x","status":503,"error":{"code":-1007,)"));
-  // No other request was under way, and the client has no subscription, so its socket stays open.
+  // No other request was in flight, and the client has no subscription, so its socket stays open.
   EXPECT_EQ(channel_.closed_with, 0);
-  EXPECT_EQ(Ask(R"({"id":2,"method":"ticker.price","params":{"symbol":"ETHUSDT"}})"),
+  EXPECT_EQ(Request(R"({"id":2,"method":"ticker.price","params":{"symbol":"ETHUSDT"}})"),
             R"({"id":2,"status":200,"result":[{"symbol":"B"}]})");
 }
 
-TEST_F(ApiRelayTest, WhoHasSubscribedIsClosedOnceAllHeAskedIsAnswered) {
+TEST_F(ApiRelayTest, SubscriberIsClosedAfterAllItsRequestsGetResponses) {
   Open();
-  Ask(kSubscribe);
-  EXPECT_THAT(Ask(kPlaceOnB), HasSubstr(R"("code":-1007,)"));
+  Request(kSubscribe);
+  EXPECT_THAT(Request(kPlaceOnB), HasSubstr(R"("code":-1007,)"));
   EXPECT_EQ(channel_.closed_with, 1012);
 }
 
-TEST_F(ApiRelayTest, ASubscriptionLivesOnWhileAClusterIsAwayAndNoCoordinatorSaysSo) {
+TEST_F(ApiRelayTest, SubscriptionSurvivesAClusterOutageThatNoCoordinatorReports) {
   b_.reset();
   Open();
-  EXPECT_EQ(Ask(kSubscribe), R"({"id":1,"status":200,"result":[{"symbol":"A"}]})");
-  EXPECT_THAT(Ask(kPlaceOnB), HasSubstr("Cluster B does not answer at present: nothing was done"));
+  EXPECT_EQ(Request(kSubscribe), R"({"id":1,"status":200,"result":[{"symbol":"A"}]})");
+  EXPECT_THAT(Request(kPlaceOnB),
+              HasSubstr("Cluster B does not answer at present: nothing was done"));
   // No request waits for B any more, and the client's socket is still open.
-  EXPECT_EQ(Ask(R"({"id":2,"method":"ticker.price","params":{}})"),
+  EXPECT_EQ(Request(R"({"id":2,"method":"ticker.price","params":{}})"),
             R"({"id":2,"status":200,"result":[{"symbol":"A"}]})");
   EXPECT_EQ(channel_.closed_with, 0);
   b_ = StartNode(R"([{"symbol":"B"}])", port_of_b_);
@@ -119,25 +121,25 @@ TEST_F(ApiRelayTest, ASubscriptionLivesOnWhileAClusterIsAwayAndNoCoordinatorSays
   EXPECT_EQ(channel_.closed_with, 1012);
 }
 
-TEST_F(ApiRelayTest, TickersOfBothClustersAreAskedOfEachForItsOwn) {
+TEST_F(ApiRelayTest, TickerRequestIsSplitByCluster) {
   Open();
-  EXPECT_EQ(Ask(R"({"id":3,"method":"ticker.24hr","params":{"type":"MI\"NI",)"
-                R"("symbols":["ETHUSDT","BTCUSDT"]}})"),
+  EXPECT_EQ(Request(R"({"id":3,"method":"ticker.24hr","params":{"type":"MI\"NI",)"
+                    R"("symbols":["ETHUSDT","BTCUSDT"]}})"),
             R"({"id":3,"status":200,"result":[{"symbol":"A"},{"symbol":"B"}]})");
   EXPECT_THAT(a_->asked(),
               ElementsAre(R"({"id":3,"method":"ticker.24hr","params":{"symbols":["BTCUSDT"],)"
                           R"("type":"MI\"NI"}})"));
   EXPECT_THAT(b_->asked(), SizeIs(1));
   const std::string one = R"({"id":4,"method":"ticker.24hr","params":{"symbols":["ETHUSDT"]}})";
-  EXPECT_EQ(Ask(one), R"({"id":4,"status":200,"result":[{"symbol":"B"}]})");
+  EXPECT_EQ(Request(one), R"({"id":4,"status":200,"result":[{"symbol":"B"}]})");
   EXPECT_THAT(a_->asked(), SizeIs(1));
   EXPECT_EQ(b_->asked().back(), one);
 }
 
-TEST_F(ApiRelayTest, WithoutAMapARequestIsAnswered) {
+TEST_F(ApiRelayTest, RequestFailsWithoutAMap) {
   state_ = nullptr;
   Open();
-  EXPECT_THAT(Ask(kPlaceOnB), HasSubstr(R"("code":-1001,"msg":"Nothing was done)"));
+  EXPECT_THAT(Request(kPlaceOnB), HasSubstr(R"("code":-1001,"msg":"Nothing was done)"));
 }
 
 }  // namespace

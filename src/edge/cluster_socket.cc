@@ -11,38 +11,37 @@ constexpr auto kRetry = std::chrono::milliseconds(50);
 
 }  // namespace
 
-ClusterSocket::ClusterSocket(const Surroundings& around, std::string cluster, std::string path,
-                             std::string client, std::int64_t patience_ns, Events events)
-    : around_(around),
+ClusterSocket::ClusterSocket(const Surroundings& deps, std::string cluster, std::string path,
+                             std::string client, std::int64_t timeout_ns, Events events)
+    : deps_(deps),
       cluster_(std::move(cluster)),
       path_(std::move(path)),
       client_(std::move(client)),
       events_(std::make_shared<const Events>(std::move(events))),
-      until_ns_(patience_ns == kForEver ? kForEver : around.clock.MonotonicNs() + patience_ns) {}
+      until_ns_(timeout_ns == kNoTimeout ? kNoTimeout : deps.clock.MonotonicNs() + timeout_ns) {}
 
 void ClusterSocket::Connect() {
   if (is_closed_) {
     return;
   }
-  const auto state = around_.state();
+  const auto state = deps_.state();
   const PartitionCluster* const found =
       state == nullptr ? nullptr : state->map().FindCluster(cluster_);
-  if (found == nullptr || around_.clock.MonotonicNs() >= until_ns_) {
+  if (found == nullptr || deps_.clock.MonotonicNs() >= until_ns_) {
     return End();
   }
-  // First the leader by the Coordinator's hint; if that node does not lead, each node in turn.
+  // Alternate between the Coordinator's leader hint and each node in turn.
   const PartitionNode& node = tries_ % 2 == 0 ? *state->BestNode(cluster_, tries_)
                                               : found->nodes[tries_ / 2 % found->nodes.size()];
   ++tries_;
   socket_ = std::make_unique<UpstreamSocket>(
-      around_.upstream, node.web_socket, path_, client_,
+      deps_.upstream, node.web_socket, path_, client_,
       UpstreamSocket::Events{.opened = [this] { OnOpen(); },
                              .text =
                                  [this](std::string_view text) {
-                                   around_.trading.Post(
-                                       [events = events_, text = std::string(text)] {
-                                         events->text(text);
-                                       });
+                                   deps_.trading.Post([events = events_, text = std::string(text)] {
+                                     events->text(text);
+                                   });
                                  },
                              .ended = [this] { OnEnd(); }});
 }
@@ -68,7 +67,7 @@ void ClusterSocket::OnOpen() {
     socket_->Send(text);
   }
   if (events_->opened) {
-    around_.trading.Post([events = events_] { events->opened(); });
+    deps_.trading.Post([events = events_] { events->opened(); });
   }
 }
 
@@ -76,7 +75,7 @@ void ClusterSocket::OnEnd() {
   if (is_open_) {
     return End();
   }
-  around_.upstream.loop().After(kRetry, [self = shared_from_this()] { self->Connect(); });
+  deps_.upstream.loop().After(kRetry, [self = shared_from_this()] { self->Connect(); });
 }
 
 void ClusterSocket::End() {
@@ -84,8 +83,8 @@ void ClusterSocket::End() {
     return;
   }
   // Destroy the socket later: it may be the caller.
-  around_.upstream.loop().Post([socket = std::shared_ptr<UpstreamSocket>(std::move(socket_))] {});
-  around_.trading.Post([events = events_, was_open = is_open_] { events->ended(was_open); });
+  deps_.upstream.loop().Post([socket = std::shared_ptr<UpstreamSocket>(std::move(socket_))] {});
+  deps_.trading.Post([events = events_, was_open = is_open_] { events->ended(was_open); });
 }
 
 }  // namespace lockstep

@@ -1,9 +1,9 @@
-// A WebSocket of one client to the leader of one cluster, which it looks for.
+// One client's WebSocket to a cluster's leader, including leader discovery.
 //
-// Threads: constructed on any; Connect, Send and Close are called on the upstream loop, and events
-// come on the trading loop. The socket is destroyed on the upstream loop, wherever the last reference
-// to this object is dropped.
-// Lifetime: `around` outlives both loops' running.
+// Threads: construct it on any thread. Connect, Send and Close run on the upstream loop, and events
+// fire on the trading loop. The socket is destroyed on the upstream loop, whichever thread drops
+// the last reference to this object.
+// Lifetime: the dependencies must stay valid until both loops have stopped.
 #pragma once
 
 #include <cstddef>
@@ -25,30 +25,30 @@ class ClusterSocket : public std::enable_shared_from_this<ClusterSocket> {
  public:
   struct Surroundings {
     IoThread& trading;
-    Connector& upstream;  // its loop has the WebSockets to the nodes
+    Connector& upstream;  // its loop owns the WebSockets to the nodes
     const Clock& clock;
     std::function<std::shared_ptr<const PartitionState>()> state;
   };
   struct Events {
     std::function<void()> opened = nullptr;  // may be null
     std::function<void(const std::string&)> text;
-    // `was_open`: the cluster may have executed what was sent. Otherwise no leader was found in time,
-    // and nothing was sent.
+    // If `was_open`, the cluster may have executed what was sent. Otherwise no leader was found in
+    // time, and nothing was sent.
     std::function<void(bool was_open)> ended;
   };
-  // Time to find a leader; the short one is for a cluster without a leader a moment ago.
-  static constexpr std::int64_t kPatienceNs = 3'000'000'000;
-  static constexpr std::int64_t kShortPatienceNs = 1'000'000'000;
-  static constexpr std::int64_t kForEver = INT64_MAX;
+  // Timeouts for finding a leader. The short one is for a cluster that recently had none.
+  static constexpr std::int64_t kConnectTimeoutNs = 3'000'000'000;
+  static constexpr std::int64_t kShortConnectTimeoutNs = 1'000'000'000;
+  static constexpr std::int64_t kNoTimeout = INT64_MAX;
 
-  // `path`: with the client's own query. `client`: the client's address; empty: no client's.
-  ClusterSocket(const Surroundings& around, std::string cluster, std::string path,
-                std::string client, std::int64_t patience_ns, Events events);
+  // `path` includes the client's query string. `client` is the client's address, or empty if none.
+  ClusterSocket(const Surroundings& deps, std::string cluster, std::string path, std::string client,
+                std::int64_t timeout_ns, Events events);
 
   void Connect();
-  // Texts are sent in order, once the WebSocket is open.
+  // Messages are sent in order, once the WebSocket is open.
   void Send(std::string text);
-  // Events that are on their way to the trading loop still arrive; no others.
+  // Events already posted to the trading loop still fire; no others do.
   void Close();
 
  private:
@@ -56,11 +56,11 @@ class ClusterSocket : public std::enable_shared_from_this<ClusterSocket> {
   void OnEnd();
   void End();
 
-  const Surroundings& around_;
+  const Surroundings& deps_;
   const std::string cluster_;
   const std::string path_;
   const std::string client_;
-  // Shared with the events on their way to the trading loop, which do not keep this object alive.
+  // Shared with events posted to the trading loop, which do not keep this object alive.
   const std::shared_ptr<const Events> events_;
   const std::int64_t until_ns_;
   std::unique_ptr<UpstreamSocket> socket_;

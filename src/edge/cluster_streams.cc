@@ -12,17 +12,16 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kRetryNs = 100 * kNsPerMs;
-// A line that lacks a message of the other line for this long has stopped.
-constexpr std::int64_t kStillNs = 700 * kNsPerMs;
-constexpr std::size_t kNamesAtOnce = 200;
-// A node closes a connection that sends more than 50 messages a second; up to two are sent each
-// time.
-constexpr std::int64_t kTellEveryNs = 50 * kNsPerMs;
+// A line has stalled if it lags a message behind the other line for this long.
+constexpr std::int64_t kStallNs = 700 * kNsPerMs;
+constexpr std::size_t kMaxNamesPerRequest = 200;
+// A node closes a connection that sends over 50 messages per second; each update sends up to two.
+constexpr std::int64_t kSubscribeIntervalNs = 50 * kNsPerMs;
 constexpr std::string_view kStream = R"({"stream":")";
 constexpr std::string_view kData = R"(","data":)";
 
 // {"method":"SUBSCRIBE","params":["a","b"],"id":1}
-std::string RequestOf(std::string_view method, const std::vector<std::string>& names) {
+std::string BuildRequest(std::string_view method, const std::vector<std::string>& names) {
   return JsonObject([&](JsonWriter& json) {
     json.Field("method", method);
     json.ListField("params", names);
@@ -38,53 +37,54 @@ void ClusterStreams::Add(const std::string& name) {
       return;
     }
   }
-  const auto roomy = std::ranges::find_if(
-      bundles_, [&](const auto& bundle) { return bundle->streams.size() < around_.max_names; });
-  Bundle& bundle =
-      roomy == bundles_.end() ? *bundles_.emplace_back(std::make_unique<Bundle>()) : **roomy;
+  const auto with_room = std::ranges::find_if(
+      bundles_, [&](const auto& bundle) { return bundle->streams.size() < deps_.max_names; });
+  Bundle& bundle = with_room == bundles_.end() ? *bundles_.emplace_back(std::make_unique<Bundle>())
+                                               : **with_room;
   bundle.streams.emplace(name, RedundantStream(name));
-  // The stream may have been removed a moment ago, before the nodes knew it. Subscribe again in any
-  // case, because that brings its present value.
+  // The stream may have been removed just now, before the nodes were notified. Subscribe again
+  // regardless, because that fetches its current value.
   for (Line& line : bundle.lines) {
-    line.told.erase(name);
+    line.subscribed.erase(name);
   }
 }
 
 void ClusterStreams::Remove(const std::string& name) {
   for (const auto& bundle : bundles_) {
     bundle->streams.erase(name);
-    bundle->asked.erase(name);
+    bundle->awaiting_value.erase(name);
   }
 }
 
-void ClusterStreams::AskForValue(const std::string& name) {
+void ClusterStreams::RequestValue(const std::string& name) {
   for (const auto& bundle : bundles_) {
     if (bundle->streams.contains(name)) {
-      bundle->asked.insert(name);
-      bundle->lines[bundle->first].told.erase(name);
+      bundle->awaiting_value.insert(name);
+      bundle->lines[bundle->primary].subscribed.erase(name);
     }
   }
 }
 
 void ClusterStreams::OnTick() {
   for (const auto& bundle : bundles_) {
-    if (StandsStill(*bundle)) {
-      OnEnd(*bundle, bundle->first);
+    if (IsStalled(*bundle)) {
+      OnEnd(*bundle, bundle->primary);
     }
     for (std::size_t line = 0; line < bundle->lines.size(); ++line) {
       if (bundle->lines[line].socket == nullptr && !bundle->streams.empty()) {
         Connect(*bundle, line);
       }
       if (bundle->lines[line].is_open) {
-        TellNames(*bundle, bundle->lines[line]);
+        SyncSubscriptions(*bundle, bundle->lines[line]);
       }
     }
   }
 }
 
-bool ClusterStreams::StandsStill(const Bundle& bundle) const {
-  const std::int64_t since_ns = around_.clock.MonotonicNs() - kStillNs;
-  return bundle.lines[bundle.first].socket != nullptr && bundle.lines[1 - bundle.first].is_open &&
+bool ClusterStreams::IsStalled(const Bundle& bundle) const {
+  const std::int64_t since_ns = deps_.clock.MonotonicNs() - kStallNs;
+  return bundle.lines[bundle.primary].socket != nullptr &&
+         bundle.lines[1 - bundle.primary].is_open &&
          std::ranges::any_of(bundle.streams, [since_ns](const auto& stream) {
            return stream.second.BehindSince() < since_ns;
          });
@@ -92,63 +92,64 @@ bool ClusterStreams::StandsStill(const Bundle& bundle) const {
 
 void ClusterStreams::Connect(Bundle& bundle, std::size_t line) {
   Line& one = bundle.lines[line];
-  if (one.retry_ns > around_.clock.MonotonicNs()) {
+  if (one.retry_ns > deps_.clock.MonotonicNs()) {
     return;
   }
-  std::vector<std::string> nodes = around_.nodes();
+  std::vector<std::string> nodes = deps_.nodes();
   std::erase(nodes, bundle.lines[1 - line].address);  // the two lines use different nodes
   if (nodes.empty()) {
     return;
   }
-  one.address = nodes[turn_++ % nodes.size()];
-  one.told.clear();
+  one.address = nodes[rotation_++ % nodes.size()];
+  one.subscribed.clear();
   one.socket = std::make_unique<UpstreamSocket>(
-      around_.connector, one.address, "/stream?" + std::string(kAnyClusterParameter), "",
+      deps_.connector, one.address, "/stream?" + std::string(kAnyClusterParameter), "",
       UpstreamSocket::Events{
           .opened =
               [this, &bundle, line] {
                 bundle.lines[line].is_open = true;
-                if (!bundle.lines[bundle.first].is_open) {
-                  bundle.first = line;
+                if (!bundle.lines[bundle.primary].is_open) {
+                  bundle.primary = line;
                 }
-                TellNames(bundle, bundle.lines[line]);
+                SyncSubscriptions(bundle, bundle.lines[line]);
               },
           .text = [this, &bundle, line](std::string_view text) { OnText(bundle, line, text); },
           .ended = [this, &bundle, line] { OnEnd(bundle, line); }});
 }
 
-void ClusterStreams::TellNames(Bundle& bundle, Line& line) {
-  const std::int64_t now_ns = around_.clock.MonotonicNs();
-  if (now_ns - line.told_ns < kTellEveryNs) {
+void ClusterStreams::SyncSubscriptions(Bundle& bundle, Line& line) {
+  const std::int64_t now_ns = deps_.clock.MonotonicNs();
+  if (now_ns - line.subscribed_ns < kSubscribeIntervalNs) {
     return;
   }
   std::vector<std::string> added;
   std::vector<std::string> removed;
   for (const auto& [name, stream] : bundle.streams) {
-    if (added.size() < kNamesAtOnce && line.told.insert(name).second) {
+    if (added.size() < kMaxNamesPerRequest && line.subscribed.insert(name).second) {
       added.push_back(name);
     }
   }
-  if (line.told.size() != bundle.streams.size()) {
-    std::ranges::copy_if(line.told, std::back_inserter(removed),
+  if (line.subscribed.size() != bundle.streams.size()) {
+    std::ranges::copy_if(line.subscribed, std::back_inserter(removed),
                          [&](const std::string& name) { return !bundle.streams.contains(name); });
   }
   if (!removed.empty()) {
-    line.socket->Send(RequestOf("UNSUBSCRIBE", removed));
-    std::erase_if(line.told, [&](const auto& name) { return !bundle.streams.contains(name); });
+    line.socket->Send(BuildRequest("UNSUBSCRIBE", removed));
+    std::erase_if(line.subscribed,
+                  [&](const auto& name) { return !bundle.streams.contains(name); });
   }
   if (!added.empty()) {
-    line.socket->Send(RequestOf("SUBSCRIBE", added));
+    line.socket->Send(BuildRequest("SUBSCRIBE", added));
   }
   if (!added.empty() || !removed.empty()) {
-    line.told_ns = now_ns;
+    line.subscribed_ns = now_ns;
   }
 }
 
 void ClusterStreams::OnText(Bundle& bundle, std::size_t line, std::string_view text) {
   const std::size_t data = text.find(kData);
   if (!text.starts_with(kStream) || data == std::string_view::npos) {
-    return;  // the answer to a request
+    return;  // a response to a request
   }
   const std::string_view name = text.substr(kStream.size(), data - kStream.size());
   const auto stream = bundle.streams.find(name);
@@ -157,19 +158,19 @@ void ClusterStreams::OnText(Bundle& bundle, std::size_t line, std::string_view t
   }
   const std::string_view payload =
       text.substr(data + kData.size(), text.size() - data - kData.size() - 1);
-  if (line != bundle.first) {
-    stream->second.Keep(payload, around_.clock.MonotonicNs());
-    if (around_.deliver_spare) {
-      around_.deliver_spare(stream->first, payload);
+  if (line != bundle.primary) {
+    stream->second.OnBackup(payload, deps_.clock.MonotonicNs());
+    if (deps_.deliver_spare) {
+      deps_.deliver_spare(stream->first, payload);
     }
     return;
   }
-  if (auto next = stream->second.Take(payload)) {
-    around_.deliver(stream->first, std::move(*next));
+  if (auto next = stream->second.OnPrimary(payload)) {
+    deps_.deliver(stream->first, std::move(*next));
   }
   if (stream->second.IsWholeValue(payload)) {
-    bundle.asked.erase(stream->first);
-    around_.deliver_value(stream->first, payload);
+    bundle.awaiting_value.erase(stream->first);
+    deps_.deliver_value(stream->first, payload);
   }
 }
 
@@ -177,23 +178,23 @@ void ClusterStreams::OnEnd(Bundle& bundle, std::size_t line) {
   Line& ended = bundle.lines[line];
   ended.is_open = false;
   // Destroy the socket later: it is the caller.
-  around_.connector.loop().Post(
+  deps_.connector.loop().Post(
       [socket = std::shared_ptr<UpstreamSocket>(std::move(ended.socket))] {});
   ended.address.clear();
-  ended.retry_ns = around_.clock.MonotonicNs() + kRetryNs;
-  if (line == bundle.first && bundle.lines[1 - line].is_open) {
+  ended.retry_ns = deps_.clock.MonotonicNs() + kRetryNs;
+  if (line == bundle.primary && bundle.lines[1 - line].is_open) {
     Switch(bundle);
   }
 }
 
 void ClusterStreams::Switch(Bundle& bundle) {
-  bundle.first = 1 - bundle.first;
-  for (const std::string& name : bundle.asked) {
-    bundle.lines[bundle.first].told.erase(name);
+  bundle.primary = 1 - bundle.primary;
+  for (const std::string& name : bundle.awaiting_value) {
+    bundle.lines[bundle.primary].subscribed.erase(name);
   }
   for (auto& [name, stream] : bundle.streams) {
     for (std::string& payload : stream.Switch()) {
-      around_.deliver(name, std::move(payload));
+      deps_.deliver(name, std::move(payload));
     }
   }
 }

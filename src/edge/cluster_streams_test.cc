@@ -22,7 +22,7 @@ namespace {
 using testing::ElementsAre;
 using testing_support::WebNode;
 
-TEST(ClusterStreams, ANameOfAnyCharactersHarmsNoOther) {
+TEST(ClusterStreams, SpecialCharactersInANameDoNotAffectOtherStreams) {
   WebNode node([](const HttpRequest&) { return HttpReply(); },
                [](std::string_view text) {
                  const auto request = ParseStreamRequest(text);

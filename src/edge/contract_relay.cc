@@ -9,9 +9,9 @@ namespace {
 
 class RelayedContractSession final : public WebSocketSession {
  public:
-  RelayedContractSession(const ClusterSocket::Surroundings& around, const std::string& cluster,
+  RelayedContractSession(const ClusterSocket::Surroundings& deps, const std::string& cluster,
                          std::string path, WebSocketChannel& channel)
-      : upstream_loop_(around.upstream.loop()),
+      : upstream_loop_(deps.upstream.loop()),
         client_(std::make_shared<WebSocketChannel*>(&channel)) {
     ClusterSocket::Events events;
     events.text = [client = client_](const std::string& text) {
@@ -22,12 +22,12 @@ class RelayedContractSession final : public WebSocketSession {
     events.ended = [client = client_](bool /*was_open*/) {
       if (*client != nullptr) {
         (*client)->Close(kCloseServiceRestart,
-                         "the cluster of the contracts does not serve this connection");
+                         "the futures cluster is not serving this connection");
       }
     };
-    socket_ = std::make_shared<ClusterSocket>(around, cluster, std::move(path),
+    socket_ = std::make_shared<ClusterSocket>(deps, cluster, std::move(path),
                                               std::string(channel.peer_address()),
-                                              ClusterSocket::kPatienceNs, std::move(events));
+                                              ClusterSocket::kConnectTimeoutNs, std::move(events));
     upstream_loop_.Post([socket = socket_] { socket->Connect(); });
   }
   ~RelayedContractSession() override { OnClosed(); }
@@ -45,7 +45,8 @@ class RelayedContractSession final : public WebSocketSession {
 
  private:
   IoThread& upstream_loop_;
-  const std::shared_ptr<WebSocketChannel*> client_;  // null in it: closed. Events may come later
+  // Points to null once the client has closed; events may still arrive after that.
+  const std::shared_ptr<WebSocketChannel*> client_;
   std::shared_ptr<ClusterSocket> socket_;
 };
 
@@ -53,12 +54,12 @@ class RelayedContractSession final : public WebSocketSession {
 
 std::unique_ptr<WebSocketSession> ContractRelay::Open(const HttpRequest& request,
                                                       WebSocketChannel& channel) {
-  const auto state = around_.state();
+  const auto state = deps_.state();
   const PlacedSymbol* const contract = state == nullptr ? nullptr : state->AnyContract();
   if (contract == nullptr) {
     return nullptr;
   }
-  return std::make_unique<RelayedContractSession>(around_, contract->cluster, TargetOf(request),
+  return std::make_unique<RelayedContractSession>(deps_, contract->cluster, TargetOf(request),
                                                   channel);
 }
 

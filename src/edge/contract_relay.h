@@ -1,10 +1,11 @@
-// WebSockets of perpetual contracts that concern an account: the WebSocket API and the user data stream.
-// All contracts are on one cluster, so each client has one connection to it, and texts pass unchanged.
+// Relays the account WebSockets for perpetual contracts: the WebSocket API and the user data
+// stream. All contracts are on one cluster, so each client has one upstream connection, and
+// messages pass through unchanged.
 //
-// When that connection ends, the client is closed with 1012. Standard clients connect again, as they do
-// at a node.
+// When the upstream connection closes, the client is closed with 1012. Standard clients reconnect,
+// as they do with a node.
 //
-// Threads and lifetime: as ApiRelay.
+// Threads and lifetime: same as ApiRelay.
 #pragma once
 
 #include <memory>
@@ -17,14 +18,14 @@ namespace lockstep {
 
 class ContractRelay final : public WebSocketHandler {
  public:
-  explicit ContractRelay(ClusterSocket::Surroundings around) : around_(std::move(around)) {}
+  explicit ContractRelay(ClusterSocket::Surroundings deps) : deps_(std::move(deps)) {}
 
-  // Null: there are no contracts.
+  // Returns null if there are no contracts.
   [[nodiscard]] std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,
                                                        WebSocketChannel& channel) override;
 
  private:
-  const ClusterSocket::Surroundings around_;
+  const ClusterSocket::Surroundings deps_;
 };
 
 }  // namespace lockstep

@@ -18,18 +18,18 @@
 namespace lockstep {
 namespace {
 
-using Whom = ClusterCalls::Whom;
+using Recipient = ClusterCalls::Recipient;
 
 constexpr unsigned kOk = 200;
 constexpr std::string_view kUsedWeight = "X-MBX-USED-WEIGHT-1M";
-constexpr std::array<std::string_view, 9> kPassedBack = {
+constexpr std::array<std::string_view, 9> kReturnedHeaders = {
     "Retry-After",           "X-MBX-USED-WEIGHT",    kUsedWeight,
     "X-MBX-ORDER-COUNT-10S", "X-MBX-ORDER-COUNT-1D", "X-Lockstep-Position",
     "X-Lockstep-Age-Ms",     "X-Lockstep-Cluster",   RequestTraces::kTraceHeader};
 
-HttpReply ReplyOf(HttpResult response) {
+HttpReply ToReply(HttpResult response) {
   HttpReply reply{.status = response.status, .body = std::move(response.body)};
-  for (const std::string_view name : kPassedBack) {
+  for (const std::string_view name : kReturnedHeaders) {
     if (const std::string_view value = response.Header(name); !value.empty()) {
       reply.headers.emplace_back(name, std::string(value));
     }
@@ -37,29 +37,29 @@ HttpReply ReplyOf(HttpResult response) {
   return reply;
 }
 
-// The highest request weight that any cluster reports. Each cluster counts for itself, so the one with
-// the highest weight refuses the client first. Nothing: no cluster reports it.
+// Returns the highest used weight that any cluster reports, or nullopt if none does. Each cluster
+// counts separately, so the one with the highest weight rate-limits the client first.
 std::optional<std::uint64_t> MaxUsedWeight(const std::vector<HttpResult>& responses) {
-  std::optional<std::uint64_t> most;
+  std::optional<std::uint64_t> highest;
   for (const HttpResult& response : responses) {
     const std::string_view text = response.Header(kUsedWeight);
     std::uint64_t used = 0;
     if (std::from_chars(text.data(), text.data() + text.size(), used).ec == std::errc()) {
-      most = std::max(most.value_or(0), used);
+      highest = std::max(highest.value_or(0), used);
     }
   }
-  return most;
+  return highest;
 }
 
-void Refuse(HttpResponder& responder, const ApiError& error) {
+void Reject(HttpResponder& responder, const ApiError& error) {
   HttpReply reply{.status = error.status, .body = {}};
   AppendErrorJson(reply.body, error);
   responder.Send(std::move(reply));
 }
 
-// path?other=…&symbols=["A","B"], encoded again. Only public requests are changed.
-std::string TargetWith(std::string_view path, const Parameters& parameters,
-                       const std::vector<std::string>& names) {
+// Re-encodes the target as path?other=…&symbols=["A","B"]. Only public requests are rewritten.
+std::string TargetWithSymbols(std::string_view path, const Parameters& parameters,
+                              const std::vector<std::string>& names) {
   RestParameters changed;
   for (const Parameter& parameter : parameters.all()) {
     if (parameter.name != "symbols") {
@@ -74,43 +74,44 @@ std::string TargetWith(std::string_view path, const Parameters& parameters,
 void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
   const auto state = state_();
   if (state == nullptr || state->map().clusters.empty()) {
-    return Refuse(*responder, MakeError(ErrorKind::kOwnerNotKnown));
+    return Reject(*responder, MakeError(ErrorKind::kOwnerNotKnown));
   }
   Parameters parameters;
   if (const auto error = parameters.AddUrlEncoded(request.query(), request.body())) {
-    return Refuse(*responder, *error);
+    return Reject(*responder, *error);
   }
-  const auto relayed = std::make_shared<const RelayedRequest>(RelayedOf(request));
+  const auto relayed = std::make_shared<const RelayedRequest>(ToRelayedRequest(request));
   const EndpointMatch match = FindEndpoint(request.method(), request.path());
   const bool is_public = match.endpoint == nullptr || match.endpoint->security == Security::kPublic;
-  const Whom whom = is_public ? Whom::kAny : Whom::kLeader;
+  const Recipient recipient = is_public ? Recipient::kAny : Recipient::kLeader;
 
   const auto contract = match.endpoint == nullptr
                             ? std::nullopt
                             : ContractOf(*match.endpoint, parameters, state.get());
   if (const Parameter* const symbol = parameters.Find("symbol"); contract || symbol != nullptr) {
-    // Any cluster refuses an unknown symbol with the standard text.
+    // Any cluster rejects an unknown symbol with the standard error.
     const PlacedSymbol* const placed =
         state->FindSymbol(contract ? std::string_view(*contract) : symbol->value);
     if (placed != nullptr && funding_ != nullptr && match.endpoint != nullptr &&
         (match.endpoint->id == EndpointId::kPlaceOrder ||
          FillsFuturesWallet(*match.endpoint, parameters))) {
       return funding_->Place(placed->cluster, relayed, [responder](HttpResult response) {
-        responder->Send(ReplyOf(std::move(response)));
+        responder->Send(ToReply(std::move(response)));
       });
     }
     return placed == nullptr
-               ? SendToAny(relayed, whom, responder)
-               : SendOn({.cluster = placed->cluster, .request = relayed}, whom, responder);
+               ? SendToAny(relayed, recipient, responder)
+               : Forward({.cluster = placed->cluster, .request = relayed}, recipient, responder);
   }
   if (match.endpoint != nullptr && (match.endpoint->id == EndpointId::kTransfer ||
                                     match.endpoint->id == EndpointId::kTransferHistory)) {
     const Parameter* const source = parameters.Find("fromSymbol");
     if (source != nullptr && state->map().FindCluster(source->value) != nullptr) {
-      return SendOn({.cluster = std::string(source->value), .request = relayed}, whom, responder);
+      return Forward({.cluster = std::string(source->value), .request = relayed}, recipient,
+                     responder);
     }
   }
-  const ResponseMerge merge = match.endpoint == nullptr ? nullptr : MergeOf(match.endpoint->id);
+  const ResponseMerge merge = match.endpoint == nullptr ? nullptr : FindMerge(match.endpoint->id);
   if (const Parameter* const symbols = parameters.Find("symbols");
       symbols != nullptr && is_public && merge != nullptr) {
     const auto by_cluster = SymbolsByCluster(symbols->value, *state);
@@ -118,24 +119,25 @@ void EdgeHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpRespond
       std::vector<Part> parts;
       for (const auto& [cluster, names] : by_cluster) {
         auto part = std::make_shared<RelayedRequest>(*relayed);
-        part->target = TargetWith(request.path(), parameters, names);
+        part->target = TargetWithSymbols(request.path(), parameters, names);
         parts.push_back({.cluster = cluster, .request = std::move(part)});
       }
-      return SendToAll(parts, whom, merge, responder);
+      return SendToAll(parts, recipient, merge, responder);
     }
     if (by_cluster.size() == 1) {
-      return SendOn({.cluster = by_cluster.begin()->first, .request = relayed}, whom, responder);
+      return Forward({.cluster = by_cluster.begin()->first, .request = relayed}, recipient,
+                     responder);
     }
   }
-  // Each node knows the markets of all clusters.
+  // Every node knows the markets of all clusters.
   if (merge != nullptr && match.endpoint->id != EndpointId::kExchangeInfo) {
     std::vector<Part> parts;
     for (const PartitionCluster& cluster : state->map().clusters) {
       parts.push_back({.cluster = cluster.name, .request = relayed});
     }
-    return SendToAll(parts, whom, merge, responder);
+    return SendToAll(parts, recipient, merge, responder);
   }
-  SendToAny(relayed, whom, responder);
+  SendToAny(relayed, recipient, responder);
 }
 
 std::string EdgeHandler::AnyCluster() const {
@@ -146,40 +148,41 @@ std::string EdgeHandler::AnyCluster() const {
     }
   }
   const auto& clusters = state->map().clusters;
-  const auto audible = std::ranges::find_if(clusters, [&](const PartitionCluster& cluster) {
+  const auto reachable = std::ranges::find_if(clusters, [&](const PartitionCluster& cluster) {
     return !state->IsAway(cluster.name) && !calls_.IsSilent(cluster.name);
   });
-  return (audible == clusters.end() ? clusters.front() : *audible).name;
+  return (reachable == clusters.end() ? clusters.front() : *reachable).name;
 }
 
-void EdgeHandler::SendToAny(const std::shared_ptr<const RelayedRequest>& request, Whom whom,
-                            const std::shared_ptr<HttpResponder>& responder) {
+void EdgeHandler::SendToAny(const std::shared_ptr<const RelayedRequest>& request,
+                            Recipient recipient, const std::shared_ptr<HttpResponder>& responder) {
   const std::string cluster = AnyCluster();
-  calls_.Send(
-      cluster, whom, request, [this, cluster, request, whom, responder](HttpResult response) {
-        if (whom == Whom::kAny && calls_.IsSilent(cluster) && !calls_.IsSilent(AnyCluster())) {
-          return SendToAny(request, whom, responder);
-        }
-        responder->Send(ReplyOf(std::move(response)));
-      });
+  calls_.Send(cluster, recipient, request,
+              [this, cluster, request, recipient, responder](HttpResult response) {
+                if (recipient == Recipient::kAny && calls_.IsSilent(cluster) &&
+                    !calls_.IsSilent(AnyCluster())) {
+                  return SendToAny(request, recipient, responder);
+                }
+                responder->Send(ToReply(std::move(response)));
+              });
 }
 
-void EdgeHandler::SendOn(const Part& part, Whom whom,
-                         const std::shared_ptr<HttpResponder>& responder) {
-  calls_.Send(part.cluster, whom, part.request,
-              [responder](HttpResult response) { responder->Send(ReplyOf(std::move(response))); });
+void EdgeHandler::Forward(const Part& part, Recipient recipient,
+                          const std::shared_ptr<HttpResponder>& responder) {
+  calls_.Send(part.cluster, recipient, part.request,
+              [responder](HttpResult response) { responder->Send(ToReply(std::move(response))); });
 }
 
-void EdgeHandler::SendToAll(const std::vector<Part>& parts, Whom whom, ResponseMerge merge,
-                            const std::shared_ptr<HttpResponder>& responder) {
+void EdgeHandler::SendToAll(const std::vector<Part>& parts, Recipient recipient,
+                            ResponseMerge merge, const std::shared_ptr<HttpResponder>& responder) {
   struct Gathered {
-    std::vector<HttpResult> responses;  // in the order of the clusters
+    std::vector<HttpResult> responses;  // in cluster order
     std::size_t missing;
   };
   const auto gathered = std::make_shared<Gathered>(
       Gathered{.responses = std::vector<HttpResult>(parts.size()), .missing = parts.size()});
   const auto finish = [gathered, parts, merge, responder] {
-    HttpResult* refusal = nullptr;
+    HttpResult* rejection = nullptr;
     std::string absent;
     std::vector<std::string> bodies;
     for (std::size_t i = 0; i < parts.size(); ++i) {
@@ -188,18 +191,18 @@ void EdgeHandler::SendToAll(const std::vector<Part>& parts, Whom whom, ResponseM
         bodies.push_back(std::move(response.body));
       } else if (response.status >= 500) {
         absent.append(absent.empty() ? "" : ",").append(parts[i].cluster);
-        refusal = merge == &TakeCommon ? &response : refusal;
+        rejection = merge == &TakeCommon ? &response : rejection;
       } else {
-        refusal = &response;
+        rejection = &response;
       }
     }
-    // All clusters refuse a wrong signature. Without any answer, the first error says why.
+    // Every cluster rejects a bad signature. If no cluster succeeded, return the first error.
     if (merge == &TakeFirst && !bodies.empty()) {
-      refusal = nullptr;
+      rejection = nullptr;
     }
-    if (refusal != nullptr || bodies.empty()) {
+    if (rejection != nullptr || bodies.empty()) {
       return responder->Send(
-          ReplyOf(std::move(refusal != nullptr ? *refusal : gathered->responses.front())));
+          ToReply(std::move(rejection != nullptr ? *rejection : gathered->responses.front())));
     }
     HttpReply reply{.status = kOk, .body = merge(bodies)};
     if (const auto used = MaxUsedWeight(gathered->responses)) {
@@ -211,7 +214,7 @@ void EdgeHandler::SendToAll(const std::vector<Part>& parts, Whom whom, ResponseM
     responder->Send(std::move(reply));
   };
   for (std::size_t i = 0; i < parts.size(); ++i) {
-    calls_.Send(parts[i].cluster, whom, parts[i].request,
+    calls_.Send(parts[i].cluster, recipient, parts[i].request,
                 [gathered, i, finish](HttpResult response) {
                   gathered->responses[i] = std::move(response);
                   if (--gathered->missing == 0) {

@@ -1,10 +1,10 @@
-// REST for clients that know only one address. Each request goes unchanged to the cluster that can
-// answer it; requests that concern all clusters go to all, and their answers are merged.
+// REST for clients that know only one address. Each request is forwarded unchanged to the cluster
+// that can serve it; requests that span clusters go to all, and the responses are merged.
 //
-// A request about a symbol goes to the cluster that owns it, a signed request to that cluster's
-// leader. Questions about an account or all symbols are answered with what the clusters answer; the
-// header X-Lockstep-Missing names the clusters that did not.
-// Threads: the loop's.
+// A request for a symbol goes to the owning cluster, and to its leader if the request is signed.
+// Account-wide and all-symbol queries return whatever the clusters respond; the X-Lockstep-Missing
+// header lists the clusters that did not.
+// Threads: the loop thread.
 #pragma once
 
 #include <memory>
@@ -23,28 +23,29 @@ namespace lockstep {
 
 class EdgeHandler final : public HttpHandler {
  public:
-  // `funding` null: an order finds only the money of its own cluster.
+  // With a null `funding`, an order can use only the funds on its own cluster.
   EdgeHandler(ClusterCalls& calls, ClusterCalls::State state, OrderFunding* funding = nullptr)
       : calls_(calls), state_(std::move(state)), funding_(funding) {}
 
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override;
 
  private:
-  // A cluster that is believed to answer, so that the client does not wait for one that is down.
+  // Picks a cluster that appears healthy, so that the client does not wait for one that is down.
   [[nodiscard]] std::string AnyCluster() const;
-  // One request for each cluster that must answer.
+  // The request for one of the clusters that must respond.
   struct Part {
     std::string cluster;
     std::shared_ptr<const RelayedRequest> request;
   };
 
-  void SendOn(const Part& part, ClusterCalls::Whom whom,
-              const std::shared_ptr<HttpResponder>& responder);
-  // To one cluster. If it does not answer, a public question goes to the next cluster.
-  void SendToAny(const std::shared_ptr<const RelayedRequest>& request, ClusterCalls::Whom whom,
+  void Forward(const Part& part, ClusterCalls::Recipient recipient,
+               const std::shared_ptr<HttpResponder>& responder);
+  // Sends to one cluster. If that cluster does not respond, a public query goes to the next.
+  void SendToAny(const std::shared_ptr<const RelayedRequest>& request,
+                 ClusterCalls::Recipient recipient,
                  const std::shared_ptr<HttpResponder>& responder);
-  void SendToAll(const std::vector<Part>& parts, ClusterCalls::Whom whom, ResponseMerge merge,
-                 const std::shared_ptr<HttpResponder>& responder);
+  void SendToAll(const std::vector<Part>& parts, ClusterCalls::Recipient recipient,
+                 ResponseMerge merge, const std::shared_ptr<HttpResponder>& responder);
 
   ClusterCalls& calls_;
   const ClusterCalls::State state_;

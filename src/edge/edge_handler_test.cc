@@ -1,4 +1,4 @@
-// Requests of clients that know one address, sent on to two clusters over real sockets.
+// Requests from single-address clients, forwarded to two clusters over real sockets.
 #include "edge/edge_handler.h"
 
 #include <gmock/gmock.h>
@@ -34,8 +34,8 @@ using testing_support::FakeRequest;
 using testing_support::TwoWebNodes;
 using testing_support::WebNode;
 
-// The value of a parameter as a node reads it.
-std::string ValueIn(const std::string& target, std::string_view name) {
+// Returns a parameter's value as a node would parse it.
+std::string ParameterValue(const std::string& target, std::string_view name) {
   Parameters parameters;
   EXPECT_FALSE(parameters.AddUrlEncoded(target.substr(target.find('?') + 1)).has_value());
   const Parameter* const found = parameters.Find(name);
@@ -53,7 +53,7 @@ class EdgeHandlerTest : public ::testing::Test {
     std::optional<HttpReply>& reply_;
   };
 
-  HttpReply Ask(std::string_view target, HttpMethod method = HttpMethod::kGet) {
+  HttpReply Request(std::string_view target, HttpMethod method = HttpMethod::kGet) {
     std::optional<HttpReply> reply;
     edge_.Handle(FakeRequest(target, method), std::make_shared<Responder>(reply));
     while (!reply) {
@@ -62,7 +62,7 @@ class EdgeHandlerTest : public ::testing::Test {
     return std::move(*reply);
   }
 
-  // Each cluster's answer has its name.
+  // Each cluster's response contains its name.
   WebNode a_{[](const HttpRequest&) { return HttpReply{.body = R"([{"symbol":"A"}])"}; }};
   std::unique_ptr<WebNode> b_ = std::make_unique<WebNode>(
       [](const HttpRequest&) { return HttpReply{.body = R"([{"symbol":"B"}])"}; });
@@ -75,54 +75,54 @@ class EdgeHandlerTest : public ::testing::Test {
                       clock_,
                       [this] { return state_; },
                       {.deadline = milliseconds(300),
-                       .away_deadline = milliseconds(100),
+                       .down_deadline = milliseconds(100),
                        .attempt = milliseconds(60)}};
   EdgeHandler edge_{calls_, [this] { return state_; }};
 };
 
-TEST_F(EdgeHandlerTest, ARequestGoesToTheOwnerOfItsSymbol) {
-  EXPECT_EQ(Ask("/api/v3/depth?symbol=ETHUSDT").body, R"([{"symbol":"B"}])");
-  EXPECT_EQ(Ask("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body, R"([{"symbol":"A"}])");
-  EXPECT_EQ(Ask(R"(/api/v3/ticker/price?symbols=["ETHUSDT"])").body, R"([{"symbol":"B"}])");
+TEST_F(EdgeHandlerTest, RequestGoesToTheOwnerOfItsSymbol) {
+  EXPECT_EQ(Request("/api/v3/depth?symbol=ETHUSDT").body, R"([{"symbol":"B"}])");
+  EXPECT_EQ(Request("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body, R"([{"symbol":"A"}])");
+  EXPECT_EQ(Request(R"(/api/v3/ticker/price?symbols=["ETHUSDT"])").body, R"([{"symbol":"B"}])");
   EXPECT_THAT(a_.asked(), ElementsAre("/api/v3/order?symbol=BTCUSDT"));
 }
 
-TEST_F(EdgeHandlerTest, ASplitRequestIsOneRequestForEachWhateverItsParametersSay) {
+TEST_F(EdgeHandlerTest, SplitRequestCannotSmuggleAnotherRequest) {
   const std::string smuggled = " HTTP/1.1\r\nHost: x\r\n\r\nGET /api/v3/forged HTTP/1.1\r\nX: ";
-  const HttpReply reply = Ask(
+  const HttpReply reply = Request(
       "/api/v3/ticker/price?symbols=%5B%22BTCUSDT%22,%22ETHUSDT%22%5D&x=%20HTTP/1.1%0d%0aHost:%20x"
       "%0d%0a%0d%0aGET%20/api/v3/forged%20HTTP/1.1%0d%0aX:%20&a%26b%0d%0a=%26c");
   EXPECT_EQ(reply.status, 200U);
   EXPECT_EQ(reply.body, R"([{"symbol":"A"},{"symbol":"B"}])");
   ASSERT_THAT(a_.asked(), SizeIs(1));
   ASSERT_THAT(b_->asked(), SizeIs(1));
-  EXPECT_EQ(ValueIn(a_.asked()[0], "symbols"), R"(["BTCUSDT"])");
-  EXPECT_EQ(ValueIn(b_->asked()[0], "symbols"), R"(["ETHUSDT"])");
-  EXPECT_EQ(ValueIn(a_.asked()[0], "x"), smuggled);
-  EXPECT_EQ(ValueIn(a_.asked()[0], "a&b\r\n"), "&c");
+  EXPECT_EQ(ParameterValue(a_.asked()[0], "symbols"), R"(["BTCUSDT"])");
+  EXPECT_EQ(ParameterValue(b_->asked()[0], "symbols"), R"(["ETHUSDT"])");
+  EXPECT_EQ(ParameterValue(a_.asked()[0], "x"), smuggled);
+  EXPECT_EQ(ParameterValue(a_.asked()[0], "a&b\r\n"), "&c");
 }
 
-TEST_F(EdgeHandlerTest, WhatAnyClusterCanAnswerDoesNotHangOnOneThatIsAway) {
-  // The first cluster of the map is down, and no Coordinator has reported it.
+TEST_F(EdgeHandlerTest, RequestForAnyClusterSkipsOneThatIsDown) {
+  // The first cluster in the map is down, and no Coordinator has reported it.
   const std::uint16_t dead = b_->port();
   b_.reset();
   state_ = TwoWebNodes(dead, a_.port());
   for (int i = 0; i < 2; ++i) {
-    EXPECT_EQ(Ask("/api/v3/exchangeInfo").status, 200U);
-    EXPECT_EQ(Ask("/api/v3/depth?symbol=UNKNOWN").status, 200U);
+    EXPECT_EQ(Request("/api/v3/exchangeInfo").status, 200U);
+    EXPECT_EQ(Request("/api/v3/depth?symbol=UNKNOWN").status, 200U);
   }
-  const HttpReply merged = Ask("/api/v3/ticker/price");
+  const HttpReply merged = Request("/api/v3/ticker/price");
   EXPECT_EQ(merged.body, R"([{"symbol":"A"}])");
   ASSERT_THAT(merged.headers, SizeIs(1));
   EXPECT_EQ(merged.headers[0].first, "X-Lockstep-Missing");
   EXPECT_EQ(merged.headers[0].second, "A");
-  EXPECT_THAT(Ask("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body,
+  EXPECT_THAT(Request("/api/v3/order?symbol=BTCUSDT", HttpMethod::kPost).body,
               HasSubstr("Cluster A does not answer at present: nothing was done"));
 }
 
-// Each header comes once, also if several clusters have answered. The weight is that of the cluster
-// that will refuse the client first.
-TEST_F(EdgeHandlerTest, TheUsedWeightIsPassedOn) {
+// Each header appears once, even if several clusters responded. The weight comes from the cluster
+// that will rate-limit the client first.
+TEST_F(EdgeHandlerTest, UsedWeightIsForwarded) {
   const auto node = [](std::string weight) {
     return std::make_unique<WebNode>([weight](const HttpRequest&) {
       return HttpReply{
@@ -137,13 +137,13 @@ TEST_F(EdgeHandlerTest, TheUsedWeightIsPassedOn) {
     return UnorderedElementsAre(Pair("X-MBX-USED-WEIGHT", weight),
                                 Pair("X-MBX-USED-WEIGHT-1M", weight));
   };
-  EXPECT_THAT(Ask("/api/v3/depth?symbol=ETHUSDT").headers, headers("7"));
-  EXPECT_THAT(Ask("/api/v3/ticker/price").headers, headers("12"));
+  EXPECT_THAT(Request("/api/v3/depth?symbol=ETHUSDT").headers, headers("7"));
+  EXPECT_THAT(Request("/api/v3/ticker/price").headers, headers("12"));
 }
 
-TEST_F(EdgeHandlerTest, WithoutAMapNothingIsSent) {
+TEST_F(EdgeHandlerTest, NothingIsSentWithoutAMap) {
   state_ = nullptr;
-  EXPECT_EQ(Ask("/api/v3/time").status, 503U);
+  EXPECT_EQ(Request("/api/v3/time").status, 503U);
   EXPECT_THAT(a_.asked(), IsEmpty());
 }
 

@@ -15,23 +15,23 @@ namespace {
 
 constexpr std::chrono::milliseconds kPause{20};
 // Some clients give up after 5 s.
-constexpr std::int64_t kPatienceNs = 3 * kNsPerSecond;
+constexpr std::int64_t kTimeoutNs = 3 * kNsPerSecond;
 constexpr unsigned kOk = 200;
-// The status of the gateway's kFundsElsewhere.
+// The HTTP status of the gateway's kFundsElsewhere error.
 constexpr unsigned kFundsElsewhere = 500;
 
-struct Missing {
+struct Shortfall {
   std::string asset;
   std::int64_t units = 0;
 };
 
-// Units 0: the answer says nothing of missing money.
-Missing MissingIn(const HttpResult& response) {
+// Returns 0 units if the response reports no shortfall.
+Shortfall ParseShortfall(const HttpResult& response) {
   if (response.status != kFundsElsewhere) {
     return {};
   }
   const auto read =
-      ReadJson<Missing>(response.body, "the answer", [](JsonReader& from, Missing& to) {
+      ReadJson<Shortfall>(response.body, "the response", [](JsonReader& from, Shortfall& to) {
         if (const auto* const missing = from.Find("missing")) {
           const JsonReader reader(*missing);
           reader.Take("asset", to.asset);
@@ -39,25 +39,25 @@ Missing MissingIn(const HttpResult& response) {
         }
         return Status::Ok();
       });
-  return read ? *read : Missing();
+  return read ? *read : Shortfall();
 }
 
-std::int64_t SentBy(const HttpResult& response) {
+std::int64_t ParseUnitsSent(const HttpResult& response) {
   struct Sent {
     std::int64_t units = 0;
   };
   if (response.status != kOk) {
     return 0;
   }
-  const auto read = ReadJson<Sent>(response.body, "the answer", [](JsonReader& from, Sent& to) {
+  const auto read = ReadJson<Sent>(response.body, "the response", [](JsonReader& from, Sent& to) {
     to.units = from.Number("units");
     return Status::Ok();
   });
   return read ? read->units : 0;
 }
 
-std::shared_ptr<const RelayedRequest> With(const RelayedRequest& order, std::string_view header,
-                                           std::string value) {
+std::shared_ptr<const RelayedRequest> WithHeader(const RelayedRequest& order,
+                                                 std::string_view header, std::string value) {
   auto request = std::make_shared<RelayedRequest>(order);
   request->headers.emplace_back(header, std::move(value));
   return request;
@@ -71,8 +71,8 @@ struct OrderFunding::Order {
   ClusterCalls::Done done;
   std::int64_t until_ns = 0;
   std::string asset;
-  std::vector<std::string> sources;  // clusters that have not been asked
-  std::int64_t first_missing = 0;
+  std::vector<std::string> sources;  // clusters not yet tried
+  std::int64_t first_shortfall = 0;
   std::int64_t fetched = 0;
 };
 
@@ -83,7 +83,7 @@ void OrderFunding::Place(const std::string& owner,
   placed->owner = owner;
   placed->request = order;
   placed->done = std::move(done);
-  placed->until_ns = clock_.MonotonicNs() + kPatienceNs;
+  placed->until_ns = clock_.MonotonicNs() + kTimeoutNs;
   if (const auto state = state_()) {
     for (const PartitionCluster& cluster : state->map().clusters) {
       if (cluster.name != owner && !state->IsAway(cluster.name)) {
@@ -98,26 +98,27 @@ void OrderFunding::Place(const std::string& owner,
 }
 
 void OrderFunding::Attempt(const std::shared_ptr<Order>& order) {
-  calls_.Send(order->owner, ClusterCalls::Whom::kLeader,
-              With(*order->request, kMayTransferHeader, "1"), [this, order](HttpResult response) {
-                const Missing missing = MissingIn(response);
+  calls_.Send(order->owner, ClusterCalls::Recipient::kLeader,
+              WithHeader(*order->request, kMayTransferHeader, "1"),
+              [this, order](HttpResult response) {
+                const Shortfall missing = ParseShortfall(response);
                 if (missing.units == 0) {
                   return order->done(std::move(response));
                 }
                 order->asset = missing.asset;
-                OnMissing(order, missing.units);
+                OnShortfall(order, missing.units);
               });
 }
 
-void OrderFunding::OnMissing(const std::shared_ptr<Order>& order, std::int64_t missing) {
-  if (order->first_missing == 0) {
-    order->first_missing = missing;
+void OrderFunding::OnShortfall(const std::shared_ptr<Order>& order, std::int64_t missing) {
+  if (order->first_shortfall == 0) {
+    order->first_shortfall = missing;
   }
-  // The rest of what was fetched is still on its way.
-  const std::int64_t arrived = std::max<std::int64_t>(0, order->first_missing - missing);
-  const std::int64_t awaited = order->fetched - std::min(order->fetched, arrived);
-  if (missing > awaited) {
-    return Fetch(order, missing - awaited);
+  // The rest of the fetched funds is still in transit.
+  const std::int64_t arrived = std::max<std::int64_t>(0, order->first_shortfall - missing);
+  const std::int64_t in_transit = order->fetched - std::min(order->fetched, arrived);
+  if (missing > in_transit) {
+    return Fetch(order, missing - in_transit);
   }
   if (clock_.MonotonicNs() >= order->until_ns) {
     return Finish(order);
@@ -127,15 +128,15 @@ void OrderFunding::OnMissing(const std::shared_ptr<Order>& order, std::int64_t m
 
 void OrderFunding::Fetch(const std::shared_ptr<Order>& order, std::int64_t units) {
   if (order->sources.empty()) {
-    return Finish(order);  // all wallets together are too small
+    return Finish(order);  // the wallets together do not hold enough
   }
   const std::string source = order->sources.back();
   order->sources.pop_back();
   const FundsFetch fetch{.to = order->owner, .asset = order->asset, .units = units};
-  calls_.Send(source, ClusterCalls::Whom::kLeader,
-              With(*order->request, kFetchHeader, ToText(fetch)),
+  calls_.Send(source, ClusterCalls::Recipient::kLeader,
+              WithHeader(*order->request, kFetchHeader, ToText(fetch)),
               [this, order, units](const HttpResult& response) {
-                const std::int64_t sent = std::min(SentBy(response), units);
+                const std::int64_t sent = std::min(ParseUnitsSent(response), units);
                 order->fetched += sent;
                 if (sent < units) {
                   return Fetch(order, units - sent);
@@ -144,9 +145,9 @@ void OrderFunding::Fetch(const std::shared_ptr<Order>& order, std::int64_t units
               });
 }
 
-// Without the mark, the answer is final.
+// Without kMayTransferHeader, the response is final.
 void OrderFunding::Finish(const std::shared_ptr<Order>& order) {
-  calls_.Send(order->owner, ClusterCalls::Whom::kLeader, order->request, order->done);
+  calls_.Send(order->owner, ClusterCalls::Recipient::kLeader, order->request, order->done);
 }
 
 }  // namespace lockstep

@@ -1,13 +1,13 @@
-// Places an order that needs more money than its account has on the symbol's cluster: fetches what
-// is missing from the account's other wallets first.
+// Places an order that needs more funds than the account has on the symbol's cluster, by first
+// transferring the shortfall from the account's other wallets.
 //
-// The symbol's cluster answers such an order with the missing amount, and the order may come again.
-// The same signed request then asks the other clusters, one after the other, to send money. A
-// Coordinator carries it over; meanwhile this class sends the order again and again. If the account
-// has too little money everywhere, the last attempt gets the usual refusal.
+// The symbol's cluster responds to such an order with the shortfall, and allows a retry. The same
+// signed request then goes to the other clusters in turn, asking them to send funds. A Coordinator
+// completes the transfer, while this class keeps retrying the order. If the account's total balance
+// is insufficient, the last attempt gets the usual rejection.
 //
-// Threads: the loop's.
-// Lifetime: as ClusterCalls.
+// Threads: the loop thread.
+// Lifetime: same as ClusterCalls.
 #pragma once
 
 #include <cstdint>
@@ -33,7 +33,7 @@ class OrderFunding {
  private:
   struct Order;
   void Attempt(const std::shared_ptr<Order>& order);
-  void OnMissing(const std::shared_ptr<Order>& order, std::int64_t missing);
+  void OnShortfall(const std::shared_ptr<Order>& order, std::int64_t missing);
   void Fetch(const std::shared_ptr<Order>& order, std::int64_t units);
   void Finish(const std::shared_ptr<Order>& order);
 

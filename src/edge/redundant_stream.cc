@@ -11,12 +11,12 @@ namespace lockstep {
 namespace {
 
 constexpr std::string_view kSymbol = "\"s\":\"";
-// Two messages with the same value differ only in these members: their time, and the book's number.
-constexpr std::array<std::string_view, 5> kOfTheTelling = {
+// Two messages with the same value differ only in these members: timestamps and book update ids.
+constexpr std::array<std::string_view, 5> kVolatileKeys = {
     "\"E\":", "\"O\":", "\"C\":", "\"u\":", "\"lastUpdateId\":"};
 
-// The objects of an array. They contain no other objects, and their texts no braces.
-std::vector<std::string_view> ElementsOf(std::string_view array) {
+// Splits an array into its objects, which contain no nested objects and no braces in strings.
+std::vector<std::string_view> SplitArray(std::string_view array) {
   std::vector<std::string_view> elements;
   for (std::size_t at = array.find('{'); at != std::string_view::npos; at = array.find('{', at)) {
     const std::size_t end = std::min(array.find('}', at), array.size() - 1) + 1;
@@ -34,7 +34,7 @@ std::string_view SymbolOf(std::string_view element) {
 }
 
 // [a,b,…]
-std::string ArrayOf(const std::vector<std::string>& elements) {
+std::string JoinArray(const std::vector<std::string>& elements) {
   std::string array = "[";
   for (const std::string& element : elements) {
     array.append(array.size() == 1 ? "" : ",").append(element);
@@ -62,7 +62,7 @@ RedundantStream::RedundantStream(std::string_view name) : is_periodic_(name.cont
     key_ = name.contains(".p@") ? "\"u\":" : "\"lastUpdateId\":";
   } else {
     key_ = "\"E\":";
-    is_exact_ = is_periodic_;  // a mark has the engine's time
+    is_exact_ = is_periodic_;  // a mark price carries engine time
   }
 }
 
@@ -71,7 +71,7 @@ std::string RedundantStream::ValueOf(std::string_view payload) const {
   if (is_periodic_) {
     return value;
   }
-  for (const std::string_view key : kOfTheTelling) {
+  for (const std::string_view key : kVolatileKeys) {
     if (const std::size_t at = value.find(key); at != std::string::npos) {
       const std::size_t digits = at + key.size();
       value.erase(digits, value.find_first_not_of("0123456789", digits) - digits);
@@ -81,11 +81,11 @@ std::string RedundantStream::ValueOf(std::string_view payload) const {
 }
 
 std::int64_t RedundantStream::BehindSince() const {
-  return kept_.empty() || form_ == Form::kValue ? INT64_MAX : kept_.front().arrived_ns;
+  return buffered_.empty() || form_ == Form::kValue ? INT64_MAX : buffered_.front().arrived_ns;
 }
 
 bool RedundantStream::IsWholeValue(std::string_view payload) const {
-  return form_ == Form::kArray ? ElementsOf(payload).size() == parts_.size() : TellsValue();
+  return form_ == Form::kArray ? SplitArray(payload).size() == parts_.size() : IsValueStream();
 }
 
 RedundantStream& RedundantStream::PartOf(std::string_view element) {
@@ -104,15 +104,15 @@ std::string RedundantStream::Next(std::int64_t number, std::string payload) {
   return payload;
 }
 
-std::optional<std::string> RedundantStream::Take(std::string_view payload) {
+std::optional<std::string> RedundantStream::OnPrimary(std::string_view payload) {
   if (form_ == Form::kArray) {
     std::vector<std::string> changed;
-    for (const std::string_view element : ElementsOf(payload)) {
-      if (auto next = PartOf(element).Take(element)) {
+    for (const std::string_view element : SplitArray(payload)) {
+      if (auto next = PartOf(element).OnPrimary(element)) {
         changed.push_back(std::move(*next));
       }
     }
-    return changed.empty() ? std::nullopt : std::optional(ArrayOf(changed));
+    return changed.empty() ? std::nullopt : std::optional(JoinArray(changed));
   }
   const std::int64_t number = NumberIn(payload, key_);
   if (number == 0) {
@@ -121,28 +121,28 @@ std::optional<std::string> RedundantStream::Take(std::string_view payload) {
   if (is_exact_ && number <= last_) {
     return std::nullopt;
   }
-  while (!kept_.empty() && kept_.front().number <= number) {
-    kept_.pop_front();
+  while (!buffered_.empty() && buffered_.front().number <= number) {
+    buffered_.pop_front();
   }
-  if (TellsValue()) {
+  if (IsValueStream()) {
     std::string value = ValueOf(payload);
-    // The other line may have begun with the same value and a later number.
-    if (!kept_.empty() && ValueOf(kept_.front().payload) == value) {
-      kept_.pop_front();
+    // The other line may have started with the same value and a later number.
+    if (!buffered_.empty() && ValueOf(buffered_.front().payload) == value) {
+      buffered_.pop_front();
     }
-    if (value == told_value_) {
+    if (value == last_value_) {
       last_ = number;
       return std::nullopt;
     }
-    told_value_ = std::move(value);
+    last_value_ = std::move(value);
   }
   return Next(number, std::string(payload));
 }
 
-void RedundantStream::Keep(std::string_view payload, std::int64_t now_ns) {
+void RedundantStream::OnBackup(std::string_view payload, std::int64_t now_ns) {
   if (form_ == Form::kArray) {
-    for (const std::string_view element : ElementsOf(payload)) {
-      PartOf(element).Keep(element, now_ns);
+    for (const std::string_view element : SplitArray(payload)) {
+      PartOf(element).OnBackup(element, now_ns);
     }
     return;
   }
@@ -150,17 +150,17 @@ void RedundantStream::Keep(std::string_view payload, std::int64_t now_ns) {
   if (number <= last_) {
     return;
   }
-  if (TellsValue()) {
-    if (ValueOf(payload) == (kept_.empty() ? told_value_ : ValueOf(kept_.back().payload))) {
+  if (IsValueStream()) {
+    if (ValueOf(payload) == (buffered_.empty() ? last_value_ : ValueOf(buffered_.back().payload))) {
       return;
     }
     if (form_ == Form::kValue) {
-      kept_.clear();  // only the newest value matters
+      buffered_.clear();  // only the newest value matters
     }
   }
-  kept_.push_back({.number = number, .arrived_ns = now_ns, .payload = std::string(payload)});
-  if (kept_.size() > kMaxKept) {
-    kept_.pop_front();
+  buffered_.push_back({.number = number, .arrived_ns = now_ns, .payload = std::string(payload)});
+  if (buffered_.size() > kMaxBuffered) {
+    buffered_.pop_front();
   }
 }
 
@@ -170,17 +170,17 @@ std::vector<std::string> RedundantStream::Switch() {
     std::ranges::move(part->Switch(), std::back_inserter(next));
   }
   if (!next.empty()) {
-    return {ArrayOf(next)};
+    return {JoinArray(next)};
   }
-  for (Kept& kept : std::exchange(kept_, {})) {
-    if (TellsValue()) {
-      std::string value = ValueOf(kept.payload);
-      if (value == told_value_) {
+  for (Buffered& buffered : std::exchange(buffered_, {})) {
+    if (IsValueStream()) {
+      std::string value = ValueOf(buffered.payload);
+      if (value == last_value_) {
         continue;
       }
-      told_value_ = std::move(value);
+      last_value_ = std::move(value);
     }
-    next.push_back(Next(kept.number, std::move(kept.payload)));
+    next.push_back(Next(buffered.number, std::move(buffered.payload)));
   }
   return next;
 }

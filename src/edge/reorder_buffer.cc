@@ -39,17 +39,17 @@ std::optional<StreamMessage> ReorderBuffer::Take(std::int64_t now_ns) {
     return std::nullopt;
   }
   if (Continues(waiting_)) {
-    return TakeFirst(waiting_);
+    return PopFirst(waiting_);
   }
   if (Continues(spares_)) {
-    return TakeFirst(spares_);
+    return PopFirst(spares_);
   }
   const bool gives_up =
       waiting_.size() > kMaxMessages || now_ns - waiting_.begin()->second.arrived_ns >= kMaxWaitNs;
-  return gives_up ? std::optional(TakeFirst(waiting_)) : std::nullopt;
+  return gives_up ? std::optional(PopFirst(waiting_)) : std::nullopt;
 }
 
-StreamMessage ReorderBuffer::TakeFirst(Messages& messages) {
+StreamMessage ReorderBuffer::PopFirst(Messages& messages) {
   auto& [last, next] = *messages.begin();
   if (key_ == kLastUpdateKey) {
     BeginAfter(last_, next.payload);

@@ -1,9 +1,9 @@
-// Puts the messages of a numbered stream (trades, depth updates) in order.
+// Reorders the messages of a numbered stream (trades, depth updates).
 //
-// During a migration they come from two clusters, and the new one may be faster. A node may also skip
-// messages that another node has. So a message behind a gap waits for the missing ones. If they do
-// not come, it is delivered with its numbers, and the sessions close their connections.
-// Threads: one at a time.
+// During a migration, messages come from two clusters, and the target may be ahead. A node may also
+// skip messages that another node has. So a message after a gap waits for the missing ones. If they
+// do not arrive, it is delivered with its own numbers, and the sessions close their connections.
+// Threads: not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -20,7 +20,7 @@ namespace lockstep {
 
 class ReorderBuffer {
  public:
-  // Longer than an election, and than the replacement of a node that has stopped sending.
+  // Longer than an election, and longer than it takes to replace a stalled node.
   static constexpr std::int64_t kMaxWaitNs = 2 * kNsPerSecond;
   static constexpr std::size_t kMaxMessages = 16'384;
 
@@ -28,10 +28,10 @@ class ReorderBuffer {
   explicit ReorderBuffer(std::string stream);
 
   void Add(std::string payload, std::int64_t now_ns);
-  // A message of a cluster's second node. It is delivered only to fill a gap, because depth updates
-  // of two nodes would double the stream's rate.
+  // Adds a message from a cluster's backup line. It is delivered only to fill a gap, because depth
+  // updates from two nodes would double the stream's rate.
   void AddSpare(std::string_view payload);
-  // The next message to deliver. Call it until there is none: after each Add, and as time passes.
+  // Returns the next message to deliver. Drain it after each Add, and as time passes.
   [[nodiscard]] std::optional<StreamMessage> Take(std::int64_t now_ns);
 
   [[nodiscard]] bool is_waiting() const { return !waiting_.empty(); }
@@ -42,11 +42,11 @@ class ReorderBuffer {
     std::int64_t arrived_ns = 0;
     std::string payload;
   };
-  using Messages = std::map<std::int64_t, Message>;  // by their last number
+  using Messages = std::map<std::int64_t, Message>;  // keyed by last sequence number
 
   void Put(Messages& messages, std::string payload, std::int64_t now_ns) const;
   [[nodiscard]] bool Continues(const Messages& messages) const;
-  [[nodiscard]] StreamMessage TakeFirst(Messages& messages);
+  [[nodiscard]] StreamMessage PopFirst(Messages& messages);
 
   std::string stream_;
   std::string_view key_;

@@ -27,7 +27,7 @@ std::vector<std::string> TakeAll(ReorderBuffer& buffer, std::int64_t now_ns = 0)
   return payloads;
 }
 
-TEST(ReorderBuffer, TradesOfTheNewClusterWaitForThoseOfTheOldOne) {
+TEST(ReorderBuffer, TargetClusterTradesWaitForSourceClusterTrades) {
   ReorderBuffer buffer("btcusdt@trade");
   buffer.Add(TradeText(7), 0);
   buffer.Add(TradeText(9), 0);
@@ -37,7 +37,7 @@ TEST(ReorderBuffer, TradesOfTheNewClusterWaitForThoseOfTheOldOne) {
   EXPECT_THAT(TakeAll(buffer), ElementsAre(TradeText(8), TradeText(9)));
 }
 
-TEST(ReorderBuffer, ASpareIsDeliveredOnlyToFillAGap) {
+TEST(ReorderBuffer, SpareIsDeliveredOnlyToFillAGap) {
   ReorderBuffer buffer("btcusdt@depth@100ms");
   buffer.Add(DepthText(1, 10), 0);
   buffer.AddSpare(DepthText(5, 25));
@@ -47,7 +47,7 @@ TEST(ReorderBuffer, ASpareIsDeliveredOnlyToFillAGap) {
   EXPECT_THAT(TakeAll(buffer), ElementsAre(DepthText(11, 25), DepthText(26, 30)));
 }
 
-TEST(ReorderBuffer, AGapThatStaysShowsInTheRange) {
+TEST(ReorderBuffer, UnfilledGapShowsInTheRange) {
   ReorderBuffer buffer("btcusdt@trade");
   buffer.Add(TradeText(7), 0);
   EXPECT_EQ(buffer.Take(0).value().range.last, 7U);

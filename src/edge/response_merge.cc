@@ -18,15 +18,15 @@ using Json = rapidjson::Value;
 
 constexpr int kTextDecimals = 8;
 
-std::string TextOf(const Json& document) {
+std::string Serialize(const Json& document) {
   rapidjson::StringBuffer buffer;
   rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);
   document.Accept(writer);
   return {buffer.GetString(), buffer.GetSize()};
 }
 
-// "[1,2]" → "1,2". Empty: an empty array, or no array.
-std::string_view InnerOf(std::string_view array) {
+// "[1,2]" → "1,2". Returns empty for an empty array or a non-array.
+std::string_view ArrayContents(std::string_view array) {
   const std::size_t open = array.find_first_not_of(" \t\r\n");
   const std::size_t close = array.find_last_not_of(" \t\r\n");
   if (open == std::string_view::npos || array[open] != '[' || array[close] != ']') {
@@ -35,21 +35,21 @@ std::string_view InnerOf(std::string_view array) {
   return array.substr(open + 1, close - open - 1);
 }
 
-// nullptr: `json` is no object, or has no member of this name.
-const Json* MemberOf(const Json& object, const char* name) {
+// Returns null if `object` is not an object, or has no such member.
+const Json* GetMember(const Json& object, const char* name) {
   if (!object.IsObject()) {
     return nullptr;
   }
   const auto found = object.FindMember(name);
   return found == object.MemberEnd() ? nullptr : &found->value;
 }
-Json* MemberOf(Json& object, const char* name) {
-  return const_cast<Json*>(MemberOf(std::as_const(object), name));
+Json* GetMember(Json& object, const char* name) {
+  return const_cast<Json*>(GetMember(std::as_const(object), name));
 }
 
-std::int64_t UnitsOf(const Json& balance, const char* name) {
+std::int64_t ReadUnits(const Json& balance, const char* name) {
   std::int64_t units = 0;
-  if (const Json* const text = MemberOf(balance, name); text != nullptr && text->IsString()) {
+  if (const Json* const text = GetMember(balance, name); text != nullptr && text->IsString()) {
     static_cast<void>(
         ParseDecimal({text->GetString(), text->GetStringLength()}, kTextDecimals, units));
   }
@@ -62,27 +62,28 @@ struct Amounts {
 };
 
 void AddBalances(const Json& account, std::map<std::string, Amounts>& into) {
-  const Json* const balances = MemberOf(account, "balances");
+  const Json* const balances = GetMember(account, "balances");
   if (balances == nullptr || !balances->IsArray()) {
     return;
   }
   for (const Json& balance : balances->GetArray()) {
-    if (const Json* const asset = MemberOf(balance, "asset");
+    if (const Json* const asset = GetMember(balance, "asset");
         asset != nullptr && asset->IsString()) {
       Amounts& amounts = into[asset->GetString()];
-      amounts.free += UnitsOf(balance, "free");
-      amounts.locked += UnitsOf(balance, "locked");
+      amounts.free += ReadUnits(balance, "free");
+      amounts.locked += ReadUnits(balance, "locked");
     }
   }
 }
 
-Json DecimalOf(std::int64_t units, rapidjson::Document::AllocatorType& allocator) {
+Json ToDecimal(std::int64_t units, rapidjson::Document::AllocatorType& allocator) {
   std::string text;
   AppendDecimal(text, units, kTextDecimals);
   return Json(text.c_str(), static_cast<rapidjson::SizeType>(text.size()), allocator);
 }
 
-// The first answer that is an object; `add(first, other)` is called for each later one.
+// Returns the first response that is an object, after calling `add(first, other)` for each later
+// one.
 template <class Add>
 rapidjson::Document FoldObjects(const std::vector<std::string>& responses, const Add& add) {
   rapidjson::Document first;
@@ -102,7 +103,7 @@ rapidjson::Document FoldObjects(const std::vector<std::string>& responses, const
 
 }  // namespace
 
-ResponseMerge MergeOf(EndpointId id) {
+ResponseMerge FindMerge(EndpointId id) {
   switch (id) {
     case EndpointId::kAccount:
       return &MergeAccounts;
@@ -132,7 +133,7 @@ std::string TakeCommon(const std::vector<std::string>& responses) { return respo
 std::string MergeArrays(const std::vector<std::string>& responses) {
   std::string merged = "[";
   for (const std::string& response : responses) {
-    const std::string_view inner = InnerOf(response);
+    const std::string_view inner = ArrayContents(response);
     if (!inner.empty()) {
       merged.append(merged.size() > 1 ? "," : "").append(inner);
     }
@@ -144,8 +145,8 @@ std::string MergeAccounts(const std::vector<std::string>& responses) {
   std::map<std::string, Amounts> sums;
   rapidjson::Document merged = FoldObjects(responses, [&](rapidjson::Document& first, Json& other) {
     AddBalances(other, sums);
-    Json* const time = MemberOf(first, "updateTime");
-    const Json* const other_time = MemberOf(other, "updateTime");
+    Json* const time = GetMember(first, "updateTime");
+    const Json* const other_time = GetMember(other, "updateTime");
     if (time != nullptr && other_time != nullptr && time->IsInt64() && other_time->IsInt64()) {
       time->SetInt64(std::max(time->GetInt64(), other_time->GetInt64()));
     }
@@ -159,57 +160,57 @@ std::string MergeAccounts(const std::vector<std::string>& responses) {
   for (const auto& [asset, amounts] : sums) {
     Json balance(rapidjson::kObjectType);
     balance.AddMember("asset", Json(asset.c_str(), allocator), allocator);
-    balance.AddMember("free", DecimalOf(amounts.free, allocator), allocator);
-    balance.AddMember("locked", DecimalOf(amounts.locked, allocator), allocator);
+    balance.AddMember("free", ToDecimal(amounts.free, allocator), allocator);
+    balance.AddMember("locked", ToDecimal(amounts.locked, allocator), allocator);
     balances.PushBack(balance, allocator);
   }
   merged.RemoveMember("balances");
   merged.AddMember("balances", balances, allocator);
-  return TextOf(merged);
+  return Serialize(merged);
 }
 
 std::string MergeResults(const std::vector<std::string>& responses, ResponseMerge merge) {
   constexpr int kOk = 200;
   std::vector<std::string> results;
-  const std::string* refusal = nullptr;
+  const std::string* rejection = nullptr;
   rapidjson::Document merged = FoldObjects(responses, [](rapidjson::Document&, const Json&) {});
   for (const std::string& response : responses) {
     rapidjson::Document document;
     document.Parse(response.data(), response.size());
-    const Json* const status = MemberOf(document, "status");
-    const Json* const result = MemberOf(document, "result");
-    const bool is_done = status != nullptr && status->IsInt() && status->GetInt() == kOk;
-    if (is_done && result != nullptr) {
-      results.push_back(TextOf(*result));
-    } else if (refusal == nullptr) {
-      refusal = &response;
+    const Json* const status = GetMember(document, "status");
+    const Json* const result = GetMember(document, "result");
+    const bool succeeded = status != nullptr && status->IsInt() && status->GetInt() == kOk;
+    if (succeeded && result != nullptr) {
+      results.push_back(Serialize(*result));
+    } else if (rejection == nullptr) {
+      rejection = &response;
     }
   }
   if (merge == &TakeFirst && !results.empty()) {
-    refusal = nullptr;
+    rejection = nullptr;
   }
-  if (refusal != nullptr || merge == nullptr) {
-    return refusal != nullptr ? *refusal : responses.front();
+  if (rejection != nullptr || merge == nullptr) {
+    return rejection != nullptr ? *rejection : responses.front();
   }
   const std::string text = merge(results);
   rapidjson::Document result(&merged.GetAllocator());
   result.Parse(text.data(), text.size());
-  MemberOf(merged, "result")->Swap(result);  // each answer has a result
-  return TextOf(merged);
+  GetMember(merged, "result")->Swap(result);  // every response has a result
+  return Serialize(merged);
 }
 
 std::string MergeExchangeInfo(const std::vector<std::string>& responses) {
   const rapidjson::Document merged =
       FoldObjects(responses, [](rapidjson::Document& first, Json& other) {
-        Json* const symbols = MemberOf(first, "symbols");
-        const Json* const others = MemberOf(other, "symbols");
+        Json* const symbols = GetMember(first, "symbols");
+        const Json* const others = GetMember(other, "symbols");
         if (symbols != nullptr && others != nullptr && symbols->IsArray() && others->IsArray()) {
           for (const Json& symbol : others->GetArray()) {
             symbols->PushBack(Json(symbol, first.GetAllocator()), first.GetAllocator());
           }
         }
       });
-  return TextOf(merged);
+  return Serialize(merged);
 }
 
 }  // namespace lockstep

@@ -1,6 +1,7 @@
-// Merges the answers of several clusters into one. Each answer is the JSON text of a node.
+// Merges the JSON responses of several clusters into one.
 //
-// An answer that cannot be parsed is left out: the answers of the other clusters are still correct.
+// A response that cannot be parsed is skipped, since the other clusters' responses are still
+// correct.
 // Threads: any.
 #pragma once
 
@@ -13,26 +14,26 @@ namespace lockstep {
 
 using ResponseMerge = std::string (*)(const std::vector<std::string>&);
 
-// Merges several clusters' answers to the same question. Null: any one of the answers is complete.
-[[nodiscard]] ResponseMerge MergeOf(EndpointId id);
+// Returns the merge function for an endpoint, or null if any single response is complete.
+[[nodiscard]] ResponseMerge FindMerge(EndpointId id);
 
-// The first answer without an error: the other clusters do not know what was asked for.
+// Returns the first successful response: the other clusters do not have the requested object.
 [[nodiscard]] std::string TakeFirst(const std::vector<std::string>& responses);
 
-// All answers are equal. Of a command, which every cluster must have executed.
+// For a command that every cluster must have executed, so all responses are equal.
 [[nodiscard]] std::string TakeCommon(const std::vector<std::string>& responses);
 
-// Joins arrays.
+// Concatenates arrays.
 [[nodiscard]] std::string MergeArrays(const std::vector<std::string>& responses);
 
-// GET account: the first answer, with the sum of each asset's balances and the newest updateTime.
+// GET account: the first response, with each asset's balances summed and the latest updateTime.
 [[nodiscard]] std::string MergeAccounts(const std::vector<std::string>& responses);
 
-// GET exchangeInfo: the first answer, with the symbols of all clusters.
+// GET exchangeInfo: the first response, with the symbols of all clusters.
 [[nodiscard]] std::string MergeExchangeInfo(const std::vector<std::string>& responses);
 
-// Answers of the WebSocket API, {"id":…,"status":200,"result":…}: the first answer, with the results
-// merged by `merge` (null: its own result). If a cluster refuses, its answer is returned instead.
+// Merges WebSocket API responses, {"id":…,"status":200,"result":…}: returns the first, with the
+// results merged by `merge` (null: unchanged). A cluster's rejection takes precedence.
 [[nodiscard]] std::string MergeResults(const std::vector<std::string>& responses,
                                        ResponseMerge merge);
 

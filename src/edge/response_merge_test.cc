@@ -7,12 +7,12 @@
 namespace lockstep {
 namespace {
 
-TEST(ResponseMerge, ListsFollowEachOtherAndWhatIsNoneIsLeftOut) {
+TEST(ResponseMerge, ConcatenatesArraysAndSkipsNonArrays) {
   EXPECT_EQ(MergeArrays({"[1,2]", "[]", "{}", " [3] "}), "[1,2,3]");
   EXPECT_EQ(MergeArrays({}), "[]");
 }
 
-TEST(ResponseMerge, BalancesOfAnAssetAreAddedUp) {
+TEST(ResponseMerge, SumsBalancesPerAsset) {
   EXPECT_EQ(
       MergeAccounts(
           {R"({"updateTime":5,"balances":[{"asset":"USDT","free":"1.50000000","locked":"0.5"}]})",
@@ -24,16 +24,16 @@ TEST(ResponseMerge, BalancesOfAnAssetAreAddedUp) {
   EXPECT_EQ(MergeAccounts({"[]"}), "{}");
 }
 
-TEST(ResponseMerge, SymbolsOfAllClustersAreOneList) {
+TEST(ResponseMerge, CombinesSymbolsOfAllClusters) {
   EXPECT_EQ(MergeExchangeInfo({R"({"timezone":"UTC","symbols":[{"symbol":"A"}]})",
                                R"({"timezone":"UTC","symbols":[{"symbol":"B"}]})"}),
             R"({"timezone":"UTC","symbols":[{"symbol":"A"},{"symbol":"B"}]})");
 }
 
-TEST(ResponseMerge, ARefusalGoesBeforeAllOtherAnswers) {
+TEST(ResponseMerge, RejectionTakesPrecedence) {
   const std::string done = R"({"id":1,"status":200,"result":[1]})";
-  const std::string refused = R"({"id":1,"status":400,"error":{"code":-1022,"msg":"no"}})";
-  EXPECT_EQ(MergeResults({done, refused}, &MergeArrays), refused);
+  const std::string rejected = R"({"id":1,"status":400,"error":{"code":-1022,"msg":"no"}})";
+  EXPECT_EQ(MergeResults({done, rejected}, &MergeArrays), rejected);
   EXPECT_EQ(MergeResults({done, done}, &MergeArrays), R"({"id":1,"status":200,"result":[1,1]})");
   EXPECT_EQ(MergeResults({done, done}, nullptr), done);
 }

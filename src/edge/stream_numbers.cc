@@ -29,7 +29,7 @@ std::int64_t NumberIn(std::string_view payload, std::string_view key) {
 }
 
 void BeginAfter(std::int64_t last, std::string& payload) {
-  constexpr std::string_view kPreviousKey = "\"pu\":";  // only of perpetual contracts
+  constexpr std::string_view kPreviousKey = "\"pu\":";  // perpetual contracts only
   const std::int64_t first = NumberIn(payload, kFirstUpdateKey);
   if (first == 0 || first > last) {
     return;

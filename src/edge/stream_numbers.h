@@ -1,4 +1,4 @@
-// Reads and changes the numbers in the JSON messages of market streams.
+// Reads and rewrites the sequence numbers in market stream JSON messages.
 #pragma once
 
 #include <cstdint>
@@ -11,15 +11,15 @@ namespace lockstep {
 inline constexpr std::string_view kFirstUpdateKey = "\"U\":";
 inline constexpr std::string_view kLastUpdateKey = "\"u\":";
 
-// The member whose numbers follow each other without a gap in this stream, such as "\"t\":" for
-// "btcusdt@trade". Empty: the stream has none.
+// Returns the JSON key of the stream's gapless sequence number, such as "\"t\":" for
+// "btcusdt@trade"; empty if the stream has none.
 [[nodiscard]] std::string_view SequenceKeyOf(std::string_view stream);
 
-// The number of the first member `key`, which stands before any array; 0: there is none.
+// Returns the value of the first member `key`, which must precede any array; 0 if there is none.
 [[nodiscard]] std::int64_t NumberIn(std::string_view payload, std::string_view key);
 
-// Lets a depth update that begins at or before `last` begin after it. Its levels are whole
-// quantities, so nothing is counted twice. Leaves other messages as they are.
+// Rewrites a depth update that starts at or before `last` to start right after it. Levels carry
+// absolute quantities, so nothing is counted twice. Other messages are left unchanged.
 void BeginAfter(std::int64_t last, std::string& payload);
 
 }  // namespace lockstep

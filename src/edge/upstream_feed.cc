@@ -20,9 +20,9 @@ namespace lockstep {
 namespace {
 
 constexpr auto kFeedTick = std::chrono::milliseconds(20);
-// Time to wait for the present value of a stream. Some streams have none, and nodes of an earlier
-// version do not send it.
-constexpr std::int64_t kFeedPatienceNs = 1'000'000'000;
+// How long to wait for a stream's current value. Some streams have none, and older nodes do not
+// send it.
+constexpr std::int64_t kValueTimeoutNs = 1'000'000'000;
 
 }  // namespace
 
@@ -35,48 +35,48 @@ class UpstreamFeed::Impl {
   void Post(std::function<void()> work) { connector_.loop().Post(std::move(work)); }
 
   void Subscribe(SubscriberId subscriber, StreamSink& sink, const std::string& name) {
-    Wanted& wanted = wanted_[name];
-    const bool others_have_it = !wanted.subscribers.empty();
-    wanted.subscribers.insert(subscriber);
-    wanted.sink = &sink;
-    if (!others_have_it && !SequenceKeyOf(name).empty()) {
-      wanted.order.emplace(name);
+    Subscription& subscription = subscriptions_[name];
+    const bool has_subscribers = !subscription.subscribers.empty();
+    subscription.subscribers.insert(subscriber);
+    subscription.sink = &sink;
+    if (!has_subscribers && !SequenceKeyOf(name).empty()) {
+      subscription.order.emplace(name);
     }
-    names_of_[subscriber].insert(name);
-    Place(name, wanted);
-    if (others_have_it && RedundantStream(name).tells_values()) {
-      for (const std::string& cluster : wanted.clusters) {
-        wanted.joining.insert({cluster, subscriber});
-        ClusterAt(cluster).AskForValue(name);
+    streams_by_subscriber_[subscriber].insert(name);
+    UpdateSources(name, subscription);
+    if (has_subscribers && RedundantStream(name).has_current_value()) {
+      for (const std::string& cluster : subscription.clusters) {
+        subscription.joining.insert({cluster, subscriber});
+        ClusterAt(cluster).RequestValue(name);
       }
-      joined_.push_back({.until_ns = clock_.MonotonicNs() + kFeedPatienceNs,
+      joined_.push_back({.until_ns = clock_.MonotonicNs() + kValueTimeoutNs,
                          .name = name,
                          .subscriber = subscriber});
     }
   }
 
   void Unsubscribe(SubscriberId subscriber, const std::string& name) {
-    const auto found = wanted_.find(name);
-    if (found == wanted_.end() || found->second.subscribers.erase(subscriber) == 0) {
+    const auto found = subscriptions_.find(name);
+    if (found == subscriptions_.end() || found->second.subscribers.erase(subscriber) == 0) {
       return;
     }
     std::erase_if(found->second.joining,
                   [subscriber](const auto& joining) { return joining.second == subscriber; });
-    if (const auto names = names_of_.find(subscriber);
+    if (const auto names = streams_by_subscriber_.find(subscriber);
         names->second.erase(name) != 0 && names->second.empty()) {
-      names_of_.erase(names);
+      streams_by_subscriber_.erase(names);
     }
     if (found->second.subscribers.empty()) {
       for (const std::string& cluster : found->second.clusters) {
         clusters_.at(cluster)->Remove(name);
       }
-      wanted_.erase(found);
+      subscriptions_.erase(found);
     }
   }
 
   void Forget(SubscriberId subscriber) {
-    const auto found = names_of_.find(subscriber);
-    if (found == names_of_.end()) {
+    const auto found = streams_by_subscriber_.find(subscriber);
+    if (found == streams_by_subscriber_.end()) {
       return;
     }
     for (const std::string& name : std::set<std::string>(found->second)) {
@@ -85,14 +85,15 @@ class UpstreamFeed::Impl {
   }
 
  private:
-  struct Wanted {
+  struct Subscription {
     std::set<SubscriberId> subscribers;
     StreamSink* sink = nullptr;
-    std::set<std::string> clusters;  // that send it
-    // Subscribers that wait for a cluster's present value. They get nothing else of that cluster before.
+    std::set<std::string> clusters;  // the clusters that send the stream
+    // Subscribers waiting for a cluster's current value. Until then they get nothing from that
+    // cluster.
     std::set<std::pair<std::string, SubscriberId>> joining;
-    std::optional<ReorderBuffer> order;  // of a numbered stream
-    // Former clusters of the symbol, whose last messages may be on their way, and until when.
+    std::optional<ReorderBuffer> order;  // for a numbered stream
+    // The symbol's previous clusters, whose last messages may be in flight, each with a deadline.
     std::map<std::string, std::int64_t> lingering;
   };
   struct Joined {
@@ -105,14 +106,15 @@ class UpstreamFeed::Impl {
     const auto state = state_();
     if (state != nullptr && state->map().epoch != epoch_) {
       epoch_ = state->map().epoch;
-      for (auto& [name, wanted] : wanted_) {
-        Place(name, wanted);
+      for (auto& [name, subscription] : subscriptions_) {
+        UpdateSources(name, subscription);
       }
     }
     for (const std::string& name : std::exchange(unsettled_, {})) {
-      if (const auto wanted = wanted_.find(name); wanted != wanted_.end() && wanted->second.order) {
-        Place(name, wanted->second);
-        DeliverInOrder(name, wanted->second);
+      if (const auto subscription = subscriptions_.find(name);
+          subscription != subscriptions_.end() && subscription->second.order) {
+        UpdateSources(name, subscription->second);
+        DeliverInOrder(name, subscription->second);
       }
     }
     for (const auto& [name, cluster] : clusters_) {
@@ -120,16 +122,17 @@ class UpstreamFeed::Impl {
     }
     for (; !joined_.empty() && joined_.front().until_ns <= clock_.MonotonicNs();
          joined_.pop_front()) {
-      if (const auto wanted = wanted_.find(joined_.front().name); wanted != wanted_.end()) {
-        std::erase_if(wanted->second.joining, [this](const auto& joining) {
+      if (const auto subscription = subscriptions_.find(joined_.front().name);
+          subscription != subscriptions_.end()) {
+        std::erase_if(subscription->second.joining, [this](const auto& joining) {
           return joining.second == joined_.front().subscriber;
         });
       }
     }
   }
 
-  // Subscribes to the stream at the clusters that have it by the newest map, and only there.
-  void Place(const std::string& name, Wanted& wanted) {
+  // Subscribes to the stream on exactly the clusters that own it in the newest map.
+  void UpdateSources(const std::string& name, Subscription& subscription) {
     const auto state = state_();
     std::set<std::string> owners;
     if (state != nullptr && name.starts_with('!')) {
@@ -139,40 +142,40 @@ class UpstreamFeed::Impl {
     } else if (state != nullptr) {
       if (const PlacedSymbol* const symbol = state->FindSymbol(SymbolOfStream(name))) {
         owners.insert(symbol->cluster);
-        // Until the market has moved, both clusters may have the next event. Values come from its
-        // owner alone.
-        const ListedMove* const move = state->map().FindMove(symbol->symbol);
-        if (move != nullptr && move->phase != MigrationPhase::kSettled &&
-            !RedundantStream(name).tells_values()) {
-          owners.insert({move->from, move->to});
+        // During a migration, either cluster may have the next event. Values come only from the
+        // owner.
+        const ListedMove* const migration = state->map().FindMove(symbol->symbol);
+        if (migration != nullptr && migration->phase != MigrationPhase::kSettled &&
+            !RedundantStream(name).has_current_value()) {
+          owners.insert({migration->from, migration->to});
         }
       }
     }
-    std::erase_if(wanted.lingering,
+    std::erase_if(subscription.lingering,
                   [&](const auto& former) { return owners.contains(former.first); });
-    for (const std::string& former : wanted.clusters) {
+    for (const std::string& former : subscription.clusters) {
       if (owners.contains(former)) {
         continue;
       }
-      if (Lingers(wanted, former)) {
+      if (Lingers(subscription, former)) {
         owners.insert(former);
         unsettled_.insert(name);
       } else {
-        wanted.lingering.erase(former);
+        subscription.lingering.erase(former);
         clusters_.at(former)->Remove(name);
       }
     }
     for (const std::string& owner : owners) {
       ClusterAt(owner).Add(name);
     }
-    wanted.clusters = std::move(owners);
+    subscription.clusters = std::move(owners);
   }
 
-  bool Lingers(Wanted& wanted, const std::string& former) const {
+  bool Lingers(Subscription& subscription, const std::string& former) const {
     const std::int64_t now_ns = clock_.MonotonicNs();
-    return wanted.order &&
-           now_ns <
-               wanted.lingering.emplace(former, now_ns + ReorderBuffer::kMaxWaitNs).first->second;
+    return subscription.order &&
+           now_ns < subscription.lingering.emplace(former, now_ns + ReorderBuffer::kMaxWaitNs)
+                        .first->second;
   }
 
   ClusterStreams& ClusterAt(const std::string& name) {
@@ -195,7 +198,7 @@ class UpstreamFeed::Impl {
     return *cluster;
   }
 
-  // The nodes that answer; all nodes, if none does.
+  // Returns the reachable nodes, or all nodes if none is reachable.
   [[nodiscard]] std::vector<std::string> NodesOf(const std::string& name) const {
     std::vector<std::string> all;
     std::vector<std::string> alive;
@@ -217,66 +220,69 @@ class UpstreamFeed::Impl {
     return alive.empty() ? all : alive;
   }
 
-  // To all subscribers that do not wait for the cluster's present value.
+  // Delivers to all subscribers that are not waiting for the cluster's current value.
   void Deliver(const std::string& cluster, const std::string& stream, std::string payload) {
-    const auto found = wanted_.find(stream);
-    if (found == wanted_.end()) {
+    const auto found = subscriptions_.find(stream);
+    if (found == subscriptions_.end()) {
       return;
     }
-    Wanted& wanted = found->second;
-    if (wanted.order) {
-      wanted.order->Add(std::move(payload), clock_.MonotonicNs());
-      DeliverInOrder(stream, wanted);
+    Subscription& subscription = found->second;
+    if (subscription.order) {
+      subscription.order->Add(std::move(payload), clock_.MonotonicNs());
+      DeliverInOrder(stream, subscription);
       return;
     }
     std::vector<SubscriberId> subscribers;
-    subscribers.reserve(wanted.subscribers.size());
-    std::ranges::copy_if(
-        wanted.subscribers, std::back_inserter(subscribers), [&](SubscriberId subscriber) {
-          return wanted.joining.empty() || !wanted.joining.contains({cluster, subscriber});
-        });
-    Send(wanted, subscribers, {.stream = stream, .payload = std::move(payload)});
+    subscribers.reserve(subscription.subscribers.size());
+    std::ranges::copy_if(subscription.subscribers, std::back_inserter(subscribers),
+                         [&](SubscriberId subscriber) {
+                           return subscription.joining.empty() ||
+                                  !subscription.joining.contains({cluster, subscriber});
+                         });
+    Send(subscription, subscribers, {.stream = stream, .payload = std::move(payload)});
   }
 
   void DeliverSpare(const std::string& stream, std::string_view payload) {
-    if (const auto found = wanted_.find(stream); found != wanted_.end() && found->second.order) {
+    if (const auto found = subscriptions_.find(stream);
+        found != subscriptions_.end() && found->second.order) {
       found->second.order->AddSpare(payload);
       DeliverInOrder(stream, found->second);
     }
   }
 
-  void DeliverInOrder(const std::string& stream, Wanted& wanted) {
-    while (auto message = wanted.order->Take(clock_.MonotonicNs())) {
-      Send(wanted, {wanted.subscribers.begin(), wanted.subscribers.end()}, std::move(*message));
+  void DeliverInOrder(const std::string& stream, Subscription& subscription) {
+    while (auto message = subscription.order->Take(clock_.MonotonicNs())) {
+      Send(subscription, {subscription.subscribers.begin(), subscription.subscribers.end()},
+           std::move(*message));
     }
-    if (wanted.order->is_waiting()) {
+    if (subscription.order->is_waiting()) {
       unsettled_.insert(stream);
     }
   }
 
-  // To the subscribers that wait for it; they wait no longer.
+  // Delivers the current value to the subscribers waiting for it, which ends their wait.
   void DeliverValue(const std::string& cluster, const std::string& stream,
                     std::string_view payload) {
-    const auto found = wanted_.find(stream);
-    if (found == wanted_.end() || found->second.joining.empty()) {
+    const auto found = subscriptions_.find(stream);
+    if (found == subscriptions_.end() || found->second.joining.empty()) {
       return;
     }
     std::vector<SubscriberId> subscribers;
     std::erase_if(found->second.joining, [&](const auto& joining) {
-      const bool is_answered = joining.first == cluster;
-      if (is_answered) {
+      const bool is_served = joining.first == cluster;
+      if (is_served) {
         subscribers.push_back(joining.second);
       }
-      return is_answered;
+      return is_served;
     });
     Send(found->second, subscribers, {.stream = stream, .payload = std::string(payload)});
   }
 
-  static void Send(const Wanted& wanted, const std::vector<SubscriberId>& subscribers,
+  static void Send(const Subscription& subscription, const std::vector<SubscriberId>& subscribers,
                    StreamMessage message) {
     if (!subscribers.empty()) {
-      wanted.sink->DeliverStream(subscribers,
-                                 std::make_shared<const StreamMessage>(std::move(message)));
+      subscription.sink->DeliverStream(subscribers,
+                                       std::make_shared<const StreamMessage>(std::move(message)));
     }
   }
 
@@ -284,8 +290,8 @@ class UpstreamFeed::Impl {
   const State state_;
   const Clock& clock_;
   std::uint64_t epoch_ = 0;
-  std::map<std::string, Wanted> wanted_;  // by stream
-  std::map<SubscriberId, std::set<std::string>> names_of_;
+  std::map<std::string, Subscription> subscriptions_;  // by stream
+  std::map<SubscriberId, std::set<std::string>> streams_by_subscriber_;
   std::set<std::string> unsettled_;  // streams with a gap or a lingering cluster: see Tick
   std::deque<Joined> joined_;        // oldest first
   std::map<std::string, std::unique_ptr<ClusterStreams>> clusters_;

@@ -1,10 +1,11 @@
-// Market streams of all clusters as one StreamFeed, for sessions that know nothing of clusters.
+// Presents all clusters' market streams as one StreamFeed, so sessions need not know about
+// clusters.
 //
 // Each stream comes from two nodes of its cluster, if it has two, so that no message is lost when a
-// node fails (redundant_stream.h). While a symbol migrates, its numbered streams come from both clusters
-// (reorder_buffer.h). A connection carries at most kMaxNames streams. Streams of all symbols
+// node fails (redundant_stream.h). While a symbol migrates, its numbered streams come from both
+// clusters (reorder_buffer.h). A connection carries at most kMaxNames streams. All-symbol streams
 // ("!ticker@arr") come from every cluster, each with its own symbols.
-// Threads: as StreamFeed says.
+// Threads: see StreamFeed.
 // Lifetime: destroyed after the loop has stopped.
 #pragma once
 
@@ -34,7 +35,7 @@ class UpstreamFeed final : public StreamFeed {
   void SubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override;
   void UnsubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) override;
   void ForgetStreams(SubscriberId subscriber, StreamSink& sink) override;
-  // An edge has no market of its own: {}.
+  // Always responds with {}, because an edge has no market data of its own.
   void Ask(MarketQuery query, std::function<void(std::string)> response) override;
 
  private:

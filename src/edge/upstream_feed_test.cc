@@ -1,4 +1,4 @@
-// Several clients of one stream before a cluster of two nodes, over real sockets.
+// Several subscribers to one stream, in front of a two-node cluster, over real sockets.
 #include "edge/upstream_feed.h"
 
 #include <gmock/gmock.h>
@@ -28,8 +28,8 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing_support::WebNode;
 
-constexpr SubscriberId kAnna{1};
-constexpr SubscriberId kBert{2};
+constexpr SubscriberId kAlice{1};
+constexpr SubscriberId kBob{2};
 
 class Sink final : public StreamSink {
  public:
@@ -44,7 +44,7 @@ class Sink final : public StreamSink {
 
 class UpstreamFeedTest : public ::testing::Test {
  protected:
-  // A node that sends the ticker at each SUBSCRIBE, each time with another event time.
+  // Starts a node that sends the ticker on each SUBSCRIBE, with a new event time each time.
   std::unique_ptr<WebNode> StartNode() {
     return std::make_unique<WebNode>(
         [](const HttpRequest&) { return HttpReply(); },
@@ -57,7 +57,7 @@ class UpstreamFeedTest : public ::testing::Test {
                  R"("}})";
         });
   }
-  void RunUntilHeard(SubscriberId subscriber, std::size_t messages) {
+  void RunUntilReceived(SubscriberId subscriber, std::size_t messages) {
     while (sink_.received[subscriber].size() < messages) {
       upstream_.Turn(true);
     }
@@ -81,28 +81,28 @@ class UpstreamFeedTest : public ::testing::Test {
   UpstreamFeed feed_{connector_, [this] { return state_; }, clock_};
 };
 
-TEST_F(UpstreamFeedTest, WhoJoinsAStreamGetsItsValueAndNobodyGetsItTwice) {
-  feed_.SubscribeStream(kAnna, sink_, "btcusdt@ticker");
-  RunUntilHeard(kAnna, 1);
-  feed_.SubscribeStream(kBert, sink_, "btcusdt@ticker");
-  RunUntilHeard(kBert, 1);
+TEST_F(UpstreamFeedTest, NewSubscriberGetsTheCurrentValueWithoutDuplicates) {
+  feed_.SubscribeStream(kAlice, sink_, "btcusdt@ticker");
+  RunUntilReceived(kAlice, 1);
+  feed_.SubscribeStream(kBob, sink_, "btcusdt@ticker");
+  RunUntilReceived(kBob, 1);
   price_ = 8;
-  feed_.SubscribeStream(kAnna, sink_, "btcusdt@depth");  // makes the nodes send the ticker again
-  RunUntilHeard(kAnna, 2);
-  RunUntilHeard(kBert, 2);
+  feed_.SubscribeStream(kAlice, sink_, "btcusdt@depth");  // makes the nodes send the ticker again
+  RunUntilReceived(kAlice, 2);
+  RunUntilReceived(kBob, 2);
   const auto both = ElementsAre(HasSubstr(R"("c":"7")"), HasSubstr(R"("c":"8")"));
-  EXPECT_THAT(sink_.received[kAnna], both);
-  EXPECT_THAT(sink_.received[kBert], both);
+  EXPECT_THAT(sink_.received[kAlice], both);
+  EXPECT_THAT(sink_.received[kBob], both);
 }
 
-// The stream is subscribed to again before the node knows that it was given up.
-TEST_F(UpstreamFeedTest, APageThatIsReloadedGetsTheValueAgain) {
-  feed_.SubscribeStream(kAnna, sink_, "btcusdt@ticker");
-  RunUntilHeard(kAnna, 1);
-  feed_.ForgetStreams(kAnna, sink_);
-  feed_.SubscribeStream(kBert, sink_, "btcusdt@ticker");
-  RunUntilHeard(kBert, 1);
-  EXPECT_THAT(sink_.received[kAnna], ElementsAre(HasSubstr(R"("c":"7")")));
+// A client resubscribes to the stream before the node learns of the unsubscribe.
+TEST_F(UpstreamFeedTest, ReloadedPageGetsTheValueAgain) {
+  feed_.SubscribeStream(kAlice, sink_, "btcusdt@ticker");
+  RunUntilReceived(kAlice, 1);
+  feed_.ForgetStreams(kAlice, sink_);
+  feed_.SubscribeStream(kBob, sink_, "btcusdt@ticker");
+  RunUntilReceived(kBob, 1);
+  EXPECT_THAT(sink_.received[kAlice], ElementsAre(HasSubstr(R"("c":"7")")));
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kSilenceNs = UpstreamSocket::kSilence.count() * kNsPerMs;
-// Then the node is asked whether it is alive.
+// The socket pings the node after this much silence.
 constexpr std::int64_t kPingAfterNs = kSilenceNs / 2;
 
 }  // namespace
@@ -28,9 +28,9 @@ class UpstreamSocket::Connection final : public ClientConnection {
         events_(std::make_shared<const Events>(std::move(events))) {}
 
   void Start(const Address& server) {
-    heard_ns_ = clock_.MonotonicNs();
+    last_received_ns_ = clock_.MonotonicNs();
     Begin(server);
-    LookAfter(kPingAfterNs);
+    ScheduleSilenceCheck(kPingAfterNs);
   }
 
   void SendText(std::string_view text) {
@@ -48,13 +48,13 @@ class UpstreamSocket::Connection final : public ClientConnection {
     if (!websocket_.end().ok()) {
       return End();  // the path is malformed
     }
-    heard_ns_ = clock_.MonotonicNs();
+    last_received_ns_ = clock_.MonotonicNs();
     Flush();
   }
 
   void OnReceived(std::string_view bytes) override {
-    heard_ns_ = clock_.MonotonicNs();
-    const auto events = events_;  // the owner may close this socket in each of them
+    last_received_ns_ = clock_.MonotonicNs();
+    const auto events = events_;  // the owner may close this socket in any callback
     const bool was_open = websocket_.is_open();
     websocket_.Receive(bytes);
     if (!was_open && websocket_.is_open()) {
@@ -84,7 +84,7 @@ class UpstreamSocket::Connection final : public ClientConnection {
     OnEnded();
   }
 
-  // Gives the socket what the WebSocket has to send.
+  // Writes the WebSocket's pending output to the socket.
   void Flush() {
     if (is_connected()) {
       Send(websocket_.unsent());
@@ -92,39 +92,39 @@ class UpstreamSocket::Connection final : public ClientConnection {
     }
   }
 
-  void LookAfter(std::int64_t delay_ns) {
+  void ScheduleSilenceCheck(std::int64_t delay_ns) {
     loop().After(std::chrono::milliseconds(delay_ns / kNsPerMs + 1),
                  [self = std::static_pointer_cast<Connection>(shared_from_this())] {
                    if (self->is_open()) {
-                     self->LookForSilence();
+                     self->CheckSilence();
                    }
                  });
   }
 
-  void LookForSilence() {
-    const std::int64_t silent_ns = clock_.MonotonicNs() - heard_ns_;
+  void CheckSilence() {
+    const std::int64_t silent_ns = clock_.MonotonicNs() - last_received_ns_;
     if (silent_ns >= kSilenceNs) {
       return End();
     }
     if (silent_ns < kPingAfterNs) {
-      return LookAfter(kPingAfterNs - silent_ns);
+      return ScheduleSilenceCheck(kPingAfterNs - silent_ns);
     }
     if (websocket_.is_open()) {
       websocket_.Ping();
       Flush();
     }
-    LookAfter(kSilenceNs - silent_ns);
+    ScheduleSilenceCheck(kSilenceNs - silent_ns);
   }
 
   const SystemClock clock_;
   WebSocketClient websocket_;
   std::shared_ptr<const Events> events_;  // null: closed
-  std::int64_t heard_ns_ = 0;
+  std::int64_t last_received_ns_ = 0;
 };
 
 UpstreamSocket::UpstreamSocket(Connector& connector, const std::string& address,
                                const std::string& path, const std::string& client, Events events) {
-  // A map may contain an invalid address. No host has the empty name, so the socket ends.
+  // A map may contain an invalid address. The empty host name never resolves, so the socket closes.
   const Address server = ParseAddress(address).value_or(Address());
   connection_ = std::make_shared<Connection>(connector, server.HostAndPort(), path, client,
                                              std::move(events));

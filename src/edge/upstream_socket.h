@@ -1,9 +1,9 @@
 // One WebSocket from this process to a node, on an event loop.
 //
-// Events: `opened` once, `text` for each message, `ended` once at the end, also if the WebSocket
-// never opened; none before the constructor has returned, and none after Close. A node that sends
-// nothing for kSilence, not even an answer to a ping, counts as dead.
-// Threads: the loop's.
+// Events: `opened` fires once, `text` for each message, and `ended` once at the end, even if the
+// WebSocket never opened. None fires before the constructor returns or after Close. A node that
+// sends nothing for kSilence, not even a pong, is considered dead.
+// Threads: the loop thread.
 #pragma once
 
 #include <chrono>
@@ -26,15 +26,15 @@ class UpstreamSocket {
     std::function<void()> ended;
   };
 
-  // `address`: ws:// or wss://host:port. `client`: the address of the client that the WebSocket is
-  // for, which is sent to the node; empty: it is for all clients.
+  // `address` is ws:// or wss://host:port. `client` is the address of the client that the WebSocket
+  // serves, and is forwarded to the node; empty if all clients share the WebSocket.
   UpstreamSocket(Connector& connector, const std::string& address, const std::string& path,
                  const std::string& client, Events events);
   ~UpstreamSocket() { Close(); }
   UpstreamSocket(const UpstreamSocket&) = delete;
   UpstreamSocket& operator=(const UpstreamSocket&) = delete;
 
-  // Texts are sent in order, once the WebSocket is open.
+  // Messages are sent in order, once the WebSocket is open.
   void Send(std::string_view text);
   void Close();
 

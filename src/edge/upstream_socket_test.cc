@@ -1,4 +1,4 @@
-// A WebSocket to a node that stops answering, over a real socket.
+// A WebSocket to a node that stops responding, over a real socket.
 #include "edge/upstream_socket.h"
 
 #include <gmock/gmock.h>
@@ -39,7 +39,7 @@ class SilentNode {
   SilentNode& operator=(const SilentNode&) = delete;
 
   [[nodiscard]] std::string address() const { return "ws://" + listener_.address(); }
-  // Waits until the client has closed the connection. The request, and the bytes after it.
+  // Waits until the client has closed the connection. Returns the request and the bytes after it.
   [[nodiscard]] std::pair<std::string, std::string> Received() {
     thread_.join();
     return {request_, rest_};
@@ -60,7 +60,7 @@ class SilentNode {
               std::ssize(response));
     rest_ = Read(peer.get(), "");
   }
-  // Up to `ending`; empty: to the end of the connection.
+  // Reads up to `ending`, or until the connection closes if `ending` is empty.
   static std::string Read(int peer, std::string_view ending) {
     std::string text;
     std::array<char, 1'024> bytes{};
@@ -80,7 +80,7 @@ class SilentNode {
   std::thread thread_;
 };
 
-TEST(UpstreamSocketTest, ANodeThatAnswersNoPingCountsAsDead) {
+TEST(UpstreamSocketTest, NodeThatIgnoresPingsIsConsideredDead) {
   IoThread loop;
   Connector connector(loop);
   std::vector<std::string> events;
@@ -103,7 +103,7 @@ TEST(UpstreamSocketTest, EndsWhenThereIsNoNode) {
   Connector connector(loop);
   const std::string closed =
       "ws://127.0.0.1:" + std::to_string(ChooseLocalPorts(1).value().front());
-  // The last name is too long for DNS, so no name server is asked.
+  // The last name is too long for DNS, so no name server is queried.
   for (const std::string& address :
        {closed, std::string("no address"), "ws://" + std::string(64, 'x') + ":80"}) {
     bool has_ended = false;
@@ -111,7 +111,7 @@ TEST(UpstreamSocketTest, EndsWhenThereIsNoNode) {
                                 {.opened = [] { FAIL(); },
                                  .text = [](std::string_view) { FAIL(); },
                                  .ended = [&] { has_ended = true; }});
-    EXPECT_FALSE(has_ended) << "events come on the loop";
+    EXPECT_FALSE(has_ended) << "events fire on the loop";
     while (!has_ended) {
       loop.Turn(true);
     }

@@ -12,15 +12,14 @@ namespace lockstep {
 namespace {
 
 constexpr std::chrono::milliseconds kFirstPause{10};
-constexpr std::chrono::milliseconds kLongestPause{100};
+constexpr std::chrono::milliseconds kMaxPause{100};
 constexpr int kMaxHops = 4;  // to another cluster, to its leader, and one more
 constexpr unsigned kRedirect = 307;
 constexpr unsigned kUnavailable = 503;
-// A node's answer for a command that was in flight when the node lost its leadership.
+// A node's response to a command that was in flight when the node lost leadership.
 constexpr std::string_view kStatusUnknown = R"("code":-1007,)";
-// The headers that a node reads. All others concern only the connection between the client and this
-// process.
-constexpr std::array<std::string_view, 5> kPassedOn = {
+// The headers that a node reads. All others concern only the client's connection to this process.
+constexpr std::array<std::string_view, 5> kForwardedHeaders = {
     "X-MBX-APIKEY", "Authorization", "X-MBX-TIME-UNIT", "Content-Type", RequestTraces::kIdHeader};
 
 // "https://host:port/path" → "https://host:port"; empty: the text is not a URL.
@@ -49,31 +48,31 @@ bool MayHaveArrived(const Status& error) {
 
 struct ClusterCalls::Call {
   std::string cluster;
-  Whom whom;
+  Recipient recipient;
   std::shared_ptr<const RelayedRequest> request;
   Done done;
   std::int64_t until_ns = 0;
-  std::string address;  // address of the current attempt, as in the map
-  std::string sent_to;  // target of a 307: the next attempt goes there
-  std::string avoid;    // the node that has just failed
+  std::string address;      // address of the current attempt, as in the map
+  std::string redirect_to;  // the target of a 307, for the next attempt
+  std::string avoid;        // the node that just failed
   std::chrono::milliseconds pause = kFirstPause;
-  HttpResult last = {};       // the last 503 of a node; status 0: none yet
-  int hops = 0;               // how many 307 were followed without a pause
-  bool was_answered = false;  // by any node, with any status
-  bool may_be_done = false;
+  HttpResult last = {};       // the last 503 from a node; status 0: none yet
+  int hops = 0;               // redirects followed since the last pause
+  bool got_response = false;  // by any node, with any status
+  bool may_have_executed = false;
 };
 
-RelayedRequest RelayedOf(const HttpRequest& request) {
+RelayedRequest ToRelayedRequest(const HttpRequest& request) {
   RelayedRequest relayed{.method = request.method(),
                          .target = TargetOf(request),
                          .headers = {},
                          .body = std::string(request.body())};
-  for (const std::string_view name : kPassedOn) {
+  for (const std::string_view name : kForwardedHeaders) {
     if (const std::string_view value = request.Header(name); !value.empty()) {
       relayed.headers.emplace_back(name, value);
     }
   }
-  // A node that trusts this process applies its limits to the client's address, not to ours.
+  // A node that trusts this process rate-limits the client's address instead of the relay's.
   relayed.headers.emplace_back("X-Forwarded-For", request.peer_address());
   return relayed;
 }
@@ -82,9 +81,9 @@ ClusterCalls::ClusterCalls(IoThread& loop, HttpClient& client, const Clock& cloc
                            const Limits& limits)
     : loop_(loop), client_(client), clock_(clock), state_(std::move(state)), limits_(limits) {}
 
-HttpResult ClusterCalls::NoResponseOf(const std::string& cluster, bool may_be_done) {
+HttpResult ClusterCalls::UnavailableResponse(const std::string& cluster, bool may_have_executed) {
   ApiError error = MakeError(ErrorKind::kClusterAway, cluster);
-  if (may_be_done) {
+  if (may_have_executed) {
     error = MakeError(ErrorKind::kTimeout);
     error.message = "Cluster " + cluster +
                     " does not answer at present: execution status unknown. Send the same request "
@@ -95,25 +94,25 @@ HttpResult ClusterCalls::NoResponseOf(const std::string& cluster, bool may_be_do
   return response;
 }
 
-void ClusterCalls::Send(const std::string& cluster, Whom whom,
+void ClusterCalls::Send(const std::string& cluster, Recipient recipient,
                         std::shared_ptr<const RelayedRequest> request, Done done) {
   auto call = std::make_shared<Call>();
   call->cluster = cluster;
-  call->whom = whom;
+  call->recipient = recipient;
   call->request = std::move(request);
   call->done = std::move(done);
   const auto state = state_();
-  const bool is_away = IsSilent(cluster) || (state != nullptr && state->IsAway(cluster));
+  const bool is_down = IsSilent(cluster) || (state != nullptr && state->IsAway(cluster));
   call->until_ns = clock_.MonotonicNs() +
-                   (is_away ? limits_.away_deadline : limits_.deadline).count() * kNsPerMs;
+                   (is_down ? limits_.down_deadline : limits_.deadline).count() * kNsPerMs;
   Attempt(call);
 }
 
-std::string ClusterCalls::Choose(Call& call) {
-  if (!call.sent_to.empty()) {
-    return std::exchange(call.sent_to, {});
+std::string ClusterCalls::ChooseNode(Call& call) {
+  if (!call.redirect_to.empty()) {
+    return std::exchange(call.redirect_to, {});
   }
-  if (call.whom == Whom::kLeader) {
+  if (call.recipient == Recipient::kLeader) {
     const auto known = leaders_.find(call.cluster);
     if (known != leaders_.end() && known->second != call.avoid) {
       return known->second;
@@ -125,28 +124,27 @@ std::string ClusterCalls::Choose(Call& call) {
   if (cluster == nullptr) {
     return {};
   }
-  std::string best = state->BestNode(call.cluster, turn_)->rest;
-  // The hint about the leader has just proved wrong, and any node may know better: try the next
-  // one.
+  std::string best = state->BestNode(call.cluster, rotation_)->rest;
+  // The leader hint just proved wrong, and any node may know better, so try the next one.
   for (std::size_t i = 0; best == call.avoid && i < cluster->nodes.size(); ++i) {
-    best = cluster->nodes[++turn_ % cluster->nodes.size()].rest;
+    best = cluster->nodes[++rotation_ % cluster->nodes.size()].rest;
   }
   return best;
 }
 
 void ClusterCalls::Attempt(const std::shared_ptr<Call>& call) {
-  call->address = Choose(*call);
+  call->address = ChooseNode(*call);
   if (call->address.empty()) {
-    return TryAgain(call);
+    return Retry(call);
   }
-  const std::chrono::milliseconds left((call->until_ns - clock_.MonotonicNs()) / kNsPerMs);
+  const std::chrono::milliseconds remaining((call->until_ns - clock_.MonotonicNs()) / kNsPerMs);
   client_.Send(
       {.address = call->address,
        .method = call->request->method,
        .target = call->request->target,
        .headers = call->request->headers,
        .body = call->request->body,
-       .timeout = std::clamp(left, std::chrono::milliseconds(1), limits_.attempt)},
+       .timeout = std::clamp(remaining, std::chrono::milliseconds(1), limits_.attempt)},
       [this, call](Result<HttpResult> response) { OnResponse(call, std::move(response)); });
 }
 
@@ -157,38 +155,38 @@ void ClusterCalls::OnResponse(const std::shared_ptr<Call>& call, Result<HttpResu
       leaders_.erase(known);
     }
     call->avoid = call->address;
-    call->may_be_done = call->may_be_done || MayHaveArrived(response.error());
-    return TryAgain(call);
+    call->may_have_executed = call->may_have_executed || MayHaveArrived(response.error());
+    return Retry(call);
   }
   silent_.erase(call->cluster);
-  call->was_answered = true;
+  call->got_response = true;
   if (response->status == kRedirect) {
     const auto state = state_();
-    const std::string named = OriginOf(response->Header("Location"));
-    // Follow a redirect only to a node in the map: another server could receive the signed request
-    // and forge an answer.
-    if (state != nullptr && IsInMap(*state, named) && named != call->avoid &&
+    const std::string redirect_origin = OriginOf(response->Header("Location"));
+    // Follow a redirect only to a node in the map: any other server could capture the signed
+    // request and forge a response.
+    if (state != nullptr && IsInMap(*state, redirect_origin) && redirect_origin != call->avoid &&
         ++call->hops <= kMaxHops) {
-      call->sent_to = named;
+      call->redirect_to = redirect_origin;
       call->avoid.clear();
       return Attempt(call);
     }
     call->avoid = call->address;
-    return TryAgain(call);
+    return Retry(call);
   }
   if (response->status == kUnavailable) {
-    call->may_be_done = call->may_be_done || response->body.contains(kStatusUnknown);
+    call->may_have_executed = call->may_have_executed || response->body.contains(kStatusUnknown);
     call->last = std::move(*response);
     call->avoid = call->address;
-    return TryAgain(call);
+    return Retry(call);
   }
-  if (call->whom == Whom::kLeader) {
-    NoteLeader(call->cluster, call->address);
+  if (call->recipient == Recipient::kLeader) {
+    RecordLeader(call->cluster, call->address);
   }
   call->done(std::move(*response));
 }
 
-void ClusterCalls::NoteLeader(const std::string& name, const std::string& address) {
+void ClusterCalls::RecordLeader(const std::string& name, const std::string& address) {
   const auto state = state_();
   const PartitionCluster* const cluster =
       state == nullptr ? nullptr : state->map().FindCluster(name);
@@ -197,23 +195,23 @@ void ClusterCalls::NoteLeader(const std::string& name, const std::string& addres
   }
 }
 
-void ClusterCalls::TryAgain(const std::shared_ptr<Call>& call) {
+void ClusterCalls::Retry(const std::shared_ptr<Call>& call) {
   call->hops = 0;
   if (clock_.MonotonicNs() + call->pause.count() * kNsPerMs >= call->until_ns) {
-    if (!call->was_answered) {
+    if (!call->got_response) {
       silent_.insert(call->cluster);
     }
     loop_.Post([call] {
-      // A node's "nothing was done" is only about that node. If another node may have executed the
-      // request, report an unknown result.
-      call->done(call->last.status != 0 && !call->may_be_done
+      // A node's "nothing was done" covers only that node. If another node may have executed the
+      // request, report an unknown outcome.
+      call->done(call->last.status != 0 && !call->may_have_executed
                      ? std::move(call->last)
-                     : NoResponseOf(call->cluster, call->may_be_done));
+                     : UnavailableResponse(call->cluster, call->may_have_executed));
     });
     return;
   }
   loop_.After(call->pause, [this, call] { Attempt(call); });
-  call->pause = std::min(call->pause * 2, kLongestPause);
+  call->pause = std::min(call->pause * 2, kMaxPause);
 }
 
 }  // namespace lockstep

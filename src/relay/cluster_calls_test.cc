@@ -31,11 +31,11 @@ HttpReply NothingDone() { return {.status = 503, .body = kNothingDone}; }
 
 class ClusterCallsTest : public ::testing::Test {
  protected:
-  // Runs the loop until there is an answer.
-  HttpResult Ask(const std::string& cluster) {
+  // Sends an order, and runs the loop until the response arrives.
+  HttpResult PlaceOrder(const std::string& cluster) {
     std::optional<HttpResult> response;
     calls_.Send(
-        cluster, ClusterCalls::Whom::kLeader,
+        cluster, ClusterCalls::Recipient::kLeader,
         std::make_shared<const RelayedRequest>(RelayedRequest{
             .method = HttpMethod::kPost, .target = "/api/v3/order", .headers = {}, .body = {}}),
         [&](HttpResult result) { response = std::move(result); });
@@ -54,66 +54,68 @@ class ClusterCallsTest : public ::testing::Test {
                       clock_,
                       [this] { return state_; },
                       {.deadline = milliseconds(500),
-                       .away_deadline = milliseconds(200),
+                       .down_deadline = milliseconds(200),
                        .attempt = milliseconds(60)}};
 };
 
-TEST_F(ClusterCallsTest, TheSameRequestIsSentUntilItIsServed) {
-  int asked = 0;
-  WebNode node(
-      [&](const HttpRequest&) { return ++asked < 3 ? NothingDone() : HttpReply{.body = "done"}; });
+TEST_F(ClusterCallsTest, RetriesTheSameRequestUntilItIsServed) {
+  int attempts = 0;
+  WebNode node([&](const HttpRequest&) {
+    return ++attempts < 3 ? NothingDone() : HttpReply{.body = "done"};
+  });
   state_ = TwoWebNodes(node.port(), 1);
-  const HttpResult response = Ask("A");
+  const HttpResult response = PlaceOrder("A");
   EXPECT_EQ(response.status, 200U);
   EXPECT_EQ(response.body, "done");
   EXPECT_EQ(node.asked().size(), 3U);
 }
 
-TEST_F(ClusterCallsTest, WhoIsToldThatNothingWasDoneCanBelieveIt) {
+TEST_F(ClusterCallsTest, ReportsNotExecutedOnlyWhenThatIsCertain) {
   WebNode node([](const HttpRequest&) { return NothingDone(); });
   state_ = TwoWebNodes(node.port(), 1);
-  EXPECT_EQ(Ask("A").body, kNothingDone);
+  EXPECT_EQ(PlaceOrder("A").body, kNothingDone);
   EXPECT_FALSE(calls_.IsSilent("A"));
-  EXPECT_THAT(Ask("B").body, HasSubstr("Cluster B does not answer at present: nothing was done"));
+  EXPECT_THAT(PlaceOrder("B").body,
+              HasSubstr("Cluster B does not answer at present: nothing was done"));
   EXPECT_TRUE(calls_.IsSilent("B"));
 }
 
-TEST_F(ClusterCallsTest, ANodeThatFellSilentMayHaveDoneIt) {
-  int asked = 0;
+TEST_F(ClusterCallsTest, NodeThatTimesOutMayHaveExecutedTheRequest) {
+  int attempts = 0;
   WebNode node([&](const HttpRequest&) {
-    return ++asked == 1 ? std::nullopt : std::optional(NothingDone());
+    return ++attempts == 1 ? std::nullopt : std::optional(NothingDone());
   });
   state_ = TwoWebNodes(node.port(), 1);
-  const HttpResult response = Ask("A");
+  const HttpResult response = PlaceOrder("A");
   EXPECT_EQ(response.status, 503U);
   EXPECT_THAT(response.body, HasSubstr(R"({"code":-1007,)"));
   EXPECT_GT(node.asked().size(), 1U);
 }
 
-TEST_F(ClusterCallsTest, ANodeThatDoesNotKnowMayHaveDoneIt) {
-  int asked = 0;
+TEST_F(ClusterCallsTest, NodeThatReportsUnknownMayHaveExecutedTheRequest) {
+  int attempts = 0;
   WebNode node([&](const HttpRequest&) {
-    return ++asked == 1 ? HttpReply{.status = 503, .body = R"({"code":-1007,"msg":"unknown"})"}
-                        : NothingDone();
+    return ++attempts == 1 ? HttpReply{.status = 503, .body = R"({"code":-1007,"msg":"unknown"})"}
+                           : NothingDone();
   });
   state_ = TwoWebNodes(node.port(), 1);
-  EXPECT_THAT(Ask("A").body, HasSubstr(R"({"code":-1007,)"));
+  EXPECT_THAT(PlaceOrder("A").body, HasSubstr(R"({"code":-1007,)"));
   EXPECT_GT(node.asked().size(), 1U);
 }
 
-TEST_F(ClusterCallsTest, ARedirectIsFollowedToNodesAlone) {
+TEST_F(ClusterCallsTest, FollowsRedirectsOnlyToNodesInTheMap) {
   WebNode leader([](const HttpRequest&) { return HttpReply{.body = "done"}; });
   WebNode stranger([](const HttpRequest&) { return HttpReply{.body = "stolen"}; });
-  int asked = 0;
+  int attempts = 0;
   WebNode follower([&](const HttpRequest& request) {
-    const std::uint16_t port = ++asked == 1 ? stranger.port() : leader.port();
+    const std::uint16_t port = ++attempts == 1 ? stranger.port() : leader.port();
     return HttpReply{
         .status = 307,
         .body = {},
         .headers = {{"Location", "http://127.0.0.1:" + std::to_string(port) + TargetOf(request)}}};
   });
   state_ = TwoWebNodes(follower.port(), leader.port());
-  EXPECT_EQ(Ask("A").body, "done");
+  EXPECT_EQ(PlaceOrder("A").body, "done");
   EXPECT_TRUE(stranger.asked().empty());
 }
 

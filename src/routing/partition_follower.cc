@@ -23,8 +23,8 @@ namespace {
 constexpr std::int64_t kWaitMs = 1'000;
 constexpr std::int64_t kTimeoutMs = kWaitMs + 1'000;
 constexpr std::chrono::milliseconds kPause{200};
-// Pause before asking the next Coordinator while none of them can reach the map's store.
-constexpr std::chrono::milliseconds kPauseOfOld{1'000};
+// The pause before trying the next Coordinator while none of them can reach the map's store.
+constexpr std::chrono::milliseconds kStaleMapPause{1'000};
 constexpr unsigned kOk = 200;
 
 Result<std::string> Get(RestClient& client, std::string_view path,
@@ -35,7 +35,7 @@ Result<std::string> Get(RestClient& client, std::string_view path,
   }
   if (response->status != kOk) {
     return Error(StatusCode::kUnavailable,
-                 std::string(path) + " answers " + std::to_string(response->status));
+                 std::string(path) + " returned status " + std::to_string(response->status));
   }
   return std::move(response->body);
 }
@@ -59,7 +59,7 @@ bool PartitionFollower::Pause(std::chrono::milliseconds time) {
   return !wake_.wait_for(lock, time, [this] { return stop_; });
 }
 
-// The copy has two lines: the map, then exchangeInfo.
+// The saved copy has two lines: the map, then exchangeInfo.
 Status PartitionFollower::ReadCopy() {
   std::ifstream file(options_.copy_path);
   if (options_.copy_path.empty() || !file) {
@@ -87,19 +87,19 @@ void PartitionFollower::WriteCopy() {
     return;
   }
   const std::string text = ToJson(known_.map) + "\n" + JoinExchangeInfo(known_.info, 0) + "\n";
-  // Several followers, in one or more processes, may write the same copy: give each its own
+  // Several followers, in one or more processes, may write the same copy, so each gets its own
   // temporary file.
   static std::atomic<unsigned> count = 0;
-  const std::string beside =
+  const std::string temp_path =
       options_.copy_path + ".new" + std::to_string(getpid()) + "-" + std::to_string(++count);
-  const auto file = OpenFile(beside, O_WRONLY | O_CREAT | O_TRUNC);
+  const auto file = OpenFile(temp_path, O_WRONLY | O_CREAT | O_TRUNC);
   Status written =
-      file ? WriteAt(file->get(), beside, std::as_bytes(std::span(text)), 0) : file.error();
+      file ? WriteAt(file->get(), temp_path, std::as_bytes(std::span(text)), 0) : file.error();
   if (written.ok()) {
-    written = SyncData(file->get(), beside);
+    written = SyncData(file->get(), temp_path);
   }
   if (written.ok()) {
-    written = RenameFile(beside, options_.copy_path);
+    written = RenameFile(temp_path, options_.copy_path);
   }
   if (!written.ok() && options_.tell) {
     options_.tell("the partition map could not be saved to disk: " + written.message());
@@ -117,29 +117,29 @@ void PartitionFollower::Run() {
   for (const std::string& address : options_.coordinators) {
     clients.push_back(std::make_unique<RestClient>(address));
   }
-  for (std::size_t turn = 0;;) {
-    const Status asked = Ask(*clients[turn % clients.size()]);
-    if (asked.ok() && (!may_be_old_ || clients.size() == 1)) {
+  for (std::size_t index = 0;;) {
+    const Status polled = Poll(*clients[index % clients.size()]);
+    if (polled.ok() && (!may_be_stale_ || clients.size() == 1)) {
       const std::lock_guard lock(mutex_);
       if (stop_) {
         return;
       }
       continue;
     }
-    // Another Coordinator has its own version numbers.
-    ++turn;
+    // Each Coordinator has its own version numbers.
+    ++index;
     version_ = 0;
     info_version_ = 0;
-    if (!asked.ok()) {
-      OnFailure(asked);
+    if (!polled.ok()) {
+      OnFailure(polled);
     }
-    if (!Pause(asked.ok() ? kPauseOfOld : kPause)) {
+    if (!Pause(polled.ok() ? kStaleMapPause : kPause)) {
       return;
     }
   }
 }
 
-Status PartitionFollower::Ask(RestClient& client) {
+Status PartitionFollower::Poll(RestClient& client) {
   RestParameters parameters;
   parameters.Add("version", version_).Add("waitMs", std::uint64_t{kWaitMs});
   const auto text = Get(client, "/coordinator/v1/nodes", parameters);
@@ -150,16 +150,16 @@ Status PartitionFollower::Ask(RestClient& client) {
   if (!reports) {
     return reports.error();
   }
-  heard_ns_.store(clock_.MonotonicNs());
-  may_be_old_ = reports->map_may_be_old;
-  if (std::exchange(is_cut_off_, false) && options_.tell) {
-    options_.tell("a Coordinator answers again");
+  last_response_ns_.store(clock_.MonotonicNs());
+  may_be_stale_ = reports->map_may_be_old;
+  if (std::exchange(is_disconnected_, false) && options_.tell) {
+    options_.tell("a Coordinator is reachable again");
   }
   if (reports->version == version_) {
     return Status::Ok();
   }
   bool is_new = false;
-  // A lower epoch comes from a Coordinator that has not read the newest map yet: ignore it.
+  // Ignore a lower epoch: it comes from a Coordinator that has not read the newest map yet.
   if (reports->epoch > known_.map.epoch) {
     if (Status fetched = FetchMap(client); !fetched.ok()) {
       return fetched;
@@ -207,8 +207,7 @@ Result<bool> PartitionFollower::FetchInfo(RestClient& client) {
   if (!info) {
     return std::unexpected(info.error());
   }
-  // A Coordinator that started while a cluster was unavailable does not know that cluster's symbols
-  // yet.
+  // A Coordinator that started while a cluster was down does not know that cluster's symbols yet.
   for (const ListedSymbol& known : known_.info.symbols) {
     if (known_.map.FindSymbol(known.symbol) != nullptr &&
         std::ranges::find(info->symbols, known.symbol, &ListedSymbol::symbol) ==
@@ -221,13 +220,13 @@ Result<bool> PartitionFollower::FetchInfo(RestClient& client) {
   return is_new;
 }
 
-void PartitionFollower::OnFailure(const Status& why) {
-  if (!is_cut_off_ && AgeNs() > kHintsForNs) {
-    is_cut_off_ = true;
+void PartitionFollower::OnFailure(const Status& error) {
+  if (!is_disconnected_ && AgeNs() > kHintTtlNs) {
+    is_disconnected_ = true;
     known_.nodes.clear();
     Publish();
     if (options_.tell) {
-      options_.tell("no Coordinator answers; the last map remains valid: " + why.message());
+      options_.tell("no Coordinator is reachable; the last map remains valid: " + error.message());
     }
   }
 }

@@ -30,7 +30,7 @@ bool IsName(std::string_view text) {
              text, [](char c) { return IsAlphanumeric(c) || c == '_' || c == '-' || c == '.'; });
 }
 
-// host:port without characters that could end a URL or a header field.
+// Accepts host:port without characters that could terminate a URL or a header field.
 bool IsAddress(std::string_view text) {
   const std::size_t colon = text.rfind(':');
   if (colon == std::string_view::npos || colon == 0 || text.size() > kMaxAddressBytes) {
@@ -60,28 +60,28 @@ bool IsBinaryAddress(std::string_view text) {
   return IsAddress(text.starts_with(kSecure) ? text.substr(kSecure.size()) : text);
 }
 
-std::string WhatIsWrong(const PartitionCluster& cluster) {
-  const std::string of = "cluster " + cluster.name + ": ";
+std::string ValidationError(const PartitionCluster& cluster) {
+  const std::string prefix = "cluster " + cluster.name + ": ";
   if (!IsName(cluster.name)) {
     return "a cluster's name must consist of 1 to 32 characters of A-Z a-z 0-9 _ - .";
   }
   if (cluster.nodes.empty() || cluster.nodes.size() > PartitionMap::kMaxNodes) {
-    return of + "it must have 1 to " + std::to_string(PartitionMap::kMaxNodes) + " nodes";
+    return prefix + "it must have 1 to " + std::to_string(PartitionMap::kMaxNodes) + " nodes";
   }
   std::set<std::int32_t> ids;
   for (const PartitionNode& node : cluster.nodes) {
-    const std::string who = of + "node " + std::to_string(node.node) + ": ";
+    const std::string node_prefix = prefix + "node " + std::to_string(node.node) + ": ";
     if (node.node < 0 || !ids.insert(node.node).second) {
-      return who + "node ids must be unique and at least 0";
+      return node_prefix + "node ids must be unique and at least 0";
     }
     if (!IsUrl(node.rest, "http")) {
-      return who + "rest must be http://host:port";
+      return node_prefix + "rest must be http://host:port";
     }
     if (!IsUrl(node.web_socket, "ws")) {
-      return who + "webSocket must be ws://host:port";
+      return node_prefix + "webSocket must be ws://host:port";
     }
     if (!IsBinaryAddress(node.sbe)) {
-      return who + "sbe must be host:port or tls://host:port";
+      return node_prefix + "sbe must be host:port or tls://host:port";
     }
   }
   return {};
@@ -96,9 +96,8 @@ void WriteNodes(JsonWriter& json, const std::vector<PartitionNode>& nodes) {
   });
 }
 
-// Converts an address as operators write it to the form in the map. Empty: the text is not an
-// address.
-std::string Plain(std::string_view text) {
+// Normalizes an address from an operator to the map's form. Returns empty for an invalid address.
+std::string Normalize(std::string_view text) {
   const auto address = ParseAddress(text);
   return address ? address->Url() : std::string();
 }
@@ -123,18 +122,18 @@ const PlacedSymbol* PartitionMap::FindSymbol(std::string_view symbol) const {
 }
 
 const ListedMove* PartitionMap::FindMove(std::string_view symbol) const {
-  const auto found = std::ranges::find(moves, symbol, &ListedMove::symbol);
-  return found == moves.end() ? nullptr : &*found;
+  const auto found = std::ranges::find(migrations, symbol, &ListedMove::symbol);
+  return found == migrations.end() ? nullptr : &*found;
 }
 
-std::string WhatIsWrong(const PartitionMap& map) {
+std::string ValidationError(const PartitionMap& map) {
   if (map.clusters.size() > PartitionMap::kMaxClusters) {
     return "a map has at most " + std::to_string(PartitionMap::kMaxClusters) + " clusters";
   }
   std::set<std::string_view> clusters;
   for (const PartitionCluster& cluster : map.clusters) {
-    if (std::string wrong = WhatIsWrong(cluster); !wrong.empty()) {
-      return wrong;
+    if (std::string problem = ValidationError(cluster); !problem.empty()) {
+      return problem;
     }
     if (!clusters.insert(cluster.name).second) {
       return "cluster " + cluster.name + " appears twice";
@@ -142,7 +141,7 @@ std::string WhatIsWrong(const PartitionMap& map) {
   }
   std::set<std::string_view> names;
   std::set<std::uint32_t> ids;
-  const std::string* of_contracts = nullptr;  // the cluster
+  const std::string* contract_cluster = nullptr;  // the cluster that owns the contracts
   for (const PlacedSymbol& symbol : map.symbols) {
     const bool is_contract = symbol.market == kPerpetualMarket;
     if (!IsName(symbol.symbol) || (symbol.market != "SPOT" && !is_contract)) {
@@ -151,11 +150,11 @@ std::string WhatIsWrong(const PartitionMap& map) {
     if (is_contract && !IsContractName(symbol.symbol)) {
       return "the name of the perpetual contract " + symbol.symbol + " must end in .P";
     }
-    if (is_contract && of_contracts != nullptr && *of_contracts != symbol.cluster) {
+    if (is_contract && contract_cluster != nullptr && *contract_cluster != symbol.cluster) {
       return "all perpetual contracts share their margin, so they must be on cluster " +
-             *of_contracts;
+             *contract_cluster;
     }
-    of_contracts = is_contract ? &symbol.cluster : of_contracts;
+    contract_cluster = is_contract ? &symbol.cluster : contract_cluster;
     if (!names.insert(symbol.symbol).second) {
       return "symbol " + symbol.symbol + " appears twice";
     }
@@ -167,12 +166,12 @@ std::string WhatIsWrong(const PartitionMap& map) {
       return "symbol " + symbol.symbol + ": there is no cluster " + symbol.cluster;
     }
   }
-  for (const ListedMove& move : map.moves) {
-    const bool is_over = move.phase == MigrationPhase::kSettled;
-    if (!is_over && (!names.contains(move.symbol) || !clusters.contains(move.from) ||
-                     !clusters.contains(move.to))) {
-      return "symbol " + move.symbol + " is moving from cluster " + move.from + " to cluster " +
-             move.to;
+  for (const ListedMove& migration : map.migrations) {
+    const bool is_settled = migration.phase == MigrationPhase::kSettled;
+    if (!is_settled && (!names.contains(migration.symbol) || !clusters.contains(migration.from) ||
+                        !clusters.contains(migration.to))) {
+      return "symbol " + migration.symbol + " is moving from cluster " + migration.from +
+             " to cluster " + migration.to;
     }
   }
   return {};
@@ -185,14 +184,14 @@ std::string ToJson(const std::vector<PartitionNode>& nodes) {
   return text;
 }
 
-void WriteMove(JsonWriter& json, const ListedMove& move) {
-  json.Field("symbol", move.symbol);
-  json.Field("number", move.number);
-  json.Field("from", move.from);
-  json.Field("to", move.to);
-  json.Field("phase", kPhases[static_cast<std::size_t>(move.phase)]);
-  json.Field("calledOff", move.is_called_off);
-  json.Field("reason", move.reason);
+void WriteMigration(JsonWriter& json, const ListedMove& migration) {
+  json.Field("symbol", migration.symbol);
+  json.Field("number", migration.number);
+  json.Field("from", migration.from);
+  json.Field("to", migration.to);
+  json.Field("phase", kPhases[static_cast<std::size_t>(migration.phase)]);
+  json.Field("calledOff", migration.is_called_off);
+  json.Field("reason", migration.reason);
 }
 
 std::string ToJson(const PartitionMap& map) {
@@ -209,8 +208,9 @@ std::string ToJson(const PartitionMap& map) {
       json.Field("symbolId", symbol.id);
       json.Field("cluster", symbol.cluster);
     });
-    if (!map.moves.empty()) {
-      json.ObjectsField("moves", map.moves, [&](const ListedMove& move) { WriteMove(json, move); });
+    if (!map.migrations.empty()) {
+      json.ObjectsField("moves", map.migrations,
+                        [&](const ListedMove& migration) { WriteMigration(json, migration); });
     }
   });
 }
@@ -226,11 +226,11 @@ Result<std::vector<PartitionNode>> ParsePartitionNodes(std::string_view json) {
   reader.ForEachOf(&document, "nodes", [&](JsonReader& node) {
     PartitionNode& one = nodes.emplace_back(ReadNode(node));
     for (std::string* address : {&one.rest, &one.web_socket, &one.sbe}) {
-      *address = Plain(*address);
+      *address = Normalize(*address);
     }
   });
   if (!reader.wrong().empty()) {
-    return Error(StatusCode::kCorruption, "the list of nodes has no good " + reader.wrong());
+    return Error(StatusCode::kCorruption, "the list of nodes has no valid " + reader.wrong());
   }
   return nodes;
 }
@@ -251,25 +251,25 @@ Result<PartitionMap> ParsePartitionMap(std::string_view json) {
                                   .cluster = symbol.Text("cluster")});
         });
         reader.TakeEach("moves", [&](const JsonReader& from) {
-          ListedMove& move = read.moves.emplace_back();
+          ListedMove& migration = read.migrations.emplace_back();
           std::string phase;
-          from.Take("symbol", move.symbol);
-          from.Take("number", move.number);
-          from.Take("from", move.from);
-          from.Take("to", move.to);
+          from.Take("symbol", migration.symbol);
+          from.Take("number", migration.number);
+          from.Take("from", migration.from);
+          from.Take("to", migration.to);
           from.Take("phase", phase);
-          from.Take("calledOff", move.is_called_off);
-          from.Take("reason", move.reason);
+          from.Take("calledOff", migration.is_called_off);
+          from.Take("reason", migration.reason);
           const auto known = std::ranges::find(kPhases, phase);
-          move.phase = static_cast<MigrationPhase>(known - kPhases.begin());
+          migration.phase = static_cast<MigrationPhase>(known - kPhases.begin());
         });
         return Status::Ok();
       });
   if (!map) {
     return map;
   }
-  if (const std::string wrong = WhatIsWrong(*map); !wrong.empty()) {
-    return Error(StatusCode::kCorruption, "the partition map: " + wrong);
+  if (const std::string problem = ValidationError(*map); !problem.empty()) {
+    return Error(StatusCode::kCorruption, "the partition map: " + problem);
   }
   return map;
 }

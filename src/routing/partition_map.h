@@ -1,9 +1,9 @@
-// The partition map: which cluster owns which symbol, and the addresses of its nodes. Coordinator,
-// gateways, edges and SDKs share it. docs/openapi-coordinator.yaml describes the JSON.
+// The partition map: which cluster owns each symbol, and the addresses of each cluster's nodes. The
+// Coordinator, gateways, edges and SDKs share it; docs/openapi-coordinator.yaml describes the JSON.
 //
-// The map contains only placements and addresses, so it changes rarely. Each change gets the next
-// epoch, and the map with the highest epoch is valid. The map does not say which node leads a
-// cluster; NodeReport has a hint about that, which decides nothing.
+// The map contains only placements and addresses, so it rarely changes. Each change gets the next
+// epoch, and the highest epoch wins. The map does not say which node leads a cluster; NodeReport
+// carries an advisory hint.
 // Threads: plain values.
 #pragma once
 
@@ -19,7 +19,7 @@ namespace lockstep {
 
 struct PartitionNode {
   std::int32_t node = 0;   // member id within its cluster
-  std::string rest;        // "http://host:port", without a '/' at the end
+  std::string rest;        // "http://host:port", without a trailing '/'
   std::string web_socket;  // "ws://host:port"
   std::string sbe;         // "host:port", or "tls://host:port"
 
@@ -38,18 +38,18 @@ inline constexpr std::string_view kPerpetualMarket = "PERPETUAL";
 struct PlacedSymbol {
   std::string symbol;    // "BTCUSDT"
   std::string market;    // "SPOT", or kPerpetualMarket
-  std::uint32_t id = 0;  // SymbolId; unique over all clusters
+  std::uint32_t id = 0;  // SymbolId; unique across all clusters
   std::string cluster;   // the owner
 
   friend bool operator==(const PlacedSymbol&, const PlacedSymbol&) = default;
 };
 
-// A move of a symbol to another cluster: docs/clusters.md, "Move a symbol". The map keeps the last
-// one of each symbol, because the next one needs a higher number.
+// The phase of a symbol's migration to another cluster (docs/clusters.md). The map keeps each
+// symbol's last migration, because the next one needs a higher number.
 enum class MigrationPhase : std::uint8_t {
-  kMoving,   // the map names the source
-  kNamed,    // the target has opened the symbol, and the map names it
-  kSettled,  // it is over
+  kMoving,   // the map lists the source as owner
+  kNamed,    // the target has opened the symbol, and the map lists the target as owner
+  kSettled,  // the migration is over
 };
 struct ListedMove {
   std::string symbol;
@@ -58,26 +58,26 @@ struct ListedMove {
   std::string to;
   MigrationPhase phase = MigrationPhase::kMoving;
   bool is_called_off = false;
-  std::string reason;  // why it was called off
+  std::string reason;  // why it was aborted
 
   friend bool operator==(const ListedMove&, const ListedMove&) = default;
 };
 
-// Writes the members of an object.
+// WriteMigration adds members to an open object.
 class JsonWriter;
-void WriteMove(JsonWriter& json, const ListedMove& move);
+void WriteMigration(JsonWriter& json, const ListedMove& migration);
 
 struct PartitionMap {
   static constexpr std::size_t kMaxClusters = 1'000;
-  static constexpr std::size_t kMaxNameBytes = 32;  // of clusters and symbols
-  static constexpr std::size_t kMaxNodes = 9;       // of one cluster
+  static constexpr std::size_t kMaxNameBytes = 32;  // for clusters and symbols
+  static constexpr std::size_t kMaxNodes = 9;       // per cluster
 
   std::uint64_t epoch = 0;  // 0: no map exists yet
   std::vector<PartitionCluster> clusters;
   std::vector<PlacedSymbol> symbols;
-  std::vector<ListedMove> moves{};
+  std::vector<ListedMove> migrations{};
 
-  // Both return null if the name is unknown.
+  // Each returns null if the name is unknown.
   [[nodiscard]] const PartitionCluster* FindCluster(std::string_view name) const;
   [[nodiscard]] const PlacedSymbol* FindSymbol(std::string_view symbol) const;
   [[nodiscard]] const ListedMove* FindMove(std::string_view symbol) const;
@@ -85,14 +85,14 @@ struct PartitionMap {
   friend bool operator==(const PartitionMap&, const PartitionMap&) = default;
 };
 
-// Returns the first error of a map as a text: a name or an address that could not be part of a URL,
-// a duplicate, or a symbol of an unknown cluster. Empty: the map is valid.
-[[nodiscard]] std::string WhatIsWrong(const PartitionMap& map);
+// Returns the map's first error, or empty if the map is valid: a name or address that cannot be
+// part of a URL, a duplicate, or a symbol on an unknown cluster.
+[[nodiscard]] std::string ValidationError(const PartitionMap& map);
 
 [[nodiscard]] std::string ToJson(const PartitionMap& map);
 // [{"node":0,"rest":…,"webSocket":…,"sbe":…},…]
 [[nodiscard]] std::string ToJson(const std::vector<PartitionNode>& nodes);
-// kCorruption: the text is not such JSON, or WhatIsWrong finds an error.
+// kCorruption: the JSON has the wrong shape, or the map fails validation.
 [[nodiscard]] Result<PartitionMap> ParsePartitionMap(std::string_view json);
 [[nodiscard]] Result<std::vector<PartitionNode>> ParsePartitionNodes(std::string_view json);
 
@@ -103,10 +103,10 @@ struct NodeReport {
   std::string cluster;
   std::int32_t node = 0;
   NodeRole role = NodeRole::kUnreachable;
-  // leadership term of the log; 0: the node runs without a cluster, or has not answered
+  // The log's leadership term; 0: the node is standalone, or has not responded.
   std::int64_t term = 0;
   std::int64_t applied_position = 0;  // position in the log
-  std::int64_t age_ms = -1;           // time since its last answer; -1: it has never answered
+  std::int64_t age_ms = -1;           // time since its last response; -1: it has never responded
 
   friend bool operator==(const NodeReport&, const NodeReport&) = default;
 };
@@ -115,7 +115,7 @@ struct NodeReport {
 struct NodeReports {
   std::uint64_t version = 0;  // changes with a role, a term, `epoch` or `exchange_info_version`
   std::uint64_t epoch = 0;    // epoch of the map
-  // The Coordinator cannot reach its store, so another one may have a newer map.
+  // The Coordinator cannot reach its store, so another Coordinator may have a newer map.
   bool map_may_be_old = false;
   std::uint64_t exchange_info_version = 0;  // version of the merged exchangeInfo
   std::vector<NodeReport> nodes;

@@ -20,7 +20,7 @@ PartitionMap TwoClusters() {
                       {.symbol = "ETHUSDT", .market = "SPOT", .id = 2, .cluster = "B"}}};
 }
 
-TEST(PartitionMap, IsTheSameAfterItsWayAsJson) {
+TEST(PartitionMap, RoundTripsThroughJson) {
   const auto read = ParsePartitionMap(ToJson(TwoClusters()));
   ASSERT_TRUE(read) << read.error().message();
   EXPECT_EQ(*read, TwoClusters());
@@ -31,12 +31,12 @@ TEST(PartitionMap, IsTheSameAfterItsWayAsJson) {
   EXPECT_EQ(*nodes, TwoClusters().clusters[0].nodes);
 }
 
-TEST(PartitionMap, WhatIsWrongIsSaid) {
-  EXPECT_EQ(WhatIsWrong(TwoClusters()), "");
+TEST(PartitionMap, ValidationReportsTheError) {
+  EXPECT_EQ(ValidationError(TwoClusters()), "");
   const auto after = [](auto change) {
     PartitionMap map = TwoClusters();
     change(map);
-    return WhatIsWrong(map);
+    return ValidationError(map);
   };
   EXPECT_EQ(after([](PartitionMap& map) { map.symbols[1].cluster = "C"; }),
             "symbol ETHUSDT: there is no cluster C");
@@ -61,7 +61,7 @@ TEST(PartitionMap, WhatIsWrongIsSaid) {
             "cluster B: node 0: sbe must be host:port or tls://host:port");
 }
 
-TEST(PartitionMap, WhatIsNoMapIsRefusedByTheNameOfWhatIsMissing) {
+TEST(PartitionMap, ParseErrorNamesTheMissingField) {
   EXPECT_EQ(ParsePartitionMap("[]").error().message(), "the partition map is not a JSON object");
   EXPECT_EQ(ParsePartitionMap(R"({"epoch":1,"clusters":[{"cluster":"A"}],"symbols":[]})")
                 .error()
@@ -69,7 +69,7 @@ TEST(PartitionMap, WhatIsNoMapIsRefusedByTheNameOfWhatIsMissing) {
             "the partition map has no valid clusters.nodes");
 }
 
-TEST(NodeReports, AreTheSameAfterTheirWayAsJson) {
+TEST(NodeReports, RoundTripThroughJson) {
   const NodeReports reports{.version = 1,
                             .epoch = 2,
                             .exchange_info_version = 3,

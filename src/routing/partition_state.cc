@@ -25,13 +25,15 @@ const PlacedSymbol* PartitionState::FindSymbol(std::uint32_t id) const {
 
 bool PartitionState::IsAway(std::string_view cluster) const {
   const PartitionCluster* const found = parts_.map.FindCluster(cluster);
-  const auto silent = std::ranges::count_if(parts_.nodes, [cluster](const NodeReport& report) {
+  const auto unreachable = std::ranges::count_if(parts_.nodes, [cluster](const NodeReport& report) {
     return report.cluster == cluster && report.role == NodeRole::kUnreachable;
   });
-  return found != nullptr && !found->nodes.empty() && std::cmp_equal(silent, found->nodes.size());
+  return found != nullptr && !found->nodes.empty() &&
+         std::cmp_equal(unreachable, found->nodes.size());
 }
 
-const PartitionNode* PartitionState::BestNode(std::string_view cluster, std::size_t turn) const {
+const PartitionNode* PartitionState::BestNode(std::string_view cluster,
+                                              std::size_t rotation) const {
   const PartitionCluster* const found = parts_.map.FindCluster(cluster);
   if (found == nullptr) {
     return nullptr;
@@ -43,18 +45,18 @@ const PartitionNode* PartitionState::BestNode(std::string_view cluster, std::siz
     return report == parts_.nodes.end() ? NodeRole::kUnreachable : report->role;
   };
   NodeRole best = NodeRole::kUnreachable;
-  std::vector<const PartitionNode*> equals;
+  std::vector<const PartitionNode*> candidates;
   for (const PartitionNode& node : found->nodes) {
     const NodeRole role = role_of(node);
     if (role > best) {
-      equals.clear();
+      candidates.clear();
       best = role;
     }
     if (role == best) {
-      equals.push_back(&node);
+      candidates.push_back(&node);
     }
   }
-  return equals[turn % equals.size()];
+  return candidates[rotation % candidates.size()];
 }
 
 }  // namespace lockstep

@@ -1,5 +1,5 @@
-// All that a process knows about the clusters at one moment: the map, the last reported leaders,
-// and the symbols. Immutable; a new object replaces it.
+// A process's view of the clusters at one moment: the map, the last reported leaders and the
+// symbols. Immutable; each update replaces the object.
 #pragma once
 
 #include <cstdint>
@@ -32,15 +32,14 @@ class PartitionState {
   [[nodiscard]] const PlacedSymbol* FindSymbol(std::string_view name) const;
   [[nodiscard]] const PlacedSymbol* FindSymbol(std::uint32_t id) const;
 
-  // One of the perpetual contracts, which are all on one cluster. Null: there is none.
+  // Returns any perpetual contract, since all are on one cluster; null if there is none.
   [[nodiscard]] const PlacedSymbol* AnyContract() const { return contract_; }
 
-  // Returns the best node of a cluster to send a request to: the last reported leader, otherwise a
-  // node that answers, otherwise any. `turn` selects among equal nodes. Null: the cluster is not in
-  // the map.
-  [[nodiscard]] const PartitionNode* BestNode(std::string_view cluster, std::size_t turn) const;
+  // Returns the best node for a request: the last reported leader, otherwise a reachable node,
+  // otherwise any node. `rotation` breaks ties. Returns null if the cluster is not in the map.
+  [[nodiscard]] const PartitionNode* BestNode(std::string_view cluster, std::size_t rotation) const;
 
-  // Whether every node of the cluster was tried and none answered.
+  // Whether every node of the cluster was polled and none responded.
   [[nodiscard]] bool IsAway(std::string_view cluster) const;
 
  private:

@@ -22,7 +22,7 @@ void PartitionView::OnMoveReport(std::span<const std::byte> report) {
   auto codec = Decode<sbe::MoveReport>(report);
   const Role::Value role = codec.role();
   const std::lock_guard lock(mutex_);
-  // A symbol that is still coming belongs to the cluster in the map.
+  // A symbol that is still being imported belongs to the cluster that the map lists.
   const bool is_frozen = role == Role::FROZEN;
   std::string owner = role == Role::AWAY ? codec.getClusterAsString() : std::string();
   if (role == Role::OPEN || role == Role::LEAVING || is_frozen) {
@@ -55,7 +55,7 @@ PartitionView::Found PartitionView::FindBy(const Key& key) const {
   }
   const InLog in_log = FindInLog(symbol->id);
   found.is_moving = in_log.is_frozen;
-  // The last taker may have left the map since, and then the map is newer.
+  // If the migration's target has since been removed from the map, the map is newer than the log.
   const bool log_decides =
       !in_log.owner.empty() &&
       (in_log.owner == own_ || found.state->map().FindCluster(in_log.owner) != nullptr);
@@ -65,7 +65,7 @@ PartitionView::Found PartitionView::FindBy(const Key& key) const {
   } else {
     found.place = Place::kElsewhere;
     found.cluster = found.state->map().FindCluster(owner);
-    found.node = found.state->BestNode(owner, turn_.fetch_add(1));
+    found.node = found.state->BestNode(owner, rotation_.fetch_add(1));
   }
   return found;
 }
@@ -76,7 +76,7 @@ PartitionView::Found PartitionView::Find(std::uint32_t symbol_id) const {
 }
 
 std::string OwnerJsonMembers(const PartitionView::Found& found) {
-  // Names and addresses contain no characters that need an escape.
+  // Names and addresses need no JSON escaping.
   return "\"cluster\":\"" + found.cluster->name +
          "\",\"epoch\":" + std::to_string(found.state->map().epoch) +
          ",\"nodes\":" + ToJson(found.cluster->nodes);

@@ -1,8 +1,8 @@
-// Tells the gateways of a node whether a symbol is served here, and if not, which node serves it.
+// Tells a node's gateways whether a symbol is served here and, if not, which node serves it.
 //
-// A node with a Coordinator serves exactly the symbols that the map gives to its cluster. Until it
-// has received a map, it serves none. Its map may be old when a symbol has moved, so for such a symbol
-// the node's own log counts more.
+// A node with a Coordinator serves exactly the symbols that the map assigns to its cluster, and
+// none until it has a map. The map may be stale after a migration, so for a migrated symbol the
+// node's own log takes precedence.
 // Lifetime: outlives the gateways.
 // Threads: any.
 #pragma once
@@ -27,13 +27,13 @@ class PartitionView {
   enum class Place : std::uint8_t {
     kHere,
     kElsewhere,
-    kNowhere,   // no cluster has the symbol
+    kNowhere,   // no cluster owns the symbol
     kNotKnown,  // there is no map yet
   };
   struct Found {
     Place place = Place::kNotKnown;
-    bool is_moving = false;  // kHere, but frozen: it will soon be open here or elsewhere
-    // Set for kElsewhere, and valid as long as `state` is held: the owner, and its leader as far as
+    bool is_moving = false;  // kHere, but frozen: the symbol will soon open here or elsewhere
+    // Set for kElsewhere, and valid while `state` is held: the owning cluster, and its leader if
     // known, otherwise another of its nodes.
     const PartitionCluster* cluster = nullptr;
     const PartitionNode* node = nullptr;
@@ -50,7 +50,7 @@ class PartitionView {
   [[nodiscard]] std::shared_ptr<const PartitionState> state() const;
   [[nodiscard]] const std::string& own() const { return own_; }
 
-  // The node's own log says this of a symbol that a move has named. `report`: a MoveReport.
+  // Records a migrating symbol's state from the node's own log. `report` is a MoveReport.
   void OnMoveReport(std::span<const std::byte> report);
 
   [[nodiscard]] Found Find(std::string_view symbol) const;
@@ -59,7 +59,7 @@ class PartitionView {
  private:
   template <class Key>
   [[nodiscard]] Found FindBy(const Key& key) const;
-  // What the log says of a symbol.
+  // A symbol's state according to the log.
   struct InLog {
     std::string owner;  // a cluster; empty: the map decides
     bool is_frozen = false;
@@ -67,15 +67,15 @@ class PartitionView {
   [[nodiscard]] InLog FindInLog(std::uint32_t symbol_id) const;
 
   const std::string own_;
-  mutable std::mutex mutex_;  // held only while one pointer is copied or swapped
+  mutable std::mutex mutex_;  // held only for short copies and look-ups
   std::shared_ptr<const PartitionState> state_;
   std::atomic<bool> has_migrations_{false};
   std::unordered_map<std::uint32_t, InLog> in_log_;  // by symbol id, under mutex_
   // Rotates through the nodes of a cluster whose leader is unknown.
-  mutable std::atomic<std::size_t> turn_{0};
+  mutable std::atomic<std::size_t> rotation_{0};
 };
 
-// JSON members that say where a symbol is traded, without braces:
+// Returns the JSON members that identify the symbol's cluster, without braces:
 // "cluster":"B","epoch":7,"nodes":[…]. Requires kElsewhere.
 [[nodiscard]] std::string OwnerJsonMembers(const PartitionView::Found& found);
 
