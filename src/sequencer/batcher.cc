@@ -56,12 +56,12 @@ bool Batcher::AddTick() {
 
 void Batcher::DropWaiting() {
   is_paced_ = false;
-  pace_.EndLimit();
+  pace_.ClearLimit();
   std::size_t dropped = pending_commands_;
   pending_ = {};
   pending_commands_ = 0;
   pending_has_tick_ = false;
-  // A dropped Tick is not waited for.
+  // Do not wait for a dropped Tick.
   tick_batch_ = 0;
   while (!ring_.Empty()) {
     dropped += ring_.Read([](std::span<const std::byte> /*command*/) { return true; },
@@ -88,7 +88,7 @@ void Batcher::BuildEntry() {
         return builder_.Add(command);
       },
       std::min(allowed, options_.batch_limit_bytes));
-  pace_.NoteTaken(taken);
+  pace_.RecordTaken(taken);
   is_paced_ = taken == allowed && !ring_.Empty();
   if (builder_.count() == 0) {
     return;

@@ -1,16 +1,15 @@
-// Builds log entries from the commands in the ingress ring: everything that waits, up to the batch
-// limit, becomes ONE entry.
+// Builds log entries from the commands in the ingress ring: all waiting commands, up to the batch
+// limit, go into ONE entry.
 //
-// Back pressure: when the sequencer refuses an entry, the batcher keeps it and offers it again
-// before any other. The commands after it stay in the ring; when the ring is full, the gateway
-// notices.
-// Time: when the state machine's next deadline is due by the log's time, a Tick is put before the
-// commands. The next Tick follows only after that one was applied.
-// History: while too many commands wait for it, fewer are taken (IntakePace). Ticks are not limited.
-// Leadership: while this node takes no commands, the batcher drops the contents of the ring and
+// Back pressure: when the sequencer rejects an entry, the batcher keeps it and retries it first.
+// Later commands stay in the ring, and the gateway notices when the ring is full.
+// Time: when log time reaches the state machine's next deadline, the batcher puts a Tick before the
+// commands. It logs no further Tick until that one has been applied.
+// History: while history's backlog is too large, IntakePace throttles commands, but not Ticks.
+// Leadership: while this node accepts no commands, the batcher drops the contents of the ring and
 // logs nothing.
 //
-// Threads: the sequencer's. The counters: any.
+// Threads: the sequencer thread; any thread may read the counters.
 #pragma once
 
 #include <array>
@@ -33,40 +32,39 @@ namespace lockstep {
 
 struct BatcherOptions {
   std::uint16_t origin_node = 0;
-  // Different at each start of the process. Together with batch_sequence, which counts from 1, it
+  // Differs for each run of the process. Together with batch_sequence, which counts from 1, it
   // identifies an entry of this process.
   std::uint64_t boot_id = 0;
-  // Largest size of an entry, from limits::kMinBatchBytes to limits::kMaxBatchBytes.
+  // Max size of an entry, from limits::kMinBatchBytes to limits::kMaxBatchBytes.
   std::size_t batch_limit_bytes = limits::kMaxBatchBytes;
   // Logs a Tick at least this often; each one extends the lease by `lease_ns`. 0: only when a
   // deadline is due.
   std::int64_t tick_interval_ns = 0;
   std::int64_t lease_ns = 0;
-  // Null: this node always leads.
+  // Null: this node is always the leader.
   Leadership* leadership = nullptr;
-  // Unset: commands are never limited.
+  // Unset: commands are never throttled.
   std::function<HistoryProgress()> history{};
 };
 
 class Batcher {
  public:
-  // All must outlive the batcher. `driver` provides the deadlines and the batches that it has
-  // applied; its origin is this node and this process. `clock`: its WallNs is the log's time
-  // (LogClock).
+  // All references must outlive the batcher. `driver` provides the deadlines and the applied
+  // batches; its origin must be this node and process. `clock.WallNs()` is log time (LogClock).
   Batcher(const BatcherOptions& options, IngressRing& ring, Sequencer& sequencer,
           const StateMachineDriver& driver, const Clock& clock);
 
-  // Appends up to `entry_limit` entries. Returns the number appended: fewer if the ring is empty or
-  // the sequencer refuses.
+  // Appends up to `entry_limit` entries and returns their number. Stops early if the ring is empty
+  // or the sequencer rejects an entry.
   std::size_t AppendWaiting(std::size_t entry_limit);
 
-  // Nothing waits, neither in the ring nor as a refused entry.
+  // True if the ring is empty and no rejected entry awaits a retry.
   [[nodiscard]] bool Empty() const { return pending_.empty() && ring_.Empty(); }
-  // The sequencer has refused the last entry (back pressure or failed storage).
+  // True if the sequencer rejected the last entry (back pressure or failed storage).
   [[nodiscard]] bool IsHeldBack() const { return !pending_.empty(); }
-  // Commands are left in the ring because of history.
+  // True if commands remain in the ring because history is behind.
   [[nodiscard]] bool IsPaced() const { return is_paced_; }
-  // This node takes no commands: AppendWaiting drops everything that waits.
+  // True while this node accepts no commands: AppendWaiting then drops all waiting commands.
   [[nodiscard]] bool Drops() const {
     return options_.leadership != nullptr &&
            options_.leadership->ingress_epoch() == Leadership::kNoIngressEpoch;
@@ -76,7 +74,7 @@ class Batcher {
   [[nodiscard]] std::int64_t TickDueInNs() const;
 
   // ---- any thread ----
-  // The commands that are taken in a second while history is far behind; 0: no limit.
+  // Max commands per second while history is far behind; 0: no limit.
   [[nodiscard]] std::uint64_t limit_per_second() const { return pace_.limit_per_second(); }
   [[nodiscard]] std::uint64_t commands_appended() const {
     return commands_appended_.load(std::memory_order_relaxed);
@@ -84,7 +82,7 @@ class Batcher {
   [[nodiscard]] std::uint64_t entries_appended() const {
     return entries_appended_.load(std::memory_order_relaxed);
   }
-  // Commands that were in the ring while this node took none.
+  // Commands that were in the ring while this node accepted none.
   [[nodiscard]] std::uint64_t commands_dropped() const {
     return commands_dropped_.load(std::memory_order_relaxed);
   }

@@ -37,7 +37,7 @@ class BatcherTest : public MemorySequencerTest {
                    clock_};
 };
 
-TEST_F(BatcherTest, AllThatWaitsIsOneEntry) {
+TEST_F(BatcherTest, AllWaitingCommandsFormOneEntry) {
   EXPECT_EQ(batcher_.AppendWaiting(10), 0U);
   Send("first");
   Send("second command");
@@ -59,7 +59,7 @@ TEST_F(BatcherTest, AllThatWaitsIsOneEntry) {
   EXPECT_EQ(batcher_.entries_appended(), 2U);
 }
 
-TEST_F(BatcherTest, AnEntryIsNeverLongerThanTheLimitAndOrderIsKept) {
+TEST_F(BatcherTest, EntriesRespectTheSizeLimitAndKeepOrder) {
   std::vector<std::string> sent;
   for (int i = 0; i < 100; ++i) {
     sent.push_back("command " + std::to_string(i) + std::string(static_cast<std::size_t>(i), '.'));
@@ -75,7 +75,7 @@ TEST_F(BatcherTest, AnEntryIsNeverLongerThanTheLimitAndOrderIsKept) {
   EXPECT_EQ(state_.commands(), sent);
 }
 
-TEST_F(BatcherTest, WhatIsRefusedIsOfferedAgainUnchanged) {
+TEST_F(BatcherTest, RetriesARejectedEntryUnchanged) {
   Send("one");
   sequencer_.refuse = AppendError::kBackPressured;
   EXPECT_EQ(batcher_.AppendWaiting(10), 0U);
@@ -94,7 +94,7 @@ TEST_F(BatcherTest, WhatIsRefusedIsOfferedAgainUnchanged) {
   EXPECT_EQ(EntryReader(sequencer_.entries[1]).Header().batchSequence(), 2U);
 }
 
-TEST_F(BatcherTest, ADueDeadlineIsTickedOnceUntilTheTickWasApplied) {
+TEST_F(BatcherTest, LogsOneTickPerDeadlineUntilItIsApplied) {
   state_.deadline_ns = 2'000;
   Send("arms the deadline");
   EXPECT_EQ(batcher_.AppendWaiting(10), 1U);
@@ -120,7 +120,7 @@ TEST_F(BatcherTest, ADueDeadlineIsTickedOnceUntilTheTickWasApplied) {
   EXPECT_EQ(batcher_.AppendWaiting(10), 1U);
 }
 
-TEST_F(BatcherTest, ATickWaitsWithARefusedEntry) {
+TEST_F(BatcherTest, KeepsTheTickInARejectedEntry) {
   state_.deadline_ns = 500;
   driver_.OnLeadership(1, 0);
   sequencer_.refuse = AppendError::kBackPressured;
@@ -132,12 +132,12 @@ TEST_F(BatcherTest, ATickWaitsWithARefusedEntry) {
   EXPECT_EQ(state_.commands().size(), 1U);
 }
 
-TEST_F(BatcherTest, WhileTheNodeDoesNotLeadTheRingIsDropped) {
+TEST_F(BatcherTest, DropsTheRingWhileNotLeader) {
   Leadership leadership;
   Batcher batcher(InCluster(leadership), ingress_, sequencer_, driver_, clock_);
   state_.deadline_ns = 500;
   driver_.OnLeadership(1, 0);
-  Send("for nobody");
+  Send("to be dropped");
   EXPECT_EQ(batcher.TickDueInNs(), INT64_MAX) << "a follower does not tick";
   EXPECT_EQ(batcher.AppendWaiting(10), 0U);
   EXPECT_TRUE(batcher.Empty());
@@ -150,7 +150,7 @@ TEST_F(BatcherTest, WhileTheNodeDoesNotLeadTheRingIsDropped) {
   EXPECT_EQ(EntryReader(sequencer_.entries[0]).Header().commandCount(), 2U) << "a tick goes first";
 }
 
-TEST_F(BatcherTest, LeasesGoOnWhileTheWallClockIsPutBack) {
+TEST_F(BatcherTest, RenewsLeasesAfterTheWallClockStepsBack) {
   Leadership leadership;
   leadership.Open(1);
   Batcher batcher(InCluster(leadership), ingress_, sequencer_, driver_, clock_);
@@ -162,7 +162,7 @@ TEST_F(BatcherTest, LeasesGoOnWhileTheWallClockIsPutBack) {
   EXPECT_EQ(batcher.AppendWaiting(10), 1U);
 }
 
-TEST_F(BatcherTest, WhatWasRefusedWhenTheRoleWasLostIsDroppedToo) {
+TEST_F(BatcherTest, DropsARejectedEntryWhenLeadershipIsLost) {
   Leadership leadership;
   leadership.Open(1);
   Batcher batcher({.origin_node = 3, .boot_id = 77, .leadership = &leadership}, ingress_,
@@ -175,15 +175,15 @@ TEST_F(BatcherTest, WhatWasRefusedWhenTheRoleWasLostIsDroppedToo) {
   EXPECT_EQ(batcher.AppendWaiting(10), 0U);
   EXPECT_TRUE(batcher.Empty());
   leadership.Open(2);
-  EXPECT_EQ(batcher.AppendWaiting(10), 0U) << "it is not logged in a later tenure";
+  EXPECT_EQ(batcher.AppendWaiting(10), 0U) << "the entry is not logged in a later epoch";
 }
 
-// Otherwise history would fall back further and further, and with it the snapshots.
-TEST_F(BatcherTest, CommandsAreTakenMoreSlowlyThanHistoryStoresThemWhileItIsFarBehind) {
+// Otherwise history would fall further and further behind, and so would the snapshots.
+TEST_F(BatcherTest, ThrottlesCommandsBelowTheHistoryRateWhileHistoryIsFarBehind) {
   HistoryProgress history;
   Batcher batcher({.origin_node = 3, .boot_id = 77, .history = [&] { return history; }}, ingress_,
                   sequencer_, driver_, clock_);
-  // Returns how many commands wait for history then.
+  // Runs for a second and returns history's backlog.
   const auto take_for_a_second = [&](std::uint64_t stored_per_ms) {
     for (int ms = 0; ms < 1'000; ++ms) {
       clock_.AdvanceNs(1'000'000);
@@ -207,7 +207,7 @@ TEST_F(BatcherTest, CommandsAreTakenMoreSlowlyThanHistoryStoresThemWhileItIsFarB
     EXPECT_LT(waiting, before - 4'000);
     EXPECT_NEAR(static_cast<double>(batcher.limit_per_second()), 15'000, 10);
   }
-  // History stands still, but the market does not.
+  // History stalls, but the market keeps trading.
   const std::uint64_t before = batcher.commands_appended();
   take_for_a_second(0);
   take_for_a_second(0);
@@ -218,8 +218,8 @@ TEST_F(BatcherTest, CommandsAreTakenMoreSlowlyThanHistoryStoresThemWhileItIsFarB
   EXPECT_FALSE(batcher.IsPaced());
 }
 
-// A follower must not wake up again and again for commands that it will never take.
-TEST_F(BatcherTest, TheLimitEndsWithTheRole) {
+// A follower must not keep waking up for commands that it will never accept.
+TEST_F(BatcherTest, ThrottlingEndsWhenLeadershipIsLost) {
   Leadership leadership;
   leadership.Open(1);
   Batcher batcher({.origin_node = 3,

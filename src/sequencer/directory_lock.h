@@ -1,6 +1,6 @@
-// Makes sure that only one process at a time uses a data directory.
+// Ensures that only one process at a time uses a data directory.
 //
-// Threads: the one that starts the process.
+// Threads: the thread that starts the process.
 #pragma once
 
 #include <cstdint>

@@ -21,8 +21,8 @@ EngineThread::EngineThread(const EngineThreadOptions& options, Sequencer& sequen
       snapshots_(
           {.log_bytes = options.snapshot_log_bytes, .interval_ns = options.snapshot_interval_ns}) {
   sequencer_.SetEngineWaker(queries_.waker(), wake_early_);
-  sequencer_.SetEngineWork({.response = [this] { return AnswerQueries(); },
-                            .waiting = [this] { return !queries_.Empty(); }});
+  sequencer_.SetEngineWork({.serve = [this] { return ServeQueries(); },
+                            .has_pending = [this] { return !queries_.Empty(); }});
 }
 
 void EngineThread::Start(std::int64_t replayed_ns) {
@@ -50,12 +50,12 @@ std::size_t EngineThread::DoWork() {
   if (applied != 0) {
     applying_ns_ += clock_.MonotonicNs() - began_ns;
   }
-  const std::size_t answered = AnswerQueries();
+  const std::size_t served = ServeQueries();
   SnapshotIfDue();
-  return applied + answered;
+  return applied + served;
 }
 
-std::size_t EngineThread::AnswerQueries() {
+std::size_t EngineThread::ServeQueries() {
   return queries_.Read(
       [this](std::span<const std::byte> query) {
         on_query_(query);
@@ -77,11 +77,11 @@ void EngineThread::SnapshotIfDue() {
   }
   const Status started = sequencer_.TakeSnapshot(state_);
   const std::int64_t pause_ns = clock_.MonotonicNs() - now_ns;
-  // If another snapshot is not finished yet, the request is kept and a due snapshot stays due.
+  // While another snapshot is in progress, a request stays pending and a due snapshot stays due.
   // After a failed fork, the next attempt waits until a snapshot is due again.
   if (started.ok()) {
-    snapshot_counters_.NoteStart();
-    snapshot_counters_.NotePause(pause_ns);
+    snapshot_counters_.RecordStart();
+    snapshot_counters_.RecordPause(pause_ns);
   }
   if (started.ok() || started.code() != StatusCode::kUnavailable) {
     snapshot_requested_.store(false, std::memory_order_release);
@@ -89,16 +89,16 @@ void EngineThread::SnapshotIfDue() {
   }
 }
 
-// A yield that takes longer than this has let another thread run: the core is wanted. Staying awake
-// would then only take time from the threads for which this one waits.
-constexpr std::int64_t kWantedNs = 5'000;
-// How long this thread leaves a wanted core to others before it checks again whether one is free.
-constexpr std::int64_t kLeaveAloneNs = 10'000'000;
+// A yield that takes longer than this has let another thread run, so the core is contended. Staying
+// awake would only take time from the threads that this one is waiting for.
+constexpr std::int64_t kContendedYieldNs = 5'000;
+// How long this thread leaves a contended core to other threads before it checks again.
+constexpr std::int64_t kContentionBackoffNs = 10'000'000;
 
 void EngineThread::Run() {
   std::int64_t last_work_ns = clock_.MonotonicNs();
   std::int64_t awake_since_ns = last_work_ns;
-  std::int64_t wanted_until_ns = 0;
+  std::int64_t contended_until_ns = 0;
   for (;;) {
     const bool stopping = stopping_.load(std::memory_order_acquire);
     const bool worked = DoWork() != 0;
@@ -106,16 +106,16 @@ void EngineThread::Run() {
       return;
     }
     const std::int64_t now_ns = clock_.MonotonicNs();
-    const bool may_stay_awake = now_ns >= wanted_until_ns;
+    const bool may_stay_awake = now_ns >= contended_until_ns;
     wake_early_.store(may_stay_awake, std::memory_order_relaxed);
     if (worked) {
       last_work_ns = now_ns;
       awake_since_ns = now_ns;
-    } else if (may_stay_awake && SyncUnderWay() &&
+    } else if (may_stay_awake && IsSyncInProgress() &&
                now_ns - awake_since_ns < options_.sync_wait_ns) {
       sched_yield();
-      if (clock_.MonotonicNs() - now_ns > kWantedNs) {
-        wanted_until_ns = now_ns + kLeaveAloneNs;
+      if (clock_.MonotonicNs() - now_ns > kContendedYieldNs) {
+        contended_until_ns = now_ns + kContentionBackoffNs;
       }
     } else if (!may_stay_awake || now_ns - last_work_ns >= options_.spin_ns) {
       Sleep();
@@ -124,7 +124,7 @@ void EngineThread::Run() {
   }
 }
 
-bool EngineThread::SyncUnderWay() const { return !sequencer_.IsQuiet(); }
+bool EngineThread::IsSyncInProgress() const { return !sequencer_.IsQuiet(); }
 
 void EngineThread::Sleep() {
   Waker& waker = queries_.waker();

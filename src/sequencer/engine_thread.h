@@ -1,7 +1,7 @@
-// The engine's thread: applies committed entries, answers queries between them, starts snapshots,
-// and sleeps when there is nothing to do.
+// The engine thread: applies committed entries, serves queries between them, starts snapshots, and
+// sleeps when idle.
 //
-// Stop returns when everything committed has been applied. Stop the sequencer's thread first.
+// Stop returns once all committed entries are applied. Stop the sequencer thread first.
 #pragma once
 
 #include <atomic>
@@ -22,7 +22,7 @@
 namespace lockstep {
 
 struct EngineThreadOptions {
-  // How many entries are applied before queries are answered, and the reverse.
+  // Max entries and max queries per duty cycle, so that neither starves the other.
   std::size_t entries_per_cycle = 64;
   std::size_t queries_per_cycle = 64;
   // See SnapshotBounds, whose other limits apply too.
@@ -30,19 +30,19 @@ struct EngineThreadOptions {
   std::int64_t snapshot_interval_ns = 600'000'000'000;
   std::int64_t spin_ns = 5'000;
   // How long the thread stays awake for entries that are being synced. Most syncs are shorter, and
-  // waking up costs more than a tenth of one. If another thread wants the core, this thread yields
-  // it, and for some time sleeps until entries are committed.
+  // a wake-up costs more than a tenth of a sync. If the core is contended, this thread yields it
+  // and, for a while, sleeps until entries are committed.
   std::int64_t sync_wait_ns = 400'000;
   std::int64_t idle_ns = 100'000'000;
 };
 
 class EngineThread {
  public:
-  // Called on this thread with each query message. The handler publishes what it writes to the
+  // Called on this thread for each query. The handler must publish the events that it writes to the
   // event ring.
   using QueryHandler = std::function<void(std::span<const std::byte>)>;
 
-  // All must outlive this object. Commits notify the waker of the query ring.
+  // All references must outlive this object. Commits notify the query ring's waker.
   EngineThread(const EngineThreadOptions& options, Sequencer& sequencer, StateMachine& state,
                IngressRing& queries, QueryHandler on_query, const Clock& clock);
   ~EngineThread() { Stop(); }
@@ -55,23 +55,22 @@ class EngineThread {
   // Applies the remaining entries and joins the thread. Idempotent.
   void Stop();
 
-  // One duty cycle: returns the number of applied entries and answered queries. Public for tests.
+  // Runs one duty cycle and returns the number of entries and queries handled. Public for tests.
   std::size_t DoWork();
-  // The part of the cycle that a sequencer with its own engine thread does not do: answers queries
-  // and returns their number.
-  std::size_t AnswerQueries();
+  // Serves queries and returns their number. A sequencer that runs the engine itself calls only
+  // this part of the cycle.
+  std::size_t ServeQueries();
 
   // Starts a snapshot in the next cycle, even if none is due. Any thread.
   void RequestSnapshot();
 
-  // The pause in these counters is how long the engine stood still at the start of a snapshot (the
-  // fork). Any thread.
+  // The pause in these counters is how long the fork stalled the engine. Any thread.
   [[nodiscard]] const SnapshotCounters& snapshot_counters() const { return snapshot_counters_; }
 
  private:
   void Run();
   void Sleep();
-  [[nodiscard]] bool SyncUnderWay() const;
+  [[nodiscard]] bool IsSyncInProgress() const;
   void SnapshotIfDue();
 
   const EngineThreadOptions options_;
@@ -81,9 +80,9 @@ class EngineThread {
   const QueryHandler on_query_;
   const Clock& clock_;
   SnapshotDue snapshots_;
-  std::int64_t applying_ns_ = 0;  // how long it took to apply the entries since the loaded snapshot
+  std::int64_t applying_ns_ = 0;  // time spent applying entries since the loaded snapshot
   std::atomic<bool> snapshot_requested_{false};
-  // The sequencer reads it: true while the engine should be woken before a sync ends.
+  // Read by the sequencer: true while it should wake the engine before a sync completes.
   std::atomic<bool> wake_early_{true};
   SnapshotCounters snapshot_counters_;
   std::atomic<bool> stopping_{false};

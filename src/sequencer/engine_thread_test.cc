@@ -1,4 +1,4 @@
-// Tests when the engine's thread takes snapshots, one duty cycle at a time.
+// Tests when the engine thread takes snapshots, one duty cycle at a time.
 #include "sequencer/engine_thread.h"
 
 #include <gtest/gtest.h>
@@ -34,7 +34,7 @@ class SlowStateMachine final : public StateMachine {
   SimulatedClock& clock_;
 };
 
-TEST(EngineThreadTest, TakesASnapshotBeforeARestartWouldTakeLong) {
+TEST(EngineThreadTest, TakesASnapshotBeforeReplayTimeGrowsTooLong) {
   SimulatedClock clock(0);
   MemorySequencer sequencer;
   SlowStateMachine state(clock);
@@ -42,7 +42,7 @@ TEST(EngineThreadTest, TakesASnapshotBeforeARestartWouldTakeLong) {
   EngineThread thread(
       EngineThreadOptions(), sequencer, state, queries, [](std::span<const std::byte> /*query*/) {},
       clock);
-  // 10 ms of work in each second: after 100 s, a replay would take one second, although the log has
+  // 10 ms of work per second: after 100 s a replay would take one second, although the log holds
   // only a few kilobytes.
   const std::array<std::byte, 8> entry{};
   int seconds = 0;

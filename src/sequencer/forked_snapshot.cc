@@ -14,7 +14,7 @@
 namespace lockstep {
 namespace {
 
-// Exit codes of the child: 0, the errno of the failed call (all are smaller than this), or this.
+// The child exits with 0, with the errno of the failed call (always smaller), or with this code.
 constexpr int kOtherFailure = 255;
 
 [[noreturn]] void RunChild(const StateMachine& state, SnapshotFileWriter& writer, const char* path,
@@ -76,7 +76,7 @@ Status ReapChild(pid_t child, const std::string& path) {
   if (WIFEXITED(outcome) && WEXITSTATUS(outcome) != kOtherFailure) {
     return IoError(path, "open or write", WEXITSTATUS(outcome));
   }
-  return {StatusCode::kIoError, path + ": the process that wrote it ended early"};
+  return {StatusCode::kIoError, path + ": the writer process exited early"};
 }
 
 }  // namespace lockstep

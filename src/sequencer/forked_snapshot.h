@@ -1,5 +1,5 @@
-// Writes a snapshot in a forked child, so that the market continues. The child has the memory as it
-// was at the fork and writes it with write(2); the parent only pays for the fork.
+// Writes a snapshot in a forked child, so that trading continues. The child sees memory as it was
+// at the fork and writes it with write(2); the parent pays only for the fork.
 //
 // The child allocates nothing and takes no lock. It closes every inherited descriptor, so it holds
 // neither sockets nor the lock on the data directory. It dies with the thread that forked it.
@@ -22,8 +22,8 @@ class ForkedSnapshot {
  public:
   ForkedSnapshot();
 
-  // Call it on the state machine's thread between two entries. Replaces `path`. Returns the child's
-  // process id; the caller waits for the child with AwaitChild and ReapChild. kIoError: the fork
+  // Call this on the state machine's thread, between two entries. Overwrites `path`. Returns the
+  // child's process id, which the caller passes to AwaitChild and ReapChild. kIoError: the fork
   // failed.
   Result<pid_t> Start(const StateMachine& state, const std::string& path, std::int64_t position,
                       std::int64_t written_ns);
@@ -32,10 +32,10 @@ class ForkedSnapshot {
   std::unique_ptr<SnapshotFileWriter> writer_;  // used only in the child
 };
 
-// Waits until the child has ended but keeps its process id reserved, so that another thread can
+// Waits until the child has exited but keeps its process id reserved, so that another thread can
 // still kill it safely. Any thread.
 Status AwaitChild(pid_t child, const std::string& path);
-// Releases the process id of a child that has ended. kIoError: the child failed; the message says
+// Releases the process id of a child that has exited. kIoError: the child failed; the message says
 // how.
 Status ReapChild(pid_t child, const std::string& path);
 

@@ -1,13 +1,13 @@
-// Limits how fast commands are taken while history is far behind.
+// Throttles incoming commands while history is far behind.
 //
-// Snapshots wait for history, and a restart replays the log from the last one. If commands came
-// faster than history can store them, restarts would take longer and longer, until the cluster has
-// no majority for minutes.
-// So, when too many commands wait for history, fewer are taken than it stores, until it has caught
-// up. History that stores slowly or nothing, for example because its disk is full, does not stop the
-// market: a least rate always remains.
+// Snapshots wait for history, and a restart replays the log from the last snapshot. If commands
+// arrived faster than history can store them, restarts would take longer and longer, until the
+// cluster had no majority for minutes.
+// So when the backlog is too large, the sequencer accepts fewer commands than history stores, until
+// history has caught up. A slow or stalled history, for example with a full disk, does not stop the
+// market: a minimum rate always remains.
 //
-// Threads: one; the limit: any.
+// Threads: one; any thread may read the limit.
 #pragma once
 
 #include <algorithm>
@@ -19,7 +19,7 @@
 
 namespace lockstep {
 
-// Commands of this process's log that history needs.
+// Counts the commands in this process's log that history must store.
 struct HistoryProgress {
   std::uint64_t seen = 0;
   std::uint64_t stored = 0;
@@ -27,11 +27,11 @@ struct HistoryProgress {
 
 class IntakePace {
  public:
-  // A restart replays them in about half a second.
+  // A restart replays this many commands in about half a second.
   static constexpr std::uint64_t kMaxWaiting = 1'000'000;
   static constexpr std::uint64_t kMinPerSecond = 10'000;
 
-  // How many commands may be taken now.
+  // How many commands the batcher may accept now.
   [[nodiscard]] std::size_t Allowed(const HistoryProgress& history, std::int64_t now_ns) {
     if (now_ns - measured_ns_ >= kMeasureNs) {
       Measure(history.stored, now_ns);
@@ -50,20 +50,20 @@ class IntakePace {
     }
     return allowed_;
   }
-  // This node takes no commands any more.
-  void EndLimit() { limit_per_second_.store(0, std::memory_order_relaxed); }
-  void NoteTaken(std::size_t commands) { allowed_ -= std::min<std::size_t>(commands, allowed_); }
+  // Call this when the node stops accepting commands.
+  void ClearLimit() { limit_per_second_.store(0, std::memory_order_relaxed); }
+  void RecordTaken(std::size_t commands) { allowed_ -= std::min<std::size_t>(commands, allowed_); }
 
-  // The commands that may be taken in a second; 0: no limit.
+  // Max commands per second; 0: no limit.
   [[nodiscard]] std::uint64_t limit_per_second() const {
     return limit_per_second_.load(std::memory_order_relaxed);
   }
 
  private:
-  // History writes large files, so its speed is only known over some time.
+  // History writes large files, so its rate must be averaged over some time.
   static constexpr std::int64_t kMeasureNs = 2 * kNsPerSecond;
-  // Many commands at once: an entry costs about as much with one command as with a hundred, and
-  // history needs the processor time that is saved.
+  // Commands are admitted in bursts: an entry costs about as much with one command as with a
+  // hundred, and history needs the CPU time that this saves.
   static constexpr std::int64_t kGrantNs = 10 * kNsPerMs;
 
   void Measure(std::uint64_t stored, std::int64_t now_ns) {

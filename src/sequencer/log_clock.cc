@@ -16,24 +16,24 @@ std::int64_t LogClock::Continue(std::int64_t wall_ns, std::int64_t now_ns) const
 
 std::int64_t LogClock::WallNs() const {
   // The clocks of members may differ by this much.
-  constexpr std::int64_t kNoticedNs = kNsPerSecond;
+  constexpr std::int64_t kMaxSkewNs = kNsPerSecond;
   const std::int64_t wall_ns = clock_.WallNs();
   const std::int64_t newest_ns =
       std::max(driver_.time_ns(), observed_ns_.load(std::memory_order_relaxed));
   const std::int64_t lag_ns = driver_.lag_ns();
-  const bool follows = lag_ns > kNoticedNs;
-  if (wall_ns >= newest_ns && !follows && !is_apart_.load(std::memory_order_relaxed)) {
+  const bool follows = lag_ns > kMaxSkewNs;
+  if (wall_ns >= newest_ns && !follows && !is_offset_.load(std::memory_order_relaxed)) {
     return wall_ns;
   }
   const std::lock_guard lock(mutex_);
   const std::int64_t now_ns = clock_.MonotonicNs();
-  const std::int64_t goes_on_ns = is_apart_.load() ? Continue(wall_ns, now_ns) : wall_ns;
-  const std::int64_t log_ns = std::max(follows ? wall_ns - lag_ns : goes_on_ns, newest_ns);
-  if (log_ns != goes_on_ns) {
+  const std::int64_t continued_ns = is_offset_.load() ? Continue(wall_ns, now_ns) : wall_ns;
+  const std::int64_t log_ns = std::max(follows ? wall_ns - lag_ns : continued_ns, newest_ns);
+  if (log_ns != continued_ns) {
     log_ns_ = log_ns;
     monotonic_ns_ = now_ns;
   }
-  is_apart_.store(log_ns != wall_ns);
+  is_offset_.store(log_ns != wall_ns);
   return log_ns;
 }
 

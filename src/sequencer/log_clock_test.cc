@@ -30,13 +30,13 @@ class LogClockTest : public testing::Test {
   SimulatedClock machine_{kStart};
   SmoothClock clock_{machine_};
   EventRing events_{65'536, 1'000'000'000, [] {}};
-  CommandKeeper state_;
+  CommandRecorder state_;
   StateMachineDriver driver_{state_, events_, clock_, {.node = kThisNode}};
   LogClock log_{clock_, driver_};
   std::int64_t position_ = 0;
 };
 
-TEST_F(LogClockTest, IsTheWallClockAsLongAsTheLogIsBehind) {
+TEST_F(LogClockTest, IsTheWallClockWhileTheLogIsBehind) {
   ApplyAt(kStart - 600 * kNsPerSecond);
   EXPECT_EQ(log_.WallNs(), kStart);
   machine_.AdvanceNs(5);
@@ -44,7 +44,7 @@ TEST_F(LogClockTest, IsTheWallClockAsLongAsTheLogIsBehind) {
   EXPECT_EQ(log_.AheadNs(), 0);
 }
 
-TEST_F(LogClockTest, GoesOnFromALogThatIsAheadUntilTheTwoAgree) {
+TEST_F(LogClockTest, ContinuesFromALogThatIsAheadUntilTheTwoAgree) {
   ApplyAt(kStart + 600 * kNsPerSecond);
   EXPECT_EQ(log_.WallNs(), kStart + 600 * kNsPerSecond);
   EXPECT_EQ(log_.AheadNs(), 600 * kNsPerSecond);
@@ -62,8 +62,8 @@ TEST_F(LogClockTest, GoesOnFromALogThatIsAheadUntilTheTwoAgree) {
   EXPECT_EQ(log_.WallNs(), machine_.WallNs());
 }
 
-// As after the clock of the last leader was put back, or this one's was put forward.
-TEST_F(LogClockTest, GoesOnFromTheTimeOfALeaderThatItHasFollowed) {
+// This happens when the previous leader's clock was set back, or this node's was set forward.
+TEST_F(LogClockTest, ContinuesFromThePreviousLeadersTime) {
   const auto follow = [&](int seconds, std::int64_t behind_ns) {
     for (int i = 0; i < seconds; ++i) {
       machine_.AdvanceNs(kNsPerSecond);
@@ -86,8 +86,8 @@ TEST_F(LogClockTest, GoesOnFromTheTimeOfALeaderThatItHasFollowed) {
   EXPECT_EQ(log_.WallNs(), machine_.WallNs());
 }
 
-// All nodes were down for an hour, and this one takes the last entries from another.
-TEST_F(LogClockTest, AnOldLogIsNoReasonToBeLate) {
+// All nodes were down for an hour, and this node receives the last entries from another node.
+TEST_F(LogClockTest, ReplayingAnOldLogDoesNotHoldTimeBack) {
   constexpr std::int64_t kHour = 3'600 * kNsPerSecond;
   for (int i = 100; i > 0; --i) {
     machine_.AdvanceNs(50 * kNsPerMs);
@@ -96,7 +96,7 @@ TEST_F(LogClockTest, AnOldLogIsNoReasonToBeLate) {
   EXPECT_EQ(log_.WallNs(), machine_.WallNs());
 }
 
-TEST_F(LogClockTest, IsNotBehindASnapshotsTime) {
+TEST_F(LogClockTest, IsNeverBehindTheSnapshotTime) {
   log_.Observe(kStart + kNsPerSecond);
   EXPECT_EQ(log_.WallNs(), kStart + kNsPerSecond);
   machine_.AdvanceNs(10);

@@ -1,5 +1,5 @@
-// The parts of a node that lead from the ingress ring to the state machine, around a sequencer in
-// memory.
+// A fixture with the parts of a node from the ingress ring to the state machine, built around an
+// in-memory sequencer.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -18,7 +18,7 @@ class MemorySequencerTest : public testing::Test {
 
   SimulatedClock clock_{1'000};
   EventRing events_{65'536, 1'000'000'000, [] {}};
-  CommandKeeper state_;
+  CommandRecorder state_;
   StateMachineDriver driver_{state_, events_, clock_, {.node = 3, .boot_id = 77}};
   MemorySequencer sequencer_;
   IngressRing ingress_{65'536};

@@ -1,19 +1,20 @@
 // Puts entries in order, makes them durable and passes them to the state machine. Implementations:
 // journal (one node, files), aeron (a cluster) and simulated (tests).
 //
-// Life: Recover() brings the state machine to the end of the log (snapshot, then replay). Then two
-// threads use the sequencer:
-// - Sequencer thread: Append(entry)… then Commit(): everything appended becomes durable as one
+// Lifecycle: Recover() brings the state machine to the end of the log (snapshot, then replay). Then
+// two threads use the sequencer:
+// - The sequencer thread calls Append for each entry, then Commit to make them durable as one
 //   group.
-// - Engine thread: ApplyCommitted(): committed entries go to the state machine, in order.
+// - The engine thread calls ApplyCommitted to pass committed entries to the state machine, in
+//   order.
 //
-// Positions: bytes of the log. The position of an entry is the end of its bytes, so "everything up
-// to position P" includes the entry at P. If the appended, committed and applied positions are
-// equal, nothing is in flight.
+// Positions are byte offsets in the log. An entry's position is the offset of its end, so
+// "everything up to position P" includes the entry at P. If the appended, committed and applied
+// positions are equal, nothing is in flight.
 //
 // Half-failures: if Append has returned a position but Commit fails, the entry was never
 // acknowledged and never applied here. After a restart it may or may not be in the log. After a
-// failed Commit nothing is accepted until the process starts again.
+// failed Commit the sequencer accepts nothing until the process restarts.
 #pragma once
 
 #include <atomic>
@@ -38,26 +39,27 @@ enum class AppendError : std::uint8_t {
 
 enum class Role : std::uint8_t { kFollower, kCandidate, kLeader };
 
-// What the engine's thread does besides applying entries.
+// What the engine thread does besides applying entries.
 struct EngineWork {
-  // Answers some of the waiting queries and returns their number.
-  std::function<std::size_t()> response;
-  // Whether queries wait.
-  std::function<bool()> waiting;
+  // Serves some of the pending queries and returns their number.
+  std::function<std::size_t()> serve;
+  // Whether any query is pending.
+  std::function<bool()> has_pending;
 };
 
 class Sequencer {
  public:
   virtual ~Sequencer() = default;
 
-  // Loads the newest good snapshot into `state` and replays the log after it. Then OnLeadership
-  // says that all further entries are live. Call it once, before the threads start. After an error
-  // the log on disk is unchanged, and no other function may be called.
+  // Loads the newest valid snapshot into `state` and replays the log after it. OnLeadership then
+  // signals that all further entries are live. Call this once, before the threads start. After an
+  // error the log on disk is unchanged, and no other function may be called.
   [[nodiscard]] virtual Status Recover(StateMachine& state) = 0;
 
-  // Sets the waker of the thread that applies committed entries. It is notified when entries are
-  // committed and, while `early` is true, before the sync, so that the thread is awake when the
-  // sync is done. Call it before the threads start. Both must outlive the last Append or Commit.
+  // Sets the waker of the thread that applies committed entries. The sequencer notifies it after a
+  // commit. While `early` is true it also does so before the sync, so that the thread is awake when
+  // the sync completes. Call this before the threads start. Both arguments must outlive the last
+  // Append or Commit.
   virtual void SetEngineWaker(Waker& waker, const std::atomic<bool>& early) = 0;
 
   // ---- sequencer thread ----
@@ -67,30 +69,30 @@ class Sequencer {
   virtual std::expected<std::int64_t, AppendError> Append(std::span<const std::byte> entry) = 0;
 
   // Makes everything appended durable and releases it to the engine thread. Returns the number of
-  // committed entries; 0 after a storage failure, see StorageError(). Call it also before the
+  // committed entries; 0 after a storage failure, see StorageError(). Also call this before the
   // thread sleeps, even if nothing was appended: the sequencer then does its idle work.
   virtual std::size_t Commit() = 0;
 
-  // Whether Commit has something to do now, so that the thread must not sleep. Any thread.
+  // Whether Commit has work now, in which case the thread must not sleep. Any thread.
   [[nodiscard]] virtual bool HasWork() const { return false; }
 
-  // The longest time until Commit must be called again; 0: at once.
+  // Max time until the next call to Commit; 0: call it immediately.
   [[nodiscard]] virtual std::int64_t MaxSleepNs() const { return INT64_MAX; }
 
   // ---- engine thread ----
 
-  // True: the sequencer applies entries on a thread of its own, which also does the work given to
-  // SetEngineWork between them. ApplyCommitted and TakeSnapshot then do nothing.
+  // True: the sequencer applies entries on its own thread, which also runs the EngineWork between
+  // entries. ApplyCommitted and TakeSnapshot then do nothing.
   [[nodiscard]] virtual bool RunsEngine() const { return false; }
-  // Call it before Recover.
+  // Call this before Recover.
   virtual void SetEngineWork(const EngineWork& /*work*/) {}
 
   // Applies up to `limit` committed entries to `state`. Returns the number applied.
   virtual std::size_t ApplyCommitted(StateMachine& state, std::size_t limit) = 0;
 
-  // Starts a snapshot of the state after the last applied entry and returns at once: a forked child
-  // writes it. kUnavailable: another snapshot is being written. snapshot_position() changes when
-  // the new snapshot is valid.
+  // Starts a snapshot of the state after the last applied entry and returns immediately: a forked
+  // child writes it. kUnavailable: another snapshot is being written. snapshot_position() changes
+  // when the new snapshot is valid.
   [[nodiscard]] virtual Status TakeSnapshot(const StateMachine& state) = 0;
 
   // ---- any thread ----
@@ -101,14 +103,14 @@ class Sequencer {
   [[nodiscard]] virtual std::int64_t appended_position() const = 0;
   [[nodiscard]] virtual std::int64_t committed_position() const = 0;
   [[nodiscard]] virtual std::int64_t applied_position() const = 0;
-  // No appended entry is waiting for its commit: each one has been committed or never will be.
+  // True if no appended entry awaits its commit: each is either committed or never will be.
   [[nodiscard]] virtual bool IsQuiet() const { return committed_position() == appended_position(); }
-  // Position of the newest snapshot that was written, read again and found good; 0: none.
+  // Position of the newest snapshot that was written, read back and verified; 0: none.
   [[nodiscard]] virtual std::int64_t snapshot_position() const = 0;
-  // No entry is accepted. Permanent after a failed write or sync; may end if the disk was full and
-  // has space again.
+  // True while no entry is accepted. This is permanent after a failed write or sync, but clears
+  // when a full disk has space again.
   [[nodiscard]] virtual bool storage_failed() const = 0;
-  // The reason, for a person: file, call and errno. Empty while storage works.
+  // The human-readable reason: file, call and errno. Empty while storage works.
   [[nodiscard]] virtual std::string StorageError() const = 0;
 };
 

@@ -1,5 +1,5 @@
-// Used by tests that need no real log: a sequencer in memory, a state machine that keeps commands,
-// and commands for it.
+// Helpers for tests that need no real log: an in-memory sequencer, a state machine that records
+// commands, and a function that builds them.
 #pragma once
 
 #include <cstddef>
@@ -17,8 +17,8 @@
 
 namespace lockstep {
 
-// Keeps entries in memory; each is 100 positions long. While `refuse` is set, every Append returns
-// it.
+// Keeps entries in memory; each advances the position by 100. While `refuse` is set, every Append
+// returns that error.
 class MemorySequencer final : public Sequencer {
  public:
   std::optional<AppendError> refuse;
@@ -71,7 +71,7 @@ class MemorySequencer final : public Sequencer {
 };
 
 // Keeps the commands of all entries as strings.
-class CommandKeeper final : public StateMachine {
+class CommandRecorder final : public StateMachine {
  public:
   std::int64_t deadline_ns = INT64_MAX;
 

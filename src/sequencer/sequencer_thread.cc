@@ -29,10 +29,10 @@ std::size_t SequencerThread::DoWork() {
   return appended + committed;
 }
 
-// A gateway that is still reading requests has not yet notified this thread of the commands that it
-// has written. They wait for those that follow and share one commit, because each commit costs the
-// same. While this node takes no commands, the ring must be emptied even without a notification:
-// otherwise these commands would be logged in the next tenure.
+// A gateway that is still reading requests has not yet notified this thread of the commands it has
+// written. They wait to share a commit with later commands, because every commit costs the same.
+// While this node accepts no commands, the ring must be drained even without a notification:
+// otherwise its commands would be logged in the next ingress epoch.
 bool SequencerThread::MayAppend() {
   return ring_.TakeTold() || left_waiting_ || IsSlowed() || batcher_.Drops() ||
          stopping_.load(std::memory_order_acquire) || batcher_.TickDueInNs() <= 0;
@@ -50,7 +50,7 @@ void SequencerThread::Run() {
     }
     if (stopping) {
       stop_seen_ns = stop_seen_ns == 0 ? now_ns : stop_seen_ns;
-      if (DrainedOrLate(stop_seen_ns)) {
+      if (IsDrainedOrTimedOut(stop_seen_ns)) {
         return;
       }
     }
@@ -64,7 +64,7 @@ void SequencerThread::Run() {
   }
 }
 
-bool SequencerThread::DrainedOrLate(std::int64_t stop_seen_ns) const {
+bool SequencerThread::IsDrainedOrTimedOut(std::int64_t stop_seen_ns) const {
   const bool drained = batcher_.Empty() && sequencer_.IsQuiet();
   return drained || sequencer_.storage_failed() ||
          clock_.MonotonicNs() - stop_seen_ns > options_.drain_limit_ns;
@@ -79,12 +79,12 @@ void SequencerThread::Sleep() {
     sleep_ns = batcher_.IsPaced() ? std::min(sleep_ns, options_.paced_ns) : sleep_ns;
   }
   if (sleep_ns <= 0) {
-    Relax();  // the next entry will come sooner than a sleep would end
+    Relax();  // the next entry is due sooner than a sleep would end
     return;
   }
   Waker& waker = ring_.waker();
   waker.Arm();
-  // While commands must wait in the ring, they are no reason to stay awake.
+  // Commands that must wait in the ring are no reason to stay awake.
   if ((IsSlowed() || !ring_.IsTold()) && !sequencer_.HasWork() &&
       !stopping_.load(std::memory_order_acquire)) {
     waker.Wait(sleep_ns);

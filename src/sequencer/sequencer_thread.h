@@ -1,7 +1,7 @@
-// The sequencer's thread: appends the waiting commands, commits them as one group, and sleeps on
-// the ingress ring when there is nothing to do.
+// The sequencer thread: appends the waiting commands, commits them as one group, and sleeps on the
+// ingress ring when idle.
 //
-// Stop returns when everything in the ring is committed, or when the sequencer has refused it for
+// Stop returns once the ring is drained and committed, or the sequencer has rejected entries for
 // `drain_limit_ns`. Stop the gateway's writes first.
 #pragma once
 
@@ -21,24 +21,24 @@ namespace lockstep {
 struct SequencerThreadOptions {
   // kUrgent in a cluster, because this thread sends the cluster's heartbeats.
   ThreadKind kind = ThreadKind::kPrompt;
-  // A core of its own: the thread then never sleeps.
+  // Pins the thread to this core; it then never sleeps.
   int core = kNoCore;
-  // The most entries in one commit. Limits how long the first one waits for the others.
+  // Max entries per commit. Limits how long the first entry waits for the others.
   std::size_t entries_per_commit = 64;
   // How long the thread continues to poll after its last work before it sleeps.
   std::int64_t spin_ns = 5'000;
-  // Longest sleep. Limits how late a timed sync or a Tick may be.
+  // Max sleep. Limits how late a timed sync or a Tick may be.
   std::int64_t idle_ns = 20'000'000;
-  // Length of each sleep while the sequencer refuses entries.
+  // Sleep time while the sequencer rejects entries.
   std::int64_t held_back_ns = 200'000;
-  // The same while commands wait because of history.
+  // Sleep time while commands are throttled because history is behind.
   std::int64_t paced_ns = 2'000'000;
   std::int64_t drain_limit_ns = 5'000'000'000;
 };
 
 class SequencerThread {
  public:
-  // All must outlive this object.
+  // All references must outlive this object.
   SequencerThread(const SequencerThreadOptions& options, Batcher& batcher, Sequencer& sequencer,
                   IngressRing& ring, const Clock& clock);
   ~SequencerThread() { Stop(); }
@@ -49,8 +49,8 @@ class SequencerThread {
   // Commits the remaining commands and joins the thread. Idempotent.
   void Stop();
 
-  // One duty cycle: returns the number of appended and committed entries. Public for tests that
-  // call it instead of Start.
+  // Runs one duty cycle and returns the number of appended and committed entries. Public for tests
+  // that call it instead of Start.
   std::size_t DoWork();
 
   // Number of committed groups. Any thread.
@@ -61,7 +61,7 @@ class SequencerThread {
   [[nodiscard]] bool IsSlowed() const { return batcher_.IsHeldBack() || batcher_.IsPaced(); }
   void Run();
   void Sleep();
-  [[nodiscard]] bool DrainedOrLate(std::int64_t stop_seen_ns) const;
+  [[nodiscard]] bool IsDrainedOrTimedOut(std::int64_t stop_seen_ns) const;
 
   const SequencerThreadOptions options_;
   Batcher& batcher_;

@@ -19,8 +19,8 @@ class SequencerThreadTest : public MemorySequencerTest {
   SequencerThread thread_{{.entries_per_commit = 2}, batcher_, sequencer_, ingress_, clock_};
 };
 
-// A gateway that is still writing: its commands wait for those that follow, and share one commit.
-TEST_F(SequencerThreadTest, TakesWhatItHasBeenToldOf) {
+// While a gateway is still writing, its commands wait to share one commit with later commands.
+TEST_F(SequencerThreadTest, AppendsOnlyAfterANotification) {
   WriteQuietly("first");
   EXPECT_EQ(thread_.DoWork(), 0U);
   WriteQuietly("second");
@@ -34,7 +34,7 @@ TEST_F(SequencerThreadTest, TakesWhatItHasBeenToldOf) {
 }
 
 // One notification is enough for all waiting commands, however many commits they need.
-TEST_F(SequencerThreadTest, GoesOnUntilAllIsTaken) {
+TEST_F(SequencerThreadTest, ContinuesUntilTheRingIsDrained) {
   const std::string large(200, 'x');
   constexpr std::uint64_t kCommands = 200;  // more than fit into two entries
   for (std::uint64_t i = 0; i < kCommands; ++i) {
@@ -47,17 +47,17 @@ TEST_F(SequencerThreadTest, GoesOnUntilAllIsTaken) {
   EXPECT_GT(thread_.commits(), 1U);
 }
 
-// A gateway was delayed between writing a command and the notification. The command was written
-// while this node led. It must not be logged when the node leads again, because clients were
-// informed that it never happened.
-TEST_F(SequencerThreadTest, DropsWhatItWasNotToldOfWhenTheTenureEnds) {
+// A gateway wrote a command while this node was leader, but was delayed before it could notify the
+// sequencer. The command must not be logged when the node leads again, because the client has been
+// informed that it was not executed.
+TEST_F(SequencerThreadTest, DropsUnnotifiedCommandsWhenTheIngressEpochEnds) {
   Leadership leadership;
   Batcher batcher({.origin_node = 3, .boot_id = 77, .leadership = &leadership}, ingress_,
                   sequencer_, driver_, clock_);
   SequencerThread thread({.entries_per_commit = 2}, batcher, sequencer_, ingress_, clock_);
   leadership.Open(1);
   thread.DoWork();
-  WriteQuietly("of the first tenure");
+  WriteQuietly("from the first epoch");
   leadership.Close();
   thread.DoWork();
   leadership.Open(2);

@@ -1,6 +1,6 @@
-// How many snapshots were started, and the longest time that one stopped the market, for /metrics.
+// Metrics: how many snapshots were started, and the longest pause in trading that one caused.
 //
-// Threads: each Note function: one. The rest: any.
+// Threads: each Record function has a single writer; any thread may read.
 #pragma once
 
 #include <atomic>
@@ -10,8 +10,8 @@ namespace lockstep {
 
 class SnapshotCounters {
  public:
-  void NoteStart() { started_.fetch_add(1, std::memory_order_relaxed); }
-  void NotePause(std::int64_t pause_ns) {
+  void RecordStart() { started_.fetch_add(1, std::memory_order_relaxed); }
+  void RecordPause(std::int64_t pause_ns) {
     if (pause_ns > pause_ns_max_.load(std::memory_order_relaxed)) {
       pause_ns_max_.store(pause_ns, std::memory_order_relaxed);
     }

@@ -1,7 +1,7 @@
-// Decides when a snapshot is due: before a restart would need long to replay the log after the last
-// one, before the log becomes long, and from time to time.
+// Decides when a snapshot is due: before replaying the log would make a restart slow, before the
+// log grows large, and at a regular interval.
 //
-// Threads: OnSnapshot: the one that applies entries. IsDue: one.
+// Threads: OnSnapshot runs on the thread that applies entries, IsDue on a single thread.
 #pragma once
 
 #include <algorithm>
@@ -15,23 +15,23 @@ struct SnapshotBounds {
   // and `interval_ns` has passed.
   std::int64_t log_bytes = std::int64_t{1} << 30;
   std::int64_t interval_ns = 600'000'000'000;
-  // It is also due when applying the entries since the last one took this long. A replay takes
-  // about half as long, because it waits for no other thread. So a restart takes less than 2 s,
-  // even if it happens before the new snapshot is finished.
+  // A snapshot is also due when applying the entries since the last one took this long. A replay
+  // takes about half as long, because it waits for no other thread. So a restart takes less than 2
+  // s, even if it happens before the new snapshot is finished.
   std::int64_t applying_ns = 1'000'000'000;
-  // For that reason alone, a snapshot follows the last one at the earliest after `pause_ns`, and
-  // after `rest` times the time that the last one needed. Each snapshot stops the market for some
-  // milliseconds, copies all memory that changes meanwhile, and uses the disk that the log needs.
+  // If that is the only reason, the next snapshot waits at least `pause_ns`, and at least `rest`
+  // times the duration of the last one. Each snapshot pauses trading for a few milliseconds, copies
+  // all memory that changes meanwhile, and competes with the log for the disk.
   std::int64_t pause_ns = 10'000'000'000;
   std::int64_t rest = 4;
-  // This pause is never longer than this, however long the last snapshot took.
-  std::int64_t longest_pause_ns = 60'000'000'000;
+  // Caps that wait, however long the last snapshot took.
+  std::int64_t max_pause_ns = 60'000'000'000;
 };
 
 // The state of the log at one moment.
 struct LogProgress {
   std::int64_t applied_position = 0;
-  std::int64_t applying_ns = 0;        // how long applying entries took since this process started
+  std::int64_t applying_ns = 0;        // time spent applying entries since this process started
   std::int64_t snapshot_position = 0;  // of the newest finished snapshot
   std::int64_t now_ns = 0;             // monotonic
 };
@@ -40,8 +40,7 @@ class SnapshotDue {
  public:
   explicit SnapshotDue(const SnapshotBounds& bounds) : bounds_(bounds) {}
 
-  // Call it when a snapshot is started, whether or not it succeeds, and after a snapshot was loaded
-  // at the start.
+  // Call this when a snapshot starts, whether or not it succeeds, and after loading one at startup.
   void OnSnapshot(std::int64_t position, std::int64_t applying_ns, std::int64_t now_ns) {
     position_.store(position, std::memory_order_relaxed);
     applying_ns_.store(applying_ns, std::memory_order_relaxed);
@@ -57,10 +56,10 @@ class SnapshotDue {
         took_ns_.load(std::memory_order_relaxed) == kUnfinished) {
       took_ns_.store(passed_ns, std::memory_order_relaxed);
     }
-    const bool is_long_to_replay =
+    const bool is_slow_to_replay =
         log.applying_ns - applying_ns_.load(std::memory_order_relaxed) >= bounds_.applying_ns;
     return grown > 0 && (grown >= bounds_.log_bytes || passed_ns >= bounds_.interval_ns ||
-                         (is_long_to_replay && passed_ns >= PauseNs()));
+                         (is_slow_to_replay && passed_ns >= PauseNs()));
   }
 
  private:
@@ -69,8 +68,8 @@ class SnapshotDue {
   [[nodiscard]] std::int64_t PauseNs() const {
     const std::int64_t took_ns = took_ns_.load(std::memory_order_relaxed);
     return took_ns == kUnfinished
-               ? bounds_.longest_pause_ns
-               : std::clamp(took_ns * bounds_.rest, bounds_.pause_ns, bounds_.longest_pause_ns);
+               ? bounds_.max_pause_ns
+               : std::clamp(took_ns * bounds_.rest, bounds_.pause_ns, bounds_.max_pause_ns);
   }
 
   const SnapshotBounds bounds_;

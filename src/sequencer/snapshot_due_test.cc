@@ -11,7 +11,7 @@ namespace {
 
 class SnapshotDueTest : public ::testing::Test {
  protected:
-  // A snapshot was taken at position 100 and was finished `took_ns` later.
+  // Takes a snapshot at position 100 that finishes `took_ns` later.
   void TakeOne(std::int64_t took_ns) {
     due_.OnSnapshot(100, 7 * kNsPerSecond, kBegunNs);
     EXPECT_FALSE(IsDueAfter(took_ns, 0, 100));
@@ -28,25 +28,25 @@ class SnapshotDueTest : public ::testing::Test {
   SnapshotDue due_{SnapshotBounds{}};
 };
 
-TEST_F(SnapshotDueTest, IsDueBeforeTheReplayWouldTakeLong) {
+TEST_F(SnapshotDueTest, IsDueBeforeReplayTimeGrowsTooLong) {
   TakeOne(kNsPerSecond);
   EXPECT_FALSE(IsDueAfter(30 * kNsPerSecond, kNsPerSecond - 1, 100));
   EXPECT_TRUE(IsDueAfter(30 * kNsPerSecond, kNsPerSecond, 100));
 }
 
-TEST_F(SnapshotDueTest, SnapshotsDoNotFollowEachOtherWithoutAPause) {
+TEST_F(SnapshotDueTest, KeepsAMinimumGapBetweenSnapshots) {
   TakeOne(kNsPerSecond);
   EXPECT_FALSE(IsDueAfter(10 * kNsPerSecond - 1, 5 * kNsPerSecond, 100));
   EXPECT_TRUE(IsDueAfter(10 * kNsPerSecond, 5 * kNsPerSecond, 100));
 }
 
-TEST_F(SnapshotDueTest, WhatTakesLongToWriteIsWrittenLessOften) {
+TEST_F(SnapshotDueTest, SlowSnapshotsAreTakenLessOften) {
   TakeOne(6 * kNsPerSecond);
   EXPECT_FALSE(IsDueAfter(24 * kNsPerSecond - 1, 5 * kNsPerSecond, 100));
   EXPECT_TRUE(IsDueAfter(24 * kNsPerSecond, 5 * kNsPerSecond, 100));
 }
 
-TEST_F(SnapshotDueTest, OneThatFailsIsTriedAgainAfterAMinute) {
+TEST_F(SnapshotDueTest, RetriesAFailedSnapshotAfterAMinute) {
   due_.OnSnapshot(100, 7 * kNsPerSecond, kBegunNs);
   EXPECT_FALSE(IsDueAfter(60 * kNsPerSecond - 1, 5 * kNsPerSecond, 0));
   EXPECT_TRUE(IsDueAfter(60 * kNsPerSecond, 5 * kNsPerSecond, 0));

@@ -47,8 +47,8 @@ std::span<const std::byte> BytesOf(const Record& record) {
 }
 
 // Covers length and payload, but not the checksum between them.
-std::uint32_t ChunkCrc(std::uint32_t payload_bytes, std::span<const std::byte> behind) {
-  return Crc32c(behind, Crc32c(BytesOf(payload_bytes)));
+std::uint32_t ChunkCrc(std::uint32_t payload_bytes, std::span<const std::byte> rest) {
+  return Crc32c(rest, Crc32c(BytesOf(payload_bytes)));
 }
 
 std::uint32_t TrailerCrc(const Trailer& trailer) {
@@ -158,7 +158,7 @@ Status SnapshotFileReader::ReadHeader() {
     return got.error();
   }
   if (*got != sizeof(header) || header.magic != kMagic || header.crc32c != HeaderCrc(header)) {
-    return Corrupt("not the header of a snapshot");
+    return Corrupt("invalid snapshot header");
   }
   if (header.version != kVersion || header.chunk_bytes != kSnapshotChunkBytes) {
     return {StatusCode::kUnimplemented, path_ + ": version " + std::to_string(header.version) +
@@ -190,7 +190,7 @@ Status SnapshotFileReader::NextChunk() {
     if (trailer.crc32c != TrailerCrc(trailer) ||
         trailer.total_payload_bytes != facts_.payload_bytes ||
         trailer.chunk_count != chunk_count_) {
-      return Corrupt("wrong trailer");
+      return Corrupt("invalid trailer");
     }
     facts_.digest = trailer.digest;
     offset_ += static_cast<std::int64_t>(sizeof(trailer));
@@ -200,7 +200,7 @@ Status SnapshotFileReader::NextChunk() {
     return Status::Ok();
   }
   if (header.payload_bytes > kSnapshotChunkBytes) {
-    return Corrupt("impossible length of a chunk");
+    return Corrupt("invalid chunk length");
   }
   chunk_.resize(header.payload_bytes);
   got = ReadAt(file_.get(), path_, chunk_, offset_ + static_cast<std::int64_t>(sizeof(header)));
@@ -211,7 +211,7 @@ Status SnapshotFileReader::NextChunk() {
     return Corrupt("the file ends early");
   }
   if (ChunkCrc(header.payload_bytes, chunk_) != header.crc32c) {
-    return Corrupt("wrong checksum of a chunk");
+    return Corrupt("wrong chunk checksum");
   }
   offset_ += static_cast<std::int64_t>(sizeof(header) + chunk_.size());
   facts_.payload_bytes += chunk_.size();
@@ -230,7 +230,7 @@ Status SnapshotFileReader::Read(std::span<std::byte> bytes) {
         }
       }
       if (ended_) {
-        return Corrupt("the state machine asks for more bytes than there are");
+        return Corrupt("the state machine reads past the end of the snapshot");
       }
     }
     const std::size_t part = std::min(bytes.size(), chunk_.size() - chunk_at_);
@@ -258,7 +258,7 @@ Status SnapshotFileReader::Finish() {
   if (!bytes) {
     return bytes.error();
   }
-  return *bytes == offset_ ? Status::Ok() : Corrupt("bytes behind the trailer");
+  return *bytes == offset_ ? Status::Ok() : Corrupt("extra bytes after the trailer");
 }
 
 Status SnapshotFileReader::SkipAll() {

@@ -5,7 +5,7 @@
 // - chunks: length, CRC32C, up to 256 KiB of the state machine's bytes
 // - trailer: 32 bytes with the number of bytes, the number of chunks and the state's digest
 //
-// If a file is cut off or a byte has changed, anywhere, reading it gives kCorruption with file and
+// If a file is truncated or any byte has changed, reading it returns kCorruption with file and
 // offset.
 #pragma once
 
@@ -30,7 +30,8 @@ inline constexpr std::size_t kSnapshotTrailerBytes = 32;
 // Writes with write(2) from its own buffer and allocates nothing, so it can run in a forked child.
 class SnapshotFileWriter final : public SnapshotWriter {
  public:
-  // `fd`: an empty file. Works in a forked child too, because the buffer is part of the object.
+  // `fd` must be an empty file. Works in a forked child too, because the buffer is part of the
+  // object.
   void Begin(int fd, std::int64_t position, std::int64_t written_ns);
   [[nodiscard]] bool Write(std::span<const std::byte> bytes) override;
   // Writes the remaining bytes and the trailer, and syncs. False: a system call failed.
@@ -51,7 +52,7 @@ class SnapshotFileWriter final : public SnapshotWriter {
 };
 
 struct SnapshotFacts {
-  // The position of the log up to which the state includes all entries.
+  // The state includes all entries up to this log position.
   std::int64_t position = 0;
   std::int64_t written_ns = 0;  // wall clock at the fork
   std::uint64_t payload_bytes = 0;
@@ -65,8 +66,8 @@ class SnapshotFileReader final : public SnapshotReader {
   static Result<SnapshotFileReader> Open(const std::string& path);
 
   [[nodiscard]] Status Read(std::span<std::byte> bytes) override;
-  // Call it after the last Read: checks that all bytes have been read, that the trailer is correct
-  // and that nothing follows it.
+  // Call this after the last Read. Checks that all bytes were read, that the trailer is correct and
+  // that nothing follows it.
   [[nodiscard]] Status Finish();
   // Reads and checks the remaining bytes, then does the same as Finish.
   [[nodiscard]] Status SkipAll();

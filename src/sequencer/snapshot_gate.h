@@ -1,5 +1,5 @@
-// A start from a snapshot does not replay the log before it. So before a snapshot is valid, other
-// data that are built from the log, such as history, must be durable up to its position.
+// A restart from a snapshot does not replay the log before it. So data derived from the log, such
+// as history, must be durable up to the snapshot's position before the snapshot becomes valid.
 #pragma once
 
 #include <cstdint>
@@ -9,9 +9,9 @@
 
 namespace lockstep {
 
-// Returns true when everything up to `position` is durable; false: the caller asks again later. An
-// error: this will not happen, and the snapshot is not valid. Called on the thread that manages the
-// snapshots; must not wait. Unset: nothing to check.
+// Returns true once everything up to `position` is durable; on false, the caller retries later. An
+// error means that the data will never be durable, so the snapshot is discarded. Called on the
+// snapshot keeper's thread; must not block. Unset: there is nothing to check.
 using DurabilityGate = std::function<Result<bool>(std::int64_t position)>;
 
 }  // namespace lockstep

@@ -88,7 +88,7 @@ bool SnapshotKeeper::PauseOrStop() {
   return changed_.wait_for(lock, kDurableCheckInterval, [this] { return stopping_; });
 }
 
-Status SnapshotKeeper::SeeThrough(pid_t child, std::int64_t position) {
+Status SnapshotKeeper::Complete(pid_t child, std::int64_t position) {
   const std::string path = store_.TemporaryPathOf(position);
   Status status = AwaitChild(child, path);
   if (status.ok()) {
@@ -132,7 +132,7 @@ void SnapshotKeeper::Run() {
     const pid_t child = child_;
     const std::int64_t position = child_position_;
     lock.unlock();
-    const Status status = SeeThrough(child, position);
+    const Status status = Complete(child, position);
     lock.lock();
     if (!status.ok() && !stopping_) {
       warn_("snapshot at position " + std::to_string(position) + ": " + status.message());

@@ -1,10 +1,10 @@
 // Manages a snapshot from the fork to the removal of old ones:
-// - waits for the child that writes the file, and reads the file again
-// - waits until everything that a start from it would not replay is durable elsewhere
+// - waits for the child that writes the file, and reads the file back
+// - waits until everything that a restart from the snapshot would not replay is durable elsewhere
 // - gives the file its final name
 // - removes older snapshots, and the log before the older of the last two
 //
-// Threads: Take: the engine's. Waiting and reading happen on a thread of its own.
+// Threads: Take runs on the engine thread. The keeper waits and reads on its own thread.
 #pragma once
 
 #include <sys/types.h>
@@ -26,32 +26,30 @@ namespace lockstep {
 
 class SnapshotKeeper {
  public:
-  // Removes the log before a position, which no start needs any more.
+  // Removes the log before a position, once no restart needs it.
   using LogRemover = std::function<Status(std::int64_t position)>;
   struct Gates {
-    // The log itself: a start refuses a snapshot that is newer than the log on disk.
+    // The log itself: recovery rejects a snapshot that is newer than the log on disk.
     DurabilityGate log;
-    // Other data that a start from the snapshot would not restore.
+    // Other data that a restart from the snapshot would not restore.
     DurabilityGate other;
   };
 
-  // `store` must outlive the keeper. Gates and remover are called on the keeper's thread; unset
-  // ones are skipped.
+  // `store` must outlive the keeper. The keeper's thread calls the gates and the remover, if set.
   SnapshotKeeper(SnapshotStore& store, Gates gates, LogRemover remove_log, WarningHandler warn);
   ~SnapshotKeeper() { Stop(); }
   SnapshotKeeper(const SnapshotKeeper&) = delete;
   SnapshotKeeper& operator=(const SnapshotKeeper&) = delete;
 
-  // `position`: that of the loaded snapshot; 0: none.
+  // `position` is the position of the loaded snapshot; 0: none.
   void Start(std::int64_t position);
   // Kills a child that is still writing. Idempotent.
   void Stop();
 
-  // Forks a child that writes `state` at `position`. kUnavailable: another snapshot is not finished
-  // yet.
+  // Forks a child that writes `state` at `position`. kUnavailable: another snapshot is in progress.
   Status Take(const StateMachine& state, std::int64_t position, std::int64_t now_ns);
 
-  // A snapshot is not finished yet. Any thread.
+  // Whether a snapshot is in progress. Any thread.
   [[nodiscard]] bool busy() const {
     const std::lock_guard lock(mutex_);
     return busy_;
@@ -61,9 +59,9 @@ class SnapshotKeeper {
 
  private:
   void Run();
-  Status SeeThrough(pid_t child, std::int64_t position);
+  Status Complete(pid_t child, std::int64_t position);
   Status Await(const DurabilityGate& gate, std::int64_t position);
-  // True: Stop was called. False: a short time has passed.
+  // Sleeps briefly. Returns true if Stop was called.
   bool PauseOrStop();
 
   SnapshotStore& store_;
@@ -74,8 +72,8 @@ class SnapshotKeeper {
   std::atomic<std::int64_t> position_{0};
   mutable std::mutex mutex_;
   std::condition_variable changed_;
-  bool busy_ = false;  // a snapshot is not finished yet
-  // reset to 0 when the child is reaped, because its process id may then be reused
+  bool busy_ = false;  // a snapshot is in progress
+  // Reset to 0 when the child is reaped, because its process id may then be reused.
   pid_t child_ = 0;
   std::int64_t child_position_ = 0;
   bool stopping_ = false;

@@ -9,19 +9,19 @@
 namespace lockstep {
 namespace {
 
-constexpr std::string_view kEnding = ".snapshot";
-constexpr std::string_view kTemporaryEnding = ".snapshot.tmp";
+constexpr std::string_view kSuffix = ".snapshot";
+constexpr std::string_view kTemporarySuffix = ".snapshot.tmp";
 constexpr std::size_t kPositionDigits = 20;
 
 }  // namespace
 
-std::string PositionFileName(std::int64_t position, std::string_view ending) {
+std::string PositionFileName(std::int64_t position, std::string_view suffix) {
   const std::string digits = std::to_string(position);
-  return std::string(kPositionDigits - digits.size(), '0') + digits + std::string(ending);
+  return std::string(kPositionDigits - digits.size(), '0') + digits + std::string(suffix);
 }
 
-std::int64_t PositionOfFileName(std::string_view name, std::string_view ending) {
-  if (name.size() != kPositionDigits + ending.size() || !name.ends_with(ending)) {
+std::int64_t PositionOfFileName(std::string_view name, std::string_view suffix) {
+  if (name.size() != kPositionDigits + suffix.size() || !name.ends_with(suffix)) {
     return -1;
   }
   std::int64_t position = -1;
@@ -30,13 +30,13 @@ std::int64_t PositionOfFileName(std::string_view name, std::string_view ending) 
   return parsed.ec == std::errc() && parsed.ptr == end ? position : -1;
 }
 
-Status RemovePositionFiles(const std::string& directory, std::string_view ending) {
+Status RemovePositionFiles(const std::string& directory, std::string_view suffix) {
   const auto names = ListFiles(directory);
   if (!names) {
     return names.error();
   }
   for (const std::string& name : *names) {
-    if (PositionOfFileName(name, ending) >= 0) {
+    if (PositionOfFileName(name, suffix) >= 0) {
       Status removed = RemoveFile(directory + "/" + name);
       if (!removed.ok()) {
         return removed;
@@ -50,16 +50,16 @@ SnapshotStore::SnapshotStore(std::string directory, WarningHandler warn)
     : directory_(std::move(directory)), warn_(std::move(warn)) {}
 
 std::string SnapshotStore::PathOf(std::int64_t position) const {
-  return directory_ + "/" + PositionFileName(position, kEnding);
+  return directory_ + "/" + PositionFileName(position, kSuffix);
 }
 
 std::string SnapshotStore::TemporaryPathOf(std::int64_t position) const {
-  return directory_ + "/" + PositionFileName(position, kTemporaryEnding);
+  return directory_ + "/" + PositionFileName(position, kTemporarySuffix);
 }
 
 Status SnapshotStore::Prepare() {
-  Status made = MakeDirectories(directory_);
-  return made.ok() ? RemovePositionFiles(directory_, kTemporaryEnding) : made;
+  Status created = MakeDirectories(directory_);
+  return created.ok() ? RemovePositionFiles(directory_, kTemporarySuffix) : created;
 }
 
 Result<std::vector<std::int64_t>> SnapshotStore::Positions() const {
@@ -69,7 +69,7 @@ Result<std::vector<std::int64_t>> SnapshotStore::Positions() const {
   }
   std::vector<std::int64_t> positions;
   for (const std::string& name : *names) {
-    const std::int64_t position = PositionOfFileName(name, kEnding);
+    const std::int64_t position = PositionOfFileName(name, kSuffix);
     if (position >= 0) {
       positions.push_back(position);
     }
@@ -94,7 +94,7 @@ Status SnapshotStore::Load(const std::string& path, StateMachine& state,
   facts = reader->facts();
   if (state.Digest() != facts.digest) {
     return {StatusCode::kCorruption,
-            path + ": the loaded state has another digest than the snapshot"};
+            path + ": the digest of the loaded state differs from the snapshot's"};
   }
   return Status::Ok();
 }
@@ -107,7 +107,7 @@ Status SnapshotStore::VerifyOne(std::int64_t position) const {
   }
   if (verified->position != position) {
     return {StatusCode::kCorruption,
-            path + ": the file is of position " + std::to_string(verified->position)};
+            path + ": the file is for position " + std::to_string(verified->position)};
   }
   return Status::Ok();
 }
@@ -129,7 +129,7 @@ Result<SnapshotFacts> SnapshotStore::LoadNewest(StateMachine& state) const {
   if (!positions) {
     return std::unexpected(positions.error());
   }
-  Status touched;  // why a snapshot failed after `state` was changed
+  Status load_error;  // why a snapshot failed after `state` was changed
   for (const std::int64_t position : *positions) {
     const std::string path = PathOf(position);
     SnapshotFacts facts;
@@ -139,13 +139,13 @@ Result<SnapshotFacts> SnapshotStore::LoadNewest(StateMachine& state) const {
       if (outcome.ok()) {
         return facts;
       }
-      touched = outcome;
+      load_error = outcome;
     }
     warn_("snapshot skipped: " + outcome.message());
   }
-  if (!touched.ok()) {
+  if (!load_error.ok()) {
     return std::unexpected(
-        Status(touched.code(), "no snapshot could be loaded: " + touched.message()));
+        Status(load_error.code(), "no snapshot could be loaded: " + load_error.message()));
   }
   return SnapshotFacts{};
 }
@@ -156,8 +156,8 @@ Status SnapshotStore::Verify(std::int64_t position) const {
 }
 
 Status SnapshotStore::Accept(std::int64_t position) const {
-  Status named = RenameFile(TemporaryPathOf(position), PathOf(position));
-  return named.ok() ? SyncDirectory(directory_) : named;
+  Status renamed = RenameFile(TemporaryPathOf(position), PathOf(position));
+  return renamed.ok() ? SyncDirectory(directory_) : renamed;
 }
 
 Result<std::int64_t> SnapshotStore::RemoveOld() const {
@@ -178,7 +178,7 @@ Result<std::int64_t> SnapshotStore::RemoveOld() const {
     }
     const auto verified = VerifySnapshotFile(path);
     if (!verified) {
-      warn_("snapshot does not count: " + verified.error().message());
+      warn_("invalid snapshot ignored: " + verified.error().message());
     } else if (++good == 2) {
       older = position;
     }

@@ -1,8 +1,7 @@
-// The snapshots in one directory: DIR/<position, 20 digits>.snapshot. Each file with such a name
-// was read again after it was written, and found good. While it is being written, it is named
-// `….snapshot.tmp`.
+// The snapshots in one directory: DIR/<position, 20 digits>.snapshot. A file gets this name only
+// after it has been read back and verified. Until then it is named `….snapshot.tmp`.
 //
-// Threads: any; the owner makes sure that only one thread removes files.
+// Threads: any; the owner ensures that only one thread removes files.
 #pragma once
 
 #include <cstdint>
@@ -33,21 +32,21 @@ class SnapshotStore {
   // Positions of all snapshots, newest first.
   [[nodiscard]] Result<std::vector<std::int64_t>> Positions() const;
 
-  // Loads the newest good snapshot into `state` and returns its facts. Position 0: there is none,
-  // and the state is unchanged. Skips a bad snapshot with a warning. An error: a file with correct
-  // checksums could not be loaded, and there is no older one.
+  // Loads the newest valid snapshot into `state` and returns its metadata. Position 0 means that
+  // there is none, and the state is unchanged. Skips a bad snapshot with a warning. Fails if a file
+  // with correct checksums could not be loaded and there is no older one.
   Result<SnapshotFacts> LoadNewest(StateMachine& state) const;
 
-  // Loads the snapshot of this position. After an error the state is undefined.
+  // Loads the snapshot at this position. After an error the state is undefined.
   Result<SnapshotFacts> LoadOne(std::int64_t position, StateMachine& state) const;
 
-  // Verify reads the finished temporary file of `position` again and checks it. Accept gives it its
-  // final name.
+  // Verify reads back and checks the finished temporary file for `position`. Accept gives the file
+  // its final name.
   Status Verify(std::int64_t position) const;
   Status Accept(std::int64_t position) const;
 
-  // Keeps the two newest good snapshots and removes the older ones. Returns the position of the
-  // older of the two: the log before it is not needed any more. 0: there are fewer than two, so the
+  // Keeps the two newest valid snapshots and removes the older ones. Returns the position of the
+  // older of the two: the log before it is no longer needed. 0: there are fewer than two, so the
   // whole log is needed.
   Result<std::int64_t> RemoveOld() const;
 
@@ -59,11 +58,11 @@ class SnapshotStore {
   WarningHandler warn_;
 };
 
-// The name of a file for a position: 20 digits and an ending.
-[[nodiscard]] std::string PositionFileName(std::int64_t position, std::string_view ending);
-// The position in such a name; -1: the name has another form.
-[[nodiscard]] std::int64_t PositionOfFileName(std::string_view name, std::string_view ending);
+// The file name for a position: 20 digits and a suffix.
+[[nodiscard]] std::string PositionFileName(std::int64_t position, std::string_view suffix);
+// The position in such a name; -1: the name does not match.
+[[nodiscard]] std::int64_t PositionOfFileName(std::string_view name, std::string_view suffix);
 // Removes the files with such names from a directory.
-Status RemovePositionFiles(const std::string& directory, std::string_view ending);
+Status RemovePositionFiles(const std::string& directory, std::string_view suffix);
 
 }  // namespace lockstep

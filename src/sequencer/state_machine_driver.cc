@@ -26,12 +26,12 @@ namespace lockstep {
 namespace {
 
 #ifdef LOCKSTEP_PLANTED_DIVERGENCE
-// A test builds with this to prove that divergence is found: the node leaves out one order, as it
-// might with a memory fault. Two environment variables change this:
-// - LOCKSTEP_PLANTED_MARK: path of a file. Only the process that could create it leaves the order
-//   out.
-// - LOCKSTEP_PLANTED_LOG: any value. The order's entry also seems to be missing in this node's log.
-bool IsForgotten(std::span<const std::byte> entry, std::uint64_t commands_before) {
+// A test builds with this flag to prove that divergence is detected: the node skips one order, as
+// it might after a memory fault. Two environment variables modify the fault:
+// - LOCKSTEP_PLANTED_MARK: a file path. Only the process that creates the file skips the order.
+// - LOCKSTEP_PLANTED_LOG: any value. The order's entry also appears to be missing from this node's
+//   log.
+bool IsDropped(std::span<const std::byte> entry, std::uint64_t commands_before) {
   constexpr std::uint64_t kFirst = 200;
   static bool done = false;
   EntryReader reader(entry);
@@ -46,8 +46,7 @@ bool IsForgotten(std::span<const std::byte> entry, std::uint64_t commands_before
 }
 bool IsMissingInLog() { return std::getenv("LOCKSTEP_PLANTED_LOG") != nullptr; }
 #else
-constexpr bool IsForgotten(std::span<const std::byte> /*entry*/,
-                           std::uint64_t /*commands_before*/) {
+constexpr bool IsDropped(std::span<const std::byte> /*entry*/, std::uint64_t /*commands_before*/) {
   return false;
 }
 constexpr bool IsMissingInLog() { return false; }
@@ -56,7 +55,7 @@ constexpr bool IsMissingInLog() { return false; }
 // The exit code of a node that cannot continue: docs/operations.md.
 constexpr int kFatalExit = 4;
 
-[[noreturn]] void EndForNewerRules(std::int64_t position, std::uint32_t rules) {
+[[noreturn]] void ExitForNewerRules(std::int64_t position, std::uint32_t rules) {
   std::fprintf(stderr,
                "the entry at position %" PRId64 " activates rules %" PRIu32
                ", which this program does not know: use a newer program\n",
@@ -131,13 +130,13 @@ void StateMachineDriver::EndSilence() {
   silent_up_to_.store(0);
 }
 
-// The time of entries that come from a disk, or that this node has missed, passes much faster.
-void StateMachineDriver::NoteLag(std::int64_t timestamp_ns, std::int64_t now_ns) {
-  constexpr std::int64_t kFastest = 4;
-  constexpr std::int64_t kWatchedNs = 100 * kNsPerMs;
+// Log time advances much faster than real time during a replay from disk or a catch-up.
+void StateMachineDriver::UpdateLag(std::int64_t timestamp_ns, std::int64_t now_ns) {
+  constexpr std::int64_t kMaxSpeedRatio = 4;
+  constexpr std::int64_t kSampleNs = 100 * kNsPerMs;
   const std::int64_t passed_ns = now_ns - earlier_applied_ns_;
-  if (passed_ns < 0 || passed_ns >= kWatchedNs) {
-    is_live_ = earlier_ns_ != 0 && timestamp_ns - earlier_ns_ <= kFastest * passed_ns;
+  if (passed_ns < 0 || passed_ns >= kSampleNs) {
+    is_live_ = earlier_ns_ != 0 && timestamp_ns - earlier_ns_ <= kMaxSpeedRatio * passed_ns;
     earlier_ns_ = timestamp_ns;
     earlier_applied_ns_ = now_ns;
   }
@@ -150,14 +149,14 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
   if (is_silent()) {
     BeginEntry(position, timestamp_ns);
   }
-  const bool is_forgotten = IsForgotten(entry, commands_applied_.load(std::memory_order_relaxed));
-  if (!is_forgotten) {
+  const bool is_dropped = IsDropped(entry, commands_applied_.load(std::memory_order_relaxed));
+  if (!is_dropped) {
     inner_.Apply(position, timestamp_ns, entry);
     if (const RulesInForce rules = inner_.Rules(); !rules.is_known) [[unlikely]] {
-      EndForNewerRules(position, rules.number);
+      ExitForNewerRules(position, rules.number);
     }
   }
-  if (!is_forgotten || !IsMissingInLog()) {
+  if (!is_dropped || !IsMissingInLog()) {
     log_hash_ += HashOfEntry(position, timestamp_ns, entry);
   }
   std::uint64_t commands = 0;
@@ -165,15 +164,15 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
   if (reader.IsEntry()) {
     auto header = reader.Header();
     commands = header.commandCount();
-    const bool of_this_node = header.originNode() == origin_.node;
-    const bool own = of_this_node && header.bootId() == origin_.boot_id;
-    const bool replaying =
-        replaying_ || position <= replayed_up_to_ || (of_this_node && !own && origin_.boot_id != 0);
+    const bool from_this_node = header.originNode() == origin_.node;
+    const bool own = from_this_node && header.bootId() == origin_.boot_id;
+    const bool replaying = replaying_ || position <= replayed_up_to_ ||
+                           (from_this_node && !own && origin_.boot_id != 0);
     const std::int64_t now_ns = clock_.WallNs();
-    if (of_this_node) {
+    if (from_this_node) {
       lag_ns_.store(0, std::memory_order_relaxed);
     } else {
-      NoteLag(timestamp_ns, now_ns);
+      UpdateLag(timestamp_ns, now_ns);
     }
     constexpr std::size_t kBytes = kMessageHeaderBytes + sbe::BatchEnd::sbeBlockLength();
     auto batch_end = Encode<sbe::BatchEnd>(ring_.Claim(kBytes), kBytes);
@@ -197,7 +196,7 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
   if (timestamp_ns > time_ns_.load(std::memory_order_relaxed)) {
     time_ns_.store(timestamp_ns, std::memory_order_release);
   }
-  // Update the copied values first: a thread that has seen the events must not find an older
+  // Update the mirrored values first: a thread that has seen the events must not find an older
   // position or deadline.
   const std::uint64_t version = version_.load(std::memory_order_relaxed);
   version_.store(version + 1, std::memory_order_relaxed);  // before the digest, which releases it
@@ -207,7 +206,7 @@ void StateMachineDriver::Apply(std::int64_t position, std::int64_t timestamp_ns,
   applied_position_.store(position, std::memory_order_release);
   version_.store(version + 2, std::memory_order_release);
   ring_.Publish();
-  // A thread that waits for commands to be applied then finds their events on the ring.
+  // Comes last, so that a thread that waits for this count finds the events on the ring.
   commands_applied_.fetch_add(commands, std::memory_order_release);
 }
 

@@ -1,10 +1,10 @@
-// Stands between the sequencer and the engine. After each entry it writes BatchEnd (with the time
-// at which matching was done) and publishes the entry's events. It also copies values of the state
+// Sits between the sequencer and the engine. After each entry it writes BatchEnd (with the time at
+// which matching finished) and publishes the entry's events. It also mirrors values of the state
 // machine for other threads.
 //
-// Threads: the functions of StateMachine: see base/state_machine.h. The copied values: any.
-// While entries are applied, including during Recover, the readers of the ring must be polling: a
-// full ring blocks the driver.
+// Threads: base/state_machine.h covers the StateMachine functions. Any thread may read the mirrored
+// values. While entries are applied, including during Recover, the ring's readers must keep
+// polling: a full ring blocks the driver.
 #pragma once
 
 #include <array>
@@ -21,74 +21,72 @@
 
 namespace lockstep {
 
-// Identifies this process: with it the driver recognizes the entries that this process has
-// appended.
+// Identifies this process, so that the driver recognizes the entries that it appended.
 struct DriverOrigin {
   std::uint16_t node = 0;
   std::uint64_t boot_id = 0;
-  // Receives this node's applied batches and provides the tenures. Null: no LeadershipTerm is
-  // written.
+  // Receives this node's applied batches and provides the ingress epochs. Null: the driver writes
+  // no LeadershipTerm.
   Leadership* leadership = nullptr;
-  // Entries up to this position were logged before this process started. -1: all entries before the
-  // first OnLeadership were.
+  // Entries up to this position were logged before this process started. -1: that is true of all
+  // entries before the first OnLeadership.
   std::int64_t replayed_up_to = -1;
 };
 
 class StateMachineDriver final : public StateMachine {
  public:
-  // All must outlive the driver. `inner` writes its events to `ring`.
+  // All references must outlive the driver. `inner` writes its events to `ring`.
   StateMachineDriver(StateMachine& inner, EventRing& ring, const Clock& clock,
                      const DriverOrigin& origin = {});
 
   // Also publishes the events that `inner` wrote while loading.
   [[nodiscard]] Status LoadSnapshot(SnapshotReader& reader) override;
-  // Ends the process with exit code 4 if the entry activates rules that this program does not know.
+  // Exits with code 4 if the entry activates rules that this program does not know.
   // BatchEnd has replaying = 1 before the first OnLeadership, and for entries that this node
-  // appended before this process started: nobody waits for the replies to them.
+  // appended before this process started: no client is waiting for their responses.
   void Apply(std::int64_t position, std::int64_t timestamp_ns,
              std::span<const std::byte> entry) override;
   // Also writes LeadershipTerm.
   void OnLeadership(std::int64_t term, std::int32_t leader) override;
-  // Entries that this node has appended and that have not been applied by now never will be: writes
-  // LeadershipTerm.
+  // Writes LeadershipTerm to signal that this node's appended but unapplied entries are lost.
   void OnIngressClosed();
   [[nodiscard]] bool WriteSnapshot(SnapshotWriter& writer) const override;
   [[nodiscard]] std::uint64_t Digest() const override { return inner_.Digest(); }
   [[nodiscard]] std::int64_t NextDeadlineNs() const override { return inner_.NextDeadlineNs(); }
   [[nodiscard]] RulesInForce Rules() const override { return inner_.Rules(); }
 
-  // Call it before the first entry: history already contains everything up to this position.
+  // Call this before the first entry. History already contains everything up to this position.
   void SetReplayedUpTo(std::int64_t position) { replayed_up_to_ = position; }
-  // Call it before the first entry: nobody needs the events of entries up to this position. They
-  // are applied without publishing events, which takes half the time. Before the first entry after
-  // them, the driver publishes the whole current state (StateMachine::WriteImage). Entries that
-  // this process has logged always have events.
+  // Call this before the first entry. No reader needs the events up to this position, so the driver
+  // applies those entries silently, which takes half the time. Before the next entry it publishes
+  // the whole current state (StateMachine::WriteImage). Entries that this process logged always
+  // produce events.
   void SetSilentUpTo(std::int64_t position) { silent_up_to_.store(position); }
-  // From now on every entry has events, whatever its position. Call it on the thread that applies
-  // entries.
+  // From now on every entry produces events, whatever its position. Call this on the thread that
+  // applies entries.
   void EndSilence();
 
   // ---- any thread: values after the last applied entry ----
 
-  // Position, digest and deadline are each correct but may be from two neighbouring entries; those
-  // of `applied()` are from the same one.
+  // The separate getters for position, digest and deadline may reflect two consecutive entries. The
+  // values from `applied()` belong to the same entry.
   struct Applied {
     std::int64_t position;
     std::uint64_t digest;
   };
-  // Waits while an entry is being applied, so use it only now and then.
+  // Waits while an entry is being applied, so use it sparingly.
   [[nodiscard]] Applied applied() const;
   [[nodiscard]] std::int64_t applied_position() const {
     return applied_position_.load(std::memory_order_acquire);
   }
-  // Whether entries may still follow that are applied without events.
+  // Whether further entries may still be applied without events.
   [[nodiscard]] bool is_silent() const { return silent_up_to_.load() > 0; }
   [[nodiscard]] const DigestTrail& digest_trail() const { return digest_trail_; }
   [[nodiscard]] std::uint64_t digest() const { return digest_.load(std::memory_order_acquire); }
   // The latest timestamp of all entries so far; 0: there was no entry.
   [[nodiscard]] std::int64_t time_ns() const { return time_ns_.load(std::memory_order_acquire); }
-  // How far this node's clock is ahead of the time that another leader gives to the log. 0: it is
-  // not, or this node leads, or it has not followed for long enough.
+  // How far this node's clock is ahead of the leader's log time. 0: it is not ahead, this node is
+  // the leader, or it has not followed for long enough.
   [[nodiscard]] std::int64_t lag_ns() const { return lag_ns_.load(std::memory_order_acquire); }
   [[nodiscard]] std::int64_t next_deadline_ns() const {
     return next_deadline_ns_.load(std::memory_order_acquire);
@@ -112,20 +110,20 @@ class StateMachineDriver final : public StateMachine {
   void Mirror();
   void BeginEntry(std::int64_t position, std::int64_t timestamp_ns);
   void WriteLeadershipTerm(std::uint64_t ended_epoch);
-  // `now_ns`: this node's time when it has applied the entry of another one.
-  void NoteLag(std::int64_t timestamp_ns, std::int64_t now_ns);
+  // `now_ns` is this node's time after applying another node's entry.
+  void UpdateLag(std::int64_t timestamp_ns, std::int64_t now_ns);
 
   StateMachine& inner_;
   EventRing& ring_;
   const Clock& clock_;
   const DriverOrigin origin_;
   const std::int64_t started_ns_;
-  // An earlier entry of another node, and whether the log's time has passed like the clock's since.
+  // An earlier entry from another node, and whether log time has since advanced in real time.
   std::int64_t earlier_ns_ = 0;
   std::int64_t earlier_applied_ns_ = 0;
   bool is_live_ = false;
   std::int64_t replayed_up_to_;
-  std::atomic<std::int64_t> silent_up_to_{0};  // 0: every entry has events from now on
+  std::atomic<std::int64_t> silent_up_to_{0};  // 0: every entry produces events from now on
   bool replaying_;
   std::int64_t term_ = -1;
   std::int32_t leader_ = Leadership::kNoLeader;

@@ -55,7 +55,7 @@ class NoReader final : public SnapshotReader {
   [[nodiscard]] Status Read(std::span<std::byte> /*bytes*/) override { return Status::Ok(); }
 };
 
-TEST(StateMachineDriverTest, EachEntryEndsWithBatchEndAndIsPublishedWhole) {
+TEST(StateMachineDriverTest, EachEntryEndsWithBatchEndAndIsPublishedAtomically) {
   SimulatedClock clock(5'000);
   EventRing ring(65'536, 1'000'000'000, [] {});
   EventRing::Reader& reader = ring.Attach();
@@ -119,7 +119,7 @@ std::string ReadMarks(EventRing::Reader& reader) {
   return marks;
 }
 
-TEST(StateMachineDriverTest, WhatNobodyNeedsIsAppliedInSilence) {
+TEST(StateMachineDriverTest, AppliesEntriesSilentlyIfNoReaderNeedsTheirEvents) {
   constexpr std::int64_t kStartedNs = 5'000;
   SimulatedClock clock(kStartedNs);
   EventRing ring(65'536, 1'000'000'000, [] {});
@@ -153,7 +153,7 @@ TEST(StateMachineDriverTest, WhatNobodyNeedsIsAppliedInSilence) {
     driver.Apply(100, 1'000, entry);
     driver.Apply(200, kStartedNs, entry);  // appended by this process
     EXPECT_EQ(ReadMarks(reader), "IAE");
-    driver.Apply(300, 1'000, entry);  // its clock steps back
+    driver.Apply(300, 1'000, entry);  // the clock steps back
     EXPECT_EQ(ReadMarks(reader), "AE");
   }
   OneEventMachine inner(ring);
@@ -164,7 +164,7 @@ TEST(StateMachineDriverTest, WhatNobodyNeedsIsAppliedInSilence) {
   EXPECT_EQ(ReadMarks(reader), "AE");
 }
 
-TEST(StateMachineDriverDeathTest, RulesThatThisProgramDoesNotKnowEndIt) {
+TEST(StateMachineDriverDeathTest, ExitsOnUnknownRules) {
   SimulatedClock clock(5'000);
   EventRing ring(65'536, 1'000'000'000, [] {});
   OneEventMachine inner(ring);

@@ -11,12 +11,12 @@
 namespace lockstep {
 namespace {
 
-// While this node may not take part in elections, it asks again at this interval.
-constexpr std::int64_t kAskEveryNs = 10 * kNsPerMs;
+// While this node may not take part in elections, it checks again at this interval.
+constexpr std::int64_t kRecheckIntervalNs = 10 * kNsPerMs;
 // During a replay, the consensus module pauses if it is this far ahead of the engine. The pause is
 // limited, because the other members expect messages from it.
 constexpr std::int64_t kReplayLeadBytes = 256 << 10;
-constexpr std::int64_t kLongestRestNs = 15 * kNsPerMs;
+constexpr std::int64_t kMaxReplayPauseNs = 15 * kNsPerMs;
 
 }  // namespace
 
@@ -68,7 +68,7 @@ std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const 
   }
   const std::int64_t result = AeronNode::Append(packer_.Pack(entry, form));
   if (result <= 0) {
-    // Treat every refusal as temporary. If this node has lost its role, the next turn will show it.
+    // Treat every rejection as temporary. The next duty cycle detects a lost leadership.
     return std::unexpected(AppendError::kBackPressured);
   }
   threads_.traffic().OnEntry(options_.clock->MonotonicNs());
@@ -77,25 +77,25 @@ std::expected<std::int64_t, AppendError> AeronConsensus::Append(std::span<const 
 
 std::size_t AeronConsensus::Commit() {
   threads_.BeginConsensusCycle();
-  if (MustRest() || IsAheadInReplay()) {
+  if (MustSkipCycle() || IsAheadInReplay()) {
     return 0;
   }
   const std::int64_t began_ns = options_.clock->MonotonicNs();
-  AeronTurn turn{.uncounted_ns = threads_.listening_clock().OnTurn(began_ns),
+  AeronTurn turn{.uncounted_ns = threads_.listening_clock().OnDutyCycle(began_ns),
                  .vote_floor = vote_floor_};
   pacer_.SetRoundTrip(round_trip_ns_.load(std::memory_order_relaxed));
   pacer_.Prepare(turn, began_ns - turn.uncounted_ns);
   const int work = AeronNode::Duty(block_, turn);
   if (work < 0) {
     if (!stopping_.load()) {
-      Report("the consensus module has ended", true);
+      Report("the consensus module has stopped", true);
     }
     return 0;
   }
   FollowBlock();
   const std::int64_t now_ns = options_.clock->MonotonicNs();
-  hold_.OnTurn(block_, now_ns);
-  pacer_.OnTurn(block_, now_ns - turn.uncounted_ns);
+  hold_.OnDutyCycle(block_, now_ns);
+  pacer_.OnDutyCycle(block_, now_ns - turn.uncounted_ns);
   snapshots_.MeasurePause(block_.ready != 0 && block_.module_state == kAeronStateSnapshot, now_ns);
   SnapshotIfDue();
   if (work > 0) {
@@ -105,19 +105,19 @@ std::size_t AeronConsensus::Commit() {
   return static_cast<std::size_t>(work);
 }
 
-bool AeronConsensus::MustRest() {
+bool AeronConsensus::MustSkipCycle() {
   if (block_.election != kAeronElectionCanvass) {
     return false;
   }
   const std::int64_t now_ns = options_.clock->MonotonicNs();
   const bool yields = pacer_.Yields(now_ns);
-  if (!yields && (!hold_.must_ask() || !options_.may_take_part)) {
+  if (!yields && (!hold_.must_check() || !options_.may_take_part)) {
     return false;
   }
-  if (now_ns - asked_ns_ < kAskEveryNs) {
+  if (now_ns - checked_ns_ < kRecheckIntervalNs) {
     return true;
   }
-  asked_ns_ = now_ns;
+  checked_ns_ = now_ns;
   AeronNode::Rest();
   if (yields || !options_.may_take_part(block_.log_position)) {
     return true;
@@ -126,9 +126,8 @@ bool AeronConsensus::MustRest() {
   return false;
 }
 
-// The consensus module reads the old log much faster than the engine applies it. At the end it
-// would start the new log and then wait for the engine, while the other members wait for the new
-// log.
+// The consensus module reads the old log much faster than the engine applies it. Unthrottled, it
+// would start the new log and then wait for the engine, while the other members wait for that log.
 bool AeronConsensus::IsAheadInReplay() {
   if (block_.election != kAeronElectionLeaderReplay &&
       block_.election != kAeronElectionFollowerReplay) {
@@ -136,7 +135,7 @@ bool AeronConsensus::IsAheadInReplay() {
   }
   const std::int64_t now_ns = options_.clock->MonotonicNs();
   if (block_.commit_position - service_.applied_position() > kReplayLeadBytes &&
-      now_ns - replayed_ns_ < kLongestRestNs) {
+      now_ns - replayed_ns_ < kMaxReplayPauseNs) {
     return true;
   }
   replayed_ns_ = now_ns;
@@ -151,14 +150,14 @@ void AeronConsensus::FollowBlock() {
   snapshots_.SetModuleTakesSnapshot(block_.module_state == kAeronStateSnapshot);
   if (!in_election) {
     lost_.OnElectionOver();
-    // A follower's election ends when it has all that its leader had at the beginning.
+    // A follower's election ends once it has every entry that the leader had when it started.
     if (!threads_.has_joined()) {
       guard_.EndDoubt();
       vote_floor_ = {};
       threads_.SetJoined();
     }
   }
-  // The winner of an election leads only when a majority follows it.
+  // The winner of an election becomes leader only when a majority follows it.
   const bool leads = block_.role == kAeronLeaderRole && !in_election;
   if (std::exchange(known_leader_, block_.leader) != block_.leader) {
     Report(fmt::format("member {}: {} at position {}, term {}", options_.member,
@@ -182,8 +181,8 @@ void AeronConsensus::FollowBlock() {
     snapshots_.schedule().OnLead(options_.clock->MonotonicNs());
     Report(fmt::format("member {} takes commands", options_.member), false);
   }
-  // Gateways notify their clients once of a new leader, and clients send at once. So this node is
-  // named only when it takes commands.
+  // Gateways announce a new leader only once, and clients send immediately. So this node is
+  // announced only when it accepts commands.
   const bool is_early = block_.leader == options_.member && block_.ready == 0;
   leadership_.SetLeader(is_early ? Leadership::kNoLeader : static_cast<std::int32_t>(block_.leader),
                         block_.term);
@@ -200,7 +199,7 @@ void AeronConsensus::SnapshotIfDue() {
                                     .now_ns = options_.clock->MonotonicNs()})) {
     return;
   }
-  // RequestSnapshot refuses while an earlier request is not finished.
+  // RequestSnapshot fails while an earlier request is in progress.
   if (!snapshots_.busy() && AeronNode::RequestSnapshot()) {
     snapshot_requested_.store(false);
   }
@@ -217,11 +216,11 @@ void AeronConsensus::Report(std::string_view text, bool is_fatal) {
     ReportDamage(options_, std::string(text));
     is_fatal = true;
   }
-  // The consensus module reports on the sequencer's thread.
+  // The consensus module reports on the sequencer thread.
   if (text.starts_with("consensus module: ") && lost_.OnFailedElection(text)) {
     options_.warn(
-        "this process cannot join the leader's log again, so it ends; after a restart the node can "
-        "follow");
+        "this process cannot join the leader's log again, so it exits; after a restart the node "
+        "can follow");
     is_fatal = true;
   }
   if (is_fatal) {

@@ -29,7 +29,7 @@
 
 namespace lockstep {
 
-// AeronSequencer documents the functions that it has under the same name.
+// See AeronSequencer for the contracts of the functions with the same names.
 class AeronConsensus final : public AeronConsensusHost {
  public:
   // All arguments must outlive this object.
@@ -61,8 +61,8 @@ class AeronConsensus final : public AeronConsensusHost {
   void Report(std::string_view text, bool is_fatal) override;
 
  private:
-  // Whether the consensus module must skip this turn: see CanvassHold and ElectionPacer.
-  [[nodiscard]] bool MustRest();
+  // Whether the consensus module must skip this duty cycle: see CanvassHold and ElectionPacer.
+  [[nodiscard]] bool MustSkipCycle();
   [[nodiscard]] bool IsAheadInReplay();
   void FollowBlock();
   void SnapshotIfDue();
@@ -74,7 +74,7 @@ class AeronConsensus final : public AeronConsensusHost {
   AeronThreads& threads_;
   const AeronService& service_;
 
-  // Used only by the sequencer's thread.
+  // Used only by the sequencer thread.
   EntryPacker packer_;
   AeronBlock block_;
   CanvassHold hold_;
@@ -82,7 +82,7 @@ class AeronConsensus final : public AeronConsensusHost {
   LogState vote_floor_;
   LostEntries lost_;
   std::int64_t known_leader_ = Leadership::kNoLeader;  // according to the consensus module
-  std::int64_t asked_ns_ = 0;
+  std::int64_t checked_ns_ = 0;
   std::int64_t replayed_ns_ = 0;
 
   std::atomic<Role> role_{Role::kFollower};
@@ -90,7 +90,8 @@ class AeronConsensus final : public AeronConsensusHost {
   std::atomic<std::int64_t> committed_{0};
   std::atomic<std::uint32_t> entry_form_{0};
   std::atomic<bool> snapshot_requested_{false};
-  // The parts of log_state. A reader may mix two turns, which gives a log that some member has.
+  // The fields of log_state. A reader may mix two duty cycles; the result is still some member's
+  // log.
   std::atomic<std::int64_t> log_term_{-1};
   std::atomic<std::int64_t> log_position_{-1};  // -1: not known yet
   std::atomic<std::int64_t> newest_term_{-1};

@@ -13,7 +13,7 @@ namespace lockstep {
 
 Status RunAeronEcho(const AeronOptions& options, const AeronEchoLoad& load) {
   JavaMachineOptions java = options.java;
-  // This process runs long enough to use Java's slower but better compiler.
+  // This process runs long enough to benefit from Java's optimising compiler.
   java.extra_options.emplace_back("-XX:TieredStopAtLevel=4");
   if (Status created = JavaMachine::Create(java); !created.ok()) {
     return created;
@@ -30,7 +30,7 @@ Status RunAeronEcho(const AeronOptions& options, const AeronEchoLoad& load) {
   if (run != nullptr) {
     env->CallStaticVoidMethod(echo, run, env->NewStringUTF(settings.c_str()));
   }
-  return {StatusCode::kIoError, "the echo ended: " + JavaMachine::TakeException(env)};
+  return {StatusCode::kIoError, "the echo service stopped: " + JavaMachine::TakeException(env)};
 }
 
 }  // namespace lockstep

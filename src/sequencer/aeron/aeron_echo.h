@@ -1,5 +1,5 @@
-// The limit for the speed of a cluster: a member that consists only of Aeron's own parts. Its
-// service sends every message back (java/lockstep/aeron/Echo.java).
+// The baseline for cluster benchmarks: a member that consists only of Aeron's own components. Its
+// service echoes every message (java/lockstep/aeron/Echo.java).
 #pragma once
 
 #include <cstddef>
@@ -12,19 +12,19 @@ namespace lockstep {
 
 struct AeronEchoLoad {
   std::size_t command_bytes = 0;  // size of one order in a log entry
-  // First, the round trips are measured.
-  double rate = 0;     // orders a second
-  double seconds = 0;  // length of this part
-  // Then the throughput: each answer is followed by the next order.
+  // The first phase measures round trips.
+  double rate = 0;     // orders per second
+  double seconds = 0;  // duration of this phase
+  // The second phase measures throughput: each response triggers the next order.
   std::uint64_t orders = 0;
-  std::size_t in_flight = 0;  // orders that wait for an answer at the same time
-  // Threads without work yield their core instead of sleeping. This is the fastest way if each
-  // thread has its own core.
+  std::size_t in_flight = 0;  // max orders awaiting a response
+  // Idle threads yield their core instead of sleeping. This is fastest if each thread has its own
+  // core.
   bool yields = false;
 };
 
-// Makes this process a member. The leader prints one line that begins with "figures ". Returns only
-// if there is an error.
+// Runs this process as a member. The leader prints one line that starts with "figures ". Returns
+// only on error.
 [[nodiscard]] Status RunAeronEcho(const AeronOptions& options, const AeronEchoLoad& load);
 
 }  // namespace lockstep

@@ -21,8 +21,7 @@ namespace {
 
 // Aeron limits a message to an eighth of its buffer; the smallest buffers have 64 KiB.
 constexpr std::size_t kMaxMtu = 8'192;
-// How long the driver runs after the consensus module has ended, so that the other members are
-// notified.
+// How long the driver outlives the consensus module, so that the other members are notified.
 constexpr std::int64_t kLingerNs = 500 * kNsPerMs;
 
 AeronOptions WithDefaults(AeronOptions options) {
@@ -63,16 +62,17 @@ Status AeronSequencer::CheckOptions() const {
     return bad("a cluster has 1, 3 or 5 members, not " + std::to_string(options_.members.size()));
   }
   if (std::ranges::count_if(options_.members, is_this) != 1) {
-    return bad("member " + std::to_string(options_.member) + " is not in the list of members once");
+    return bad("member " + std::to_string(options_.member) +
+               " must appear exactly once in the member list");
   }
   if (options_.mtu % 32 != 0 || options_.mtu < limits::kMinBatchBytes + kAeronHeaderBytes ||
       options_.mtu > kMaxMtu) {
-    return bad("mtu is a multiple of 32 from " +
+    return bad("mtu must be a multiple of 32 from " +
                std::to_string(limits::kMinBatchBytes + kAeronHeaderBytes) + " to " +
                std::to_string(kMaxMtu) + ", not " + std::to_string(options_.mtu));
   }
   if (options_.timeouts.canvass_timeout_ns < 2 * options_.timeouts.heartbeat_timeout_ns) {
-    return bad("the canvass time-out is at least twice the heartbeat's");
+    return bad("the canvass time-out must be at least twice the heartbeat time-out");
   }
   return Status::Ok();
 }
@@ -162,7 +162,7 @@ void AeronSequencer::Leave() {
   if (!started_ || !consensus_.BeginStop()) {
     return;
   }
-  // Before Close, so that no thread treats the change as a new leadership of this node.
+  // This precedes Close, so that no thread mistakes the change for this node becoming leader again.
   leadership_.SetLeader(Leadership::kNoLeader);
   leadership_.Close();
   AeronNode::Leave();

@@ -1,14 +1,14 @@
-// The sequencer of a cluster: Aeron Cluster in a Java virtual machine in this process. The entries
-// that it delivers are not copied.
+// The cluster sequencer: Aeron Cluster in a JVM inside this process. It delivers entries without
+// copying them.
 //
-// An entry is committed, and so acknowledged, when a majority has recorded it. Positions are those
-// of Aeron's log.
-// Threads: Java has two threads in this process: "aeron-io" (media driver and archive) and "engine"
-// (the service: it applies entries and answers queries, see RunsEngine). The consensus module runs
-// in Commit, on the sequencer's thread.
+// An entry is committed, and so acknowledged, when a majority has recorded it. Positions are
+// offsets in Aeron's log.
+// Threads: Java runs two threads in this process: "aeron-io" (media driver and archive) and
+// "engine" (the service, which applies entries and serves queries; see RunsEngine). The consensus
+// module runs in Commit, on the sequencer thread.
 // Errors of Recover: kInvalidArgument (settings), kNotFound (no Java or no jars), kAlreadyExists
-// (another process uses the directory), kIoError. A later failure from which Aeron cannot recover
-// ends the process. After a restart the node joins the cluster again.
+// (another process uses the directory), kIoError. If Aeron later fails beyond recovery, the process
+// exits. After a restart the node rejoins the cluster.
 #pragma once
 
 #include <atomic>
@@ -40,7 +40,7 @@ namespace lockstep {
 
 class AeronSequencer final : public Sequencer {
  public:
-  // Called on the engine's thread when this node can no longer write to the log, because its
+  // Called on the engine thread when this node can no longer write to the log, because its
   // session was closed.
   using IngressClosed = std::function<void()>;
 
@@ -49,11 +49,11 @@ class AeronSequencer final : public Sequencer {
   AeronSequencer(const AeronSequencer&) = delete;
   AeronSequencer& operator=(const AeronSequencer&) = delete;
 
-  // Wakes the thread that calls Commit. Call this before Recover.
+  // Sets the waker of the thread that calls Commit. Call this before Recover.
   void SetSequencerWaker(Waker& waker) { threads_.SetSequencerWaker(waker); }
 
-  // Returns when the newest snapshot is loaded and the node takes part in the cluster. The engine's
-  // thread replays the log after the snapshot.
+  // Returns when the newest snapshot is loaded and the node has been admitted to the cluster. The
+  // engine thread replays the log after the snapshot.
   [[nodiscard]] Status Recover(StateMachine& state) override;
   void SetEngineWaker(Waker& waker, const std::atomic<bool>& /*early*/) override {
     threads_.SetEngineWaker(waker);
@@ -76,22 +76,22 @@ class AeronSequencer final : public Sequencer {
   }
 
   // ---- any thread ----
-  // Sets the form in which this node writes entries while it leads (entry_packing.h); 0 at the
-  // start. Requires that the log follows rules above 0. The entry that activates them already has
-  // the newest form.
+  // Sets the format in which this node writes entries as leader (entry_packing.h); initially 0.
+  // Requires rules above 0 to be active. The entry that activates them already has the newest
+  // format.
   void SetEntryForm(std::uint32_t form) { consensus_.SetEntryForm(form); }
-  // Nothing: this node has not examined its files yet.
+  // Empty until this node has examined its files.
   [[nodiscard]] std::optional<LogState> log_state() const { return consensus_.log_state(); }
-  // Valid once there is a log_state.
+  // Valid once log_state() has a value.
   [[nodiscard]] LogDoubt log_doubt() const { return guard_.doubt(); }
   // While its log is in doubt, this node votes only for members that reach the floor
   // (sequencer/members/recovery_rule.h). Call this in the hooks that let the node take part.
   void SetVoteFloor(const LogState& floor) { consensus_.SetVoteFloor(floor); }
-  // The longest round trip to another member; elections wait accordingly.
+  // Sets the longest round trip to another member; election time-outs adapt to it.
   void SetRoundTrip(std::int64_t round_trip_ns) { consensus_.SetRoundTrip(round_trip_ns); }
-  // Call this a few times a second: see LogGuard::Update. May wait for the disk.
+  // Call this a few times a second: see LogGuard::Update. May block on disk I/O.
   [[nodiscard]] Status UpdateLogMarker();
-  // If this node leads, all nodes soon take a snapshot at the same position.
+  // If this node is the leader, all nodes soon take a snapshot at the same position.
   void RequestSnapshot() { consensus_.RequestSnapshot(); }
   [[nodiscard]] const SnapshotCounters& snapshot_counters() const { return snapshots_.counters(); }
   // The position of the second newest snapshot; 0: there are fewer than two.
@@ -103,24 +103,24 @@ class AeronSequencer final : public Sequencer {
   // log is being copied.
   [[nodiscard]] std::int64_t log_start() const { return log_start_.load(); }
   void FindLogStart();
-  // The history that is copied together with the log: it contains everything up to `holds`, and
-  // nothing after `not_behind`.
-  struct HistoryBeside {
+  // Bounds of the history that is copied with the log: it contains everything up to
+  // `complete_up_to`, and nothing after `upper_bound`.
+  struct HistoryBounds {
     std::int64_t holds = 0;
     std::int64_t not_behind = 0;
   };
-  // Copies snapshot and log to an empty `directory` in the layout of a data directory, so that
-  // another node can continue from there.
-  // - the newest snapshot that is not after `history.holds`, so that the log contains everything
+  // Copies a snapshot and the log to an empty `directory`, laid out as a data directory, so that
+  // another node can start from it. The copy contains:
+  // - the newest snapshot at or before `history.complete_up_to`, so that the log covers everything
   //   that history lacks
-  // - the log up to a committed position that is not before `history.not_behind`
-  // Returns that position. Waits for the disk. kUnavailable: try again later.
+  // - the log up to a committed position at or after `history.upper_bound`
+  // Returns that position. Blocks on disk I/O. kUnavailable: try again later.
   [[nodiscard]] Result<std::int64_t> CopyTo(const std::string& directory,
-                                            const HistoryBeside& history);
+                                            const HistoryBounds& history);
   [[nodiscard]] Role role() const override { return consensus_.role(); }
   [[nodiscard]] std::int64_t term() const override { return consensus_.term(); }
   [[nodiscard]] std::int32_t leader_hint() const override { return leadership_.leader(); }
-  // Append returns positions of the ingress, which cannot be compared with positions of the log.
+  // Append returns ingress positions, which are not comparable with log positions.
   [[nodiscard]] std::int64_t appended_position() const override { return committed_position(); }
   [[nodiscard]] std::int64_t committed_position() const override {
     return consensus_.committed_position();
@@ -132,12 +132,12 @@ class AeronSequencer final : public Sequencer {
   [[nodiscard]] bool storage_failed() const override { return false; }
   [[nodiscard]] std::string StorageError() const override { return {}; }
 
-  // Leaves the cluster. The followers are notified at once and elect another leader. Call this
-  // after the sequencer's thread has ended; from then on only the caller may change Leadership.
+  // Leaves the cluster. The followers are notified immediately and elect another leader. Call this
+  // after the sequencer thread has stopped; from then on only the caller may change Leadership.
   // Idempotent.
   void Leave();
-  // Calls Leave, and waits until the notification has certainly arrived. Afterwards the process
-  // must exit. Idempotent.
+  // Calls Leave, and waits long enough for the notification to arrive. The process must then exit.
+  // Idempotent.
   void Stop();
 
  private:

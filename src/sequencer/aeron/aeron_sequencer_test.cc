@@ -1,6 +1,5 @@
-// One member with all real parts: a Java virtual machine, Aeron's driver, archive and consensus
-// module. A process can create only one virtual machine, so each start of a node uses a new child
-// process.
+// Tests one member with all real components: a JVM and Aeron's driver, archive and consensus
+// module. A process can create only one JVM, so each run of a node uses a new child process.
 #include "sequencer/aeron/aeron_sequencer.h"
 
 #include <fmt/format.h>
@@ -48,14 +47,14 @@
 namespace lockstep {
 namespace {
 
-constexpr auto kPatience = std::chrono::seconds(60);
+constexpr auto kTimeout = std::chrono::seconds(60);
 
-// Runs `life` in a child process and returns its exit code; 0: success.
-int InChild(const std::function<int()>& life) {
+// Runs `body` in a child process and returns its exit code; 0: success.
+int InChild(const std::function<int()>& body) {
   std::fflush(nullptr);
   const pid_t child = fork();
   if (child == 0) {
-    _exit(life());
+    _exit(body());
   }
   int outcome = 0;
   EXPECT_EQ(waitpid(child, &outcome, 0), child);
@@ -63,9 +62,9 @@ int InChild(const std::function<int()>& life) {
 }
 
 bool Await(const std::function<bool()>& condition) {
-  const auto give_up = std::chrono::steady_clock::now() + kPatience;
+  const auto deadline = std::chrono::steady_clock::now() + kTimeout;
   while (!condition()) {
-    if (std::chrono::steady_clock::now() > give_up) {
+    if (std::chrono::steady_clock::now() > deadline) {
       return false;
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
@@ -87,11 +86,11 @@ AeronOptions OneMember(const std::string& directory, std::uint16_t port, const C
 constexpr int kFatalExit = 4;
 
 // Fails an assertion when it applies a certain command.
-class FragileKeeper final : public StateMachine {
+class CrashingStateMachine final : public StateMachine {
  public:
-  explicit FragileKeeper(CommandKeeper& keeper) : keeper_(keeper) {}
+  explicit CrashingStateMachine(CommandRecorder& recorder) : recorder_(recorder) {}
   [[nodiscard]] Status LoadSnapshot(SnapshotReader& reader) override {
-    return keeper_.LoadSnapshot(reader);
+    return recorder_.LoadSnapshot(reader);
   }
   void Apply(std::int64_t position, std::int64_t timestamp_ns,
              std::span<const std::byte> entry) override {
@@ -99,21 +98,21 @@ class FragileKeeper final : public StateMachine {
     for (auto command = reader.Next(); !command.empty(); command = reader.Next()) {
       LOCKSTEP_ASSERT(!std::ranges::equal(command, CommandBytes(kPoison)));
     }
-    keeper_.Apply(position, timestamp_ns, entry);
+    recorder_.Apply(position, timestamp_ns, entry);
   }
   void OnLeadership(std::int64_t term, std::int32_t leader) override {
-    keeper_.OnLeadership(term, leader);
+    recorder_.OnLeadership(term, leader);
   }
   [[nodiscard]] bool WriteSnapshot(SnapshotWriter& writer) const override {
-    return keeper_.WriteSnapshot(writer);
+    return recorder_.WriteSnapshot(writer);
   }
-  [[nodiscard]] std::uint64_t Digest() const override { return keeper_.Digest(); }
-  [[nodiscard]] std::int64_t NextDeadlineNs() const override { return keeper_.NextDeadlineNs(); }
+  [[nodiscard]] std::uint64_t Digest() const override { return recorder_.Digest(); }
+  [[nodiscard]] std::int64_t NextDeadlineNs() const override { return recorder_.NextDeadlineNs(); }
 
-  static inline const std::string kPoison = "a poisonous one";
+  static inline const std::string kPoison = "a poison command";
 
  private:
-  CommandKeeper& keeper_;
+  CommandRecorder& recorder_;
 };
 
 // A node without gateways.
@@ -178,10 +177,10 @@ class Node {
   EventRing::Reader& events_reader{events.Attach()};
   IngressRing commands{1 << 20};
   IngressRing queries{1 << 16};
-  CommandKeeper state;
-  FragileKeeper fragile{state};
+  CommandRecorder state;
+  CrashingStateMachine crashing{state};
   StateMachineDriver driver{
-      fragile, events, clock, {.node = 1, .boot_id = boot, .leadership = &leadership}};
+      crashing, events, clock, {.node = 1, .boot_id = boot, .leadership = &leadership}};
   AeronSequencer sequencer;
   Batcher batcher;
   SequencerThread sequencer_thread;
@@ -197,8 +196,8 @@ JavaMachineOptions CheckedMachine() {
   return options;
 }
 
-// Java releases references when a native method returns. For a thread that Java has not called, the
-// program must do it. Returns the output of Java's own check.
+// The JVM releases local references when a native method returns. On a thread that Java did not
+// call into, the program must release them. Returns the output of the JVM's own check.
 std::string ReferencesLeftByExceptions(const std::string& output_path) {
   EXPECT_EQ(InChild([&] {
               if (std::freopen(output_path.c_str(), "w", stdout) == nullptr ||
@@ -230,11 +229,11 @@ bool Contains(const std::vector<std::string>& all, const std::string& one) {
 
 class AeronSequencerTest : public testing::Test {
  protected:
-  // Starts a node in a child process, sends it a command and waits until that is applied. Returns
-  // the exit code.
-  int Live(const std::string& command, std::int64_t skip_entry = -1) {
+  // Starts a node in a child process, sends it a command and waits until the command is applied.
+  // Returns the exit code.
+  int RunNode(const std::string& command, std::int64_t skip_entry = -1) {
     return InChild([&] {
-      if (std::freopen((directory_.Path("said")).c_str(), "w", stderr) == nullptr) {
+      if (std::freopen((directory_.Path("stderr")).c_str(), "w", stderr) == nullptr) {
         return 1;
       }
       Node node(directory_.path(), port_, skip_entry);
@@ -245,7 +244,7 @@ class AeronSequencerTest : public testing::Test {
         return 3;
       }
       node.Stop();
-      std::fflush(stderr);  // it is a file here, so it has a buffer
+      std::fflush(stderr);  // stderr is a file here, so it is buffered
       return 0;
     });
   }
@@ -258,26 +257,26 @@ class AeronSequencerTest : public testing::Test {
   std::uint16_t port_ = static_cast<std::uint16_t>(20'000 + getpid() % 20'000);
 };
 
-TEST_F(AeronSequencerTest, AnEntryThatStopsTheNodeIsNamedAndCanBeSkipped) {
+TEST_F(AeronSequencerTest, AnEntryThatCrashesTheNodeIsReportedAndCanBeSkipped) {
   constexpr int kAborted = 128 + SIGABRT;
-  EXPECT_EQ(Live("a good one"), 0);
-  EXPECT_EQ(Live(FragileKeeper::kPoison), kAborted);
-  EXPECT_EQ(Live("another"), kAborted) << "the log has it still";
-  EXPECT_FALSE(FileText("said").contains("has stopped this process twice"));
-  EXPECT_EQ(Live("another"), kAborted);
+  EXPECT_EQ(RunNode("a good one"), 0);
+  EXPECT_EQ(RunNode(CrashingStateMachine::kPoison), kAborted);
+  EXPECT_EQ(RunNode("another"), kAborted) << "the entry is still in the log";
+  EXPECT_FALSE(FileText("stderr").contains("has stopped this process twice"));
+  EXPECT_EQ(RunNode("another"), kAborted);
   const std::int64_t position = std::stoll(FileText("aborted-at"));
-  EXPECT_TRUE(FileText("said").contains("the entry at position " + std::to_string(position) +
-                                        " has stopped this process twice"))
-      << FileText("said");
-  EXPECT_EQ(Live("another", position), 0) << FileText("said");
-  EXPECT_TRUE(FileText("said").contains(" is skipped")) << FileText("said");
+  EXPECT_TRUE(FileText("stderr").contains("the entry at position " + std::to_string(position) +
+                                          " has stopped this process twice"))
+      << FileText("stderr");
+  EXPECT_EQ(RunNode("another", position), 0) << FileText("stderr");
+  EXPECT_TRUE(FileText("stderr").contains(" is skipped")) << FileText("stderr");
 }
 
-// One bit of the recorded log has changed, as after an error of the disk.
+// One bit of the recorded log has flipped, as after a disk error.
 TEST_F(AeronSequencerTest, ADamagedEntryIsReportedAndNotExecuted) {
-  EXPECT_EQ(Live("a good one"), 0);
-  EXPECT_EQ(Live("one that will be damaged"), 0);
-  EXPECT_EQ(Live("one behind it"), 0);
+  EXPECT_EQ(RunNode("a good one"), 0);
+  EXPECT_EQ(RunNode("one that will be damaged"), 0);
+  EXPECT_EQ(RunNode("one after it"), 0);
   const std::string log = FileText("archive/0-0.rec");
   const std::size_t at = log.find("damaged");
   ASSERT_NE(at, std::string::npos);
@@ -285,16 +284,15 @@ TEST_F(AeronSequencerTest, ADamagedEntryIsReportedAndNotExecuted) {
                     std::ios::in | std::ios::out | std::ios::binary);
   file.seekp(static_cast<std::streamoff>(at)).put('e');
   file.close();
-  EXPECT_EQ(Live("another"), kFatalExit) << FileText("said");
+  EXPECT_EQ(RunNode("another"), kFatalExit) << FileText("stderr");
   const std::string damaged = FileText("damaged");
   EXPECT_TRUE(damaged.contains("is not executed: its checksum is ")) << damaged;
   EXPECT_TRUE(damaged.contains("a good one")) << damaged;
-  EXPECT_FALSE(damaged.contains("one that will be") || damaged.contains("one behind it"))
-      << damaged;
+  EXPECT_FALSE(damaged.contains("one that will be") || damaged.contains("one after it")) << damaged;
 }
 
-TEST_F(AeronSequencerTest, ATornWriteIsLeftOutWhereverTheLogEnds) {
-  // Several MiB: how many frames Aeron misjudges depends on the parts in which it reads the file.
+TEST_F(AeronSequencerTest, ATornWriteIsDiscardedWhereverTheLogEnds) {
+  // Several MiB, because the frames that Aeron misjudges depend on the chunks in which it reads.
   constexpr std::size_t kCommands = 40'000;
   constexpr int kTears = 3;
   const auto command = [](std::size_t number) {
@@ -315,7 +313,7 @@ TEST_F(AeronSequencerTest, ATornWriteIsLeftOutWhereverTheLogEnds) {
                 return node.state.Digest() >= kCommands &&
                        Contains(node.state.commands(), command(kCommands - 1));
               });
-              // End like a killed process, without closing anything.
+              // Exit like a killed process, without closing anything.
               _exit(all ? 0 : 2);
             }),
             0);
@@ -328,7 +326,7 @@ TEST_F(AeronSequencerTest, ATornWriteIsLeftOutWhereverTheLogEnds) {
     const std::string copy = fmt::format("{}/torn{}", directory_.path(), i);
     std::filesystem::copy(directory_.Path("killed"), copy,
                           std::filesystem::copy_options::recursive);
-    EndWriteAt(copy + log, torn.Border());
+    EndWriteAt(copy + log, torn.PageBoundary());
     EXPECT_EQ(InChild([&] {
                 Node node(copy, port_);
                 if (!node.Start()) {
@@ -346,11 +344,11 @@ TEST_F(AeronSequencerTest, ATornWriteIsLeftOutWhereverTheLogEnds) {
                 return commands.empty() ? 3 : 0;
               }),
               0)
-        << "torn at " << torn.Border();
+        << "torn at " << torn.PageBoundary();
   }
 }
 
-TEST_F(AeronSequencerTest, ANodeRehearsesToLead) {
+TEST_F(AeronSequencerTest, RehearsalRunsAndCleansUp) {
   EXPECT_EQ(InChild([&] {
               const SystemClock clock;
               AeronOptions options = OneMember(directory_.path(), port_, clock, -1);
@@ -360,21 +358,22 @@ TEST_F(AeronSequencerTest, ANodeRehearsesToLead) {
               }
               const Status done = AeronNode::Rehearse(AeronSettingsText(options));
               std::fprintf(stderr, "%s\n", done.message().c_str());
-              const bool leaves = std::filesystem::exists(options.driver_directory + "/rehearsal");
-              return done.ok() && !leaves ? 0 : 2;
+              const bool has_leftovers =
+                  std::filesystem::exists(options.driver_directory + "/rehearsal");
+              return done.ok() && !has_leftovers ? 0 : 2;
             }),
             0);
 }
 
-// Java copies names in whole words, beyond their ends, which AddressSanitizer reports.
+// Java copies names in whole words and reads past their ends, which AddressSanitizer reports.
 #if !defined(LOCKSTEP_SANITIZE_ADDRESS)
-TEST_F(AeronSequencerTest, ClassesAreWrittenDownForTheNextStart) {
+TEST_F(AeronSequencerTest, WritesAClassArchiveForTheNextStart) {
   JavaMachineOptions java;
   java.jars = AeronJars();
   const std::string path = directory_.Path("classes");
   ASSERT_EQ(InChild([&] { return WriteClassArchive(java, path).ok() ? 0 : 1; }), 0);
   java.class_archive = path;
-  java.extra_options = {"-Xshare:on"};  // an archive that does not fit ends the process
+  java.extra_options = {"-Xshare:on"};  // a mismatched archive is then fatal
   EXPECT_EQ(InChild([&] { return JavaMachine::Create(java).ok() ? 0 : 1; }), 0);
   std::ofstream(path) << "not classes";
   EXPECT_NE(InChild([&] { return JavaMachine::Create(java).ok() ? 0 : 1; }), 0);
@@ -383,12 +382,12 @@ TEST_F(AeronSequencerTest, ClassesAreWrittenDownForTheNextStart) {
 }
 #endif
 
-TEST_F(AeronSequencerTest, AnExceptionLeavesNothingBehind) {
+TEST_F(AeronSequencerTest, AnExceptionLeaksNoLocalReferences) {
   EXPECT_EQ(ReferencesLeftByExceptions(directory_.Path("output")), "");
 }
 
-// Clients are notified once of a new leader, and send their commands at once.
-TEST_F(AeronSequencerTest, ANodeIsNamedAsLeaderWhenItTakesCommands) {
+// Clients are notified of a new leader only once, and send their commands immediately.
+TEST_F(AeronSequencerTest, ALeaderIsAnnouncedOnlyWhenItAcceptsCommands) {
   EXPECT_EQ(InChild([this] {
               Node node(directory_.path(), port_);
               const auto owner = std::make_shared<int>();
@@ -408,7 +407,7 @@ TEST_F(AeronSequencerTest, ANodeIsNamedAsLeaderWhenItTakesCommands) {
             0);
 }
 
-TEST_F(AeronSequencerTest, WhatWasAppendedIsAppliedAndIsThereAgain) {
+TEST_F(AeronSequencerTest, AppendedEntriesAreAppliedAndSurviveARestart) {
   EXPECT_EQ(InChild([this] {
               Node node(directory_.path(), port_);
               if (!node.Start()) {
@@ -432,7 +431,7 @@ TEST_F(AeronSequencerTest, WhatWasAppendedIsAppliedAndIsThereAgain) {
               if (!node.Start()) {
                 return 1;
               }
-              // The first commands are not lost, although the session of the last process is gone.
+              // The first commands are not lost, although the previous process's session is gone.
               const std::uint64_t ingress_epoch = node.leadership.ingress_epoch();
               if (!node.commands.TryWrite(CommandBytes("the second message"))) {
                 return 2;

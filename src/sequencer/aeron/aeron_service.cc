@@ -55,11 +55,11 @@ void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t posit
   threads_.traffic().OnEntry(began_ns);
   const auto unpacked = unpacker_.Unpack(logged);
   if (!unpacked && position != options_.skip_entry) {
-    EndUnreadable(position, unpacked.error());
+    ExitOnUnreadableEntry(position, unpacked.error());
   }
   const auto entry = unpacked.value_or(std::span<const std::byte>());
   const bool is_special = position == suspect_ || position == options_.skip_entry;
-  if (!is_special || Judge(entry, position)) {
+  if (!is_special || ReportSpecialEntry(entry, position)) {
     FatalEntry::Begin(position);
     state_->Apply(position, timestamp_ns, entry);
     FatalEntry::End();
@@ -68,28 +68,28 @@ void AeronService::OnEntry(std::span<const std::byte> logged, std::int64_t posit
   applied_.store(position, std::memory_order_release);
 }
 
-void AeronService::EndUnreadable(std::int64_t position, const Status& reason) {
+void AeronService::ExitOnUnreadableEntry(std::int64_t position, const Status& reason) {
   const std::string why =
       fmt::format("the entry at position {} is not executed: {}", position, reason.message());
   options_.warn(why);
-  // An entry that a newer program has written is not damaged.
+  // An entry written by a newer program is not damage.
   if (reason.code() == StatusCode::kCorruption) {
     ReportDamage(options_, why);
   }
   std::_Exit(kAeronFatalExit);
 }
 
-bool AeronService::Judge(std::span<const std::byte> entry, std::int64_t position) {
+bool AeronService::ReportSpecialEntry(std::span<const std::byte> entry, std::int64_t position) {
   const bool is_skipped = position == options_.skip_entry;
   report_(is_skipped
-              ? fmt::format("the entry at position {} is skipped, as the settings say", position)
+              ? fmt::format("the entry at position {} is skipped, as configured", position)
               : fmt::format("the entry at position {} has stopped this process twice, and is tried "
                             "again; if it stops every node, see `skip_entry` in docs/operations.md",
                             position));
   EntryReader reader(entry);
   if (reader.IsEntry()) {
     for (auto command = reader.Next(); !command.empty(); command = reader.Next()) {
-      report_("… of which one command is " + ToText(command));
+      report_("… it contains the command " + ToText(command));
     }
   }
   return !is_skipped;
@@ -99,8 +99,8 @@ void AeronService::OnTerm(std::int64_t term, std::int64_t /*position*/, std::int
   state_->OnLeadership(term, leader);
 }
 
-// The sequencer's thread may write commands until it notices that the ingress is closed. Only when
-// its tenure has ended is it certain which commands were never executed.
+// The sequencer thread may write commands until it notices that the ingress is closed. Only when
+// its ingress epoch has ended is it certain which commands were never executed.
 void AeronService::OnIngressClosed(std::int64_t /*position*/) {
   epoch_without_ingress_ = leadership_.ingress_epoch();
   if (epoch_without_ingress_ == Leadership::kNoIngressEpoch) {
@@ -114,11 +114,11 @@ int AeronService::BackgroundWork() {
     epoch_without_ingress_ = Leadership::kNoIngressEpoch;
     on_ingress_closed_();
   }
-  return static_cast<int>(threads_.engine_work().response());
+  return static_cast<int>(threads_.engine_work().serve());
 }
 
 bool AeronService::TakeSnapshotAt(std::int64_t position) {
-  // The log records the snapshot even if it fails. A start ignores records without a valid file.
+  // The log records the snapshot even if it fails. Recovery ignores records without a valid file.
   if (const Status taken = snapshots_.Take(*state_, position, applying_ns_); !taken.ok()) {
     report_("no snapshot at position " + std::to_string(position) + ": " + taken.message());
   }

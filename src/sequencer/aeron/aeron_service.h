@@ -26,7 +26,7 @@ namespace lockstep {
 // The exit code of a process that cannot continue as a member.
 inline constexpr int kAeronFatalExit = 4;
 
-// Lets the node heal. Returns only if it may not.
+// Gives the node a chance to heal. Returns only if healing is not allowed.
 void ReportDamage(const AeronOptions& options, const std::string& why);
 
 class AeronService final : public AeronServiceHost {
@@ -59,11 +59,11 @@ class AeronService final : public AeronServiceHost {
   bool HasSnapshot(std::int64_t position) override;
 
  private:
-  // Ends the process, because it must not execute the next entry: see AeronOptions::on_damaged_log.
-  [[noreturn]] void EndUnreadable(std::int64_t position, const Status& reason);
-  // Reports an entry that has stopped this process before, or that the settings exclude. True:
-  // apply it.
-  [[nodiscard]] bool Judge(std::span<const std::byte> entry, std::int64_t position);
+  // Exits, because the next entry must not be executed: see AeronOptions::on_damaged_log.
+  [[noreturn]] void ExitOnUnreadableEntry(std::int64_t position, const Status& reason);
+  // Reports an entry that has crashed this node before, or that the settings skip. Returns true if
+  // the entry must be applied.
+  [[nodiscard]] bool ReportSpecialEntry(std::span<const std::byte> entry, std::int64_t position);
 
   const AeronOptions& options_;
   const Leadership& leadership_;
@@ -71,14 +71,14 @@ class AeronService final : public AeronServiceHost {
   AeronSnapshots& snapshots_;
   AeronThreads& threads_;
   const WarningHandler report_;
-  // Used only by the service's thread: the tenure that was open when the ingress was closed, until
-  // on_ingress_closed_ is called.
+  // The ingress epoch that was open when the ingress closed, kept until on_ingress_closed_ is
+  // called. Used only by the service thread.
   std::uint64_t epoch_without_ingress_ = Leadership::kNoIngressEpoch;
   StateMachine* state_ = nullptr;
-  std::int64_t suspect_ = FatalEntry::kNone;  // entry that has stopped this process twice
-  EntryUnpacker unpacker_;                    // used only by the service's thread
+  std::int64_t suspect_ = FatalEntry::kNone;  // an entry that has crashed this node twice
+  EntryUnpacker unpacker_;                    // used only by the service thread
   std::atomic<std::int64_t> applied_{0};
-  std::atomic<std::int64_t> applying_ns_{0};  // how long applying all entries has taken
+  std::atomic<std::int64_t> applying_ns_{0};  // total time spent applying entries
 };
 
 }  // namespace lockstep

@@ -12,7 +12,7 @@ AeronSnapshots::AeronSnapshots(const AeronOptions& options, const LogGuard& guar
           store_,
           {.log = [this](std::int64_t) { return MakeLogDurable(); },
            .other = options_.snapshot_gate},
-          // Not removed here: other nodes may need more of the log than this one.
+          // Do not purge the log here: other nodes may need more of it than this one.
           [this](std::int64_t position) {
             older_snapshot_.store(position);
             return Status::Ok();
@@ -21,7 +21,7 @@ AeronSnapshots::AeronSnapshots(const AeronOptions& options, const LogGuard& guar
       schedule_({.bounds = {.log_bytes = options_.snapshot_log_bytes,
                             .interval_ns = options_.snapshot_interval_ns}}) {}
 
-// Otherwise a loss of power could leave only snapshots that are newer than the log.
+// Without this sync, a power loss could leave only snapshots that are newer than the log.
 Result<bool> AeronSnapshots::MakeLogDurable() const {
   if (takes_snapshot_.load()) {
     return false;
@@ -51,12 +51,12 @@ void AeronSnapshots::Start(std::int64_t position) {
 
 Status AeronSnapshots::Take(const StateMachine& state, std::int64_t position,
                             const std::atomic<std::int64_t>& applying_ns) {
-  takes_snapshot_.store(true);  // the sequencer's thread may not have noticed yet
+  takes_snapshot_.store(true);  // the sequencer thread may not have noticed yet
   schedule_.OnSnapshot(position, options_.clock->MonotonicNs(),
                        applying_ns.load(std::memory_order_relaxed));
   Status taken = keeper_.Take(state, position, options_.clock->WallNs());
   if (taken.ok()) {
-    counters_.NoteStart();
+    counters_.RecordStart();
   }
   return taken;
 }
@@ -65,7 +65,7 @@ void AeronSnapshots::MeasurePause(bool pauses, std::int64_t now_ns) {
   if (pauses && pause_began_ns_ == 0) {
     pause_began_ns_ = now_ns;
   } else if (!pauses && pause_began_ns_ != 0) {
-    counters_.NotePause(now_ns - pause_began_ns_);
+    counters_.RecordPause(now_ns - pause_began_ns_);
     pause_began_ns_ = 0;
   }
 }

@@ -61,9 +61,9 @@ class AeronSnapshots {
   SnapshotKeeper keeper_;
   SnapshotSchedule schedule_;
   SnapshotCounters counters_;
-  std::int64_t pause_began_ns_ = 0;  // 0: no snapshot stops the market now
+  std::int64_t pause_began_ns_ = 0;  // 0: no snapshot is pausing the market
   std::atomic<std::int64_t> older_snapshot_{0};
-  std::atomic<bool> takes_snapshot_{false};  // the consensus module does
+  std::atomic<bool> takes_snapshot_{false};  // the consensus module is taking a snapshot
 };
 
 }  // namespace lockstep

@@ -22,7 +22,7 @@ bool AeronThreads::HasConsensusWork() const {
   return consensus_work_.load(std::memory_order_acquire) != consensus_work_seen_;
 }
 
-// ---- driver's and archive's thread ----
+// ---- I/O thread: media driver and archive ----
 
 void AeronThreads::OnIoThread() {
   SetUrgency("aeron-io", io_is_urgent_);
@@ -39,14 +39,14 @@ void AeronThreads::WaitForIo() {
   FindNewSockets();
   io_waker_.Arm();
   if (io_work_.load(std::memory_order_acquire) == io_work_seen_) {
-    sockets_.Wait(Idle(options_.io_idle_ns));
+    sockets_.Wait(MaxSleepNs(options_.io_idle_ns));
   }
   io_waker_.Disarm();
   io_work_seen_ = io_work_.load(std::memory_order_acquire);
 }
 
 std::uint64_t AeronThreads::ReadablePorts() {
-  listening_clock_.OnIoTurn(options_.clock->MonotonicNs());
+  listening_clock_.OnIoCycle(options_.clock->MonotonicNs());
   FindNewSockets();
   return sockets_.Wait(0);
 }
@@ -57,7 +57,7 @@ void AeronThreads::FindNewSockets() {
   }
 }
 
-// ---- service's thread ----
+// ---- service thread ----
 
 void AeronThreads::OnServiceThread() {
   DescribeThread("engine", ThreadKind::kPrompt);
@@ -71,8 +71,8 @@ void AeronThreads::WaitForCommits() {
   }
   engine_waker_->Arm();
   if (service_work_.load(std::memory_order_acquire) == service_work_seen_ &&
-      !engine_work_.waiting()) {
-    engine_waker_->Wait(Idle(options_.engine_idle_ns));
+      !engine_work_.has_pending()) {
+    engine_waker_->Wait(MaxSleepNs(options_.engine_idle_ns));
   }
   engine_waker_->Disarm();
   service_work_seen_ = service_work_.load(std::memory_order_acquire);

@@ -34,7 +34,7 @@ class AeronThreads final : public AeronThreadHost {
   void BeginConsensusCycle();
   [[nodiscard]] bool HasConsensusWork() const;
   [[nodiscard]] std::int64_t MaxConsensusSleepNs() const {
-    return StaysAwake() ? 0 : Idle(options_.idle_ns);
+    return StaysAwake() ? 0 : MaxSleepNs(options_.idle_ns);
   }
   [[nodiscard]] ListeningClock& listening_clock() { return listening_clock_; }
   void SetInElection(bool in_election) {
@@ -59,23 +59,23 @@ class AeronThreads final : public AeronThreadHost {
   void WakeConsensus() override;
 
  private:
-  // The longest sleep now of a thread that otherwise sleeps for `usual_ns`.
-  [[nodiscard]] std::int64_t Idle(std::int64_t usual_ns) const {
+  // The current max sleep of a thread that sleeps for `usual_ns` outside elections.
+  [[nodiscard]] std::int64_t MaxSleepNs(std::int64_t usual_ns) const {
     if (!in_election_.load(std::memory_order_relaxed)) {
       return usual_ns;
     }
     return has_joined_.load(std::memory_order_relaxed) ? options_.election_idle_ns
                                                        : options_.start_idle_ns;
   }
-  // Not during a replay: it takes long, and other nodes on the same machine may need the cores for
-  // their own replay.
+  // Threads do not spin during a replay: it takes long, and other nodes on the same machine may
+  // need the cores for their own replay.
   [[nodiscard]] bool StaysAwake() const {
     return !in_election_.load(std::memory_order_relaxed) &&
            traffic_.StaysAwake(options_.clock->MonotonicNs());
   }
   void FindNewSockets();
-  // Sets the priority of a thread that sends or receives heartbeats. It is higher than that of
-  // other threads, except while many entries arrive.
+  // Sets the priority of a thread that sends or receives heartbeats. Such a thread outranks the
+  // others, except under heavy traffic.
   void SetUrgency(const char* thread, bool& is_urgent) const;
 
   const AeronOptions& options_;
@@ -88,7 +88,7 @@ class AeronThreads final : public AeronThreadHost {
   ListeningClock listening_clock_;
   TrafficWatch traffic_;
   bool io_is_urgent_ = false;         // used only by the I/O thread
-  bool consensus_is_urgent_ = false;  // used only by the sequencer's thread
+  bool consensus_is_urgent_ = false;  // used only by the sequencer thread
 
   // Any thread increments `*_work_` to give the owning thread work. Only the owning thread uses
   // `*_work_seen_`.

@@ -15,16 +15,16 @@
 namespace lockstep {
 namespace {
 
-thread_local std::int64_t under_way = FatalEntry::kNone;
+thread_local std::int64_t applying_position = FatalEntry::kNone;
 int file = -1;
 
-// The process is ending, so an error of the write is ignored.
+// The process is aborting, so write errors are ignored.
 void OnAbort(int /*signal*/) {
-  if (under_way == FatalEntry::kNone) {
+  if (applying_position == FatalEntry::kNone) {
     return;
   }
   std::array<char, 24> line{};
-  char* end = std::to_chars(line.data(), line.data() + line.size() - 1, under_way).ptr;
+  char* end = std::to_chars(line.data(), line.data() + line.size() - 1, applying_position).ptr;
   *end++ = '\n';
   [[maybe_unused]] const ssize_t ignored =
       write(file, line.data(), static_cast<std::size_t>(end - line.data()));
@@ -53,13 +53,13 @@ Result<std::int64_t> FatalEntry::Watch(const std::string& path) {
   file = fcntl(opened->get(), F_DUPFD_CLOEXEC, 0);
   struct sigaction action = {};
   action.sa_handler = OnAbort;
-  // After the handler has returned, abort() ends the process.
+  // After the handler has returned, abort() terminates the process.
   action.sa_flags = static_cast<int>(SA_RESETHAND);
   sigaction(SIGABRT, &action, nullptr);
   return suspect;
 }
 
-void FatalEntry::Begin(std::int64_t position) { under_way = position; }
-void FatalEntry::End() { under_way = kNone; }
+void FatalEntry::Begin(std::int64_t position) { applying_position = position; }
+void FatalEntry::End() { applying_position = kNone; }
 
 }  // namespace lockstep

@@ -1,12 +1,11 @@
 // Records which log entry this process was applying when it aborted, so that the next process can
-// detect an entry that always stops the node.
+// detect an entry that always crashes the node.
 //
-// Shape: the file DATA/aborted-at has a line with a position for each abort during the application
-// of an entry on the same thread. Aborts are failed assertions, uncaught exceptions and crashes of
-// the Java virtual machine.
-// Cost: two stores for each entry, because a signal handler writes the file.
-// Threads: Watch: the thread that starts the node. Begin and End: the engine's. A process can watch
-// only one file.
+// Shape: the file DATA/aborted-at gets one line with the position each time a thread aborts while
+// applying an entry. Aborts are failed assertions, uncaught exceptions and JVM crashes.
+// Cost: two stores per entry, because a signal handler writes the file.
+// Threads: Watch runs on the thread that starts the node, Begin and End on the engine thread. A
+// process can watch only one file.
 #pragma once
 
 #include <cstdint>
@@ -20,9 +19,8 @@ class FatalEntry {
  public:
   static constexpr std::int64_t kNone = -1;
 
-  // From now on, aborts are recorded in the file at `path`. Returns the position of the entry that
-  // caused the last two aborts; kNone: the last two aborts had different positions, or there were
-  // fewer.
+  // Starts recording aborts in the file at `path`. Returns the position of the entry that caused
+  // the last two aborts; kNone: their positions differ, or there were fewer than two.
   [[nodiscard]] static Result<std::int64_t> Watch(const std::string& path);
 
   static void Begin(std::int64_t position);

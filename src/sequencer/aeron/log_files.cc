@@ -1,4 +1,4 @@
-// Operators' functions for the log of a running node: removing its beginning, and copying it.
+// Operator functions for the log of a running node: purge and copy.
 #include <algorithm>
 #include <cstdint>
 #include <expected>
@@ -37,16 +37,16 @@ void AeronSequencer::FindLogStart() {
   if (!lock.owns_lock()) {
     return;
   }
-  // This removes nothing, because the log begins at 0. An error: nothing is recorded yet.
+  // Purging up to 0 removes nothing. An error means that nothing is recorded yet.
   if (const auto start = AeronNode::Purge(0)) {
     log_start_.store(*start);
   }
 }
 
 Result<std::int64_t> AeronSequencer::CopyTo(const std::string& directory,
-                                            const HistoryBeside& history) {
+                                            const HistoryBounds& history) {
   const std::scoped_lock lock(log_files_mutex_);
-  // The engine may be ahead of the committed position that the sequencer's thread knows.
+  // The engine may be ahead of the committed position that the sequencer thread knows.
   const std::int64_t until =
       std::max({history.not_behind, committed_position(), applied_position()});
   const auto snapshot = AeronNode::CopyLog(directory, until, history.holds);

@@ -22,7 +22,7 @@ Status BindLogTime(const Clock& clock) {
                                   reinterpret_cast<void*>(&NowNs)};                      // NOLINT
   if (type == nullptr || env->RegisterNatives(type, &method, 1) != JNI_OK) {
     return {StatusCode::kNotFound,
-            "the Java adapter is of another version: " + JavaMachine::TakeException(env)};
+            "the Java adapter has a different version: " + JavaMachine::TakeException(env)};
   }
   return Status::Ok();
 }

@@ -1,4 +1,4 @@
-// Provides the log's time to the consensus module (LogTime.java).
+// Provides log time to the consensus module (LogTime.java).
 #pragma once
 
 #include "base/clock.h"
@@ -6,8 +6,8 @@
 
 namespace lockstep {
 
-// `clock`: its WallNs is the log's time. It must outlive the Java virtual machine. Call
-// JavaMachine::Create first. kNotFound: the Java adapter has another version.
+// `clock.WallNs()` is log time, and the clock must outlive the JVM. Call JavaMachine::Create first.
+// kNotFound: the Java adapter has a different version.
 [[nodiscard]] Status BindLogTime(const Clock& clock);
 
 }  // namespace lockstep

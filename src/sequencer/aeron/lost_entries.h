@@ -1,8 +1,9 @@
-// Whether this process can no longer join the leader's log, because it has executed entries that are
-// not in that log, or not in its own recording. It cannot undo them, and Aeron tries to join for ever.
-// A new process can follow: it starts from a snapshot and takes the leader's log.
+// Detects that this process can no longer join the leader's log, because it has executed entries
+// that are missing from that log or from its own recording. The process cannot undo them, and Aeron
+// retries the join forever. A new process can follow: it starts from a snapshot and replicates the
+// leader's log.
 //
-// Threads: the sequencer's.
+// Threads: the sequencer thread.
 #pragma once
 
 #include <string>
@@ -15,10 +16,10 @@ class LostEntries {
   // A log that is being closed may cause the same message once or twice.
   static constexpr int kTimes = 5;
 
-  // Takes what Aeron reports about a failed election. True: it has reported such entries kTimes in a
-  // row.
+  // Handles Aeron's report of a failed election. Returns true once Aeron has reported such entries
+  // kTimes in a row.
   [[nodiscard]] bool OnFailedElection(std::string_view text);
-  // This node follows a leader, or leads.
+  // Call this when the node has become a follower or the leader.
   void OnElectionOver() { times_ = 0; }
 
  private:

@@ -16,16 +16,16 @@ constexpr std::string_view kBehind =
 constexpr std::string_view kTimeout =
     "consensus module: io.aeron.exceptions.TimeoutException: WARN - failed to join live log";
 
-TEST(LostEntriesTest, AreThereWhenTheLeadersLogEndsBeforeThemAgainAndAgain) {
+TEST(LostEntriesTest, DetectedWhenTheLeadersLogRepeatedlyEndsBeforeThem) {
   LostEntries lost;
   for (int i = 1; i < LostEntries::kTimes; ++i) {
     EXPECT_FALSE(lost.OnFailedElection(kAhead));
-    EXPECT_FALSE(lost.OnFailedElection(kTimeout)) << "a slow network says nothing of them";
+    EXPECT_FALSE(lost.OnFailedElection(kTimeout)) << "a time-out proves nothing";
   }
   EXPECT_TRUE(lost.OnFailedElection(kAhead));
 }
 
-TEST(LostEntriesTest, AreThereWhenTheRecordingEndsBeforeThemAgainAndAgain) {
+TEST(LostEntriesTest, DetectedWhenTheRecordingRepeatedlyEndsBeforeThem) {
   constexpr std::string_view kGap =
       "consensus module: io.aeron.archive.client.ArchiveException: ERROR - cannot extend recording "
       "0 "
@@ -44,7 +44,7 @@ TEST(LostEntriesTest, ANodeThatIsBehindHasNone) {
   }
 }
 
-TEST(LostEntriesTest, AnElectionThatEndsBeginsTheCountAnew) {
+TEST(LostEntriesTest, AFinishedElectionResetsTheCount) {
   LostEntries lost;
   for (int i = 0; i < 2 * LostEntries::kTimes; ++i) {
     EXPECT_FALSE(lost.OnFailedElection(kAhead));

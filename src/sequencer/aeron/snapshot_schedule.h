@@ -1,8 +1,9 @@
-// Decides when the leader of a cluster asks all nodes for a snapshot.
+// Decides when the cluster's leader requests a snapshot on all nodes.
 //
-// Every node records each snapshot, so that a new leader continues the schedule. During a snapshot
-// the cluster accepts no commands. So a new leader first executes the orders that waited for it.
-// Threads: OnSnapshot: the service's. The rest: the sequencer's.
+// Every node records each snapshot, so that a new leader continues the schedule. The cluster
+// accepts no commands during a snapshot, so a new leader first executes the orders that queued up
+// during the election.
+// Threads: OnSnapshot runs on the service thread, all other methods on the sequencer thread.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +14,7 @@ namespace lockstep {
 
 struct SnapshotScheduleOptions {
   SnapshotBounds bounds = {};
-  // A new leader waits this long before it asks for a snapshot.
+  // A new leader waits this long before it requests a snapshot.
   std::int64_t settle_ns = 5'000'000'000;
 };
 
@@ -22,12 +23,12 @@ class SnapshotSchedule {
   explicit SnapshotSchedule(const SnapshotScheduleOptions& options)
       : settle_ns_(options.settle_ns), due_(options.bounds) {}
 
-  // Call this when a snapshot is started, whether or not it succeeds, and after a snapshot was
-  // loaded at the start. `applying_ns`: as in LogProgress.
+  // Call this when a snapshot starts, whether or not it succeeds, and after loading one at startup.
+  // `applying_ns`: as in LogProgress.
   void OnSnapshot(std::int64_t position, std::int64_t now_ns, std::int64_t applying_ns) {
     due_.OnSnapshot(position, applying_ns, now_ns);
   }
-  // From now on, this node accepts commands.
+  // Call this when the node starts accepting commands.
   void OnLead(std::int64_t now_ns) { leads_since_ns_ = now_ns; }
 
   [[nodiscard]] bool IsDue(const LogProgress& log) {

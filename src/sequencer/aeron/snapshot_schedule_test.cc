@@ -11,7 +11,7 @@ constexpr SnapshotScheduleOptions kOptions = {
     .bounds = {.log_bytes = 1'000, .interval_ns = 600 * kNsPerSecond},
     .settle_ns = 5 * kNsPerSecond};
 
-TEST(SnapshotScheduleTest, IsDueByTimeOrByGrowthOfTheLog) {
+TEST(SnapshotScheduleTest, IsDueByTimeOrByLogGrowth) {
   SnapshotSchedule schedule(kOptions);
   schedule.OnSnapshot(100, kNsPerSecond, 0);
   schedule.OnLead(2 * kNsPerSecond);
@@ -23,7 +23,7 @@ TEST(SnapshotScheduleTest, IsDueByTimeOrByGrowthOfTheLog) {
       << "there is nothing new";
 }
 
-TEST(SnapshotScheduleTest, ANewLeaderGoesOnFromTheLastOneOfAnyLeader) {
+TEST(SnapshotScheduleTest, ANewLeaderContinuesThePreviousLeadersSchedule) {
   SnapshotSchedule schedule(kOptions);
   schedule.OnSnapshot(100, 0, 0);
   schedule.OnSnapshot(5'000, 900 * kNsPerSecond, 0);
@@ -32,7 +32,7 @@ TEST(SnapshotScheduleTest, ANewLeaderGoesOnFromTheLastOneOfAnyLeader) {
   EXPECT_TRUE(schedule.IsDue({.applied_position = 5'900, .now_ns = 1'500 * kNsPerSecond}));
 }
 
-TEST(SnapshotScheduleTest, TheFirstOrdersOfALeaderDoNotWaitForIt) {
+TEST(SnapshotScheduleTest, ANewLeadersFirstOrdersDoNotWaitForASnapshot) {
   SnapshotSchedule schedule(kOptions);
   schedule.OnSnapshot(100, 0, 0);
   schedule.OnLead(1'000 * kNsPerSecond);

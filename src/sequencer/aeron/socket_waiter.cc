@@ -44,7 +44,7 @@ std::uint16_t LocalPort(int fd) {
   if (getsockname(fd, reinterpret_cast<sockaddr*>(&address), &length) != 0) {
     return 0;
   }
-  // IPv4 and IPv6 addresses have the port at the same place.
+  // IPv4 and IPv6 addresses have the port at the same offset.
   return ntohs(reinterpret_cast<const sockaddr_in*>(&address)->sin_port);
 }
 

@@ -29,7 +29,7 @@ class SocketWaiterTest : public testing::Test {
   std::array<char, 4> bytes_{};
 };
 
-TEST_F(SocketWaiterTest, TellsOfDatagramsUntilTheyAreRead) {
+TEST_F(SocketWaiterTest, ReportsDatagramsUntilTheyAreRead) {
   waiter_.FindSockets();
   EXPECT_EQ(waiter_.Wait(0), 0);
   ASSERT_EQ(send(socket_.get(), "ping", 4, 0), 4);
@@ -39,7 +39,7 @@ TEST_F(SocketWaiterTest, TellsOfDatagramsUntilTheyAreRead) {
   EXPECT_EQ(waiter_.Wait(0), 0);
 }
 
-TEST_F(SocketWaiterTest, IsWokenByWhatIsNoSocketWithoutTakingItForOne) {
+TEST_F(SocketWaiterTest, WakesOnAnotherDescriptorWithoutReportingAPort) {
   const FileDescriptor other(eventfd(1, 0));
   waiter_.Add(other.get());
   EXPECT_EQ(waiter_.Wait(kLongNs), 0);

@@ -1,6 +1,6 @@
-// Detects that entries arrive so quickly that the threads that process them must not sleep. Waking
-// a thread takes longer than the next entry needs to arrive, and each entry would wake five
-// threads.
+// Detects when entries arrive so quickly that the threads that process them should spin instead of
+// sleeping. A wake-up then takes longer than the gap between entries, and each entry would wake
+// five threads.
 //
 // Threads: any.
 #pragma once
@@ -12,19 +12,19 @@ namespace lockstep {
 
 class TrafficWatch {
  public:
-  // Call this when an entry was written or applied. `now_ns`: monotonic.
+  // Call this when an entry was written or applied. `now_ns` is monotonic.
   void OnEntry(std::int64_t now_ns) {
     if (now_ns - last_entry_ns_.exchange(now_ns, std::memory_order_relaxed) < kCloseNs) {
       last_close_ns_.store(now_ns, std::memory_order_relaxed);
     }
   }
 
-  // True: the thread checks for work again at once instead of sleeping.
+  // True: the thread polls for work instead of sleeping.
   [[nodiscard]] bool StaysAwake(std::int64_t now_ns) const {
     return now_ns - last_close_ns_.load(std::memory_order_relaxed) < kAwakeNs;
   }
-  // Like StaysAwake, but for longer. Meanwhile all these threads need the same priority: threads
-  // that never sleep share a core only with threads of the same priority.
+  // Like StaysAwake, but stays true for longer. During this time all these threads need the same
+  // priority: a spinning thread shares its core only with threads of equal priority.
   [[nodiscard]] bool IsDense(std::int64_t now_ns) const {
     return now_ns - last_close_ns_.load(std::memory_order_relaxed) < kDenseNs;
   }

@@ -26,7 +26,7 @@ using testing::HasSubstr;
 using testing_support::NextOutput;
 using testing_support::RunDisabledTest;
 
-// The leak check of a sanitizer does not work in a traced process; the parent checks for leaks.
+// The sanitizer's leak check does not work in a traced process; the parent checks for leaks.
 constexpr const char* kNoLeakCheck = "ASAN_OPTIONS=detect_leaks=0";
 constexpr const char* kDirectoryVariable = "LOCKSTEP_JOURNAL_TEST_DIRECTORY";
 
@@ -96,7 +96,7 @@ TEST_F(JournalChild, DISABLED_AppendUntilKilled) {
   }
 }
 
-TEST_F(JournalFailureTest, WhatWasAcknowledgedSurvivesKillMinusNine) {
+TEST_F(JournalFailureTest, AcknowledgedEntriesSurviveSigkill) {
   std::mt19937 random(11);
   std::uint64_t acknowledged = 0;
   for (int round = 0; round < 20; ++round) {
@@ -107,7 +107,7 @@ TEST_F(JournalFailureTest, WhatWasAcknowledgedSurvivesKillMinusNine) {
       const std::size_t wanted = 200 + random() % 4'000;
       while (output.size() < wanted || output.find("acknowledged ") == std::string::npos) {
         const std::string part = NextOutput(child, 60'000);
-        ASSERT_FALSE(part.empty()) << "the child ended by itself: " << output;
+        ASSERT_FALSE(part.empty()) << "the child exited unexpectedly: " << output;
         output += part;
       }
       child.Kill();
@@ -123,7 +123,7 @@ TEST_F(JournalFailureTest, WhatWasAcknowledgedSurvivesKillMinusNine) {
     const Status recovered = sequencer.Recover(state);
     ASSERT_TRUE(recovered.ok()) << recovered.message();
     ASSERT_GE(state.count(), acknowledged) << "round " << round;
-    // At most the entries of the unfinished commit are there in addition.
+    // The log may also hold the entries of the unfinished commit, but no more.
     ASSERT_LE(state.count(), acknowledged + 5);
     for (std::size_t i = 1; i < state.numbers().size(); ++i) {
       ASSERT_EQ(state.numbers()[i], state.numbers()[i - 1] + 1);
@@ -135,7 +135,7 @@ TEST_F(JournalFailureTest, WhatWasAcknowledgedSurvivesKillMinusNine) {
   }
 }
 
-// Makes ten commits; strace makes one of them fail. Prints the results.
+// Commits until strace makes a commit fail, and prints the results.
 TEST_F(JournalChild, DISABLED_CommitUntilItFails) {
   for (std::uint64_t number = 1; number <= 100; ++number) {
     ASSERT_TRUE(sequencer().Append(MakeEntry(number)));
@@ -158,7 +158,7 @@ TEST_F(JournalChild, DISABLED_CommitUntilItFails) {
 
 class FailedCallTest : public JournalTest, public testing::WithParamInterface<const char*> {};
 
-TEST_P(FailedCallTest, NothingIsAcceptedAfterIt) {
+TEST_P(FailedCallTest, NothingIsAcceptedAfterTheFailure) {
   const std::string call = GetParam();
   {
     ChildProcess probe =
@@ -166,7 +166,7 @@ TEST_P(FailedCallTest, NothingIsAcceptedAfterIt) {
                         {"strace", "-E", kNoLeakCheck, "-f", "-qq", "-o", "/dev/null"});
     OutputToEnd(probe);
     if (probe.AwaitEnd(60'000).value_or(-1) != 0) {
-      GTEST_SKIP() << "strace is not here or may not trace: a failed call cannot be injected";
+      GTEST_SKIP() << "strace is missing or not permitted, so no failure can be injected";
     }
   }
   // Create a log first, so that the traced calls belong only to commits.
@@ -178,8 +178,8 @@ TEST_P(FailedCallTest, NothingIsAcceptedAfterIt) {
       std::this_thread::yield();
     }
   }
-  // The start syncs once, for the end that it has found. After that, each commit is one pwrite64
-  // and one fdatasync.
+  // Recovery syncs once, for the end that it found. After that, each commit is one pwrite64 and one
+  // fdatasync.
   const std::string injected = "inject=" + call + ":error=EIO:when=8+";
   std::string output;
   {
@@ -210,7 +210,7 @@ class FullDiskTest : public JournalTest {
  protected:
   void SetUp() override {
     if (mount("tmpfs", directory_.path().c_str(), "tmpfs", 0, "size=1m") != 0) {
-      GTEST_SKIP() << "only root may mount the small file system that is to be filled";
+      GTEST_SKIP() << "only root may mount the small file system that this test fills";
     }
     mounted_ = true;
   }
@@ -224,7 +224,7 @@ class FullDiskTest : public JournalTest {
   bool mounted_ = false;
 };
 
-TEST_F(FullDiskTest, AppendsAreRefusedWithTheReasonAndGoOnWhenThereIsSpace) {
+TEST_F(FullDiskTest, AppendsAreRejectedWithAReasonAndResumeWhenSpaceIsFreed) {
   const std::string filler = directory_.path() + "/filler";
   WriteWholeFile(filler, std::vector<std::byte>(500'000));
   std::uint64_t acknowledged = 0;
@@ -250,7 +250,7 @@ TEST_F(FullDiskTest, AppendsAreRefusedWithTheReasonAndGoOnWhenThereIsSpace) {
     EXPECT_THAT(sequencer.StorageError(), AllOf(HasSubstr("disk full"), HasSubstr(LogDirectory()),
                                                 HasSubstr("No space left on device")));
     EXPECT_EQ(sequencer.Commit(), 0U);
-    // There is space again: the journal must notice by itself.
+    // There is space again: the journal must notice on its own.
     ASSERT_TRUE(RemoveFile(filler).ok());
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
     while (sequencer.storage_failed()) {

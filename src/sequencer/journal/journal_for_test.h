@@ -1,5 +1,4 @@
-// Used by all tests of the journal: a temporary directory, a small state machine, and entries for
-// it.
+// Shared by the journal's tests: a temporary directory, a small state machine, and entries for it.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -63,7 +62,7 @@ class CountingStateMachine final : public StateMachine {
   [[nodiscard]] std::int64_t NextDeadlineNs() const override { return INT64_MAX; }
 
   [[nodiscard]] std::uint64_t count() const { return count_; }
-  // Only of the entries applied to this object, not of those in a loaded snapshot.
+  // Covers only the entries applied to this object, not the entries in a loaded snapshot.
   [[nodiscard]] const std::vector<std::uint64_t>& numbers() const { return numbers_; }
 
  private:
@@ -117,8 +116,8 @@ class JournalTest : public testing::Test {
   testing_support::KeptWarnings warnings_;
 };
 
-// Appends the entries from `first` to `last`, commits and applies each one alone, and waits for new
-// segments where necessary.
+// Appends the entries from `first` to `last`, commits and applies each one separately, and waits
+// for new segments where necessary.
 inline void AppendAndApply(JournalSequencer& sequencer, StateMachine& state, std::uint64_t first,
                            std::uint64_t last, std::size_t bytes = 40) {
   for (std::uint64_t number = first; number <= last;) {

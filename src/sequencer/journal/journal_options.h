@@ -12,9 +12,9 @@
 namespace lockstep {
 
 enum class SyncPolicy : std::uint8_t {
-  kAlways,    // fdatasync in each commit: whatever was acknowledged survives a loss of power
-  kInterval,  // survives kill -9; a loss of power may lose the last sync_interval_ns
-  kNone,      // survives kill -9; a loss of power may lose the contents of the newest segment
+  kAlways,    // fdatasync in each commit: acknowledged entries survive a power loss
+  kInterval,  // survives kill -9; a power loss may lose the last sync_interval_ns
+  kNone,      // survives kill -9; a power loss may lose the contents of the newest segment
 };
 
 struct JournalOptions {
@@ -25,19 +25,18 @@ struct JournalOptions {
   // Size of new segments: a multiple of 4,096, at least kMinSegmentBytes. A segment is filled with
   // zeros in the background before it is used, so the log takes disk space in steps of this size.
   std::int64_t segment_bytes = std::int64_t{64} << 20;
-  // Memory between append and apply, a power of two. It limits how far the engine may be behind
-  // before entries are refused.
+  // Size of the buffer between append and apply, a power of two. It limits how far the engine may
+  // fall behind before entries are rejected.
   std::size_t ring_bytes = std::size_t{16} << 20;
-  // How long a start waits for the directory's lock. If a process is killed just after it has
-  // forked for a snapshot, the child holds the lock until it runs for the first time, finds that
-  // its parent is gone and ends.
+  // How long startup waits for the directory lock. If a process is killed just after it has forked
+  // for a snapshot, the child holds the lock until it first runs, finds its parent gone and exits.
   std::int64_t lock_wait_ns = 3'000'000'000;
-  // Recover raises the rules number of the state to this one (rules_activation.h). 0: leaves it.
+  // Recover raises the state's rules number to this value (rules_activation.h). 0: no change.
   std::uint32_t rules = 0;
   // Must outlive the sequencer.
   const Clock* clock = nullptr;
   DurabilityGate snapshot_gate;
-  // Called for everything that was skipped or cut off, with file and reason. Called from several
+  // Called whenever data is skipped or truncated, with file and reason. Called from several
   // threads. Unset: prints one line on stderr.
   WarningHandler warn;
 };

@@ -71,17 +71,17 @@ Status JournalSequencer::Recover(StateMachine& state) {
     state.OnLeadership(term(), leader_hint());
     const Status activated = ActivateRules(*this, state, options_.rules, *options_.clock);
     if (!activated.ok()) {
-      options_.warn("the next start tries again to activate rules " +
-                    std::to_string(options_.rules) + ": " + activated.message());
+      options_.warn("the next start will retry activating rules " + std::to_string(options_.rules) +
+                    ": " + activated.message());
     }
   }
   return status;
 }
 
 Status JournalSequencer::LockDirectory() {
-  Status made = MakeDirectories(log_directory_);
-  if (!made.ok()) {
-    return made;
+  Status created = MakeDirectories(log_directory_);
+  if (!created.ok()) {
+    return created;
   }
   auto lock = LockDataDirectory(options_.directory, *options_.clock, options_.lock_wait_ns);
   if (!lock) {

@@ -2,7 +2,7 @@
 // a forked child.
 //
 // Acknowledged (committed) means written and, with SyncPolicy::kAlways, synced.
-// docs/formats/journal.md describes the bytes, and how a torn tail is distinguished from
+// docs/formats/journal.md describes the format, and how a torn tail is distinguished from
 // corruption.
 //
 // Errors of Recover: kCorruption (names file and offset; the files stay unchanged), kIoError,
@@ -32,7 +32,7 @@
 
 namespace lockstep {
 
-// What Recover has done, for the operator.
+// What Recover did, for the operator.
 struct RecoveryReport {
   std::int64_t snapshot_position = 0;  // 0: no snapshot was loaded
   std::uint64_t snapshot_bytes = 0;
@@ -58,8 +58,8 @@ class JournalSequencer final : public Sequencer {
   std::size_t Commit() override;
   std::size_t ApplyCommitted(StateMachine& state, std::size_t limit) override;
   [[nodiscard]] Status TakeSnapshot(const StateMachine& state) override;
-  // Programs that know only rules 0 refuse this log from now on, until all snapshots that they can
-  // load are gone. Call it between Recover and the first Append.
+  // From now on, programs that know only rules 0 reject this log, until all snapshots that they can
+  // load are gone. Call this between Recover and the first Append.
   [[nodiscard]] Status CloseToOlderPrograms();
 
   [[nodiscard]] Role role() const override { return Role::kLeader; }
@@ -103,7 +103,7 @@ class JournalSequencer final : public Sequencer {
   RecoveryReport recovery_;
   Waker* engine_waker_ = nullptr;
   const std::atomic<bool>* wake_engine_early_ = nullptr;
-  std::int64_t apply_cursor_ = 0;  // engine's thread only: the next frame in the ring
+  std::int64_t apply_cursor_ = 0;  // engine thread only: the next frame in the ring
   std::atomic<std::int64_t> freed_{0};
   std::atomic<std::int64_t> applied_position_{0};
 };

@@ -18,7 +18,7 @@ using testing::IsEmpty;
 
 using JournalSequencerTest = JournalTest;
 
-TEST_F(JournalSequencerTest, NothingIsAppliedBeforeItsCommitAndThenAsOneGroup) {
+TEST_F(JournalSequencerTest, EntriesAreAppliedOnlyAfterTheirGroupCommit) {
   CountingStateMachine state;
   JournalSequencer sequencer(Options());
   ASSERT_TRUE(sequencer.Recover(state).ok());
@@ -37,11 +37,11 @@ TEST_F(JournalSequencerTest, NothingIsAppliedBeforeItsCommitAndThenAsOneGroup) {
   EXPECT_EQ(sequencer.role(), Role::kLeader);
 }
 
-TEST_F(JournalSequencerTest, RestartsGoOnOverManySegments) {
+TEST_F(JournalSequencerTest, RestartsContinueAcrossManySegments) {
   std::uint64_t number = 0;
   std::uint64_t digest = 0;
   std::int64_t position = 0;
-  for (int life = 0; life < 4; ++life) {
+  for (int run = 0; run < 4; ++run) {
     CountingStateMachine state;
     JournalSequencer sequencer(Options());
     const Status recovered = sequencer.Recover(state);
@@ -59,7 +59,7 @@ TEST_F(JournalSequencerTest, RestartsGoOnOverManySegments) {
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(JournalSequencerTest, AFullRingIsBackPressureAndLosesNothing) {
+TEST_F(JournalSequencerTest, AFullRingCausesBackPressureAndLosesNothing) {
   CountingStateMachine state;
   auto options = Options();
   options.segment_bytes = 1 << 20;
@@ -83,7 +83,7 @@ TEST_F(JournalSequencerTest, AFullRingIsBackPressureAndLosesNothing) {
   EXPECT_TRUE(sequencer.Append(MakeEntry(number + 1, 1'000)));
 }
 
-TEST_F(JournalSequencerTest, IdleWorkLeavesAFullRingAlone) {
+TEST_F(JournalSequencerTest, IdleWorkDoesNotOverwriteAFullRing) {
   // Fill the ring as far as entries of this size allow. Each commit without entries then tries to
   // write a mark.
   for (std::size_t bytes = 400; bytes < 1'400; bytes += 8) {
@@ -108,7 +108,7 @@ TEST_F(JournalSequencerTest, IdleWorkLeavesAFullRingAlone) {
   }
 }
 
-TEST_F(JournalSequencerTest, ASecondProcessIsRefused) {
+TEST_F(JournalSequencerTest, ASecondProcessIsRejected) {
   CountingStateMachine state;
   JournalSequencer sequencer(Options());
   ASSERT_TRUE(sequencer.Recover(state).ok());
@@ -121,7 +121,7 @@ TEST_F(JournalSequencerTest, ASecondProcessIsRefused) {
   EXPECT_THAT(refused.message(), HasSubstr(directory_.path() + "/lock"));
 }
 
-TEST_F(JournalSequencerTest, UnderEachPolicyARestartFindsEverything) {
+TEST_F(JournalSequencerTest, ARestartRecoversEverythingUnderEachSyncPolicy) {
   std::uint64_t number = 0;
   for (const SyncPolicy sync : {SyncPolicy::kAlways, SyncPolicy::kInterval, SyncPolicy::kNone}) {
     auto options = Options();

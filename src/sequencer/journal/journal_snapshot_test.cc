@@ -1,5 +1,5 @@
-// Snapshots of a running journal: written by a forked child, verified, used at the start, skipped
-// if they are bad; and the removal of old snapshots and segments.
+// Tests snapshots of a running journal: a forked child writes them, the keeper verifies them, and
+// recovery loads them or skips bad ones. Also tests the removal of old snapshots and segments.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -39,8 +39,7 @@ class JournalSnapshotTest : public JournalTest {
   static void AwaitSnapshot(const JournalSequencer& sequencer, std::int64_t position) {
     const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
     while (sequencer.snapshot_position() < position) {
-      ASSERT_LT(std::chrono::steady_clock::now(), deadline)
-          << "the snapshot does not come to its end";
+      ASSERT_LT(std::chrono::steady_clock::now(), deadline) << "the snapshot did not finish";
       std::this_thread::yield();
     }
   }
@@ -53,7 +52,7 @@ class JournalSnapshotTest : public JournalTest {
   }
 };
 
-TEST_F(JournalSnapshotTest, ARestartLoadsItAndReplaysOnlyWhatIsBehind) {
+TEST_F(JournalSnapshotTest, ARestartLoadsTheSnapshotAndReplaysOnlyLaterEntries) {
   std::uint64_t digest = 0;
   std::int64_t position = 0;
   {
@@ -76,20 +75,20 @@ TEST_F(JournalSnapshotTest, ARestartLoadsItAndReplaysOnlyWhatIsBehind) {
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(JournalSnapshotTest, AnIdleRestartAtTheSnapshotsPositionGoesOn) {
+TEST_F(JournalSnapshotTest, RestartsAtExactlyTheSnapshotPosition) {
   std::int64_t position = 0;
-  for (std::uint64_t life = 0; life < 3; ++life) {
+  for (std::uint64_t run = 0; run < 3; ++run) {
     CountingStateMachine state;
     JournalSequencer sequencer(Options());
     ASSERT_TRUE(sequencer.Recover(state).ok());
     EXPECT_EQ(sequencer.applied_position(), position);
-    EXPECT_EQ(state.count(), life);
-    AppendAndApply(sequencer, state, life + 1, life + 1);
+    EXPECT_EQ(state.count(), run);
+    AppendAndApply(sequencer, state, run + 1, run + 1);
     position = Snapshot(sequencer, state);
   }
 }
 
-TEST_F(JournalSnapshotTest, ABadOneIsPassedOverWithAWarning) {
+TEST_F(JournalSnapshotTest, ABadSnapshotIsSkippedWithAWarning) {
   std::int64_t older = 0;
   std::int64_t newer = 0;
   std::uint64_t digest = 0;
@@ -139,7 +138,7 @@ TEST_F(JournalSnapshotTest, ABadOneIsPassedOverWithAWarning) {
   EXPECT_EQ(state.Digest(), digest);
 }
 
-TEST_F(JournalSnapshotTest, OneNewerThanTheLogsEndIsRefused) {
+TEST_F(JournalSnapshotTest, ASnapshotNewerThanTheLogIsRejected) {
   const auto empty_log = [this] {
     CountingStateMachine state;
     JournalSequencer sequencer(Options());
@@ -170,7 +169,7 @@ TEST_F(JournalSnapshotTest, OneNewerThanTheLogsEndIsRefused) {
   EXPECT_THAT(refused.message(), HasSubstr("no log"));
 }
 
-TEST_F(JournalSnapshotTest, RetentionKeepsTwoSnapshotsAndTheLogBehindTheOlder) {
+TEST_F(JournalSnapshotTest, RetentionKeepsTwoSnapshotsAndTheLogAfterTheOlder) {
   std::int64_t older = 0;
   std::int64_t newer = 0;
   std::uint64_t digest = 0;
@@ -213,7 +212,7 @@ TEST_F(JournalSnapshotTest, RetentionKeepsTwoSnapshotsAndTheLogBehindTheOlder) {
   EXPECT_EQ(sequencer.Recover(state).code(), StatusCode::kCorruption);
 }
 
-TEST_F(JournalSnapshotTest, TheMarketGoesOnMeanwhile) {
+TEST_F(JournalSnapshotTest, TradingContinuesDuringASnapshot) {
   constexpr std::uint64_t kEntries = 3'000;
   std::uint64_t digest = 0;
   std::uint64_t refused_while_busy = 0;
@@ -255,7 +254,7 @@ TEST_F(JournalSnapshotTest, TheMarketGoesOnMeanwhile) {
   EXPECT_EQ(sequencer.recovery().replayed_entries, 0U);
 }
 
-TEST_F(JournalSnapshotTest, WithoutSyncTheLogIsMadeDurableBeforeTheSnapshotCounts) {
+TEST_F(JournalSnapshotTest, WithoutSyncTheLogIsMadeDurableBeforeTheSnapshotIsValid) {
   auto options = Options();
   options.sync = SyncPolicy::kNone;
   CountingStateMachine state;
@@ -288,7 +287,7 @@ TEST_F(JournalSnapshotTest, StoppingWhileAChildWritesLeavesNothingBehind) {
   EXPECT_EQ(state.count(), 5U);
 }
 
-TEST_F(JournalSnapshotTest, CountsOnlyWhenTheGateHasOpened) {
+TEST_F(JournalSnapshotTest, IsValidOnlyAfterTheGateOpens) {
   std::atomic<bool> is_open = false;
   std::atomic<std::int64_t> asked = 0;
   JournalOptions options = Options();
@@ -299,7 +298,7 @@ TEST_F(JournalSnapshotTest, CountsOnlyWhenTheGateHasOpened) {
   CountingStateMachine state;
   JournalSequencer sequencer(options);
   ASSERT_TRUE(sequencer.Recover(state).ok());
-  // Three snapshots with segments between them: log would be removed twice.
+  // Three snapshots with segments between them would purge the log twice.
   for (std::uint64_t round = 0; round < 3; ++round) {
     is_open = false;
     AppendAndApply(sequencer, state, round * 200 + 1, round * 200 + 200, 900);
@@ -327,7 +326,7 @@ TEST_F(JournalSnapshotTest, CountsOnlyWhenTheGateHasOpened) {
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(JournalSnapshotTest, DoesNotCountWhenTheGateWillNotOpen) {
+TEST_F(JournalSnapshotTest, IsDiscardedWhenTheGateFails) {
   JournalOptions options = Options();
   options.snapshot_gate = [](std::int64_t) -> Result<bool> {
     return Error(StatusCode::kIoError, "history has stopped");
@@ -353,7 +352,7 @@ TEST_F(JournalSnapshotTest, DoesNotCountWhenTheGateWillNotOpen) {
   EXPECT_EQ(state.count(), 10U);
 }
 
-TEST_F(JournalSnapshotTest, AClosedGateDoesNotHoldUpTheEnd) {
+TEST_F(JournalSnapshotTest, AClosedGateDoesNotBlockShutdown) {
   JournalOptions options = Options();
   std::atomic<bool> asked = false;
   options.snapshot_gate = [&](std::int64_t) -> Result<bool> {

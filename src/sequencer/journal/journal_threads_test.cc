@@ -1,4 +1,4 @@
-// Tests the way from ingress ring to event ring on the real threads, with a real journal.
+// Tests the path from ingress ring to event ring on the real threads, with a real journal.
 #include <gtest/gtest.h>
 #include <sys/resource.h>
 
@@ -32,7 +32,7 @@ class Pipeline {
         sequencer_thread({}, batcher, journal, ingress, TestClock()),
         engine_thread(
             {}, journal, driver, queries,
-            [this](std::span<const std::byte> /*query*/) { queries_answered.fetch_add(1); },
+            [this](std::span<const std::byte> /*query*/) { queries_served.fetch_add(1); },
             TestClock()),
         events_reader_(events.Attach()) {
     reader_ = std::thread([this] { ReadEvents(); });
@@ -56,13 +56,13 @@ class Pipeline {
   IngressRing ingress{65'536};
   IngressRing queries{65'536};
   EventRing events{65'536, 10'000'000'000, [] {}};
-  CommandKeeper state;
+  CommandRecorder state;
   StateMachineDriver driver;
   JournalSequencer journal;
   Batcher batcher;
   SequencerThread sequencer_thread;
   EngineThread engine_thread;
-  std::atomic<std::uint64_t> queries_answered{0};
+  std::atomic<std::uint64_t> queries_served{0};
   std::atomic<std::uint64_t> commands_seen{0};
   std::atomic<std::uint64_t> live_commands_seen{0};
 
@@ -104,15 +104,15 @@ void SendFrom(Pipeline& pipeline, int writer, int count) {
   }
 }
 
-TEST_F(JournalThreadsTest, EveryCommandOfManyWritersComesThroughOnceAndInOrder) {
+TEST_F(JournalThreadsTest, CommandsFromManyWritersArriveOnceAndInOrder) {
   constexpr int kWriters = 3;
   constexpr int kEach = 4'000;
-  for (int life = 0; life < 2; ++life) {
-    Pipeline pipeline(Options(), static_cast<std::uint64_t>(life) + 1);
+  for (int run = 0; run < 2; ++run) {
+    Pipeline pipeline(Options(), static_cast<std::uint64_t>(run) + 1);
     std::vector<std::thread> writers;
     writers.reserve(kWriters);
     for (int writer = 0; writer < kWriters; ++writer) {
-      writers.emplace_back([&, writer] { SendFrom(pipeline, life * kWriters + writer, kEach); });
+      writers.emplace_back([&, writer] { SendFrom(pipeline, run * kWriters + writer, kEach); });
     }
     while (!pipeline.queries.TryWrite(CommandBytes("a query"))) {
       std::this_thread::yield();
@@ -121,7 +121,7 @@ TEST_F(JournalThreadsTest, EveryCommandOfManyWritersComesThroughOnceAndInOrder) 
       writer.join();
     }
     pipeline.Stop();
-    EXPECT_EQ(pipeline.queries_answered.load(), 1U);
+    EXPECT_EQ(pipeline.queries_served.load(), 1U);
     EXPECT_EQ(pipeline.journal.applied_position(), pipeline.journal.appended_position());
     EXPECT_EQ(pipeline.driver.applied_position(), pipeline.journal.applied_position());
     std::vector<int> next(static_cast<std::size_t>(2 * kWriters), 0);
@@ -131,7 +131,7 @@ TEST_F(JournalThreadsTest, EveryCommandOfManyWritersComesThroughOnceAndInOrder) 
       ASSERT_EQ(std::stoi(command.substr(colon + 1)), expected);
       ++expected;
     }
-    for (int writer = 0; writer < (life + 1) * kWriters; ++writer) {
+    for (int writer = 0; writer < (run + 1) * kWriters; ++writer) {
       EXPECT_EQ(next[static_cast<std::size_t>(writer)], kEach);
     }
     while (pipeline.live_commands_seen.load() < kWriters * kEach) {
@@ -139,7 +139,7 @@ TEST_F(JournalThreadsTest, EveryCommandOfManyWritersComesThroughOnceAndInOrder) 
     }
     EXPECT_EQ(pipeline.live_commands_seen.load(), static_cast<std::uint64_t>(kWriters * kEach));
     EXPECT_EQ(pipeline.commands_seen.load(),
-              static_cast<std::uint64_t>((life + 1) * kWriters * kEach));
+              static_cast<std::uint64_t>((run + 1) * kWriters * kEach));
   }
 }
 
@@ -155,7 +155,7 @@ TEST_F(JournalThreadsTest, IdleThreadsSleep) {
     return static_cast<std::int64_t>(used.tv_sec) * 1'000'000'000 + used.tv_nsec;
   };
   const std::int64_t before_ns = cpu_ns();
-  // The time over which the use of the processor is measured.
+  // The period over which CPU usage is measured.
   std::this_thread::sleep_for(std::chrono::milliseconds(500));
   EXPECT_LT(cpu_ns() - before_ns, 25'000'000) << "more than 5 % of a core while idle";
 }

@@ -1,5 +1,5 @@
-// Tests what a start does with damaged files: it cuts off a torn tail. If acknowledged data are
-// missing, it fails and names file and offset.
+// Tests recovery from damaged files. Recovery truncates a torn tail. If acknowledged data is
+// missing, it fails and reports file and offset.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -32,9 +32,9 @@ struct LogImage {
 
 class LogCorruptionTest : public JournalTest {
  protected:
-  // Flushes of `entries_per_flush` entries; a mark follows each, because the journal is idle.
-  // `crash`: the image is from the moment when the last flush was acknowledged; otherwise from
-  // after a clean shutdown.
+  // Writes flushes of `entries_per_flush` entries; a mark follows each, because the journal is
+  // idle. With `crash`, the image is taken when the last flush is acknowledged; otherwise after a
+  // clean shutdown.
   LogImage MakeImage(int flushes, int entries_per_flush, bool crash) {
     LogImage image;
     const TemporaryDirectory directory;
@@ -72,9 +72,9 @@ class LogCorruptionTest : public JournalTest {
     return image;
   }
 
-  // Starts with the given bytes as the log's only segment.
+  // Recovers with the given bytes as the log's only segment.
   Status RecoverFrom(std::span<const std::byte> bytes, CountingStateMachine& state) {
-    // In memory, because there are thousands of starts, and the disk is not tested here.
+    // Use memory, because the tests recover thousands of times and do not test the disk.
     image_directory_ = std::make_unique<TemporaryDirectory>(TemporaryDirectory::InMemory());
     auto options = Options();
     options.directory = image_directory_->path();
@@ -98,7 +98,7 @@ class LogCorruptionTest : public JournalTest {
   std::string path_;
 };
 
-TEST_F(LogCorruptionTest, ATornTailIsCutAtEveryByteOfTheLastFlush) {
+TEST_F(LogCorruptionTest, ATornTailIsTruncatedAtEveryByteOfTheLastFlush) {
   const LogImage image = MakeImage(2, 3, true);
   for (std::int64_t torn = image.last_flush_start; torn <= image.last_flush_end; ++torn) {
     for (const std::byte filler : {std::byte{0}, std::byte{0xA5}}) {
@@ -110,10 +110,10 @@ TEST_F(LogCorruptionTest, ATornTailIsCutAtEveryByteOfTheLastFlush) {
       const Status recovered = RecoverFrom(bytes, state);
       ASSERT_TRUE(recovered.ok()) << torn << ": " << recovered.message();
       const std::size_t whole = EntriesBefore(image, torn);
-      // If the torn off bytes were padding, and so zero, the entry is still whole.
+      // If the lost bytes were padding, and so zero, the entry is still whole.
       ASSERT_GE(state.count(), whole);
       ASSERT_GE(state.count(), 3U);
-      // There is a warning exactly if bytes other than zero were lost.
+      // A warning appears if and only if non-zero bytes were lost.
       const auto kept = std::max(image.entry_ends[state.count() - 1], image.last_flush_start);
       const bool lost = std::any_of(bytes.begin() + kept, bytes.end(),
                                     [](std::byte byte) { return byte != std::byte{0}; });
@@ -121,7 +121,7 @@ TEST_F(LogCorruptionTest, ATornTailIsCutAtEveryByteOfTheLastFlush) {
       if (lost) {
         ASSERT_THAT(Warnings(), AllOf(HasSubstr(path_ + ": offset "), HasSubstr("torn tail")));
       }
-      // The tail was really removed: a second start finds a clean end.
+      // The tail was really removed: a second recovery finds a clean end.
       ForgetWarnings();
       CountingStateMachine again;
       auto options = Options();
@@ -134,7 +134,7 @@ TEST_F(LogCorruptionTest, ATornTailIsCutAtEveryByteOfTheLastFlush) {
   }
 }
 
-TEST_F(LogCorruptionTest, AnEarlierLengthOfFileIsATornTailToo) {
+TEST_F(LogCorruptionTest, AShortenedFileIsAlsoATornTail) {
   const LogImage image = MakeImage(2, 3, true);
   for (std::int64_t size = image.last_flush_start; size <= image.last_flush_end + 8; size += 5) {
     CountingStateMachine state;
@@ -147,7 +147,7 @@ TEST_F(LogCorruptionTest, AnEarlierLengthOfFileIsATornTailToo) {
   }
 }
 
-TEST_F(LogCorruptionTest, AFlippedByteAnywhereIsRefusedOrHarmless) {
+TEST_F(LogCorruptionTest, AFlippedByteAnywhereIsRejectedOrHarmless) {
   const LogImage image = MakeImage(3, 2, false);
   for (std::int64_t at = 0; at < image.last_flush_end + 200; ++at) {
     auto bytes = image.bytes;
@@ -155,13 +155,12 @@ TEST_F(LogCorruptionTest, AFlippedByteAnywhereIsRefusedOrHarmless) {
     CountingStateMachine state;
     const Status recovered = RecoverFrom(bytes, state);
     if (at >= image.last_flush_end) {
-      // The mark of the clean shutdown, and the unused rest: these bytes contain no acknowledged
-      // data.
+      // The clean-shutdown mark and the unused rest of the file contain no acknowledged data.
       ASSERT_TRUE(recovered.ok()) << at << ": " << recovered.message();
       ASSERT_EQ(state.count(), image.entry_ends.size());
       continue;
     }
-    // A mark before the last flush is not acknowledged data either, but the data after it are.
+    // A mark before the last flush is not acknowledged data either, but the data after it is.
     ASSERT_EQ(recovered.code(), at >= 8 && at < 12 ? recovered.code() : StatusCode::kCorruption)
         << at;
     ASSERT_FALSE(recovered.ok()) << at;
@@ -171,7 +170,7 @@ TEST_F(LogCorruptionTest, AFlippedByteAnywhereIsRefusedOrHarmless) {
   }
 }
 
-TEST_F(LogCorruptionTest, WithoutAMarkOnlyTheLastFlushMayBeCut) {
+TEST_F(LogCorruptionTest, WithoutAMarkOnlyTheLastFlushMayBeTruncated) {
   const LogImage image = MakeImage(3, 2, true);
   for (std::int64_t at = kSegmentHeaderBytes; at < image.last_flush_end; ++at) {
     auto bytes = image.bytes;
@@ -209,7 +208,7 @@ class SegmentLossTest : public JournalTest {
   }
 };
 
-TEST_F(SegmentLossTest, AMissingSegmentIsNamed) {
+TEST_F(SegmentLossTest, AMissingSegmentIsReported) {
   const std::string path = SegmentPath(2 * kMinSegmentBytes);
   ASSERT_TRUE(std::filesystem::remove(path));
   const Status refused = Recover();
@@ -217,7 +216,7 @@ TEST_F(SegmentLossTest, AMissingSegmentIsNamed) {
   EXPECT_THAT(refused.message(), AllOf(HasSubstr(path), HasSubstr("missing")));
 }
 
-TEST_F(SegmentLossTest, MissingSegmentsAtTheEndAreNoticed) {
+TEST_F(SegmentLossTest, MissingSegmentsAtTheEndAreDetected) {
   for (std::int64_t base = 2 * kMinSegmentBytes; std::filesystem::remove(SegmentPath(base));
        base += kMinSegmentBytes) {
   }
@@ -227,7 +226,7 @@ TEST_F(SegmentLossTest, MissingSegmentsAtTheEndAreNoticed) {
               AllOf(HasSubstr(SegmentPath(kMinSegmentBytes)), HasSubstr("missing")));
 }
 
-TEST_F(SegmentLossTest, AMissingFirstSegmentWithoutSnapshotIsRefused) {
+TEST_F(SegmentLossTest, AMissingFirstSegmentWithoutASnapshotIsRejected) {
   ASSERT_TRUE(std::filesystem::remove(SegmentPath(0)));
   const Status refused = Recover();
   EXPECT_EQ(refused.code(), StatusCode::kCorruption);
@@ -235,7 +234,7 @@ TEST_F(SegmentLossTest, AMissingFirstSegmentWithoutSnapshotIsRefused) {
               AllOf(HasSubstr(SegmentPath(kMinSegmentBytes)), HasSubstr("no good snapshot")));
 }
 
-TEST_F(SegmentLossTest, ATruncatedSegmentInTheMiddleIsRefused) {
+TEST_F(SegmentLossTest, ATruncatedSegmentInTheMiddleIsRejected) {
   for (const std::int64_t size : {std::int64_t{10'000}, kMinSegmentBytes - 1}) {
     std::filesystem::resize_file(SegmentPath(kMinSegmentBytes), static_cast<std::uintmax_t>(size));
     const Status refused = Recover();
@@ -245,7 +244,7 @@ TEST_F(SegmentLossTest, ATruncatedSegmentInTheMiddleIsRefused) {
   }
 }
 
-TEST_F(SegmentLossTest, AFlippedByteInAnEarlierSegmentIsRefused) {
+TEST_F(SegmentLossTest, AFlippedByteInAnEarlierSegmentIsRejected) {
   auto bytes = ReadWholeFile(SegmentPath(kMinSegmentBytes));
   bytes[30'000] ^= std::byte{1};
   WriteWholeFile(SegmentPath(kMinSegmentBytes), bytes);
@@ -255,7 +254,7 @@ TEST_F(SegmentLossTest, AFlippedByteInAnEarlierSegmentIsRefused) {
               AllOf(HasSubstr(SegmentPath(kMinSegmentBytes) + ": offset "), HasSubstr("checksum")));
 }
 
-TEST_F(SegmentLossTest, ABadHeaderIsRefused) {
+TEST_F(SegmentLossTest, ABadHeaderIsRejected) {
   auto bytes = ReadWholeFile(SegmentPath(kMinSegmentBytes));
   bytes[20] ^= std::byte{1};
   WriteWholeFile(SegmentPath(kMinSegmentBytes), bytes);

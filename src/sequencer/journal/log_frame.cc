@@ -40,18 +40,18 @@ const char* ReadFrame(std::span<const std::byte> bytes, std::int64_t position, F
   // Check the position first: this one comparison already excludes almost everything that is not a
   // frame.
   if (header.position != position) {
-    return "no frame of this position";
+    return "no frame at this position";
   }
   if (FrameBytes(header.payload_bytes) > bytes.size()) {
     return "the frame's length goes beyond the segment";
   }
   const std::size_t frame_bytes = FrameBytes(header.payload_bytes);
   if (Crc32c(bytes.subspan(kCrcBytes, frame_bytes - kCrcBytes)) != header.crc32c) {
-    return "wrong checksum of a frame";
+    return "wrong frame checksum";
   }
   if (header.kind < FrameKind::kEntry || header.kind > FrameKind::kSegmentEnd ||
       (header.kind == FrameKind::kSegmentEnd && header.payload_bytes != sizeof(std::int64_t))) {
-    return "unknown kind of frame";
+    return "unknown frame kind";
   }
   frame.header = header;
   frame.payload = bytes.subspan(kLogFrameHeaderBytes, header.payload_bytes);

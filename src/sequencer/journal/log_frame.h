@@ -1,4 +1,4 @@
-// The log consists of frames, one after the other. Each is at its own position, a multiple of 8.
+// The log is a sequence of frames. Each frame starts at a position that is a multiple of 8.
 //
 // Shape: LogFrameHeader (40 bytes, little-endian), payload, zeros up to the next multiple of 8. The
 // CRC32C covers everything after itself, including the zeros. docs/formats/journal.md explains
@@ -55,8 +55,7 @@ struct FrameView {
 [[nodiscard]] const char* ReadFrame(std::span<const std::byte> bytes, std::int64_t position,
                                     FrameView& frame);
 
-// The same without checking the checksum, for frames that this process itself has written to
-// memory.
+// Like ReadFrame, but without checks, for frames that this process wrote to memory itself.
 [[nodiscard]] FrameView TrustedFrame(const std::byte* bytes);
 
 // For kSegmentEnd: the position of the next segment's first frame.

@@ -48,13 +48,13 @@ std::string Where(const Segment& segment, std::int64_t position) {
   return segment.path + ": offset " + std::to_string(position - segment.base);
 }
 
-// memcmp compares many bytes at a time. A start reads whole segments, which may be mostly empty.
+// memcmp compares many bytes at a time. Recovery reads whole segments, which may be mostly empty.
 bool IsZero(std::span<const std::byte> bytes) {
   return bytes.front() == std::byte{0} &&
          std::memcmp(bytes.data(), bytes.data() + 1, bytes.size() - 1) == 0;
 }
 
-// The end of the last byte from `from` on that is not zero; `from` if all are zero.
+// The position after the last non-zero byte at or after `from`; `from` if all are zero.
 std::int64_t EndOfData(const Segment& segment, const LoadedSegment& loaded, std::int64_t from) {
   constexpr std::size_t kPart = 4'096;
   auto rest = loaded.From(segment, from);
@@ -110,7 +110,7 @@ Status Reader::Seek() {
   if (first.base > start_) {
     return {StatusCode::kCorruption,
             first.path + ": offset 0: the log begins at position " + std::to_string(first.base) +
-                ", behind " +
+                ", after " +
                 (start_ == 0 ? "its start, and there is no good snapshot"
                              : "the newest good snapshot at " + std::to_string(start_))};
   }
@@ -125,10 +125,9 @@ Status Reader::Seek() {
 
 Status Reader::EnterNextSegment(const FrameView& end_frame) {
   if (end_.segment + 1 == segments_.size()) {
-    return {StatusCode::kCorruption,
-            Where(current(), end_.position) +
-                ": the segment is full, but the one that follows, of position " +
-                std::to_string(current().End()) + ", is missing"};
+    return {StatusCode::kCorruption, Where(current(), end_.position) +
+                                         ": the segment is full, but the next one, at position " +
+                                         std::to_string(current().End()) + ", is missing"};
   }
   if (loaded_.file_bytes != current().bytes) {
     return {StatusCode::kCorruption,
@@ -138,7 +137,7 @@ Status Reader::EnterNextSegment(const FrameView& end_frame) {
   end_.position = current().FirstFrame();
   if (NextSegmentPosition(end_frame) != end_.position) {
     return {StatusCode::kCorruption,
-            Where(current(), end_.position) + ": not the segment that follows"};
+            Where(current(), end_.position) + ": not the expected next segment"};
   }
   return loaded_.Load(current());
 }
@@ -186,8 +185,8 @@ Status Reader::DecideTail(const char* reason) {
   if (proof >= 0) {
     return {StatusCode::kCorruption,
             Where(current(), bad) + ": " + end_.torn_reason +
-                ", but what stood here was acknowledged: the frame at offset " +
-                std::to_string(proof - proof_base) + " of " + proof_path + " says so"};
+                ", but the data here was acknowledged: the frame at offset " +
+                std::to_string(proof - proof_base) + " of " + proof_path + " proves it"};
   }
   if (!reached_start_) {
     return {StatusCode::kCorruption, Where(current(), bad) + ": " + reason +
@@ -228,7 +227,7 @@ Status ZeroRange(const Segment& segment, std::int64_t from, std::int64_t to) {
   if (!file) {
     return file.error();
   }
-  // From front to back: if this is interrupted, the rest is still a torn tail.
+  // Write front to back: if this is interrupted, the rest is still a torn tail.
   const std::vector<std::byte> zeros(static_cast<std::size_t>(to - from));
   Status written = WriteAt(file->get(), segment.path, zeros, from - segment.base);
   return written.ok() ? SyncData(file->get(), segment.path) : written;
@@ -242,15 +241,15 @@ Result<LogEnd> ReadLog(const std::vector<Segment>& segments, std::int64_t start,
 }
 
 Status CutTail(const std::vector<Segment>& segments, const LogEnd& end) {
-  // From the last to the first, so that no segment in the middle is ever missing.
+  // Remove the last segment first, so that no segment in the middle is ever missing.
   for (std::size_t i = segments.size(); i-- > end.keep_segments;) {
     Status removed = RemoveFile(segments[i].path);
     if (!removed.ok()) {
       return removed;
     }
   }
-  // If the previous process was killed between write and sync, what was read may be only in the
-  // page cache. Its last write may also have completed the previous segment, so sync both.
+  // If the previous process was killed between write and sync, the data just read may be only in
+  // the page cache. Its last write may also have completed the previous segment, so sync both.
   for (std::size_t i = end.segment == 0 ? 0 : end.segment - 1; i <= end.segment; ++i) {
     const std::int64_t from = i == end.segment ? end.position : segments[i].End();
     Status zeroed = ZeroRange(segments[i], from, i == end.segment ? end.torn_end : from);

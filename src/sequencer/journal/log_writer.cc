@@ -63,8 +63,8 @@ bool LogWriter::Roll() {
   }
   const std::int64_t first_frame = next_segment->FirstFrame();
   PutFrame(FrameKind::kSegmentEnd, std::as_bytes(std::span(&first_frame, 1)));
-  // With every policy, a segment is durable before the next one begins. So missing data in it can
-  // be recognized as such.
+  // Under every policy, a segment is durable before the next one starts. So recovery can recognize
+  // data that is missing from it as corruption.
   if (!Flush() || !Sync()) {
     return false;
   }
@@ -156,7 +156,7 @@ void LogWriter::MarkIfUseful() {
     PutFrame(FrameKind::kCommitMark, {});
     // Not synced: the mark promises nothing; it only proves to a later reader that the log was
     // durable.
-    [[maybe_unused]] const bool told_by_health = Flush();
+    [[maybe_unused]] const bool reported_via_health = Flush();
   }
 }
 
@@ -167,7 +167,7 @@ void LogWriter::Close() {
   Commit();
   if (Flush() && Sync()) {
     MarkIfUseful();
-    [[maybe_unused]] const bool told_by_health = !health_.failed() && Sync();
+    [[maybe_unused]] const bool reported_via_health = !health_.failed() && Sync();
   }
 }
 

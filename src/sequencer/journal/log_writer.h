@@ -1,8 +1,8 @@
 // Writes the log: Append puts frames into the memory ring, Commit writes them to disk as a group.
-// The engine's thread applies them from the same memory.
+// The engine thread applies them from the same memory.
 //
-// Threads: Open: before the threads start. Append, Commit, Close: the sequencer's. RequestSync and
-// the getters: any.
+// Threads: call Open before the threads start. Append, Commit and Close run on the sequencer
+// thread. Any thread may call RequestSync and the getters.
 #pragma once
 
 #include <atomic>
@@ -25,7 +25,7 @@ namespace lockstep {
 
 class LogWriter {
  public:
-  // All must outlive the writer.
+  // All references must outlive the writer.
   LogWriter(const JournalOptions& options, MirroredBuffer& ring, StorageHealth& health,
             SegmentAllocator& allocator);
 
@@ -38,10 +38,10 @@ class LogWriter {
                                                   std::int64_t freed);
   // Returns the number of entries that are now committed.
   std::size_t Commit();
-  // Commits and syncs everything, with any policy, and writes a mark at the end.
+  // Commits and syncs everything, regardless of the policy, and writes a mark at the end.
   void Close();
 
-  // The next Commit syncs, with any policy. Any thread.
+  // Makes the next Commit sync, regardless of the policy. Any thread.
   void RequestSync() { sync_requested_.store(true, std::memory_order_release); }
 
   // The duration of each sync to disk, and of each Commit that released entries (write and sync).
@@ -74,7 +74,7 @@ class LogWriter {
   StorageHealth& health_;
   SegmentAllocator& allocator_;
   Segment segment_;
-  std::int64_t next_ = 0;     // place for the next frame
+  std::int64_t next_ = 0;     // where the next frame goes
   std::int64_t flushed_ = 0;  // frames before this have been written to the file
   std::int64_t freed_ = 0;    // the last `freed`: the ring's memory before it can be reused
   bool unproven_ = false;     // the last frame is an entry

@@ -1,8 +1,8 @@
-// A ring of bytes whose memory is mapped twice, one copy after the other. So any range of up to its
+// A ring of bytes whose memory is mapped twice, back to back. So any range of up to its
 // size is contiguous, wherever it begins.
 //
-// Shape: `bytes` is a power of two and a multiple of the page size. At(position) is the byte for a
-// position that only grows. Forked children do not have this memory.
+// Shape: `bytes` is a power of two and a multiple of the page size. At(position) maps an
+// ever-increasing position to its byte. Forked children do not inherit this memory.
 // Threads: not synchronized; the owner orders all access.
 #pragma once
 

@@ -1,5 +1,5 @@
-// Brings a state machine to the end of a data directory's log without changing the directory. For
-// inspection, and to check that a running or recovered process has the state that its log
+// Brings a state machine to the end of a data directory's log without changing the directory. Used
+// for inspection, and to check that a running or recovered process has the state that its log
 // describes.
 //
 // Takes no lock: if the directory is in use, the result may lack the newest entries.
@@ -25,7 +25,8 @@ struct ReadOnlyReplay {
   std::int64_t replay_ns = 0;
 };
 
-// `use_snapshots` false: reads the log from its first entry. Errors: see JournalSequencer::Recover.
+// Without `use_snapshots`, reads the log from its first entry. Errors: see
+// JournalSequencer::Recover.
 Result<ReadOnlyReplay> ReplayReadOnly(const std::string& directory, bool use_snapshots,
                                       StateMachine& state, const WarningHandler& warn);
 

@@ -15,12 +15,12 @@ namespace lockstep {
 namespace {
 
 // Longer than a snapshot of a large exchange takes.
-constexpr std::int64_t kLongestNs = 60 * kNsPerSecond;
+constexpr std::int64_t kTimeoutNs = 60 * kNsPerSecond;
 
 // Repeats `step` until it returns true.
 template <class Step>
 Status Until(const Clock& clock, const JournalSequencer& journal, const char* what, Step step) {
-  const std::int64_t deadline_ns = clock.MonotonicNs() + kLongestNs;
+  const std::int64_t deadline_ns = clock.MonotonicNs() + kTimeoutNs;
   while (!step()) {
     if (journal.storage_failed()) {
       return {StatusCode::kIoError, journal.StorageError()};
@@ -61,7 +61,7 @@ Status ActivateRules(JournalSequencer& journal, StateMachine& state, std::uint32
   Encode<sbe::ActivateRules>(command.data(), command.size()).rules(rules).knownByAll(rules);
   std::array<std::byte, kEntryHeaderBytes + kCommandPrefixBytes + command.size()> buffer{};
   EntryBuilder entry(buffer.data(), buffer.size());
-  entry.Begin(0, 0, 0);  // no node waits for the answer
+  entry.Begin(0, 0, 0);  // no node waits for the response
   LOCKSTEP_ASSERT(entry.Add(command));
   const auto bytes = entry.Finish();
   Status logged = Until(clock, journal, "a new segment of the log",

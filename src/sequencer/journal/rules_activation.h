@@ -1,4 +1,4 @@
-// An exchange that runs alone takes new rules by itself. In a cluster an operator decides when,
+// A standalone exchange activates new rules automatically. In a cluster an operator decides when,
 // because an older program can no longer join afterwards.
 #pragma once
 
@@ -12,10 +12,10 @@ namespace lockstep {
 
 // Raises the rules number of `state` to `rules`; does nothing if it is not lower. Takes a snapshot
 // first, from which an older program could continue, and then logs ActivateRules. Older programs
-// refuse the log from then on.
+// reject the log from then on.
 //
-// The last step of JournalSequencer::Recover, before other threads use the journal. After an error
-// the exchange can go on under its old rules: kUnavailable (too slow), kIoError.
+// This is the last step of JournalSequencer::Recover, before other threads use the journal. After
+// an error the exchange can continue under its old rules: kUnavailable (time-out), kIoError.
 [[nodiscard]] Status ActivateRules(JournalSequencer& journal, StateMachine& state,
                                    std::uint32_t rules, const Clock& clock);
 

@@ -12,7 +12,7 @@ namespace lockstep {
 namespace {
 
 // Its state is the rules number and the number of entries.
-class RulesKeeper final : public StateMachine {
+class RulesStateMachine final : public StateMachine {
  public:
   [[nodiscard]] Status LoadSnapshot(SnapshotReader& reader) override {
     return reader.Read(std::as_writable_bytes(std::span(&state_, 1)));
@@ -52,10 +52,10 @@ class RulesActivationTest : public JournalTest {
   }
 };
 
-TEST_F(RulesActivationTest, LeavesASnapshotOfTheOldRulesAndClosesTheLogToOlderPrograms) {
+TEST_F(RulesActivationTest, LeavesASnapshotWithTheOldRulesAndClosesTheLogToOlderPrograms) {
   std::int64_t before = 0;
   {
-    RulesKeeper state;
+    RulesStateMachine state;
     JournalSequencer journal(WithRules(0));
     ASSERT_TRUE(journal.Recover(state).ok());
     AppendAndApply(journal, state, 1, 20);
@@ -63,7 +63,7 @@ TEST_F(RulesActivationTest, LeavesASnapshotOfTheOldRulesAndClosesTheLogToOlderPr
   }
   EXPECT_EQ(VersionOfFirstSegment(), std::byte{1});
   {
-    RulesKeeper state;
+    RulesStateMachine state;
     JournalSequencer journal(WithRules(2));
     ASSERT_TRUE(journal.Recover(state).ok());
     EXPECT_EQ(state.Rules().number, 2U);
@@ -71,18 +71,18 @@ TEST_F(RulesActivationTest, LeavesASnapshotOfTheOldRulesAndClosesTheLogToOlderPr
     AppendAndApply(journal, state, 21, 30);
   }
   EXPECT_EQ(VersionOfFirstSegment(), std::byte{2});
-  RulesKeeper state;
+  RulesStateMachine state;
   JournalSequencer journal(WithRules(2));
   ASSERT_TRUE(journal.Recover(state).ok());
-  // The log has the rules already: nothing is added.
+  // The log has already activated these rules, so nothing is added.
   EXPECT_EQ(journal.recovery().replayed_entries, 11U);
   EXPECT_EQ(state.Digest(), 31U);
   EXPECT_EQ(state.Rules().number, 2U);
   EXPECT_EQ(Warnings(), "");
 }
 
-TEST_F(RulesActivationTest, ANewExchangeBeginsWithTheNewestRules) {
-  RulesKeeper state;
+TEST_F(RulesActivationTest, ANewExchangeStartsWithTheNewestRules) {
+  RulesStateMachine state;
   JournalSequencer journal(WithRules(1));
   ASSERT_TRUE(journal.Recover(state).ok());
   EXPECT_EQ(state.Rules().number, 1U);

@@ -14,7 +14,7 @@ namespace lockstep {
 namespace {
 
 constexpr std::array<char, 8> kMagic = {'L', 'K', 'S', 'T', 'J', 'R', 'N', 'L'};
-// 2: the log has rules that programs which know only version 1 do not know.
+// Version 2 means that the log has rules unknown to programs that read only version 1.
 constexpr std::uint32_t kFirstVersion = 1;
 constexpr std::uint32_t kNewestVersion = 2;
 constexpr std::size_t kZeroStepBytes = std::size_t{256} * 1024;
@@ -68,7 +68,7 @@ Result<Segment> ReadSegmentHeader(const std::string& directory, const std::strin
     return std::unexpected(got.error());
   }
   if (*got != sizeof(header) || header.magic != kMagic || header.crc32c != HeaderCrc(header)) {
-    return Error(StatusCode::kCorruption, path + ": offset 0: not the header of a log segment");
+    return Error(StatusCode::kCorruption, path + ": offset 0: invalid log segment header");
   }
   if (header.version < kFirstVersion || header.version > kNewestVersion) {
     return Error(StatusCode::kUnimplemented, path + ": version " + std::to_string(header.version) +
@@ -76,7 +76,7 @@ Result<Segment> ReadSegmentHeader(const std::string& directory, const std::strin
   }
   if (header.base != PositionOfFileName(name, kSegmentEnding)) {
     return Error(StatusCode::kCorruption,
-                 path + ": offset 0: the segment is of position " + std::to_string(header.base));
+                 path + ": offset 0: the segment is for position " + std::to_string(header.base));
   }
   return Segment{.base = header.base, .bytes = header.bytes, .path = path, .file = {}};
 }
@@ -101,18 +101,18 @@ Result<Segment> CreateSegment(const std::string& directory, std::int64_t base, s
                   .bytes = bytes,
                   .path = directory + "/" + PositionFileName(base, kSegmentEnding),
                   .file = std::move(*file)};
-  Status made = WriteSegment(segment.file.get(), temporary, header, stop);
-  if (made.ok()) {
-    made = RenameFile(temporary, segment.path);
+  Status created = WriteSegment(segment.file.get(), temporary, header, stop);
+  if (created.ok()) {
+    created = RenameFile(temporary, segment.path);
   }
-  if (made.ok()) {
-    made = SyncDirectory(directory);
+  if (created.ok()) {
+    created = SyncDirectory(directory);
   }
-  if (!made.ok()) {
+  if (!created.ok()) {
     // Only the first error is reported. If the temporary file cannot be removed now, the next start
     // removes it.
     [[maybe_unused]] const Status ignored = RemoveFile(temporary);
-    return std::unexpected(made);
+    return std::unexpected(created);
   }
   return segment;
 }
@@ -130,7 +130,7 @@ Status CloseToOlderPrograms(const Segment& segment) {
   }
   header.version = kNewestVersion;
   header.crc32c = HeaderCrc(header);
-  // Disks write the first 64 bytes of a file as a whole, because they are in one sector.
+  // Disks write the first 64 bytes of a file atomically, because they are in one sector.
   Status written = WriteAt(file->get(), segment.path, std::as_bytes(std::span(&header, 1)), 0);
   return written.ok() ? SyncData(file->get(), segment.path) : written;
 }
@@ -150,10 +150,11 @@ Result<std::vector<Segment>> ListSegments(const std::string& directory) {
       return std::unexpected(segment.error());
     }
     if (!segments.empty() && segments.back().End() != segment->base) {
-      return Error(StatusCode::kCorruption,
-                   directory + "/" + PositionFileName(segments.back().End(), kSegmentEnding) +
-                       ": offset 0: this segment of the log is missing; the next one there is " +
-                       name);
+      return Error(
+          StatusCode::kCorruption,
+          directory + "/" + PositionFileName(segments.back().End(), kSegmentEnding) +
+              ": offset 0: this segment of the log is missing; the next existing segment is " +
+              name);
     }
     segments.push_back(std::move(*segment));
   }

@@ -1,5 +1,5 @@
-// The files of the log, named <first position, 20 digits>.log. Each has `bytes` bytes during its
-// whole life: a header, frames, zeros. Position P of the log is at offset P - base of the segment
+// The files of the log, named <first position, 20 digits>.log. Each has a fixed size of `bytes` and
+// holds a header, frames, then zeros. Position P of the log is at offset P - base of the segment
 // with base ≤ P < base + bytes. The base of the next segment is exactly base + bytes.
 #pragma once
 
@@ -28,15 +28,15 @@ struct Segment {
   [[nodiscard]] std::int64_t End() const { return base + bytes; }
 };
 
-// Creates a segment of zeros under a temporary name, syncs it and renames it. The zeros are really
-// written, so that a later fdatasync has no metadata to write. They are written in small pieces,
-// each synced, so that commits on the same disk do not wait long.
-// kUnavailable: `stop` was set. After an error nothing is left.
+// Creates a zero-filled segment under a temporary name, syncs it and renames it. The zeros are
+// physically written, so that a later fdatasync has no metadata to write. They are written in small
+// pieces, each synced, so that commits on the same disk do not wait long.
+// kUnavailable: `stop` was set. An error leaves no file behind.
 Result<Segment> CreateSegment(const std::string& directory, std::int64_t base, std::int64_t bytes,
                               std::int64_t created_ns, const std::atomic<bool>& stop);
 
-// Programs that know only rules 0 (protocol/rules.h) refuse a log with this segment from now on. The
-// segment must be one of ListSegments; it may be in use.
+// From now on, programs that know only rules 0 (protocol/rules.h) reject a log with this segment.
+// The segment must come from ListSegments; it may be in use.
 Status CloseToOlderPrograms(const Segment& segment);
 
 // The segments in order, with their headers read. kCorruption: a header is bad, or a segment in the

@@ -59,18 +59,18 @@ std::optional<Segment> SegmentAllocator::Take() {
   return std::exchange(ready_, std::nullopt);
 }
 
-void SegmentAllocator::MakeRequested(std::unique_lock<std::mutex>& lock) {
+void SegmentAllocator::CreateRequested(std::unique_lock<std::mutex>& lock) {
   const std::int64_t base = requested_base_;
   lock.unlock();
-  auto made = CreateSegment(directory_, base, segment_bytes_, clock_.WallNs(), stopping_);
+  auto created = CreateSegment(directory_, base, segment_bytes_, clock_.WallNs(), stopping_);
   lock.lock();
-  if (made) {
-    ready_ = std::move(*made);
+  if (created) {
+    ready_ = std::move(*created);
     requested_base_ = -1;
     failure_ = Status::Ok();
     health_.ClearBlocked();
   } else {
-    failure_ = made.error();
+    failure_ = created.error();
   }
 }
 
@@ -81,7 +81,7 @@ void SegmentAllocator::Run() {
       changed_.wait(lock);
       continue;
     }
-    MakeRequested(lock);
+    CreateRequested(lock);
     if (!failure_.ok()) {
       changed_.wait_for(lock, kRetryInterval, [this] { return stopping_.load(); });
     }

@@ -1,8 +1,9 @@
 // Creates the log's next segment in the background, so that a commit never waits until a file has
 // been filled with zeros.
 //
-// If the disk is full, it tries again every second; after a success, appends are accepted again.
-// Threads: Request, Offer, Take: the sequencer's. The work is done on a thread of its own.
+// If the disk is full, it retries every second; after a success, appends are accepted again.
+// Threads: Request, Offer and Take run on the sequencer thread. The allocator works on its own
+// thread.
 #pragma once
 
 #include <atomic>
@@ -33,7 +34,7 @@ class SegmentAllocator {
 
   // Requests the segment at `base`; only one at a time.
   void Request(std::int64_t base);
-  // Call it instead of Request if the segment exists already (found at the start).
+  // Call this instead of Request if recovery found that the segment already exists.
   void Offer(Segment segment);
 
   // The requested segment; empty: not ready yet. If the disk is full or has failed, `health` says
@@ -42,7 +43,7 @@ class SegmentAllocator {
 
  private:
   void Run();
-  void MakeRequested(std::unique_lock<std::mutex>& lock);
+  void CreateRequested(std::unique_lock<std::mutex>& lock);
 
   const std::string directory_;
   const std::int64_t segment_bytes_;

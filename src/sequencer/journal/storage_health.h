@@ -1,7 +1,7 @@
 // Whether the log can still be written, and if not, the reason.
 //
-// Failed is permanent: after a failed write or sync it is unknown what is on disk. Blocked may end:
-// only the next segment could not be created, and no data are half written.
+// "Failed" is permanent: after a failed write or sync, the contents of the disk are unknown.
+// "Blocked" may clear: only the next segment could not be created, and no data is half written.
 // Threads: any.
 #pragma once
 
@@ -25,7 +25,7 @@ class StorageHealth {
   void SetBlocked(const Status& why) {
     const std::lock_guard lock(mutex_);
     if (!failed_.load()) {
-      message_ = "disk full or failing, no room for more log: " + why.message();
+      message_ = "disk full or failing, no room to extend the log: " + why.message();
       blocked_.store(true);
     }
   }

@@ -22,7 +22,7 @@ namespace {
 
 using Trail = std::vector<DigestAt>;
 
-TEST(Divergence, ThoseWhoAgreeAgreeWhereverTheyCanBeCompared) {
+TEST(Divergence, EqualDigestsAtAllCommonPositionsAgree) {
   const Trail own = {{100, 1}, {200, 2}, {300, 3}};
   EXPECT_EQ(
       JudgeDigests(own, std::vector<Trail>{{{100, 1}, {200, 2}}, {{300, 3}, {400, 9}}}, 3).verdict,
@@ -31,19 +31,19 @@ TEST(Divergence, ThoseWhoAgreeAgreeWhereverTheyCanBeCompared) {
   EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{150, 7}}}, 3).verdict, Verdict::kAgrees);
 }
 
-TEST(Divergence, TheMinorityIsWhoStops) {
+TEST(Divergence, TheMinorityStops) {
   const Trail own = {{100, 1}, {200, 2}, {300, 3}};
   const auto minority =
       JudgeDigests(own, std::vector<Trail>{{{200, 7}, {300, 8}}, {{200, 7}, {300, 8}}}, 3);
   EXPECT_EQ(minority.verdict, Verdict::kMinority);
-  EXPECT_EQ(minority.position, 200) << "the first position that differs is the one to look at";
+  EXPECT_EQ(minority.position, 200) << "the first differing position is reported";
   EXPECT_EQ(minority.own, 2U);
   EXPECT_EQ(minority.other, 7U);
   EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{200, 2}}, {{200, 7}}}, 3).verdict,
             Verdict::kOthers);
 }
 
-TEST(Divergence, WithoutAMajorityNobodyIsRight) {
+TEST(Divergence, WithoutAMajorityNoDigestWins) {
   const Trail own = {{100, 1}};
   EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{100, 2}}}, 3).verdict, Verdict::kOpen);
   EXPECT_EQ(JudgeDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 3}}}, 3).verdict,
@@ -52,7 +52,7 @@ TEST(Divergence, WithoutAMajorityNobodyIsRight) {
             Verdict::kOpen);
 }
 
-TEST(Divergence, TheAlarmNamesTheMajoritysDigest) {
+TEST(Divergence, TheFindingReportsTheMajorityDigest) {
   const Trail own = {{100, 1}};
   const auto finding =
       JudgeDigests(own, std::vector<Trail>{{{100, 2}}, {{100, 2}}, {{100, 2}}, {{100, 3}}}, 5);
@@ -116,7 +116,7 @@ LogFinding FindingOf(const Fault& fault, bool others_send_hashes = true) {
   return finding.log;
 }
 
-TEST(Divergence, SaysWhetherTheLogOrTheStateDiffers) {
+TEST(Divergence, ReportsWhetherTheLogOrTheStateDiffers) {
   EXPECT_EQ(FindingOf({.at = 600, .in_log = true}), LogFinding::kDiffers);
   EXPECT_EQ(FindingOf({.at = 600, .in_log = false}), LogFinding::kSame);
   EXPECT_EQ(FindingOf({.at = 300, .in_log = true}), LogFinding::kNotKnown)
@@ -125,7 +125,7 @@ TEST(Divergence, SaysWhetherTheLogOrTheStateDiffers) {
       << "released nodes send no hashes";
 }
 
-TEST(DigestTrail, HashTellsOrderTimeAndBytesOfEntriesApart) {
+TEST(DigestTrail, HashDependsOnOrderTimeAndBytesOfEntries) {
   const std::array one = {std::byte{1}, std::byte{2}};
   const std::array two = {std::byte{1}, std::byte{3}};
   const std::uint64_t in_order = HashOfEntry(100, 5, one) + HashOfEntry(200, 6, two);
@@ -139,8 +139,8 @@ TEST(ClockRule, TheMajorityIsRight) {
   EXPECT_EQ(ClockOffsetNs({-4 * kNsPerSecond, -5 * kNsPerSecond}, 3), -4 * kNsPerSecond);
   EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond, 3}, 3), 3) << "another node is off";
   EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond, -5 * kNsPerSecond}, 3), 0)
-      << "each is off in its own way";
-  EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond}, 3), 0) << "one against one is no majority";
+      << "the two are off in opposite directions";
+  EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond}, 3), 0) << "one against one is not a majority";
   EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond, 5 * kNsPerSecond}, 5), 0);
   EXPECT_EQ(ClockOffsetNs({5 * kNsPerSecond, 5 * kNsPerSecond, 6 * kNsPerSecond}, 5),
             5 * kNsPerSecond);
@@ -156,7 +156,7 @@ TEST(DigestTrail, HasTheFirstEntryOfANewCluster) {
   EXPECT_FALSE(trail.Recent().empty());
 }
 
-TEST(DigestTrail, KeepsTheSamePositionsWhateverCameBetween) {
+TEST(DigestTrail, KeepsTheSamePositionsRegardlessOfWhereItStarted) {
   DigestTrail trail;
   DigestTrail from_the_middle;
   for (std::int64_t position = 160; position < 1 << 20; position += 160) {
@@ -196,7 +196,7 @@ bool Joins(const std::vector<NodeStatus>& others, std::size_t cluster_size) {
   return response.may_join;
 }
 
-TEST(JoinGate, WaitsForAMajorityBehindTheNewLeader) {
+TEST(JoinGate, WaitsUntilAMajorityFollowsTheNewLeader) {
   const NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
   EXPECT_FALSE(Joins({leader, Other(2, "candidate", 4, -1, 9'000)}, 3));
   EXPECT_FALSE(Joins({leader, Other(2, "follower", 4, 1, 9'000)}, 3));
@@ -204,31 +204,31 @@ TEST(JoinGate, WaitsForAMajorityBehindTheNewLeader) {
   EXPECT_TRUE(Joins({leader, Other(2, "follower", 5, 1, 9'500)}, 3));
 }
 
-TEST(JoinGate, WaitsUntilItsOwnTailCanStandForNothing) {
+TEST(JoinGate, WaitsUntilTheLeaderHasCommittedPastItsOwnTail) {
   const NodeStatus follower = Other(2, "follower", 5, 1, 8'000);
   EXPECT_FALSE(Joins({Other(1, "leader", 5, 1, 8'999), follower}, 3));
   EXPECT_TRUE(Joins({Other(1, "leader", 5, 1, 9'000), follower}, 3));
 }
 
-TEST(JoinGate, WaitsUntilTheOthersHaveNoticed) {
+TEST(JoinGate, WaitsUntilTheOthersNoLongerSeeItAsLeader) {
   EXPECT_FALSE(Joins({Other(1, "follower", 5, 0, 9'000), Other(2, "follower", 5, 0, 9'000)}, 3));
 }
 
-TEST(JoinGate, SaysWhetherThereIsALeaderToFollow) {
+TEST(JoinGate, ReportsWhetherThereIsALeaderToFollow) {
   const std::vector<NodeStatus> led = {Other(1, "leader", 5, 1, 9'000),
                                        Other(2, "follower", 5, 1, 9'000)};
   EXPECT_TRUE(MayJoin(kNewcomer, led, 3).is_led);
   EXPECT_FALSE(MayJoin(kNewcomer, std::vector{Other(2, "candidate", 4, -1, 9'000)}, 3).is_led);
 }
 
-TEST(JoinGate, WithoutALeaderEverybodyIsNeeded) {
+TEST(JoinGate, WithoutALeaderAMajorityMustRespond) {
   EXPECT_FALSE(Joins({}, 3));
   EXPECT_TRUE(Joins({}, 1));
   EXPECT_TRUE(Joins({Other(2, "candidate", 4, -1, 9'000)}, 3));
   EXPECT_FALSE(Joins({Other(2, "candidate", 4, -1, 9'000)}, 5));
 }
 
-TEST(JoinGate, LogThatCannotGoOnNeedsAReseed) {
+TEST(JoinGate, ALogThatEndsBeforeTheLeadersStartsNeedsAReseed) {
   NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
   leader.log_start = 9'000;
   EXPECT_EQ(WhyReseed(kNewcomer, std::vector{leader}), "");
@@ -239,7 +239,7 @@ TEST(JoinGate, LogThatCannotGoOnNeedsAReseed) {
   EXPECT_EQ(WhyReseed(kNewcomer, {}), "");
 }
 
-TEST(JoinGate, LogThatBeganElsewhereNeedsAReseed) {
+TEST(JoinGate, ALogWithADifferentBaseNeedsAReseed) {
   NodeStatus leader = Other(1, "leader", 5, 1, 10'000);
   leader.log_base = 100;
   EXPECT_TRUE(MayJoin(kNewcomer, std::vector{leader}, 3).needs_reseed);
@@ -249,7 +249,7 @@ TEST(JoinGate, LogThatBeganElsewhereNeedsAReseed) {
   EXPECT_EQ(WhyReseed(kNewcomer, std::vector{leader}), "");
 }
 
-TEST(JoinGate, WhenAllStartTheOneWithoutTheSeedGoes) {
+TEST(JoinGate, WhenAllNodesStartTheUnseededOneMustReseed) {
   NodeStatus seeded = Other(1, "candidate", 0, -1, 0);
   seeded.log_base = 100;
   const JoinResponse lacking = MayJoin(kNewcomer, std::vector{seeded}, 3);
@@ -261,7 +261,7 @@ TEST(JoinGate, WhenAllStartTheOneWithoutTheSeedGoes) {
   EXPECT_FALSE(waiting.needs_reseed);
 }
 
-// Two nodes of three that serve and have the same digests.
+// Two of three nodes, which are serving and have the same digests.
 std::vector<NodeStatus> Majority() {
   std::vector<NodeStatus> nodes = {Other(1, "leader", 5, 1, 10'000),
                                    Other(2, "follower", 5, 1, 9'900)};
@@ -279,7 +279,7 @@ std::vector<std::int32_t> DonorsAmong(const std::vector<NodeStatus>& others, std
   return response.donors;
 }
 
-TEST(HealRule, FollowersOfAMajorityAreAskedFirst) {
+TEST(HealRule, PrefersFollowersAsDonors) {
   auto nodes = Majority();
   EXPECT_EQ(DonorsAmong(nodes), (std::vector{2, 1}));
   nodes.push_back(nodes.back());
@@ -290,21 +290,21 @@ TEST(HealRule, FollowersOfAMajorityAreAskedFirst) {
   EXPECT_EQ(DonorsAmong(nodes, 5), (std::vector{3, 2}));
 }
 
-TEST(HealRule, NothingIsReplacedWithoutAMajorityThatComputesTheSame) {
+TEST(HealRule, NothingIsReplacedWithoutAMajorityWithEqualDigests) {
   auto nodes = Majority();
   EXPECT_TRUE(DonorsAmong({nodes.front()}).empty()) << "one of three";
-  EXPECT_TRUE(DonorsAmong({nodes.back()}).empty()) << "nobody leads";
+  EXPECT_TRUE(DonorsAmong({nodes.back()}).empty()) << "no leader";
   EXPECT_TRUE(DonorsAmong(nodes, 5).empty()) << "two of five";
   nodes.back().digests.back().digest = 7;
-  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "another state";
+  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "different digests";
   nodes.back().digests = {{4'101, 1}};
-  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "nothing that can be compared";
+  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "no common position";
   nodes = Majority();
   nodes.back().leader = 0;
-  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "another leader";
+  EXPECT_TRUE(DonorsAmong(nodes).empty()) << "different leaders";
 }
 
-TEST(HealRule, WhatOnlyThisNodeMayHoldIsKept) {
+TEST(HealRule, KeepsEntriesThatMayExistOnlyOnThisNode) {
   auto nodes = Majority();
   nodes.front().committed = kNewcomer.recorded - 1;
   EXPECT_TRUE(DonorsAmong(nodes).empty());
@@ -317,14 +317,14 @@ TEST(HealRule, WhatOnlyThisNodeMayHoldIsKept) {
 
 constexpr std::int64_t kDayNs = 86'400 * kNsPerSecond;
 
-TEST(PurgeRule, KeepsWhatAnyMemberMayAskFor) {
+TEST(PurgeRule, KeepsWhatAnyMemberMayNeed) {
   EXPECT_EQ(PurgeablePosition(std::vector<LogNeed>{{300}, {200}, {400}}, kDayNs), 200);
   EXPECT_EQ(PurgeablePosition(std::vector<LogNeed>{{300}, {0}, {400}}, kDayNs), 0)
-      << "with fewer than two snapshots all is needed";
+      << "with fewer than two snapshots the whole log is needed";
   EXPECT_EQ(PurgeablePosition({}, kDayNs), 0);
 }
 
-TEST(PurgeRule, MemberThatIsAwayKeepsAllWaitingUntilItIsGivenUp) {
+TEST(PurgeRule, AnAbsentMemberBlocksPurgingUntilTheAbsenceLimit) {
   const auto with_one_away_for = [](std::int64_t silent_ns) {
     return PurgeablePosition(
         std::vector<LogNeed>{{300}, {.older_snapshot = 200, .silent_ns = silent_ns}}, kDayNs);
@@ -335,10 +335,10 @@ TEST(PurgeRule, MemberThatIsAwayKeepsAllWaitingUntilItIsGivenUp) {
   EXPECT_EQ(with_one_away_for(kDayNs + 1), 300);
   EXPECT_EQ(PurgeablePosition(std::vector<LogNeed>{{.older_snapshot = 200, .silent_ns = 1}}, 0),
             200)
-      << "a moment's silence is none";
+      << "a brief silence is not an absence";
 }
 
-TEST(NodeStatusJson, SurvivesTheWay) {
+TEST(NodeStatusJson, RoundTrips) {
   NodeStatus status = Other(2, "follower", 7, 1, 123'456'789'012);
   status.phase = "serving";
   status.takes_commands = true;
@@ -362,7 +362,7 @@ TEST(NodeStatusJson, SurvivesTheWay) {
   EXPECT_TRUE(back->takes_commands);
 }
 
-TEST(NodeStatusJson, OfAnOlderReleaseHasNeitherLogHashesNorFormsNorRules) {
+TEST(NodeStatusJson, AnOlderReleaseSendsNoLogHashesEntryFormatOrRules) {
   NodeStatus status = Other(2, "follower", 7, 1, 5);
   status.digests = {{100, 7, 8}};
   status.entry_form = 3;
@@ -382,7 +382,7 @@ TEST(NodeStatusJson, OfAnOlderReleaseHasNeitherLogHashesNorFormsNorRules) {
   EXPECT_EQ(back->newest_rules, 0U);
 }
 
-TEST(NodeStatusJson, WhatIsNoStatusIsRefused) {
+TEST(NodeStatusJson, RejectsAnInvalidStatus) {
   EXPECT_FALSE(ParseNodeStatus("").has_value());
   EXPECT_FALSE(ParseNodeStatus("[]").has_value());
   const auto missing = ParseNodeStatus(R"({"member":1})");

@@ -14,8 +14,8 @@ std::optional<DigestAt> At(std::span<const DigestAt> trail, std::int64_t positio
   return found == trail.end() ? std::nullopt : std::optional(*found);
 }
 
-// The sums of two nodes began at different entries. So only their increase can be compared: since
-// the last position at which the states were still equal.
+// The sums of two nodes started at different entries. So compare only their increase since the last
+// position at which the states were equal.
 LogFinding CompareLogs(std::span<const DigestAt> own, std::span<const DigestAt> peer,
                        std::int64_t position) {
   const auto own_end = At(own, position);
@@ -40,8 +40,9 @@ LogFinding CompareLogs(std::span<const DigestAt> own, std::span<const DigestAt> 
   return own_grown == peer_grown ? LogFinding::kSame : LogFinding::kDiffers;
 }
 
-DivergenceFinding JudgeOne(const DigestAt& own, std::span<const std::vector<DigestAt>> peers,
-                           std::size_t cluster_size) {
+DivergenceFinding CompareAtPosition(const DigestAt& own,
+                                    std::span<const std::vector<DigestAt>> peers,
+                                    std::size_t cluster_size) {
   std::map<std::uint64_t, std::size_t> votes = {{own.digest, 1}};
   std::size_t heard = 1;
   std::uint64_t other = own.digest;
@@ -54,14 +55,14 @@ DivergenceFinding JudgeOne(const DigestAt& own, std::span<const std::vector<Dige
   }
   DivergenceFinding finding{.position = own.position, .own = own.digest, .other = other};
   const std::size_t majority = cluster_size / 2 + 1;
-  const auto most =
+  const auto winner =
       std::ranges::max_element(votes, {}, [](const auto& vote) { return vote.second; });
   if (votes.size() == 1) {
     finding.verdict = Verdict::kAgrees;
-  } else if (most->second >= majority) {
-    const bool is_right = most->first == own.digest;
+  } else if (winner->second >= majority) {
+    const bool is_right = winner->first == own.digest;
     finding.verdict = is_right ? Verdict::kOthers : Verdict::kMinority;
-    finding.other = is_right ? other : most->first;
+    finding.other = is_right ? other : winner->first;
   } else {
     finding.verdict = heard == cluster_size ? Verdict::kNoMajority : Verdict::kOpen;
   }
@@ -75,7 +76,7 @@ DivergenceFinding JudgeDigests(std::span<const DigestAt> own,
                                std::size_t cluster_size) {
   DivergenceFinding worst;
   for (const DigestAt& at : own) {
-    const DivergenceFinding finding = JudgeOne(at, peers, cluster_size);
+    const DivergenceFinding finding = CompareAtPosition(at, peers, cluster_size);
     const bool earlier = finding.verdict == worst.verdict && finding.position < worst.position;
     if (finding.verdict > worst.verdict || (earlier && finding.verdict != Verdict::kAgrees)) {
       worst = finding;
@@ -93,7 +94,7 @@ DivergenceFinding JudgeDigests(std::span<const DigestAt> own,
 DivergenceFinding JudgeSums(std::span<const DigestAt> own,
                             std::span<const std::vector<DigestAt>> peers,
                             std::size_t cluster_size) {
-  // The earliest position among those that most nodes have.
+  // The earliest of the positions that most nodes have.
   const auto base = std::ranges::max_element(own, {}, [&](const DigestAt& at) {
     return std::pair(
         std::ranges::count_if(peers,

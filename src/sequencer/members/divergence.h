@@ -13,39 +13,40 @@ namespace lockstep {
 enum class Verdict : std::uint8_t {
   kAgrees,      // all digests that could be compared are equal
   kOthers,      // a minority of other nodes differs: those nodes must stop
-  kOpen,        // some node differs, but more nodes must answer to decide which one is right
-  kMinority,    // a majority of the cluster has another digest: this node must stop
-  kNoMajority,  // all nodes have answered, and no digest has a majority: all must stop
+  kOpen,        // some node differs, but more nodes must respond to decide which is right
+  kMinority,    // a majority of the cluster has a different digest: this node must stop
+  kNoMajority,  // all nodes have responded, and no digest has a majority: all must stop
 };
 
-// Compares the logs of two nodes whose digests differ.
+// The result of comparing the logs of two nodes whose digests differ.
 enum class LogFinding : std::uint8_t {
   kNotKnown,  // the other node sends no hashes, or no earlier position can be compared
   kSame,      // both have executed the same entries: the state differs
-  kDiffers,   // they have executed other entries
+  kDiffers,   // they have executed different entries
 };
 
 struct DivergenceFinding {
   Verdict verdict = Verdict::kAgrees;
-  // Compares this node's log with the logs of the nodes whose digest is `other`.
+  // How this node's log compares with the logs of the nodes whose digest is `other`.
   LogFinding log = LogFinding::kNotKnown;
   std::int64_t position = 0;  // the first position at which digests differ
   std::uint64_t own = 0;
   std::uint64_t other = 0;
 };
 
-// The worst verdict for any position. `peers`: the digest trails of the other nodes that answer.
+// The worst verdict at any position. `peers` holds the digest trails of the nodes that respond.
 [[nodiscard]] DivergenceFinding JudgeDigests(std::span<const DigestAt> own,
                                              std::span<const std::vector<DigestAt>> peers,
                                              std::size_t cluster_size);
 
-// The same for sums that each node has begun at another position, such as those of history. Compares
-// their increase since a position that most nodes have, and leaves out the other nodes.
+// Like JudgeDigests, but for sums that each node started at a different position, such as
+// history's. Compares their increase since a position that most nodes have, and ignores the other
+// nodes.
 [[nodiscard]] DivergenceFinding JudgeSums(std::span<const DigestAt> own,
                                           std::span<const std::vector<DigestAt>> peers,
                                           std::size_t cluster_size);
 
-// For an alarm: "the log differs: …", "the state differs: …", or that this is unknown.
+// The text for an alert: "the log differs: …", "the state differs: …", or that this is unknown.
 [[nodiscard]] const char* Describe(LogFinding log);
 
 }  // namespace lockstep

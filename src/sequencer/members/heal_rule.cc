@@ -8,9 +8,9 @@
 namespace lockstep {
 namespace {
 
-HealResponse No(std::string why) { return {.why_not = std::move(why)}; }
+HealResponse Deny(std::string why) { return {.why_not = std::move(why)}; }
 
-// There are positions at which both have a digest, and all of these digests are equal.
+// True if the two have digests at common positions, and all of those digests are equal.
 bool HasSameDigests(const NodeStatus& one, const NodeStatus& other) {
   std::size_t equal = 0;
   for (const DigestAt& at : one.digests) {
@@ -31,29 +31,30 @@ HealResponse WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
     return node.role == "leader" ? node.term : INT64_MIN;
   });
   if (leader == others.end() || leader->role != "leader") {
-    return No("no other node leads");
+    return Deny("no other node leads");
   }
-  const std::string who = "member " + std::to_string(leader->member) + ", which leads";
-  // A node without a log of its own can take over a log with any beginning.
+  const std::string leader_text = "member " + std::to_string(leader->member) + ", which leads";
+  // A node without a log of its own can adopt a log with any base.
   if (leader->log_base != own.log_base && own.recorded > own.log_base) {
-    return No("the log of " + who + ", began at another position than the one here");
+    return Deny("the log of " + leader_text + ", has a different base position than the local log");
   }
   std::vector<const NodeStatus*> majority;
   for (const NodeStatus& node : others) {
-    const bool is_behind_it = node.term == leader->term && node.leader == leader->member;
-    if (is_behind_it && HasSameDigests(node, *leader)) {
+    const bool follows_leader = node.term == leader->term && node.leader == leader->member;
+    if (follows_leader && HasSameDigests(node, *leader)) {
       majority.push_back(&node);
     }
   }
   if (majority.size() < cluster_size / 2 + 1) {
-    return No("no majority follows " + who + ", with the same digests");
+    return Deny("no majority follows " + leader_text + ", with the same digests");
   }
   if (leader->committed < own.recorded) {
-    return No("the log here ends at position " + std::to_string(own.recorded) + ", and " + who +
-              ", has committed up to " + std::to_string(leader->committed) + " only");
+    return Deny("the log here ends at position " + std::to_string(own.recorded) + ", and " +
+                leader_text + ", has committed up to " + std::to_string(leader->committed) +
+                " only");
   }
   std::erase_if(majority, [](const NodeStatus* node) { return node->phase != "serving"; });
-  // A whole history first. Then the leader last, because it runs the market.
+  // Prefer a complete history. Then put the leader last, because it runs the market.
   std::ranges::sort(majority, std::ranges::greater(), [&](const NodeStatus* node) {
     return std::pair(node->history_fault.empty(),
                      node == &*leader ? std::int64_t{-1} : node->applied);
@@ -62,7 +63,7 @@ HealResponse WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
   for (const NodeStatus* node : majority) {
     response.donors.push_back(node->member);
   }
-  response.why_not = response.donors.empty() ? "no other node serves yet" : "";
+  response.why_not = response.donors.empty() ? "no other node is serving yet" : "";
   return response;
 }
 

@@ -1,8 +1,8 @@
-// Whether a node that must replace its data may take a copy from another node, and from which one.
+// Whether a node that must replace its data may copy it from another node, and from which one.
 //
-// It may not always do so at once: an entry that this node has acknowledged may have a majority
-// only because of this node. So the node keeps its data until a majority without it follows one
-// leader, has equal digests, and has committed more than this node's log contains.
+// The node may have to wait: an entry that it acknowledged may have a majority only because of this
+// node. So the node keeps its data until a majority without it follows one leader, has equal
+// digests, and has committed more than this node's log contains.
 // Threads: any; the functions have no state.
 #pragma once
 
@@ -18,13 +18,12 @@
 namespace lockstep {
 
 struct HealResponse {
-  // Members of that majority that are serving, best one first: followers that are up to date, the
-  // leader last.
+  // The serving members of that majority, best first: up-to-date followers, then the leader.
   std::vector<std::int32_t> donors{};
-  std::string why_not{};  // the reason if there are no donors, for a person
+  std::string why_not{};  // the human-readable reason if there are no donors
 };
 
-// `others`: the status of each other node that has answered.
+// `others` holds the status of each other node that has responded.
 [[nodiscard]] HealResponse WhoCanHeal(const Newcomer& own, std::span<const NodeStatus> others,
                                       std::size_t cluster_size);
 

@@ -1,7 +1,8 @@
 // Which cluster a node belongs to. Members with different cluster ids have different logs, even if
 // their terms and positions agree, so they never count each other.
 //
-// A node has no id until its cluster is founded, or until all members have a version that knows ids.
+// A node has no id until its cluster is founded, or until all members have a version that supports
+// ids.
 #pragma once
 
 #include <cstddef>
@@ -13,8 +14,8 @@
 
 namespace lockstep {
 
-// The statuses of those members that do not belong to another cluster. A node without an id takes
-// the id of a majority for its own.
+// The statuses of the members that do not belong to another cluster. A node without an id adopts
+// the majority's id.
 [[nodiscard]] std::vector<NodeStatus> OfSameCluster(std::string own_id,
                                                     std::vector<NodeStatus> others,
                                                     std::size_t cluster_size);
@@ -23,7 +24,7 @@ namespace lockstep {
 [[nodiscard]] std::string IdOfMajority(std::span<const NodeStatus> others,
                                        std::size_t cluster_size);
 
-// The different ids that these members report, sorted.
+// The distinct ids that these members report, sorted.
 [[nodiscard]] std::vector<std::string> ClusterIdsOf(std::span<const NodeStatus> others);
 
 }  // namespace lockstep

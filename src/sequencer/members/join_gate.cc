@@ -7,7 +7,7 @@ namespace lockstep {
 
 namespace {
 
-JoinResponse No(std::string why) { return {.why_not = std::move(why)}; }
+JoinResponse Deny(std::string why) { return {.why_not = std::move(why)}; }
 
 std::string OtherBase(const Newcomer& newcomer, const NodeStatus& other) {
   return "the cluster's log began at position " + std::to_string(other.log_base) + " on member " +
@@ -31,7 +31,7 @@ JoinResponse JoinWithoutLeader(const Newcomer& newcomer, std::span<const NodeSta
 JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> others,
                      std::size_t cluster_size) {
 #ifdef LOCKSTEP_PLANTED_OPEN_GATE
-  // A test builds with this to show why the gate is needed.
+  // A test builds with this flag to show why the gate is needed.
   return {.may_join = true};
 #endif
   if (std::string why = WhyReseed(newcomer, others); !why.empty()) {
@@ -39,11 +39,11 @@ JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> other
   }
   const std::size_t majority = cluster_size / 2 + 1;
   if (others.size() + 1 < majority) {
-    return No("only " + std::to_string(others.size()) + " of " + std::to_string(cluster_size - 1) +
-              " other nodes answer");
+    return Deny("only " + std::to_string(others.size()) + " of " +
+                std::to_string(cluster_size - 1) + " other nodes answer");
   }
   if (std::ranges::find(others, newcomer.member, &NodeStatus::leader) != others.end()) {
-    return No("another node has not noticed yet that this one was gone");
+    return Deny("another node still considers this node the leader");
   }
   const auto leader = std::ranges::max_element(others, {}, [](const NodeStatus& node) {
     return node.role == "leader" ? node.term : INT64_MIN;
@@ -51,17 +51,18 @@ JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> other
   if (leader == others.end() || leader->role != "leader") {
     return JoinWithoutLeader(newcomer, others);
   }
-  const std::string who = "member " + std::to_string(leader->member) + ", which leads term " +
-                          std::to_string(leader->term);
-  const auto behind_it = std::ranges::count_if(others, [&](const NodeStatus& node) {
+  const std::string leader_text = "member " + std::to_string(leader->member) +
+                                  ", which leads term " + std::to_string(leader->term);
+  const auto followers = std::ranges::count_if(others, [&](const NodeStatus& node) {
     return node.term == leader->term && node.leader == leader->member;
   });
-  if (static_cast<std::size_t>(behind_it) < majority) {
-    return No("no majority follows " + who + " yet");
+  if (static_cast<std::size_t>(followers) < majority) {
+    return Deny("no majority follows " + leader_text + " yet");
   }
   if (leader->committed < newcomer.recorded) {
-    return No("the log here ends at position " + std::to_string(newcomer.recorded) + ", and " +
-              who + " has committed up to " + std::to_string(leader->committed) + " only");
+    return Deny("the log here ends at position " + std::to_string(newcomer.recorded) + ", and " +
+                leader_text + " has committed up to " + std::to_string(leader->committed) +
+                " only");
   }
   return {.may_join = true, .is_led = true};
 }
@@ -76,7 +77,7 @@ std::string WhyReseed(const Newcomer& newcomer, std::span<const NodeStatus> othe
   }
   if (leader->log_start > newcomer.recorded) {
     return "the log here ends at position " + std::to_string(newcomer.recorded) + ", and member " +
-           std::to_string(leader->member) + ", which leads, has only the log from " +
+           std::to_string(leader->member) + ", which leads, has the log only from " +
            std::to_string(leader->log_start) + " on";
   }
   return {};

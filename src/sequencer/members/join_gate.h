@@ -1,13 +1,13 @@
 // Whether a starting node may take part in elections yet.
 //
-// A former leader may have entries at its log's end that no majority had. If it comes back while a
-// new leader's own entries are not yet recorded by a majority, Aeron may count this tail as an
-// acknowledgement of them: it compares positions and ignores terms. Leaders with RaftRules.java no
-// longer do, but while a cluster is upgraded, an older program may lead it.
+// A former leader's log may end with entries that no majority had. If the node returns before a
+// majority has recorded the new leader's entries, Aeron may count this tail as acknowledging them:
+// it compares positions and ignores terms. Leaders with RaftRules.java count correctly, but an
+// older program may be the leader during an upgrade.
 // So the node waits until a majority without it follows one leader, and that leader has committed
 // more than the node's log contains. After that, its position can only acknowledge committed
 // entries.
-// If no node leads, for example after all nodes were down, every node is needed, and it may join.
+// If there is no leader, for example after all nodes were down, every node is needed and may join.
 // A node whose log is in doubt must also pass recovery_rule.h.
 #pragma once
 
@@ -22,11 +22,11 @@ namespace lockstep {
 
 struct JoinResponse {
   bool may_join = false;
-  bool is_led = false;  // a leader exists that the node will follow; false: no node leads
-  // With its present log the node can never join: every node has removed the entries that come
-  // next, or the cluster's log began elsewhere.
+  bool is_led = false;  // there is a leader for the node to follow
+  // The node can never join with its current log: every node has purged the entries that come next,
+  // or the cluster's log has a different base.
   bool needs_reseed = false;
-  std::string why_not{};  // the reason, for a person
+  std::string why_not{};  // the human-readable reason
 };
 
 struct Newcomer {
@@ -35,13 +35,13 @@ struct Newcomer {
   std::int64_t log_base = 0;  // see NodeStatus
 };
 
-// `others`: the status of each other node that has answered.
+// `others` holds the status of each other node that has responded.
 [[nodiscard]] JoinResponse MayJoin(const Newcomer& newcomer, std::span<const NodeStatus> others,
                                    std::size_t cluster_size);
 
-// Why this node cannot follow the present leader with the log that it has, for a person. Empty: it
-// can, or no node leads. Also used for nodes that have already joined: only the leader's status
-// counts, so that a newcomer cannot drive out existing members.
+// A human-readable reason why this node cannot follow the current leader with its log. Empty: it
+// can, or there is no leader. Also used for nodes that have already joined: only the leader's
+// status counts, so that a newcomer cannot drive out existing members.
 [[nodiscard]] std::string WhyReseed(const Newcomer& newcomer, std::span<const NodeStatus> others);
 
 }  // namespace lockstep

@@ -34,40 +34,39 @@ struct NodeStatus {
   bool takes_commands = false;
   // The node waits until it may take part in elections: see join_gate.h.
   bool is_held = false;
-  std::int64_t committed = 0;  // positions of the log
+  std::int64_t committed = 0;  // log positions
   std::int64_t applied = 0;
   std::int64_t snapshot = 0;        // of the newest valid snapshot; 0: none
   std::int64_t older_snapshot = 0;  // of the previous snapshot; the log after it is still needed
   std::int64_t log_start = -1;      // where this node's recorded log begins; -1: not known yet
   std::int64_t log_base = 0;        // where the cluster's own log began; equal on all nodes
   std::uint64_t digest = 0;         // at about `applied`
-  std::int64_t wall_ns = 0;         // the node's clock when it answered
-  // The newest form of log entries that the node can read; 0: a release without such forms.
+  std::int64_t wall_ns = 0;         // the node's clock when it responded
+  // The newest entry format that the node can read; 0: a release without entry formats.
   std::uint32_t entry_form = 0;
-  std::string version;             // of its program; empty: a release that does not report it
-  std::uint32_t rules = 0;         // in force in its state (protocol/rules.h)
-  std::uint32_t newest_rules = 0;  // it knows the rules up to this number
-  // The newest rules of all programs with which the cluster began, as far as the node knows; 0: a
-  // release without rules numbers may be among them.
+  std::string version;             // the program version; empty: a release that does not report it
+  std::uint32_t rules = 0;         // the active rules number (protocol/rules.h)
+  std::uint32_t newest_rules = 0;  // the highest rules number that the node supports
+  // The newest rules that all of the cluster's founding programs supported, as far as the node
+  // knows; 0: a release without rules numbers may be among them.
   std::uint32_t first_rules = 0;
   std::vector<DigestAt> digests;
   std::vector<MemberAddresses> members;  // all members of the cluster, including this one
-  // The sizes of its pools according to its settings. Empty: an older release, in which the log
-  // cannot set sizes.
+  // The node's configured pool sizes. Empty: an older release, in which the log cannot set sizes.
   std::vector<PoolSize> pools;
   // False: an earlier version, which reports none of the following.
   bool knows_recovery = false;
-  std::optional<LogState> log{};         // nothing: the node has not examined its files yet
-  std::string log_doubt{};               // why its log may be incomplete; empty: it is whole
+  std::optional<LogState> log{};         // empty: the node has not examined its files yet
+  std::string log_doubt{};               // why the log may be incomplete; empty: it is complete
   std::string cluster_id{};              // see identity_rule.h
-  std::string waits_for{};               // why it is held
-  std::string history_fault{};           // what its history lacks; empty: nothing
+  std::string waits_for{};               // why the node is held
+  std::string history_fault{};           // what the node's history lacks; empty: nothing
   std::vector<DigestAt> history_sums{};  // see history/history_trail.h
-  std::int64_t round_trip_ns = 0;        // to the farthest member that answers; 0: none does
+  std::int64_t round_trip_ns = 0;        // to the farthest responding member; 0: none responds
 };
 
 [[nodiscard]] std::string ToJson(const NodeStatus& status);
-// kCorruption: this is not such a JSON text; names the member.
+// kCorruption: the text is not a valid status; the message names the JSON field.
 [[nodiscard]] Result<NodeStatus> ParseNodeStatus(std::string_view json);
 
 }  // namespace lockstep

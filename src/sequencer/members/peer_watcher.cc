@@ -17,9 +17,9 @@ namespace {
 constexpr auto kInterval = std::chrono::milliseconds(250);
 constexpr auto kHurriedInterval = std::chrono::milliseconds(20);
 constexpr std::int64_t kTimeoutMs = 1'000;
-// If an answer took longer than this, it says too little about the clock.
-constexpr std::int64_t kPromptNs = 200'000'000;
-constexpr std::size_t kKeptRoundTrips = 8;
+// A response that took longer than this says too little about the peer's clock.
+constexpr std::int64_t kMaxClockSampleNs = 200'000'000;
+constexpr std::size_t kRoundTripSamples = 8;
 
 }  // namespace
 
@@ -56,31 +56,31 @@ void PeerWatcher::Stop() {
 void PeerWatcher::Hurry() {
   {
     const std::scoped_lock lock(mutex_);
-    hurries_ = true;
+    is_hurried_ = true;
   }
   changed_.notify_all();
 }
 
 bool PeerWatcher::Pause() {
   std::unique_lock lock(mutex_);
-  const bool hurried = hurries_;
+  const bool hurried = is_hurried_;
   changed_.wait_for(lock, hurried ? kHurriedInterval : kInterval,
-                    [this, hurried] { return stopping_ || hurries_ != hurried; });
+                    [this, hurried] { return stopping_ || is_hurried_ != hurried; });
   return !stopping_;
 }
 
 void PeerWatcher::Watch(Peer& peer) {
   RestClient client(peer.addresses.rest);
   const RestRequest request = MakePublicRequest("/cluster/v1/status");
-  bool is_told = false;
+  bool is_reported = false;
   do {
     const std::int64_t sent_ns = clock_.MonotonicNs();
     const auto response = client.Send(request, kTimeoutMs);
     const std::int64_t took_ns = clock_.MonotonicNs() - sent_ns;
     const std::int64_t machine_ns = MachineNsOf(clock_);
-    // Often a slip in the settings. The name may also become known later, so the node goes on.
+    // Often a typo in the settings. But the name may resolve later, so the node continues.
     const bool is_unknown = !response && response.error().code() == StatusCode::kInvalidArgument;
-    if (is_unknown && !std::exchange(is_told, true)) {
+    if (is_unknown && !std::exchange(is_reported, true)) {
       std::fprintf(stderr, "cluster: member %d: %s\n", peer.addresses.id,
                    response.error().message().c_str());
     }
@@ -91,13 +91,13 @@ void PeerWatcher::Watch(Peer& peer) {
     if (status && status->member == peer.addresses.id) {
       const std::lock_guard lock(mutex_);
       peer.heard_ns = clock_.MonotonicNs();
-      // The peer read its clock at some moment between question and answer.
-      if (took_ns <= kPromptNs) {
+      // The peer read its clock at some moment between request and response.
+      if (took_ns <= kMaxClockSampleNs) {
         peer.clock_offset_ns = machine_ns - took_ns / 2 - status->wall_ns;
         peer.clock_read_ns = peer.heard_ns;
       }
       peer.round_trips_ns.push_back(took_ns);
-      if (peer.round_trips_ns.size() > kKeptRoundTrips) {
+      if (peer.round_trips_ns.size() > kRoundTripSamples) {
         peer.round_trips_ns.pop_front();
       }
       peer.last = std::move(*status);
@@ -134,7 +134,7 @@ std::int64_t PeerWatcher::LongestRoundTripNs(std::int64_t max_age_ns) const {
   const std::int64_t oldest_ns = clock_.MonotonicNs() - max_age_ns;
   std::int64_t longest_ns = 0;
   for (const Peer& peer : peers_) {
-    // The first answer includes the time to connect.
+    // The first response includes the time to connect.
     if (peer.heard_ns >= oldest_ns && peer.round_trips_ns.size() > 1) {
       longest_ns = std::max(longest_ns, std::ranges::min(peer.round_trips_ns));
     }

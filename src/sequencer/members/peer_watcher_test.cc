@@ -8,12 +8,12 @@
 namespace lockstep {
 namespace {
 
-TEST(PeerWatcherTest, AMemberWhoseNameIsNotKnownIsNamed) {
+TEST(PeerWatcherTest, ReportsAMemberWhoseHostNameDoesNotResolve) {
   const SystemClock clock;
   PeerWatcher watcher({{.id = 2, .rest = "nobody.invalid:8080", .sbe = {}}}, clock);
   testing::internal::CaptureStderr();
   watcher.Start();
-  watcher.Stop();  // each peer is asked once at least
+  watcher.Stop();  // each peer is polled at least once
   EXPECT_THAT(testing::internal::GetCapturedStderr(),
               testing::StartsWith("cluster: member 2: nobody.invalid:8080: the name "));
 }

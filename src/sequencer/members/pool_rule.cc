@@ -10,17 +10,17 @@ std::optional<std::vector<PoolSize>> MinPools(const std::vector<PoolSize>& own,
   if (peers.size() + 1 != members) {
     return std::nullopt;
   }
-  std::vector<PoolSize> least = own;
+  std::vector<PoolSize> smallest = own;
   for (const NodeStatus& peer : peers) {
-    for (PoolSize& pool : least) {
-      const auto said = std::ranges::find(peer.pools, pool.name, &PoolSize::name);
-      if (said == peer.pools.end() || said->size <= 0) {
+    for (PoolSize& pool : smallest) {
+      const auto reported = std::ranges::find(peer.pools, pool.name, &PoolSize::name);
+      if (reported == peer.pools.end() || reported->size <= 0) {
         return std::nullopt;
       }
-      pool.size = std::min(pool.size, said->size);
+      pool.size = std::min(pool.size, reported->size);
     }
   }
-  return least;
+  return smallest;
 }
 
 }  // namespace lockstep

@@ -13,9 +13,9 @@
 
 namespace lockstep {
 
-// `own`: the sizes of this member; `peers`: the latest status of the others. Nothing: not all
-// `members` have reported sizes, or one of them has a release that does not know sizes in the log.
-// Then the sizes must not change.
+// `own` holds this member's sizes, `peers` the latest status of the others. Empty: not all
+// `members` have reported sizes, or one runs a release that does not support sizes in the log. The
+// sizes must then not change.
 [[nodiscard]] std::optional<std::vector<PoolSize>> MinPools(const std::vector<PoolSize>& own,
                                                             std::span<const NodeStatus> peers,
                                                             std::size_t members);

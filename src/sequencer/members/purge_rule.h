@@ -1,9 +1,9 @@
-// Which part of the log's beginning no node needs any more.
+// Which prefix of the log no node needs any more.
 //
 // Each node keeps everything that any member may need for a restart: the log after the older of
-// that member's two snapshots, because the newer one may be bad. While a member is away, the other
-// nodes keep their logs for it. If it is away for too long, they stop waiting, and it will need a
-// reseed.
+// that member's two snapshots, because the newer one may be bad. While a member is absent, the
+// other nodes keep their logs for it. If it is absent for too long, they stop waiting, and it will
+// need a reseed.
 // Threads: any; the function has no state.
 #pragma once
 
@@ -13,7 +13,7 @@
 namespace lockstep {
 
 struct LogNeed {
-  // 0: the member has fewer than two snapshots, so it needs the whole log
+  // 0: the member has fewer than two snapshots, so it needs the whole log.
   std::int64_t older_snapshot = 0;
   std::int64_t silent_ns = 0;  // time since the member last reported this
 };

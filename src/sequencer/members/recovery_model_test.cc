@@ -1,8 +1,8 @@
-// Searches all behaviours of a small cluster whose members forget, with the real FindVoteFloor.
+// Model-checks a small cluster whose members lose data, using the real FindVoteFloor.
 //
-// Elections, replication and commits are single steps here; election_model_test.cc has their
-// messages. A member forgets any tail of its log and its votes, at any moment, and hears of any
-// subset of the others. The one limit: it is never the last member that has an acknowledged entry.
+// Elections, replication and commits are single steps here; election_model_test.cc models their
+// messages. At any moment a member may lose its votes and any tail of its log, and hear from any
+// subset of the others. The only limit: the last copy of an acknowledged entry is never lost.
 
 #include <gtest/gtest.h>
 
@@ -19,7 +19,7 @@
 namespace lockstep {
 namespace {
 
-enum class Doubters : std::uint8_t { kFollowTheRule, kVoteAtOnce, kIgnoreTheirFloor };
+enum class DoubtPolicy : std::uint8_t { kFollowTheRule, kVoteImmediately, kIgnoreTheFloor };
 
 struct ModelSize {
   std::size_t members = 3;
@@ -61,15 +61,15 @@ bool BeginsWith(const ModelLog& log, const ModelLog& start) {
 
 class RecoverySearch {
  public:
-  RecoverySearch(const ModelSize& size, Doubters doubters) : size_(size), doubters_(doubters) {
+  RecoverySearch(const ModelSize& size, DoubtPolicy policy) : size_(size), policy_(policy) {
     Add({.members = std::vector<ModelMember>(size.members), .acknowledged = {}});
   }
 
   // Whether a leader can be elected that lacks an acknowledged entry.
   bool FindsLoss() {
-    while (!to_do_.empty() && !is_lost_) {
-      const ModelState state = std::move(to_do_.back());
-      to_do_.pop_back();
+    while (!pending_.empty() && !is_lost_) {
+      const ModelState state = std::move(pending_.back());
+      pending_.pop_back();
       for (std::size_t who = 0; who < size_.members; ++who) {
         Lead(state, who);
         Forget(state, who);
@@ -88,11 +88,11 @@ class RecoverySearch {
  private:
   static bool Has(unsigned set, std::size_t member) { return (set >> member & 1U) != 0; }
 
-  // Members have no names, so one order of them stands for all.
+  // Members are interchangeable, so one ordering represents all permutations.
   void Add(ModelState state) {
     std::ranges::sort(state.members);
     if (seen_.insert(state).second) {
-      to_do_.push_back(std::move(state));
+      pending_.push_back(std::move(state));
     }
   }
 
@@ -119,7 +119,8 @@ class RecoverySearch {
         next.members[who].leads = who == candidate;
       }
     }
-    // A voter that has forgotten may elect a leader of a term that is over. It finds no followers.
+    // A voter that has lost data may elect a leader for a past term. That leader finds no
+    // followers.
     const bool is_newest = std::ranges::all_of(
         state.members, [term](const ModelMember& member) { return member.newest_term < term; });
     is_lost_ =
@@ -168,7 +169,7 @@ class RecoverySearch {
       member.log.resize(kept);
       member = {.log = member.log,
                 .newest_term = member.state().end.term,
-                .is_in_doubt = doubters_ != Doubters::kVoteAtOnce,
+                .is_in_doubt = policy_ != DoubtPolicy::kVoteImmediately,
                 .floor = {}};
       ++next.losses;
       if (std::ranges::any_of(next.members, [&](const ModelMember& any) {
@@ -201,7 +202,7 @@ class RecoverySearch {
       ModelState next = state;
       ModelMember& member = next.members[who];
       member.has_floor = true;
-      if (doubters_ == Doubters::kFollowTheRule) {
+      if (policy_ == DoubtPolicy::kFollowTheRule) {
         member.floor = floor->end;
         member.newest_term = floor->newest_term;
       }
@@ -210,24 +211,24 @@ class RecoverySearch {
   }
 
   const ModelSize size_;
-  const Doubters doubters_;
+  const DoubtPolicy policy_;
   std::set<ModelState> seen_;
-  std::vector<ModelState> to_do_;
+  std::vector<ModelState> pending_;
   bool is_lost_ = false;
 };
 
 TEST(RecoveryModel, NoAcknowledgedEntryIsLost) {
   for (const ModelSize& size :
        {ModelSize(), ModelSize{.members = 5, .terms = 2, .entries = 1, .losses = 2}}) {
-    RecoverySearch search(size, Doubters::kFollowTheRule);
+    RecoverySearch search(size, DoubtPolicy::kFollowTheRule);
     EXPECT_FALSE(search.FindsLoss()) << size.members << " members";
     EXPECT_GT(search.states(), 1'000U);
   }
 }
 
 TEST(RecoveryModel, BothTheWaitAndTheFloorAreNecessary) {
-  EXPECT_TRUE(RecoverySearch({}, Doubters::kVoteAtOnce).FindsLoss());
-  EXPECT_TRUE(RecoverySearch({}, Doubters::kIgnoreTheirFloor).FindsLoss());
+  EXPECT_TRUE(RecoverySearch({}, DoubtPolicy::kVoteImmediately).FindsLoss());
+  EXPECT_TRUE(RecoverySearch({}, DoubtPolicy::kIgnoreTheFloor).FindsLoss());
 }
 
 }  // namespace

@@ -1,15 +1,15 @@
 // When a node whose log is in doubt may take part in elections (docs/recovery.md).
 //
-// Such a node may have forgotten entries that it acknowledged, and votes that it gave. So it first
-// hears of enough other members to find what it may have forgotten:
-// - of a majority of members with whole logs. One of them was in every majority with this node
-// - or of all members: then no more can be known
+// Such a node may have lost entries that it acknowledged, and votes that it cast. To find out what
+// it may have lost, it must first hear from either:
+// - a majority of members with complete logs, one of which was in every majority with this node; or
+// - all members, in which case nothing more can be known.
 //
-// The most complete log among them is the node's floor. Until the node has caught up with a leader,
-// it votes only for members that reach the floor, is a candidate only if it reaches the floor itself,
-// and takes no part in terms that those members already knew.
+// The most complete log among them is the node's vote floor. Until the node has caught up with a
+// leader, it votes only for members that reach the floor, and is a candidate only if it reaches the
+// floor itself. It also takes no part in terms that those members already knew.
 //
-// A new cluster is the same case: all members have empty logs, so all must be there.
+// A new cluster is the same case: all members have empty logs, so all must be present.
 #pragma once
 
 #include <cstddef>
@@ -26,23 +26,23 @@ namespace lockstep {
 
 struct RecoveringNode {
   LogState log{};
-  // An operator has given up these members, with whatever only they have.
+  // An operator has written off these members, and any entries that only they have.
   std::vector<std::int32_t> given_up{};
   // A majority of empty logs may found a cluster without the other members.
   bool may_found = false;
 };
 
 struct RecoveryResponse {
-  std::optional<LogState> floor{};  // nothing: the node must wait
-  std::string why_not{};            // for a person
+  std::optional<LogState> floor{};  // empty: the node must wait
+  std::string why_not{};            // the human-readable reason
 };
 
-// `others`: the statuses that this process has received. `other_ids`: all members but this one.
+// `others` holds the statuses that this process has received, `other_ids` all other members.
 [[nodiscard]] RecoveryResponse FindVoteFloor(const RecoveringNode& node,
                                              std::span<const NodeStatus> others,
                                              std::span<const std::int32_t> other_ids);
 
-// The log of this member as far as its status tells; nothing: it has not examined its files yet.
+// A member's log according to its status; empty: the member has not examined its files yet.
 [[nodiscard]] std::optional<LogState> LogOf(const NodeStatus& status);
 
 }  // namespace lockstep

@@ -18,7 +18,7 @@ using ::testing::HasSubstr;
 constexpr std::array<std::int32_t, 2> kOfThree = {1, 2};
 constexpr std::array<std::int32_t, 4> kOfFive = {1, 2, 3, 4};
 
-NodeStatus Whole(std::int32_t member, std::int64_t term, std::int64_t position) {
+NodeStatus Complete(std::int32_t member, std::int64_t term, std::int64_t position) {
   NodeStatus status;
   status.member = member;
   status.knows_recovery = true;
@@ -27,50 +27,50 @@ NodeStatus Whole(std::int32_t member, std::int64_t term, std::int64_t position) 
 }
 
 NodeStatus InDoubt(std::int32_t member, std::int64_t term, std::int64_t position) {
-  NodeStatus status = Whole(member, term, position);
+  NodeStatus status = Complete(member, term, position);
   status.log_doubt = "its files were damaged";
   return status;
 }
 
 NodeStatus OfCluster(std::int32_t member, const std::string& id) {
-  NodeStatus status = Whole(member, 0, 0);
+  NodeStatus status = Complete(member, 0, 0);
   status.cluster_id = id;
   return status;
 }
 
 TEST(RecoveryRule, TheFloorIsTheMostCompleteLogAndTheNewestTerm) {
-  NodeStatus candidate = Whole(2, 3, 900);
+  NodeStatus candidate = Complete(2, 3, 900);
   candidate.log->newest_term = 6;
-  EXPECT_EQ(FindVoteFloor({}, std::vector{Whole(1, 4, 500), candidate}, kOfThree).floor,
+  EXPECT_EQ(FindVoteFloor({}, std::vector{Complete(1, 4, 500), candidate}, kOfThree).floor,
             (LogState{.end = {.term = 4, .position = 500}, .newest_term = 6}));
 }
 
-TEST(RecoveryRule, OfThreeMembersBothOthersMustAnswer) {
-  EXPECT_THAT(FindVoteFloor({}, std::vector{Whole(1, 4, 500)}, kOfThree).why_not,
+TEST(RecoveryRule, WithThreeMembersBothOthersMustRespond) {
+  EXPECT_THAT(FindVoteFloor({}, std::vector{Complete(1, 4, 500)}, kOfThree).why_not,
               HasSubstr("member 2 must answer"));
-  NodeStatus starting = Whole(2, 0, 0);
+  NodeStatus starting = Complete(2, 0, 0);
   starting.log.reset();
-  EXPECT_FALSE(FindVoteFloor({}, std::vector{Whole(1, 4, 500), starting}, kOfThree).floor);
+  EXPECT_FALSE(FindVoteFloor({}, std::vector{Complete(1, 4, 500), starting}, kOfThree).floor);
 }
 
-TEST(RecoveryRule, OfFiveMembersThreeWholeLogsAreEnough) {
-  std::vector others = {Whole(1, 4, 500), Whole(2, 4, 500), InDoubt(3, 4, 100)};
+TEST(RecoveryRule, WithFiveMembersThreeCompleteLogsAreEnough) {
+  std::vector others = {Complete(1, 4, 500), Complete(2, 4, 500), InDoubt(3, 4, 100)};
   EXPECT_FALSE(FindVoteFloor({}, others, kOfFive).floor);
   others.back().log_doubt.clear();
   EXPECT_TRUE(FindVoteFloor({}, others, kOfFive).floor);
 }
 
-TEST(RecoveryRule, OnlyAnOperatorOrAFoundingDoesWithoutAMember) {
+TEST(RecoveryRule, OnlyAnOperatorOrFoundingCanSkipAMissingMember) {
   const std::vector empty = {InDoubt(1, -1, 0)};
   EXPECT_THAT(FindVoteFloor({}, empty, kOfThree).why_not, HasSubstr("--found"));
   EXPECT_TRUE(FindVoteFloor({.may_found = true}, empty, kOfThree).floor);
   EXPECT_FALSE(FindVoteFloor({.may_found = true}, {}, kOfThree).floor);
-  const std::vector used = {Whole(1, 0, 96)};
+  const std::vector used = {Complete(1, 0, 96)};
   EXPECT_FALSE(FindVoteFloor({.may_found = true}, used, kOfThree).floor);
   EXPECT_TRUE(FindVoteFloor({.given_up = {2}}, used, kOfThree).floor);
 }
 
-TEST(RecoveryRule, AnEarlierVersionIsBelievedWhileItFollowsALeader) {
+TEST(RecoveryRule, AnEarlierVersionIsTrustedWhileItFollowsALeader) {
   std::vector<NodeStatus> others(3);
   for (std::int32_t member = 1; NodeStatus & other : others) {
     other.member = member++;
@@ -84,7 +84,7 @@ TEST(RecoveryRule, AnEarlierVersionIsBelievedWhileItFollowsALeader) {
   EXPECT_FALSE(FindVoteFloor({}, others, kOfFive).floor);
 }
 
-TEST(RecoveryRule, TheStatusCarriesAllThatTheRuleNeeds) {
+TEST(RecoveryRule, TheStatusCarriesEverythingTheRuleNeeds) {
   NodeStatus sent = InDoubt(1, 4, 500);
   sent.cluster_id = "a";
   const auto read = ParseNodeStatus(ToJson(sent));
@@ -101,7 +101,7 @@ TEST(IdentityRule, MembersOfAnotherClusterDoNotCount) {
   const std::vector others = {OfCluster(1, "a"), OfCluster(2, "b")};
   EXPECT_EQ(OfSameCluster("a", others, 3).size(), 1U);
   EXPECT_EQ(OfSameCluster("a", {OfCluster(1, "")}, 3).size(), 1U);
-  EXPECT_EQ(ClusterIdsOf(OfSameCluster("", others, 3)).size(), 2U) << "it cannot choose";
+  EXPECT_EQ(ClusterIdsOf(OfSameCluster("", others, 3)).size(), 2U) << "no id has a majority";
   EXPECT_EQ(IdOfMajority(others, 3), "");
   const std::vector five = {OfCluster(1, "a"), OfCluster(2, "b"), OfCluster(3, "b"),
                             OfCluster(4, "b")};

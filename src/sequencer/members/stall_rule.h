@@ -1,8 +1,8 @@
-// Gives an end to an election that hangs on this node. Aeron has waits without a time-out, which only
-// a restart of the process ends.
+// Detects an election that hangs on this node. Some of Aeron's waits have no time-out, and only a
+// process restart ends them.
 //
-// A node has stalled if, for kStallNs, it has known no leader and its log and state have not moved,
-// although a majority of members could take part.
+// A node has stalled if, for kStallNs, it has known no leader and its log and state have not
+// advanced, although a majority of members could take part.
 // Threads: one.
 #pragma once
 
@@ -31,8 +31,8 @@ class StallRule {
 
   explicit StallRule(std::size_t cluster_size) : cluster_size_(cluster_size) {}
 
-  // Call this a few times a second, with monotonic time. `others`: the members that have answered
-  // recently.
+  // Call this a few times a second, with monotonic time. `others` holds the members that have
+  // responded recently.
   [[nodiscard]] bool HasStalled(const ElectionProgress& own, std::span<const NodeStatus> others,
                                 std::int64_t now_ns);
 

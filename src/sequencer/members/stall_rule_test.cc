@@ -24,7 +24,7 @@ class StallRuleTest : public testing::Test {
   std::int64_t now_ns_ = 0;
 };
 
-TEST_F(StallRuleTest, AnyProgressBeginsTheTimeAgain) {
+TEST_F(StallRuleTest, AnyProgressResetsTheTimer) {
   EXPECT_FALSE(StallsWithin(30));
   ++own_.log_end.position;
   EXPECT_FALSE(StallsWithin(30));
@@ -43,12 +43,12 @@ TEST_F(StallRuleTest, ANodeWithALeaderOrWithoutAMajorityWaits) {
   EXPECT_FALSE(StallsWithin(100));
 }
 
-TEST_F(StallRuleTest, LoadingASnapshotMayTakeAnyTime) {
+TEST_F(StallRuleTest, LoadingASnapshotIsNeverAStall) {
   own_.applied = 0;
   EXPECT_FALSE(StallsWithin(100));
 }
 
-TEST_F(StallRuleTest, APauseOfTheProcessDoesNotCount) {
+TEST_F(StallRuleTest, AProcessPauseDoesNotCount) {
   EXPECT_FALSE(StallsWithin(3, 100 * kNsPerSecond));
 }
 

@@ -5,7 +5,7 @@
 namespace lockstep {
 namespace {
 
-// A member that lacks more of the log than this must not be needed for a majority yet.
+// A member that lags by more than this must not yet be needed for a majority.
 constexpr std::int64_t kCaughtUpBytes = 1 << 20;
 
 }  // namespace

@@ -57,7 +57,7 @@ TEST_F(UpgradePlanTest, FollowersComeFirstAndTheLeaderStepsDown) {
   Expect(UpgradeStep::kDone, -1, 3);
 }
 
-// With three members, the next node may only stop when the last one is back.
+// With three members, the next node may stop only after the previous one is back.
 TEST_F(UpgradePlanTest, EachStepWaitsForAllMembers) {
   Replace(1);
   EXPECT_EQ(Plan(1).step, UpgradeStep::kAwaitMember);

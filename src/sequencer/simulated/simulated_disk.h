@@ -1,8 +1,6 @@
-// What a member of a simulated cluster still has after its process has ended: its log, its vote and
-// its snapshots.
+// The state of a simulated cluster member that survives its process: log, vote and snapshots.
 //
-// A crash of the process loses nothing that is here. A loss of power also removes the newest
-// entries that were not synced.
+// A process crash loses none of it. A power loss removes the entries that were not synced.
 // Threads: one at a time.
 #pragma once
 
@@ -20,8 +18,8 @@ struct SimulatedEntry {
   std::int64_t term = 0;
   std::int64_t position = 0;  // the end of the entry
   std::int64_t timestamp_ns = 0;
-  std::int32_t leader =
-      kNoLeader;  // of the term that this entry begins; kNoLeader: it has commands
+  // The leader of the term that this entry starts; kNoLeader: the entry holds commands.
+  std::int32_t leader = kNoLeader;
   std::vector<std::byte> bytes = {};
 };
 
@@ -32,10 +30,10 @@ struct SimulatedDisk {
   std::int64_t term = 0;
   std::int32_t voted_for = SimulatedEntry::kNoLeader;  // in `term`
   SimulatedLog log;
-  std::size_t synced = 0;  // so many entries survive a loss of power
+  std::size_t synced = 0;  // this many entries survive a power loss
   // By position. All are complete.
   std::map<std::int64_t, std::vector<std::byte>> snapshots;
-  bool is_in_doubt = false;  // it replaces a lost disk, and the member has not caught up yet
+  bool is_in_doubt = false;  // this disk replaces a lost one, and has not caught up yet
 
   // The position and the term at the end of the first `count` entries.
   [[nodiscard]] std::int64_t PositionAfter(std::size_t count) const {

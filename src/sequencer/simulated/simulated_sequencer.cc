@@ -14,7 +14,7 @@ namespace {
 // What Aeron adds to each message in its log.
 constexpr std::size_t kFrameBytes = 32;
 
-// A slow follower gets so many entries at a time.
+// A slow follower gets this many entries at a time.
 constexpr std::size_t kEntriesPerMessage = 64;
 
 std::int64_t BytesInLog(const SimulatedEntry& entry) {
@@ -57,7 +57,7 @@ SimulatedSequencer::SimulatedSequencer(SimulatedMember member, Leadership& leade
       leadership_(leadership),
       random_(static_cast<std::uint32_t>(member_.seed)),
       peers_(static_cast<std::size_t>(member_.members)),
-      // A leader from before this start may still have its lease.
+      // A leader from before this restart may still hold its lease.
       leader_heard_ns_(NowNs()) {
   SetElectionTime();
 }
@@ -158,8 +158,8 @@ void SimulatedSequencer::UpdateLeadership() {
   } else if (!is_open && takes_commands) {
     leadership_.Open(disk().term);
   }
-  // Gateways notify their clients of a new leader, and clients send at once. So this member is
-  // named only when it takes commands.
+  // Gateways announce a new leader to their clients, which send immediately. So this member is
+  // announced only when it accepts commands.
   const bool is_early = leader_ == member_.member && !takes_commands;
   leadership_.SetLeader(is_early ? Leadership::kNoLeader : leader_, disk().term);
 }

@@ -1,16 +1,16 @@
 // One member of a cluster in memory. It implements Raft: elections with terms, and commit by a
 // majority.
 //
-// Use: the owner calls Receive for each message that arrives from another member, and then Commit,
-// like the sequencer's thread. It also calls Commit after MaxSleepNs. `send` may lose, delay, repeat
+// Use: the owner calls Receive for each message from another member, and then Commit, as the
+// sequencer thread would. It also calls Commit after MaxSleepNs. `send` may lose, delay, duplicate
 // and reorder messages.
 //
-// Each term begins with an entry that names its leader. When that entry is committed, the member
-// takes commands (base/leadership.h).
-// A member does not vote while it hears a leader. So a leader's lease is valid until the heartbeat
-// time-out has passed. A member whose disk is in doubt follows the rules of docs/recovery.md.
+// Each term starts with an entry that names its leader. Once that entry is committed, the leader
+// accepts commands (base/leadership.h).
+// A member does not vote while it hears from a leader. So a leader's lease is valid until the
+// heartbeat time-out expires. A member whose disk is in doubt follows docs/recovery.md.
 //
-// Threads: one for all functions.
+// Threads: one.
 #pragma once
 
 #include <cstddef>
@@ -36,20 +36,20 @@ namespace lockstep {
 struct MemberMessage {
   enum class Kind : std::uint8_t {
     kEntries,  // from the leader; without entries it is a heartbeat
-    kStored,   // the answer to it
-    kCanvass,  // a candidate asks for a vote
-    kVote,     // the answer to it
+    kStored,   // the response to kEntries
+    kCanvass,  // a candidate requests a vote
+    kVote,     // the response to kCanvass
   };
 
   Kind kind = Kind::kEntries;
   std::int32_t from = 0;
   std::int64_t term = 0;
-  // kEntries: `entries` follow the log's first `count` entries. kStored: so many entries agree with
+  // kEntries: `entries` follow the log's first `count` entries. kStored: this many entries match
   // the leader's. kCanvass: the length of the candidate's log.
   std::size_t count = 0;
-  std::int64_t last_term = 0;  // kEntries, kCanvass: of the last of these `count` entries
-  std::size_t committed = 0;   // kEntries: so many entries are committed
-  bool is_granted = false;     // kStored: the entries were taken; kVote: it is for the candidate
+  std::int64_t last_term = 0;  // kEntries, kCanvass: the term of entry number `count`
+  std::size_t committed = 0;   // kEntries: this many entries are committed
+  bool is_granted = false;     // kStored: the entries were accepted; kVote: a yes vote
   SimulatedLog entries = {};
 };
 
@@ -59,29 +59,29 @@ struct SimulatedMember {
   std::uint64_t seed = 0;    // for the length of election time-outs
   std::int64_t heartbeat_interval_ns = 20'000'000;
   std::int64_t heartbeat_timeout_ns = 150'000'000;
-  std::int64_t snapshot_ns = 5'000'000;  // how long it takes until a snapshot is complete
+  std::int64_t snapshot_ns = 5'000'000;  // how long a snapshot takes
   // Only a test that plants a fault sets this to false.
   bool waits_for_majority = true;
-  // Gives entries their time; see LogClock.
+  // Timestamps the entries; see LogClock.
   const Clock* clock = nullptr;
   SimulatedDisk* disk = nullptr;
   std::function<void(std::int32_t to, const MemberMessage& message)> send = {};
-  // The leader's log does not have an entry that was committed here. The member then ignores this
-  // leader.
+  // Called when the leader's log lacks an entry that was committed here. The member then ignores
+  // this leader.
   std::function<void()> on_lost_entry = {};
 };
 
 class SimulatedSequencer final : public Sequencer {
  public:
-  // All that is referred to must outlive this object.
+  // All referenced objects must outlive this object.
   SimulatedSequencer(SimulatedMember member, Leadership& leadership);
 
-  // Keeps the message for the next Commit.
+  // Queues the message for the next Commit.
   void Receive(const MemberMessage& message);
   // A member whose disk is in doubt ignores all messages until it has its vote floor.
   [[nodiscard]] bool is_held() const { return disk().is_in_doubt && !floor_; }
   void SetVoteFloor(const LogState& floor);
-  // Its position counts entries.
+  // The position in the result is a count of entries.
   [[nodiscard]] LogState log_state() const;
 
   [[nodiscard]] Status Recover(StateMachine& state) override;
@@ -115,8 +115,8 @@ class SimulatedSequencer final : public Sequencer {
 
  private:
   struct Peer {
-    std::size_t sent = 0;    // the next message begins after so many entries
-    std::size_t stored = 0;  // so many entries agree with this member's
+    std::size_t sent = 0;    // the next message begins after this many entries
+    std::size_t stored = 0;  // this many entries match this member's
     std::int64_t heard_ns = 0;
     bool votes = false;
   };
@@ -142,7 +142,7 @@ class SimulatedSequencer final : public Sequencer {
   void CountStored();
   void FinishSnapshot();
   void UpdateLeadership();
-  // Whether more than half of the members, this one included, fulfil the condition.
+  // Whether more than half of the members, this one included, satisfy the condition.
   template <class Condition>
   [[nodiscard]] bool HasMajority(Condition condition) const;
 
@@ -150,15 +150,15 @@ class SimulatedSequencer final : public Sequencer {
   Leadership& leadership_;
   std::minstd_rand random_;
   std::deque<MemberMessage> received_;
-  std::vector<Peer> peers_;  // by member id; this member's own is not used
+  std::vector<Peer> peers_;  // by member id; this member's own slot is unused
   std::optional<LogState> floor_;
   Role role_ = Role::kFollower;
   std::int32_t leader_ = Leadership::kNoLeader;
   std::int64_t leader_heard_ns_;
-  std::int64_t election_ns_ = 0;   // when this member stands for election, unless it hears a leader
-  std::int64_t heartbeat_ns_ = 0;  // when the leader sends the next one
-  std::size_t term_began_ = 0;     // the log's length with the entry that began this member's term
-  std::size_t committed_ = 0;      // these two count entries
+  std::int64_t election_ns_ = 0;   // when this member becomes a candidate, if no leader is heard
+  std::int64_t heartbeat_ns_ = 0;  // when the leader sends the next heartbeat
+  std::size_t term_began_ = 0;     // log length, including the first entry of this member's term
+  std::size_t committed_ = 0;      // both are counts of entries
   std::size_t applied_ = 0;
   // The snapshot that is being written.
   std::int64_t snapshot_done_ns_ = INT64_MAX;

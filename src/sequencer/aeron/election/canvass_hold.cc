@@ -6,22 +6,22 @@
 
 namespace lockstep {
 
-void CanvassHold::OnTurn(const AeronBlock& block, std::int64_t now_ns) {
+void CanvassHold::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
   if (block.election == kAeronElectionCanvass) {
-    if (canvasses_since_ns_ == kNot) {
+    if (canvasses_since_ns_ == kNotCanvassing) {
       canvasses_since_ns_ = now_ns;
     }
-    must_ask_ = led_ || now_ns - canvasses_since_ns_ >= kPatienceNs;
+    must_check_ = led_ || now_ns - canvasses_since_ns_ >= kPatienceNs;
   } else if (block.election != kAeronElectionInit) {
     led_ = block.election == kAeronElectionClosed && block.role == kAeronLeaderRole;
-    must_ask_ = false;
-    canvasses_since_ns_ = kNot;
+    must_check_ = false;
+    canvasses_since_ns_ = kNotCanvassing;
   }
 }
 
 void CanvassHold::Release(std::int64_t now_ns) {
   led_ = false;
-  must_ask_ = false;
+  must_check_ = false;
   canvasses_since_ns_ = now_ns;
 }
 

@@ -1,14 +1,13 @@
-// Stops the consensus module in the canvass phase of an election until the node has asked the other
-// nodes for their state.
+// Holds the consensus module in the canvass phase of an election until the node has checked the
+// status of the other nodes.
 //
-// Why: in this phase a node sends the end of its log to all members. Aeron's leaders treat this as
-// an acknowledgement of their own entries, even if the log belongs to another term. But a former
-// leader may have entries at the end of its log that no other node has. And a node that receives no
-// answers continues to send. So two kinds of nodes ask first: a node that has lost its own
-// leadership, and a node that has received no answer for a while. This protects a cluster that is
-// being upgraded: leaders with RaftRules.java count correctly.
+// Why: in this phase a node sends the end of its log to all members. An Aeron leader treats that as
+// an acknowledgement of its own entries, even if the log belongs to another term. But a former
+// leader's log may end with entries that no other node has, and a node that gets no response keeps
+// sending. So a node checks first if it has lost its leadership, or has had no response for a
+// while. This protects a cluster during an upgrade; leaders with RaftRules.java count correctly.
 //
-// Threads: the sequencer's.
+// Threads: the sequencer thread.
 #pragma once
 
 #include <cstdint>
@@ -19,22 +18,23 @@ namespace lockstep {
 
 class CanvassHold {
  public:
-  // If other members answer, the phase ends much sooner.
+  // If other members respond, the phase ends much sooner.
   static constexpr std::int64_t kPatienceNs = 1'000'000'000;
 
-  // Call this after each turn of the consensus module.
-  void OnTurn(const AeronBlock& block, std::int64_t now_ns);
-  // The module gets no further turn until the other nodes have permitted this node to take part.
-  [[nodiscard]] bool must_ask() const { return must_ask_; }
-  // This node may take part. If the phase still lasts after a while, it must ask again.
+  // Call this after each duty cycle of the consensus module.
+  void OnDutyCycle(const AeronBlock& block, std::int64_t now_ns);
+  // While true, the module must not run until the other nodes' status allows this node to take
+  // part.
+  [[nodiscard]] bool must_check() const { return must_check_; }
+  // Lets this node take part. If the phase lasts another kPatienceNs, the node must check again.
   void Release(std::int64_t now_ns);
 
  private:
-  static constexpr std::int64_t kNot = -1;
+  static constexpr std::int64_t kNotCanvassing = -1;
 
-  bool led_ = false;  // until this election
-  bool must_ask_ = false;
-  std::int64_t canvasses_since_ns_ = kNot;
+  bool led_ = false;  // this node was the leader until this election
+  bool must_check_ = false;
+  std::int64_t canvasses_since_ns_ = kNotCanvassing;
 };
 
 }  // namespace lockstep

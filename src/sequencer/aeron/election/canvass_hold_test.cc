@@ -16,40 +16,40 @@ constexpr AeronBlock kBegins{.role = kFollowerRole, .election = kAeronElectionIn
 constexpr AeronBlock kCanvasses{.role = kFollowerRole, .election = kAeronElectionCanvass};
 constexpr AeronBlock kBallots{.role = kFollowerRole, .election = kAeronElectionCandidateBallot};
 
-TEST(CanvassHoldTest, FormerLeaderAsksAtOnce) {
+TEST(CanvassHoldTest, AFormerLeaderChecksImmediately) {
   CanvassHold hold;
-  hold.OnTurn(kLeads, 1);
-  EXPECT_FALSE(hold.must_ask());
-  hold.OnTurn(kBegins, 2);
-  hold.OnTurn(kCanvasses, 3);
-  EXPECT_TRUE(hold.must_ask());
+  hold.OnDutyCycle(kLeads, 1);
+  EXPECT_FALSE(hold.must_check());
+  hold.OnDutyCycle(kBegins, 2);
+  hold.OnDutyCycle(kCanvasses, 3);
+  EXPECT_TRUE(hold.must_check());
   hold.Release(4);
-  hold.OnTurn(kCanvasses, 5);
-  EXPECT_FALSE(hold.must_ask()) << "it may try";
+  hold.OnDutyCycle(kCanvasses, 5);
+  EXPECT_FALSE(hold.must_check()) << "the hold was released";
 }
 
-TEST(CanvassHoldTest, FollowerAsksWhenNobodyAnswers) {
+TEST(CanvassHoldTest, AFollowerChecksWhenNoMemberResponds) {
   CanvassHold hold;
-  hold.OnTurn(kFollows, 1);
-  hold.OnTurn(kCanvasses, 2);
-  hold.OnTurn(kCanvasses, 1 + CanvassHold::kPatienceNs);
-  EXPECT_FALSE(hold.must_ask());
-  hold.OnTurn(kCanvasses, 2 + CanvassHold::kPatienceNs);
-  EXPECT_TRUE(hold.must_ask());
+  hold.OnDutyCycle(kFollows, 1);
+  hold.OnDutyCycle(kCanvasses, 2);
+  hold.OnDutyCycle(kCanvasses, 1 + CanvassHold::kPatienceNs);
+  EXPECT_FALSE(hold.must_check());
+  hold.OnDutyCycle(kCanvasses, 2 + CanvassHold::kPatienceNs);
+  EXPECT_TRUE(hold.must_check());
   hold.Release(10 * CanvassHold::kPatienceNs);
-  hold.OnTurn(kCanvasses, 11 * CanvassHold::kPatienceNs - 1);
-  EXPECT_FALSE(hold.must_ask());
-  hold.OnTurn(kCanvasses, 11 * CanvassHold::kPatienceNs);
-  EXPECT_TRUE(hold.must_ask()) << "it has not been heard";
+  hold.OnDutyCycle(kCanvasses, 11 * CanvassHold::kPatienceNs - 1);
+  EXPECT_FALSE(hold.must_check());
+  hold.OnDutyCycle(kCanvasses, 11 * CanvassHold::kPatienceNs);
+  EXPECT_TRUE(hold.must_check()) << "there is still no response";
 }
 
-TEST(CanvassHoldTest, AnElectionThatGoesOnIsLeftAlone) {
+TEST(CanvassHoldTest, AnElectionThatMakesProgressIsNotHeld) {
   CanvassHold hold;
-  hold.OnTurn(kFollows, 1);
-  hold.OnTurn(kCanvasses, 2);
-  hold.OnTurn(kBallots, 3);
-  hold.OnTurn(kCanvasses, 2 + CanvassHold::kPatienceNs);
-  EXPECT_FALSE(hold.must_ask());
+  hold.OnDutyCycle(kFollows, 1);
+  hold.OnDutyCycle(kCanvasses, 2);
+  hold.OnDutyCycle(kBallots, 3);
+  hold.OnDutyCycle(kCanvasses, 2 + CanvassHold::kPatienceNs);
+  EXPECT_FALSE(hold.must_check());
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
-// Searches all behaviours of a small cluster for a lost entry: Aeron's election with the first two
-// rules of RaftRules.java. Three members; messages arrive late and in any order; members stand still
-// at any moment. Without either rule, the search finds how an acknowledged entry is lost.
+// Model-checks a small cluster for lost entries: Aeron's election with the first two rules of
+// RaftRules.java. There are three members, which may stall at any moment; messages arrive late and
+// in any order. If either rule is missing, the search finds a run that loses an acknowledged entry.
 
 #include <gtest/gtest.h>
 
@@ -20,7 +20,7 @@ namespace lockstep {
 namespace {
 
 constexpr std::uint8_t kMembers = 3;
-constexpr std::uint8_t kMessages = 2;  // on their way at the same time
+constexpr std::uint8_t kMessages = 2;  // max messages in flight
 
 struct Rules {
   bool votes = true;
@@ -64,7 +64,7 @@ struct Position {
 
 struct Member {
   Log log;
-  std::uint8_t newest_term = 0;  // in which it has stood, or voted
+  std::uint8_t newest_term = 0;  // the newest term in which it was a candidate or voted
   std::uint8_t oldest_term = 0;  // RaftRules.oldestTerm
   Mode mode = Mode::kCanvass;
   std::uint8_t leader = 0;
@@ -112,7 +112,7 @@ struct Equal {
 
 class Search {
  public:
-  // The first leader is member 0, with the vote of member 1. Other names change nothing.
+  // The first leader is member 0, with the vote of member 1. The other cases are symmetric.
   explicit Search(const Rules& rules) : rules_(rules) {
     State first;
     first.members[0].newest_term = 1;
@@ -123,13 +123,13 @@ class Search {
     Add(first);
   }
 
-  // Whether an acknowledged entry can be lost, or is in one log alone.
+  // Whether an acknowledged entry can be lost, or can exist in only one log.
   bool FindsLoss() {
-    while (!to_do_.empty() && !lost_) {
-      const State state = to_do_.back();
-      to_do_.pop_back();
+    while (!pending_.empty() && !lost_) {
+      const State state = pending_.back();
+      pending_.pop_back();
       for (std::uint8_t who = 0; who < kMembers; ++who) {
-        Alone(state, who);
+        StepAlone(state, who);
         for (std::uint8_t other = 0; other < kMembers; ++other) {
           if (other != who && state.members[other].mode == Mode::kLeader) {
             HearLeader(state, who, other);
@@ -138,7 +138,7 @@ class Search {
       }
       for (const Message& message : state.messages) {
         if (message.kind != Kind::kNone) {
-          Take(state, message);
+          Deliver(state, message);
         }
       }
     }
@@ -150,11 +150,11 @@ class Search {
   void Add(State state) {
     std::ranges::sort(state.messages);
     if (seen_.insert(state).second) {
-      to_do_.push_back(state);
+      pending_.push_back(state);
     }
   }
 
-  // False: too many are on their way.
+  // False: too many messages are in flight.
   static bool Send(State& state, const Message& message) {
     const auto free = std::ranges::find(state.messages, Kind::kNone, &Message::kind);
     if (std::ranges::find(state.messages, message) != state.messages.end()) {
@@ -167,8 +167,8 @@ class Search {
     return true;
   }
 
-  // Steps for which a member needs nobody.
-  void Alone(const State& state, std::uint8_t who) {
+  // Steps that involve no other member.
+  void StepAlone(const State& state, std::uint8_t who) {
     State next = state;
     Member& me = next.members[who];
     if (me.mode == Mode::kCanvass) {
@@ -180,7 +180,7 @@ class Search {
       Add(next);
       next = state;
     }
-    // A candidate that stood still counts its votes first, however late.
+    // A stalled candidate counts its votes first, however late it resumes.
     if (me.mode == Mode::kCandidate && std::popcount(me.votes) > 1) {
       me.mode = Mode::kLeader;
       me.leader = who;
@@ -268,11 +268,11 @@ class Search {
     }
   }
 
-  void Take(State state, const Message& message) {
+  void Deliver(State state, const Message& message) {
     *std::ranges::find(state.messages, message) = Message();
     Member& me = state.members[message.to];
     if (message.kind == Kind::kVoteRequest) {
-      TakeVoteRequest(state, message);
+      HandleVoteRequest(state, message);
       return;
     }
     if (message.kind == Kind::kVote && me.mode == Mode::kCandidate &&
@@ -286,7 +286,7 @@ class Search {
     Add(state);
   }
 
-  void TakeVoteRequest(State& state, const Message& request) {
+  void HandleVoteRequest(State& state, const Message& request) {
     Member& me = state.members[request.to];
     if (request.term > me.newest_term && (me.mode == Mode::kLeader || me.mode == Mode::kFollower)) {
       me.BeginElection();
@@ -307,7 +307,7 @@ class Search {
     Add(state);
   }
 
-  // A leader answers its clients up to an entry of its own term that a majority has.
+  // A leader responds to clients up to the last entry of its own term that a majority has.
   void Acknowledge(State& state, std::uint8_t leader) {
     const Member& me = state.members[leader];
     std::uint8_t majority = 0;
@@ -333,10 +333,10 @@ class Search {
   Rules rules_;
   bool lost_ = false;
   std::unordered_set<State, Hash, Equal> seen_;
-  std::vector<State> to_do_;
+  std::vector<State> pending_;
 };
 
-TEST(ElectionModel, NothingAcknowledgedIsLost) {
+TEST(ElectionModel, NoAcknowledgedEntryIsLost) {
   Search search({});
   EXPECT_FALSE(search.FindsLoss());
   EXPECT_GT(search.states(), 100'000U);
@@ -346,7 +346,7 @@ TEST(ElectionModel, VoterThatFollowsAnOlderLeaderLosesEntries) {
   EXPECT_TRUE(Search({.votes = false}).FindsLoss());
 }
 
-TEST(ElectionModel, EndOfAnotherTermsLogIsNoAcknowledgement) {
+TEST(ElectionModel, CountingAnotherTermsLogEndAsAnAcknowledgementLosesEntries) {
   EXPECT_TRUE(Search({.positions = false}).FindsLoss());
 }
 

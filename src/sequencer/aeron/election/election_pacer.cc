@@ -6,18 +6,18 @@
 namespace lockstep {
 namespace {
 
-// A normal election may stumble once: over a split vote, or a tail that must be removed.
+// A normal election may fail once, because of a split vote or a log tail that must be truncated.
 constexpr std::int64_t kFreeFailures = 1;
 constexpr std::int64_t kMaxFailures =
     kFreeFailures + std::countr_zero(static_cast<std::uint64_t>(ElectionPacer::kMaxBackoff));
 // To join a log, the members exchange a request, a set-up frame and a status.
-constexpr std::int64_t kRoundTripsOfAStep = 4;
+constexpr std::int64_t kRoundTripsPerStep = 4;
 
 }  // namespace
 
 std::int64_t ElectionPacer::StepTimeoutNs() const {
   // The canvass ends this long after the last heartbeat, which needs no round trip.
-  const std::int64_t trips = last_.election == kAeronElectionCanvass ? 0 : kRoundTripsOfAStep;
+  const std::int64_t trips = last_.election == kAeronElectionCanvass ? 0 : kRoundTripsPerStep;
   const std::int64_t usual_ns = timeouts_.heartbeat_timeout_ns * backoff_ + trips * round_trip_ns_;
   return is_slow_start_ ? std::max(usual_ns, timeouts_.canvass_timeout_ns) : usual_ns;
 }
@@ -37,7 +37,7 @@ void ElectionPacer::Prepare(AeronTurn& turn, std::int64_t now_ns) {
   }
 }
 
-void ElectionPacer::OnTurn(const AeronBlock& block, std::int64_t now_ns) {
+void ElectionPacer::OnDutyCycle(const AeronBlock& block, std::int64_t now_ns) {
   WatchLeader(block, now_ns);
   AdjustBackoff(block, now_ns);
   last_ = block;

@@ -1,12 +1,13 @@
-// Gives every wait of a leader an end, and fits the time-outs of elections to the network and to the
-// machines.
+// Bounds every wait of a leader, and adapts election time-outs to the network and the machines.
 //
-// - A leader gives up if no majority follows it, or if its entries are not committed. It then stays
-//   silent for a moment, so that another member can win: its own log may be what does not arrive.
+// - A leader steps down if no majority follows it, or if its entries are not committed. It then
+//   stays silent briefly so that another member can win, because its own log may be failing to
+//   replicate.
 // - The time-outs grow with the round trip between the members. They double while elections fail or
 //   terms are short, and halve again while a term lasts.
 //
-// Threads: the sequencer's. Times are monotonic, and count only while the node listens (listening_clock.h).
+// Threads: the sequencer thread.
+// Times are monotonic, and advance only while the node is listening (listening_clock.h).
 #pragma once
 
 #include <cstdint>
@@ -18,7 +19,7 @@ namespace lockstep {
 
 class ElectionPacer {
  public:
-  // A new leader usually needs a tenth of this time until a majority follows it.
+  // A new leader usually needs a tenth of this time to gain a majority of followers.
   static constexpr std::int64_t kLeaderPatienceNs = 1'500'000'000;
   static constexpr std::int64_t kYieldNs = 700'000'000;
   // A term that lasts this long is a success.
@@ -28,15 +29,15 @@ class ElectionPacer {
   explicit ElectionPacer(const AeronTimeouts& timeouts) : timeouts_(timeouts) {}
 
   // Members that start together first replay their logs, and some need longer than others. So each
-  // step of the first election may take as long as the canvass at the start.
+  // step of the first election may take as long as the startup canvass.
   void ExpectSlowStart() { is_slow_start_ = true; }
   void SetRoundTrip(std::int64_t round_trip_ns) { round_trip_ns_ = round_trip_ns; }
 
-  // Sets the time-outs and `gives_up` of the next turn of the consensus module.
+  // Sets the time-outs and `gives_up` for the consensus module's next duty cycle.
   void Prepare(AeronTurn& turn, std::int64_t now_ns);
-  // Call this after each turn.
-  void OnTurn(const AeronBlock& block, std::int64_t now_ns);
-  // The module gets no turn now.
+  // Call this after each duty cycle.
+  void OnDutyCycle(const AeronBlock& block, std::int64_t now_ns);
+  // Whether the module must skip this duty cycle.
   [[nodiscard]] bool Yields(std::int64_t now_ns) const {
     return last_.election == kAeronElectionCanvass && now_ns < yields_until_ns_;
   }

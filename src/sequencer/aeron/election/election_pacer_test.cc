@@ -11,16 +11,16 @@ namespace {
 
 class ElectionPacerTest : public testing::Test {
  protected:
-  AeronTurn TurnAfter(std::int64_t pause_ns, const AeronBlock& block) {
+  AeronTurn CycleAfter(std::int64_t pause_ns, const AeronBlock& block) {
     now_ns_ += pause_ns;
-    pacer_.OnTurn(block, now_ns_);
+    pacer_.OnDutyCycle(block, now_ns_);
     AeronTurn next;
     pacer_.Prepare(next, now_ns_);
     return next;
   }
   AeronTurn FailBallot() {
-    TurnAfter(kNsPerMs, {.election = kAeronElectionCandidateBallot});
-    return TurnAfter(kNsPerMs, {.election = kAeronElectionCanvass});
+    CycleAfter(kNsPerMs, {.election = kAeronElectionCandidateBallot});
+    return CycleAfter(kNsPerMs, {.election = kAeronElectionCanvass});
   }
   static AeronBlock Leading(std::int64_t committed, std::int64_t recorded) {
     return {.role = kAeronLeaderRole,
@@ -33,23 +33,24 @@ class ElectionPacerTest : public testing::Test {
   std::int64_t now_ns_ = kNsPerSecond;
 };
 
-TEST_F(ElectionPacerTest, AWinnerWithoutFollowersGivesUpAndYields) {
+TEST_F(ElectionPacerTest, AWinnerWithoutFollowersStepsDownAndYields) {
   const AeronBlock waits{.role = kAeronLeaderRole, .election = kAeronElectionLeaderLogReplication};
-  TurnAfter(0, waits);
-  EXPECT_EQ(TurnAfter(ElectionPacer::kLeaderPatienceNs - 1, waits).gives_up, 0);
-  EXPECT_EQ(TurnAfter(1, waits).gives_up, 1);
-  EXPECT_EQ(TurnAfter(0, {.election = kAeronElectionCanvass}).gives_up, 0);
+  CycleAfter(0, waits);
+  EXPECT_EQ(CycleAfter(ElectionPacer::kLeaderPatienceNs - 1, waits).gives_up, 0);
+  EXPECT_EQ(CycleAfter(1, waits).gives_up, 1);
+  EXPECT_EQ(CycleAfter(0, {.election = kAeronElectionCanvass}).gives_up, 0);
   EXPECT_TRUE(pacer_.Yields(now_ns_));
   EXPECT_FALSE(pacer_.Yields(now_ns_ + ElectionPacer::kYieldNs));
 }
 
-TEST_F(ElectionPacerTest, ALeaderGivesUpOnlyIfNothingIsCommitted) {
-  TurnAfter(0, Leading(100, 100));
-  EXPECT_EQ(TurnAfter(10 * kNsPerSecond, Leading(100, 100)).gives_up, 0) << "it is idle";
+TEST_F(ElectionPacerTest, ALeaderStepsDownOnlyIfNothingIsCommitted) {
+  CycleAfter(0, Leading(100, 100));
+  EXPECT_EQ(CycleAfter(10 * kNsPerSecond, Leading(100, 100)).gives_up, 0) << "the leader is idle";
   for (std::int64_t committed = 100; committed < 110; ++committed) {
-    EXPECT_EQ(TurnAfter(kNsPerSecond, Leading(committed, 900)).gives_up, 0) << "it is slow";
+    EXPECT_EQ(CycleAfter(kNsPerSecond, Leading(committed, 900)).gives_up, 0)
+        << "the leader is slow";
   }
-  EXPECT_EQ(TurnAfter(ElectionPacer::kLeaderPatienceNs, Leading(109, 1'000)).gives_up, 1);
+  EXPECT_EQ(CycleAfter(ElectionPacer::kLeaderPatienceNs, Leading(109, 1'000)).gives_up, 1);
 }
 
 TEST_F(ElectionPacerTest, TimeoutsGrowWhileElectionsFailAndShrinkAgain) {
@@ -57,18 +58,18 @@ TEST_F(ElectionPacerTest, TimeoutsGrowWhileElectionsFailAndShrinkAgain) {
     EXPECT_EQ(FailBallot().election_timeout_ns, expected_ms * kNsPerMs);
   }
   const AeronBlock follows{.election = kAeronElectionClosed};
-  TurnAfter(0, follows);
+  CycleAfter(0, follows);
   for (const std::int64_t expected_ms : {600, 300, 150, 150}) {
-    EXPECT_EQ(TurnAfter(ElectionPacer::kStableNs, follows).heartbeat_timeout_ns,
+    EXPECT_EQ(CycleAfter(ElectionPacer::kStableNs, follows).heartbeat_timeout_ns,
               expected_ms * kNsPerMs);
   }
 }
 
 TEST_F(ElectionPacerTest, ABallotOutlastsTheRoundTrip) {
   pacer_.SetRoundTrip(2 * kNsPerMs);
-  EXPECT_EQ(TurnAfter(0, {.election = kAeronElectionCanvass}).election_timeout_ns, 40 * kNsPerMs);
+  EXPECT_EQ(CycleAfter(0, {.election = kAeronElectionCanvass}).election_timeout_ns, 40 * kNsPerMs);
   pacer_.SetRoundTrip(80 * kNsPerMs);
-  const AeronTurn turn = TurnAfter(0, {.election = kAeronElectionCanvass});
+  const AeronTurn turn = CycleAfter(0, {.election = kAeronElectionCanvass});
   EXPECT_EQ(turn.election_timeout_ns, 100 * kNsPerMs);
   EXPECT_EQ(turn.heartbeat_timeout_ns, 150 * kNsPerMs) << "heartbeats need no round trip";
 }

@@ -1,12 +1,13 @@
-// How much of a silence counts: only the time in which this process listened.
+// Counts silence from other members only while this process is listening.
 //
-// Aeron begins an election when a leader, or the followers, were silent for too long. It looks at the
-// clock before it reads the messages that have arrived. So a node whose threads got no core for that
-// long, or whose machine stood still, would replace a leader whose heartbeats wait in its sockets.
-// With this class, a time-out goes on only after the I/O thread has read the sockets and the
-// consensus module has read the messages. A real silence is noticed a few turns later.
+// Aeron starts an election when the leader, or the followers, have been silent for too long. It
+// checks the clock before it reads pending messages. So a node whose threads were starved of CPU,
+// or whose machine stalled, would replace a leader whose heartbeats are waiting in its sockets.
+// With this class, a time-out advances only after the I/O thread has read the sockets and the
+// consensus module has read the messages. Real silence is detected a few duty cycles later.
 //
-// Threads: OnIoTurn: I/O thread. OnTurn: the consensus module's thread. All times are monotonic.
+// Threads: OnIoCycle runs on the I/O thread, OnDutyCycle on the consensus module's thread.
+// All times are monotonic.
 #pragma once
 
 #include <algorithm>
@@ -17,20 +18,20 @@ namespace lockstep {
 
 class ListeningClock {
  public:
-  // Idle threads sleep for less. Shorter gaps make no difference.
+  // Idle threads sleep for less than this. Shorter gaps have no effect.
   static constexpr std::int64_t kUsualLagNs = 30'000'000;
 
-  // Call this when the I/O thread begins a turn, in which it reads its sockets.
-  void OnIoTurn(std::int64_t now_ns) {
-    read_until_ns_.store(io_turn_began_ns_, std::memory_order_release);
-    io_turn_began_ns_ = now_ns;
+  // Call this when the I/O thread starts a duty cycle, in which it reads its sockets.
+  void OnIoCycle(std::int64_t now_ns) {
+    read_until_ns_.store(io_cycle_began_ns_, std::memory_order_release);
+    io_cycle_began_ns_ = now_ns;
   }
 
-  // Call this when the consensus module begins a turn. Returns how much of the time until now does
-  // not count yet.
-  [[nodiscard]] std::int64_t OnTurn(std::int64_t now_ns) {
+  // Call this when the consensus module starts a duty cycle. Returns how much of the elapsed time
+  // does not count yet.
+  [[nodiscard]] std::int64_t OnDutyCycle(std::int64_t now_ns) {
     if (counted_ns_ == 0) {
-      counted_ns_ = now_ns;  // the first turn
+      counted_ns_ = now_ns;  // the first cycle
     }
     const std::int64_t heard_until_ns = heard_until_ns_;
     heard_until_ns_ = read_until_ns_.load(std::memory_order_acquire);
@@ -39,9 +40,9 @@ class ListeningClock {
   }
 
  private:
-  std::int64_t io_turn_began_ns_ = 0;  // the I/O thread's
-  // The I/O thread has read all messages that arrived before the first time, and the consensus module
-  // all that arrived before the second one.
+  std::int64_t io_cycle_began_ns_ = 0;  // used only by the I/O thread
+  // The I/O thread has read all messages that arrived before read_until_ns_, and the consensus
+  // module all that arrived before heard_until_ns_.
   std::atomic<std::int64_t> read_until_ns_{0};
   std::int64_t heard_until_ns_ = 0;
   std::int64_t counted_ns_ = 0;

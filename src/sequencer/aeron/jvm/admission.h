@@ -1,4 +1,4 @@
-// Whether a node that starts may take part in elections.
+// Whether a starting node may take part in elections.
 #pragma once
 
 #include <cstdint>
@@ -8,8 +8,8 @@ namespace lockstep {
 // Node.java uses the same numbers.
 enum class Admission : std::uint8_t {
   kNever = 0,         // the node must stop
-  kAtStart = 1,       // no node leads; other nodes may be starting too
-  kBehindLeader = 2,  // the other nodes trade, and this node joins them
+  kAtStart = 1,       // there is no leader; other nodes may be starting too
+  kBehindLeader = 2,  // the other nodes are trading, and this node joins them
 };
 
 }  // namespace lockstep

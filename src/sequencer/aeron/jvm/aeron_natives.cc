@@ -125,7 +125,7 @@ Status BindNatives(JNIEnv* env) {
   };
   if (env->RegisterNatives(natives, table.data(), static_cast<jint>(table.size())) != JNI_OK) {
     return {StatusCode::kNotFound,
-            "the Java adapter is of another version: " + JavaMachine::TakeException(env)};
+            "the Java adapter has a different version: " + JavaMachine::TakeException(env)};
   }
   return Status::Ok();
 }
@@ -150,12 +150,12 @@ Status FindNode(JNIEnv* env) {
   methods.stop = find("stop", "(J)V");
   if (env->ExceptionCheck()) {
     return {StatusCode::kNotFound,
-            "the Java adapter is of another version: " + JavaMachine::TakeException(env)};
+            "the Java adapter has a different version: " + JavaMachine::TakeException(env)};
   }
   return Status::Ok();
 }
 
-// An exception that leaves a turn is one that Java could not handle.
+// An exception that escapes a duty cycle is fatal: Java could not handle it.
 void ReportIfThrown(JNIEnv* env) {
   if (env->ExceptionCheck()) {
     host.consensus->Report(JavaMachine::TakeException(env), true);
@@ -181,7 +181,7 @@ Status AeronNode::Start(const std::string& settings) {
   jstring text = env->NewStringUTF(settings.c_str());
   env->CallStaticVoidMethod(methods.node, methods.start, text);
   if (std::string thrown = JavaMachine::TakeException(env); !thrown.empty()) {
-    return {StatusCode::kIoError, "the cluster's node did not start: " + thrown};
+    return {StatusCode::kIoError, "the cluster node did not start: " + thrown};
   }
   return Status::Ok();
 }

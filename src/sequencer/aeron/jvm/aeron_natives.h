@@ -13,26 +13,26 @@
 
 namespace lockstep {
 
-// The state of the consensus module after each of its turns. Node.java fills in the same numbers.
+// The consensus module's state after each duty cycle. Node.java writes the same fields.
 struct AeronBlock {
   std::int64_t role = 0;          // io.aeron.cluster.service.Cluster.Role; 2: leader
   std::int64_t election = 0;      // ElectionState; 17: closed
   std::int64_t module_state = 0;  // ConsensusModule.State; 1: active, 3: snapshot
   std::int64_t term = -1;
-  std::int64_t leader = -1;  // the member that leads; -1: an election is running
+  std::int64_t leader = -1;  // the leader's member id; -1: an election is running
   std::int64_t commit_position = 0;
-  std::int64_t ready = 0;  // 1: leads, has seen all earlier entries, and can append
+  std::int64_t ready = 0;  // 1: is the leader, has seen all earlier entries, and can append
   std::int64_t snapshots = 0;
   std::int64_t log_term = -1;  // as in LogState
   std::int64_t log_position = 0;
   std::int64_t newest_term = -1;
 };
-// The arguments of a turn of the consensus module. Turn.java reads the same numbers.
+// The parameters of one duty cycle of the consensus module. Turn.java reads the same fields.
 struct AeronTurn {
   std::int64_t uncounted_ns = 0;  // see listening_clock.h
   std::int64_t gives_up = 0;  // 1: start a new election, although this node has won the last one
-  std::int64_t election_timeout_ns = 0;   // of a ballot
-  std::int64_t step_timeout_ns = 0;       // of each other step of an election
+  std::int64_t election_timeout_ns = 0;   // for a ballot
+  std::int64_t step_timeout_ns = 0;       // for every other step of an election
   std::int64_t heartbeat_timeout_ns = 0;  // between elections
   LogState vote_floor{};                  // see sequencer/members/recovery_rule.h
 };
@@ -51,7 +51,7 @@ class AeronThreadHost {
  public:
   virtual ~AeronThreadHost() = default;
 
-  // ---- driver's and archive's thread ----
+  // ---- I/O thread: media driver and archive ----
   virtual void OnIoThread() = 0;
   virtual void WaitForIo() = 0;
   // A socket is being opened or closed, possibly before the thread has started.
@@ -59,7 +59,7 @@ class AeronThreadHost {
   // The ports of the readable sockets, in the form of SocketWaiter::Ports.
   virtual std::uint64_t ReadablePorts() = 0;
 
-  // ---- service's thread: the engine's ----
+  // ---- service thread, which runs the engine ----
   virtual void OnServiceThread() = 0;
   virtual void WaitForCommits() = 0;
 
@@ -72,7 +72,7 @@ class AeronServiceHost {
  public:
   virtual ~AeronServiceHost() = default;
 
-  // ---- service's thread: the engine's ----
+  // ---- service thread, which runs the engine ----
   // Loads the state at `position`; 0: the empty state.
   virtual bool LoadSnapshot(std::int64_t position) = 0;
   virtual void OnEntry(std::span<const std::byte> entry, std::int64_t position,
@@ -91,7 +91,7 @@ class AeronConsensusHost {
   virtual ~AeronConsensusHost() = default;
 
   // ---- the thread that starts the node ----
-  // Waits until it is known whether this node may take part in elections.
+  // Blocks until it is known whether this node may take part in elections.
   virtual Admission AwaitAdmission() = 0;
 
   // ---- any thread ----
@@ -106,44 +106,44 @@ struct AeronHost {
   AeronConsensusHost* consensus = nullptr;
 };
 
-// Calls to Java. A process has only one node, because it has only one Java virtual machine.
-// Threads: as Node.java says.
+// Calls to Java. A process has only one node, because it has only one JVM.
+// Threads: see Node.java.
 class AeronNode {
  public:
   static constexpr std::int64_t kRefused = 0;
   static constexpr std::int64_t kBackPressured = -1;
 
-  // Connects the methods of both sides. The objects of `host` must outlive all Java threads of the
-  // process. C++ positions are Aeron's positions plus `log_base`.
+  // Binds the JNI methods in both directions. The objects of `host` must outlive all Java threads
+  // of the process. C++ positions are Aeron's positions plus `log_base`.
   [[nodiscard]] static Status Bind(const AeronHost& host, std::int64_t log_base);
 
   [[nodiscard]] static Status Start(const std::string& settings);
-  // Practises a takeover once, without affecting the real node (Rehearsal.java). Takes about a
-  // second.
+  // Runs through a leader takeover once, without affecting the real node (Rehearsal.java). Takes
+  // about a second.
   // Threads: any; runs with the priority of the calling thread.
   [[nodiscard]] static Status Rehearse(const std::string& settings);
-  // Runs one turn of the consensus module. Returns how much it did; -1: it has ended.
+  // Runs one duty cycle of the consensus module. Returns its work count; -1: it has stopped.
   static int Duty(AeronBlock& block, AeronTurn turn);
-  // Call this instead of Duty while the consensus module must do nothing.
+  // Call this instead of Duty while the consensus module must stay idle.
   static void Rest();
   // Returns a position in the ingress, or one of the constants.
   static std::int64_t Append(std::span<const std::byte> entry);
   static bool RequestSnapshot();
   // Removes the segments of the log that end before `position`. Returns the new start of the log.
-  // Waits.
+  // Blocks.
   // Threads: any.
   [[nodiscard]] static Result<std::int64_t> Purge(std::int64_t position);
   // Copies the log up to `until` to `directory`/archive, and the record of the newest snapshot at
   // or before `snapshot_until` to `directory`/cluster. Returns that snapshot's position.
-  // kUnavailable: try again later. Waits.
+  // kUnavailable: try again later. Blocks.
   // Threads: any, but never at the same time as Purge.
   [[nodiscard]] static Result<std::int64_t> CopyLog(const std::string& directory,
                                                     std::int64_t until,
                                                     std::int64_t snapshot_until);
-  // Ends the consensus module and the service. The driver goes on running, so that the other
-  // members are notified.
+  // Stops the consensus module and the service. The driver keeps running, so that the other members
+  // are notified.
   static void Leave();
-  // Call this after Leave. Ends the driver after this time.
+  // Call this after Leave. Stops the driver after `linger_ns`.
   static void Stop(std::int64_t linger_ns);
 };
 

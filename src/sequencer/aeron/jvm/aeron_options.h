@@ -19,7 +19,7 @@ namespace lockstep {
 // How many ports a member uses, starting at its base port. Only other members need to reach them.
 inline constexpr std::uint16_t kAeronPortsPerMember = 6;
 
-// Size of what Aeron writes before an entry: the header of the frame and that of the session.
+// Size of the frame header and session header that Aeron writes before an entry.
 inline constexpr std::size_t kAeronHeaderBytes = 64;
 
 struct AeronMember {
@@ -39,12 +39,12 @@ struct AeronTimeouts {
   // If a member is missing, a candidate always waits this long.
   std::int64_t election_timeout_ns = 30'000'000;
   std::int64_t election_status_ns = 5'000'000;
-  // Members become candidates one after the other, at this distance, beginning with the member
-  // after the last leader in the list. The distance must be longer than the way of a message. When
-  // all members start at the same time, the longer distance is used.
+  // Members become candidates one after another, this far apart, starting with the member after the
+  // last leader in the list. The step must exceed the one-way network latency. The longer step
+  // applies when all members start at the same time.
   std::int64_t nomination_step_ns = 40'000'000;
   std::int64_t nomination_step_at_start_ns = 400'000'000;
-  // How long a starting node waits for missing members; at least twice the heartbeat's timeout.
+  // How long a starting node waits for missing members; at least twice the heartbeat timeout.
   std::int64_t canvass_timeout_ns = 2'000'000'000;
   std::int64_t session_timeout_ns = 10'000'000'000;
   std::int64_t driver_timer_ns = 10'000'000;
@@ -52,8 +52,8 @@ struct AeronTimeouts {
   std::int64_t driver_receiver_ns = 2'000'000'000;
 };
 
-// The cores for the threads that process an order. A thread with its own core never sleeps. If one
-// core is named twice, its threads take turns.
+// The cores for the threads that process an order. A pinned thread never sleeps. Threads that are
+// pinned to the same core take turns.
 struct AeronCores {
   int driver = kNoCore;  // media driver and archive
   int consensus = kNoCore;
@@ -70,34 +70,34 @@ struct AeronOptions {
   // directory below /dev/shm whose name is derived from the data directory.
   std::string driver_directory;
   AeronTimeouts timeouts;
-  // Size of the datagrams between members; a multiple of 32. The longest entry is kAeronHeaderBytes
-  // smaller, so that an entry is never divided into fragments.
+  // Size of the datagrams between members; a multiple of 32. The max entry is kAeronHeaderBytes
+  // smaller, so that an entry is never fragmented.
   std::size_t mtu = 8'192;
   std::size_t log_term_bytes = std::size_t{16} << 20U;
   std::size_t segment_bytes = std::size_t{64} << 20U;
   std::size_t ipc_term_bytes = std::size_t{8} << 20U;
   // 0: an entry is acknowledged when a majority has recorded it. It survives kill -9 of all nodes,
-  // and the loss of a minority. 1: the nodes also sync it, so it survives a loss of power on all
+  // and the loss of a minority. 1: the nodes also sync it, so it survives a power loss on all
   // nodes.
   int file_sync_level = 0;
-  // The leader asks all nodes for a snapshot when the log has grown by this size since the last
+  // The leader requests a snapshot on all nodes when the log has grown by this size since the last
   // one, or has grown at all and this time has passed.
   std::int64_t snapshot_log_bytes = std::int64_t{1} << 30;
   std::int64_t snapshot_interval_ns = 600'000'000'000;
-  // The position of an entry that is not applied; -1: none. An operator sets it, with the same
-  // value on all nodes, if an entry stops every node.
+  // The position of an entry to skip; -1: none. An operator sets the same value on all nodes if an
+  // entry crashes every node.
   std::int64_t skip_entry = -1;
-  // How long a start waits for the directory's lock.
+  // How long startup waits for the directory lock.
   std::int64_t lock_wait_ns = 3'000'000'000;
   AeronCores cores;
-  // The longest sleep of a thread that has no work and no core of its own:
+  // The max sleep of an idle thread that is not pinned to a core:
   std::int64_t idle_ns = 5'000'000;          // the consensus module
   std::int64_t io_idle_ns = 8'000'000;       // media driver and archive
   std::int64_t engine_idle_ns = 10'000'000;  // the engine
-  // The same for each of them during an election, which consists of many small steps.
+  // The max sleep of all three during an election, which consists of many small steps.
   std::int64_t election_idle_ns = 500'000;
-  // The same during the first election of a process: other nodes that start on the same machine
-  // need the cores.
+  // The max sleep during a process's first election, when other nodes that start on the same
+  // machine need the cores.
   std::int64_t start_idle_ns = 2'000'000;
   // `jars` begins with lockstep-aeron.jar, then aeron-all.
   JavaMachineOptions java;
@@ -105,14 +105,14 @@ struct AeronOptions {
   const Clock* clock = nullptr;
   DurabilityGate snapshot_gate;
   // Called during Recover with the end of the recorded log. Returns when it is known whether this
-  // node may take part in elections. Unset: it may take part at once.
+  // node may take part in elections. Unset: it may take part immediately.
   std::function<Admission(std::int64_t recorded_position)> await_admission;
-  // Whether this node may take part now. Called later, on the sequencer's thread; must not wait.
+  // Whether this node may take part now. Called later, on the sequencer thread; must not block.
   // Unset: always.
   std::function<bool(std::int64_t recorded_position)> may_take_part;
-  // Called when an entry of this node's log or one of Aeron's files is damaged. Nothing damaged was
-  // executed, and the node ends when this function returns. `why` names the place and the kind of
-  // damage. Called on any thread.
+  // Called when a log entry or one of Aeron's files on this node is damaged. Nothing damaged has
+  // been executed, and the process exits when this function returns. `why` gives the location and
+  // the kind of damage. Called on any thread.
   std::function<void(const std::string& why)> on_damaged_log;
   // Unset: writes a line to stderr.
   WarningHandler warn;

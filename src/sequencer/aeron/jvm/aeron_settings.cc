@@ -30,8 +30,8 @@ std::string MembersText(const std::vector<AeronMember>& members) {
   return text;
 }
 
-// Members send up to half of this size without an acknowledgement. So the kernel can always hold
-// the data for a member that reads slowly.
+// Members send at most half of this size unacknowledged, so the kernel can always buffer the data
+// for a slow reader.
 int SocketBytesOf(const AeronOptions& options) {
   const int min_bytes = static_cast<int>(2 * options.mtu);
   return std::max(GivenSocketBytes(kWantedSocketBytes), min_bytes);

@@ -18,16 +18,16 @@
 namespace lockstep {
 namespace {
 
-// More than any of these processes needs beside a build.
+// Longer than any of these processes takes, even while a build is running.
 constexpr unsigned kLimitSeconds = 180;
 
-// Runs `work` in a child process, because a process can create only one Java virtual machine, which
-// writes its classes when it ends. False: it failed.
+// Runs `work` in a child process, because a process can create only one JVM, which writes its
+// classes on exit. Returns false on failure.
 bool InChild(const std::function<Status()>& work) {
   const pid_t child = fork();
   if (child == 0) {
     alarm(kLimitSeconds);
-    // Java reports there which classes it omits.
+    // Java lists the classes that it omits on stdout.
     const FileDescriptor nowhere(open("/dev/null", O_WRONLY | O_CLOEXEC));
     dup2(nowhere.get(), STDOUT_FILENO);
     const Status done = work();
@@ -45,7 +45,7 @@ JavaMachineOptions With(JavaMachineOptions java, std::initializer_list<std::stri
   return java;
 }
 
-// Leads a one-node cluster, while Java records the classes that are used.
+// Runs a one-node cluster while Java records the classes in use.
 Status Rehearse(const JavaMachineOptions& java, const std::string& directory) {
   Status status = JavaMachine::Create(java);
   if (!status.ok()) {
@@ -53,7 +53,7 @@ Status Rehearse(const JavaMachineOptions& java, const std::string& directory) {
   }
   AeronOptions options;
   options.members = {{.id = 0, .host = "127.0.0.1", .base_port = 0}};
-  options.directory = directory;  // the rehearsal's own is in the driver's
+  options.directory = directory;  // the rehearsal keeps its data in the driver's directory
   status = AeronNode::Rehearse(AeronSettingsText(options));
   JavaMachine::Destroy();
   return status;
@@ -87,7 +87,7 @@ Status WriteClassArchive(JavaMachineOptions java, const std::string& path) {
   std::filesystem::remove(seen, ignored);
   std::filesystem::remove(unfinished, ignored);
   if (!has_written || error) {
-    return {StatusCode::kIoError, "Java has not written its classes to " + path};
+    return {StatusCode::kIoError, "Java did not write its class archive to " + path};
   }
   return Status::Ok();
 }

@@ -1,7 +1,7 @@
-// A file with the classes that a node uses, after Java has read, checked and linked them. With this
-// file, a start needs an eighth less processor time, and a quarter less from Java 24 on.
+// An archive of the classes that a node uses, already parsed, verified and linked. It cuts the CPU
+// time of startup by an eighth, and by a quarter from Java 24 on.
 //
-// The file is valid only for one installation of Java and for unchanged jars at the same paths;
+// The archive is valid only for one Java installation and for unchanged jars at the same paths; see
 // docs/operations.md.
 #pragma once
 
@@ -12,9 +12,9 @@
 
 namespace lockstep {
 
-// Starts a Java virtual machine that leads a one-node cluster and then writes its classes to
-// `path`. It runs in child processes, so the calling process must have only one thread and no Java.
-// Takes some seconds. kIoError: nothing was written; the reason is on stderr.
+// Starts a JVM that runs a one-node cluster and then writes its classes to `path`. This forks, so
+// the calling process must have only one thread and no JVM. Takes a few seconds. kIoError: nothing
+// was written; the reason is on stderr.
 [[nodiscard]] Status WriteClassArchive(JavaMachineOptions java, const std::string& path);
 
 }  // namespace lockstep

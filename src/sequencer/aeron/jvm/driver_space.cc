@@ -19,11 +19,11 @@ namespace {
 constexpr std::size_t kTerms = 3;
 // The log, its replay after a change of leader, and its replay for a follower that is behind.
 constexpr std::size_t kLogs = 3;
-// The streams into the log: one that every node keeps open, and two of the node that opened the
-// session first.
+// The ingress streams: one that every node keeps open, and two on the node that first opened the
+// session.
 constexpr std::size_t kIngresses = 3;
 // Counters, the error log, and streams with small terms.
-constexpr std::size_t kRestBytes = 16 << 20;
+constexpr std::size_t kOtherBytes = 16 << 20;
 
 std::uint64_t BytesBelow(const std::string& directory) {
   constexpr std::uint64_t kBlockBytes = 512;
@@ -46,13 +46,13 @@ std::string DriverDirectoryOf(const AeronOptions& options) {
     return options.driver_directory;
   }
   std::error_code ignored;
-  const auto whole = std::filesystem::absolute(options.directory, ignored).string();
-  return fmt::format("/dev/shm/lockstep-{:016x}", std::hash<std::string>{}(whole));
+  const auto absolute_path = std::filesystem::absolute(options.directory, ignored).string();
+  return fmt::format("/dev/shm/lockstep-{:016x}", std::hash<std::string>{}(absolute_path));
 }
 
 std::uint64_t DriverBytesOf(const AeronOptions& options) {
   return kTerms * (kLogs * options.log_term_bytes + kIngresses * options.ipc_term_bytes) +
-         kRestBytes;
+         kOtherBytes;
 }
 
 Status CheckDriverSpace(const AeronOptions& options) {
@@ -68,7 +68,7 @@ Status CheckDriverSpace(const AeronOptions& options) {
   }
   const std::uint64_t free = std::uint64_t{space.f_bavail} * space.f_frsize + BytesBelow(directory);
   const std::uint64_t needed = DriverBytesOf(options);
-  const bool is_bounded = space.f_blocks != 0;  // a tmpfs of size 0 takes all memory there is
+  const bool is_bounded = space.f_blocks != 0;  // a tmpfs of size 0 has no limit
   if (free >= needed || !is_bounded) {
     return Status::Ok();
   }

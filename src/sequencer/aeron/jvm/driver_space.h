@@ -1,5 +1,5 @@
 // The shared memory of a node's media driver. All of it must be free before the node starts: if it
-// runs out later, the process ends while the market is open.
+// runs out later, the process crashes while the market is open.
 #pragma once
 
 #include <cstdint>
@@ -13,11 +13,12 @@ namespace lockstep {
 // The directory with the media driver's files.
 [[nodiscard]] std::string DriverDirectoryOf(const AeronOptions& options);
 
-// The largest size that these files can reach, in bytes.
+// The max total size of these files, in bytes.
 [[nodiscard]] std::uint64_t DriverBytesOf(const AeronOptions& options);
 
 // kIoError: the directory's file system has less free space than that. The message names both sizes
-// and the remedy. Files of the node's last process count as free, because the driver removes them.
+// and the remedy. Files from the node's previous run count as free, because the driver removes
+// them.
 [[nodiscard]] Status CheckDriverSpace(const AeronOptions& options);
 
 }  // namespace lockstep

@@ -31,19 +31,20 @@ std::vector<int> NumbersOf(std::string_view text) {
   return numbers;
 }
 
-// Checks an installation that the settings or JAVA_HOME name.
-Status CheckNamed(const std::string& who, const std::string& home) {
+// Checks an installation named by the settings or by JAVA_HOME.
+Status CheckNamed(const std::string& source, const std::string& home) {
   const std::vector<int> version = JavaVersionOf(home);
   if (!version.empty() && version.front() < kOldestJava) {
-    return {StatusCode::kNotFound, who + " names " + home + ", which is Java " +
+    return {StatusCode::kNotFound, source + " names " + home + ", which is Java " +
                                        std::to_string(version.front()) + ": a node needs Java " +
                                        std::to_string(kOldestJava) + " or newer"};
   }
   return Status::Ok();
 }
 
-// The installation of the first `java` on the PATH. Empty: there is none, or it is too old. Relative
-// directories are ignored, so that the working directory never decides which library is loaded.
+// The installation of the first `java` on the PATH. Empty: there is none, or it is too old.
+// Relative directories are ignored, so that the working directory never decides which library is
+// loaded.
 std::string JavaOnPath() {
   const char* const variable = std::getenv("PATH");
   std::istringstream directories(variable == nullptr ? "" : variable);
@@ -107,8 +108,9 @@ Result<std::vector<std::string>> JavaHomes(const std::string& setting) {
   const char* const variable = std::getenv("JAVA_HOME");
   const std::string home = !setting.empty() || variable == nullptr ? setting : variable;
   if (!home.empty()) {
-    if (Status fit = CheckNamed(setting.empty() ? "JAVA_HOME" : "java_home", home); !fit.ok()) {
-      return std::unexpected(fit);
+    if (Status checked = CheckNamed(setting.empty() ? "JAVA_HOME" : "java_home", home);
+        !checked.ok()) {
+      return std::unexpected(checked);
     }
     return std::vector{home};
   }

@@ -1,4 +1,4 @@
-// Selects the installation of Java for a node: the one in the settings, or the newest one.
+// Selects a node's Java installation: the configured one, or else the newest.
 #pragma once
 
 #include <string>
@@ -19,9 +19,9 @@ inline constexpr int kOldestJava = 17;
 // unknown version come last. Links to other listed directories are omitted.
 [[nodiscard]] std::vector<std::string> InstalledJavas(const std::string& directory);
 
-// The directories in which to search for Java, in this order. `setting`: from the node's settings.
-// It takes precedence over JAVA_HOME, and JAVA_HOME over the installed versions. The `java` on the
-// PATH, such as conda's, comes last. kNotFound: the named version is too old, or none is installed.
+// The directories in which to search for Java, in order. `setting`, from the node's settings, takes
+// precedence over JAVA_HOME, and JAVA_HOME over the installed versions. The `java` on the PATH,
+// such as conda's, comes last. kNotFound: the configured version is too old, or none is installed.
 [[nodiscard]] Result<std::vector<std::string>> JavaHomes(const std::string& setting);
 
 }  // namespace lockstep

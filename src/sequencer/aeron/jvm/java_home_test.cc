@@ -52,20 +52,20 @@ class JavaHomeTest : public testing::Test {
   const std::string directory_ = std::filesystem::canonical(temporary_.path()).string();
 };
 
-TEST_F(JavaHomeTest, TheNewestVersionGoesFirstWhateverItsDirectorysName) {
+TEST_F(JavaHomeTest, NewestVersionComesFirstRegardlessOfDirectoryName) {
   static_cast<void>(Install("temurin-11-jdk-amd64", "11.0.27"));
   static_cast<void>(Install("zulu-8", "1.8.0_392"));
   const std::string oldest = Install("zulu-17", "17.0.9");
   const std::string newer = Install("java-17-openjdk-amd64", "17.0.15");
   const std::string newest = Install("jdk-21", "21");
-  const std::string silent = Install("openjdk-17", "");
+  const std::string unversioned = Install("openjdk-17", "");
   std::filesystem::create_directory_symlink("java-17-openjdk-amd64",
                                             directory_ + "/java-1.17.0-openjdk-amd64");
-  EXPECT_EQ(InstalledJavas(directory_), (std::vector{newest, newer, oldest, silent}));
+  EXPECT_EQ(InstalledJavas(directory_), (std::vector{newest, newer, oldest, unversioned}));
   EXPECT_TRUE(InstalledJavas(directory_ + "/nowhere").empty());
 }
 
-TEST_F(JavaHomeTest, TheOneThatIsNamedIsTaken) {
+TEST_F(JavaHomeTest, UsesTheConfiguredInstallation) {
   const std::string first = Install("first", "17.0.1");
   const std::string second = Install("second", "21.0.1");
   SetJavaHome(first);
@@ -73,7 +73,7 @@ TEST_F(JavaHomeTest, TheOneThatIsNamedIsTaken) {
   EXPECT_EQ(JavaHomes(second).value(), std::vector{second});
 }
 
-TEST_F(JavaHomeTest, TheOneOnThePathComesLastUnlessItIsTooOld) {
+TEST_F(JavaHomeTest, JavaOnThePathComesLastUnlessItIsTooOld) {
   const std::string home = Install("conda", "21.0.1");
   const std::string links = LinkTo(home);
   const std::vector<std::string> installed = InstalledJavas("/usr/lib/jvm");
@@ -89,7 +89,7 @@ TEST_F(JavaHomeTest, TheOneOnThePathComesLastUnlessItIsTooOld) {
   }
 }
 
-TEST_F(JavaHomeTest, TheOneThatIsNamedAndWillNotDoIsInTheMessage) {
+TEST_F(JavaHomeTest, TheErrorNamesAnUnusableInstallation) {
   const std::string old = Install("temurin-11-jdk-amd64", "11.0.27");
   const std::string empty = Install("empty", "17.0.1");
   SetJavaHome(old);

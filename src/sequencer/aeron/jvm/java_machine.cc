@@ -22,18 +22,18 @@ Result<void*> OpenLibrary(const std::string& java_home) {
   if (!homes) {
     return std::unexpected(homes.error());
   }
-  std::string looked;
+  std::string errors;
   for (const std::string& home : *homes) {
     const std::string path = home + kLibrary;
     if (void* library = dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL); library != nullptr) {
       return library;
     }
     const char* why = dlerror();
-    looked += (looked.empty() ? "" : "; ") + std::string(why != nullptr ? why : path);
+    errors += (errors.empty() ? "" : "; ") + std::string(why != nullptr ? why : path);
   }
   return Error(
       StatusCode::kNotFound,
-      "no Java virtual machine was found (set JAVA_HOME or [cluster] java_home): " + looked);
+      "no Java virtual machine was found (set JAVA_HOME or [cluster] java_home): " + errors);
 }
 
 std::vector<std::string> MachineOptions(const JavaMachineOptions& options) {
@@ -54,11 +54,11 @@ std::vector<std::string> MachineOptions(const JavaMachineOptions& options) {
       "-XX:+UseSerialGC",
       "-XX:TieredStopAtLevel=1",
       "-XX:-UsePerfData",
-      // No regular safepoints, because they stop the consensus module.
+      // No periodic safepoints, because they pause the consensus module.
       "-XX:+UnlockDiagnosticVMOptions",
       "-XX:GuaranteedSafepointInterval=0",
       "-XX:-CreateCoredumpOnCrash",
-      // Java ignores an archive of classes that does not fit; do not report that.
+      // Java ignores a mismatched class archive; do not log that.
       "-Xlog:cds*=off",
       "-Dagrona.disable.bounds.checks=true",
       "-Daeron.print.configuration=false",
@@ -70,8 +70,8 @@ std::vector<std::string> MachineOptions(const JavaMachineOptions& options) {
   return all;
 }
 
-// Releases all Java references that were created during its lifetime. Java does that by itself only
-// for threads that it has called.
+// Releases all local references created during its lifetime. The JVM does that automatically only
+// in calls from Java.
 class LocalFrame {
  public:
   explicit LocalFrame(JNIEnv* env)
@@ -96,7 +96,7 @@ std::string TextOf(JNIEnv* env, jobject object) {
   auto* text = static_cast<jstring>(env->CallObjectMethod(object, to_string));
   if (env->ExceptionCheck() || text == nullptr) {
     env->ExceptionClear();
-    return "an exception that does not say what it is";
+    return "an exception without a description";
   }
   const char* bytes = env->GetStringUTFChars(text, nullptr);
   std::string result = bytes != nullptr ? bytes : "";
@@ -104,8 +104,8 @@ std::string TextOf(JNIEnv* env, jobject object) {
   return result;
 }
 
-// During its lifetime, new threads of the calling thread get a higher priority, if the process may
-// do that.
+// While this object exists, threads that the calling thread creates get a higher priority, if the
+// process is permitted to raise it.
 class UrgentChildren {
  public:
   UrgentChildren() : nice_(getpriority(PRIO_PROCESS, 0)) {
@@ -135,7 +135,7 @@ Status JavaMachine::Create(const JavaMachineOptions& options) {
     return library.error();
   }
   using CreateFunction = jint (*)(JavaVM**, void**, void*);
-  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): what dlsym gives
+  // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): dlsym returns void*
   const auto create = reinterpret_cast<CreateFunction>(dlsym(*library, "JNI_CreateJavaVM"));
   if (create == nullptr) {
     return {StatusCode::kIoError, "libjvm does not have JNI_CreateJavaVM"};
@@ -152,8 +152,8 @@ Status JavaMachine::Create(const JavaMachineOptions& options) {
   arguments.options = entries.data();
   arguments.ignoreUnrecognized = JNI_FALSE;
   void* env = nullptr;
-  // At a safepoint, all Java threads wait for the virtual machine's own threads, including those
-  // that send heartbeats.
+  // At a safepoint all Java threads, including the heartbeat senders, wait for the JVM's own
+  // threads.
   const UrgentChildren urgent;
   if (const jint code = create(&machine, &env, &arguments); code != JNI_OK) {
     machine = nullptr;

@@ -10,22 +10,22 @@
 namespace lockstep {
 namespace {
 
-int Given(int socket, int which, int wanted_bytes) {
+int GrantedBytes(int socket, int which, int wanted_bytes) {
   int given_bytes = 0;
   socklen_t size = sizeof(given_bytes);
   if (setsockopt(socket, SOL_SOCKET, which, &wanted_bytes, sizeof(wanted_bytes)) != 0 ||
       getsockopt(socket, SOL_SOCKET, which, &given_bytes, &size) != 0) {
     return 0;
   }
-  return given_bytes / 2;  // Linux doubles the size for its own data (socket(7))
+  return given_bytes / 2;  // Linux doubles the size for bookkeeping (socket(7))
 }
 
 }  // namespace
 
 int GivenSocketBytes(int wanted_bytes) {
   const FileDescriptor socket(::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0));
-  return std::min(Given(socket.get(), SO_RCVBUF, wanted_bytes),
-                  Given(socket.get(), SO_SNDBUF, wanted_bytes));
+  return std::min(GrantedBytes(socket.get(), SO_RCVBUF, wanted_bytes),
+                  GrantedBytes(socket.get(), SO_SNDBUF, wanted_bytes));
 }
 
 Status CheckSocketBuffers() {

@@ -1,23 +1,22 @@
-// The size of the socket buffers that the kernel really provides.
+// The size of the socket buffers that the kernel actually grants.
 //
 // The kernel silently limits a requested size to net.core.rmem_max and wmem_max, and drops
-// datagrams that do not fit. So the real size limits how much the members send without an
-// acknowledgement.
+// datagrams that do not fit. So the actual size limits how much the members send unacknowledged.
 #pragma once
 
 #include "base/status.h"
 
 namespace lockstep {
 
-// The requested size for each socket between members, in both directions. It is sufficient for some
-// milliseconds of orders at the highest rate.
+// The requested size for each socket between members, in both directions. It holds a few
+// milliseconds of orders at the peak rate.
 inline constexpr int kWantedSocketBytes = 2 << 20;
 
-// Requests a receive buffer and a send buffer of `wanted_bytes`, and returns the smaller real size.
-// 0: no socket can be opened.
+// Requests a receive buffer and a send buffer of `wanted_bytes`, and returns the smaller granted
+// size. 0: no socket can be opened.
 [[nodiscard]] int GivenSocketBytes(int wanted_bytes);
 
-// kUnavailable: the kernel gives less than kWantedSocketBytes; the message says what to change.
+// kUnavailable: the kernel grants less than kWantedSocketBytes; the message says what to change.
 [[nodiscard]] Status CheckSocketBuffers();
 
 }  // namespace lockstep

@@ -9,20 +9,20 @@
 namespace lockstep {
 namespace {
 
-int KernelsLimit(const std::string& name) {
+int KernelLimit(const std::string& name) {
   int bytes = 0;
   std::ifstream("/proc/sys/net/core/" + name) >> bytes;
   return bytes;
 }
 
-TEST(SocketBuffers, AreWhatTheKernelGivesOfTheWish) {
-  const int most = std::min(KernelsLimit("rmem_max"), KernelsLimit("wmem_max"));
-  if (most == 0) {
-    GTEST_SKIP() << "the kernel does not tell its limits here";
+TEST(SocketBuffers, AreCappedByTheKernelLimit) {
+  const int limit = std::min(KernelLimit("rmem_max"), KernelLimit("wmem_max"));
+  if (limit == 0) {
+    GTEST_SKIP() << "the kernel does not expose its limits here";
   }
-  EXPECT_EQ(GivenSocketBytes(most), most);
-  EXPECT_EQ(GivenSocketBytes(2 * most), most);
-  EXPECT_EQ(GivenSocketBytes(most / 2), most / 2);
+  EXPECT_EQ(GivenSocketBytes(limit), limit);
+  EXPECT_EQ(GivenSocketBytes(2 * limit), limit);
+  EXPECT_EQ(GivenSocketBytes(limit / 2), limit / 2);
 }
 
 }  // namespace

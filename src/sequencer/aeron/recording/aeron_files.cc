@@ -22,7 +22,7 @@ Status CheckSpace(const std::string& directory, std::size_t needed_bytes) {
   return space.available >= needed_bytes
              ? Status::Ok()
              : Status(StatusCode::kIoError,
-                      fmt::format("{}: {} MiB of space are left, a node needs {} to start",
+                      fmt::format("{}: {} MiB of space are left, but a node needs {} to start",
                                   directory, space.available >> 20U, needed_bytes >> 20U));
 }
 

@@ -1,4 +1,5 @@
-// Prepares Aeron's files in a node's data directory before and after its start. Errors: kIoError.
+// Prepares Aeron's files in a node's data directory before and after Aeron starts. Errors:
+// kIoError.
 #pragma once
 
 #include <cstddef>
@@ -8,16 +9,15 @@
 
 namespace lockstep {
 
-// Checks that `needed_bytes` are free. With less, Aeron starts no recording and ends later.
+// Checks that `needed_bytes` are free. With less, Aeron starts no recording and fails later.
 [[nodiscard]] Status CheckSpace(const std::string& directory, std::size_t needed_bytes);
 
-// Removes the files with which Aeron marks a directory as used: a restart would wait until they are
-// old. The caller must hold the directory's lock, which proves that the last process has ended.
+// Removes Aeron's mark files, because a restart would otherwise wait for them to expire. The caller
+// must hold the directory lock, which proves that the previous process has exited.
 [[nodiscard]] Status RemoveStaleMarks(const std::string& directory);
 
-// Call this after Aeron's start. Reserves the disk space of the files that Aeron has mapped into
-// memory. If the disk were full at a write to such a page, the kernel would end the process before
-// it could report the reason.
+// Call this after Aeron has started. Reserves disk space for Aeron's memory-mapped files. Otherwise
+// a write to such a page on a full disk would kill the process before it could report the reason.
 [[nodiscard]] Status ReserveMappedFiles(const std::string& directory);
 
 }  // namespace lockstep

@@ -19,11 +19,11 @@ constexpr std::uint16_t kMark = 0xFFFF;
 
 enum class Kind : std::uint8_t { kPacked = 0, kCheckedPacked = 1, kCheckedPlain = 2 };
 
-// The beginning of a logged entry with the mark.
+// The start of a logged entry that carries the mark.
 struct Prefix {
   std::uint16_t mark = kMark;
   Kind kind = Kind::kPacked;
-  std::uint8_t schema_version = 0;  // kCheckedPlain: that of the omitted message header
+  std::uint8_t schema_version = 0;  // kCheckedPlain: from the omitted message header
   std::uint32_t word = 0;  // kPacked: size of the entry; otherwise: checksum of all other bytes
 };
 static_assert(sizeof(Prefix) == kMessageHeaderBytes);
@@ -45,8 +45,8 @@ std::unexpected<Status> Damaged(std::string how) {
   return Error(StatusCode::kCorruption, std::move(how));
 }
 
-// The only possible check of an entry without a checksum: whether its commands are complete.
-bool HasItsCommands(std::span<const std::byte> entry) {
+// The only possible check for an entry without a checksum: whether its commands are complete.
+bool HasAllCommands(std::span<const std::byte> entry) {
   EntryReader reader(entry);
   if (!reader.IsEntry()) {
     return false;
@@ -112,7 +112,7 @@ std::span<const std::byte> EntryPacker::Pack(std::span<const std::byte> entry, s
 
 Result<std::span<const std::byte>> EntryUnpacker::Unpack(std::span<const std::byte> logged) {
   if (logged.size() < kEntryHeaderBytes || logged.size() > buffer_.size()) {
-    return Damaged(fmt::format("it has {} bytes, and an entry has {} to {}", logged.size(),
+    return Damaged(fmt::format("it has {} bytes, but an entry has {} to {}", logged.size(),
                                kEntryHeaderBytes, buffer_.size()));
   }
   Prefix prefix;
@@ -120,17 +120,17 @@ Result<std::span<const std::byte>> EntryUnpacker::Unpack(std::span<const std::by
   if (prefix.mark != kMark || prefix.kind == Kind::kPacked) {
     const auto entry =
         prefix.mark == kMark ? UnpackRest(logged.subspan(sizeof(prefix)), prefix.word) : logged;
-    return HasItsCommands(entry) ? Result<std::span<const std::byte>>(entry)
-                                 : Damaged("it does not hold the commands that its header counts");
+    return HasAllCommands(entry) ? Result<std::span<const std::byte>>(entry)
+                                 : Damaged("its commands do not match the count in its header");
   }
   if (prefix.kind > Kind::kCheckedPlain) {
     return Error(StatusCode::kUnimplemented,
-                 fmt::format("this program does not know its form {}: a newer one wrote it",
+                 fmt::format("its format {} is unknown: a newer program wrote it",
                              static_cast<int>(prefix.kind)));
   }
   if (const std::uint32_t checksum = ChecksumOf(logged); checksum != prefix.word) {
-    return Damaged(fmt::format("its checksum is {:08x}, and {:08x} was written with it", checksum,
-                               prefix.word));
+    return Damaged(
+        fmt::format("its checksum is {:08x}, but {:08x} was stored", checksum, prefix.word));
   }
   if (prefix.kind == Kind::kCheckedPlain) {
     return RestoreHeader(logged, prefix.schema_version);

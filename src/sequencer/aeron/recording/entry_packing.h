@@ -1,9 +1,9 @@
-// The form of entries in a cluster's log: packed to a third of their size, with a checksum.
+// The format of entries in a cluster's log: packed to a third of their size, with a checksum.
 //
-// Shape: docs/formats/cluster-log.md. A packed entry begins with the uint16 0xFFFF. No SBE message
-// of this schema begins with it. In form 0, an entry that packing would not make smaller is logged
+// Shape: see docs/formats/cluster-log.md. A packed entry starts with the uint16 0xFFFF, which no
+// SBE message of this schema does. In format 0, an entry that packing would not shrink is logged
 // unchanged.
-// Threads: one for each object.
+// Threads: one per object.
 #pragma once
 
 #include <array>
@@ -18,8 +18,8 @@
 
 namespace lockstep {
 
-// The newest form of entries: 0 has no checksum, 1 has one. A program can read all forms up to its
-// newest, so one log may contain several forms.
+// The newest entry format: 0 has no checksum, 1 has one. A program reads all formats up to its
+// newest, so one log may mix formats.
 inline constexpr std::uint32_t kNewestEntryForm = 1;
 
 inline constexpr std::size_t kPackedPrefixBytes = 12;
@@ -27,13 +27,13 @@ inline constexpr std::size_t kPackedPrefixBytes = 12;
 // Whether a logged entry contains a checksum.
 [[nodiscard]] bool HasChecksum(std::span<const std::byte> logged);
 
-// Whether the entry has a command ActivateRules. Log it in the newest form: programs that know only
-// form 0 know only rules 0, and must end there instead of passing over the command.
+// Whether the entry contains an ActivateRules command. Log such an entry in the newest format:
+// programs that know only format 0 know only rules 0, and must exit there, not skip the command.
 [[nodiscard]] bool ActivatesRules(std::span<const std::byte> entry);
 
 class EntryPacker {
  public:
-  // Requires an entry of at most limits::kMaxBatchBytes, and a form up to kNewestEntryForm. The
+  // Requires an entry of at most limits::kMaxBatchBytes, and a format up to kNewestEntryForm. The
   // result is never longer than the entry. It is valid until the next call, and only as long as the
   // entry exists.
   [[nodiscard]] std::span<const std::byte> Pack(std::span<const std::byte> entry,
@@ -48,12 +48,12 @@ class EntryPacker {
 class EntryUnpacker {
  public:
   // Returns the entry. It is valid until the next call, and only as long as `logged` exists.
-  // kCorruption: the bytes have changed since they were written; the message says how that was
-  // found. kUnimplemented: a newer program has written the entry.
+  // kCorruption: the bytes have changed since they were written; the message says which check
+  // failed. kUnimplemented: a newer program wrote the entry.
   [[nodiscard]] Result<std::span<const std::byte>> Unpack(std::span<const std::byte> logged);
 
  private:
-  // `packed`: an EntryHeader and packed commands. Empty: they do not unpack to `entry_bytes`.
+  // `packed` is an EntryHeader and packed commands. Empty: they do not unpack to `entry_bytes`.
   [[nodiscard]] std::span<const std::byte> UnpackRest(std::span<const std::byte> packed,
                                                       std::size_t entry_bytes);
   [[nodiscard]] std::span<const std::byte> RestoreHeader(std::span<const std::byte> logged,

@@ -19,7 +19,7 @@ namespace {
 
 using Bytes = std::vector<std::byte>;
 
-// An entry like those that the batcher makes from orders.
+// An entry like those that the batcher builds from orders.
 Bytes EntryOf(int orders) {
   std::array<std::byte, limits::kMaxBatchBytes> buffer{};
   EntryBuilder builder(buffer.data(), buffer.size());
@@ -38,7 +38,7 @@ Bytes EntryOf(int orders) {
 
 Bytes CopyOf(std::span<const std::byte> bytes) { return {bytes.begin(), bytes.end()}; }
 
-TEST(EntryPacking, MakesEntriesSmallAndGivesThemBack) {
+TEST(EntryPacking, ShrinksEntriesAndRestoresThem) {
   EntryPacker packer;
   EntryUnpacker unpacker;
   for (std::uint32_t form = 0; form <= kNewestEntryForm; ++form) {
@@ -57,7 +57,7 @@ TEST(EntryPacking, MakesEntriesSmallAndGivesThemBack) {
   }
 }
 
-TEST(EntryPacking, FindsTheEntryAtWhichOlderProgramsMustEnd) {
+TEST(EntryPacking, FindsTheEntryAtWhichOlderProgramsMustExit) {
   EXPECT_FALSE(ActivatesRules(EntryOf(3)));
   std::array<std::byte, limits::kMaxBatchBytes> buffer{};
   EntryBuilder builder(buffer.data(), buffer.size());
@@ -71,8 +71,8 @@ TEST(EntryPacking, FindsTheEntryAtWhichOlderProgramsMustEnd) {
   EXPECT_TRUE(ActivatesRules(builder.Finish()));
 }
 
-// Entries of older builds, and entries that packing would not make smaller.
-TEST(EntryPacking, ReadsWhatWasNotPacked) {
+// Older builds do not pack entries, and packing does not shrink every entry.
+TEST(EntryPacking, ReadsUnpackedEntries) {
   EntryUnpacker unpacker;
   const Bytes entry = EntryOf(3);
   const auto unpacked = unpacker.Unpack(entry);
@@ -80,7 +80,7 @@ TEST(EntryPacking, ReadsWhatWasNotPacked) {
   EXPECT_EQ(CopyOf(*unpacked), entry);
 }
 
-TEST(EntryPacking, FindsEveryFlippedBitByTheChecksum) {
+TEST(EntryPacking, ChecksumDetectsEveryFlippedBit) {
   EntryPacker packer;
   EntryUnpacker unpacker;
   for (const int orders : {0, 3}) {
@@ -94,7 +94,7 @@ TEST(EntryPacking, FindsEveryFlippedBitByTheChecksum) {
   }
 }
 
-TEST(EntryPacking, FindsDamageWithoutAChecksumWhereItShows) {
+TEST(EntryPacking, DetectsStructuralDamageWithoutAChecksum) {
   EntryPacker packer;
   EntryUnpacker unpacker;
   const Bytes packed = CopyOf(packer.Pack(EntryOf(60), 0));
@@ -111,7 +111,7 @@ TEST(EntryPacking, FindsDamageWithoutAChecksumWhereItShows) {
   }
 }
 
-TEST(EntryPacking, DoesNotTakeANewerFormForDamage) {
+TEST(EntryPacking, DoesNotMistakeANewerFormatForDamage) {
   EntryPacker packer;
   EntryUnpacker unpacker;
   Bytes logged = CopyOf(packer.Pack(EntryOf(3), 1));

@@ -31,7 +31,7 @@ Result<std::int64_t> ReadLogBase(const std::string& directory) {
   const char* const end = text.data() + *got;
   const auto [stop, error] = std::from_chars(text.data(), end, position);
   if (error != std::errc() || position < 0 || stop + 1 != end || *stop != '\n') {
-    return Error(StatusCode::kCorruption, path + ": not a position and the end of a line");
+    return Error(StatusCode::kCorruption, path + ": expected a position followed by a newline");
   }
   return position;
 }

@@ -15,13 +15,13 @@ class LogBaseTest : public ::testing::Test {
   const TemporaryDirectory directory_;
 };
 
-TEST_F(LogBaseTest, IsZeroWithoutAFileAndReadsWhatWasWritten) {
+TEST_F(LogBaseTest, IsZeroWithoutAFileAndRoundTrips) {
   EXPECT_EQ(ReadLogBase(directory_.path()), 0);
   ASSERT_TRUE(WriteLogBase(directory_.path(), 12'345'678'901).ok());
   EXPECT_EQ(ReadLogBase(directory_.path()), 12'345'678'901);
 }
 
-TEST_F(LogBaseTest, AnythingElseIsRefusedAndNotGuessed) {
+TEST_F(LogBaseTest, RejectsMalformedContents) {
   for (const char* text : {"", "\n", "12", "-12\n", "12 \n", "12\n3\n", "99999999999999999999\n"}) {
     std::ofstream(directory_.Path("") + kLogBaseName) << text;
     const auto read = ReadLogBase(directory_.path());

@@ -16,7 +16,7 @@
 namespace lockstep {
 namespace {
 
-// A file that is gone meanwhile needs no sync.
+// A file that has since been removed needs no sync.
 Status SyncFile(const std::string& path) {
   const auto file = OpenFile(path, O_RDONLY);
   if (!file) {
@@ -59,7 +59,7 @@ Result<LogState> LogGuard::Open(std::int64_t wall_ns) {
   if (!vote) {
     return std::unexpected(vote.error());
   }
-  // The last run may not have synced what this one promises to be durable.
+  // The previous run may not have synced data that this run declares durable.
   Status status = Sync();
   marker_.is_synced = syncs_;
   marker_.has_log = end->term >= 0;
@@ -83,11 +83,11 @@ void LogGuard::Doubt(LogDoubt doubt) {
   }
 }
 
-// Data of an earlier version have no marker, and are trusted.
+// Data from an earlier version has no marker, and is trusted.
 Status LogGuard::ReadMarker() {
   for (const char* folder : {"/archive", "/cluster"}) {
-    if (Status made = MakeDirectories(directory_ + folder); !made.ok()) {
-      return made;
+    if (Status created = MakeDirectories(directory_ + folder); !created.ok()) {
+      return created;
     }
   }
   const auto read = ReadLogMarker(directory_);
@@ -236,7 +236,7 @@ Status LogGuard::Sync() const {
 }
 
 Status LogGuard::ChecksumSnapshots() const {
-  // If Aeron is just changing the list, the next snapshot or start adds the checksums.
+  // If Aeron is changing the list right now, the next snapshot or restart adds the checksums.
   const auto terms = RecordingLog::Read(directory_);
   return terms ? StoreSnapshotChecksums(directory_, terms->SnapshotRecordings()) : Status::Ok();
 }

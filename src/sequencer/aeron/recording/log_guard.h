@@ -1,4 +1,4 @@
-// Knows whether this node's log has every entry that the node has ever acknowledged. If that is in
+// Tracks whether this node's log has every entry that the node has ever acknowledged. If that is in
 // doubt, the node recovers before it votes freely (sequencer/members/recovery_rule.h).
 //
 // A log is in doubt if
@@ -6,8 +6,8 @@
 // - the machine or the disk restarted while entries were not synced (mount_id.h)
 // - it has a gap, or ends before the position in its marker (log_marker.h)
 //
-// The doubt is durable before the node changes its files, and lasts until the node has joined a
-// leader with all of that leader's log.
+// The guard persists the doubt before the node changes its files. The doubt lasts until the node
+// has joined a leader and has all of that leader's log.
 // Threads: Open comes first. Afterwards any thread may call the other methods.
 #pragma once
 
@@ -31,23 +31,23 @@ class LogGuard {
   // `syncs`: Aeron syncs each entry before it acknowledges it.
   LogGuard(std::string data_directory, bool syncs, WarningHandler warn);
 
-  // Checks and repairs Aeron's files, before Aeron starts. Returns what they contain. kCorruption:
+  // Checks and repairs Aeron's files, before Aeron starts. Returns the log state. kCorruption:
   // they cannot be repaired, and the node must heal. kIoError.
   // Cost: reads the log after the newest snapshot.
   [[nodiscard]] Result<LogState> Open(std::int64_t wall_ns);
 
   [[nodiscard]] LogDoubt doubt() const { return doubt_.load(); }
-  // The node has joined a leader, or leads. Does not wait.
+  // Call this when the node has joined a leader or has become one. Does not block.
   void EndDoubt() { doubt_.store(LogDoubt::kNone); }
 
-  // Brings the marker up to date. Call this a few times a second. Waits for the disk if the term or
-  // the doubt has changed.
+  // Updates the marker. Call this a few times a second. Blocks on disk I/O if the term or the doubt
+  // has changed.
   [[nodiscard]] Status Update(std::int64_t term, std::int64_t committed);
   // Makes all of Aeron's files durable.
   [[nodiscard]] Status Sync() const;
   // Call this when Aeron has recorded a snapshot, so that the next start can check the recordings.
   [[nodiscard]] Status ChecksumSnapshots() const;
-  // Call this when Aeron has ended. A loss of power afterwards causes no doubt.
+  // Call this when Aeron has stopped. A later power loss then causes no doubt.
   [[nodiscard]] Status Close();
 
  private:
@@ -69,7 +69,8 @@ class LogGuard {
   std::atomic<LogDoubt> doubt_{LogDoubt::kNone};
 };
 
-// The recording of the log in a data directory. kNotFound: there is no log yet. kCorruption, kIoError.
+// The recording of the log in a data directory. kNotFound: there is no log yet. kCorruption,
+// kIoError.
 [[nodiscard]] Result<RecordingExtent> FindLogRecording(const std::string& data_directory);
 
 }  // namespace lockstep

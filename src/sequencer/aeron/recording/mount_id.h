@@ -17,7 +17,7 @@ struct MountId {
 
 [[nodiscard]] MountId MountIdOf(const std::string& directory);
 
-// False if the machine has restarted, if that cannot be known, or if the disk was mounted again.
+// False if the machine has restarted, if that is unknown, or if the disk was remounted.
 [[nodiscard]] bool IsSameMount(const MountId& before, const MountId& now);
 
 }  // namespace lockstep

@@ -103,7 +103,7 @@ constexpr std::int64_t AlignedUp(std::int64_t bytes, std::int64_t alignment) {
 
 class Segment {
  public:
-  // `base`: the position of its first byte.
+  // `base` is the position of the segment's first byte.
   static Result<Segment> Open(const std::string& directory, const Descriptor& recording,
                               std::int64_t base) {
     std::string path = fmt::format("{}/{}-{}.rec", directory, recording.recording, base);
@@ -120,8 +120,8 @@ class Segment {
 
   [[nodiscard]] const std::string& path() const { return path_; }
 
-  // Returns the position after the last complete frame; `base` or the recording's start: there is
-  // none.
+  // Returns the position after the last complete frame. If there is none, returns `base` or the
+  // start of the recording.
   Result<std::int64_t> FindEnd(const WarningHandler& warn) {
     std::int64_t at = std::max<std::int64_t>(recording_.start_position - base_, 0);
     std::int64_t last = at;
@@ -142,9 +142,9 @@ class Segment {
     }
     if (at != last) {
       // If the next header is invalid, the length of this frame may be damaged.
-      const auto is_whole = IsWhole(header, last);
-      if (!is_whole || !*is_whole) {
-        return !is_whole ? std::unexpected(is_whole.error()) : EndBefore(last, warn);
+      const auto is_complete = IsComplete(header, last);
+      if (!is_complete || !*is_complete) {
+        return !is_complete ? std::unexpected(is_complete.error()) : EndBefore(last, warn);
       }
     }
     return is_readable || IsZero(std::as_bytes(std::span(&next, 1)))
@@ -152,8 +152,8 @@ class Segment {
                : EndBefore(at, warn);
   }
 
-  // Follows the frames from the first one. Returns `until`, or the end of the last whole frame before
-  // a header of zeros or the file's end. kCorruption: another header is wrong.
+  // Walks the frames from the first. Returns `until`, or the end of the last complete frame before
+  // a zeroed header or the end of the file. kCorruption: a header is invalid but not zeroed.
   Result<std::int64_t> FindGap(std::int64_t until) {
     std::int64_t at = std::max<std::int64_t>(recording_.start_position - base_, 0);
     FrameHeader last{};
@@ -163,13 +163,13 @@ class Segment {
         return std::unexpected(read);
       }
       if (header.length == 0) {
-        // The gap may begin within the frame before.
+        // The gap may begin within the previous frame.
         const std::int64_t last_at = at - AlignedUp(last.length, kFrameAlignment);
-        const auto is_whole = IsWhole(last, last_at);
-        if (!is_whole) {
-          return std::unexpected(is_whole.error());
+        const auto is_complete = IsComplete(last, last_at);
+        if (!is_complete) {
+          return std::unexpected(is_complete.error());
         }
-        return base_ + (*is_whole ? at : last_at);
+        return base_ + (*is_complete ? at : last_at);
       }
       if (!IsInPlace(header, at)) {
         return Damaged(at);
@@ -256,13 +256,13 @@ class Segment {
   [[nodiscard]] bool IsInPlace(const FrameHeader& header, std::int64_t offset) const {
     const std::int64_t position = base_ + offset;
     const std::int64_t term_offset = position % recording_.term_bytes;
-    const std::int64_t longest = recording_.term_bytes - term_offset;
+    const std::int64_t max_length = recording_.term_bytes - term_offset;
     // The archive's replay would never get past a frame of another type.
     return (header.type == kDataFrame || header.type == kPaddingFrame) &&
            header.length >= std::int32_t{sizeof(FrameHeader)} &&
            header.length <= (header.type == kPaddingFrame
-                                 ? longest
-                                 : std::min<std::int64_t>(longest, recording_.mtu)) &&
+                                 ? max_length
+                                 : std::min<std::int64_t>(max_length, recording_.mtu)) &&
            header.term_offset == term_offset &&
            header.term - recording_.initial_term == position / recording_.term_bytes;
   }
@@ -272,7 +272,7 @@ class Segment {
   }
 
   // Whether the last frame is complete: see open_recordings.h.
-  [[nodiscard]] Result<bool> IsWhole(const FrameHeader& header, std::int64_t offset) const {
+  [[nodiscard]] Result<bool> IsComplete(const FrameHeader& header, std::int64_t offset) const {
     // For padding, the archive writes only the header.
     if (header.type == kPaddingFrame) {
       return true;
@@ -293,14 +293,14 @@ class Segment {
       // Treat an entry of a newer program as complete, because this program cannot check it.
       return entry || entry.error().code() != StatusCode::kCorruption;
     }
-    const std::int64_t border = (offset + header.length - 1) / kPageBytes * kPageBytes;
-    if (border <= offset || !IsZero(frame.subspan(static_cast<std::size_t>(border - offset)))) {
+    const std::int64_t boundary = (offset + header.length - 1) / kPageBytes * kPageBytes;
+    if (boundary <= offset || !IsZero(frame.subspan(static_cast<std::size_t>(boundary - offset)))) {
       return true;
     }
-    if (IsHole(border) || IsZero(frame.subspan(sizeof(FrameHeader)))) {
+    if (IsHole(boundary) || IsZero(frame.subspan(sizeof(FrameHeader)))) {
       return false;
     }
-    // An entry that is not packed, and a message of Aeron's, may really end with zeros.
+    // An unpacked entry, or one of Aeron's own messages, may legitimately end with zeros.
     return !is_entry || entry->data() == logged.data() ||
            std::ranges::equal(std::make_unique<EntryPacker>()->Pack(*entry, 0), logged);
   }
@@ -317,14 +317,14 @@ class Segment {
         return std::unexpected(read);
       }
     }
-    const std::span<const std::byte> behind(bytes);
+    const std::span<const std::byte> following(bytes);
     // Padding may be longer than any other frame.
-    bool is_followed = !IsFrame(behind, offset) && IsFrame(next_term, term_end);
+    bool is_followed = !IsFrame(following, offset) && IsFrame(next_term, term_end);
     for (std::int64_t at = kFrameAlignment; at <= recording_.mtu && offset + at <= term_end;
          at += kFrameAlignment) {
       const auto length = static_cast<std::size_t>(at);
-      if (IsFrame(behind.subspan(length), offset + at)) {
-        is_followed = !HasMissingPage(behind.first(length), offset);
+      if (IsFrame(following.subspan(length), offset + at)) {
+        is_followed = !HasMissingPage(following.first(length), offset);
         break;
       }
     }
@@ -347,7 +347,7 @@ class Segment {
     return offset < recording_.segment_bytes && IsInPlace(header, offset);
   }
 
-  // Whether a whole page is zero, as after a loss of power.
+  // Whether a whole page is zero, as after a power loss.
   static bool HasMissingPage(std::span<const std::byte> bytes, std::int64_t offset) {
     for (std::int64_t at = AlignedUp(offset, kPageBytes) - offset;
          at + kPageBytes <= std::ssize(bytes); at += kPageBytes) {
@@ -376,17 +376,17 @@ class Segment {
 
 class Recording {
  public:
-  // `files`: the names in the archive's directory.
+  // `files` lists the archive's directory.
   Recording(const std::string& directory, const std::vector<std::string>& files,
             const Descriptor& descriptor)
       : directory_(directory), descriptor_(descriptor) {
-    const std::string beginning = std::to_string(descriptor.recording) + "-";
-    constexpr std::string_view kEnding = ".rec";
+    const std::string prefix = std::to_string(descriptor.recording) + "-";
+    constexpr std::string_view kSuffix = ".rec";
     for (const std::string& name : files) {
-      if (name.starts_with(beginning) && name.ends_with(kEnding)) {
+      if (name.starts_with(prefix) && name.ends_with(kSuffix)) {
         std::int64_t base = 0;
-        const char* const end = name.data() + name.size() - kEnding.size();
-        if (std::from_chars(name.data() + beginning.size(), end, base).ptr == end) {
+        const char* const end = name.data() + name.size() - kSuffix.size();
+        if (std::from_chars(name.data() + prefix.size(), end, base).ptr == end) {
           bases_.push_back(base);
         }
       }
@@ -473,7 +473,7 @@ class Recording {
   std::vector<std::int64_t> bases_;  // the first position of each file, ascending
 };
 
-// Returns where the recording really ends, and notes if that is a gap.
+// Returns where the recording actually ends, and adds it to `gaps` if it ends at a gap.
 Result<std::int64_t> EndAtGap(const Recording& recording, const Descriptor& descriptor,
                               std::int64_t end, GapSearch& gaps) {
   auto gap = recording.FindGap(gaps.from, end);
@@ -491,7 +491,7 @@ Result<std::int64_t> EndAtGap(const Recording& recording, const Descriptor& desc
   return gap;
 }
 
-// Returns the recording's end, after removing everything behind it.
+// Truncates the recording at its end, and returns that position.
 Result<std::int64_t> Close(const std::string& directory, const std::vector<std::string>& files,
                            const Descriptor& descriptor, const WarningHandler& warn,
                            GapSearch* gaps) {

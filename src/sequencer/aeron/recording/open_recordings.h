@@ -10,14 +10,15 @@
 // frame is incomplete if all its bytes after its last page boundary are zero, and one of these is
 // true:
 // - The file has a hole there, so nothing was ever written.
-// - The frame is an entry without a checksum, and EntryPacker would have written other bytes.
+// - The frame is an entry without a checksum, and EntryPacker would have written different bytes.
 // Otherwise the frame is complete and must be kept: after a kill of all nodes it may be the only
 // copy of an acknowledged order.
 //
-// After a loss of power, any page may be missing, and a disk may lose one at any time. The recording
+// After a power loss, any page may be missing, and a disk may lose one at any time. The recording
 // then ends at its first gap, and GapSearch reports that frames were lost.
 //
-// Copies of a data directory (backup, reseed) have open recordings too, and are treated the same.
+// Copies of a data directory (backup, reseed) have open recordings too, and are treated the same
+// way.
 #pragma once
 
 #include <cstdint>
@@ -42,15 +43,15 @@ struct RecordingExtent {
 
 struct GapSearch {
   std::int64_t from = 0;  // files that end before this position are not read, except the last one
-  std::vector<std::int64_t> found{};  // the recordings that were cut at a gap
+  std::vector<std::int64_t> found{};  // the recordings that were truncated at a gap
 };
 
-// Finds the end of each open recording, removes everything after it, and writes it to the catalog.
-// Also removes data after the end of closed recordings: a kill can leave them while the archive
-// shortens a recording. The archive in `directory` must not be running. kCorruption: a frame before
-// the end is damaged; that recording is unchanged. kIoError.
+// Finds the end of each open recording, truncates the recording there, and writes the end to the
+// catalog. Also removes data after the end of closed recordings, which a kill can leave behind
+// while the archive is truncating one. The archive in `directory` must not be running. kCorruption:
+// a frame before the end is damaged; that recording is unchanged. kIoError.
 // With `gaps`, it also checks closed recordings and earlier files.
-// Cost: reads one segment of each open recording, and what `gaps` asks for.
+// Cost: reads one segment of each open recording, plus the range that `gaps` covers.
 [[nodiscard]] Status CloseRecordings(const std::string& directory, std::int64_t wall_ns,
                                      const WarningHandler& warn, GapSearch* gaps = nullptr);
 

@@ -34,7 +34,7 @@ void PutInt(std::vector<std::byte>& bytes, std::size_t at, std::integral auto va
   std::memcpy(&bytes[at], &value, sizeof(value));
 }
 
-// The directory of a killed archive with one recording, the log.
+// Simulates the directory of a killed archive with one recording, the log.
 class OpenRecordingsTest : public testing::Test {
  protected:
   OpenRecordingsTest() { SetStop(kOpen); }
@@ -67,7 +67,7 @@ class OpenRecordingsTest : public testing::Test {
     return position;
   }
 
-  // Writes a frame as the archive does. An empty message makes padding up to the end of the term.
+  // Writes a frame as the archive does. An empty message writes padding up to the end of the term.
   RecordedFrame Append(std::span<const std::byte> message) {
     const std::int64_t term_offset = at_ % kTermBytes;
     std::vector<std::byte> frame(32 + message.size());
@@ -122,7 +122,7 @@ class OpenRecordingsTest : public testing::Test {
     return Append(message);
   }
 
-  // Writes a log that fills most of three terms, so that it is read in several parts.
+  // Writes a log that fills most of three terms, so that it is read in several chunks.
   std::vector<RecordedFrame> WriteLog(std::uint32_t form) {
     std::vector<RecordedFrame> frames;
     while (at_ < 5 * kTermBytes / 2) {
@@ -139,7 +139,7 @@ class OpenRecordingsTest : public testing::Test {
   static std::vector<RecordedFrame> SomeAcrossPages(const std::vector<RecordedFrame>& frames) {
     std::vector<RecordedFrame> some;
     std::ranges::copy_if(frames, std::back_inserter(some),
-                         [](const RecordedFrame& frame) { return frame.Border() != 0; });
+                         [](const RecordedFrame& frame) { return frame.PageBoundary() != 0; });
     std::ranges::reverse(some);
     const std::size_t step = some.size() / 50;
     for (std::size_t i = 0; i < some.size() / step; ++i) {
@@ -149,7 +149,7 @@ class OpenRecordingsTest : public testing::Test {
     return some;
   }
   // Writes zeros, as on a file system without holes.
-  void ZeroBehind(std::int64_t offset) {
+  void ZeroFrom(std::int64_t offset) {
     const std::vector<std::byte> zeros(static_cast<std::size_t>(kSegmentBytes - offset));
     WriteFile(SegmentPath(0), offset, zeros);
   }
@@ -168,17 +168,17 @@ class OpenRecordingsTest : public testing::Test {
   std::int64_t at_ = 0;
 };
 
-TEST_F(OpenRecordingsTest, ATornFrameIsCutOffAtAnyPage) {
+TEST_F(OpenRecordingsTest, ATornFrameIsTruncatedAtAnyPage) {
   for (const std::uint32_t form : {0U, 1U}) {
     for (const RecordedFrame& frame : SomeAcrossPages(WriteLog(form))) {
-      EndWriteAt(frame.Border());
-      ASSERT_EQ(EndFound(), frame.begin) << "form " << form << ", border " << frame.Border();
+      EndWriteAt(frame.PageBoundary());
+      ASSERT_EQ(EndFound(), frame.begin) << "form " << form << ", border " << frame.PageBoundary();
     }
     at_ = 0;
   }
 }
 
-TEST_F(OpenRecordingsTest, AWholeFrameIsKeptAtAnyPage) {
+TEST_F(OpenRecordingsTest, ACompleteFrameIsKeptAtAnyPage) {
   for (const std::uint32_t form : {0U, 1U}) {
     for (const RecordedFrame& frame : SomeAcrossPages(WriteLog(form))) {
       EndWriteAt(frame.end);
@@ -188,7 +188,7 @@ TEST_F(OpenRecordingsTest, AWholeFrameIsKeptAtAnyPage) {
   }
 }
 
-// Without its first bytes, an entry looks like a message of Aeron's, which has no checksum.
+// Without its first bytes, an entry looks like one of Aeron's messages, which have no checksum.
 TEST_F(OpenRecordingsTest, AFileThatEndsWithinAFrameLosesThatFrame) {
   for (const bool is_open : {true, false}) {
     for (std::int64_t kept = 16; kept < 96; ++kept) {
@@ -198,7 +198,7 @@ TEST_F(OpenRecordingsTest, AFileThatEndsWithinAFrameLosesThatFrame) {
       SetStop(is_open ? kOpen : AppendEntry(1, 1).end);
       std::filesystem::resize_file(SegmentPath(0), static_cast<std::uintmax_t>(cut.begin + kept));
       GapSearch gaps;
-      // A header that is cut short counts as damage, and the node heals.
+      // A header that is truncated counts as damage, and the node heals.
       const Status closed = CloseRecordings(directory_.path(), 0, [](std::string_view) {}, &gaps);
       ASSERT_TRUE(closed.ok() ? Stop() == cut.begin : kept < 32) << kept << " bytes are left";
     }
@@ -206,20 +206,19 @@ TEST_F(OpenRecordingsTest, AFileThatEndsWithinAFrameLosesThatFrame) {
 }
 
 // On a file system without holes, only the checksum shows whether an entry is complete.
-TEST_F(OpenRecordingsTest, AChecksumTellsZerosFromWhatIsMissing) {
+TEST_F(OpenRecordingsTest, AChecksumDistinguishesZerosFromMissingData) {
   const auto frames = WriteLog(1);
   int torn = 0;
   for (auto frame = frames.rbegin(); torn < 20; ++frame) {
-    if (const std::int64_t border = frame->Border(); border != 0) {
-      ZeroBehind(border);
+    if (const std::int64_t boundary = frame->PageBoundary(); boundary != 0) {
+      ZeroFrom(boundary);
       ASSERT_EQ(EndFound(), frame->begin);
       ++torn;
     }
   }
 }
 
-// The last words of the second command are zero, and those of the first one are not. So the packed
-// entry ends with zeros.
+// The second command ends with zeros and the first does not, so the packed entry ends with zeros.
 TEST_F(OpenRecordingsTest, AnEntryThatEndsInZerosIsKept) {
   std::array<std::byte, limits::kMinBatchBytes> buffer{};
   EntryBuilder builder(buffer.data(), buffer.size());
@@ -239,17 +238,17 @@ TEST_F(OpenRecordingsTest, AnEntryThatEndsInZerosIsKept) {
     Append(message);
   }
   const RecordedFrame last = AppendLogged(logged);
-  ASSERT_EQ(last.Border(), 600 * kPage);
+  ASSERT_EQ(last.PageBoundary(), 600 * kPage);
   EXPECT_EQ(EndFound(), last.end);
   // The same bytes, but the last page was never written.
-  EndWriteAt(last.Border());
+  EndWriteAt(last.PageBoundary());
   EXPECT_EQ(EndFound(), last.begin);
 }
 
 TEST_F(OpenRecordingsTest, PaddingEndsATermAndASegment) {
   AppendEntry(3, 0);
   const RecordedFrame padding = Append({});
-  EXPECT_EQ(EndFound(), kTermBytes) << "its header alone is written";
+  EXPECT_EQ(EndFound(), kTermBytes) << "only the padding's header is written";
   while (at_ < kSegmentBytes) {
     AppendEntry(3, 0);
     Append({});
@@ -263,7 +262,7 @@ TEST_F(OpenRecordingsTest, PaddingEndsATermAndASegment) {
   EXPECT_EQ(EndFound(), next.end);
 }
 
-// After a loss of power, the end of a full file may be missing, although the next file exists.
+// After a power loss, the end of a full file may be missing, although the next file exists.
 TEST_F(OpenRecordingsTest, AnEmptyFileDoesNotHideAGapBeforeIt) {
   RecordedFrame last;
   while (at_ < kSegmentBytes) {
@@ -276,8 +275,8 @@ TEST_F(OpenRecordingsTest, AnEmptyFileDoesNotHideAGapBeforeIt) {
   EXPECT_FALSE(std::filesystem::exists(SegmentPath(kSegmentBytes)));
 }
 
-// A kill while the archive shortens a recording: the catalog already has the new end.
-TEST_F(OpenRecordingsTest, NothingIsLeftBehindAnEndThatIsKnown) {
+// A kill while the archive truncates a recording: the catalog already has the new end.
+TEST_F(OpenRecordingsTest, DataAfterAKnownEndIsRemoved) {
   AppendEntry(3, 0);
   const RecordedFrame last = AppendEntry(3, 0);
   at_ = kSegmentBytes;
@@ -289,7 +288,7 @@ TEST_F(OpenRecordingsTest, NothingIsLeftBehindAnEndThatIsKnown) {
   EXPECT_FALSE(std::filesystem::exists(SegmentPath(kSegmentBytes)));
 }
 
-TEST_F(OpenRecordingsTest, DamageInTheMiddleIsNoEnd) {
+TEST_F(OpenRecordingsTest, DamageInTheMiddleIsNotTreatedAsTheEnd) {
   AppendEntry(3, 1);
   const RecordedFrame middle = AppendEntry(3, 1);
   const RecordedFrame last = AppendEntry(3, 1);
@@ -297,7 +296,7 @@ TEST_F(OpenRecordingsTest, DamageInTheMiddleIsNoEnd) {
   std::ifstream(SegmentPath(0), std::ios::binary)
       .seekg(middle.begin)
       .read(header.data(), std::ssize(header));
-  // Change bits of the length, the type, the offset and the term. Without an error, all later frames
+  // Flip bits of the length, the type, the offset and the term. Without an error, all later frames
   // would be lost.
   for (const std::size_t byte : {0U, 1U, 2U, 3U, 7U, 8U, 9U, 20U}) {
     for (int bit = byte == 0 ? 5 : 0; bit < 8; ++bit) {
@@ -313,7 +312,7 @@ TEST_F(OpenRecordingsTest, DamageInTheMiddleIsNoEnd) {
   EXPECT_EQ(EndFound(), last.end);
 }
 
-// After a loss of power, any page may be missing that the kernel had not written yet.
+// After a power loss, any page that the kernel had not yet written may be missing.
 TEST_F(OpenRecordingsTest, AMissingPageIsTheEnd) {
   const auto frames = WriteLog(1);
   const std::int64_t page = 300 * kPage;
@@ -324,7 +323,7 @@ TEST_F(OpenRecordingsTest, AMissingPageIsTheEnd) {
   EXPECT_EQ(EndFound(), last->begin);
 }
 
-TEST_F(OpenRecordingsTest, AGapIsToldFromTheEnd) {
+TEST_F(OpenRecordingsTest, AGapIsDistinguishedFromTheEnd) {
   const auto has_gap = [this] {
     GapSearch gaps;
     EXPECT_TRUE(CloseRecordings(directory_.path(), 0, [](std::string_view) {}, &gaps).ok());

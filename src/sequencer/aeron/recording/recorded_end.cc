@@ -20,9 +20,9 @@ namespace {
 
 constexpr std::int64_t kFrameAlignment = 32;
 // A damaged length must not move the end far beyond the log.
-constexpr std::int32_t kLongestFrame = 8'192;
+constexpr std::int32_t kMaxFrameBytes = 8'192;
 
-// Returns the position in a name like "<recording>-<position>.rec"; -1: another name.
+// Returns the position in a name like "<recording>-<position>.rec"; -1: no match.
 std::int64_t PositionOf(const std::filesystem::path& file) {
   const std::string name = file.stem().string();
   const std::size_t dash = name.find('-');
@@ -33,8 +33,7 @@ std::int64_t PositionOf(const std::filesystem::path& file) {
   return position;
 }
 
-// The file contains one frame after the other. Each begins with its length. After the last one
-// there are zeros.
+// The file holds consecutive frames, each starting with its length, and then zeros.
 Result<std::int64_t> BytesOfFrames(const std::string& path) {
   const auto file = OpenFile(path, O_RDONLY);
   if (!file) {
@@ -49,7 +48,7 @@ Result<std::int64_t> BytesOfFrames(const std::string& path) {
     std::int32_t length = 0;
     std::memcpy(&length, bytes.data(), sizeof(length));
     const bool is_padding = bytes[6] == std::byte{0};
-    if (*got < bytes.size() || length <= 0 || (length > kLongestFrame && !is_padding)) {
+    if (*got < bytes.size() || length <= 0 || (length > kMaxFrameBytes && !is_padding)) {
       return end;
     }
     end += (length + kFrameAlignment - 1) / kFrameAlignment * kFrameAlignment;

@@ -31,7 +31,7 @@ class RecordedEndTest : public ::testing::Test {
   const TemporaryDirectory directory_;
 };
 
-TEST_F(RecordedEndTest, IsBehindTheLastFrameOfTheLastFile) {
+TEST_F(RecordedEndTest, IsAfterTheLastFrameOfTheLastFile) {
   EXPECT_EQ(RecordedEnd(directory_.path()), 0);
   Write("0-0.rec", {4'096});
   Write("0-4096.rec", {100, 64, 33});

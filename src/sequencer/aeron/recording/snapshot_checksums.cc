@@ -16,9 +16,9 @@
 namespace lockstep {
 namespace {
 
-// A recording has a few hundred bytes, because the engine's state is in a file of its own.
+// A recording has a few hundred bytes, because the engine's state is in a separate file.
 constexpr std::size_t kCheckedBytes = 65'536;
-// Two for each snapshot. A node keeps the files of fewer snapshots than that.
+// Each snapshot has two recordings. A node keeps fewer snapshots than this covers.
 constexpr std::size_t kMaxRecordings = 16;
 
 using Checksums = std::map<SnapshotRecording, std::uint32_t>;
@@ -27,7 +27,7 @@ std::string PathIn(const std::string& data_directory) {
   return data_directory + "/cluster/snapshot-checksums";
 }
 
-// Lines that cannot be read are left out, so their recordings are trusted.
+// Lines that cannot be read are ignored, so their recordings are trusted.
 Checksums ReadChecksums(const std::string& data_directory) {
   std::istringstream text(ReadWholeTextFile(PathIn(data_directory)).value_or(""));
   Checksums checksums;

@@ -17,7 +17,7 @@ constexpr std::int32_t kSnapshotEntry = 1;
 constexpr std::int32_t kRemovedEntry = -1;
 constexpr std::int32_t kInvalidSnapshotEntry = INT32_MIN | kSnapshotEntry;
 
-// NodeStateFile.java of Aeron: a header, the candidate's term, a footer.
+// The layout from Aeron's NodeStateFile.java: a header, the candidate term, a footer.
 struct NodeState {
   std::int64_t version;
   std::uint16_t term_block_bytes;
@@ -31,7 +31,7 @@ struct NodeState {
   std::uint16_t footer_template;
 };
 
-bool HasItsForm(const NodeState& state) {
+bool HasValidLayout(const NodeState& state) {
   return state.version >> 16 == 0 && state.term_block_bytes == 24 && state.term_template == 301 &&
          state.term_frame_bytes == 40 && state.footer_template == 304;
 }
@@ -117,8 +117,8 @@ std::vector<SnapshotRecording> RecordingLog::SnapshotRecordings() const {
   return recordings;
 }
 
-bool RecordingLog::IsWholeSnapshot(std::int64_t position,
-                                   std::span<const RecordingExtent> recordings) const {
+bool RecordingLog::IsCompleteSnapshot(std::int64_t position,
+                                      std::span<const RecordingExtent> recordings) const {
   return 2 <= std::ranges::count_if(entries_, [&](const Entry& entry) {
            if (entry.type != kSnapshotEntry || entry.position != position) {
              return false;
@@ -134,7 +134,7 @@ Status RecordingLog::FitTo(std::int64_t end, std::span<const RecordingExtent> re
   for (Entry& entry : fitted) {
     const bool is_snapshot = entry.type == kSnapshotEntry || entry.type == kInvalidSnapshotEntry;
     if (entry.term > last || (is_snapshot && entry.position > end) ||
-        (entry.type == kSnapshotEntry && !IsWholeSnapshot(entry.position, recordings))) {
+        (entry.type == kSnapshotEntry && !IsCompleteSnapshot(entry.position, recordings))) {
       entry.type = kRemovedEntry;
     } else if (entry.type == kTermEntry && entry.term == last && entry.position > end) {
       entry.position = -1;
@@ -165,7 +165,7 @@ Result<std::int64_t> ReadNewestVote(const std::string& data_directory, std::int6
   }
   NodeState state{};
   std::memcpy(&state, bytes.data(), sizeof(state));
-  if (*got != bytes.size() || !HasItsForm(state) || state.term < -1 ||
+  if (*got != bytes.size() || !HasValidLayout(state) || state.term < -1 ||
       state.term > last_term + kMaxFailedElections) {
     return Error(StatusCode::kCorruption, path + " is damaged");
   }

@@ -2,7 +2,8 @@
 // lists terms and snapshots, and node-state.dat has the newest vote. Neither has a checksum.
 //
 // Positions are Aeron's, without the log's base.
-// Threads: one. While a consensus module runs in the directory, only Read is allowed, and it may fail.
+// Threads: one. While a consensus module runs in the directory, only Read is allowed, and it may
+// fail.
 #pragma once
 
 #include <array>
@@ -29,7 +30,7 @@ class RecordingLog {
   // A missing file is an empty list. kCorruption: its entries contradict each other. kIoError.
   [[nodiscard]] static Result<RecordingLog> Read(const std::string& data_directory);
 
-  // The archive's recording that is the cluster's log; -1: there is no term yet.
+  // The archive's recording that holds the cluster's log; -1: there is no term yet.
   [[nodiscard]] std::int64_t log_recording() const;
   // The last term that begins at or before `position`; -1: none.
   [[nodiscard]] std::int64_t LastTermUpTo(std::int64_t position) const;
@@ -37,17 +38,17 @@ class RecordingLog {
   // Oldest first.
   [[nodiscard]] std::vector<SnapshotRecording> SnapshotRecordings() const;
 
-  // Removes the terms and snapshots after the log's `end`, and snapshots whose recordings are not
-  // whole. Returns when the file is durable. kIoError.
+  // Removes the terms and snapshots after the log's `end`, and snapshots with incomplete
+  // recordings. Returns once the file is durable. kIoError.
   [[nodiscard]] Status FitTo(std::int64_t end, std::span<const RecordingExtent> recordings);
 
  private:
-  // RecordingLog.java of Aeron.
+  // The layout from Aeron's RecordingLog.java.
   struct Entry {
     std::int64_t recording;
     std::int64_t term;
     std::int64_t term_base;
-    std::int64_t position;  // of a snapshot, or the end of a term; -1: the term goes on
+    std::int64_t position;  // of a snapshot, or the end of a term; -1: the term is still open
     std::int64_t timestamp;
     std::int32_t service;
     std::int32_t type;
@@ -56,15 +57,15 @@ class RecordingLog {
   static_assert(sizeof(Entry) == 64);
 
   [[nodiscard]] bool IsConsistent() const;
-  [[nodiscard]] bool IsWholeSnapshot(std::int64_t position,
-                                     std::span<const RecordingExtent> recordings) const;
+  [[nodiscard]] bool IsCompleteSnapshot(std::int64_t position,
+                                        std::span<const RecordingExtent> recordings) const;
 
   std::string path_;
   std::vector<Entry> entries_;
 };
 
-// The newest term in which this member has voted or been a candidate; -1: none. `last_term`: that of
-// its log. kNotFound; kCorruption: the file is damaged; kIoError.
+// The newest term in which this member has voted or been a candidate; -1: none. `last_term` is the
+// last term of its log. kNotFound; kCorruption: the file is damaged; kIoError.
 [[nodiscard]] Result<std::int64_t> ReadNewestVote(const std::string& data_directory,
                                                   std::int64_t last_term);
 

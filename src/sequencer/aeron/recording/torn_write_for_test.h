@@ -18,9 +18,9 @@ struct RecordedFrame {
 
   // The offset at which the frame's last page begins; 0: the frame lies in one page. A kill can
   // interrupt the write only here.
-  [[nodiscard]] std::int64_t Border() const {
-    const std::int64_t border = (end - 1) / kPage * kPage;
-    return border > begin ? border : 0;
+  [[nodiscard]] std::int64_t PageBoundary() const {
+    const std::int64_t boundary = (end - 1) / kPage * kPage;
+    return boundary > begin ? boundary : 0;
   }
 };
 
@@ -37,7 +37,7 @@ inline std::vector<RecordedFrame> FramesOf(const std::string& path) {
   return frames;
 }
 
-// The frames that Aeron 1.51 accepts although their last page is missing. It reads parts of 1 MiB
+// The frames that Aeron 1.51 accepts although their last page is missing. It reads chunks of 1 MiB
 // that begin with a frame, and computes page boundaries relative to them.
 inline std::vector<RecordedFrame> FramesThatAeronMisjudges(const std::string& path) {
   constexpr std::int64_t kPiece = 1 << 20;
@@ -48,7 +48,7 @@ inline std::vector<RecordedFrame> FramesThatAeronMisjudges(const std::string& pa
       piece = frame.begin;
     }
     const RecordedFrame as_seen = {.begin = frame.begin - piece, .end = frame.end - piece};
-    if (frame.Border() != 0 && as_seen.Border() == 0) {
+    if (frame.PageBoundary() != 0 && as_seen.PageBoundary() == 0) {
       misjudged.push_back(frame);
     }
   }

@@ -10,11 +10,11 @@ import org.agrona.collections.Long2LongHashMap;
 /**
  * Lets a leader end the catch-up of a follower that stays close behind it.
  *
- * <p>Aeron ends it only when the follower reports the very end of the leader's log. That never
- * happens if entries follow each other faster than a round trip, and the follower would stay in its
- * election for ever. The live log retransmits the little that the follower still lacks.
+ * <p>Aeron ends a catch-up only when the follower reports the very end of the leader's log. That
+ * never happens if entries arrive less than a round trip apart, so the follower would stay in its
+ * election forever. The live log retransmits the few entries that the follower still lacks.
  *
- * <p>Threads: the sequencer's.
+ * <p>Threads: the sequencer thread.
  */
 final class CatchUpEnd {
   // ConsensusModuleAgent.APPEND_POSITION_FLAG_CATCHUP.
@@ -40,7 +40,7 @@ final class CatchUpEnd {
     closeBytes = termBytes / 16;
   }
 
-  /** The follower has reported this position while it catches up, and this member leads. */
+  /** Called on the leader when a follower in catch-up reports its position. */
   void onPosition(final ClusterMember follower, final long term, final long position) {
     final long nowNs = System.nanoTime();
     final long sinceNs = closeSinceNs.get(follower.id());

@@ -14,9 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
 
-/**
- * The common settings of a member's parts: channels, buffers, time-outs. The callers add the rest.
- */
+/** Shared settings of a member's components: channels, buffers, time-outs. Callers add the rest. */
 final class Contexts {
   private static final long CLIENT_LIVENESS_NS = TimeUnit.SECONDS.toNanos(120);
 
@@ -30,8 +28,8 @@ final class Contexts {
         .termBufferSparseFile(true)
         .dirDeleteOnStart(true)
         .dirDeleteOnShutdown(true)
-        // 8,192 counters, of which about a hundred are used. All of this memory is written at the
-        // start, and the default is eight times as large.
+        // 8,192 counters, of which about a hundred are used. All of this memory is written at
+        // startup, and the default is eight times as large.
         .counterValuesBufferLength(1 << 20)
         .mtuLength(settings.integer("mtu"))
         .ipcMtuLength(settings.integer("mtu"))
@@ -41,7 +39,8 @@ final class Contexts {
         .socketRcvbufLength(socketBytes)
         .initialWindowLength(socketBytes / 2)
         .spiesSimulateConnection(true)
-        // The driver's clients are in this process and end with it, but a slow disk may delay them.
+        // The driver's clients are in this process and exit with it, but a slow disk may delay
+        // them.
         .clientLivenessTimeoutNs(CLIENT_LIVENESS_NS)
         .publicationUnblockTimeoutNs(2 * CLIENT_LIVENESS_NS)
         .timerIntervalNs(settings.number("driver.timer.ns"))
@@ -80,7 +79,7 @@ final class Contexts {
         .controlResponseChannel("aeron:ipc?term-length=64k");
   }
 
-  /** The same with an Aeron client of its own, which must use the driver's clock. */
+  /** Gives the archive client its own Aeron client, which must use the driver's clock. */
   static AeronArchive.Context withOwnClient(final AeronArchive.Context archive) {
     return archive
         .aeron(

@@ -3,31 +3,29 @@ package lockstep.aeron;
 import org.agrona.concurrent.AgentInvoker;
 
 /**
- * Runs the media driver for the archive, which shares its thread. The archive asks for three turns
- * of the driver in each of its own turns. If no socket is readable, one is enough. Otherwise the
- * driver gets all three, so that the archive can record more at once.
+ * Runs the media driver for the archive, which shares its thread. The archive invokes the driver
+ * three times per duty cycle. If no socket is readable, once is enough. Otherwise the driver runs
+ * all three times, so that the archive can record larger batches.
  */
 final class DriverTurns extends AgentInvoker {
-  private static final int ASKED_FOR = 3;
+  private static final int CALLS_PER_CYCLE = 3;
 
   private final AgentInvoker driver;
-  private int asked;
+  private int calls;
 
   DriverTurns(final AgentInvoker driver) {
     super(Throwable::printStackTrace, null, driver.agent());
     this.driver = driver;
   }
 
-  /** A turn of the archive begins. The driver runs the next time that the archive asks for it. */
+  /** Starts a duty cycle of the archive. The next invocation runs the driver. */
   void begin() {
-    asked = 0;
+    calls = 0;
   }
 
-  /**
-   * While the archive waits for the driver it asks repeatedly, so every third call runs the driver.
-   */
+  /** The archive invokes the driver repeatedly while it waits for it, so every third call runs. */
   @Override
   public int invoke() {
-    return asked++ % ASKED_FOR == 0 || QuietSockets.readable != 0 ? driver.invoke() : 0;
+    return calls++ % CALLS_PER_CYCLE == 0 || QuietSockets.readable != 0 ? driver.invoke() : 0;
   }
 }

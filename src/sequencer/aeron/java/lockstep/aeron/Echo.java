@@ -22,13 +22,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Measures the limit with which `lockstep bench cluster` compares the exchange: one member of a
- * cluster made only of Aeron's own parts. Its service sends back what it receives, and on the
- * leader a client sends commands. It contains nothing of the exchange and no C++.
+ * Measures the baseline against which `lockstep bench cluster` compares the exchange: a cluster
+ * member built only from Aeron's own components. Its service echoes what it receives, and a client
+ * on the leader sends commands. It contains no exchange code and no C++.
  *
- * <p>A command is `command.bytes` long, and many go into one message, as in the exchange. It begins
- * with the time at which it should have been sent. The first command of a message also contains
- * their number.
+ * <p>A command is `command.bytes` long, and many go into one message, as in the exchange. Each
+ * starts with its intended send time. The first command of a message also holds the command count.
  */
 final class Echo {
   private static final int COUNT = Long.BYTES;
@@ -42,7 +41,7 @@ final class Echo {
   private AeronCluster client;
   private long[] latencies = new long[0];
   private int measured;
-  private long answered;
+  private long responses;
 
   private Echo(final Settings settings) {
     this.settings = settings;
@@ -138,7 +137,7 @@ final class Echo {
       final int offset,
       final int length,
       final Header header) {
-    answered += buffer.getInt(offset + COUNT);
+    responses += buffer.getInt(offset + COUNT);
     if (measured < latencies.length) {
       latencies[measured++] = System.nanoTime() - buffer.getLong(offset);
     }
@@ -157,7 +156,7 @@ final class Echo {
     claim.commit();
   }
 
-  /** Sends one command in each message, at the planned times. */
+  /** Sends one command per message, on a fixed schedule. */
   private void atRate() {
     final double gapNs = 1e9 / settings.number("rate");
     final int count = (int) (settings.number("rate") * settings.number("seconds"));
@@ -180,15 +179,15 @@ final class Echo {
   /** Keeps a fixed number of commands in flight, and sends as many as possible in each message. */
   private void flood(final long orders) {
     final int window = settings.integer("in.flight");
-    final int most =
+    final int maxPerMessage =
         (client.ingressPublication().maxPayloadLength() - AeronCluster.SESSION_HEADER_LENGTH)
             / commandBytes;
     final IdleStrategy idle = idle();
-    answered = 0;
-    for (long sent = 0; answered < orders; ) {
-      final long room = Math.min(window - (sent - answered), orders - sent);
+    responses = 0;
+    for (long sent = 0; responses < orders; ) {
+      final long room = Math.min(window - (sent - responses), orders - sent);
       if (room > 0) {
-        final int count = (int) Math.min(room, most);
+        final int count = (int) Math.min(room, maxPerMessage);
         send(count, 0);
         sent += count;
       }

@@ -9,13 +9,13 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 
 /**
- * Applies to the consensus module what C++ has decided about elections (election_pacer.h,
- * recovery_rule.h), and reads the state of the log on which those decisions depend.
+ * Applies the election decisions made in C++ (election_pacer.h, recovery_rule.h) to the consensus
+ * module, and reads the log state on which they depend.
  *
- * <p>Threads: the sequencer's.
+ * <p>Threads: the sequencer thread.
  */
 final class ElectionControl {
-  // While another member is the appointed leader, this one is no candidate. No member has this id.
+  // No member has this id. Appointing it as leader keeps this member from becoming a candidate.
   private static final int NOBODY = Integer.MAX_VALUE;
 
   private final ConsensusModule.Context context;
@@ -57,7 +57,7 @@ final class ElectionControl {
       applyFloor(turn);
     }
     if (turn.givesUp()) {
-      giveUp();
+      stepDown();
     }
   }
 
@@ -65,7 +65,7 @@ final class ElectionControl {
     rules.setFloor(turn.floorTerm(), turn.floorPosition(), turn.floorNewestTerm());
     final boolean mayStand = rules.reachesFloor(logTerm(), logPosition());
     context.appointedLeaderId(mayStand ? Aeron.NULL_VALUE : NOBODY);
-    // This member may have voted in any term that another one knows.
+    // This member may have voted in any term that another member knows.
     final long newest = turn.floorNewestTerm();
     final Object current = election.get(agent);
     if (current != null && candidateTerm.getLong(current) < newest) {
@@ -74,15 +74,15 @@ final class ElectionControl {
     }
   }
 
-  private void giveUp() throws ReflectiveOperationException {
+  private void stepDown() throws ReflectiveOperationException {
     final Object current = election.get(agent);
     if (current == null) {
-      enterElection.invoke(agent, false, "the leader gives up: no majority records its entries");
+      enterElection.invoke(agent, false, "the leader steps down: no majority records its entries");
     } else {
       failElection.invoke(
           current,
           context.clusterClock().timeNanos(),
-          new ClusterEvent("the election is given up: no majority follows its winner"));
+          new ClusterEvent("the election is abandoned: no majority follows its winner"));
     }
   }
 
@@ -91,7 +91,7 @@ final class ElectionControl {
     return last == null ? Aeron.NULL_VALUE : last.leadershipTermId;
   }
 
-  /** Where the recorded log ends. */
+  /** The end of the recorded log. */
   long logPosition() throws ReflectiveOperationException {
     if (recorded.get(agent) instanceof ReadableCounter counter) {
       logPosition = counter.get();

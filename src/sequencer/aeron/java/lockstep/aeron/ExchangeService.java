@@ -13,10 +13,10 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Passes the log's entries to C++, and remembers which ingress session is open.
+ * Passes log entries to C++, and tracks which ingress session is open.
  *
- * <p>A session outlives the leader that opened it: the next leader writes with the same one, so it
- * need not connect first. The session is part of the log's state and is the same on every node.
+ * <p>A session outlives the leader that opened it: the next leader reuses it and need not connect
+ * first. The session is part of the replicated state, so it is the same on every node.
  */
 final class ExchangeService extends QuietService {
   static final long NO_SESSION = -1;
@@ -26,7 +26,7 @@ final class ExchangeService extends QuietService {
   private Cluster cluster;
   private UnsafeBuffer assembled = new UnsafeBuffer(ByteBuffer.allocateDirect(1 << 16));
   // Read by the consensus module's thread. The term is written last: a thread that sees it also
-  // sees the others.
+  // sees the other fields.
   private volatile long openSession = NO_SESSION;
   private volatile long term = -1;
   private int leader = -1;
@@ -57,8 +57,8 @@ final class ExchangeService extends QuietService {
   }
 
   /**
-   * The leader at the time of the snapshot may still lead. The log after the snapshot then does not
-   * name it again.
+   * The snapshot includes the leader, because the log after it does not name that leader again if
+   * it still leads.
    */
   private long readSnapshot(final Image image) {
     final long[] position = {-1};

@@ -12,11 +12,13 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Writes to the log through the consensus module's IPC ingress. Thread: the consensus module's.
+ * Writes to the log through the consensus module's IPC ingress.
  *
- * <p>The first leader of a cluster opens one session for the cluster's whole life. Each later
- * leader finds it in its replicated state and uses it at once, with a publication that it has had
- * since its start.
+ * <p>The first leader opens one session for the lifetime of the cluster. Each later leader finds
+ * the session in its replicated state and uses it immediately, with a publication that it created
+ * at startup.
+ *
+ * <p>Threads: the sequencer thread.
  */
 final class Ingress {
   static final long REFUSED = 0;
@@ -32,7 +34,7 @@ final class Ingress {
   private final SessionMessageHeaderEncoder header = new SessionMessageHeaderEncoder();
   private final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
   private AeronCluster.AsyncConnect connecting;
-  // Kept open: closing it would close the session with which all leaders write.
+  // Kept open: closing it would close the session that all leaders share.
   private AeronCluster opened;
 
   Ingress(final Aeron aeron, final int termBytes) {
@@ -51,7 +53,7 @@ final class Ingress {
     return publication.isConnected();
   }
 
-  /** Opens a session in several steps, one for each call, until the service sees it in the log. */
+  /** Opens a session, one step per call, until the service sees the session in the log. */
   int connect() {
     if (connecting == null) {
       connecting =
@@ -85,7 +87,7 @@ final class Ingress {
     }
   }
 
-  /** Reads the session's answers, so that their buffer does not fill up. */
+  /** Drains the session's responses, so that their buffer does not fill up. */
   int poll() {
     return opened == null ? 0 : opened.pollEgress();
   }

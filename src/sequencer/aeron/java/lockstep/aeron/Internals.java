@@ -5,8 +5,8 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 
 /**
- * Access to the private parts of Aeron's consensus module. Callers look them up at the start, so a
- * version of Aeron that lacks one stops the node at once, not in an election.
+ * Reflective access to private members of Aeron's consensus module. Callers look them up at
+ * startup, so an Aeron version that lacks one stops the node then, not during an election.
  */
 final class Internals {
   private Internals() {}

@@ -1,19 +1,20 @@
 package lockstep.aeron;
 
 /**
- * The consensus module's clock. It writes the log's time into the log, but measures time-outs with
- * a clock that runs evenly.
+ * The consensus module's clock. It stamps entries with log time, but measures time-outs with a
+ * steady clock. Log time comes from log_clock.h, as on a standalone node.
  *
- * <p>The log's time is that of log_clock.h, as on a node without a cluster. Thread: the consensus
- * module's.
+ * <p>Threads: the sequencer thread.
  */
 final class LogTime extends SteadyClock {
-  /** The log's time minus the even clock's, at the last reading. */
+  /** Log time minus steady time, at the last reading. */
   private long aheadNs;
 
   private long uncountedNs;
 
-  /** Call this before each turn of the consensus module. uncountedNs: see listening_clock.h. */
+  /**
+   * Call this before each duty cycle of the consensus module. uncountedNs: see listening_clock.h.
+   */
   void beginTurn(final long uncountedNs) {
     this.uncountedNs = uncountedNs;
   }
@@ -29,8 +30,8 @@ final class LogTime extends SteadyClock {
   }
 
   /**
-   * Converts a time of the log so that it can be compared with timeNanos. Aeron converts the time at
-   * which a turn begins, and compares it with the times at which it last heard of other members.
+   * Converts a log time so that it can be compared with timeNanos. Aeron converts the start time of
+   * a duty cycle, and compares it with the times at which it last heard from other members.
    */
   @Override
   public long convertToNanos(final long time) {

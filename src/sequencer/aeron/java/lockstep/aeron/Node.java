@@ -27,12 +27,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * One member of the cluster: media driver, archive, consensus module and service container, and the
  * functions that C++ calls on them.
  *
- * <p>Threads: start, stop: the caller's. duty, append, snapshot: the sequencer's. This class starts
- * two threads: one for driver and archive, one for the service.
+ * <p>Threads: start and stop run on the caller's thread; duty, append and snapshot on the sequencer
+ * thread. This class starts two threads: one for the driver and the archive, one for the service.
  */
 final class Node {
   private static final long INNER_WAIT_NS = 100_000;
-  private static final int MAX_UNTOLD_TURNS = 8;
+  private static final int MAX_UNSIGNALLED_CYCLES = 8;
 
   // A result of awaitAdmission; see admission.h.
   private static final int NEVER_ADMITTED = 0;
@@ -69,8 +69,9 @@ final class Node {
   private static int memberId;
   private static volatile boolean isElecting = true;
   private static volatile boolean hasSeenLeader;
-  // This process has led since its first election. Aeron then closes all sessions that it finds in
-  // the log, because they belonged to clients from before the cluster was restarted.
+  // True if this process has been the leader since its first election. Aeron then closes all
+  // sessions that it finds in the log, because they belonged to clients from before the cluster was
+  // restarted.
   private static boolean leadsFromStart;
   private static long lastLostSession = ExchangeService.NO_SESSION;
   private static long sessionInUse = ExchangeService.NO_SESSION;
@@ -97,7 +98,7 @@ final class Node {
     public void reset() {}
   }
 
-  /** For the service: between its turns it waits for work of which C++ knows. */
+  /** For the service: between duty cycles it waits until C++ signals work. */
   private static final class ServiceIdle extends InnerIdle {
     @Override
     public void idle(final int workCount) {
@@ -108,8 +109,8 @@ final class Node {
   }
 
   /**
-   * For the driver's helper, which resolves the addresses of new channels. Elections wait for this;
-   * between elections there are few new channels.
+   * For the driver's helper thread, which resolves the addresses of new channels. Elections wait
+   * for the helper; between elections there are few new channels.
    */
   private static final class HelperIdle extends InnerIdle {
     private static final long PAUSE_NS = 10_000_000;
@@ -124,22 +125,21 @@ final class Node {
   }
 
   /**
-   * Members start their candidacies one after the other, so that a vote for one reaches the next
-   * before it asks for votes itself. Otherwise they might take each other's votes away, and the
-   * election would take longer.
+   * Staggers the members' candidacies, so that one candidate's vote request reaches the next member
+   * before it requests votes itself. Otherwise they might split the vote and prolong the election.
    *
-   * <p>The member after the last leader in the list starts at once, so no time is lost after a
-   * crash of the leader. Until this process has seen a leader, the steps are much longer, because
-   * nodes that start together are slow.
+   * <p>The member after the last leader in the list starts immediately, so no time is lost after a
+   * leader crash. Until this process has seen a leader, the steps are much longer, because nodes
+   * that start together are slow.
    */
-  private static final class OneAfterTheOther extends Random {
+  private static final class StaggeredNomination extends Random {
     private static final long serialVersionUID = 1L;
     private final String[] members;
     private final int own;
     private final double step;
     private final long stepAtStartNs;
 
-    OneAfterTheOther(final Settings settings) {
+    StaggeredNomination(final Settings settings) {
       members = settings.text("member.ids").split(",");
       own = indexOf(memberId);
       // The consensus module multiplies this by half of its election time-out, so the step grows
@@ -192,7 +192,7 @@ final class Node {
     final Settings settings = new Settings(text);
     memberId = settings.integer("member");
     startDriver(settings);
-    passOverMissingSnapshots(settings);
+    skipMissingSnapshots(settings);
     if (Natives.awaitAdmission() == NEVER_ADMITTED) {
       throw new IllegalStateException("stopped before it could take part");
     }
@@ -200,11 +200,12 @@ final class Node {
     startConsensus(settings);
   }
 
-  private static ErrorHandler errors(final String who) {
+  private static ErrorHandler errors(final String source) {
     // Aeron wraps the exception that explains a failed start.
     return ex ->
         Natives.report(
-            who + ": " + ex + (ex.getCause() == null ? "" : ", because of " + ex.getCause()), false);
+            source + ": " + ex + (ex.getCause() == null ? "" : ", because of " + ex.getCause()),
+            false);
   }
 
   private static void startDriver(final Settings settings) {
@@ -225,30 +226,30 @@ final class Node {
     Natives.onIoThread();
     final AgentInvoker driverInvoker = driver.sharedAgentInvoker();
     final AgentInvoker archiveInvoker = archive.invoker();
-    int untold = 0;
+    int unsignalled = 0;
     while (!stopping) {
       QuietSockets.readable = Natives.readablePorts();
       driverTurns.begin();
       final boolean worked = archiveInvoker.invoke() > 0;
-      untold += worked ? 1 : 0;
-      // A packet needs several turns until it is recorded: wake the consensus module only after the
-      // last of them.
-      if (untold > 0 && (!worked || untold >= MAX_UNTOLD_TURNS)) {
-        untold = 0;
+      unsignalled += worked ? 1 : 0;
+      // Recording a packet takes several duty cycles: wake the consensus module only after the
+      // last.
+      if (unsignalled > 0 && (!worked || unsignalled >= MAX_UNSIGNALLED_CYCLES)) {
+        unsignalled = 0;
         Natives.wakeConsensus();
       }
       if (!worked) {
         Natives.waitForIo();
       }
       if (driverInvoker.isClosed() || archiveInvoker.isClosed()) {
-        Natives.report("media driver or archive has ended", true);
+        Natives.report("the media driver or the archive has stopped", true);
         return;
       }
     }
   }
 
-  /** C++ keeps the state in files. A record whose file is missing or damaged is ignored. */
-  private static void passOverMissingSnapshots(final Settings settings) {
+  /** C++ keeps the state in files. Skips each snapshot record whose file is missing or damaged. */
+  private static void skipMissingSnapshots(final Settings settings) {
     final File directory = new File(settings.text("cluster.dir"));
     if (!new File(directory, RecordingLog.RECORDING_LOG_FILE_NAME).exists()) {
       return;
@@ -261,7 +262,7 @@ final class Node {
           return;
         }
         Natives.report(
-            "the snapshot at position " + latest.logPosition + " is skipped: there is no good file",
+            "the snapshot at position " + latest.logPosition + " is skipped: it has no valid file",
             false);
         if (!log.invalidateLatestSnapshot()) {
           return;
@@ -292,7 +293,7 @@ final class Node {
                               run.run();
                             },
                             "engine"))
-                .terminationHook(() -> Natives.report("the service has ended", true)));
+                .terminationHook(() -> Natives.report("the service has stopped", true)));
   }
 
   private static void startConsensus(final Settings settings) throws ReflectiveOperationException {
@@ -301,11 +302,12 @@ final class Node {
             .useAgentInvoker(true)
             .clusterClock(logTime)
             .idleStrategySupplier(InnerIdle::new)
-            .random(new OneAfterTheOther(settings))
-            .terminationHook(() -> Natives.report("the consensus module has ended", true));
+            .random(new StaggeredNomination(settings))
+            .terminationHook(() -> Natives.report("the consensus module has stopped", true));
     module = ConsensusModule.launch(context);
     if (module.conductorAgentInvoker().isClosed()) {
-      // It has reported why. Its files are closed, and reading them would end the process.
+      // The module has reported why. Its files are closed, and reading them would crash the
+      // process.
       throw new IllegalStateException("the consensus module could not start");
     }
     rules = RaftRules.add(module, new CatchUpEnd(module, settings.number("log.term.bytes")));
@@ -320,7 +322,9 @@ final class Node {
     module.context().aeron().conductorAgentInvoker().invoke();
   }
 
-  /** One turn of the consensus module. Fills the block at this address. -1: the module has ended. */
+  /**
+   * Runs one duty cycle of the consensus module and fills the block. -1: the module has stopped.
+   */
   static int duty(final long blockAddress, final long turnAddress)
       throws ReflectiveOperationException {
     turn.wrap(turnAddress);
@@ -392,15 +396,12 @@ final class Node {
     return ingress.maxPayload();
   }
 
-  /** Asks the leader for a snapshot on all nodes. False: not possible now. */
+  /** Requests a snapshot on all nodes. False: the leader cannot take one now. */
   static boolean snapshot() {
     return ClusterControl.ToggleState.SNAPSHOT.toggle(module.context().controlToggleCounter());
   }
 
-  /**
-   * Removes whole segments of the recorded log before this position. Returns where the log now
-   * begins.
-   */
+  /** Removes whole segments of the recorded log before this position. Returns the new log start. */
   static long purge(final long position) {
     try (RecordedLog log = recordedLog()) {
       log.purge(position);

@@ -13,15 +13,15 @@ import java.nio.channels.DatagramChannel;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * By default the driver tries to read each of its sockets in every turn, which takes longer than
- * the rest of the turn. With these classes it reads only the sockets that C++ reports as readable.
+ * By default the driver polls every socket in every duty cycle, which takes longer than the rest of
+ * the cycle. With these classes it reads only the sockets that C++ reports as readable.
  */
 final class QuietSockets {
   private static final int PORT_BITS = 16;
 
   /**
-   * The readable sockets of this turn; see Natives.readablePorts. Used by the driver's thread.
-   * Before that thread exists, -1 makes the starting thread read all sockets.
+   * The readable sockets in this duty cycle; see Natives.readablePorts. Used by the driver's
+   * thread. Before that thread exists, -1 makes the starting thread read all sockets.
    */
   static long readable = -1;
 

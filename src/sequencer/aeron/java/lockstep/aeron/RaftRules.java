@@ -21,34 +21,36 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 
 /**
- * Three rules of Raft that Aeron's consensus module breaks. Without them a cluster can lose entries
- * that it has committed. This class reads the messages of the other members before the module does.
+ * Enforces three Raft rules that Aeron's consensus module breaks. Without them a cluster can lose
+ * committed entries. This class intercepts messages from the other members before the module reads
+ * them.
  *
- * <p>1. A member that has voted for another one in a term, or has heard the leader of that term,
- * follows no leader of an older term. Otherwise these two could commit entries while the vote still
- * makes another member the leader, who then removes them. The older leader learns the newer term, and
- * a new election follows.
+ * <p>1. A member that has voted for another member in a term, or has heard from that term's leader,
+ * never follows a leader of an older term. Otherwise those two could commit entries while the vote
+ * still elects a third member, which would then truncate them. The older leader learns of the newer
+ * term, and a new election follows.
  *
- * <p>2. The end of a member's log acknowledges only what this leader's log has in common with it: up
- * to the end of the term that both know. Aeron compares only positions, so it takes a former
- * leader's own entries for copies of the new ones.
+ * <p>2. The end of a member's log acknowledges only the prefix that it shares with this leader's
+ * log: up to the end of the term that both know. Aeron compares only positions, so it mistakes a
+ * former leader's own entries for copies of the new ones.
  *
- * <p>3. A member removes entries only behind the end of an older term. A leader whose election is
- * not quite over names the beginning of its own term as the end of it. A follower that looks for a
- * leader again at this moment then removes the first entries of the term. It also notes the wrong
- * end in its recording log, and as the next leader it makes all others remove committed entries.
+ * <p>3. A member truncates its log only after the end of an older term. A leader whose election is
+ * not quite over reports the start of its own term as that term's end. A follower that is searching
+ * for a leader at that moment then truncates the first entries of the term. It also writes the
+ * wrong end to its recording log, and as the next leader it makes all others truncate committed
+ * entries.
  *
- * <p>A member whose log is in doubt also has a floor (recovery_rule.h). It votes for no candidate
- * with a log below the floor.
+ * <p>A member whose log is in doubt also has a vote floor (recovery_rule.h). It never votes for a
+ * candidate whose log is below the floor.
  *
- * <p>election_model_test.cc shows that the first two are necessary.
+ * <p>election_model_test.cc shows that the first two rules are necessary.
  *
- * <p>The module offers no place for this, so its handler of messages is replaced by reflection.
+ * <p>The module has no hook for this, so its message handler is replaced by reflection.
  *
- * <p>Threads: the sequencer's.
+ * <p>Threads: the sequencer thread.
  */
 final class RaftRules implements FragmentHandler {
-  // Older than any log, so that nobody votes for it.
+  // Older than any log, so that no member votes for it.
   private static final long NO_LOG = Long.MIN_VALUE + 1;
 
   private final ConsensusModule.Context context;
@@ -59,13 +61,13 @@ final class RaftRules implements FragmentHandler {
   private final MessageHeaderDecoder message = new MessageHeaderDecoder();
   private final NewLeadershipTermDecoder newTerm = new NewLeadershipTermDecoder();
   private final RequestVoteDecoder voteRequest = new RequestVoteDecoder();
-  private final MessageHeaderEncoder answerHeader = new MessageHeaderEncoder();
-  private final RequestVoteEncoder answer = new RequestVoteEncoder();
+  private final MessageHeaderEncoder responseHeader = new MessageHeaderEncoder();
+  private final RequestVoteEncoder response = new RequestVoteEncoder();
   private final BufferClaim claim = new BufferClaim();
   private final ExpandableArrayBuffer corrected = new ExpandableArrayBuffer();
   private final NewLeadershipTermEncoder correction = new NewLeadershipTermEncoder();
-  // This member follows no leader of an older term. After a start: the newest term in which it may
-  // have voted.
+  // This member never follows a leader of an older term. At startup this is the newest term in
+  // which the member may have voted.
   private long oldestTerm;
   private long floorTerm = Aeron.NULL_VALUE;
   private long floorPosition;
@@ -97,7 +99,7 @@ final class RaftRules implements FragmentHandler {
     return rules;
   }
 
-  /** newestTerm: this member may have voted in it. */
+  /** This member may already have voted in newestTerm. */
   void setFloor(final long term, final long position, final long newestTerm) {
     floorTerm = term;
     floorPosition = position;
@@ -119,12 +121,12 @@ final class RaftRules implements FragmentHandler {
     if (message.templateId() == NewLeadershipTermDecoder.TEMPLATE_ID) {
       newTerm.wrapAndApplyHeader(buffer, offset, message);
       if (newTerm.leadershipTermId() < oldestTerm) {
-        tellNewerTerm(newTerm.leaderMemberId());
+        notifyNewerTerm(newTerm.leaderMemberId());
         return;
       }
       oldestTerm = newTerm.leadershipTermId();
       if (newTerm.logLeadershipTermId() == newTerm.leadershipTermId()) {
-        // As a leader says it when its election is over.
+        // Rewrite the message to what a leader sends after its election is over.
         corrected.putBytes(0, buffer, offset, length);
         correction
             .wrap(corrected, MessageHeaderDecoder.ENCODED_LENGTH)
@@ -171,16 +173,16 @@ final class RaftRules implements FragmentHandler {
     }
   }
 
-  /** A leader that hears of a newer term gives up its own. */
-  private void tellNewerTerm(final int leader) {
+  /** A leader that learns of a newer term steps down. */
+  private void notifyNewerTerm(final int leader) {
     for (final ClusterMember member : members) {
       if (member.id() == leader
           && member.publication() != null
           && member.publication().tryClaim(
                   MessageHeaderEncoder.ENCODED_LENGTH + RequestVoteEncoder.BLOCK_LENGTH, claim)
               > 0) {
-        answer
-            .wrapAndApplyHeader(claim.buffer(), claim.offset(), answerHeader)
+        response
+            .wrapAndApplyHeader(claim.buffer(), claim.offset(), responseHeader)
             .logLeadershipTermId(NO_LOG)
             .logPosition(0)
             .candidateTermId(oldestTerm)
@@ -191,13 +193,13 @@ final class RaftRules implements FragmentHandler {
     }
   }
 
-  /** Call this also before each turn during an election: what it corrects may be older. */
+  /** Also call this before each duty cycle during an election, to correct older positions. */
   void correctPositions() {
     final RecordingLog log = context.recordingLog();
     for (final ClusterMember member : members) {
       final RecordingLog.Entry next = log.findTermEntry(member.leadershipTermId() + 1);
       if (member.id() == context.clusterMemberId()) {
-        forgetWrongEnd(log, member);
+        clearWrongEnd(log, member);
       } else if (member.leadershipTermId() > newestTerm()) {
         member.logPosition(0);
       } else if (next != null && member.logPosition() > next.termBaseLogPosition) {
@@ -206,8 +208,8 @@ final class RaftRules implements FragmentHandler {
     }
   }
 
-  /** An earlier version of this program may have noted it: see rule 3. */
-  private static void forgetWrongEnd(final RecordingLog log, final ClusterMember self) {
+  /** An earlier version of this program may have recorded a wrong end of term: see rule 3. */
+  private static void clearWrongEnd(final RecordingLog log, final ClusterMember self) {
     final RecordingLog.Entry last = log.findLastTerm();
     if (last != null
         && last.leadershipTermId == self.leadershipTermId()

@@ -16,16 +16,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * This member's recording of the cluster's log, for operators: removes its beginning, or copies all
- * of it while it grows.
+ * Operator functions for this member's recording of the cluster log: purges its oldest part, or
+ * copies all of it while it grows.
  *
- * <p>Waits for the archive, so it runs on a thread of its own. It has its own client, because the
- * other clients belong to their threads. Only one operation at a time: a log that is being copied
- * must not be purged.
+ * <p>It blocks on the archive, so it runs on its own thread. It has its own client, because the
+ * other clients belong to their threads. Only one operation may run at a time: a log that is being
+ * copied must not be purged.
  */
 final class RecordedLog implements AutoCloseable {
   private static final String CATALOG = "archive.catalog";
-  private static final String SEGMENT_ENDING = ".rec";
+  private static final String SEGMENT_SUFFIX = ".rec";
   private static final long RECORDING_WAIT_NS = TimeUnit.SECONDS.toNanos(5);
   private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -79,7 +79,7 @@ final class RecordedLog implements AutoCloseable {
   private void purgeSnapshots(final long position) {
     final Set<Long> withFiles = new HashSet<>();
     for (final String name : archiveDirectory.list()) {
-      if (name.endsWith(SEGMENT_ENDING)) {
+      if (name.endsWith(SEGMENT_SUFFIX)) {
         withFiles.add(Long.parseLong(name.substring(0, name.indexOf('-'))));
       }
     }
@@ -95,8 +95,8 @@ final class RecordedLog implements AutoCloseable {
   }
 
   /**
-   * Copies what a member needs to start from this one's state: the log up to this position, and the
-   * records of the newest snapshot that is not after snapshotUntil. Returns that snapshot's
+   * Copies what a member needs to start from this member's state: the log up to this position, and
+   * the records of the newest snapshot that is not after snapshotUntil. Returns that snapshot's
    * position. 0: there is none, and the whole log was copied.
    */
   long copyTo(final File directory, final long until, final long snapshotUntil)
@@ -110,7 +110,7 @@ final class RecordedLog implements AutoCloseable {
     Files.copy(archiveDirectory.toPath().resolve(CATALOG), archive.resolve(CATALOG));
     final long startBefore = start;
     describe(recordingId);
-    // The copied catalog must say that the recording is still active. Only then does a start search
+    // The copied catalog must show the recording as still active. Only then does recovery search
     // for its end.
     if (stop != AeronArchive.NULL_POSITION || start != startBefore) {
       throw new IllegalStateException("the recording was interrupted");
@@ -126,7 +126,7 @@ final class RecordedLog implements AutoCloseable {
     try (RecordingLog log = new RecordingLog(cluster.toFile(), false)) {
       final long termBase = log.findLastTerm().termBaseLogPosition;
       if (termBase != 0 && termBase >= until) {
-        throw new IllegalStateException("a new term has begun behind position " + until);
+        throw new IllegalStateException("a new term has begun after position " + until);
       }
       RecordingLog.Entry latest = log.getLatestSnapshot(0);
       while (latest != null
@@ -137,7 +137,7 @@ final class RecordedLog implements AutoCloseable {
       }
       if (latest == null) {
         if (logStart > 0) {
-          throw new IllegalStateException("the snapshot before the log's beginning is gone");
+          throw new IllegalStateException("the snapshot before the start of the log is missing");
         }
         return 0;
       }
@@ -192,19 +192,19 @@ final class RecordedLog implements AutoCloseable {
   /** Full segments never change, so they are linked if the file system supports it. */
   private void copySegments(final long recording, final Path to, final long until)
       throws IOException {
-    final String beginning = recording + "-";
+    final String prefix = recording + "-";
     final String[] names =
         archiveDirectory.list(
-            (directory, name) -> name.startsWith(beginning) && name.endsWith(SEGMENT_ENDING));
+            (directory, name) -> name.startsWith(prefix) && name.endsWith(SEGMENT_SUFFIX));
     for (final String name : names) {
       final long base =
           Long.parseLong(
-              name.substring(beginning.length(), name.length() - SEGMENT_ENDING.length()));
+              name.substring(prefix.length(), name.length() - SEGMENT_SUFFIX.length()));
       final Path from = archiveDirectory.toPath().resolve(name);
       if (base + segmentBytes <= until) {
         link(from, to.resolve(name));
       } else if (base < until) {
-        copyBeginning(from, to.resolve(name), until - base);
+        copyPrefix(from, to.resolve(name), until - base);
       }
     }
   }
@@ -217,7 +217,7 @@ final class RecordedLog implements AutoCloseable {
     }
   }
 
-  private static void copyBeginning(final Path from, final Path to, final long bytes)
+  private static void copyPrefix(final Path from, final Path to, final long bytes)
       throws IOException {
     try (FileChannel source = FileChannel.open(from, StandardOpenOption.READ);
         FileChannel target =

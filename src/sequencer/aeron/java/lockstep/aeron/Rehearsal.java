@@ -18,11 +18,11 @@ import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Becomes the leader of a separate one-node cluster twice and writes to it. So the Java machine
- * loads the classes that a node needs, for class_archive.h. It runs in a process of its own.
+ * Becomes the leader of a separate one-node cluster twice and writes to it. This makes the JVM load
+ * the classes that a node needs, for class_archive.h. It runs in its own process.
  *
- * <p>Uses its own driver, archive and directory in memory, all removed at the end.
- * Threads: the caller's and two new ones with the caller's priority.
+ * <p>Uses its own driver, archive and in-memory directory, and removes them at the end.
+ * Threads: the caller's thread, and two new threads with the same priority.
  */
 final class Rehearsal {
   private static final int TERM_BYTES = 64 * 1024;
@@ -42,12 +42,12 @@ final class Rehearsal {
     this.settings = settings;
   }
 
-  /** Rare, on a busy machine. A rehearsal keeps nothing, so it may begin again. */
+  /** Happens rarely, on a busy machine. A rehearsal keeps no state, so it can be retried. */
   private static final class ModuleEnded extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
     ModuleEnded(final Throwable lastError) {
-      super("its consensus module has ended; the last error: " + lastError);
+      super("its consensus module has stopped; last error: " + lastError);
     }
   }
 
@@ -73,10 +73,10 @@ final class Rehearsal {
     }
   }
 
-  /** Returns when the rehearsal is over. `text`: the node's own settings. */
+  /** Returns when the rehearsal is over. `text` holds the node's own settings. */
   static void run(final String text) throws Exception {
     final Settings real = new Settings(text);
-    // In the driver's directory: if this process dies, the next one removes it.
+    // Use the driver's directory: if this process dies, the next one removes it.
     final File directory = new File(real.text("aeron.dir"), "rehearsal");
     final Settings own =
         real.with("aeron.dir", directory + "/driver")
@@ -97,7 +97,7 @@ final class Rehearsal {
         if (attempt == ATTEMPTS) {
           throw ended;
         }
-        System.err.println("aeron: the rehearsal begins again: " + ended.getMessage());
+        System.err.println("aeron: retrying the rehearsal: " + ended.getMessage());
       } finally {
         IoUtil.delete(directory, true);
       }
@@ -117,7 +117,7 @@ final class Rehearsal {
       io.start();
       try {
         lead();
-        lead(); // with an existing log, as after another leader
+        lead(); // with an existing log, as after a leader change
       } finally {
         ended = true;
         io.join();
@@ -148,13 +148,13 @@ final class Rehearsal {
       final ConsensusModule.Context context = module.context();
       final AgentInvoker consensus = module.conductorAgentInvoker();
       while (context.electionStateCounter().get() != ElectionState.CLOSED.code()) {
-        turn(consensus);
+        dutyCycle(consensus);
       }
       final Ingress ingress = new Ingress(context.aeron(), TERM_BYTES);
       service.openSession = ExchangeService.NO_SESSION;
       while (service.openSession == ExchangeService.NO_SESSION) {
         ingress.connect();
-        turn(consensus);
+        dutyCycle(consensus);
       }
       final UnsafeBuffer entry = new UnsafeBuffer(ByteBuffer.allocateDirect(ENTRY_BYTES));
       final int before = service.entries;
@@ -168,14 +168,14 @@ final class Rehearsal {
                 > 0) {
           sent++;
         }
-        turn(consensus);
+        dutyCycle(consensus);
       }
     } finally {
       container.close();
     }
   }
 
-  private void turn(final AgentInvoker consensus) {
+  private void dutyCycle(final AgentInvoker consensus) {
     if (consensus.invoke() == 0) {
       LockSupport.parkNanos(PAUSE_NS);
     }
@@ -183,7 +183,7 @@ final class Rehearsal {
       throw new ModuleEnded(lastError);
     }
     if (System.nanoTime() > deadline) {
-      throw new IllegalStateException("it took too long");
+      throw new IllegalStateException("the rehearsal timed out");
     }
   }
 }

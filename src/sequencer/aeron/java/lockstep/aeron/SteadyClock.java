@@ -5,16 +5,15 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.HighResolutionClock;
 
 /**
- * The time since 1970: the machine's clock at the start of this process, continued without steps.
+ * Time since the Unix epoch: the machine's clock at process start, advanced monotonically.
  *
- * <p>With it, Aeron's parts check whether the other parts in this process are alive, and the
- * consensus module whether its leader is. With the machine's clock, all of them would give up when
- * that clock is set.
+ * <p>Aeron's components use it to check each other's liveness, and the consensus module to check
+ * its leader's. With the machine's clock, they would all time out when that clock is stepped.
  */
 class SteadyClock implements ClusterClock {
   private static final long START_NS = HighResolutionClock.epochNanos() - System.nanoTime();
 
-  /** For an EpochClock. All parts and clients of one driver must use the same clock. */
+  /** For an EpochClock. All components and clients of one driver must use the same clock. */
   static long millis() {
     return TimeUnit.NANOSECONDS.toMillis(START_NS + System.nanoTime());
   }

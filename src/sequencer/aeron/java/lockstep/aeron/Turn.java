@@ -2,7 +2,7 @@ package lockstep.aeron;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** What C++ decides for one turn of the consensus module: AeronTurn in aeron_natives.h. */
+/** The parameters that C++ sets for one duty cycle of the consensus module: see AeronTurn. */
 final class Turn {
   private static final int BYTES = 64;
 
