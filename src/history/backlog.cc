@@ -9,9 +9,8 @@ namespace lockstep {
 namespace {
 
 constexpr std::size_t kEventHeaderBytes = 8;
-// Packing makes the longest event, if it repeats the previous one, 26 times smaller; nothing is
-// reduced more.
-constexpr std::size_t kMaxGained = 32;
+// The best packing ratio is 26:1, for the longest event when it repeats the previous one.
+constexpr std::size_t kMaxPackingRatio = 32;
 
 std::size_t PaddedBytes(std::size_t length) {
   return (kEventHeaderBytes + length + 7) & ~std::size_t{7};
@@ -99,7 +98,7 @@ Status Backlog::ReadFromSpool(std::vector<std::byte>& block) {
     return corrupt;
   }
   std::memcpy(&bytes, packed_read_.data(), sizeof(bytes));
-  if (bytes > packed_read_.size() * kMaxGained) {
+  if (bytes > packed_read_.size() * kMaxPackingRatio) {
     return corrupt;
   }
   block.resize(bytes);

@@ -21,7 +21,7 @@ class BacklogTest : public testing::Test {
  protected:
   [[nodiscard]] std::string Path() const { return directory_.Path("spool"); }
 
-  // A block with one event that contains `number` and nothing that packing could leave out.
+  // A block with one event that contains `number` and that packing cannot shrink.
   static std::vector<std::byte> Block(std::uint64_t number, std::size_t bytes = 100) {
     std::vector<std::byte> event(bytes, std::byte{1});
     std::memcpy(event.data(), &number, sizeof(number));
@@ -102,7 +102,7 @@ TEST_F(BacklogTest, TwoThreadsKeepOrder) {
   EXPECT_GT(backlog.spooled_bytes(), 0U);
 }
 
-TEST_F(BacklogTest, TakesNothingOnceTheSpoolHasRefused) {
+TEST_F(BacklogTest, RejectsAllBlocksAfterASpoolFailure) {
   Backlog backlog(Path(),
                   {.memory_bytes = 1'000, .spool_limit_bytes = 2'000, .spool_reserve_bytes = 0});
   ASSERT_TRUE(backlog.Open().ok());
@@ -120,13 +120,13 @@ TEST_F(BacklogTest, TakesNothingOnceTheSpoolHasRefused) {
     ASSERT_TRUE(got.has_value() && *got);
     EXPECT_EQ(NumberIn(block), expected);
   }
-  // There is room again, but blocks in between are missing.
+  // The spool has space again, but a new block would follow a gap.
   EXPECT_FALSE(*backlog.Pop(block));
   EXPECT_FALSE(backlog.Push(Block(1)).ok());
   EXPECT_FALSE(*backlog.Pop(block));
 }
 
-TEST_F(BacklogTest, LeavesTheDiskItsReserve) {
+TEST_F(BacklogTest, RespectsTheDiskReserve) {
   Backlog backlog(
       Path(),
       {.memory_bytes = 100, .spool_limit_bytes = 1'000'000, .spool_reserve_bytes = INT64_MAX / 2});
@@ -137,8 +137,8 @@ TEST_F(BacklogTest, LeavesTheDiskItsReserve) {
   EXPECT_THAT(refused.message(), HasSubstr("too few to spool"));
 }
 
-TEST_F(BacklogTest, ForgetsWhatAnotherLifeHasSpooled) {
-  for (int life = 0; life < 2; ++life) {
+TEST_F(BacklogTest, DiscardsTheSpoolOfAnEarlierRun) {
+  for (int run = 0; run < 2; ++run) {
     Backlog backlog(
         Path(), {.memory_bytes = 100, .spool_limit_bytes = 1'000'000, .spool_reserve_bytes = 0});
     ASSERT_TRUE(backlog.Open().ok());

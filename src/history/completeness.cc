@@ -32,7 +32,7 @@ Status Completeness::Load(const HistoryStore& store) {
     return read;
   }
   if (present != markers_) {
-    return {StatusCode::kCorruption, "a file with some of its rows is lost"};
+    return {StatusCode::kCorruption, "a database file is missing"};
   }
   HistoryCursor gaps(store, GapPrefix());
   if (!gaps.SeekToFirst()) {
@@ -62,7 +62,7 @@ void Completeness::Mark(RowBatch& rows) {
     unmarked_rows_ = 0;
     rows.Put(MarkerPrefix().Put64(++markers_), "");
   }
-  // In every write: the newest rows must tell how many markers the older ones had.
+  // Every write stores the count, so the newest rows show how many markers to expect.
   EncodeNumber(markers_, value);
   rows.Put(MarkerCountKey(), value);
 }

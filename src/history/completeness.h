@@ -1,10 +1,10 @@
-// Knows whether history has the rows of every entry. There are two ways to lack some:
+// Tracks whether history has the rows of every log entry. Rows can be missing for two reasons:
 //
-// - A gap: the log began later than history ended. It is recorded in the store.
-// - A lost file of the database. Every few thousand rows, a write contains a numbered marker, and the
-//   store counts the markers. If one is missing at a start, so are the rows around it.
+// - A gap: the log starts after history ends. The store records the gap.
+// - A lost database file. Every few thousand rows, a write includes a numbered marker, and the
+//   store counts the markers. If a marker is missing at startup, so are the rows around it.
 //
-// Threads: the writer's; first_gap: any.
+// Threads: first_gap runs on any thread, all other methods on the history thread.
 #pragma once
 
 #include <cstddef>
@@ -19,17 +19,17 @@
 namespace lockstep {
 
 struct HistoryGap {
-  std::int64_t after = 0;  // positions of the log
+  std::int64_t after = 0;  // log positions
   std::int64_t up_to = 0;
 };
 
 class Completeness {
  public:
-  // kCorruption: a marker is missing. Cost: reads all markers.
+  // Returns kCorruption if a marker is missing. Cost: reads all markers.
   [[nodiscard]] Status Load(const HistoryStore& store);
 
   void AddGap(const HistoryGap& gap, RowBatch& rows);
-  // Call this once for each write, when `rows` has all other rows.
+  // Call once per write, after all other rows are in `rows`.
   void Mark(RowBatch& rows);
 
   [[nodiscard]] std::optional<HistoryGap> first_gap() const;
@@ -38,7 +38,7 @@ class Completeness {
   static constexpr std::size_t kRowsPerMarker = 20'000;
 
   std::uint64_t markers_ = 0;
-  // RocksDB begins a new file at each start, so the first write has a marker.
+  // RocksDB opens a new file at every startup, so the first write needs a marker.
   std::size_t unmarked_rows_ = kRowsPerMarker;
   mutable std::mutex mutex_;  // guards first_gap_
   std::optional<HistoryGap> first_gap_;

@@ -27,12 +27,12 @@
 namespace lockstep {
 namespace {
 
-constexpr std::size_t kEventsPerTurn = 4'096;
+constexpr std::size_t kEventsPerCycle = 4'096;
 constexpr std::size_t kBlockBytes = 262'144;
-constexpr std::int64_t kLongestSleepNs = 1'000'000'000;
-// While there are events, this thread polls with this pause. If it were woken for each entry, the
-// engine would need a system call each time.
-constexpr timespec kNap = {.tv_sec = 0, .tv_nsec = 1'000'000};
+constexpr std::int64_t kMaxSleepNs = 1'000'000'000;
+// The poll interval while events are flowing. Waking this thread for every entry would cost the
+// engine a system call each time.
+constexpr timespec kPollInterval = {.tv_sec = 0, .tv_nsec = 1'000'000};
 
 // All events begin with the EventHeader, so any event's codec can read it.
 sbe::Trade AnyEvent(std::span<const std::byte> event) { return Decode<sbe::Trade>(event); }
@@ -56,12 +56,12 @@ void EventTail::Start() {
 
 void EventTail::Stop() { EndThread(thread_, stopping_, reader_.waker()); }
 
-void EventTail::Recovered(std::int64_t position) {
-  LOCKSTEP_ASSERT(thread_.joinable() && position >= 0);
-  recovered_position_.store(position);
+void EventTail::Recovered(std::int64_t log_position) {
+  LOCKSTEP_ASSERT(thread_.joinable() && log_position >= 0);
+  recovered_position_.store(log_position);
   reader_.waker().Notify();
   while (recovered_position_.load() != kNothing) {
-    nanosleep(&kNap, nullptr);
+    nanosleep(&kPollInterval, nullptr);
   }
 }
 
@@ -69,34 +69,34 @@ void EventTail::Run() {
   for (;;) {
     const bool stopping = stopping_.load(std::memory_order_acquire);
     const std::size_t events = DoWork();
-    if (events == kEventsPerTurn) {
+    if (events == kEventsPerCycle) {
       continue;
     }
     if (stopping && events == 0) {
       return;
     }
     if (events > 0) {
-      nanosleep(&kNap, nullptr);
+      nanosleep(&kPollInterval, nullptr);
       continue;
     }
     Waker& waker = reader_.waker();
     waker.Arm();
     if (reader_.Empty() && recovered_position_.load() == kNothing &&
         !stopping_.load(std::memory_order_acquire)) {
-      waker.Wait(kLongestSleepNs);
+      waker.Wait(kMaxSleepNs);
     }
     waker.Disarm();
   }
 }
 
 std::size_t EventTail::DoWork() {
-  // Read this before the ring: events published before it was set must come first.
+  // Read this before the ring, so that events published before it was set come first.
   const std::int64_t recovered = recovered_position_.load();
   const std::size_t events =
-      reader_.Poll([this](std::span<const std::byte> event) { OnEvent(event); }, kEventsPerTurn);
-  if (events < kEventsPerTurn) {
+      reader_.Poll([this](std::span<const std::byte> event) { OnEvent(event); }, kEventsPerCycle);
+  if (events < kEventsPerCycle) {
     if (recovered != kNothing) {
-      PassRecovered(recovered);
+      ForwardRecovered(recovered);
     }
     PushBlock();
     if (recovered != kNothing) {
@@ -108,7 +108,7 @@ std::size_t EventTail::DoWork() {
 
 void EventTail::OnEvent(std::span<const std::byte> event) {
 #ifdef LOCKSTEP_PLANTED_LOST_TRADE
-  // A test builds with this to prove that nodes compare their histories.
+  // A test builds with this fault to prove that nodes compare their histories.
   if (ReadMessageHeader(event).template_id == sbe::Trade::sbeTemplateId() &&
       Decode<sbe::Trade>(event).tradeId() == 50) {
     return;
@@ -134,7 +134,7 @@ void EventTail::OnEvent(std::span<const std::byte> event) {
       }
       break;
     case sbe::SymbolPart::sbeTemplateId():
-      // The others are answers to queries.
+      // Parts of other kinds are query responses.
       if (Decode<sbe::SymbolPart>(event).part()[0] != static_cast<char>(SymbolPartKind::kHistory)) {
         return;
       }
@@ -164,22 +164,22 @@ void EventTail::OnBatchEnd(std::span<const std::byte> event) {
   if (end.position() > start_position_) {
     if (!lost_) {
       AppendToBlock(block_, event);
-      backlog_.NoteCommands(end.commandCount());
+      backlog_.CountCommands(end.commandCount());
     }
   } else if (end.replaying() == 0) {
-    LoseForOtherLog(end.position());
+    StopForForeignLog(end.position());
   }
 }
 
-void EventTail::PassRecovered(std::int64_t position) {
-  if (position < start_position_) {
-    LoseForOtherLog(position);
-  } else if (position > seen_position_.load() && position > start_position_ && !lost_) {
-    // No entry has reported this position: a snapshot was loaded, and no log follows it.
+void EventTail::ForwardRecovered(std::int64_t log_position) {
+  if (log_position < start_position_) {
+    StopForForeignLog(log_position);
+  } else if (log_position > seen_position_.load() && log_position > start_position_ && !lost_) {
+    // No entry has reported this log position: a snapshot was loaded, and no log follows it.
     std::array<std::byte, kMessageHeaderBytes + sbe::BatchEnd::sbeBlockLength()> buffer{};
-    Encode<sbe::BatchEnd>(buffer.data(), buffer.size()).position(position).replaying(1);
+    Encode<sbe::BatchEnd>(buffer.data(), buffer.size()).position(log_position).replaying(1);
     AppendToBlock(block_, buffer);
-    seen_position_.store(position);
+    seen_position_.store(log_position);
   }
 }
 
@@ -191,20 +191,20 @@ void EventTail::PushBlock() {
   const Status pushed = backlog_.Push(std::exchange(block_, {}));
   block_.reserve(bytes);  // the next block will have a similar size
   if (!pushed.ok()) {
-    Lose(pushed);
+    StopRecording(pushed);
     return;
   }
   callbacks_.pushed();
 }
 
-void EventTail::LoseForOtherLog(std::int64_t log_position) {
-  Lose({StatusCode::kCorruption,
-        "history contains position " + std::to_string(start_position_) + ", but the log ends at " +
-            std::to_string(log_position) +
-            ": history belongs to another log, or the log has lost entries"});
+void EventTail::StopForForeignLog(std::int64_t log_position) {
+  StopRecording({StatusCode::kCorruption,
+                 "history contains position " + std::to_string(start_position_) +
+                     ", but the log ends at " + std::to_string(log_position) +
+                     ": history belongs to another log, or the log has lost entries"});
 }
 
-void EventTail::Lose(const Status& status) {
+void EventTail::StopRecording(const Status& status) {
   if (!std::exchange(lost_, true)) {
     block_.clear();
     callbacks_.lost(status);

@@ -1,10 +1,11 @@
-// Takes events from the ring at once and puts those that history needs into the backlog, so that
+// Drains the event ring promptly and copies the events that history needs into the backlog, so that
 // history never delays the engine.
 //
-// History needs ExecutionReports (except answers to queries), Trades, BatchEnds, and the
-// definitions of an image, which show that a snapshot was loaded, and what happens to symbols that
-// move between clusters; all only after `start_position`.
-// Threads: one of its own. Start, Recovered, Stop: the owner's. The rest: any.
+// History needs ExecutionReports (except query responses), Trades, order list, transfer, position
+// and mark price events, BatchEnds, and migration events. It also needs the definitions of an
+// image, which show that a snapshot was loaded. Events up to `start_position` are skipped.
+// Threads: runs its own thread. The owner calls Start, Recovered and Stop; any thread may call the
+// other methods.
 #pragma once
 
 #include <atomic>
@@ -25,12 +26,12 @@ class EventTail {
  public:
   struct Callbacks {
     std::function<void()> pushed;  // the backlog has more events
-    // Events are dropped from now on, because there is no room for them or they do not follow the
-    // stored ones. Called at most once.
+    // Events are dropped from now on, because the backlog is full or they do not follow the stored
+    // events. Called at most once.
     std::function<void(const Status&)> lost;
   };
 
-  // All must outlive this object. Everything up to `start_position` is already stored.
+  // The arguments must outlive this object. Everything up to `start_position` is already stored.
   EventTail(EventRing::Reader& reader, Backlog& backlog, std::int64_t start_position,
             Callbacks callbacks);
   ~EventTail() { Stop(); }
@@ -38,15 +39,14 @@ class EventTail {
   EventTail& operator=(const EventTail&) = delete;
 
   void Start();
-  // Reads the events that are on the ring, then ends the thread. Idempotent.
+  // Drains the ring, then stops the thread. Idempotent.
   void Stop();
 
-  // Call it after Start, when the log has been replayed up to `position`, all resulting events are
-  // on the ring, and the engine has not continued yet. Returns when the backlog has these events
-  // too.
-  void Recovered(std::int64_t position);
+  // Call after Start, once the log has been replayed up to `log_position` and all its events are on
+  // the ring, but before the engine continues. Blocks until those events are in the backlog.
+  void Recovered(std::int64_t log_position);
 
-  // Position of the newest complete entry that was read.
+  // The log position of the newest complete entry read.
   [[nodiscard]] std::int64_t seen_position() const { return seen_position_.load(); }
   [[nodiscard]] std::size_t LagBytes() const { return reader_.LagBytes(); }
 
@@ -57,10 +57,10 @@ class EventTail {
   std::size_t DoWork();
   void OnEvent(std::span<const std::byte> event);
   void OnBatchEnd(std::span<const std::byte> event);
-  void PassRecovered(std::int64_t position);
+  void ForwardRecovered(std::int64_t log_position);
   void PushBlock();
-  void Lose(const Status& status);
-  void LoseForOtherLog(std::int64_t log_position);
+  void StopRecording(const Status& status);
+  void StopForForeignLog(std::int64_t log_position);
 
   EventRing::Reader& reader_;
   Backlog& backlog_;

@@ -24,7 +24,7 @@ HistoryRecorder::HistoryRecorder(const HistoryOptions& options, std::unique_ptr<
       writer_(*writer_owner_),
       tail_(reader, *backlog_, writer_.stored_position(),
             {.pushed = [this] { writer_.NotifyPushed(); },
-             .lost = [this](const Status& status) { writer_.NoteLoss(status); }}) {}
+             .lost = [this](const Status& status) { writer_.RecordLoss(status); }}) {}
 
 Result<std::unique_ptr<HistoryRecorder>> HistoryRecorder::Open(const HistoryOptions& options,
                                                                EventRing::Reader& reader) {
@@ -58,14 +58,15 @@ void HistoryRecorder::Stop() {
   writer_.Stop(stop_limit_ns_);
 }
 
-void HistoryRecorder::Ask(std::int64_t position, std::function<void(const HistoryView&)> question) {
-  writer_.Ask(position, std::move(question));
+void HistoryRecorder::Ask(std::int64_t log_position,
+                          std::function<void(const HistoryView&)> query) {
+  writer_.Ask(log_position, std::move(query));
 }
 
-void HistoryRecorder::AskMarket(
-    std::int64_t position, SymbolId symbol,
-    std::function<void(Result<StoredMarket>, std::int64_t position)> done) {
-  writer_.Ask(position, [this, symbol, done = std::move(done)](const HistoryView& /*view*/) {
+void HistoryRecorder::QueryMarket(
+    std::int64_t log_position, SymbolId symbol,
+    std::function<void(Result<StoredMarket>, std::int64_t log_position)> done) {
+  writer_.Ask(log_position, [this, symbol, done = std::move(done)](const HistoryView& /*view*/) {
     done(LoadStoredMarket(*store_, symbol), writer_.stored_position());
   });
 }
@@ -85,7 +86,7 @@ HistoryRecorder::Summary HistoryRecorder::GetSummary() const {
           .spooled_bytes = backlog_->spooled_bytes(),
           .rows = writer_.rows_stored(),
           .write_errors = writer_.write_errors(),
-          .questions = writer_.questions_waiting()};
+          .questions = writer_.pending_queries()};
 }
 
 }  // namespace lockstep

@@ -1,21 +1,21 @@
-// History in RocksDB: follows the event ring, stores orders, fills, trades and candles, and answers
-// questions about them.
+// History in RocksDB: follows the event ring, stores orders, fills, trades and candles, and serves
+// queries about them.
 //
-//   EventRing ─► EventTail (its thread) ─► Backlog: memory, then a spool file ─► HistoryWriter (its
-//   thread) ─► RocksDB
+//   EventRing ─► EventTail ─► Backlog (memory, then a spool file) ─► HistoryWriter ─► RocksDB
 //
-// - Never delays the engine: the first thread only copies, and a slow disk fills the spool.
-// - Stores each entry exactly once: the position of the last entry is stored with its rows, and
-//   replayed entries up to it are skipped. At the first start with an older data directory, history
-//   lacks everything before the log's beginning. This gap is reported.
-// - The log keeps everything that history does not yet have on disk: a snapshot is valid only when
+// - It never delays the engine: EventTail's thread only copies, and a slow disk fills the spool.
+// - It stores each entry exactly once: the log position of the last entry is stored with its rows,
+//   and replayed entries up to it are skipped. On the first start with an older data directory,
+//   history lacks everything before the start of the log, and reports that gap.
+// - The log keeps everything that history does not yet have on disk: a snapshot is valid only once
 //   MakeDurable returns true.
 //
-// Half-failures: see HistoryWriter. If the spool accepts no more, or history contains more than the
-// log (it belongs to another log), recording stops with a reason and the exchange continues. The
-// next start takes the missing part from the log.
-// Lifetime: from Open to the destructor, which stops it.
-// Threads: Start, Recovered, Stop: the owner's. The rest: any.
+// Half-failures: see HistoryWriter. If the spool is full, or history is ahead of the log (it
+// belongs to another log), recording stops with a reason and the exchange continues. The next start
+// recovers the missing part from the log.
+// Lifetime: from Open until the destructor, which calls Stop.
+// Threads: EventTail and HistoryWriter each run a thread. The owner calls Start, Recovered and
+// Stop; any thread may call the other methods.
 #pragma once
 
 #include <cstddef>
@@ -43,24 +43,24 @@ struct HistoryOptions {
   std::string directory;        // the database's directory; created if it does not exist
   std::string spool_directory;  // empty: `directory`
   BacklogOptions backlog;
-  // When many events arrive, rows go to the database in files with this many rows, about 30 MB.
+  // Under heavy load, rows are ingested as files of this many rows, about 30 MB.
   std::size_t rows_per_file = 250'000;
-  // How long ended orders, fills and trades are kept; 0: forever.
+  // Retention of closed orders, fills and trades; 0: forever.
   std::int64_t keep_seconds = 0;
-  // How long Stop may continue to store waiting events; the log has the rest.
+  // How long Stop may spend storing the backlog. The remainder is still in the log.
   std::int64_t stop_limit_ns = 10'000'000'000;
-  // Called with what is missing, or why nothing is stored. Any thread. Unset: prints one line on
-  // stderr.
+  // Reports missing data, or why nothing is being stored. Runs on any thread. The default prints
+  // one line to stderr.
   HistoryWriter::WarningHandler warn;
 };
 
 class HistoryRecorder final : public History {
  public:
-  // The recorder's state for metrics. Each field is correct, but they are not read at one moment.
+  // The recorder's state for metrics. The fields are not read atomically as a group.
   struct Summary {
-    std::int64_t seen_position = 0;    // of the newest entry taken from the ring
-    std::int64_t stored_position = 0;  // of the newest entry stored
-    // Of the newest entry that is known to survive a loss of power.
+    std::int64_t seen_position = 0;    // newest log entry read from the ring
+    std::int64_t stored_position = 0;  // newest log entry stored
+    // The newest log entry that is known to survive a power loss.
     std::int64_t durable_position = 0;
     std::size_t ring_lag_bytes = 0;   // published on the ring and not yet read
     std::size_t backlog_bytes = 0;    // in memory, not yet stored
@@ -68,76 +68,75 @@ class HistoryRecorder final : public History {
     std::uint64_t spooled_bytes = 0;  // total that went through the spool
     std::uint64_t rows = 0;           // stored
     std::uint64_t write_errors = 0;
-    std::size_t questions = 0;  // questions that wait
+    std::size_t questions = 0;  // pending queries
   };
 
-  // kIoError, kCorruption, kUnimplemented (rows of a newer build), kAlreadyExists (another process
-  // uses the directory). `reader` must outlive the recorder, and only the recorder may poll it.
+  // Errors: kIoError, kCorruption, kUnimplemented (rows of a newer build), kAlreadyExists (another
+  // process uses the directory). `reader` must outlive the recorder, its only poller.
   [[nodiscard]] static Result<std::unique_ptr<HistoryRecorder>> Open(const HistoryOptions& options,
                                                                      EventRing::Reader& reader);
   ~HistoryRecorder() override { Stop(); }
   HistoryRecorder(const HistoryRecorder&) = delete;
   HistoryRecorder& operator=(const HistoryRecorder&) = delete;
 
-  // The markets at stored_position(). Call it before Start.
+  // The markets at stored_position(). Call before Start.
   [[nodiscard]] Result<std::vector<StoredMarket>> LoadMarkets() const {
     return LoadStoredMarkets(*store_);
   }
 
   void Start();
-  // Call it after Start, when the log has been replayed up to `position` and the engine has not
-  // continued yet.
-  void Recovered(std::int64_t position) { tail_.Recovered(position); }
-  // Stores the events that are on the ring, makes them durable and answers the waiting questions.
-  // The ring's writer must have stopped. Idempotent.
+  // Call after Start, once the log has been replayed up to `log_position`, but before the engine
+  // continues.
+  void Recovered(std::int64_t log_position) { tail_.Recovered(log_position); }
+  // Stores the events on the ring, makes them durable and runs the pending queries. The ring's
+  // writer must have stopped. Idempotent.
   void Stop();
 
-  // A question that still waits at Stop is answered then, with status kUnavailable if its position
-  // was not reached. A later question is answered in the same way, on the caller's thread.
-  void Ask(std::int64_t position, std::function<void(const HistoryView&)> question) override;
+  // Stop runs all pending queries, with status kUnavailable if their log position was not reached.
+  // Queries after Stop run the same way, on the caller's thread.
+  void Ask(std::int64_t log_position, std::function<void(const HistoryView&)> query) override;
 
-  // For a symbol that moves to another cluster: see HistoryWriter::AskRows.
-  void AskRows(std::int64_t position, SymbolId symbol, RowsPlace after,
-               std::function<void(Result<HistoryPage>)> done) {
-    writer_.AskRows(position, symbol, std::move(after), std::move(done));
+  // Exports the rows of a migrating symbol: see HistoryWriter::QueryRows.
+  void QueryRows(std::int64_t log_position, SymbolId symbol, RowsPlace after,
+                 std::function<void(Result<HistoryPage>)> done) {
+    writer_.QueryRows(log_position, symbol, std::move(after), std::move(done));
   }
-  // The same as LoadMarkets for one symbol, after `position`. `done` also gets the position up to
-  // which the market is complete. An error: nothing is stored of it, or it cannot be read.
-  void AskMarket(std::int64_t position, SymbolId symbol,
-                 std::function<void(Result<StoredMarket>, std::int64_t position)> done);
-  // `handler` runs on history's thread when a symbol has come from another cluster. Call it before
-  // Start.
+  // Like LoadMarkets, for one symbol, once `log_position` is stored. `done` also receives the log
+  // position of the result. Fails if the symbol has no rows or they are unreadable.
+  void QueryMarket(std::int64_t log_position, SymbolId symbol,
+                   std::function<void(Result<StoredMarket>, std::int64_t log_position)> done);
+  // `handler` runs on the history thread when a symbol has migrated here. Call before Start.
   void OnArrival(HistoryWriter::ArrivalHandler handler) { writer_.OnArrival(std::move(handler)); }
 
-  // True: everything up to `position` survives a loss of power. False: not yet; ask again. An
-  // error: this process will not achieve it.
-  [[nodiscard]] Result<bool> MakeDurable(std::int64_t position) {
-    return writer_.MakeDurable(position);
+  // Returns true if everything up to `log_position` survives a power loss, and false if the caller
+  // must try again. An error means that this process will never get there.
+  [[nodiscard]] Result<bool> MakeDurable(std::int64_t log_position) {
+    return writer_.MakeDurable(log_position);
   }
 
-  // Copies everything stored so far, with its position, to `directory`, which must not exist. Waits
-  // for the disk; no other thread waits for it.
+  // Copies everything stored so far, with its log position, to `directory`, which must not exist.
+  // Blocks on the disk, but blocks no other thread.
   [[nodiscard]] Status CopyTo(const std::string& directory) const {
     return store_->CopyTo(directory);
   }
 
-  // Commands of this process's entries that history has seen, and those that it has processed. All
-  // are the same while history has a problem: nobody can wait for it then.
+  // How many commands history has seen and processed in this run. The counts are equal while
+  // history has a problem, so that it applies no back pressure.
   [[nodiscard]] std::uint64_t commands_seen() const {
     return writer_.HasProblem() ? writer_.commands() : backlog_->commands();
   }
   [[nodiscard]] std::uint64_t commands_processed() const { return writer_.commands(); }
   [[nodiscard]] std::int64_t stored_position() const { return writer_.stored_position(); }
   [[nodiscard]] std::int64_t durable_position() const { return writer_.durable_position(); }
-  // Ok: everything is being stored; otherwise the reason why not.
+  // Ok while everything is being stored, otherwise the reason why not.
   [[nodiscard]] Status Problem() const { return writer_.Problem(); }
-  // kCorruption: stored rows could not be read, or history belongs to another log.
+  // Returns kCorruption if stored rows were unreadable or history belongs to another log.
   [[nodiscard]] Status Damage() const;
-  // Nothing: history has every entry since the log's beginning.
+  // Empty if history has every entry since the start of the log.
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return writer_.first_gap(); }
   [[nodiscard]] const HistoryTrail& trail() const { return writer_.trail(); }
-  // True: while history has a gap, questions get the status kUnavailable.
-  void RefuseQuestionsAfterGap(bool refuses) { writer_.RefuseQuestionsAfterGap(refuses); }
+  // If set, queries get the status kUnavailable while history has a gap.
+  void RejectQueriesAfterGap(bool rejects) { writer_.RejectQueriesAfterGap(rejects); }
   [[nodiscard]] Summary GetSummary() const;
 
  private:

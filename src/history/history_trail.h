@@ -1,9 +1,9 @@
-// Sums over the orders and trades that history has stored, at positions that are the same on every
-// node. Nodes compare them as they compare digests (sequencer/members/divergence.h).
+// Checksums of the stored orders and trades, taken at the same log positions on every node. Nodes
+// compare them as they compare digests (sequencer/members/divergence.h).
 //
-// A sum begins when the process starts, so only its increase between two positions can be compared.
+// The sum restarts with the process, so only its increase between two log positions is comparable.
 // It covers fields that all versions report alike. RocksDB's checksums protect the rows on disk.
-// Threads: Recent: any. The rest: the writer's.
+// Threads: Recent runs on any thread, Add on the history thread.
 #pragma once
 
 #include <cstddef>
@@ -17,7 +17,7 @@ namespace lockstep {
 
 class HistoryTrail {
  public:
-  // Call this once for each event that has become rows, and for each BatchEnd.
+  // Call once for each event that was turned into rows, and for each BatchEnd.
   void Add(std::span<const std::byte> event);
 
   [[nodiscard]] std::vector<DigestAt> Recent() const { return trail_.Recent(); }

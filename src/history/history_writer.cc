@@ -13,16 +13,16 @@ namespace lockstep {
 namespace {
 
 // How many rows are processed before the thread checks its other tasks.
-constexpr std::size_t kRowsPerTurn = 1'000;
-// More than history stores in two seconds.
-constexpr std::uint64_t kManyCommands = 500'000;
-constexpr std::int64_t kNapNs = 10 * kNsPerMs;
+constexpr std::size_t kRowsPerCycle = 1'000;
+// More commands than history can store in two seconds.
+constexpr std::uint64_t kBoostBacklogCommands = 500'000;
+constexpr std::int64_t kPollIntervalNs = 10 * kNsPerMs;
 constexpr std::int64_t kRetryNs = 1'000 * kNsPerMs;
-// Opening the store again reads its WAL. At most a tenth of the time is spent on this.
+// Reopening the store replays its WAL, which may take at most a tenth of the time.
 constexpr std::int64_t kPauseShare = 9;
-constexpr std::int64_t kLongestSleepNs = 1'000 * kNsPerMs;
-// How long questions are answered before events are processed again.
-constexpr std::int64_t kAnsweringNs = 5 * kNsPerMs;
+constexpr std::int64_t kMaxSleepNs = 1'000 * kNsPerMs;
+// How long the thread runs queries before it returns to events.
+constexpr std::int64_t kQuerySliceNs = 5 * kNsPerMs;
 
 }  // namespace
 
@@ -50,17 +50,17 @@ void HistoryWriter::Stop(std::int64_t limit_ns) {
   }
 }
 
-void HistoryWriter::Ask(std::int64_t position, PendingQueries::Question question) {
-  if (questions_.Add(position, question)) {
+void HistoryWriter::Ask(std::int64_t log_position, PendingQueries::Callback query) {
+  if (queries_.Add(log_position, query)) {
     waker_.Notify();
   } else {
-    Answer({position, std::move(question)});
+    RunQuery({log_position, std::move(query)});
   }
 }
 
-void HistoryWriter::AskRows(std::int64_t position, SymbolId symbol, RowsPlace after,
-                            std::function<void(Result<HistoryPage>)> done) {
-  Ask(position,
+void HistoryWriter::QueryRows(std::int64_t log_position, SymbolId symbol, RowsPlace after,
+                              std::function<void(Result<HistoryPage>)> done) {
+  Ask(log_position,
       [this, symbol, after = std::move(after), done = std::move(done)](const HistoryView& view) {
         done(view.status().ok() ? row_writer_.ExportRows(symbol, after)
                                 : std::unexpected(view.status()));
@@ -73,25 +73,25 @@ void HistoryWriter::NotifyPushed() {
   }
 }
 
-void HistoryWriter::NoteLoss(const Status& status) {
+void HistoryWriter::RecordLoss(const Status& status) {
   {
     const std::lock_guard lock(problem_mutex_);
     loss_ = status;
   }
   lost_ = true;
-  warn_("recording stops; the next start takes the rest from the log: " + status.message());
+  warn_("recording stops; the next start recovers the rest from the log: " + status.message());
   waker_.Notify();
 }
 
-Result<bool> HistoryWriter::MakeDurable(std::int64_t position) {
-  if (durable_position_.load() >= position) {
+Result<bool> HistoryWriter::MakeDurable(std::int64_t log_position) {
+  if (durable_position_.load() >= log_position) {
     return true;
   }
-  if (lost_.load() && stored_position() < position && backlog_.Empty()) {
+  if (lost_.load() && stored_position() < log_position && backlog_.Empty()) {
     return std::unexpected(Problem());
   }
   std::int64_t wanted = wanted_durable_.load();
-  while (wanted < position && !wanted_durable_.compare_exchange_weak(wanted, position)) {
+  while (wanted < log_position && !wanted_durable_.compare_exchange_weak(wanted, log_position)) {
   }
   waker_.Notify();
   return false;
@@ -99,15 +99,15 @@ Result<bool> HistoryWriter::MakeDurable(std::int64_t position) {
 
 Status HistoryWriter::Problem() const {
   const std::lock_guard lock(problem_mutex_);
-  return loss_.ok() ? trouble_ : loss_;
+  return loss_.ok() ? write_failure_ : loss_;
 }
 
-bool HistoryWriter::IsAtItsEnd() const {
+bool HistoryWriter::HasStoppedRecording() const {
   return lost_.load() && backlog_.Empty() && block_offset_ == block_.size() &&
          (row_writer_.in_entry() || !row_writer_.HasPending());
 }
 
-// ---- the writer's thread ----
+// ---- the history thread ----
 
 void HistoryWriter::Run() {
   while (!stopping_.load()) {
@@ -118,56 +118,56 @@ void HistoryWriter::Run() {
   Finish();
 }
 
-// On a busy machine, a patient thread gets so little time that it would never catch up. While a symbol
-// moves, its clients wait for history.
+// On a busy machine, a low-priority thread would never catch up. During a migration, the symbol's
+// clients wait for history.
 void HistoryWriter::ChoosePriority() {
-  const bool must_hurry =
-      backlog_.commands() > commands() + kManyCommands || row_writer_.HasMigration();
-  if (must_hurry != is_hurried_) {
-    DescribeThread("history", must_hurry ? ThreadKind::kPrompt : ThreadKind::kPatient);
-    is_hurried_ = must_hurry;
+  const bool needs_boost =
+      backlog_.commands() > commands() + kBoostBacklogCommands || row_writer_.HasMigration();
+  if (needs_boost != is_boosted_) {
+    DescribeThread("history", needs_boost ? ThreadKind::kPrompt : ThreadKind::kPatient);
+    is_boosted_ = needs_boost;
   }
 }
 
 bool HistoryWriter::DoWork() {
   ChoosePriority();
-  if (IsTroubled() && clock_.MonotonicNs() >= retry_ns_) {
-    TryAgain();
+  if (IsRetrying() && clock_.MonotonicNs() >= retry_ns_) {
+    Retry();
   }
   bool worked = false;
-  if (!IsTroubled()) {
-    worked = TakeEvents();
+  if (!IsRetrying()) {
+    worked = ProcessEvents();
   }
-  if (!IsTroubled()) {
+  if (!IsRetrying()) {
     Status status = store_.Problem();  // check it even if there is nothing to write
     if (status.ok() && IsWriteDue()) {
       status = row_writer_.WritePending();
       worked = true;
     }
     if (status.ok()) {
-      status = SyncIfAsked();
+      status = SyncIfRequested();
     }
     if (status.ok()) {
-      EndTrouble();
+      OnWriteSuccess();
     } else {
-      Trouble(status);
+      OnWriteFailure(status);
     }
   }
-  return AnswerQuestions() || worked;
+  return RunQueries() || worked;
 }
 
-void HistoryWriter::TryAgain() {
+void HistoryWriter::Retry() {
   retry_ns_ = 0;
   if (store_.Problem().ok() && !is_unchecked_) {
     return;  // the next write shows whether the problem is over
   }
-  const std::int64_t began_ns = clock_.MonotonicNs();
+  const std::int64_t start_ns = clock_.MonotonicNs();
   if (Status reopened = Reopen(); !reopened.ok()) {
-    Trouble(reopened, clock_.MonotonicNs() - began_ns);
+    OnWriteFailure(reopened, clock_.MonotonicNs() - start_ns);
   }
 }
 
-// It is unknown whether the rows of the failed write were stored, so they are written again.
+// The failed write may or may not have been stored, so its rows are written again.
 Status HistoryWriter::Reopen() {
   if (!store_.Problem().ok()) {
     if (Status reopened = store_.Reopen(); !reopened.ok()) {
@@ -175,26 +175,26 @@ Status HistoryWriter::Reopen() {
     }
     is_unchecked_ = true;
   }
-  const auto position = row_writer_.ReadPosition();
-  if (!position) {
-    return position.error();
+  const auto log_position = row_writer_.ReadLogPosition();
+  if (!log_position) {
+    return log_position.error();
   }
-  Status checked = *position < stored_position() ? GoBackTo(*position) : Status::Ok();
+  Status checked = *log_position < stored_position() ? RollBackTo(*log_position) : Status::Ok();
   is_unchecked_ = !checked.ok();
   return checked;
 }
 
-Status HistoryWriter::GoBackTo(std::int64_t position) {
+Status HistoryWriter::RollBackTo(std::int64_t log_position) {
   const std::int64_t before = stored_position();
-  if (Status loaded = row_writer_.GoBackTo(position); !loaded.ok()) {
+  if (Status loaded = row_writer_.RollBackTo(log_position); !loaded.ok()) {
     return loaded;
   }
   has_hole_ = true;
-  durable_position_ = std::min(durable_position_.load(), position);
+  durable_position_ = std::min(durable_position_.load(), log_position);
   if (!lost_.load()) {
-    NoteLoss({StatusCode::kIoError, "the disk has lost rows that were stored after position " +
-                                        std::to_string(position) + " up to " +
-                                        std::to_string(before)});
+    RecordLoss({StatusCode::kIoError, "the disk has lost rows that were stored after position " +
+                                          std::to_string(log_position) + " up to " +
+                                          std::to_string(before)});
   }
   return Status::Ok();
 }
@@ -204,12 +204,12 @@ bool HistoryWriter::NextBlock() {
   block_offset_ = 0;
   const auto popped = backlog_.Pop(block_);
   if (!popped && !lost_.load()) {
-    NoteLoss(popped.error());
+    RecordLoss(popped.error());
   }
   return popped && *popped;
 }
 
-bool HistoryWriter::TakeEvents() {
+bool HistoryWriter::ProcessEvents() {
   if (has_hole_) {
     while (NextBlock()) {
     }
@@ -220,13 +220,13 @@ bool HistoryWriter::TakeEvents() {
     std::size_t next = block_offset_;
     const auto event = NextInBlock(block_, next);
     if (Status status = row_writer_.OnEvent(event); !status.ok()) {
-      Trouble(status);
+      OnWriteFailure(status);
       break;
     }
     trail_.Add(event);
     block_offset_ = next;
     worked = true;
-    if (!row_writer_.in_entry() && row_writer_.UnfoldedRows() >= kRowsPerTurn) {
+    if (!row_writer_.in_entry() && row_writer_.UnfoldedRows() >= kRowsPerCycle) {
       row_writer_.Fold();
       break;
     }
@@ -240,8 +240,8 @@ bool HistoryWriter::IsWriteDue() const {
   }
   const std::int64_t stored = stored_position();
   return row_writer_.batch_finished() || row_writer_.FillsFile() || row_writer_.HasWaitedEnough() ||
-         lost_.load() || wanted_durable_.load() > stored || questions_.HasAbove(stored) ||
-         (row_writer_.is_open_ahead() && questions_.size() != 0);
+         lost_.load() || wanted_durable_.load() > stored || queries_.HasAbove(stored) ||
+         (row_writer_.is_open_ahead() && queries_.size() != 0);
 }
 
 bool HistoryWriter::MustSync() const {
@@ -249,7 +249,7 @@ bool HistoryWriter::MustSync() const {
          stored_position() > durable_position_.load();
 }
 
-Status HistoryWriter::SyncIfAsked() {
+Status HistoryWriter::SyncIfRequested() {
   if (!MustSync()) {
     return Status::Ok();
   }
@@ -260,60 +260,60 @@ Status HistoryWriter::SyncIfAsked() {
   return synced;
 }
 
-bool HistoryWriter::AnswerQuestions() {
-  const std::int64_t until_ns = clock_.MonotonicNs() + kAnsweringNs;
-  const bool cannot_wait = IsTroubled() || IsAtItsEnd();
+bool HistoryWriter::RunQueries() {
+  const std::int64_t until_ns = clock_.MonotonicNs() + kQuerySliceNs;
+  const bool cannot_wait = IsRetrying() || HasStoppedRecording();
   if (row_writer_.is_open_ahead() && !cannot_wait) {
-    return false;  // the open orders already include rows that are not stored: write them first
+    return false;  // the open order index is ahead of the store: write the rows first
   }
   bool worked = false;
   do {
-    const auto waiting = questions_.Take(cannot_wait ? INT64_MAX : stored_position());
+    const auto waiting = queries_.Take(cannot_wait ? INT64_MAX : stored_position());
     if (!waiting) {
       return worked;
     }
-    Answer(*waiting);
+    RunQuery(*waiting);
     worked = true;
   } while (clock_.MonotonicNs() < until_ns);
   return worked;
 }
 
-void HistoryWriter::Answer(const PendingQueries::Waiting& waiting) {
+void HistoryWriter::RunQuery(const PendingQueries::Waiting& waiting) {
   Status status;
-  if (waiting.position > stored_position()) {
+  if (waiting.log_position > stored_position()) {
     const Status problem = Problem();
     status = {StatusCode::kUnavailable, "history has not reached position " +
-                                            std::to_string(waiting.position) + ": " +
+                                            std::to_string(waiting.log_position) + ": " +
                                             (problem.ok() ? "it is stopping" : problem.message())};
-  } else if (refuses_after_gap_.load() && first_gap()) {
+  } else if (rejects_after_gap_.load() && first_gap()) {
     status = {StatusCode::kUnavailable, "history has a gap on this node; ask another node"};
   }
-  waiting.question(StoreView(store_, row_writer_.open_orders(), std::move(status)));
+  waiting.query(StoreView(store_, row_writer_.open_orders(), std::move(status)));
 }
 
-void HistoryWriter::Trouble(const Status& status, std::int64_t took_ns) {
+void HistoryWriter::OnWriteFailure(const Status& status, std::int64_t took_ns) {
   ++write_errors_;
   retry_ns_ = clock_.MonotonicNs() + std::max(kRetryNs, kPauseShare * took_ns);
   bool is_new = false;
   {
     const std::lock_guard lock(problem_mutex_);
-    is_new = trouble_.ok();
-    trouble_ = status;
-    is_troubled_ = true;
+    is_new = write_failure_.ok();
+    write_failure_ = status;
+    has_write_failure_ = true;
   }
   if (is_new) {
-    warn_("cannot store at present, and tries again: " + status.message());
+    warn_("cannot store at present, retrying: " + status.message());
   }
 }
 
-void HistoryWriter::EndTrouble() {
+void HistoryWriter::OnWriteSuccess() {
   {
     const std::lock_guard lock(problem_mutex_);
-    if (trouble_.ok()) {
+    if (write_failure_.ok()) {
       return;
     }
-    trouble_ = Status::Ok();
-    is_troubled_ = false;
+    write_failure_ = Status::Ok();
+    has_write_failure_ = false;
   }
   if (!has_hole_) {
     warn_("stores again");
@@ -321,22 +321,22 @@ void HistoryWriter::EndTrouble() {
 }
 
 void HistoryWriter::Sleep() {
-  std::int64_t limit_ns = kLongestSleepNs;
+  std::int64_t limit_ns = kMaxSleepNs;
   bool wake_on_push = true;
-  if (IsTroubled()) {
+  if (IsRetrying()) {
     limit_ns = std::max(retry_ns_ - clock_.MonotonicNs(), kNsPerMs);
     wake_on_push = false;
-  } else if (row_writer_.HasPending() && questions_.size() == 0) {
-    // No question waits, so events that arrive meanwhile can be part of the same write.
-    limit_ns = kNapNs;
+  } else if (row_writer_.HasPending() && queries_.size() == 0) {
+    // No query is pending, so events that arrive meanwhile can join the same write.
+    limit_ns = kPollIntervalNs;
     wake_on_push = false;
   }
   wake_on_push_ = wake_on_push;
   waker_.Arm();
-  const bool cannot_wait = IsTroubled() || IsAtItsEnd();
+  const bool cannot_wait = IsRetrying() || HasStoppedRecording();
   const bool has_work = (wake_on_push && !backlog_.Empty()) ||
-                        questions_.HasUpTo(cannot_wait ? INT64_MAX : stored_position()) ||
-                        (!IsTroubled() && MustSync());
+                        queries_.HasUpTo(cannot_wait ? INT64_MAX : stored_position()) ||
+                        (!IsRetrying() && MustSync());
   if (!has_work && !stopping_.load()) {
     waker_.Wait(limit_ns);
   }
@@ -347,14 +347,14 @@ void HistoryWriter::Sleep() {
 void HistoryWriter::Finish() {
   Status status;
   do {
-    const bool worked = TakeEvents();
+    const bool worked = ProcessEvents();
     if (row_writer_.in_entry() || (!worked && !row_writer_.HasPending())) {
-      break;  // everything is stored, or the rest is not a whole entry
+      break;  // everything is stored, or only a partial entry is left
     }
     status = row_writer_.HasPending() ? row_writer_.WritePending() : Status::Ok();
-  } while (status.ok() && !IsTroubled() && clock_.MonotonicNs() < stop_deadline_ns_.load());
+  } while (status.ok() && !IsRetrying() && clock_.MonotonicNs() < stop_deadline_ns_.load());
   if (!backlog_.Empty() || row_writer_.HasPending()) {
-    warn_("stops before all is stored; the next start takes the rest from the log");
+    warn_("stopping before everything is stored; the next start recovers the rest from the log");
   }
   if (status.ok()) {
     status = store_.Sync();
@@ -362,11 +362,11 @@ void HistoryWriter::Finish() {
   if (status.ok()) {
     durable_position_ = stored_position();
   } else {
-    Trouble(status);
+    OnWriteFailure(status);
   }
-  while (!questions_.CloseIfEmpty()) {
-    while (const auto waiting = questions_.Take(INT64_MAX)) {
-      Answer(*waiting);
+  while (!queries_.CloseIfEmpty()) {
+    while (const auto waiting = queries_.Take(INT64_MAX)) {
+      RunQuery(*waiting);
     }
   }
 }

@@ -1,23 +1,22 @@
-// Stores the contents of the backlog and answers questions, both on one thread. So a question sees
-// a state that does not change, and needs no lock.
+// Stores the backlog and runs queries, both on the history thread. A query therefore sees a stable
+// state and needs no lock.
 //
-// One write to the database contains many log entries. It happens after 50 ms, when there are
-// enough rows for a file of their own, or when a question waits for entries that are not stored
-// yet. It contains whole entries and the position of the last one, so that each entry is stored
-// exactly once.
-// If a snapshot was loaded that is newer than the stored position, there is a gap. It is reported,
-// recorded in the store and skipped.
+// One database write covers many log entries. It happens after 50 ms, when there are enough rows to
+// fill a file, or when a query needs entries that are not stored yet. It holds whole entries and
+// the log position of the last one, so that each entry is stored exactly once.
+// Loading a snapshot that is newer than the stored log position leaves a gap. The writer reports
+// the gap, records it in the store and skips it.
 //
 // Half-failures:
-// - A write fails: the store is opened again and the write repeated, once a second or less often (a
-//   long attempt is followed by a longer pause). Meanwhile questions are answered from the present
-//   state, with a status.
-// - Events were lost (NoteLoss): the rest of the backlog is stored, and nothing after it. The
-//   stored position stays there, and the next start takes the rest from the log.
-// - The reopened store lacks rows that it had: the same, but the backlog is not stored either,
-//   because rows would be missing before it.
+// - A write fails: the writer reopens the store and retries at most once a second (a slow attempt
+//   is followed by a longer pause). Meanwhile queries see the current state, with an error status.
+// - Events were lost (RecordLoss): the writer stores what is in the backlog and nothing after it.
+//   The next start recovers the remainder from the log.
+// - The reopened store has lost rows: the same, except that the backlog is dropped too, because it
+//   would follow a gap.
 //
-// Threads: one of its own. Load, Start, Stop: the owner's. The rest: any.
+// Threads: runs its own thread. The owner calls Load, Start and Stop; any thread may call the other
+// methods.
 #pragma once
 
 #include <atomic>
@@ -49,74 +48,74 @@ class HistoryWriter {
   using WarningHandler = RowWriter::WarningHandler;
   using ArrivalHandler = RowWriter::ArrivalHandler;
 
-  // All must outlive the writer. Call Load first.
+  // `store` and `backlog` must outlive the writer. Call Load first.
   HistoryWriter(HistoryStore& store, Backlog& backlog, std::size_t rows_per_file,
                 std::int64_t keep_seconds, WarningHandler warn);
   ~HistoryWriter() { Stop(0); }
   HistoryWriter(const HistoryWriter&) = delete;
   HistoryWriter& operator=(const HistoryWriter&) = delete;
 
-  // Reads the stored position and the open orders.
+  // Reads the stored log position and the open orders.
   [[nodiscard]] Status Load() { return row_writer_.Load(); }
-  // Call it before Start.
+  // Call before Start.
   void OnArrival(ArrivalHandler handler) { row_writer_.OnArrival(std::move(handler)); }
   void Start();
-  // Stores the backlog for at most `limit_ns`, makes it durable, answers all questions and ends the
-  // thread. Nothing may be added to the backlog any more. Idempotent.
+  // Stores the backlog for at most `limit_ns`, makes it durable, runs all pending queries and stops
+  // the thread. Nothing may be pushed to the backlog from now on. Idempotent.
   void Stop(std::int64_t limit_ns);
 
-  // See History::Ask. After Stop, the question runs at once on the caller's thread.
-  void Ask(std::int64_t position, PendingQueries::Question question);
-  // Rows of a symbol, for the cluster to which it moves: see SymbolExport::Next. `done` runs on the
-  // writer's thread, or on the caller's after Stop.
-  void AskRows(std::int64_t position, SymbolId symbol, RowsPlace after,
-               std::function<void(Result<HistoryPage>)> done);
-  // The backlog has more events.
+  // See History::Ask. After Stop, the query runs immediately on the caller's thread.
+  void Ask(std::int64_t log_position, PendingQueries::Callback query);
+  // Reads a page of a migrating symbol's rows: see SymbolExport::Next. `done` runs on the history
+  // thread, or on the caller's thread after Stop.
+  void QueryRows(std::int64_t log_position, SymbolId symbol, RowsPlace after,
+                 std::function<void(Result<HistoryPage>)> done);
+  // Signals that the backlog has more events.
   void NotifyPushed();
-  // This process has lost the events that follow those in the backlog.
-  void NoteLoss(const Status& status);
-  // True: everything up to `position` survives a loss of power. False: not yet; ask again. An
-  // error: this process will not achieve it.
-  [[nodiscard]] Result<bool> MakeDurable(std::int64_t position);
+  // Records that this process has lost the events that follow the backlog.
+  void RecordLoss(const Status& status);
+  // Returns true if everything up to `log_position` survives a power loss, and false if the caller
+  // must try again. An error means that this process will never get there.
+  [[nodiscard]] Result<bool> MakeDurable(std::int64_t log_position);
 
   [[nodiscard]] std::int64_t stored_position() const { return row_writer_.stored_position(); }
   [[nodiscard]] std::int64_t durable_position() const { return durable_position_.load(); }
   [[nodiscard]] std::uint64_t write_errors() const { return write_errors_.load(); }
-  // Commands of the entries that were turned into rows.
+  // The number of commands in the entries that were turned into rows.
   [[nodiscard]] std::uint64_t commands() const { return row_writer_.commands(); }
   [[nodiscard]] std::uint64_t rows_stored() const { return row_writer_.rows_stored(); }
-  [[nodiscard]] std::size_t questions_waiting() const { return questions_.size(); }
-  // Ok: everything is being stored; otherwise the reason why not.
+  [[nodiscard]] std::size_t pending_queries() const { return queries_.size(); }
+  // Ok while everything is being stored, otherwise the reason why not.
   [[nodiscard]] Status Problem() const;
-  [[nodiscard]] bool HasProblem() const { return lost_.load() || is_troubled_.load(); }
+  [[nodiscard]] bool HasProblem() const { return lost_.load() || has_write_failure_.load(); }
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return row_writer_.first_gap(); }
   [[nodiscard]] const HistoryTrail& trail() const { return trail_; }
-  void RefuseQuestionsAfterGap(bool refuses) { refuses_after_gap_.store(refuses); }
+  void RejectQueriesAfterGap(bool rejects) { rejects_after_gap_.store(rejects); }
 
  private:
   void Run();
-  // One duty cycle. True: there was something to do.
+  // Runs one duty cycle. Returns true if there was work.
   bool DoWork();
-  bool TakeEvents();
+  bool ProcessEvents();
   [[nodiscard]] bool NextBlock();
   [[nodiscard]] bool IsWriteDue() const;
-  [[nodiscard]] Status SyncIfAsked();
-  bool AnswerQuestions();
-  void Answer(const PendingQueries::Waiting& waiting);
+  [[nodiscard]] Status SyncIfRequested();
+  bool RunQueries();
+  void RunQuery(const PendingQueries::Waiting& waiting);
   // `took_ns`: duration of the failed attempt.
-  void Trouble(const Status& status, std::int64_t took_ns = 0);
-  void EndTrouble();
-  // Opens the store again if it accepts no more writes.
-  void TryAgain();
+  void OnWriteFailure(const Status& status, std::int64_t took_ns = 0);
+  void OnWriteSuccess();
+  // Reopens the store if it no longer accepts writes.
+  void Retry();
   [[nodiscard]] Status Reopen();
-  [[nodiscard]] Status GoBackTo(std::int64_t position);
+  [[nodiscard]] Status RollBackTo(std::int64_t log_position);
   void Sleep();
   void ChoosePriority();
   void Finish();
-  [[nodiscard]] bool IsTroubled() const { return retry_ns_ != 0; }
+  [[nodiscard]] bool IsRetrying() const { return retry_ns_ != 0; }
   [[nodiscard]] bool MustSync() const;
-  // Nothing more will be stored.
-  [[nodiscard]] bool IsAtItsEnd() const;
+  // Whether nothing more will ever be stored.
+  [[nodiscard]] bool HasStoppedRecording() const;
 
   HistoryStore& store_;
   Backlog& backlog_;
@@ -124,31 +123,31 @@ class HistoryWriter {
   const SystemClock clock_;
   HistoryTrail trail_;
   RowWriter row_writer_;
-  PendingQueries questions_;
+  PendingQueries queries_;
   Waker waker_;
   std::thread thread_;
   std::atomic<bool> stopping_{false};
   std::atomic<std::int64_t> stop_deadline_ns_{0};
   std::atomic<bool> wake_on_push_{false};
   std::atomic<bool> lost_{false};
-  std::atomic<bool> refuses_after_gap_{false};
-  std::atomic<bool> is_troubled_{false};  // trouble_ is an error
+  std::atomic<bool> rejects_after_gap_{false};
+  std::atomic<bool> has_write_failure_{false};  // write_failure_ is an error
 
   std::atomic<std::int64_t> durable_position_{0};
   std::atomic<std::int64_t> wanted_durable_{0};
   std::atomic<std::uint64_t> write_errors_{0};
   mutable std::mutex problem_mutex_;
-  Status trouble_;  // of the last attempt to store
+  Status write_failure_;  // result of the last write attempt
   Status loss_;
 
-  // Used only by the writer's thread:
+  // Used only by the history thread:
   std::vector<std::byte> block_;
   std::size_t block_offset_ = 0;
   std::int64_t retry_ns_ = 0;  // time of the next attempt; 0: the last write succeeded
-  bool is_hurried_ = false;
-  // The store was opened again, and its position has not been compared yet.
+  bool is_boosted_ = false;
+  // The store was reopened, and its log position has not been verified yet.
   bool is_unchecked_ = false;
-  bool has_hole_ = false;  // rows that had been stored are missing: nothing more is stored
+  bool has_hole_ = false;  // stored rows were lost, so nothing more is stored
 };
 
 }  // namespace lockstep

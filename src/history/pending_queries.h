@@ -1,4 +1,4 @@
-// Questions that wait until history has reached their position.
+// Queries that wait until history has reached their log position.
 //
 // Threads: any.
 #pragma once
@@ -17,46 +17,46 @@ namespace lockstep {
 
 class PendingQueries {
  public:
-  using Question = std::function<void(const HistoryView&)>;
+  using Callback = std::function<void(const HistoryView&)>;
   struct Waiting {
-    std::int64_t position;
-    Question question;
+    std::int64_t log_position;
+    Callback query;
   };
 
-  // False: no questions are accepted any more, and `question` is unchanged.
-  bool Add(std::int64_t position, Question& question) {
+  // Returns false, leaving `query` untouched, once the queue is closed.
+  bool Add(std::int64_t log_position, Callback& query) {
     const std::lock_guard lock(mutex_);
     if (!closed_) {
-      waiting_.emplace(position, std::move(question));
+      waiting_.emplace(log_position, std::move(query));
     }
     return !closed_;
   }
 
-  // The question with the lowest position, if that is at most `position`.
-  std::optional<Waiting> Take(std::int64_t position) {
+  // Removes the query with the lowest log position, if that is at most `log_position`.
+  std::optional<Waiting> Take(std::int64_t log_position) {
     const std::lock_guard lock(mutex_);
-    if (waiting_.empty() || waiting_.begin()->first > position) {
+    if (waiting_.empty() || waiting_.begin()->first > log_position) {
       return std::nullopt;
     }
     auto node = waiting_.extract(waiting_.begin());
     return Waiting{node.key(), std::move(node.mapped())};
   }
 
-  // Whether a question waits for `position` or a lower one, or for a higher one.
-  [[nodiscard]] bool HasUpTo(std::int64_t position) const {
+  // Whether a query is waiting at or below `log_position`, or above it.
+  [[nodiscard]] bool HasUpTo(std::int64_t log_position) const {
     const std::lock_guard lock(mutex_);
-    return !waiting_.empty() && waiting_.begin()->first <= position;
+    return !waiting_.empty() && waiting_.begin()->first <= log_position;
   }
-  [[nodiscard]] bool HasAbove(std::int64_t position) const {
+  [[nodiscard]] bool HasAbove(std::int64_t log_position) const {
     const std::lock_guard lock(mutex_);
-    return !waiting_.empty() && waiting_.rbegin()->first > position;
+    return !waiting_.empty() && waiting_.rbegin()->first > log_position;
   }
   [[nodiscard]] std::size_t size() const {
     const std::lock_guard lock(mutex_);
     return waiting_.size();
   }
 
-  // True: no question waits, and Add refuses all further ones.
+  // Returns true if no query is pending; Add then rejects all further queries.
   bool CloseIfEmpty() {
     const std::lock_guard lock(mutex_);
     closed_ = waiting_.empty();
@@ -65,7 +65,7 @@ class PendingQueries {
 
  private:
   mutable std::mutex mutex_;
-  std::multimap<std::int64_t, Question> waiting_;
+  std::multimap<std::int64_t, Callback> waiting_;
   bool closed_ = false;
 };
 

@@ -22,12 +22,12 @@
 namespace lockstep {
 namespace {
 
-// How long rows wait for further ones: 50 ms. While so many events arrive that a file of rows can
-// be filled, the rows wait for that, but at most a few seconds.
-constexpr std::int64_t kLongestPendingNs = 50 * kNsPerMs;
-constexpr std::int64_t kLongestGatheringNs = 3'000 * kNsPerMs;
+// A batch waits 50 ms for more rows. If events arrive fast enough to fill a file, the batch waits
+// for that, but only for a few seconds.
+constexpr std::int64_t kMaxPendingNs = 50 * kNsPerMs;
+constexpr std::int64_t kMaxBatchingNs = 3'000 * kNsPerMs;
 
-// Each report has all of the transfer, so the last one replaces the row.
+// Each report describes the whole transfer, so the latest report replaces the row.
 void PutTransfer(std::span<const std::byte> event, RowBatch& rows) {
   auto report = Decode<sbe::TransferReport>(event);
   std::string value;
@@ -43,7 +43,7 @@ void PutTransfer(std::span<const std::byte> event, RowBatch& rows) {
            value);
 }
 
-// The report that the list has ended replaces the row.
+// The order list's final report replaces the row.
 void PutOrderList(std::span<const std::byte> event, RowBatch& rows) {
   auto report = Decode<sbe::OrderListReport>(event);
   const StoredOrderList list = OrderListOf(report);
@@ -58,7 +58,7 @@ void PutOrderList(std::span<const std::byte> event, RowBatch& rows) {
   }
 }
 
-HistoryKey PositionKey() { return HistoryKey::OfMeta("position"); }
+HistoryKey LogPositionKey() { return HistoryKey::OfMeta("position"); }
 
 }  // namespace
 
@@ -71,38 +71,38 @@ RowWriter::RowWriter(HistoryStore& store, std::size_t rows_per_file, std::int64_
       trades_(store),
       contracts_(store),
       retention_(store, keep_seconds),
-      arriving_(store, open_, trades_),
-      leaving_(store, open_) {}
+      imports_(store, open_, trades_),
+      exports_(store, open_) {}
 
 Status RowWriter::Load() {
-  const auto position = ReadPosition();
-  if (!position) {
-    return position.error();
+  const auto log_position = ReadLogPosition();
+  if (!log_position) {
+    return log_position.error();
   }
-  folded_position_ = *position;
-  stored_position_ = *position;
+  folded_position_ = *log_position;
+  stored_position_ = *log_position;
   Status loaded = completeness_.Load(store_);
   loaded = loaded.ok() ? open_.Load(store_) : loaded;
-  loaded = loaded.ok() ? arriving_.Load() : loaded;
-  return loaded.ok() ? leaving_.Load() : loaded;
+  loaded = loaded.ok() ? imports_.Load() : loaded;
+  return loaded.ok() ? exports_.Load() : loaded;
 }
 
-Result<std::int64_t> RowWriter::ReadPosition() const {
+Result<std::int64_t> RowWriter::ReadLogPosition() const {
   std::string value;
-  const auto found = store_.Get(PositionKey(), value);
+  const auto found = store_.Get(LogPositionKey(), value);
   if (!found) {
     return std::unexpected(found.error());
   }
-  std::uint64_t position = 0;
+  std::uint64_t log_position = 0;
   if (*found) {
-    if (Status status = DecodeNumber(value, position); !status.ok()) {
+    if (Status status = DecodeNumber(value, log_position); !status.ok()) {
       return std::unexpected(status);
     }
   }
-  return static_cast<std::int64_t>(position);
+  return static_cast<std::int64_t>(log_position);
 }
 
-Status RowWriter::GoBackTo(std::int64_t position) {
+Status RowWriter::RollBackTo(std::int64_t log_position) {
   OpenOrderIndex open;
   if (Status loaded = open.Load(store_); !loaded.ok()) {
     return loaded;
@@ -113,8 +113,8 @@ Status RowWriter::GoBackTo(std::int64_t position) {
   folded_rows_ = 0;
   batch_finished_ = false;
   is_open_ahead_ = false;
-  folded_position_ = position;
-  stored_position_ = position;
+  folded_position_ = log_position;
+  stored_position_ = log_position;
   return Status::Ok();
 }
 
@@ -149,45 +149,45 @@ Status RowWriter::OnEvent(std::span<const std::byte> event) {
     case sbe::SymbolPart::sbeTemplateId(): {
       auto part = Decode<sbe::SymbolPart>(event);
       in_entry_ = true;
-      Status taken = arriving_.Take(
+      Status taken = imports_.Take(
           SymbolId(part.header().symbol()),
           PartAs<MovedHistory>(std::as_bytes(std::span(part.part(), kSymbolPartBytes))), rows_);
       if (taken.code() != StatusCode::kCorruption) {
         return taken;
       }
-      warn_(taken.message());  // it would be the same again
+      warn_(taken.message());  // a retry would fail the same way
       return Status::Ok();
     }
     case sbe::MoveReport::sbeTemplateId():
-      return OnMoveReport(event);
+      return OnMigrationReport(event);
     default:
       // A definition in an image. If a damaged snapshot was replaced by an older one, a second
-      // image follows the first, and it counts.
+      // image follows and supersedes the first.
       image_position_ = Decode<sbe::Trade>(event).header().position();
       return Status::Ok();
   }
 }
 
-// Answers to queries report the same again, which changes nothing.
-Status RowWriter::OnMoveReport(std::span<const std::byte> event) {
+// Query responses repeat the current state, which changes nothing.
+Status RowWriter::OnMigrationReport(std::span<const std::byte> event) {
   auto report = Decode<sbe::MoveReport>(event);
   const SymbolId symbol(report.symbol());
   switch (report.role()) {
     case sbe::SymbolRole::OPEN:
-      if (arriving_.Open(symbol, rows_)) {
+      if (imports_.Open(symbol, rows_)) {
         is_open_ahead_ = true;
         if (on_arrival_) {
           on_arrival_(symbol);
         }
       }
-      return leaving_.End(symbol, rows_);
+      return exports_.End(symbol, rows_);
     case sbe::SymbolRole::LEAVING:
     case sbe::SymbolRole::FROZEN:
-      leaving_.Begin(symbol, report.header().position(), rows_);
+      exports_.Begin(symbol, report.header().position(), rows_);
       return Status::Ok();
     case sbe::SymbolRole::AWAY:
-      is_open_ahead_ = arriving_.Leave(symbol, rows_) || is_open_ahead_;
-      return leaving_.End(symbol, rows_);
+      is_open_ahead_ = imports_.Leave(symbol, rows_) || is_open_ahead_;
+      return exports_.End(symbol, rows_);
     default:
       return Status::Ok();
   }
@@ -195,11 +195,11 @@ Status RowWriter::OnMoveReport(std::span<const std::byte> event) {
 
 void RowWriter::OnBatchEnd(std::span<const std::byte> event) {
   in_entry_ = false;
-  // A symbol that comes from another cluster is defined within an entry, not by a snapshot.
+  // A symbol that migrates here is defined within an entry, not by a snapshot.
   auto batch = Decode<sbe::BatchEnd>(event);
   const bool is_snapshot = image_position_ != batch.position() || batch.commandCount() == 0;
   if (image_position_ > folded_position_ && is_snapshot) {
-    NoteGap();
+    RecordGap();
   }
   image_position_ = 0;
   if (!HasPending()) {
@@ -210,7 +210,7 @@ void RowWriter::OnBatchEnd(std::span<const std::byte> event) {
   commands_ += batch.commandCount();
 }
 
-void RowWriter::NoteGap() {
+void RowWriter::RecordGap() {
   warn_("everything after position " + std::to_string(folded_position_) + " up to " +
         std::to_string(image_position_) + " is missing: the log begins later than history ends");
   completeness_.AddGap({.after = folded_position_, .up_to = image_position_}, rows_);
@@ -218,9 +218,9 @@ void RowWriter::NoteGap() {
 
 bool RowWriter::HasWaitedEnough() const {
   const std::int64_t waited_ns = clock_.MonotonicNs() - pending_since_ns_;
-  const bool is_flood = static_cast<std::int64_t>(rows_.size()) * kLongestGatheringNs >=
-                        static_cast<std::int64_t>(rows_per_file_) * waited_ns;
-  return waited_ns >= kLongestGatheringNs || (waited_ns >= kLongestPendingNs && !is_flood);
+  const bool is_filling_fast = static_cast<std::int64_t>(rows_.size()) * kMaxBatchingNs >=
+                               static_cast<std::int64_t>(rows_per_file_) * waited_ns;
+  return waited_ns >= kMaxBatchingNs || (waited_ns >= kMaxPendingNs && !is_filling_fast);
 }
 
 void RowWriter::Fold() {
@@ -234,10 +234,10 @@ void RowWriter::FinishBatch() {
   Fold();
   std::string value;
   EncodeNumber(static_cast<std::uint64_t>(folded_position_), value);
-  rows_.Put(PositionKey(), value);
+  rows_.Put(LogPositionKey(), value);
   completeness_.Mark(rows_);
   rows_.Sort();
-  if (leaving_.ListChanges(folded_position_, rows_)) {
+  if (exports_.ListChanges(folded_position_, rows_)) {
     rows_.Sort();
   }
   batch_finished_ = true;

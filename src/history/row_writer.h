@@ -54,18 +54,18 @@ class RowWriter {
   [[nodiscard]] Status WritePending();
 
   // Reads the log position from the store. After a disk failure it may be below stored_position().
-  [[nodiscard]] Result<std::int64_t> ReadPosition() const;
-  // Drops the batch and reloads the open orders from a store that ends at `position`.
-  [[nodiscard]] Status GoBackTo(std::int64_t position);
+  [[nodiscard]] Result<std::int64_t> ReadLogPosition() const;
+  // Drops the batch and reloads the open orders from a store that ends at `log_position`.
+  [[nodiscard]] Status RollBackTo(std::int64_t log_position);
   // See SymbolExport::Next.
   [[nodiscard]] Result<HistoryPage> ExportRows(SymbolId symbol, const RowsPlace& after) {
-    return leaving_.Next(symbol, after, stored_position_.load());
+    return exports_.Next(symbol, after, stored_position_.load());
   }
 
   [[nodiscard]] bool HasPending() const { return folded_position_ > stored_position_.load(); }
   [[nodiscard]] bool FillsFile() const { return rows_.size() >= rows_per_file_; }
   [[nodiscard]] bool HasWaitedEnough() const;
-  [[nodiscard]] bool HasMigration() const { return leaving_.Any() || arriving_.Any(); }
+  [[nodiscard]] bool HasMigration() const { return exports_.Any() || imports_.Any(); }
   [[nodiscard]] std::size_t UnfoldedRows() const {
     return orders_.changed() + rows_.size() - folded_rows_;
   }
@@ -81,9 +81,9 @@ class RowWriter {
   [[nodiscard]] std::optional<HistoryGap> first_gap() const { return completeness_.first_gap(); }
 
  private:
-  [[nodiscard]] Status OnMoveReport(std::span<const std::byte> event);
+  [[nodiscard]] Status OnMigrationReport(std::span<const std::byte> event);
   void OnBatchEnd(std::span<const std::byte> event);
-  void NoteGap();
+  void RecordGap();
   void FinishBatch();
 
   HistoryStore& store_;
@@ -96,8 +96,8 @@ class RowWriter {
   TradeFold trades_;
   ContractFold contracts_;
   Retention retention_;
-  SymbolImport arriving_;
-  SymbolExport leaving_;
+  SymbolImport imports_;
+  SymbolExport exports_;
   ArrivalHandler on_arrival_;
 
   std::atomic<std::int64_t> stored_position_{0};

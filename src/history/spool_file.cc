@@ -38,7 +38,7 @@ Status SpoolFile::CheckSpace(std::int64_t bytes) const {
   const auto free_bytes = static_cast<std::int64_t>(disk.f_bavail * disk.f_frsize);
   if (free_bytes - bytes < reserve_bytes_) {
     return {StatusCode::kIoError, path_ + ": " + std::to_string(free_bytes) +
-                                      " bytes of disk are left, too few to spool"};
+                                      " bytes of disk space are left, too few to spool"};
   }
   return Status::Ok();
 }

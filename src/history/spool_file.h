@@ -1,10 +1,10 @@
-// A file for blocks that do not fit into memory. Another thread reads them once, in order, while
-// the file grows.
+// A file for blocks that do not fit in memory. Another thread reads each block once, in order,
+// while the file grows.
 //
-// Shape: the appended blocks, each after its length (uint64, little-endian). The file is only
-// useful to this process: everything in it can be built again from the log.
-// Threads: Append: one. Read, Rewind: another one. The caller makes sure that Read reads only
-// completed blocks, and that neither runs during Rewind.
+// Shape: each block follows its length (uint64, little-endian). Only this process uses the file,
+// and all its contents can be rebuilt from the log.
+// Threads: one thread calls Append, another calls Read and Rewind. The caller ensures that Read
+// reads only complete blocks, and that neither Append nor Read overlaps Rewind.
 #pragma once
 
 #include <cstddef>
@@ -23,15 +23,14 @@ class SpoolFile {
   // `reserve_bytes`: disk space that the file leaves free for others.
   SpoolFile(std::string path, std::int64_t limit_bytes, std::int64_t reserve_bytes);
 
-  // Creates the file, or empties the one of an earlier process.
+  // Creates the file, or truncates one left by an earlier run.
   [[nodiscard]] Status Create();
 
-  // kIoError: the disk refuses the block, or the file would become too large; nothing is added
-  // then.
+  // Returns kIoError and appends nothing if the write fails or the file would grow too large.
   [[nodiscard]] Status Append(std::span<const std::byte> block);
   [[nodiscard]] Status Read(std::vector<std::byte>& block);
-  // Continues at the start of the file. Requires that everything has been read. Returns the disk
-  // space if it is much.
+  // Restarts at the beginning of the file, and frees the disk space if the file is large. Requires
+  // that everything has been read.
   [[nodiscard]] Status Rewind();
 
   [[nodiscard]] std::int64_t end() const { return end_; }

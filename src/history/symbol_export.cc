@@ -27,7 +27,7 @@ constexpr std::array kTables = {HistoryTable::kAggregateTrades,
                                 HistoryTable::kPreventionsOfOrders};
 constexpr std::size_t kPartsInPage = 147;  // the last row may need a few more
 constexpr std::size_t kLeavingSymbolOffset = 1;
-constexpr std::size_t kPositionOffset = kLeavingSymbolOffset + 4;
+constexpr std::size_t kLogPositionOffset = kLeavingSymbolOffset + 4;
 constexpr std::string_view kMarker = "leaving";
 
 template <class Moved>
@@ -86,9 +86,9 @@ MigratedOrder PartOf(AccountId account, OrderId id, const StoredOrder& order) {
   return moved;
 }
 
-HistoryKey ChangeKey(SymbolId symbol, std::int64_t position, std::uint32_t number) {
-  return HistoryKey::Prefix(HistoryTable::kLeavingRows, symbol)
-      .Put64(static_cast<std::uint64_t>(position))
+HistoryKey ChangeKey(SymbolId symbol, std::int64_t log_position, std::uint32_t number) {
+  return HistoryKey::Prefix(HistoryTable::kExportChanges, symbol)
+      .Put64(static_cast<std::uint64_t>(log_position))
       .Put32(number);
 }
 
@@ -99,7 +99,7 @@ bool IsPublic(HistoryTable table) {
          table == HistoryTable::kTrades;
 }
 
-// The first bytes of the symbol's rows, in most tables only of those of one account.
+// The key prefix of the symbol's rows; in most tables, of one account's rows.
 HistoryKey RowsOf(HistoryTable table, std::uint64_t account, SymbolId symbol) {
   return IsPublic(table) ? HistoryKey::Prefix(table, symbol)
                          : HistoryKey::Prefix(table, AccountId(account), symbol);
@@ -109,7 +109,7 @@ std::uint64_t AccountOf(HistoryTable table, std::string_view key) {
   return IsPublic(table) ? 0 : KeyNumber64(key, 1);
 }
 
-// Moves to the first row of the symbol at or behind the cursor.
+// Moves to the symbol's first row at or after the cursor.
 bool FindRow(HistoryCursor& cursor, HistoryTable table, SymbolId symbol) {
   for (;;) {
     const SymbolId found = *MigratingSymbolOf(cursor.key());
@@ -132,46 +132,46 @@ Status SymbolExport::Load() {
   const HistoryKey marker = HistoryKey::OfMeta(kMarker);
   HistoryCursor cursor(store_, marker);
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
-    std::uint64_t position = 0;
-    if (Status status = DecodeNumber(cursor.value(), position); !status.ok()) {
+    std::uint64_t log_position = 0;
+    if (Status status = DecodeNumber(cursor.value(), log_position); !status.ok()) {
       return status;
     }
-    leaving_[SymbolId(KeyNumber32(cursor.key(), marker.view().size()))].since =
-        static_cast<std::int64_t>(position);
+    exports_[SymbolId(KeyNumber32(cursor.key(), marker.view().size()))].since =
+        static_cast<std::int64_t>(log_position);
   }
   return cursor.status();
 }
 
-void SymbolExport::Begin(SymbolId symbol, std::int64_t position, RowBatch& rows) {
-  if (leaving_.try_emplace(symbol, Leaving{.since = position, .orders = {}, .last_row = {}})
+void SymbolExport::Begin(SymbolId symbol, std::int64_t log_position, RowBatch& rows) {
+  if (exports_.try_emplace(symbol, Export{.since = log_position, .orders = {}, .last_row = {}})
           .second) {
     std::string value;
-    EncodeNumber(static_cast<std::uint64_t>(position), value);
+    EncodeNumber(static_cast<std::uint64_t>(log_position), value);
     rows.Put(MarkerOf(symbol), value);
   }
 }
 
 Status SymbolExport::End(SymbolId symbol, RowBatch& rows) {
-  if (leaving_.erase(symbol) == 0) {
+  if (exports_.erase(symbol) == 0) {
     return Status::Ok();
   }
   rows.Delete(MarkerOf(symbol));
-  HistoryCursor cursor(store_, HistoryKey::Prefix(HistoryTable::kLeavingRows, symbol));
+  HistoryCursor cursor(store_, HistoryKey::Prefix(HistoryTable::kExportChanges, symbol));
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
     rows.Delete(HistoryKey::FromBytes(cursor.key()));
   }
   return cursor.status();
 }
 
-bool SymbolExport::ListChanges(std::int64_t position, RowBatch& rows) const {
-  const std::size_t size = leaving_.empty() ? 0 : rows.size();
+bool SymbolExport::ListChanges(std::int64_t log_position, RowBatch& rows) const {
+  const std::size_t size = exports_.empty() ? 0 : rows.size();
   std::uint32_t number = 0;
   for (std::size_t i = 0; i < size; ++i) {
     const RowBatch::Row row = rows[i];
     const auto symbol = row.is_deletion ? std::nullopt : MigratingSymbolOf(row.key);
-    if (symbol && leaving_.contains(*symbol)) {
+    if (symbol && exports_.contains(*symbol)) {
       const std::string key(row.key);  // the batch moves its rows when it grows
-      rows.Put(ChangeKey(*symbol, position, ++number), key);
+      rows.Put(ChangeKey(*symbol, log_position, ++number), key);
     }
   }
   return number != 0;
@@ -179,9 +179,10 @@ bool SymbolExport::ListChanges(std::int64_t position, RowBatch& rows) const {
 
 Result<HistoryPage> SymbolExport::Next(SymbolId symbol, const RowsPlace& after,
                                        std::int64_t stored) {
-  const auto known = leaving_.find(symbol);
-  if (known == leaving_.end()) {
-    return std::unexpected(Status(StatusCode::kUnavailable, "history: the symbol stays here"));
+  const auto known = exports_.find(symbol);
+  if (known == exports_.end()) {
+    return std::unexpected(
+        Status(StatusCode::kUnavailable, "history: the symbol is not migrating"));
   }
   HistoryPage page;
   page.after = after;
@@ -205,15 +206,15 @@ Result<HistoryPage> SymbolExport::Next(SymbolId symbol, const RowsPlace& after,
   return page;
 }
 
-// The target wants them by id, because they come into its queues in this order.
-Status SymbolExport::ReadOpenOrders(SymbolId symbol, Leaving& leaving, HistoryPage& page) const {
-  if (leaving.orders.empty() || page.after.last.empty()) {
-    leaving.orders = open_.Of(symbol);
+// The target cluster needs the orders sorted by id, because it queues them in that order.
+Status SymbolExport::ReadOpenOrders(SymbolId symbol, Export& state, HistoryPage& page) const {
+  if (state.orders.empty() || page.after.last.empty()) {
+    state.orders = open_.Of(symbol);
   }
   const OrderId last(page.after.last.empty() ? 0 : KeyNumber64(page.after.last, 0));
   auto next =
-      std::ranges::upper_bound(leaving.orders, last, {}, &std::pair<OrderId, AccountId>::first);
-  for (; next != leaving.orders.end() && page.parts.size() < kPartsInPage; ++next) {
+      std::ranges::upper_bound(state.orders, last, {}, &std::pair<OrderId, AccountId>::first);
+  for (; next != state.orders.end() && page.parts.size() < kPartsInPage; ++next) {
     const auto& [id, account] = *next;
     if (Status status =
             AddOrder(HistoryKey::OfOrder(HistoryTable::kOrders, account, symbol, id), page);
@@ -222,8 +223,8 @@ Status SymbolExport::ReadOpenOrders(SymbolId symbol, Leaving& leaving, HistoryPa
     }
     page.after.last = HistoryKey(HistoryTable::kOrders).Put64(id.value()).view().substr(1);
   }
-  if (next == leaving.orders.end()) {
-    leaving.orders = {};
+  if (next == state.orders.end()) {
+    state.orders = {};
     page.after.reads = Reads::kRows;
     page.after.last = static_cast<char>(kTables.front());
   }
@@ -238,7 +239,7 @@ Status SymbolExport::AddOrder(const HistoryKey& key, HistoryPage& page) const {
   }
   StoredOrder order;
   Status status = DecodeOrder(value, order);
-  // Open orders of a list, icebergs and pegged orders come when the symbol is frozen.
+  // Open icebergs, pegged orders and members of order lists follow once the symbol is frozen.
   const bool has_rest = order.display_quantity != 0 || order.peg != 0;
   if (status.ok() && !(order.is_open && (order.list_id != 0 || has_rest))) {
     Add(PartOf(AccountId(KeyNumber64(key.view(), 1)), OrderId(KeyNumber64(key.view(), 1 + 8 + 4)),
@@ -248,15 +249,15 @@ Status SymbolExport::AddOrder(const HistoryKey& key, HistoryPage& page) const {
   return status;
 }
 
-bool SymbolExport::IsNew(std::string_view key, const HistoryKey& rows, Leaving& leaving) const {
-  if (!leaving.last_row.starts_with(rows.view())) {
+bool SymbolExport::IsNew(std::string_view key, const HistoryKey& rows, Export& state) const {
+  if (!state.last_row.starts_with(rows.view())) {
     HistoryCursor cursor(store_, rows);
-    leaving.last_row = cursor.SeekToLast() ? cursor.key() : key;
+    state.last_row = cursor.SeekToLast() ? cursor.key() : key;
   }
-  return key > leaving.last_row;
+  return key > state.last_row;
 }
 
-Status SymbolExport::ReadRows(SymbolId symbol, Leaving& leaving, HistoryPage& page) const {
+Status SymbolExport::ReadRows(SymbolId symbol, Export& state, HistoryPage& page) const {
   std::string& last = page.after.last;
   const auto* table = std::ranges::find(kTables, static_cast<HistoryTable>(last.front()));
   while (table != kTables.end() && page.parts.size() < kPartsInPage) {
@@ -267,7 +268,7 @@ Status SymbolExport::ReadRows(SymbolId symbol, Leaving& leaving, HistoryPage& pa
     }
     while (more && FindRow(cursor, *table, symbol) && page.parts.size() < kPartsInPage) {
       const std::uint64_t account = AccountOf(*table, cursor.key());
-      if (IsNew(cursor.key(), RowsOf(*table, account, symbol), leaving)) {
+      if (IsNew(cursor.key(), RowsOf(*table, account, symbol), state)) {
         more = !IsPublic(*table) && cursor.Seek(RowsOf(*table, account + 1, symbol));
         continue;
       }
@@ -291,7 +292,7 @@ Status SymbolExport::ReadRows(SymbolId symbol, Leaving& leaving, HistoryPage& pa
 
 Status SymbolExport::ReadChanges(SymbolId symbol, std::int64_t stored, HistoryPage& page) const {
   std::string& last = page.after.last;
-  HistoryCursor cursor(store_, HistoryKey::Prefix(HistoryTable::kLeavingRows, symbol));
+  HistoryCursor cursor(store_, HistoryKey::Prefix(HistoryTable::kExportChanges, symbol));
   bool more = cursor.Seek(last.empty() ? ChangeKey(symbol, page.after.position + 1, 0)
                                        : HistoryKey::FromBytes(last));
   if (more && cursor.key() == last) {
@@ -312,7 +313,9 @@ Status SymbolExport::ReadChanges(SymbolId symbol, std::int64_t stored, HistoryPa
         return status;
       }
     }
-    const auto batch = [](std::string_view change) { return KeyNumber64(change, kPositionOffset); };
+    const auto batch = [](std::string_view change) {
+      return KeyNumber64(change, kLogPositionOffset);
+    };
     if (!last.empty() && batch(last) != batch(cursor.key())) {
       page.after.position = static_cast<std::int64_t>(batch(last));
     }

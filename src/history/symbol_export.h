@@ -1,8 +1,8 @@
-// Gives the rows of symbols that move to another cluster, page by page.
+// Exports the rows of a symbol that is migrating to another cluster, page by page.
 //
-// First come the open orders, then all stored rows, then what has changed meanwhile. The store has a
-// list of the changes, so that any node can go on where another one has stopped.
-// Threads: the writer's.
+// The open orders come first, then all stored rows, then the rows that changed meanwhile. The store
+// keeps a change list, so that any node can resume where another stopped.
+// Threads: the history thread.
 #pragma once
 
 #include <cstddef>
@@ -24,45 +24,46 @@ namespace lockstep {
 
 class SymbolExport {
  public:
-  // Both must outlive this object.
+  // Both arguments must outlive this object.
   SymbolExport(const HistoryStore& store, const OpenOrderIndex& open)
       : store_(store), open_(open) {}
 
-  // Reads which symbols are leaving.
+  // Reads which symbols are migrating out.
   [[nodiscard]] Status Load();
-  // From this position of the log on, the changes of the symbol are listed.
-  void Begin(SymbolId symbol, std::int64_t position, RowBatch& rows);
-  // The symbol has left, or stays.
+  // Starts recording the symbol's changes from `log_position` on.
+  void Begin(SymbolId symbol, std::int64_t log_position, RowBatch& rows);
+  // The migration has finished or was aborted.
   [[nodiscard]] Status End(SymbolId symbol, RowBatch& rows);
-  [[nodiscard]] bool Any() const { return !leaving_.empty(); }
-  // Lists the changes among these rows, which will be stored together as of this position. False:
-  // there were none.
-  [[nodiscard]] bool ListChanges(std::int64_t position, RowBatch& rows) const;
+  [[nodiscard]] bool Any() const { return !exports_.empty(); }
+  // Adds the changes among `rows` to the change list, under the batch's log position. Returns false
+  // if there were none.
+  [[nodiscard]] bool ListChanges(std::int64_t log_position, RowBatch& rows) const;
 
-  // `stored`: all rows up to this position are in the store. kUnavailable: the symbol is not leaving.
+  // All rows up to log position `stored` are in the store. Returns kUnavailable if the symbol is
+  // not migrating out.
   [[nodiscard]] Result<HistoryPage> Next(SymbolId symbol, const RowsPlace& after,
                                          std::int64_t stored);
 
  private:
-  struct Leaving {
-    std::int64_t since = 0;  // position
-    // The open orders when their reading began, by id. Empty before and after.
+  struct Export {
+    std::int64_t since = 0;  // log position
+    // The orders that were open when their export began, sorted by id. Empty in other phases.
     std::vector<std::pair<OrderId, AccountId>> orders;
-    // The last one of the rows that are being read (of one table, and of one account in most) when
-    // their reading began. Newer ones are among the changes, so a busy market does not delay the end.
+    // The last key of the range being exported (one table, usually one account) when that range
+    // began. Newer rows go through the change list, so a busy market cannot prolong this phase.
     std::string last_row;
   };
 
-  [[nodiscard]] Status ReadOpenOrders(SymbolId symbol, Leaving& leaving, HistoryPage& page) const;
-  [[nodiscard]] Status ReadRows(SymbolId symbol, Leaving& leaving, HistoryPage& page) const;
+  [[nodiscard]] Status ReadOpenOrders(SymbolId symbol, Export& state, HistoryPage& page) const;
+  [[nodiscard]] Status ReadRows(SymbolId symbol, Export& state, HistoryPage& page) const;
   [[nodiscard]] Status ReadChanges(SymbolId symbol, std::int64_t stored, HistoryPage& page) const;
   [[nodiscard]] Status AddOrder(const HistoryKey& key, HistoryPage& page) const;
-  // `rows`: what the keys of the rows that are being read begin with.
-  [[nodiscard]] bool IsNew(std::string_view key, const HistoryKey& rows, Leaving& leaving) const;
+  // `rows` is the key prefix of the range being exported.
+  [[nodiscard]] bool IsNew(std::string_view key, const HistoryKey& rows, Export& state) const;
 
   const HistoryStore& store_;
   const OpenOrderIndex& open_;
-  std::map<SymbolId, Leaving> leaving_;
+  std::map<SymbolId, Export> exports_;
 };
 
 }  // namespace lockstep

@@ -20,7 +20,7 @@ namespace {
 constexpr SymbolId kSymbol(3);
 constexpr SymbolId kOther(4);
 
-// What one node has stored.
+// The history of one node.
 class Node {
  public:
   Node() {
@@ -31,13 +31,13 @@ class Node {
   }
 
   void Restart() {
-    leaving_ = std::make_unique<SymbolExport>(*store_, open_);
-    EXPECT_TRUE(leaving_->Load().ok());
+    exports_ = std::make_unique<SymbolExport>(*store_, open_);
+    EXPECT_TRUE(exports_->Load().ok());
   }
-  void Begin() { leaving_->Begin(kSymbol, position_, rows_); }
-  void End() { EXPECT_TRUE(leaving_->End(kSymbol, rows_).ok()); }
+  void Begin() { exports_->Begin(kSymbol, log_position_, rows_); }
+  void End() { EXPECT_TRUE(exports_->End(kSymbol, rows_).ok()); }
 
-  // `leaves` 0: it has ended.
+  // An order with `leaves` 0 is closed.
   void Order(std::uint64_t account, std::uint64_t id, std::int64_t leaves,
              SymbolId symbol = kSymbol) {
     StoredOrder order;
@@ -56,24 +56,24 @@ class Node {
       open_.Remove(AccountId(account), symbol, OrderId(id));
     }
   }
-  // The entries up to this position are stored together.
-  void Store(std::int64_t position) {
-    position_ = position;
+  // Stores the entries up to `log_position` as one batch.
+  void Store(std::int64_t log_position) {
+    log_position_ = log_position;
     rows_.Sort();
-    static_cast<void>(leaving_->ListChanges(position, rows_));
+    static_cast<void>(exports_->ListChanges(log_position, rows_));
     rows_.Sort();
     EXPECT_TRUE(store_->Write(rows_).ok());
     rows_.Clear();
   }
 
   struct Read {
-    std::vector<std::pair<std::uint64_t, std::int64_t>> orders;  // id and rest
+    std::vector<std::pair<std::uint64_t, std::int64_t>> orders;  // id and leaves quantity
     std::size_t rows = 0;
     bool more = false;
   };
-  Read ReadPage(RowsPlace& place) {
+  Read ReadPage(RowsPlace& cursor) {
     Read read;
-    const auto page = leaving_->Next(kSymbol, place, position_);
+    const auto page = exports_->Next(kSymbol, cursor, log_position_);
     EXPECT_TRUE(page) << page.error().message();
     if (!page) {
       return read;
@@ -86,35 +86,35 @@ class Node {
         read.rows += PartAs<MovedHistory>(part).is_last;
       }
     }
-    place = page->after;
+    cursor = page->after;
     read.more = page->more;
     return read;
   }
   // All pages from `place` on.
-  Read ReadFrom(RowsPlace& place) {
+  Read ReadFrom(RowsPlace& cursor) {
     Read all;
     do {
-      const Read page = ReadPage(place);
+      const Read page = ReadPage(cursor);
       all.orders.insert(all.orders.end(), page.orders.begin(), page.orders.end());
       all.rows += page.rows;
       all.more = page.more;
     } while (all.more);
     return all;
   }
-  [[nodiscard]] bool IsLeaving() { return leaving_->Next(kSymbol, {}, position_).has_value(); }
+  [[nodiscard]] bool IsLeaving() { return exports_->Next(kSymbol, {}, log_position_).has_value(); }
 
  private:
   const TemporaryDirectory directory_;
   std::unique_ptr<HistoryStore> store_;
   OpenOrderIndex open_;
-  std::unique_ptr<SymbolExport> leaving_;
+  std::unique_ptr<SymbolExport> exports_;
   RowBatch rows_;
-  std::int64_t position_ = 0;
+  std::int64_t log_position_ = 0;
 };
 
 using Orders = std::vector<std::pair<std::uint64_t, std::int64_t>>;
 
-TEST(LeavingSymbolsTest, GivesOpenOrdersByIdThenAllRowsThenChanges) {
+TEST(SymbolExportTest, ExportsOpenOrdersByIdThenAllRowsThenChanges) {
   Node node;
   for (std::uint64_t id = 1; id <= 400; ++id) {
     node.Order(1 + id % 3, id, id % 2 == 0 ? 5 : 0);
@@ -124,18 +124,18 @@ TEST(LeavingSymbolsTest, GivesOpenOrdersByIdThenAllRowsThenChanges) {
   EXPECT_FALSE(node.IsLeaving());
   node.Begin();
   node.Store(110);
-  RowsPlace place;
-  const Node::Read all = node.ReadFrom(place);
+  RowsPlace cursor;
+  const Node::Read all = node.ReadFrom(cursor);
   EXPECT_EQ(all.orders.size(), 200U);
   EXPECT_TRUE(std::ranges::is_sorted(all.orders));
   EXPECT_EQ(all.rows, 400U);
 
-  EXPECT_EQ(node.ReadFrom(place).rows, 0U);
+  EXPECT_EQ(node.ReadFrom(cursor).rows, 0U);
   node.Order(1, 2, 0);
   node.Order(2, 401, 7);
   node.Order(1, 401, 7, kOther);
   node.Store(120);
-  const Node::Read changes = node.ReadFrom(place);
+  const Node::Read changes = node.ReadFrom(cursor);
   EXPECT_EQ(changes.orders, (Orders{{2, 0}, {401, 7}}));
   EXPECT_EQ(changes.rows, 2U);
 
@@ -144,33 +144,33 @@ TEST(LeavingSymbolsTest, GivesOpenOrdersByIdThenAllRowsThenChanges) {
   EXPECT_FALSE(node.IsLeaving());
 }
 
-TEST(LeavingSymbolsTest, RowsEndThoughTheMarketWritesMoreThanIsRead) {
+TEST(SymbolExportTest, FinishesRowsEvenIfWritesOutpaceReads) {
   Node node;
   std::uint64_t id = 0;
-  const auto trade = [&](std::int64_t position) {
+  const auto trade = [&](std::int64_t log_position) {
     for (int i = 0; i < 300; ++i) {
       node.Order(1, ++id, 0);
     }
-    node.Store(position);
+    node.Store(log_position);
   };
   trade(100);
   node.Begin();
   node.Store(110);
-  RowsPlace place;
+  RowsPlace cursor;
   std::size_t rows = 0;
   int pages = 0;
-  for (; place.reads != RowsPlace::Reads::kChanges; ++pages) {
+  for (; cursor.reads != RowsPlace::Reads::kChanges; ++pages) {
     ASSERT_LT(pages, 6);
-    rows += node.ReadPage(place).rows;
+    rows += node.ReadPage(cursor).rows;
     trade(111 + pages);
   }
-  // What came meanwhile is among the changes, once.
-  rows += node.ReadFrom(place).rows;
+  // Rows written meanwhile appear among the changes, exactly once.
+  rows += node.ReadFrom(cursor).rows;
   EXPECT_EQ(rows, id);
 }
 
-// Each node stores the entries of the log in batches of its own.
-TEST(LeavingSymbolsTest, AnotherNodeGoesOn) {
+// Each node groups the log entries into its own batches.
+TEST(SymbolExportTest, AnotherNodeResumesTheExport) {
   Node first;
   Node second;
   for (Node* node : {&first, &second}) {
@@ -178,9 +178,9 @@ TEST(LeavingSymbolsTest, AnotherNodeGoesOn) {
     node->Begin();
     node->Store(100);
   }
-  RowsPlace place;
-  EXPECT_EQ(first.ReadFrom(place).orders, (Orders{{1, 5}}));
-  EXPECT_EQ(place.position, 100);
+  RowsPlace cursor;
+  EXPECT_EQ(first.ReadFrom(cursor).orders, (Orders{{1, 5}}));
+  EXPECT_EQ(cursor.position, 100);
   for (std::uint64_t id = 2; id <= 300; ++id) {
     first.Order(1, id, 5);
     second.Order(1, id, 5);
@@ -191,15 +191,15 @@ TEST(LeavingSymbolsTest, AnotherNodeGoesOn) {
   first.Store(300);
   second.Store(300);
   second.Restart();
-  // The first one dies in the middle of its batch. What it has given may come again.
+  // The first node dies in the middle of a batch. Rows that it exported may be repeated.
   RowsPlace interrupted = {
-      .position = place.position, .reads = RowsPlace::Reads::kChanges, .last = {}};
+      .position = cursor.position, .reads = RowsPlace::Reads::kChanges, .last = {}};
   const Node::Read rest = second.ReadFrom(interrupted);
   EXPECT_EQ(rest.orders.size(), 299U);
   EXPECT_EQ(rest.orders.front().first, 2U);
   EXPECT_EQ(interrupted.position, 300);
 
-  // The list begins after this position, so everything comes again.
+  // The change list starts after this log position, so the export starts over.
   RowsPlace old = {.position = 50, .reads = RowsPlace::Reads::kChanges, .last = {}};
   EXPECT_EQ(second.ReadFrom(old).orders.size(), 300U);
 }

@@ -12,13 +12,13 @@ namespace {
 
 constexpr std::size_t kArrivingSymbolOffset = 1;
 constexpr std::size_t kIntervalOffset = kArrivingSymbolOffset + 4;
-constexpr std::size_t kShortestKey = 1 + 4 + 8;  // of a trade
+constexpr std::size_t kMinKeyBytes = 1 + 4 + 8;  // a trade's key
 
-Status NoRow() {
+Status MalformedRow() {
   return {StatusCode::kCorruption, "history: a row from another cluster cannot be read"};
 }
 
-// A row that is not complete yet: a start continues with it.
+// Holds a partly received row, so that the import can resume after a restart.
 HistoryKey UnfinishedKey(SymbolId symbol) {
   return HistoryKey::OfMeta("row").Put32(symbol.value());
 }
@@ -26,9 +26,9 @@ HistoryKey UnfinishedKey(SymbolId symbol) {
 }  // namespace
 
 Status SymbolImport::Load() {
-  HistoryCursor cursor(store_, HistoryKey(HistoryTable::kComingOrders));
+  HistoryCursor cursor(store_, HistoryKey(HistoryTable::kStagedOrders));
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
-    coming_[SymbolId(KeyNumber32(cursor.key(), kArrivingSymbolOffset))].emplace(
+    staged_orders_[SymbolId(KeyNumber32(cursor.key(), kArrivingSymbolOffset))].emplace(
         KeyNumber64(cursor.key(), kArrivingSymbolOffset + 4),
         KeyNumber64(cursor.key(), kArrivingSymbolOffset + 12));
   }
@@ -53,31 +53,31 @@ Status SymbolImport::Take(SymbolId symbol, const MovedHistory& piece, RowBatch& 
   if (piece.is_first == 0) {
     rows.Delete(unfinished);
   }
-  return TakeRow(symbol, std::exchange(row, {}), rows);
+  return ImportRow(symbol, std::exchange(row, {}), rows);
 }
 
-Status SymbolImport::TakeRow(SymbolId symbol, std::string_view row, RowBatch& rows) {
+Status SymbolImport::ImportRow(SymbolId symbol, std::string_view row, RowBatch& rows) {
   const std::size_t key_bytes = row.empty() ? 0 : static_cast<unsigned char>(row.front());
-  if (key_bytes < kShortestKey || key_bytes > HistoryKey::kMaxBytes ||
+  if (key_bytes < kMinKeyBytes || key_bytes > HistoryKey::kMaxBytes ||
       row.size() <= 1 + key_bytes) {
-    return NoRow();
+    return MalformedRow();
   }
   const HistoryKey key = HistoryKey::FromBytes(row.substr(1, key_bytes));
   const std::string_view value = row.substr(1 + key_bytes);
   if (MigratingSymbolOf(key.view()) != symbol) {
-    return NoRow();
+    return MalformedRow();
   }
-  coming_.try_emplace(symbol);
+  staged_orders_.try_emplace(symbol);
   Status status;
   const auto table = static_cast<HistoryTable>(key.view().front());
   if (table == HistoryTable::kOrders) {
-    status = TakeOrder(key, value, rows);
+    status = ImportOrder(key, value, rows);
   } else if (table == HistoryTable::kCandles) {
     Candle candle{.open_ns =
                       static_cast<std::int64_t>(KeyNumber64(key.view(), kIntervalOffset + 1))};
     const auto base = static_cast<CandleInterval>(key.view()[kIntervalOffset]);
     if (std::ranges::find(kBaseIntervals, base) == kBaseIntervals.end()) {
-      return NoRow();
+      return MalformedRow();
     }
     status = DecodeCandle(value, candle);
     status = status.ok() ? trades_.Continue(symbol, base, candle) : status;
@@ -88,7 +88,7 @@ Status SymbolImport::TakeRow(SymbolId symbol, std::string_view row, RowBatch& ro
   return status;
 }
 
-Status SymbolImport::TakeOrder(const HistoryKey& key, std::string_view value, RowBatch& rows) {
+Status SymbolImport::ImportOrder(const HistoryKey& key, std::string_view value, RowBatch& rows) {
   StoredOrder order;
   if (Status status = DecodeOrder(value, order); !status.ok()) {
     return status;
@@ -96,13 +96,13 @@ Status SymbolImport::TakeOrder(const HistoryKey& key, std::string_view value, Ro
   const AccountId account(KeyNumber64(key.view(), 1));
   const SymbolId symbol(KeyNumber32(key.view(), 1 + 8));
   const OrderId order_id(KeyNumber64(key.view(), 1 + 8 + 4));
-  const HistoryKey coming = HistoryKey::OfComingOrder(symbol, account, order_id);
+  const HistoryKey staged = HistoryKey::OfStagedOrder(symbol, account, order_id);
   if (order.is_open) {
-    if (coming_[symbol].emplace(account, order_id).second) {
-      rows.Put(coming, {});
+    if (staged_orders_[symbol].emplace(account, order_id).second) {
+      rows.Put(staged, {});
     }
-  } else if (coming_[symbol].erase({account, order_id}) != 0) {
-    rows.Delete(coming);
+  } else if (staged_orders_[symbol].erase({account, order_id}) != 0) {
+    rows.Delete(staged);
   }
   return Status::Ok();
 }
@@ -110,23 +110,23 @@ Status SymbolImport::TakeOrder(const HistoryKey& key, std::string_view value, Ro
 bool SymbolImport::Open(SymbolId symbol, RowBatch& rows) {
   left_.erase(symbol);
   // An arriving symbol has an entry here even if it has no open order.
-  const auto coming = coming_.extract(symbol);
-  if (coming.empty()) {
+  const auto staged = staged_orders_.extract(symbol);
+  if (staged.empty()) {
     return false;
   }
-  for (const auto& [account, order_id] : coming.mapped()) {
+  for (const auto& [account, order_id] : staged.mapped()) {
     rows.Put(HistoryKey::OfOrder(HistoryTable::kOpenOrders, account, symbol, order_id), {});
-    rows.Delete(HistoryKey::OfComingOrder(symbol, account, order_id));
+    rows.Delete(HistoryKey::OfStagedOrder(symbol, account, order_id));
     open_.Add(account, symbol, order_id);
   }
   return true;
 }
 
 bool SymbolImport::Leave(SymbolId symbol, RowBatch& rows) {
-  // It may have been on its way here when its move was called off.
-  if (const auto coming = coming_.extract(symbol); !coming.empty()) {
-    for (const auto& [account, order_id] : coming.mapped()) {
-      rows.Delete(HistoryKey::OfComingOrder(symbol, account, order_id));
+  // The symbol may have been migrating here when the migration was aborted.
+  if (const auto staged = staged_orders_.extract(symbol); !staged.empty()) {
+    for (const auto& [account, order_id] : staged.mapped()) {
+      rows.Delete(HistoryKey::OfStagedOrder(symbol, account, order_id));
     }
   }
   if (!left_.insert(symbol).second) {

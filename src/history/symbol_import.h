@@ -1,8 +1,8 @@
-// Stores the rows of symbols that come from another cluster, and says which open orders are here.
+// Stores the rows of symbols that migrate here, and tracks which open orders this cluster holds.
 //
-// The rows come through the log, before the symbol is open here. They replace older ones from the
-// last time when the symbol was here. Its open orders wait in a table of their own until then.
-// Threads: the writer's.
+// The rows arrive through the log before the symbol opens here. They replace any rows from an
+// earlier stay. The symbol's open orders are staged in a separate table until it opens.
+// Threads: the history thread.
 #pragma once
 
 #include <cstdint>
@@ -25,33 +25,33 @@ namespace lockstep {
 
 class SymbolImport {
  public:
-  // All must outlive this object.
+  // The arguments must outlive this object.
   SymbolImport(const HistoryStore& store, OpenOrderIndex& open, TradeFold& trades)
       : store_(store), open_(open), trades_(trades) {}
 
-  // Reads the open orders that wait.
+  // Reads the staged open orders.
   [[nodiscard]] Status Load();
-  // kCorruption: it is not a row; it is left out.
+  // Returns kCorruption and skips the row if it is malformed.
   [[nodiscard]] Status Take(SymbolId symbol, const MovedHistory& piece, RowBatch& rows);
-  // The symbol trades here from now on. False: it did before.
+  // The symbol trades here from now on. Returns false if it already did.
   bool Open(SymbolId symbol, RowBatch& rows);
-  // It trades elsewhere. False: no order of it was open here.
+  // The symbol trades elsewhere from now on. Returns false if it had no open orders here.
   bool Leave(SymbolId symbol, RowBatch& rows);
-  // Whether a symbol is on its way.
-  [[nodiscard]] bool Any() const { return !coming_.empty(); }
+  // Whether a symbol is migrating in.
+  [[nodiscard]] bool Any() const { return !staged_orders_.empty(); }
 
  private:
-  using OrderPlace = std::pair<AccountId, OrderId>;
+  using OrderKey = std::pair<AccountId, OrderId>;
 
-  [[nodiscard]] Status TakeRow(SymbolId symbol, std::string_view row, RowBatch& rows);
-  [[nodiscard]] Status TakeOrder(const HistoryKey& key, std::string_view value, RowBatch& rows);
+  [[nodiscard]] Status ImportRow(SymbolId symbol, std::string_view row, RowBatch& rows);
+  [[nodiscard]] Status ImportOrder(const HistoryKey& key, std::string_view value, RowBatch& rows);
 
   const HistoryStore& store_;
   OpenOrderIndex& open_;
   TradeFold& trades_;
-  std::map<SymbolId, std::set<OrderPlace>> coming_;
-  std::set<SymbolId> left_;               // nothing in open_ is of these
-  std::map<SymbolId, std::string> rows_;  // the pieces so far of a row
+  std::map<SymbolId, std::set<OrderKey>> staged_orders_;
+  std::set<SymbolId> left_;               // symbols that have no orders in open_
+  std::map<SymbolId, std::string> rows_;  // the partly received row of each symbol
 };
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// A page of the rows of a symbol that moves to another cluster.
+// One page of the rows of a symbol that is migrating to another cluster.
 #pragma once
 
 #include <array>
@@ -11,15 +11,15 @@
 
 namespace lockstep {
 
-// How far the rows have been read. Any node of the cluster can go on from there.
+// How far the export has got. Any node of the cluster can resume from here.
 struct RowsPlace {
   enum class Reads : char { kOpenOrders = 'o', kRows = 'r', kChanges = 'c' };
 
-  // Everything up to this position of the log has been read, or is being read. 0: nothing.
+  // Everything up to this log position has been or is being exported; 0: nothing.
   std::int64_t position = 0;
   Reads reads = Reads::kOpenOrders;
-  // The last key that was read; empty: none. One among the changes has a meaning only for the same
-  // process, because each node lists them in its own batches.
+  // The last key read; empty: none. In the kChanges phase the key is valid only for the same
+  // process, because each node batches its changes differently.
   std::string last;
 };
 
@@ -27,8 +27,8 @@ struct HistoryPage {
   using Part = std::array<std::byte, kSymbolPartBytes>;
 
   std::vector<Part> parts;  // pieces of rows (MovedHistory), and open orders (MigratedOrder)
-  RowsPlace after;          // asks for the next page
-  bool more = false;        // there are more rows now
+  RowsPlace after;          // pass this to get the next page
+  bool more = false;        // more rows are available now
 };
 
 }  // namespace lockstep

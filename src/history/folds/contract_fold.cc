@@ -20,8 +20,8 @@ void ContractFold::OnReport(std::span<const std::byte> event, RowBatch& rows) {
   if (report.execType() != sbe::ExecType::NEW) {
     return;
   }
-  const OrderAttributes terms = TermsOf(event, 2);
-  if (terms.in_contract == 0) {
+  const OrderAttributes attributes = TermsOf(event, 2);
+  if (attributes.in_contract == 0) {
     return;
   }
   EncodeNumber(static_cast<std::uint64_t>(report.createdNs()), value_);
@@ -31,8 +31,8 @@ void ContractFold::OnReport(std::span<const std::byte> event, RowBatch& rows) {
                  .Put64(report.orderId()),
              value_);
   };
-  add_to(terms.stop_price != 0 ? ContractOrders::kWithTrigger : ContractOrders::kPlain);
-  if (terms.is_forced != 0) {
+  add_to(attributes.stop_price != 0 ? ContractOrders::kWithTrigger : ContractOrders::kPlain);
+  if (attributes.is_forced != 0) {
     add_to(ContractOrders::kForced);
   }
 }
@@ -41,7 +41,7 @@ void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& 
   using Change = sbe::HoldingChange;
   auto update = Decode<sbe::HoldingUpdate>(event);
   auto& header = update.header();
-  if (std::exchange(position_, header.position()) != header.position()) {
+  if (std::exchange(log_position_, header.position()) != header.position()) {
     incomes_ = 0;
     closings_ = 0;
   }
@@ -55,7 +55,7 @@ void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& 
     const ClosingKind kind =
         update.change() == Change::TAKEOVER ? ClosingKind::kTakeover : ClosingKind::kDeleveraging;
     rows.Put(HistoryKey::OfClosings(AccountId(header.account()), SymbolId(header.symbol()), kind)
-                 .Put64(static_cast<std::uint64_t>(position_))
+                 .Put64(static_cast<std::uint64_t>(log_position_))
                  .Put32(closings_++),
              value_);
   }
@@ -66,13 +66,13 @@ void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& 
     const SymbolId symbol(kind == IncomeKind::kTransfer ? 0 : header.symbol());
     EncodeIncome({.symbol = symbol,
                   .kind = kind,
-                  .position = position_,
+                  .position = log_position_,
                   .amount = amount,
                   .trade_id = TradeId(kind == IncomeKind::kFunding ? 0 : update.tradeId()),
                   .time_ns = header.timestampNs()},
                  value_);
     rows.Put(HistoryKey::OfIncomes(AccountId(header.account()), symbol, kind)
-                 .Put64(static_cast<std::uint64_t>(position_))
+                 .Put64(static_cast<std::uint64_t>(log_position_))
                  .Put32(incomes_++),
              value_);
   };
@@ -88,7 +88,7 @@ void ContractFold::OnPositionUpdate(std::span<const std::byte> event, RowBatch& 
     case Change::FUND:
       return add(IncomeKind::kTransfer, -update.amount());
     default:
-      return;  // the account has as much as before
+      return;  // the account's total balance is unchanged
   }
 }
 

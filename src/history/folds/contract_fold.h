@@ -1,8 +1,8 @@
-// Turns the events of perpetual contracts into rows: incomes, fundings, candles of mark, index and
-// premium, the lists of their orders, and what was closed by force.
+// Turns the events of perpetual contracts into rows: income, funding, candles of the mark price,
+// index price and premium, order indexes, and forced closes.
 //
-// The current candles are in memory; they are read from the store at a contract's first mark after a
-// start.
+// The current candles are kept in memory, and loaded at a contract's first mark price after
+// startup.
 // Threads: one.
 #pragma once
 
@@ -24,11 +24,11 @@ class ContractFold {
  public:
   explicit ContractFold(const HistoryStore& store) : store_(store) {}
 
-  // An ExecutionReport of any symbol.
+  // Accepts an ExecutionReport of any symbol.
   void OnReport(std::span<const std::byte> event, RowBatch& rows);
   void OnPositionUpdate(std::span<const std::byte> event, RowBatch& rows);
-  // An error: the current candles could not be read; nothing has changed, and the same event may be
-  // applied again.
+  // Fails if the current candles are unreadable. Nothing has changed then, and the caller may retry
+  // the event.
   [[nodiscard]] Status OnMarkPrice(std::span<const std::byte> event, RowBatch& rows);
 
  private:
@@ -42,8 +42,8 @@ class ContractFold {
 
   const HistoryStore& store_;
   std::unordered_map<std::uint32_t, Candles> candles_;
-  // Incomes and closings have numbers within their entry of the log.
-  std::int64_t position_ = 0;
+  // Income and closing rows are numbered within their log entry.
+  std::int64_t log_position_ = 0;
   std::uint32_t incomes_ = 0;
   std::uint32_t closings_ = 0;
   std::string value_;  // reused buffer

@@ -14,7 +14,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kLongLifeNs = 60 * kNsPerSecond;
+constexpr std::int64_t kLongLivedNs = 60 * kNsPerSecond;
 
 void PutFill(sbe::ExecutionReport& report, std::string& value, RowBatch& rows) {
   const StoredFill fill = FillOf(report);
@@ -24,7 +24,7 @@ void PutFill(sbe::ExecutionReport& report, std::string& value, RowBatch& rows) {
            value);
 }
 
-// Both orders find the match, also if only one of them reports it.
+// Indexes the match under both orders, even if only one of them reports it.
 void PutPrevention(AccountId account, SymbolId symbol, const StoredPrevention& prevention,
                    std::string& value, RowBatch& rows) {
   EncodePrevention(prevention, value);
@@ -38,7 +38,7 @@ void PutPrevention(AccountId account, SymbolId symbol, const StoredPrevention& p
   }
 }
 
-// `order`: its state after the report.
+// `order` is the state after the report.
 void PutChange(sbe::ExecutionReport& report, const StoredOrder& order,
                std::string_view request_client_order_id, std::string& value, RowBatch& rows) {
   StoredChange change{.order = order, .execution_id = report.executionId()};
@@ -60,7 +60,7 @@ std::size_t OrderFold::KeyHash::operator()(const Key& key) const {
 }
 
 StoredOrder& OrderFold::Of(AccountId account, SymbolId symbol, OrderId order_id) {
-  const auto [place, is_new] = places_.try_emplace(
+  const auto [entry, is_new] = index_.try_emplace(
       {.account = account.value(), .order_id = order_id.value(), .symbol = symbol.value()},
       changed_.size());
   if (is_new) {
@@ -69,7 +69,7 @@ StoredOrder& OrderFold::Of(AccountId account, SymbolId symbol, OrderId order_id)
     order.symbol = symbol;
     order.order_id = order_id;
   }
-  return changed_[place->second];
+  return changed_[entry->second];
 }
 
 void OrderFold::Apply(std::span<const std::byte> message, RowBatch& rows) {
@@ -100,10 +100,10 @@ void OrderFold::Apply(std::span<const std::byte> message, RowBatch& rows) {
                                      amendment->execution_id),
              value_);
   }
-  // An order gets a client id when it is new, and another one when an amend changes it. Add the row
-  // at once: several orders may use the same id one after the other, and the last one counts. The
-  // row must stay as long as the order's, so it gets a new time at the end of a long life.
-  const bool ends_late = !order.is_open && order.updated_ns - order.created_ns >= kLongLifeNs;
+  // An order gets a client id when it is placed, and a new one when an amend changes it. Add the
+  // row immediately: successive orders may reuse an id, and the last one wins. The row must be
+  // retained as long as the order's row, so refresh its time when a long-lived order closes.
+  const bool ends_late = !order.is_open && order.updated_ns - order.created_ns >= kLongLivedNs;
   if ((type == sbe::ExecType::NEW || type == sbe::ExecType::REPLACED || ends_late) &&
       !order.client_order_id.empty()) {
     EncodeClientId({.order_id = order.order_id, .time_ns = order.updated_ns}, value_);
@@ -118,7 +118,7 @@ void OrderFold::Finish(RowBatch& rows) {
         HistoryKey::OfOrder(HistoryTable::kOrders, order.account, order.symbol, order.order_id),
         value_);
     if (order.is_open == open_.Contains(order.account, order.symbol, order.order_id)) {
-      continue;  // also an order that was opened and closed since the last Finish
+      continue;  // includes orders that opened and closed since the last Finish
     }
     const HistoryKey open_key =
         HistoryKey::OfOrder(HistoryTable::kOpenOrders, order.account, order.symbol, order.order_id);
@@ -131,7 +131,7 @@ void OrderFold::Finish(RowBatch& rows) {
     }
   }
   changed_.clear();
-  places_.clear();
+  index_.clear();
 }
 
 }  // namespace lockstep

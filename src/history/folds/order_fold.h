@@ -1,7 +1,7 @@
 // Turns ExecutionReports into rows of orders, fills, changes, client ids and open orders.
 //
-// A report contains everything about its order, so no earlier row is read, and many reports of an
-// order become one row. Rows are complete only at the end of a log entry.
+// A report carries the order's full state, so the fold reads no earlier row, and many reports of
+// one order become one row. Rows are complete only at the end of a log entry.
 // Threads: one.
 #pragma once
 
@@ -23,8 +23,8 @@ class OrderFold {
  public:
   explicit OrderFold(OpenOrderIndex& open) : open_(open) {}
 
-  // `report`: an ExecutionReport of any type except STATUS. Its fill, change and client id are
-  // added to `rows` at once.
+  // `report` is an ExecutionReport of any type except STATUS. Its fill, change and client id rows
+  // are added to `rows` immediately.
   void Apply(std::span<const std::byte> report, RowBatch& rows);
   // Adds the rows of all changed orders to `rows`, and updates the open orders.
   void Finish(RowBatch& rows);
@@ -46,7 +46,7 @@ class OrderFold {
   StoredOrder& Of(AccountId account, SymbolId symbol, OrderId order_id);
 
   OpenOrderIndex& open_;
-  std::unordered_map<Key, std::size_t, KeyHash> places_;  // index in changed_
+  std::unordered_map<Key, std::size_t, KeyHash> index_;  // index in changed_
   std::vector<StoredOrder> changed_;
   std::string value_;  // reused buffer
 };

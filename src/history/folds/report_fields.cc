@@ -23,7 +23,7 @@ void ReadState(sbe::ExecutionReport& report, StoredOrder& order) {
   order.cumulative_quantity = report.cumulativeQuantity();
   order.cumulative_quote = report.cumulativeQuote();
   order.prevented_quantity = report.preventedQuantity();
-  TakeTerms(TermsOf(report, 2), order);
+  ApplyAttributes(TermsOf(report, 2), order);
   order.created_ns = report.createdNs();
   order.updated_ns = report.header().timestampNs();
 }
@@ -68,7 +68,7 @@ std::optional<StoredPrevention> PreventionOf(sbe::ExecutionReport& report) {
   if (report.execType() != sbe::ExecType::TRADE_PREVENTION || report.tradeId() == 0) {
     return std::nullopt;
   }
-  // TRANSFER that has moved nothing was DECREMENT.
+  // A TRANSFER that transferred nothing acted as DECREMENT.
   const bool is_decrement =
       report.selfTradePrevention() == sbe::SelfTradePrevention::TRANSFER && report.lastQuote() == 0;
   return StoredPrevention{
@@ -85,7 +85,7 @@ std::optional<StoredPrevention> PreventionOf(sbe::ExecutionReport& report) {
 
 StoredFill FillOf(sbe::ExecutionReport& report) {
   auto& header = report.header();
-  const OrderAttributes terms = TermsOf(report, 2);
+  const OrderAttributes attributes = TermsOf(report, 2);
   return {.account = AccountId(header.account()),
           .symbol = SymbolId(header.symbol()),
           .order_id = OrderId(report.orderId()),
@@ -101,8 +101,8 @@ StoredFill FillOf(sbe::ExecutionReport& report) {
           .position = header.position(),
           .command_index = header.commandIndex(),
           .list_id = 0,
-          .holding_side = static_cast<sbe::HoldingSide::Value>(terms.holding_side),
-          .profit = terms.profit};
+          .holding_side = static_cast<sbe::HoldingSide::Value>(attributes.holding_side),
+          .profit = attributes.profit};
 }
 
 }  // namespace lockstep

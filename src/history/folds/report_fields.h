@@ -1,4 +1,4 @@
-// The fields of reports as history's records hold them.
+// Converts execution reports and order list reports into history's records.
 //
 // Threads: pure.
 #pragma once
@@ -9,23 +9,23 @@
 
 namespace lockstep {
 
-// Sets the order's state after the report. Its ids and client order ids stay unchanged: SBE data
-// fields can be read only once and in their order, so the caller reads them afterwards.
+// Sets `order` to its state after the report, except for its ids and client order ids. SBE data
+// fields can be read only once and in order, so the caller reads them afterwards.
 void ReadState(sbe::ExecutionReport& report, StoredOrder& order);
 
 [[nodiscard]] StoredOrderList OrderListOf(sbe::OrderListReport& report);
 
-// What a report of an AmendOrder announces. Nothing: under older rules it does not say enough, or it is
-// another report.
+// The amendment in the report of an AmendOrder. Empty for other reports, and under older rules,
+// whose reports lack the details.
 [[nodiscard]] std::optional<StoredAmendment> AmendmentOf(sbe::ExecutionReport& report,
                                                          const StoredOrder& order,
                                                          std::string_view old_client_order_id);
 
-// What a report of the type TRADE_PREVENTION announces. Nothing: under older rules the match has no id, or it
-// is another report.
+// The prevented match in a TRADE_PREVENTION report. Empty for other reports, and under older rules,
+// which give the match no id.
 [[nodiscard]] std::optional<StoredPrevention> PreventionOf(sbe::ExecutionReport& report);
 
-// The fill that a report of the type TRADE announces.
+// The fill in a TRADE report.
 [[nodiscard]] StoredFill FillOf(sbe::ExecutionReport& report);
 
 }  // namespace lockstep

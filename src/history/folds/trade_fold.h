@@ -1,8 +1,7 @@
 // Turns Trades into rows of trades, aggregate trades and candles of the base intervals.
 //
-// The current candles are in memory; they are read from the store when a symbol trades for the
-// first time after a start. All trades of an aggregate trade are in one log entry. Rows are
-// complete only at the end of a log entry.
+// The current candles are kept in memory, and loaded at a symbol's first trade after startup. All
+// trades of an aggregate trade are in one log entry. Rows are complete only at the end of an entry.
 // Threads: one.
 #pragma once
 
@@ -26,20 +25,20 @@ class TradeFold {
  public:
   explicit TradeFold(const HistoryStore& store) : store_(store) {}
 
-  // `trade`: a Trade. Its own row is added to `rows` at once. An error: the current candles could
-  // not be read; nothing has changed, and the same trade may be applied again.
+  // Adds the Trade's own row to `rows` immediately. Fails if the current candles are unreadable.
+  // Nothing has changed then, and the caller may retry the trade.
   [[nodiscard]] Status Apply(std::span<const std::byte> trade, RowBatch& rows);
-  // A candle of a base interval that another cluster has built. The next trade continues it if it is
-  // the newest one.
+  // Adopts a base interval candle from another cluster. If it is the newest candle, the next trade
+  // continues it.
   [[nodiscard]] Status Continue(SymbolId symbol, CandleInterval base, const Candle& candle);
   // Adds the changed candles and the last aggregate trades to `rows`.
   void Finish(RowBatch& rows);
 
  private:
   struct Market {
-    // The newest of each interval; without trades: there is none yet.
+    // The newest candle of each interval. A trade count of 0 means that there is none yet.
     std::array<Candle, kBaseIntervals.size()> candles{};
-    StoredAggregateTrade aggregate{};  // the newest one; id 0: none since Finish
+    StoredAggregateTrade aggregate{};  // the newest; id 0: none since Finish
     bool changed = false;
   };
 

@@ -9,14 +9,14 @@
 namespace lockstep {
 namespace {
 
-// The first and the last candle of an answer: the opening times, in the requested interval.
+// The open times of a result's first and last candle, in the requested interval.
 struct Span {
   std::int64_t first_ns;
   std::int64_t last_ns;
 };
 
-// Nothing: the range contains no candle of the symbol. `oldest_ns` and `newest_ns`: times within
-// the first and the last existing candle.
+// Empty if the range contains no candle. `oldest_ns` and `newest_ns` are times within the symbol's
+// first and last candle.
 std::optional<Span> SpanOf(CandleInterval interval, const HistoryRange& range,
                            std::int64_t oldest_ns, std::int64_t newest_ns) {
   const std::int64_t end_ns = std::min(newest_ns, range.end_ns.value_or(INT64_MAX));
@@ -63,7 +63,7 @@ CandleRows::CandleRows(const HistoryStore& store, SymbolId symbol, CandleInterva
       series_(series),
       cursor_(store, HistoryKey::Prefix(symbol, base, series)) {}
 
-bool CandleRows::Take(bool found) {
+bool CandleRows::DecodeRow(bool found) {
   if (!found) {
     return false;
   }
@@ -74,14 +74,14 @@ bool CandleRows::Take(bool found) {
 }
 
 bool CandleRows::Seek(std::int64_t open_ns) {
-  return Take(cursor_.Seek(HistoryKey::OfCandle(symbol_, base_, open_ns, series_)));
+  return DecodeRow(cursor_.Seek(HistoryKey::OfCandle(symbol_, base_, open_ns, series_)));
 }
 bool CandleRows::SeekForPrev(std::int64_t open_ns) {
-  return Take(cursor_.SeekForPrev(HistoryKey::OfCandle(symbol_, base_, open_ns, series_)));
+  return DecodeRow(cursor_.SeekForPrev(HistoryKey::OfCandle(symbol_, base_, open_ns, series_)));
 }
-bool CandleRows::SeekToFirst() { return Take(cursor_.SeekToFirst()); }
-bool CandleRows::SeekToLast() { return Take(cursor_.SeekToLast()); }
-bool CandleRows::Next() { return Take(cursor_.Next()); }
+bool CandleRows::SeekToFirst() { return DecodeRow(cursor_.SeekToFirst()); }
+bool CandleRows::SeekToLast() { return DecodeRow(cursor_.SeekToLast()); }
+bool CandleRows::Next() { return DecodeRow(cursor_.Next()); }
 
 Status CandleRows::status() const { return status_.ok() ? cursor_.status() : status_; }
 

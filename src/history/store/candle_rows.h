@@ -1,7 +1,7 @@
-// The stored candles, and how all sixteen intervals are built from them. Only four base intervals
-// are stored, and only candles with trades.
+// Reads the stored candles and builds all sixteen intervals from them. The store holds only four
+// base intervals, and only candles with trades.
 //
-// Threads: those of the store.
+// Threads: the same as HistoryStore.
 #pragma once
 
 #include <array>
@@ -22,15 +22,14 @@ inline constexpr std::array<CandleInterval, 4> kBaseIntervals = {
 // The longest base interval from which candles of `interval` can be built.
 [[nodiscard]] CandleInterval BaseIntervalOf(CandleInterval interval);
 
-// The stored candles of a symbol and base interval, in order of time.
+// A cursor over the stored candles of one symbol and base interval, in time order.
 class CandleRows {
  public:
   CandleRows(const HistoryStore& store, SymbolId symbol, CandleInterval base,
              PriceSeries series = PriceSeries::kTrades);
 
-  // Moves to the first candle that opens at or after `open_ns`, to the last one that opens at or
-  // before it, or to the first or last of all. False: there is none, or it cannot be read (see
-  // status).
+  // Moves to the first candle that opens at or after `open_ns`, the last that opens at or before
+  // it, or the very first or last. Returns false if there is none or it is unreadable (see status).
   bool Seek(std::int64_t open_ns);
   bool SeekForPrev(std::int64_t open_ns);
   bool SeekToFirst();
@@ -42,7 +41,7 @@ class CandleRows {
   [[nodiscard]] Status status() const;
 
  private:
-  bool Take(bool found);
+  bool DecodeRow(bool found);
 
   SymbolId symbol_;
   CandleInterval base_;

@@ -27,7 +27,7 @@ struct OrderRecord {
   std::uint8_t end_reason;
   std::uint8_t client_id_bytes;
   std::uint8_t cancel_id_bytes;
-  std::uint8_t terms_bytes;  // behind the ids: OrderAttributes, if it has any
+  std::uint8_t attribute_bytes;  // size of the optional OrderAttributes that follow the ids
   std::array<std::uint8_t, 6> reserved;
   std::int64_t price;
   std::int64_t quantity;
@@ -72,7 +72,7 @@ struct PreventionRecord {
 };
 static_assert(sizeof(PreventionRecord) == 40);
 
-// The client order ids before and after follow it.
+// Followed by the old and the new client order id.
 struct AmendmentRecord {
   std::uint8_t version;
   std::uint8_t old_id_bytes;
@@ -84,13 +84,13 @@ struct AmendmentRecord {
 };
 static_assert(sizeof(AmendmentRecord) == 32);
 
-// The client ids of the list and of its orders follow it.
+// Followed by the client ids of the list and of its orders.
 struct OrderListRecord {
   std::uint8_t version;
   std::uint8_t contingency;
   std::uint8_t is_done;
   std::uint8_t orders;
-  std::array<std::uint8_t, 4> id_bytes;  // of the list, then of its orders
+  std::array<std::uint8_t, 4> id_bytes;  // lengths of the list's id, then of the orders' ids
   std::uint64_t first_order_id;
   std::int64_t created_ns;
   std::int64_t updated_ns;
@@ -110,11 +110,11 @@ struct FillRecord {
   std::int64_t quote;
   std::int64_t fee;
   std::int64_t time_ns;
-  std::int64_t position;
+  std::int64_t log_position;
 };
 static_assert(sizeof(FillRecord) == 56);
 
-// Follows the record of a fill in a perpetual contract that has realised a profit, or has a side.
+// Follows the FillRecord of a perpetual fill that has realised PnL or a position side.
 struct PositionFillRecord {
   std::int64_t profit;
   std::uint64_t side;
@@ -210,7 +210,7 @@ struct NumberRecord {
 };
 static_assert(sizeof(NumberRecord) == 16);
 
-// A NumberRecord for programs that do not know the time.
+// Older builds, which store no time, read this as a NumberRecord.
 struct ClientIdRecord {
   std::uint8_t version;
   std::array<std::uint8_t, 3> reserved;
@@ -268,28 +268,28 @@ Status Read(std::string_view bytes, Record& record) {
 
 }  // namespace
 
-void TakeTerms(const OrderAttributes& terms, StoredOrder& order) {
-  order.stop_price = terms.stop_price;
-  order.working_ns = terms.working_ns;
-  order.trailing_ns = terms.trailing_ns;
-  order.trailing_delta = terms.trailing_delta;
-  order.list_id = terms.list_id;
-  order.display_quantity = terms.display_quantity;
-  order.peg = terms.peg;
-  order.named_price = terms.named_price;
-  order.in_contract = terms.in_contract != 0;
-  order.holding_side = static_cast<sbe::HoldingSide::Value>(terms.holding_side);
-  order.reduce_only = terms.reduce_only != 0;
-  order.on_mark = terms.on_mark != 0;
-  order.is_forced = terms.is_forced != 0;
-  order.other_order_id = OrderId(terms.other_order_id);
+void ApplyAttributes(const OrderAttributes& attributes, StoredOrder& order) {
+  order.stop_price = attributes.stop_price;
+  order.working_ns = attributes.working_ns;
+  order.trailing_ns = attributes.trailing_ns;
+  order.trailing_delta = attributes.trailing_delta;
+  order.list_id = attributes.list_id;
+  order.display_quantity = attributes.display_quantity;
+  order.peg = attributes.peg;
+  order.named_price = attributes.named_price;
+  order.in_contract = attributes.in_contract != 0;
+  order.holding_side = static_cast<sbe::HoldingSide::Value>(attributes.holding_side);
+  order.reduce_only = attributes.reduce_only != 0;
+  order.on_mark = attributes.on_mark != 0;
+  order.is_forced = attributes.is_forced != 0;
+  order.other_order_id = OrderId(attributes.other_order_id);
 }
 
 void EncodeOrder(const StoredOrder& order, std::string& out) {
   LOCKSTEP_ASSERT(order.client_order_id.size() <= UINT8_MAX &&
                   order.cancel_client_order_id.size() <= UINT8_MAX);
-  const OrderAttributes terms = TermsOf(order);
-  const std::size_t terms_bytes = order.HasTerms() ? terms.Bytes() : 0;
+  const OrderAttributes attributes = TermsOf(order);
+  const std::size_t attribute_bytes = order.IsExtended() ? attributes.Bytes() : 0;
   Put(
       OrderRecord{
           .version = kHistoryRecordVersion,
@@ -301,7 +301,7 @@ void EncodeOrder(const StoredOrder& order, std::string& out) {
           .end_reason = static_cast<std::uint8_t>(order.end_reason),
           .client_id_bytes = static_cast<std::uint8_t>(order.client_order_id.size()),
           .cancel_id_bytes = static_cast<std::uint8_t>(order.cancel_client_order_id.size()),
-          .terms_bytes = static_cast<std::uint8_t>(terms_bytes),
+          .attribute_bytes = static_cast<std::uint8_t>(attribute_bytes),
           .reserved = {},
           .price = order.price,
           .quantity = order.quantity,
@@ -316,7 +316,7 @@ void EncodeOrder(const StoredOrder& order, std::string& out) {
       out);
   out += order.client_order_id;
   out += order.cancel_client_order_id;
-  out.append(reinterpret_cast<const char*>(&terms), terms_bytes);
+  out.append(reinterpret_cast<const char*>(&attributes), attribute_bytes);
 }
 
 Status DecodeOrder(std::string_view bytes, StoredOrder& order) {
@@ -326,14 +326,15 @@ Status DecodeOrder(std::string_view bytes, StoredOrder& order) {
   }
   const std::string_view texts = bytes.substr(sizeof(OrderRecord));
   const std::size_t ids = std::size_t{record.client_id_bytes} + record.cancel_id_bytes;
-  if (texts.size() != ids + record.terms_bytes) {
-    return {StatusCode::kCorruption, "history: an order whose client ids have a wrong length"};
+  if (texts.size() != ids + record.attribute_bytes) {
+    return {StatusCode::kCorruption, "history: an order row has wrong client id lengths"};
   }
   order.client_order_id = texts.substr(0, record.client_id_bytes);
   order.cancel_client_order_id = texts.substr(record.client_id_bytes, record.cancel_id_bytes);
-  OrderAttributes terms{};
-  std::memcpy(&terms, texts.data() + ids, std::min<std::size_t>(record.terms_bytes, sizeof(terms)));
-  TakeTerms(terms, order);
+  OrderAttributes attributes{};
+  std::memcpy(&attributes, texts.data() + ids,
+              std::min<std::size_t>(record.attribute_bytes, sizeof(attributes)));
+  ApplyAttributes(attributes, order);
   order.side = static_cast<sbe::Side::Value>(record.side);
   order.type = static_cast<sbe::OrderType::Value>(record.type);
   order.time_in_force = static_cast<sbe::TimeInForce::Value>(record.time_in_force);
@@ -404,7 +405,7 @@ Status DecodeAmendment(std::string_view bytes, StoredAmendment& amendment) {
   }
   const std::string_view texts = bytes.substr(sizeof(record));
   if (texts.size() != std::size_t{record.old_id_bytes} + record.new_id_bytes) {
-    return {StatusCode::kCorruption, "history: an amendment whose texts have a wrong length"};
+    return {StatusCode::kCorruption, "history: an amendment row has wrong client id lengths"};
   }
   amendment.old_client_order_id = texts.substr(0, record.old_id_bytes);
   amendment.new_client_order_id = texts.substr(record.old_id_bytes);
@@ -443,7 +444,7 @@ Status DecodeOrderList(std::string_view bytes, StoredOrderList& list) {
   const std::size_t needed =
       std::accumulate(record.id_bytes.begin(), record.id_bytes.end(), std::size_t{0});
   if (texts.size() != needed || record.orders >= record.id_bytes.size()) {
-    return {StatusCode::kCorruption, "history: a list of orders whose texts have a wrong length"};
+    return {StatusCode::kCorruption, "history: an order list row has wrong client id lengths"};
   }
   const auto next = [&](std::size_t place) {
     const std::string_view text = texts.substr(0, record.id_bytes[place]);
@@ -492,7 +493,7 @@ void EncodeChange(const StoredChange& change, std::string& out) {
 
 Status DecodeChange(std::string_view bytes, StoredChange& change) {
   if (bytes.size() < sizeof(change.execution_id)) {
-    return {StatusCode::kCorruption, "history: a change without an order and a number"};
+    return {StatusCode::kCorruption, "history: a change row is truncated"};
   }
   const std::size_t order_bytes = bytes.size() - sizeof(change.execution_id);
   if (Status status = DecodeOrder(bytes.substr(0, order_bytes), change.order); !status.ok()) {
@@ -513,27 +514,27 @@ void EncodeFill(const StoredFill& fill, std::string& out) {
                  .quote = fill.quote,
                  .fee = fill.fee,
                  .time_ns = fill.time_ns,
-                 .position = fill.position},
+                 .log_position = fill.position},
       out);
   if (fill.profit != 0 || fill.holding_side != sbe::HoldingSide::BOTH) {
-    const PositionFillRecord holding{fill.profit, static_cast<std::uint64_t>(fill.holding_side)};
-    out.append(reinterpret_cast<const char*>(&holding), sizeof(holding));
+    const PositionFillRecord perpetual{fill.profit, static_cast<std::uint64_t>(fill.holding_side)};
+    out.append(reinterpret_cast<const char*>(&perpetual), sizeof(perpetual));
   }
 }
 
 Status DecodeFill(std::string_view bytes, StoredFill& fill) {
   FillRecord record{};
-  PositionFillRecord holding{};
-  const bool has_position = bytes.size() == sizeof(record) + sizeof(holding);
+  PositionFillRecord perpetual{};
+  const bool has_position = bytes.size() == sizeof(record) + sizeof(perpetual);
   if (Status status = Read(bytes.substr(0, has_position ? sizeof(record) : bytes.size()), record);
       !status.ok()) {
     return status;
   }
   if (has_position) {
-    std::memcpy(&holding, bytes.data() + sizeof(record), sizeof(holding));
+    std::memcpy(&perpetual, bytes.data() + sizeof(record), sizeof(perpetual));
   }
-  fill.profit = holding.profit;
-  fill.holding_side = static_cast<sbe::HoldingSide::Value>(holding.side);
+  fill.profit = perpetual.profit;
+  fill.holding_side = static_cast<sbe::HoldingSide::Value>(perpetual.side);
   fill.is_buyer = (record.flags & kBuyer) != 0;
   fill.is_maker = (record.flags & kMaker) != 0;
   fill.command_index = record.command_index;
@@ -543,7 +544,7 @@ Status DecodeFill(std::string_view bytes, StoredFill& fill) {
   fill.quote = record.quote;
   fill.fee = record.fee;
   fill.time_ns = record.time_ns;
-  fill.position = record.position;
+  fill.position = record.log_position;
   return Status::Ok();
 }
 

@@ -1,11 +1,12 @@
-// The layout of rows in the store: for each kind one fixed record of little-endian numbers, whose
-// first byte is the version. An order's two client ids follow its record.
+// The row formats of the store: each kind has one fixed record of little-endian numbers, whose
+// first byte is the version. An order's two client ids follow its record. docs/formats/history.md
+// has the formats as tables.
 //
-// A record does not repeat what the key contains (account, symbol, ids, open time); the Decode
-// functions leave these fields unchanged.
-// Errors: kUnimplemented: this build does not know the version. kCorruption: the record has a wrong
-// size. Do not use the row then.
-// Threads: any; the functions have no state. docs/formats/history.md has the same as tables.
+// A record does not repeat the key's fields (account, symbol, ids, open time), and the Decode
+// functions leave those fields unchanged.
+// Errors: kUnimplemented for a version that this build does not know, kCorruption for a wrong size.
+// The output is unusable after an error.
+// Threads: any; the functions are stateless.
 #pragma once
 
 #include <cstddef>
@@ -25,7 +26,7 @@ inline constexpr std::uint8_t kHistoryRecordVersion = 1;
 // The order to which a client order id belongs.
 struct StoredClientId {
   OrderId order_id;
-  // When it got the id, in whole seconds. 0: not known, in rows of older programs.
+  // When the id was assigned, rounded down to seconds. 0 in rows that older builds wrote.
   std::int64_t time_ns = 0;
 
   friend bool operator==(const StoredClientId&, const StoredClientId&) = default;
@@ -46,7 +47,7 @@ void EncodeIncome(const StoredIncome& income, std::string& out);
 void EncodeFunding(const StoredFunding& funding, std::string& out);
 void EncodeCandle(const Candle& candle, std::string& out);
 void EncodeClientId(const StoredClientId& id, std::string& out);
-// One number: a position.
+// A single number, such as a log position.
 void EncodeNumber(std::uint64_t number, std::string& out);
 
 [[nodiscard]] Status DecodeOrder(std::string_view bytes, StoredOrder& order);
@@ -65,8 +66,8 @@ void EncodeNumber(std::uint64_t number, std::string& out);
 [[nodiscard]] Status DecodeClientId(std::string_view bytes, StoredClientId& id);
 [[nodiscard]] Status DecodeNumber(std::string_view bytes, std::uint64_t& number);
 
-// Sets what an order has besides the fields of every order.
-void TakeTerms(const OrderAttributes& terms, StoredOrder& order);
+// Copies the optional order attributes into `order`.
+void ApplyAttributes(const OrderAttributes& attributes, StoredOrder& order);
 
 // Whether an order with this status can still trade.
 [[nodiscard]] constexpr bool IsOpenStatus(sbe::OrderStatus::Value status) {

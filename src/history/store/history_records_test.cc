@@ -61,7 +61,7 @@ Candle SomeCandle() {
   return candle;
 }
 
-TEST(RecordsTest, AnOrderComesBackAsItWas) {
+TEST(RecordsTest, OrderRoundTrips) {
   std::string bytes;
   EncodeOrder(SomeOrder(), bytes);
   EXPECT_EQ(bytes.size(), 88U + 6 + 36);
@@ -70,7 +70,7 @@ TEST(RecordsTest, AnOrderComesBackAsItWas) {
   EXPECT_EQ(back, SomeOrder());
 }
 
-TEST(RecordsTest, AFillComesBackAsItWas) {
+TEST(RecordsTest, FillRoundTrips) {
   std::string bytes;
   EncodeFill(SomeFill(), bytes);
   EXPECT_EQ(bytes.size(), 56U);
@@ -79,7 +79,7 @@ TEST(RecordsTest, AFillComesBackAsItWas) {
   EXPECT_EQ(back, SomeFill());
 }
 
-TEST(RecordsTest, AFillOfAContractHasItsProfit) {
+TEST(RecordsTest, PerpetualFillKeepsItsRealisedPnl) {
   StoredFill fill = SomeFill();
   fill.holding_side = sbe::HoldingSide::SHORT;
   fill.profit = -8;
@@ -90,7 +90,7 @@ TEST(RecordsTest, AFillOfAContractHasItsProfit) {
   EXPECT_EQ(back, fill);
 }
 
-TEST(RecordsTest, TradesComeBackAsTheyWere) {
+TEST(RecordsTest, TradesRoundTrip) {
   std::string bytes;
   StoredTrade trade;
   trade.aggregate_trade_id = 1;
@@ -118,7 +118,7 @@ TEST(RecordsTest, TradesComeBackAsTheyWere) {
   EXPECT_EQ(aggregate_back, aggregate);
 }
 
-TEST(RecordsTest, ACandleComesBackAsItWas) {
+TEST(RecordsTest, CandleRoundTrips) {
   std::string bytes;
   EncodeCandle(SomeCandle(), bytes);
   EXPECT_EQ(bytes.size(), 112U);
@@ -131,7 +131,7 @@ TEST(RecordsTest, ACandleComesBackAsItWas) {
   EXPECT_EQ(again, bytes);
 }
 
-TEST(RecordsTest, WhatIsNoRecordIsAnError) {
+TEST(RecordsTest, RejectsMalformedRecords) {
   struct Kind {
     std::string bytes;
     std::function<Status(std::string_view)> decode;
@@ -180,7 +180,7 @@ TEST(RecordsTest, WhatIsNoRecordIsAnError) {
   }
 }
 
-TEST(KeysTest, AreOrderedAsTheirIds) {
+TEST(KeysTest, SortInIdOrder) {
   const auto key = [](std::uint64_t account, std::uint32_t symbol, std::uint64_t order) {
     return std::string(HistoryKey::OfOrder(HistoryTable::kOrders, AccountId(account),
                                            SymbolId(symbol), OrderId(order))

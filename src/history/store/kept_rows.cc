@@ -11,12 +11,12 @@
 namespace lockstep {
 namespace {
 
-// Places in a key, after the table's letter.
+// Offsets in a key, after the table's letter.
 constexpr std::size_t kPublicSymbol = 1;
 constexpr std::size_t kPublicIds = kPublicSymbol + 4;
 constexpr std::size_t kPrivateSymbol = 1 + 8;
 
-// The time of a row; an unreadable one never becomes old, so that a question reports it.
+// The time of a row. An unreadable row never expires, so that a query reports it.
 template <class Row, class Decode, class TimeOf>
 std::int64_t TimeIn(std::string_view value, Decode decode, TimeOf time_of) {
   Row row{};
@@ -74,13 +74,13 @@ std::int64_t TimeOfRow(HistoryTable table, std::string_view value) {
   }
 }
 
-// What one merge of files asks.
-class MergeFilter final : public rocksdb::CompactionFilter {
+// The filter for one compaction.
+class RetentionFilter final : public rocksdb::CompactionFilter {
  public:
-  explicit MergeFilter(std::shared_ptr<const KeptRows> kept) : kept_(std::move(kept)) {}
+  explicit RetentionFilter(std::shared_ptr<const KeptRows> kept) : kept_(std::move(kept)) {}
 
   [[nodiscard]] const char* Name() const override { return "lockstep.KeptRows"; }
-  // True: the row is removed.
+  // Returns true to remove the row.
   bool Filter(int /*level*/, const rocksdb::Slice& key, const rocksdb::Slice& value,
               std::string* /*new_value*/, bool* /*value_changed*/) const override {
     return !kept_->Contains(key.ToStringView(), value.ToStringView());
@@ -127,7 +127,7 @@ void KeptRowsFilter::Publish(KeptRows kept) {
 std::unique_ptr<rocksdb::CompactionFilter> KeptRowsFilter::CreateCompactionFilter(
     const rocksdb::CompactionFilter::Context& /*context*/) {
   const std::lock_guard lock(mutex_);
-  return kept_ == nullptr ? nullptr : std::make_unique<MergeFilter>(kept_);
+  return kept_ == nullptr ? nullptr : std::make_unique<RetentionFilter>(kept_);
 }
 
 }  // namespace lockstep

@@ -1,10 +1,10 @@
-// Which rows stay in a store that keeps them for a limited time.
+// The retention rules: which rows stay in a store that has a retention period.
 //
-// RocksDB asks for each row when it merges files, so nothing has to search for old rows.
-// What is always kept: open orders with their client ids, transfers, candles of a minute and longer,
-// and each symbol's newest trade with its candle, because market data needs them after a restart.
+// RocksDB consults the filter for each row during compaction, so nothing has to scan for old rows.
+// Some rows are always kept: open orders with their client ids, transfers, candles of a minute or
+// longer, and each symbol's newest trade with its candle, which market data needs after a restart.
 //
-// Threads: KeptRows does not change once it is published; KeptRowsFilter: any.
+// Threads: KeptRows is immutable once published. Any thread may use KeptRowsFilter.
 #pragma once
 
 #include <rocksdb/compaction_filter.h>
@@ -27,7 +27,7 @@ struct NewestTrade {
 };
 
 struct KeptRows {
-  // Engine time. Rows from before it are removed.
+  // Rows older than this engine time are removed.
   std::int64_t since_ns = 0;
   // All open orders at some moment after since_ns; sorted.
   std::vector<std::pair<SymbolId, OrderId>> open_orders;

@@ -85,10 +85,10 @@ HistoryKey HistoryKey::OfFillOfOrder(AccountId account, SymbolId symbol, OrderId
       .Put64(trade_id.value());
 }
 
-HistoryKey HistoryKey::OfCommand(AccountId account, SymbolId symbol, std::int64_t position,
+HistoryKey HistoryKey::OfCommand(AccountId account, SymbolId symbol, std::int64_t log_position,
                                  std::uint16_t command_index) {
   return Prefix(HistoryTable::kChanges, account, symbol)
-      .Put64(static_cast<std::uint64_t>(position))
+      .Put64(static_cast<std::uint64_t>(log_position))
       .PutBigEndian(command_index, 2);
 }
 
@@ -125,8 +125,8 @@ HistoryKey HistoryKey::OfTransfersTo(AccountId account, std::string_view cluster
       .PutText(cluster);
 }
 
-HistoryKey HistoryKey::OfComingOrder(SymbolId symbol, AccountId account, OrderId order_id) {
-  return Prefix(HistoryTable::kComingOrders, symbol).Put64(account.value()).Put64(order_id.value());
+HistoryKey HistoryKey::OfStagedOrder(SymbolId symbol, AccountId account, OrderId order_id) {
+  return Prefix(HistoryTable::kStagedOrders, symbol).Put64(account.value()).Put64(order_id.value());
 }
 
 HistoryKey HistoryKey::FromBytes(std::string_view bytes) {

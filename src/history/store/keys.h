@@ -1,8 +1,8 @@
-// The keys of rows in the store: a letter for the table, then big-endian ids. So the rows of one
-// account, symbol or order are adjacent, in the order of their ids.
+// The row keys of the store: a letter for the table, then big-endian ids. The rows of one account,
+// symbol or order are therefore adjacent and sorted by id.
 //
 // Shape: at most kMaxBytes. docs/formats/history.md lists the tables.
-// Threads: any; these are values.
+// Threads: any; keys are plain values.
 #pragma once
 
 #include <array>
@@ -26,16 +26,16 @@ enum class HistoryTable : char {
   kAmendments = 'e',           // account, symbol, order id, execution id
   kFills = 'f',                // account, symbol, trade id, order id
   kFillsOfOrders = 'g',        // account, symbol, order id, trade id
-  kChanges = 'h',              // account, symbol, position, command index, order id
-  kIncomes = 'i',              // account, symbol, kind, position, number in the entry
+  kChanges = 'h',              // account, symbol, log position, command index, order id
+  kIncomes = 'i',              // account, symbol, kind, log position, number in the entry
   kContractOrders = 'j',       // account, symbol, list, order id
   kCandles = 'k',              // symbol, series and base interval, open time
-  kLeavingRows = 'l',          // symbol, position, number
-  kMeta = 'm',                 // a name; for gaps: name, first position
-  kClosings = 'n',             // account, symbol, kind, position, number in the entry
+  kExportChanges = 'l',        // symbol, log position, number
+  kMeta = 'm',                 // a name; for gaps: name, first log position
+  kClosings = 'n',             // account, symbol, kind, log position, number in the entry
   kOrders = 'o',               // account, symbol, order id
   kOpenOrders = 'p',           // account, symbol, order id
-  kComingOrders = 'q',         // symbol, account, order id
+  kStagedOrders = 'q',         // symbol, account, order id
   kOrderLists = 'r',           // account, symbol, list id
   kListClientIds = 's',        // account, symbol, client id of the list
   kTrades = 't',               // symbol, trade id
@@ -58,7 +58,7 @@ class HistoryKey {
   // Requires that the text fits into the key.
   HistoryKey& PutText(std::string_view text);
 
-  // The same bytes again. Requires at most kMaxBytes, and at least one.
+  // Rebuilds a key from its bytes. Requires 1 to kMaxBytes bytes.
   static HistoryKey FromBytes(std::string_view bytes);
   [[nodiscard]] std::string_view view() const { return {bytes_.data(), size_}; }
 
@@ -67,7 +67,7 @@ class HistoryKey {
   // Requires client_order_id.size() <= limits::kMaxClientOrderIdBytes.
   static HistoryKey OfClientId(AccountId account, SymbolId symbol,
                                std::string_view client_order_id);
-  // The same for a list of orders.
+  // Like OfClientId, for an order list.
   static HistoryKey OfListClientId(AccountId account, SymbolId symbol, std::string_view client_id);
   static HistoryKey OfAmendment(AccountId account, SymbolId symbol, OrderId order_id,
                                 std::uint64_t execution_id);
@@ -75,24 +75,24 @@ class HistoryKey {
   static HistoryKey OfFill(AccountId account, SymbolId symbol, TradeId trade_id, OrderId order_id);
   static HistoryKey OfFillOfOrder(AccountId account, SymbolId symbol, OrderId order_id,
                                   TradeId trade_id);
-  // The keys of all changes of one command begin with OfCommand.
-  static HistoryKey OfCommand(AccountId account, SymbolId symbol, std::int64_t position,
+  // The key prefix of all changes made by one command.
+  static HistoryKey OfCommand(AccountId account, SymbolId symbol, std::int64_t log_position,
                               std::uint16_t command_index);
   static HistoryKey OfTrade(SymbolId symbol, TradeId trade_id);
   static HistoryKey OfAggregateTrade(SymbolId symbol, std::uint64_t aggregate_trade_id);
   static HistoryKey OfCandle(SymbolId symbol, CandleInterval base, std::int64_t open_ns,
                              PriceSeries series = PriceSeries::kTrades);
-  // The common beginnings of rows in a perpetual contract.
+  // Key prefixes of a perpetual contract's rows.
   static HistoryKey OfIncomes(AccountId account, SymbolId symbol, IncomeKind kind);
   static HistoryKey OfClosings(AccountId account, SymbolId symbol, ClosingKind kind);
   static HistoryKey OfContractOrders(AccountId account, SymbolId symbol, ContractOrders list);
-  // The common beginning of all transfers of an account to another cluster. Requires
-  // cluster.size() <= kMaxClusterNameBytes.
+  // The key prefix of an account's transfers to another cluster. Requires cluster.size() <=
+  // kMaxClusterNameBytes.
   static HistoryKey OfTransfersTo(AccountId account, std::string_view cluster);
-  static HistoryKey OfComingOrder(SymbolId symbol, AccountId account, OrderId order_id);
+  static HistoryKey OfStagedOrder(SymbolId symbol, AccountId account, OrderId order_id);
   static HistoryKey OfMeta(std::string_view name);
 
-  // The common beginning of all keys of an account and symbol, or of a symbol.
+  // The key prefix of an account and symbol, or of a symbol.
   static HistoryKey Prefix(HistoryTable table, AccountId account, SymbolId symbol);
   static HistoryKey Prefix(HistoryTable table, SymbolId symbol);
   static HistoryKey Prefix(SymbolId symbol, CandleInterval base,
@@ -105,7 +105,7 @@ class HistoryKey {
   std::size_t size_ = 0;
 };
 
-// The symbol of a row that moves with its symbol to another cluster; nothing: the row stays.
+// The symbol of a row that migrates with its symbol. Empty for rows that never migrate.
 [[nodiscard]] std::optional<SymbolId> MigratingSymbolOf(std::string_view key);
 
 // The big-endian number at `offset` of a key. Requires that the key is long enough.

@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kSymbolAt = 1 + 8;
 constexpr std::size_t kListAt = kSymbolAt + 4;
 
-// The symbols on which the account has had a list.
+// The symbols on which the account has had an order list.
 Result<std::vector<SymbolId>> SymbolsOf(const HistoryStore& store, AccountId account) {
   std::vector<SymbolId> symbols;
   HistoryCursor cursor(store, HistoryKey(HistoryTable::kOrderLists).Put64(account.value()));

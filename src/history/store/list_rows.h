@@ -1,7 +1,8 @@
-// Reads lists of orders from the store. Their rows are sorted by account, then by symbol, but clients name
-// a list without its symbol. So each function looks at all symbols on which the account has had one.
+// Reads order lists from the store. The rows are sorted by account and symbol, but clients identify
+// a list without its symbol. Lookups therefore try every symbol on which the account has had a
+// list.
 //
-// Threads: those of the store.
+// Threads: the same as HistoryStore.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +22,7 @@ namespace lockstep {
 [[nodiscard]] Result<std::optional<StoredOrderList>> FindOrderList(const HistoryStore& store,
                                                                    AccountId account,
                                                                    std::uint64_t list_id);
-// The newest one.
+// Returns the newest order list with this client id.
 [[nodiscard]] Result<std::optional<StoredOrderList>> FindOrderListByClientId(
     const HistoryStore& store, AccountId account, std::string_view client_id);
 [[nodiscard]] Result<std::vector<StoredOrderList>> ReadOrderLists(const HistoryStore& store,

@@ -11,7 +11,7 @@ Status OpenOrderIndex::Load(const HistoryStore& store) {
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
     const std::string_view key = cursor.key();
     if (key.size() != kKeyBytes) {
-      return {StatusCode::kCorruption, "history: a key of an open order has a wrong length"};
+      return {StatusCode::kCorruption, "history: an open order key has the wrong length"};
     }
     Add(AccountId(KeyNumber64(key, 1)), SymbolId(KeyNumber32(key, 9)),
         OrderId(KeyNumber64(key, 13)));
@@ -47,7 +47,7 @@ std::vector<std::pair<SymbolId, OrderId>> OpenOrderIndex::Of(AccountId account,
   if (own == by_account_.end()) {
     return {};
   }
-  const std::set<Place>& all = own->second;
+  const std::set<OrderKey>& all = own->second;
   if (!symbol) {
     return {all.begin(), all.end()};
   }
@@ -57,10 +57,10 @@ std::vector<std::pair<SymbolId, OrderId>> OpenOrderIndex::Of(AccountId account,
 
 std::vector<std::pair<OrderId, AccountId>> OpenOrderIndex::Of(SymbolId symbol) const {
   std::vector<std::pair<OrderId, AccountId>> found;
-  for (const auto& [account, places] : by_account_) {
-    for (auto place = places.lower_bound({symbol, OrderId(0)});
-         place != places.end() && place->first == symbol; ++place) {
-      found.emplace_back(place->second, account);
+  for (const auto& [account, orders] : by_account_) {
+    for (auto order = orders.lower_bound({symbol, OrderId(0)});
+         order != orders.end() && order->first == symbol; ++order) {
+      found.emplace_back(order->second, account);
     }
   }
   std::ranges::sort(found);
@@ -76,10 +76,10 @@ std::vector<std::pair<OrderId, AccountId>> OpenOrderIndex::Take(SymbolId symbol)
 }
 
 std::vector<std::pair<SymbolId, OrderId>> OpenOrderIndex::All() const {
-  std::vector<Place> all;
+  std::vector<OrderKey> all;
   all.reserve(size_);
-  for (const auto& [account, places] : by_account_) {
-    all.insert(all.end(), places.begin(), places.end());
+  for (const auto& [account, orders] : by_account_) {
+    all.insert(all.end(), orders.begin(), orders.end());
   }
   std::ranges::sort(all);
   return all;

@@ -1,5 +1,5 @@
-// The open orders of each account: a copy in memory of the store's table of open orders. With it,
-// an account's open orders are found without reading all its ended orders.
+// Each account's open orders: an in-memory copy of the store's open order table. It finds an
+// account's open orders without scanning the closed ones.
 //
 // Memory: about 64 bytes for each open order.
 // Threads: one.
@@ -29,21 +29,21 @@ class OpenOrderIndex {
   void Add(AccountId account, SymbolId symbol, OrderId order_id);
   void Remove(AccountId account, SymbolId symbol, OrderId order_id);
 
-  // Sorted by symbol and order id. Without `symbol`: of all symbols.
+  // Sorted by symbol and order id. Covers all symbols if `symbol` is empty.
   [[nodiscard]] std::vector<std::pair<SymbolId, OrderId>> Of(AccountId account,
                                                              std::optional<SymbolId> symbol) const;
-  // Those of all accounts, by id.
+  // The symbol's open orders across all accounts, sorted by id.
   [[nodiscard]] std::vector<std::pair<OrderId, AccountId>> Of(SymbolId symbol) const;
   // Removes the open orders of a symbol and returns them.
   [[nodiscard]] std::vector<std::pair<OrderId, AccountId>> Take(SymbolId symbol);
-  // Those of all accounts, sorted.
+  // The open orders of all accounts, sorted.
   [[nodiscard]] std::vector<std::pair<SymbolId, OrderId>> All() const;
   [[nodiscard]] std::size_t size() const { return size_; }
 
  private:
-  using Place = std::pair<SymbolId, OrderId>;
+  using OrderKey = std::pair<SymbolId, OrderId>;
 
-  std::unordered_map<std::uint64_t, std::set<Place>> by_account_;
+  std::unordered_map<std::uint64_t, std::set<OrderKey>> by_account_;
   std::size_t size_ = 0;
 };
 

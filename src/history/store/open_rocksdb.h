@@ -1,5 +1,5 @@
-// Opens a database in the same way with every version of RocksDB. Version 11 returns the database in
-// a unique_ptr, and the versions of Debian 12 and 13 in a raw pointer.
+// Opens a database in the same way with every version of RocksDB. Version 11 returns the database
+// in a unique_ptr, and the versions in Debian 12 and 13 return a raw pointer.
 #pragma once
 
 #include <rocksdb/db.h>

@@ -8,10 +8,10 @@
 namespace lockstep {
 namespace {
 
-// The list of open orders may be long, so it is made so many times while a row is kept, but not more
-// rarely than once an hour.
+// The list of open orders may be long, so it is rebuilt only this many times per retention period,
+// but at least once an hour.
 constexpr std::int64_t kSteps = 16;
-constexpr std::int64_t kLongestStepNs = 3'600 * kNsPerSecond;
+constexpr std::int64_t kMaxStepNs = 3'600 * kNsPerSecond;
 
 }  // namespace
 
@@ -23,7 +23,7 @@ Status Retention::Publish(std::int64_t now_ns, const OpenOrderIndex& open) {
   store_.Keep({.since_ns = now_ns - keep_ns_,
                .open_orders = open.All(),
                .newest_trades = std::move(*trades)});
-  next_ns_ = now_ns + std::min(keep_ns_ / kSteps, kLongestStepNs);
+  next_ns_ = now_ns + std::min(keep_ns_ / kSteps, kMaxStepNs);
   return Status::Ok();
 }
 

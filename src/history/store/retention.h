@@ -1,6 +1,6 @@
-// Decides how old rows may become: a limited time before the newest stored entry.
+// Sets the retention cutoff: a fixed period before the newest stored entry.
 //
-// Time is that of the log, so a wrong clock of this machine removes nothing.
+// The cutoff follows the log's time, so a wrong clock on this machine removes nothing.
 // Threads: one.
 #pragma once
 
@@ -15,12 +15,12 @@ namespace lockstep {
 
 class Retention {
  public:
-  // 0: forever.
+  // A `keep_seconds` of 0 keeps rows forever.
   Retention(HistoryStore& store, std::int64_t keep_seconds)
       : store_(store), keep_ns_(keep_seconds * kNsPerSecond) {}
 
-  // Call it after each write. `now_ns`: engine time of the newest stored entry. `open`: the open
-  // orders in the store.
+  // Call after each write. `now_ns` is the engine time of the newest stored entry, and `open` holds
+  // the store's open orders.
   [[nodiscard]] Status Advance(std::int64_t now_ns, const OpenOrderIndex& open) {
     return keep_ns_ == 0 || now_ns < next_ns_ ? Status::Ok() : Publish(now_ns, open);
   }

@@ -24,8 +24,7 @@ RowBatch::KeyStart RowBatch::StartOf(std::string_view key) {
   return start;
 }
 
-// Compares number by number: std::array would call memcmp, and sorting spends most of its time
-// here.
+// Compares word by word: std::array would call memcmp, and sorting spends most of its time here.
 std::size_t RowBatch::FirstDifference(const KeyStart& a, const KeyStart& b) {
   std::size_t i = 0;
   while (i < a.size() && a[i] == b[i]) {
@@ -37,17 +36,17 @@ std::size_t RowBatch::FirstDifference(const KeyStart& a, const KeyStart& b) {
 void RowBatch::Add(const HistoryKey& key, std::string_view value, bool is_deletion) {
   const std::string_view name = key.view();
   LOCKSTEP_ASSERT(bytes_.size() + name.size() + value.size() <= UINT32_MAX);
-  places_.push_back({.key_start = StartOf(name),
-                     .at = static_cast<std::uint32_t>(bytes_.size()),
-                     .value_bytes = static_cast<std::uint32_t>(value.size()),
-                     .key_bytes = static_cast<std::uint16_t>(name.size()),
-                     .is_deletion = is_deletion});
+  slots_.push_back({.key_start = StartOf(name),
+                    .at = static_cast<std::uint32_t>(bytes_.size()),
+                    .value_bytes = static_cast<std::uint32_t>(value.size()),
+                    .key_bytes = static_cast<std::uint16_t>(name.size()),
+                    .is_deletion = is_deletion});
   bytes_ += name;
   bytes_ += value;
 }
 
 void RowBatch::Sort() {
-  std::ranges::sort(places_, [this](const Place& a, const Place& b) {
+  std::ranges::sort(slots_, [this](const Slot& a, const Slot& b) {
     if (const std::size_t i = FirstDifference(a.key_start, b.key_start); i < a.key_start.size()) {
       return a.key_start[i] < b.key_start[i];
     }
@@ -55,28 +54,28 @@ void RowBatch::Sort() {
     return order != 0 ? order < 0 : a.at < b.at;
   });
   std::size_t kept = 0;
-  for (std::size_t i = 0; i < places_.size(); ++i) {
-    const bool has_next = i + 1 < places_.size();
+  for (std::size_t i = 0; i < slots_.size(); ++i) {
+    const bool has_next = i + 1 < slots_.size();
     if (!has_next ||
-        FirstDifference(places_[i].key_start, places_[i + 1].key_start) <
+        FirstDifference(slots_[i].key_start, slots_[i + 1].key_start) <
             std::tuple_size_v<KeyStart> ||
-        KeyOf(places_[i]) != KeyOf(places_[i + 1])) {
-      places_[kept++] = places_[i];
+        KeyOf(slots_[i]) != KeyOf(slots_[i + 1])) {
+      slots_[kept++] = slots_[i];
     }
   }
-  places_.resize(kept);
+  slots_.resize(kept);
 }
 
 RowBatch::Row RowBatch::operator[](std::size_t index) const {
-  const Place& place = places_[index];
-  return {.key = KeyOf(place),
-          .value = std::string_view(bytes_).substr(place.at + place.key_bytes, place.value_bytes),
-          .is_deletion = place.is_deletion};
+  const Slot& slot = slots_[index];
+  return {.key = KeyOf(slot),
+          .value = std::string_view(bytes_).substr(slot.at + slot.key_bytes, slot.value_bytes),
+          .is_deletion = slot.is_deletion};
 }
 
 void RowBatch::Clear() {
   bytes_.clear();
-  places_.clear();
+  slots_.clear();
 }
 
 }  // namespace lockstep

@@ -1,8 +1,8 @@
-// Rows for the store: added in any order, written in the order of their keys.
+// A batch of rows for the store: added in any order, written in key order.
 //
-// Shape: the bytes of all rows are in one block. Each row also has a place with its key's first 40
-// bytes as numbers, so that sorting rarely reads the block. The memory is reused for the next
-// batch.
+// Shape: one buffer holds the bytes of all rows. Each row also has a slot with the first 40 bytes
+// of its key as integers, so that sorting rarely reads the buffer. The next batch reuses the
+// memory.
 // Threads: one.
 #pragma once
 
@@ -31,15 +31,14 @@ class RowBatch {
   // Sorts the rows by key. Of several rows with the same key, only the last one remains.
   void Sort();
 
-  [[nodiscard]] std::size_t size() const { return places_.size(); }
-  [[nodiscard]] bool empty() const { return places_.empty(); }
+  [[nodiscard]] std::size_t size() const { return slots_.size(); }
+  [[nodiscard]] bool empty() const { return slots_.empty(); }
   // Valid until the batch changes.
   [[nodiscard]] Row operator[](std::size_t index) const;
-  // Prefetches the bytes of a row that will soon be read, because sorted rows are spread over the
-  // whole block.
+  // Prefetches a row that will soon be read. Sorted rows are scattered over the whole buffer.
   void Prefetch(std::size_t index) const {
-    if (index < places_.size()) {
-      const char* const row = bytes_.data() + places_[index].at;
+    if (index < slots_.size()) {
+      const char* const row = bytes_.data() + slots_[index].at;
       __builtin_prefetch(row);
       __builtin_prefetch(row + kCacheLineBytes);
       __builtin_prefetch(row + 2 * kCacheLineBytes);
@@ -50,7 +49,7 @@ class RowBatch {
  private:
   static constexpr std::size_t kCacheLineBytes = 64;
   using KeyStart = std::array<std::uint64_t, 5>;
-  struct Place {
+  struct Slot {
     KeyStart key_start;  // big-endian; a shorter key is followed by zeros
     std::uint32_t at;
     std::uint32_t value_bytes;
@@ -59,15 +58,15 @@ class RowBatch {
   };
 
   static KeyStart StartOf(std::string_view key);
-  // Index of the first number that differs; if all are equal, their count.
+  // The index of the first word that differs, or the word count if all are equal.
   static std::size_t FirstDifference(const KeyStart& a, const KeyStart& b);
   void Add(const HistoryKey& key, std::string_view value, bool is_deletion);
-  [[nodiscard]] std::string_view KeyOf(const Place& place) const {
-    return std::string_view(bytes_).substr(place.at, place.key_bytes);
+  [[nodiscard]] std::string_view KeyOf(const Slot& slot) const {
+    return std::string_view(bytes_).substr(slot.at, slot.key_bytes);
   }
 
   std::string bytes_;
-  std::vector<Place> places_;
+  std::vector<Slot> slots_;
 };
 
 }  // namespace lockstep

@@ -16,7 +16,7 @@
 namespace lockstep {
 namespace {
 
-TEST(RowBatch, TheLastRowOfAKeyStays) {
+TEST(RowBatch, LastRowOfAKeyWins) {
   RowBatch rows;
   const HistoryKey key = HistoryKey::OfMeta("position");
   rows.Put(key, "first");
@@ -35,8 +35,8 @@ TEST(RowBatch, TheLastRowOfAKeyStays) {
   EXPECT_TRUE(rows.empty());
 }
 
-// Keys that are the beginning of other keys, or end with zeros, are sorted correctly.
-TEST(RowBatch, RowsComeInTheOrderOfTheirKeys) {
+// Covers keys that are prefixes of other keys, and keys that end in zeros.
+TEST(RowBatch, SortsRowsByKey) {
   for (std::uint32_t seed = 1; seed <= 20; ++seed) {
     std::mt19937 random(seed);
     RowBatch rows;

@@ -1,8 +1,8 @@
-// Reads pages of rows that are sorted by an id and also by time, because ids are assigned in order
-// of time: orders, fills, trades.
+// Reads pages of orders, fills or trades. Their ids are assigned in time order, so rows that are
+// sorted by id are also sorted by time.
 //
 // Cost: at most two binary searches (about twenty seeks each), then one step for each returned row.
-// Threads: those of the store.
+// Threads: the same as HistoryStore.
 #pragma once
 
 #include <algorithm>
@@ -20,8 +20,8 @@
 namespace lockstep {
 
 // `decode(key, value, row)` returns a Status. `time_of(row)` returns the row's time in ns, which
-// never falls as the id grows. The id is big-endian and follows the prefix; several rows may have
-// the same id.
+// never decreases as the id grows. The id is big-endian and follows the prefix; several rows may
+// share an id.
 template <class Row, class Decode, class TimeOf>
 class RowRange {
  public:
@@ -52,30 +52,30 @@ class RowRange {
     return KeyNumber64(cursor_.key(), prefix_.view().size());
   }
 
-  // Decodes the row at the cursor. False: it cannot be read.
-  bool Take(Row& row) {
+  // Decodes the row at the cursor. Returns false if the row is unreadable.
+  bool DecodeRow(Row& row) {
     status_ = decode_(cursor_.key(), cursor_.value(), row);
     return status_.ok();
   }
 
-  // The smallest number so that all rows with this id or a higher one have a time of at least
-  // `time_ns`. Nothing: all rows are earlier, or a row could not be read.
+  // The smallest id from which all rows have a time of at least `time_ns`. Empty if all rows are
+  // earlier or a row is unreadable.
   std::optional<std::uint64_t> FirstIdSince(std::int64_t time_ns) {
     Row row;
-    if (!cursor_.SeekToFirst() || !Take(row)) {
+    if (!cursor_.SeekToFirst() || !DecodeRow(row)) {
       return std::nullopt;
     }
     std::uint64_t before = Id();
     if (time_of_(row) >= time_ns) {
       return before;
     }
-    if (!cursor_.SeekToLast() || !Take(row) || time_of_(row) < time_ns) {
+    if (!cursor_.SeekToLast() || !DecodeRow(row) || time_of_(row) < time_ns) {
       return std::nullopt;
     }
     std::uint64_t since = Id();
     while (since - before > 1) {
       const std::uint64_t middle = before + (since - before) / 2;
-      if (!cursor_.Seek(KeyOf(middle)) || !Take(row)) {
+      if (!cursor_.Seek(KeyOf(middle)) || !DecodeRow(row)) {
         return std::nullopt;
       }
       if (time_of_(row) >= time_ns) {
@@ -97,8 +97,9 @@ class RowRange {
       first = std::max(first, *since);
     }
     Row row;
-    for (bool more = cursor_.Seek(KeyOf(first)); more && rows.size() < range.limit && Take(row) &&
-                                                 time_of_(row) <= range.end_ns.value_or(INT64_MAX);
+    for (bool more = cursor_.Seek(KeyOf(first));
+         more && rows.size() < range.limit && DecodeRow(row) &&
+         time_of_(row) <= range.end_ns.value_or(INT64_MAX);
          more = cursor_.Next()) {
       rows.push_back(std::move(row));
       row = Row();
@@ -118,7 +119,7 @@ class RowRange {
       more = cursor_.SeekToLast();
     }
     Row row;
-    for (; more && rows.size() < range.limit && Take(row); more = cursor_.Prev()) {
+    for (; more && rows.size() < range.limit && DecodeRow(row); more = cursor_.Prev()) {
       rows.push_back(std::move(row));
       row = Row();
     }

@@ -32,14 +32,14 @@ namespace lockstep {
 namespace {
 
 constexpr std::size_t kMiB = std::size_t{1} << 20U;
-// How often a file is rewritten while its rows are kept. Each time costs as much as merging it.
+// How often a file is rewritten per retention period. Each rewrite costs a compaction.
 constexpr std::int64_t kRewrites = 2;
-// kNextFile: a file of rows until it is part of the database. If one is left from before, it is
-// replaced. kRowsAhead: how many rows are prefetched while one is written.
+// kRowsAhead: how many rows ahead the writer prefetches. kNextFile: holds a batch of rows until it
+// is ingested; a leftover file is replaced.
 constexpr std::size_t kRowsAhead = 8;
 constexpr const char* kNextFile = "/next.rows";
-constexpr const char* kRoomFile = "/room.test";
-// In addition to the rows of the WAL: the manifest, and the ends of files.
+constexpr const char* kSpaceProbeFile = "/room.test";
+// Space needed besides the WAL's rows, for the manifest and file footers.
 constexpr std::int64_t kSpareBytes = std::int64_t{1} << 20;
 
 // RocksDB's own log file is not needed, and on a full disk its writer fails an assertion in
@@ -50,8 +50,8 @@ class NoLog final : public rocksdb::Logger {
   void Logv(const char* /*format*/, va_list /*arguments*/) override {}
 };
 
-// Rows of one account and symbol arrive in the order of their ids. So the memtable searches the
-// place of the next row from the last one, not from the beginning.
+// Rows of one account and symbol arrive in id order, so the memtable starts each insert at the
+// previous one instead of at the head.
 class RowsOfOneKind final : public rocksdb::SliceTransform {
  public:
   [[nodiscard]] const char* Name() const override { return "lockstep.RowsOfOneKind"; }
@@ -87,8 +87,7 @@ rocksdb::CompressionType BestCompression() {
 
 rocksdb::Options StoreOptions() {
   rocksdb::BlockBasedTableOptions table;
-  // One shard: there is only one reading thread, and a file's filter is as large as a shard would
-  // be.
+  // One shard: only one thread reads, and a single file's filter would fill a smaller shard.
   table.block_cache = rocksdb::NewLRUCache(64 * kMiB, 0);
   table.cache_index_and_filter_blocks = true;
   table.pin_l0_filter_and_index_blocks_in_cache = true;
@@ -103,28 +102,27 @@ rocksdb::Options StoreOptions() {
   options.allow_concurrent_memtable_write = false;  // there is one writer
   options.memtable_insert_with_hint_prefix_extractor = std::make_shared<RowsOfOneKind>();
   options.max_background_jobs = 2;
-  // Under load, the youngest level gets a file of about 30 MB every one or two seconds. Merging
-  // them rewrites the next level. So merge rarely, because the market needs the same cores.
+  // Under load, level 0 gets a file of about 30 MB every second or two, and each compaction
+  // rewrites the next level. Compact rarely, because trading needs the same cores.
   options.level0_file_num_compaction_trigger = 24;
   options.level0_slowdown_writes_trigger = 64;
   options.level0_stop_writes_trigger = 96;
   options.max_bytes_for_level_base = 512 * kMiB;
   options.max_open_files = 512;
-  // The two youngest levels are rewritten too often for compression to be worth it.
+  // The first two levels are rewritten too often for compression to pay off.
   options.compression = BestCompression();
   options.compression_per_level = {rocksdb::kNoCompression, rocksdb::kNoCompression,
                                    options.compression};
   options.bytes_per_sync = kMiB;
-  // Do not flush at the end: the WAL restores the memtable at the next start. Flush at the start:
-  // rows that are only in the old WAL are not durable, and syncing the new WAL does not change
-  // that.
+  // Do not flush at shutdown: the WAL restores the memtable. Do flush at startup: rows that are
+  // only in the old WAL are not durable, and syncing the new WAL does not change that.
   options.avoid_flush_during_shutdown = true;
   options.avoid_flush_during_recovery = false;
   // An idle exchange writes nothing.
   options.stats_dump_period_sec = 0;
   options.stats_persist_period_sec = 0;
-  // RocksDB 7.8 resumes with a log writer that has failed, and then ends the process at the next
-  // write (RocksDB's issues 11643 and 12998). HistoryStore::Reopen is used instead.
+  // RocksDB 7.8 resumes with a failed log writer, and then aborts the process at the next write
+  // (RocksDB's issues 11643 and 12998). HistoryStore::Reopen recovers instead.
   options.max_bgerror_resume_count = 0;
   options.info_log = std::make_shared<NoLog>();
   return options;
@@ -134,14 +132,14 @@ Status Closed() { return {StatusCode::kUnavailable, "history is closed after an 
 
 }  // namespace
 
-// Remembers the first error after which RocksDB writes nothing more, including errors on its own
+// Keeps the first error that stops RocksDB from writing. This includes errors on its background
 // threads, which only the next write would report.
-class HistoryStore::ErrorNotes final : public rocksdb::EventListener {
+class HistoryStore::FirstError final : public rocksdb::EventListener {
  public:
   void OnBackgroundError(rocksdb::BackgroundErrorReason reason, rocksdb::Status* error) override {
-    // Compactions continue by themselves when there is room again.
+    // Compactions resume automatically once there is disk space.
     if (reason != rocksdb::BackgroundErrorReason::kCompaction || IsHard(*error)) {
-      Note(FromRocksDb(*error));
+      Record(FromRocksDb(*error));
     }
   }
   void OnErrorRecoveryBegin(rocksdb::BackgroundErrorReason /*reason*/, rocksdb::Status error,
@@ -149,7 +147,7 @@ class HistoryStore::ErrorNotes final : public rocksdb::EventListener {
     *auto_recovery = !IsHard(error);
   }
 
-  void Note(const Status& status) {
+  void Record(const Status& status) {
     const std::lock_guard lock(mutex_);
     if (first_.ok()) {
       first_ = status;
@@ -190,8 +188,8 @@ Status FromRocksDb(const rocksdb::Status& status) {
 HistoryStore::HistoryStore(std::string directory, std::int64_t keep_seconds)
     : directory_(std::move(directory)),
       keep_seconds_(keep_seconds),
-      notes_(std::make_shared<ErrorNotes>()),
-      damage_(std::make_shared<ErrorNotes>()) {}
+      write_error_(std::make_shared<FirstError>()),
+      damage_(std::make_shared<FirstError>()) {}
 
 HistoryStore::~HistoryStore() = default;
 
@@ -210,22 +208,22 @@ Result<std::unique_ptr<HistoryStore>> HistoryStore::Open(const std::string& dire
 Status HistoryStore::OpenDatabase(bool create_if_missing) {
   rocksdb::Options options = StoreOptions();
   options.create_if_missing = create_if_missing;
-  options.listeners.push_back(notes_);
+  options.listeners.push_back(write_error_);
   if (keep_seconds_ != 0) {
     options.compaction_filter_factory = filter_;
-    // Files of old rows are not merged with new ones, so nothing else would rewrite them.
+    // Files of old rows are never compacted with new ones, so nothing else would rewrite them.
     options.periodic_compaction_seconds =
         static_cast<std::uint64_t>(std::max<std::int64_t>(keep_seconds_ / kRewrites, 1));
   }
-  // RocksDB's threads keep the usual priority. On a machine without idle cores, compactions with a
-  // lower one would never end. RocksDB then accepts no rows, and the exchange few commands.
+  // RocksDB's threads keep the normal priority. Without idle cores, low-priority compactions would
+  // never finish. RocksDB would then stall writes, which throttles the exchange.
   const rocksdb::Status status = OpenRocksDb(
       db_, [&](auto* opened) { return rocksdb::DB::Open(options, directory_, opened); });
   if (status.ok()) {
     return Status::Ok();
   }
   const std::string text = status.ToString();
-  // Match the beginning only, because the rest contains the directory's name.
+  // Match only the prefix, because the rest contains the directory name.
   if (text.starts_with("IO error: While lock file") ||
       text.starts_with("IO error: lock hold by current process")) {
     return {StatusCode::kAlreadyExists,
@@ -234,7 +232,7 @@ Status HistoryStore::OpenDatabase(bool create_if_missing) {
   return {FromRocksDb(status).code(), directory_ + ": " + text};
 }
 
-Status HistoryStore::CheckRoom() const {
+Status HistoryStore::CheckDiskSpace() const {
   const auto names = ListFiles(directory_);
   if (!names) {
     return names.error();
@@ -246,7 +244,7 @@ Status HistoryStore::CheckRoom() const {
     const auto size = std::filesystem::file_size(directory_ + "/" + name, gone);
     bytes += name.ends_with(".log") && !gone ? static_cast<std::int64_t>(size) : 0;
   }
-  const std::string path = directory_ + kRoomFile;
+  const std::string path = directory_ + kSpaceProbeFile;
   const auto file = OpenFile(path, O_WRONLY | O_CREAT | O_TRUNC);
   if (!file) {
     return file.error();
@@ -258,8 +256,8 @@ Status HistoryStore::CheckRoom() const {
     status = SyncData(file->get(), path);
   }
   if (status.ok() && fallocate(file->get(), 0, 0, bytes) != 0) {
-    // Not every file system supports this. A limit on the size of a file does not matter here,
-    // because the next file is a different one.
+    // Not every file system supports fallocate. A file size limit does not matter here, because the
+    // next write goes to a new file.
     const int error = errno;
     status =
         error == EOPNOTSUPP || error == EFBIG ? Status::Ok() : IoError(path, "fallocate", error);
@@ -267,13 +265,13 @@ Status HistoryStore::CheckRoom() const {
   return status;
 }
 
-Status HistoryStore::Problem() const { return notes_->First(); }
+Status HistoryStore::Problem() const { return write_error_->First(); }
 
 Status HistoryStore::DamageSeen() const { return damage_->First(); }
 
-Status HistoryStore::NoteRead(const rocksdb::Status& status) const {
+Status HistoryStore::TrackRead(const rocksdb::Status& status) const {
   if (status.IsCorruption()) {
-    damage_->Note(FromRocksDb(status));
+    damage_->Record(FromRocksDb(status));
   }
   return FromRocksDb(status);
 }
@@ -283,23 +281,23 @@ Status HistoryStore::Reopen() {
   if (!lock) {
     return {StatusCode::kUnavailable, directory_ + ": is being copied"};
   }
-  if (Status room = CheckRoom(); !room.ok()) {
+  if (Status room = CheckDiskSpace(); !room.ok()) {
     return room;
   }
   db_.reset();
-  const Status before = notes_->First();
-  notes_->Clear();
+  const Status before = write_error_->First();
+  write_error_->Clear();
   // Do not create an empty database: it would look like a market without history.
   Status opened = OpenDatabase(false);
   if (!opened.ok()) {
-    notes_->Note(before.ok() ? opened : before);
+    write_error_->Record(before.ok() ? opened : before);
   }
   return opened;
 }
 
-Status HistoryStore::Noted(const rocksdb::Status& status) const {
+Status HistoryStore::TrackWrite(const rocksdb::Status& status) const {
   if (!status.ok()) {
-    notes_->Note(FromRocksDb(status));
+    write_error_->Record(FromRocksDb(status));
   }
   return FromRocksDb(status);
 }
@@ -317,7 +315,7 @@ Status HistoryStore::Write(const RowBatch& rows) {
       return FromRocksDb(added);
     }
   }
-  return Noted(db_->Write(rocksdb::WriteOptions(), &batch));
+  return TrackWrite(db_->Write(rocksdb::WriteOptions(), &batch));
 }
 
 Status HistoryStore::WriteFile(const RowBatch& rows) {
@@ -329,8 +327,8 @@ Status HistoryStore::WriteFile(const RowBatch& rows) {
   options.compression_per_level.clear();
   rocksdb::SstFileWriter file(rocksdb::EnvOptions(options), options);
   const std::string path = db_->GetName() + kNextFile;
-  // A file that a killed process has left may be a link to a file that now belongs to the database.
-  // Writing to it would damage the database.
+  // A file left by a killed process may be a hard link to a file that is now part of the database.
+  // Writing to it would corrupt the database.
   std::error_code error;
   std::filesystem::remove(path, error);
   if (error) {
@@ -348,7 +346,7 @@ Status HistoryStore::WriteFile(const RowBatch& rows) {
   if (status.ok()) {
     rocksdb::IngestExternalFileOptions how;
     how.move_files = true;
-    // No cursor lives longer than one duty cycle of the writer's thread.
+    // No cursor outlives one duty cycle of the history thread.
     how.snapshot_consistency = false;
     status = db_->IngestExternalFile({path}, how);
   }
@@ -357,7 +355,7 @@ Status HistoryStore::WriteFile(const RowBatch& rows) {
 
 Status HistoryStore::Sync() {
   Status problem = Problem();
-  return problem.ok() ? Noted(db_->FlushWAL(true)) : problem;
+  return problem.ok() ? TrackWrite(db_->FlushWAL(true)) : problem;
 }
 
 Status HistoryStore::CopyTo(const std::string& directory) const {
@@ -388,14 +386,14 @@ Result<bool> HistoryStore::Get(const HistoryKey& key, std::string& value) const 
     return false;
   }
   if (!status.ok()) {
-    return std::unexpected(NoteRead(status));
+    return std::unexpected(TrackRead(status));
   }
   return true;
 }
 
 HistoryCursor::HistoryCursor(const HistoryStore& store, const HistoryKey& prefix)
     : store_(store), prefix_(prefix.view()), end_(prefix_) {
-  // A prefix begins with a letter, so there is always a byte that can be increased.
+  // A prefix starts with a letter, so there is always a byte that can be incremented.
   while (static_cast<unsigned char>(end_.back()) == 0xff) {
     end_.pop_back();
   }
@@ -455,7 +453,7 @@ bool HistoryCursor::Prev() {
 std::string_view HistoryCursor::key() const { return rows_->key().ToStringView(); }
 std::string_view HistoryCursor::value() const { return rows_->value().ToStringView(); }
 Status HistoryCursor::status() const {
-  return rows_ == nullptr ? Closed() : store_.NoteRead(rows_->status());
+  return rows_ == nullptr ? Closed() : store_.TrackRead(rows_->status());
 }
 
 }  // namespace lockstep

@@ -1,13 +1,11 @@
-// The database of history: RocksDB in one directory, with one column family. keys.h defines the
-// keys.
+// The history database: RocksDB in one directory, with one column family. keys.h defines the keys.
 //
-// Durability: written rows survive kill -9, because the WAL or the rows' file is in the page cache.
-// After Sync they also survive a loss of power.
-// Errors: kIoError and kCorruption contain RocksDB's message. kAlreadyExists: another process uses
-// the directory. After a disk error RocksDB writes nothing more, even if the disk works again.
-// Problem() then returns the error, stored rows can still be read, and Reopen enables writing
-// again.
-// Threads: CopyTo, Problem, DamageSeen, Keep: any. The rest: one at a time.
+// Durability: written rows survive kill -9, because the WAL or the ingested file is in the page
+// cache. After Sync they also survive a power loss.
+// Errors: kIoError and kCorruption carry RocksDB's message. kAlreadyExists means that another
+// process uses the directory. After a disk error RocksDB stops writing, even if the disk recovers.
+// Problem() then returns the error, stored rows remain readable, and Reopen re-enables writes.
+// Threads: any thread may call CopyTo, Problem, DamageSeen and Keep. Other calls must not overlap.
 #pragma once
 
 #include <rocksdb/db.h>
@@ -28,8 +26,8 @@ namespace lockstep {
 
 class HistoryStore {
  public:
-  // 0 seconds: rows are kept forever. Otherwise rows for which Keep has no place disappear, at the
-  // latest half of this time later.
+  // A `keep_seconds` of 0 keeps rows forever. Otherwise rows that Keep does not cover are removed
+  // within half of that period.
   [[nodiscard]] static Result<std::unique_ptr<HistoryStore>> Open(const std::string& directory,
                                                                   std::int64_t keep_seconds = 0);
   ~HistoryStore();
@@ -39,57 +37,57 @@ class HistoryStore {
   // Writes all rows or none. Requires sorted rows. After an error the same rows may be written
   // again.
   [[nodiscard]] Status Write(const RowBatch& rows);
-  // The same, but writes the rows as a file that becomes part of the database. For very many rows
-  // this is a quarter of the work; for few rows it would only be one more file to search.
+  // Like Write, but ingests the rows as a file. For a very large batch this is a quarter of the
+  // work; for a small one it would only add a file to search.
   [[nodiscard]] Status WriteFile(const RowBatch& rows);
   [[nodiscard]] Status Sync();
-  // Decides from now on which rows disappear. Requires a limited time.
+  // Sets the retention rules from now on. Requires a retention period.
   void Keep(KeptRows kept) { filter_->Publish(std::move(kept)); }
   // Creates `directory`, which must not exist, as a separate database with everything written so
-  // far. Files are shared if the file system supports it. May run during all other calls.
-  // kUnavailable: there is a problem.
+  // far. Files are shared if the file system supports it. May overlap any other call. Returns
+  // kUnavailable while Problem() is an error.
   [[nodiscard]] Status CopyTo(const std::string& directory) const;
 
-  // The error that has stopped all writes; Ok: there was none.
+  // The error that stopped all writes, or Ok.
   [[nodiscard]] Status Problem() const;
-  // kCorruption: a read has met damaged rows; Ok: none has.
+  // Returns kCorruption if any read has found damaged rows, otherwise Ok.
   [[nodiscard]] Status DamageSeen() const;
   // Converts the status of a read, and remembers damage.
-  [[nodiscard]] Status NoteRead(const rocksdb::Status& status) const;
-  // Closes the database and opens it again. It then has everything that was written, as after a
-  // kill. No cursor may be open.
-  // Errors: the problem remains. While the disk accepts no writes, the database stays open, and
-  // stored rows can be read. If it could not be opened again, all reads return kUnavailable until
-  // Reopen succeeds. kUnavailable: CopyTo is running.
+  [[nodiscard]] Status TrackRead(const rocksdb::Status& status) const;
+  // Closes and reopens the database, which then holds everything written, as after a kill. No
+  // cursor may be open.
+  // Errors: Problem() stays set. While the disk rejects writes, the database stays open and
+  // readable. If reopening fails, all reads return kUnavailable until Reopen succeeds. Returns
+  // kUnavailable while CopyTo is running.
   [[nodiscard]] Status Reopen();
 
-  // False: there is no such row.
+  // Returns false if there is no such row.
   [[nodiscard]] Result<bool> Get(const HistoryKey& key, std::string& value) const;
-  // Null: the database is closed.
+  // Returns null if the database is closed.
   [[nodiscard]] std::unique_ptr<rocksdb::Iterator> Iterate(
       const rocksdb::ReadOptions& options) const;
 
  private:
-  class ErrorNotes;
+  class FirstError;
 
   HistoryStore(std::string directory, std::int64_t keep_seconds);
   [[nodiscard]] Status OpenDatabase(bool create_if_missing);
-  // Whether the disk has room for what RocksDB writes when it is opened.
-  [[nodiscard]] Status CheckRoom() const;
+  // Checks that the disk has space for what RocksDB writes when it opens.
+  [[nodiscard]] Status CheckDiskSpace() const;
   // Converts the status of a write; remembers an error as the problem.
-  [[nodiscard]] Status Noted(const rocksdb::Status& status) const;
+  [[nodiscard]] Status TrackWrite(const rocksdb::Status& status) const;
 
   const std::string directory_;
   const std::int64_t keep_seconds_;
   // RocksDB's threads use these too.
-  std::shared_ptr<ErrorNotes> notes_;
-  std::shared_ptr<ErrorNotes> damage_;  // of reads
+  std::shared_ptr<FirstError> write_error_;
+  std::shared_ptr<FirstError> damage_;  // errors seen by reads
   std::shared_ptr<KeptRowsFilter> filter_ = std::make_shared<KeptRowsFilter>();
   mutable std::shared_mutex closing_;  // locked while db_ is closed; CopyTo takes a shared lock
-  std::unique_ptr<rocksdb::DB> db_;    // null: the database could not be opened again
+  std::unique_ptr<rocksdb::DB> db_;    // null if reopening failed
 };
 
-// Reads the rows whose keys begin with a prefix, in the order of keys.
+// Reads the rows with a given key prefix, in key order.
 class HistoryCursor {
  public:
   HistoryCursor(const HistoryStore& store, const HistoryKey& prefix);
@@ -97,8 +95,8 @@ class HistoryCursor {
   HistoryCursor(const HistoryCursor&) = delete;
   HistoryCursor& operator=(const HistoryCursor&) = delete;
 
-  // Moves to the first row at or after `key`, to the last one at or before it, or to the first or
-  // last row of the prefix. False: there is none.
+  // Moves to the first row at or after `key`, the last row at or before it, or the first or last
+  // row of the prefix. Returns false if there is none.
   bool Seek(const HistoryKey& key);
   bool SeekForPrev(const HistoryKey& key);
   bool SeekToFirst();
@@ -106,11 +104,10 @@ class HistoryCursor {
   bool Next();
   bool Prev();
 
-  // Of the current row; valid until the cursor moves.
+  // The current row's key and value, valid until the cursor moves.
   [[nodiscard]] std::string_view key() const;
   [[nodiscard]] std::string_view value() const;
-  // The error if a row could not be read; Ok at the end of the rows. kUnavailable: the store is
-  // closed.
+  // The read error, if any; Ok at the end of the rows. kUnavailable if the store is closed.
   [[nodiscard]] Status status() const;
 
  private:

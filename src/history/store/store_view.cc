@@ -32,7 +32,7 @@ HistoryRange ByTime(HistoryRange range) {
 
 }  // namespace
 
-void StoreView::Note(const Status& status) const {
+void StoreView::Record(const Status& status) const {
   if (status_.ok()) {
     status_ = status;
   }
@@ -41,7 +41,7 @@ void StoreView::Note(const Status& status) const {
 template <class Value>
 Value StoreView::ValueOr(Result<Value> result) const {
   if (!result) {
-    Note(result.error());
+    Record(result.error());
     return {};
   }
   return std::move(*result);
@@ -59,7 +59,7 @@ std::optional<StoredOrder> StoreView::Order(AccountId account, SymbolId symbol,
   order.symbol = symbol;
   order.order_id = order_id;
   if (Status status = DecodeOrder(value, order); !status.ok()) {
-    Note(status);
+    Record(status);
     return std::nullopt;
   }
   return order;
@@ -74,11 +74,11 @@ std::optional<StoredOrder> StoreView::OrderByClientId(AccountId account, SymbolI
   }
   StoredClientId id;
   if (Status status = DecodeClientId(value, id); !status.ok()) {
-    Note(status);
+    Record(status);
     return std::nullopt;
   }
   auto order = Order(account, symbol, id.order_id);
-  // After an amend has changed the client id, the order is not found with the old one.
+  // Once an amend has changed the client id, the old id no longer finds the order.
   return order && order->client_order_id == client_order_id ? order : std::nullopt;
 }
 
@@ -145,7 +145,7 @@ std::optional<StoredOrderList> StoreView::OrderListByClientId(AccountId account,
   if (found) {
     return found;
   }
-  // The row of the name may be too old, but not that of an open list.
+  // The client id row may have expired, but the row of an open list never does.
   auto open = OpenOrderLists(account);
   const auto same = std::ranges::find(open, client_id, &StoredOrderList::client_id);
   return same == open.end() || client_id.empty() ? std::nullopt : std::optional(std::move(*same));
@@ -203,9 +203,9 @@ void StoreView::ReadMatch(AccountId account, SymbolId symbol, std::uint64_t matc
     StoredPrevention& prevention = preventions.emplace_back();
     prevention.match = match;
     prevention.order_id = OrderId(KeyNumber64(cursor.key(), prefix.view().size()));
-    Note(DecodePrevention(cursor.value(), prevention));
+    Record(DecodePrevention(cursor.value(), prevention));
   }
-  Note(cursor.status());
+  Record(cursor.status());
 }
 
 std::vector<StoredAmendment> StoreView::Amendments(AccountId account, SymbolId symbol,
@@ -224,19 +224,19 @@ std::vector<StoredAmendment> StoreView::Amendments(AccountId account, SymbolId s
 }
 
 std::vector<StoredChange> StoreView::Changes(AccountId account, SymbolId symbol,
-                                             std::int64_t position,
+                                             std::int64_t log_position,
                                              std::uint16_t command_index) const {
   std::vector<StoredChange> changes;
-  const HistoryKey prefix = HistoryKey::OfCommand(account, symbol, position, command_index);
+  const HistoryKey prefix = HistoryKey::OfCommand(account, symbol, log_position, command_index);
   HistoryCursor cursor(store_, prefix);
   for (bool more = cursor.SeekToFirst(); more; more = cursor.Next()) {
     StoredChange& change = changes.emplace_back();
     change.order.account = account;
     change.order.symbol = symbol;
     change.order.order_id = OrderId(KeyNumber64(cursor.key(), prefix.view().size()));
-    Note(DecodeChange(cursor.value(), change));
+    Record(DecodeChange(cursor.value(), change));
   }
-  Note(cursor.status());
+  Record(cursor.status());
   return changes;
 }
 

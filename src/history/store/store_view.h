@@ -1,7 +1,7 @@
-// Answers questions from the store.
+// Implements HistoryView on the store.
 //
-// Threads: the one that writes the store and updates the open orders.
-// Lifetime: one question.
+// Threads: the thread that writes the store and updates the open orders.
+// Lifetime: one query.
 #pragma once
 
 #include <optional>
@@ -18,7 +18,7 @@ namespace lockstep {
 
 class StoreView final : public HistoryView {
  public:
-  // `status`: the status before anything was read.
+  // `status` is the initial status, before any read.
   StoreView(const HistoryStore& store, const OpenOrderIndex& open, Status status)
       : store_(store), open_(open), status_(std::move(status)) {}
 
@@ -48,7 +48,7 @@ class StoreView final : public HistoryView {
                                                         OrderId order_id,
                                                         const HistoryRange& range) const override;
   [[nodiscard]] std::vector<StoredChange> Changes(AccountId account, SymbolId symbol,
-                                                  std::int64_t position,
+                                                  std::int64_t log_position,
                                                   std::uint16_t command_index) const override;
   [[nodiscard]] std::vector<StoredTransfer> Transfers(AccountId account, std::string_view cluster,
                                                       const HistoryRange& range) const override;
@@ -77,8 +77,8 @@ class StoreView final : public HistoryView {
  private:
   template <class Value>
   Value ValueOr(Result<Value> result) const;
-  void Note(const Status& status) const;
-  // Adds what the orders of this match have reported.
+  void Record(const Status& status) const;
+  // Appends each order's report of the prevented match.
   void ReadMatch(AccountId account, SymbolId symbol, std::uint64_t match,
                  std::vector<StoredPrevention>& preventions) const;
 

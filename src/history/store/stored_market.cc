@@ -47,7 +47,7 @@ Status ReadSeed(const HistoryStore& store, StoredMarket& seed) {
 Result<std::vector<NewestTrade>> FindNewestTrades(const HistoryStore& store) {
   std::vector<NewestTrade> trades;
   HistoryCursor cursor(store, HistoryKey(HistoryTable::kTrades));
-  // From symbol to symbol: the last trade before the place where the next symbol's trades begin.
+  // Hop from symbol to symbol, reading the last trade before the next symbol's keys.
   for (bool more = cursor.SeekToFirst(); more;) {
     NewestTrade& newest = trades.emplace_back();
     newest.symbol = SymbolId(KeyNumber32(cursor.key(), kSymbolOffset));

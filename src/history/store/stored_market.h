@@ -1,5 +1,5 @@
-// The data of a symbol's market that history provides at the start, so that the streams of candles
-// and the 24-hour ticker can continue after a restart.
+// The market state of a symbol that history provides at startup, so that the candle streams and the
+// 24-hour ticker continue after a restart.
 #pragma once
 
 #include <array>
@@ -16,17 +16,17 @@ namespace lockstep {
 
 struct StoredMarket {
   SymbolId symbol;
-  StoredTrade last_trade;  // the newest stored one
+  StoredTrade last_trade;  // the newest stored trade
   // For each CandleInterval: the candle that contains the newest trade.
   std::array<Candle, kCandleIntervals> current{};
-  // Candles of 1m with trades, the oldest first: the one of the newest trade, and those that may be
-  // within the 24 hours before it.
+  // The 1m candles with trades, oldest first: the newest trade's candle, and all that may overlap
+  // the 24 hours before that trade.
   std::vector<Candle> minutes;
 };
 
-// One for each symbol with trades, sorted by symbol.
+// The newest trade of each symbol that has trades, sorted by symbol.
 [[nodiscard]] Result<std::vector<NewestTrade>> FindNewestTrades(const HistoryStore& store);
-// kNotFound: the symbol has no trades.
+// Returns kNotFound if the symbol has no trades.
 [[nodiscard]] Result<StoredMarket> LoadStoredMarket(const HistoryStore& store, SymbolId symbol);
 [[nodiscard]] Result<std::vector<StoredMarket>> LoadStoredMarkets(const HistoryStore& store);
 
