@@ -1,6 +1,6 @@
-// How the perpetual contracts are doing, for metrics.
+// Health gauges of the perpetual contracts, for metrics.
 //
-// Threads: Take: the router's. Read: any.
+// Threads: Take runs on the router thread, Read on any thread.
 #pragma once
 
 #include <cstdint>
@@ -17,14 +17,14 @@ class ContractGauges {
   struct Summary {
     std::uint32_t contracts = 0;
     std::uint32_t stale = 0;
-    std::uint32_t behind = 0;  // with liquidations
+    std::uint32_t behind = 0;  // contracts with a liquidation backlog
     std::int64_t lowest_fund_equity = 0;
-    std::int64_t fund_debts = 0;  // of the funds that hold nothing, so that ADL cannot recover it
+    std::int64_t fund_debts = 0;  // debts of flat insurance funds, which ADL cannot recover
     double max_fund_share = 0;    // of a contract's open interest, from 0 to 1
   };
 
   void Take(SymbolId symbol, const ContractMark& mark);
-  // Of the contracts that had a mark in the newest second: closed ones have none.
+  // Covers the contracts with a mark price in the latest second, which excludes closed contracts.
   [[nodiscard]] Summary Read(std::int64_t engine_ns) const;
 
  private:

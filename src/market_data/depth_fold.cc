@@ -18,8 +18,7 @@ void DepthFold::Add(BookSide side, std::int64_t price_ticks, std::int64_t quanti
     levels.Erase(price_ticks);
   }
   const Touched touched = Touched::At(side, price_ticks);
-  // Successive fills at one price are recorded as one change. TakeChanges removes the other
-  // repetitions.
+  // Consecutive fills at one price count as one change. TakeChanges removes other duplicates.
   if (touched_.empty() || touched_.back() != touched) {
     touched_.push_back(touched);
   }
@@ -49,7 +48,7 @@ void DepthFold::TakeChanges(std::vector<Change>& changes) {
 }
 
 void DepthFold::ReadLevels(std::vector<Touched>& touched, std::vector<Change>& changes) const {
-  SortAndUnite(touched);
+  SortAndDeduplicate(touched);
   changes.clear();
   changes.reserve(touched.size());
   for (const Touched& one : touched) {
@@ -63,7 +62,7 @@ void DepthFold::ReadLevels(std::vector<Touched>& touched, std::vector<Change>& c
   }
 }
 
-void DepthFold::SortAndUnite(std::vector<Touched>& touched) {
+void DepthFold::SortAndDeduplicate(std::vector<Touched>& touched) {
   std::ranges::sort(touched);
   touched.erase(std::ranges::unique(touched).begin(), touched.end());
 }

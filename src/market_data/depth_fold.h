@@ -1,9 +1,9 @@
-// The book by price: open quantity and number of orders at each level, and which levels have
-// changed since the last call of TakeChanges.
+// The book by price: the open quantity and order count of each level, and which levels have changed
+// since the last TakeChanges.
 //
-// The router adds differences (Add) and takes the changes at each BatchEnd. A subscriber sets the
-// values of a DepthUpdate (Set). Quantities are positive, and their sum at a level fits into int64,
-// because the ledger limits balances.
+// The router applies deltas (Add) and collects the changes at each BatchEnd. A subscriber applies
+// the values of a DepthUpdate (Set). Quantities are positive, and their sum at a level fits in
+// int64, because the ledger limits balances.
 // Cost: O(log levels) for each change; TakeChanges is O(changes · log changes).
 // Threads: one.
 #pragma once
@@ -25,7 +25,7 @@ struct DepthLevel {
 
 class DepthFold {
  public:
-  // The present state of a level; quantity 0: the level is gone.
+  // The current state of a level. Quantity 0 means that the level was removed.
   struct Change {
     std::int64_t price_ticks;
     std::int64_t quantity_lots;
@@ -33,7 +33,7 @@ class DepthFold {
     BookSide side;
   };
 
-  // A level that has changed. Sorted: bids first, best price first.
+  // A changed level. Sorts bids first, best price first.
   struct Touched {
     static Touched At(BookSide side, std::int64_t price_ticks) {
       return {.side = side, .key = side == BookSide::kBuy ? -price_ticks : price_ticks};
@@ -57,12 +57,12 @@ class DepthFold {
   // best price first.
   void TakeChanges(std::vector<Change>& changes);
 
-  // Sorts the levels and removes repetitions.
-  static void SortAndUnite(std::vector<Touched>& touched);
-  // The same. Then replaces `changes` with the present state of each of these levels.
+  // Sorts the levels and removes duplicates.
+  static void SortAndDeduplicate(std::vector<Touched>& touched);
+  // Sorts and deduplicates `touched`, then fills `changes` with each level's current state.
   void ReadLevels(std::vector<Touched>& touched, std::vector<Change>& changes) const;
 
-  // Forgets which levels have changed, because these changes must not be published.
+  // Discards the recorded changes when they must not be published.
   void ForgetChanges() { touched_.clear(); }
 
   [[nodiscard]] const PriceLevels<DepthLevel>& levels(BookSide side) const {

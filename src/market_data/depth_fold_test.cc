@@ -7,7 +7,7 @@
 namespace lockstep {
 namespace {
 
-TEST(DepthFold, ChangesComeOnceBidsFirstBestFirst) {
+TEST(DepthFold, ReportsEachChangeOnceBidsFirstBestFirst) {
   DepthFold depth;
   depth.Add(BookSide::kSell, 105, 7, 1);
   depth.Add(BookSide::kBuy, 98, 5, 1);
@@ -27,7 +27,7 @@ TEST(DepthFold, ChangesComeOnceBidsFirstBestFirst) {
   EXPECT_FALSE(depth.HasChanges());
 }
 
-TEST(DepthFold, ALevelThatIsGoneIsReportedWithQuantityZero) {
+TEST(DepthFold, ReportsARemovedLevelWithQuantityZero) {
   DepthFold depth;
   depth.Add(BookSide::kBuy, 98, 5, 1);
   depth.ForgetChanges();
@@ -41,7 +41,7 @@ TEST(DepthFold, ALevelThatIsGoneIsReportedWithQuantityZero) {
   EXPECT_EQ(depth.LevelCount(), 0U);
 }
 
-TEST(DepthFold, ALevelThatCameAndWentIsReportedAsGone) {
+TEST(DepthFold, ReportsATransientLevelAsRemoved) {
   DepthFold depth;
   depth.Add(BookSide::kSell, 101, 5, 1);
   depth.Add(BookSide::kSell, 101, -5, -1);

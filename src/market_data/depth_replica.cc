@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kLevelsHeaderBytes = 4;
 
-// The fixed block is complete, and after it are as many bytes as the group needs.
+// Whether the fixed block and the whole repeating group are present.
 bool IsWholeDepthUpdate(std::span<const std::byte> message) {
   constexpr MessageShape kShapes[] = {ShapeOf<sbe::DepthUpdate>(0)};
   if (CheckShape(message, kShapes) != ShapeError::kNone) {
@@ -56,7 +56,7 @@ DepthReplica::Outcome DepthReplica::Apply(std::span<const std::byte> message) {
   auto& levels = update.levels();
   while (levels.hasNext()) {
     auto& level = levels.next();
-    // The raw value: the codec throws if the schema does not have it.
+    // Read the raw value, because the codec throws on a value that is not in the schema.
     const std::uint8_t side = level.sideRaw();
     if ((side != sbe::Side::BUY && side != sbe::Side::SELL) || level.price() <= 0 ||
         level.quantity() < 0) {

@@ -1,9 +1,9 @@
 // A subscriber's copy of a symbol's book by price, built from the DepthUpdate messages of one
 // subscription.
 //
-// Use: Apply each DepthUpdate in the order in which it was received. The book may be read while
-// IsWhole(). Input is checked and never asserted: after a message that does not fit, the copy waits
-// for the next snapshot. Subscribe again to get one.
+// Usage: Apply each DepthUpdate in the order received, and read the book while IsWhole(). Input is
+// validated, never asserted: after a gap or a malformed message, the replica waits for the next
+// snapshot. Resubscribe to get one.
 // Threads: one.
 #pragma once
 
@@ -20,13 +20,13 @@ class DepthReplica {
   enum class Outcome : std::uint8_t {
     kApplied,
     kGap,        // firstUpdateId is not the next one: a message was missed
-    kMalformed,  // not a complete DepthUpdate, or values that no book can have
+    kMalformed,  // an incomplete DepthUpdate, or impossible values
   };
 
-  // `message`: with its message header, without framing header.
+  // `message` includes its message header, but not the framing header.
   Outcome Apply(std::span<const std::byte> message);
 
-  // A complete snapshot has been received, and no update is half received.
+  // Whether a full snapshot has arrived and no multi-part update is in progress.
   [[nodiscard]] bool IsWhole() const { return state_ == State::kWhole; }
   [[nodiscard]] const DepthFold& depth() const { return depth_; }
   [[nodiscard]] std::uint64_t last_update_id() const { return last_update_id_; }

@@ -12,7 +12,7 @@
 namespace lockstep {
 namespace {
 
-// There is one writer, so a plain load and store is enough. It is cheaper than an atomic addition.
+// With a single writer, a plain load and store suffices, and is cheaper than an atomic add.
 void AddTo(std::atomic<std::uint64_t>& total, std::uint64_t& pending) {
   if (pending > 0) {
     total.store(total.load(std::memory_order_relaxed) + pending, std::memory_order_relaxed);
@@ -48,7 +48,7 @@ void EventCounts::Count(std::uint16_t template_id, std::span<const std::byte> me
           CountFee(message);
           break;
         default:
-          break;  // answers to queries
+          break;  // query responses
       }
       break;
     case sbe::Reject::sbeTemplateId(): {

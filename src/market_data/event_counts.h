@@ -1,9 +1,9 @@
-// Counts what has happened in the market since the process began, for metrics.
+// Counts market events since startup, for metrics.
 //
-// The router counts the events of an entry. At the end of the entry it adds them to the totals, or
-// drops them if the entry was replayed.
-// Threads: Count, Commit, Discard: the router's. The rest: any. Each number is correct, but they
-// are not read at one moment.
+// The router counts the events of each log entry. At the end of the entry it adds the counts to the
+// totals, or drops them if the entry was replayed.
+// Threads: Count, Commit and Discard run on the router thread, the getters on any thread. The
+// counters are not read atomically as a group.
 #pragma once
 
 #include <array>
@@ -18,21 +18,20 @@ class EventCounts {
  public:
   enum class Kind : std::uint8_t {
     kAccepted,   // new orders that were not rejected
-    kTrade,      // fills, each once
+    kTrade,      // trades, counted once for both sides
     kCanceled,   // orders
-    kReplaced,   // amended or moved
-    kExpired,    // orders that expired, or the rest of them
+    kReplaced,   // orders amended or repriced
+    kExpired,    // orders that expired, fully or in part
     kPrevented,  // orders changed by self-trade prevention
     kReplayedRequest,
     kRejected,
-    kLiquidated,   // orders of liquidations that have paid their fee
-    kTakenOver,    // holdings
-    kDeleveraged,  // holdings
-    kFeeLoss,      // fills on which the fee account has lost, in any asset
+    kLiquidated,   // liquidation orders that paid their fee
+    kTakenOver,    // positions
+    kDeleveraged,  // positions
+    kFeeLoss,      // fills on which the fee account lost in any asset
   };
   static constexpr std::size_t kKinds = 12;
-  // Number of values of RejectReason. Values that this build does not know are counted as the last
-  // one.
+  // The number of RejectReason values. Values unknown to this build count as the last one.
   static constexpr std::size_t kReasons = 96;
 
   // Counts one event with its message header; ignores kinds that are not counted.
@@ -52,7 +51,7 @@ class EventCounts {
 
   void CountFee(std::span<const std::byte> report);
 
-  std::int64_t maker_fee_ = 0;  // of the last fill; its taker's report follows
+  std::int64_t maker_fee_ = 0;  // the last maker fill's fee; the taker's report follows
   std::uint32_t maker_fee_asset_ = 0;
   std::array<std::uint64_t, kKinds> pending_{};
   std::array<std::uint64_t, kReasons> pending_rejects_{};

@@ -22,11 +22,11 @@
 namespace lockstep {
 namespace {
 
-// Large enough to spread the cost of a cycle, small enough that requests and the ring's writer do
-// not wait long.
-constexpr std::size_t kEventsPerTurn = 4'096;
-constexpr std::int64_t kLongestSleepNs = 1'000'000'000;
-// How often the router reads events while nobody receives the results.
+// Large enough to amortise the cost of a duty cycle, small enough that requests and the ring's
+// writer do not wait long.
+constexpr std::size_t kEventsPerCycle = 4'096;
+constexpr std::int64_t kMaxSleepNs = 1'000'000'000;
+// The poll interval while there are no subscribers.
 constexpr std::int64_t kDozeNs = 2'000'000;
 
 // All events begin with the EventHeader, so any event's codec can read it.
@@ -58,7 +58,7 @@ void EventsRouter::Run() {
     if (done == 0 && stopping) {
       return;
     }
-    const bool may_doze = done == events && !IsHeard();
+    const bool may_doze = done == events && !HasSubscribers();
     if (done == 0 || (may_doze && reader_.Empty() && !stopping)) {
       Sleep(done != 0);
     }
@@ -66,25 +66,25 @@ void EventsRouter::Run() {
 }
 
 void EventsRouter::Sleep(bool dozing) {
-  std::int64_t sleep_ns = dozing ? kDozeNs : kLongestSleepNs;
+  std::int64_t sleep_ns = dozing ? kDozeNs : kMaxSleepNs;
   if (observer_ != nullptr) {
     sleep_ns = std::min(sleep_ns, observer_->LongestSleepNs());
   }
   Waker& waker = reader_.waker();
   reader_.Doze(dozing);
   waker.Arm();
-  if ((dozing || reader_.Empty()) && NoRequestsWait()) {
+  if ((dozing || reader_.Empty()) && IsIdle()) {
     waker.Wait(sleep_ns);
   }
   waker.Disarm();
   reader_.Doze(false);
 }
 
-bool EventsRouter::IsHeard() const {
-  return !subscriptions_.empty() || (observer_ != nullptr && observer_->IsHeard());
+bool EventsRouter::HasSubscribers() const {
+  return !subscriptions_.empty() || (observer_ != nullptr && observer_->HasSubscribers());
 }
 
-bool EventsRouter::NoRequestsWait() const {
+bool EventsRouter::IsIdle() const {
   return !has_requests_.load(std::memory_order_acquire) &&
          (observer_ == nullptr || !observer_->RequestsWaiting()) &&
          !stopping_.load(std::memory_order_acquire);
@@ -92,15 +92,14 @@ bool EventsRouter::NoRequestsWait() const {
 
 std::size_t EventsRouter::DoWork() {
   if (observer_ != nullptr) {
-    observer_->BeginTurn();
+    observer_->BeginDutyCycle();
   }
   const std::size_t events = reader_.Poll(
-      [this](std::span<const std::byte> message) { OnEvent(message); }, kEventsPerTurn);
+      [this](std::span<const std::byte> message) { OnEvent(message); }, kEventsPerCycle);
   events_.fetch_add(events, std::memory_order_relaxed);
   // Requests wait while the ring has more events, because snapshots of large books must not delay
-  // the engine. They also wait in the middle of an entry, where the books contain changes that are
-  // not yet published.
-  if (events == kEventsPerTurn || !unpublished_.empty()) {
+  // the engine. They also wait in mid-entry, when the books hold unpublished changes.
+  if (events == kEventsPerCycle || !unpublished_.empty()) {
     return events;
   }
   const std::size_t handled = HandleRequests();
@@ -245,16 +244,16 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
       break;
     case sbe::MarkPrice::sbeTemplateId():
       contracts_.Take(SymbolOf(message), MarkOf(message));
-      Known(SymbolOf(message)).ApplyOfContract(message);
+      Known(SymbolOf(message)).ApplyContractEvent(message);
       break;
     case sbe::ExecutionReport::sbeTemplateId():
       if (has_contracts_ && TermsOf(message, 2).is_forced != 0) {
-        Known(SymbolOf(message)).ApplyOfContract(message);
+        Known(SymbolOf(message)).ApplyContractEvent(message);
       }
       break;
     case sbe::HoldingUpdate::sbeTemplateId():
       if ((FlagsOf(message) & kEventForced) != 0) {
-        Known(SymbolOf(message)).ApplyOfContract(message);
+        Known(SymbolOf(message)).ApplyContractEvent(message);
       }
       break;
     case sbe::ContractDefinition::sbeTemplateId():
@@ -268,13 +267,13 @@ void EventsRouter::OnEvent(std::span<const std::byte> message) {
       OnDefinition(message);
       break;
     case sbe::MoveReport::sbeTemplateId():
-      OnMoveReport(message);
+      OnMigrationReport(message);
       break;
     case sbe::BatchEnd::sbeTemplateId():
       OnBatchEnd(message);
       break;
     default:
-      break;  // private events, and answers to queries
+      break;  // private events and query responses
   }
 }
 
@@ -308,8 +307,8 @@ void EventsRouter::OnDefinition(std::span<const std::byte> message) {
 }
 
 void EventsRouter::OnImage(std::uint16_t template_id) {
-  // An image begins with its assets. If the engine finds a snapshot to be damaged and loads an
-  // older one, a second image follows the first and replaces it.
+  // An image starts with its assets. If the engine finds a damaged snapshot and loads an older one,
+  // a second image follows and replaces the first.
   if (template_id == sbe::SymbolDefinition::sbeTemplateId()) {
     image_has_books_ = true;
     return;
@@ -322,7 +321,7 @@ void EventsRouter::OnImage(std::uint16_t template_id) {
   }
 }
 
-void EventsRouter::OnMoveReport(std::span<const std::byte> message) {
+void EventsRouter::OnMigrationReport(std::span<const std::byte> message) {
   auto report = Decode<sbe::MoveReport>(message);
   SymbolFeed* const feed = Find(SymbolId(report.symbol()));
   if (feed != nullptr && report.role() == sbe::SymbolRole::FROZEN) {

@@ -1,19 +1,19 @@
-// Market data's thread. It reads the event ring, builds each symbol's book only from these events,
-// and sends the three streams (trades, depth, orders) to their subscribers after each complete log
-// entry.
+// The market data thread. It reads the event ring, builds each symbol's book from those events
+// alone, and sends the three streams (trades, depth, orders) to their subscribers after each
+// complete log entry.
 //
-// - Each entry that moved a symbol's sequence causes one DepthUpdate. They are contiguous:
+// - Each entry that advances a symbol's sequence produces one DepthUpdate. Updates are contiguous:
 //   firstUpdateId is the previous lastUpdateId + 1. A DepthUpdate has no levels if only the
-//   symbol's definition changed. Trades and orders are the unchanged events of the ring.
-// - A message is encoded once, and only if somebody subscribes to it.
-// - Entries that are replayed at the start change the books but are not published. An image (a
-//   loaded snapshot) replaces all books.
-// - Requests are answered between entries, so that snapshot and stream join without gap or
-//   repetition. After a request for which a snapshot had to be made, the ring has priority again.
+//   symbol's definition changed. The trade and order streams forward the ring's events unchanged.
+// - A message is encoded once, and only if it has a subscriber.
+// - Entries replayed at startup update the books but are not published. An image (a loaded
+//   snapshot) replaces all books.
+// - Requests are handled between entries, so that snapshot and stream join without gaps or
+//   duplicates. After building a snapshot, the router returns to the ring.
 //
-// Errors: an event that does not fit to the book is a bug and stops the process.
-// Threads: Start, Stop: the owner's. Subscribe, Unsubscribe, Disconnected, GetSummary: any. DoWork:
-// the router's own thread, or a test's if Start was not called.
+// Errors: an event that is inconsistent with the book is a bug and aborts the process.
+// Threads: the owner calls Start and Stop. Any thread may call Subscribe, Unsubscribe, Disconnected
+// and GetSummary. DoWork runs on the router thread, or on a test's thread if Start was not called.
 #pragma once
 
 #include <atomic>
@@ -38,9 +38,9 @@ namespace lockstep {
 
 class EventsRouter final : public MarketDataFeed {
  public:
-  // The router's state for metrics. Each field is correct, but they are not read at one moment.
+  // The router's state for metrics. The fields are not read atomically as a group.
   struct Summary {
-    std::int64_t position = 0;      // of the last complete entry in the books
+    std::int64_t position = 0;      // the last complete log entry applied to the books
     std::int64_t timestamp_ns = 0;  // engine time of that entry
     std::uint64_t events = 0;       // read from the ring
     std::uint64_t batches = 0;      // complete entries
@@ -49,8 +49,8 @@ class EventsRouter final : public MarketDataFeed {
     std::size_t lag_bytes = 0;  // published on the ring and not yet read
   };
 
-  // `reader` must outlive the router, and only the router may poll it. `observer`, if there is one,
-  // must outlive the router too; it is called on the router's thread.
+  // `reader` must outlive the router, its only poller. The optional `observer` must outlive the
+  // router too, and is called on the router thread.
   explicit EventsRouter(EventRing::Reader& reader, MarketObserver* observer = nullptr)
       : reader_(reader), observer_(observer) {}
   ~EventsRouter() override { Stop(); }
@@ -58,7 +58,7 @@ class EventsRouter final : public MarketDataFeed {
   EventsRouter& operator=(const EventsRouter&) = delete;
 
   void Start();
-  // Reads the rest of the ring, then ends the thread. Idempotent. The ring's writer must not write
+  // Drains the ring, then stops the thread. Idempotent. Nothing may be written to the ring
   // afterwards.
   void Stop();
 
@@ -72,12 +72,11 @@ class EventsRouter final : public MarketDataFeed {
   std::size_t DoWork();
 
   [[nodiscard]] Summary GetSummary() const;
-  // Any thread.
+  // Any thread may read these.
   [[nodiscard]] const EventCounts& counts() const { return counts_; }
   [[nodiscard]] const ContractGauges& contracts() const { return contracts_; }
 
-  // The book of a symbol; null: unknown. Call it on the router's thread, or on any thread after
-  // Stop.
+  // Returns null for an unknown symbol. Call on the router thread, or on any thread after Stop.
   [[nodiscard]] const SymbolBook* FindBook(SymbolId symbol) const;
 
  private:
@@ -93,10 +92,10 @@ class EventsRouter final : public MarketDataFeed {
   using Subscription = std::pair<SymbolId, FeedKind>;
 
   void Run();
-  // `dozing`: sleeps until the next poll or request; otherwise until there are events or requests.
+  // Sleeps until a request or an event arrives. If `dozing`, events wait for the next poll.
   void Sleep(bool dozing);
-  [[nodiscard]] bool IsHeard() const;
-  [[nodiscard]] bool NoRequestsWait() const;
+  [[nodiscard]] bool HasSubscribers() const;
+  [[nodiscard]] bool IsIdle() const;
   void Enqueue(const Request& request);
   std::size_t HandleRequests();
   bool Handle(const Request& request);
@@ -106,7 +105,7 @@ class EventsRouter final : public MarketDataFeed {
 
   void OnEvent(std::span<const std::byte> message);
   void OnDefinition(std::span<const std::byte> message);
-  void OnMoveReport(std::span<const std::byte> message);
+  void OnMigrationReport(std::span<const std::byte> message);
   void OnBatchEnd(std::span<const std::byte> message);
   void OnImage(std::uint16_t template_id);
   [[nodiscard]] SymbolFeed* Find(SymbolId symbol) const;
@@ -123,15 +122,15 @@ class EventsRouter final : public MarketDataFeed {
   std::vector<Request> requests_;
   std::atomic<bool> has_requests_{false};
 
-  // Used only by the router's thread:
+  // Used only by the router thread:
   std::unordered_map<std::uint32_t, std::unique_ptr<SymbolFeed>> feeds_;
-  SymbolId last_symbol_;  // successive events are often of the same symbol
+  SymbolId last_symbol_;  // consecutive events often share a symbol
   SymbolFeed* last_feed_ = nullptr;
-  std::vector<std::pair<SymbolId, SymbolFeed*>> unpublished_;  // by the current entry
-  std::vector<SymbolFeed*> frozen_;                            // likewise
+  std::vector<std::pair<SymbolId, SymbolFeed*>> unpublished_;  // changed in this entry
+  std::vector<SymbolFeed*> frozen_;                            // frozen in this entry
   std::unordered_map<std::uint64_t, std::vector<Subscription>> subscriptions_;
   std::vector<Request> taken_requests_;
-  std::size_t next_request_ = 0;  // in taken_requests_
+  std::size_t next_request_ = 0;  // index into taken_requests_
   bool image_has_books_ = false;  // the current image has already defined its symbols
 
   EventCounts counts_;

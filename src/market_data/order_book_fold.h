@@ -1,11 +1,11 @@
-// The book order by order, built from published events: every open order with its place in the
-// queue of its price.
+// The book by order, built from published events: every open order with its queue position at its
+// price.
 //
-// Each change returns the order as it was before, which the book by price needs. Requires the
-// changes of a correct engine in their order; anything else is a bug and stops the process. A
-// subscriber's copy, which may have missed changes, must call Contains first.
-// Shape: orders in a pool with a free list, linked in the order of the queue; one PriceLevels per
-// side; an OrderIndex by id.
+// Each mutator returns the order's previous state, which the book by price needs. The changes must
+// come from a correct engine, in order; anything else is a bug and aborts the process. A
+// subscriber's replica, which may have missed changes, must call Contains first.
+// Shape: orders in a pool with a free list, linked in queue order; one PriceLevels per side; an
+// OrderIndex by id.
 // Cost: O(log levels) for each change. Memory: 48 bytes for each order and 32 for its index.
 // Threads: one.
 #pragma once
@@ -34,7 +34,7 @@ class OrderBookFold {
   // an id that is not in the book.
   void Add(const FoldedOrder& order);
 
-  // Sets the open quantity, which must stay above 0. The order keeps its place.
+  // Reduces the open quantity, which must stay above 0. The order keeps its time priority.
   FoldedOrder Reduce(std::uint64_t order_id, std::int64_t quantity_lots);
 
   FoldedOrder Remove(std::uint64_t order_id);
@@ -42,7 +42,7 @@ class OrderBookFold {
   // Moves the order to the end of the queue of `price_ticks`, even if its price stays the same.
   FoldedOrder Move(std::uint64_t order_id, std::int64_t price_ticks, std::int64_t quantity_lots);
 
-  // Applies a trade to its maker; 0 leaves removes the order.
+  // Applies a trade to its maker. A leaves quantity of 0 removes the order.
   FoldedOrder Fill(std::uint64_t order_id, std::int64_t leaves_quantity_lots) {
     return leaves_quantity_lots == 0 ? Remove(order_id) : Reduce(order_id, leaves_quantity_lots);
   }
@@ -54,10 +54,10 @@ class OrderBookFold {
   }
   [[nodiscard]] std::size_t size() const { return index_.size(); }
 
-  // The order that trades next; null: the side is empty. Valid until the next change.
+  // The order that trades next, or null if the side is empty. Valid until the next change.
   [[nodiscard]] const FoldedOrder* First(BookSide side) const;
 
-  // Calls visit(const FoldedOrder&), best price first, in the order of the queue.
+  // Calls visit(const FoldedOrder&) in price-time priority.
   template <class Visitor>
   void VisitBestFirst(BookSide side, Visitor&& visit) const {
     (side == BookSide::kBuy ? bids_ : asks_).VisitBestFirst([&](std::int64_t, const Queue& queue) {

@@ -10,7 +10,7 @@
 namespace lockstep {
 namespace {
 
-TEST(OrderIndex, IsAMapUnderRandomUse) {
+TEST(OrderIndex, MatchesAMapUnderRandomOperations) {
   OrderIndex index;
   std::unordered_map<std::uint64_t, std::uint32_t> naive;
   std::vector<std::uint64_t> known;
@@ -38,7 +38,7 @@ TEST(OrderIndex, IsAMapUnderRandomUse) {
   }
 }
 
-TEST(OrderIndex, ErasingWhatIsNotThereChangesNothing) {
+TEST(OrderIndex, ErasingAMissingIdChangesNothing) {
   OrderIndex index;
   index.Insert(5, 50);
   EXPECT_EQ(index.Erase(6), OrderIndex::kNone);

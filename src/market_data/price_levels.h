@@ -34,7 +34,7 @@ class PriceLevels {
 
   [[nodiscard]] std::size_t size() const { return size_; }
 
-  // Null: there is no such level. Valid until the next FindOrInsert, Erase or Clear.
+  // Returns null if there is no such level. Valid until the next FindOrInsert, Erase or Clear.
   [[nodiscard]] Value* Find(std::int64_t price_ticks);
   [[nodiscard]] const Value* Find(std::int64_t price_ticks) const {
     return const_cast<PriceLevels*>(this)->Find(price_ticks);
@@ -79,7 +79,7 @@ class PriceLevels {
     return after == best_keys_.begin() ? 0
                                        : static_cast<std::size_t>(after - best_keys_.begin()) - 1;
   }
-  [[nodiscard]] static std::uint32_t PlaceIn(const Block& block, std::int64_t key) {
+  [[nodiscard]] static std::uint32_t OffsetIn(const Block& block, std::int64_t key) {
     const auto* end = block.keys.data() + block.count;
     return static_cast<std::uint32_t>(std::lower_bound(block.keys.data(), end, key) -
                                       block.keys.data());
@@ -105,8 +105,8 @@ Value* PriceLevels<Value>::Find(std::int64_t price_ticks) {
   }
   const std::int64_t key = sign_ * price_ticks;
   Block& block = *blocks_[BlockOf(key)];
-  const std::uint32_t place = PlaceIn(block, key);
-  return place < block.count && block.keys[place] == key ? &block.values[place] : nullptr;
+  const std::uint32_t offset = OffsetIn(block, key);
+  return offset < block.count && block.keys[offset] == key ? &block.values[offset] : nullptr;
 }
 
 template <class Value>
@@ -117,25 +117,25 @@ Value& PriceLevels<Value>::FindOrInsert(std::int64_t price_ticks) {
     best_keys_.push_back(key);
   }
   std::size_t index = BlockOf(key);
-  std::uint32_t place = PlaceIn(*blocks_[index], key);
-  if (place < blocks_[index]->count && blocks_[index]->keys[place] == key) {
-    return blocks_[index]->values[place];
+  std::uint32_t offset = OffsetIn(*blocks_[index], key);
+  if (offset < blocks_[index]->count && blocks_[index]->keys[offset] == key) {
+    return blocks_[index]->values[offset];
   }
   if (blocks_[index]->count == kBlockLevels) {
     Split(index);
     index = BlockOf(key);
-    place = PlaceIn(*blocks_[index], key);
+    offset = OffsetIn(*blocks_[index], key);
   }
   Block& block = *blocks_[index];
-  if (place < block.count) {
-    MoveLevels(block, place + 1, block, place, block.count - place);
+  if (offset < block.count) {
+    MoveLevels(block, offset + 1, block, offset, block.count - offset);
   }
-  block.keys[place] = key;
-  block.values[place] = Value{};
+  block.keys[offset] = key;
+  block.values[offset] = Value{};
   ++block.count;
   ++size_;
   best_keys_[index] = block.keys[0];
-  return block.values[place];
+  return block.values[offset];
 }
 
 template <class Value>
@@ -144,16 +144,16 @@ void PriceLevels<Value>::Erase(std::int64_t price_ticks) {
   const std::int64_t key = sign_ * price_ticks;
   const std::size_t index = BlockOf(key);
   Block& block = *blocks_[index];
-  const std::uint32_t place = PlaceIn(block, key);
-  LOCKSTEP_ASSERT(place < block.count && block.keys[place] == key);
+  const std::uint32_t offset = OffsetIn(block, key);
+  LOCKSTEP_ASSERT(offset < block.count && block.keys[offset] == key);
   --block.count;
   --size_;
-  if (place < block.count) {
-    MoveLevels(block, place, block, place + 1, block.count - place);
+  if (offset < block.count) {
+    MoveLevels(block, offset, block, offset + 1, block.count - offset);
   }
   if (block.count == 0) {
     if (blocks_.size() == 1) {
-      return;  // keep the block: a side with few orders becomes empty again and again
+      return;  // keep the block: a thin side empties frequently
     }
     blocks_.erase(blocks_.begin() + static_cast<std::ptrdiff_t>(index));
     best_keys_.erase(best_keys_.begin() + static_cast<std::ptrdiff_t>(index));

@@ -31,7 +31,7 @@ void CompareWithNaive(BookSide side, std::int64_t price_range, std::uint32_t see
   Naive naive;
   std::mt19937_64 random(seed);
   for (int step = 0; step < 60'000; ++step) {
-    // Long phases in which the number of levels grows or falls, so that blocks split and merge.
+    // Long phases of growth and shrinkage make blocks split and merge.
     const bool growing = (step / 10'000) % 2 == 0;
     const auto price_ticks =
         1 + static_cast<std::int64_t>(random() % static_cast<std::uint64_t>(price_range));
@@ -49,16 +49,16 @@ void CompareWithNaive(BookSide side, std::int64_t price_range, std::uint32_t see
   EXPECT_EQ(Walk(levels), expected);
 }
 
-TEST(PriceLevels, BuySideIsAMapBestFirst) {
+TEST(PriceLevels, BuySideMatchesASortedMap) {
   CompareWithNaive<std::map<std::int64_t, std::int64_t, std::greater<>>>(BookSide::kBuy, 3'000, 1);
 }
 
-TEST(PriceLevels, SellSideIsAMapBestFirst) {
+TEST(PriceLevels, SellSideMatchesASortedMap) {
   CompareWithNaive<std::map<std::int64_t, std::int64_t>>(BookSide::kSell, 3'000, 2);
   CompareWithNaive<std::map<std::int64_t, std::int64_t>>(BookSide::kSell, 200, 3);
 }
 
-TEST(PriceLevels, VisitEndsWhenAsked) {
+TEST(PriceLevels, VisitorCanStopEarly) {
   PriceLevels<Level> levels(BookSide::kBuy);
   for (std::int64_t price_ticks = 1; price_ticks <= 1'000; ++price_ticks) {
     levels.FindOrInsert(price_ticks).value = price_ticks;

@@ -1,8 +1,7 @@
-// Market data as JSON text, with Binance's names for streams. feed.h is the same for the binary
-// protocol.
+// Market data as JSON, with Binance's stream names. feed.h is the binary protocol's counterpart.
 //
-// StreamPublisher (streams/) implements it on the EventsRouter's thread, from the same books. So
-// the depth in an answer and the depth of a stream join without gap or repetition.
+// StreamPublisher (streams/) implements it on the router thread, from the router's books. A depth
+// snapshot and a depth stream therefore join without gaps or duplicates.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +16,8 @@
 
 namespace lockstep {
 
-// The part of a numbered stream that a message covers: trade ids, or update ids of the book. Without
-// a gap, `first` is the previous message's `last` + 1. 0: the stream has no such numbers.
+// The ids that a message covers: trade ids, or the book's update ids. If there is no gap, `first`
+// is the previous message's `last` + 1. Both are 0 for streams without ids.
 struct StreamRange {
   std::uint64_t first = 0;
   std::uint64_t last = 0;
@@ -51,7 +50,7 @@ enum class MarketQueryKind : std::uint8_t {
 struct MarketQuery {
   MarketQueryKind kind = MarketQueryKind::kDepth;
   std::vector<SymbolId> symbols;  // kDepth, kAvgPrice: exactly one; otherwise empty means all
-  bool as_array = false;          // answer an array even for one symbol
+  bool as_array = false;          // respond with an array even for one symbol
   std::uint32_t limit = 100;      // kDepth: levels of each side, 1 to 5,000
   bool microseconds = false;      // times in microseconds instead of milliseconds
 };
@@ -60,16 +59,16 @@ class StreamFeed {
  public:
   virtual ~StreamFeed() = default;
 
-  // These may be called on any thread; the requests are handled on the feed's thread in the order
-  // of the calls. A name that belongs to no known symbol is kept: its stream begins when the symbol
-  // exists. A repeated subscription has no effect.
+  // Any thread may call these; the feed thread handles the requests in call order. A subscription
+  // to an unknown symbol is kept, and its stream starts when the symbol is listed. Subscribing
+  // twice has no effect.
   virtual void SubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) = 0;
   virtual void UnsubscribeStream(SubscriberId subscriber, StreamSink& sink, std::string name) = 0;
   virtual void ForgetStreams(SubscriberId subscriber, StreamSink& sink) = 0;
 
-  // Calls `answer` with the JSON text on the feed's thread. The answer includes all log entries
-  // that are on the ring at the time of the call. Unknown symbols are left out; if the answer is
-  // one object, it is then {}.
+  // Calls `response` with the JSON text on the feed thread. The result reflects all log entries
+  // that are on the ring at the time of the call. Unknown symbols are omitted, so a single-object
+  // result is then {}.
   virtual void Ask(MarketQuery query, std::function<void(std::string)> response) = 0;
 };
 

@@ -15,27 +15,27 @@ namespace lockstep {
 template <class Sink>
 class Subscribers {
  public:
-  // False: it was already subscribed.
+  // Returns false if the subscriber was already present.
   bool Add(SubscriberId subscriber, Sink& sink) {
-    auto place = std::find_if(groups_.begin(), groups_.end(),
-                              [&](const Group& group) { return group.sink == &sink; });
-    if (place == groups_.end()) {
+    auto it = std::find_if(groups_.begin(), groups_.end(),
+                           [&](const Group& group) { return group.sink == &sink; });
+    if (it == groups_.end()) {
       groups_.push_back({.sink = &sink, .subscribers = {}});
-      place = groups_.end() - 1;
+      it = groups_.end() - 1;
     }
-    if (std::find(place->subscribers.begin(), place->subscribers.end(), subscriber) !=
-        place->subscribers.end()) {
+    if (std::find(it->subscribers.begin(), it->subscribers.end(), subscriber) !=
+        it->subscribers.end()) {
       return false;
     }
-    place->subscribers.push_back(subscriber);
+    it->subscribers.push_back(subscriber);
     return true;
   }
 
-  // False: it was not subscribed.
+  // Returns false if the subscriber was not present.
   bool Remove(SubscriberId subscriber) {
     return RemoveWhere(subscriber, [](const Group&) { return true; });
   }
-  // The same, but only if it is a subscriber of this sink.
+  // Removes the subscriber only if it belongs to `sink`.
   bool Remove(SubscriberId subscriber, const Sink& sink) {
     return RemoveWhere(subscriber, [&](const Group& group) { return group.sink == &sink; });
   }
@@ -58,10 +58,10 @@ class Subscribers {
 
   template <class Which>
   bool RemoveWhere(SubscriberId subscriber, Which&& which) {
-    for (auto place = groups_.begin(); place != groups_.end(); ++place) {
-      if (which(*place) && std::erase(place->subscribers, subscriber) > 0) {
-        if (place->subscribers.empty()) {
-          groups_.erase(place);
+    for (auto it = groups_.begin(); it != groups_.end(); ++it) {
+      if (which(*it) && std::erase(it->subscribers, subscriber) > 0) {
+        if (it->subscribers.empty()) {
+          groups_.erase(it);
         }
         return true;
       }

@@ -9,15 +9,15 @@
 namespace lockstep {
 
 void SymbolBook::Next(std::uint64_t symbol_sequence) {
-  // With a gap, the published market would be wrong: stop instead.
+  // A gap would make the published book wrong, so abort instead.
   LOCKSTEP_ASSERT(symbol_sequence == symbol_sequence_ + 1);
   symbol_sequence_ = symbol_sequence;
 }
 
 void SymbolBook::AddDepth(BookSide side, std::int64_t price_ticks, std::int64_t quantity_delta_lots,
                           std::int32_t order_count_delta) {
-  if (keeps_depth_) [[unlikely]] {
-    Change& change = kept_[{side, price_ticks}];
+  if (is_depth_frozen_) [[unlikely]] {
+    Change& change = deferred_[{side, price_ticks}];
     change.quantity_lots += quantity_delta_lots;
     change.order_count += order_count_delta;
     return;
@@ -27,21 +27,21 @@ void SymbolBook::AddDepth(BookSide side, std::int64_t price_ticks, std::int64_t 
 
 void SymbolBook::SetStatus(sbe::TradingStatus::Value status) {
   if (status == sbe::TradingStatus::AUCTION) {
-    keeps_depth_ = true;
+    is_depth_frozen_ = true;
     is_hidden_ = false;
   } else if (status == sbe::TradingStatus::TRADING || status == sbe::TradingStatus::POST_ONLY) {
-    ReleaseKept();
+    ApplyDeferred();
   } else if (is_hidden_) {
     // While a migration copies orders, old and new ones may cross for a moment.
-    ReleaseKept();
+    ApplyDeferred();
     HideIfCrossed();
   }
 }
 
-void SymbolBook::ReleaseKept() {
-  keeps_depth_ = false;
+void SymbolBook::ApplyDeferred() {
+  is_depth_frozen_ = false;
   is_hidden_ = false;
-  for (const auto& [level, change] : std::exchange(kept_, {})) {
+  for (const auto& [level, change] : std::exchange(deferred_, {})) {
     if (change.quantity_lots != 0 || change.order_count != 0) {
       depth_.Add(level.first, level.second, change.quantity_lots, change.order_count);
     }
@@ -62,18 +62,19 @@ bool SymbolBook::IsCrossed() const {
 }
 
 void SymbolBook::HideIfCrossed() {
-  if (keeps_depth_ || !IsCrossed()) {
+  if (is_depth_frozen_ || !IsCrossed()) {
     return;
   }
   for (const BookSide side : {BookSide::kBuy, BookSide::kSell}) {
     depth_.levels(side).VisitBestFirst([&](std::int64_t price_ticks, const DepthLevel& level) {
-      kept_[{side, price_ticks}] = {.quantity_lots = level.quantity_lots,
-                                    .order_count = static_cast<std::int32_t>(level.order_count)};
+      deferred_[{side, price_ticks}] = {
+          .quantity_lots = level.quantity_lots,
+          .order_count = static_cast<std::int32_t>(level.order_count)};
       return true;
     });
   }
   depth_.Clear();
-  keeps_depth_ = true;
+  is_depth_frozen_ = true;
   is_hidden_ = true;
 }
 
@@ -136,8 +137,8 @@ void SymbolBook::Clear() {
   symbol_sequence_ = 0;
   orders_.Clear();
   depth_.Clear();
-  kept_.clear();
-  keeps_depth_ = false;
+  deferred_.clear();
+  is_depth_frozen_ = false;
   is_hidden_ = false;
 }
 

@@ -1,13 +1,12 @@
-// One symbol in market data: its book by order and by price, built from Trade and BookUpdate
-// events, and the symbol sequence of the last of these events.
+// One symbol's book by order and by price, built from Trade and BookUpdate events, and the symbol
+// sequence of the last such event.
 //
-// While a symbol has the status AUCTION, its orders may cross. Until it trades again, the book by price stays
-// as it was. Images do not tell how it was: after them it is empty during an auction, and also while
-// the orders of an auction that was halted cross.
+// Orders may cross while the symbol has the status AUCTION, so the book by price stays frozen until
+// trading resumes. An image does not contain the frozen state: after an image, the book by price is
+// empty during an auction, and while the orders of a halted auction cross.
 //
-// Messages include their message header; their shape must have been checked. The symbolSequence of
-// events must have no gap, as the engine writes them. Images (flag kEventImage) contain the present
-// sequence.
+// Messages include their message header and must have passed the shape check. Their symbolSequence
+// must be gapless, as the engine writes it. Images (flag kEventImage) carry the current sequence.
 // Threads: one.
 #pragma once
 
@@ -41,7 +40,7 @@ class SymbolBook {
   [[nodiscard]] DepthFold& depth() { return depth_; }
 
  private:
-  // What has not reached the book by price, for each level.
+  // The change of one level that is held back from the book by price.
   struct Change {
     std::int64_t quantity_lots = 0;
     std::int32_t order_count = 0;
@@ -52,15 +51,15 @@ class SymbolBook {
                 std::int32_t order_count_delta);
 
   [[nodiscard]] bool IsCrossed() const;
-  void ReleaseKept();
+  void ApplyDeferred();
   void HideIfCrossed();
 
   std::uint64_t symbol_sequence_ = 0;
   OrderBookFold orders_;
   DepthFold depth_;
-  bool keeps_depth_ = false;
+  bool is_depth_frozen_ = false;
   bool is_hidden_ = false;  // by HideIfCrossed
-  std::map<std::pair<BookSide, std::int64_t>, Change> kept_;
+  std::map<std::pair<BookSide, std::int64_t>, Change> deferred_;
 };
 
 }  // namespace lockstep

@@ -57,7 +57,7 @@ void SymbolFeed::ApplyAuction(std::span<const std::byte> message) {
   }
 }
 
-void SymbolFeed::ApplyOfContract(std::span<const std::byte> message) {
+void SymbolFeed::ApplyContractEvent(std::span<const std::byte> message) {
   if (observer_ != nullptr) {
     observer_->OnContractEvent(message);
   }
@@ -77,9 +77,8 @@ void SymbolFeed::ApplyDefinition(std::uint64_t symbol_sequence, sbe::TradingStat
 }
 
 void SymbolFeed::Publish(const FeedStamp& stamp) {
-  // Publish orders first. A client with both streams sees each trade first in its place among the
-  // orders, then a second time. It recognizes the second one because its symbol sequence is not
-  // higher than the last.
+  // Publish orders first. A client with both streams sees each trade in sequence among the orders,
+  // and then again. It recognizes the duplicate by a symbol sequence that has not advanced.
   orders_.Publish(order_frames_);
   trades_.Publish(trade_frames_);
   const bool observed = observer_ != nullptr && observer_->WantsEntries();
@@ -131,7 +130,7 @@ Topic& SymbolFeed::TopicOf(FeedKind kind) {
     case FeedKind::kOrders:
       return orders_;
   }
-  LOCKSTEP_ASSERT(false && "the gateway lets only known kinds pass");
+  LOCKSTEP_ASSERT(false && "the gateway passes only known kinds");
   return trades_;
 }
 

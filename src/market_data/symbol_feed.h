@@ -1,8 +1,8 @@
-// The market data of one symbol: its book, the three streams made from it, and their subscribers.
+// The market data of one symbol: its book, the three streams built from it, and their subscribers.
 //
-// For each batch: Apply… (events in order), then Publish, or Discard if the batch must not be
-// published. Between batches everything has been published, so that a snapshot made there joins the
-// stream without gap or repetition.
+// For each batch, call the Apply methods in event order, then Publish, or Discard if the batch must
+// not be published. Nothing is unpublished between batches, so a snapshot taken there joins the
+// stream without gaps or duplicates.
 // Threads: one.
 #pragma once
 
@@ -24,20 +24,20 @@ class SymbolFeed {
  public:
   explicit SymbolFeed(SymbolId symbol) : symbol_(symbol) {}
 
-  // Calls `observer` for every trade and entry from now on. It must outlive this object.
+  // Notifies `observer`, which must outlive this object, of every trade and entry from now on.
   void SetObserver(SymbolObserver& observer) { observer_ = &observer; }
 
   // These take one whole event of this symbol, with its message header.
   void ApplyBookUpdate(std::span<const std::byte> message);
   void ApplyTrade(std::span<const std::byte> message);
-  // Applies the sequence of a SymbolDefinition: the next one after a change, the present one in an
-  // answer to a query.
+  // Applies a SymbolDefinition. It carries the next sequence after a change, and the current
+  // sequence in a query response.
   void ApplyDefinition(std::uint64_t symbol_sequence, sbe::TradingStatus::Value status, bool image);
   void ApplyAuction(std::span<const std::byte> message);
   // See SymbolObserver::OnContractEvent.
-  void ApplyOfContract(std::span<const std::byte> message);
+  void ApplyContractEvent(std::span<const std::byte> message);
 
-  // Changes have been applied and neither published nor discarded. Images never count.
+  // Whether changes were applied but neither published nor discarded. Images never count.
   [[nodiscard]] bool HasUnpublished() const {
     return book_.symbol_sequence() != published_sequence_;
   }
@@ -49,8 +49,8 @@ class SymbolFeed {
   // Empties the book and sets the sequence to 0; subscriptions stay.
   void Clear();
 
-  // Answers a request with an ack and, for depth and orders, a snapshot. Call it only between
-  // batches. Returns whether a snapshot had to be made, which takes longer for a larger book.
+  // Responds with an ack and, for depth and orders, a snapshot. Call only between batches. Returns
+  // whether it had to build a snapshot, which is slow for a large book.
   bool Subscribe(SubscriberId subscriber, MarketDataSink& sink, FeedKind kind, RequestId request_id,
                  const FeedStamp& stamp);
   void Unsubscribe(SubscriberId subscriber, MarketDataSink& sink, FeedKind kind,
@@ -60,14 +60,14 @@ class SymbolFeed {
   [[nodiscard]] const SymbolBook& book() const { return book_; }
 
  private:
-  // Made once for all subscriptions while the book does not change.
+  // Built once and shared by all subscriptions until the book changes.
   struct Snapshot {
     std::uint64_t symbol_sequence = 0;
     std::shared_ptr<const FrameBuffer> frames;
   };
 
   Topic& TopicOf(FeedKind kind);
-  // True: the snapshot had to be made.
+  // Returns true if the snapshot had to be rebuilt.
   bool MakeSnapshot(FeedKind kind, const FeedStamp& stamp, Snapshot& snapshot) const;
   void ForgetSnapshots() {
     depth_snapshot_.frames.reset();
@@ -77,11 +77,11 @@ class SymbolFeed {
   SymbolId symbol_;
   SymbolBook book_;
   SymbolObserver* observer_ = nullptr;
-  std::uint64_t published_sequence_ = 0;  // after the last batch that was published or discarded
+  std::uint64_t published_sequence_ = 0;  // as of the last published or discarded batch
   Topic trades_;
   Topic depth_;
   Topic orders_;
-  FrameBuffer trade_frames_;  // of the current batch
+  FrameBuffer trade_frames_;  // frames of the current batch
   FrameBuffer order_frames_;
   std::vector<DepthFold::Change> changes_;
   Snapshot depth_snapshot_;

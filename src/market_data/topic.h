@@ -10,11 +10,11 @@ namespace lockstep {
 
 class Topic {
  public:
-  // False: it was already subscribed.
+  // Returns false if the subscriber was already present.
   bool Add(SubscriberId subscriber, MarketDataSink& sink) {
     return subscribers_.Add(subscriber, sink);
   }
-  // False: it was not subscribed.
+  // Returns false if the subscriber was not present.
   bool Remove(SubscriberId subscriber) { return subscribers_.Remove(subscriber); }
 
   // Sends the contents of `buffer`, if any, to all subscribers and empties it.

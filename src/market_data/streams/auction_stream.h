@@ -1,4 +1,5 @@
-// /topic/market/auction/S: what an auction would give now, in each second of a call, and its result.
+// /topic/market/auction/S: an auction's indicative result in each second of the call phase, then
+// its final result.
 #pragma once
 
 #include "market_data/streams/stream.h"

@@ -53,7 +53,9 @@ void BookTickerStream::Append(std::string& out, const BestPrices& best) const {
   out += '}';
 }
 
-void BookTickerStream::OnUnseen(std::uint64_t /*symbol_sequence*/) { sent_ = market_.Best(); }
+void BookTickerStream::OnSilentAdvance(std::uint64_t /*symbol_sequence*/) {
+  sent_ = market_.Best();
+}
 
 void PartialDepthStream::OnEntry(const MarketEntry& entry) {
   if (!entry.changes.empty()) {

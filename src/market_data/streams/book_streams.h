@@ -1,6 +1,6 @@
-// The best part of the book.
-// - <s>@bookTicker: the best prices, after each entry that changed them
-// - <s>@depth5, 10, 20: that many levels, once in each period in which any of them changed
+// The top of the book.
+// - <s>@bookTicker: the best bid and offer, after each entry that changed them
+// - <s>@depth5, 10, 20: that many levels, once per period if any of them changed
 #pragma once
 
 #include <cstddef>
@@ -18,7 +18,7 @@ class BookTickerStream final : public Stream {
 
   void OnSubscriber() override;
   void OnEntry(const MarketEntry& entry) override;
-  void OnUnseen(std::uint64_t symbol_sequence) override;
+  void OnSilentAdvance(std::uint64_t symbol_sequence) override;
 
  private:
   void Append(std::string& out, const BestPrices& best) const;
@@ -50,7 +50,7 @@ class PartialDepthStream final : public Stream {
   const SymbolMarket& market_;
   std::int64_t period_ns_;
   std::size_t levels_;
-  // The levels in the last message; before the first one: the levels when the stream began.
+  // The levels in the last message or, before the first message, when the stream started.
   std::string sent_;
   std::uint64_t sent_id_;
 };

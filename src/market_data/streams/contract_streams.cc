@@ -13,7 +13,7 @@
 namespace lockstep {
 namespace {
 
-// Periods count in engine time, so that all nodes send the same messages.
+// Periods are measured in engine time, so that all nodes send the same messages.
 bool BeginsPeriod(const ContractMark& mark, std::int64_t period_ns) {
   return mark.time_ns != 0 && mark.time_ns % period_ns < kNsPerSecond;
 }

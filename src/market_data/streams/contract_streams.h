@@ -1,6 +1,6 @@
 // The streams that only perpetual contracts have.
-// - <s>@markPrice, !markPrice@arr: mark, index and funding, in each period
-// - <s>@forceOrder, !forceOrder@arr: of each contract, the largest liquidation of a period
+// - <s>@markPrice, !markPrice@arr: mark price, index price and funding rate, once per period
+// - <s>@forceOrder, !forceOrder@arr: each contract's largest liquidation of the period
 #pragma once
 
 #include <cstdint>
@@ -28,14 +28,14 @@ class MarkStream final : public Stream {
 
 class AllMarksStream final : public Stream {
  public:
-  // `markets`: always all contracts; must outlive the stream.
+  // `markets` always lists all contracts, and must outlive the stream.
   AllMarksStream(const std::vector<SymbolMarket*>& markets, std::int64_t period_ns,
                  const StreamTopic& topic, StreamContext& context)
       : Stream(topic, context), markets_(markets), period_ns_(period_ns) {}
 
   void OnSubscriber() override;
   void OnEntry(const MarketEntry& /*entry*/) override {}
-  // All marks of a second come in one entry, so the message waits for its end.
+  // All mark prices of a second arrive in one entry, so the message waits for the entry's end.
   void OnMark() override { WakeAt(now().monotonic_ns); }
   void OnTimer() override;
 
@@ -44,7 +44,7 @@ class AllMarksStream final : public Stream {
   const std::int64_t period_ns_;
 };
 
-// For one contract or for all.
+// Serves either one contract or all contracts.
 class ForcedOrderStream final : public Stream {
  public:
   ForcedOrderStream(std::int64_t period_ns, const StreamTopic& topic, StreamContext& context)
@@ -53,7 +53,7 @@ class ForcedOrderStream final : public Stream {
   void OnEntry(const MarketEntry& /*entry*/) override {}
   void OnForced(const SymbolMarket& market, const ForcedTick& order) override;
   void OnTimer() override;
-  void OnUnseen(std::uint64_t /*symbol_sequence*/) override { largest_.clear(); }
+  void OnSilentAdvance(std::uint64_t /*symbol_sequence*/) override { largest_.clear(); }
 
  private:
   const std::int64_t period_ns_;

@@ -1,12 +1,12 @@
-// Changes of the book.
-// - <s>@depth, <s>@depth@100ms: the changed levels, once in each period with a change
-// - /topic/market/depth/S: the same after every entry
+// Incremental book updates.
+// - <s>@depth, <s>@depth@100ms: the changed levels, once per period if there are any
+// - /topic/market/depth/S: the changed levels after every entry
 //
 // U and u are symbol sequences. Each message's U is the previous message's u + 1, even if entries
 // between them changed no level. The first U is the sequence at the first subscription + 1. So if a
-// client subscribes and then queries the book, the answer's id is within the next message or after
-// it. The last message before a migration ends at the sequence where the next cluster begins, so it
-// may have no levels.
+// client subscribes and then queries the book, the snapshot's id falls within the next message or
+// after it. The last message before a migration ends at the sequence where the next cluster starts,
+// so it may have no levels.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@
 
 namespace lockstep {
 
-// The members of a depthUpdate before its levels. A perpetual contract also has `pu`, the last `u`.
+// Writes a depthUpdate up to its levels. A perpetual contract adds `pu`, the previous `u`.
 void BeginDepthEvent(std::string& out, const SymbolMarket& market, std::int64_t time_ns,
                      std::uint64_t first_update_id, std::uint64_t last_update_id);
 
@@ -31,7 +31,9 @@ class DiffDepthStream final : public Stream {
   void OnEntry(const MarketEntry& entry) override;
   void OnTimer() override;
   void OnFreeze() override;
-  void OnUnseen(std::uint64_t symbol_sequence) override { pending_.Restart(symbol_sequence); }
+  void OnSilentAdvance(std::uint64_t symbol_sequence) override {
+    pending_.Restart(symbol_sequence);
+  }
 
  private:
   void SendPending();
@@ -48,7 +50,9 @@ class EntryDepthStream final : public Stream {
 
   void OnEntry(const MarketEntry& entry) override;
   void OnFreeze() override;
-  void OnUnseen(std::uint64_t symbol_sequence) override { last_update_id_ = symbol_sequence; }
+  void OnSilentAdvance(std::uint64_t symbol_sequence) override {
+    last_update_id_ = symbol_sequence;
+  }
 
  private:
   void SendChanges(std::int64_t time_ns, std::span<const DepthFold::Change> changes);

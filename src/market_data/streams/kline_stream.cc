@@ -16,14 +16,14 @@ namespace lockstep {
 KlineStream::KlineStream(const SymbolMarket& market, const StreamKey& key, const StreamTopic& topic,
                          StreamContext& context)
     : Stream(topic, context), market_(market), interval_(key.interval), period_ns_(key.period_ns) {
-  const Candle candle = market_.PresentCandle(interval_);
+  const Candle candle = market_.CurrentCandle(interval_);
   if (candle.trade_count == 0) {
     return;
   }
   if (now().wall_ns >= EndNs(candle) + kGraceNs) {
-    over_open_ns_ = candle.open_ns;
+    closed_open_ns_ = candle.open_ns;
   } else {
-    WakeWhenWallIs(EndNs(candle) + kGraceNs);
+    WakeAtWallTime(EndNs(candle) + kGraceNs);
   }
 }
 
@@ -35,38 +35,38 @@ void KlineStream::OnEntry(const MarketEntry& entry) {
 }
 
 void KlineStream::OnNextSecond(std::int64_t time_ns) {
-  const Candle candle = market_.PresentCandle(interval_);
+  const Candle candle = market_.CurrentCandle(interval_);
   if (candle.trade_count == 0 || time_ns < EndNs(candle)) {
     return;
   }
-  if (changed_ || candle.open_ns != over_open_ns_) {
+  if (changed_ || candle.open_ns != closed_open_ns_) {
     SendCandle(candle, time_ns, true);
   }
 }
 
 void KlineStream::OnTimer() {
-  const Candle candle = market_.PresentCandle(interval_);
+  const Candle candle = market_.CurrentCandle(interval_);
   if (candle.trade_count == 0) {
     return;
   }
-  const std::int64_t over_ns = EndNs(candle) + kGraceNs;
-  const bool over = now().wall_ns >= over_ns;
-  if (changed_ || (over && candle.open_ns != over_open_ns_)) {
-    SendCandle(candle, now().wall_ns, over);
+  const std::int64_t close_ns = EndNs(candle) + kGraceNs;
+  const bool is_closed = now().wall_ns >= close_ns;
+  if (changed_ || (is_closed && candle.open_ns != closed_open_ns_)) {
+    SendCandle(candle, now().wall_ns, is_closed);
   }
-  if (!over) {
-    WakeWhenWallIs(over_ns);
+  if (!is_closed) {
+    WakeAtWallTime(close_ns);
   }
 }
 
 void KlineStream::OnSubscriber() {
-  Candle candle = market_.PresentCandle(interval_);
+  Candle candle = market_.CurrentCandle(interval_);
   if (candle.trade_count == 0) {
     return;
   }
-  // Do not send the old candle with x true again, because programs act on the end of a candle.
-  if (candle.open_ns == over_open_ns_) {
-    // max: the clock may have been set back.
+  // Do not resend the closed candle, because clients act on a candle's close.
+  if (candle.open_ns == closed_open_ns_) {
+    // Take the max, because the clock may have been set back.
     const std::int64_t open_ns = std::max(CandleOpenNs(interval_, now().wall_ns), EndNs(candle));
     const std::int64_t price_ticks = candle.close;
     candle = {.open_ns = open_ns,
@@ -79,17 +79,17 @@ void KlineStream::OnSubscriber() {
   Send();
 }
 
-void KlineStream::SendCandle(const Candle& candle, std::int64_t time_ns, bool over) {
+void KlineStream::SendCandle(const Candle& candle, std::int64_t time_ns, bool is_closed) {
   changed_ = false;
-  if (over) {
-    over_open_ns_ = candle.open_ns;
+  if (is_closed) {
+    closed_open_ns_ = candle.open_ns;
   }
-  Append(Begin(), candle, time_ns, over);
+  Append(Begin(), candle, time_ns, is_closed);
   Send();
 }
 
 void KlineStream::Append(std::string& out, const Candle& candle, std::int64_t time_ns,
-                         bool over) const {
+                         bool is_closed) const {
   const SymbolText& text = market_.text();
   out += R"({"e":"kline","E":)";
   AppendMs(out, time_ns);
@@ -124,7 +124,7 @@ void KlineStream::Append(std::string& out, const Candle& candle, std::int64_t ti
   out += R"(,"n":)";
   AppendInteger(out, candle.trade_count);
   out += R"(,"x":)";
-  AppendBool(out, over);
+  AppendBool(out, is_closed);
   out += R"(,"q":)";
   text.AppendQuote(out, candle.quote_volume);
   out += R"(,"V":)";

@@ -1,11 +1,11 @@
-// <s>@kline_<interval>: the current candle, once in each period in which it changed, and a last
-// time, with x true, when it is over.
+// <s>@kline_<interval>: the current candle, once per period if it changed, and a final time, with x
+// true, when it closes.
 //
-// A candle is over when a trade belongs to a later one (the message is sent before that trade is
-// added), or when the wall clock is kGraceNs after its end, because entries need that long to
-// arrive here. If a trade arrives even later, the candle is sent again with x true.
-// Intervals without a trade cause no message. A subscription that begins in one gets its candle
-// with the last price, open and without volume.
+// A candle closes when a trade falls into a later candle (the message is sent before that trade is
+// added), or kGraceNs after its end by the wall clock, which gives entries time to arrive. If a
+// trade arrives even later, the candle is resent with x true.
+// Intervals without trades produce no message. A subscription that starts in such an interval gets
+// an open candle with the last price and no volume.
 #pragma once
 
 #include <cstdint>
@@ -31,14 +31,14 @@ class KlineStream final : public Stream {
   [[nodiscard]] std::int64_t EndNs(const Candle& candle) const {
     return NextCandleOpenNs(interval_, candle.open_ns);
   }
-  void SendCandle(const Candle& candle, std::int64_t time_ns, bool over);
-  void Append(std::string& out, const Candle& candle, std::int64_t time_ns, bool over) const;
+  void SendCandle(const Candle& candle, std::int64_t time_ns, bool is_closed);
+  void Append(std::string& out, const Candle& candle, std::int64_t time_ns, bool is_closed) const;
 
   const SymbolMarket& market_;
   CandleInterval interval_;
   std::int64_t period_ns_;
-  bool changed_ = false;            // since the last message
-  std::int64_t over_open_ns_ = -1;  // open time of the last candle that was sent with x true
+  bool changed_ = false;              // since the last message
+  std::int64_t closed_open_ns_ = -1;  // open time of the last candle that was sent with x true
 };
 
 }  // namespace lockstep

@@ -50,13 +50,13 @@ std::unique_ptr<Stream> MakeSymbolStream(const StreamKey& key, SymbolMarket& mar
     case StreamKind::kAllMiniTickers:
       break;
   }
-  LOCKSTEP_ASSERT(false && "a stream of all symbols belongs to none");
+  LOCKSTEP_ASSERT(false && "an all-symbols stream has no single symbol");
   return nullptr;
 }
 
-std::unique_ptr<Stream> MakeStreamOfAll(const StreamKey& key,
-                                        const std::vector<SymbolMarket*>& markets,
-                                        const StreamTopic& topic, StreamContext& context) {
+std::unique_ptr<Stream> MakeAllSymbolsStream(const StreamKey& key,
+                                             const std::vector<SymbolMarket*>& markets,
+                                             const StreamTopic& topic, StreamContext& context) {
   if (key.kind == StreamKind::kMark) {
     return std::make_unique<AllMarksStream>(markets, key.period_ns, topic, context);
   }

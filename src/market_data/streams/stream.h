@@ -1,9 +1,9 @@
-// One stream while it has subscribers. It sees every entry that moves its symbol, and sends
-// messages at once or when its period ends.
+// The base class of all streams. A stream sees every entry that changes its symbol, and sends
+// messages either immediately or when its period ends.
 //
-// Created for the first subscriber and destroyed after the last one; anything that must live longer
-// is in SymbolMarket. A stream begins between entries, so it sees only whole entries.
-// Threads: the router's.
+// A stream is created for its first subscriber and destroyed after the last one leaves;
+// longer-lived state is in SymbolMarket. It starts between entries, so it sees only whole entries.
+// Threads: the router thread.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +21,7 @@
 
 namespace lockstep {
 
-// Used by all streams.
+// Shared by all streams.
 struct StreamContext {
   StreamOutbox outbox;
   StreamTimers timers;
@@ -35,21 +35,21 @@ struct MarketEntry {
   std::span<const DepthFold::Change> changes;  // bids first, best price first
 };
 
-// What an auction would give, or has given.
+// An auction's indicative or final result.
 struct AuctionTick {
   std::int64_t timestamp_ns;  // engine time
   sbe::AuctionState::Value state;
   std::int64_t price_ticks;  // 0: nothing would trade
   std::int64_t quantity_lots;
-  std::int64_t surplus_lots;  // of the buyers; below 0: of the sellers
+  std::int64_t surplus_lots;  // positive: buy surplus; negative: sell surplus
   std::int64_t earliest_end_ns;
 };
 
-// An order of a liquidation that has ended and has traded, or a takeover.
+// A completed liquidation order that has fills, or a takeover.
 struct ForcedTick {
   std::int64_t timestamp_ns;  // engine time
   bool is_buy;
-  std::int64_t price_ticks;  // its limit
+  std::int64_t price_ticks;  // the limit price
   std::int64_t quantity_lots;
   std::int64_t last_lots;
   std::int64_t filled_lots;
@@ -63,32 +63,32 @@ class Stream {
   Stream(const Stream&) = delete;
   Stream& operator=(const Stream&) = delete;
 
-  // A subscriber was added, the first or a further one.
+  // Called for every new subscriber, including the first.
   virtual void OnSubscriber() {}
 
-  // An entry that moved the symbol is complete.
+  // An entry that changed the symbol is complete.
   virtual void OnEntry(const MarketEntry& entry) = 0;
 
-  // Something has happened in a call, or a second of it has passed.
+  // An auction's state has changed, or another second of its call phase has passed.
   virtual void OnAuction(const AuctionTick& /*auction*/) {}
 
-  // Of a perpetual contract: its market has a new mark; a liquidation has traded.
+  // Perpetual contracts only: a new mark price, and a liquidation that has traded.
   virtual void OnMark() {}
   virtual void OnForced(const SymbolMarket& /*market*/, const ForcedTick& /*order*/) {}
 
-  // The next trade, at `time_ns`, is in a later second than the last one; the symbol's candles do
-  // not contain it yet.
+  // The next trade, at `time_ns`, falls into a later second than the previous one. The symbol's
+  // candles do not include it yet.
   virtual void OnNextSecond(std::int64_t /*time_ns*/) {}
 
-  // The time set with WakeAt has come.
+  // The timer set with WakeAt has fired.
   virtual void OnTimer() {}
 
-  // The symbol migrates, so another cluster may send the next message. Sends what is still pending.
+  // Flushes pending data, because the symbol is migrating and another cluster may send next.
   virtual void OnFreeze() {}
 
-  // The book has moved to `symbol_sequence` without anything to publish: by a replayed entry or an
-  // image.
-  virtual void OnUnseen(std::uint64_t /*symbol_sequence*/) {}
+  // A replayed entry or an image has advanced the book to `symbol_sequence`, with nothing to
+  // publish.
+  virtual void OnSilentAdvance(std::uint64_t /*symbol_sequence*/) {}
 
  protected:
   [[nodiscard]] const StreamTopic& topic() const { return topic_; }
@@ -97,7 +97,7 @@ class Stream {
   void Send(StreamRange range = {}) { context_.outbox.Send(topic_, range); }
   void WakeAt(std::int64_t monotonic_ns) { context_.timers.WakeAt(*this, monotonic_ns); }
   void WakeWhenPeriodEnds(std::int64_t period_ns) { WakeAt(now().NextPeriodNs(period_ns)); }
-  void WakeWhenWallIs(std::int64_t time_ns) { WakeAt(now().WhenWallIs(time_ns)); }
+  void WakeAtWallTime(std::int64_t time_ns) { WakeAt(now().ToMonotonicNs(time_ns)); }
 
  private:
   friend class StreamTimers;
@@ -107,14 +107,13 @@ class Stream {
   std::int64_t due_ns_ = INT64_MAX;  // used only by StreamTimers
 };
 
-// Creates the stream for `key`. Only for streams of one symbol.
+// Creates the stream for a `key` that names one symbol.
 [[nodiscard]] std::unique_ptr<Stream> MakeSymbolStream(const StreamKey& key, SymbolMarket& market,
                                                        const StreamTopic& topic,
                                                        StreamContext& context);
-// The same for a key without a symbol. `markets` must outlive the stream.
-[[nodiscard]] std::unique_ptr<Stream> MakeStreamOfAll(const StreamKey& key,
-                                                      const std::vector<SymbolMarket*>& markets,
-                                                      const StreamTopic& topic,
-                                                      StreamContext& context);
+// Creates the stream for a `key` that covers all symbols. `markets` must outlive the stream.
+[[nodiscard]] std::unique_ptr<Stream> MakeAllSymbolsStream(
+    const StreamKey& key, const std::vector<SymbolMarket*>& markets, const StreamTopic& topic,
+    StreamContext& context);
 
 }  // namespace lockstep

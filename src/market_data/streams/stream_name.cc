@@ -27,7 +27,7 @@ struct NamedKind {
   std::uint32_t levels = 0;
 };
 
-// The part after the symbol and "@". The whole part must match, so a longer name has its own line.
+// The part after the symbol and "@". It must match exactly, so each variant has its own line.
 constexpr std::array kSymbolStreams = {
     NamedKind{"trade", StreamKind::kTrade, 0},
     NamedKind{"aggTrade", StreamKind::kAggregateTrade, 0},
@@ -65,8 +65,8 @@ constexpr std::array kContractStreams = {
     NamedKind{"markPrice@1s", StreamKind::kMark, kNsPerSecond},
     NamedKind{"forceOrder", StreamKind::kForcedOrder, kNsPerSecond},
 };
-// Whole names.
-constexpr std::array kOfAllContracts = {
+// These are complete stream names.
+constexpr std::array kAllContractStreams = {
     NamedKind{"!markPrice@arr", StreamKind::kMark, kSlowMarkNs},
     NamedKind{"!markPrice@arr@1s", StreamKind::kMark, kNsPerSecond},
     NamedKind{"!forceOrder@arr", StreamKind::kForcedOrder, kNsPerSecond},
@@ -122,7 +122,7 @@ std::optional<StreamKey> ParseStreamName(std::string_view name) {
   if (name == "!miniTicker@arr" || name == "!miniTicker@arr@1000ms") {
     return StreamKey{.kind = StreamKind::kAllMiniTickers, .symbol = {}, .period_ns = kNsPerSecond};
   }
-  if (auto of_all = FindNamed(kOfAllContracts, name, {})) {
+  if (auto of_all = FindNamed(kAllContractStreams, name, {})) {
     return of_all;
   }
   const std::size_t at = name.find('@');

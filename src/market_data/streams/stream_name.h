@@ -1,19 +1,19 @@
-// The names of streams and their meaning.
+// Parses stream names.
 //
-// Binance's, with the symbol <s> in lower case:
+// Binance's streams, with the symbol <s> in lower case:
 // - <s>@trade, <s>@aggTrade, <s>@bookTicker, <s>@kline_<interval>, <s>@ticker, <s>@miniTicker,
 //   <s>@avgPrice
 // - <s>@depth[@100ms|@1000ms], <s>@depth5|10|20[@100ms|@1000ms]
 // - !miniTicker@arr[@1000ms]
 //
-// A perpetual contract has the ending of its symbol there (btcusdt.p), and also:
+// A perpetual contract's symbol keeps its suffix (btcusdt.p). Contracts also have:
 // - <s>@depth[5|10|20]@250ms|@500ms, <s>@markPrice[@1s], <s>@forceOrder
 // - !markPrice@arr[@1s], !forceOrder@arr, !miniTicker.p@arr
 //
-// Our own, with the symbol as it is:
+// Lockstep's own streams, with the symbol in its original case:
 // - /topic/market/trade/SYMBOL
 // - /topic/market/depth/SYMBOL: the depth after every log entry
-// - /topic/market/auction/SYMBOL: what the auction of a call would give
+// - /topic/market/auction/SYMBOL: an auction's indicative result
 #pragma once
 
 #include <cstdint>
@@ -44,15 +44,15 @@ enum class StreamKind : std::uint8_t {
 struct StreamKey {
   StreamKind kind = StreamKind::kTrade;
   std::string symbol;                             // lower case; empty: a stream of all symbols
-  std::int64_t period_ns = 0;                     // at most one message in each period; 0: at once
+  std::int64_t period_ns = 0;                     // min time between messages; 0: real time
   std::uint32_t levels = 0;                       // only for kPartialDepth
   CandleInterval interval = CandleInterval::k1s;  // only for kKline
-  bool of_contracts = false;  // a stream of all symbols: of all contracts, not of spot
+  bool of_contracts = false;  // for an all-symbols stream: contracts instead of spot
 
   friend bool operator==(const StreamKey&, const StreamKey&) = default;
 };
 
-// Nothing: this is not the name of a stream.
+// Returns nothing if `name` is not a valid stream name.
 [[nodiscard]] std::optional<StreamKey> ParseStreamName(std::string_view name);
 
 }  // namespace lockstep

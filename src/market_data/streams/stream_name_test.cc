@@ -18,7 +18,7 @@ struct Case {
   StreamKey key;
 };
 
-TEST(StreamName, SaysWhatTheStreamIs) {
+TEST(StreamName, ParsesValidNames) {
   const std::vector<Case> cases = {
       {"btcusdt@trade", {.kind = StreamKind::kTrade, .symbol = "btcusdt"}},
       {"btcusdt@aggTrade", {.kind = StreamKind::kAggregateTrade, .symbol = "btcusdt"}},
@@ -71,7 +71,7 @@ TEST(StreamName, SaysWhatTheStreamIs) {
   }
 }
 
-TEST(StreamName, EveryIntervalHasItsCandles) {
+TEST(StreamName, ParsesEveryKlineInterval) {
   for (int i = 0; i < kCandleIntervals; ++i) {
     const auto interval = static_cast<CandleInterval>(i);
     const std::string name = "btcusdt@kline_" + std::string(CandleIntervalText(interval));
@@ -81,7 +81,7 @@ TEST(StreamName, EveryIntervalHasItsCandles) {
   }
 }
 
-TEST(StreamName, AnythingElseIsNone) {
+TEST(StreamName, RejectsInvalidNames) {
   for (const std::string_view name : {"",
                                       "@",
                                       "@trade",

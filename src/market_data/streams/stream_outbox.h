@@ -1,7 +1,7 @@
-// Collects messages while an entry is processed. Sends them when it is complete, or drops them if
-// it was a replayed one. Also defines a topic: a name with its subscribers.
+// Collects messages while an entry is processed, then delivers them, or drops them if the entry was
+// replayed. Also defines a topic: a stream name with its subscribers.
 //
-// Threads: the router's.
+// Threads: the router thread.
 #pragma once
 
 #include <memory>
@@ -20,12 +20,12 @@ struct StreamTopic {
 
 class StreamOutbox {
  public:
-  // An empty string for the next payload; its memory is reused.
+  // Returns an empty, reused buffer for the next payload.
   [[nodiscard]] std::string& Begin() {
     text_.clear();
     return text_;
   }
-  // Adds the text written since Begin as a whole message of `topic`, which must live until Deliver.
+  // Queues the text written since Begin as one message of `topic`, which must live until Deliver.
   void Send(const StreamTopic& topic, StreamRange range);
 
   void Deliver();

@@ -71,7 +71,7 @@ void StreamPublisher::ForgetStreams(SubscriberId subscriber, StreamSink& sink) {
 }
 
 void StreamPublisher::Ask(MarketQuery query, std::function<void(std::string)> response) {
-  Enqueue({.type = RequestType::kAsk,
+  Enqueue({.type = RequestType::kQuery,
            .subscriber = {},
            .sink = nullptr,
            .name = {},
@@ -103,7 +103,7 @@ bool StreamPublisher::RequestsWaiting() const {
   return next_request_ < taken_requests_.size() || has_requests_.load(std::memory_order_acquire);
 }
 
-void StreamPublisher::BeginTurn() {
+void StreamPublisher::BeginDutyCycle() {
   if (next_request_ == taken_requests_.size()) {
     taken_requests_.clear();
     next_request_ = 0;
@@ -135,8 +135,8 @@ std::size_t StreamPublisher::HandleRequests() {
       case RequestType::kForget:
         Forget(request.subscriber, *request.sink);
         break;
-      case RequestType::kAsk:
-        Answer(request);
+      case RequestType::kQuery:
+        Respond(request);
         return handled;
       case RequestType::kContinue:
         if (const auto known = symbols_.find(request.query.symbols.front());
@@ -149,45 +149,45 @@ std::size_t StreamPublisher::HandleRequests() {
   return handled;
 }
 
-void StreamPublisher::Answer(const Request& request) {
+void StreamPublisher::Respond(const Request& request) {
   if (request.query.symbols.empty()) {
-    request.response(AnswerMarketQuery(request.query, markets_, context_.now.wall_ns));
+    request.response(BuildMarketResponse(request.query, markets_, context_.now.wall_ns));
     return;
   }
-  std::vector<SymbolMarket*> asked;
+  std::vector<SymbolMarket*> requested;
   for (const SymbolId symbol : request.query.symbols) {
     const auto known = symbols_.find(symbol);
     if (known != symbols_.end()) {
-      asked.push_back(&known->second->market());
+      requested.push_back(&known->second->market());
     }
   }
-  request.response(AnswerMarketQuery(request.query, asked, context_.now.wall_ns));
+  request.response(BuildMarketResponse(request.query, requested, context_.now.wall_ns));
 }
 
 // ---- subscriptions ----
 
 void StreamPublisher::Subscribe(SubscriberId subscriber, StreamSink& sink,
                                 const std::string& name) {
-  std::unique_ptr<Subscription>& place = subscriptions_[name];
-  if (place == nullptr) {
-    place = std::make_unique<Subscription>();
-    place->topic.name = name;
-    place->key = ParseStreamName(name);
-    Attach(*place);
+  std::unique_ptr<Subscription>& entry = subscriptions_[name];
+  if (entry == nullptr) {
+    entry = std::make_unique<Subscription>();
+    entry->topic.name = name;
+    entry->key = ParseStreamName(name);
+    Attach(*entry);
   }
-  if (place->topic.subscribers.Add(subscriber, sink)) {
+  if (entry->topic.subscribers.Add(subscriber, sink)) {
     names_of_[{&sink, subscriber}].push_back(name);
   }
-  if (place->stream == nullptr) {
+  if (entry->stream == nullptr) {
     return;
   }
-  // On a quiet market there may be no update for hours. So a stream with a current value begins
-  // with it. Only the new subscriber gets this message; the others have the value.
-  Subscribers<StreamSink> all = std::exchange(place->topic.subscribers, {});
-  place->topic.subscribers.Add(subscriber, sink);
-  place->stream->OnSubscriber();
+  // A quiet market may have no update for hours, so a stream that has a current value starts with
+  // it. Only the new subscriber gets this message; the others already have the value.
+  Subscribers<StreamSink> all = std::exchange(entry->topic.subscribers, {});
+  entry->topic.subscribers.Add(subscriber, sink);
+  entry->stream->OnSubscriber();
   context_.outbox.Deliver();
-  place->topic.subscribers = std::move(all);
+  entry->topic.subscribers = std::move(all);
 }
 
 void StreamPublisher::Attach(Subscription& subscription) {
@@ -196,8 +196,8 @@ void StreamPublisher::Attach(Subscription& subscription) {
   }
   const StreamKey& key = *subscription.key;
   if (key.symbol.empty()) {
-    subscription.stream = MakeStreamOfAll(key, key.of_contracts ? contracts_ : markets_,
-                                          subscription.topic, context_);
+    subscription.stream = MakeAllSymbolsStream(key, key.of_contracts ? contracts_ : markets_,
+                                               subscription.topic, context_);
     for (const auto& [id, symbol] : symbols_) {
       symbol->Add(*subscription.stream);
     }
@@ -237,8 +237,8 @@ void StreamPublisher::Forget(SubscriberId subscriber, const StreamSink& sink) {
 
 void StreamPublisher::Leave(SubscriberId subscriber, const StreamSink& sink,
                             const std::string& name) {
-  const auto place = subscriptions_.find(name);
-  Subscription& subscription = *place->second;
+  const auto entry = subscriptions_.find(name);
+  Subscription& subscription = *entry->second;
   subscription.topic.subscribers.Remove(subscriber, sink);
   if (!subscription.topic.subscribers.empty()) {
     return;
@@ -250,7 +250,7 @@ void StreamPublisher::Leave(SubscriberId subscriber, const StreamSink& sink,
       symbol->Remove(*subscription.stream);
     }
   }
-  subscriptions_.erase(place);
+  subscriptions_.erase(entry);
 }
 
 // ---- the market ----

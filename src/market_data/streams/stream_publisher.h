@@ -1,14 +1,14 @@
-// Implements StreamFeed: manages the subscriptions to JSON streams and the streams themselves, on
-// the router's thread.
+// Implements StreamFeed: manages the JSON streams and their subscriptions on the router thread.
 //
-// - A stream exists while it has subscribers. A name whose symbol does not exist yet waits for it.
-// - Messages caused by an entry are delivered when the entry is complete. Messages for the end of a
-//   period are delivered at the first moment between entries after it. Replayed entries cause none.
-// - Requests are handled between entries, in their order, and after everything that was on the ring
-//   when they were made. At most one query is answered in each duty cycle, so that the ring has
-//   priority.
+// - A stream exists while it has subscribers. A subscription to an unknown symbol waits until the
+//   symbol is listed.
+// - An entry's messages are delivered when the entry is complete. Periodic messages are delivered
+//   at the first entry boundary after the period ends. Replayed entries produce no messages.
+// - Requests are handled between entries, in order, and after everything that was on the ring when
+//   they were made. Each duty cycle serves at most one query, so that the ring has priority.
 //
-// Threads: the calls of StreamFeed: any. Seed: before the router starts. The rest: the router's.
+// Threads: any thread may call Continue and the StreamFeed methods. Seed runs before the router
+// starts, all other methods on the router thread.
 #pragma once
 
 #include <atomic>
@@ -40,20 +40,19 @@ namespace lockstep {
 
 class StreamPublisher final : public StreamFeed, public MarketObserver {
  public:
-  // `waker`: the router's thread sleeps on it. Both must outlive this object, which must outlive
-  // the router.
+  // The router thread sleeps on `waker`. Both arguments must outlive this object, which must
+  // outlive the router.
   StreamPublisher(const Clock& clock, Waker& waker) : clock_(clock), waker_(waker) {}
 
-  // Candles, 24-hour statistics and last prices continue from `seed`; trades up to its position do
-  // not change them.
+  // Candles, 24-hour statistics and last prices continue from `seed`. Trades up to the seed's log
+  // position do not change them.
   void Seed(MarketSeed seed) { seed_ = std::move(seed); }
 
-  // Reads a symbol's seed that contains everything up to `position`, and calls `done` with the
-  // position up to which it does. Any thread.
+  // Reads a symbol's seed that covers at least the log position `position`, and calls `done`, on
+  // any thread, with the log position that the seed actually covers.
   using SeedReader = std::function<void(
       std::int64_t position, std::function<void(std::int64_t position, SymbolSeed seed)> done)>;
-  // The symbol has come from another cluster: its candles and statistics continue from there. Any
-  // thread.
+  // Continues the candles and statistics of a symbol that has migrated here.
   void Continue(SymbolId symbol, SeedReader read);
 
   // StreamFeed
@@ -63,17 +62,17 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   void Ask(MarketQuery query, std::function<void(std::string)> response) override;
 
   // MarketObserver
-  void BeginTurn() override;
+  void BeginDutyCycle() override;
   void OnDefinition(std::span<const std::byte> message) override;
   SymbolObserver& OnSymbol(SymbolId symbol, const SymbolBook& book) override;
   void OnEntryEnd(bool replaying) override;
   std::size_t Work() override;
-  [[nodiscard]] bool IsHeard() const override { return !subscriptions_.empty(); }
+  [[nodiscard]] bool HasSubscribers() const override { return !subscriptions_.empty(); }
   [[nodiscard]] bool RequestsWaiting() const override;
   [[nodiscard]] std::int64_t LongestSleepNs() const override;
 
  private:
-  enum class RequestType : std::uint8_t { kSubscribe, kUnsubscribe, kForget, kAsk, kContinue };
+  enum class RequestType : std::uint8_t { kSubscribe, kUnsubscribe, kForget, kQuery, kContinue };
   struct Request {
     RequestType type;
     SubscriberId subscriber;
@@ -81,16 +80,16 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
     std::string name;
     MarketQuery query;
     std::function<void(std::string)> response;
-    std::function<void(SymbolStreams&)> step{};  // with the streams of query.symbols.front()
+    std::function<void(SymbolStreams&)> step{};  // runs on query.symbols.front()
   };
 
   // A name with at least one subscriber.
   struct Subscription {
     StreamTopic topic;
-    std::optional<StreamKey> key;  // nothing: the name has no meaning
-    // the symbol of the stream; null: all symbols, or not known yet
+    std::optional<StreamKey> key;  // empty for an invalid name
+    // The stream's symbol; null for all symbols, or while the symbol is unknown.
     SymbolStreams* symbol = nullptr;
-    std::unique_ptr<Stream> stream;  // null: there are no messages yet
+    std::unique_ptr<Stream> stream;  // null until the stream can start
   };
   using Owner = std::pair<const StreamSink*, SubscriberId>;
 
@@ -99,7 +98,7 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   void Subscribe(SubscriberId subscriber, StreamSink& sink, const std::string& name);
   void Unsubscribe(SubscriberId subscriber, const StreamSink& sink, const std::string& name);
   void Forget(SubscriberId subscriber, const StreamSink& sink);
-  void Answer(const Request& request);
+  void Respond(const Request& request);
   void EnqueueStep(SymbolId symbol, std::function<void(SymbolStreams&)> step);
   // Creates the subscription's stream if its symbol is known.
   void Attach(Subscription& subscription);
@@ -114,15 +113,15 @@ class StreamPublisher final : public StreamFeed, public MarketObserver {
   std::vector<Request> requests_;
   std::atomic<bool> has_requests_{false};
 
-  // Used only by the router's thread:
+  // Used only by the router thread:
   std::vector<Request> taken_requests_;
-  std::size_t next_request_ = 0;  // in taken_requests_
+  std::size_t next_request_ = 0;  // index into taken_requests_
   MarketSeed seed_;
   ReferenceData reference_;
   StreamContext context_;
   std::map<SymbolId, std::unique_ptr<SymbolStreams>> symbols_;
-  std::unordered_map<std::string, SymbolStreams*> symbol_of_name_;                // in lower case
-  std::vector<SymbolMarket*> markets_;                                            // of spot, by id
+  std::unordered_map<std::string, SymbolStreams*> symbol_of_name_;                // lower case
+  std::vector<SymbolMarket*> markets_;                                            // spot, by id
   std::vector<SymbolMarket*> contracts_;                                          // by id
   std::unordered_map<std::string, std::unique_ptr<Subscription>> subscriptions_;  // by name
   std::map<Owner, std::vector<std::string>> names_of_;

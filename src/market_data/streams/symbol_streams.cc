@@ -58,7 +58,7 @@ void SymbolStreams::Count(const TradeTick& trade) {
 void SymbolStreams::OnImage(std::uint64_t symbol_sequence) {
   trades_.clear();
   for (Stream* stream : streams_) {
-    stream->OnUnseen(symbol_sequence);
+    stream->OnSilentAdvance(symbol_sequence);
   }
 }
 
@@ -132,7 +132,7 @@ void SymbolStreams::OnContractEvent(std::span<const std::byte> message) {
   }
 }
 
-// A takeover is shown as an order that was filled at its limit.
+// A takeover is published as an order that was filled at its limit price.
 void SymbolStreams::OnClosing(std::span<const std::byte> message) {
   auto update = Decode<sbe::HoldingUpdate>(message);
   const std::int64_t lots = std::abs(update.closedQuantity());

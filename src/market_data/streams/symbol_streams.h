@@ -1,7 +1,7 @@
 // The subscribed streams of one symbol, and the market data that they use.
 //
 // Processes every trade, with or without subscribers.
-// Threads: the router's.
+// Threads: the router thread.
 #pragma once
 
 #include <cstddef>
@@ -20,15 +20,15 @@ class SymbolStreams final : public SymbolObserver {
  public:
   explicit SymbolStreams(const SymbolBook& book) : market_(book) {}
 
-  // `seed` contains the trades up to entry `position`. Null: it has none of this symbol.
+  // `seed` covers the trades up to the log position `position`. Null: the symbol had no trades.
   void Seed(std::int64_t position, const SymbolSeed* seed);
-  // Keeps the trades from now on for Continue. Returns the position of the last one before.
+  // Starts buffering trades for Continue. Returns the log position of the latest trade so far.
   std::int64_t AwaitSeed();
-  // The symbol has come from another cluster. `seed` also contains what happened there, and the trades
-  // here up to `position`.
+  // Applies the seed of a symbol that has migrated here. `seed` covers its trades on the other
+  // cluster, and the local trades up to `position`.
   void Continue(std::int64_t position, const SymbolSeed& seed);
 
-  // Calls `stream` for each entry until it is removed.
+  // Notifies `stream` of each entry until the stream is removed.
   void Add(Stream& stream) { streams_.push_back(&stream); }
   void Remove(Stream& stream) { std::erase(streams_, &stream); }
 
@@ -48,17 +48,17 @@ class SymbolStreams final : public SymbolObserver {
  private:
   void OnClosing(std::span<const std::byte> message);
 
-  // Adds a trade that no seed contains.
+  // Adds a trade that the seed does not cover.
   void Count(const TradeTick& trade);
 
   SymbolMarket market_;
   std::int64_t seed_position_ = INT64_MIN;
-  std::int64_t last_position_ = 0;     // of a trade
-  std::int64_t forced_last_lots_ = 0;  // of the last trade of a liquidation
+  std::int64_t last_position_ = 0;     // log position of the latest trade
+  std::int64_t forced_last_lots_ = 0;  // size of the latest liquidation fill
   bool awaits_seed_ = false;
-  std::vector<std::pair<std::int64_t, TradeTick>> awaiting_;  // with their positions
+  std::vector<std::pair<std::int64_t, TradeTick>> awaiting_;  // with log positions
   std::vector<Stream*> streams_;
-  std::vector<TradeTick> trades_;  // of the current entry; only filled while there are streams
+  std::vector<TradeTick> trades_;  // the current entry's trades; empty without streams
 };
 
 }  // namespace lockstep

@@ -54,8 +54,8 @@ TickerStream::TickerStream(SymbolMarket& market, std::int64_t period_ns, const S
                            StreamContext& context)
     : WindowStream(period_ns, topic, context), market_(market), sent_best_(market.Best()) {
   const TickerStatistics statistics = market_.Statistics(now().wall_ns);
-  sent_ = TickerMark(market_, statistics);
-  WakeWhenWallIs(statistics.next_change_ns);
+  sent_ = TickerVersion(market_, statistics);
+  WakeAtWallTime(statistics.next_change_ns);
 }
 
 void TickerStream::OnEntry(const MarketEntry& entry) {
@@ -66,15 +66,15 @@ void TickerStream::OnEntry(const MarketEntry& entry) {
 
 void TickerStream::OnTimer() {
   const TickerStatistics statistics = market_.Statistics(now().wall_ns);
-  const TickerMark mark(market_, statistics);
+  const TickerVersion version(market_, statistics);
   const BestPrices best = market_.Best();
-  if (mark != sent_ || best != sent_best_) {
-    sent_ = mark;
+  if (version != sent_ || best != sent_best_) {
+    sent_ = version;
     sent_best_ = best;
     Append(Begin(), statistics, best);
     Send();
   }
-  WakeWhenWallIs(statistics.next_change_ns);
+  WakeAtWallTime(statistics.next_change_ns);
 }
 
 void TickerStream::OnSubscriber() {
@@ -121,19 +121,19 @@ MiniTickerStream::MiniTickerStream(SymbolMarket& market, std::int64_t period_ns,
                                    const StreamTopic& topic, StreamContext& context)
     : WindowStream(period_ns, topic, context), market_(market) {
   const TickerStatistics statistics = market_.Statistics(now().wall_ns);
-  sent_ = TickerMark(market_, statistics);
-  WakeWhenWallIs(statistics.next_change_ns);
+  sent_ = TickerVersion(market_, statistics);
+  WakeAtWallTime(statistics.next_change_ns);
 }
 
 void MiniTickerStream::OnTimer() {
   const TickerStatistics statistics = market_.Statistics(now().wall_ns);
-  const TickerMark mark(market_, statistics);
-  if (mark != sent_) {
-    sent_ = mark;
+  const TickerVersion version(market_, statistics);
+  if (version != sent_) {
+    sent_ = version;
     AppendMiniTicker(Begin(), market_.text(), statistics, now().wall_ns);
     Send();
   }
-  WakeWhenWallIs(statistics.next_change_ns);
+  WakeAtWallTime(statistics.next_change_ns);
 }
 
 void MiniTickerStream::OnSubscriber() {
@@ -150,10 +150,10 @@ AllMiniTickersStream::AllMiniTickersStream(const std::vector<SymbolMarket*>& mar
   std::int64_t next_change_ns = INT64_MAX;
   for (SymbolMarket* market : markets_) {
     const TickerStatistics statistics = market->Statistics(now().wall_ns);
-    sent_[market] = TickerMark(*market, statistics);
+    sent_[market] = TickerVersion(*market, statistics);
     next_change_ns = std::min(next_change_ns, statistics.next_change_ns);
   }
-  WakeWhenWallIs(next_change_ns);
+  WakeAtWallTime(next_change_ns);
 }
 
 void AllMiniTickersStream::OnTimer() {
@@ -163,12 +163,12 @@ void AllMiniTickersStream::OnTimer() {
   for (SymbolMarket* market : markets_) {
     const TickerStatistics statistics = market->Statistics(now().wall_ns);
     next_change_ns = std::min(next_change_ns, statistics.next_change_ns);
-    const TickerMark mark(*market, statistics);
-    TickerMark& sent = sent_[market];
-    if (mark == sent) {
+    const TickerVersion version(*market, statistics);
+    TickerVersion& sent = sent_[market];
+    if (version == sent) {
       continue;
     }
-    sent = mark;
+    sent = version;
     if (out.back() != '[') {
       out += ',';
     }
@@ -179,7 +179,7 @@ void AllMiniTickersStream::OnTimer() {
     Send();
     value_.clear();
   }
-  WakeWhenWallIs(next_change_ns);
+  WakeAtWallTime(next_change_ns);
 }
 
 void AllMiniTickersStream::OnSubscriber() {
@@ -207,7 +207,7 @@ AveragePriceStream::AveragePriceStream(SymbolMarket& market, std::int64_t period
   const AveragePrice average = market_.Average(now().wall_ns);
   sent_price_ = average.price;
   sent_trade_ns_ = average.last_trade_ns;
-  WakeWhenWallIs(average.next_change_ns);
+  WakeAtWallTime(average.next_change_ns);
 }
 
 void AveragePriceStream::OnTimer() {
@@ -218,7 +218,7 @@ void AveragePriceStream::OnTimer() {
     Append(Begin(), average);
     Send();
   }
-  WakeWhenWallIs(average.next_change_ns);
+  WakeAtWallTime(average.next_change_ns);
 }
 
 void AveragePriceStream::OnSubscriber() {

@@ -1,5 +1,5 @@
 // Statistics of the last 24 hours (<s>@ticker, <s>@miniTicker, !miniTicker@arr) and of the last
-// five minutes (<s>@avgPrice). Each is sent once in a period in which it changed: by a trade, or
+// five minutes (<s>@avgPrice). Each is sent once per period if it changed, through a trade or
 // because old trades left the window. The ticker is also sent if the best prices changed.
 #pragma once
 
@@ -12,19 +12,19 @@
 
 namespace lockstep {
 
-// If two marks of a symbol are equal, its statistics are equal except for the time.
-struct TickerMark {
+// If two versions of a symbol's ticker are equal, its statistics differ only in the time.
+struct TickerVersion {
   std::uint64_t last_trade_id = 0;
   std::uint64_t trade_count = 0;
 
-  TickerMark() = default;
-  TickerMark(const SymbolMarket& market, const TickerStatistics& statistics)
+  TickerVersion() = default;
+  TickerVersion(const SymbolMarket& market, const TickerStatistics& statistics)
       : last_trade_id(market.last().trade_id), trade_count(statistics.trade_count) {}
 
-  friend bool operator==(const TickerMark&, const TickerMark&) = default;
+  friend bool operator==(const TickerVersion&, const TickerVersion&) = default;
 };
 
-// A value of a window of time. It changes with each trade, and when old trades leave the window.
+// A statistic over a rolling window. It changes with each trade, and when old trades expire.
 class WindowStream : public Stream {
  public:
   WindowStream(std::int64_t period_ns, const StreamTopic& topic, StreamContext& context)
@@ -56,7 +56,7 @@ class TickerStream final : public WindowStream {
   void Append(std::string& out, const TickerStatistics& statistics, const BestPrices& best) const;
 
   SymbolMarket& market_;
-  TickerMark sent_;
+  TickerVersion sent_;
   BestPrices sent_best_;
 };
 
@@ -70,14 +70,14 @@ class MiniTickerStream final : public WindowStream {
 
  private:
   SymbolMarket& market_;
-  TickerMark sent_;
+  TickerVersion sent_;
 };
 
-// An array of the symbols whose statistics changed; the first message of a subscription has all of
-// them. OnEntry is called for the entries of every symbol.
+// Sends an array of the symbols whose statistics changed; a subscription's first message has all
+// symbols. OnEntry is called for the entries of every symbol.
 class AllMiniTickersStream final : public WindowStream {
  public:
-  // `markets`: always all symbols; must outlive the stream.
+  // `markets` always lists all symbols, and must outlive the stream.
   AllMiniTickersStream(const std::vector<SymbolMarket*>& markets, std::int64_t period_ns,
                        const StreamTopic& topic, StreamContext& context);
 
@@ -86,9 +86,9 @@ class AllMiniTickersStream final : public WindowStream {
 
  private:
   const std::vector<SymbolMarket*>& markets_;
-  std::map<const SymbolMarket*, TickerMark> sent_;
-  // The message for new subscribers. It may be long, so it is reused within a period until the next
-  // update. Empty: there is none.
+  std::map<const SymbolMarket*, TickerVersion> sent_;
+  // The cached message for new subscribers, if any. It may be long, so it is reused within a period
+  // until the next update.
   std::string value_;
   std::int64_t value_ns_ = 0;  // monotonic
 };

@@ -12,7 +12,7 @@
 namespace lockstep {
 namespace {
 
-// The last fields of both kinds of messages, from the time on.
+// Writes the trailing fields that both message types share, starting with the trade time.
 void AppendTradeEnd(std::string& out, const TradeTick& trade) {
   out += R"(,"T":)";
   AppendMs(out, trade.time_ns);

@@ -1,6 +1,6 @@
 // Trades, sent after each entry.
 // - <s>@trade, /topic/market/trade/S: each fill
-// - <s>@aggTrade: the fills of one taker at one price together
+// - <s>@aggTrade: one taker's fills at one price, aggregated
 #pragma once
 
 #include <span>
@@ -20,7 +20,7 @@ class TradeStream final : public Stream {
   const SymbolMarket& market_;
 };
 
-// A taker's command is always within one log entry, so the fills of an entry are complete.
+// A taker's command never spans log entries, so each entry holds complete aggregates.
 class AggregateTradeStream final : public Stream {
  public:
   AggregateTradeStream(const SymbolMarket& market, const StreamTopic& topic, StreamContext& context)
@@ -29,7 +29,7 @@ class AggregateTradeStream final : public Stream {
   void OnEntry(const MarketEntry& entry) override;
 
  private:
-  // `fills`: all fills with one aggregate trade id.
+  // `fills` are all the fills with one aggregate trade id.
   void SendAggregate(const MarketEntry& entry, std::span<const TradeTick> fills);
 
   const SymbolMarket& market_;

@@ -8,8 +8,8 @@
 namespace lockstep {
 namespace {
 
-// The trades in `whole` before `part`, its newest piece. High and low stay unchanged, because the
-// result is only used together with `part`.
+// Subtracts `part`, the newest piece of `whole`. High and low stay unchanged, because the result is
+// only used together with `part`.
 Candle Without(const Candle& whole, const Candle& part) {
   if (part.trade_count == 0 || part.open_ns < whole.open_ns) {
     return whole;

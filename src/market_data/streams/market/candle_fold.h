@@ -4,8 +4,8 @@
 // into the minute's. When the minute ends, its candle is merged into those of all longer intervals,
 // which are all whole numbers of minutes. So a trade costs one Candle::Add, whatever the number of
 // intervals.
-// Only trades move the time here (engine time never steps back). A caller that must end a candle by
-// the wall clock compares its open time itself.
+// Only trades advance the time here (engine time never goes back). A caller that must close a
+// candle by the wall clock checks the candle's open time itself.
 // Threads: one.
 #pragma once
 
@@ -19,17 +19,17 @@ namespace lockstep {
 
 class CandleFold {
  public:
-  // The current candle of each interval, all for the same moment; trade_count 0: no trades in it.
+  // The current candle of each interval, all as of one instant. A trade_count of 0 means empty.
   using Candles = std::array<Candle, kCandleIntervals>;
 
-  // Continues from `present`. Call it before the first trade.
+  // Continues from `present`. Call before the first trade.
   void Seed(const Candles& present);
 
   // Whether RollTo must be called before adding a trade at `time_ns`.
   [[nodiscard]] bool NeedsRoll(std::int64_t time_ns) const { return time_ns >= second_end_ns_; }
 
-  // Makes the second of `time_ns` the current one. If this ends a minute with trades, calls
-  // on_minute(const Candle&) with it. Requires NeedsRoll.
+  // Advances to the second that contains `time_ns`. If that closes a minute with trades, passes the
+  // minute to on_minute(const Candle&). Requires NeedsRoll.
   template <class OnMinute>
   void RollTo(std::int64_t time_ns, OnMinute&& on_minute);
 
@@ -39,18 +39,18 @@ class CandleFold {
     closed_[0].Add(price_ticks, quantity_lots, taker_is_buyer, trade_id);
   }
 
-  // The candle that contains the last trade; trade_count 0: there has been no trade yet.
+  // The candle that contains the last trade. Its trade_count is 0 before the first trade.
   [[nodiscard]] Candle Present(CandleInterval interval) const;
 
  private:
   static constexpr auto kSecond = static_cast<std::size_t>(CandleInterval::k1s);
   static constexpr auto kMinute = static_cast<std::size_t>(CandleInterval::k1m);
 
-  // Begins a new candle in each interval longer than a minute that has ended by `time_ns`.
+  // Opens a new candle in each interval longer than a minute that has ended by `time_ns`.
   void RollLongIntervals(std::int64_t time_ns);
 
-  // For each interval, what has been merged so far. The second: all its trades. The minute: its
-  // completed seconds. The others: their completed minutes.
+  // What has been merged into each interval so far: all trades for the second, completed seconds
+  // for the minute, and completed minutes for the longer intervals.
   Candles closed_{};
   std::array<std::int64_t, kCandleIntervals> end_ns_{};
   std::int64_t second_end_ns_ = 0;

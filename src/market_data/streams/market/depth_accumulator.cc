@@ -6,7 +6,7 @@ namespace lockstep {
 
 void DepthAccumulator::Restart(std::uint64_t update_id) {
   touched_.clear();
-  unite_at_ = kFewest;
+  deduplicate_at_ = kMinDeduplicateSize;
   last_update_id_ = update_id;
 }
 
@@ -14,9 +14,9 @@ void DepthAccumulator::Add(std::span<const DepthFold::Change> changes) {
   for (const DepthFold::Change& change : changes) {
     touched_.push_back(DepthFold::Touched::At(change.side, change.price_ticks));
   }
-  if (touched_.size() >= unite_at_) {
-    DepthFold::SortAndUnite(touched_);
-    unite_at_ = std::max(kFewest, 2 * touched_.size());
+  if (touched_.size() >= deduplicate_at_) {
+    DepthFold::SortAndDeduplicate(touched_);
+    deduplicate_at_ = std::max(kMinDeduplicateSize, 2 * touched_.size());
   }
 }
 

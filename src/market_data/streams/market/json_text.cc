@@ -56,7 +56,7 @@ void AppendWideDecimal(std::string& out, Int128 units, int scale) {
   Int128 fraction = units % unit;
   fraction = scale > kTextDecimals ? fraction / WidePowerOfTen(scale - kTextDecimals)
                                    : fraction * WidePowerOfTen(kTextDecimals - scale);
-  // In two halves of 18 digits: numbers of more than 64 bits are rare.
+  // Formats two halves of 18 digits each; numbers wider than 64 bits are rare.
   constexpr std::int64_t kHalf = 1'000'000'000'000'000'000;
   if (whole >= kHalf) {
     AppendNumber(out, static_cast<std::uint64_t>(whole / kHalf));

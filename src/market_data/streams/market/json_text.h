@@ -25,17 +25,17 @@ inline void AppendUs(std::string& out, std::int64_t time_ns) {
 }
 inline void AppendBool(std::string& out, bool value) { out += value ? "true" : "false"; }
 
-// Appends `units` of 10^-scale in quotes, as "1.50000000"; further places are cut off. scale: 0 to
-// 2 × limits::kMaxScale.
+// Appends `units` of 10^-scale in quotes, as "1.50000000", and truncates further decimals. `scale`
+// ranges from 0 to 2 × limits::kMaxScale.
 void AppendWideDecimal(std::string& out, Int128 units, int scale);
 
 // Appends thousandths in quotes, as "-0.740".
 void AppendThousandths(std::string& out, std::int64_t value);
 
-// `text` with JSON's escapes, without quotes. Only for printable ASCII.
+// Escapes `text` for JSON, without adding quotes. Supports only printable ASCII.
 [[nodiscard]] std::string JsonEscaped(std::string_view text);
 
-// Writes the numbers of one symbol.
+// Formats one symbol's name, prices and quantities.
 class SymbolText {
  public:
   SymbolText() = default;
@@ -49,7 +49,7 @@ class SymbolText {
   void AppendName(std::string& out) const;
   void AppendPrice(std::string& out, std::int64_t price_ticks) const;
   void AppendQuantity(std::string& out, std::int64_t quantity_lots) const;
-  // `quote`: in units of price × quantity, like the quote volumes of Candle.
+  // `quote` is in units of price × quantity, like Candle's quote volumes.
   void AppendQuote(std::string& out, Int128 quote) const;
 
   // ["price","quantity"]

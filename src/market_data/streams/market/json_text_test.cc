@@ -28,7 +28,7 @@ TEST(JsonText, WideDecimalsHaveEightPlaces) {
   EXPECT_EQ(Wide(0, 0), R"("0.00000000")");
   EXPECT_EQ(Wide(15, 1), R"("1.50000000")");
   EXPECT_EQ(Wide(-15, 1), R"("-1.50000000")");
-  EXPECT_EQ(Wide(123'456'789'012, 10), R"("12.34567890")");  // further places are cut off
+  EXPECT_EQ(Wide(123'456'789'012, 10), R"("12.34567890")");  // truncated
   EXPECT_EQ(Wide(Int128{10'000'000'000'000'000} * 10'000'000'000 + 7, 0),
             R"("100000000000000000000000007.00000000")");
   EXPECT_EQ(Wide(Int128{INT64_MAX} * INT64_MAX, 16), R"("8507059173023461584739.69077842")");

@@ -16,10 +16,11 @@
 namespace lockstep {
 namespace {
 
-// Writes one symbol's answer to one query.
-class Answer {
+// Writes one symbol's part of a response.
+class ResponseWriter {
  public:
-  Answer(std::string& out, const MarketQuery& query, SymbolMarket& market, std::int64_t wall_ns)
+  ResponseWriter(std::string& out, const MarketQuery& query, SymbolMarket& market,
+                 std::int64_t wall_ns)
       : out_(out),
         query_(query),
         market_(market),
@@ -49,8 +50,8 @@ class Answer {
     const SymbolBook& book = market_.book();
     out_ += R"({"lastUpdateId":)";
     AppendInteger(out_, book.symbol_sequence());
-    WriteTimeOfContract(R"(,"E":)");
-    WriteTimeOfContract(R"(,"T":)");
+    WriteContractTime(R"(,"E":)");
+    WriteContractTime(R"(,"T":)");
     out_ += R"(,"bids":)";
     text_.AppendBest(out_, book.depth().levels(BookSide::kBuy), query_.limit);
     out_ += R"(,"asks":)";
@@ -73,14 +74,14 @@ class Answer {
   void WritePrice() {
     json_.Name();
     json_.Price(R"(,"price":)", market_.last().price_ticks);
-    WriteTimeOfContract(R"(,"time":)");
+    WriteContractTime(R"(,"time":)");
     out_ += '}';
   }
 
   void WriteBookTicker() {
     json_.Name();
     WriteBest();
-    WriteTimeOfContract(R"(,"time":)");
+    WriteContractTime(R"(,"time":)");
     out_ += '}';
   }
 
@@ -94,7 +95,7 @@ class Answer {
     out_ += '}';
   }
 
-  void WriteTimeOfContract(const char* key) {
+  void WriteContractTime(const char* key) {
     if (market_.is_contract()) {
       json_.Time(key, wall_ns_);
     }
@@ -118,14 +119,14 @@ class Answer {
 
 }  // namespace
 
-std::string AnswerMarketQuery(const MarketQuery& query, std::span<SymbolMarket* const> markets,
-                              std::int64_t wall_ns) {
+std::string BuildMarketResponse(const MarketQuery& query, std::span<SymbolMarket* const> markets,
+                                std::int64_t wall_ns) {
   std::string out;
   if (!query.as_array && query.symbols.size() == 1) {
     if (markets.empty()) {
       return "{}";
     }
-    Answer(out, query, *markets.front(), wall_ns).Write();
+    ResponseWriter(out, query, *markets.front(), wall_ns).Write();
     return out;
   }
   out += '[';
@@ -133,7 +134,7 @@ std::string AnswerMarketQuery(const MarketQuery& query, std::span<SymbolMarket* 
     if (out.size() > 1) {
       out += ',';
     }
-    Answer(out, query, *market, wall_ns).Write();
+    ResponseWriter(out, query, *market, wall_ns).Write();
   }
   out += ']';
   return out;

@@ -1,6 +1,6 @@
-// Answers to MarketQuery in the form of Binance's REST API (api/v3/depth, ticker/24hr,
-// ticker/price, ticker/bookTicker, avgPrice).
-// Threads: the router's.
+// Builds the responses to a MarketQuery in the format of Binance's REST API (api/v3/depth,
+// ticker/24hr, ticker/price, ticker/bookTicker, avgPrice).
+// Threads: the router thread.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,10 @@
 
 namespace lockstep {
 
-// `markets`: the known symbols of the query. An array has them in this order; otherwise the answer
-// is the first one, or "{}" if there is none.
-[[nodiscard]] std::string AnswerMarketQuery(const MarketQuery& query,
-                                            std::span<SymbolMarket* const> markets,
-                                            std::int64_t wall_ns);
+// `markets` are the query's known symbols. An array response lists them in this order; any other
+// response describes the first market, or is "{}" if there is none.
+[[nodiscard]] std::string BuildMarketResponse(const MarketQuery& query,
+                                              std::span<SymbolMarket* const> markets,
+                                              std::int64_t wall_ns);
 
 }  // namespace lockstep

@@ -1,6 +1,5 @@
-// Results of trades before the part of the log that a start replays. They come from history at the
-// start, so that candles, 24-hour statistics and last prices continue as if the process had never
-// ended.
+// The state left by trades that precede the replayed part of the log. History provides it at
+// startup, so that candles, 24-hour statistics and last prices continue across a restart.
 #pragma once
 
 #include <cstdint>
@@ -13,7 +12,7 @@
 
 namespace lockstep {
 
-// The last trade of a symbol, for its statistics; trade_id 0: there was none.
+// A symbol's last trade, for its statistics. A trade_id of 0 means that there was none.
 struct LastTrade {
   std::uint64_t trade_id = 0;
   std::int64_t price_ticks = 0;
@@ -22,17 +21,17 @@ struct LastTrade {
 };
 
 struct SymbolSeed {
-  // The minutes with trades in the last 24 hours and one minute, in order of time. Older ones may
-  // be missing or present. The minute of the last trade is taken from `present`.
+  // The minutes with trades in the last 24 hours plus one minute, in time order. Older minutes are
+  // optional. The minute of the last trade is taken from `present`.
   std::vector<Candle> minutes;
-  // For each interval, the candle that contains the last trade. The second's may be missing
-  // (trade_count 0): its trades are then counted from the minute on.
+  // For each interval, the candle that contains the last trade. The one-second candle may be
+  // missing (trade_count 0); its trades then count only in the minute and longer intervals.
   CandleFold::Candles present{};
   LastTrade last;
 };
 
 struct MarketSeed {
-  // The seed contains every trade up to this entry, and none after it. -1: the seed is empty.
+  // The seed covers exactly the trades up to this log position; -1: the seed is empty.
   std::int64_t position = -1;
   std::map<SymbolId, SymbolSeed> symbols;
 };

@@ -1,7 +1,7 @@
-// Everything that the streams know of one symbol, with or without subscribers: the form of its
-// numbers, its book, its last trade, its candles and its last 24 hours.
+// The state that the streams keep for one symbol, with or without subscribers: its number format,
+// book, last trade, candles and last 24 hours.
 //
-// Threads: the router's.
+// Threads: the router thread.
 #pragma once
 
 #include <cstdint>
@@ -38,7 +38,7 @@ struct BestPrices {
 };
 
 struct AveragePrice {
-  Int128 price = 0;  // in 10^-8; the last price if there was no trade in the last minutes
+  Int128 price = 0;  // in 10^-8; the last price if the window has no trades
   std::int64_t last_trade_ns = 0;
   std::int64_t next_change_ns = INT64_MAX;  // when old trades leave the window
 };
@@ -48,14 +48,13 @@ class SymbolMarket {
   explicit SymbolMarket(const SymbolBook& book) : book_(book) {}
 
   void SetText(const SymbolText& text) { text_ = text; }
-  // From now on the symbol is a perpetual contract, whose messages have the form of futures.
+  // Marks the symbol as a perpetual contract, whose messages use the futures format.
   void MakeContract(AccountId fund) { fund_ = fund; }
   void SetMark(const ContractMark& mark) { mark_ = mark; }
-  // Replaces all trades so far.
+  // Replaces the state built from all earlier trades.
   void Seed(const SymbolSeed& seed);
 
-  // Whether RollTo must be called before adding a trade at `time_ns`, because it is in a later
-  // second than the last one.
+  // Whether `time_ns` is in a later second than the last trade, so that RollTo must precede Add.
   [[nodiscard]] bool NeedsRoll(std::int64_t time_ns) const { return candles_.NeedsRoll(time_ns); }
   void RollTo(std::int64_t time_ns);
   void Add(const TradeTick& trade);
@@ -66,12 +65,12 @@ class SymbolMarket {
   [[nodiscard]] AccountId fund() const { return fund_; }
   [[nodiscard]] const ContractMark& mark() const { return mark_; }
   [[nodiscard]] const LastTrade& last() const { return last_; }
-  [[nodiscard]] Candle PresentCandle(CandleInterval interval) const {
+  [[nodiscard]] Candle CurrentCandle(CandleInterval interval) const {
     return candles_.Present(interval);
   }
   [[nodiscard]] BestPrices Best() const;
 
-  // At `wall_ns`, or at the time of the last trade if that is later.
+  // As of `wall_ns`, or of the last trade if that is later.
   [[nodiscard]] TickerStatistics Statistics(std::int64_t wall_ns);
   [[nodiscard]] AveragePrice Average(std::int64_t wall_ns) const;
 

@@ -1,4 +1,4 @@
-// Compares candles and 24-hour statistics with a simple calculation over all trades.
+// Compares candles and 24-hour statistics with a naive calculation over all trades.
 
 #include "market_data/streams/market/symbol_market.h"
 
@@ -24,7 +24,7 @@ constexpr std::int64_t kDay = 1'440 * kMinute;
 constexpr std::int64_t kStartNs = 1'767'225'600 * kNsPerSecond;  // 2026-01-01
 constexpr int kPriceScale = 2;
 
-// Trades in groups: mostly within seconds, sometimes hours or days apart.
+// Generates bursts of trades: mostly seconds apart, sometimes hours or days.
 class RandomTrades {
  public:
   explicit RandomTrades(std::uint64_t seed) : random_(seed) {}
@@ -89,7 +89,7 @@ void ExpectCandles(const SymbolMarket& market, const std::vector<TradeTick>& tra
   for (int i = 0; i < kCandleIntervals; ++i) {
     const auto interval = static_cast<CandleInterval>(i);
     SCOPED_TRACE(CandleIntervalText(interval));
-    ExpectSame(market.PresentCandle(interval),
+    ExpectSame(market.CurrentCandle(interval),
                Recount(trades, CandleOpenNs(interval, trades.back().time_ns)));
   }
 }
@@ -130,7 +130,7 @@ void ExpectStatistics(SymbolMarket& market, const std::vector<TradeTick>& trades
               (recent.trade_count == 0 ? Int128{last} * 1'000'000 : AverageOf(recent)));
 }
 
-TEST(SymbolMarket, CandlesAndStatisticsAreThoseOfTheTrades) {
+TEST(SymbolMarket, CandlesAndStatisticsMatchTheTrades) {
   for (std::uint64_t seed = 1; seed <= 3; ++seed) {
     RandomTrades source(seed);
     SymbolBook book;
@@ -195,7 +195,7 @@ SymbolSeed SeedOf(const std::vector<TradeTick>& trades) {
   return seed;
 }
 
-TEST(SymbolMarket, ASeedGoesOnAsIfNothingHadEnded) {
+TEST(SymbolMarket, ContinuesSeamlesslyFromASeed) {
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
     RandomTrades source(seed);
     const std::uint64_t known = 1 + source.Roll(500);

@@ -1,4 +1,4 @@
-// The parts of tickers in the dialect's JSON, each with a comma before it.
+// Writes the fields of a ticker in the Binance API's JSON, each with a leading comma.
 #pragma once
 
 #include <cstdint>
@@ -11,11 +11,11 @@ namespace lockstep {
 
 class TickerJson {
  public:
-  // All must outlive this object.
+  // The arguments must outlive this object.
   TickerJson(std::string& out, const SymbolText& symbol, bool microseconds)
       : out_(out), symbol_(symbol), microseconds_(microseconds) {}
 
-  // Begins the object.
+  // Opens the object and writes the symbol.
   void Name();
   void Price(const char* key, std::int64_t price_ticks);
   void Quantity(const char* key, std::int64_t quantity_lots);
@@ -24,10 +24,10 @@ class TickerJson {
   void Change(const TickerStatistics& statistics);
   // Open, high and low.
   void Range(const TickerStatistics& statistics);
-  // Volumes, times and trades. Ends the object.
+  // Volumes, times and trades. Closes the object.
   void Totals(const TickerStatistics& statistics);
 
-  // A whole ticker of a window. `is_mini`: without change and average.
+  // Writes a window's complete ticker. `is_mini` omits the change and the average price.
   void Window(const TickerStatistics& statistics, bool is_mini);
 
  private:

@@ -24,7 +24,7 @@ std::int64_t PercentOf(std::int64_t change, std::int64_t open) {
 }  // namespace
 
 Int128 AveragePriceOf(Int128 quote_volume, std::int64_t volume, int price_scale) {
-  // Whole ticks and the rest are calculated separately, so that nothing exceeds 128 bits.
+  // Whole ticks and the remainder are computed separately, so that nothing overflows 128 bits.
   const int more_places = kTextDecimals - price_scale;
   return TimesPowerOfTen(quote_volume / volume, more_places) +
          TimesPowerOfTen(quote_volume % volume, more_places) / volume;

@@ -1,5 +1,5 @@
-// Statistics of a symbol's trades in a span of time, for a ticker. If there was no trade, all prices
-// are the last one before, and the trade ids are -1.
+// A symbol's ticker statistics over a time window. If the window has no trades, all prices equal
+// the last earlier price, and the trade ids are -1.
 #pragma once
 
 #include <cstdint>
@@ -16,8 +16,8 @@ struct TickerStatistics {
   std::int64_t last_quantity = 0;
   std::int64_t change = 0;                      // last - open
   std::int64_t change_thousandths_percent = 0;  // of open, rounded half away from zero
-  std::int64_t previous_close = 0;  // price of the trade before the window's first; 0: none
-  Int128 average = 0;               // quote volume / volume, in 10^-8, cut off
+  std::int64_t previous_close = 0;              // the last price before the window; 0: none
+  Int128 average = 0;                           // quote volume / volume, in 10^-8, truncated
   std::int64_t volume = 0;
   Int128 quote_volume = 0;
   std::int64_t first_trade_id = -1;
@@ -27,10 +27,10 @@ struct TickerStatistics {
   std::int64_t close_time_ns = 0;
   std::int64_t next_change_ns = INT64_MAX;  // when old trades leave the window
 
-  // All prices as they are without a trade.
+  // Sets all prices for a window without trades.
   void SetPrice(std::int64_t price) { open = high = low = last = price; }
-  // Calculates everything that depends on the trades (a Candle, or a TickerWindow::Totals). Requires
-  // `last`, and at least one trade.
+  // Computes the fields that depend on the trades (a Candle or a TickerWindow::Totals). Requires
+  // that `last` is set and that there is at least one trade.
   template <class Trades>
   void Take(const Trades& trades, int price_scale) {
     open = trades.open;
@@ -48,7 +48,7 @@ struct TickerStatistics {
   void Compare(int price_scale);
 };
 
-// quote volume / volume in 10^-8, cut off. Requires a volume.
+// Returns quote volume / volume in 10^-8, truncated. Requires a non-zero volume.
 [[nodiscard]] Int128 AveragePriceOf(Int128 quote_volume, std::int64_t volume, int price_scale);
 
 }  // namespace lockstep

@@ -10,13 +10,13 @@
 namespace lockstep {
 namespace {
 
-// Open time of the first of `minutes` whole minutes before the one of `now_ns`.
+// The open time of the minute that is `minutes` before the minute of `now_ns`.
 std::int64_t StartNs(std::int64_t now_ns, std::int64_t minutes) {
   const std::int64_t minute_ns = CandleOpenNs(CandleInterval::k1m, now_ns);
   return std::max<std::int64_t>(0, minute_ns - minutes * TickerWindow::kMinuteNs);
 }
 
-// When `minute` is no longer one of the `minutes` before the current one.
+// When `minute` drops out of a window of `minutes` minutes before the current one.
 std::int64_t LeavesAt(const Candle& minute, std::int64_t minutes) {
   return minute.open_ns + (minutes + 1) * TickerWindow::kMinuteNs;
 }
@@ -104,7 +104,7 @@ TickerWindow::Average TickerWindow::AverageAt(std::int64_t now_ns, const Candle&
   const auto take = [&](const Candle& minute) {
     average.volume += minute.volume;
     average.quote_volume += minute.quote_volume;
-    // The minutes are read from the newest to the oldest, so the last value counts.
+    // The minutes are visited newest first, so the oldest minute's value wins.
     average.next_change_ns = LeavesAt(minute, kBefore);
   };
   if (present.trade_count > 0 && present.open_ns >= start_ns) {

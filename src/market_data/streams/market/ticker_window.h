@@ -2,9 +2,9 @@
 // the window is up to 59.999 s longer than a day.
 //
 // Shape: a queue of the minutes with trades, and running sums; monotonic queues for high and low.
-// Minutes that are too old are removed when the window is read or a minute is added. If the time
-// steps back, removed minutes do not return.
-// Cost: O(1) amortised for each added or removed minute, nothing for a trade.
+// Expired minutes are removed when the window is read or a minute is added, and do not return if
+// the clock steps back.
+// Cost: O(1) amortised per added or removed minute, nothing per trade.
 // Threads: one.
 #pragma once
 
@@ -33,7 +33,7 @@ class TickerWindow {
     std::uint64_t last_trade_id = 0;
     // Price of the last trade before the window; 0: there was none.
     std::int64_t previous_close = 0;
-    std::int64_t start_ns = 0;  // of the window
+    std::int64_t start_ns = 0;  // start of the window
     // When the next minute leaves the window; INT64_MAX: the window is empty.
     std::int64_t next_change_ns = INT64_MAX;
   };
@@ -44,11 +44,11 @@ class TickerWindow {
     std::int64_t next_change_ns = INT64_MAX;
   };
 
-  // Adds a completed minute. It must be later than all others and have at least one trade.
+  // Adds a completed minute, which must be the latest so far and have at least one trade.
   void Add(const Candle& minute);
 
-  // At `now_ns`. `present`: the minute of the last trade, which has not been added yet; it may be
-  // earlier than the minute of `now_ns`.
+  // The totals at `now_ns`. `present` is the last trade's minute, which has not been added yet and
+  // may be earlier than the minute of `now_ns`.
   [[nodiscard]] Totals TotalsAt(std::int64_t now_ns, const Candle& present);
   [[nodiscard]] Average AverageAt(std::int64_t now_ns, const Candle& present) const;
 
@@ -59,7 +59,7 @@ class TickerWindow {
   };
 
   void DropBefore(std::int64_t start_ns);
-  // Removes entries from the end of `queue` that `extreme` replaces, then adds it.
+  // Pops the entries that `extreme` supersedes from the back of `queue`, then pushes it.
   template <class Better>
   static void Push(std::deque<Extreme>& queue, Extreme extreme, Better better);
 
