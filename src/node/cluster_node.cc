@@ -31,11 +31,11 @@
 namespace lockstep {
 namespace {
 
-// A status older than this is out of date.
+// A status older than this is stale.
 constexpr std::int64_t kFreshNs = kNsPerSecond;
-constexpr std::int64_t kToldEveryNs = 5 * kNsPerSecond;
-constexpr std::int64_t kWatchedEveryNs = 100 * kNsPerMs;
-// Longer than an election takes, even one that fails at first.
+constexpr std::int64_t kReportIntervalNs = 5 * kNsPerSecond;
+constexpr std::int64_t kWatchIntervalNs = 100 * kNsPerMs;
+// Longer than an election takes, even if its first round fails.
 constexpr std::int64_t kLeaderlessNs = 5 * kNsPerSecond;
 constexpr int kDivergedExit = 5;
 constexpr int kReseedExit = 6;
@@ -81,7 +81,7 @@ ClusterNode::ClusterNode(const Parts& parts)
       member_keys_(parts.config),
       healed_(ReadHealRecord(parts.config.data_directory).value_or(HealRecord()).healed),
       led_ns_(parts.clock.MonotonicNs()),
-      // the sequencer reports an unreadable file
+      // The sequencer reports an unreadable file.
       log_base_(ReadLogBase(parts.config.data_directory).value_or(0)) {}
 
 void ClusterNode::Start() {
@@ -168,25 +168,25 @@ std::optional<std::string> ClusterNode::Trouble() const {
   }
   const std::string why = WaitsFor();
   return fmt::format("no leader for {} s: {}", since_ns / kNsPerSecond,
-                     why.empty() ? "elections fail" : why);
+                     why.empty() ? "elections are failing" : why);
 }
 
 Admission ClusterNode::AwaitAdmission(std::int64_t recorded_position) {
   recorded_at_start_ = recorded_position;
-  std::int64_t told_ns = parts_.clock.MonotonicNs();
+  std::int64_t reported_ns = parts_.clock.MonotonicNs();
   while (!StopSignalWaits()) {
-    EndIfForeign();
+    ExitIfForeign();
     parts_.sequencer.SetRoundTrip(peers_.LongestRoundTripNs(kFreshNs));
     const JoinResponse response = MayTakePart(recorded_position);
     if (response.may_join) {
       return response.is_led ? Admission::kBehindLeader : Admission::kAtStart;
     }
     if (response.needs_reseed) {
-      EndForReseed(response.why_not, Peers());
+      HealOrExit(response.why_not, Peers());
     }
-    if (parts_.clock.MonotonicNs() - told_ns > kToldEveryNs) {
+    if (parts_.clock.MonotonicNs() - reported_ns > kReportIntervalNs) {
       std::fprintf(stderr, "cluster: waiting to take part: %s\n", response.why_not.c_str());
-      told_ns = parts_.clock.MonotonicNs();
+      reported_ns = parts_.clock.MonotonicNs();
     }
     const timespec pause = {0, 20 * kNsPerMs};
     nanosleep(&pause, nullptr);
@@ -205,10 +205,10 @@ void ClusterNode::AwaitCatchUp(std::int64_t give_up_ns) {
         parts_.driver.applied_position() >= (leader ? leader->applied : recorded_at_start_) ||
         parts_.leadership.ingress_epoch() != Leadership::kNoIngressEpoch;
     if (has_caught_up && !recovery_.is_in_doubt()) {
-      // The end of the doubt is durable before the node says that it is ready.
-      return recovery_.Step(Peers(), MustLead().ok());
+      // Persist that the log is no longer in doubt before the node reports ready.
+      return recovery_.Step(Peers(), RequireLeader().ok());
     }
-    if (parts_.clock.MonotonicNs() - watched_ns > kWatchedEveryNs) {
+    if (parts_.clock.MonotonicNs() - watched_ns > kWatchIntervalNs) {
       Watch();  // it may turn out that this node can never catch up
       watched_ns = parts_.clock.MonotonicNs();
     }
@@ -217,10 +217,10 @@ void ClusterNode::AwaitCatchUp(std::int64_t give_up_ns) {
   }
 }
 
-void ClusterNode::EndForReseed(const std::string& why, std::span<const NodeStatus> others) const {
+void ClusterNode::HealOrExit(const std::string& why, std::span<const NodeStatus> others) const {
   std::fprintf(stderr, "cluster: this node needs a reseed: %s\n", why.c_str());
-  // If the log here began at another position than the others' log, it is not old but wrong, here
-  // or there. An operator must decide.
+  // If this log has a different base from the other nodes' logs, it is not merely stale: one side
+  // is wrong, and an operator must decide which.
   const auto has_same_base = [this](const NodeStatus& node) { return node.log_base == log_base_; };
   if (AsNewcomer().recorded <= log_base_ || std::ranges::all_of(others, has_same_base)) {
     HealByRestart(parts_.config, why, {});
@@ -233,15 +233,15 @@ std::vector<NodeStatus> ClusterNode::Peers() const {
                        parts_.config.members.size());
 }
 
-// It does not heal: its data may be the only copy of some orders.
-void ClusterNode::EndIfForeign() const {
+// A node from another cluster does not heal, because it may hold the only copy of some orders.
+void ClusterNode::ExitIfForeign() const {
   if (const std::string why = recovery_.WhyForeign(peers_.Fresh(kFreshNs)); !why.empty()) {
     std::fprintf(stderr, "cluster: this node needs a reseed: %s\n", why.c_str());
     ExitForReseed();
   }
 }
 
-std::string ClusterNode::WhatIsSeen() const {
+std::string ClusterNode::ClusterViewJson() const {
   std::string text;
   JsonWriter json(text);
   json.BeginObject();
@@ -285,7 +285,7 @@ std::string ClusterNode::StatusJson() const {
   status.members = MembersOf(parts_.config, true);
   status.pools = OwnPools();
   status.knows_recovery = true;
-  // The doubt before the log: it ends only after the log has become whole.
+  // Read the doubt before the log state, because the doubt clears only after the log is complete.
   const bool is_examined = parts_.sequencer.log_state().has_value();
   status.log_doubt = is_examined ? Describe(parts_.sequencer.log_doubt()) : "";
   status.log = is_examined ? parts_.sequencer.log_state() : std::nullopt;
@@ -297,34 +297,34 @@ std::string ClusterNode::StatusJson() const {
 }
 
 void ClusterNode::Watch() {
-  EndIfForeign();
+  ExitIfForeign();
   CheckDigests();
   CheckClock();
   const std::vector<NodeStatus> others = Peers();
   if (const std::string why = WhyReseed(AsNewcomer(), others); !why.empty()) {
-    EndForReseed(why, others);
+    HealOrExit(why, others);
   }
   if (parts_.leadership.leader() >= 0) {
     led_ns_.store(parts_.clock.MonotonicNs());
   }
   parts_.sequencer.SetRoundTrip(peers_.LongestRoundTripNs(kFreshNs));
   RestartIfStalled(others);
-  recovery_.Step(others, MustLead().ok());
+  recovery_.Step(others, RequireLeader().ok());
   history_watch_.Step(AsNewcomer(), others);
-  rules_.Step(others, MustLead().ok());
-  PurgeIfAsked();
+  rules_.Step(others, RequireLeader().ok());
+  PurgeIfRequested();
   PurgeIfDue();
-  backup_.RemoveIfForgotten();
+  backup_.RemoveIfAbandoned();
 }
 
-// Without a clean stop, because the sequencer's thread may be what hangs.
+// Restarts without a clean shutdown, because the sequencer thread may be the one that hangs.
 void ClusterNode::RestartIfStalled(std::span<const NodeStatus> others) {
   const ElectionProgress own = {.is_electing = parts_.leadership.leader() < 0 && WaitsFor().empty(),
                                 .log_end = parts_.sequencer.log_state().value_or(LogState()).end,
                                 .applied = parts_.driver.applied_position()};
   if (stall_rule_.HasStalled(own, others, parts_.clock.MonotonicNs())) {
     std::fputs(
-        "cluster: the election has made no progress here for 30 s, so this node starts again\n",
+        "cluster: the election has made no progress here for 30 s, so this node is restarting\n",
         stderr);
     RestartProcess();
   }
@@ -346,9 +346,9 @@ void ClusterNode::CheckDigests() {
                     finding.verdict == Verdict::kMinority ? "a majority" : "another node",
                     Describe(finding.log));
     std::fprintf(stderr, "ALARM: %s; this node %s\n", alarm.c_str(),
-                 must_stop ? "stops" : "goes on");
+                 must_stop ? "stops" : "continues");
     if (finding.verdict == Verdict::kMinority) {
-      HealByRestart(parts_.config, alarm, WhatIsSeen());
+      HealByRestart(parts_.config, alarm, ClusterViewJson());
     }
   }
   last_verdict_ = finding.verdict;
@@ -357,20 +357,20 @@ void ClusterNode::CheckDigests() {
   }
 }
 
-// Giving up the leadership costs an election. With a wrong clock, orders would be refused and
-// entries would have a wrong date.
+// Stepping down costs an election, but a leader with a wrong clock would reject orders and give
+// entries wrong timestamps.
 void ClusterNode::CheckClock() {
   const std::int64_t offset_ns =
       ClockOffsetNs(peers_.ClockOffsetsNs(kFreshNs), parts_.config.members.size());
   clock_offset_ns_.store(offset_ns);
   if (MayLeadByClock(offset_ns)) {
-    clock_is_told_ = false;
+    is_clock_reported_ = false;
     return;
   }
-  const bool leads = MustLead().ok();
-  if (leads || !std::exchange(clock_is_told_, true)) {
+  const bool leads = RequireLeader().ok();
+  if (leads || !std::exchange(is_clock_reported_, true)) {
     std::fprintf(stderr,
-                 "cluster: this node's clock is %.3f s %s the majority's: %s. Set it right (NTP)\n",
+                 "cluster: this node's clock is %.3f s %s the majority's: %s. Correct it (NTP)\n",
                  std::abs(static_cast<double>(offset_ns)) / static_cast<double>(kNsPerSecond),
                  offset_ns > 0 ? "ahead of" : "behind",
                  leads ? "it leaves the lead to another" : "it must not lead");
@@ -381,10 +381,10 @@ void ClusterNode::CheckClock() {
 }
 
 void ClusterNode::AddMetrics(Metrics& metrics) const {
-  metrics.AddGauge("lockstep_healing", "1: this node replaces its data by another node's", {},
+  metrics.AddGauge("lockstep_healing", "1: this node is replacing its data with another node's", {},
                    [] { return 0.0; });
   metrics.AddCounter("lockstep_heals_total",
-                     "How often this node has replaced its data by another node's, by itself", {},
+                     "Times this node has automatically replaced its data with another node's", {},
                      [this] { return static_cast<double>(healed_); });
   metrics.AddGauge("lockstep_cluster_log_in_doubt",
                    "1: this node's log may lack entries that it has acknowledged", {},
@@ -395,14 +395,14 @@ void ClusterNode::AddMetrics(Metrics& metrics) const {
       [given = GivenSocketBytes(kWantedSocketBytes)] { return given; });
   metrics.AddGauge(
       "lockstep_clock_offset_seconds",
-      "This node's clock minus the majority's; beyond 1 s it does not lead", {}, [this] {
+      "This node's clock minus the majority's; beyond 1 s it cannot be the leader", {}, [this] {
         return static_cast<double>(clock_offset_ns_.load()) / static_cast<double>(kNsPerSecond);
       });
 }
 
-void ClusterNode::PurgeIfAsked() {
+void ClusterNode::PurgeIfRequested() {
   std::int64_t position = purge_position_.load();
-  // If another purge was requested meanwhile, it is done next time.
+  // A purge that is requested meanwhile runs on the next call.
   if (position != 0 && Purge(position)) {
     purge_position_.compare_exchange_strong(position, 0);
   }
@@ -437,18 +437,18 @@ bool ClusterNode::Purge(std::int64_t position) {
   return true;
 }
 
-Status ClusterNode::MustLead() const {
+Status ClusterNode::RequireLeader() const {
   if (parts_.leadership.ingress_epoch() != Leadership::kNoIngressEpoch) {
     return Status::Ok();
   }
   const std::int32_t leader = parts_.leadership.leader();
   return {StatusCode::kUnavailable,
-          leader < 0 ? std::string("no node leads at the moment")
-                     : fmt::format("this node does not lead; member {} does", leader)};
+          leader < 0 ? std::string("there is no leader at the moment")
+                     : fmt::format("this node is not the leader; member {} is", leader)};
 }
 
 Status ClusterNode::RequestSnapshot() {
-  Status leads = MustLead();
+  Status leads = RequireLeader();
   if (leads.ok()) {
     parts_.sequencer.RequestSnapshot();
   }
@@ -456,7 +456,7 @@ Status ClusterNode::RequestSnapshot() {
 }
 
 Status ClusterNode::RequestStepDown() {
-  Status leads = MustLead();
+  Status leads = RequireLeader();
   if (leads.ok() && parts_.config.members.size() == 1) {
     return {StatusCode::kUnavailable, "this node is alone: no other node could take over"};
   }
@@ -468,14 +468,14 @@ Status ClusterNode::RequestStepDown() {
 
 Status ClusterNode::Crash() {
   if (!parts_.config.dev) {
-    return {StatusCode::kUnavailable, "only a node that runs with --dev may be ended like this"};
+    return {StatusCode::kUnavailable, "only a node that runs with --dev may be crashed on request"};
   }
   RestartProcess();
-  return {StatusCode::kIoError, "the node could not start again"};
+  return {StatusCode::kIoError, "the node could not restart"};
 }
 
 Status ClusterNode::RequestRules(std::int64_t rules) {
-  const Status leads = MustLead();
+  const Status leads = RequireLeader();
   return leads.ok() ? rules_.Activate(rules, Peers()) : leads;
 }
 
@@ -503,7 +503,7 @@ const KeyStore& ClusterNode::BelievedKeys(const KeyStore& operators) {
 
 Status ClusterNode::BeginBackup() {
   if (std::string_view(phase_.load()) != "serving") {
-    return {StatusCode::kUnavailable, "this node does not serve yet"};
+    return {StatusCode::kUnavailable, "this node is not serving yet"};
   }
   return backup_.Begin();
 }

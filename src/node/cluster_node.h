@@ -1,8 +1,8 @@
-// Everything that makes an exchange a node of a cluster, except for its sequencer. It reports its
-// status, watches the other nodes, waits for its admission, stops if it has diverged (and heals:
-// node_heal.h), and executes operators' commands for a node.
+// Everything that makes an exchange a cluster node, except for its sequencer. It reports its
+// status, watches the other nodes, waits for admission, stops if it has diverged (and heals:
+// node_heal.h), and executes node-level admin commands.
 //
-// Threads: Watch and AwaitAdmission belong to the owner; any thread may call the other methods.
+// Threads: the owner calls Watch and AwaitAdmission; any thread may call the other methods.
 #pragma once
 
 #include <atomic>
@@ -53,41 +53,40 @@ class ClusterNode final : public ClusterControl {
     const StateMachineDriver& driver;
     AeronSequencer& sequencer;
     HistoryRecorder& history;
-    // Puts a command of the exchange itself into the ring of commands. False: the ring is full.
+    // Submits an internal command to the ingress ring. Returns false if the ring is full.
     std::function<bool(std::span<const std::byte> command)> submit;
   };
   explicit ClusterNode(const Parts& parts);
 
   void Start();
-  // Ends a backup that is being made, and asks the other nodes for their status more often.
+  // Aborts a backup in progress, and polls the other nodes' status more often.
   void BeginStop();
   void Stop();
   void AddMetrics(Metrics& metrics) const;
   // "starting", "serving", "stopping"; must be a string literal.
   void SetPhase(const char* phase) { phase_.store(phase); }
 
-  // Waits until this node may take part. kNever: SIGTERM or SIGINT is pending.
+  // Blocks until this node may join the cluster. Returns kNever if SIGTERM or SIGINT is pending.
   [[nodiscard]] Admission AwaitAdmission(std::int64_t recorded_position);
-  // Waits until the engine is where the leader was when this node first heard of it; while no node
-  // leads, until it has applied the node's own log. Clients must not find a market that is older
-  // than the one they have seen. Gives up at this time of the monotonic clock, or for a stop signal.
+  // Blocks until the engine reaches the leader's log position at first contact or, without a
+  // leader, the end of this node's own log. Clients must never see the market go back in time.
+  // Gives up at the monotonic time `give_up_ns`, or on a stop signal.
   void AwaitCatchUp(std::int64_t give_up_ns);
-  // Whether this node may take part now. For the sequencer's hooks.
+  // Whether this node may join the cluster now. The sequencer's hooks call this.
   [[nodiscard]] JoinResponse MayTakePart(std::int64_t recorded_position);
-  // Why it may not; empty: it may, or it has not asked yet.
+  // Why this node may not join yet. Empty if it may, or before the first check.
   [[nodiscard]] std::string WaitsFor() const;
-  // For /healthz: this node has known no leader for a long time.
+  // For /healthz: reports that this node has had no leader for a long time.
   [[nodiscard]] std::optional<std::string> Trouble() const;
 
-  // Call this a few times a second. If this node has diverged, reports an alarm and ends the
-  // process.
+  // Call a few times a second. If this node has diverged, raises an alarm and exits the process.
   void Watch();
-  // Another node that reports that it accepts commands. Any thread.
+  // Another node that reports that it accepts commands. Any thread may call this.
   [[nodiscard]] std::optional<NodeStatus> OtherLeader() const;
-  // The smallest limits of all members; none: some members have not reported theirs recently, or the
-  // log follows rules without these limits.
+  // The smallest limits among all members. Empty if a member has not reported recently, or if the
+  // active rules have no such limits.
   [[nodiscard]] std::optional<PoolSizes> PoolSizesOfAll() const;
-  // Whether this node must give up its leadership by a restart. Never returns to false.
+  // Whether this node must restart to give up leadership. Once true, it stays true.
   [[nodiscard]] bool wants_restart() const { return wants_restart_.load(); }
 
   // ---- ClusterControl ----
@@ -110,21 +109,21 @@ class ClusterNode final : public ClusterControl {
   [[nodiscard]] Status EndBackup() override;
 
  private:
-  [[noreturn]] void EndForReseed(const std::string& why, std::span<const NodeStatus> others) const;
-  // The members of this node's cluster that have answered recently.
+  [[noreturn]] void HealOrExit(const std::string& why, std::span<const NodeStatus> others) const;
+  // The members of this node's cluster that have responded recently.
   [[nodiscard]] std::vector<NodeStatus> Peers() const;
-  void EndIfForeign() const;
-  // JSON: the status of this node and of the others.
-  [[nodiscard]] std::string WhatIsSeen() const;
-  [[nodiscard]] Status MustLead() const;
+  void ExitIfForeign() const;
+  // The status of this node and its peers, as JSON.
+  [[nodiscard]] std::string ClusterViewJson() const;
+  [[nodiscard]] Status RequireLeader() const;
   [[nodiscard]] Newcomer AsNewcomer() const;
   [[nodiscard]] std::vector<PoolSize> OwnPools() const;
   void CheckDigests();
   void CheckClock();
   void RestartIfStalled(std::span<const NodeStatus> others);
-  void PurgeIfAsked();
+  void PurgeIfRequested();
   void PurgeIfDue();
-  // Returns false if it is impossible now and must be repeated.
+  // Returns false if the purge cannot run now and must be retried.
   bool Purge(std::int64_t position);
 
   const Parts parts_;
@@ -136,16 +135,16 @@ class ClusterNode final : public ClusterControl {
   StallRule stall_rule_;
   const MemberKeys member_keys_;
   std::unique_ptr<const LayeredKeyStore> keys_;
-  const std::int64_t healed_;  // number of healings before this start
+  const std::int64_t healed_;  // how often the node healed before this run
   std::atomic<const char*> phase_{"starting"};
   mutable std::mutex mutex_;  // guards waits_for_
   std::string waits_for_;
   std::atomic<std::int64_t> led_ns_;  // when this node last knew a leader
   std::atomic<bool> wants_restart_{false};
   std::atomic<std::int64_t> purge_position_{0};
-  std::atomic<std::int64_t> clock_offset_ns_{0};  // difference from the majority's clocks
-  bool clock_is_told_ = false;                    // a wrong clock has been reported
-  std::int64_t purged_for_ = 0;                   // the position of the last purge
+  std::atomic<std::int64_t> clock_offset_ns_{0};  // offset from the majority's clocks
+  bool is_clock_reported_ = false;                // a wrong clock has been reported
+  std::int64_t purged_for_ = 0;                   // log position of the last purge
   std::int64_t log_base_ = 0;
   std::int64_t recorded_at_start_ = 0;
   Verdict last_verdict_ = Verdict::kAgrees;

@@ -42,7 +42,7 @@ DevSetup::DevSetup(const ExchangeConfig& config, NodeKeys& keys, IngressRing& qu
       on_keys_(std::move(on_keys)),
       is_settled_(!config.dev || keys.dev_accounts() == wanted_) {}
 
-void DevSetup::Answer(const MatchingEngine& engine, bool holds_lease) {
+void DevSetup::Respond(const MatchingEngine& engine, bool holds_lease) {
   Census census{.absent = wanted_, .holds_lease = holds_lease};
   std::erase_if(census.absent,
                 [&](std::uint64_t account) { return engine.HasAccount(AccountId(account)); });
@@ -54,9 +54,9 @@ Status DevSetup::Step() {
   if (is_settled_) {
     return Status::Ok();
   }
-  if (!is_asking_) {
-    constexpr std::array<std::byte, kQuestionBytes> kQuestion{};
-    is_asking_ = queries_.TryWrite(kQuestion);
+  if (!is_query_pending_) {
+    constexpr std::array<std::byte, kQueryBytes> kQuery{};
+    is_query_pending_ = queries_.TryWrite(kQuery);
     return Status::Ok();
   }
   std::optional<Census> census;
@@ -64,13 +64,13 @@ Status DevSetup::Step() {
     const std::lock_guard lock(mutex_);
     census.swap(response_);
   }
-  is_asking_ = !census;
+  is_query_pending_ = !census;
   if (!census || census == last_census_) {
     return Status::Ok();
   }
   last_census_ = census;
-  // This reads the store again, after the census: if another node has created an account for
-  // `--dev`, it has stored the key before.
+  // This reloads the key store after the census: a node that creates a `--dev` account stores its
+  // key first.
   if (Status made =
           keys_.EnsureDevAccounts(census->holds_lease ? census->absent : AccountNumbers());
       !made.ok()) {
@@ -93,7 +93,7 @@ void DevSetup::ReportForeignAccounts(const Census& census) const {
     fmt::print(stderr, "dev: account {} {}\n", account,
                census.absent.contains(account)
                    ? "is not created: maker, taker and admin are only created together"
-                   : "exists already, so --dev gives it no key and no money");
+                   : "already exists, so --dev gives it no key and no funds");
   }
 }
 

@@ -1,12 +1,12 @@
-// Decides which accounts `--dev` may use on data that exists already: it asks the engine which of
-// them are absent, and creates keys only for those (exchange_dev.h has the rule).
+// Decides which accounts `--dev` may use on existing data: it queries the engine for the absent
+// accounts and creates keys only for those (exchange_dev.h has the rule).
 //
-// In a cluster, only a leader with a lease creates keys: a follower may not have applied the entry
-// that created an account. A follower reads the keys from the directory once the accounts exist.
+// In a cluster, only a leader with a lease creates keys, because a follower may not have applied
+// the entry that created an account. A follower reads the keys from the directory once the accounts
+// exist.
 //
-// Lifetime: the arguments of the constructor outlive this object.
-// Threads: IsQuestion and Answer run on the engine thread, all other methods on the thread that
-// watches the process.
+// Lifetime: the constructor's arguments must outlive this object.
+// Threads: IsQuery and Respond run on the engine thread, all other methods on the main thread.
 #pragma once
 
 #include <cstddef>
@@ -24,8 +24,8 @@
 
 namespace lockstep {
 
-// Whether this process begins a new market, in which no account can exist: its data directory has
-// no state, and no other member reports a log. Call it before the log and the history are opened.
+// Whether this process starts a new market, in which no account can exist: its data directory has
+// no state, and no other member reports a log. Call before the log and history are opened.
 // Cost: on an empty node, one request to each other member.
 [[nodiscard]] bool BeginsNewMarket(const ExchangeConfig& config);
 
@@ -37,20 +37,20 @@ class DevSetup {
 
   // Whether NodeKeys::dev_accounts is final.
   [[nodiscard]] bool is_settled() const { return is_settled_; }
-  // Call this until is_settled; it does not wait for the engine. Errors: those of
-  // NodeKeys::EnsureDevAccounts; the setup is then settled with the accounts that it had before.
+  // Call until is_settled; it does not block on the engine. If NodeKeys::EnsureDevAccounts fails,
+  // returns that error and settles with the accounts known so far.
   [[nodiscard]] Status Step();
 
-  // Whether Step has written this message to the ring of queries.
-  [[nodiscard]] static bool IsQuestion(std::span<const std::byte> query) {
-    return query.size() == kQuestionBytes;
+  // Whether `query` is the message that Step writes to the query ring.
+  [[nodiscard]] static bool IsQuery(std::span<const std::byte> query) {
+    return query.size() == kQueryBytes;
   }
-  // `holds_lease`: the engine has applied everything that any node has acknowledged.
-  void Answer(const MatchingEngine& engine, bool holds_lease);
+  // `holds_lease` means that the engine has applied everything that any node has acknowledged.
+  void Respond(const MatchingEngine& engine, bool holds_lease);
 
  private:
   // Every real query is longer: it has a body after a message header of this size.
-  static constexpr std::size_t kQuestionBytes = 8;
+  static constexpr std::size_t kQueryBytes = 8;
 
   struct Census {
     AccountNumbers absent;
@@ -65,7 +65,7 @@ class DevSetup {
   IngressRing& queries_;
   const std::function<void()> on_keys_;
   bool is_settled_;
-  bool is_asking_ = false;
+  bool is_query_pending_ = false;
   std::optional<Census> last_census_;
   std::mutex mutex_;  // guards response_
   std::optional<Census> response_;

@@ -14,11 +14,10 @@
 namespace lockstep {
 namespace {
 
-// Enough for 35,000 commands a second. Every machine that can run an exchange has the memory for
-// them.
-constexpr std::uint32_t kFewestRequests = 1U << 22U;
-// After this time, a requested entry has been applied or lost.
-constexpr std::int64_t kAskEveryNs = 2'000'000'000;
+// Enough for 35,000 commands a second. Any machine that can run an exchange has this much memory.
+constexpr std::uint32_t kMinRequests = 1U << 22U;
+// After this time, a submitted command has been either applied or lost.
+constexpr std::int64_t kResubmitIntervalNs = 2'000'000'000;
 constexpr std::int64_t kRequestMemorySeconds = limits::kRequestMemoryNs / 1'000'000'000;
 
 double InGibibytes(std::size_t bytes) { return static_cast<double>(bytes) / (1U << 30U); }
@@ -32,7 +31,7 @@ EngineLimits WithRequests(EngineLimits settings, std::uint32_t requests) {
   return settings;
 }
 
-// The pool that uses the most memory: the one without which most would be saved.
+// The pool that uses the most memory, found by shrinking each pool in turn.
 std::size_t LargestPool(const EngineLimits& settings) {
   std::array<std::size_t, kPools> without{};
   for (std::size_t pool = 0; pool < kPools; ++pool) {
@@ -53,10 +52,10 @@ PoolSizes SizesThatFit(const EngineLimits& settings, std::int64_t memory_bytes, 
   const auto bytes_of_requests = [&](std::uint32_t requests) {
     return BytesOf(WithRequests(settings, requests)) - others;
   };
-  // The size of their index grows in steps, so search for the number.
+  // The request index grows in steps, so search for a size that fits.
   std::uint32_t requests = settings.max_requests;
-  while (requests > kFewestRequests && bytes_of_requests(requests) > memory / 2) {
-    requests = std::max(kFewestRequests, requests - requests / 16);
+  while (requests > kMinRequests && bytes_of_requests(requests) > memory / 2) {
+    requests = std::max(kMinRequests, requests - requests / 16);
   }
   if (requests != settings.max_requests) {
     note = fmt::format(
@@ -70,7 +69,7 @@ PoolSizes SizesThatFit(const EngineLimits& settings, std::int64_t memory_bytes, 
     const std::size_t pool = LargestPool(fitting);
     note += fmt::format(
         "{}the pools of [engine] may take {:.1f} GiB, but this process may use {:.1f} GiB: the "
-        "system would end it before they are full. Most of it is for engine.max_{} = {}",
+        "system would kill it before they are full. Most of it is for engine.max_{} = {}",
         note.empty() ? "" : "; ", InGibibytes(all), InGibibytes(memory), kPoolNames[pool],
         fitting.Sizes()[pool]);
   }
@@ -116,7 +115,7 @@ Status ExchangePools::Check() const {
 
 void ExchangePools::Step(const std::optional<PoolSizes>& sizes, const Submit& submit) {
   const std::int64_t now_ns = clock_.MonotonicNs();
-  if (!sizes || (asked_ns_ != 0 && now_ns - asked_ns_ < kAskEveryNs)) {
+  if (!sizes || (submitted_ns_ != 0 && now_ns - submitted_ns_ < kResubmitIntervalNs)) {
     return;
   }
   const PoolFills pools = driver_.pools();
@@ -130,9 +129,9 @@ void ExchangePools::Step(const std::optional<PoolSizes>& sizes, const Submit& su
                              next[pool], pools[pool].size);
     }
   }
-  // Every process writes the sizes at least once. Otherwise the log might be replayed with the
-  // sizes of later settings.
-  if (changes.empty() && asked_ns_ != 0) {
+  // Every run writes the sizes at least once. Otherwise a replay might use the sizes of later
+  // settings.
+  if (changes.empty() && submitted_ns_ != 0) {
     return;
   }
   constexpr std::size_t kBytes = kMessageHeaderBytes + sbe::SetPoolSizes::sbeBlockLength();
@@ -143,7 +142,7 @@ void ExchangePools::Step(const std::optional<PoolSizes>& sizes, const Submit& su
   command.accountSymbols(SizeOf(next, Pool::kAccountSymbols));
   command.requests(SizeOf(next, Pool::kRequests)).sources(SizeOf(next, Pool::kSources));
   if (submit(message)) {
-    asked_ns_ = now_ns;
+    submitted_ns_ = now_ns;
     if (!changes.empty()) {
       std::fprintf(stderr, "pools: from now on %s\n", changes.c_str());
     }

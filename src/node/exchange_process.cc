@@ -35,14 +35,14 @@ namespace {
 constexpr std::int64_t kDrainNs = 10'000 * kNsPerMs;
 // Longer than any request is held for the next leader.
 constexpr std::int64_t kHandOverNs = 1'000 * kNsPerMs;
-// How long the sequencer's thread sleeps if only its ring can have work for it.
+// How long the sequencer thread sleeps when work can only come from its ring.
 constexpr std::int64_t kIdleNs = 20 * kNsPerMs;
-// How much memory events and engine prepare in each step: 1 MB, so all of it is ready after half a
-// minute.
+// How many memory steps each Watch pre-faults for the event ring and the engine: 1 MB in total, so
+// that everything is ready after half a minute.
 constexpr int kMemorySteps = 8;
 
-// A reader that blocks the market for this long will not recover. A restart is better than a market
-// with wrong data.
+// A reader that blocks the market for this long will not recover. Restarting is better than
+// publishing wrong data.
 void StopOnStall() {
   std::fputs("a reader of the event ring is blocked: stopping\n", stderr);
   std::_Exit(3);
@@ -115,7 +115,7 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
                 .leadership = &leadership_,
                 .history =
                     [this] {
-                      // In this order: what is processed was seen before.
+                      // Read the processed count first, so that it never exceeds the seen count.
                       const std::uint64_t stored = history_->commands_processed();
                       return HistoryProgress{.seen = history_->commands_seen(), .stored = stored};
                     }},
@@ -132,10 +132,10 @@ ExchangeProcess::ExchangeProcess(const ExchangeConfig& config, std::unique_ptr<N
                         batcher_, *sequencer_, commands_, clock_),
       engine_thread_(
           config.engine_thread, *sequencer_, driver_, queries_,
-          [this](std::span<const std::byte> query) { AnswerQuery(query); }, clock_),
+          [this](std::span<const std::byte> query) { HandleQuery(query); }, clock_),
       trading_loops_(MakeLoops("trading", config.gateway_loops)),
       stream_loops_(MakeLoops("streams", config.gateway_loops)),
-      lone_status_(log_clock_, driver_),
+      standalone_status_(log_clock_, driver_),
       page_(MakeWebPage(config_)),
       sbe_websocket_([this](const std::string& peer) { return sbe_.Connect(peer); },
                      first_trading_loop()) {}
@@ -205,12 +205,12 @@ PartitionCluster ExchangeProcess::OwnCluster() const {
                  .sbe = (is_secure ? "tls://" : "") + WithPort(config_.sbe_address, sbe_.port())}}};
 }
 
-void ExchangeProcess::AnswerQuery(std::span<const std::byte> query) {
-  if (DevSetup::IsQuestion(query)) {
-    dev_setup_.Answer(engine_, leadership_.HoldsLease(clock_.MonotonicNs()));
+void ExchangeProcess::HandleQuery(std::span<const std::byte> query) {
+  if (DevSetup::IsQuery(query)) {
+    dev_setup_.Respond(engine_, leadership_.HoldsLease(clock_.MonotonicNs()));
     return;
   }
-  // Also publish the answer while old entries are applied without events.
+  // Publish the response even while old entries are being applied without events.
   const bool was_silent = events_.SetSilent(false);
   engine_.Query(query);
   events_.Publish();
@@ -230,9 +230,9 @@ std::string ExchangeProcess::ReadyLine() const {
 }
 
 void ExchangeProcess::Watch() {
-  for (int step = 0; step < kMemorySteps && takes_memory_; ++step) {
-    // On a node without a cluster, orders wait for the disk and not for the engine.
-    takes_memory_ = events_.TakeMemoryAhead() || (IsInCluster() && engine_.TakeMemoryAhead());
+  for (int step = 0; step < kMemorySteps && is_prefaulting_; ++step) {
+    // On a standalone exchange the disk is the bottleneck, not the engine.
+    is_prefaulting_ = events_.TakeMemoryAhead() || (IsInCluster() && engine_.TakeMemoryAhead());
   }
   log_time_watch_.Watch();
   if (cluster_ != nullptr) {
@@ -288,9 +288,8 @@ std::optional<std::string> ExchangeProcess::Health() const {
   return cluster_ != nullptr ? cluster_->Trouble() : std::nullopt;
 }
 
-// Redirects the requests that wait here for a leader to the next one, so that none ends with the
-// process. This node is no longer part of the cluster, so it asks for the next leader like any
-// client.
+// Redirects the requests held here to the next leader, so that none is lost when the process exits.
+// This node has left the cluster, so it polls for the next leader like any client.
 void ExchangeProcess::HandOver() {
   const std::int64_t give_up_ns = clock_.MonotonicNs() + kHandOverNs;
   const auto& held = binance_->cluster_counters().held_now;
@@ -326,9 +325,9 @@ bool ExchangeProcess::Stop() {
     }
   }
   if (was_serving) {
-    const bool actions_answered = admin_->Drain(kDrainNs);
-    const bool orders_answered = binance_->Drain(kDrainNs);
-    drained = sbe_.Drain(kDrainNs) && orders_answered && actions_answered;
+    const bool actions_drained = admin_->Drain(kDrainNs);
+    const bool orders_drained = binance_->Drain(kDrainNs);
+    drained = sbe_.Drain(kDrainNs) && orders_drained && actions_drained;
   }
   sequencer_thread_.Stop();
   if (aeron_ != nullptr) {

@@ -1,14 +1,15 @@
-// A whole exchange in one process, with every thread and every ring. With the journal it runs
-// alone; with Aeron instead of the journal it is a node of a cluster. Everything else is the same.
+// A whole exchange in one process, with all its threads and rings. With the journal it runs
+// standalone; with Aeron instead it is a cluster node. Everything else is the same.
 //
 //  gateway I/O thread ── commands ─► IngressRing ─► sequencer thread ─ journal ─► engine thread
 //         ▲     └─────── queries ──► IngressRing ───────────────────────────────►──┘     │
 //         └───────────────────────────── EventRing ◄─────────────────────────────────────┘
 //                                            └─► router's thread, and history's two threads
 //
-// Other threads: the trading loops (HTTP), the stream loops (WebSockets with market data), the
-// audit log's writer, and the caller's thread, which watches the storage.
-// Threads: only the one that has started it; any thread may call Health().
+// Other threads: the trading loops (HTTP), the stream loops (market data WebSockets), the audit
+// log's writer, and the main thread, which monitors storage.
+// Threads: only the main thread, which calls Start, may call the methods; any thread may call
+// Health.
 #pragma once
 
 #include <atomic>
@@ -63,29 +64,28 @@ namespace lockstep {
 
 class ExchangeProcess {
  public:
-  // Starts and recovers all parts in order. After an error, everything that was started is stopped
-  // again. Errors: those of the parts: kInvalidArgument (settings), kIoError, kCorruption (the
-  // log), kAlreadyExists (another process uses the directory).
+  // Starts and recovers all components in order, and stops them again on an error. Errors come from
+  // the components: kInvalidArgument (settings), kIoError, kCorruption (the log), kAlreadyExists
+  // (another process uses the directory).
   [[nodiscard]] static Result<std::unique_ptr<ExchangeProcess>> Start(const ExchangeConfig& config);
   // Stops everything; see Stop.
   ~ExchangeProcess();
   ExchangeProcess(const ExchangeProcess&) = delete;
   ExchangeProcess& operator=(const ExchangeProcess&) = delete;
 
-  // The line for the operator when the exchange serves; it begins with "ready".
+  // The line to print once the exchange is serving. It starts with "ready".
   [[nodiscard]] std::string ReadyLine() const;
 
-  // Passes the state of the storage to the gateways. Call this a few times a second.
+  // Runs periodic checks and passes the storage state to the gateways. Call a few times a second.
   void Watch();
 
-  // Whether the owner must stop and restart it, because an operator has asked the leader to step
-  // down.
+  // Whether the owner must restart the process, because this leader has to step down.
   [[nodiscard]] bool WantsRestart() const {
     return cluster_ != nullptr && cluster_->wants_restart();
   }
 
-  // Answers the requests in flight, makes them durable and ends the threads. May be called
-  // repeatedly. Returns false if a request in flight could not be answered.
+  // Completes the requests in flight, makes them durable and stops the threads. Idempotent. Returns
+  // false if a request in flight got no response.
   bool Stop();
 
  private:
@@ -110,11 +110,11 @@ class ExchangeProcess {
   [[nodiscard]] IoThread& first_trading_loop() { return *trading_loops_.front(); }
   void MakeAdminGateway();
   void MakeClusterNode();
-  // Which handler serves which path of the HTTP port.
+  // Maps the paths of the HTTP port to their handlers.
   [[nodiscard]] Result<std::vector<WebRoute>> WebRoutes();
   // The addresses of this process for clients of other clusters.
   [[nodiscard]] PartitionCluster OwnCluster() const;
-  void AnswerQuery(std::span<const std::byte> query);
+  void HandleQuery(std::span<const std::byte> query);
   [[nodiscard]] std::optional<std::string> Health() const;
   [[nodiscard]] std::optional<std::string> WhyNotLeading() const;
 
@@ -123,17 +123,15 @@ class ExchangeProcess {
   std::atomic<Phase> phase_{Phase::kStarting};
   bool storage_refused_ = false;
   bool market_set_up_ = false;
-  // Whether memory is still being prepared before it is needed. That makes a node a tenth faster
-  // under full load.
-  bool takes_memory_ = true;
+  // Whether memory is still being pre-faulted, which makes a node 10 % faster under full load.
+  bool is_prefaulting_ = true;
   bool stopped_ = false;
   // Identifies this run of the process.
   const std::uint64_t boot_id_ = static_cast<std::uint64_t>(clock_.WallNs());
   Leadership leadership_;
-  std::unique_ptr<ClusterMembership> membership_;  // null: there is no cluster
+  std::unique_ptr<ClusterMembership> membership_;  // null when standalone
   NodePartition partition_;
-  // In the order in which events and commands pass through them. They are destroyed in the reverse
-  // order.
+  // Declared in the order in which events and commands pass through them, and destroyed in reverse.
   EventRing events_;
   const std::vector<EventRing::Reader*> sbe_readers_;  // one for each loop of the binary gateway
   EventRing::Reader& router_reader_;
@@ -146,9 +144,9 @@ class ExchangeProcess {
   ExchangePools pools_;
   LogClock log_clock_{clock_, driver_};
   LogTimeWatch log_time_watch_{log_clock_, clock_, config_.data_directory};
-  // before the log, which asks it before removing old entries
+  // Declared before the log, which checks with history before it removes old entries.
   std::unique_ptr<HistoryRecorder> history_;
-  JournalSequencer* journal_ = nullptr;  // one of these two is set
+  JournalSequencer* journal_ = nullptr;  // exactly one of these two is set
   AeronSequencer* aeron_ = nullptr;
   std::unique_ptr<Sequencer> sequencer_;
   Batcher batcher_;
@@ -161,7 +159,7 @@ class ExchangeProcess {
   SequencerThread sequencer_thread_;
   EngineThread engine_thread_;
   Metrics metrics_;
-  // The first serves operators as well.
+  // The first loop also serves the admin API.
   const std::vector<std::unique_ptr<IoThread>> trading_loops_;
   const std::vector<std::unique_ptr<IoThread>> stream_loops_;
   std::unique_ptr<BinanceGateway> binance_;
@@ -169,9 +167,9 @@ class ExchangeProcess {
   std::unique_ptr<HttpHandler> traced_rest_;
   std::unique_ptr<AdminGateway> admin_;
   std::unique_ptr<RevocationHandler> revocations_;
-  std::unique_ptr<ClusterNode> cluster_;  // null: there is no cluster
+  std::unique_ptr<ClusterNode> cluster_;  // null when standalone
   std::unique_ptr<ClusterHandler> cluster_handler_;
-  StandaloneStatus lone_status_;
+  StandaloneStatus standalone_status_;
   const std::unique_ptr<PageHandler> page_;
   SbeWebSocketTransport sbe_websocket_;
   std::vector<std::unique_ptr<StreamSessions>> stream_sessions_;  // one for each stream loop

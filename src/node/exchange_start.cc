@@ -1,5 +1,4 @@
-// Creates the parts of an exchange, starts them in order, and defines which path leads to which
-// handler.
+// Creates the components of an exchange, starts them in order, and maps HTTP paths to handlers.
 #include <time.h>
 
 #include <algorithm>
@@ -44,12 +43,12 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kDevSetupNs = 60'000 * kNsPerMs;
-// The size of the log's end whose events are published again, so that gateways can resend them to
-// clients: about 60,000 orders, which a cluster's log stores compressed.
-constexpr std::int64_t kToldAgainInClusterBytes = 1 << 20;
-constexpr std::int64_t kToldAgainBytes = 16 << 20;
-// If a node has not caught up after this time, it serves the data that it has.
-constexpr std::int64_t kLongestCatchUpNs = 60'000 * kNsPerMs;
+// How much of the log's tail is republished at startup, so that gateways can resend its events to
+// clients: about 60,000 orders. A cluster's log is compressed, so it needs fewer bytes.
+constexpr std::int64_t kRepublishInClusterBytes = 1 << 20;
+constexpr std::int64_t kRepublishBytes = 16 << 20;
+// A node that has not caught up after this time serves the data that it has.
+constexpr std::int64_t kMaxCatchUpNs = 60'000 * kNsPerMs;
 
 std::vector<IoThread*> AllButFirst(const std::vector<std::unique_ptr<IoThread>>& loops) {
   std::vector<IoThread*> others;
@@ -70,7 +69,8 @@ void AddDiskMetrics(Metrics& metrics, const std::string& directory) {
   };
   add("lockstep_data_disk_free_bytes", "Free space on the disk of the data directory",
       &std::filesystem::space_info::available);
-  add("lockstep_data_disk_size_bytes", "Size of that disk", &std::filesystem::space_info::capacity);
+  add("lockstep_data_disk_size_bytes", "Size of the disk of the data directory",
+      &std::filesystem::space_info::capacity);
 }
 
 }  // namespace
@@ -157,7 +157,7 @@ Status ExchangeProcess::OpenHistory() {
     return history.error();
   }
   history_ = std::move(*history);
-  if (Status status = ReplayWhatHistoryLacks(config_, history_->stored_position()); !status.ok()) {
+  if (Status status = PrepareHistoryReplay(config_, history_->stored_position()); !status.ok()) {
     return status;
   }
   auto seed = ReadMarketSeed(*history_);
@@ -167,12 +167,13 @@ Status ExchangeProcess::OpenHistory() {
   streams_.Seed(std::move(*seed));
   history_->OnArrival([this](SymbolId symbol) {
     streams_.Continue(symbol, [this, symbol](std::int64_t position, auto done) {
-      history_->AskMarket(position, symbol,
-                          [done = std::move(done)](Result<StoredMarket> market, std::int64_t upto) {
-                            if (market) {
-                              done(upto, SeedOf(std::move(*market)));
-                            }
-                          });
+      history_->QueryMarket(
+          position, symbol,
+          [done = std::move(done)](Result<StoredMarket> market, std::int64_t upto) {
+            if (market) {
+              done(upto, SeedOf(std::move(*market)));
+            }
+          });
     });
   });
   return Status::Ok();
@@ -243,7 +244,7 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   if (cluster_ != nullptr) {
     cluster_->Start();
   }
-  // All readers of the events must run before the log is replayed.
+  // All event readers must be running before the log is replayed.
   router_.Start();
   history_->Start();
   sbe_.Start();
@@ -266,15 +267,15 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   }
   std::fprintf(stderr, "pools: %s\n", pools_.Describe().c_str());
   if (!IsInCluster()) {
-    // Before the first command of a client: until the log names the sizes, a replay takes them from
-    // the settings, which may be others then.
+    // Log the pool sizes before the first client command. Until the log has them, a replay takes
+    // them from the settings, which may have changed by then.
     pools_.Step(pools_.wanted(),
                 [this](std::span<const std::byte> command) { return commands_.TryWrite(command); });
   }
   if (Status status = sbe_.Listen(); !status.ok()) {
     return status;
   }
-  // The definitions belong to the trading loop.
+  // The reference data belongs to the trading loop.
   first_trading_loop().Post(
       [this] { partition_.Begin(OwnCluster(), binance_->shared().reference.symbols()); });
   phase_.store(Phase::kServing);
@@ -282,11 +283,11 @@ Status ExchangeProcess::Run(const WebServerOptions& web_options) {
   return Status::Ok();
 }
 
-// Waits until the market's events are complete. While old entries are applied without events,
-// queries would find an incomplete market; and no client may subscribe between the events of the
-// replay and their processing.
+// Waits until the readers have all of the market's events. While old entries are applied without
+// events, queries would see an incomplete market. Nor may a client subscribe before the replay's
+// events have been processed.
 void ExchangeProcess::AwaitMarket() {
-  const std::int64_t give_up_ns = clock_.MonotonicNs() + kLongestCatchUpNs;
+  const std::int64_t give_up_ns = clock_.MonotonicNs() + kMaxCatchUpNs;
   const auto is_silent = [&] {
     return driver_.is_silent() && clock_.MonotonicNs() < give_up_ns && !StopSignalWaits();
   };
@@ -356,8 +357,8 @@ void ExchangeProcess::MakeAdminGateway() {
       .trading = first_trading_loop(),
       .history =
           [this](SymbolId symbol, RowsPlace after, std::function<void(Result<HistoryPage>)> done) {
-            history_->AskRows(driver_.applied_position(), symbol, std::move(after),
-                              std::move(done));
+            history_->QueryRows(driver_.applied_position(), symbol, std::move(after),
+                                std::move(done));
           },
       .partition = partition_.view()});
   revocations_ = std::make_unique<RevocationHandler>(
@@ -392,8 +393,7 @@ void ExchangeProcess::MakeClusterNode() {
 }
 
 Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
-  // Binance allows five frames a second. Clients that subscribe to one symbol after another need
-  // more.
+  // Binance allows five frames a second, too few for clients that subscribe symbol by symbol.
   constexpr std::uint32_t kStreamRequestsPerSecond = 50;
   auto coordinator =
       partition_.MakeCoordinator({.keys = keys_->store(),
@@ -411,17 +411,17 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
   }
   routes.push_back({.path = "/trace", .http = &traces_});
   routes.push_back({.path = "/admin", .http = &admin_->handler()});
-  // Also while the node starts.
+  // Served during startup too.
   routes.push_back({.path = "/node", .http = revocations_.get(), .always_serves = true});
   if (HttpHandler* const auth = keys_->MakeHandler(first_trading_loop()); auth != nullptr) {
     routes.push_back({.path = "/auth", .http = auth});
     routes.push_back({.path = "/.well-known", .http = auth});
   }
   if (cluster_handler_ != nullptr) {
-    // Also while the node starts, so that the other nodes see it.
+    // Served during startup too, so that the other nodes can see this one.
     routes.push_back({.path = "/cluster", .http = cluster_handler_.get(), .always_serves = true});
   } else {
-    routes.push_back({.path = "/cluster", .http = &lone_status_});
+    routes.push_back({.path = "/cluster", .http = &standalone_status_});
   }
   for (const char* path : {"/ws-api", "/ws-fapi"}) {
     routes.push_back({.path = path, .websocket = &binance_->websocket_api(), .on_each_loop = true});
@@ -447,13 +447,13 @@ Result<std::vector<WebRoute>> ExchangeProcess::WebRoutes() {
 
 Status ExchangeProcess::Recover() {
   const std::int64_t stored = history_->stored_position();
-  // In a cluster, the log arrives after this function has returned. Only the part that history
-  // contains is known to be old.
+  // In a cluster, the log arrives after this function returns. Only the part that history holds is
+  // known to be old.
   const std::int64_t held = IsInCluster() ? stored : 0;
   if (IsInCluster()) {
     driver_.SetReplayedUpTo(held);
   }
-  driver_.SetSilentUpTo(stored - (IsInCluster() ? kToldAgainInClusterBytes : kToldAgainBytes));
+  driver_.SetSilentUpTo(stored - (IsInCluster() ? kRepublishInClusterBytes : kRepublishBytes));
   if (Status status = sequencer_->Recover(driver_); !status.ok()) {
     return status;
   }

@@ -42,9 +42,9 @@ namespace lockstep {
 namespace {
 
 constexpr int kSyncs = 200;
-// As the alert LockstepDiskSlow.
+// Matches the alert LockstepDiskSlow.
 constexpr std::int64_t kSlowSyncNs = 20 * kNsPerMs;
-// As the alerts LockstepCertificateEnds and LockstepClockOff.
+// These match the alerts LockstepCertificateEnds and LockstepClockOff.
 constexpr std::int64_t kCertificateSeconds = std::int64_t{14} * 86'400;
 constexpr std::int64_t kClockOffNs = 250 * kNsPerMs;
 
@@ -53,7 +53,7 @@ class Checks {
   void Add(CheckOutcome outcome, const char* subject, std::string text) {
     found_.push_back({.outcome = outcome, .subject = subject, .text = std::move(text)});
   }
-  // A good `status` is described by `good`.
+  // Reports the text `good` if `status` is ok.
   void Add(const Status& status, CheckOutcome otherwise, const char* subject,
            const std::string& good) {
     Add(status.ok() ? CheckOutcome::kGood : otherwise, subject,
@@ -65,7 +65,7 @@ class Checks {
   std::vector<MachineCheck> found_;
 };
 
-// The directory, or the nearest one above it that exists.
+// The directory, or its nearest existing ancestor.
 std::string ExistingDirectory(const std::string& directory) {
   std::error_code ignored;
   std::filesystem::path path = std::filesystem::absolute(directory, ignored);
@@ -101,7 +101,7 @@ void CheckMemory(const ExchangeConfig& config, Checks& checks) {
   static_cast<void>(SizesThatFit(config.engine, UsableMemoryBytes(), note));
   const bool fits = note.empty();
   checks.Add(fits ? CheckOutcome::kGood : CheckOutcome::kAdvice, "memory",
-             fits ? "the pools of [engine] fit into it" : std::move(note));
+             fits ? "the pools of [engine] fit in memory" : std::move(note));
 }
 
 void CheckFiles(Checks& checks) {
@@ -118,9 +118,9 @@ void CheckFiles(Checks& checks) {
 void CheckWallClock(Checks& checks) {
   timex state{};
   const bool is_kept = adjtimex(&state) != TIME_ERROR && (state.status & STA_UNSYNC) == 0;
-  checks.Add(
-      is_kept ? CheckOutcome::kGood : CheckOutcome::kAdvice, "clock",
-      is_kept ? "an NTP client keeps it right" : "no NTP client keeps it right: install chrony");
+  checks.Add(is_kept ? CheckOutcome::kGood : CheckOutcome::kAdvice, "clock",
+             is_kept ? "synchronised by an NTP client"
+                     : "not synchronised by an NTP client: install chrony");
 }
 
 void CheckCertificate(const ExchangeConfig& config, Checks& checks) {
@@ -134,7 +134,7 @@ void CheckCertificate(const ExchangeConfig& config, Checks& checks) {
   }
   const std::int64_t left_s = (*certificate)->expires_s() - SystemClock().WallNs() / kNsPerSecond;
   if (left_s <= 0) {
-    checks.Add(CheckOutcome::kFault, "certificate", "it has expired: put a new one in its place");
+    checks.Add(CheckOutcome::kFault, "certificate", "it has expired: replace it");
   } else {
     const bool is_near = left_s < kCertificateSeconds;
     checks.Add(is_near ? CheckOutcome::kAdvice : CheckOutcome::kGood, "certificate",
@@ -143,7 +143,7 @@ void CheckCertificate(const ExchangeConfig& config, Checks& checks) {
   }
 }
 
-// Empty: a process could listen there.
+// Returns an empty string if a process could listen on the port.
 std::string WhyNotFree(const std::string& host, std::uint16_t port, int kind) {
   addrinfo wanted{};
   wanted.ai_flags = AI_NUMERICHOST | AI_PASSIVE;
@@ -156,7 +156,7 @@ std::string WhyNotFree(const std::string& host, std::uint16_t port, int kind) {
   const std::unique_ptr<addrinfo, decltype(&freeaddrinfo)> owner(found, &freeaddrinfo);
   const FileDescriptor socket(::socket(found->ai_family, kind | SOCK_CLOEXEC, 0));
   const int on = 1;
-  if (kind == SOCK_STREAM) {  // as the server's port: connections that have just ended do not count
+  if (kind == SOCK_STREAM) {  // as the server does, ignore recently closed connections
     setsockopt(socket.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof(on));
   }
   return bind(socket.get(), found->ai_addr, found->ai_addrlen) == 0 ? "" : std::strerror(errno);
@@ -222,7 +222,7 @@ void CheckNodeParts(const ExchangeConfig& config, Checks& checks) {
              fmt::format("{} has the {} MiB that a node needs", DriverDirectoryOf(options),
                          DriverBytesOf(options) >> 20U));
   checks.Add(CheckSocketBuffers(), CheckOutcome::kAdvice, "socket buffers",
-             "the kernel gives the 2 MiB that a node asks for");
+             "the kernel grants the 2 MiB that a node requests");
   CheckPriority(checks);
   for (const ClusterMember& member : config.members) {
     if (member.id == config.member) {
@@ -245,7 +245,8 @@ void CheckDatagrams(const ExchangeConfig& config, Checks& checks) {
   }
 }
 
-// The nodes measure it; their time-outs follow it (sequencer/aeron/election/election_pacer.h).
+// The nodes measure the round trip and adapt their timeouts
+// (sequencer/aeron/election/election_pacer.h).
 void CheckRoundTrip(const std::vector<SeenNode>& nodes, Checks& checks) {
   constexpr std::int64_t kMaxForFailoverNs = 30 * kNsPerMs;
   std::int64_t longest_ns = 0;
@@ -268,8 +269,8 @@ void CheckOneNode(const SeenNode& seen, std::int64_t middle_offset_ns, Checks& c
   const std::int64_t offset_ns = seen.clock_offset_ns - middle_offset_ns;
   if (std::abs(offset_ns) > kClockOffNs) {
     checks.Add(MayLeadByClock(offset_ns) ? CheckOutcome::kAdvice : CheckOutcome::kFault, "clocks",
-               fmt::format("that of {} is {:+.3f} s off the others': check its NTP client", name,
-                           static_cast<double>(offset_ns) / kNsPerSecond));
+               fmt::format("the clock of {} is {:+.3f} s off the others': check its NTP client",
+                           name, static_cast<double>(offset_ns) / kNsPerSecond));
   }
   if (seen.status->phase != "serving") {
     checks.Add(
@@ -311,7 +312,7 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool 
           runs ? CheckOutcome::kFault : CheckOutcome::kAdvice, "members",
           fmt::format("member {} at {}: {}{}", seen.addresses.id, seen.addresses.rest, seen.trouble,
                       runs ? ". Start it, or check the network between the members"
-                           : ". Start it, if it should run already"));
+                           : ". Start it if it should already be running"));
     }
   }
   if (offsets_ns.empty()) {
@@ -327,11 +328,11 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool 
   const SeenNode* const leader = LeaderOf(nodes);
   checks.Add(leader != nullptr ? CheckOutcome::kGood : CheckOutcome::kFault, "leader",
              leader != nullptr
-                 ? fmt::format("member {} takes orders", leader->addresses.id)
-                 : "no member takes orders: a majority must run and reach each other");
+                 ? fmt::format("member {} accepts orders", leader->addresses.id)
+                 : "no member accepts orders: a majority must be running and connected");
   if (versions.size() > 1) {
     checks.Add(CheckOutcome::kAdvice, "versions",
-               "the members have different programs: `lockstep cluster upgrade` shows the next "
+               "the members run different versions: `lockstep cluster upgrade` shows the next "
                "step");
   }
   if (leader != nullptr && leader->status->rules < kRulesOfSolvency) {
@@ -344,7 +345,7 @@ std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool 
   digests.pop_back();
   const bool agree = JudgeDigests(own, digests, nodes.size()).verdict == Verdict::kAgrees;
   checks.Add(agree ? CheckOutcome::kGood : CheckOutcome::kFault, "digests",
-             agree ? "all members that answer have the same state"
+             agree ? "all members that respond have the same state"
                    : "members have different states: `lockstep cluster verify` names them");
   return checks.Take();
 }

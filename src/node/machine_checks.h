@@ -1,7 +1,7 @@
-// Whether a machine and a cluster are ready for their market, for `lockstep doctor`. What a process
-// itself checks at its start is checked here by the same functions.
+// The checks of `lockstep doctor`: whether a machine and a cluster are ready for production. They
+// reuse the functions that a process runs at startup.
 //
-// Threads: one caller.
+// Threads: one.
 #pragma once
 
 #include <cstdint>
@@ -15,8 +15,8 @@ namespace lockstep {
 
 enum class CheckOutcome : std::uint8_t {
   kGood,
-  kAdvice,  // it works, but not as well as it could
-  kFault,   // the process does not start, or the market is in danger
+  kAdvice,  // works, but could be better
+  kFault,   // the process cannot start, or the market is at risk
 };
 
 struct MachineCheck {
@@ -25,12 +25,12 @@ struct MachineCheck {
   std::string text;     // what was found, and what to change
 };
 
-// For an exchange or a node with these settings that does not run yet: a running one has its ports
-// in use. Writes 16 MiB to the disk of the data directory and removes them again.
+// Checks the machine for an exchange or node that is not running yet; a running one would occupy
+// its ports. Temporarily writes 16 MiB to the disk of the data directory.
 [[nodiscard]] std::vector<MachineCheck> CheckMachine(const ExchangeConfig& config);
 
-// `nodes`: all members of a cluster. `runs`: whether it is expected to; otherwise a node that does
-// not answer is no fault.
+// `nodes` are all members of a cluster. `runs` says whether the cluster should be running; if not,
+// an unreachable node is not a fault.
 [[nodiscard]] std::vector<MachineCheck> CheckCluster(const std::vector<SeenNode>& nodes, bool runs);
 
 }  // namespace lockstep

@@ -1,5 +1,5 @@
-// Provides the data with which market data continue after a restart: reads them from history and
-// converts them to the form of the streams. History and market data do not know each other.
+// Reads the market state from history and converts it into the seed from which market data
+// continues after a restart. History and market data do not know each other.
 #pragma once
 
 #include "base/status.h"
@@ -9,7 +9,7 @@
 namespace lockstep {
 
 [[nodiscard]] SymbolSeed SeedOf(StoredMarket market);
-// Call this before the recorder's Start. Errors: those of its store.
+// Call before the recorder's Start. Returns the store's errors.
 [[nodiscard]] Result<MarketSeed> ReadMarketSeed(const HistoryRecorder& history);
 
 }  // namespace lockstep

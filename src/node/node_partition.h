@@ -1,8 +1,8 @@
-// What a node knows about the other clusters, and the Coordinator if it runs in this process. All of
-// that is null without [coordinator].
+// A node's view of the other clusters, and the Coordinator if it runs in this process. Both are
+// absent without a [coordinator] section.
 //
-// Lifetime: outlives the gateways; Stop ends its threads.
-// Threads: the owner's.
+// Lifetime: outlives the gateways; Stop stops its threads.
+// Threads: the owner's thread.
 #pragma once
 
 #include <cstdint>
@@ -35,11 +35,11 @@ class NodePartition {
   NodePartition(const NodePartition&) = delete;
   NodePartition& operator=(const NodePartition&) = delete;
 
-  // Null: all symbols are served here.
+  // Returns null if this cluster serves all symbols.
   [[nodiscard]] PartitionView* view() const { return view_.get(); }
 
-  // Returns the routes of an embedded Coordinator; none: it is elsewhere. Call this before the loop
-  // starts.
+  // MakeCoordinator returns the routes of an embedded Coordinator, or none if the Coordinator runs
+  // elsewhere. Call it before the loop starts.
   struct Host {
     const KeyStore& keys;
     AuditLog& audit;
@@ -48,7 +48,7 @@ class NodePartition {
   };
   [[nodiscard]] Result<std::vector<WebRoute>> MakeCoordinator(const Host& host);
 
-  // Starts to follow the map. `own_http`: the address of an embedded Coordinator.
+  // Starts following the partition map. `own_http` is the address of an embedded Coordinator.
   [[nodiscard]] Status Follow(const std::string& own_http);
   // If the map of an embedded Coordinator is empty, adds this exchange and all its markets.
   void Begin(const PartitionCluster& own, const std::map<SymbolId, SymbolInfo>& symbols);
@@ -61,7 +61,7 @@ class NodePartition {
   const Clock& clock_;
   std::unique_ptr<PartitionView> view_;
   std::unique_ptr<RecordStore> store_;
-  std::unique_ptr<Coordinator> coordinator_;  // null: elsewhere, or absent
+  std::unique_ptr<Coordinator> coordinator_;  // null unless embedded
   std::unique_ptr<PartitionFollower> follower_;
 };
 

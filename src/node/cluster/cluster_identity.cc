@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t kClusterIdDigits = 16;
 
-// With a checksum: a flipped bit must not look like another cluster.
+// The line has a checksum, so that a flipped bit does not look like another cluster.
 std::string LineOfId(const std::string& id) {
   return fmt::format("{} {:08x}\n", id, Crc32c(std::as_bytes(std::span(id))));
 }

@@ -12,24 +12,24 @@
 
 namespace lockstep {
 
-// 16 random hexadecimal digits.
+// Returns 16 random hexadecimal digits.
 [[nodiscard]] std::string NewClusterId();
 [[nodiscard]] bool IsClusterId(std::string_view text);
 
 class ClusterIdentity {
  public:
-  // A damaged file counts as none.
+  // A damaged file is treated as missing.
   explicit ClusterIdentity(const std::string& data_directory);
 
-  // Empty: none yet.
+  // Empty until the node has an id.
   [[nodiscard]] std::string id() const;
-  // Returns when the id is durable. kIoError.
+  // Blocks until the id is durable. May fail with kIoError.
   [[nodiscard]] Status Set(const std::string& id);
 
  private:
   const std::string path_;
   std::mutex writing_;
-  mutable std::mutex mutex_;  // guards id_; never held while the disk works
+  mutable std::mutex mutex_;  // guards id_; never held during disk I/O
   std::string id_;
 };
 

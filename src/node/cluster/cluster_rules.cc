@@ -17,7 +17,7 @@ namespace lockstep {
 
 void ClusterRules::Step(std::span<const NodeStatus> peers, bool leads) {
   if (parts_.driver.rules() != 0) {
-    KeepOldProgramsAway();
+    LockOutOldBuilds();
   }
   if (parts_.driver.rules() >= kNewestRules) {
     return;
@@ -25,24 +25,24 @@ void ClusterRules::Step(std::span<const NodeStatus> peers, bool leads) {
   LearnFirstRules(peers);
   const std::uint32_t known = RulesKnownByAll(kNewestRules, parts_.others, peers).by_all;
   if (leads && first_rules() >= kNewestRules && known == kNewestRules) {
-    // Until the command has been executed, it may be repeated: that changes nothing.
+    // The command may be submitted repeatedly until it is applied, which is harmless.
     static_cast<void>(Submit(kNewestRules, known));
   }
 }
 
-void ClusterRules::KeepOldProgramsAway() {
+void ClusterRules::LockOutOldBuilds() {
   parts_.sequencer.SetEntryForm(kNewestEntryForm);
   if (std::exchange(is_marked_, true)) {
     return;
   }
-  // Without the mark, an older program ends a little later, at the log.
+  // Without the marker, an older build still exits, a little later, when it reads the log.
   if (const Status marked = WriteReleaseMark(parts_.data_directory); !marked.ok()) {
     std::fprintf(stderr, "cluster: %s\n", marked.message().c_str());
   }
 }
 
-// A new node of an old cluster cannot know this by itself, nor can a node that began together with
-// members of an older release.
+// Adopts the peers' initial rules. A node cannot know them itself if it joins an old cluster, or
+// was created together with members of an older release.
 void ClusterRules::LearnFirstRules(std::span<const NodeStatus> peers) {
   const auto oldest = std::ranges::min_element(peers, {}, &NodeStatus::first_rules);
   if (oldest == peers.end() || oldest->first_rules >= first_rules()) {

@@ -1,15 +1,15 @@
-// The rules that the log of a cluster follows (protocol/rules.h), as far as one node takes care of
-// them: it activates them when all members know them, and keeps older programs away afterwards.
+// One node's part in managing the rules of a cluster's log (protocol/rules.h). The node activates
+// new rules once all members support them, and locks out older builds afterwards.
 //
-// While the log follows rules 0, a node writes nothing that a program of release 7efe502 cannot
-// read, so any node can go back to that program. From the entry with ActivateRules on:
-// - the log has the newest form of entries, at which such a program ends (entry_packing.h)
-// - the data directory has a mark that such a program reports and then ends (release_mark.h)
+// Under rules 0, a node writes nothing that release 7efe502 cannot read, so any node can roll back
+// to that release. From the ActivateRules entry on:
+// - the log uses the newest entry format, at which that release exits (entry_packing.h)
+// - the data directory has a marker, which that release reports before it exits (release_mark.h)
 //
-// If the cluster began with these rules, its leader activates them as soon as all members are there.
-// Otherwise an operator decides, because a node may have to go back to an older program.
+// If the cluster was created with these rules, its leader activates them once all members are up.
+// Otherwise an operator decides, because a node may still have to roll back.
 //
-// Threads: Step: the one that watches the process. The other functions: any.
+// Threads: Step runs on the main thread, all other methods on any thread.
 #pragma once
 
 #include <atomic>
@@ -36,26 +36,26 @@ class ClusterRules {
     std::vector<MemberAddresses> others;  // all members but this one
     const StateMachineDriver& driver;
     AeronSequencer& sequencer;
-    // Puts a command of the exchange itself into the ring of commands. False: the ring is full.
+    // Submits an internal command to the ingress ring. Returns false if the ring is full.
     std::function<bool(std::span<const std::byte> command)> submit;
   };
-  // Call this before the node's log is created.
+  // Call before the node's log is created.
   explicit ClusterRules(Parts parts)
       : parts_(std::move(parts)), first_rules_(FirstRulesAtStart(parts_.data_directory)) {}
 
-  // As in NodeStatus.
+  // See NodeStatus::first_rules.
   [[nodiscard]] std::uint32_t first_rules() const { return first_rules_.load(); }
 
-  // Call this a few times a second. `peers`: the recent status of the other members.
+  // Call a few times a second. `peers` is the recent status of the other members.
   void Step(std::span<const NodeStatus> peers, bool leads);
 
-  // Requires that this node leads. kUnavailable: a member does not know these rules, or does not
-  // answer; the text names it. kInvalidArgument: the log follows newer rules, or this program does
-  // not know these.
+  // Requires that this node is the leader. Returns kUnavailable, naming the member, if a member
+  // does not support these rules or does not respond. Returns kInvalidArgument if newer rules are
+  // active or this build does not support these.
   [[nodiscard]] Status Activate(std::int64_t rules, std::span<const NodeStatus> peers) const;
 
  private:
-  void KeepOldProgramsAway();
+  void LockOutOldBuilds();
   void LearnFirstRules(std::span<const NodeStatus> peers);
   [[nodiscard]] bool Submit(std::int64_t rules, std::uint32_t known_by_all) const;
 

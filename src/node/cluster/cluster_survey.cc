@@ -20,14 +20,14 @@ namespace {
 
 constexpr std::int64_t kTimeoutMs = 3'000;
 
-// A node that starts, ends or heals gives that reason in its refusal.
-std::string TroubleOf(const RestResponse& response) {
-  const auto refusal =
-      ReadJson<std::string>(response.body, "a refusal", [](JsonReader& reader, std::string& text) {
-        text = reader.Text("msg");
-        return Status::Ok();
-      });
-  return fmt::format("answers {}: {}", response.status,
+// A node that is starting, stopping or healing says so in its error response.
+std::string DescribeError(const RestResponse& response) {
+  const auto refusal = ReadJson<std::string>(response.body, "an error response",
+                                             [](JsonReader& reader, std::string& text) {
+                                               text = reader.Text("msg");
+                                               return Status::Ok();
+                                             });
+  return fmt::format("responds {}: {}", response.status,
                      refusal.value_or("not a node of a cluster?"));
 }
 
@@ -59,7 +59,7 @@ SeenNode AskNode(const MemberAddresses& addresses) {
     return seen;
   }
   if (response->status != 200) {
-    seen.trouble = TroubleOf(*response);
+    seen.trouble = DescribeError(*response);
     return seen;
   }
   auto status = ParseNodeStatus(response->body);

@@ -1,5 +1,5 @@
-// The state of a cluster as seen from this process. Nodes and the subcommands of `lockstep cluster`
-// use it.
+// Queries the status of a cluster's nodes, for the nodes themselves and for the subcommands of
+// `lockstep cluster`.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ struct SeenNode {
   std::optional<NodeStatus> status;
   std::string json;
   std::string trouble;               // why there is no status
-  std::int64_t clock_offset_ns = 0;  // its clock minus ours, accurate to half a round trip
+  std::int64_t clock_offset_ns = 0;  // remote minus local clock, ± half a round trip
 };
 
 // The members in the settings, without this node unless `with_own`.
@@ -32,8 +32,8 @@ struct SeenNode {
 void ComplainOfCluster(const std::string& text);
 
 [[nodiscard]] SeenNode AskNode(const MemberAddresses& addresses);
-// Asks all nodes that the node at `address` lists. Empty: that node does not answer, which was
-// reported on stderr.
+// Queries all members that the node at `address` lists. If that node does not respond, prints the
+// error to stderr and returns nothing.
 [[nodiscard]] std::vector<SeenNode> AskAllNodes(const std::string& address);
 // Returns null if no node accepts commands.
 [[nodiscard]] const SeenNode* LeaderOf(const std::vector<SeenNode>& all);

@@ -13,8 +13,8 @@ namespace lockstep {
 void LogTimeWatch::AddMetrics(Metrics& metrics) const {
   metrics.AddGauge(
       "lockstep_log_ahead_seconds",
-      "The log's time minus the machine's clock: above 0 after the clock was put back, "
-      "below 0 after it was put forward",
+      "The log's time minus the machine's clock: above 0 after the clock was set back, "
+      "below 0 after it was set forward",
       {}, [this] { return static_cast<double>(clock_.AheadNs()) / kNsPerSecond; });
 }
 
@@ -22,8 +22,8 @@ std::string LogTimeWatch::ReadCourse(const std::string& data_directory) {
   return ReadWholeTextFile(CoursePath(data_directory)).value_or(std::string());
 }
 
-// If the disk refuses the file, only the next process misses it: its clock then jumps at the start.
-void LogTimeWatch::KeepCourse() {
+// A failed write affects only the next run, whose clock then jumps at startup.
+void LogTimeWatch::SaveCourse() {
   std::string course = own_.CourseText();
   if (course == kept_) {
     return;
@@ -34,17 +34,17 @@ void LogTimeWatch::KeepCourse() {
 }
 
 void LogTimeWatch::Watch() {
-  KeepCourse();
+  SaveCourse();
   const std::int64_t ahead_ns = clock_.AheadNs();
-  // A log that is behind says nothing of the clocks unless this one was set: the node may be
-  // starved, or catching up.
-  const bool is_behind = ahead_ns < -kToldNs && !kept_.empty();
-  const int off = ahead_ns > kToldNs ? 1 : is_behind ? -1 : 0;
-  // The thread may have stood still between the readings of the two clocks.
-  if (std::exchange(seen_, off) != off || off == told_) {
+  // A lagging log implies a clock problem only if the system clock was stepped. Otherwise the node
+  // may just be starved of CPU, or catching up.
+  const bool is_behind = ahead_ns < -kWarnOffsetNs && !kept_.empty();
+  const int off = ahead_ns > kWarnOffsetNs ? 1 : is_behind ? -1 : 0;
+  // Require the same result twice, because the thread may have stalled between the two clock reads.
+  if (std::exchange(seen_, off) != off || off == reported_) {
     return;
   }
-  told_ = off;
+  reported_ = off;
   if (off == 0) {
     std::fputs("clock: the log's time agrees with the machine's clock again\n", stderr);
     return;
@@ -52,7 +52,7 @@ void LogTimeWatch::Watch() {
   std::fprintf(
       stderr, "clock: the log's time is %.1f s %s the machine's clock, which was set: it %s\n",
       std::abs(static_cast<double>(ahead_ns)) / kNsPerSecond, ahead_ns > 0 ? "ahead of" : "behind",
-      ahead_ns > 0 ? "goes on at half speed until the two agree" : "catches up within 77 minutes");
+      ahead_ns > 0 ? "runs at half speed until the two agree" : "catches up within 77 minutes");
 }
 
 }  // namespace lockstep

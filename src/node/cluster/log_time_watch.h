@@ -1,8 +1,8 @@
-// Notifies operators when the log's time and the machine's clock differ: a line at the beginning
-// and the end, and a metric. After the machine's clock was set, DATA/clock holds how the process's
-// clock follows it, so that the next process continues there.
+// Warns operators when log time and the system clock diverge: with a line on stderr at the start
+// and the end, and with a metric. After a step of the system clock, DATA/clock records how the
+// process's clock is converging, so that the next run can resume from there.
 //
-// Threads: one thread for Watch; any for the metric.
+// Threads: one thread calls Watch; any thread may read the metric.
 #pragma once
 
 #include <cstdint>
@@ -17,13 +17,13 @@ namespace lockstep {
 class LogTimeWatch {
  public:
   // The clocks of members may differ by this much (sequencer/members/clock_rule.h).
-  static constexpr std::int64_t kToldNs = 1'000'000'000;
+  static constexpr std::int64_t kWarnOffsetNs = 1'000'000'000;
 
   // The clocks must outlive this object and the last scrape of the metrics.
   LogTimeWatch(const LogClock& clock, const SmoothClock& own, const std::string& data_directory)
       : clock_(clock), own_(own), course_path_(CoursePath(data_directory)) {}
 
-  // For the constructor of SmoothClock; empty: there is no such file.
+  // The saved state for SmoothClock's constructor. Empty if there is no such file.
   [[nodiscard]] static std::string ReadCourse(const std::string& data_directory);
 
   void AddMetrics(Metrics& metrics) const;
@@ -34,14 +34,14 @@ class LogTimeWatch {
   [[nodiscard]] static std::string CoursePath(const std::string& data_directory) {
     return data_directory + "/clock";
   }
-  void KeepCourse();
+  void SaveCourse();
 
   const LogClock& clock_;
   const SmoothClock& own_;
   const std::string course_path_;
-  std::string kept_ = "?";  // the content of the file; "?": unknown, as at the start
-  int seen_ = 0;            // by the last Watch, like the following
-  int told_ = 0;            // last report: 1: the log's time is ahead, -1: behind, 0: neither
+  std::string kept_ = "?";  // the file's contents; "?" until first known
+  int seen_ = 0;            // state seen by the last Watch, coded like reported_
+  int reported_ = 0;        // log time was last reported as 1: ahead, -1: behind, 0: in step
 };
 
 }  // namespace lockstep

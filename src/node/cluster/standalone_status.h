@@ -1,5 +1,5 @@
-// The route /cluster of a node without a cluster. Coordinators and the page for operators get the
-// same form of answer as from a node of a cluster.
+// Serves /cluster on a standalone exchange, so that Coordinators and the operators' page get the
+// same response format as from a cluster node.
 #pragma once
 
 #include <memory>

@@ -29,8 +29,7 @@ constexpr std::int64_t kMebibyte = 1 << 20;
 struct Key {
   std::string_view section;
   std::string_view name;
-  // Stores the value. Returns a description of the allowed values if it is invalid; empty: it was
-  // stored.
+  // Stores the value and returns an empty string, or describes the allowed values if it is invalid.
   std::function<std::string(const toml::node&)> take;
 };
 
@@ -63,7 +62,7 @@ std::function<std::string(const toml::node&)> Text(std::string& text) {
   return [&text](const toml::node& node) -> std::string {
     const auto value = node.value_exact<std::string>();
     if (!value || value->empty()) {
-      return "a text";
+      return "a string";
     }
     text = *value;
     return {};
@@ -115,7 +114,7 @@ std::function<std::string(const toml::node&)> Proxies(TrustedProxies& proxies) {
 
 std::function<std::string(const toml::node&)> Origins(AllowedOrigins& origins) {
   return [&origins](const toml::node& node) -> std::string {
-    std::string allowed = "\"*\", or a text with origins separated by commas";
+    std::string allowed = "\"*\", or a string of origins separated by commas";
     const auto list = node.value_exact<std::string>();
     if (!list) {
       return allowed;
@@ -129,7 +128,7 @@ std::function<std::string(const toml::node&)> Origins(AllowedOrigins& origins) {
   };
 }
 
-std::string TakeMember(const toml::table& table, ClusterMember& member) {
+std::string ReadMember(const toml::table& table, ClusterMember& member) {
   constexpr std::array<std::string_view, 5> kNames = {"id", "host", "port", "rest", "sbe"};
   constexpr std::int64_t kLastPort = 65'535 - kAeronPortsPerMember;
   std::array<const toml::node*, kNames.size()> values{};
@@ -178,7 +177,7 @@ std::function<std::string(const toml::node&)> Members(std::vector<ClusterMember>
     for (const toml::node& one : *list) {
       const toml::table* table = one.as_table();
       std::string wrong =
-          table == nullptr ? "a list of tables" : TakeMember(*table, members.emplace_back());
+          table == nullptr ? "a list of tables" : ReadMember(*table, members.emplace_back());
       if (!wrong.empty()) {
         return wrong;
       }
@@ -199,7 +198,7 @@ std::function<std::string(const toml::node&)> Cores(AeronCores& cores) {
   return [&cores](const toml::node& node) -> std::string {
     const std::vector<int> usable = UsableCores();
     std::string allowed =
-        "three cores, of media driver, consensus module and engine, out of those that this process "
+        "three cores (media driver, consensus module, engine) out of those that this process "
         "may use: " +
         TextOf(usable);
     const toml::array* list = node.as_array();
@@ -225,7 +224,8 @@ std::function<std::string(const toml::node&)> Threads(bool& dedicated) {
   };
 }
 
-// Containers of one set share their settings. Compose and Kubernetes name them lockstep-0, lockstep-1…
+// Replicated containers share one settings file. Compose and Kubernetes name them lockstep-0,
+// lockstep-1…
 std::function<std::string(const toml::node&)> OwnMember(std::int32_t& member) {
   return [&member](const toml::node& node) -> std::string {
     constexpr std::int64_t kMax = 100;
@@ -248,7 +248,7 @@ std::function<std::string(const toml::node&)> OwnMember(std::int32_t& member) {
 
 std::function<std::string(const toml::node&)> HistoryTime(std::int64_t& seconds) {
   return [&seconds](const toml::node& node) -> std::string {
-    // Results of requests are repeated from history for two minutes.
+    // A repeated request is served from history for two minutes.
     constexpr std::int64_t kMin = 300;
     constexpr std::int64_t kMax = 10'000'000'000;
     const auto value = node.value_exact<std::int64_t>();
@@ -369,7 +369,7 @@ std::vector<Key> KeysOf(ExchangeConfig& config) {
       {"rings", "events_mib", RingMebibytes(config.event_ring_bytes)},
       {"rings", "stall_limit_ms", scaled(config.event_stall_limit_ns, kNsPerMs, 600'000)},
   };
-  // A false alarm: the analyzer does not follow the functions in the list.
+  // A false positive: the analyzer does not follow the functions in the list.
   // NOLINTNEXTLINE(clang-analyzer-cplusplus.NewDeleteLeaks)
 }
 
@@ -384,7 +384,7 @@ std::vector<std::string_view> SectionsOf(const std::vector<Key>& keys) {
 }
 
 // Explains an unknown setting: names a similar one, or the section to which the name belongs.
-std::string WhereItBelongs(const std::vector<Key>& keys, std::string_view section,
+std::string SuggestSetting(const std::vector<Key>& keys, std::string_view section,
                            std::string_view name) {
   std::vector<std::string_view> names;
   for (const Key& key : keys) {
@@ -398,15 +398,15 @@ std::string WhereItBelongs(const std::vector<Key>& keys, std::string_view sectio
                                  : "; it belongs to [" + std::string(elsewhere->section) + "]";
 }
 
-Status TakeKey(const std::vector<Key>& keys, std::string_view section, std::string_view name,
-               const toml::node& node, std::vector<const Key*>& taken) {
+Status ApplySetting(const std::vector<Key>& keys, std::string_view section, std::string_view name,
+                    const toml::node& node, std::vector<const Key*>& taken) {
   const auto key = std::ranges::find_if(keys, [&](const Key& one) {
     return one.section == section && IsSameSetting(name, one.name);
   });
   if (key == keys.end()) {
     return {StatusCode::kInvalidArgument, "there is no setting " + std::string(section) + "." +
                                               std::string(name) +
-                                              WhereItBelongs(keys, section, name)};
+                                              SuggestSetting(keys, section, name)};
   }
   const std::string full = std::string(section) + "." + std::string(key->name);
   if (std::ranges::find(taken, &*key) != taken.end()) {
@@ -459,7 +459,7 @@ Status ReadConfigFile(const std::string& path, ExchangeConfig& config) {
               path + ": there is no section [" + name + "]" + NearestSetting(name, sections)};
     }
     for (const auto& [key, value] : *table) {
-      if (Status status = TakeKey(keys, *section, key.str(), value, taken); !status.ok()) {
+      if (Status status = ApplySetting(keys, *section, key.str(), value, taken); !status.ok()) {
         return {status.code(), path + ": " + status.message()};
       }
     }
@@ -482,7 +482,7 @@ AeronOptions AeronOptionsOf(const ExchangeConfig& config, const Clock& clock) {
         {.id = member.id, .host = InBrackets(member.host), .base_port = member.port});
   }
   options.directory = config.data_directory;
-  // A cluster's log is compressed, so a byte contains several times as many commands as in a
+  // A cluster's log is compressed, so it holds several times as many commands per byte as a
   // journal.
   options.snapshot_log_bytes = config.engine_thread.snapshot_log_bytes / 4;
   options.snapshot_interval_ns = config.engine_thread.snapshot_interval_ns;

@@ -1,8 +1,8 @@
 // The settings of `lockstep exchange` and `lockstep node`: defaults, then the TOML file, then the
 // command line. Later sources override earlier ones.
 //
-// deploy/exchange.toml shows every setting with its default, and deploy/node.toml those of a
-// cluster. An unknown setting is an error, so that a misspelt one is not silently ignored.
+// deploy/exchange.toml shows every setting with its default, and deploy/node.toml shows the cluster
+// settings. An unknown setting is an error, so that a misspelt one is not silently ignored.
 #pragma once
 
 #include <algorithm>
@@ -44,9 +44,9 @@ struct AuthConfig {
   // Empty: no Auth service. kEmbedded: it runs in this process. Otherwise its address:port.
   std::string service;
   std::string secret;  // the file that the service and the gateways share
-  // For the service in this process; false: only operators create users.
+  // Applies to the embedded service. If false, only operators can create users.
   bool registration_is_open = true;
-  // If the service does not answer for this long, its keys are refused.
+  // If the service is unreachable for this long, its keys are rejected.
   std::int64_t max_age_ns = 24 * std::int64_t{3'600'000'000'000};
 };
 
@@ -62,14 +62,14 @@ struct CoordinatorConfig {
 
 inline constexpr std::size_t kMaxGatewayLoops = 16;
 
-// How many loops of each kind the gateways have on a machine with so many cores. The other threads
-// of a busy exchange need three or four cores.
+// The number of gateway loops of each kind for a machine with `cores` cores. The other threads of a
+// busy exchange need three or four cores.
 [[nodiscard]] constexpr std::size_t GatewayLoopsFor(std::size_t cores) {
   return std::clamp<std::size_t>(cores / 4, 1, kMaxGatewayLoops);
 }
 
 struct ExchangeConfig {
-  // Empty: a single machine with a journal. Otherwise this process is member `member` of a cluster.
+  // Empty for a standalone exchange with a journal. Otherwise this process is member `member`.
   std::vector<ClusterMember> members;
   std::int32_t member = -1;
   AeronOptions aeron;  // the process sets members, directory, clock and jars
@@ -77,11 +77,11 @@ struct ExchangeConfig {
   std::string key_directory;
   AuthConfig auth;
   CoordinatorConfig coordinator;
-  // whether to start without a part of the data that was lost
+  // Whether to start even though part of the data was lost.
   bool begin_anew = false;
-  // Whether a majority of members with empty logs may found the cluster.
+  // Whether a majority of members with empty logs may bootstrap the cluster.
   bool founds = false;
-  bool has_mtu = false;  // the settings name aeron.mtu; otherwise see network_path.h
+  bool has_mtu = false;  // aeron.mtu is configured; otherwise see network_path.h
   std::int64_t tick_interval_ns = 50'000'000;
   // How long the log is kept for an absent member; 0: the log is only purged on request.
   std::int64_t absence_limit_ns = 86'400'000'000'000;
@@ -94,22 +94,22 @@ struct ExchangeConfig {
   std::string http_address = "127.0.0.1:8080";
   std::string sbe_address = "127.0.0.1:9001";
   CertificateFiles tls;            // for both ports; empty: no TLS
-  TrustedProxies trusted_proxies;  // proxies that may name the client of a request
+  TrustedProxies trusted_proxies;  // proxies that may forward the client's address
   AllowedOrigins allowed_origins;  // origins whose pages may use the HTTP port
-  std::string trusted_ca;  // file of the certificates that this process trusts; empty: the system's
-  // Event loops for HTTP, as many for market streams, and as many for the binary protocol.
+  std::string trusted_ca;          // file of trusted CA certificates; empty: the system's
+  // The number of event loops for each of HTTP, market streams and the binary protocol.
   std::size_t gateway_loops = GatewayLoopsFor(std::thread::hardware_concurrency());
   bool dev = false;
   std::string dev_symbols = "BTCUSDT,ETHUSDT";  // the symbols that `dev` creates
   bool dev_feeds = false;  // `dev` also creates three accounts and keys for price feeds
 
-  // How long history keeps ended orders, fills and trades; 0: forever.
+  // How long history retains closed orders, fills and trades; 0: forever.
   std::int64_t history_keep_seconds = 0;
   JournalOptions journal;  // the process sets directory and clock
   EngineThreadOptions engine_thread;
   EngineLimits engine;
   RateLimitSettings rate_limits;
-  // On the HTTP port. Behind a proxy that is not trusted, all clients count as one address.
+  // Applies to the HTTP port. Behind an untrusted proxy, all clients count as one address.
   std::size_t connections_per_address = WebLimits().max_connections_per_address;
   std::size_t ingress_ring_bytes = std::size_t{4} << 20U;
   std::size_t query_ring_bytes = std::size_t{1} << 20U;
@@ -117,8 +117,8 @@ struct ExchangeConfig {
   std::int64_t event_stall_limit_ns = 1'000'000'000;
 };
 
-// Reads `path` into `config`. Names may have any letter case. Errors: those of ReadSettings;
-// kInvalidArgument: the text names the setting and the allowed values, or the most similar name.
+// Reads `path` into `config`. Names are case-insensitive. Returns the errors of ReadSettings, or
+// kInvalidArgument with the setting and its allowed values, or with the most similar name.
 [[nodiscard]] Status ReadConfigFile(const std::string& path, ExchangeConfig& config);
 
 // The Aeron options of the member that `config` describes. No hook is set.

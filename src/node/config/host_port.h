@@ -1,4 +1,4 @@
-// The ports on which the processes of an exchange listen, as settings and command lines name them.
+// Parses the listen addresses in settings and on command lines.
 #pragma once
 
 #include <cstdint>
@@ -14,13 +14,13 @@ struct HostPort {
   std::uint16_t port = 0;
 };
 
-// Accepts the forms of ParseListenAddress and resolves names. `has_certificate`: whether the port
-// uses TLS, which a scheme in `text` must match. kInvalidArgument; kUnavailable: no name server
-// answers.
+// Accepts the formats of ParseListenAddress and resolves host names. `has_certificate` says whether
+// the port uses TLS; a scheme in `text` must agree. Errors: kInvalidArgument, or kUnavailable if no
+// name server responds.
 [[nodiscard]] Result<HostPort> ParseHostPort(const std::string& text,
                                              std::optional<bool> has_certificate = std::nullopt);
 
-// For a `ready` line: the address `text` with the real port, which the system may have selected.
+// Formats `text` for a `ready` line, with the actual port, which the system may have chosen.
 [[nodiscard]] std::string WithPort(const std::string& text, std::uint16_t port);
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// The addresses of a cluster's members for clients, from the settings.
+// Reads the client addresses of a cluster's members from the settings.
 #pragma once
 
 #include <vector>
@@ -9,8 +9,8 @@
 
 namespace lockstep {
 
-// `rest` and `sbe` have the forms of ParseAddress; https:// in `rest` means TLS. kInvalidArgument:
-// the text names the member and the error.
+// `rest` and `sbe` use the formats of ParseAddress; https:// in `rest` means TLS. Returns
+// kInvalidArgument, naming the member and the error.
 [[nodiscard]] Result<ClusterAddresses> ReadMemberAddresses(
     const std::vector<ClusterMember>& members);
 

@@ -15,11 +15,11 @@ namespace lockstep {
 namespace {
 
 // Fits into an Ethernet frame, with room for a tunnel.
-constexpr std::size_t kOrdinaryMtu = 1'408;
+constexpr std::size_t kStandardMtu = 1'408;
 constexpr std::size_t kJumboMtu = 8'192;
 constexpr std::size_t kUdpOverIpv6Bytes = 48;
 
-// 0: unknown. Sends nothing.
+// Returns 0 if the MTU is unknown. Sends no packets.
 std::size_t RouteMtuTo(const ClusterMember& member) {
   const bool has_brackets = member.host.starts_with('[');
   const std::string host =
@@ -50,7 +50,7 @@ std::size_t MtuOfPaths(const ExchangeConfig& config) {
   const bool all_are_jumbo = std::ranges::all_of(config.members, [&](const ClusterMember& member) {
     return member.id == config.member || RouteMtuTo(member) >= kJumboMtu + kUdpOverIpv6Bytes;
   });
-  return all_are_jumbo ? kJumboMtu : kOrdinaryMtu;
+  return all_are_jumbo ? kJumboMtu : kStandardMtu;
 }
 
 std::size_t ChooseMtu(const ExchangeConfig& config) {
@@ -59,8 +59,8 @@ std::size_t ChooseMtu(const ExchangeConfig& config) {
   }
   const auto log = FindLogRecording(config.data_directory);
   const std::size_t recorded = log ? static_cast<std::size_t>(log->mtu) : 0;
-  // A damaged size must not keep the node from starting and healing.
-  const bool is_valid = recorded >= kOrdinaryMtu && recorded <= kJumboMtu && recorded % 32 == 0;
+  // A corrupt value must not stop the node from starting and healing.
+  const bool is_valid = recorded >= kStandardMtu && recorded <= kJumboMtu && recorded % 32 == 0;
   return is_valid ? recorded : MtuOfPaths(config);
 }
 

@@ -1,5 +1,5 @@
-// The size of the datagrams between members. A datagram that is larger than the path's MTU travels
-// in IP fragments, which many firewalls drop.
+// Chooses the datagram size between members. A datagram larger than the path MTU is split into IP
+// fragments, which many firewalls drop.
 #pragma once
 
 #include <cstddef>
@@ -8,11 +8,11 @@
 
 namespace lockstep {
 
-// The largest setting of `mtu` that needs no fragments on the way to any other member, as far as
-// this machine knows the routes. An unknown route counts as an ordinary network.
+// The largest `mtu` setting that avoids fragmentation on the routes to all other members, as far as
+// this machine knows them. An unknown route counts as standard Ethernet.
 [[nodiscard]] std::size_t MtuOfPaths(const ExchangeConfig& config);
 
-// The size that this node uses: the setting; without one, that of its log; without a log, MtuOfPaths.
+// The size that this node uses: the configured size, else the size of its log, else MtuOfPaths.
 [[nodiscard]] std::size_t ChooseMtu(const ExchangeConfig& config);
 
 }  // namespace lockstep

@@ -11,22 +11,22 @@
 namespace lockstep {
 namespace {
 
-constexpr std::string_view kNoBreakBlank = "\xC2\xA0";
+constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
 constexpr std::array<std::string_view, 8> kQuotes = {"“", "”", "„", "‟", "‘", "’", "‚", "‛"};
 
 char Plain(char c) {
   return c == '-' ? '_' : c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c;
 }
 
-// The length in bytes of a typographic quote at the beginning of the text; 0: there is none.
+// The byte length of the typographic quote at the start of `text`, or 0 if there is none.
 std::size_t QuoteBytes(std::string_view text) {
   const auto* const found = std::ranges::find_if(
       kQuotes, [text](std::string_view quote) { return text.starts_with(quote); });
   return found == kQuotes.end() ? 0 : found->size();
 }
 
-// The position after the plain string that begins at `at`, or the end of the text if the string is
-// not closed.
+// The offset after the string literal that starts at `at`, or the end of the text if the literal is
+// unterminated.
 std::size_t EndOfString(std::string_view text, std::size_t at) {
   const char quote = text[at];
   const std::string three(3, quote);
@@ -44,7 +44,7 @@ std::size_t EndOfString(std::string_view text, std::size_t at) {
   return text.size();
 }
 
-// The number of single-letter changes and swapped neighbours between two names.
+// The edit distance between two names; swapping adjacent letters counts as one edit.
 std::size_t Distance(std::string_view from, std::string_view to) {
   std::vector<std::vector<std::size_t>> steps(from.size() + 1,
                                               std::vector<std::size_t>(to.size() + 1));
@@ -77,9 +77,9 @@ std::string WithPlainQuotes(std::string_view toml) {
       end = std::min(toml.find('\n', at), toml.size());
     } else if (toml[at] == '"' || toml[at] == '\'') {
       end = EndOfString(toml, at);
-    } else if (toml.substr(at).starts_with(kNoBreakBlank)) {
+    } else if (toml.substr(at).starts_with(kNoBreakSpace)) {
       text.push_back(' ');
-      at += kNoBreakBlank.size();
+      at += kNoBreakSpace.size();
       continue;
     } else if (const std::size_t quote = QuoteBytes(toml.substr(at)); quote != 0) {
       std::size_t close = at + quote;

@@ -1,4 +1,4 @@
-// Reads a file of settings as people write it, and finds the names that they probably meant.
+// Reads hand-edited settings files leniently, and suggests corrections for misspelt names.
 //
 // Threads: any.
 #pragma once
@@ -13,20 +13,19 @@
 
 namespace lockstep {
 
-// Returns the TOML in `path`. Accepts the encodings and line ends of ReadTextFile, and the quotes
-// and blanks of word processors. Errors: those of ReadTextFile; kInvalidArgument: the text names
-// the line.
+// Parses the TOML in `path`. Accepts the encodings and line endings of ReadTextFile, and the quotes
+// and spaces of word processors. Returns the errors of ReadTextFile, or kInvalidArgument with the
+// line number.
 [[nodiscard]] Result<toml::table> ReadSettings(const std::string& path);
 
-// Replaces “these” quotes around a value by "these", and no-break blanks by blanks. Does not change
-// text within plain quotes, or comments.
+// Replaces “curly” quotes around a value with "straight" ones, and no-break spaces with spaces.
+// Leaves comments and text within straight quotes unchanged.
 [[nodiscard]] std::string WithPlainQuotes(std::string_view toml);
 
-// Whether both are the same name. Ignores letter case and treats '-' as '_', as the command line
-// does.
+// Compares two names, ignoring case and treating '-' as '_', as the command line does.
 [[nodiscard]] bool IsSameSetting(std::string_view written, std::string_view name);
 
-// Returns "; did you mean 'listen'?" for the most similar name; empty: none is similar.
+// Returns "; did you mean 'listen'?" for the most similar name, or "" if none is similar.
 [[nodiscard]] std::string NearestSetting(std::string_view written,
                                          std::span<const std::string_view> names);
 

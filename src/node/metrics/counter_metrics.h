@@ -1,4 +1,4 @@
-// Metrics that show the counters of one part of the process.
+// Exposes one component's counters as metrics.
 //
 // Lifetime: the counters must outlive the metrics.
 #pragma once
@@ -14,7 +14,7 @@ namespace lockstep {
 
 class CounterMetrics {
  public:
-  // `prefix`: the beginning of all names, such as "lockstep_web_".
+  // `prefix` starts every metric name, such as "lockstep_web_".
   CounterMetrics(Metrics& metrics, std::string prefix)
       : metrics_(metrics), prefix_(std::move(prefix)) {}
 

@@ -23,7 +23,7 @@ struct MetricSources {
   const IngressRing& commands;
   const std::vector<EventRing::Reader*>& gateway_readers;
   const Sequencer& sequencer;
-  const JournalSequencer* journal;  // null on a node of a cluster
+  const JournalSequencer* journal;  // null on a cluster node
   const Batcher& batcher;
   const StateMachineDriver& driver;
   const SnapshotCounters& snapshots;

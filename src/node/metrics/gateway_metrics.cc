@@ -13,14 +13,14 @@ void AddDiverted(Metrics& metrics, const char* gateway, const ClusterCounters& c
   const CounterMetrics add(metrics, "lockstep_cluster_");
   const Metrics::Labels labels = {{"gateway", gateway}};
   add.Counter("held", "Requests that waited for a leader", counters.held, labels);
-  add.Gauge("held", "Requests that wait for a leader now", counters.held_now, labels);
+  add.Gauge("held", "Requests currently waiting for a leader", counters.held_now, labels);
   add.Counter("served_late", "Requests that waited and were then served here", counters.served_late,
               labels);
   add.Counter("never_happened",
               "Commands in flight at a loss of leadership that were certainly not executed",
               counters.never_happened, labels);
   const auto responses = [&](const char* outcome, const std::atomic<std::uint64_t>& value) {
-    add.Counter("answers", "Answers at a node that may not serve, by outcome", value,
+    add.Counter("answers", "Responses of a node that may not serve, by outcome", value,
                 {{"gateway", gateway}, {"outcome", outcome}});
   };
   responses("redirect", counters.redirected);
@@ -34,13 +34,13 @@ void AddClusterMetrics(Metrics& metrics, const ClusterMetricsSources& sources) {
   const ClusterMembership& cluster = sources.cluster;
   metrics.AddGauge("lockstep_cluster_takes_commands", "1: this node accepts commands", {},
                    [&cluster] { return cluster.TakesCommands() ? 1.0 : 0.0; });
-  metrics.AddGauge("lockstep_cluster_holds_lease", "1: this node may answer signed queries", {},
+  metrics.AddGauge("lockstep_cluster_holds_lease", "1: this node may serve signed queries", {},
                    [&cluster, &clock = sources.clock] {
                      return cluster.MayResponseQueries(clock.MonotonicNs()) ? 1.0 : 0.0;
                    });
-  metrics.AddGauge("lockstep_cluster_leader", "Member that leads, -1: none is known", {},
+  metrics.AddGauge("lockstep_cluster_leader", "Member id of the leader; -1: unknown", {},
                    [&cluster] { return static_cast<double>(cluster.leadership().leader()); });
-  metrics.AddGauge("lockstep_cluster_term", "Newest term of leadership seen in the log", {},
+  metrics.AddGauge("lockstep_cluster_term", "Newest leadership term seen in the log", {},
                    [&cluster] { return static_cast<double>(cluster.term()); });
   AddDiverted(metrics, "http", sources.http);
   AddDiverted(metrics, "sbe", sources.sbe);
@@ -51,7 +51,7 @@ void AddBinanceMetrics(Metrics& metrics, const GatewayCounters& counters) {
   add.Gauge("user_streams", "Private streams that are open", counters.sessions_open);
   add.Counter("commands", "Commands handed to the sequencer", counters.commands_accepted);
   add.Counter("queries", "Queries handed to the engine", counters.queries_accepted);
-  add.Counter("back_pressured", "Requests refused because a ring was full",
+  add.Counter("back_pressured", "Requests rejected because a ring was full",
               counters.back_pressured);
   add.Counter("private_events", "Private events sent", counters.private_events_sent);
   add.Counter("bans", "Addresses banned because they continued after 429",
@@ -74,11 +74,11 @@ void AddOrderMetrics(Metrics& metrics, const char* gateway,
     metrics.AddHistogram(name, help, std::move(labels), std::move(histograms));
   };
   add("lockstep_order_seconds",
-      "Orders, cancels and amends, from the gateway's socket to their answer", nullptr,
+      "Orders, cancels and amends, from the gateway's socket to the response", nullptr,
       &OrderLatencies::total);
   const auto stage = [&](const char* name, LatencyHistogram OrderLatencies::* part) {
     add("lockstep_order_stage_seconds",
-        "The same in stages: until sequenced, then until durable and matched, then until sent",
+        "Order latency by stage: until sequenced, then until durable and matched, then until sent",
         name, part);
   };
   stage("sequenced", &OrderLatencies::to_sequenced);
@@ -88,17 +88,16 @@ void AddOrderMetrics(Metrics& metrics, const char* gateway,
 
 void AddAdminMetrics(Metrics& metrics, const GatewayCounters& counters, const AuditLog& audit) {
   const CounterMetrics add(metrics, "lockstep_admin_");
-  add.Counter("commands", "Operators' commands handed to the sequencer",
-              counters.commands_accepted);
-  add.Counter("queries", "Operators' queries handed to the engine", counters.queries_accepted);
-  add.Counter("refused", "Requests refused before anything was done", counters.messages_refused);
+  add.Counter("commands", "Admin commands handed to the sequencer", counters.commands_accepted);
+  add.Counter("queries", "Admin queries handed to the engine", counters.queries_accepted);
+  add.Counter("refused", "Requests rejected without any effect", counters.messages_refused);
   add.Counter("back_pressured", "Commands that found a ring full", counters.back_pressured);
   metrics.AddCounter("lockstep_audit_lines_total", "Lines in the audit log", {},
                      [&audit] { return static_cast<double>(audit.GetSummary().lines); });
   metrics.AddCounter("lockstep_audit_failed_lines_total",
                      "Lines that could not be written; their commands were not executed", {},
                      [&audit] { return static_cast<double>(audit.GetSummary().failed); });
-  metrics.AddGauge("lockstep_audit_owed_lines", "Outcomes that wait for the disk", {},
+  metrics.AddGauge("lockstep_audit_owed_lines", "Outcomes waiting to be written to disk", {},
                    [&audit] { return static_cast<double>(audit.GetSummary().owed); });
   metrics.AddGauge("lockstep_audit_problem", "1: the audit log cannot be written now", {},
                    [&audit] { return audit.Problem().ok() ? 0.0 : 1.0; });

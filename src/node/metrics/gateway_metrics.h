@@ -13,18 +13,18 @@
 
 namespace lockstep {
 
-// lockstep_binance_…: the same as lockstep_gateway_…, which belong to the binary gateway.
+// lockstep_binance_…: the counterparts of the binary gateway's lockstep_gateway_… metrics.
 void AddBinanceMetrics(Metrics& metrics, const GatewayCounters& counters);
-// lockstep_order_…: how long orders took from gateway to engine and back. `gateway`: "http" or
-// "sbe"; `latencies`: of each of its loops.
+// lockstep_order_…: order latency from gateway to engine and back. `gateway` is "http" or "sbe",
+// and `latencies` has one element per loop.
 void AddOrderMetrics(Metrics& metrics, const char* gateway,
                      const std::vector<const OrderLatencies*>& latencies);
 // lockstep_admin_… and lockstep_audit_….
 void AddAdminMetrics(Metrics& metrics, const GatewayCounters& counters, const AuditLog& audit);
 
-// lockstep_cluster_…: the leader as this node knows it, and how its gateways handled requests while
-// this node did not lead. All sources must outlive `metrics`. Without a cluster there are no such
-// metrics.
+// lockstep_cluster_…: the leader as this node knows it, and how the gateways handled requests while
+// this node was not the leader. All sources must outlive `metrics`. A standalone exchange has none
+// of these metrics.
 struct ClusterMetricsSources {
   const ClusterMembership& cluster;
   const Clock& clock;

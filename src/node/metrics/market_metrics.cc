@@ -12,31 +12,31 @@
 namespace lockstep {
 namespace {
 
-struct SequencedKind {
+struct CounterSpec {
   EventCounts::Kind kind;
   const char* name;
   const char* help;
 };
 
-constexpr std::array<SequencedKind, 11> kCounted = {{
+constexpr std::array<CounterSpec, 11> kCounters = {{
     {EventCounts::Kind::kAccepted, "lockstep_orders_accepted_total", "New orders not rejected"},
     {EventCounts::Kind::kTrade, "lockstep_trades_total", "Fills, each counted once"},
     {EventCounts::Kind::kCanceled, "lockstep_orders_canceled_total", "Orders canceled"},
-    {EventCounts::Kind::kReplaced, "lockstep_orders_replaced_total", "Orders amended or moved"},
+    {EventCounts::Kind::kReplaced, "lockstep_orders_replaced_total", "Orders amended or repriced"},
     {EventCounts::Kind::kExpired, "lockstep_orders_expired_total",
-     "Orders ended by their time in force"},
+     "Orders expired by their time in force"},
     {EventCounts::Kind::kPrevented, "lockstep_orders_prevented_total",
-     "Orders touched by self-trade prevention"},
+     "Orders affected by self-trade prevention"},
     {EventCounts::Kind::kReplayedRequest, "lockstep_requests_replayed_total",
-     "Requests answered from memory because their id was known"},
+     "Duplicate requests that received their original response"},
     {EventCounts::Kind::kLiquidated, "lockstep_liquidations_total",
-     "Steps of liquidations that have sold in the book and paid a fee"},
+     "Liquidation orders that traded in the book and paid a fee"},
     {EventCounts::Kind::kTakenOver, "lockstep_holdings_taken_over_total",
-     "Holdings that an insurance fund has taken over"},
+     "Positions taken over by an insurance fund"},
     {EventCounts::Kind::kDeleveraged, "lockstep_holdings_deleveraged_total",
-     "Holdings that were closed against an insurance fund"},
+     "Positions auto-deleveraged against an insurance fund"},
     {EventCounts::Kind::kFeeLoss, "lockstep_fee_account_losses_total",
-     "Fills on which the fee account has paid more than it has got, in any asset"},
+     "Fills on which the fee account paid more than it received, in any asset"},
 }};
 
 void AddContractMetrics(Metrics& metrics, const EventsRouter& router) {
@@ -44,18 +44,18 @@ void AddContractMetrics(Metrics& metrics, const EventsRouter& router) {
   metrics.AddGauge("lockstep_contracts", "Perpetual contracts that are not closed", {},
                    [read] { return static_cast<double>(read().contracts); });
   metrics.AddGauge("lockstep_contracts_stale",
-                   "Contracts that are frozen, by a halt or by too few living feeds", {},
+                   "Contracts that are frozen, by a halt or by too few live feeds", {},
                    [read] { return static_cast<double>(read().stale); });
   metrics.AddGauge(
       "lockstep_contracts_behind",
-      "Contracts whose last second began before the liquidations of the one before were finished",
+      "Contracts that started the latest second with liquidations left over from the previous one",
       {}, [read] { return static_cast<double>(read().behind); });
   metrics.AddGauge("lockstep_lowest_fund_equity",
-                   "Equity of the poorest insurance fund, in the contracts' money", {},
+                   "Lowest equity of any insurance fund, in the settlement asset", {},
                    [read] { return static_cast<double>(read().lowest_fund_equity) / 1e8; });
   metrics.AddGauge("lockstep_fund_debt",
-                   "What the insurance funds have paid without having it, in the contracts' money",
-                   {}, [read] { return static_cast<double>(read().fund_debts) / 1e8; });
+                   "Uncovered losses of the insurance funds, in the settlement asset", {},
+                   [read] { return static_cast<double>(read().fund_debts) / 1e8; });
   metrics.AddGauge("lockstep_fund_position_ratio",
                    "The largest share of a contract's open interest that its insurance fund holds",
                    {}, [read] { return read().max_fund_share; });
@@ -66,7 +66,7 @@ void AddContractMetrics(Metrics& metrics, const EventsRouter& router) {
 void AddMarketMetrics(Metrics& metrics, const EventsRouter& router) {
   AddContractMetrics(metrics, router);
   const EventCounts& counts = router.counts();
-  for (const SequencedKind& counted : kCounted) {
+  for (const CounterSpec& counted : kCounters) {
     metrics.AddCounter(counted.name, counted.help, {}, [&counts, kind = counted.kind] {
       return static_cast<double>(counts.Of(kind));
     });
@@ -79,12 +79,12 @@ void AddMarketMetrics(Metrics& metrics, const EventsRouter& router) {
                          return static_cast<double>(counts.RejectedBecause(reason));
                        });
   }
-  metrics.AddCounter("lockstep_market_data_events_total", "Events read, replayed ones too", {},
-                     [&router] { return static_cast<double>(router.GetSummary().events); });
-  metrics.AddGauge("lockstep_market_data_position", "Position of the last entry published", {},
+  metrics.AddCounter("lockstep_market_data_events_total", "Events read, including replayed ones",
+                     {}, [&router] { return static_cast<double>(router.GetSummary().events); });
+  metrics.AddGauge("lockstep_market_data_position", "Log position of the last entry published", {},
                    [&router] { return static_cast<double>(router.GetSummary().position); });
   metrics.AddGauge(
-      "lockstep_engine_time_seconds", "Engine time of that entry, since 1970", {},
+      "lockstep_engine_time_seconds", "Engine time of the last published entry, since 1970", {},
       [&router] { return static_cast<double>(router.GetSummary().timestamp_ns) / kNsPerSecond; });
 }
 

@@ -1,5 +1,5 @@
-// Metrics of the market: orders, trades, and rejects by reason, from the counts of market data; and
-// how full the exchange is.
+// Market metrics: orders, trades and rejects by reason, from market data's counters, and the usage
+// of the engine's pools.
 #pragma once
 
 #include "market_data/events_router.h"
@@ -10,8 +10,7 @@ namespace lockstep {
 
 // `router` must outlive `metrics`.
 void AddMarketMetrics(Metrics& metrics, const EventsRouter& router);
-// For each pool of the engine, the number of its objects and the maximum. `driver` must outlive
-// `metrics`.
+// Adds the used and max size of each engine pool. `driver` must outlive `metrics`.
 void AddPoolMetrics(Metrics& metrics, const StateMachineDriver& driver);
 
 }  // namespace lockstep

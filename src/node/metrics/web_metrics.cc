@@ -8,31 +8,31 @@ namespace lockstep {
 
 void AddWebMetrics(Metrics& metrics, const WebCounters& web) {
   const CounterMetrics add(metrics, "lockstep_web_");
-  add.Gauge("connections", "Open connections, WebSockets too", web.connections_open);
+  add.Gauge("connections", "Open connections, including WebSockets", web.connections_open);
   add.Gauge("websockets", "Open WebSockets", web.websockets_open);
-  add.Counter("connections_accepted", "Connections taken", web.connections_accepted);
+  add.Counter("connections_accepted", "Connections accepted", web.connections_accepted);
   add.Counter("connections_over_bound",
               "Connections above the limit, accepted only for health checks",
               web.connections_over_bound);
-  add.Counter("accept_pauses", "How often no file descriptor was left", web.accept_pauses);
+  add.Counter("accept_pauses", "Times the process ran out of file descriptors", web.accept_pauses);
   add.Counter("requests", "HTTP requests", web.requests);
-  const char* const responses = "HTTP answers by class of status";
+  const char* const responses = "HTTP responses by status class";
   add.Counter("answers", responses, web.responses_2xx, {{"class", "2xx"}});
   add.Counter("answers", responses, web.responses_3xx, {{"class", "3xx"}});
   add.Counter("answers", responses, web.responses_4xx, {{"class", "4xx"}});
   add.Counter("answers", responses, web.responses_5xx, {{"class", "5xx"}});
   add.Counter("malformed", "Inputs that were not valid HTTP or WebSocket frames", web.malformed);
-  add.Counter("timeouts", "Connections ended because they were slow or silent", web.timeouts);
+  add.Counter("timeouts", "Connections closed because they were slow or idle", web.timeouts);
   add.Counter("held_over_bound",
-              "Connections ended because incomplete requests used too much memory",
+              "Connections closed because incomplete requests used too much memory",
               web.held_over_bound);
   add.Counter("messages_received", "WebSocket messages received", web.messages_received);
   add.Counter("messages_sent", "WebSocket messages sent", web.messages_sent);
-  add.Counter("messages_throttled", "WebSockets ended for sending too often",
+  add.Counter("messages_throttled", "WebSockets closed for exceeding the message rate limit",
               web.messages_throttled);
-  add.Counter("slow_consumers", "WebSockets ended because they read too slowly",
+  add.Counter("slow_consumers", "WebSockets closed because they read too slowly",
               web.slow_consumers);
-  add.Counter("pong_timeouts", "WebSockets ended without a pong", web.pong_timeouts);
+  add.Counter("pong_timeouts", "WebSockets closed after a pong timeout", web.pong_timeouts);
   add.Counter("received_bytes", "Bytes received", web.bytes_received);
   add.Counter("sent_bytes", "Bytes sent", web.bytes_sent);
   add.Counter("tls_handshakes", "TLS handshakes started", web.tls_handshakes);

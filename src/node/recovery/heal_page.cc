@@ -14,19 +14,19 @@
 namespace lockstep {
 namespace {
 
-// The same code as in other answers of a node that does not serve.
+// The code that a node uses in all responses while it is not serving.
 constexpr int kCodeUnavailable = -1001;
 constexpr double kPercent = 100;
 
 }  // namespace
 
 HealPage::HealPage(const ExchangeConfig& config) {
-  metrics_.AddGauge("lockstep_healing", "1: this node replaces its data by another node's", {},
-                    [] { return 1.0; });
+  metrics_.AddGauge("lockstep_healing", "1: this node is replacing its data with another node's",
+                    {}, [] { return 1.0; });
   metrics_.AddGauge("lockstep_healing_copied_ratio",
-                    "The part of the other node's data that has been copied", {},
+                    "Fraction of the other node's data that has been copied", {},
                     [this] { return copied_.load(); });
-  const auto options = WebOptionsAt({.address = config.http_address,
+  const auto options = ToWebOptions({.address = config.http_address,
                                      .tls = config.tls,
                                      .trusted_proxies = config.trusted_proxies,
                                      .connections_per_address = config.connections_per_address});
@@ -54,7 +54,7 @@ HealPage::~HealPage() {
   web_.reset();
 }
 
-void HealPage::Say(std::string text) {
+void HealPage::SetStatusText(std::string text) {
   const std::scoped_lock lock(mutex_);
   text_ = std::move(text);
 }

@@ -1,7 +1,7 @@
-// The HTTP answers of a node while it heals: /metrics, /healthz with its progress, and 503 for all
-// other requests. The other members treat it as absent.
+// Serves HTTP while a node heals: /metrics, /healthz with the progress, and 503 for all other
+// requests. The other members treat the node as absent.
 //
-// Threads: any thread may call Say and SetProgress; the other methods belong to the owner.
+// Threads: any thread may call SetStatusText and SetProgress; the owner calls the other methods.
 #pragma once
 
 #include <atomic>
@@ -21,13 +21,13 @@ namespace lockstep {
 
 class HealPage final : private HttpHandler {
  public:
-  // If the port cannot be opened, reports that on stderr; the node heals without the page.
+  // If the port cannot be opened, prints the error to stderr; the node heals without the page.
   explicit HealPage(const ExchangeConfig& config);
   ~HealPage() override;
   HealPage(const HealPage&) = delete;
   HealPage& operator=(const HealPage&) = delete;
 
-  void Say(std::string text);
+  void SetStatusText(std::string text);
   void SetProgress(std::int64_t done_bytes, std::int64_t total_bytes);
 
  private:
@@ -40,7 +40,7 @@ class HealPage final : private HttpHandler {
   std::atomic<double> copied_{0};
   Metrics metrics_;
   IoThread loop_{"healing"};
-  std::unique_ptr<WebServer> web_;  // null: it could not listen
+  std::unique_ptr<WebServer> web_;  // null if the port could not be opened
 };
 
 }  // namespace lockstep

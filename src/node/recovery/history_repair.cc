@@ -41,7 +41,7 @@ Status DiscardHistory(const std::string& data_directory) {
   if (Status moved = SetHistoryAside(data_directory); !moved.ok()) {
     return moved;
   }
-  // RocksDB lets a process lock a path only once, and this one may have the old history open.
+  // RocksDB lets a process lock a path only once, and this process may have the old history open.
   const std::string fresh = data_directory + "/history.new";
   std::error_code ignored;
   std::filesystem::remove_all(fresh, ignored);
@@ -70,7 +70,7 @@ bool MayDiscardHistory(const ExchangeConfig& config, const Status& reason) {
   return is_damaged && ((config.members.size() > 1 && config.heals) || LogStartOf(config) == 0);
 }
 
-Status ReplayWhatHistoryLacks(const ExchangeConfig& config, std::int64_t stored) {
+Status PrepareHistoryReplay(const ExchangeConfig& config, std::int64_t stored) {
   const SnapshotStore snapshots(SnapshotDirectoryOf(config.data_directory), nullptr);
   const auto positions = snapshots.Positions().value_or(std::vector<std::int64_t>());
   if (positions.empty() || positions.front() <= stored) {
@@ -85,7 +85,7 @@ Status ReplayWhatHistoryLacks(const ExchangeConfig& config, std::int64_t stored)
     return Status::Ok();
   }
   std::fprintf(stderr,
-               "history: it ends at position %lld, and the rest is made again from the log\n",
+               "history: it ends at position %lld, and the rest will be rebuilt from the log\n",
                static_cast<long long>(stored));
   const SnapshotStore aside(snapshots.directory() + ".old", nullptr);
   Status status = MakeDirectories(aside.directory());

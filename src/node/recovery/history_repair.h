@@ -1,6 +1,6 @@
-// Makes history again from the log, when it is damaged or ends before the newest snapshot.
+// Rebuilds history from the log when it is damaged or ends before the newest snapshot.
 //
-// Threads: the one that starts the process.
+// Threads: the main thread.
 #pragma once
 
 #include <cstdint>
@@ -12,21 +12,21 @@
 
 namespace lockstep {
 
-// Renames DATA/history to history.old, history.old-2 and so on. kIoError.
+// Renames DATA/history to history.old, history.old-2 and so on. May fail with kIoError.
 [[nodiscard]] Status SetHistoryAside(const std::string& data_directory);
-// The same, and puts an empty history in its place, which the next start fills.
+// Sets history aside and replaces it with an empty one, which the next start fills.
 [[nodiscard]] Status DiscardHistory(const std::string& data_directory);
 
-// The position at which the log in the data directory begins; nothing: there is no readable log.
+// The first position of the log in the data directory. Empty if there is no readable log.
 [[nodiscard]] std::optional<std::int64_t> LogStartOf(const ExchangeConfig& config);
 
-// Whether a history that could not be opened for this reason is discarded. An exchange discards it
-// only if its log is whole; a node can also take the history of another node.
+// Whether to discard a history that failed to open for `reason`. A standalone exchange does so only
+// if its log is complete; a cluster node can also copy another node's history.
 [[nodiscard]] bool MayDiscardHistory(const ExchangeConfig& config, const Status& reason);
 
-// Lets the next replay begin at or before `stored`, where history ends: moves newer snapshots to
-// DATA/snapshots.old. Changes nothing if the log does not reach back so far; history then records
-// the gap. kIoError.
-[[nodiscard]] Status ReplayWhatHistoryLacks(const ExchangeConfig& config, std::int64_t stored);
+// Moves newer snapshots to DATA/snapshots.old, so that the next replay starts at or before
+// `stored`, where history ends. Does nothing if the log does not reach back that far; history then
+// records the gap. May fail with kIoError.
+[[nodiscard]] Status PrepareHistoryReplay(const ExchangeConfig& config, std::int64_t stored);
 
 }  // namespace lockstep

@@ -17,7 +17,7 @@ namespace lockstep {
 
 HistoryWatch::HistoryWatch(const ExchangeConfig& config, HistoryRecorder& history)
     : config_(config), history_(history) {
-  history_.RefuseQuestionsAfterGap(config.members.size() > 1 && !config.begin_anew);
+  history_.RejectQueriesAfterGap(config.members.size() > 1 && !config.begin_anew);
 }
 
 std::string HistoryWatch::Describe() const {
@@ -58,7 +58,7 @@ void HistoryWatch::Step(const Newcomer& own, std::span<const NodeStatus> others)
   if (std::ranges::none_of(others, is_better)) {
     if (static_cast<std::size_t>(std::ranges::count_if(others, is_no_better)) >=
         config_.members.size() / 2) {
-      history_.RefuseQuestionsAfterGap(false);
+      history_.RejectQueriesAfterGap(false);
     }
   } else if (!WhoCanHeal(own, others, config_.members.size()).donors.empty() &&
              !std::exchange(has_tried_, true)) {

@@ -1,7 +1,8 @@
-// Lets a node heal whose history has a gap, is damaged or differs from that of a majority. Keeps it
-// from answering from a history with a gap meanwhile. If no member has a better history, the node serves what it has.
+// Triggers healing when a node's history has a gap, is damaged or differs from the majority's.
+// Until then, the node serves no queries from a history with a gap. If no member has a better
+// history, the node serves what it has.
 //
-// Threads: Step: the owner's. Describe: any.
+// Threads: the owner calls Step; any thread may call Describe.
 #pragma once
 
 #include <atomic>
@@ -18,12 +19,12 @@ namespace lockstep {
 
 class HistoryWatch {
  public:
-  // Both must outlive this object. Call it before history starts.
+  // Both arguments must outlive this object. Call before history starts.
   HistoryWatch(const ExchangeConfig& config, HistoryRecorder& history);
 
-  // What history lacks, for a person; empty: nothing.
+  // A readable description of what is wrong with history. Empty if nothing is.
   [[nodiscard]] std::string Describe() const;
-  // Call this a few times a second. May restart the process.
+  // Call a few times a second. May restart the process.
   void Step(const Newcomer& own, std::span<const NodeStatus> others);
 
  private:
@@ -31,7 +32,7 @@ class HistoryWatch {
 
   const ExchangeConfig& config_;
   HistoryRecorder& history_;
-  std::atomic<std::int64_t> differs_at_{0};  // a position; 0: history does not differ
+  std::atomic<std::int64_t> differs_at_{0};  // a log position; 0: history agrees
   bool has_tried_ = false;
 };
 

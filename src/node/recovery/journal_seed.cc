@@ -34,9 +34,9 @@ namespace {
 constexpr std::size_t kRingBytes = std::size_t{64} << 20U;
 constexpr std::int64_t kNoLimitNs = INT64_MAX / 2;
 
-// Snapshot, replay and history of an exchange without clients.
-struct QuietExchange {
-  explicit QuietExchange(const EngineLimits& limits) : engine(limits, events) {}
+// The engine, log and history of an exchange without clients.
+struct OfflineExchange {
+  explicit OfflineExchange(const EngineLimits& limits) : engine(limits, events) {}
 
   SystemClock clock;
   EventRing events{kRingBytes, kNoLimitNs, [] {}};
@@ -47,7 +47,7 @@ struct QuietExchange {
   std::unique_ptr<JournalSequencer> log;
 };
 
-Status BringToItsEnd(const std::string& data_directory, QuietExchange& exchange) {
+Status ReplayToEnd(const std::string& data_directory, OfflineExchange& exchange) {
   HistoryOptions history_options;
   history_options.directory = data_directory + "/history";
   history_options.stop_limit_ns = kNoLimitNs;
@@ -78,7 +78,7 @@ Status BringToItsEnd(const std::string& data_directory, QuietExchange& exchange)
                           std::to_string(position));
 }
 
-Status WriteState(const QuietExchange& exchange, std::int64_t position,
+Status WriteState(const OfflineExchange& exchange, std::int64_t position,
                   const std::string& directory) {
   const std::string snapshots = SnapshotDirectoryOf(directory);
   if (Status made = MakeDirectories(snapshots); !made.ok()) {
@@ -106,8 +106,8 @@ Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
   if (!std::filesystem::exists(LogDirectoryOf(data_directory), ignored)) {
     return Error(StatusCode::kNotFound, data_directory + ": there is no log of an exchange");
   }
-  const auto exchange = std::make_unique<QuietExchange>(limits);
-  Status status = BringToItsEnd(data_directory, *exchange);
+  const auto exchange = std::make_unique<OfflineExchange>(limits);
+  Status status = ReplayToEnd(data_directory, *exchange);
   const std::int64_t position = status.ok() ? exchange->log->applied_position() : 0;
   if (status.ok()) {
     status = WriteState(*exchange, position, directory);

@@ -1,5 +1,5 @@
-// Makes a backup of the data directory of an exchange on one machine, from which the nodes of a
-// cluster can start.
+// Builds a backup from the data directory of a standalone exchange. The nodes of a new cluster can
+// start from that backup.
 #pragma once
 
 #include <string>
@@ -10,10 +10,10 @@
 
 namespace lockstep {
 
-// The exchange must have ended. Reads its log to the end as at a start, so that history and state
-// are complete even if it was killed. Fills `directory`, which must exist and be empty, and returns
-// the manifest without writing it. kNotFound: there is no log; kAlreadyExists: the exchange is
-// running; other errors as of JournalSequencer::Recover and HistoryRecorder::Open.
+// The exchange must be stopped. Replays its log to the end, as at startup, so that history and
+// state are complete even after a kill. Fills `directory`, which must exist and be empty, and
+// returns the manifest without writing it. Errors: kNotFound if there is no log, kAlreadyExists if
+// the exchange is running, and the errors of JournalSequencer::Recover and HistoryRecorder::Open.
 [[nodiscard]] Result<BackupManifest> SeedFromJournal(const std::string& data_directory,
                                                      const EngineLimits& limits,
                                                      const std::string& directory);

@@ -44,13 +44,13 @@ constexpr const char* kAuditLog = "audit.log";
 
 constexpr std::int64_t kLockWaitNs = 3'000'000'000;
 
-bool IsThere(const std::string& path) {
+bool Exists(const std::string& path) {
   std::error_code error;
   return fs::status(path, error).type() != fs::file_type::not_found;
 }
 
-// Whether the directory has a file with this ending that is not empty.
-bool HoldsFile(const std::string& directory, std::string_view ending) {
+// Whether the directory has a non-empty file with this suffix.
+bool ContainsFile(const std::string& directory, std::string_view ending) {
   std::error_code error;
   return std::ranges::any_of(fs::directory_iterator(directory, error), [&](const auto& entry) {
     std::error_code gone;
@@ -58,11 +58,11 @@ bool HoldsFile(const std::string& directory, std::string_view ending) {
   });
 }
 
-bool HasHistory(const std::string& data) { return IsThere(data + "/history/CURRENT"); }
+bool HasHistory(const std::string& data) { return Exists(data + "/history/CURRENT"); }
 
 // RocksDB keeps rows in its tables, and the newest ones in its log.
 bool HistoryHasRows(const std::string& data) {
-  return HoldsFile(data + "/history", ".sst") || HoldsFile(data + "/history", ".log");
+  return ContainsFile(data + "/history", ".sst") || ContainsFile(data + "/history", ".log");
 }
 
 Status Lost(const std::string& part, const std::string& advice) {
@@ -71,7 +71,7 @@ Status Lost(const std::string& part, const std::string& advice) {
 
 Status CheckAuditLog(const ExchangeConfig& config) {
   const std::string path = config.data_directory + "/" + kAuditLog;
-  if (config.begin_anew || IsThere(path) || !HasHeld(config.data_directory, kAuditLog)) {
+  if (config.begin_anew || Exists(path) || !HasHeld(config.data_directory, kAuditLog)) {
     return Status::Ok();
   }
   return Lost(path, std::string("Put it back, or restore it from a backup; or, to begin a new "
@@ -91,7 +91,7 @@ Result<std::int64_t> EndOfHistory(const std::string& data) {
                  : std::unexpected(history.error());
 }
 
-// The newest snapshot that is intact. Position 0: there is none.
+// The newest intact snapshot. Its position is 0 if there is none.
 SnapshotFacts NewestSnapshot(const std::string& data) {
   const SnapshotStore snapshots(SnapshotDirectoryOf(data), nullptr);
   for (const std::int64_t position : snapshots.Positions().value_or(std::vector<std::int64_t>())) {
@@ -102,8 +102,8 @@ SnapshotFacts NewestSnapshot(const std::string& data) {
   return {};
 }
 
-// Creates a new log that begins where the newest snapshot ends.
-Status BeginLogAnew(const ExchangeConfig& config) {
+// Creates a new log that starts where the newest snapshot ends.
+Status StartNewLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   const auto lock = LockDataDirectory(data, SystemClock(), kLockWaitNs);
   if (!lock) {
@@ -111,7 +111,7 @@ Status BeginLogAnew(const ExchangeConfig& config) {
   }
   const std::int64_t begin = NewestSnapshot(data).position;
   if (HasHistory(data)) {
-    // Later rows have order and trade numbers that the market will use again.
+    // Later rows have order and trade ids that the market will reuse.
     const auto end = EndOfHistory(data);
     const Status fits = !end ? end.error() : *end > begin ? SetHistoryAside(data) : Status::Ok();
     if (!fits.ok()) {
@@ -133,16 +133,16 @@ Status BeginLogAnew(const ExchangeConfig& config) {
   return Status::Ok();
 }
 
-// Call this if there is no log: either the data directory is new, or the log is lost.
+// Handles a missing log: either the data directory is new, or the log is lost.
 Status CheckWithoutLog(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   const std::string directory = LogDirectoryOf(data);
-  const bool has_snapshot = HoldsFile(SnapshotDirectoryOf(data), ".snapshot");
+  const bool has_snapshot = ContainsFile(SnapshotDirectoryOf(data), ".snapshot");
   if (!HasHeld(data, kJournal) && !has_snapshot && !HistoryHasRows(data)) {
     return Status::Ok();
   }
   if (config.begin_anew) {
-    return BeginLogAnew(config);
+    return StartNewLog(config);
   }
   const SnapshotFacts newest = NewestSnapshot(data);
   const std::string left =
@@ -151,14 +151,14 @@ Status CheckWithoutLog(const ExchangeConfig& config) {
           : fmt::format("from the snapshot of {:%F %T} UTC, without what came later",
                         fmt::gmtime(newest.written_ns / 1'000'000'000));
   return Lost("the log in " + directory,
-              fmt::format("Restore the whole of {} from a backup; or, to go on {}, start once "
+              fmt::format("Restore the whole of {} from a backup; or, to continue {}, start once "
                           "with {}",
                           data, left, kBeginAnewOption));
 }
 
-// Makes the next start replay as much of the log as possible, so that the history gets everything
-// the log contains: from the beginning, or from the oldest snapshot that the log still reaches. The
-// other snapshots are moved to DATA/snapshots.old.
+// Makes the next start replay as much of the log as possible, so that history gets all of it: from
+// the beginning, or from the oldest snapshot that the log still covers. Moves the other snapshots
+// to DATA/snapshots.old.
 Status SetSnapshotsAside(const std::string& data, std::int64_t log_begin) {
   const auto lock = LockDataDirectory(data, SystemClock(), kLockWaitNs);
   if (!lock) {
@@ -204,18 +204,18 @@ Status CheckHistory(const ExchangeConfig& config) {
                             "have history as far back as the log reaches, start once with ") +
                     kBeginAnewOption);
   }
-  std::fprintf(stderr, "history: %s/history is missing, and is made again from the log, %s\n",
-               data.c_str(), is_whole ? "which is whole" : "as far back as that reaches");
+  std::fprintf(stderr, "history: %s/history is missing, and will be rebuilt from the log, %s\n",
+               data.c_str(), is_whole ? "which is complete" : "as far back as that reaches");
   return SetSnapshotsAside(data, log->front().base);
 }
 
 // ---- a node ----
 
-// The path of a missing part that the node needs. Empty: nothing is missing.
+// The path of a missing part that the node needs, or "" if nothing is missing.
 std::string LostPartOf(const std::string& data) {
-  // A cluster that continues from another log begins without its own archive.
-  const bool is_seeded = IsThere(data + "/" + kLogBaseName) && !IsThere(data + "/cluster");
-  if (HasHeld(data, kArchive) && !IsThere(data + "/archive/archive.catalog") && !is_seeded) {
+  // A cluster that was seeded from another log starts without an archive.
+  const bool is_seeded = Exists(data + "/" + kLogBaseName) && !Exists(data + "/cluster");
+  if (HasHeld(data, kArchive) && !Exists(data + "/archive/archive.catalog") && !is_seeded) {
     return data + "/" + kArchive;
   }
   return HasHeld(data, kHistory) && !HasHistory(data) ? data + "/" + kHistory : std::string();
@@ -227,8 +227,9 @@ Status CheckExchangeParts(const ExchangeConfig& config) {
   if (Status audit = CheckAuditLog(config); !audit.ok()) {
     return audit;
   }
-  return HoldsFile(LogDirectoryOf(config.data_directory), kSegmentEnding) ? CheckHistory(config)
-                                                                          : CheckWithoutLog(config);
+  return ContainsFile(LogDirectoryOf(config.data_directory), kSegmentEnding)
+             ? CheckHistory(config)
+             : CheckWithoutLog(config);
 }
 
 Status CheckNodeParts(const ExchangeConfig& config) {
@@ -241,18 +242,18 @@ Status CheckNodeParts(const ExchangeConfig& config) {
     return Status::Ok();
   }
   if (config.begin_anew) {
-    // If only the history is lost, it continues after a gap.
+    // If only history is lost, the node continues with a gap.
     return lost.ends_with(kArchive) ? SetAside(data) : Status::Ok();
   }
-  const std::string anew =
+  const std::string advice =
       std::string("To begin without the data of this node, start it once with ") + kBeginAnewOption;
   if (!config.heals || config.members.size() == 1) {
-    return Lost(lost, "Restore a backup, or reseed the node (docs/operations.md). " + anew);
+    return Lost(lost, "Restore a backup, or reseed the node (docs/operations.md). " + advice);
   }
   if (const auto record = ReadHealRecord(data); record && !record->due.empty()) {
     return Status::Ok();
   }
-  std::fprintf(stderr, "heal: %s is missing. %s\n", lost.c_str(), anew.c_str());
+  std::fprintf(stderr, "heal: %s is missing. %s\n", lost.c_str(), advice.c_str());
   return NoteHealDue(data, lost + " is missing", {}, SystemClock().WallNs());
 }
 

@@ -1,31 +1,27 @@
 // What happens when a part of the data directory has been lost: the log, the history or the audit
 // log.
 //
-// If Lockstep just created the missing part, it would look like a market without orders, a market
-// without a past, or operators who never did anything. DATA/contents says which parts existed
-// (store/directory_contents.h). An exchange also notices that its log is missing when there are
-// snapshots or history rows, which come from a log.
+// Silently recreating the missing part would show a market without orders, a market without
+// history, or an empty audit trail. DATA/contents lists which parts existed
+// (store/directory_contents.h). An exchange also detects a missing log from snapshots or history
+// rows, which can only have come from a log.
 //
 // `lockstep exchange`:
 //
-// - Lost log: it refuses to start. With --begin-anew it continues from the newest snapshot, without
-//   anything that happened later.
-// - Lost history: it is made again from the log, if the log reaches back to the beginning.
-//   Otherwise the exchange refuses to start. With --begin-anew it makes the history again as far
-//   back as the log reaches.
+// - Lost log: the exchange refuses to start. With --begin-anew it continues from the newest
+//   snapshot and loses everything after it.
+// - Lost history: the exchange rebuilds it if the log reaches back to the beginning, and otherwise
+//   refuses to start. With --begin-anew it rebuilds history as far back as the log reaches.
 //
 // `lockstep node`:
 //
-// - Lost log or history: the node takes the data of another node (node_heal.h), or refuses to start
-//   if healing is turned off or it is the only member. With --begin-anew it starts like a node with
-//   an empty disk if the log is lost, and continues from the newest snapshot if only the history is
-//   lost.
+// - Lost log or history: the node copies another node's data (node_heal.h), or refuses to start if
+//   healing is off or it is the only member. With --begin-anew it starts like a node with an empty
+//   disk if the log is lost, and continues from the newest snapshot if only history is lost.
 //
-// Both, for a lost audit log: they refuse to start. With --begin-anew a new chain begins with
-// line 1.
+// Both refuse to start if the audit log is lost. With --begin-anew a new chain starts at line 1.
 //
-// An empty directory has lost nothing. Call these functions from the thread that starts the
-// process.
+// An empty directory has lost nothing. Call these functions from the main thread.
 #pragma once
 
 #include "base/status.h"
@@ -33,18 +29,16 @@
 
 namespace lockstep {
 
-// Checks the data directory of `lockstep exchange`. Call it before anything in that directory is
-// opened. kNotFound: a part is lost, and nothing was changed. The message names the part and says
-// what you can do.
+// Checks the data directory of `lockstep exchange`. Call before anything in it is opened. Returns
+// kNotFound and changes nothing if a part is lost; the message names the part and the remedies.
 [[nodiscard]] Status CheckExchangeParts(const ExchangeConfig& config);
 
-// Does the same for `lockstep node`. The caller has locked the directory. If another node can
-// replace what is lost, this only records that the node must heal.
+// Does the same for `lockstep node`. The caller must hold the directory lock. If another node can
+// replace the lost part, this only records that the node must heal.
 [[nodiscard]] Status CheckNodeParts(const ExchangeConfig& config);
 
-// Records that all parts exist, so that later starts notice a loss. Call it when the process has
-// started to serve. If the record cannot be written, a later loss may go unnoticed, and stderr says
-// so.
+// Records that all parts exist, so that later starts detect a loss. Call once the process is
+// serving. If the record cannot be written, warns on stderr that a later loss may go undetected.
 void NoteParts(const ExchangeConfig& config);
 
 }  // namespace lockstep

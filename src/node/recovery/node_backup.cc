@@ -30,10 +30,10 @@ namespace lockstep {
 namespace {
 
 constexpr std::size_t kReadBytes = std::size_t{1} << 20U;
-// A client that downloads a copy sends its next request within this time. After that, another
-// client may start one.
+// A downloading client sends its next request within this time. After that, another client may
+// start a backup.
 constexpr std::int64_t kBusyNs = 2 * kNsPerSecond;
-constexpr std::int64_t kForgottenNs = 600 * kNsPerSecond;
+constexpr std::int64_t kAbandonedNs = 600 * kNsPerSecond;
 // The log cannot be copied during an election.
 constexpr int kTries = 50;
 constexpr auto kPause = std::chrono::milliseconds(100);
@@ -56,7 +56,7 @@ void NodeBackup::Stop() { EndThread(thread_, mutex_, stopping_, changed_); }
 
 void NodeBackup::Run() {
   std::unique_lock lock(mutex_);
-  // Run all remaining jobs, because a caller waits for each answer.
+  // Run all remaining jobs, because a caller is waiting for each response.
   while (!jobs_.empty() || !stopping_) {
     if (jobs_.empty()) {
       changed_.wait(lock);
@@ -85,11 +85,11 @@ Status NodeBackup::Begin() {
     if (state_ == State::kMaking) {
       return Status::Ok();
     }
-    if (state_ == State::kReady && now_ns - asked_ns_ < kBusyNs) {
+    if (state_ == State::kReady && now_ns - last_request_ns_ < kBusyNs) {
       return {StatusCode::kUnavailable, "another copy of this node is being fetched"};
     }
     state_ = State::kMaking;
-    asked_ns_ = now_ns;
+    last_request_ns_ = now_ns;
   }
   Enqueue([this] { Make(); });
   return Status::Ok();
@@ -119,14 +119,14 @@ void NodeBackup::Make() {
     [[maybe_unused]] const Status ignored = Clear();
   }
   const std::scoped_lock lock(mutex_);
-  asked_ns_ = parts_.clock.MonotonicNs();
+  last_request_ns_ = parts_.clock.MonotonicNs();
   state_ = made ? State::kReady : State::kFailed;
   reason_ = made ? std::string() : made.error().message();
   manifest_ = made ? std::move(*made) : BackupManifest();
 }
 
-// Copy history first, because it must not be ahead of the copied log. A snapshot that was taken
-// meanwhile cannot be used: a start from it would never restore what history does not contain yet.
+// Copies history first, because it must not be ahead of the copied log. A snapshot taken meanwhile
+// is unusable: starting from it would skip entries that the copied history does not have yet.
 Result<BackupManifest> NodeBackup::TryToMake() const {
   Status status = Clear();
   if (status.ok()) {
@@ -185,7 +185,7 @@ Result<std::string> NodeBackup::ReadNow(const std::string& name, std::int64_t of
       return Error(StatusCode::kNotFound, "there is no copy of this node with a file '" + name +
                                               "': it was removed or never created");
     }
-    asked_ns_ = parts_.clock.MonotonicNs();
+    last_request_ns_ = parts_.clock.MonotonicNs();
   }
   const std::string path = directory_ + "/" + name;
   const auto file = OpenFile(path, O_RDONLY);
@@ -213,13 +213,14 @@ void NodeBackup::End() {
   Enqueue([this] { [[maybe_unused]] const Status ignored = Clear(); });
 }
 
-void NodeBackup::RemoveIfForgotten() {
-  bool forgotten = false;
+void NodeBackup::RemoveIfAbandoned() {
+  bool abandoned = false;
   {
     const std::scoped_lock lock(mutex_);
-    forgotten = state_ == State::kReady && parts_.clock.MonotonicNs() - asked_ns_ > kForgottenNs;
+    abandoned =
+        state_ == State::kReady && parts_.clock.MonotonicNs() - last_request_ns_ > kAbandonedNs;
   }
-  if (forgotten) {
+  if (abandoned) {
     End();
   }
 }

@@ -1,10 +1,10 @@
-// Copies a running node for another machine: creates a copy below the data directory and sends it
-// to a client.
+// Backs up a running node for another machine: creates a copy under the data directory and serves
+// it to a client.
 //
-// There is one copy at a time. It is made on a separate thread with low priority, so the market
-// continues. The copy shares complete files with the node, so it needs little space at first; but
-// it also keeps files that the node removes meanwhile. It is removed after the download, when no
-// request has arrived for ten minutes, and at a start.
+// There is one copy at a time. A separate low-priority thread creates it, so trading continues. The
+// copy shares completed files with the node, so it needs little space at first, but it also pins
+// files that the node deletes meanwhile. It is removed after the download, after ten minutes
+// without a request, and at startup.
 // Threads: any.
 #pragma once
 
@@ -40,8 +40,8 @@ class NodeBackup {
 
   void Start();
   void Stop();
-  // Call this a few times a second or less.
-  void RemoveIfForgotten();
+  // Removes an abandoned copy. Call at most a few times a second.
+  void RemoveIfAbandoned();
 
   // See ClusterControl.
   [[nodiscard]] Status Begin();
@@ -58,7 +58,7 @@ class NodeBackup {
     const std::scoped_lock lock(mutex_);
     return stopping_;
   }
-  // Waits for a short time. Returns true if Stop has been called.
+  // Waits briefly. Returns true if Stop has been called.
   bool PauseOrStop();
   void Make();
   [[nodiscard]] Result<BackupManifest> TryToMake() const;
@@ -72,9 +72,9 @@ class NodeBackup {
   std::deque<std::function<void()>> jobs_;
   bool stopping_ = false;
   State state_ = State::kNone;
-  std::string reason_;  // the reason of a failure
+  std::string reason_;  // why the last attempt failed
   BackupManifest manifest_;
-  std::int64_t asked_ns_ = 0;  // time of the last request for the copy
+  std::int64_t last_request_ns_ = 0;  // time of the last request for the copy
   std::thread thread_;
 };
 

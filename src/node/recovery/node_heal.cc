@@ -34,22 +34,22 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kHealLockWaitNs = 3 * kNsPerSecond;
-// A status older than this is out of date.
+// A status older than this is stale.
 constexpr std::int64_t kFreshStatusNs = kNsPerSecond;
 constexpr std::int64_t kHealReportIntervalNs = 5 * kNsPerSecond;
-constexpr std::int64_t kLookEveryNs = 250 * kNsPerMs;
-// Pause after a failed copy: the other node makes a new one for each request.
-constexpr std::int64_t kTryAgainNs = 2 * kNsPerSecond;
+constexpr std::int64_t kPollIntervalNs = 250 * kNsPerMs;
+// The pause after a failed copy, because the donor creates a new backup for each attempt.
+constexpr std::int64_t kRetryPauseNs = 2 * kNsPerSecond;
 constexpr double kBytesPerMib = 1 << 20;
 
-void Tell(const std::string& text) { std::fprintf(stderr, "heal: %s\n", text.c_str()); }
+void ReportHeal(const std::string& text) { std::fprintf(stderr, "heal: %s\n", text.c_str()); }
 
 // Replaces the data of one node.
-// Threads: the one that starts the node.
-class Cure {
+// Threads: the main thread.
+class Healer {
  public:
-  // `is_evidence`: the old data show what went wrong.
-  Cure(const ExchangeConfig& config, const Newcomer& own, bool is_evidence)
+  // `is_evidence` means that the old data shows what went wrong.
+  Healer(const ExchangeConfig& config, const Newcomer& own, bool is_evidence)
       : config_(config),
         own_(own),
         is_evidence_(is_evidence),
@@ -63,17 +63,18 @@ class Cure {
       const HealResponse response =
           WhoCanHeal(own_, others_.Fresh(kFreshStatusNs), config_.members.size());
       if (response.donors.empty()) {
-        Wait("no majority can do without this node's data yet: " + response.why_not, kLookEveryNs);
+        Wait("no majority can do without this node's data yet: " + response.why_not,
+             kPollIntervalNs);
         continue;
       }
-      // After a refusal, for example by a node of an older release, ask the other nodes first.
+      // After a failure, for example at a donor on an older release, try the other donors first.
       const std::int32_t donor = response.donors[failed % response.donors.size()];
-      const Status taken = CopyOf(donor);
+      const Status taken = CopyFrom(donor);
       if (taken.ok()) {
         return taken;
       }
       ++failed;
-      Wait("no copy of member " + std::to_string(donor) + ": " + taken.message(), kTryAgainNs);
+      Wait("no copy of member " + std::to_string(donor) + ": " + taken.message(), kRetryPauseNs);
     }
     return {StatusCode::kUnavailable,
             "stopped before this node had healed; the next start continues"};
@@ -81,16 +82,16 @@ class Cure {
 
  private:
   void Wait(const std::string& why, std::int64_t pause_ns) {
-    page_.Say(why);
-    if (clock_.MonotonicNs() - told_ns_ > kHealReportIntervalNs) {
-      Tell(why);
-      told_ns_ = clock_.MonotonicNs();
+    page_.SetStatusText(why);
+    if (clock_.MonotonicNs() - reported_ns_ > kHealReportIntervalNs) {
+      ReportHeal(why);
+      reported_ns_ = clock_.MonotonicNs();
     }
     const timespec pause = {pause_ns / kNsPerSecond, pause_ns % kNsPerSecond};
     nanosleep(&pause, nullptr);
   }
 
-  [[nodiscard]] Status CopyOf(std::int32_t donor) {
+  [[nodiscard]] Status CopyFrom(std::int32_t donor) {
     const auto all = MembersOf(config_, false);
     const auto& address = std::ranges::find(all, donor, &MemberAddresses::id)->rest;
     auto credentials = MemberCredentials(config_);
@@ -102,18 +103,18 @@ class Cure {
     if (!incoming) {
       return incoming.error();
     }
-    // The healing is complete: an earlier copy was complete, and only its last step had failed.
+    // The heal is already done: an earlier copy was complete, and only its last step failed.
     if (const auto record = ReadHealRecord(data); record && record->due.empty()) {
       DropIncoming(data);
       return Status::Ok();
     }
     const std::string action = "copying member " + std::to_string(donor) + " at " + address;
-    page_.Say(action);
-    Tell(action);
+    page_.SetStatusText(action);
+    ReportHeal(action);
     auto manifest = BackupClient(address, std::move(*credentials))
                         .Fetch(*incoming, [this](std::int64_t done, std::int64_t total) {
                           page_.SetProgress(done, total);
-                          EndIfAsked();
+                          ExitOnStopSignal();
                         });
     const Status taken = manifest ? Replace(*manifest) : manifest.error();
     if (!taken.ok()) {
@@ -121,16 +122,16 @@ class Cure {
       page_.SetProgress(0, 0);
       return taken;
     }
-    Tell(fmt::format("this node now has the data of member {}: position {}, {:.1f} MiB", donor,
-                     manifest->position,
-                     static_cast<double>(manifest->TotalBytes()) / kBytesPerMib));
+    ReportHeal(fmt::format("this node now has the data of member {}: position {}, {:.1f} MiB",
+                           donor, manifest->position,
+                           static_cast<double>(manifest->TotalBytes()) / kBytesPerMib));
     return taken;
   }
 
-  // A copy may take minutes, and an incomplete copy is worthless, so stop at once.
-  static void EndIfAsked() {
+  // A copy may take minutes and is worthless if incomplete, so exit immediately.
+  static void ExitOnStopSignal() {
     if (StopSignalWaits()) {
-      Tell("stopped before this node had healed; the next start continues");
+      ReportHeal("stopped before this node had healed; the next start continues");
       std::_Exit(EXIT_FAILURE);
     }
   }
@@ -140,18 +141,18 @@ class Cure {
     const std::string evidence = data + "/" + kEvidenceName;
     std::error_code error;
     const auto free = std::filesystem::space(data, error).available;
-    // Otherwise the disk would soon be full, and the node would end.
-    const bool has_room = !error && free >= static_cast<std::uint64_t>(manifest.TotalBytes());
-    // Data that are only old must not replace earlier evidence.
-    const bool has_place = is_evidence_ || !std::filesystem::exists(evidence, error);
-    const bool keeps = has_room && has_place && own_.recorded > own_.log_base;
+    // Keeping the old data without this much space would soon fill the disk and stop the node.
+    const bool has_space = !error && free >= static_cast<std::uint64_t>(manifest.TotalBytes());
+    // Data that is merely stale must not overwrite earlier evidence.
+    const bool may_store_evidence = is_evidence_ || !std::filesystem::exists(evidence, error);
+    const bool keeps = has_space && may_store_evidence && own_.recorded > own_.log_base;
     const Status taken =
         TakeIn(data, manifest, keeps ? OldData::kKeepAsEvidence : OldData::kRemove);
     if (taken.ok() && keeps) {
-      Tell("its former data are kept in " + evidence + "; remove them after checking them");
+      ReportHeal("its former data are kept in " + evidence + "; remove it after inspection");
     } else if (taken.ok()) {
-      Tell(fmt::format("its former data were removed; the disk has {:.1f} MiB free",
-                       static_cast<double>(free) / kBytesPerMib));
+      ReportHeal(fmt::format("its old data was removed; the disk has {:.1f} MiB free",
+                             static_cast<double>(free) / kBytesPerMib));
     }
     return taken;
   }
@@ -162,22 +163,22 @@ class Cure {
   const bool is_evidence_;
   HealPage page_;
   PeerWatcher others_;
-  std::int64_t told_ns_ = 0;
+  std::int64_t reported_ns_ = 0;
 };
 
-// Heals the node if a healing is due.
+// Heals the node if its heal record says so.
 Status HealIfDue(const ExchangeConfig& config) {
   const std::string& data = config.data_directory;
   auto record = ReadHealRecord(data);
   if (!record) {
-    Tell(record.error().message() + "; this record is ignored");
+    ReportHeal(record.error().message() + "; this record is ignored");
     return Status::Ok();
   }
   if (record->due.empty()) {
     return Status::Ok();
   }
   if (!config.heals || config.members.size() == 1) {
-    // An operator has decided to keep the data. The node checks them again.
+    // An operator has decided to keep the data. The node checks it again.
     record->due.clear();
     return WriteHealRecord(data, *record);
   }
@@ -185,8 +186,8 @@ Status HealIfDue(const ExchangeConfig& config) {
   if (!end) {
     return end.error();
   }
-  Tell("this node replaces its data by another node's, because " + record->due);
-  return Cure(
+  ReportHeal("this node is replacing its data with another node's, because " + record->due);
+  return Healer(
              config,
              {.member = config.member, .recorded = *end, .log_base = ReadLogBase(data).value_or(0)},
              !record->seen.empty())
@@ -237,10 +238,10 @@ void HealByRestart(const ExchangeConfig& config, const std::string& why, const s
   }
   const Status noted = NoteHealDue(config.data_directory, why, seen, SystemClock().WallNs());
   if (!noted.ok()) {
-    Tell("this node does not heal by itself: " + noted.message() + ". See docs/healing.md");
+    ReportHeal("this node does not heal by itself: " + noted.message() + ". See docs/healing.md");
     return;
   }
-  Tell("this node starts again, and then heals");
+  ReportHeal("this node starts again, and then heals");
   RestartProcess();
 }
 

@@ -1,16 +1,16 @@
-// A node whose data have become useless replaces them by another node's.
+// Healing: a node whose data has become unusable replaces it with a copy from another node.
 //
-// Reasons: a majority has another digest; the log lacks entries that the other nodes have removed;
-// an entry of the log is damaged. Steps:
-// 1. The node records the reason in its data directory and restarts its process at once. So it
-//    loses its leadership and gives no more answers from a wrong state.
-// 2. Before it opens any data, it waits until a majority exists that does not need its data
-//    (sequencer/members/heal_rule.h), and copies the data of one of these nodes.
-// 3. The copy replaces the old data (backup/restore.h), which are kept as evidence if the disk
-//    has enough space. Then the node starts normally.
+// A node heals if a majority has a different digest, if its log lacks entries that the other nodes
+// have purged, or if a log entry is damaged. The steps are:
+// 1. The node records the reason in its data directory and restarts immediately. It thereby loses
+//    leadership and stops serving from a wrong state.
+// 2. Before it opens any data, it waits for a majority that does not need its data
+//    (sequencer/members/heal_rule.h), and copies the data of one of those nodes.
+// 3. The copy replaces the old data (backup/restore.h), which is kept as evidence if there is disk
+//    space. Then the node starts normally.
 //
-// After any interruption, the next start continues. Keys and audit log belong to the node and stay.
-// `lockstep cluster reseed` does the same by hand.
+// After any interruption, the next start resumes. The keys and the audit log belong to the node and
+// are kept. `lockstep cluster reseed` does the same manually.
 #pragma once
 
 #include <string>
@@ -22,17 +22,17 @@
 
 namespace lockstep {
 
-// Call this before opening anything in the data directory. Finishes an interrupted reseed or
-// healing, and starts a healing that is due. kUnavailable: SIGTERM or SIGINT arrived first;
-// kAlreadyExists: another process uses the directory.
+// Call before opening anything in the data directory. Finishes an interrupted reseed or heal, and
+// starts a heal that is due. Returns kUnavailable if SIGTERM or SIGINT arrives first, and
+// kAlreadyExists if another process uses the directory.
 [[nodiscard]] Status PrepareNode(const ExchangeConfig& config);
 
-// Only finishes an interrupted reseed or healing.
+// Only finishes an interrupted reseed or heal.
 [[nodiscard]] Status FinishReseed(const std::string& data_directory);
 
-// Records `why` and restarts the process, from any thread. Returns only if this node may not heal
-// itself: `heal` is off, it is alone, or it has healed too often. The last reason is reported on
-// stderr. `seen`: the status of this node and the others, for the evidence.
+// Records `why` and restarts the process; any thread may call this. Returns only if this node may
+// not heal itself: `heal` is off, it is the only member, or it has healed too often (which is
+// reported on stderr). `seen` is the status of this node and its peers, kept as evidence.
 void HealByRestart(const ExchangeConfig& config, const std::string& why, const std::string& seen);
 
 // AeronOptionsOf, plus the hook that heals the node if its log is damaged.

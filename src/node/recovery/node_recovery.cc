@@ -29,7 +29,7 @@ std::string NodeRecovery::Admit(std::span<const NodeStatus> others) {
     return {};
   }
   const char* const doubt = Describe(sequencer_.log_doubt());
-  if (log->end.term >= 0 && !std::exchange(is_told_, true)) {
+  if (log->end.term >= 0 && !std::exchange(is_doubt_reported_, true)) {
     std::fprintf(stderr, "cluster: this node's log may be incomplete: %s\n", doubt);
   }
   if (ClusterIdsOf(others).size() > 1) {
@@ -68,13 +68,13 @@ std::string NodeRecovery::WhyForeign(std::span<const NodeStatus> all) const {
     return {};
   }
   return fmt::format(
-      "its data belong to cluster {}, and the other members are cluster {}. They may contain "
+      "its data belong to cluster {}, and the other members are cluster {}. It may contain "
       "orders that the others lack, so keep a copy",
       own, theirs);
 }
 
-// Only the first member creates the id, and only when it sees that nobody has one.
-std::string NodeRecovery::IdToTake(std::span<const NodeStatus> others, bool leads) const {
+// Only the first member creates the id, and only when it sees that no member has one.
+std::string NodeRecovery::ChooseClusterId(std::span<const NodeStatus> others, bool leads) const {
   const std::vector<std::string> ids = ClusterIdsOf(others);
   if (!ids.empty()) {
     return ids.size() == 1 ? ids.front() : std::string();
@@ -87,16 +87,16 @@ std::string NodeRecovery::IdToTake(std::span<const NodeStatus> others, bool lead
 }
 
 void NodeRecovery::Step(std::span<const NodeStatus> others, bool leads) {
-  Complain(sequencer_.UpdateLogMarker());
+  ReportError(sequencer_.UpdateLogMarker());
   if (!is_in_doubt() && identity_.id().empty()) {
-    if (const std::string id = IdToTake(others, leads); !id.empty()) {
-      Complain(identity_.Set(id));
+    if (const std::string id = ChooseClusterId(others, leads); !id.empty()) {
+      ReportError(identity_.Set(id));
     }
   }
 }
 
-void NodeRecovery::Complain(const Status& status) {
-  if (!status.ok() && std::exchange(complaint_, status.message()) != status.message()) {
+void NodeRecovery::ReportError(const Status& status) {
+  if (!status.ok() && std::exchange(last_error_, status.message()) != status.message()) {
     std::fprintf(stderr, "cluster: %s\n", status.message().c_str());
   }
 }

@@ -1,7 +1,8 @@
-// A node's way back into its cluster when its log is in doubt, and the cluster's id. Applies
+// Readmits a node whose log is in doubt to its cluster, and manages the cluster id. Applies
 // recovery_rule.h and identity_rule.h of sequencer/members.
 //
-// Threads: Admit runs in the sequencer's hooks, Step on the owner's thread. The rest: any.
+// Threads: Admit runs in the sequencer's hooks, Step on the owner's thread, all other methods on
+// any thread.
 #pragma once
 
 #include <cstdint>
@@ -21,30 +22,30 @@ namespace lockstep {
 
 class NodeRecovery {
  public:
-  // All three must outlive this object.
+  // The arguments must outlive this object.
   NodeRecovery(const ExchangeConfig& config, AeronSequencer& sequencer,
                const HistoryRecorder& history);
 
   [[nodiscard]] std::string cluster_id() const { return identity_.id(); }
   [[nodiscard]] bool is_in_doubt() const { return sequencer_.log_doubt() != LogDoubt::kNone; }
 
-  // Why this node may not take part in elections now; empty: it may. Restarts the process if its
-  // history contains entries that no member has. `others`: members of the same cluster.
+  // Returns why this node may not join elections now, or "" if it may. Restarts the process if its
+  // history has entries that no member has. `others` are members of the same cluster.
   [[nodiscard]] std::string Admit(std::span<const NodeStatus> others);
-  // Why this node can never join these members; empty: it can. `all`: whatever their cluster.
+  // Returns why this node can never join these members, or "". `all` may belong to any cluster.
   [[nodiscard]] std::string WhyForeign(std::span<const NodeStatus> all) const;
 
-  // Call this a few times a second. Updates the log's marker, and gives a node without an id the id
-  // of its cluster. May wait for the disk.
+  // Call a few times a second. Updates the log marker, and adopts the cluster id if the node has
+  // none. May block on the disk.
   void Step(std::span<const NodeStatus> others, bool leads);
 
-  // For `lockstep cluster recover`: stops waiting for `members`, and takes a new id so that they
-  // cannot return with their data. kInvalidArgument; kUnavailable: this node follows a leader.
+  // For `lockstep cluster recover`: stops waiting for `members`, and adopts a new id so that they
+  // cannot return with their data. Errors: kInvalidArgument, or kUnavailable if there is a leader.
   [[nodiscard]] Status GiveUp(std::vector<std::int32_t> members, const std::string& new_id);
 
  private:
-  [[nodiscard]] std::string IdToTake(std::span<const NodeStatus> others, bool leads) const;
-  void Complain(const Status& status);
+  [[nodiscard]] std::string ChooseClusterId(std::span<const NodeStatus> others, bool leads) const;
+  void ReportError(const Status& status);
 
   const ExchangeConfig& config_;
   AeronSequencer& sequencer_;
@@ -53,8 +54,8 @@ class NodeRecovery {
   ClusterIdentity identity_;
   std::mutex mutex_;  // guards given_up_
   std::vector<std::int32_t> given_up_;
-  bool is_told_ = false;  // the doubt has been reported
-  std::string complaint_;
+  bool is_doubt_reported_ = false;  // the doubt has been reported
+  std::string last_error_;
 };
 
 }  // namespace lockstep

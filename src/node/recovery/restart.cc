@@ -18,7 +18,7 @@ namespace {
 
 constexpr int kFirstOwnDescriptor = 3;
 
-// Java's sockets lack this flag and would keep their ports.
+// Java's sockets lack FD_CLOEXEC, and would keep their ports across the exec.
 void CloseDescriptorsOnExec() {
   std::error_code error;
   std::filesystem::directory_iterator entry("/proc/self/fd", error);
@@ -32,9 +32,9 @@ void CloseDescriptorsOnExec() {
   }
 }
 
-// The new process image gets the priority and cores of the calling thread. Set them to those of the
-// first thread, with which the process was started.
-void TakePlaceOfFirstThread() {
+// The new process image inherits the calling thread's priority and affinity, so copy both from the
+// main thread first.
+void CopyMainThreadScheduling() {
   const pid_t first = getpid();
   cpu_set_t cores;
   if (sched_getaffinity(first, sizeof(cores), &cores) == 0) {
@@ -57,11 +57,11 @@ void RestartProcess() {
     arguments.push_back(text.data());
   }
   arguments.push_back(nullptr);
-  TakePlaceOfFirstThread();
+  CopyMainThreadScheduling();
   CloseDescriptorsOnExec();
   std::fflush(nullptr);
   execv("/proc/self/exe", arguments.data());
-  std::perror("node: it could not start again");
+  std::perror("node: restart failed");
 }
 
 }  // namespace lockstep

@@ -1,5 +1,5 @@
-// Restarts this process with the same arguments and the same process id. This is necessary because
-// a process can create a Java virtual machine only once.
+// Restarts this process with the same arguments and process id. An exec is necessary because a
+// process can create a Java virtual machine only once.
 #pragma once
 
 namespace lockstep {

@@ -24,7 +24,7 @@ Result<std::unique_ptr<AuthServer>> AuthServer::Start(const AuthServerConfig& co
 }
 
 Status AuthServer::Run() {
-  const auto options = WebOptionsAt(config_.http);
+  const auto options = ToWebOptions(config_.http);
   if (!options) {
     return options.error();
   }
@@ -48,7 +48,7 @@ Status AuthServer::Run() {
        .trading = loop_,
        .stream = loop_,
        .metrics = metrics_,
-       .trouble = [this] { return TroubleOfStore(service_->vault().Problem()); },
+       .trouble = [this] { return StoreHealth(service_->vault().Problem()); },
        .refuse = [this](const HttpRequest& request) { return guard_.Refuse(request); }},
       {{.path = "/auth", .http = handler_.get()},
        {.path = "/.well-known", .http = handler_.get()}});

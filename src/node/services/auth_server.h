@@ -23,14 +23,14 @@ namespace lockstep {
 struct AuthServerConfig {
   AuthPlace place;
   HttpPlace http = {.address = "127.0.0.1:8070"};
-  // file that the gateways have too; empty: there are no gateways in other processes
+  // The secret file shared with the gateways. Empty if no gateway runs in another process.
   std::string feed_secret;
   UserSettings users;
 };
 
 class AuthServer {
  public:
-  // Errors: those of its parts; kAlreadyExists: another process uses this directory.
+  // Returns a component's error, or kAlreadyExists if another process uses the directory.
   [[nodiscard]] static Result<std::unique_ptr<AuthServer>> Start(const AuthServerConfig& config);
   ~AuthServer();
   AuthServer(const AuthServer&) = delete;
@@ -46,7 +46,7 @@ class AuthServer {
 
   const AuthServerConfig config_;
   const FileDescriptor lock_;
-  SystemClock clock_;  // for the service: other machines compare its times with their own clocks
+  SystemClock clock_;  // for the service, whose timestamps other machines compare with their clocks
   SmoothClock web_clock_;
   Metrics metrics_;
   IoThread loop_{"auth http"};

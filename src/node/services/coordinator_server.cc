@@ -26,7 +26,7 @@ Result<std::unique_ptr<CoordinatorServer>> CoordinatorServer::Start(
 }
 
 Status CoordinatorServer::Run() {
-  const auto options = WebOptionsAt(config_.http);
+  const auto options = ToWebOptions(config_.http);
   if (!options) {
     return options.error();
   }
@@ -39,7 +39,7 @@ Status CoordinatorServer::Run() {
     return keys.error();
   }
   keys_ = std::move(*keys);
-  // The audit log is created after the store, also by older versions.
+  // All versions create the audit log after the store.
   const StorePlace place{.directory = config_.data_directory,
                          .file = "coordinator.db",
                          .etcd = config_.etcd,
@@ -78,7 +78,7 @@ Status CoordinatorServer::Run() {
        .trading = loop_,
        .stream = loop_,
        .metrics = metrics_,
-       .trouble = [this] { return TroubleOfStore(coordinator_->Problem()); },
+       .trouble = [this] { return StoreHealth(coordinator_->Problem()); },
        .refuse = [this](const HttpRequest& request) { return guard_.Refuse(request); }},
       std::move(routes));
   if (!web) {

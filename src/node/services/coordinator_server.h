@@ -24,16 +24,16 @@ namespace lockstep {
 
 struct CoordinatorServerConfig {
   std::string data_directory = "coordinator";
-  EtcdPlace etcd = {.prefix = "lockstep/coordinator/"};  // if it has members, the map is there
+  EtcdPlace etcd = {.prefix = "lockstep/coordinator/"};  // stores the map, if configured
   HttpPlace http = {.address = "127.0.0.1:8060"};
-  std::string key_directory;  // with the operators' keys; empty: the data directory
-  AuthConfig auth;            // further keys from the Auth service
+  std::string key_directory;  // holds the operators' keys; empty: the data directory
+  AuthConfig auth;            // additional keys from the Auth service
   bool begin_anew = false;    // whether an empty map may replace one that was lost
 };
 
 class CoordinatorServer {
  public:
-  // Errors: those of its parts; kAlreadyExists: another process uses this directory.
+  // Returns a component's error, or kAlreadyExists if another process uses the directory.
   [[nodiscard]] static Result<std::unique_ptr<CoordinatorServer>> Start(
       const CoordinatorServerConfig& config);
   ~CoordinatorServer();

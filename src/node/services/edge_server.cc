@@ -41,7 +41,7 @@ Result<std::unique_ptr<EdgeServer>> EdgeServer::Start(const EdgeServerConfig& co
 }
 
 Status EdgeServer::Run() {
-  const auto options = WebOptionsAt(config_.http);
+  const auto options = ToWebOptions(config_.http);
   if (!options) {
     return options.error();
   }
@@ -76,9 +76,9 @@ Status EdgeServer::Run() {
                       .max_messages_per_second = kStreamRequestsPerSecond});
   }
   metrics_.AddGauge("lockstep_edge_requests",
-                    "Requests forwarded to a cluster and not answered yet", {},
+                    "Requests forwarded to a cluster and awaiting a response", {},
                     [this] { return static_cast<double>(client_.under_way()); });
-  metrics_.AddGauge("lockstep_partition_map_age_seconds", "Time since a Coordinator last answered",
+  metrics_.AddGauge("lockstep_partition_map_age_seconds", "Time since a Coordinator last responded",
                     {}, [this] { return static_cast<double>(follower_->AgeNs()) * 1e-9; });
   auto web = WebServer::Start(*options,
                               {.clock = clock_,

@@ -1,8 +1,8 @@
 // An edge as a separate process: one HTTP port in front of all clusters, docs/clusters.md.
 //
-// Shape: its only data is a copy of the map, so several edges may run behind one proxy.
+// Shape: an edge's only state is a copy of the map, so several edges may run behind one proxy.
 // Threads: the trading loop relays requests, the stream loop serves market streams, and a third
-// loop has the WebSockets to the nodes.
+// loop holds the WebSockets to the nodes.
 #pragma once
 
 #include <cstdint>
@@ -40,7 +40,7 @@ struct EdgeServerConfig {
 
 class EdgeServer {
  public:
-  // Errors: those of its parts.
+  // Returns a component's error.
   [[nodiscard]] static Result<std::unique_ptr<EdgeServer>> Start(const EdgeServerConfig& config);
   ~EdgeServer();
   EdgeServer(const EdgeServer&) = delete;
@@ -52,7 +52,7 @@ class EdgeServer {
  private:
   explicit EdgeServer(const EdgeServerConfig& config);
   [[nodiscard]] Status Run();
-  // Why it cannot serve: it has not received a map yet.
+  // Reports that the edge cannot serve because it has no map yet.
   [[nodiscard]] std::optional<std::string> Trouble() const;
 
   const EdgeServerConfig config_;

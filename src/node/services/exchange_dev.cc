@@ -56,7 +56,7 @@ class Submitter {
   std::size_t count_ = 0;
 };
 
-// The upper limits are those of a symbol that an operator creates.
+// Uses the same default upper limits as a symbol that an operator creates.
 AdminCommand CreateSymbol(std::uint32_t symbol, std::string name, std::uint32_t base,
                           std::uint8_t quantity_scale) {
   constexpr std::uint8_t kPriceScale = 2;
@@ -202,7 +202,7 @@ Result<AccountNumbers> EnsureDevKeys(EmbeddedKeyStore& store, const std::string&
       accounts.insert(account);
     }
   };
-  // With feeds there may be a contract, and the visitor must be able to fill its futures wallet.
+  // With feeds there may be a contract, so the visitor must be able to fund a futures wallet.
   ensure(kVisitorAccount, kVisitorKeyFile,
          kPermissionRead | kPermissionTrade | (with_feeds ? kPermissionTransfer : 0U));
   if (with_feeds) {

@@ -1,15 +1,14 @@
 // The initial market of `--dev`: BTCUSDT and ETHUSDT, the funded accounts maker, taker and visitor,
-// an admin, the feeds, and their keys. Bots trade for maker and taker. The web page gives the
-// visitor's key to everybody who asks.
+// an admin, the feeds, and their keys. Bots trade as maker and taker. The web page hands out the
+// visitor's key to anyone.
 //
-// It is created by operators' commands in the log, which are the same at every start. The engine
-// rejects what exists already, or answers that it was already applied, so a restart changes
-// nothing.
+// Admin commands in the log create this market, and they are the same at every start. The engine
+// rejects or deduplicates whatever already exists, so a restart changes nothing.
 //
 // An account belongs to `--dev` if the node's own key store has a key for it. That key is created
-// only while the account does not exist, and is on disk before the first command. So the next start
-// completes an interrupted one, and an account that somebody else has created gets no key and no
-// deposit. dev_setup.h finds out which accounts exist.
+// only while the account does not exist, and is on disk before the first command. The next start
+// therefore completes an interrupted setup, and an account that someone else created gets neither a
+// key nor a deposit. dev_setup.h determines which accounts exist.
 #pragma once
 
 #include <cstddef>
@@ -29,26 +28,26 @@ using AccountNumbers = std::set<std::uint64_t>;
 inline constexpr const char* kDevKeysFile = "dev-keys.json";
 inline constexpr const char* kVisitorKeyFile = "visitor-key.json";
 
-// The accounts that `--dev` wants. `with_feeds`: also 901 to 903, which may be the feeds of a
+// The accounts that `--dev` uses. `with_feeds` adds 901 to 903, which can be the price feeds of a
 // perpetual contract.
 [[nodiscard]] AccountNumbers DevAccounts(bool with_feeds);
 
-// Passes the commands to `submit` in order. If that returns false, returns kUnavailable, otherwise
-// the number of commands. `symbols`: which of the two symbols to create. `accounts`: which of
+// Passes the commands to `submit` in order and returns their number, or kUnavailable if `submit`
+// returns false. `symbols` selects which of the two symbols to create, and `accounts` which of
 // DevAccounts to create and fund.
 [[nodiscard]] Result<std::size_t> SubmitDevCommands(
     const std::function<bool(std::span<const std::byte>)>& submit,
     const std::string& symbols = "BTCUSDT,ETHUSDT",
     const AccountNumbers& accounts = DevAccounts(/*with_feeds=*/false));
 
-// Creates keys for the `absent` accounts, which the market does not have, and writes the missing
-// key files of all accounts that belong to `--dev`. Returns these accounts. A file stays unchanged
-// if the store knows its keys. The files are in `directory`, with mode 0600:
+// Creates keys for the `absent` accounts, which do not exist yet, and writes the missing key files
+// of all accounts that belong to `--dev`. Returns those accounts. A file stays unchanged if the
+// store knows its keys. The files are in `directory`, with mode 0600:
 //
 // - kDevKeysFile: maker, taker and admin. `--dev` takes all three accounts or none.
 // - kVisitorKeyFile, feed-901.json and so on: {"apiKey":…,"secretKey":…}
 //
-// After an error some keys may exist; the next call continues from there.
+// After an error some keys may exist; the next call resumes from there.
 [[nodiscard]] Result<AccountNumbers> EnsureDevKeys(EmbeddedKeyStore& store,
                                                    const std::string& directory, bool with_feeds,
                                                    const AccountNumbers& absent);

@@ -1,5 +1,5 @@
-// The key by which the members of a cluster authenticate when one requests a copy of another's
-// data. Each member derives it from a secret that all of them have.
+// The key with which a cluster member authenticates when it requests a copy of another member's
+// data. Each member derives it from a shared secret.
 //
 // The secret is [auth] secret if it is set, otherwise the master key of the API keys, which is the
 // same on every node (docs/operations.md). The key is only valid for the route /cluster.
@@ -18,14 +18,14 @@
 
 namespace lockstep {
 
-// The key of this node. Errors: those of MasterKey::Load.
+// This node's key. Returns the errors of MasterKey::Load.
 [[nodiscard]] Result<Credentials> MemberCredentials(const ExchangeConfig& config);
 
 // The keys of all members. They belong to no account.
 // Threads: any.
 class MemberKeys final : public KeyStore {
  public:
-  // Without the secret it finds no key.
+  // If the secret cannot be loaded, the store is empty.
   explicit MemberKeys(const ExchangeConfig& config);
 
   [[nodiscard]] std::shared_ptr<const KeyRecord> Find(std::string_view api_key) const override;

@@ -23,9 +23,9 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kKeysLockWaitNs = 5 * kNsPerSecond;
-// How long a starting node waits for the keys. A node with a copy would not need to wait.
+// How long a starting node waits for the keys. A node with a cached copy could skip the wait.
 constexpr std::int64_t kFirstContactMs = 5'000;
-constexpr std::chrono::milliseconds kLookAgain{5};
+constexpr std::chrono::milliseconds kPollInterval{5};
 
 // Nodes on one machine may share the directory: the first one creates the keys, and the others read
 // them.
@@ -83,8 +83,8 @@ Result<std::unique_ptr<NodeKeys>> NodeKeys::Open(const ExchangeConfig& config, b
   std::unique_ptr<NodeKeys> keys(new NodeKeys(config, std::move(*local)));
   if (config.dev) {
     const AccountNumbers wanted = DevAccounts(config.dev_feeds);
-    // Keys of an earlier start show that an empty node joins an older cluster, even if no other
-    // member has answered.
+    // Keys from an earlier run show that an empty node is joining an existing cluster, even if no
+    // other member has responded.
     const bool is_first_start = std::ranges::none_of(
         wanted, [&](std::uint64_t account) { return keys->local_->HasKeyOf(AccountId(account)); });
     const Status made =
@@ -137,8 +137,8 @@ Result<std::unique_ptr<KeySource>> NodeKeys::MakeSource(const ExchangeConfig& co
   if (Status made = MakeDirectories(directory); !made.ok()) {
     return std::unexpected(made);
   }
-  // Take the same lock as a separate service: a replacement of the master key must notice that the
-  // service is running.
+  // Take the same lock as a standalone service, so that a master key rotation detects the running
+  // service.
   auto lock = LockDataDirectory(directory, clock_, kKeysLockWaitNs);
   if (!lock) {
     return std::unexpected(lock.error());
@@ -200,7 +200,7 @@ void NodeKeys::AwaitKnown() const {
     return news && news->records.empty() && !new_accounts_.AnyLeft();
   };
   while (!is_known() && clock_.MonotonicNs() < end_ns) {
-    std::this_thread::sleep_for(kLookAgain);
+    std::this_thread::sleep_for(kPollInterval);
   }
 }
 
@@ -212,7 +212,7 @@ void NodeKeys::AddMetrics(Metrics& metrics) const {
     AddAuthMetrics(metrics, *service_);
   }
   metrics.AddGauge("lockstep_key_feed_age_seconds",
-                   "Time since the known keys were last equal to the Auth service's", {},
+                   "Time since the keys were last in sync with the Auth service", {},
                    [this] { return static_cast<double>(feed_->GetSummary().age_ns) * 1e-9; });
   metrics.AddGauge("lockstep_key_feed_keys", "Valid keys of the Auth service", {},
                    [this] { return static_cast<double>(feed_->GetSummary().keys); });

@@ -1,9 +1,9 @@
-// The API keys that a node accepts: those of its own sealed file and those of the Auth service,
-// except keys that an operator has revoked on this node. The service may be in this process,
-// elsewhere, or absent.
+// The API keys that a node accepts: the keys in its own sealed file and the Auth service's keys,
+// except for keys that an operator has revoked on this node. The service may be embedded, remote or
+// absent.
 //
-// Lifetime: outlives the gateways; Stop ends its threads.
-// Threads: any thread may call store(); the other methods belong to the owner.
+// Lifetime: outlives the gateways; Stop stops its threads.
+// Threads: any thread may call store(); the owner calls the other methods.
 #pragma once
 
 #include <cstdint>
@@ -33,8 +33,8 @@ namespace lockstep {
 
 class NodeKeys {
  public:
-  // Waits for the first answer of the Auth service, but works without one. With --dev it writes
-  // missing key files, and in a new market, where no account exists, it creates the keys.
+  // Waits for the Auth service's first response, but works without one. With --dev it writes
+  // missing key files and, in a new market without accounts, creates the keys.
   [[nodiscard]] static Result<std::unique_ptr<NodeKeys>> Open(const ExchangeConfig& config,
                                                               bool is_new_market = false);
   ~NodeKeys();
@@ -42,7 +42,7 @@ class NodeKeys {
   NodeKeys& operator=(const NodeKeys&) = delete;
 
   [[nodiscard]] const KeyStore& store() const { return *revoked_; }
-  // An ADMIN key of this node's own file.
+  // An ADMIN key from this node's own file.
   [[nodiscard]] std::optional<NamedKey> OperatorKey() const {
     return local_->FindWith(kPermissionAdmin);
   }
@@ -57,12 +57,12 @@ class NodeKeys {
   // leaves dev_accounts unchanged.
   [[nodiscard]] Status EnsureDevAccounts(const AccountNumbers& absent);
 
-  // The service's HTTP handler for clients; null: the service is not in this process.
+  // The Auth service's HTTP handler for clients. Returns null unless the service is embedded.
   [[nodiscard]] HttpHandler* MakeHandler(IoThread& loop);
   void AddMetrics(Metrics& metrics) const;
 
-  // Call this regularly. Passes commands that open the accounts of new users to `submit`, until
-  // that returns false.
+  // Call regularly. Passes `submit` the commands that open new users' accounts, until `submit`
+  // returns false.
   void OpenAccounts(MarketLeader leader,
                     const std::function<bool(std::span<const std::byte>)>& submit);
   void Stop();
@@ -72,23 +72,23 @@ class NodeKeys {
       : directory_(DirectoryOf(config)), dev_feeds_(config.dev_feeds), local_(std::move(local)) {}
   [[nodiscard]] Status Connect(const ExchangeConfig& config);
   [[nodiscard]] Result<std::unique_ptr<KeySource>> MakeSource(const ExchangeConfig& config);
-  // Until the gateways know all keys of the service in this process, and the market its accounts;
-  // not longer than a second.
+  // Waits up to a second until the gateways have all keys of the embedded service, and the engine
+  // has their accounts.
   void AwaitKnown() const;
 
-  // For the Auth service: other machines compare its times with their own clocks.
+  // For the Auth service, whose timestamps other machines compare with their clocks.
   const SystemClock clock_;
   const SmoothClock feed_clock_;
   const std::string directory_;
   const bool dev_feeds_;
   AccountNumbers dev_accounts_;
   std::unique_ptr<EmbeddedKeyStore> local_;
-  FileDescriptor service_lock_;           // on the service's directory
-  std::unique_ptr<AuthService> service_;  // null: elsewhere, or absent
+  FileDescriptor service_lock_;           // locks the service's directory
+  std::unique_ptr<AuthService> service_;  // null unless embedded
   std::optional<MasterKey> feed_secret_;
   std::unique_ptr<AuthHandler> handler_;
   UnopenedAccounts new_accounts_{clock_};
-  std::unique_ptr<KeyFeed> feed_;  // null: there are only local keys
+  std::unique_ptr<KeyFeed> feed_;  // null if there are only local keys
   std::unique_ptr<LayeredKeyStore> layers_;
   std::unique_ptr<RevokedKeys> revoked_;  // on top of all other stores
 };

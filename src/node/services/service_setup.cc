@@ -27,7 +27,7 @@ void ForbidCoreFiles() {
   setrlimit(RLIMIT_CORE, &no_core);
 }
 
-Result<WebServerOptions> WebOptionsAt(const HttpPlace& place) {
+Result<WebServerOptions> ToWebOptions(const HttpPlace& place) {
   const auto parsed = ParseHostPort(place.address, !place.tls.empty());
   if (!parsed) {
     return std::unexpected(parsed.error());
@@ -48,7 +48,7 @@ void AddAuthMetrics(Metrics& metrics, const AuthService& service) {
                    [&service] { return static_cast<double>(service.vault().DamagedRecords()); });
 }
 
-std::optional<std::string> TroubleOfStore(const Status& problem) {
+std::optional<std::string> StoreHealth(const Status& problem) {
   return problem.ok() ? std::nullopt : std::optional("store: " + problem.message());
 }
 

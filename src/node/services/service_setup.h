@@ -1,5 +1,4 @@
-// The common start of services that are separate processes: a directory that no other process uses,
-// and an HTTP port.
+// Startup code shared by the standalone services: an exclusive data directory and an HTTP port.
 #pragma once
 
 #include <cstddef>
@@ -18,29 +17,29 @@
 
 namespace lockstep {
 
-// Creates the directory if it is missing. It belongs to this process as long as the descriptor is
-// open. kAlreadyExists: another process uses it; kIoError.
+// Creates the directory if it is missing, and locks it for as long as the descriptor is open.
+// Errors: kAlreadyExists if another process uses it, or kIoError.
 [[nodiscard]] Result<FileDescriptor> ClaimDirectory(const std::string& directory);
 
-// Excludes this process's memory, with its keys and passwords, from core files.
+// Disables core files, because this process's memory holds keys and passwords.
 void ForbidCoreFiles();
 
 // The options of a service's HTTP port.
 struct HttpPlace {
   std::string address = {};             // address:port
   CertificateFiles tls = {};            // empty: no TLS
-  TrustedProxies trusted_proxies = {};  // proxies that may name the client of a request
+  TrustedProxies trusted_proxies = {};  // proxies that may forward the client's address
   AllowedOrigins allowed_origins = {};  // origins whose pages may use the port
   std::size_t connections_per_address = WebLimits().max_connections_per_address;
 };
 
-// kInvalidArgument.
-[[nodiscard]] Result<WebServerOptions> WebOptionsAt(const HttpPlace& place);
+// May fail with kInvalidArgument.
+[[nodiscard]] Result<WebServerOptions> ToWebOptions(const HttpPlace& place);
 
 // Adds the metrics of an Auth service in any process. The service must outlive the last scrape.
 void AddAuthMetrics(Metrics& metrics, const AuthService& service);
 
-// The WebServices::trouble of a service that needs its store.
-[[nodiscard]] std::optional<std::string> TroubleOfStore(const Status& problem);
+// Implements WebServices::trouble for a service that depends on its store.
+[[nodiscard]] std::optional<std::string> StoreHealth(const Status& problem);
 
 }  // namespace lockstep

@@ -1,4 +1,5 @@
-// The web pages of an exchange, a node, an edge or a Coordinator, with the settings that a browser must know.
+// The web pages of an exchange, a node, an edge or a Coordinator, with the settings that the
+// browser needs.
 #pragma once
 
 #include <memory>
@@ -10,13 +11,13 @@
 
 namespace lockstep {
 
-// Call this when the keys exist: a --dev exchange has one for visitors.
+// Call once the keys exist, because a --dev exchange has a visitor key.
 [[nodiscard]] std::unique_ptr<PageHandler> MakeWebPage(const ExchangeConfig& config);
 
-// The page of a Coordinator that runs alone.
+// The page of a standalone Coordinator.
 [[nodiscard]] std::unique_ptr<PageHandler> MakeClustersPage();
 
-// They are also served while the process starts. `page` outlives them.
+// These routes are served during startup too. `page` must outlive them.
 [[nodiscard]] std::vector<WebRoute> RoutesOf(PageHandler& page);
 
 }  // namespace lockstep
