@@ -41,8 +41,6 @@ class EventFeed {
   // Queues one event for a session without READ, which gets no private sequence numbers.
   static void AppendWithoutNumber(std::span<const std::byte> framed, OutboundQueue& queue);
 
-  [[nodiscard]] bool resending() const { return resend_.has_value(); }
-
  private:
   struct Resend {
     std::uint64_t from;

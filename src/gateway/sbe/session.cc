@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/smooth_clock.h"
+#include "gateway/event_headers.h"
 #include "gateway/sbe/client_message.h"
 #include "lockstep_sbe/Heartbeat.h"
 #include "lockstep_sbe/Logon.h"
@@ -14,12 +15,18 @@
 #include "lockstep_sbe/ResendRequest.h"
 #include "lockstep_sbe/Subscribe.h"
 #include "protocol/commands.h"
+#include "protocol/request_window.h"
 #include "protocol/shape.h"
 
 namespace lockstep {
 namespace {
 
 using Error = sbe::SessionError;
+
+// About as long as a symbol pauses during a migration.
+constexpr std::uint32_t kMigratingRetryMs = 20;
+// A new map reaches all nodes within this time.
+constexpr std::uint32_t kNoMapRetryMs = 500;
 
 constexpr MessageShape kSessionShapes[] = {
     ShapeOf<sbe::Logon>(1),         ShapeOf<sbe::Heartbeat>(0), ShapeOf<sbe::Logout>(0),
@@ -60,7 +67,7 @@ Session::Session(SessionId id, SessionServices& services, SessionTransport& tran
       parser_(services.limits.max_inbound_message_bytes),
       throttle_(services.limits.max_messages_per_second),
       event_feed_(services.events, services.clock, services.limits.resend_window_bytes),
-      commands_(services.in_flight, *this),
+      commands_(*this, services),
       started_ns_(services.clock.MonotonicNs()),
       last_received_ns_(started_ns_),
       last_sent_ns_(started_ns_) {
@@ -123,9 +130,9 @@ bool Session::OnMessage(std::span<std::byte> message) {
   } else if (state_ == State::kLoggingOn) {
     RejectMessage(message, Error::NOT_LOGGED_ON, "wait for LogonAck");
   } else if (command) {
-    OnCommand(message);
+    commands_.OnCommand(message);
   } else {
-    OnQuery(message);
+    commands_.OnQuery(message);
   }
   return state_ != State::kClosing;
 }
@@ -195,8 +202,7 @@ void Session::OnLogon(std::span<const std::byte> message) {
   api_key_ = claim.api_key;
   cancel_requested_ = logon.cancelOnDisconnect() != 0;
   resend_requested_ = logon.resend() != 0;
-  sequences_requests_ = logon.countsRequests() != 0;
-  flags_resends_ = logon.countsRequests() == kCountsAndBeginsAgain;
+  commands_.OnLogon(logon.countsRequests() != 0, logon.countsRequests() == kCountsAndBeginsAgain);
   resend_after_ = logon.lastPrivateSequence();
   state_ = State::kLoggingOn;
   // The engine's response marks a definite point in its event stream: events up to the account's
@@ -281,7 +287,7 @@ void Session::OnSubscribe(std::span<const std::byte> message) {
 
 void Session::OnPrivateEvent(const PrivateEvent& event) {
   if (event.own && !event.answers_query) {
-    OnCommandEvent(event);
+    commands_.OnCommandEvent(event);
   }
   if (state_ == State::kLoggingOn) {
     if (event.template_id == sbe::QueryEnd::sbeTemplateId()) {
@@ -293,8 +299,8 @@ void Session::OnPrivateEvent(const PrivateEvent& event) {
   if (state_ != State::kActive) {
     return;
   }
-  if (event.template_id == sbe::QueryEnd::sbeTemplateId() && queries_ > 0) {
-    --queries_;
+  if (event.template_id == sbe::QueryEnd::sbeTemplateId()) {
+    commands_.OnQueryEnd();
   }
   if (event.own && IsMigrationReject(event)) {
     RespondMigrating(event);
@@ -340,7 +346,7 @@ bool Session::OnTick() {
   }
   CheckKeyStillValid();
   EndMigratedSubscriptions();
-  SendHeld();  // the ring may have room now
+  commands_.SendHeld();  // the ring may have room now
   if (state_ == State::kActive && now_ns - last_received_ns_ >= services_.limits.idle_timeout_ns) {
     Count(services_.counters.heartbeat_timeouts);
     Close(Error::HEARTBEAT_TIMEOUT, "no complete message within the idle timeout");
@@ -431,6 +437,25 @@ void Session::RejectMessage(std::span<const std::byte> message, sbe::SessionErro
 
 bool Session::TakeCancelOnDisconnect() { return std::exchange(cancel_on_disconnect_, false); }
 
+bool Session::SubmitDisconnectCancel() {
+  if (!commands_.SubmitDisconnectCancel()) {
+    return false;
+  }
+  cancel_on_disconnect_ = false;
+  return true;
+}
+
+AuditedCommands::Sender Session::sender() const {
+  return {
+      .session = id_, .account = account_, .api_key = api_key_, .peer = transport_.PeerAddress()};
+}
+
+void Session::TellLeader(const LeaderHint& hint) {
+  if (state_ == State::kActive) {
+    Send(MakeNewLeaderEvent(hint).bytes());
+  }
+}
+
 void Session::Send(std::span<const std::byte> framed_message) {
   if (state_ != State::kClosing) {
     outbound_.Append(framed_message);
@@ -444,6 +469,86 @@ void Session::OnQueued() {
     Count(services_.counters.slow_consumers);
     Close(Error::SLOW_CONSUMER, "too many bytes are queued for this client");
   }
+}
+
+// ---- routing between clusters ----
+
+bool Session::IsServedHere(std::span<const std::byte> message) {
+  if (services_.partition == nullptr) {
+    return true;
+  }
+  const std::uint16_t template_id = ReadMessageHeader(message).template_id;
+  const std::uint32_t symbol = SymbolOf(message, template_id);
+  if (symbol == 0) {
+    return true;
+  }
+  const PartitionView::Found found = services_.partition->Find(symbol);
+  switch (found.place) {
+    case PartitionView::Place::kHere:
+      return true;
+    case PartitionView::Place::kElsewhere:
+      RedirectToOwner(RequestIdOf(message, template_id), template_id, found);
+      break;
+    case PartitionView::Place::kNowhere:
+      RejectMessage(message, Error::UNKNOWN_SYMBOL, "no cluster has this symbol");
+      break;
+    case PartitionView::Place::kNotKnown:
+      RejectMessage(message, Error::BACK_PRESSURED, "the partition map is not available yet",
+                    kNoMapRetryMs);
+      break;
+  }
+  return false;
+}
+
+void Session::RedirectToOwner(const RequestId& request_id, std::uint16_t template_id,
+                              const PartitionView::Found& owner) {
+  Count(services_.cluster_counters.redirected);
+  Send(MakeRedirect({.request_id = request_id, .template_id = template_id, .retry_after_ms = 0},
+                    owner)
+           .bytes());
+}
+
+void Session::RespondMigrating(const PrivateEvent& event) {
+  const RequestId request_id = RequestIdOfEvent(event.message());
+  const std::uint16_t template_id = event.template_id == sbe::Reject::sbeTemplateId()
+                                        ? Decode<sbe::Reject>(event.message()).commandTemplateId()
+                                        : sbe::Query::sbeTemplateId();
+  if (services_.partition != nullptr) {
+    const PartitionView::Found found =
+        services_.partition->Find(EventHeaderOf(event.message()).symbol());
+    if (found.place == PartitionView::Place::kElsewhere) {
+      return RedirectToOwner(request_id, template_id, found);
+    }
+  }
+  Send(MakeSessionReject({.request_id = request_id,
+                          .error = Error::BACK_PRESSURED,
+                          .template_id = template_id,
+                          .closing = false,
+                          .retry_after_ms = kMigratingRetryMs,
+                          .text = "the symbol is moving to another cluster"})
+           .bytes());
+}
+
+void Session::EndMigratedSubscriptions() {
+  const auto map = services_.partition == nullptr || subscriptions_.empty()
+                       ? nullptr
+                       : services_.partition->state();
+  if (map == nullptr || map->map().epoch == map_epoch_) {
+    return;
+  }
+  map_epoch_ = map->map().epoch;
+  std::erase_if(subscriptions_, [this](const auto& subscription) {
+    const auto& [what, request_id] = subscription;
+    const PartitionView::Found found = services_.partition->Find(what.first);
+    if (found.place != PartitionView::Place::kElsewhere) {
+      return false;
+    }
+    services_.market_data->Unsubscribe(SubscriberId(id_.value()), *services_.market_data_sink,
+                                       SymbolId(what.first), static_cast<FeedKind>(what.second),
+                                       request_id);
+    RedirectToOwner(request_id, sbe::Subscribe::sbeTemplateId(), found);
+    return true;
+  });
 }
 
 }  // namespace lockstep

@@ -16,7 +16,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <deque>
 #include <map>
 #include <memory>
 #include <span>
@@ -26,13 +25,11 @@
 #include <vector>
 
 #include "base/clock.h"
-#include "base/leadership.h"
 #include "base/status.h"
 #include "base/strong_id.h"
 #include "gateway/authenticator.h"
 #include "gateway/cluster_counters.h"
 #include "gateway/cluster_membership.h"
-#include "gateway/commands_in_flight.h"
 #include "gateway/egress_publisher.h"
 #include "gateway/gateway_counters.h"
 #include "gateway/gateway_limits.h"
@@ -42,11 +39,11 @@
 #include "gateway/sbe/event_feed.h"
 #include "gateway/sbe/frame_parser.h"
 #include "gateway/sbe/outbound_queue.h"
+#include "gateway/sbe/session_commands.h"
 #include "gateway/sbe/session_messages.h"
 #include "gateway/sbe/session_services.h"
 #include "market_data/feed.h"
 #include "net/throttle.h"
-#include "protocol/request_window.h"
 #include "routing/partition_view.h"
 
 namespace lockstep {
@@ -60,13 +57,7 @@ class SessionTransport {
   [[nodiscard]] virtual std::string PeerAddress() const = 0;  // numeric
 };
 
-struct SentCommand : WrittenCommand {
-  std::uint16_t template_id = 0;
-  RequestId request_id;
-  bool is_sequenced = false;
-};
-
-class Session final : public EgressSession, private CommandTable<SentCommand>::User {
+class Session final : public EgressSession {
  public:
   static constexpr std::string_view kMayNotReadText = "this key may not READ";
 
@@ -92,7 +83,7 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   void OnDrained();
 
   // The audit log has written the intent of the oldest waiting command, or has failed to.
-  void OnAnnounced(const Result<std::uint64_t>& intent);
+  void OnAnnounced(const Result<std::uint64_t>& intent) { commands_.OnAnnounced(intent); }
 
   // Ends the session with a SessionReject.
   void Close(sbe::SessionError::Value error, std::string_view text);
@@ -113,11 +104,12 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   [[nodiscard]] State state() const { return state_; }
   [[nodiscard]] OutboundQueue& outbound() { return outbound_; }
   // The number of outstanding commands and queries.
-  [[nodiscard]] std::size_t InFlightCount() const {
-    return commands_.size() + queries_ + held_.size();
-  }
+  [[nodiscard]] std::size_t InFlightCount() const { return commands_.InFlightCount(); }
 
  private:
+  // Reads the logon's account and permissions, and responds through this session.
+  friend class SessionCommands;
+
   // Returns false to stop reading messages.
   bool OnMessage(std::span<std::byte> message);
   void OnLogon(std::span<const std::byte> message);
@@ -125,8 +117,6 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   void OnHeartbeat(std::span<const std::byte> message);
   void OnResendRequest(std::span<const std::byte> message);
   void OnSubscribe(std::span<const std::byte> message);
-  void OnQuery(std::span<std::byte> message);
-  void OnCommand(std::span<std::byte> message);
   // Returns false, after responding to the client, if this cluster does not own the symbol.
   [[nodiscard]] bool IsServedHere(std::span<const std::byte> message);
   void RedirectToOwner(const RequestId& request_id, std::uint16_t template_id,
@@ -137,33 +127,6 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   // Ends subscriptions to symbols that have migrated, with the Redirect that a new subscription
   // would get.
   void EndMigratedSubscriptions();
-  // Redirects a message that this node cannot serve.
-  void RedirectToLeader(const RequestId& request_id, std::uint16_t template_id);
-  // Removes the command that this event responds to from commands_.
-  void OnCommandEvent(const PrivateEvent& event);
-  void OnResolution(Resolution resolution, CommandTable<SentCommand>::Commands& commands) override;
-  void Hold(std::span<const std::byte> message, bool announced);
-  // Submits the held commands that are no longer blocked.
-  void SendHeld();
-  // Returns false if the message is a sequenced request that would evict an outstanding request of
-  // its series from the engine's deduplication window.
-  [[nodiscard]] bool FitsItsSeries(std::span<const std::byte> message) const;
-  // The result of SendCommand, whose `intent` is 0 for a command that is not audited.
-  enum class SendResult : std::uint8_t {
-    kDone,
-    kRejected,  // the client has been notified
-    kNoRoom,    // sequenced requests only: hold the command, or later ones would overtake it
-  };
-  [[nodiscard]] SendResult SendCommand(std::span<std::byte> message, std::int64_t received_ns,
-                                       std::uint64_t intent);
-  // Whether the message is a sequenced request. Under older rules the engine deduplicates it like
-  // any other request, but the gateway still keeps it in order.
-  [[nodiscard]] bool IsSequenced(std::span<const std::byte> message) const;
-  // Handles kCommandBeginsAgain: the client resends all outstanding requests, starting here.
-  void HandleResendFlag(std::span<const std::byte> message);
-  // Whether no earlier command can still be dropped or resent, so the next cannot overtake one.
-  [[nodiscard]] bool KeepsOrder();
-  void ReleaseFromSeries(const SentCommand& command);
   [[nodiscard]] AuditedCommands::Sender sender() const;
   void OnSessionMessage(std::uint16_t template_id, std::span<const std::byte> message);
 
@@ -189,21 +152,7 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   Throttle throttle_;
   OutboundQueue outbound_;
   EventFeed event_feed_;
-  CommandTable<SentCommand> commands_;
-  // Position and command index of the last answered command.
-  std::int64_t answered_position_ = -1;
-  std::uint16_t answered_command_index_ = 0;
-  // A command that waits for the audit log or for its series, or is queued behind one that does.
-  struct Held {
-    std::vector<std::byte> message;
-    bool waits;  // for its audit log line
-    std::uint64_t intent;
-    std::int64_t received_ns;  // wall clock
-  };
-  std::deque<Held> held_;
-  // The outstanding sequenced requests of each series, keyed by the high half of the request id.
-  std::map<std::uint64_t, RequestWindow> series_;
-  std::size_t queries_ = 0;
+  SessionCommands commands_;
 
   // Set when a Logon is accepted.
   AccountId account_;
@@ -213,11 +162,6 @@ class Session final : public EgressSession, private CommandTable<SentCommand>::U
   bool cancel_requested_ = false;
   // Equals cancel_requested_ from logon until TakeCancelOnDisconnect.
   bool cancel_on_disconnect_ = false;
-  bool sequences_requests_ = false;
-  bool flags_resends_ = false;   // the client flags its resends (kCommandBeginsAgain)
-  bool was_redirected_ = false;  // redirected, and the client has not resent since
-  // The ingress epoch in which the sequenced requests are known to be in order.
-  std::uint64_t ordered_epoch_ = Leadership::kNoIngressEpoch;
   bool resend_requested_ = false;
   std::uint64_t resend_after_ = 0;
 

@@ -1,0 +1,124 @@
+// One session's commands and queries, from admission to response: checks permissions and limits,
+// writes to the ingress rings, and tracks what is in flight.
+//
+// Commands reach the ring in the order received. A command that waits for the audit log, or a
+// sequenced request that waits for its series or for room in the ring, holds back all later ones.
+//
+// Lifetime: a member of its Session.
+// Threads: the gateway's I/O thread.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <deque>
+#include <map>
+#include <span>
+#include <vector>
+
+#include "base/leadership.h"
+#include "base/status.h"
+#include "gateway/commands_in_flight.h"
+#include "gateway/egress_publisher.h"
+#include "gateway/sbe/session_services.h"
+#include "protocol/request_window.h"
+
+namespace lockstep {
+
+class Session;
+
+struct SentCommand : WrittenCommand {
+  std::uint16_t template_id = 0;
+  RequestId request_id;
+  bool is_sequenced = false;
+};
+
+class SessionCommands final : private CommandTable<SentCommand>::User {
+ public:
+  SessionCommands(Session& session, SessionServices& services)
+      : session_(session), services_(services), commands_(services.in_flight, *this) {}
+  SessionCommands(const SessionCommands&) = delete;
+  SessionCommands& operator=(const SessionCommands&) = delete;
+
+  // Applies the sequencing options of the client's Logon.
+  void OnLogon(bool sequences_requests, bool flags_resends) {
+    sequences_requests_ = sequences_requests;
+    flags_resends_ = flags_resends;
+  }
+
+  // Both require an active session and a message that has passed the shape check.
+  void OnCommand(std::span<std::byte> message);
+  void OnQuery(std::span<std::byte> message);
+
+  // Stops tracking the command that this event responds to.
+  void OnCommandEvent(const PrivateEvent& event);
+  void OnQueryEnd() {
+    if (queries_ > 0) {
+      --queries_;
+    }
+  }
+
+  // The audit log has written the intent of the oldest waiting command, or has failed to.
+  void OnAnnounced(const Result<std::uint64_t>& intent);
+
+  // Submits the held commands that are no longer blocked.
+  void SendHeld();
+
+  // Submits the account's cancel on disconnect. Returns false if it could not be written.
+  [[nodiscard]] bool SubmitDisconnectCancel();
+
+  // The number of outstanding commands and queries.
+  [[nodiscard]] std::size_t InFlightCount() const {
+    return commands_.size() + queries_ + held_.size();
+  }
+
+ private:
+  void OnResolution(Resolution resolution, CommandTable<SentCommand>::Commands& commands) override;
+  // Redirects a message that this node cannot serve.
+  void RedirectToLeader(const RequestId& request_id, std::uint16_t template_id);
+  void Hold(std::span<const std::byte> message, bool announced);
+  // Returns false if the message is a sequenced request that would evict an outstanding request of
+  // its series from the engine's deduplication window.
+  [[nodiscard]] bool FitsItsSeries(std::span<const std::byte> message) const;
+  // The result of SendCommand, whose `intent` is 0 for a command that is not audited.
+  enum class SendResult : std::uint8_t {
+    kDone,
+    kRejected,  // the client has been notified
+    kNoRoom,    // sequenced requests only: hold the command, or later ones would overtake it
+  };
+  [[nodiscard]] SendResult SendCommand(std::span<std::byte> message, std::int64_t received_ns,
+                                       std::uint64_t intent);
+  // Whether the message is a sequenced request. Under older rules the engine deduplicates it like
+  // any other request, but the gateway still keeps it in order.
+  [[nodiscard]] bool IsSequenced(std::span<const std::byte> message) const;
+  // Handles kCommandBeginsAgain: the client resends all outstanding requests, starting here.
+  void HandleResendFlag(std::span<const std::byte> message);
+  // Whether no earlier command can still be dropped or resent, so the next cannot overtake one.
+  [[nodiscard]] bool KeepsOrder();
+  void ReleaseFromSeries(const SentCommand& command);
+
+  Session& session_;
+  SessionServices& services_;
+  CommandTable<SentCommand> commands_;
+  // Position and command index of the last answered command.
+  std::int64_t answered_position_ = -1;
+  std::uint16_t answered_command_index_ = 0;
+  // A command that waits for the audit log or for its series, or is queued behind one that does.
+  struct Held {
+    std::vector<std::byte> message;
+    bool waits;  // for its audit log line
+    std::uint64_t intent;
+    std::int64_t received_ns;  // wall clock
+  };
+  std::deque<Held> held_;
+  // The outstanding sequenced requests of each series, keyed by the high half of the request id.
+  std::map<std::uint64_t, RequestWindow> series_;
+  std::size_t queries_ = 0;
+
+  bool sequences_requests_ = false;
+  bool flags_resends_ = false;   // the client flags its resends (kCommandBeginsAgain)
+  bool was_redirected_ = false;  // redirected, and the client has not resent since
+  // The ingress epoch in which the sequenced requests are known to be in order.
+  std::uint64_t ordered_epoch_ = Leadership::kNoIngressEpoch;
+};
+
+}  // namespace lockstep
