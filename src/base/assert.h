@@ -1,6 +1,6 @@
-// An assertion is a bug: a broken invariant stops the process, because a replica that continues
-// from a wrong state does more harm than one that stops. What a user, a peer or a disk can cause is
-// never asserted: it gets a reject code or a Status.
+// A failed assertion is a bug. It aborts the process, because a replica that continues from a
+// corrupt state does more harm than one that stops. Never assert on anything that a user, a peer or
+// a disk can cause: return a reject code or a Status instead.
 //
 // LOCKSTEP_ASSERT is on in every build type. LOCKSTEP_DEBUG_ASSERT is for checks that are too
 // expensive for the hot path: it is on unless NDEBUG is defined.

@@ -13,7 +13,7 @@ class Clock {
   // Nanoseconds since 1970-01-01 UTC. May step in both directions. Any thread.
   [[nodiscard]] virtual std::int64_t WallNs() const = 0;
 
-  // Nanoseconds since an unknown start. Never steps back. Any thread.
+  // Nanoseconds since an arbitrary origin. Never steps back. Any thread.
   [[nodiscard]] virtual std::int64_t MonotonicNs() const = 0;
 };
 
@@ -23,7 +23,7 @@ class SystemClock final : public Clock {
   [[nodiscard]] std::int64_t MonotonicNs() const override;
 };
 
-// A clock that a test moves by hand. AdvanceNs moves wall and monotonic time together; StepWallNs
+// A clock that tests advance manually. AdvanceNs moves wall and monotonic time together; StepWallNs
 // moves only the wall time.
 class SimulatedClock final : public Clock {
  public:

@@ -1,4 +1,4 @@
-// A number for metrics: one thread increases it, other threads read it.
+// A metrics counter: one thread increments it, and other threads read it.
 #pragma once
 
 #include <atomic>

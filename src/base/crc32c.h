@@ -10,11 +10,11 @@
 
 namespace lockstep {
 
-// The checksum of `bytes`. To continue a longer run, pass the checksum of its earlier part as
-// `before`. Allocates nothing.
+// Returns the checksum of `bytes`. To checksum data in pieces, pass the result for the preceding
+// pieces as `before`. Does not allocate.
 [[nodiscard]] std::uint32_t Crc32c(std::span<const std::byte> bytes, std::uint32_t before = 0);
 
-// The same with the table, on every machine. Crc32c uses it where those instructions are missing.
+// The table-driven version, which Crc32c falls back to on CPUs without CRC instructions.
 [[nodiscard]] std::uint32_t Crc32cPortable(std::span<const std::byte> bytes,
                                            std::uint32_t before = 0);
 

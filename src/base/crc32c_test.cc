@@ -22,7 +22,7 @@ TEST(Crc32cTest, KnownValues) {
   EXPECT_EQ(Crc32c(zeros), 0x8A9136AAU);
 }
 
-TEST(Crc32cTest, PortableAgreesAtEveryLengthAndContinues) {
+TEST(Crc32cTest, PortableAndIncrementalResultsMatchAtEveryLength) {
   std::vector<std::byte> bytes(300);
   for (std::size_t i = 0; i < bytes.size(); ++i) {
     bytes[i] = static_cast<std::byte>(i * 37 + 11);

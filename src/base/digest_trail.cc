@@ -8,8 +8,8 @@ namespace lockstep {
 
 std::uint64_t HashOfEntry(std::int64_t position, std::int64_t timestamp_ns,
                           std::span<const std::byte> entry) {
-  // The odd factors keep the three values apart. The rest is the finalizer of SplitMix64: without
-  // it, the sum would be the same for entries in another order.
+  // The odd multipliers separate the three inputs. The SplitMix64 finalizer follows: without it,
+  // reordered entries would give the same sum.
   std::uint64_t hash = static_cast<std::uint64_t>(position) * 0x9E3779B97F4A7C15U +
                        static_cast<std::uint64_t>(timestamp_ns) * 0xD1B54A32D192ED03U +
                        Crc32c(entry) * 0x8CB92BA72F3D8DD7U;

@@ -1,15 +1,15 @@
-// Digests of the state, and a running hash of the log, at positions that are the same on every
-// node. So nodes can be compared even though they are asked at different moments.
+// Samples the state digest and a running hash of the log at the same log positions on every node,
+// so that nodes can be compared even when they are queried at different times.
 //
-// For each of several step sizes, the digest after the first entry beyond each multiple of the step
-// is kept. In a quiet market the small steps are useful; in a busy one they are soon overwritten,
+// For each of several step sizes, the trail keeps the digest after the first entry past each
+// multiple of the step. The small steps serve a quiet market; a busy market soon overwrites them,
 // and the large steps remain.
 //
-// The hash of the log is a sum over the entries that this process has applied. Nodes that started
-// from different snapshots have different sums. But the difference of the sums at two positions is
-// the same on all nodes that applied the same entries between them.
+// The log hash is a sum over the entries that this process has applied, so it depends on the
+// snapshot that the node started from. The difference between the sums at two positions is equal on
+// all nodes that applied the same entries in between.
 //
-// Threads: Record: the engine's. Recent: any.
+// Threads: Record runs on the engine thread, Recent on any thread.
 #pragma once
 
 #include <array>
@@ -23,21 +23,21 @@ namespace lockstep {
 
 struct DigestAt {
   std::int64_t position = 0;
-  std::uint64_t digest = 0;  // of the state
-  std::uint64_t log = 0;     // the sum over the entries; 0: unknown
+  std::uint64_t digest = 0;  // state digest
+  std::uint64_t log = 0;     // sum of the entry hashes; 0: unknown
   friend bool operator==(const DigestAt&, const DigestAt&) = default;
 };
 
-// What one entry adds to the sum. The hash covers the entry as it is executed, not as it is stored:
-// the stored form may differ between versions, and this way faults in memory or in the unpacking
-// are found too.
-// Cost: about 3 cycles for 8 bytes.
+// Returns one entry's contribution to the sum. The hash covers the entry as executed, not as
+// stored: the stored form may differ between versions, and this also catches memory and unpacking
+// errors.
+// Cost: about 3 cycles per 8 bytes.
 [[nodiscard]] std::uint64_t HashOfEntry(std::int64_t position, std::int64_t timestamp_ns,
                                         std::span<const std::byte> entry);
 
 class DigestTrail {
  public:
-  // Call it after each entry, with the position after that entry.
+  // Call after each entry, with the log position that follows the entry.
   void Record(std::int64_t position, std::uint64_t digest, std::uint64_t log = 0) {
     const bool first_of_step = (position >> kFinestBits) != (last_ >> kFinestBits);
     if (first_of_step) {
@@ -61,7 +61,7 @@ class DigestTrail {
   };
   void Keep(const DigestAt& at);
 
-  std::int64_t last_ = -1;  // so that the first entry counts: a new cluster can be compared at once
+  std::int64_t last_ = -1;  // samples the first entry, so a new cluster is comparable immediately
   mutable std::mutex mutex_;
   std::array<Step, kSteps> steps_;
 };

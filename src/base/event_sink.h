@@ -1,11 +1,11 @@
-// Where the engine writes its events: a bounded buffer that the engine fills in place.
+// The engine's event output: a bounded buffer that the engine fills in place.
 //
-// Use: Claim(length), write exactly one SBE message there, Commit(). Readers see the events in
-// commit order. The last committed event stays writable until the next Claim or until the entry
-// ends, so that the engine can still mark it as the last one of its command.
-// Claim never fails: when readers are slow it waits for them, so a full ring stops the engine.
+// Usage: call Claim(length), write exactly one SBE message, then call Commit(). Readers see events
+// in commit order. The last committed event stays writable until the next Claim or the end of the
+// entry, so the engine can still flag it as the last event of its command.
+// Claim never fails: it waits for slow readers, so a full ring blocks the engine.
 //
-// Threads: the engine's only.
+// Threads: engine thread only.
 #pragma once
 
 #include <array>
@@ -27,7 +27,7 @@ class EventSink {
                                                                          : ClaimSlowly(length);
   }
 
-  // Completes the claimed event. `length` may be smaller than the claimed one.
+  // Commits the claimed event. `length` may be less than the claimed length.
   void Commit(std::size_t length) {
     if (next_ == nullptr) [[unlikely]] {
       CommitSlowly(length);
@@ -45,18 +45,18 @@ class EventSink {
     return (kPrefixBytes + length + 7) & ~std::size_t{7};
   }
 
-  // For events that do not fit into the free memory. Returns the place for this event: either in new
-  // free memory, kPrefixBytes after its beginning, or elsewhere. In the second case there must be no
-  // free memory, and CommitSlowly completes the event.
+  // Called when an event does not fit in the free range. Returns the event's address: either
+  // kPrefixBytes into a new free range, or in some other buffer. In the second case the free range
+  // must be null, and CommitSlowly commits the event.
   virtual std::byte* ClaimSlowly(std::size_t length) = 0;
   virtual void CommitSlowly(std::size_t length) = 0;
 
-  // Free memory for the next records, so that most events need no virtual call. Null: there is none.
+  // The free range for upcoming records, which saves most events a virtual call. May be null.
   std::byte* next_ = nullptr;
   std::byte* end_ = nullptr;
 };
 
-// For a state machine whose events nobody reads.
+// A sink for a state machine whose events have no readers.
 class DiscardingSink final : public EventSink {
  private:
   std::byte* ClaimSlowly(std::size_t /*length*/) override { return buffer_.data(); }

@@ -30,7 +30,7 @@ std::size_t Histogram::BucketOf(std::int64_t value) {
   return kExact + (shift - 1) * kPerOctave + static_cast<std::size_t>(bits >> shift) - kPerOctave;
 }
 
-std::int64_t Histogram::HighestOf(std::size_t bucket) {
+std::int64_t Histogram::UpperBoundOf(std::size_t bucket) {
   if (bucket < kExact) {
     return static_cast<std::int64_t>(bucket);
   }
@@ -77,7 +77,7 @@ std::int64_t Histogram::Percentile(double percent) const {
   for (std::size_t i = 0; i < kBuckets; ++i) {
     seen += counts_[i];
     if (seen >= rank) {
-      return std::clamp(HighestOf(i), min_, max_);
+      return std::clamp(UpperBoundOf(i), min_, max_);
     }
   }
   return max_;

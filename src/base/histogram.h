@@ -1,10 +1,10 @@
 // Counts values (latencies in nanoseconds, sizes in bytes) so that percentiles can be read with
 // three significant digits.
 //
-// Shape: log-linear buckets, exact below 2,048 and at most 0.1 % wide above; fixed 432 KiB. Takes
-// any value from 0 to INT64_MAX; a value below 0 counts as 0.
+// Shape: log-linear buckets, exact below 2,048 and at most 0.1 % wide above; fixed 432 KiB. Accepts
+// any value from 0 to INT64_MAX; a negative value counts as 0.
 // Cost: Record is a few instructions and never allocates.
-// Threads: one at a time. Give each thread its own histogram and Merge them.
+// Threads: not thread-safe. Give each thread its own histogram and Merge them.
 #pragma once
 
 #include <cstddef>
@@ -23,7 +23,7 @@ class Histogram {
   void Clear();
 
   [[nodiscard]] std::uint64_t count() const { return count_; }
-  // This and the functions below return 0 while nothing has been recorded.
+  // Min, Max, Mean and Percentile return 0 for an empty histogram.
   [[nodiscard]] std::int64_t Min() const { return count_ == 0 ? 0 : min_; }
   [[nodiscard]] std::int64_t Max() const { return max_; }
   [[nodiscard]] double Mean() const;
@@ -33,7 +33,7 @@ class Histogram {
 
  private:
   static std::size_t BucketOf(std::int64_t value);
-  static std::int64_t HighestOf(std::size_t bucket);
+  static std::int64_t UpperBoundOf(std::size_t bucket);
 
   std::vector<std::uint64_t> counts_;
   std::uint64_t count_ = 0;

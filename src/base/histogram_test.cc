@@ -46,7 +46,7 @@ TEST(HistogramTest, ExtremesAreKept) {
   EXPECT_EQ(histogram.count(), 128U);
 }
 
-TEST(HistogramTest, ThreeDigitsAgainstSortedValuesAndMerge) {
+TEST(HistogramTest, MergedPercentilesAreAccurateToThreeDigits) {
   std::mt19937_64 random(7);
   std::vector<std::int64_t> values;
   Histogram left;

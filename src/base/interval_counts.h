@@ -1,8 +1,8 @@
-// Counts for each key in fixed intervals, for limits such as "10 attempts a minute".
+// Per-key counters over fixed intervals, for rate limits such as "10 attempts a minute".
 //
-// Shape: one table, emptied when the next interval begins.
-// Bounds: kMaxTracked keys; when the table is full, new keys share one count.
-// Threads: one at a time.
+// Shape: one table, cleared at the start of each interval.
+// Bounds: kMaxTracked keys; when the table is full, new keys share one counter.
+// Threads: not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -24,7 +24,7 @@ class IntervalCounts {
  public:
   explicit IntervalCounts(std::int64_t interval_ns) : interval_ns_(interval_ns) {}
 
-  // The count in the current interval.
+  // Returns the key's counter for the current interval.
   std::uint64_t& At(const Key& key, std::int64_t wall_ns) {
     const std::int64_t number = wall_ns / interval_ns_;
     if (number != number_) {

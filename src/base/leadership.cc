@@ -8,7 +8,7 @@ namespace lockstep {
 void Leadership::MakeSole(Leadership& leadership, std::int32_t member) {
   leadership.SetLeader(member);
   leadership.lease_until_ns_.store(INT64_MAX);
-  // No later term ends this tenure.
+  // No later term can end this ingress epoch.
   leadership.Open(INT64_MAX);
 }
 
@@ -21,10 +21,10 @@ std::uint64_t Leadership::Open(std::int64_t term) {
       epochs_.erase(epochs_.begin());
     }
     epochs_.push_back({.number = number, .term = term});
-    // Under the lock, so that LastClosed does not take the new tenure for one that is over.
+    // Store under the lock, so that LastClosed does not mistake the new epoch for a closed one.
     ingress_epoch_.store(number, std::memory_order_seq_cst);
   }
-  TellChange();
+  NotifyListeners();
   return number;
 }
 
@@ -33,7 +33,7 @@ void Leadership::Close() {
       ingress_epoch_.exchange(kNoIngressEpoch, std::memory_order_seq_cst) != kNoIngressEpoch;
   lease_until_ns_.store(INT64_MIN);
   if (was_open) {
-    TellChange();
+    NotifyListeners();
   }
 }
 
@@ -42,11 +42,11 @@ void Leadership::SetLeader(std::int32_t member, std::int64_t term) {
     term_.store(term, std::memory_order_release);
   }
   if (leader_.exchange(member, std::memory_order_acq_rel) != member) {
-    TellChange();
+    NotifyListeners();
   }
 }
 
-void Leadership::TellChange() const {
+void Leadership::NotifyListeners() const {
   for (const Listener& listener : listeners_) {
     if (const auto owner = listener.owner.lock()) {
       listener.changed();
@@ -60,9 +60,9 @@ void Leadership::ExpectLease(std::uint64_t batch_sequence, std::int64_t until_ns
   expected_batch_.store(batch_sequence, std::memory_order_release);
 }
 
-void Leadership::TakeLease(std::uint64_t batch_sequence) {
+void Leadership::RenewLease(std::uint64_t batch_sequence) {
   const std::lock_guard lock(mutex_);
-  // Another batch may be expected by now.
+  // ExpectLease may have registered a later batch in the meantime.
   if (batch_sequence >= expected_batch_.load(std::memory_order_relaxed)) {
     lease_until_ns_.store(expected_until_ns_, std::memory_order_release);
     expected_batch_.store(UINT64_MAX, std::memory_order_release);

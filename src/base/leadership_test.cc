@@ -8,17 +8,17 @@
 namespace lockstep {
 namespace {
 
-TEST(Leadership, WhoIsAloneAlwaysLeads) {
-  Leadership alone;
-  Leadership::MakeSole(alone, 7);
-  EXPECT_EQ(alone.ingress_epoch(), 1U);
-  EXPECT_EQ(alone.leader(), 7);
-  EXPECT_TRUE(alone.HoldsLease(INT64_MAX - 1));
-  EXPECT_EQ(alone.LastBefore(1), Leadership::kNoIngressEpoch);
-  EXPECT_EQ(alone.LastClosed(), Leadership::kNoIngressEpoch);
+TEST(Leadership, StandaloneNodeIsAlwaysLeader) {
+  Leadership standalone;
+  Leadership::MakeSole(standalone, 7);
+  EXPECT_EQ(standalone.ingress_epoch(), 1U);
+  EXPECT_EQ(standalone.leader(), 7);
+  EXPECT_TRUE(standalone.HoldsLease(INT64_MAX - 1));
+  EXPECT_EQ(standalone.LastBefore(1), Leadership::kNoIngressEpoch);
+  EXPECT_EQ(standalone.LastClosed(), Leadership::kNoIngressEpoch);
 }
 
-TEST(Leadership, ANumberIsNeverUsedAgain) {
+TEST(Leadership, EpochNumbersAreNeverReused) {
   Leadership leadership;
   EXPECT_EQ(leadership.ingress_epoch(), Leadership::kNoIngressEpoch);
   EXPECT_EQ(leadership.Open(3), 1U);
@@ -29,7 +29,7 @@ TEST(Leadership, ANumberIsNeverUsedAgain) {
   EXPECT_EQ(leadership.ingress_epoch(), 2U);
 }
 
-TEST(Leadership, ATermEndsTheTenuresOfThoseBeforeIt) {
+TEST(Leadership, NewTermEndsEpochsOfEarlierTerms) {
   Leadership leadership;
   leadership.Open(3);
   leadership.Close();
@@ -38,13 +38,13 @@ TEST(Leadership, ATermEndsTheTenuresOfThoseBeforeIt) {
   leadership.Open(5);
   EXPECT_EQ(leadership.LastBefore(3), Leadership::kNoIngressEpoch);
   EXPECT_EQ(leadership.LastBefore(4), 2U);
-  EXPECT_EQ(leadership.LastBefore(5), 2U) << "the one that is open belongs to term 5";
+  EXPECT_EQ(leadership.LastBefore(5), 2U) << "the open epoch belongs to term 5";
   leadership.Close();
   EXPECT_EQ(leadership.LastBefore(5), 2U) << "term 5 may begin late in the log";
   EXPECT_EQ(leadership.LastBefore(6), 3U);
 }
 
-TEST(Leadership, AClosedIngressEndsWhatIsClosedAlone) {
+TEST(Leadership, LastClosedExcludesTheOpenEpoch) {
   Leadership leadership;
   EXPECT_EQ(leadership.LastClosed(), Leadership::kNoIngressEpoch);
   leadership.Open(1);
@@ -55,7 +55,7 @@ TEST(Leadership, AClosedIngressEndsWhatIsClosedAlone) {
   EXPECT_EQ(leadership.LastClosed(), 1U);
 }
 
-TEST(Leadership, TheLeaseLastsFromBeforeTheEntryWasLogged) {
+TEST(Leadership, LeaseRunsFromBeforeTheEntryWasLogged) {
   Leadership leadership;
   leadership.Open(1);
   EXPECT_FALSE(leadership.HoldsLease(0));
@@ -71,7 +71,7 @@ TEST(Leadership, TheLeaseLastsFromBeforeTheEntryWasLogged) {
   EXPECT_TRUE(leadership.HoldsLease(1'500));
 }
 
-TEST(Leadership, WithoutATenureNoLeaseHolds) {
+TEST(Leadership, LeaseEndsWithItsEpoch) {
   Leadership leadership;
   leadership.Open(1);
   leadership.ExpectLease(1, 1'000);
@@ -79,10 +79,10 @@ TEST(Leadership, WithoutATenureNoLeaseHolds) {
   leadership.Close();
   EXPECT_FALSE(leadership.HoldsLease(0));
   leadership.Open(2);
-  EXPECT_FALSE(leadership.HoldsLease(0)) << "that of an earlier tenure does not come back";
+  EXPECT_FALSE(leadership.HoldsLease(0)) << "an earlier epoch's lease must not carry over";
 }
 
-TEST(Leadership, TellsEachChangeBehindItAndNothingElse) {
+TEST(Leadership, NotifiesListenersOnlyAfterRealChanges) {
   Leadership leadership;
   int changes = 0;
   std::uint64_t epoch_seen = 0;
@@ -110,7 +110,7 @@ TEST(Leadership, TellsEachChangeBehindItAndNothingElse) {
   EXPECT_EQ(epoch_seen, Leadership::kNoIngressEpoch);
   owner.reset();
   leadership.Open(10);
-  EXPECT_EQ(changes, 3) << "nobody listens any more";
+  EXPECT_EQ(changes, 3) << "the listener's owner is gone";
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// ASCII letters without regard to their case. Other characters stay as they are.
+// Case-insensitive handling of ASCII letters. Other characters are left unchanged.
 //
 // Threads: any.
 #pragma once

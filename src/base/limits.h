@@ -1,4 +1,4 @@
-// Every limit on which several parts rely, with its reason. The sizes of pools follow from these.
+// The limits that several components share, each with its rationale. Pool sizes derive from them.
 #pragma once
 
 #include <cstddef>
@@ -10,13 +10,13 @@ namespace lockstep::limits {
 
 // Decimal places of any asset. Binance's API prints 8.
 inline constexpr int kMaxScale = 8;
-// Counters that clients see stay exact in a JavaScript double.
+// Ids that clients see must be exact in a JavaScript double.
 inline constexpr std::uint64_t kMaxClientVisibleId = (std::uint64_t{1} << 53) - 1;
 // The largest balance, notional or quantity accepted: half of int64, so that the sum of any two
 // still fits.
 inline constexpr std::int64_t kMaxAmount = INT64_MAX / 2;
 inline constexpr std::int64_t kPpm = 1'000'000;
-// Fees between -100 % (a rebate) and 100 %.
+// Fees range from -100 % (a rebate) to 100 %.
 inline constexpr std::int32_t kMaxFeePpm = 1'000'000;
 
 // ---- messages ----
@@ -25,12 +25,11 @@ inline constexpr std::int32_t kMaxFeePpm = 1'000'000;
 inline constexpr std::size_t kMaxClientOrderIdBytes = 36;
 // Largest single command with its message header: PlaceOrderList is 8 + 176 + 4 × (1 + 36) = 332.
 inline constexpr std::size_t kMaxCommandBytes = 384;
-// Largest single event: ExecutionReport with two client order ids and its terms is 8 + 288 + 2 × 37 + 97
-// = 467.
+// Largest single event: an ExecutionReport with two client order ids and order attributes is 8 +
+// 288 + 2 × 37 + 97 = 467.
 inline constexpr std::size_t kMaxEventBytes = 512;
-// One log entry. The smallest limit is what fits unfragmented into Aeron's default MTU of 1,408
-// (1,344 bytes of payload). No command may be larger than it, so every command fits into an entry
-// of its own.
+// Bounds on the size limit of one log entry. The minimum fits unfragmented in Aeron's default MTU
+// of 1,408 (1,344 bytes of payload). No command may exceed it, so any command fits in an entry.
 inline constexpr std::size_t kMinBatchBytes = 1'344;
 inline constexpr std::size_t kMaxBatchBytes = 8'192;
 // Largest message of the binary gateway in either direction; a DepthUpdate or BookSnapshot is split
@@ -42,7 +41,7 @@ static_assert(kMinBatchBytes <= kMaxBatchBytes);
 
 // ---- time ----
 
-// How long a request id is remembered, by the log's time: longer than any client's retry deadline.
+// How long request ids are remembered, in engine time: longer than any client's retry deadline.
 inline constexpr std::int64_t kRequestMemoryNs = 120'000'000'000;
 
 }  // namespace lockstep::limits

@@ -1,4 +1,4 @@
-// What a member of a cluster has in its log, in the terms in which Raft compares members.
+// The state of a cluster member's log, in the form that Raft uses to compare members.
 #pragma once
 
 #include <compare>
@@ -6,17 +6,17 @@
 
 namespace lockstep {
 
-// The greater one ends the more complete log.
+// Ordered so that the more up-to-date log compares greater.
 struct LastEntry {
   std::int64_t term = -1;     // -1: the log is empty
-  std::int64_t position = 0;  // after the entry
+  std::int64_t position = 0;  // log position after the entry
 
   friend auto operator<=>(const LastEntry&, const LastEntry&) = default;
 };
 
 struct LogState {
   LastEntry end{};
-  std::int64_t newest_term = -1;  // in which the member has voted, been a candidate or followed
+  std::int64_t newest_term = -1;  // latest term in which the member voted, stood or followed
 
   friend bool operator==(const LogState&, const LogState&) = default;
 };

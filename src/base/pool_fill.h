@@ -1,4 +1,4 @@
-// How full the pools of a state machine are.
+// The utilisation of a state machine's pools.
 #pragma once
 
 #include <array>
@@ -8,9 +8,9 @@ namespace lockstep {
 
 struct PoolFill {
   std::uint32_t used = 0;
-  std::uint32_t size = 0;  // the most that the pool can hold
+  std::uint32_t size = 0;  // capacity
 };
-// In an order that the state machine defines; 0 where there is no pool.
+// The state machine defines the order; unused entries are 0.
 using PoolFills = std::array<PoolFill, 8>;
 
 }  // namespace lockstep

@@ -1,5 +1,5 @@
-// The version of this program, as `lockstep --version` prints it and as members of a cluster report
-// it to each other. CMakeLists.txt has the same for packages.
+// The program's version, which `lockstep --version` prints and cluster members report to each
+// other. CMakeLists.txt repeats it for the packages.
 #pragma once
 
 namespace lockstep {

@@ -1,8 +1,8 @@
 // The interface between the replicated log and the state that it changes. The engine implements
 // StateMachine; the sequencers (journal, aeron, simulated) call it. Neither knows the other.
 //
-// Threads: one thread, which applies the log, makes all calls. Exception: WriteSnapshot may also be
-// called in a forked child, which must not allocate, lock or touch any file except its own.
+// Threads: all calls come from the thread that applies the log. WriteSnapshot may also run in a
+// forked child, which must not allocate, lock or touch any file except its own.
 #pragma once
 
 #include <cstddef>
@@ -20,11 +20,12 @@ class SnapshotWriter {
  public:
   virtual ~SnapshotWriter() = default;
 
-  // Appends any number of bytes. False: the disk failed, stop writing. Does not allocate.
+  // Appends any number of bytes. Returns false on a disk error; stop writing then. Does not
+  // allocate.
   [[nodiscard]] virtual bool Write(std::span<const std::byte> bytes) = 0;
 };
 
-// Returns the written bytes, in order.
+// Reads a snapshot's bytes back, in the order written.
 class SnapshotReader {
  public:
   virtual ~SnapshotReader() = default;
@@ -35,8 +36,8 @@ class SnapshotReader {
 
 struct RulesInForce {
   std::uint32_t number = 0;
-  // False: the log has activated rules that this program does not know. The state machine ignores
-  // all later entries. Report it and end the process.
+  // False if the log has activated rules that this program does not support. The state machine then
+  // ignores all later entries, and the caller must report the problem and exit.
   bool is_known = true;
 };
 
@@ -44,8 +45,8 @@ class StateMachine {
  public:
   virtual ~StateMachine() = default;
 
-  // Replaces the whole state. After an error the state is undefined: the caller loads an older
-  // snapshot, which replaces it again, or stops.
+  // Replaces the whole state. After an error the state is undefined, and the caller must load an
+  // older snapshot or stop.
   [[nodiscard]] virtual Status LoadSnapshot(SnapshotReader& reader) = 0;
 
   // Applies one committed entry. Never fails: bad commands become reject events.
@@ -59,27 +60,26 @@ class StateMachine {
   // have missed entries. Does nothing in a state machine without such readers.
   virtual void WriteImage() {}
 
-  // A new term has begun and `leader` (member id) leads. With the journal this is called once, at
-  // the start.
+  // Called when a new term starts; `leader` is a member id. The journal calls it once, at startup.
   virtual void OnLeadership(std::int64_t term, std::int32_t leader) = 0;
 
-  // Writes the whole state after the last applied entry. False: the writer failed.
+  // Writes the whole state as of the last applied entry. Returns false if the writer failed.
   [[nodiscard]] virtual bool WriteSnapshot(SnapshotWriter& writer) const = 0;
 
-  // Digest of the whole state, updated with each change. Equal on all replicas at the same
-  // position.
+  // Returns the digest of the whole state, which is updated with each change. It is equal on all
+  // replicas at the same log position.
   [[nodiscard]] virtual std::uint64_t Digest() const = 0;
 
-  // When the next event that depends only on time is due, in the state machine's own time;
-  // INT64_MAX: none. The sequencer then logs a Tick.
+  // Returns the due time of the next timer, in engine time, or INT64_MAX if there is none. The
+  // sequencer logs a Tick at that time.
   [[nodiscard]] virtual std::int64_t NextDeadlineNs() const = 0;
 
   // The rules that the log has activated: see protocol/rules.h. Must be cheap: called after each
   // entry.
   [[nodiscard]] virtual RulesInForce Rules() const { return {}; }
 
-  // How full the pools are. Leaves places without a pool unchanged. Must be cheap: called after
-  // each entry.
+  // Reports pool utilisation, leaving unused entries unchanged. Must be cheap: called after each
+  // entry.
   virtual void ReadPools(PoolFills& /*pools*/) const {}
 };
 

@@ -1,8 +1,8 @@
-// The result of functions that can fail because of something outside (disk, peer, user). A running
-// process uses no exceptions for this.
+// Error handling for external failures (disk, peer, user). A running process does not use
+// exceptions for these.
 //
-// Status: a code and a sentence for a person. Result<T>: a T or a Status. Callers must check both
-// ([[nodiscard]]).
+// Status holds a code and a human-readable message. Result<T> holds a T or a Status. Callers must
+// check both ([[nodiscard]]).
 #pragma once
 
 #include <cstdint>
@@ -17,10 +17,10 @@ enum class StatusCode : std::uint8_t {
   kInvalidArgument,  // the caller or a settings file is wrong
   kNotFound,
   kAlreadyExists,
-  kCorruption,     // bytes on disk or on the wire have changed; names file and offset
+  kCorruption,     // corrupt data on disk or on the wire; names file and offset
   kIoError,        // a system call failed; names path and errno
-  kUnavailable,    // not now: shutting down, not the leader, back-pressured
-  kUnimplemented,  // a version or feature this build does not know
+  kUnavailable,    // temporary: shutting down, not the leader, back-pressured
+  kUnimplemented,  // a version or feature that this build does not support
 };
 
 class [[nodiscard]] Status {
@@ -42,7 +42,7 @@ class [[nodiscard]] Status {
 template <class T>
 using Result = std::expected<T, Status>;
 
-// return Error(StatusCode::kNotFound, "...") from a function that returns Result<T>.
+// Usage: `return Error(StatusCode::kNotFound, "...");` in a function that returns Result<T>.
 [[nodiscard]] inline std::unexpected<Status> Error(StatusCode code, std::string message) {
   return std::unexpected<Status>(Status(code, std::move(message)));
 }

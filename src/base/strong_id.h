@@ -1,5 +1,4 @@
-// A number that identifies one kind of thing: an OrderId cannot be passed where an AccountId is
-// expected.
+// A strongly typed id: an OrderId cannot be passed where an AccountId is expected.
 //
 // Shape: exactly the underlying number, no padding. 0 means "none" for every id of this project.
 // Conversions are explicit in both directions. Ids are ordered, so they can be keys.
@@ -35,8 +34,8 @@ using TradeId = StrongId<struct TradeIdTag, std::uint64_t>;  // per symbol, belo
 using SessionId = StrongId<struct SessionIdTag, std::uint64_t>;
 using NodeId = StrongId<struct NodeIdTag, std::uint16_t>;
 
-// A client's name for one request. A retry has the same value and is the same request. {0,0}: not
-// given.
+// A client-assigned id for one request. A retry carries the same id and counts as the same request.
+// {0,0} means none.
 struct RequestId {
   std::uint64_t high = 0;
   std::uint64_t low = 0;

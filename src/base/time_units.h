@@ -1,4 +1,4 @@
-// How many of one unit of time make another.
+// Conversion factors between time units.
 #pragma once
 
 #include <cstdint>

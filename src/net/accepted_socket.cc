@@ -14,19 +14,19 @@ constexpr std::size_t kUnreadBytes = std::size_t{64} << 10U;
 
 }  // namespace
 
-void EndWith(AcceptedSocket connection, std::string_view last_words) {
+void EndWith(AcceptedSocket connection, std::string_view message) {
   const int socket = connection.socket.get();
   TlsSession* const tls = connection.tls.get();
   // Closing a socket with unread bytes resets the connection, and the peer would lose the message.
   std::array<char, kUnreadBytes> unread;  // NOLINT(cppcoreguidelines-pro-type-member-init)
   if (tls != nullptr) {
     static_cast<void>(tls->Read(unread));
-    const iovec part{const_cast<char*>(last_words.data()), last_words.size()};
+    const iovec part{const_cast<char*>(message.data()), message.size()};
     static_cast<void>(tls->Write(std::span(&part, 1)));
-    tls->SayGoodbye();
+    tls->SendCloseNotify();
   } else {
     recv(socket, unread.data(), unread.size(), MSG_DONTWAIT);
-    send(socket, last_words.data(), last_words.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
+    send(socket, message.data(), message.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
   }
   shutdown(socket, SHUT_WR);
 }

@@ -1,4 +1,4 @@
-// One connection between accept(2) and the protocol that will be spoken on it.
+// A connection that has been accepted but not yet handed to its protocol handler.
 #pragma once
 
 #include <memory>
@@ -12,14 +12,14 @@
 namespace lockstep {
 
 struct AcceptedSocket {
-  FileDescriptor socket;            // does not block
-  ConnectionPlace place;            // not granted: past a bound of the port
-  std::string peer_address;         // numeric; IPv4 clients of an IPv6 port have their IPv4 address
-  std::unique_ptr<TlsSession> tls;  // null: bytes travel as they are
+  FileDescriptor socket;            // non-blocking
+  ConnectionSlot place;             // not granted if the port is over a limit
+  std::string peer_address;         // numeric; IPv4-mapped addresses appear as plain IPv4
+  std::unique_ptr<TlsSession> tls;  // null for plaintext
 };
 
-// Sends `last_words` and ends the connection. The peer loses them only if it has sent more than
-// 64 KiB that nobody has read, or reads nothing itself.
-void EndWith(AcceptedSocket connection, std::string_view last_words);
+// Sends `message` and closes the connection. The peer misses the message only if it has sent more
+// than 64 KiB of unread data, or is not reading.
+void EndWith(AcceptedSocket connection, std::string_view message);
 
 }  // namespace lockstep

@@ -18,17 +18,17 @@ namespace lockstep {
 namespace {
 
 constexpr std::size_t kMaxHostBytes = 254;
-constexpr std::string_view kBlank = " \t\r\n";
+constexpr std::string_view kWhitespace = " \t\r\n";
 constexpr const char* kLoopback = "127.0.0.1";
 constexpr const char* kEveryInterface = "::";
 
 enum class Use : std::uint8_t { kConnect, kListen };
 
 std::string_view Trimmed(std::string_view text) {
-  const std::size_t begin = text.find_first_not_of(kBlank);
+  const std::size_t begin = text.find_first_not_of(kWhitespace);
   return begin == std::string_view::npos
              ? std::string_view()
-             : text.substr(begin, text.find_last_not_of(kBlank) + 1 - begin);
+             : text.substr(begin, text.find_last_not_of(kWhitespace) + 1 - begin);
 }
 
 bool IsDigit(char c) { return c >= '0' && c <= '9'; }
@@ -48,8 +48,8 @@ bool IsIpv6(std::string_view text) {
   return has_good_zone && inet_pton(AF_INET6, address.c_str(), &bytes) == 1;
 }
 
-// The fault of a host in lower case; empty: none.
-std::string WhatIsWrongWithHost(const std::string& host) {
+// Validates a lower-case host. Returns the problem, or an empty string.
+std::string CheckHost(const std::string& host) {
   if (host.empty()) {
     return "it names no host";
   }
@@ -57,33 +57,33 @@ std::string WhatIsWrongWithHost(const std::string& host) {
     return "the host has more than " + std::to_string(kMaxHostBytes) + " characters";
   }
   if (host.contains(':')) {
-    return IsIpv6(host) ? "" : "'" + host + "' is no IPv6 address";
+    return IsIpv6(host) ? "" : "'" + host + "' is not an IPv6 address";
   }
   if (!std::ranges::all_of(host, IsNameCharacter)) {
-    return "a host's name has only letters, digits and . - _";
+    return "a host name may contain only letters, digits and . - _";
   }
   // The system also reads 127.1 as an address.
   in_addr bytes{};
   const bool is_numeric = std::ranges::all_of(host, [](char c) { return IsDigit(c) || c == '.'; });
   return is_numeric && (!host.contains('.') || inet_aton(host.c_str(), &bytes) == 0)
-             ? "'" + host + "' is no IPv4 address"
+             ? "'" + host + "' is not an IPv4 address"
              : "";
 }
 
-std::unexpected<Status> Wrong(std::string_view text, const std::string& why) {
+std::unexpected<Status> InvalidAddress(std::string_view text, const std::string& why) {
   return Error(StatusCode::kInvalidArgument,
                "'" + ShownText(text) + "' is not an address: " + why +
                    "; write HOST:PORT, such as 127.0.0.1:8080 or [::1]:8080");
 }
 
-std::string WhatIsWrongWithPort(std::string_view text, Use use, std::uint16_t& port) {
+std::string ParsePort(std::string_view text, Use use, std::uint16_t& port) {
   const int lowest = use == Use::kListen ? 0 : 1;
   const std::string range = std::to_string(lowest) + " to 65535";
   if (text.empty()) {
     return "it names no port";
   }
   if (!std::ranges::all_of(text, IsDigit)) {
-    return "'" + ShownText(text) + "' is no port, which is a number from " + range;
+    return "'" + ShownText(text) + "' is not a port number from " + range;
   }
   int value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
@@ -96,10 +96,10 @@ std::string WhatIsWrongWithPort(std::string_view text, Use use, std::uint16_t& p
 
 struct Parts {
   std::string_view host;
-  std::optional<std::string_view> port;  // nothing: the text has no ':' before a port
+  std::optional<std::string_view> port;  // nullopt if the text has no port part
 };
 
-// "[::1]:80", "::1:80", "host:80", "host", "80". Returns the fault; empty: none.
+// Splits "[::1]:80", "::1:80", "host:80", "host" or "80". Returns the problem, or an empty string.
 std::string Split(std::string_view text, Parts& parts) {
   if (text.starts_with('[')) {
     const std::size_t end = text.find(']');
@@ -108,11 +108,11 @@ std::string Split(std::string_view text, Parts& parts) {
     }
     parts.host = text.substr(1, end - 1);
     if (!IsIpv6(LowerCase(parts.host))) {
-      return "in brackets stands an IPv6 address";
+      return "brackets must contain an IPv6 address";
     }
     const std::string_view rest = text.substr(end + 1);
     if (!rest.empty() && rest.front() != ':') {
-      return "behind the bracket stands :PORT";
+      return "only :PORT may follow the bracket";
     }
     parts.port = rest.empty() ? std::nullopt : std::optional(rest.substr(1));
     return {};
@@ -135,54 +135,54 @@ std::string Split(std::string_view text, Parts& parts) {
 Result<Address> Parse(std::string_view whole, Use use) {
   std::string_view text = Trimmed(whole);
   if (text.empty()) {
-    return Wrong(text, "it is empty");
+    return InvalidAddress(text, "it is empty");
   }
   Address address;
   if (const std::size_t scheme = text.find("://"); scheme != std::string_view::npos) {
     constexpr std::array<std::string_view, 5> kSchemes = {"http", "https", "ws", "wss", "tls"};
     address.scheme = LowerCase(text.substr(0, scheme));
     if (std::ranges::find(kSchemes, address.scheme) == kSchemes.end()) {
-      return Wrong(text, "before :// stands http, https, ws, wss or tls");
+      return InvalidAddress(text, "the scheme must be http, https, ws, wss or tls");
     }
     text.remove_prefix(scheme + 3);
   }
   if (const std::size_t slash = text.find_first_of("/?#"); slash != std::string_view::npos) {
     if (text.substr(slash) != "/") {
-      return Wrong(whole, "'" + ShownText(text.substr(slash)) + "' must not stand behind the port");
+      return InvalidAddress(whole,
+                            "'" + ShownText(text.substr(slash)) + "' must not follow the port");
     }
     text.remove_suffix(1);
   }
   if (text.contains('@')) {
-    return Wrong("…" + std::string(text.substr(text.rfind('@'))), "it names a user");
+    return InvalidAddress("…" + std::string(text.substr(text.rfind('@'))), "it names a user");
   }
-  if (text.find_first_of(kBlank) != std::string_view::npos) {
-    return Wrong(whole, "there is a blank in it");
+  if (text.find_first_of(kWhitespace) != std::string_view::npos) {
+    return InvalidAddress(whole, "it contains whitespace");
   }
   if (text.contains(',')) {
-    return Wrong(whole, "it is a list, and one address is expected here");
+    return InvalidAddress(whole, "it is a list, and one address is expected here");
   }
   Parts parts;
-  if (const std::string wrong = Split(text, parts); !wrong.empty()) {
-    return Wrong(whole, wrong);
+  if (const std::string problem = Split(text, parts); !problem.empty()) {
+    return InvalidAddress(whole, problem);
   }
-  const bool is_port_alone = parts.port && parts.port->size() == text.size();
+  const bool is_port_only = parts.port && parts.port->size() == text.size();
   address.host = LowerCase(parts.host);
-  if (use == Use::kListen && (address.host == "*" || (address.host.empty() && !is_port_alone))) {
+  if (use == Use::kListen && (address.host == "*" || (address.host.empty() && !is_port_only))) {
     address.host = kEveryInterface;
   } else if (address.host.empty() && parts.port) {
     address.host = kLoopback;
   }
-  if (const std::string wrong = WhatIsWrongWithHost(address.host); !wrong.empty()) {
-    return Wrong(whole, wrong);
+  if (const std::string problem = CheckHost(address.host); !problem.empty()) {
+    return InvalidAddress(whole, problem);
   }
   if (!parts.port && (address.scheme == "http" || address.scheme == "ws")) {
     address.port = 80;
   } else if (!parts.port && (address.scheme == "https" || address.scheme == "wss")) {
     address.port = 443;
-  } else if (const std::string wrong =
-                 WhatIsWrongWithPort(parts.port.value_or(""), use, address.port);
-             !wrong.empty()) {
-    return Wrong(whole, wrong);
+  } else if (const std::string problem = ParsePort(parts.port.value_or(""), use, address.port);
+             !problem.empty()) {
+    return InvalidAddress(whole, problem);
   }
   return address;
 }
@@ -212,14 +212,14 @@ std::vector<std::string> SplitAddresses(std::string_view list) {
 Result<std::vector<std::string>> ParseAddressList(std::string_view list) {
   std::vector<std::string> addresses = SplitAddresses(list);
   if (addresses.empty()) {
-    return Wrong(list, "it is empty");
+    return InvalidAddress(list, "it is empty");
   }
-  for (std::string& one : addresses) {
-    const auto address = ParseAddress(one);
+  for (std::string& entry : addresses) {
+    const auto address = ParseAddress(entry);
     if (!address) {
       return std::unexpected(address.error());
     }
-    one = address->Url();
+    entry = address->Url();
   }
   return addresses;
 }
@@ -229,9 +229,9 @@ Result<std::string> ParseHost(std::string_view text) {
   if (host.size() > 2 && host.starts_with('[') && host.ends_with(']')) {
     host = host.substr(1, host.size() - 2);
   }
-  if (const std::string wrong = WhatIsWrongWithHost(host); !wrong.empty()) {
+  if (const std::string problem = CheckHost(host); !problem.empty()) {
     return Error(StatusCode::kInvalidArgument,
-                 "'" + ShownText(text) + "' is not a host: " + wrong +
+                 "'" + ShownText(text) + "' is not a host: " + problem +
                      "; write a name or an address, such as 10.0.0.1 or 2001:db8::1");
   }
   return host;

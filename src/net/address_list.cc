@@ -15,7 +15,7 @@ namespace {
 
 constexpr unsigned kAllBits = 128;
 constexpr unsigned kIpv4Bits = 32;
-constexpr std::size_t kIpv4At = 12;
+constexpr std::size_t kIpv4Offset = 12;
 
 using AddressBytes = std::array<std::byte, 16>;
 
@@ -34,16 +34,16 @@ std::optional<ParsedAddress> ParseAddressBytes(std::string_view text) {
   if (inet_pton(AF_INET6, terminated, parsed.bytes.data()) == 1) {
     return parsed;
   }
-  if (inet_pton(AF_INET, terminated, parsed.bytes.data() + kIpv4At) == 1) {
+  if (inet_pton(AF_INET, terminated, parsed.bytes.data() + kIpv4Offset) == 1) {
     parsed.is_ipv4 = true;
-    parsed.bytes[kIpv4At - 2] = std::byte{0xFF};
-    parsed.bytes[kIpv4At - 1] = std::byte{0xFF};
+    parsed.bytes[kIpv4Offset - 2] = std::byte{0xFF};
+    parsed.bytes[kIpv4Offset - 1] = std::byte{0xFF};
     return parsed;
   }
   return std::nullopt;
 }
 
-// The address with only its first `bits`; the others become 0.
+// Keeps the first `bits` bits of the address and zeroes the rest.
 AddressBytes Masked(AddressBytes address, unsigned bits) {
   for (unsigned i = 0; i < address.size(); ++i) {
     const unsigned kept = std::clamp(bits, 8 * i, 8 * i + 8) - 8 * i;
@@ -55,40 +55,40 @@ AddressBytes Masked(AddressBytes address, unsigned bits) {
 }  // namespace
 
 Result<AddressRange> ParseAddressRange(std::string_view text) {
-  const auto wrong = [&](const char* why) {
+  const auto invalid = [&](const char* why) {
     return Error(StatusCode::kInvalidArgument, "'" + std::string(text.substr(0, 64)) + "' " + why);
   };
   const std::size_t slash = text.find('/');
   const auto address = ParseAddressBytes(text.substr(0, slash));
   if (!address) {
-    return wrong("is no IPv4 or IPv6 address or network");
+    return invalid("is not an IPv4 or IPv6 address or network");
   }
   unsigned bits = address->is_ipv4 ? kIpv4Bits : kAllBits;
   if (slash != std::string_view::npos) {
-    const unsigned most = bits;
+    const unsigned max_bits = bits;
     const char* const end = text.data() + text.size();
     const auto [stop, error] = std::from_chars(text.data() + slash + 1, end, bits);
-    if (error != std::errc() || stop != end || bits > most) {
-      return wrong(address->is_ipv4 ? "has no prefix of 0 to 32 bits"
-                                    : "has no prefix of 0 to 128 bits");
+    if (error != std::errc() || stop != end || bits > max_bits) {
+      return invalid(address->is_ipv4 ? "needs a prefix length of 0 to 32 bits"
+                                      : "needs a prefix length of 0 to 128 bits");
     }
   }
   if (address->is_ipv4) {
     bits += kAllBits - kIpv4Bits;
   }
   if (Masked(address->bytes, bits) != address->bytes) {
-    return wrong("has bits behind its prefix");
+    return invalid("has host bits set");
   }
   return AddressRange{.address = address->bytes, .prefix_bits = static_cast<std::uint8_t>(bits)};
 }
 
 std::string AddressRangeText(const AddressRange& range) {
   AddressBytes mapped{};
-  mapped[kIpv4At - 2] = mapped[kIpv4At - 1] = std::byte{0xFF};
+  mapped[kIpv4Offset - 2] = mapped[kIpv4Offset - 1] = std::byte{0xFF};
   const bool is_ipv4 = range.prefix_bits >= kAllBits - kIpv4Bits &&
-                       std::memcmp(range.address.data(), mapped.data(), kIpv4At) == 0;
+                       std::memcmp(range.address.data(), mapped.data(), kIpv4Offset) == 0;
   char text[INET6_ADDRSTRLEN] = {};
-  inet_ntop(is_ipv4 ? AF_INET : AF_INET6, range.address.data() + (is_ipv4 ? kIpv4At : 0), text,
+  inet_ntop(is_ipv4 ? AF_INET : AF_INET6, range.address.data() + (is_ipv4 ? kIpv4Offset : 0), text,
             sizeof(text));
   std::string result = text;
   if (range.prefix_bits != kAllBits) {

@@ -1,7 +1,7 @@
-// The addresses from which a key may be used: single addresses and networks, IPv4 and IPv6.
+// An IP allowlist, for example for an API key: single addresses and networks, IPv4 and IPv6.
 //
-// Shape: one pointer, null for the usual key, which may be used from everywhere. IPv4 is stored as
-// ::ffff:a.b.c.d, because a socket for IPv6 reports IPv4 clients in this form.
+// Shape: one pointer, which is null in the usual case of an unrestricted key. IPv4 is stored as
+// ::ffff:a.b.c.d, because an IPv6 socket reports IPv4 clients in this form.
 // Threads: immutable.
 #pragma once
 
@@ -21,14 +21,14 @@ namespace lockstep {
 
 struct AddressRange {
   std::array<std::byte, 16> address{};  // bits after the prefix are 0
-  std::uint8_t prefix_bits = 0;         // of 128
+  std::uint8_t prefix_bits = 0;         // out of 128
 
   friend bool operator==(const AddressRange&, const AddressRange&) = default;
 };
 
-// "192.0.2.7", "192.0.2.0/24", "2001:db8::/32". kInvalidArgument names the fault.
+// Parses "192.0.2.7", "192.0.2.0/24" or "2001:db8::/32". kInvalidArgument describes the problem.
 [[nodiscard]] Result<AddressRange> ParseAddressRange(std::string_view text);
-// The range in the same form.
+// The inverse of ParseAddressRange.
 [[nodiscard]] std::string AddressRangeText(const AddressRange& range);
 
 class AddressList {
@@ -39,7 +39,7 @@ class AddressList {
                     ? nullptr
                     : std::make_unique<const std::vector<AddressRange>>(std::move(ranges))) {}
 
-  // `address`: numeric, without port. Other text is only in an empty list.
+  // `address` is numeric, without a port. Only an empty list admits any other text.
   [[nodiscard]] bool Admits(std::string_view address) const;
   [[nodiscard]] std::span<const AddressRange> ranges() const {
     return ranges_ == nullptr ? std::span<const AddressRange>() : *ranges_;

@@ -8,7 +8,7 @@
 namespace lockstep {
 namespace {
 
-AddressList ListOf(const std::vector<std::string>& texts) {
+AddressList MakeList(const std::vector<std::string>& texts) {
   std::vector<AddressRange> ranges;
   for (const std::string& text : texts) {
     const auto range = ParseAddressRange(text);
@@ -18,14 +18,14 @@ AddressList ListOf(const std::vector<std::string>& texts) {
   return AddressList(std::move(ranges));
 }
 
-TEST(AddressList, EmptyAdmitsEverybody) {
+TEST(AddressList, EmptyListAdmitsAnyAddress) {
   const AddressList list;
   EXPECT_TRUE(list.Admits("192.0.2.1"));
   EXPECT_TRUE(list.Admits(""));
 }
 
-TEST(AddressList, AdmitsWhatIsInItAndNothingElse) {
-  const AddressList list = ListOf({"192.0.2.7", "198.51.100.0/23", "2001:db8:1::/48", "::1"});
+TEST(AddressList, AdmitsOnlyListedAddresses) {
+  const AddressList list = MakeList({"192.0.2.7", "198.51.100.0/23", "2001:db8:1::/48", "::1"});
   for (const char* in : {"192.0.2.7", "::ffff:192.0.2.7", "198.51.100.0", "198.51.101.255",
                          "2001:db8:1:ffff::9", "::1"}) {
     EXPECT_TRUE(list.Admits(in)) << in;
@@ -36,32 +36,32 @@ TEST(AddressList, AdmitsWhatIsInItAndNothingElse) {
   }
 }
 
-TEST(AddressList, AllOfOneKindIsNotAllOfTheOther) {
-  const AddressList ipv4 = ListOf({"0.0.0.0/0"});
+TEST(AddressList, Ipv4WildcardDoesNotMatchIpv6) {
+  const AddressList ipv4 = MakeList({"0.0.0.0/0"});
   EXPECT_TRUE(ipv4.Admits("203.0.113.9"));
   EXPECT_FALSE(ipv4.Admits("2001:db8::1"));
-  EXPECT_TRUE(ListOf({"::/0"}).Admits("2001:db8::1"));
+  EXPECT_TRUE(MakeList({"::/0"}).Admits("2001:db8::1"));
 }
 
-TEST(AddressList, TextsComeBackAsTheyWere) {
+TEST(AddressList, TextRoundTrips) {
   for (const char* text :
        {"192.0.2.7", "10.0.0.0/8", "0.0.0.0/0", "2001:db8::/32", "::1", "::/0"}) {
     EXPECT_EQ(AddressRangeText(ParseAddressRange(text).value()), text);
   }
 }
 
-TEST(AddressList, SaysWhatIsWrong) {
+TEST(AddressList, ExplainsInvalidRanges) {
   const auto why = [](const std::string& text) {
     const auto range = ParseAddressRange(text);
     return range ? std::string() : range.error().message();
   };
-  EXPECT_EQ(why("10.0.0.1/8"), "'10.0.0.1/8' has bits behind its prefix");
-  EXPECT_EQ(why("10.0.0.0/33"), "'10.0.0.0/33' has no prefix of 0 to 32 bits");
-  EXPECT_EQ(why("10.0.0.0/"), "'10.0.0.0/' has no prefix of 0 to 32 bits");
-  EXPECT_EQ(why("10.0.0.0/8x"), "'10.0.0.0/8x' has no prefix of 0 to 32 bits");
-  EXPECT_EQ(why("::/129"), "'::/129' has no prefix of 0 to 128 bits");
-  EXPECT_EQ(why("example.org"), "'example.org' is no IPv4 or IPv6 address or network");
-  EXPECT_EQ(why(""), "'' is no IPv4 or IPv6 address or network");
+  EXPECT_EQ(why("10.0.0.1/8"), "'10.0.0.1/8' has host bits set");
+  EXPECT_EQ(why("10.0.0.0/33"), "'10.0.0.0/33' needs a prefix length of 0 to 32 bits");
+  EXPECT_EQ(why("10.0.0.0/"), "'10.0.0.0/' needs a prefix length of 0 to 32 bits");
+  EXPECT_EQ(why("10.0.0.0/8x"), "'10.0.0.0/8x' needs a prefix length of 0 to 32 bits");
+  EXPECT_EQ(why("::/129"), "'::/129' needs a prefix length of 0 to 128 bits");
+  EXPECT_EQ(why("example.org"), "'example.org' is not an IPv4 or IPv6 address or network");
+  EXPECT_EQ(why(""), "'' is not an IPv4 or IPv6 address or network");
 }
 
 }  // namespace

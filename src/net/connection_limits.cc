@@ -6,75 +6,75 @@
 
 namespace lockstep {
 
-std::optional<ConnectionLimits::Customer> ConnectionLimits::CustomerOf(std::string_view address) {
+std::optional<ConnectionLimits::ClientKey> ConnectionLimits::ToClientKey(std::string_view address) {
   const auto range = ParseAddressRange(address);
   if (!range) {
     return std::nullopt;
   }
-  constexpr Customer kMappedIpv4 = {std::byte{0}, std::byte{0}, std::byte{0},   std::byte{0},
-                                    std::byte{0}, std::byte{0}, std::byte{0},   std::byte{0},
-                                    std::byte{0}, std::byte{0}, std::byte{255}, std::byte{255}};
+  constexpr ClientKey kMappedIpv4 = {std::byte{0}, std::byte{0}, std::byte{0},   std::byte{0},
+                                     std::byte{0}, std::byte{0}, std::byte{0},   std::byte{0},
+                                     std::byte{0}, std::byte{0}, std::byte{255}, std::byte{255}};
   constexpr std::size_t kIpv4Bytes = 4;
-  Customer customer = range->address;
-  if (!std::equal(customer.begin(), customer.end() - kIpv4Bytes, kMappedIpv4.begin())) {
-    std::fill(customer.begin() + customer.size() / 2, customer.end(), std::byte{0});
+  ClientKey key = range->address;
+  if (!std::equal(key.begin(), key.end() - kIpv4Bytes, kMappedIpv4.begin())) {
+    std::fill(key.begin() + key.size() / 2, key.end(), std::byte{0});
   }
-  return customer;
+  return key;
 }
 
-bool ConnectionLimits::Charge(const Customer& customer) {
-  std::size_t& taken = taken_by_[customer];
-  if (taken >= max_per_address_) {
+bool ConnectionLimits::Charge(const ClientKey& key) {
+  std::size_t& count = count_by_client_[key];
+  if (count >= max_per_address_) {
     return false;
   }
-  ++taken;
+  ++count;
   return true;
 }
 
-ConnectionLimits::Place ConnectionLimits::Take(std::string_view peer) {
-  // An address without a parsable form cannot come from accept(2). All such peers count as one.
-  const Customer customer = CustomerOf(peer).value_or(Customer{});
+ConnectionLimits::Slot ConnectionLimits::Acquire(std::string_view peer) {
+  // accept(2) never returns an unparsable address. All such peers share one count.
+  const ClientKey key = ToClientKey(peer).value_or(ClientKey{});
   const std::lock_guard lock(mutex_);
-  if (taken_ >= max_in_all_) {
-    return Place(Bound::kInAll);
+  if (total_ >= max_total_) {
+    return Slot(Bound::kInAll);
   }
-  if (!Charge(customer)) {
-    return Place(Bound::kPerAddress);
+  if (!Charge(key)) {
+    return Slot(Bound::kPerAddress);
   }
-  ++taken_;
-  return {shared_from_this(), customer};
+  ++total_;
+  return {shared_from_this(), key};
 }
 
-ConnectionLimits::Place ConnectionLimits::TakeForProxy() {
+ConnectionLimits::Slot ConnectionLimits::AcquireForProxy() {
   const std::lock_guard lock(mutex_);
-  if (taken_ >= max_in_all_) {
-    return Place(Bound::kInAll);
+  if (total_ >= max_total_) {
+    return Slot(Bound::kInAll);
   }
-  ++taken_;
+  ++total_;
   return {shared_from_this(), std::nullopt};
 }
 
-bool ConnectionLimits::Place::CountFor(std::string_view client) {
-  if (places_ != nullptr && !customer_) {
-    if (const auto customer = CustomerOf(client)) {
-      const std::lock_guard lock(places_->mutex_);
-      if (places_->Charge(*customer)) {
-        customer_ = customer;
+bool ConnectionLimits::Slot::ChargeTo(std::string_view client) {
+  if (limits_ != nullptr && !key_) {
+    if (const auto key = ToClientKey(client)) {
+      const std::lock_guard lock(limits_->mutex_);
+      if (limits_->Charge(*key)) {
+        key_ = key;
       }
     }
   }
-  return customer_.has_value();
+  return key_.has_value();
 }
 
-void ConnectionLimits::Return(const std::optional<Customer>& customer) {
+void ConnectionLimits::Return(const std::optional<ClientKey>& key) {
   const std::lock_guard lock(mutex_);
-  --taken_;
-  if (!customer) {
+  --total_;
+  if (!key) {
     return;
   }
-  const auto taken = taken_by_.find(*customer);
-  if (--taken->second == 0) {
-    taken_by_.erase(taken);
+  const auto count = count_by_client_.find(*key);
+  if (--count->second == 0) {
+    count_by_client_.erase(count);
   }
 }
 

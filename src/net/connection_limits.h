@@ -1,9 +1,9 @@
-// How many connections a port has, in all and for each client. An IPv6 address counts together with
-// its whole /64, because that is what one customer gets.
+// Limits a port's connections, in total and per client. An IPv6 address counts as its whole /64,
+// because that is what one customer is assigned.
 //
-// The connection of a trusted proxy carries requests of many clients. It counts for no client until
-// it is known to serve a single one.
-// Lifetime: a place is given back when its object ends, which may be after the ConnectionLimits.
+// A trusted proxy's connection carries requests from many clients. It is charged to no client until
+// it is known to serve only one.
+// Lifetime: a Slot releases itself on destruction, and keeps the ConnectionLimits alive until then.
 // Threads: any.
 #pragma once
 
@@ -21,69 +21,69 @@ namespace lockstep {
 
 class ConnectionLimits : public std::enable_shared_from_this<ConnectionLimits> {
  public:
-  // An IPv4 address, or the first half of an IPv6 address.
-  using Customer = std::array<std::byte, 16>;
+  // An IPv4 address, or the /64 prefix of an IPv6 address.
+  using ClientKey = std::array<std::byte, 16>;
   enum class Bound : std::uint8_t { kNone, kInAll, kPerAddress };
 
-  class Place {
+  class Slot {
    public:
-    Place() = default;
-    ~Place() { GiveBack(); }
-    Place(Place&& other) noexcept = default;
-    Place& operator=(Place&& other) noexcept {
-      GiveBack();
-      places_ = std::move(other.places_);
-      customer_ = std::exchange(other.customer_, std::nullopt);
+    Slot() = default;
+    ~Slot() { Release(); }
+    Slot(Slot&& other) noexcept = default;
+    Slot& operator=(Slot&& other) noexcept {
+      Release();
+      limits_ = std::move(other.limits_);
+      key_ = std::exchange(other.key_, std::nullopt);
       reached_ = other.reached_;
       return *this;
     }
-    Place(const Place&) = delete;
-    Place& operator=(const Place&) = delete;
+    Slot(const Slot&) = delete;
+    Slot& operator=(const Slot&) = delete;
 
-    [[nodiscard]] bool granted() const { return places_ != nullptr; }
-    // The bound for which the place was not granted.
+    [[nodiscard]] bool granted() const { return limits_ != nullptr; }
+    // The limit that prevented the slot from being granted.
     [[nodiscard]] Bound reached() const { return reached_; }
-    void GiveBack() {
-      if (const auto places = std::exchange(places_, nullptr)) {
-        places->Return(customer_);
+    void Release() {
+      if (const auto limits = std::exchange(limits_, nullptr)) {
+        limits->Return(key_);
       }
     }
-    // Counts the connection for `client` (a numeric address) from now on, if it has counted for no
-    // client yet. False: this client has too many connections, or the address is invalid.
-    [[nodiscard]] bool CountFor(std::string_view client);
+    // Charges the connection to `client` (a numeric address), unless it is already charged to one.
+    // Returns false if this client has too many connections or the address is invalid.
+    [[nodiscard]] bool ChargeTo(std::string_view client);
 
    private:
     friend class ConnectionLimits;
-    explicit Place(Bound reached) : reached_(reached) {}
-    Place(std::shared_ptr<ConnectionLimits> places, std::optional<Customer> customer)
-        : places_(std::move(places)), customer_(customer) {}
+    explicit Slot(Bound reached) : reached_(reached) {}
+    Slot(std::shared_ptr<ConnectionLimits> limits, std::optional<ClientKey> key)
+        : limits_(std::move(limits)), key_(key) {}
 
-    std::shared_ptr<ConnectionLimits> places_;  // null: not granted, or given back
-    std::optional<Customer> customer_;          // none: a proxy's connection
+    std::shared_ptr<ConnectionLimits> limits_;  // null: not granted, or released
+    std::optional<ClientKey> key_;              // nullopt: a proxy's connection
     Bound reached_ = Bound::kNone;
   };
 
-  ConnectionLimits(std::size_t max_in_all, std::size_t max_per_address)
-      : max_in_all_(max_in_all), max_per_address_(max_per_address) {}
+  ConnectionLimits(std::size_t max_total, std::size_t max_per_address)
+      : max_total_(max_total), max_per_address_(max_per_address) {}
 
-  // `peer`: a numeric address. Not granted when either bound is reached.
-  [[nodiscard]] Place Take(std::string_view peer);
-  // The bound for one address does not hold for a proxy.
-  [[nodiscard]] Place TakeForProxy();
+  // `peer` is a numeric address. The slot is not granted if either limit is reached.
+  [[nodiscard]] Slot Acquire(std::string_view peer);
+  // The per-address limit does not apply to a proxy.
+  [[nodiscard]] Slot AcquireForProxy();
 
  private:
-  [[nodiscard]] static std::optional<Customer> CustomerOf(std::string_view address);
-  // False: the customer has as many connections as allowed. Requires the mutex.
-  [[nodiscard]] bool Charge(const Customer& customer);
-  void Return(const std::optional<Customer>& customer);
+  [[nodiscard]] static std::optional<ClientKey> ToClientKey(std::string_view address);
+  // Returns false if the client is at its limit. Requires the mutex.
+  [[nodiscard]] bool Charge(const ClientKey& key);
+  void Return(const std::optional<ClientKey>& key);
 
-  const std::size_t max_in_all_;
+  const std::size_t max_total_;
   const std::size_t max_per_address_;
   std::mutex mutex_;
-  std::size_t taken_ = 0;                     // guarded by the mutex
-  std::map<Customer, std::size_t> taken_by_;  // guarded by the mutex; no entry is 0
+  std::size_t total_ = 0;                             // guarded by the mutex
+  std::map<ClientKey, std::size_t> count_by_client_;  // guarded by the mutex; no entry is 0
 };
 
-using ConnectionPlace = ConnectionLimits::Place;
+using ConnectionSlot = ConnectionLimits::Slot;
 
 }  // namespace lockstep

@@ -29,7 +29,7 @@ void ConnectionTable::Add(const std::shared_ptr<TcpConnection>& connection) {
 
 void ConnectionTable::Remove(TcpConnection& connection) {
   const std::size_t index = connection.index_;
-  // Kept until this function returns: the table may hold the last reference.
+  // Keep it alive until this function returns: the table may hold the last reference.
   const std::shared_ptr<TcpConnection> removed =
       std::exchange(connections_[index], std::move(connections_.back()));
   connections_.pop_back();
@@ -41,13 +41,13 @@ void ConnectionTable::Remove(TcpConnection& connection) {
 void ConnectionTable::CloseConnections() {
   while (!connections_.empty()) {
     const std::shared_ptr<TcpConnection> connection = connections_.back();
-    connection->EndWithLoop();
+    connection->CloseOnShutdown();
   }
 }
 
 void ConnectionTable::CheckDeadlines() {
   const std::int64_t now_ns = NowNs();
-  // From the back, because the last connection takes the index of one that ends.
+  // Iterate backwards, because removing a connection moves the last one into its index.
   for (std::size_t i = connections_.size(); i-- > 0;) {
     if (i < connections_.size() && connections_[i]->deadline_ns() <= now_ns) {
       const std::shared_ptr<TcpConnection> connection = connections_[i];

@@ -1,8 +1,8 @@
-// What the connections of one event loop share: the table of them, the tick that checks their
-// deadlines, and the buffer that they read into.
+// The state that one event loop's connections share: the connection list, the timer that checks
+// their deadlines, and the read buffer.
 //
 // Lifetime: outlives its connections.
-// Threads: the loop's; after the loop has ended, any single one.
+// Threads: the loop thread, or any single thread after the loop has stopped.
 #pragma once
 
 #include <chrono>
@@ -29,12 +29,12 @@ class ConnectionTable {
 
   void CheckDeadlinesEvery(std::chrono::milliseconds interval);
 
-  // From now on the loop notifies the connection, which is closed at once if the loop cannot.
+  // Registers the connection with the loop, or closes it if registration fails.
   void Add(const std::shared_ptr<TcpConnection>& connection);
   void Remove(TcpConnection& connection);
   void CloseConnections();
 
-  // The content is valid until the next connection reads.
+  // The contents are valid until the next connection reads.
   [[nodiscard]] std::span<char> scratch() { return scratch_; }
   [[nodiscard]] IoThread& thread() { return thread_; }
   [[nodiscard]] const TrafficCounters& traffic() const { return traffic_; }
@@ -47,7 +47,7 @@ class ConnectionTable {
   IoThread& thread_;
   const Clock& clock_;
   const TrafficCounters traffic_;
-  std::vector<std::shared_ptr<TcpConnection>> connections_;  // each knows its index
+  std::vector<std::shared_ptr<TcpConnection>> connections_;  // each stores its own index
   std::vector<char> scratch_;
 };
 

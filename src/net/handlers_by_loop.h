@@ -1,8 +1,7 @@
-// One handler for each loop of a web server: each gets the requests, or the WebSockets, of its
-// loop.
+// Dispatches each request or WebSocket to the handler for its web server loop.
 //
-// Lifetime: the handlers outlive it.
-// Threads: as the handlers.
+// Lifetime: the handlers outlive the dispatcher.
+// Threads: same as the handlers.
 #pragma once
 
 #include <memory>
@@ -16,7 +15,7 @@ namespace lockstep {
 
 class HttpHandlersByLoop final : public HttpHandler {
  public:
-  // At least one; the first is for the first loop.
+  // Requires at least one handler; handler i serves loop i.
   explicit HttpHandlersByLoop(std::vector<HttpHandler*> handlers)
       : handlers_(std::move(handlers)) {}
 
@@ -30,12 +29,12 @@ class HttpHandlersByLoop final : public HttpHandler {
 
 class WebSocketHandlersByLoop final : public WebSocketHandler {
  public:
-  // At least one; the first is for the first loop.
+  // Requires at least one handler; handler i serves loop i.
   explicit WebSocketHandlersByLoop(std::vector<WebSocketHandler*> handlers)
       : handlers_(std::move(handlers)) {}
 
-  // The trading loop that has read the request may have no handler here, if the handlers are those
-  // of stream loops. Then any of them can answer.
+  // If these handlers belong to stream loops, the trading loop that read the request may have no
+  // matching one. Any handler can make this decision.
   [[nodiscard]] std::optional<HttpReply> Refuse(const HttpRequest& request) override {
     return handlers_[request.loop() % handlers_.size()]->Refuse(request);
   }

@@ -8,11 +8,11 @@
 namespace lockstep {
 namespace {
 
-constexpr std::string_view kBlanks = " \t";
+constexpr std::string_view kWhitespace = " \t";
 
-bool IsOneRequest(std::string_view target, const HttpHeaders& headers) {
+bool IsWellFormed(std::string_view target, const HttpHeaders& headers) {
   return target.starts_with('/') && !HasControlCharacter(target) &&
-         target.find_first_of(kBlanks) == std::string_view::npos &&
+         target.find_first_of(kWhitespace) == std::string_view::npos &&
          std::ranges::none_of(headers, [](const auto& header) {
            return header.first.empty() || HasControlCharacter(header.first) ||
                   header.first.find_first_of(" \t:") != std::string::npos ||
@@ -45,8 +45,8 @@ bool ListsToken(std::string_view list, std::string_view token) {
   while (!list.empty()) {
     const std::size_t comma = std::min(list.find(','), list.size());
     std::string_view item = list.substr(0, comma);
-    item.remove_prefix(std::min(item.find_first_not_of(kBlanks), item.size()));
-    item = item.substr(0, item.find_last_not_of(kBlanks) + 1);
+    item.remove_prefix(std::min(item.find_first_not_of(kWhitespace), item.size()));
+    item = item.substr(0, item.find_last_not_of(kWhitespace) + 1);
     if (EqualsIgnoringCase(item, token)) {
       return true;
     }
@@ -64,7 +64,7 @@ bool HasControlCharacter(std::string_view text) {
 Result<std::string> HttpRequestText(HttpMethod method, std::string_view authority,
                                     std::string_view target, const HttpHeaders& headers,
                                     std::string_view body) {
-  if (!IsOneRequest(target, headers)) {
+  if (!IsWellFormed(target, headers)) {
     return Error(StatusCode::kInvalidArgument,
                  "the request's path or a header contains characters that HTTP does not allow");
   }

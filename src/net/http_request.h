@@ -1,4 +1,4 @@
-// One HTTP/1.1 request as bytes.
+// Serializes an HTTP/1.1 request.
 //
 // Threads: any.
 #pragma once
@@ -15,23 +15,22 @@ namespace lockstep {
 
 enum class HttpMethod : std::uint8_t { kGet, kHead, kPost, kPut, kDelete, kOptions, kOther };
 
-// "GET"; kOther is sent as GET.
+// Returns the method's name, such as "GET". kOther is sent as GET.
 [[nodiscard]] std::string_view NameOf(HttpMethod method);
 
-// Names and values in the order in which they are sent.
+// Header names and values, in wire order.
 using HttpHeaders = std::vector<std::pair<std::string, std::string>>;
 
-// The request to `authority` (host:port). Host and Content-Length are added to `headers`.
-// kInvalidArgument: the target or a header contains characters that would end its line,
-// so that the server would read something else than this one request.
+// Builds a request to `authority` (host:port), adding the Host and Content-Length headers.
+// kInvalidArgument: the target or a header contains characters that would allow request smuggling.
 [[nodiscard]] Result<std::string> HttpRequestText(HttpMethod method, std::string_view authority,
                                                   std::string_view target,
                                                   const HttpHeaders& headers,
                                                   std::string_view body = {});
 
-// Whether `list`, the value of a header with commas in it, contains `token`.
+// Whether the comma-separated header value `list` contains `token`.
 [[nodiscard]] bool ListsToken(std::string_view list, std::string_view token);
-// Whether a character of `text` may not stand in a header's value.
+// Whether `text` contains a character that is not allowed in a header value.
 [[nodiscard]] bool HasControlCharacter(std::string_view text);
 
 }  // namespace lockstep

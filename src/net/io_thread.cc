@@ -24,7 +24,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kLongestSleepMs = 60'000;
+constexpr std::int64_t kMaxSleepMs = 60'000;
 
 std::int64_t NowNs() { return SystemClock().MonotonicNs(); }
 
@@ -62,7 +62,7 @@ void IoThread::Stop() {
   if (thread_.joinable()) {
     thread_.join();
   }
-  // Destroy the work that has not run now: it may refer to other loops, which still exist.
+  // Destroy unexecuted work now: it may refer to other loops, which still exist at this point.
   std::vector<std::function<void()>> never_run;
   const std::lock_guard lock(posted_mutex_);
   never_run.swap(posted_);
@@ -108,10 +108,10 @@ void IoThread::Post(std::function<void()> work) {
 }
 
 void IoThread::AtPause(std::function<void()> work) {
-  if (at_pause_.empty()) {
-    pause_due_ns_ = NowNs() + kLongestRunNs;
+  if (on_idle_.empty()) {
+    idle_due_ns_ = NowNs() + kMaxIdleDelayNs;
   }
-  at_pause_.push_back(std::move(work));
+  on_idle_.push_back(std::move(work));
 }
 
 void IoThread::After(std::chrono::milliseconds delay, std::function<void()> work) {
@@ -123,7 +123,7 @@ void IoThread::Every(std::chrono::milliseconds interval, std::function<void()> w
   AddTimer(DueAfter(interval), {.interval = interval, .work = std::move(work)});
 }
 
-// ---- the turn ----
+// ---- the loop iteration ----
 
 bool IoThread::HasWork() const {
   return has_posted_.load(std::memory_order_acquire) || stopping_.load(std::memory_order_acquire) ||
@@ -132,22 +132,22 @@ bool IoThread::HasWork() const {
 
 std::size_t IoThread::Turn(bool wait) {
   for (;;) {
-    Look(0);
+    Poll(0);
     std::size_t done = 0;
     if (event_count_ == 0 && !HasWork()) {
-      done = RunAtPause();
+      done = RunIdleWork();
       if (wait && done == 0) {
         Sleep();
       }
     }
-    done += TellReady() + RunPosted() + RunTimers() + DrainRings();
+    done += DispatchReady() + RunPosted() + RunTimers() + DrainRings();
     if (done != 0 || !wait || stopping_.load(std::memory_order_acquire)) {
       return done;
     }
   }
 }
 
-void IoThread::Look(int timeout_ms) {
+void IoThread::Poll(int timeout_ms) {
   const int count =
       epoll_wait(epoll_.get(), events_.data(), static_cast<int>(events_.size()), timeout_ms);
   event_count_ = static_cast<std::size_t>(std::max(count, 0));
@@ -160,24 +160,24 @@ void IoThread::Sleep() {
   }
   std::int64_t timeout_ms = 0;
   if (!HasWork()) {
-    timeout_ms = kLongestSleepMs;
+    timeout_ms = kMaxSleepMs;
     if (!timers_.empty()) {
       const std::int64_t left_ns = std::max<std::int64_t>(timers_.begin()->first - NowNs(), 0);
       timeout_ms = std::min(timeout_ms, (left_ns + kNsPerMs - 1) / kNsPerMs);
     }
   }
-  Look(static_cast<int>(timeout_ms));
+  Poll(static_cast<int>(timeout_ms));
   waker_.DisarmUnread();
   for (const Watched& ring : watched_) {
     ring.waker->DisarmUnread();
   }
 }
 
-std::size_t IoThread::RunAtPause() {
-  if (at_pause_.empty()) {
+std::size_t IoThread::RunIdleWork() {
+  if (on_idle_.empty()) {
     return 0;
   }
-  running_.swap(at_pause_);
+  running_.swap(on_idle_);
   return RunAll();
 }
 
@@ -190,8 +190,8 @@ std::size_t IoThread::RunAll() {
   return count;
 }
 
-std::size_t IoThread::TellReady() {
-  std::size_t told = 0;
+std::size_t IoThread::DispatchReady() {
+  std::size_t dispatched = 0;
   while (next_event_ < event_count_) {
     const epoll_event event = events_[next_event_++];
     if (auto* const handler = static_cast<ReadyHandler*>(event.data.ptr)) {
@@ -199,12 +199,12 @@ std::size_t IoThread::TellReady() {
       handler->OnReady({.readable = ended || (event.events & EPOLLIN) != 0,
                         .writable = (event.events & (EPOLLOUT | EPOLLHUP | EPOLLERR)) != 0,
                         .ended = ended});
-      ++told;
+      ++dispatched;
     }
   }
   next_event_ = 0;
   event_count_ = 0;
-  return told;
+  return dispatched;
 }
 
 std::size_t IoThread::RunPosted() {
@@ -221,7 +221,7 @@ std::size_t IoThread::RunPosted() {
 
 std::size_t IoThread::RunTimers() {
   const std::int64_t now_ns = NowNs();
-  std::size_t run = !at_pause_.empty() && pause_due_ns_ <= now_ns ? RunAtPause() : 0;
+  std::size_t run = !on_idle_.empty() && idle_due_ns_ <= now_ns ? RunIdleWork() : 0;
   for (; !timers_.empty() && timers_.begin()->first <= now_ns; ++run) {
     Timer timer = std::move(timers_.extract(timers_.begin()).mapped());
     timer.work();

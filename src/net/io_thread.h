@@ -1,12 +1,11 @@
-// One event loop on a thread of its own: sockets, timers and the wakers of rings.
+// An event loop on its own thread, for sockets, timers and ring wakers.
 //
-// A turn of the loop asks the system once for all sockets that are ready, and calls their handlers.
-// Then it runs posted work, timers that are due, and rings. A descriptor is registered once,
-// edge-triggered, and needs no further system call until it is closed. A ring's waker is notified
-// only while the loop sleeps.
+// Each iteration polls once for all ready sockets and calls their handlers, then runs posted work,
+// due timers and rings. A descriptor is registered once, edge-triggered, and needs no further
+// epoll_ctl call until it is closed. A ring's waker is signalled only while the loop sleeps.
 //
-// Lifetime: Stop, or the destructor, ends the loop; posted work that has not run by then never runs.
-// Threads: Post from any; the rest from the owner before Start, or from the loop itself.
+// Lifetime: Stop or the destructor ends the loop and discards posted work that has not run.
+// Threads: any thread may call Post. Call the other methods on the loop, or before Start.
 #pragma once
 
 #include <sys/epoll.h>
@@ -27,17 +26,17 @@
 
 namespace lockstep {
 
-// What has happened at a descriptor since the handler was last called.
+// The events on a descriptor since its handler was last called.
 struct Readiness {
-  bool readable;  // there are bytes to read, or the end
+  bool readable;  // data or EOF is available
   bool writable;
-  bool ended;  // the peer sends no more, or the socket has failed: read up to the end
+  bool ended;  // the peer has shut down or the socket has failed; read until EOF
 };
 
 class ReadyHandler {
  public:
   virtual ~ReadyHandler() = default;
-  // Edge-triggered: the handler must read, or write, until the socket accepts no more.
+  // Edge-triggered: the handler must read or write until the socket would block.
   virtual void OnReady(Readiness ready) = 0;
 };
 
@@ -53,16 +52,16 @@ class IoThread {
   void Start();
   void Stop();
 
-  // Calls `handler` from now on until Remove; soon, if the descriptor is ready now. False: the system
-  // accepts no more descriptors.
+  // Calls `handler` on every event until Remove, including once if the descriptor is already ready.
+  // Returns false if epoll accepts no more descriptors.
   [[nodiscard]] bool Add(int descriptor, ReadyHandler& handler);
-  // Call it before the descriptor is closed. The handler is not called again.
+  // Call before closing the descriptor. The handler is not called again.
   void Remove(int descriptor, const ReadyHandler& handler);
 
   void Post(std::function<void()> work);
 
-  // Calls `work` on the loop once: when no socket is ready any more, or after kLongestRunNs at the
-  // latest. Use it to wake another thread once for all that a turn has produced.
+  // Runs `work` once, when the loop next has nothing ready, or after kMaxIdleDelayNs at the latest.
+  // Use it to wake another thread once for everything that an iteration has produced.
   void AtPause(std::function<void()> work);
 
   // Calls `work` on the loop once, after `delay`.
@@ -70,13 +69,13 @@ class IoThread {
   // Calls `work` on the loop repeatedly until Stop, each time `interval` after it last returned.
   void Every(std::chrono::milliseconds interval, std::function<void()> work);
 
-  // Calls `drain` on the loop once a turn while `is_empty` is false. `drain` does a bounded part of
-  // the waiting work, so that sockets have their turn in between. The ring's writers notify `waker`,
-  // which must outlive Stop.
+  // Calls `drain` once per iteration while `is_empty` is false. `drain` must do a bounded amount of
+  // work, so that sockets are served in between. The ring's writers notify `waker`, which must
+  // outlive Stop.
   void Watch(Waker& waker, std::function<void()> drain, std::function<bool()> is_empty);
 
-  // One turn by hand, if the thread is not started. Returns how many handlers, timers and rings had
-  // work. `wait`: sleeps until there is some.
+  // Runs one iteration manually, if the thread has not been started. Returns the number of
+  // handlers, timers and rings that had work. With `wait`, sleeps until there is some.
   std::size_t Turn(bool wait = false);
 
  private:
@@ -86,22 +85,22 @@ class IoThread {
     std::function<bool()> is_empty;
   };
   struct Timer {
-    std::chrono::milliseconds interval;  // zero: once
+    std::chrono::milliseconds interval;  // zero: one-shot
     std::function<void()> work;
   };
-  static constexpr std::size_t kEventsAtATime = 256;
-  static constexpr std::int64_t kLongestRunNs = 300'000;
+  static constexpr std::size_t kMaxEventsPerPoll = 256;
+  static constexpr std::int64_t kMaxIdleDelayNs = 300'000;
 
   [[nodiscard]] bool HasWork() const;
   void WatchWaker(const Waker& waker);
   // Fills events_ with the descriptors that are ready.
-  void Look(int timeout_ms);
+  void Poll(int timeout_ms);
   // Sleeps until something is ready, a timer is due, or there is other work.
   void Sleep();
-  std::size_t TellReady();
-  std::size_t RunAtPause();
+  std::size_t DispatchReady();
+  std::size_t RunIdleWork();
   std::size_t RunPosted();
-  std::size_t RunAll();  // of running_
+  std::size_t RunAll();  // runs everything in running_
   std::size_t RunTimers();
   std::size_t DrainRings();
   void AddTimer(std::int64_t due_ns, Timer timer) { timers_.emplace(due_ns, std::move(timer)); }
@@ -109,15 +108,15 @@ class IoThread {
   const char* name_;
   FileDescriptor epoll_;
   Waker waker_;
-  std::array<epoll_event, kEventsAtATime> events_;
+  std::array<epoll_event, kMaxEventsPerPoll> events_;
   std::size_t event_count_ = 0;
   std::size_t next_event_ = 0;
   std::vector<Watched> watched_;
-  std::vector<std::function<void()>> at_pause_;
-  std::int64_t pause_due_ns_ = 0;              // while at_pause_ is not empty
-  std::multimap<std::int64_t, Timer> timers_;  // by the monotonic time when they are due
+  std::vector<std::function<void()>> on_idle_;
+  std::int64_t idle_due_ns_ = 0;               // valid while on_idle_ is not empty
+  std::multimap<std::int64_t, Timer> timers_;  // keyed by monotonic due time
   std::mutex posted_mutex_;
-  std::vector<std::function<void()>> posted_;  // guarded by it
+  std::vector<std::function<void()>> posted_;  // guarded by posted_mutex_
   std::atomic<bool> has_posted_{false};
   std::vector<std::function<void()>> running_;
   std::atomic<bool> stopping_{false};

@@ -21,7 +21,7 @@ namespace {
 
 using std::chrono::milliseconds;
 
-// Two ends of a stream; the loop watches the first.
+// A socket pair; the loop watches `ours`.
 struct Pair {
   Pair() {
     std::array<int, 2> ends{};
@@ -39,13 +39,13 @@ struct Pair {
 
 struct Recorder final : ReadyHandler {
   void OnReady(Readiness ready) override {
-    told.push_back(ready);
-    if (then) {
-      then();
+    events.push_back(ready);
+    if (on_event) {
+      on_event();
     }
   }
-  std::vector<Readiness> told;
-  std::function<void()> then;
+  std::vector<Readiness> events;
+  std::function<void()> on_event;
 };
 
 void RunAll(IoThread& loop) {
@@ -53,47 +53,48 @@ void RunAll(IoThread& loop) {
   }
 }
 
-TEST(IoThreadTest, TellsOfChangesAloneAndOfTheEnd) {
+TEST(IoThreadTest, ReportsOnlyEdgesAndEof) {
   IoThread loop;
   Pair pair;
   Recorder recorder;
   pair.Send("there before");
   ASSERT_TRUE(loop.Add(pair.ours.get(), recorder));
   RunAll(loop);
-  ASSERT_EQ(recorder.told.size(), 1U);
-  EXPECT_TRUE(recorder.told[0].readable && recorder.told[0].writable && !recorder.told[0].ended);
+  ASSERT_EQ(recorder.events.size(), 1U);
+  EXPECT_TRUE(recorder.events[0].readable && recorder.events[0].writable &&
+              !recorder.events[0].ended);
   EXPECT_EQ(loop.Turn(), 0U);  // nothing has been read, and nothing is new
   pair.Send("more");
   RunAll(loop);
-  EXPECT_EQ(recorder.told.size(), 2U);
+  EXPECT_EQ(recorder.events.size(), 2U);
   pair.theirs.Close();
   RunAll(loop);
-  ASSERT_EQ(recorder.told.size(), 3U);
-  EXPECT_TRUE(recorder.told[2].readable && recorder.told[2].ended);
+  ASSERT_EQ(recorder.events.size(), 3U);
+  EXPECT_TRUE(recorder.events[2].readable && recorder.events[2].ended);
   loop.Remove(pair.ours.get(), recorder);
 }
 
-// Both are ready in the same turn, and the first that is called removes the other.
-TEST(IoThreadTest, WhoIsRemovedIsNotCalledAgain) {
+// Both are ready in the same iteration, and whichever runs first removes the other.
+TEST(IoThreadTest, RemovedHandlerIsNotCalled) {
   IoThread loop;
   std::array<Pair, 2> pairs;
   std::array<Recorder, 2> recorders;
   for (std::size_t i = 0; i < 2; ++i) {
     const std::size_t other = 1 - i;
-    recorders[i].then = [&, other] { loop.Remove(pairs[other].ours.get(), recorders[other]); };
+    recorders[i].on_event = [&, other] { loop.Remove(pairs[other].ours.get(), recorders[other]); };
     ASSERT_TRUE(loop.Add(pairs[i].ours.get(), recorders[i]));
   }
   RunAll(loop);
-  EXPECT_EQ(recorders[0].told.size() + recorders[1].told.size(), 1U);
+  EXPECT_EQ(recorders[0].events.size() + recorders[1].events.size(), 1U);
 }
 
-// Work for a pause runs after the sockets that are ready and after posted work.
-TEST(IoThreadTest, APauseComesWhenNothingIsReady) {
+// Idle work runs after ready sockets and posted work.
+TEST(IoThreadTest, IdleWorkRunsWhenNothingIsReady) {
   IoThread loop;
   Pair pair;
   Recorder recorder;
   std::string order;
-  recorder.then = [&] {
+  recorder.on_event = [&] {
     order += 's';
     loop.AtPause([&] { order += '.'; });
     loop.Post([&] { order += 'p'; });
@@ -103,31 +104,31 @@ TEST(IoThreadTest, APauseComesWhenNothingIsReady) {
   loop.Turn();
   pair.Send("x");
   RunAll(loop);
-  // If this thread lost its core meanwhile, the first pause was overdue: see kLongestRunNs.
+  // If this thread was preempted, the first idle task became overdue: see kMaxIdleDelayNs.
   const bool is_overdue =
       std::chrono::steady_clock::now() - began >= std::chrono::microseconds(300);
   EXPECT_TRUE(order == "spsp.." || (is_overdue && std::ranges::count(order, '.') == 2)) << order;
   loop.Remove(pair.ours.get(), recorder);
 }
 
-TEST(IoThreadTest, APauseComesBeforeLongToALoopThatHasNone) {
+TEST(IoThreadTest, BusyLoopDoesNotStarveIdleWork) {
   IoThread loop;
-  bool paused = false;
+  bool idle_ran = false;
   int posts = 0;
-  loop.AtPause([&] { paused = true; });
-  const std::function<void()> go_on = [&] {
+  loop.AtPause([&] { idle_ran = true; });
+  const std::function<void()> repost = [&] {
     ++posts;
-    if (!paused) {
-      loop.Post(go_on);
+    if (!idle_ran) {
+      loop.Post(repost);
     }
   };
-  loop.Post(go_on);
-  RunAll(loop);  // would never end
-  EXPECT_TRUE(paused);
+  loop.Post(repost);
+  RunAll(loop);  // would never return if idle work were starved
+  EXPECT_TRUE(idle_ran);
   EXPECT_GT(posts, 1);
 }
 
-TEST(IoThreadTest, TimersComeOnceOrAgainAndInOrder) {
+TEST(IoThreadTest, OneShotAndRepeatingTimersFireInOrder) {
   IoThread loop;
   std::string order;
   loop.After(milliseconds(8), [&] { order += 'b'; });
@@ -140,7 +141,7 @@ TEST(IoThreadTest, TimersComeOnceOrAgainAndInOrder) {
   EXPECT_EQ(order, "ab");
 }
 
-// Another thread fills a ring and posts while the loop sleeps and wakes: the loop misses nothing.
+// Another thread fills a ring and posts work while the loop sleeps and wakes. Nothing is missed.
 TEST(IoThreadTest, WakesForRingsAndPosts) {
   constexpr int kCount = 20'000;
   Waker waker;

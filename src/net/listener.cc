@@ -18,18 +18,18 @@
 namespace lockstep {
 namespace {
 
-// Without a free file descriptor the next accept would fail as well, at the cost of a busy core.
+// Without a free file descriptor, retrying accept immediately would only spin the core.
 constexpr std::chrono::milliseconds kAcceptPause{100};
 constexpr int kBacklog = 4'096;
-// Connections accepted before the other sockets of the loop get their turn.
-constexpr int kAcceptsAtATime = 64;
+// After this many accepts, yield to the loop's other sockets.
+constexpr int kMaxAcceptsPerBatch = 64;
 
 struct Free {
   void operator()(addrinfo* found) const { freeaddrinfo(found); }
 };
 using FoundAddress = std::unique_ptr<addrinfo, Free>;
 
-FoundAddress Numeric(const std::string& host, std::uint16_t port) {
+FoundAddress ParseNumeric(const std::string& host, std::uint16_t port) {
   addrinfo hints{};
   hints.ai_socktype = SOCK_STREAM;
   hints.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
@@ -44,15 +44,15 @@ std::uint16_t PortOf(const sockaddr_storage& address) {
                    : reinterpret_cast<const sockaddr_in&>(address).sin_port);
 }
 
-// A port on every interface sees IPv4 clients as ::ffff:a.b.c.d. Bounds, logs and the address lists
-// of keys need the same address as on an IPv4 port.
-std::string TextOf(const sockaddr_storage& peer) {
+// A dual-stack port sees IPv4 clients as ::ffff:a.b.c.d. Limits, logs and API key allowlists need
+// the same address as on an IPv4 port.
+std::string FormatPeer(const sockaddr_storage& peer) {
   std::array<char, INET6_ADDRSTRLEN> text{};
   if (peer.ss_family == AF_INET6) {
     const in6_addr& address = reinterpret_cast<const sockaddr_in6&>(peer).sin6_addr;
-    constexpr std::size_t kIpv4At = 12;
+    constexpr std::size_t kIpv4Offset = 12;
     IN6_IS_ADDR_V4MAPPED(&address)
-    ? inet_ntop(AF_INET, &address.s6_addr[kIpv4At], text.data(), text.size())
+    ? inet_ntop(AF_INET, &address.s6_addr[kIpv4Offset], text.data(), text.size())
     : inet_ntop(AF_INET6, &address, text.data(), text.size());
   } else {
     inet_ntop(AF_INET, &reinterpret_cast<const sockaddr_in&>(peer).sin_addr, text.data(),
@@ -64,7 +64,7 @@ std::string TextOf(const sockaddr_storage& peer) {
 }  // namespace
 
 Result<std::unique_ptr<Listener>> Listener::Open(ListenerOptions options, IoThread& loop,
-                                                 PortCounters& counters, Welcome welcome) {
+                                                 PortCounters& counters, AcceptCallback on_accept) {
   std::unique_ptr<ServerCertificate> certificate;
   if (!options.certificate.empty()) {
     auto loaded = ServerCertificate::Load(options.certificate);
@@ -74,29 +74,30 @@ Result<std::unique_ptr<Listener>> Listener::Open(ListenerOptions options, IoThre
     certificate = std::move(*loaded);
   }
   std::unique_ptr<Listener> listener(
-      new Listener(std::move(options), loop, counters, std::move(welcome)));
+      new Listener(std::move(options), loop, counters, std::move(on_accept)));
   if (Status bound = listener->Bind(); !bound.ok()) {
     return std::unexpected(bound);
   }
   if (certificate != nullptr) {
-    listener->door_ = std::make_unique<TlsHandshaker>(
+    listener->handshaker_ = std::make_unique<TlsHandshaker>(
         std::move(certificate), listener->options_.door, counters,
         [&listener = *listener](AcceptedSocket connection) {
           listener.loop_.Post(
               [&listener, shared = std::make_shared<AcceptedSocket>(std::move(connection))] {
-                listener.welcome_(std::move(*shared));
+                listener.on_accept_(std::move(*shared));
               });
         });
   }
   return listener;
 }
 
-Listener::Listener(ListenerOptions options, IoThread& loop, PortCounters& counters, Welcome welcome)
+Listener::Listener(ListenerOptions options, IoThread& loop, PortCounters& counters,
+                   AcceptCallback on_accept)
     : options_(std::move(options)),
       loop_(loop),
       counters_(counters),
-      welcome_(std::move(welcome)),
-      places_(std::make_shared<ConnectionLimits>(options_.max_connections,
+      on_accept_(std::move(on_accept)),
+      limits_(std::make_shared<ConnectionLimits>(options_.max_connections,
                                                  options_.max_connections_per_address)) {}
 
 Listener::~Listener() {
@@ -106,7 +107,7 @@ Listener::~Listener() {
 }
 
 Status Listener::Bind() {
-  const FoundAddress address = Numeric(options_.address, options_.port);
+  const FoundAddress address = ParseNumeric(options_.address, options_.port);
   if (address == nullptr) {
     return {StatusCode::kInvalidArgument, "'" + options_.address + "' is not a numeric address"};
   }
@@ -132,47 +133,47 @@ Status Listener::Bind() {
 }
 
 void Listener::Start() {
-  if (door_ != nullptr) {
-    door_->Start();
+  if (handshaker_ != nullptr) {
+    handshaker_->Start();
   }
-  // The loop also notifies of the clients that have connected by now.
+  // The loop also reports clients that have already connected.
   is_accepting_ = loop_.Add(socket_.get(), *this);
   LOCKSTEP_ASSERT(is_accepting_);
 }
 
 void Listener::Close() {
   if (is_accepting_) {
-    AcceptWaiting();
+    AcceptPending();
     loop_.Remove(socket_.get(), *this);
     is_accepting_ = false;
     socket_.Close();
   }
 }
 
-void Listener::AcceptWaiting() {
-  if (is_pausing_ || !socket_.IsOpen()) {
+void Listener::AcceptPending() {
+  if (is_paused_ || !socket_.IsOpen()) {
     return;
   }
-  for (int i = 0; i < kAcceptsAtATime; ++i) {
+  for (int i = 0; i < kMaxAcceptsPerBatch; ++i) {
     sockaddr_storage peer{};
     socklen_t length = sizeof(peer);
     FileDescriptor socket(accept4(socket_.get(), reinterpret_cast<sockaddr*>(&peer), &length,
                                   SOCK_NONBLOCK | SOCK_CLOEXEC));
     if (socket.IsOpen()) {
-      OnAccepted(std::move(socket), TextOf(peer));
+      OnAccepted(std::move(socket), FormatPeer(peer));
     } else if (errno == EAGAIN || errno == EWOULDBLOCK) {
-      return;  // the loop notifies of the next client
+      return;  // the loop reports the next client
     } else if (errno != ECONNABORTED && errno != EINTR) {
       Count(counters_.accept_pauses);
-      is_pausing_ = true;
+      is_paused_ = true;
       loop_.After(kAcceptPause, [this] {
-        is_pausing_ = false;
-        AcceptWaiting();
+        is_paused_ = false;
+        AcceptPending();
       });
       return;
     }
   }
-  loop_.Post([this] { AcceptWaiting(); });
+  loop_.Post([this] { AcceptPending(); });
 }
 
 void Listener::OnAccepted(FileDescriptor socket, std::string peer_address) {
@@ -180,18 +181,19 @@ void Listener::OnAccepted(FileDescriptor socket, std::string peer_address) {
   const bool is_proxy = options_.is_proxy && options_.is_proxy(peer_address);
   AcceptedSocket connection{
       .socket = std::move(socket),
-      .place = is_proxy ? places_->TakeForProxy() : places_->Take(peer_address),
+      .place = is_proxy ? limits_->AcquireForProxy() : limits_->Acquire(peer_address),
       .peer_address = std::move(peer_address),
       .tls = nullptr};
-  door_ == nullptr ? welcome_(std::move(connection)) : door_->Knock(std::move(connection));
+  handshaker_ == nullptr ? on_accept_(std::move(connection))
+                         : handshaker_->Enqueue(std::move(connection));
 }
 
 void Listener::Admit(FileDescriptor socket, std::string peer_address) {
-  ConnectionPlace place = places_->Take(peer_address);
-  welcome_({.socket = std::move(socket),
-            .place = std::move(place),
-            .peer_address = std::move(peer_address),
-            .tls = nullptr});
+  ConnectionSlot place = limits_->Acquire(peer_address);
+  on_accept_({.socket = std::move(socket),
+              .place = std::move(place),
+              .peer_address = std::move(peer_address),
+              .tls = nullptr});
 }
 
 }  // namespace lockstep

@@ -1,11 +1,11 @@
-// One port: accepts its connections within their bounds and hands them to the server of the port,
-// after the TLS handshake if the port has a certificate.
+// A listening port. It accepts connections, applies the connection limits and hands each connection
+// to the port's server, after a TLS handshake if the port has a certificate.
 //
-// A connection past a bound is handed over as well, without a place, so that the server can say why
-// it ends the connection. When the process has no file descriptor left, accepting pauses and new
-// clients wait in the system's queue.
+// A connection over a limit is handed over too, without a slot, so that the server can explain why
+// it closes it. When the process runs out of file descriptors, accepting pauses and new clients
+// wait in the kernel's backlog.
 // Lifetime: the owner stops the loop first, then destroys the Listener, then the loop.
-// Threads: the loop's, unless a method says otherwise.
+// Threads: loop thread only, unless a method says otherwise.
 #pragma once
 
 #include <cstddef>
@@ -27,62 +27,62 @@
 namespace lockstep {
 
 struct ListenerOptions {
-  std::string address = "127.0.0.1";  // numeric, IPv4 or IPv6; "::" takes IPv4 clients as well
+  std::string address = "127.0.0.1";  // numeric, IPv4 or IPv6; "::" also accepts IPv4 clients
   std::uint16_t port = 0;             // 0: the system chooses
   std::size_t max_connections = SIZE_MAX;
   std::size_t max_connections_per_address = SIZE_MAX;
-  // Whether a peer is a trusted proxy, whose connections count for no address. Null: no peer is.
+  // Whether a peer is a trusted proxy, which is exempt from the per-address limit. May be null.
   std::function<bool(std::string_view peer_address)> is_proxy = nullptr;
-  // Given: the port speaks TLS 1.3 and nothing else.
+  // If set, the port accepts only TLS 1.3.
   CertificateFiles certificate = {};
   TlsHandshakerOptions door = {};
 };
 
 class Listener final : private ReadyHandler {
  public:
-  using Welcome = std::function<void(AcceptedSocket)>;
+  using AcceptCallback = std::function<void(AcceptedSocket)>;
 
-  // Reserves the port; connections wait until Start. `counters` outlive the Listener.
-  // kInvalidArgument: `address` is not numeric, or the certificate is wrong; kIoError: the address
-  // is in use, or not an address of this machine.
+  // Binds the port; connections queue until Start. `counters` must outlive the Listener.
+  // kInvalidArgument: `address` is not numeric, or the certificate is invalid. kIoError: the
+  // address is in use or is not local.
   // Threads: any.
   [[nodiscard]] static Result<std::unique_ptr<Listener>> Open(ListenerOptions options,
                                                               IoThread& loop,
                                                               PortCounters& counters,
-                                                              Welcome welcome);
+                                                              AcceptCallback on_accept);
   ~Listener() override;
   Listener(const Listener&) = delete;
   Listener& operator=(const Listener&) = delete;
 
   void Start();
-  // Accepts the clients that are connected already and refuses all later ones. Connections in the
+  // Accepts the clients that have already connected and refuses all later ones. Connections in the
   // TLS handshake are still handed over. Idempotent.
   void Close();
 
-  // Handles `socket`, which does not block, like a connection that `peer_address` has made to the
-  // port, without TLS.
+  // Treats the non-blocking `socket` as a plaintext connection from `peer_address` to this port.
   void Admit(FileDescriptor socket, std::string peer_address);
 
   [[nodiscard]] std::uint16_t port() const { return port_; }  // any thread
 
  private:
-  Listener(ListenerOptions options, IoThread& loop, PortCounters& counters, Welcome welcome);
+  Listener(ListenerOptions options, IoThread& loop, PortCounters& counters,
+           AcceptCallback on_accept);
 
   [[nodiscard]] Status Bind();
-  void OnReady(Readiness) override { AcceptWaiting(); }
-  void AcceptWaiting();
+  void OnReady(Readiness) override { AcceptPending(); }
+  void AcceptPending();
   void OnAccepted(FileDescriptor socket, std::string peer_address);
 
   const ListenerOptions options_;
   IoThread& loop_;
   PortCounters& counters_;
-  const Welcome welcome_;
-  const std::shared_ptr<ConnectionLimits> places_;
+  const AcceptCallback on_accept_;
+  const std::shared_ptr<ConnectionLimits> limits_;
   FileDescriptor socket_;
   std::uint16_t port_ = 0;
   bool is_accepting_ = false;
-  bool is_pausing_ = false;              // no file descriptor was left
-  std::unique_ptr<TlsHandshaker> door_;  // null: without TLS
+  bool is_paused_ = false;                     // out of file descriptors
+  std::unique_ptr<TlsHandshaker> handshaker_;  // null for plaintext
 };
 
 }  // namespace lockstep

@@ -20,7 +20,7 @@ using testing::HasSubstr;
 using testing_support::RawConnection;
 using Bound = ConnectionLimits::Bound;
 
-// A port whose loop the test turns by hand, so that nothing depends on time.
+// The tests step the port's loop manually, so that nothing depends on timing.
 class ListenerTest : public testing::Test {
  protected:
   void Open(ListenerOptions options = {}) {
@@ -51,7 +51,7 @@ class ListenerTest : public testing::Test {
   std::unique_ptr<Listener> listener_;
 };
 
-TEST_F(ListenerTest, PastABoundAConnectionComesWithoutAPlace) {
+TEST_F(ListenerTest, ConnectionOverALimitGetsNoSlot) {
   Open({.max_connections = 3, .max_connections_per_address = 2});
   const std::array<RawConnection, 3> clients{RawConnection(listener_->port()),
                                              RawConnection(listener_->port()),
@@ -59,7 +59,7 @@ TEST_F(ListenerTest, PastABoundAConnectionComesWithoutAPlace) {
   AwaitAccepted(3);
   EXPECT_THAT(Reached(), ElementsAre(Bound::kNone, Bound::kNone, Bound::kPerAddress));
   EXPECT_FALSE(accepted_[2].place.granted());
-  // Connections that this process makes by itself have the same bounds.
+  // The same limits apply to connections that the process admits itself.
   listener_->Admit(FileDescriptor(), "192.0.2.1");
   listener_->Admit(FileDescriptor(), "192.0.2.2");
   EXPECT_EQ(accepted_[3].place.reached(), Bound::kNone);
@@ -69,19 +69,19 @@ TEST_F(ListenerTest, PastABoundAConnectionComesWithoutAPlace) {
   EXPECT_TRUE(accepted_[0].place.granted());
 }
 
-TEST_F(ListenerTest, AProxyCountsForNoAddress) {
+TEST_F(ListenerTest, ProxyIsExemptFromThePerAddressLimit) {
   Open({.max_connections_per_address = 1,
         .is_proxy = [](std::string_view peer) { return peer == "127.0.0.1"; }});
   const std::array<RawConnection, 2> clients{RawConnection(listener_->port()),
                                              RawConnection(listener_->port())};
   AwaitAccepted(2);
-  EXPECT_TRUE(accepted_[0].place.CountFor("192.0.2.1"));
-  EXPECT_FALSE(accepted_[1].place.CountFor("192.0.2.1"));
-  EXPECT_FALSE(accepted_[1].place.CountFor("no address"));
-  EXPECT_TRUE(accepted_[1].place.CountFor("192.0.2.2"));
+  EXPECT_TRUE(accepted_[0].place.ChargeTo("192.0.2.1"));
+  EXPECT_FALSE(accepted_[1].place.ChargeTo("192.0.2.1"));
+  EXPECT_FALSE(accepted_[1].place.ChargeTo("no address"));
+  EXPECT_TRUE(accepted_[1].place.ChargeTo("192.0.2.2"));
 }
 
-TEST_F(ListenerTest, AnIpv6CustomerHasOneNetworkAndAnIpv4CustomerOneAddress) {
+TEST_F(ListenerTest, LimitsIpv6ByNetworkAndIpv4ByAddress) {
   Open({.max_connections_per_address = 1});
   for (const char* const peer : {"2001:db8:0:1::1", "2001:db8:0:1:ffff::2", "2001:db8:0:2::1",
                                  "192.0.2.1", "192.0.2.2", "192.0.2.1"}) {
@@ -91,7 +91,7 @@ TEST_F(ListenerTest, AnIpv6CustomerHasOneNetworkAndAnIpv4CustomerOneAddress) {
                                      Bound::kNone, Bound::kPerAddress));
 }
 
-TEST_F(ListenerTest, AnIpv4ClientHasItsOwnAddressOnEveryKindOfPort) {
+TEST_F(ListenerTest, ReportsPlainIpv4AddressOnADualStackPort) {
   const bool has_ipv6 = FileDescriptor(socket(AF_INET6, SOCK_STREAM | SOCK_CLOEXEC, 0)).IsOpen();
   Open({.address = has_ipv6 ? "::" : "0.0.0.0"});
   const RawConnection client(listener_->port());
@@ -99,7 +99,7 @@ TEST_F(ListenerTest, AnIpv4ClientHasItsOwnAddressOnEveryKindOfPort) {
   EXPECT_EQ(accepted_[0].peer_address, "127.0.0.1");
 }
 
-TEST_F(ListenerTest, ClientsThatHaveConnectedBeforeTheCloseAreAccepted) {
+TEST_F(ListenerTest, CloseAcceptsAlreadyConnectedClients) {
   Open();
   const std::array<RawConnection, 2> clients{RawConnection(listener_->port()),
                                              RawConnection(listener_->port())};

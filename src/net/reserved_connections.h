@@ -1,7 +1,7 @@
-// Connections accepted past the bounds of a port. There are a few of them, so that a health check
-// is answered during a flood; the newest replaces the oldest.
+// A small pool of connections accepted over a port's limits, so that health checks still work
+// during a flood. The newest connection evicts the oldest.
 //
-// Threads: that of the connections' loop.
+// Threads: the connections' loop thread only.
 #pragma once
 
 #include <cstddef>
@@ -14,14 +14,14 @@ namespace lockstep {
 
 class ReservedConnections {
  public:
-  explicit ReservedConnections(std::size_t most) : most_(most) {}
+  explicit ReservedConnections(std::size_t capacity) : capacity_(capacity) {}
 
   void Remember(const std::shared_ptr<TcpConnection>& connection) {
     std::erase_if(held_, [](const std::weak_ptr<TcpConnection>& held) {
       const auto alive = held.lock();
       return !alive || !alive->is_open();
     });
-    if (held_.size() >= most_ && !held_.empty()) {
+    if (held_.size() >= capacity_ && !held_.empty()) {
       if (const auto oldest = held_.front().lock()) {
         oldest->Close();
       }
@@ -31,8 +31,8 @@ class ReservedConnections {
   }
 
  private:
-  const std::size_t most_;
-  std::deque<std::weak_ptr<TcpConnection>> held_;  // the oldest first
+  const std::size_t capacity_;
+  std::deque<std::weak_ptr<TcpConnection>> held_;  // oldest first
 };
 
 }  // namespace lockstep

@@ -14,9 +14,9 @@ TcpConnection::TcpConnection(AcceptedSocket accepted, ConnectionTable& table)
     : table_(table),
       socket_(std::move(accepted.socket)),
       peer_address_(std::move(accepted.peer_address)),
-      place_(std::move(accepted.place)),
+      slot_(std::move(accepted.place)),
       tls_(std::move(accepted.tls)),
-      // The session may hold bytes that it read on another loop.
+      // The TLS session may have buffered bytes on another loop.
       may_read_(tls_ != nullptr) {
   constexpr int kOn = 1;
   setsockopt(socket_.get(), SOL_TCP, TCP_NODELAY, &kOn, sizeof(kOn));
@@ -38,11 +38,11 @@ void TcpConnection::Close() {
   const auto self = shared_from_this();
   table_.thread().Remove(socket_.get(), *this);
   if (tls_ != nullptr) {
-    tls_->SayGoodbye();
+    tls_->SendCloseNotify();
   }
   socket_.Close();
-  place_.GiveBack();
-  Uncount(table_.traffic().connections_open);
+  slot_.Release();
+  Decrement(table_.traffic().connections_open);
   OnClose();
 }
 
@@ -51,10 +51,10 @@ AcceptedSocket TcpConnection::Release() {
   open_ = false;
   table_.thread().Remove(socket_.get(), *this);
   AcceptedSocket released{.socket = std::move(socket_),
-                          .place = std::move(place_),
+                          .place = std::move(slot_),
                           .peer_address = std::move(peer_address_),
                           .tls = std::move(tls_)};
-  Uncount(table_.traffic().connections_open);
+  Decrement(table_.traffic().connections_open);
   OnClose();
   return released;
 }
@@ -66,8 +66,8 @@ TcpConnection::ReadResult TcpConnection::Read(std::span<char> into) {
   for (;;) {
     const ssize_t got = recv(socket_.get(), into.data(), into.size(), MSG_DONTWAIT);
     if (got > 0) {
-      // A read that did not fill the buffer has emptied the socket: the loop notifies of what comes
-      // next, but not again of an end.
+      // A short read has drained the socket. The loop reports new data, but does not report EOF a
+      // second time.
       may_read_ = has_ended_ || static_cast<std::size_t>(got) == into.size();
       Count(table_.traffic().bytes_received, static_cast<std::uint64_t>(got));
       return {.state = ReadState::kBytes, .bytes = static_cast<std::size_t>(got)};
@@ -75,9 +75,9 @@ TcpConnection::ReadResult TcpConnection::Read(std::span<char> into) {
     if (got < 0 && errno == EINTR) {
       continue;
     }
-    const bool nothing = got < 0 && (errno == EAGAIN || errno == EWOULDBLOCK);
+    const bool would_block = got < 0 && (errno == EAGAIN || errno == EWOULDBLOCK);
     may_read_ = false;
-    return {.state = nothing ? ReadState::kNothing : ReadState::kEnded, .bytes = 0};
+    return {.state = would_block ? ReadState::kNothing : ReadState::kEnded, .bytes = 0};
   }
 }
 
@@ -123,8 +123,8 @@ void TcpConnection::AwaitReadable() {
   }
 }
 
-// Not within this call: other connections have their turn first, and the caller may be in the
-// middle of its work.
+// Deferred, so that other connections are served first, and because the caller may be in the middle
+// of its own work.
 void TcpConnection::ReadSoon() {
   table_.thread().Post([self = shared_from_this()] {
     if (self->open_ && std::exchange(self->awaiting_readable_, false)) {
@@ -133,20 +133,20 @@ void TcpConnection::ReadSoon() {
   });
 }
 
-// After a write that was cut short the loop notifies as soon as there is room again.
+// After a short write, the loop reports when the socket has room again.
 void TcpConnection::AwaitWritable() { awaiting_writable_ = open_; }
 
 void TcpConnection::ShutDownSending() {
   if (tls_ != nullptr) {
-    tls_->SayGoodbye();
+    tls_->SendCloseNotify();
   }
   shutdown(socket_.get(), SHUT_WR);
 }
 
-// ---- in TLS ----
+// ---- TLS ----
 
-TlsSession::Progress TcpConnection::ShakeHands() {
-  const TlsSession::Progress progress = tls_->ShakeHands();
+TlsSession::Progress TcpConnection::ContinueHandshake() {
+  const TlsSession::Progress progress = tls_->ContinueHandshake();
   may_read_ = has_ended_;
   return progress;
 }
@@ -154,13 +154,13 @@ TlsSession::Progress TcpConnection::ShakeHands() {
 TcpConnection::ReadResult TcpConnection::ReadSecure(std::span<char> into) {
   const TlsSession::ReadResult read = tls_->Read(into);
   if (read.progress == TlsSession::Progress::kDone) {
-    may_read_ = has_ended_ || tls_->MayHoldMore();
+    may_read_ = has_ended_ || tls_->MayHaveMoreData();
     Count(table_.traffic().bytes_received, static_cast<std::uint64_t>(read.bytes));
     return {.state = ReadState::kBytes, .bytes = read.bytes};
   }
   may_read_ = false;
-  const bool nothing = read.progress == TlsSession::Progress::kWaits;
-  return {.state = nothing ? ReadState::kNothing : ReadState::kEnded, .bytes = 0};
+  const bool would_block = read.progress == TlsSession::Progress::kWaits;
+  return {.state = would_block ? ReadState::kNothing : ReadState::kEnded, .bytes = 0};
 }
 
 TcpConnection::WriteResult TcpConnection::WriteSecure(std::span<iovec> parts) {

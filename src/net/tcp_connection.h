@@ -1,8 +1,9 @@
-// One accepted connection on its loop. Reads and writes are tried at once and never block; the loop
-// notifies the connection when there is more to do. A derived class gives the bytes their meaning.
+// One accepted connection on an event loop. Reads and writes are attempted immediately and never
+// block; the loop notifies the connection when it can continue. A derived class implements the
+// protocol.
 //
-// Lifetime: the loop's table holds it until it is closed.
-// Threads: the loop's.
+// Lifetime: the loop's ConnectionTable owns the connection until it is closed.
+// Threads: loop thread only.
 #pragma once
 
 #include <sys/uio.h>
@@ -29,15 +30,15 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   TcpConnection& operator=(const TcpConnection&) = delete;
 
   [[nodiscard]] std::int64_t deadline_ns() const { return deadline_ns_; }
-  // Called by the table's tick when the deadline has passed.
+  // Called by the table's timer when the deadline has passed.
   virtual void OnDeadline(std::int64_t now_ns) = 0;
-  // The loop has ended: closes, and does at once what a close leaves for later.
-  virtual void EndWithLoop() { Close(); }
-  // Ends the connection at once. Idempotent.
+  // Called after the loop has stopped. Closes the connection and runs any deferred cleanup now.
+  virtual void CloseOnShutdown() { Close(); }
+  // Closes the connection immediately. Idempotent.
   void Close();
   [[nodiscard]] bool is_open() const { return open_; }
-  // False: accepted past a bound of the port.
-  [[nodiscard]] bool has_place() const { return place_.granted(); }
+  // False if the connection was accepted over one of the port's limits.
+  [[nodiscard]] bool has_slot() const { return slot_.granted(); }
 
  protected:
   enum class ReadState : std::uint8_t { kBytes, kNothing, kEnded };
@@ -47,34 +48,34 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   };
   struct WriteResult {
     bool failed;
-    std::size_t bytes;  // fewer than given: the socket takes no more now
+    std::size_t bytes;  // fewer than requested if the socket is full
   };
 
   virtual void OnReadable() = 0;
   virtual void OnWritable() = 0;
-  // The socket has just been closed. Removes the connection from its table, now or later.
+  // Called after the socket is closed. Must remove the connection from its table, now or later.
   virtual void OnClose() = 0;
 
-  // After a read, AwaitReadable asks for OnReadable once there is more, which may be at once.
+  // After a read, AwaitReadable requests an OnReadable call as soon as more data is available.
   [[nodiscard]] ReadResult Read(std::span<char> into);
   void AwaitReadable();
-  // After a write that took fewer bytes than given, AwaitWritable asks for OnWritable.
+  // After a short write, AwaitWritable requests an OnWritable call.
   [[nodiscard]] WriteResult Write(std::span<iovec> parts);
   void AwaitWritable();
-  // Tells the peer that no more will be written.
+  // Half-closes the connection: nothing more will be written.
   void ShutDownSending();
-  // Gives the socket to another owner; this connection is closed from here on.
+  // Transfers the socket to another owner and marks this connection as closed.
   [[nodiscard]] AcceptedSocket Release();
 
-  // See ConnectionPlace. `client`: numeric.
-  [[nodiscard]] bool CountFor(std::string_view client) { return place_.CountFor(client); }
+  // See ConnectionLimits::Slot::ChargeTo.
+  [[nodiscard]] bool ChargeTo(std::string_view client) { return slot_.ChargeTo(client); }
 
   void SetDeadline(std::int64_t monotonic_ns) { deadline_ns_ = monotonic_ns; }
   [[nodiscard]] ConnectionTable& table() const { return table_; }
   [[nodiscard]] const std::string& peer() const { return peer_address_; }
   [[nodiscard]] TlsSession* tls() const { return tls_.get(); }
-  // Continues the handshake of tls().
-  [[nodiscard]] TlsSession::Progress ShakeHands();
+  // Advances the TLS handshake.
+  [[nodiscard]] TlsSession::Progress ContinueHandshake();
 
  private:
   friend class ConnectionTable;  // index_, Attach
@@ -88,13 +89,13 @@ class TcpConnection : public std::enable_shared_from_this<TcpConnection>, privat
   ConnectionTable& table_;
   FileDescriptor socket_;
   std::string peer_address_;
-  ConnectionPlace place_;
-  std::unique_ptr<TlsSession> tls_;  // null: bytes travel as they are
+  ConnectionSlot slot_;
+  std::unique_ptr<TlsSession> tls_;  // null for plaintext
   std::int64_t deadline_ns_ = INT64_MAX;
   std::size_t index_ = 0;
   bool open_ = true;
-  bool may_read_ = false;   // there may be bytes of which the loop will not notify again
-  bool has_ended_ = false;  // the loop will not notify of the end again
+  bool may_read_ = false;   // data may be pending that the loop will not report again
+  bool has_ended_ = false;  // the loop will not report EOF again
   bool awaiting_readable_ = false;
   bool awaiting_writable_ = false;
 };

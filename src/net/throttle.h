@@ -1,7 +1,7 @@
-// A token bucket: `rate` tokens a second on average, and at most `rate` at once.
+// A token bucket that allows `rate` tokens a second on average, with bursts of up to `rate`.
 //
-// Shape: stores the time at which the bucket was, or will be, empty, so that no timer refills it.
-// Threads: one at a time.
+// Shape: stores the time at which the bucket was, or will be, empty, so it needs no refill timer.
+// Threads: not thread-safe.
 #pragma once
 
 #include <algorithm>
@@ -17,7 +17,7 @@ class Throttle {
   explicit Throttle(std::uint32_t rate_per_second)
       : cost_ns_(rate_per_second == 0 ? 0 : kNsPerSecond / rate_per_second) {}
 
-  // Takes one token. False: the bucket is empty; try again after RetryAfterMs.
+  // Takes one token. Returns false if the bucket is empty; retry after RetryAfterMs.
   [[nodiscard]] bool Take(std::int64_t monotonic_ns) {
     const std::int64_t start_ns = std::max(empty_at_ns_, monotonic_ns - kNsPerSecond);
     if (start_ns + cost_ns_ > monotonic_ns) {
@@ -27,7 +27,7 @@ class Throttle {
     return true;
   }
 
-  // Until the next token, rounded up.
+  // The time until the next token, rounded up.
   [[nodiscard]] std::uint32_t RetryAfterMs(std::int64_t monotonic_ns) const {
     const std::int64_t wait_ns = std::max<std::int64_t>(empty_at_ns_ + cost_ns_ - monotonic_ns, 0);
     return static_cast<std::uint32_t>((wait_ns + 999'999) / 1'000'000);

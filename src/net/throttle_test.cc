@@ -15,7 +15,7 @@ int TakeAll(Throttle& throttle, std::int64_t now_ns) {
   return taken;
 }
 
-TEST(Throttle, BurstOfOneSecondThenTheRate) {
+TEST(Throttle, AllowsAOneSecondBurstThenTheSteadyRate) {
   Throttle throttle(10);
   EXPECT_EQ(TakeAll(throttle, kNsPerSecond), 10);
   EXPECT_EQ(throttle.RetryAfterMs(kNsPerSecond), 100U);
@@ -23,7 +23,7 @@ TEST(Throttle, BurstOfOneSecondThenTheRate) {
   EXPECT_EQ(TakeAll(throttle, 100 * kNsPerSecond), 10);
 }
 
-TEST(Throttle, ZeroIsNoBound) {
+TEST(Throttle, ZeroMeansUnlimited) {
   Throttle throttle(0);
   EXPECT_EQ(TakeAll(throttle, 0), 1'000);
 }

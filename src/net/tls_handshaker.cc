@@ -12,29 +12,29 @@
 namespace lockstep {
 namespace {
 
-constexpr std::chrono::seconds kFilesInterval{1};
+constexpr std::chrono::seconds kReloadInterval{1};
 constexpr std::chrono::milliseconds kDeadlineInterval{100};
 
 }  // namespace
 
 class TlsHandshaker::Handshake final : public TcpConnection {
  public:
-  Handshake(AcceptedSocket connection, TlsHandshaker& door)
-      : TcpConnection(std::move(connection), door.table_), door_(door) {
-    SetDeadline(table().NowNs() + door_.options_.timeout_ns);
+  Handshake(AcceptedSocket connection, TlsHandshaker& handshaker)
+      : TcpConnection(std::move(connection), handshaker.table_), handshaker_(handshaker) {
+    SetDeadline(table().NowNs() + handshaker_.options_.timeout_ns);
   }
 
   void OnReadable() override {
-    switch (ShakeHands()) {
+    switch (ContinueHandshake()) {
       case TlsSession::Progress::kWaits:
         AwaitReadable();
         return;
       case TlsSession::Progress::kDone:
-        Count(door_.counters_.tls_handshakes);
-        door_.enter_(Release());
+        Count(handshaker_.counters_.tls_handshakes);
+        handshaker_.on_done_(Release());
         return;
       case TlsSession::Progress::kFailed:
-        Count(door_.counters_.tls_handshakes_failed);
+        Count(handshaker_.counters_.tls_handshakes_failed);
         Fail();
         return;
     }
@@ -42,30 +42,31 @@ class TlsHandshaker::Handshake final : public TcpConnection {
   void OnWritable() override {}
   void OnClose() override { table().Remove(*this); }
   void OnDeadline(std::int64_t /*now_ns*/) override {
-    Count(door_.counters_.timeouts);
+    Count(handshaker_.counters_.timeouts);
     Close();
   }
 
  private:
   void Fail() {
-    if (!tls()->PeerSpeaksHttp() || !door_.options_.answer_to_http) {
+    if (!tls()->PeerSpeaksHttp() || !handshaker_.options_.plaintext_response) {
       Close();
       return;
     }
     AcceptedSocket connection = Release();
     connection.tls.reset();
-    EndWith(std::move(connection), door_.options_.answer_to_http());
+    EndWith(std::move(connection), handshaker_.options_.plaintext_response());
   }
 
-  TlsHandshaker& door_;
+  TlsHandshaker& handshaker_;
 };
 
 TlsHandshaker::TlsHandshaker(std::unique_ptr<ServerCertificate> certificate,
-                             TlsHandshakerOptions options, PortCounters& counters, Enter enter)
+                             TlsHandshakerOptions options, PortCounters& counters,
+                             DoneCallback on_done)
     : certificate_(std::move(certificate)),
       options_(std::move(options)),
       counters_(counters),
-      enter_(std::move(enter)),
+      on_done_(std::move(on_done)),
       thread_(options_.thread_name),
       table_(thread_, clock_,
              {.connections_open = counters.connections_open,
@@ -83,11 +84,11 @@ TlsHandshaker::~TlsHandshaker() {
 void TlsHandshaker::Start() {
   thread_.Post([this] { DescribeThread(options_.thread_name, ThreadKind::kPatient); });
   table_.CheckDeadlinesEvery(kDeadlineInterval);
-  thread_.Every(kFilesInterval, [this] { CheckFiles(); });
+  thread_.Every(kReloadInterval, [this] { CheckFiles(); });
   thread_.Start();
 }
 
-void TlsHandshaker::Knock(AcceptedSocket connection) {
+void TlsHandshaker::Enqueue(AcceptedSocket connection) {
   // Shared, because posted work must be copyable.
   thread_.Post([this, shared = std::make_shared<AcceptedSocket>(std::move(connection))] {
     Begin(std::move(*shared));
@@ -98,7 +99,7 @@ void TlsHandshaker::Begin(AcceptedSocket connection) {
   connection.tls = certificate_->Accept(connection.socket.get());
   const auto handshake = std::make_shared<Handshake>(std::move(connection), *this);
   table_.Add(handshake);
-  if (!handshake->has_place()) {
+  if (!handshake->has_slot()) {
     reserved_.Remember(handshake);
   }
   if (handshake->is_open()) {
@@ -107,12 +108,12 @@ void TlsHandshaker::Begin(AcceptedSocket connection) {
 }
 
 void TlsHandshaker::CheckFiles() {
-  const auto taken = certificate_->ReloadIfChanged();
-  if (!taken) {
+  const auto reloaded = certificate_->ReloadIfChanged();
+  if (!reloaded) {
     Count(counters_.tls_certificates_refused);
     std::fprintf(stderr, "%s: the changed certificate is refused, the old one stays in use: %s\n",
-                 options_.thread_name, taken.error().message().c_str());
-  } else if (*taken) {
+                 options_.thread_name, reloaded.error().message().c_str());
+  } else if (*reloaded) {
     std::fprintf(stderr, "%s: new connections get the changed certificate\n", options_.thread_name);
     counters_.tls_certificate_expires_s.store(
         static_cast<std::uint64_t>(certificate_->expires_s()));

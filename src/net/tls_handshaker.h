@@ -1,11 +1,11 @@
-// Where the connections of a port that speaks TLS shake hands, on a thread of its own. A handshake
-// costs as much as a hundred orders, and strangers can ask for it, so the loop that serves orders
-// never does it.
+// Runs a port's TLS handshakes on a dedicated thread. A handshake costs as much as a hundred orders
+// and anyone can start one, so the loop that serves orders never runs it.
 //
-// The thread also checks the certificate's files once a second and uses changed ones for new
-// connections. Each port has its own door, so a flood at one port does not delay logons at another.
-// Lifetime: the destructor ends the thread; `enter` may be called until then.
-// Threads: Knock any.
+// The thread also checks the certificate files once a second and uses changed files for new
+// connections. Each port has its own handshaker, so a flood on one port does not delay logons on
+// another.
+// Lifetime: the destructor stops the thread; `on_done` may be called until then.
+// Threads: any thread may call Enqueue.
 #pragma once
 
 #include <cstddef>
@@ -28,26 +28,26 @@ struct TlsHandshakerOptions {
   const char* thread_name = "tls";  // 15 characters at most
   // A connection that has not finished its handshake after this time is closed.
   std::int64_t timeout_ns = 10'000'000'000;
-  // Handshakes at a time of connections past the bounds of the port.
+  // The max number of concurrent handshakes for connections over the port's limits.
   std::size_t reserved_connections = 32;
-  // Makes the last words to a peer that speaks HTTP without TLS. On the door's thread. Null: such a
-  // peer is closed like any other that fails.
-  std::function<std::string()> answer_to_http = nullptr;
+  // Builds the response to a peer that sends plaintext HTTP; runs on the handshake thread. If null,
+  // such a peer is simply disconnected.
+  std::function<std::string()> plaintext_response = nullptr;
 };
 
 class TlsHandshaker {
  public:
-  using Enter = std::function<void(AcceptedSocket)>;  // on the door's thread
+  using DoneCallback = std::function<void(AcceptedSocket)>;  // runs on the handshake thread
 
-  // `counters` outlive it.
+  // `counters` must outlive the handshaker.
   TlsHandshaker(std::unique_ptr<ServerCertificate> certificate, TlsHandshakerOptions options,
-                PortCounters& counters, Enter enter);
+                PortCounters& counters, DoneCallback on_done);
   ~TlsHandshaker();
   TlsHandshaker(const TlsHandshaker&) = delete;
   TlsHandshaker& operator=(const TlsHandshaker&) = delete;
 
   void Start();
-  void Knock(AcceptedSocket connection);
+  void Enqueue(AcceptedSocket connection);
 
  private:
   class Handshake;
@@ -58,7 +58,7 @@ class TlsHandshaker {
   const std::unique_ptr<ServerCertificate> certificate_;
   const TlsHandshakerOptions options_;
   PortCounters& counters_;
-  const Enter enter_;
+  const DoneCallback on_done_;
   const SystemClock clock_;
   IoThread thread_;
   ConnectionTable table_;

@@ -1,5 +1,5 @@
-// What both ends of a WebSocket know of RFC 6455: kinds of frames, codes, headers, masks and the
-// answer to a handshake's key.
+// The parts of RFC 6455 that client and server share: opcodes, close codes, frame headers, masking
+// and the handshake's accept value.
 //
 // Threads: any.
 #pragma once
@@ -44,7 +44,7 @@ inline constexpr unsigned kWebSocketMasked = 0x80;
 inline constexpr std::size_t kWebSocketMaskBytes = 4;
 using WebSocketMask = std::array<char, kWebSocketMaskBytes>;
 
-// The header of a whole, unmasked frame.
+// The header of an unfragmented, unmasked frame.
 struct WebSocketHeader {
   std::array<char, 10> bytes;
   std::uint8_t size;
@@ -54,13 +54,13 @@ struct WebSocketHeader {
 [[nodiscard]] WebSocketHeader MakeWebSocketHeader(WebSocketOpcode opcode,
                                                   std::size_t payload_bytes);
 
-// Masks `payload`, or takes the mask away.
+// Masks or unmasks `payload` in place.
 void ApplyWebSocketMask(std::span<char> payload, std::span<const char, kWebSocketMaskBytes> mask);
 
-// The payload of a close frame: the code, and as much of `reason` as fits. kNoStatus: empty.
+// Builds a close frame's payload: the code and as much of `reason` as fits. Empty for kNoStatus.
 [[nodiscard]] std::string WebSocketClosePayload(WebSocketCode code, std::string_view reason);
 
-// Sec-WebSocket-Accept for a Sec-WebSocket-Key.
+// Computes Sec-WebSocket-Accept from a Sec-WebSocket-Key.
 [[nodiscard]] std::string WebSocketAcceptValue(std::string_view key);
 
 }  // namespace lockstep

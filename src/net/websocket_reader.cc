@@ -25,13 +25,13 @@ bool IsUtf8(std::string_view text) { return FindInvalidUtf8(text) == std::string
 
 }  // namespace
 
-bool IsCloseCodeOfPeer(std::uint16_t code) {
+bool IsValidCloseCode(std::uint16_t code) {
   return (code >= 1000 && code <= 1014 && code != 1004 && code != 1005 && code != 1006) ||
          (code >= 3000 && code <= 4999);
 }
 
 WebSocketReader::Result WebSocketReader::Next(std::span<char> bytes) {
-  if (was_whole_) {
+  if (was_delivered_) {
     message_.clear();
   }
   if (bytes.size() < 2) {
@@ -45,19 +45,20 @@ WebSocketReader::Result WebSocketReader::Next(std::span<char> bytes) {
   const bool is_known =
       opcode <= WebSocketOpcode::kBinary || (is_control && opcode <= WebSocketOpcode::kPong);
   if ((first & kWebSocketReserved) != 0 || !is_known) {
-    return Fail(WebSocketCode::kProtocolError, "a frame of a kind that was not agreed on");
+    return Fail(WebSocketCode::kProtocolError, "unknown opcode or reserved bit set");
   }
   const bool is_masked = (second & kWebSocketMasked) != 0;
   if (is_masked != (sender_ == Sender::kClient)) {
     return Fail(WebSocketCode::kProtocolError,
-                is_masked ? "a server does not mask its frames" : "a client masks its frames");
+                is_masked ? "server frames must not be masked" : "client frames must be masked");
   }
   const unsigned short_length = second & 0x7FU;
   if (is_control && (!is_final || short_length > kMaxControlBytes)) {
-    return Fail(WebSocketCode::kProtocolError, "a control frame is short and in one piece");
+    return Fail(WebSocketCode::kProtocolError, "control frame is too long or fragmented");
   }
-  if (opcode == (takes_bytes_ ? WebSocketOpcode::kText : WebSocketOpcode::kBinary)) {
-    return Fail(WebSocketCode::kUnsupported, takes_bytes_ ? "binary alone" : "text alone");
+  if (opcode == (is_binary_ ? WebSocketOpcode::kText : WebSocketOpcode::kBinary)) {
+    return Fail(WebSocketCode::kUnsupported,
+                is_binary_ ? "binary messages only" : "text messages only");
   }
   const bool is_first = opcode != WebSocketOpcode::kContinuation;
   if (!is_control && is_first == in_message_) {
@@ -93,48 +94,48 @@ WebSocketReader::Result WebSocketReader::Next(std::span<char> bytes) {
       result = {.kind = Kind::kPong, .payload = text};
       break;
     case WebSocketOpcode::kClose:
-      result = TakeClose(text);
+      result = ParseClose(text);
       break;
     default:
-      result = TakeData(is_first, is_final, text);
+      result = HandleData(is_first, is_final, text);
   }
   result.used = header_bytes + length;
   return result;
 }
 
-WebSocketReader::Result WebSocketReader::TakeData(bool is_first, bool is_last,
-                                                  std::string_view payload) {
+WebSocketReader::Result WebSocketReader::HandleData(bool is_first, bool is_last,
+                                                    std::string_view payload) {
   in_message_ = !is_last;
   std::string_view whole = payload;
   if (!is_first || !is_last) {
     message_ += payload;
-    was_whole_ = is_last;
+    was_delivered_ = is_last;
     if (!is_last) {
       return {.kind = Kind::kFragment};
     }
     whole = message_;
   }
-  if (!takes_bytes_ && !IsUtf8(whole)) {
+  if (!is_binary_ && !IsUtf8(whole)) {
     return Fail(WebSocketCode::kBadPayload, "not UTF-8");
   }
   return {.kind = Kind::kMessage, .payload = whole};
 }
 
-WebSocketReader::Result WebSocketReader::TakeClose(std::string_view payload) {
+WebSocketReader::Result WebSocketReader::ParseClose(std::string_view payload) {
   if (payload.empty()) {
     return {.kind = Kind::kClose, .code = WebSocketCode::kNoStatus};
   }
   if (payload.size() < 2) {
-    return Fail(WebSocketCode::kProtocolError, "half a close code");
+    return Fail(WebSocketCode::kProtocolError, "truncated close code");
   }
   const auto code = static_cast<std::uint16_t>(ReadBigEndian({payload.data(), 2}));
-  if (!IsCloseCodeOfPeer(code)) {
-    return Fail(WebSocketCode::kProtocolError, "not a close code");
+  if (!IsValidCloseCode(code)) {
+    return Fail(WebSocketCode::kProtocolError, "invalid close code");
   }
   if (!IsUtf8(payload.substr(2))) {
     return Fail(WebSocketCode::kBadPayload, "not UTF-8");
   }
-  // Codes from 3000 on are defined by the peer, and have no name here.
+  // Codes from 3000 up are application-defined and have no enumerator.
   // NOLINTNEXTLINE(clang-analyzer-optin.core.EnumCastOutOfRange)
   const auto named = static_cast<WebSocketCode>(code);
   return {.kind = Kind::kClose, .code = named, .reason = payload.substr(2)};

@@ -1,6 +1,6 @@
-// One file of the web page, as it is compiled into the program.
+// One file of the web UI, compiled into the program.
 //
-// Lifetime: the program's.
+// Lifetime: static.
 // Threads: any.
 #pragma once
 
@@ -10,13 +10,13 @@
 namespace lockstep {
 
 struct PageFile {
-  std::string_view path;  // of the request: /, /ops, /assets/index-Bx1.js
+  std::string_view path;  // request path: /, /ops, /assets/index-Bx1.js
   std::string_view content_type;
   std::string_view plain;
   std::string_view gzip;
 };
 
-// The files of web/dist. Empty: the program was built without them.
+// Returns the files of web/dist; empty if the program was built without them.
 [[nodiscard]] std::span<const PageFile> BuiltPageFiles();
 
 }  // namespace lockstep

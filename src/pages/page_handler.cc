@@ -15,13 +15,13 @@ HttpReply PlainText(unsigned status, std::string text) {
   return {.status = status, .body = std::move(text), .content_type = kPlainText};
 }
 
-// Scripts and styles come from this server alone, and texts cannot become markup.
+// Allows scripts and styles only from this server, and stops strings from becoming markup.
 std::string SecurityPolicy(const std::vector<std::string>& nodes) {
   std::string policy =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'";
   for (const std::string& node : nodes) {
     policy += " " + node;
-    // http://host becomes ws://host, and https://host wss://host.
+    // http://host becomes ws://host, and https://host becomes wss://host.
     policy += " ws" + node.substr(std::string_view("http").size());
   }
   return policy +
@@ -38,12 +38,12 @@ PageHandler::PageHandler(std::span<const PageFile> files, Options options)
       security_policy_(SecurityPolicy(options.nodes)) {}
 
 void PageHandler::Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
-  responder->Send(AnswerTo(request));
+  responder->Send(BuildReply(request));
 }
 
-HttpReply PageHandler::AnswerTo(const HttpRequest& request) const {
+HttpReply PageHandler::BuildReply(const HttpRequest& request) const {
   if (request.method() != HttpMethod::kGet && request.method() != HttpMethod::kHead) {
-    HttpReply reply = PlainText(405, "GET and HEAD alone\n");
+    HttpReply reply = PlainText(405, "Only GET and HEAD are allowed.\n");
     reply.headers = {{"Allow", "GET, HEAD"}};
     return reply;
   }
@@ -59,9 +59,9 @@ HttpReply PageHandler::AnswerTo(const HttpRequest& request) const {
                                            "./dev build includes it (docs/web.md).\n"
                                          : "There is nothing at this path.\n");
   }
-  const bool takes_gzip = ListsToken(request.Header("Accept-Encoding"), "gzip");
+  const bool accepts_gzip = ListsToken(request.Header("Accept-Encoding"), "gzip");
   HttpReply reply;
-  reply.body = takes_gzip ? file->gzip : file->plain;
+  reply.body = accepts_gzip ? file->gzip : file->plain;
   reply.content_type = file->content_type;
   reply.headers = {
       {"Cache-Control", is_page ? "no-cache" : "public, max-age=31536000, immutable"},
@@ -70,14 +70,14 @@ HttpReply PageHandler::AnswerTo(const HttpRequest& request) const {
       {"Content-Security-Policy", security_policy_},
       {"Referrer-Policy", "no-referrer"},
   };
-  if (takes_gzip) {
+  if (accepts_gzip) {
     reply.headers.emplace_back("Content-Encoding", "gzip");
   }
   return reply;
 }
 
 HttpReply PageHandler::VisitorKey(const HttpRequest& request) const {
-  // Browsers send `Origin` for pages of other servers: those must not read the key.
+  // Browsers send `Origin` on cross-origin requests, which must not be able to read the key.
   if (visitor_key_.empty() || !request.Header("Origin").empty()) {
     return {.status = 204, .body = {}};
   }

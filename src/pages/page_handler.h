@@ -1,12 +1,11 @@
-// Answers requests for the web pages and their files.
+// Serves the web UI's pages and assets.
 //
 //   /, /ops, /clusters
-//              the pages for traders, operators, and operators of several clusters; browsers ask for
-//              them each time
-//   /assets/…  their other files; a new build has new names, so browsers keep them for a year
-//   /dev/key   the key of the demo's visitor as JSON; 204: there is none
+//              the trading, operations and multi-cluster pages; revalidated on each load
+//   /assets/…  scripts and styles; each build has new file names, so browsers cache them for a year
+//   /dev/key   the demo visitor's API key as JSON; 204 if there is none
 //
-// A request costs one copy of the file, at most some 60 KB.
+// Cost: one copy of the file per request, at most about 60 KB.
 // Threads: the trading loop.
 #pragma once
 
@@ -24,12 +23,12 @@ namespace lockstep {
 class PageHandler final : public HttpHandler {
  public:
   struct Options {
-    // Addresses of the cluster's nodes as clients write them, http://host:port. The pages may
-    // connect to them, and to their own server.
+    // The client-facing addresses of the cluster's nodes, as http://host:port. The pages may
+    // connect only to these and to their own server.
     std::vector<std::string> nodes;
-    // {"apiKey":…,"secretKey":…}. Empty: only a --dev exchange has a visitor.
+    // {"apiKey":…,"secretKey":…}. Empty unless the exchange runs with --dev.
     std::string visitor_key;
-    // The path of a page, which appears at the paths of all pages. Empty: each has its own.
+    // If set, the page at this path is served at every page path.
     std::string only_page = {};
   };
 
@@ -40,7 +39,7 @@ class PageHandler final : public HttpHandler {
   void SetVisitorKey(std::string key) { visitor_key_ = std::move(key); }
 
  private:
-  [[nodiscard]] HttpReply AnswerTo(const HttpRequest& request) const;
+  [[nodiscard]] HttpReply BuildReply(const HttpRequest& request) const;
   [[nodiscard]] HttpReply VisitorKey(const HttpRequest& request) const;
 
   std::span<const PageFile> files_;

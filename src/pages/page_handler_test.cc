@@ -40,7 +40,7 @@ class Request final : public HttpRequest {
   std::map<std::string, std::string> headers_;
 };
 
-class Kept final : public HttpResponder {
+class CapturingResponder final : public HttpResponder {
  public:
   void Send(HttpReply reply) override { reply_ = std::move(reply); }
   [[nodiscard]] const HttpReply& reply() const { return reply_; }
@@ -49,15 +49,15 @@ class Kept final : public HttpResponder {
   HttpReply reply_;
 };
 
-HttpReply Ask(PageHandler& handler, const std::string& path,
-              std::map<std::string, std::string> headers = {},
-              HttpMethod method = HttpMethod::kGet) {
-  const auto kept = std::make_shared<Kept>();
-  handler.Handle(Request(method, path, std::move(headers)), kept);
-  return kept->reply();
+HttpReply Fetch(PageHandler& handler, const std::string& path,
+                std::map<std::string, std::string> headers = {},
+                HttpMethod method = HttpMethod::kGet) {
+  const auto responder = std::make_shared<CapturingResponder>();
+  handler.Handle(Request(method, path, std::move(headers)), responder);
+  return responder->reply();
 }
 
-std::string HeaderOf(const HttpReply& reply, std::string_view name) {
+std::string FindHeader(const HttpReply& reply, std::string_view name) {
   for (const auto& [header, value] : reply.headers) {
     if (header == name) {
       return value;
@@ -66,50 +66,50 @@ std::string HeaderOf(const HttpReply& reply, std::string_view name) {
   return {};
 }
 
-TEST(PageHandlerTest, BrowsersKeepTheFilesButAskForThePageEachTime) {
+TEST(PageHandlerTest, AssetsAreCachedButPagesAreRevalidated) {
   PageHandler handler(kFiles, {});
-  const HttpReply page = Ask(handler, "/");
+  const HttpReply page = Fetch(handler, "/");
   EXPECT_EQ(page.status, 200U);
   EXPECT_EQ(page.body, "<!doctype html>");
   EXPECT_EQ(page.content_type, "text/html; charset=utf-8");
-  EXPECT_EQ(HeaderOf(page, "Cache-Control"), "no-cache");
-  EXPECT_EQ(HeaderOf(Ask(handler, "/ops"), "Cache-Control"), "no-cache");
-  const HttpReply script = Ask(handler, "/assets/main-1.js", {{"Accept-Encoding", "br, gzip"}});
+  EXPECT_EQ(FindHeader(page, "Cache-Control"), "no-cache");
+  EXPECT_EQ(FindHeader(Fetch(handler, "/ops"), "Cache-Control"), "no-cache");
+  const HttpReply script = Fetch(handler, "/assets/main-1.js", {{"Accept-Encoding", "br, gzip"}});
   EXPECT_EQ(script.body, "packed script");
-  EXPECT_EQ(HeaderOf(script, "Content-Encoding"), "gzip");
-  EXPECT_EQ(HeaderOf(script, "Cache-Control"), "public, max-age=31536000, immutable");
-  EXPECT_EQ(Ask(handler, "/assets/main-2.js").status, 404U);
-  EXPECT_EQ(Ask(handler, "/", {}, HttpMethod::kPost).status, 405U);
+  EXPECT_EQ(FindHeader(script, "Content-Encoding"), "gzip");
+  EXPECT_EQ(FindHeader(script, "Cache-Control"), "public, max-age=31536000, immutable");
+  EXPECT_EQ(Fetch(handler, "/assets/main-2.js").status, 404U);
+  EXPECT_EQ(Fetch(handler, "/", {}, HttpMethod::kPost).status, 405U);
 }
 
 TEST(PageHandlerTest, ThePageMayConnectToTheNodesAndNowhereElse) {
   PageHandler handler(kFiles, {.nodes = {"http://a:8080", "https://b:8080"}, .visitor_key = {}});
-  const std::string policy = HeaderOf(Ask(handler, "/"), "Content-Security-Policy");
+  const std::string policy = FindHeader(Fetch(handler, "/"), "Content-Security-Policy");
   EXPECT_TRUE(policy.starts_with("default-src 'none'; script-src 'self'; ")) << policy;
   EXPECT_TRUE(
       policy.contains("connect-src 'self' http://a:8080 ws://a:8080 https://b:8080 wss://b:8080; "))
       << policy;
 }
 
-TEST(PageHandlerTest, OnlyThePageOfThisServerReadsTheVisitorsKey) {
+TEST(PageHandlerTest, VisitorKeyIsSameOriginOnly) {
   PageHandler demo(kFiles, {.nodes = {}, .visitor_key = R"({"apiKey":"a"})"});
-  EXPECT_EQ(Ask(demo, "/dev/key").body, R"({"apiKey":"a"})");
-  EXPECT_EQ(Ask(demo, "/dev/key", {{"Origin", "https://elsewhere.example"}}).status, 204U);
+  EXPECT_EQ(Fetch(demo, "/dev/key").body, R"({"apiKey":"a"})");
+  EXPECT_EQ(Fetch(demo, "/dev/key", {{"Origin", "https://elsewhere.example"}}).status, 204U);
   PageHandler real(kFiles, {});
-  EXPECT_EQ(Ask(real, "/dev/key").status, 204U);
+  EXPECT_EQ(Fetch(real, "/dev/key").status, 204U);
 }
 
 TEST(PageHandlerTest, ACoordinatorHasOnePage) {
   PageHandler handler(kFiles, {.nodes = {}, .visitor_key = {}, .only_page = "/clusters"});
   for (const char* path : {"/", "/ops", "/clusters"}) {
-    EXPECT_EQ(Ask(handler, path).body, "<!doctype html><title>Clusters") << path;
+    EXPECT_EQ(Fetch(handler, path).body, "<!doctype html><title>Clusters") << path;
   }
-  EXPECT_EQ(Ask(handler, "/assets/main-1.js").body, "start()");
+  EXPECT_EQ(Fetch(handler, "/assets/main-1.js").body, "start()");
 }
 
-TEST(PageHandlerTest, AProgramWithoutThePageSaysSo) {
+TEST(PageHandlerTest, ExplainsWhenBuiltWithoutPages) {
   PageHandler handler({}, {});
-  const HttpReply reply = Ask(handler, "/");
+  const HttpReply reply = Fetch(handler, "/");
   EXPECT_EQ(reply.status, 404U);
   EXPECT_TRUE(reply.body.contains("./dev build")) << reply.body;
 }

@@ -1,11 +1,11 @@
-// How many files and sockets the process may have open.
+// The process's limit on open files and sockets.
 #pragma once
 
 #include <cstddef>
 
 namespace lockstep {
 
-// Raises the soft limit to the hard one and returns it.
+// Raises the soft limit to the hard limit and returns the limit in effect.
 std::size_t RaiseDescriptorLimit();
 
 }  // namespace lockstep

@@ -1,5 +1,4 @@
-// A fork copies the page table, and the caller waits meanwhile: the more memory a process has, the
-// longer.
+// fork() blocks its caller while it copies the page tables, so it slows down as the process grows.
 #pragma once
 
 #include <cstddef>
@@ -7,9 +6,9 @@
 
 namespace lockstep {
 
-// Excludes the whole pages inside `memory` from every later fork: the child must not touch them.
-// For rings and buffers that a snapshot does not need. A failure is ignored: the fork is only
-// slower.
+// Excludes the whole pages inside `memory` from all later forks; the child must not touch them. Use
+// it for rings and buffers that a snapshot does not need. Errors are ignored, because they only
+// make the fork slower.
 void KeepOutOfForks(std::span<std::byte> memory);
 
 }  // namespace lockstep

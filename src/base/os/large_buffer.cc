@@ -20,19 +20,19 @@ LargeBuffer MakeLargeBuffer(std::size_t bytes) {
   return {static_cast<std::byte*>(memory), LargeBufferDeleter{bytes}};
 }
 
-bool TakeMemoryAhead(std::span<const std::byte> piece, std::size_t& taken) {
-  // Other threads that change the process's mappings wait meanwhile. With this step that is less
-  // than a millisecond, even where a page takes 18 µs.
+bool TakeMemoryAhead(std::span<const std::byte> memory, std::size_t& prefaulted) {
+  // madvise blocks other threads that change the process's mappings. This step size keeps the wait
+  // under a millisecond, even at 18 µs per page.
   constexpr std::size_t kStep = std::size_t{128} << 10U;
-  if (taken >= piece.size()) {
+  if (prefaulted >= memory.size()) {
     return false;
   }
-  const std::size_t step = std::min(piece.size() - taken, kStep);
-  const auto begin = reinterpret_cast<std::uintptr_t>(piece.data()) + taken;
-  const std::uintptr_t in_page = begin % static_cast<std::uintptr_t>(sysconf(_SC_PAGESIZE));
-  // If the system refuses, the pages are only slower later.
-  madvise(reinterpret_cast<void*>(begin - in_page), in_page + step, MADV_POPULATE_WRITE);
-  taken += step;
+  const std::size_t step = std::min(memory.size() - prefaulted, kStep);
+  const auto begin = reinterpret_cast<std::uintptr_t>(memory.data()) + prefaulted;
+  const std::uintptr_t page_offset = begin % static_cast<std::uintptr_t>(sysconf(_SC_PAGESIZE));
+  // If madvise fails, the pages are simply faulted in on first use.
+  madvise(reinterpret_cast<void*>(begin - page_offset), page_offset + step, MADV_POPULATE_WRITE);
+  prefaulted += step;
   return true;
 }
 

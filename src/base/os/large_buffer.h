@@ -1,6 +1,6 @@
-// Buffers of hundreds of megabytes, mapped straight from the system. On a virtual machine new
-// memory is expensive: a page that the host has to find first takes 10 µs. So pages are reserved
-// while there is nothing else to do, or when they are used, but not all of them at the start.
+// Buffers of hundreds of megabytes, allocated directly with mmap. New memory is expensive on a
+// virtual machine: a page that the host must first provide takes 10 µs. Pages are therefore faulted
+// in during idle time or on first use, not all at startup.
 #pragma once
 
 #include <cstddef>
@@ -15,12 +15,12 @@ struct LargeBufferDeleter {
 };
 using LargeBuffer = std::unique_ptr<std::byte[], LargeBufferDeleter>;
 
-// All bytes are zero. Ends the process if the address space has no room.
+// Returns a zero-filled buffer. Aborts if the address space is exhausted.
 [[nodiscard]] LargeBuffer MakeLargeBuffer(std::size_t bytes);
 
-// Reserves the next pages of `piece`, so that no thread has to wait for them later, and adds their
-// size to `taken`, which starts at 0. False: all pages are reserved. Any thread; the contents do
-// not change.
-bool TakeMemoryAhead(std::span<const std::byte> piece, std::size_t& taken);
+// Faults in the next pages of `memory`, so that no thread stalls on them later, and adds their size
+// to `prefaulted`, which starts at 0. Returns false once all pages are done. Leaves the contents
+// unchanged and may run on any thread.
+bool TakeMemoryAhead(std::span<const std::byte> memory, std::size_t& prefaulted);
 
 }  // namespace lockstep

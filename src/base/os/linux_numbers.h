@@ -1,5 +1,5 @@
-// Numbers of Linux 5.14 that the headers of glibc before 2.35 lack. conda-forge's compilers use such
-// headers on every system. x86-64 and arm64 have the same numbers.
+// Linux 5.14 constants that are missing from glibc headers before 2.35, which conda-forge's
+// compilers use on every system. The values are the same on x86-64 and arm64.
 #pragma once
 // IWYU pragma: always_keep
 
@@ -10,7 +10,7 @@
 #define MADV_POPULATE_WRITE 23
 #endif
 
-// Call these through syscall(), because those versions of glibc have no functions for them either.
+// Call these through syscall(), because those glibc versions have no wrappers for them either.
 #ifndef SYS_close_range
 #define SYS_close_range 436
 #endif

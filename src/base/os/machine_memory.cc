@@ -7,8 +7,8 @@
 namespace lockstep {
 namespace {
 
-// The number at the start of a file. INT64_MAX: no such file, or no number ("max" means no limit).
-std::int64_t NumberIn(const std::string& path) {
+// Reads the number at the start of a file. INT64_MAX: no such file, or no number ("max").
+std::int64_t ReadNumber(const std::string& path) {
   std::ifstream file(path);
   std::int64_t number = 0;
   return file >> number ? number : INT64_MAX;
@@ -22,21 +22,21 @@ std::int64_t MachineBytes(const std::string& root) {
   return file >> name >> kibibytes && name == "MemTotal:" ? kibibytes * 1'024 : INT64_MAX;
 }
 
-// The smallest limit of a control group and of the groups above it. In a container the group's own
-// path may not be visible; then the limit is in the top directory.
+// Returns the lowest limit of a cgroup and its ancestors. In a container the cgroup's own path may
+// not be visible; the limit is then in the root directory.
 std::int64_t GroupBytes(const std::string& hierarchy, std::string group, const char* file) {
-  std::int64_t least = INT64_MAX;
+  std::int64_t lowest = INT64_MAX;
   for (;;) {
-    least = std::min(least, NumberIn(hierarchy + group + "/" + file));
+    lowest = std::min(lowest, ReadNumber(hierarchy + group + "/" + file));
     if (group.empty()) {
-      return least;
+      return lowest;
     }
     group.resize(group.find_last_of('/') == std::string::npos ? 0 : group.find_last_of('/'));
   }
 }
 
-// Whether "cpu,memory" names memory.
-bool NamesMemory(std::string_view controllers) {
+// Whether a controller list such as "cpu,memory" includes the memory controller.
+bool HasMemoryController(std::string_view controllers) {
   return ("," + std::string(controllers) + ",").contains(",memory,");
 }
 
@@ -45,7 +45,7 @@ bool NamesMemory(std::string_view controllers) {
 std::int64_t UsableMemoryBytes(const std::string& root) {
   std::int64_t bytes = MachineBytes(root);
   std::ifstream groups(root + "/proc/self/cgroup");
-  // "0::/system.slice/lockstep.service" of version 2, "4:memory:/docker/…" of version 1.
+  // "0::/system.slice/lockstep.service" in cgroup v2, "4:memory:/docker/…" in v1.
   for (std::string line; std::getline(groups, line);) {
     const auto first = line.find(':');
     const auto second = first == std::string::npos ? first : line.find(':', first + 1);
@@ -56,7 +56,7 @@ std::int64_t UsableMemoryBytes(const std::string& root) {
     const std::string group = line.substr(second + 1);
     if (controllers.empty()) {
       bytes = std::min(bytes, GroupBytes(root + "/sys/fs/cgroup", group, "memory.max"));
-    } else if (NamesMemory(controllers)) {
+    } else if (HasMemoryController(controllers)) {
       bytes = std::min(bytes,
                        GroupBytes(root + "/sys/fs/cgroup/memory", group, "memory.limit_in_bytes"));
     }

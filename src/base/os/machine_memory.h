@@ -7,8 +7,8 @@
 
 namespace lockstep {
 
-// In bytes, without swap. INT64_MAX: unknown. Reads a few files in /proc and /sys; tests put the
-// directory `root` in front of their paths.
+// Returns bytes, excluding swap, or INT64_MAX if unknown. Reads a few files in /proc and /sys;
+// tests pass `root` as a prefix for those paths.
 [[nodiscard]] std::int64_t UsableMemoryBytes(const std::string& root = "");
 
 }  // namespace lockstep

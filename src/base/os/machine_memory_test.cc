@@ -28,14 +28,14 @@ class MachineMemoryTest : public ::testing::Test {
 
 constexpr std::int64_t kGibibyte = std::int64_t{1} << 30;
 
-TEST_F(MachineMemoryTest, IsThatOfTheMachineWhereNothingIsLimited) {
+TEST_F(MachineMemoryTest, UsesPhysicalMemoryWithoutACgroupLimit) {
   EXPECT_EQ(UsableMemoryBytes(root_), 2 * kGibibyte);
   Write("/proc/self/cgroup", "0::/system.slice/lockstep.service\n");
   Write("/sys/fs/cgroup/system.slice/lockstep.service/memory.max", "max\n");
   EXPECT_EQ(UsableMemoryBytes(root_), 2 * kGibibyte);
 }
 
-TEST_F(MachineMemoryTest, IsTheLeastLimitOfTheGroupsAroundTheProcess) {
+TEST_F(MachineMemoryTest, UsesTheLowestLimitInTheCgroupHierarchy) {
   Write("/proc/self/cgroup", "0::/system.slice/lockstep.service\n");
   Write("/sys/fs/cgroup/system.slice/lockstep.service/memory.max", "1610612736\n");
   EXPECT_EQ(UsableMemoryBytes(root_), 3 * kGibibyte / 2);
@@ -49,7 +49,7 @@ TEST_F(MachineMemoryTest, FindsTheLimitOfAContainerThatDoesNotSeeItsOwnPath) {
   EXPECT_EQ(UsableMemoryBytes(root_), kGibibyte);
 }
 
-TEST_F(MachineMemoryTest, IsWithoutBoundWhereTheSystemDoesNotSay) {
+TEST_F(MachineMemoryTest, IsUnlimitedWhenUnknown) {
   std::filesystem::remove_all(root_);
   EXPECT_EQ(UsableMemoryBytes(root_), INT64_MAX);
 }

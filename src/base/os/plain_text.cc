@@ -15,17 +15,18 @@
 namespace lockstep {
 namespace {
 
-// "exchange.toml" for "exchange.toml.txt" and the reverse. Empty: there is no such file either.
-std::string NearbyName(const std::string& path) {
-  constexpr std::string_view kEnding = ".txt";
-  const std::string other = path.ends_with(kEnding) ? path.substr(0, path.size() - kEnding.size())
-                                                    : path + std::string(kEnding);
+// Maps "exchange.toml.txt" to "exchange.toml" and vice versa. Empty if that file is missing too.
+std::string FindSimilarFile(const std::string& path) {
+  constexpr std::string_view kExtension = ".txt";
+  const std::string other = path.ends_with(kExtension)
+                                ? path.substr(0, path.size() - kExtension.size())
+                                : path + std::string(kExtension);
   std::error_code ignored;
   return std::filesystem::is_regular_file(other, ignored) ? other : std::string();
 }
 
 // "\r\n" and '\r' become '\n'.
-void UnifyLineEnds(std::string& text) {
+void NormalizeLineEndings(std::string& text) {
   std::size_t to = 0;
   for (std::size_t from = 0; from < text.size(); ++from) {
     if (text[from] == '\r') {
@@ -38,8 +39,8 @@ void UnifyLineEnds(std::string& text) {
   text.resize(to);
 }
 
-// In UTF-8, without the byte-order mark.
-std::string Decoded(std::string_view bytes, const TextStart& start) {
+// Converts to UTF-8 and strips the byte-order mark.
+std::string DecodeText(std::string_view bytes, const TextStart& start) {
   bytes.remove_prefix(start.mark_bytes);
   std::string text;
   if (start.encoding == TextEncoding::kUtf8) {
@@ -53,7 +54,7 @@ std::string Decoded(std::string_view bytes, const TextStart& start) {
 }  // namespace
 
 std::string PlainLine(std::string_view line) {
-  std::string text = Decoded(line, LookAtStart(line.substr(0, kTextStartBytes)));
+  std::string text = DecodeText(line, LookAtStart(line.substr(0, kTextStartBytes)));
   text.resize(std::min(text.find_first_of("\r\n"), text.size()));
   return text;
 }
@@ -63,13 +64,13 @@ Result<std::string> PlainText(std::string_view bytes, const std::string& name) {
   if (!start.other_kind.empty()) {
     return Error(StatusCode::kInvalidArgument, name + " is " + std::string(start.other_kind));
   }
-  std::string text = Decoded(bytes, start);
+  std::string text = DecodeText(bytes, start);
   if (text.contains('\0')) {
     return Error(StatusCode::kInvalidArgument,
                  name + " is not a text file: it contains zero bytes");
   }
   if (text.contains('\r')) {
-    UnifyLineEnds(text);
+    NormalizeLineEndings(text);
   }
   return text;
 }
@@ -77,7 +78,7 @@ Result<std::string> PlainText(std::string_view bytes, const std::string& name) {
 Result<std::string> ReadTextFile(const std::string& path) {
   const FileDescriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file.IsOpen() && errno == ENOENT) {
-    const std::string other = NearbyName(path);
+    const std::string other = FindSimilarFile(path);
     return Error(StatusCode::kNotFound, path + ": there is no such file" +
                                             (other.empty() ? "" : ", but there is " + other));
   }

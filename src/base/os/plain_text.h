@@ -1,4 +1,4 @@
-// Reads small text files that a person has written: settings, keys, certificates.
+// Reads small text files that users edit: settings, keys, certificates.
 //
 // Threads: any.
 #pragma once
@@ -11,23 +11,21 @@
 
 namespace lockstep {
 
-// No file of this kind is as large as this; a larger one is a mistake.
+// Such files are never this large, so a larger one is the wrong file.
 inline constexpr std::size_t kMaxTextFileBytes = std::size_t{1} << 20U;
 
-// The whole text in UTF-8, without a byte-order mark and with '\n' as the only line end, whatever
-// the editor wrote. Text that is neither UTF-8 nor UTF-16 stays as it is.
+// Returns the text as UTF-8, without a byte-order mark and with '\n' line endings, whatever the
+// editor wrote. Text that is neither UTF-8 nor UTF-16 is not converted.
 //
-// Errors: kNotFound: names a file with almost the same name if there is one, because Windows hides
-// endings such as ".txt". kIoError. kInvalidArgument: a directory, not a text, or larger than
-// kMaxTextFileBytes.
+// Errors: kNotFound, which suggests a similarly named file if one exists, because Windows hides
+// extensions such as ".txt"; kIoError; kInvalidArgument for a directory, a binary file or a file
+// larger than kMaxTextFileBytes.
 [[nodiscard]] Result<std::string> ReadTextFile(const std::string& path);
 
-// The same for text that does not come from a file. `name` says in the error where the text is
-// from.
+// Like ReadTextFile, for text from another source. `name` identifies the source in errors.
 [[nodiscard]] Result<std::string> PlainText(std::string_view bytes, const std::string& name);
 
-// One line that does not come from a file, for example a password: removes the byte-order mark and
-// the line end, and refuses nothing.
+// Strips the byte-order mark and line ending from a single line, such as a password. Never fails.
 [[nodiscard]] std::string PlainLine(std::string_view line);
 
 }  // namespace lockstep

@@ -25,7 +25,7 @@ std::string Utf16(std::u16string_view text, bool big_endian) {
   return bytes;
 }
 
-TEST(PlainTextTest, IsTheSameWhateverTheEditor) {
+TEST(PlainTextTest, NormalizesEncodingAndLineEndings) {
   const std::string plain = "a = 1\nb = \"\xC3\xA9\xF0\x9F\x98\x80\"\n";
   const std::u16string wide = u"a = 1\nb = \"\u00E9\U0001F600\"\n";
   EXPECT_EQ(PlainText(plain, "x").value(), plain);
@@ -38,14 +38,14 @@ TEST(PlainTextTest, IsTheSameWhateverTheEditor) {
   }
 }
 
-TEST(PlainTextTest, OfALineNothingIsRefused) {
+TEST(PlainTextTest, PlainLineAcceptsAnyInput) {
   EXPECT_EQ(PlainLine("\xEF\xBB\xBFsecret \r"), "secret ");
   EXPECT_EQ(PlainLine(Utf16(u"\uFEFFsecret\r", false)), "secret");
   EXPECT_EQ(PlainLine("BZh91AY& is a password"), "BZh91AY& is a password");
   EXPECT_EQ(PlainLine(""), "");
 }
 
-TEST(PlainTextTest, NamesWhatIsNoText) {
+TEST(PlainTextTest, ExplainsWhyInputIsNotText) {
   EXPECT_NE(PlainText("PK\x03\x04rest", "x.toml").error().message().find("x.toml is a ZIP"),
             std::string::npos);
   EXPECT_NE(PlainText("a\0b"s, "x").error().message().find("zero bytes"), std::string::npos);
@@ -55,7 +55,7 @@ TEST(PlainTextTest, NamesWhatIsNoText) {
   EXPECT_NE(endless.error().message().find("larger than 1 MiB"), std::string::npos);
 }
 
-TEST(PlainTextTest, NamesTheFileWhoseEndingWindowsHides) {
+TEST(PlainTextTest, SuggestsFileWithHiddenExtension) {
   const std::string path = testing::TempDir() + "exchange-" + std::to_string(getpid()) + ".toml";
   std::ofstream(path + ".txt") << "x";
   const auto missing = ReadTextFile(path);
@@ -65,7 +65,7 @@ TEST(PlainTextTest, NamesTheFileWhoseEndingWindowsHides) {
   std::remove((path + ".txt").c_str());
 }
 
-// All UTF-16 becomes valid UTF-8, converted in one piece or in many.
+// Any UTF-16 input becomes valid UTF-8, whether converted in one call or incrementally.
 TEST(TextEncodingTest, AnyUtf16BecomesUtf8) {
   std::mt19937 random(18);
   for (int i = 0; i < 5'000; ++i) {
@@ -79,16 +79,16 @@ TEST(TextEncodingTest, AnyUtf16BecomesUtf8) {
     AppendUtf16(bytes, encoding, whole);
     EXPECT_EQ(FindInvalidUtf8(whole), std::string::npos);
     std::string pieces;
-    std::string waiting;
+    std::string pending;
     for (const char byte : bytes) {
-      waiting.push_back(byte);
-      waiting.erase(0, AppendUtf16(waiting, encoding, pieces));
+      pending.push_back(byte);
+      pending.erase(0, AppendUtf16(pending, encoding, pieces));
     }
     EXPECT_EQ(pieces, whole);
   }
 }
 
-TEST(TextEncodingTest, FindsWhatIsNotUtf8) {
+TEST(TextEncodingTest, FindsInvalidUtf8) {
   EXPECT_EQ(FindInvalidUtf8("caf\xC3\xA9"), std::string::npos);
   EXPECT_EQ(FindInvalidUtf8("caf\xE9 x"), 3U);
   for (const char* bad : {"\xC0\x80", "\xED\xA0\x80", "\xF5\x80\x80\x80", "\xE2\x82", "\x80"}) {

@@ -77,8 +77,8 @@ Result<std::size_t> ReadAt(int fd, const std::string& path, std::span<std::byte>
 }
 
 Status SyncData(int fd, const std::string& path) {
-  // Never repeated: after a failed sync the kernel may have dropped the dirty pages, so a second
-  // one may succeed although the bytes are lost.
+  // Never retry: after a failed sync the kernel may have dropped the dirty pages, so a second sync
+  // can succeed even though the data is lost.
   if (fdatasync(fd) != 0) {
     return IoError(path, "fdatasync", errno);
   }
@@ -111,11 +111,11 @@ Status MakeDirectories(const std::string& path) {
 }
 
 Result<std::int64_t> FileBytes(int fd, const std::string& path) {
-  struct stat facts{};
-  if (fstat(fd, &facts) != 0) {
+  struct stat info{};
+  if (fstat(fd, &info) != 0) {
     return std::unexpected(IoError(path, "fstat", errno));
   }
-  return static_cast<std::int64_t>(facts.st_size);
+  return static_cast<std::int64_t>(info.st_size);
 }
 
 Result<std::vector<std::string>> ListFiles(const std::string& path) {

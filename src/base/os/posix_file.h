@@ -1,5 +1,5 @@
-// The few file operations that the log and the snapshots need. Each error names path, call and
-// errno.
+// The file operations that the log and snapshots need. Each error names the path, the system call
+// and errno.
 #pragma once
 
 #include <cstddef>
@@ -57,7 +57,7 @@ Status RemoveFile(const std::string& path);
 Status MakeDirectories(const std::string& path);
 Result<std::int64_t> FileBytes(int fd, const std::string& path);
 
-// Names of the plain files in a directory, sorted.
+// Returns the names of the regular files in a directory, sorted.
 Result<std::vector<std::string>> ListFiles(const std::string& path);
 
 }  // namespace lockstep

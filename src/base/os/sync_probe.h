@@ -1,4 +1,4 @@
-// Measures how long a disk takes to make a small write durable, as the log needs it.
+// Measures how long a disk takes to make a small write durable, as a log append does.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace lockstep {
 
-// Adds the nanoseconds of `writes` calls of pwrite with fdatasync, a millisecond apart, on a file
-// whose blocks exist already. The file is 16 MiB, in `directory`, and removed at the end. kIoError.
+// Records the latency of `writes` pwrite and fdatasync pairs, a millisecond apart. Uses a
+// preallocated 16 MiB file in `directory` and removes it afterwards. Errors: kIoError.
 [[nodiscard]] Status MeasureSyncs(const std::string& directory, int writes, Histogram& latency_ns);
 
 }  // namespace lockstep

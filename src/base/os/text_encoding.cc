@@ -53,7 +53,7 @@ void AppendUtf8(char32_t character, std::string& to) {
   }
 }
 
-// Number of bytes of the first character of `text`; 0: it is not valid UTF-8.
+// Returns the length in bytes of the first character of `text`, or 0 if it is not valid UTF-8.
 std::size_t CharacterBytes(std::string_view text) {
   const auto byte = [text](std::size_t at) {
     return at < text.size() ? static_cast<unsigned char>(text[at]) : 0U;
@@ -72,7 +72,7 @@ std::size_t CharacterBytes(std::string_view text) {
       return 0;
     }
   }
-  // Longer than necessary, half a surrogate pair, or beyond the last character.
+  // An overlong encoding, a surrogate, or a code point above U+10FFFF.
   const bool is_bad = (first == 0xE0 && byte(1) < 0xA0) || (first == 0xED && byte(1) >= 0xA0) ||
                       (first == 0xF0 && byte(1) < 0x90) || (first == 0xF4 && byte(1) >= 0x90);
   return is_bad ? 0 : size;

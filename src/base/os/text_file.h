@@ -1,6 +1,6 @@
 // Small text files that are always replaced as a whole.
 //
-// Threads: one writer of a path at a time.
+// Threads: one writer per path at a time.
 #pragma once
 
 #include <string>

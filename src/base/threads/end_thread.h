@@ -1,5 +1,5 @@
-// Ends a thread that sleeps until it has work: asks it to stop, wakes it and waits for its end. Does
-// nothing if it has ended already.
+// Stops a worker thread that sleeps while idle: sets its stop flag, wakes it and joins it. Does
+// nothing if the thread has already been joined.
 #pragma once
 
 #include <atomic>

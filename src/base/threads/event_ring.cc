@@ -63,13 +63,13 @@ void EventRing::WaitForSpace(std::size_t end) {
   }
   Publish();
   const std::int64_t started = MonotonicNs();
-  bool told = false;
+  bool reported = false;
   while (end - slowest_cached_ > mask_ + 1) {
-    // Only a reader's thread can free space: give it the core.
+    // Only a reader thread can free space, so yield the core.
     sched_yield();
     slowest_cached_ = SlowestReader();
-    if (!told && MonotonicNs() - started > stall_limit_ns_) {
-      told = true;
+    if (!reported && MonotonicNs() - started > stall_limit_ns_) {
+      reported = true;
       on_stall_();
     }
   }
@@ -105,7 +105,7 @@ std::byte* EventRing::ClaimSlowly(std::size_t length) {
   return next_ + kPrefixBytes;
 }
 
-// Only events that are written while the ring is silent come here.
+// Only events written while the ring is silent take this path.
 void EventRing::CommitSlowly(std::size_t /*length*/) {}
 
 bool EventRing::SetSilent(bool is_silent) {
@@ -121,7 +121,7 @@ void EventRing::Publish() {
     return;
   }
   published_.store(Tail(), std::memory_order_release);
-  // A reader that is seen dozing here finds the published events when it arms its waker.
+  // A reader that appears to be dozing here will see the published events when it arms its waker.
   std::atomic_thread_fence(std::memory_order_seq_cst);
   for (std::size_t i = 0; i < reader_count_; ++i) {
     if (!readers_[i]->dozes_.load(std::memory_order_relaxed)) {

@@ -1,17 +1,15 @@
-// Carries events from the engine's thread to gateway, market data and history: one writer and
-// several readers. Every reader sees every event, in order and without a copy.
+// Carries events from the engine thread to the gateways, market data and history: one writer and
+// several readers. Every reader sees every event, in order and without copying.
 //
-// Shape: one block of `capacity` bytes (a power of two) with records as in event_sink.h. Their events
-// are SBE messages with their message headers. The length kPadding means: skip to the end of the
-// block.
-// The writer fills a record through EventSink. Publish makes the records visible, once for each log
-// entry.
-// When a reader is a whole ring behind, Claim publishes the committed events and waits. After
-// `stall_limit_ns` it calls the stall handler once: a failover is better than a market that shows
-// wrong data.
+// Shape: one block of `capacity` bytes (a power of two) that holds records as in event_sink.h. Each
+// event is an SBE message with its message header. A length of kPadding means "skip to the end of
+// the block".
+// The writer fills records through EventSink and calls Publish once per log entry to expose them.
+// When a reader falls a whole ring behind, Claim publishes the committed events and waits. After
+// `stall_limit_ns` it calls the stall handler once: a failover is better than wrong market data.
 //
-// Threads: Claim, Commit, Publish: the engine's. Each Reader: one thread. Attach: before the writer
-// starts.
+// Threads: Claim, Commit and Publish run on the engine thread. Each Reader belongs to one thread.
+// Call Attach before the writer starts.
 #pragma once
 
 #include <array>
@@ -32,7 +30,7 @@ namespace lockstep {
 
 class EventRing final : public EventSink {
  public:
-  // Market data, history, and each loop of the gateways.
+  // Enough for market data, history and every gateway loop.
   static constexpr std::size_t kMaxReaders = 36;
 
   class Reader {
@@ -46,12 +44,11 @@ class EventRing final : public EventSink {
       return position_.load(std::memory_order_relaxed) ==
              ring_->published_.load(std::memory_order_acquire);
     }
-    // The thread that polls sleeps on this waker.
+    // The polling thread sleeps on this waker.
     [[nodiscard]] Waker& waker() { return waker_; }
-    // While this is true, Publish does not wake the reader's thread; the thread must poll again by
-    // itself after a short time. Use this when nobody waits for the reader's output: a wake-up is
-    // expensive, and the writer pays for it. After Doze(false), check the ring before sleeping, as
-    // after Arm.
+    // While a reader dozes, Publish does not wake its thread, which must poll on a short timer
+    // instead. Use this when nothing is waiting for the reader's output, because the writer pays
+    // for every wake-up. After Doze(false), check the ring before sleeping, as after Arm.
     void Doze(bool dozes) { dozes_.store(dozes, std::memory_order_relaxed); }
     // Bytes published and not yet read. Any thread.
     [[nodiscard]] std::size_t LagBytes() const {
@@ -70,21 +67,20 @@ class EventRing final : public EventSink {
   EventRing(std::size_t capacity_bytes, std::int64_t stall_limit_ns,
             std::function<void()> on_stall);
 
-  // A new reader; its first event is the next one that is published. At most kMaxReaders. Owned by
-  // the ring.
+  // Adds a reader, up to kMaxReaders, that starts at the next published event. The ring owns it.
   Reader& Attach();
 
-  // Makes all committed events visible and wakes the readers that do not doze.
+  // Makes all committed events visible and wakes the readers that are not dozing.
   void Publish();
 
   // While silent, Commit and Publish do nothing: no reader sees these events or is woken. Returns
   // the previous value. Only the writer's thread may call this.
   bool SetSilent(bool is_silent);
 
-  // Reserves the next pages of the ring before they are needed (large_buffer.h). May run on one
-  // other thread while the ring is in use.
+  // Faults in the next pages of the ring in advance (large_buffer.h). May run on one other thread
+  // while the ring is in use.
   bool TakeMemoryAhead() {
-    return lockstep::TakeMemoryAhead({buffer_.get(), mask_ + 1}, taken_ahead_);
+    return lockstep::TakeMemoryAhead({buffer_.get(), mask_ + 1}, prefaulted_);
   }
 
  private:
@@ -94,7 +90,7 @@ class EventRing final : public EventSink {
   [[nodiscard]] std::size_t Tail() const {
     return end_position_ - static_cast<std::size_t>(end_ - next_);
   }
-  // Makes the memory from `tail` to `end` free for records. It must not pass the end of the block.
+  // Sets the free range to [tail, end), which must not cross the end of the block.
   void SetFree(std::size_t tail, std::size_t end);
   std::byte* ClaimSlowly(std::size_t length) override;
   void CommitSlowly(std::size_t length) override;
@@ -103,13 +99,13 @@ class EventRing final : public EventSink {
 
   std::size_t mask_;
   LargeBuffer buffer_;
-  std::size_t taken_ahead_ = 0;
+  std::size_t prefaulted_ = 0;
   std::int64_t stall_limit_ns_;
   std::function<void()> on_stall_;
-  // The writer's thread only:
-  std::size_t end_position_ = 0;    // of the free memory
-  std::size_t slowest_cached_ = 0;  // no reader's position is before this
-  bool is_silent_ = false;          // then there is no free memory
+  // Writer thread only:
+  std::size_t end_position_ = 0;    // end of the free range
+  std::size_t slowest_cached_ = 0;  // lower bound on all reader positions
+  bool is_silent_ = false;          // if true, the free range is null
   alignas(8) std::array<std::byte, limits::kMaxEventBytes> silent_event_{};
   std::array<std::unique_ptr<Reader>, kMaxReaders> readers_;
   std::size_t reader_count_ = 0;

@@ -20,7 +20,7 @@ class EventRingTest : public ::testing::Test {
     std::memcpy(at, &number, sizeof(number));
     ring_.Commit(length);
   }
-  // The numbers of all published events. Their other bytes must be as written.
+  // Returns the numbers of all published events, and checks that their other bytes are intact.
   std::vector<std::uint64_t> Read() {
     std::vector<std::uint64_t> numbers;
     reader_.Poll(
@@ -38,7 +38,7 @@ class EventRingTest : public ::testing::Test {
 
   int stalls_ = 0;
   EventRing ring_{kCapacity, 0, [this] {
-                    // The reader was a whole ring behind: everything until now must be readable.
+                    // The reader is a whole ring behind: every event so far must be readable.
                     ++stalls_;
                     const std::vector<std::uint64_t> numbers = Read();
                     read_while_full_.insert(read_while_full_.end(), numbers.begin(), numbers.end());
@@ -47,7 +47,7 @@ class EventRingTest : public ::testing::Test {
   std::vector<std::uint64_t> read_while_full_;
 };
 
-TEST_F(EventRingTest, EventsKeepTheirOrderAndBytesAroundTheEndOfTheBlock) {
+TEST_F(EventRingTest, PreservesOrderAndContentsAcrossWraparound) {
   std::uint64_t next = 0;
   for (std::size_t round = 0; round < 2'000; ++round) {
     std::vector<std::uint64_t> written;
@@ -77,7 +77,7 @@ TEST_F(EventRingTest, AFullRingWaitsForItsReader) {
   }
 }
 
-TEST_F(EventRingTest, NobodySeesSilentEvents) {
+TEST_F(EventRingTest, SilentEventsAreNotPublished) {
   Write(1, 100);
   EXPECT_FALSE(ring_.SetSilent(true));
   for (std::uint64_t number = 2; number < 1'000; ++number) {

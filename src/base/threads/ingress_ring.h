@@ -1,15 +1,15 @@
-// Carries commands from the gateway's threads to the sequencer's: many writers, one reader,
+// Carries commands from the gateway threads to the sequencer thread: many writers, one reader,
 // bounded, read in place.
 //
 // Shape: one block of `capacity` bytes (a power of two). Each record is an int32 length (0: not yet
 // written; negative: padding up to the end of the block), 4 reserved bytes and the message, padded
-// to 8 bytes. The reader sets what it has read to zero, so that it never sees a length before its
+// to 8 bytes. The reader zeroes what it has read, so that it never sees a length before its
 // message.
-// A writer with several messages writes them quietly and notifies the reader once: so the reader
-// takes them together.
+// A writer with several messages writes them quietly and notifies the reader once, so that the
+// reader can batch them.
 //
-// Threads: TryWrite, TryWriteQuietly, Tell: any. Read, TakeTold: one, which is also the thread that
-// sleeps on the waker.
+// Threads: any thread may call TryWrite, TryWriteQuietly and NotifyReader. Only the thread that
+// sleeps on the waker may call Read and ConsumeNotification.
 #pragma once
 
 #include <atomic>
@@ -28,27 +28,27 @@ class IngressRing {
  public:
   explicit IngressRing(std::size_t capacity_bytes);
 
-  // Copies one message in and wakes the reader. False: the ring is full and nothing was written
-  // (the caller answers BACK_PRESSURED).
+  // Copies one message in and wakes the reader. Returns false and writes nothing if the ring is
+  // full; the caller then responds with BACK_PRESSURED.
   [[nodiscard]] bool TryWrite(std::span<const std::byte> message);
-  // The same without waking the reader. The caller calls Tell after its last message.
+  // Like TryWrite, but does not wake the reader. Call NotifyReader after the last message.
   [[nodiscard]] bool TryWriteQuietly(std::span<const std::byte> message);
   // Notifies the reader that there are messages to read, and wakes it.
   void Tell() {
-    told_.store(true, std::memory_order_release);
+    notified_.store(true, std::memory_order_release);
     waker_.Notify();
   }
 
-  // Whether Tell was called since the last TakeTold. The ring may hold messages even if not.
-  [[nodiscard]] bool IsTold() const { return told_.load(std::memory_order_acquire); }
-  // The same, and resets it: call it before reading all messages.
+  // Whether a notification is pending. The ring may hold messages even if none is.
+  [[nodiscard]] bool IsTold() const { return notified_.load(std::memory_order_acquire); }
+  // Like IsNotified, but also clears the flag. Call it before draining the ring.
   [[nodiscard]] bool TakeTold() {
-    return IsTold() && told_.exchange(false, std::memory_order_acq_rel);
+    return IsTold() && notified_.exchange(false, std::memory_order_acq_rel);
   }
 
   // Passes up to `limit` messages, oldest first, to `handler(std::span<const std::byte>) -> bool`.
   // The handler returns false to stop; that message then stays in the ring. Returns the number of
-  // messages taken.
+  // messages consumed.
   template <class Handler>
   std::size_t Read(Handler&& handler, std::size_t limit);
 
@@ -76,15 +76,15 @@ class IngressRing {
   std::unique_ptr<std::byte[]> buffer_;
   alignas(64) std::atomic<std::size_t> tail_{0};
   alignas(64) std::atomic<std::size_t> head_{0};
-  alignas(64) std::atomic<bool> told_{false};
+  alignas(64) std::atomic<bool> notified_{false};
   alignas(64) Waker waker_;
 };
 
 template <class Handler>
 std::size_t IngressRing::Read(Handler&& handler, std::size_t limit) {
   std::size_t head = head_.load(std::memory_order_relaxed);
-  std::size_t taken = 0;
-  while (taken < limit) {
+  std::size_t consumed = 0;
+  while (consumed < limit) {
     const std::size_t offset = head & mask_;
     const std::int32_t length = LoadLength(offset);
     if (length == 0) {
@@ -99,13 +99,13 @@ std::size_t IngressRing::Read(Handler&& handler, std::size_t limit) {
         break;
       }
       bytes = (kHeaderBytes + size + 7) & ~std::size_t{7};
-      ++taken;
+      ++consumed;
     }
     std::memset(&buffer_[offset], 0, bytes);
     head += bytes;
     head_.store(head, std::memory_order_release);
   }
-  return taken;
+  return consumed;
 }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Carries objects from other threads to an event loop, which is notified once for many of them.
+// Carries objects from other threads to an event loop, with one notification per batch.
 #pragma once
 
 #include <mutex>
@@ -10,13 +10,13 @@ namespace lockstep {
 template <class T>
 class Mailbox {
  public:
-  // True: the mailbox was empty, so the caller must notify the loop. Any thread.
+  // Returns true if the mailbox was empty; the caller must then notify the loop. Any thread.
   [[nodiscard]] bool Put(T object) {
     const std::lock_guard lock(mutex_);
     objects_.push_back(std::move(object));
     return objects_.size() == 1;
   }
-  // Exchanges the contents with `taken`, which must be empty.
+  // Swaps the contents with `taken`, which must be empty.
   void Take(std::vector<T>& taken) {
     const std::lock_guard lock(mutex_);
     taken.swap(objects_);

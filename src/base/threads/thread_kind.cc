@@ -13,7 +13,7 @@
 namespace lockstep {
 namespace {
 
-// The kernel's structure; the C library of Debian 12 does not declare it.
+// The kernel's struct sched_attr, which Debian 12's C library does not declare.
 struct SchedulingAttributes {
   std::uint32_t size = sizeof(SchedulingAttributes);
   std::uint32_t policy = SCHED_OTHER;
@@ -25,12 +25,12 @@ struct SchedulingAttributes {
   std::uint64_t period_ns = 0;
 };
 
-// The shortest slice that Linux grants. A woken thread with a shorter slice than the running one
-// may replace it; otherwise it waits up to 3 ms for the other slice to end.
-constexpr std::uint64_t kPromptSliceNs = 100'000;
-constexpr std::uint64_t kPatientSliceNs = 3'000'000;
-constexpr int kPatientNice = 10;
-// The nice value with which the process was started; a thread may have another one by now.
+// The shortest slice that Linux grants. A woken thread may preempt a running thread that has a
+// longer slice; otherwise it waits up to 3 ms for that slice to end.
+constexpr std::uint64_t kLowLatencySliceNs = 100'000;
+constexpr std::uint64_t kBackgroundSliceNs = 3'000'000;
+constexpr int kBackgroundNice = 10;
+// The nice value at process startup; individual threads may have changed theirs since.
 const int kProcessNice = getpriority(PRIO_PROCESS, 0);
 
 }  // namespace
@@ -39,17 +39,17 @@ void DescribeThread(const char* name, ThreadKind kind) {
   pthread_setname_np(pthread_self(), name);
   SchedulingAttributes attributes;
   attributes.nice = kProcessNice;
-  attributes.runtime_ns = kPromptSliceNs;
+  attributes.runtime_ns = kLowLatencySliceNs;
   if (kind == ThreadKind::kPatient) {
-    attributes.nice += kPatientNice;
-    attributes.runtime_ns = kPatientSliceNs;
+    attributes.nice += kBackgroundNice;
+    attributes.runtime_ns = kBackgroundSliceNs;
   }
-  const int usual_nice = attributes.nice;
+  const int default_nice = attributes.nice;
   if (kind == ThreadKind::kUrgent) {
     attributes.nice += kUrgentNice;
   }
-  if (syscall(SYS_sched_setattr, 0, &attributes, 0) != 0 && attributes.nice < usual_nice) {
-    attributes.nice = usual_nice;
+  if (syscall(SYS_sched_setattr, 0, &attributes, 0) != 0 && attributes.nice < default_nice) {
+    attributes.nice = default_nice;
     syscall(SYS_sched_setattr, 0, &attributes, 0);
   }
 }
@@ -58,10 +58,10 @@ void StayOnCore(int core) {
   if (core == kNoCore) {
     return;
   }
-  cpu_set_t only;
-  CPU_ZERO(&only);
-  CPU_SET(static_cast<std::size_t>(core), &only);
-  pthread_setaffinity_np(pthread_self(), sizeof(only), &only);
+  cpu_set_t mask;
+  CPU_ZERO(&mask);
+  CPU_SET(static_cast<std::size_t>(core), &mask);
+  pthread_setaffinity_np(pthread_self(), sizeof(mask), &mask);
 }
 
 void Relax() { sched_yield(); }

@@ -1,5 +1,5 @@
-// Describes a thread to the operating system's scheduler: its name, and which threads run first
-// when cores are short.
+// Thread names, scheduling priorities and CPU affinity. Priorities decide which threads run first
+// when there are too few cores.
 #pragma once
 
 #include <cstdint>
@@ -8,10 +8,10 @@
 namespace lockstep {
 
 enum class ThreadKind : std::uint8_t {
-  // The node loses its place in the cluster if this thread is late, as with heartbeats. Runs before
-  // all others if the process has CAP_SYS_NICE, otherwise like kPrompt.
+  // For work such as heartbeats, where a delay drops the node from the cluster. Runs before all
+  // other threads if the process has CAP_SYS_NICE; otherwise behaves like kLowLatency.
   kUrgent,
-  // Handles orders: runs only briefly, and wants to run at once when it is woken.
+  // Handles orders: runs in short bursts and should be scheduled as soon as it wakes.
   kPrompt,
   // Background work: can catch up later, from memory or disk.
   kPatient,
@@ -20,18 +20,17 @@ enum class ThreadKind : std::uint8_t {
 // Added to the process's nice value for kUrgent.
 inline constexpr int kUrgentNice = -15;
 
-// For the calling thread. `name` is shown by top and perf; at most 15 characters. Whatever the
-// system refuses is left out: only waiting times depend on it.
+// Sets the calling thread's name and priority. `name` appears in top and perf and has at most 15
+// characters. Settings that the system denies are skipped, because they affect only latency.
 void DescribeThread(const char* name, ThreadKind kind);
 
-// No core is reserved. A thread with a core of its own stays there and polls for work instead of
-// sleeping.
+// No dedicated core. A thread that has one is pinned to it and busy-polls instead of sleeping.
 inline constexpr int kNoCore = -1;
 
-// For the calling thread. Does nothing with kNoCore.
+// Pins the calling thread to `core`. Does nothing for kNoCore.
 void StayOnCore(int core);
-// Call it between two polls. Returns at once if no other thread wants the core; otherwise lets
-// those threads run first.
+// Call between polls. Lets other runnable threads use the core, and returns immediately if there
+// are none.
 void Relax();
 // The cores that this process may run on.
 [[nodiscard]] std::vector<int> UsableCores();

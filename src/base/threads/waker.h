@@ -30,19 +30,19 @@ class Waker {
     }
   }
 
-  // Call it before sleeping, then check the queues once more.
+  // Call before sleeping, then check the queues once more.
   void Arm() {
     armed_.store(true, std::memory_order_relaxed);
     std::atomic_thread_fence(std::memory_order_seq_cst);
   }
 
-  // The sleeper is awake: discards pending signals.
+  // Call after waking up. Discards pending signals.
   void Disarm();
-  // The same for a sleeper that waits for fd() edge-triggered: each signal is reported once, so
-  // pending ones need not be read.
+  // Disarm for a sleeper that waits on fd() edge-triggered: each signal is reported only once, so
+  // pending signals need not be read.
   void DisarmUnread() { armed_.store(false, std::memory_order_relaxed); }
 
-  // Sleeps until notified or until `timeout_ns` has passed. Between Arm and Disarm.
+  // Sleeps until notified or until `timeout_ns` has passed. Call between Arm and Disarm.
   void Wait(std::int64_t timeout_ns);
 
   // Readable when notified. Owned by this object.

@@ -1,6 +1,6 @@
-// A thread that runs one task after another, and refuses new ones when too many wait.
+// A worker thread that runs tasks in order and rejects new ones when its queue is full.
 //
-// Threads: TryPost: any. The rest: the owner's.
+// Threads: any thread may call TryPost; only the owner may call the other methods.
 #pragma once
 
 #include <condition_variable>
@@ -22,8 +22,8 @@ class WorkQueue {
   WorkQueue& operator=(const WorkQueue&) = delete;
 
   [[nodiscard]] bool TryPost(std::function<void()> work);
-  // Ends the thread after the current task. Returns the tasks that still waited and will never run,
-  // so that the caller chooses where they are destroyed.
+  // Stops the thread after the current task. Returns the queued tasks, which will never run, so
+  // that the caller can choose where to destroy them.
   std::deque<std::function<void()>> Stop();
 
  private:

@@ -13,11 +13,11 @@ Result<BlockingSocket> BlockingSocket::Connect(const std::string& address, Deadl
   if (!server) {
     return std::unexpected(server.error());
   }
-  auto begun = ClientSocket::Begin(*server);
-  if (!begun) {
-    return std::unexpected(begun.error());
+  auto started = ClientSocket::Begin(*server);
+  if (!started) {
+    return std::unexpected(started.error());
   }
-  BlockingSocket socket(std::move(*begun), server->HostAndPort());
+  BlockingSocket socket(std::move(*started), server->HostAndPort());
   if (Status connected = socket.FinishConnecting(deadline); !connected.ok()) {
     return std::unexpected(connected);
   }
@@ -59,15 +59,15 @@ Status BlockingSocket::Write(std::string_view bytes, Deadline deadline) {
 
 Result<std::size_t> BlockingSocket::WriteSome(std::string_view bytes, Deadline deadline) {
   for (;;) {
-    const auto [progress, taken] = socket_.Write(bytes);
+    const auto [progress, accepted] = socket_.Write(bytes);
     if (progress == Progress::kFailed) {
       return Error(StatusCode::kIoError, authority_ + ": " + socket_.error());
     }
-    if (taken > 0) {
-      return taken;
+    if (accepted > 0) {
+      return accepted;
     }
     if (!Wait(POLLOUT, deadline)) {
-      return Error(StatusCode::kUnavailable, authority_ + " takes no more bytes");
+      return Error(StatusCode::kUnavailable, authority_ + ": write timed out");
     }
   }
 }

@@ -1,9 +1,9 @@
-// A ClientSocket for a thread that may wait: each call ends by a deadline.
+// A blocking wrapper around ClientSocket. Every call has a deadline.
 //
-// Errors: kInvalidArgument (the address, its name is unknown, or the server's certificate is not
-// trusted), kUnavailable (the deadline passed, or no name server answers), kIoError (the connection
-// was refused or has ended).
-// Threads: one at a time.
+// Errors: kInvalidArgument (bad address, unknown host name or untrusted server certificate),
+// kUnavailable (the deadline passed, or no name server responds), kIoError (the connection was
+// refused or closed).
+// Threads: not thread-safe.
 #pragma once
 
 #include <chrono>
@@ -27,16 +27,16 @@ using Deadline = std::chrono::steady_clock::time_point;
 
 class BlockingSocket {
  public:
-  // `address`: as ParseAddress takes it. The system's look-up of a name is not ended by the deadline.
+  // `address` is in ParseAddress format. The deadline does not apply to the DNS lookup.
   [[nodiscard]] static Result<BlockingSocket> Connect(const std::string& address,
                                                       Deadline deadline);
 
-  // Writes all of `bytes`. After an error a part of them may have been sent.
+  // Writes all of `bytes`. After an error, some of them may have been sent.
   [[nodiscard]] Status Write(std::string_view bytes, Deadline deadline);
-  // Writes some of `bytes`, at least one. After kUnavailable nothing has been sent.
+  // Writes at least one byte. After kUnavailable, nothing has been sent.
   [[nodiscard]] Result<std::size_t> WriteSome(std::string_view bytes, Deadline deadline);
-  // At least one byte. A deadline that has passed asks without waiting. After kUnavailable nothing is
-  // lost.
+  // Reads at least one byte. With an expired deadline it polls without waiting. kUnavailable loses
+  // no data.
   [[nodiscard]] Result<std::size_t> Read(std::span<char> into, Deadline deadline);
 
   // Host and port, for the Host header and for messages.
@@ -46,7 +46,7 @@ class BlockingSocket {
   BlockingSocket(ClientSocket socket, std::string authority)
       : socket_(std::move(socket)), authority_(std::move(authority)) {}
   [[nodiscard]] Status FinishConnecting(Deadline deadline);
-  // False: the deadline has passed.
+  // Returns false if the deadline has passed.
   [[nodiscard]] bool Wait(short events, Deadline deadline) const;
 
   ClientSocket socket_;

@@ -7,8 +7,8 @@ namespace lockstep {
 namespace {
 
 constexpr std::size_t kReadBytes = 65'536;
-// Then the loop's other sockets have their turn.
-constexpr int kReadsAtATime = 16;
+// After this many reads, yield to the loop's other sockets.
+constexpr int kMaxReadsPerBatch = 16;
 
 }  // namespace
 
@@ -16,11 +16,11 @@ using Progress = ClientSocket::Progress;
 
 void ClientConnection::Begin(const Address& server) {
   connector_.Begin(server, [self = shared_from_this()](Result<ClientSocket> socket) {
-    self->OnBegun(std::move(socket));
+    self->OnSocketCreated(std::move(socket));
   });
 }
 
-void ClientConnection::OnBegun(Result<ClientSocket> socket) {
+void ClientConnection::OnSocketCreated(Result<ClientSocket> socket) {
   if (!is_open_) {
     return;
   }
@@ -57,14 +57,14 @@ void ClientConnection::EndSoon(Status why) {
 }
 
 void ClientConnection::OnReady(Readiness ready) {
-  const auto keep = shared_from_this();
-  server_has_ended_ = server_has_ended_ || ready.ended;
+  const auto self = shared_from_this();
+  server_closed_ = server_closed_ || ready.ended;
   const bool was_connected = is_connected_;
   if (!was_connected && !Connect()) {
     return;
   }
   Write();
-  // TLS may hold bytes that came with its handshake, or have some of its own to send.
+  // TLS may have buffered data that arrived with the handshake, or have data of its own to send.
   if (is_open_ && (ready.readable || !was_connected || socket_->WantsToWrite())) {
     Read();
   }
@@ -76,7 +76,7 @@ bool ClientConnection::Connect() {
       return false;
     case Progress::kFailed:
       loop().Remove(socket_->descriptor(), *this);
-      server_has_ended_ = false;
+      server_closed_ = false;
       if (!socket_->TryNextAddress() || !Attach()) {
         End({StatusCode::kUnavailable, socket_->error()});
       }
@@ -107,7 +107,7 @@ void ClientConnection::Write() {
     sent_ = 0;
   }
   if (progress == Progress::kFailed) {
-    // Not here: the caller of Send does not expect an event.
+    // Deferred, because the caller of Send does not expect a callback.
     loop().Post([self = shared_from_this()] { self->ReadToEnd(); });
   }
 }
@@ -121,7 +121,7 @@ void ClientConnection::ReadToEnd() {
 
 void ClientConnection::Read() {
   std::array<char, kReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
-  for (int i = 0; i < kReadsAtATime && is_open_; ++i) {
+  for (int i = 0; i < kMaxReadsPerBatch && is_open_; ++i) {
     const auto [progress, got] = socket_->Read(bytes);
     if (progress == Progress::kWaits) {
       return;

@@ -1,10 +1,10 @@
-// A ClientSocket on an event loop, which moves the bytes of one protocol in both directions.
+// Drives a ClientSocket on an event loop. A derived class implements the protocol.
 //
-// Shape: the derived class is the protocol. After Begin it gets OnConnected once, OnReceived for
-// bytes that arrive, and OnEnded once; nothing after Close. If a host has several addresses, each is
+// Shape: after Begin, the derived class receives OnConnected once, OnReceived for incoming bytes,
+// and OnEnded once. There are no callbacks after Close. If a host has several addresses, each is
 // tried in turn.
-// Lifetime: owned by shared pointers; the owner keeps one until Close or OnEnded.
-// Threads: the loop's.
+// Lifetime: held by shared_ptr; the owner keeps a reference until Close or OnEnded.
+// Threads: loop thread only.
 #pragma once
 
 #include <cstddef>
@@ -36,31 +36,31 @@ class ClientConnection : public ReadyHandler,
  protected:
   explicit ClientConnection(Connector& connector) : connector_(connector) {}
 
-  // The bytes are sent in order, once the server is connected.
+  // Queues the bytes, which are sent in order once the connection is up.
   void Send(std::string_view bytes);
-  // Of what was given to Send.
+  // The number of bytes passed to Send that are still queued.
   [[nodiscard]] std::size_t unsent_bytes() const { return unsent_.size() - sent_; }
 
   virtual void OnConnected() = 0;
   virtual void OnReceived(std::string_view bytes) = 0;
-  // The connection could not be made or has ended, and is closed.
+  // Called after the connection has failed or ended, and the socket is closed.
   virtual void OnEnded() = 0;
 
   [[nodiscard]] IoThread& loop() const { return connector_.loop(); }
   [[nodiscard]] bool is_connected() const { return is_connected_; }
-  // The server sends no more than what has arrived.
-  [[nodiscard]] bool server_has_ended() const { return server_has_ended_; }
-  // In OnEnded: the reason. kIoError: the connection has ended. Otherwise it was never made, and the
-  // server has received nothing: kUnavailable, or kInvalidArgument for an unknown name.
+  // Whether the server has closed its side of the connection.
+  [[nodiscard]] bool server_has_ended() const { return server_closed_; }
+  // The reason, for use in OnEnded. kIoError: an established connection ended. Otherwise the server
+  // has received nothing: kUnavailable, or kInvalidArgument for an unknown host name.
   [[nodiscard]] const Status& end() const { return end_; }
-  // In OnEnded: TLS has failed, or the server's certificate is not trusted.
+  // For use in OnEnded: whether TLS failed or the server's certificate is untrusted.
   [[nodiscard]] bool is_refused() const { return socket_ && socket_->is_refused(); }
 
  private:
   void OnReady(Readiness ready) override;
-  void OnBegun(Result<ClientSocket> socket);
+  void OnSocketCreated(Result<ClientSocket> socket);
   [[nodiscard]] bool Attach();
-  // Goes on with connecting. True: the server is connected.
+  // Advances the connection attempt. Returns true once connected.
   [[nodiscard]] bool Connect();
   void Write();
   void Read();
@@ -72,11 +72,11 @@ class ClientConnection : public ReadyHandler,
   Connector& connector_;
   std::optional<ClientSocket> socket_;
   std::string unsent_;
-  std::size_t sent_ = 0;  // of unsent_
+  std::size_t sent_ = 0;  // offset into unsent_
   Status end_;
   bool is_open_ = true;
   bool is_connected_ = false;
-  bool server_has_ended_ = false;  // the loop does not repeat this
+  bool server_closed_ = false;  // remembered, because the loop reports it only once
 };
 
 }  // namespace lockstep

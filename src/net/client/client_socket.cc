@@ -15,8 +15,8 @@
 namespace lockstep {
 namespace {
 
-constexpr const char* kEnded = "the server closed the connection";
-constexpr std::int64_t kLongestWaitMs = 3'600'000;
+constexpr const char* kClosedByServer = "the server closed the connection";
+constexpr std::int64_t kMaxWaitMs = 3'600'000;
 
 }  // namespace
 
@@ -98,16 +98,16 @@ ClientSocket::Progress ClientSocket::Connect() {
   if (tls_ == nullptr) {
     return Progress::kDone;
   }
-  switch (tls_->ShakeHands()) {
+  switch (tls_->ContinueHandshake()) {
     case TlsSession::Progress::kDone:
       return Progress::kDone;
     case TlsSession::Progress::kWaits:
-      return tls_->Flush() ? Progress::kWaits : Fail(kEnded);
+      return tls_->Flush() ? Progress::kWaits : Fail(kClosedByServer);
     case TlsSession::Progress::kFailed:
       break;
   }
   is_refused_ = !tls_->error().empty();
-  return Fail(is_refused_ ? tls_->error() : kEnded);
+  return Fail(is_refused_ ? tls_->error() : kClosedByServer);
 }
 
 std::string ClientSocket::WhyNotConnected() const {
@@ -115,13 +115,14 @@ std::string ClientSocket::WhyNotConnected() const {
   return (is_untrusted() ? server + " is not trusted: " : "connect to " + server + ": ") + error_;
 }
 
-ClientSocket::Moved ClientSocket::Read(std::span<char> into) {
+ClientSocket::IoResult ClientSocket::Read(std::span<char> into) {
   if (tls_ != nullptr) {
     // Read what has arrived, even if nothing can be sent any more.
     static_cast<void>(tls_->Flush());
     const TlsSession::ReadResult read = tls_->Read(into);
     if (read.progress == TlsSession::Progress::kFailed) {
-      return {.progress = Fail(tls_->error().empty() ? kEnded : tls_->error()), .bytes = 0};
+      return {.progress = Fail(tls_->error().empty() ? kClosedByServer : tls_->error()),
+              .bytes = 0};
     }
     return {.progress =
                 read.progress == TlsSession::Progress::kDone ? Progress::kDone : Progress::kWaits,
@@ -136,34 +137,34 @@ ClientSocket::Moved ClientSocket::Read(std::span<char> into) {
       return {.progress = Progress::kWaits, .bytes = 0};
     }
     if (got == 0 || errno != EINTR) {
-      return {.progress = Fail(got == 0 ? kEnded : std::strerror(errno)), .bytes = 0};
+      return {.progress = Fail(got == 0 ? kClosedByServer : std::strerror(errno)), .bytes = 0};
     }
   }
 }
 
-ClientSocket::Moved ClientSocket::Write(std::string_view bytes) {
+ClientSocket::IoResult ClientSocket::Write(std::string_view bytes) {
   if (tls_ != nullptr) {
     const iovec part{const_cast<char*>(bytes.data()), bytes.size()};
     const TlsSession::WriteResult written = tls_->Write(std::span(&part, 1));
     if (written.failed) {
-      return {.progress = Fail(kEnded), .bytes = 0};
+      return {.progress = Fail(kClosedByServer), .bytes = 0};
     }
     return {.progress = written.bytes == bytes.size() ? Progress::kDone : Progress::kWaits,
             .bytes = written.bytes};
   }
-  std::size_t taken = 0;
-  while (taken < bytes.size()) {
+  std::size_t total = 0;
+  while (total < bytes.size()) {
     const ssize_t sent =
-        send(socket_.get(), bytes.data() + taken, bytes.size() - taken, MSG_NOSIGNAL);
+        send(socket_.get(), bytes.data() + total, bytes.size() - total, MSG_NOSIGNAL);
     if (sent >= 0) {
-      taken += static_cast<std::size_t>(sent);
+      total += static_cast<std::size_t>(sent);
     } else if (errno == EAGAIN) {
-      return {.progress = Progress::kWaits, .bytes = taken};
+      return {.progress = Progress::kWaits, .bytes = total};
     } else if (errno != EINTR) {
-      return {.progress = Fail(std::strerror(errno)), .bytes = taken};
+      return {.progress = Fail(std::strerror(errno)), .bytes = total};
     }
   }
-  return {.progress = Progress::kDone, .bytes = taken};
+  return {.progress = Progress::kDone, .bytes = total};
 }
 
 bool ClientSocket::WantsToWrite() const {
@@ -175,13 +176,12 @@ bool ClientSocket::Wait(short events, std::int64_t timeout_ms) const {
   if (WantsToWrite()) {
     entry.events |= POLLOUT;
   }
-  return poll(&entry, 1,
-              static_cast<int>(std::clamp<std::int64_t>(timeout_ms, 0, kLongestWaitMs))) > 0;
+  return poll(&entry, 1, static_cast<int>(std::clamp<std::int64_t>(timeout_ms, 0, kMaxWaitMs))) > 0;
 }
 
 void ClientSocket::Close() {
   if (tls_ != nullptr && socket_.IsOpen()) {
-    tls_->SayGoodbye();
+    tls_->SendCloseNotify();
   }
   socket_.Close();
 }

@@ -1,9 +1,9 @@
-// One connection that this process begins, plain or in TLS 1.3. No call of it blocks.
+// A non-blocking outbound connection, in plaintext or TLS 1.3.
 //
-// Use: call Connect whenever the socket is ready for something, until kDone; then Read and Write. A
-// host may have several addresses: after a failed Connect, TryNextAddress goes on with the next one.
-// Errors: kFailed, with the reason in error(); the connection cannot be used any more.
-// Threads: one at a time.
+// Usage: call Connect each time the socket becomes ready, until it returns kDone; then Read and
+// Write. If Connect fails, TryNextAddress moves on to the host's next address.
+// Errors: kFailed, with the reason in error(). The connection is then unusable.
+// Threads: not thread-safe.
 #pragma once
 
 #include <openssl/types.h>
@@ -27,45 +27,44 @@ namespace lockstep {
 class ClientSocket {
  public:
   enum class Progress : std::uint8_t { kDone, kWaits, kFailed };
-  struct Moved {
-    Progress progress;  // kWaits: the socket gives or takes no more now
+  struct IoResult {
+    Progress progress;  // kWouldBlock: the socket cannot transfer more now
     std::size_t bytes;
   };
 
-  // Begins to connect to the first of `addresses`, which are those of `server`. If the server's
-  // scheme means TLS, it must show a certificate for its host that trust.h accepts.
-  // kInvalidArgument: there is no certificate to trust.
+  // Starts connecting to the first of `addresses`, the resolved addresses of `server`. If the
+  // scheme implies TLS, the server must present a certificate for its host that trust.h accepts.
+  // kInvalidArgument: no trusted certificates could be loaded.
   [[nodiscard]] static Result<ClientSocket> Begin(const Address& server,
                                                   std::vector<SocketAddress> addresses);
-  // The same with all addresses of the server. The look-up of its name may wait. Errors: also those of
-  // ResolveAll.
+  // Resolves `server` first, which may block. Can also return the errors of ResolveAll.
   [[nodiscard]] static Result<ClientSocket> Begin(const Address& server);
   ClientSocket(ClientSocket&&) = default;
   ClientSocket& operator=(ClientSocket&&) = default;
   ~ClientSocket() { Close(); }
 
   [[nodiscard]] Progress Connect();
-  // After a failed Connect: begins again with the next address, on another descriptor. False: there
-  // is none, or the server has been reached.
+  // After a failed Connect, starts over with the next address, on a new descriptor. Returns false
+  // if no address is left or the TCP connection was already established.
   [[nodiscard]] bool TryNextAddress();
 
-  // kFailed: the end, in order or not. There may be more to read until kWaits.
-  [[nodiscard]] Moved Read(std::span<char> into);
-  // After kWaits, give the bytes that were not taken again, from the first of them on.
-  [[nodiscard]] Moved Write(std::string_view bytes);
-  // The socket has something to do when its descriptor can be written: call Connect, or Read.
+  // kFailed means that the connection ended, cleanly or not. Keep reading until kWouldBlock.
+  [[nodiscard]] IoResult Read(std::span<char> into);
+  // After kWouldBlock, call again starting at the first byte that was not accepted.
+  [[nodiscard]] IoResult Write(std::string_view bytes);
+  // If true, call Connect or Read when the descriptor becomes writable.
   [[nodiscard]] bool WantsToWrite() const;
-  // Waits until the descriptor is ready for one of `events`: POLLIN, POLLOUT (poll.h); also until it
-  // can be written if WantsToWrite. False: `timeout_ms` has passed.
+  // Waits for one of `events` (POLLIN, POLLOUT), and also for writability if WantsToWrite. Returns
+  // false on timeout.
   [[nodiscard]] bool Wait(short events, std::int64_t timeout_ms) const;
 
-  // After kFailed: why, for a person.
+  // A human-readable reason for kFailed.
   [[nodiscard]] const std::string& error() const { return error_; }
-  // The same for a failed Connect, with the server's host and port.
+  // The reason for a failed Connect, including the server's host and port.
   [[nodiscard]] std::string WhyNotConnected() const;
-  // The handshake of TLS has failed: the server does not speak it, or is not trusted.
+  // Whether the TLS handshake failed: the server does not support TLS or is untrusted.
   [[nodiscard]] bool is_refused() const { return is_refused_; }
-  // The server's certificate is not trusted, or is for another host.
+  // Whether the server's certificate is untrusted or is for another host.
   [[nodiscard]] bool is_untrusted() const { return tls_ != nullptr && tls_->PeerIsUntrusted(); }
 
   [[nodiscard]] int descriptor() const { return socket_.get(); }
@@ -81,11 +80,11 @@ class ClientSocket {
   Address server_;
   std::vector<SocketAddress> addresses_;
   std::size_t next_address_ = 0;
-  std::shared_ptr<SSL_CTX> trust_;  // null: plain
+  std::shared_ptr<SSL_CTX> trust_;  // null for plaintext
   FileDescriptor socket_;
-  std::unique_ptr<TlsSession> tls_;  // null: plain, or not connected yet
+  std::unique_ptr<TlsSession> tls_;  // null for plaintext, or until connected
   std::string error_;
-  bool is_connected_ = false;  // handshakes may follow
+  bool is_connected_ = false;  // TCP only; the TLS handshake may still be pending
   bool is_refused_ = false;
 };
 

@@ -22,7 +22,7 @@ SocketAddress AddressOf(const LocalListener& listener) {
   return Resolve({.host = "127.0.0.1", .port = listener.port()}).value();
 }
 
-// Waits until the connection is made or has failed.
+// Waits until the connection is established or has failed.
 Progress Connect(ClientSocket& socket) {
   for (;;) {
     const Progress progress = socket.Connect();
@@ -48,18 +48,18 @@ TEST(ClientSocketTest, TriesAllAddressesOfAHost) {
   std::array<char, 8> bytes{};
   EXPECT_EQ(recv(peer.get(), bytes.data(), bytes.size(), 0), 5);
   EXPECT_EQ(std::string_view(bytes.data()), "hello");
-  EXPECT_FALSE(socket->TryNextAddress()) << "the server has been reached";
+  EXPECT_FALSE(socket->TryNextAddress()) << "already connected";
   EXPECT_EQ(socket->Read(bytes).progress, Progress::kWaits);
 }
 
-TEST(ClientSocketTest, SaysWhyNoAddressAnswers) {
+TEST(ClientSocketTest, ReportsTheErrorWhenAllAddressesFail) {
   const LocalListener closed(LocalListener::kRefuses);
   auto socket =
       ClientSocket::Begin({.host = "host", .port = 7}, {AddressOf(closed), AddressOf(closed)});
   ASSERT_TRUE(socket);
   EXPECT_EQ(Connect(*socket), Progress::kFailed);
   EXPECT_EQ(socket->WhyNotConnected(), "connect to host:7: Connection refused");
-  EXPECT_FALSE(socket->is_refused()) << "that is for TLS";
+  EXPECT_FALSE(socket->is_refused()) << "set only for TLS failures";
 }
 
 }  // namespace

@@ -2,55 +2,57 @@
 
 #include <utility>
 
+#include "base/os/numeric_host.h"
 #include "base/threads/thread_kind.h"
 
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kKnownForNs = 60'000'000'000;
-// Names, not connections: those to one host wait together.
-constexpr std::size_t kMaxLookUps = 1'000;
+constexpr std::int64_t kCacheTtlNs = 60'000'000'000;
+// Counts host names, not connections: connections to one host share a lookup.
+constexpr std::size_t kMaxLookups = 1'000;
 
 }  // namespace
 
-void Connector::Begin(const Address& server, Begun begun) {
+void Connector::Begin(const Address& server, Callback callback) {
   if (IsNumericHost(server.host)) {
     auto found = ResolveAll(server);
-    return begun(found ? ClientSocket::Begin(server, std::move(*found))
-                       : std::unexpected(found.error()));
+    return callback(found ? ClientSocket::Begin(server, std::move(*found))
+                          : std::unexpected(found.error()));
   }
   const std::string name = server.HostAndPort();
-  if (const auto known = known_.find(name);
-      known != known_.end() && known->second.until_ns > clock_.MonotonicNs()) {
-    return begun(ClientSocket::Begin(server, known->second.addresses));
+  if (const auto cached = cache_.find(name);
+      cached != cache_.end() && cached->second.until_ns > clock_.MonotonicNs()) {
+    return callback(ClientSocket::Begin(server, cached->second.addresses));
   }
   auto& waiting = waiting_[name];
-  waiting.push_back({.server = server, .begun = std::move(begun)});
+  waiting.push_back({.server = server, .callback = std::move(callback)});
   if (waiting.size() == 1) {
     LookUp(name, server);
   }
 }
 
 void Connector::LookUp(const std::string& name, const Address& server) {
-  if (!names_) {
-    names_.emplace("names", ThreadKind::kPatient, kMaxLookUps);
+  if (!resolver_) {
+    resolver_.emplace("names", ThreadKind::kPatient, kMaxLookups);
   }
-  const bool is_posted = names_->TryPost([this, name, server] {
-    loop_.Post([this, name, found = ResolveAll(server)] { OnFound(name, found); });
+  const bool is_posted = resolver_->TryPost([this, name, server] {
+    loop_.Post([this, name, found = ResolveAll(server)] { OnResolved(name, found); });
   });
   if (!is_posted) {
     loop_.Post([this, name] {
-      OnFound(name, Error(StatusCode::kUnavailable, name + ": too many names are looked up"));
+      OnResolved(name, Error(StatusCode::kUnavailable, name + ": too many pending DNS lookups"));
     });
   }
 }
 
-void Connector::OnFound(const std::string& name, const Result<Addresses>& found) {
+void Connector::OnResolved(const std::string& name, const Result<Addresses>& found) {
   if (found) {
-    known_[name] = {.addresses = *found, .until_ns = clock_.MonotonicNs() + kKnownForNs};
+    cache_[name] = {.addresses = *found, .until_ns = clock_.MonotonicNs() + kCacheTtlNs};
   }
-  for (const Waiting& one : std::exchange(waiting_[name], {})) {
-    one.begun(found ? ClientSocket::Begin(one.server, *found) : std::unexpected(found.error()));
+  for (const PendingConnect& request : std::exchange(waiting_[name], {})) {
+    request.callback(found ? ClientSocket::Begin(request.server, *found)
+                           : std::unexpected(found.error()));
   }
 }
 

@@ -1,9 +1,9 @@
-// Begins connections to other servers from an event loop, which it never blocks.
+// Starts outbound connections from an event loop without blocking it.
 //
-// Names of hosts are looked up on a thread of their own, which starts with the first name. Each name
-// is looked up at most once a minute.
-// Lifetime: destroyed after the loop has stopped; waits for the look-up under way.
-// Threads: the loop's.
+// Host names are resolved on a separate thread, which starts on first use. Results are cached for a
+// minute.
+// Lifetime: destroy it after the loop has stopped. The destructor waits for a lookup in progress.
+// Threads: loop thread only.
 #pragma once
 
 #include <cstdint>
@@ -25,37 +25,37 @@ namespace lockstep {
 
 class Connector {
  public:
-  // Errors: those of ResolveAll and ClientSocket::Begin.
-  using Begun = std::function<void(Result<ClientSocket>)>;
+  // Receives the socket, or an error from ResolveAll or ClientSocket::Begin.
+  using Callback = std::function<void(Result<ClientSocket>)>;
 
   explicit Connector(IoThread& loop) : loop_(loop) {}
   Connector(const Connector&) = delete;
   Connector& operator=(const Connector&) = delete;
 
-  // Calls `begun` once on the loop, for a known address before Begin returns.
-  void Begin(const Address& server, Begun begun);
+  // Calls `callback` once on the loop; synchronously if the address is numeric or cached.
+  void Begin(const Address& server, Callback callback);
 
   [[nodiscard]] IoThread& loop() const { return loop_; }
 
  private:
   using Addresses = std::vector<SocketAddress>;
-  struct Known {
+  struct CacheEntry {
     Addresses addresses;
     std::int64_t until_ns = 0;
   };
-  struct Waiting {
+  struct PendingConnect {
     Address server;
-    Begun begun;
+    Callback callback;
   };
 
   void LookUp(const std::string& name, const Address& server);
-  void OnFound(const std::string& name, const Result<Addresses>& found);
+  void OnResolved(const std::string& name, const Result<Addresses>& found);
 
   IoThread& loop_;
   const SystemClock clock_;
-  std::map<std::string, Known> known_;                   // by host and port
-  std::map<std::string, std::vector<Waiting>> waiting_;  // for the look-up of that host and port
-  std::optional<WorkQueue> names_;
+  std::map<std::string, CacheEntry> cache_;                     // keyed by host and port
+  std::map<std::string, std::vector<PendingConnect>> waiting_;  // lookups in progress
+  std::optional<WorkQueue> resolver_;
 };
 
 }  // namespace lockstep

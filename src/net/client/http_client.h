@@ -1,14 +1,17 @@
-// Sends HTTP/1.1 requests to other servers from an event loop, which it never blocks.
+// Sends HTTP/1.1 requests from an event loop without blocking it.
 //
-// Shape: one connection for each request under way; connections are kept for later requests. If the
-// server has closed a kept connection, the request is sent again on a new one, once. So use this
-// only for requests that may arrive twice (Lockstep's nodes execute the same signed bytes once).
-// A server that is refused for its certificate is reported on stderr.
-// Errors: kInvalidArgument (the address, the target or a header: nothing was sent), kUnavailable (no
-// connection, or the server is not trusted: it has received nothing), kIoError (the connection ended
-// or the time passed before the answer), kCorruption (the answer is not HTTP).
-// Lifetime: destroyed after the loop has stopped; requests without an answer get none then.
-// Threads: the loop's.
+// Shape: one connection per in-flight request; idle connections are pooled. If the server has
+// closed a pooled connection, the request is retried once on a new one. Use this client only for
+// idempotent requests (Lockstep nodes execute identical signed bytes only once).
+// Certificate failures are logged to stderr.
+// Errors:
+// - kInvalidArgument: invalid address, target or header; nothing was sent.
+// - kUnavailable: no connection, or an untrusted server; the server received nothing.
+// - kIoError: the connection closed or timed out before the response.
+// - kCorruption: the response is not HTTP.
+//
+// Lifetime: destroy it after the loop has stopped; pending requests then get no callback.
+// Threads: loop thread only.
 #pragma once
 
 #include <chrono>
@@ -25,7 +28,7 @@
 namespace lockstep {
 
 struct HttpCall {
-  // As ParseAddress takes it. With https:// the server must show a certificate for its host that
+  // In ParseAddress format. With https://, the server must present a certificate for its host that
   // net/tls/trust.h accepts.
   std::string address;
   HttpMethod method = HttpMethod::kGet;
@@ -40,7 +43,7 @@ struct HttpResult {
   std::string body;
   HttpHeaders headers;
 
-  // Empty: not given. The name's letter case does not matter.
+  // Case-insensitive lookup; empty if the header is absent.
   [[nodiscard]] std::string_view Header(std::string_view name) const;
 };
 

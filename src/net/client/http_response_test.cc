@@ -27,10 +27,10 @@ struct Parsed {
   bool operator==(const Parsed&) const = default;
 };
 
-// Gives `bytes` to a parser in pieces that end at `cuts`, then the connection's end.
+// Feeds `bytes` to a parser in pieces that end at `cuts`, then signals the end of the connection.
 Parsed Parse(std::string_view bytes, const std::vector<std::size_t>& cuts = {},
-             bool responses_head = false) {
-  HttpResponseParser parser(responses_head, kMaxBody);
+             bool is_head_request = false) {
+  HttpResponseParser parser(is_head_request, kMaxBody);
   Parsed parsed;
   std::size_t begin = 0;
   for (std::size_t i = 0; i <= cuts.size() && parser.state() == State::kNeedsMore; ++i) {
@@ -46,12 +46,12 @@ Parsed Parse(std::string_view bytes, const std::vector<std::size_t>& cuts = {},
     parsed.headers = parser.headers();
     parsed.keeps_connection = parser.keeps_connection();
   } else {
-    parsed.used = 0;  // a refused response may be refused a few bytes later when it comes in pieces
+    parsed.used = 0;  // a split response may be rejected a few bytes later
   }
   return parsed;
 }
 
-TEST(HttpResponse, EndsWhereItsHeadersSay) {
+TEST(HttpResponse, HeadersDetermineTheBodyLength) {
   const std::string ok = "HTTP/1.1 200 OK\r\n";
   const auto length = Parse(ok + "Content-Length:  5\t\r\nX-a: b c \r\n\r\nhelloHTTP/1.1 ");
   EXPECT_EQ(length.body, "hello");
@@ -78,7 +78,7 @@ TEST(HttpResponse, EndsWhereItsHeadersSay) {
   EXPECT_EQ(interim.headers.size(), 1U);
 }
 
-TEST(HttpResponse, SaysWhetherTheConnectionIsKept) {
+TEST(HttpResponse, DetectsKeepAlive) {
   const auto keeps = [](const std::string& version, const std::string& header) {
     return Parse(version + " 200 OK\r\nContent-Length: 0\r\n" + header + "\r\n").keeps_connection;
   };
@@ -88,7 +88,7 @@ TEST(HttpResponse, SaysWhetherTheConnectionIsKept) {
   EXPECT_TRUE(keeps("HTTP/1.0", "connection: Keep-Alive\r\n"));
 }
 
-TEST(HttpResponse, RefusesWhatIsNoResponse) {
+TEST(HttpResponse, RejectsMalformedResponses) {
   const std::string ok = "HTTP/1.1 200 OK\r\n";
   for (const std::string& bytes : std::vector<std::string>{
            "SSH-2.0-OpenSSH\r\n",
@@ -123,17 +123,17 @@ TEST(HttpResponse, IsIncompleteUntilItsEnd) {
   }
 }
 
-// The parser keeps no more than its bounds, whatever the server goes on to send.
-TEST(HttpResponse, RefusesWithTheByteThatExceedsABound) {
+// The parser never buffers more than its limits, whatever the server sends.
+TEST(HttpResponse, RejectsAtTheFirstByteOverALimit) {
   constexpr std::size_t kHead = HttpResponseParser::kMaxHeadBytes;
   const std::string ok = "HTTP/1.1 200 OK\r\n";
   const std::string chunked = ok + "Transfer-Encoding: chunked\r\n\r\n";
   struct Case {
     const char* what;
     std::string begin;
-    std::size_t room;  // for more bytes
+    std::size_t room;  // bytes left before the limit
   };
-  for (const Case& one : std::vector<Case>{
+  for (const Case& test_case : std::vector<Case>{
            {"a header", ok + "a: ", kHead - ok.size() - 3},
            {"a status line", "HTTP/1.1 200 ", kHead - 13},
            {"a body to the end", ok + "\r\n", kMaxBody},
@@ -141,26 +141,26 @@ TEST(HttpResponse, RefusesWithTheByteThatExceedsABound) {
            {"a trailer", chunked + "0\r\n", kHead - 3},
        }) {
     HttpResponseParser parser(false, kMaxBody);
-    parser.Feed(one.begin);
-    for (std::size_t i = 0; i < one.room; ++i) {
+    parser.Feed(test_case.begin);
+    for (std::size_t i = 0; i < test_case.room; ++i) {
       parser.Feed("x");
     }
-    EXPECT_EQ(parser.state(), State::kNeedsMore) << one.what << ": " << parser.error();
+    EXPECT_EQ(parser.state(), State::kNeedsMore) << test_case.what << ": " << parser.error();
     parser.Feed("x");
-    EXPECT_EQ(parser.state(), State::kBad) << one.what;
+    EXPECT_EQ(parser.state(), State::kBad) << test_case.what;
   }
-  EXPECT_EQ(Parse(ok + "Content-Length: 1001\r\n\r\n").state, State::kBad) << "known at once";
-  EXPECT_EQ(Parse(chunked + "3E9\r\n").state, State::kBad) << "known at once";
+  EXPECT_EQ(Parse(ok + "Content-Length: 1001\r\n\r\n").state, State::kBad) << "known from the size";
+  EXPECT_EQ(Parse(chunked + "3E9\r\n").state, State::kBad) << "known from the size";
   EXPECT_EQ(Parse(chunked + "3E8\r\n" + std::string(1'000, 'x') + "\r\n1\r\nx").state, State::kBad);
   std::string hints;
   while (hints.size() <= kHead) {
     hints += "HTTP/1.1 100 Continue\r\n\r\n";
   }
-  EXPECT_EQ(Parse(hints).state, State::kBad) << "interim responses without end";
+  EXPECT_EQ(Parse(hints).state, State::kBad) << "endless interim responses";
 }
 
-// A watch: its caller takes each part out, so that its length has no bound.
-TEST(HttpResponse, ABodyMayBeUsedInParts) {
+// As in an etcd watch: the caller consumes each part, so the body's length is unbounded.
+TEST(HttpResponse, BodyCanBeConsumedIncrementally) {
   HttpResponseParser parser(false, kMaxBody);
   parser.Feed("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
   for (int i = 0; i < 100; ++i) {
@@ -171,8 +171,8 @@ TEST(HttpResponse, ABodyMayBeUsedInParts) {
   EXPECT_EQ(parser.state(), State::kNeedsMore);
 }
 
-// Responses of all kinds with random changes, each cut in random places.
-TEST(HttpResponse, BytesMayBeCutAnywhere) {
+// Various responses with random mutations, each split at random offsets.
+TEST(HttpResponse, InputMayBeSplitAnywhere) {
   const std::vector<std::string> responses = {
       "HTTP/1.1 200 OK\r\nContent-Length: 11\r\nX: y\r\n\r\nhello world",
       "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n6;x\r\n world\r\n0\r\nT: "

@@ -1,6 +1,5 @@
 #include "net/client/resolve.h"
 
-#include <arpa/inet.h>
 #include <netdb.h>
 #include <unistd.h>
 
@@ -25,12 +24,6 @@ bool HasIpv6() {
 
 }  // namespace
 
-bool IsNumericHost(const std::string& host) {
-  in6_addr address{};
-  return inet_pton(AF_INET, host.c_str(), &address) == 1 ||
-         inet_pton(AF_INET6, host.c_str(), &address) == 1;
-}
-
 Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
   addrinfo hints{};
   hints.ai_family = AF_UNSPEC;
@@ -42,11 +35,11 @@ Result<std::vector<SocketAddress>> ResolveAll(const Address& address) {
   const std::unique_ptr<addrinfo, FreeResolved> found(response);
   std::vector<SocketAddress> addresses;
   for (const int family : {AF_INET, AF_INET6}) {
-    for (const addrinfo* one = response; one != nullptr; one = one->ai_next) {
-      if (one->ai_family == family) {
+    for (const addrinfo* entry = response; entry != nullptr; entry = entry->ai_next) {
+      if (entry->ai_family == family) {
         SocketAddress& added = addresses.emplace_back();
-        added.length = one->ai_addrlen;
-        std::memcpy(&added.storage, one->ai_addr, one->ai_addrlen);
+        added.length = entry->ai_addrlen;
+        std::memcpy(&added.storage, entry->ai_addr, entry->ai_addrlen);
       }
     }
   }

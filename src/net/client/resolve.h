@@ -1,6 +1,6 @@
-// From the address of a server, as people write it, to addresses that a socket connects to.
+// Resolves a server's Address to socket addresses.
 //
-// Cost: the system looks up a name, which may take seconds.
+// Cost: a blocking DNS lookup, which may take seconds.
 // Threads: any.
 #pragma once
 
@@ -24,18 +24,16 @@ struct SocketAddress {
   [[nodiscard]] const sockaddr* data() const { return reinterpret_cast<const sockaddr*>(&storage); }
 };
 
-// "127.0.0.1", "::1": no name has to be looked up.
-[[nodiscard]] bool IsNumericHost(const std::string& host);
-
-// All addresses of a host, at least one: IPv4 first, so that "localhost" is 127.0.0.1 for servers
-// and clients alike. kInvalidArgument: the name is unknown; kUnavailable: no name server answers.
+// Returns all of a host's addresses (at least one), IPv4 first, so that "localhost" is 127.0.0.1
+// for servers and clients alike. kInvalidArgument: unknown name. kUnavailable: no name server
+// responds.
 [[nodiscard]] Result<std::vector<SocketAddress>> ResolveAll(const Address& address);
 
-// The first of them.
+// Returns the first address from ResolveAll.
 [[nodiscard]] Result<SocketAddress> Resolve(const Address& address);
 
-// The same address with a numeric host, for a port to listen on. Where the machine has no IPv6,
-// every interface is 0.0.0.0.
+// Returns the address with a numeric host, ready to listen on. On a machine without IPv6, "::"
+// becomes 0.0.0.0.
 [[nodiscard]] Result<Address> ResolveForListening(const Address& address);
 
 }  // namespace lockstep

@@ -15,9 +15,9 @@ namespace {
 
 constexpr unsigned kSwitchingProtocols = 101;
 constexpr std::size_t kMaxResponseBytes = std::size_t{64} << 10U;
-// Bytes that have been used are erased once they are this many.
+// Consumed bytes are erased once this many have accumulated.
 constexpr std::size_t kCompactAt = std::size_t{64} << 10U;
-// A server that pings and does not read gets no more answers.
+// A server that pings without reading gets no more pongs beyond this backlog.
 constexpr std::size_t kMaxUnsentBytes = std::size_t{1} << 20U;
 
 template <std::size_t size>
@@ -95,7 +95,7 @@ void WebSocketClient::Receive(std::string_view bytes) {
   }
   if (!is_open_) {
     bytes.remove_prefix(response_.Feed(bytes));
-    TakeResponse();
+    HandleHandshakeResponse();
   }
   if (used_ == in_.size() || used_ >= kCompactAt) {
     in_.erase(0, used_);
@@ -104,7 +104,7 @@ void WebSocketClient::Receive(std::string_view bytes) {
   in_ += bytes;
 }
 
-void WebSocketClient::TakeResponse() {
+void WebSocketClient::HandleHandshakeResponse() {
   if (response_.state() == HttpResponseParser::State::kBad) {
     return End(StatusCode::kIoError, response_.error());
   }
@@ -116,13 +116,13 @@ void WebSocketClient::TakeResponse() {
         StatusCode::kInvalidArgument,
         "the server answers " + std::to_string(response_.status()) + ", not with a WebSocket");
   }
-  // A protocol or an extension that was not asked for changes the meaning of all frames.
+  // A subprotocol or extension that was not requested would change the meaning of all frames.
   if (!EqualsIgnoringCase(response_.Header("Upgrade"), "websocket") ||
       !ListsToken(response_.Header("Connection"), "Upgrade") ||
       response_.Header("Sec-WebSocket-Accept") != accept_value_ ||
       !response_.Header("Sec-WebSocket-Extensions").empty() ||
       !response_.Header("Sec-WebSocket-Protocol").empty()) {
-    return End(StatusCode::kIoError, "the server's answer does not open this WebSocket");
+    return End(StatusCode::kIoError, "the server sent an invalid WebSocket handshake response");
   }
   is_open_ = true;
   out_ += std::exchange(waiting_, {});
@@ -155,7 +155,7 @@ std::optional<std::string_view> WebSocketClient::Next() {
       case Kind::kError:
         Queue(WebSocketOpcode::kClose, WebSocketClosePayload(frame.code, {}));
         End(StatusCode::kIoError,
-            "the server breaks the protocol of WebSockets: " + std::string(frame.reason));
+            "the server violated the WebSocket protocol: " + std::string(frame.reason));
         break;
     }
   }

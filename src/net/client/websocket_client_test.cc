@@ -22,7 +22,7 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using Messages = WebSocketClient::Messages;
 
-// A frame as a server sends it. `first`: 0x81 text, 0x01 its first part, 0x88 close, 0x89 ping.
+// Builds a server frame. `first`: 0x81 text, 0x01 first fragment, 0x88 close, 0x89 ping.
 std::string ServerFrame(unsigned first, std::string_view payload) {
   const WebSocketHeader header = MakeWebSocketHeader(WebSocketOpcode::kText, payload.size());
   std::string frame(header.text());
@@ -30,14 +30,14 @@ std::string ServerFrame(unsigned first, std::string_view payload) {
   return frame.append(payload);
 }
 
-// What the client has to send, which is sent with this.
+// Returns the client's pending output and marks it as sent.
 std::string TakeUnsent(WebSocketClient& client) {
   std::string unsent(client.unsent());
   client.Sent(unsent.size());
   return unsent;
 }
 
-// The server's answer to the client's handshake.
+// Builds the server's response to the client's handshake.
 std::string Accept(WebSocketClient& client) {
   const std::string request = TakeUnsent(client);
   constexpr std::string_view kKey = "Sec-WebSocket-Key: ";
@@ -47,12 +47,12 @@ std::string Accept(WebSocketClient& client) {
          WebSocketAcceptValue(request.substr(key, request.find('\r', key) - key)) + "\r\n\r\n";
 }
 
-// All that a client does with `bytes`, which arrive in pieces that end at `cuts`.
-std::vector<std::string> Talk(std::string_view bytes, const std::vector<std::size_t>& cuts = {}) {
+// Returns a trace of how a client handles `bytes`, delivered in pieces that end at `cuts`.
+std::vector<std::string> Trace(std::string_view bytes, const std::vector<std::size_t>& cuts = {}) {
   WebSocketClient client("h:1", "/ws", Messages::kText);
   const std::string response = Accept(client);
   const std::string all = response + std::string(bytes);
-  std::vector<std::string> done;
+  std::vector<std::string> trace;
   WebSocketReader server(1'000);
   std::size_t begin = 0;
   for (std::size_t i = 0; i <= cuts.size(); ++i) {
@@ -60,7 +60,7 @@ std::vector<std::string> Talk(std::string_view bytes, const std::vector<std::siz
     client.Receive(std::string_view(all).substr(begin, end - begin));
     begin = end;
     while (const auto message = client.Next()) {
-      done.push_back("message " + std::string(*message));
+      trace.push_back("message " + std::string(*message));
     }
   }
   std::string sent = TakeUnsent(client);
@@ -68,18 +68,18 @@ std::vector<std::string> Talk(std::string_view bytes, const std::vector<std::siz
     const auto frame = server.Next(rest);
     EXPECT_NE(frame.kind, WebSocketReader::Kind::kNeedsMore);
     EXPECT_NE(frame.kind, WebSocketReader::Kind::kError) << frame.reason;
-    done.push_back("sent " + std::to_string(static_cast<int>(frame.kind)) + " " +
-                   std::string(frame.payload) + std::to_string(static_cast<int>(frame.code)));
+    trace.push_back("sent " + std::to_string(static_cast<int>(frame.kind)) + " " +
+                    std::string(frame.payload) + std::to_string(static_cast<int>(frame.code)));
     if (frame.used == 0) {
       break;
     }
     rest = rest.subspan(frame.used);
   }
-  done.push_back("end " + client.end().message());
-  return done;
+  trace.push_back("end " + client.end().message());
+  return trace;
 }
 
-TEST(WebSocketClientTest, TheHandshakeIsThatOfTheRfc) {
+TEST(WebSocketClientTest, HandshakeFollowsTheRfc) {
   WebSocketClient client("host:8080", "/ws?a=b", Messages::kText, {{"X-Forwarded-For", "1.2.3.4"}});
   const std::string request(client.unsent());
   EXPECT_TRUE(request.starts_with("GET /ws?a=b HTTP/1.1\r\nHost: host:8080\r\n")) << request;
@@ -89,7 +89,7 @@ TEST(WebSocketClientTest, TheHandshakeIsThatOfTheRfc) {
   }
   EXPECT_NE(WebSocketClient("host:8080", "/", Messages::kText).unsent(),
             WebSocketClient("host:8080", "/", Messages::kText).unsent())
-      << "each has a key of its own";
+      << "each client has its own key";
   client.Send("early");
   EXPECT_EQ(client.unsent(), request) << "nothing is sent before the server has accepted";
   client.Receive(Accept(client));
@@ -99,7 +99,7 @@ TEST(WebSocketClientTest, TheHandshakeIsThatOfTheRfc) {
   EXPECT_EQ(WebSocketAcceptValue("dGhlIHNhbXBsZSBub25jZQ=="), "s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
 }
 
-TEST(WebSocketClientTest, TakesNoOtherAnswerForAWebSocket) {
+TEST(WebSocketClientTest, RejectsInvalidHandshakeResponses) {
   const auto end_after = [](const std::string& from, const std::string& to) {
     WebSocketClient client("h:1", "/", Messages::kText);
     std::string response = Accept(client);
@@ -119,27 +119,27 @@ TEST(WebSocketClientTest, TakesNoOtherAnswerForAWebSocket) {
             StatusCode::kInvalidArgument);
 }
 
-TEST(WebSocketClientTest, AnswersPingsAndTheEnd) {
-  EXPECT_THAT(Talk(ServerFrame(0x01, "one \xC3") + ServerFrame(0x89, "p") + ServerFrame(0x8A, "") +
-                   ServerFrame(0x80, "\xA4") + ServerFrame(0x88, "\x03\xE8why") +
-                   ServerFrame(0x81, "too late")),
+TEST(WebSocketClientTest, RepliesToPingAndClose) {
+  EXPECT_THAT(Trace(ServerFrame(0x01, "one \xC3") + ServerFrame(0x89, "p") + ServerFrame(0x8A, "") +
+                    ServerFrame(0x80, "\xA4") + ServerFrame(0x88, "\x03\xE8why") +
+                    ServerFrame(0x81, "too late")),
               ElementsAre("message one \xC3\xA4", "sent 4 p0", "sent 5 1000",
                           "end the server closed the connection: why"));
 }
 
-TEST(WebSocketClientTest, EndsWithAServerThatBreaksTheProtocol) {
+TEST(WebSocketClientTest, ClosesOnProtocolViolations) {
   for (const std::string& bytes : std::vector<std::string>{
            ServerFrame(0x82, "binary"), ServerFrame(0x81, "\xFF"), ServerFrame(0xC1, "compressed"),
            ServerFrame(0x80, "continues nothing"), std::string("\x81\x81 masked"),
            std::string("\x81\x7F\x00\x00\x00\x00\x01\x00\x00\x01", 10),  // 16 MiB and a byte
        }) {
-    EXPECT_THAT(Talk(bytes).back(), HasSubstr("breaks the protocol")) << bytes;
+    EXPECT_THAT(Trace(bytes).back(), HasSubstr("violated the WebSocket protocol")) << bytes;
   }
-  EXPECT_THAT(Talk(std::string("\x81\x7F\x00\x00\x00\x00\x01\x00\x00\x00", 10)).back(), "end ");
+  EXPECT_THAT(Trace(std::string("\x81\x7F\x00\x00\x00\x00\x01\x00\x00\x00", 10)).back(), "end ");
 }
 
-// The server pings, and reads nothing.
-TEST(WebSocketClientTest, AnswersToPingsAreBounded) {
+// The server sends pings but never reads.
+TEST(WebSocketClientTest, PongBacklogIsBounded) {
   WebSocketClient client("h:1", "/", Messages::kText);
   client.Receive(Accept(client));
   const std::string ping = ServerFrame(0x89, std::string(125, 'x'));
@@ -150,7 +150,7 @@ TEST(WebSocketClientTest, AnswersToPingsAreBounded) {
   EXPECT_LT(client.unsent().size(), std::size_t{2} << 20U);
 }
 
-TEST(WebSocketClientTest, BytesMayBeCutAnywhere) {
+TEST(WebSocketClientTest, InputMayBeSplitAnywhere) {
   std::mt19937_64 random(12);
   const auto below = [&](std::size_t bound) { return static_cast<std::size_t>(random() % bound); };
   for (int round = 0; round < 5'000; ++round) {
@@ -166,7 +166,7 @@ TEST(WebSocketClientTest, BytesMayBeCutAnywhere) {
     std::vector<std::size_t> cuts(below(8));
     std::ranges::generate(cuts, [&] { return below(140 + bytes.size()); });
     std::ranges::sort(cuts);
-    ASSERT_EQ(Talk(bytes), Talk(bytes, cuts));
+    ASSERT_EQ(Trace(bytes), Trace(bytes, cuts));
   }
 }
 

@@ -14,14 +14,14 @@ namespace {
 struct FreeBio {
   void operator()(BIO* bio) const { BIO_free(bio); }
 };
-using Memory = std::unique_ptr<BIO, FreeBio>;
+using MemoryBio = std::unique_ptr<BIO, FreeBio>;
 
-// Without this, OpenSSL asks for a password at the terminal.
+// Without this callback, OpenSSL prompts for a password on the terminal.
 int NoPassword(char*, int, int, void*) { return 0; }
 
 // `text` must outlive the result.
-Memory Over(const std::string& text) {
-  return Memory(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
+MemoryBio OpenMemoryBio(const std::string& text) {
+  return MemoryBio(BIO_new_mem_buf(text.data(), static_cast<int>(text.size())));
 }
 
 }  // namespace
@@ -31,10 +31,10 @@ Result<std::vector<Certificate>> ReadCertificates(const std::string& path) {
   if (!text) {
     return std::unexpected(text.error());
   }
-  const Memory bio = Over(*text);
+  const MemoryBio bio = OpenMemoryBio(*text);
   std::vector<Certificate> certificates;
-  while (Certificate one{PEM_read_bio_X509_AUX(bio.get(), nullptr, NoPassword, nullptr)}) {
-    certificates.push_back(std::move(one));
+  while (Certificate certificate{PEM_read_bio_X509_AUX(bio.get(), nullptr, NoPassword, nullptr)}) {
+    certificates.push_back(std::move(certificate));
   }
   // OpenSSL also reports the end of the file as an error.
   const bool is_at_end = ERR_GET_REASON(ERR_peek_last_error()) == PEM_R_NO_START_LINE;
@@ -53,7 +53,7 @@ Result<PrivateKey> ReadPrivateKey(const std::string& path) {
   if (!text) {
     return std::unexpected(text.error());
   }
-  const Memory bio = Over(*text);
+  const MemoryBio bio = OpenMemoryBio(*text);
   PrivateKey key(PEM_read_bio_PrivateKey(bio.get(), nullptr, NoPassword, nullptr));
   ERR_clear_error();
   return key != nullptr ? Result<PrivateKey>(std::move(key))

@@ -1,4 +1,4 @@
-// Certificates and keys in PEM. ReadTextFile says which encodings and line ends are accepted.
+// Reads PEM certificates and keys. See ReadTextFile for the accepted encodings and line endings.
 //
 // Threads: any.
 #pragma once
@@ -14,17 +14,17 @@
 
 namespace lockstep {
 
-struct FreeOfPem {
+struct PemDeleter {
   void operator()(X509* certificate) const { X509_free(certificate); }
   void operator()(EVP_PKEY* key) const { EVP_PKEY_free(key); }
 };
-using Certificate = std::unique_ptr<X509, FreeOfPem>;
-using PrivateKey = std::unique_ptr<EVP_PKEY, FreeOfPem>;
+using Certificate = std::unique_ptr<X509, PemDeleter>;
+using PrivateKey = std::unique_ptr<EVP_PKEY, PemDeleter>;
 
-// All certificates in the file, in its order. Errors: those of ReadTextFile; kInvalidArgument:
-// the file contains none.
+// Returns the file's certificates in order. Errors: any from ReadTextFile; kInvalidArgument if the
+// file has no certificate or a damaged one.
 [[nodiscard]] Result<std::vector<Certificate>> ReadCertificates(const std::string& path);
-// kInvalidArgument: the file contains no private key, or a key with a password.
+// kInvalidArgument: the file has no private key, or the key is password-protected.
 [[nodiscard]] Result<PrivateKey> ReadPrivateKey(const std::string& path);
 
 }  // namespace lockstep

@@ -27,8 +27,8 @@ Status InvalidFile(const std::string& path, const std::string& what) {
   return {StatusCode::kInvalidArgument, path + ": " + what};
 }
 
-int ChooseHttp(SSL*, const unsigned char** chosen, unsigned char* chosen_size,
-               const unsigned char* offered, unsigned offered_size, void*) {
+int SelectHttpProtocol(SSL*, const unsigned char** chosen, unsigned char* chosen_size,
+                       const unsigned char* offered, unsigned offered_size, void*) {
   constexpr std::string_view kHttp = "http/1.1";
   const std::string_view list(reinterpret_cast<const char*>(offered), offered_size);
   for (std::size_t at = 0; at < list.size();) {
@@ -43,7 +43,7 @@ int ChooseHttp(SSL*, const unsigned char** chosen, unsigned char* chosen_size,
   return SSL_TLSEXT_ERR_NOACK;
 }
 
-std::int64_t EndOf(const SSL_CTX& settings) {
+std::int64_t ExpiryTime(const SSL_CTX& settings) {
   const X509* const own = SSL_CTX_get0_certificate(&settings);
   std::tm end{};
   if (own == nullptr || ASN1_TIME_to_tm(X509_get0_notAfter(own), &end) != 1) {
@@ -52,7 +52,7 @@ std::int64_t EndOf(const SSL_CTX& settings) {
   return timegm(&end);
 }
 
-// Empty: the file can be read.
+// Returns an empty string if the file is readable.
 std::string WhyUnreadable(const std::string& path) {
   if (path.empty()) {
     return "not given";
@@ -73,14 +73,14 @@ Result<std::unique_ptr<ServerCertificate>> ServerCertificate::Load(const Certifi
     return Error(StatusCode::kInvalidArgument, "TLS needs both a certificate and its key");
   }
   std::unique_ptr<ServerCertificate> certificate(new ServerCertificate(files));
-  certificate->seen_ = certificate->Look();
-  if (Status taken = certificate->Take(); !taken.ok()) {
-    return std::unexpected(taken);
+  certificate->seen_ = certificate->ReadFingerprint();
+  if (Status loaded = certificate->LoadFiles(); !loaded.ok()) {
+    return std::unexpected(loaded);
   }
   return certificate;
 }
 
-Status ServerCertificate::Take() {
+Status ServerCertificate::LoadFiles() {
   for (const std::string* path : {&files_.chain, &files_.key}) {
     if (const std::string why = WhyUnreadable(*path); !why.empty()) {
       return InvalidFile(*path, why);
@@ -96,33 +96,33 @@ Status ServerCertificate::Take() {
   }
   Settings settings(SSL_CTX_new(TLS_server_method()));
   if (settings == nullptr) {
-    return {StatusCode::kIoError, "OpenSSL does not start"};
+    return {StatusCode::kIoError, "cannot initialize OpenSSL"};
   }
   SSL_CTX* const ssl = settings.get();
-  bool taken = SSL_CTX_use_certificate(ssl, chain->front().get()) == 1;
+  bool loaded = SSL_CTX_use_certificate(ssl, chain->front().get()) == 1;
   for (std::size_t i = 1; i < chain->size(); ++i) {
-    taken = SSL_CTX_add1_chain_cert(ssl, (*chain)[i].get()) == 1 && taken;
+    loaded = SSL_CTX_add1_chain_cert(ssl, (*chain)[i].get()) == 1 && loaded;
   }
-  if (!taken) {
+  if (!loaded) {
     ERR_clear_error();
     return InvalidFile(files_.chain,
-                       "OpenSSL refuses a certificate in it, as for a key that is too weak");
+                       "OpenSSL rejects a certificate in it; its key may be too weak");
   }
   if (SSL_CTX_use_PrivateKey(ssl, key->get()) != 1) {
     ERR_clear_error();
     return InvalidFile(files_.key, "is not the key of " + files_.chain);
   }
   SSL_CTX_set_min_proto_version(ssl, TLS1_3_VERSION);
-  // Treat a peer that closes the socket without a goodbye like one without TLS.
+  // Treat a close without close_notify like an ordinary EOF.
   SSL_CTX_set_options(ssl, SSL_OP_IGNORE_UNEXPECTED_EOF);
   SSL_CTX_set_mode(ssl, SSL_MODE_RELEASE_BUFFERS);
   SSL_CTX_set_read_ahead(ssl, 1);
-  // A returning client brings its ticket, so the server stores no sessions.
+  // Clients resume with session tickets, so the server needs no session cache.
   SSL_CTX_set_session_cache_mode(ssl, SSL_SESS_CACHE_OFF);
   SSL_CTX_set_num_tickets(ssl, 1);
-  SSL_CTX_set_alpn_select_cb(ssl, ChooseHttp, nullptr);
+  SSL_CTX_set_alpn_select_cb(ssl, SelectHttpProtocol, nullptr);
   settings_ = std::move(settings);
-  expires_s_.store(EndOf(*ssl));
+  expires_s_.store(ExpiryTime(*ssl));
   return Status::Ok();
 }
 
@@ -130,7 +130,7 @@ std::unique_ptr<TlsSession> ServerCertificate::Accept(int socket) const {
   return std::make_unique<TlsSession>(*settings_, socket, TlsSession::Side::kServer);
 }
 
-ServerCertificate::Fingerprint ServerCertificate::Look() const {
+ServerCertificate::Fingerprint ServerCertificate::ReadFingerprint() const {
   Fingerprint seen{};
   std::size_t at = 0;
   for (const std::string* path : {&files_.chain, &files_.key}) {
@@ -147,13 +147,13 @@ ServerCertificate::Fingerprint ServerCertificate::Look() const {
 }
 
 Result<bool> ServerCertificate::ReloadIfChanged() {
-  const Fingerprint now = Look();
+  const Fingerprint now = ReadFingerprint();
   if (now == seen_) {
     return false;
   }
   seen_ = now;
-  if (Status taken = Take(); !taken.ok()) {
-    return std::unexpected(taken);
+  if (Status loaded = LoadFiles(); !loaded.ok()) {
+    return std::unexpected(loaded);
   }
   return true;
 }

@@ -1,9 +1,9 @@
-// The certificate and key that a server shows. They are read again when their files change.
+// A server's certificate and key, reloaded when their files change.
 //
-// One PEM file contains the chain, with the server's own certificate first; another one the key,
-// without a password. Sessions speak TLS 1.3 and HTTP/1.1, nothing older. A session keeps the
-// certificate with which it began.
-// Threads: one at a time; expires_s any.
+// One PEM file holds the chain, with the server's own certificate first; another holds the
+// unencrypted key. Sessions use TLS 1.3 and HTTP/1.1, nothing older. A session keeps the
+// certificate that it started with.
+// Threads: not thread-safe, except for expires_s.
 #pragma once
 
 #include <openssl/types.h>
@@ -23,25 +23,25 @@ struct CertificateFiles {
   std::string chain;
   std::string key;
 
-  // True: the server speaks no TLS.
+  // True if the server does not use TLS.
   [[nodiscard]] bool empty() const { return chain.empty() && key.empty(); }
 };
 
 class ServerCertificate {
  public:
-  // kInvalidArgument names the file and its fault.
+  // kInvalidArgument names the file and the problem.
   [[nodiscard]] static Result<std::unique_ptr<ServerCertificate>> Load(
       const CertificateFiles& files);
   ~ServerCertificate();
   ServerCertificate(const ServerCertificate&) = delete;
   ServerCertificate& operator=(const ServerCertificate&) = delete;
 
-  // The server's end of a connection on `socket`.
+  // Creates the server side of a TLS session on `socket`.
   [[nodiscard]] std::unique_ptr<TlsSession> Accept(int socket) const;
 
-  // Reads the files if they have changed since the last call; returns whether they have. After an
-  // error the old certificate stays in use until the files change again. An error is normal while an
-  // operator has replaced only one of the two files.
+  // Reloads the files if they have changed since the last call, and returns whether they had. After
+  // an error, the old certificate stays in use until the files change again. Errors are normal
+  // while an operator has replaced only one of the two files.
   [[nodiscard]] Result<bool> ReloadIfChanged();
 
   // When the server's own certificate expires, in seconds since 1970.
@@ -52,12 +52,12 @@ class ServerCertificate {
     void operator()(SSL_CTX* settings) const;
   };
   using Settings = std::unique_ptr<SSL_CTX, Free>;
-  // Differs when the files have changed.
+  // File metadata that reveals a change to either file.
   using Fingerprint = std::array<std::int64_t, 8>;
 
   explicit ServerCertificate(CertificateFiles files) : files_(std::move(files)) {}
-  [[nodiscard]] Status Take();
-  [[nodiscard]] Fingerprint Look() const;
+  [[nodiscard]] Status LoadFiles();
+  [[nodiscard]] Fingerprint ReadFingerprint() const;
 
   const CertificateFiles files_;
   Settings settings_;

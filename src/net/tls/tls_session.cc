@@ -24,15 +24,15 @@ namespace {
 
 // The largest payload of a record.
 constexpr std::size_t kRecordBytes = SSL3_RT_MAX_PLAIN_LENGTH;
-// Bound for a peer that causes messages of the protocol itself (new keys) and does not read them.
+// Limits a peer that triggers protocol messages (key updates) and never reads them.
 constexpr std::size_t kMaxUnsentTlsBytes = std::size_t{256} << 10U;
 
-bool IsFull(int error) { return error == EAGAIN || error == EWOULDBLOCK; }
+bool WouldBlock(int error) { return error == EAGAIN || error == EWOULDBLOCK; }
 
 }  // namespace
 
-// Always reports success to OpenSSL, and keeps what the socket does not accept. Otherwise OpenSSL
-// requires the same bytes again at the next write.
+// A BIO that always reports a full write to OpenSSL and buffers what the socket does not accept.
+// Otherwise OpenSSL would require the same bytes again on the next write.
 struct TlsSession::Transport {
   static int Write(BIO* bio, const char* bytes, int size) {
     auto& session = *static_cast<TlsSession*>(BIO_get_data(bio));
@@ -42,7 +42,7 @@ struct TlsSession::Transport {
           send(session.socket_, rest.data(), rest.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
       if (sent >= 0) {
         rest.remove_prefix(static_cast<std::size_t>(sent));
-      } else if (IsFull(errno)) {
+      } else if (WouldBlock(errno)) {
         break;
       } else if (errno != EINTR) {
         session.broken_ = true;
@@ -65,7 +65,7 @@ struct TlsSession::Transport {
       got = recv(session.socket_, into, static_cast<std::size_t>(size), MSG_DONTWAIT);
     } while (got < 0 && errno == EINTR);
     session.socket_empty_ = got < size;
-    if (got < 0 && IsFull(errno)) {
+    if (got < 0 && WouldBlock(errno)) {
       BIO_set_retry_read(bio);
     }
     return static_cast<int>(got);
@@ -79,7 +79,7 @@ struct TlsSession::Transport {
   }
 
   static BIO* Make(TlsSession& session) {
-    static BIO_METHOD* const made_method = [] {
+    static BIO_METHOD* const shared_method = [] {
       BIO_METHOD* method = BIO_meth_new(BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "lockstep");
       LOCKSTEP_ASSERT(method != nullptr);
       BIO_meth_set_write(method, Write);
@@ -88,7 +88,7 @@ struct TlsSession::Transport {
       BIO_meth_set_create(method, Create);
       return method;
     }();
-    BIO* bio = BIO_new(made_method);
+    BIO* bio = BIO_new(shared_method);
     if (bio != nullptr) {
       BIO_set_data(bio, &session);
     }
@@ -110,7 +110,7 @@ TlsSession::TlsSession(SSL_CTX& settings, int socket, Side side)
 
 TlsSession::~TlsSession() = default;
 
-TlsSession::Progress TlsSession::Judge(int result) {
+TlsSession::Progress TlsSession::ClassifyError(int result) {
   const int kind = SSL_get_error(ssl_.get(), result);
   if (kind == SSL_ERROR_WANT_READ && !broken_) {
     return Progress::kWaits;
@@ -136,10 +136,10 @@ TlsSession::Progress TlsSession::Judge(int result) {
 
 void TlsSession::ExpectHost(const std::string& host) { lockstep::ExpectHost(*ssl_, host); }
 
-TlsSession::Progress TlsSession::ShakeHands() {
+TlsSession::Progress TlsSession::ContinueHandshake() {
   ERR_clear_error();
   const int result = SSL_do_handshake(ssl_.get());
-  return result == 1 && !broken_ ? Progress::kDone : Judge(result);
+  return result == 1 && !broken_ ? Progress::kDone : ClassifyError(result);
 }
 
 TlsSession::ReadResult TlsSession::Read(std::span<char> into) {
@@ -149,19 +149,21 @@ TlsSession::ReadResult TlsSession::Read(std::span<char> into) {
   if (result == 1) {
     return {.progress = Progress::kDone, .bytes = got};
   }
-  return {.progress = Judge(result), .bytes = 0};
+  return {.progress = ClassifyError(result), .bytes = 0};
 }
 
-bool TlsSession::MayHoldMore() const { return !socket_empty_ || SSL_has_pending(ssl_.get()) == 1; }
+bool TlsSession::MayHaveMoreData() const {
+  return !socket_empty_ || SSL_has_pending(ssl_.get()) == 1;
+}
 
 bool TlsSession::Flush() {
   std::size_t sent = 0;
   while (sent < unsent_.size() && !broken_) {
-    const ssize_t taken =
+    const ssize_t accepted =
         send(socket_, unsent_.data() + sent, unsent_.size() - sent, MSG_DONTWAIT | MSG_NOSIGNAL);
-    if (taken >= 0) {
-      sent += static_cast<std::size_t>(taken);
-    } else if (IsFull(errno)) {
+    if (accepted >= 0) {
+      sent += static_cast<std::size_t>(accepted);
+    } else if (WouldBlock(errno)) {
       break;
     } else if (errno != EINTR) {
       broken_ = true;
@@ -180,7 +182,7 @@ bool TlsSession::SendRecord(const char* bytes, std::size_t size) {
   std::size_t written = 0;
   const int result = SSL_write_ex(ssl_.get(), bytes, size, &written);
   if (result != 1) {
-    static_cast<void>(Judge(result));
+    static_cast<void>(ClassifyError(result));
     broken_ = true;
   }
   return !broken_;
@@ -195,12 +197,12 @@ TlsSession::WriteResult TlsSession::Write(std::span<const iovec> parts) {
   }
   std::array<char, kRecordBytes> record;  // NOLINT(cppcoreguidelines-pro-type-member-init)
   std::size_t filled = 0;
-  std::size_t taken = 0;
-  // The socket has the byte that was withheld.
+  std::size_t accepted = 0;
+  // The withheld byte has now reached the socket.
   std::size_t skip = std::exchange(withholds_, false) ? 1 : 0;
   const auto send_record = [&] {
     const bool sent = filled == 0 || SendRecord(record.data(), filled);
-    taken += std::exchange(filled, 0);
+    accepted += std::exchange(filled, 0);
     return sent;
   };
   for (const iovec& part : parts) {
@@ -208,18 +210,18 @@ TlsSession::WriteResult TlsSession::Write(std::span<const iovec> parts) {
     const std::size_t skipped = std::min(skip, rest.size());
     rest = rest.subspan(skipped);
     skip -= skipped;
-    taken += skipped;
-    bool begins = skipped == 0;
+    accepted += skipped;
+    bool at_message_start = skipped == 0;
     while (!rest.empty()) {
-      // The byte that is withheld must not be the only one of its message.
+      // The withheld byte must not be the only byte of its message.
       const std::size_t room = kRecordBytes - filled;
-      if (room == 0 || (room == 1 && begins && rest.size() > 1)) {
+      if (room == 0 || (room == 1 && at_message_start && rest.size() > 1)) {
         if (!send_record()) {
           return {.failed = true, .bytes = 0};
         }
         if (HasUnsent()) {
           withholds_ = true;
-          return {.failed = false, .bytes = taken - 1};
+          return {.failed = false, .bytes = accepted - 1};
         }
         continue;
       }
@@ -227,19 +229,19 @@ TlsSession::WriteResult TlsSession::Write(std::span<const iovec> parts) {
       std::memcpy(record.data() + filled, rest.data(), size);
       filled += size;
       rest = rest.subspan(size);
-      begins = false;
+      at_message_start = false;
     }
   }
   if (!send_record()) {
     return {.failed = true, .bytes = 0};
   }
   withholds_ = HasUnsent();
-  return {.failed = false, .bytes = withholds_ ? taken - 1 : taken};
+  return {.failed = false, .bytes = withholds_ ? accepted - 1 : accepted};
 }
 
-void TlsSession::SayGoodbye() {
-  const bool said = (SSL_get_shutdown(ssl_.get()) & SSL_SENT_SHUTDOWN) != 0;
-  if (!broken_ && !said && SSL_is_init_finished(ssl_.get()) == 1) {
+void TlsSession::SendCloseNotify() {
+  const bool already_sent = (SSL_get_shutdown(ssl_.get()) & SSL_SENT_SHUTDOWN) != 0;
+  if (!broken_ && !already_sent && SSL_is_init_finished(ssl_.get()) == 1) {
     ERR_clear_error();
     SSL_shutdown(ssl_.get());
   }

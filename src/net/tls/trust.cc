@@ -13,18 +13,18 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "net/client/resolve.h"
+#include "base/os/numeric_host.h"
 #include "net/tls/pem_file.h"
 
 namespace lockstep {
 namespace {
 
-constexpr const char* kVariable = "SSL_CERT_FILE";
+constexpr const char* kCertFileVariable = "SSL_CERT_FILE";
 
-// Differs when the file has changed.
+// File metadata that reveals a change.
 using Fingerprint = std::array<std::int64_t, 4>;
 
-Fingerprint Look(const char* file) {
+Fingerprint ReadFingerprint(const char* file) {
   struct stat seen{};
   if (file == nullptr || stat(file, &seen) != 0) {
     return {};
@@ -36,19 +36,19 @@ Fingerprint Look(const char* file) {
 Result<std::shared_ptr<SSL_CTX>> MakeSettings(const char* file) {
   std::shared_ptr<SSL_CTX> settings(SSL_CTX_new(TLS_client_method()), SSL_CTX_free);
   if (settings == nullptr) {
-    return Error(StatusCode::kIoError, "OpenSSL does not start");
+    return Error(StatusCode::kIoError, "cannot initialize OpenSSL");
   }
   if (file == nullptr) {
     if (SSL_CTX_set_default_verify_paths(settings.get()) != 1) {
-      return Error(StatusCode::kInvalidArgument, "the system's certificates: none in PEM");
+      return Error(StatusCode::kInvalidArgument, "cannot load the system's CA certificates");
     }
   } else {
     const auto trusted = ReadCertificates(file);
     if (!trusted) {
       return std::unexpected(trusted.error());
     }
-    for (const Certificate& one : *trusted) {
-      X509_STORE_add_cert(SSL_CTX_get_cert_store(settings.get()), one.get());
+    for (const Certificate& certificate : *trusted) {
+      X509_STORE_add_cert(SSL_CTX_get_cert_store(settings.get()), certificate.get());
     }
   }
   SSL_CTX_set_min_proto_version(settings.get(), TLS1_3_VERSION);
@@ -60,36 +60,36 @@ Result<std::shared_ptr<SSL_CTX>> MakeSettings(const char* file) {
 }  // namespace
 
 Status TrustOnly(const std::string& file) {
-  setenv(kVariable, file.c_str(), 1);
+  setenv(kCertFileVariable, file.c_str(), 1);
   const auto settings = ClientTlsSettings();
   return settings ? Status::Ok() : settings.error();
 }
 
 Result<std::shared_ptr<SSL_CTX>> ClientTlsSettings() {
-  // Keep the settings: reading the system's authorities takes milliseconds, which is too long for an
-  // event loop.
-  struct Known {
+  // Cache the settings: loading the system's CA certificates takes milliseconds, which is too long
+  // for an event loop.
+  struct Cache {
     std::string file;
     Fingerprint seen{};
     std::shared_ptr<SSL_CTX> settings;
   };
   static std::mutex mutex;
-  static Known known;
-  const char* const file = std::getenv(kVariable);
+  static Cache cache;
+  const char* const file = std::getenv(kCertFileVariable);
   const std::string name = file == nullptr ? "" : file;
-  const Fingerprint seen = Look(file);
+  const Fingerprint seen = ReadFingerprint(file);
   const std::lock_guard lock(mutex);
-  if (known.settings == nullptr || known.file != name || known.seen != seen) {
-    auto made = MakeSettings(file);
-    if (!made && known.settings != nullptr && known.file == name) {
-      return known.settings;  // somebody is replacing the file, so it may be missing or incomplete
+  if (cache.settings == nullptr || cache.file != name || cache.seen != seen) {
+    auto created = MakeSettings(file);
+    if (!created && cache.settings != nullptr && cache.file == name) {
+      return cache.settings;  // the file is being replaced, so it may be missing or incomplete
     }
-    if (!made) {
-      return made;
+    if (!created) {
+      return created;
     }
-    known = {.file = name, .seen = seen, .settings = std::move(*made)};
+    cache = {.file = name, .seen = seen, .settings = std::move(*created)};
   }
-  return known.settings;
+  return cache.settings;
 }
 
 void ExpectHost(SSL& session, const std::string& host) {

@@ -10,20 +10,19 @@
 namespace lockstep {
 namespace {
 
-// The origin with its port, which browsers leave out if the scheme implies it. Nothing: `text` is
-// not the origin of a web page. "null" is refused, because browsers send it for pages of any
-// origin.
-std::optional<std::string> OriginIn(std::string_view text) {
+// Normalizes an origin to include its port, which browsers omit if the scheme implies it. Returns
+// nullopt if `text` is not a web origin. That includes "null", which a page of any origin can send.
+std::optional<std::string> ParseOrigin(std::string_view text) {
   const auto address = ParseAddress(text);
   const bool is_origin = address && (address->scheme == "http" || address->scheme == "https");
   return is_origin ? std::optional(address->Url()) : std::nullopt;
 }
 
-// The origin of the page that sends the request. Empty: a program sends it. After a redirect to
-// another host a browser writes "null" into Origin (Fetch standard, "redirect-tainted origin"), but
-// still the page's address into Referer. A page cannot change its Referer. Pages without an origin
-// of their own, such as sandboxed frames, send no Referer.
-std::string_view PageOf(const HttpRequest& request) {
+// Returns the origin of the requesting page; empty for a non-browser client. After a cross-host
+// redirect, a browser sets Origin to "null" (Fetch standard, "redirect-tainted origin") but still
+// puts the page's address in Referer, which a page cannot forge. Pages with an opaque origin, such
+// as sandboxed frames, send no Referer.
+std::string_view RequestOrigin(const HttpRequest& request) {
   const std::string_view origin = request.Header("Origin");
   if (origin != "null") {
     return origin;
@@ -34,12 +33,12 @@ std::string_view PageOf(const HttpRequest& request) {
                                           : referer.substr(0, referer.find('/', scheme + 3));
 }
 
-bool IsOfThisServer(std::string_view origin, std::string_view host) {
+bool IsSameOrigin(std::string_view origin, std::string_view host) {
   const std::size_t scheme = origin.find("://");
   return scheme != std::string_view::npos && EqualsIgnoringCase(origin.substr(scheme + 3), host);
 }
 
-// True for neither the handshake of a WebSocket nor a request about an account.
+// True for a GET or HEAD that is neither a WebSocket handshake nor authenticated.
 bool ReadsPublicData(const HttpRequest& request) {
   const bool is_read =
       request.method() == HttpMethod::kGet || request.method() == HttpMethod::kHead;
@@ -57,11 +56,11 @@ Result<AllowedOrigins> AllowedOrigins::Parse(std::string_view list) {
   }
   allowed.origins_.emplace();
   for (const std::string& entry : entries) {
-    auto origin = OriginIn(entry);
+    auto origin = ParseOrigin(entry);
     if (!origin) {
       return Error(StatusCode::kInvalidArgument,
                    "'" + ShownText(entry) +
-                       "' is no origin; write https://HOST or http://HOST:PORT, or * alone");
+                       "' is not an origin; write https://HOST or http://HOST:PORT, or just *");
     }
     allowed.origins_->insert(std::move(*origin));
   }
@@ -69,13 +68,13 @@ Result<AllowedOrigins> AllowedOrigins::Parse(std::string_view list) {
 }
 
 bool AllowedOrigins::Admits(const HttpRequest& request) const {
-  const std::string_view origin = PageOf(request);
+  const std::string_view origin = RequestOrigin(request);
   if (!origins_ || origin.empty() || ReadsPublicData(request) ||
-      IsOfThisServer(origin, request.Header("Host"))) {
+      IsSameOrigin(origin, request.Header("Host"))) {
     return true;
   }
-  const auto known = OriginIn(origin);
-  return known && origins_->contains(*known);
+  const auto normalized = ParseOrigin(origin);
+  return normalized && origins_->contains(*normalized);
 }
 
 }  // namespace lockstep

@@ -1,8 +1,8 @@
-// Which web pages may use this server: those of every origin, or those of a list.
+// The CORS policy: web pages from any origin, or only from listed origins, may use this server.
 //
-// A browser names the origin of the page in the field `Origin` or, after a redirect, in `Referer`.
-// Programs send no `Origin` and are always allowed. A page whose origin is not in the list may only
-// read public data.
+// A browser sends the page's origin in `Origin` or, after a redirect, in `Referer`. Non-browser
+// clients send no `Origin` and are always allowed. A page from an unlisted origin may only read
+// public data.
 // Threads: immutable.
 #pragma once
 
@@ -18,19 +18,19 @@ namespace lockstep {
 
 class AllowedOrigins {
  public:
-  AllowedOrigins() = default;  // every origin
+  AllowedOrigins() = default;  // allows every origin
 
-  // "*" is every origin. Otherwise a list with commas, such as
-  // "https://trade.example.com,http://localhost:3000"; an empty list allows only this server's
-  // own pages. kInvalidArgument names the entry that is not an origin.
+  // Parses "*" (every origin) or a comma-separated list such as
+  // "https://trade.example.com,http://localhost:3000". An empty list allows only this server's own
+  // pages. kInvalidArgument names the invalid entry.
   [[nodiscard]] static Result<AllowedOrigins> Parse(std::string_view list);
 
-  // Whether the server may handle `request`. True for a request without `Origin`, from an allowed
-  // page, from a page of this server's own address (`Host`), or for public data by GET or HEAD.
+  // Whether the server may handle `request`: it has no `Origin`, comes from an allowed origin or
+  // this server's own (`Host`), or reads public data with GET or HEAD.
   [[nodiscard]] bool Admits(const HttpRequest& request) const;
 
  private:
-  std::optional<std::set<std::string>> origins_;  // as Address::Url; nothing: every origin
+  std::optional<std::set<std::string>> origins_;  // in Address::Url form; nullopt: every origin
 };
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// Our HTTP client against our own server, with and without TLS.
+// Tests HttpClient against WebServer, with and without TLS.
 #include "net/client/http_client.h"
 
 #include <gmock/gmock.h>
@@ -38,13 +38,13 @@ class HttpClientTest : public WebTest {
   }
 
   void StartEcho() { Start({.max_body_bytes = 4U << 20U}, {{.path = "/echo", .http = &echo_}}); }
-  // The certificate of the server is for the host `name`.
+  // Starts a TLS server with a certificate issued to `name`.
   void StartSecure(const std::string& name) {
     testing_support::WriteCertificate(directory_.path(), name);
     tls_ = {.chain = directory_.Path("chain.pem"), .key = directory_.Path("key.pem")};
     StartEcho();
   }
-  Result<HttpResult> Ask(const std::string& host, const std::string& body = "hello") {
+  Result<HttpResult> PostEcho(const std::string& host, const std::string& body = "hello") {
     std::promise<Result<HttpResult>> response;
     loop_.Post([&] {
       client_.Send({.address = host + ":" + std::to_string(port()),
@@ -65,44 +65,44 @@ class HttpClientTest : public WebTest {
   HttpClient client_{loop_};
 };
 
-TEST_F(HttpClientTest, ConnectionsAreKeptInClearAndInTls) {
+TEST_F(HttpClientTest, ReusesTlsConnections) {
   StartSecure("server");
   ASSERT_TRUE(TrustOnly(tls_.chain).ok());
   const std::string authority = "127.0.0.1:" + std::to_string(port());
   for (int i = 0; i < 3; ++i) {
-    const auto response = Ask("https://127.0.0.1");
+    const auto response = PostEcho("https://127.0.0.1");
     ASSERT_TRUE(response.has_value()) << response.error().message();
     EXPECT_EQ(response->status, 200U);
     EXPECT_EQ(response->body, authority + " hello");
   }
   EXPECT_EQ(counters().connections_accepted.load(), 1U);
-  ASSERT_TRUE(Ask("https://localhost").has_value());
-  // More than sockets and records hold.
-  const std::string much(3U << 20U, 'x');
-  const auto response = Ask("https://127.0.0.1", much);
+  ASSERT_TRUE(PostEcho("https://localhost").has_value());
+  // Larger than socket buffers and TLS records.
+  const std::string large(3U << 20U, 'x');
+  const auto response = PostEcho("https://127.0.0.1", large);
   ASSERT_TRUE(response.has_value()) << response.error().message();
-  EXPECT_TRUE(response->body == authority + " " + much);
+  EXPECT_TRUE(response->body == authority + " " + large);
 }
 
-TEST_F(HttpClientTest, InClear) {
+TEST_F(HttpClientTest, SendsPlaintextRequests) {
   StartEcho();
-  const std::string much(3U << 20U, 'x');
+  const std::string large(3U << 20U, 'x');
   for (const char* host : {"127.0.0.1", "http://127.0.0.1"}) {
-    const auto response = Ask(host, much);
+    const auto response = PostEcho(host, large);
     ASSERT_TRUE(response.has_value()) << response.error().message();
-    EXPECT_TRUE(response->body.ends_with(much));
+    EXPECT_TRUE(response->body.ends_with(large));
   }
-  // A server without TLS is not accepted as a server with TLS.
-  const auto refused = Ask("https://127.0.0.1");
+  // An https:// request must not fall back to plaintext.
+  const auto refused = PostEcho("https://127.0.0.1");
   ASSERT_FALSE(refused.has_value());
   EXPECT_EQ(refused.error().code(), StatusCode::kUnavailable);
 }
 
-// Text from a client of ours must not become a second request.
-TEST_F(HttpClientTest, ACallIsOneRequest) {
+// Caller-supplied text must not be able to inject a second request.
+TEST_F(HttpClientTest, RejectsRequestInjection) {
   StartEcho();
-  const auto ask = [&](const std::string& target, const std::string& name,
-                       const std::string& value) {
+  const auto send = [&](const std::string& target, const std::string& name,
+                        const std::string& value) {
     std::promise<Result<HttpResult>> response;
     loop_.Post([&] {
       client_.Send({.address = "127.0.0.1:" + std::to_string(port()),
@@ -112,22 +112,22 @@ TEST_F(HttpClientTest, ACallIsOneRequest) {
     });
     return response.get_future().get();
   };
-  EXPECT_TRUE(ask("/echo?a=%0d%0a", "X-Name", "a value\twith all that it may have: \xC3\xA9"));
+  EXPECT_TRUE(send("/echo?a=%0d%0a", "X-Name", "a value\twith all that it may have: \xC3\xA9"));
   for (const std::string target :
        {"", "echo", "/echo HTTP/1.1\r\n\r\nGET /", "/echo x", "/echo\n", "/echo\x7f"}) {
-    const auto refused = ask(target, "X-Name", "value");
+    const auto refused = send(target, "X-Name", "value");
     ASSERT_FALSE(refused.has_value()) << target;
     EXPECT_EQ(refused.error().code(), StatusCode::kInvalidArgument);
   }
-  EXPECT_FALSE(ask("/echo", "X-Name", "value\r\nX-Forwarded-For: 1.2.3.4"));
-  EXPECT_FALSE(ask("/echo", "X-Name: value\r\nX-Other", "value"));
-  EXPECT_FALSE(ask("/echo", "", "value"));
+  EXPECT_FALSE(send("/echo", "X-Name", "value\r\nX-Forwarded-For: 1.2.3.4"));
+  EXPECT_FALSE(send("/echo", "X-Name: value\r\nX-Other", "value"));
+  EXPECT_FALSE(send("/echo", "", "value"));
   EXPECT_EQ(counters().requests.load(), 1U);
 }
 
-// The server dies while it handles the second request. The result of this request is unknown, even
-// though the next connection is refused.
-TEST_F(HttpClientTest, ARequestThatBrokeOffMayHaveArrived) {
+// The server dies while handling the second request. That request's outcome is unknown, even though
+// the next connection is refused.
+TEST_F(HttpClientTest, InterruptedRequestHasAnUnknownOutcome) {
   testing_support::LocalListener listener;
   std::jthread server([&] {
     const FileDescriptor peer = listener.Accept();
@@ -138,7 +138,7 @@ TEST_F(HttpClientTest, ARequestThatBrokeOffMayHaveArrived) {
     EXPECT_GT(read(peer.get(), bytes.data(), bytes.size()), 0);
     listener.Close();
   });
-  const auto ask = [&] {
+  const auto send = [&] {
     std::promise<Result<HttpResult>> response;
     loop_.Post([&] {
       client_.Send(
@@ -147,35 +147,35 @@ TEST_F(HttpClientTest, ARequestThatBrokeOffMayHaveArrived) {
     });
     return response.get_future().get();
   };
-  EXPECT_TRUE(ask());
-  const auto broken = ask();
+  EXPECT_TRUE(send());
+  const auto broken = send();
   ASSERT_FALSE(broken.has_value());
   EXPECT_EQ(broken.error().code(), StatusCode::kIoError) << broken.error().message();
-  const auto refused = ask();
+  const auto refused = send();
   ASSERT_FALSE(refused.has_value());
   EXPECT_EQ(refused.error().code(), StatusCode::kUnavailable);
 }
 
-TEST_F(HttpClientTest, NothingIsSentToWhomIsNotBelieved) {
+TEST_F(HttpClientTest, SendsNothingToAnUntrustedServer) {
   StartSecure("server");
   const TemporaryDirectory elsewhere;
   testing_support::WriteCertificate(elsewhere.path(), "somebody else");
   ASSERT_TRUE(TrustOnly(elsewhere.Path("chain.pem")).ok());
   testing::internal::CaptureStderr();
   for (int i = 0; i < 2; ++i) {
-    const auto stranger = Ask("https://127.0.0.1");
-    ASSERT_FALSE(stranger.has_value());
-    EXPECT_EQ(stranger.error().code(), StatusCode::kUnavailable);
-    EXPECT_THAT(stranger.error().message(), HasSubstr("certificate verify failed"));
+    const auto untrusted = PostEcho("https://127.0.0.1");
+    ASSERT_FALSE(untrusted.has_value());
+    EXPECT_EQ(untrusted.error().code(), StatusCode::kUnavailable);
+    EXPECT_THAT(untrusted.error().message(), HasSubstr("certificate verify failed"));
   }
-  // The authority is right, but the certificate names this machine differently.
+  // The CA is trusted, but the certificate does not cover this host name.
   ASSERT_TRUE(TrustOnly(tls_.chain).ok());
-  const auto misnamed = Ask("https://127.1");
+  const auto misnamed = PostEcho("https://127.1");
   ASSERT_FALSE(misnamed.has_value());
   EXPECT_THAT(misnamed.error().message(), HasSubstr("ostname mismatch"));
   EXPECT_EQ(counters().requests.load(), 0U);
-  ASSERT_TRUE(Ask("https://127.0.0.1").has_value());
-  // The log has one line when the problem begins and one when it is over.
+  ASSERT_TRUE(PostEcho("https://127.0.0.1").has_value());
+  // The client logs one line when the problem starts and one when it clears.
   const std::string port_text = std::to_string(port());
   EXPECT_EQ(testing::internal::GetCapturedStderr(),
             "tls: https://127.0.0.1:" + port_text +

@@ -32,41 +32,43 @@ constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 constexpr int kCodeUnavailable = -1001;
 constexpr int kCodeUnknown = -1000;
 constexpr int kCodeUnauthorized = -1002;
-// A peer that sends more than this after our last answer does not read that answer.
+// A peer that sends more than this after the final response is not going to read it.
 constexpr std::size_t kMaxDiscarded = std::size_t{1} << 20U;
 
 class Responder final : public HttpResponder {
  public:
-  // `home`: the connection's loop, if the handler runs on another one.
-  explicit Responder(std::weak_ptr<HttpConnection> connection, IoThread* home = nullptr)
-      : connection_(std::move(connection)), home_(home) {}
-  ~Responder() override { Send(MakeErrorReply(500, kCodeUnknown, "no answer was made")); }
+  // `owner_loop` is the connection's loop, if the handler runs on a different one.
+  explicit Responder(std::weak_ptr<HttpConnection> connection, IoThread* owner_loop = nullptr)
+      : connection_(std::move(connection)), owner_loop_(owner_loop) {}
+  ~Responder() override {
+    Send(MakeErrorReply(500, kCodeUnknown, "The handler sent no response."));
+  }
   Responder(const Responder&) = delete;
   Responder& operator=(const Responder&) = delete;
 
   void Send(HttpReply reply) override {
-    if (home_ != nullptr) {
-      SendHome(std::move(reply));
+    if (owner_loop_ != nullptr) {
+      SendOnOwnerLoop(std::move(reply));
     } else if (const auto connection = std::exchange(connection_, {}).lock()) {
-      connection->Answer(std::move(reply));
+      connection->Respond(std::move(reply));
     }
   }
 
  private:
-  // Does not lock the pointer here: the connection must end on its own loop. While it exists, so
-  // does that loop.
-  void SendHome(HttpReply reply) {
+  // Does not lock the weak pointer here, because the connection must be destroyed on its own loop.
+  // That loop lives at least as long as the connection.
+  void SendOnOwnerLoop(HttpReply reply) {
     if (auto connection = std::exchange(connection_, {}); !connection.expired()) {
-      home_->Post([connection = std::move(connection), reply = std::move(reply)]() mutable {
+      owner_loop_->Post([connection = std::move(connection), reply = std::move(reply)]() mutable {
         if (const auto alive = connection.lock()) {
-          alive->Answer(std::move(reply));
+          alive->Respond(std::move(reply));
         }
       });
     }
   }
 
   std::weak_ptr<HttpConnection> connection_;
-  IoThread* const home_;
+  IoThread* const owner_loop_;
 };
 
 HttpReply PlainText(unsigned status, std::string text) {
@@ -77,38 +79,38 @@ HttpReply PlainText(unsigned status, std::string text) {
   return reply;
 }
 
-// Browsers send some orders without a preflight, and hide the answer unless the server lets the
-// page read it. The page's user would then place the order again. So an allowed page may send every
-// request and read every answer, and any other page reads that nothing was done. Browsers add no
-// cookies or passwords to requests here, so a page can only do what its own key or token allows.
+// Browsers send some orders without a preflight, and hide the response unless the server lets the
+// page read it. The user would then place the order again. An allowed page may therefore send any
+// request and read any response, and any other page can read that nothing was done. Browsers attach
+// no cookies or passwords here, so a page can do only what its own key or token allows.
 HttpReply Preflight() {
   HttpReply reply;
   reply.status = 204;
   reply.headers = {{"Allow", "GET, HEAD, POST, PUT, DELETE, OPTIONS"},
                    {"Access-Control-Allow-Methods", "GET, HEAD, POST, PUT, DELETE"},
-                   // Libraries add their own fields; "*" means all fields but Authorization.
+                   // Libraries add their own headers; "*" covers every header except Authorization.
                    {"Access-Control-Allow-Headers",
                     "X-MBX-APIKEY, Authorization, X-MBX-TIME-UNIT, Content-Type, *"},
                    {"Access-Control-Max-Age", "86400"}};
   return reply;
 }
 
-// Whether pages get permission to read the answer. Answers to reads have it even if the request had
-// no Origin, because a cache may give them to a page later.
-bool IsForPages(const HttpRequest& request) {
+// Whether the response gets CORS headers. Responses to reads get them even without an Origin,
+// because a cache may later serve them to a page.
+bool NeedsCorsHeaders(const HttpRequest& request) {
   const bool is_read =
       request.method() == HttpMethod::kGet || request.method() == HttpMethod::kHead;
   return request.path() != "/metrics" && (is_read || !request.Header("Origin").empty());
 }
 
-HttpReply NotForThisPage() {
+HttpReply OriginForbidden() {
   return MakeErrorReply(403, kCodeUnauthorized,
                         "Nothing was done: pages of this origin may only read public data here "
                         "(allowed_origins).");
 }
 
-HttpReply ReadOnly() {
-  HttpReply reply = PlainText(405, "GET and HEAD alone\n");
+HttpReply MethodNotAllowed() {
+  HttpReply reply = PlainText(405, "Only GET and HEAD are allowed.\n");
   reply.headers = {{"Allow", "GET, HEAD"}};
   return reply;
 }
@@ -117,14 +119,14 @@ HttpReply TooManyConnections() {
   return MakeErrorReply(503, kCodeUnavailable, "Too many connections.");
 }
 
-std::string_view TextOfRefusal(unsigned status) {
+std::string_view ParseErrorText(unsigned status) {
   switch (status) {
     case 413:
       return "The body is too large.";
     case 431:
       return "The header is too large.";
     case 505:
-      return "HTTP/1.0 or HTTP/1.1.";
+      return "Only HTTP/1.0 and HTTP/1.1 are supported.";
     default:
       return "This is not HTTP.";
   }
@@ -136,11 +138,11 @@ HttpConnection::HttpConnection(AcceptedSocket accepted, WebLoop& loop, HttpServi
     : TcpConnection(std::move(accepted), loop),
       loop_(loop),
       services_(services),
-      is_of_proxy_(services.proxies().Trusts(peer())) {}
+      is_proxy_(services.proxies().Trusts(peer())) {}
 
 void HttpConnection::Start() {
   SetDeadline(loop().NowNs() + loop().limits().request_timeout_ns);
-  // The first request has usually arrived together with the connection.
+  // The first request usually arrives together with the connection.
   OnReadable();
 }
 
@@ -157,7 +159,7 @@ void HttpConnection::OnClose() {
   loop().Remove(*this);
 }
 
-// ---- in ----
+// ---- input ----
 
 void HttpConnection::OnReadable() {
   const ReadResult read = Read(loop().scratch());
@@ -175,23 +177,23 @@ void HttpConnection::OnReadable() {
     return;
   }
   const std::string_view bytes(loop().scratch().data(), read.bytes);
-  if (kept_.empty()) {
+  if (buffered_.empty()) {
     Process(bytes);
   } else {
-    kept_ += bytes;
-    ProcessKept();
+    buffered_ += bytes;
+    ProcessBuffered();
   }
 }
 
-void HttpConnection::ProcessKept() {
-  const std::string bytes = std::exchange(kept_, {});
+void HttpConnection::ProcessBuffered() {
+  const std::string bytes = std::exchange(buffered_, {});
   Process(bytes);
 }
 
 void HttpConnection::Process(std::string_view bytes) {
   processing_ = true;
   while (state_ == State::kReading && is_open() && !bytes.empty()) {
-    bytes.remove_prefix(TakeRequest(bytes));
+    bytes.remove_prefix(ParseRequest(bytes));
     if (parser_ && parser_->state() == RequestParser::State::kNeedsMore) {
       break;
     }
@@ -200,20 +202,20 @@ void HttpConnection::Process(std::string_view bytes) {
   if (!is_open() || state_ == State::kLingering) {
     return;
   }
-  if (Keep(bytes) && state_ == State::kReading) {
+  if (Buffer(bytes) && state_ == State::kReading) {
     AwaitReadable();
   }
 }
 
-std::size_t HttpConnection::TakeRequest(std::string_view bytes) {
+std::size_t HttpConnection::ParseRequest(std::string_view bytes) {
   const bool is_first_part = !parser_;
   if (is_first_part) {
     parser_ = loop().TakeParser();
   }
-  const std::size_t taken = parser_->Feed(bytes);
+  const std::size_t consumed = parser_->Feed(bytes);
   switch (parser_->state()) {
     case RequestParser::State::kComplete:
-      Dispatch(bytes.substr(taken));
+      Dispatch(bytes.substr(consumed));
       if (parser_) {
         loop().ReturnParser(std::move(parser_));
       }
@@ -228,22 +230,22 @@ std::size_t HttpConnection::TakeRequest(std::string_view bytes) {
       if (parser_->TakeExpectation()) {
         iovec part{.iov_base = const_cast<char*>(kContinue.data()), .iov_len = kContinue.size()};
         if (Write(std::span(&part, 1)).bytes != kContinue.size()) {
-          Close();  // it has not read earlier answers
+          Close();  // the peer has not read earlier responses
         }
       }
       break;
   }
-  return taken;
+  return consumed;
 }
 
-bool HttpConnection::Keep(std::string_view rest) {
-  // No other bound covers chunk extensions and trailers.
+bool HttpConnection::Buffer(std::string_view rest) {
+  // No other limit covers chunk extensions and trailers.
   if (parser_ && rest.size() > loop().limits().max_header_bytes + loop().scratch().size()) {
     Refuse(431);
     return false;
   }
-  kept_.assign(rest);
-  if (!loop().Hold(held_, kept_.capacity() + (parser_ ? parser_->held_bytes() : 0))) {
+  buffered_.assign(rest);
+  if (!loop().Hold(held_, buffered_.capacity() + (parser_ ? parser_->held_bytes() : 0))) {
     Count(loop().counters().held_over_bound);
     Close();
     return false;
@@ -251,58 +253,58 @@ bool HttpConnection::Keep(std::string_view rest) {
   return true;
 }
 
-// ---- what a request means ----
+// ---- dispatch ----
 
 void HttpConnection::Dispatch(std::string_view rest) {
-  if (is_of_proxy_) {
+  if (is_proxy_) {
     parser_->SetOrigin(ClientOf(parser_->request()), loop().WallNs(), loop().number());
   } else {
     parser_->SetOrigin(peer(), loop().WallNs(), loop().number());
   }
   const ParsedRequest& request = parser_->request();
   Count(loop().counters().requests);
-  state_ = State::kAnswering;
+  state_ = State::kResponding;
   SetDeadline(loop().NowNs() + loop().limits().response_timeout_ns);
   is_http_1_1_ = request.is_http_1_1();
   is_head_ = request.method() == HttpMethod::kHead;
   any_origin_ = false;
-  // Past the bound of connections each connection gets one answer.
-  keep_alive_ = request.keep_alive() && has_place();
+  // A connection over the limit gets only one response.
+  keep_alive_ = request.keep_alive() && has_slot();
   if (!request.has_known_version()) {
     Refuse(505);
     return;
   }
-  if (AnswerProbe(request)) {
+  if (RespondToProbe(request)) {
     return;
   }
   if (!services_.origins().Admits(request)) {
-    any_origin_ = request.method() != HttpMethod::kOptions;  // a preflight gives no permission
-    Answer(NotForThisPage());
+    any_origin_ = request.method() != HttpMethod::kOptions;  // deny the preflight
+    Respond(OriginForbidden());
     return;
   }
   const WebRoute* route = services_.routes().Find(request.path());
-  // Before the limits are checked, because a page cannot read why its preflight was refused.
-  if (route != nullptr && has_place() && request.method() == HttpMethod::kOptions) {
+  // Respond before checking rate limits, because a page cannot see why its preflight failed.
+  if (route != nullptr && has_slot() && request.method() == HttpMethod::kOptions) {
     any_origin_ = true;
-    Answer(Preflight());
+    Respond(Preflight());
     return;
   }
-  any_origin_ = IsForPages(request);
-  if (auto refused = services_.Refuse(request)) {
-    Answer(std::move(*refused));
+  any_origin_ = NeedsCorsHeaders(request);
+  if (auto rejection = services_.Refuse(request)) {
+    Respond(std::move(*rejection));
     return;
   }
   if (request.path() == "/metrics") {
-    AnswerMetrics(request);
+    RespondWithMetrics(request);
     return;
   }
   const bool serves = services_.is_serving() || (route != nullptr && route->always_serves);
-  if (!has_place() || !serves) {
-    Answer(has_place() ? MakeErrorReply(503, kCodeUnavailable,
+  if (!has_slot() || !serves) {
+    Respond(has_slot() ? MakeErrorReply(503, kCodeUnavailable,
                                         "The exchange is not serving yet or any more.")
                        : TooManyConnections());
   } else if (route == nullptr) {
-    Answer(MakeErrorReply(404, kCodeUnknown, "There is nothing at this path."));
+    Respond(MakeErrorReply(404, kCodeUnknown, "There is nothing at this path."));
   } else if (route->websocket != nullptr && AsksForWebSocket(request)) {
     UpgradeTo(*route, request, rest);
   } else if (route->http != nullptr) {
@@ -310,7 +312,7 @@ void HttpConnection::Dispatch(std::string_view rest) {
   } else {
     HttpReply reply = MakeErrorReply(426, kCodeUnknown, "This path is for WebSockets.");
     reply.headers = {{"Upgrade", "websocket"}};
-    Answer(std::move(reply));
+    Respond(std::move(reply));
   }
 }
 
@@ -328,44 +330,44 @@ void HttpConnection::Handle(const WebRoute& route) {
   });
 }
 
-bool HttpConnection::AnswerProbe(const ParsedRequest& request) {
+bool HttpConnection::RespondToProbe(const ParsedRequest& request) {
   const bool leader = request.path() == "/leaderz";
   if (!leader && request.path() != "/healthz") {
     return false;
   }
   if (request.method() != HttpMethod::kGet && !is_head_) {
-    Answer(ReadOnly());
+    Respond(MethodNotAllowed());
     return true;
   }
   const std::optional<std::string> trouble =
       leader ? services_.WhyNotLeading() : services_.Trouble();
-  Answer(trouble ? PlainText(503, *trouble + "\n") : PlainText(200, leader ? "leader\n" : "ok\n"));
+  Respond(trouble ? PlainText(503, *trouble + "\n") : PlainText(200, leader ? "leader\n" : "ok\n"));
   return true;
 }
 
-void HttpConnection::AnswerMetrics(const ParsedRequest& request) {
+void HttpConnection::RespondWithMetrics(const ParsedRequest& request) {
   if (request.method() != HttpMethod::kGet && !is_head_) {
-    Answer(ReadOnly());
+    Respond(MethodNotAllowed());
     return;
   }
   HttpReply reply = PlainText(200, services_.MetricsText());
   reply.content_type = kPrometheusText;
-  Answer(std::move(reply));
+  Respond(std::move(reply));
 }
 
 std::string HttpConnection::ClientOf(const ParsedRequest& request) const {
-  return services_.proxies().ClientOf(peer(), request.AllOf("X-Forwarded-For"));
+  return services_.proxies().ClientOf(peer(), request.CombinedHeader("X-Forwarded-For"));
 }
 
 void HttpConnection::UpgradeTo(const WebRoute& route, const ParsedRequest& request,
                                std::string_view rest) {
-  if (auto refused = route.websocket->Refuse(request)) {
-    Answer(std::move(*refused));
+  if (auto rejection = route.websocket->Refuse(request)) {
+    Respond(std::move(*rejection));
     return;
   }
   auto accepted = AcceptWebSocket(request, loop().Date());
-  if (accepted && is_of_proxy_ && !CountFor(request.peer_address())) {
-    Answer(TooManyConnections());
+  if (accepted && is_proxy_ && !ChargeTo(request.peer_address())) {
+    Respond(TooManyConnections());
     return;
   }
   if (accepted) {
@@ -375,7 +377,7 @@ void HttpConnection::UpgradeTo(const WebRoute& route, const ParsedRequest& reque
   const bool version = accepted.error().code() == StatusCode::kUnimplemented;
   HttpReply reply = MakeErrorReply(version ? 426 : 400, kCodeUnknown, accepted.error().message());
   reply.headers = {{"Sec-WebSocket-Version", "13"}};
-  Answer(std::move(reply));
+  Respond(std::move(reply));
 }
 
 void HttpConnection::HandOver(const WebRoute& route, std::string response, std::string_view rest) {
@@ -383,7 +385,7 @@ void HttpConnection::HandOver(const WebRoute& route, std::string response, std::
   WebLoop& trading = route.on_each_loop ? loop() : services_.first_loop();
   WebLoop& to = route.websocket_loop == WebLoopName::kStream ? services_.NextStreamLoop() : trading;
   AcceptedSocket connection = Release();
-  connection.peer_address = request.peer_address();  // behind a proxy, the client's
+  connection.peer_address = request.peer_address();  // the client's address, even via a proxy
   WebSocketConnection::Open(to, {.connection = std::move(connection),
                                  .request = std::move(request),
                                  .response = std::move(response),
@@ -395,17 +397,17 @@ void HttpConnection::HandOver(const WebRoute& route, std::string response, std::
 
 void HttpConnection::Refuse(unsigned status) {
   Count(loop().counters().malformed);
-  state_ = State::kAnswering;
+  state_ = State::kResponding;
   keep_alive_ = false;
   is_head_ = false;
   parser_.reset();
-  Answer(MakeErrorReply(status, kCodeUnknown, TextOfRefusal(status)));
+  Respond(MakeErrorReply(status, kCodeUnknown, ParseErrorText(status)));
 }
 
-// ---- out ----
+// ---- output ----
 
-void HttpConnection::Answer(HttpReply reply) {
-  if (!is_open() || state_ != State::kAnswering) {
+void HttpConnection::Respond(HttpReply reply) {
+  if (!is_open() || state_ != State::kResponding) {
     return;
   }
   WebCounters& counters = loop().counters();
@@ -475,23 +477,23 @@ void HttpConnection::OnWritten() {
   state_ = State::kReading;
   SetDeadline(loop().NowNs() + loop().limits().idle_timeout_ns);
   if (processing_) {
-    return;  // Process continues by itself
+    return;  // Process continues with the next request
   }
-  if (kept_.empty()) {
+  if (buffered_.empty()) {
     AwaitReadable();
     return;
   }
-  // Posted, because this may run while another connection's request is handled.
+  // Posted, because this may run while another connection's request is being handled.
   loop().thread().Post([self = shared_from_this(), this] {
     if (is_open() && state_ == State::kReading) {
-      ProcessKept();
+      ProcessBuffered();
     }
   });
 }
 
 void HttpConnection::Linger() {
   state_ = State::kLingering;
-  kept_ = {};
+  buffered_ = {};
   static_cast<void>(loop().Hold(held_, 0));
   ShutDownSending();
   SetDeadline(loop().NowNs() + loop().limits().linger_ns);

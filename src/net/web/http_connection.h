@@ -1,7 +1,7 @@
-// One connection that speaks HTTP/1. It answers each request before it reads the next one, until
-// either side ends the connection, a limit is exceeded or it becomes a WebSocket.
+// One HTTP/1 connection. It responds to each request before reading the next, until either side
+// closes it, a limit is exceeded or it upgrades to a WebSocket.
 //
-// Threads: those of its trading loop.
+// Threads: the connection's trading loop only.
 #pragma once
 
 #include <cstddef>
@@ -23,25 +23,25 @@
 
 namespace lockstep {
 
-// The server, as its HTTP connections see it. Outlives them.
+// The server's interface for its HTTP connections. Outlives them.
 class HttpServices {
  public:
   virtual ~HttpServices() = default;
   [[nodiscard]] virtual const RouteTable& routes() const = 0;
-  // False: only /healthz, /leaderz and /metrics are answered; other requests get 503.
+  // If false, only /healthz, /leaderz and /metrics are served; other requests get 503.
   [[nodiscard]] virtual bool is_serving() const = 0;
-  // True: each connection closes after its next answer.
+  // If true, each connection closes after its next response.
   [[nodiscard]] virtual bool is_ending() const = 0;
-  // Why the process is unhealthy. Nothing: it is healthy.
+  // Why the process is unhealthy; nullopt if it is healthy.
   [[nodiscard]] virtual std::optional<std::string> Trouble() const = 0;
-  // Why this node does not serve orders. Nothing: it is healthy and leads.
+  // Why this node is not serving orders; nullopt if it is the leader and healthy.
   [[nodiscard]] virtual std::optional<std::string> WhyNotLeading() const = 0;
-  // The answer to a request that must not be handled. Nothing: the request is handled.
+  // Returns a response that rejects the request, or nullopt to let it through.
   [[nodiscard]] virtual std::optional<HttpReply> Refuse(const HttpRequest& request) const = 0;
   [[nodiscard]] virtual std::string MetricsText() const = 0;
   [[nodiscard]] virtual const TrustedProxies& proxies() const = 0;
   [[nodiscard]] virtual const AllowedOrigins& origins() const = 0;
-  // The trading loop on which the handlers of most routes run.
+  // The trading loop on which most route handlers run.
   [[nodiscard]] virtual WebLoop& first_loop() = 0;
   // The stream loop for the next WebSocket.
   [[nodiscard]] virtual WebLoop& NextStreamLoop() = 0;
@@ -55,26 +55,26 @@ class HttpConnection final : public TcpConnection {
   void OnDeadline(std::int64_t now_ns) override;
 
   // Called by the responder of the current request.
-  void Answer(HttpReply reply);
+  void Respond(HttpReply reply);
 
  private:
-  enum class State : std::uint8_t { kReading, kAnswering, kWriting, kLingering };
+  enum class State : std::uint8_t { kReading, kResponding, kWriting, kLingering };
 
   void OnReadable() override;
   void OnWritable() override;
   void OnClose() override;
 
-  // Handles the requests in `bytes`, stores an incomplete one and waits for more.
+  // Handles the requests in `bytes`, buffers an incomplete one and waits for more.
   void Process(std::string_view bytes);
-  void ProcessKept();
-  [[nodiscard]] std::size_t TakeRequest(std::string_view bytes);
-  // Stores an incomplete request. False: it exceeds a bound, and the connection is closed.
-  [[nodiscard]] bool Keep(std::string_view rest);
+  void ProcessBuffered();
+  [[nodiscard]] std::size_t ParseRequest(std::string_view bytes);
+  // Buffers an incomplete request. Returns false and closes the connection if it exceeds a limit.
+  [[nodiscard]] bool Buffer(std::string_view rest);
   // `rest`: the bytes after the request.
   void Dispatch(std::string_view rest);
   void Handle(const WebRoute& route);
-  [[nodiscard]] bool AnswerProbe(const ParsedRequest& request);
-  void AnswerMetrics(const ParsedRequest& request);
+  [[nodiscard]] bool RespondToProbe(const ParsedRequest& request);
+  void RespondWithMetrics(const ParsedRequest& request);
   [[nodiscard]] std::string ClientOf(const ParsedRequest& request) const;
   void UpgradeTo(const WebRoute& route, const ParsedRequest& request, std::string_view rest);
   void HandOver(const WebRoute& route, std::string response, std::string_view rest);
@@ -88,18 +88,18 @@ class HttpConnection final : public TcpConnection {
   WebLoop& loop_;
   HttpServices& services_;
   std::unique_ptr<RequestParser> parser_;  // null between requests
-  std::string kept_;                       // bytes that no parser has consumed
+  std::string buffered_;                   // bytes that no parser has consumed
   std::string unsent_;
   std::size_t unsent_at_ = 0;
-  std::size_t held_ = 0;  // as the loop counts them
+  std::size_t held_ = 0;  // buffered bytes charged to the loop
   std::size_t discarded_ = 0;
   State state_ = State::kReading;
-  bool processing_ = false;  // the caller is Process
+  bool processing_ = false;  // Process is on the call stack
   bool keep_alive_ = true;
   bool is_http_1_1_ = true;
   bool is_head_ = false;
   bool any_origin_ = false;
-  const bool is_of_proxy_;  // its requests come from many clients
+  const bool is_proxy_;  // the peer is a trusted proxy
 };
 
 }  // namespace lockstep

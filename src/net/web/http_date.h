@@ -1,6 +1,6 @@
-// The text of the header field Date. It is built once a second at most.
+// Formats the Date header, at most once a second.
 //
-// Threads: one; each loop has its own.
+// Threads: single-threaded; each loop has its own instance.
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ class HttpDate {
   [[nodiscard]] std::string_view At(std::int64_t wall_ns);
 
  private:
-  std::int64_t second_ = -1;  // of text_
+  std::int64_t second_ = -1;  // the second that text_ shows
   std::string text_;
 };
 

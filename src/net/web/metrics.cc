@@ -99,7 +99,7 @@ class Metrics::Impl final : public prometheus::Collectable {
   };
 
   mutable std::mutex mutex_;
-  std::vector<Family> families_;  // in the order in which they are shown
+  std::vector<Family> families_;  // in output order
 };
 
 Metrics::Metrics() : impl_(std::make_unique<Impl>()) {}

@@ -1,11 +1,11 @@
-// The metrics of this process, for Prometheus.
+// The registry of this process's Prometheus metrics.
 //
-// Each part of the process has its own relaxed atomics (or a LatencyHistogram) and registers here
-// how to read them. Nothing is copied or computed before a scrape, so a hot path pays for one
-// addition and knows nothing about metrics. Names follow Prometheus: lockstep_…, base units
-// (seconds, bytes), and counters end in _total.
-// Lifetime: what the registered functions read outlives the last Serialize.
-// Threads: any. Serialize calls the registered functions on its own thread.
+// Each component keeps its own relaxed atomics (or a LatencyHistogram) and registers a function
+// that reads them. Nothing is copied or computed before a scrape, so a hot path pays for one
+// addition and knows nothing about metrics. Names follow Prometheus conventions: a lockstep_
+// prefix, base units (seconds, bytes), and _total for counters.
+// Lifetime: everything that the registered functions read must outlive the last Serialize.
+// Threads: any. Serialize runs the registered functions on the calling thread.
 #pragma once
 
 #include <functional>
@@ -29,17 +29,17 @@ class Metrics {
   Metrics(const Metrics&) = delete;
   Metrics& operator=(const Metrics&) = delete;
 
-  // The same name with other labels and the same help adds to its family.
-  // The result of `read` never decreases while the process runs.
+  // Reusing a name and help text with different labels adds a series to that family.
+  // A counter's `read` must never decrease while the process runs.
   void AddCounter(const std::string& name, const std::string& help, Labels labels, Read read);
   void AddGauge(const std::string& name, const std::string& help, Labels labels, Read read);
-  // In seconds. Several histograms, one for each thread that records, are shown as their sum.
+  // Exported in seconds, as the sum of `histograms` (one per recording thread).
   void AddHistogram(const std::string& name, const std::string& help, Labels labels,
                     std::vector<const LatencyHistogram*> histograms);
   // A gauge that is always 1. Its labels carry the information: a digest, a version, a role.
   void AddInfo(const std::string& name, const std::string& help, ReadLabels read);
 
-  // Text format 0.0.4.
+  // Returns Prometheus text format 0.0.4.
   [[nodiscard]] std::string Serialize() const;
 
  private:

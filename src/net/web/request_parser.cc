@@ -16,12 +16,12 @@ namespace http = boost::beast::http;
 
 namespace {
 
-// Larger buffers are freed between requests, so that one large request does not occupy memory.
-constexpr std::size_t kKeptBytes = std::size_t{16} << 10U;
+// Larger buffers are freed between requests, so that one large request does not pin memory.
+constexpr std::size_t kMaxRetainedBytes = std::size_t{16} << 10U;
 
 std::string_view ToStd(boost::beast::string_view text) { return {text.data(), text.size()}; }
 
-HttpMethod MethodOf(http::verb verb) {
+HttpMethod ToHttpMethod(http::verb verb) {
   switch (verb) {
     case http::verb::get:
       return HttpMethod::kGet;
@@ -40,13 +40,13 @@ HttpMethod MethodOf(http::verb verb) {
   }
 }
 
-// Beast 1.81 asserts that it is never given such bytes twice. They can wait: no body ends so soon.
-bool MayBeHalfALastChunk(std::string_view bytes) {
+// Beast 1.81 asserts if it is given such bytes twice. Waiting is safe: no body ends this early.
+bool MayBePartialLastChunk(std::string_view bytes) {
   constexpr std::string_view kShortestEnd = "0\r\n\r\n";
   return bytes.size() < kShortestEnd.size() && bytes.starts_with('0');
 }
 
-unsigned StatusOf(const boost::beast::error_code& error) {
+unsigned ToHttpStatus(const boost::beast::error_code& error) {
   if (error == http::error::header_limit) {
     return 431;
   }
@@ -86,7 +86,7 @@ std::string_view ParsedRequest::Header(std::string_view name) const {
   return {};
 }
 
-std::string ParsedRequest::AllOf(std::string_view name) const {
+std::string ParsedRequest::CombinedHeader(std::string_view name) const {
   std::string all;
   for (const Field& field : fields_) {
     if (IsNamed(field, name)) {
@@ -96,7 +96,7 @@ std::string ParsedRequest::AllOf(std::string_view name) const {
   return all;
 }
 
-ParsedRequest::Part ParsedRequest::Keep(std::string_view bytes) {
+ParsedRequest::Part ParsedRequest::Store(std::string_view bytes) {
   const Part part{.at = static_cast<std::uint32_t>(text_.size()),
                   .length = static_cast<std::uint32_t>(bytes.size())};
   text_ += bytes;
@@ -107,7 +107,7 @@ void ParsedRequest::Clear() {
   fields_.clear();
   text_.clear();
   body_.clear();
-  if (text_.capacity() + body_.capacity() > kKeptBytes) {
+  if (text_.capacity() + body_.capacity() > kMaxRetainedBytes) {
     text_.shrink_to_fit();
     body_.shrink_to_fit();
   }
@@ -128,21 +128,22 @@ void RequestParser::Begin(std::uint32_t max_header_bytes, std::size_t max_body_b
 }
 
 std::size_t RequestParser::Feed(std::string_view bytes) {
-  std::size_t taken = 0;
-  while (state_ == State::kNeedsMore && taken < bytes.size()) {
-    if (beast_->is_header_done() && beast_->chunked() && MayBeHalfALastChunk(bytes.substr(taken))) {
+  std::size_t consumed = 0;
+  while (state_ == State::kNeedsMore && consumed < bytes.size()) {
+    if (beast_->is_header_done() && beast_->chunked() &&
+        MayBePartialLastChunk(bytes.substr(consumed))) {
       break;
     }
     boost::beast::error_code error;
     const std::size_t used =
-        beast_->put(boost::asio::buffer(bytes.data() + taken, bytes.size() - taken), error);
-    taken += used;
+        beast_->put(boost::asio::buffer(bytes.data() + consumed, bytes.size() - consumed), error);
+    consumed += used;
     if (error == http::error::need_more) {
       break;
     }
     if (error) {
       state_ = State::kBad;
-      bad_status_ = StatusOf(error);
+      bad_status_ = ToHttpStatus(error);
     } else if (beast_->is_done()) {
       state_ = State::kComplete;
       request_.keep_alive_ = beast_->keep_alive();
@@ -151,7 +152,7 @@ std::size_t RequestParser::Feed(std::string_view bytes) {
       break;
     }
   }
-  return taken;
+  return consumed;
 }
 
 bool RequestParser::TakeExpectation() {
@@ -175,15 +176,15 @@ std::size_t RequestParser::held_bytes() const {
 }
 
 void RequestParser::Beast::on_request_impl(verb method, view, view target, int version, code&) {
-  owner_.request_.method_ = MethodOf(method);
+  owner_.request_.method_ = ToHttpMethod(method);
   owner_.request_.version_ = version;
-  owner_.request_.target_ = owner_.request_.Keep(ToStd(target));
+  owner_.request_.target_ = owner_.request_.Store(ToStd(target));
 }
 
 void RequestParser::Beast::on_response_impl(int, view, int, code&) {}
 
 void RequestParser::Beast::on_field_impl(field name, view name_text, view value, code& error) {
-  // With an unknown coding the end of the request is unknown.
+  // With an unknown transfer coding, the end of the request cannot be found.
   if (name == field::transfer_encoding && !boost::beast::iequals(value, "chunked")) {
     error = http::error::bad_transfer_encoding;
     return;
@@ -195,8 +196,8 @@ void RequestParser::Beast::on_field_impl(field name, view name_text, view value,
   if (is_header_done()) {
     return;
   }
-  const auto kept_name = owner_.request_.Keep(ToStd(name_text));
-  owner_.request_.fields_.push_back({kept_name, owner_.request_.Keep(ToStd(value))});
+  const auto stored_name = owner_.request_.Store(ToStd(name_text));
+  owner_.request_.fields_.push_back({stored_name, owner_.request_.Store(ToStd(value))});
 }
 
 void RequestParser::Beast::on_header_impl(code&) {}

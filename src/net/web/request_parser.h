@@ -1,8 +1,8 @@
-// Turns the bytes of HTTP/1 into requests. It is Boost.Beast's parser with reused buffers, so that
-// a request of the usual size allocates nothing.
+// Parses HTTP/1 requests. Wraps Boost.Beast's parser with reusable buffers, so that a typical
+// request allocates nothing.
 //
-// Bounds: bytes of header and body, checked before the bytes are stored.
-// Threads: one.
+// Bounds: header and body sizes are checked before the bytes are stored.
+// Threads: single-threaded.
 #pragma once
 
 #include <boost/beast/http/basic_parser.hpp>
@@ -26,8 +26,8 @@ class ParsedRequest final : public HttpRequest {
   [[nodiscard]] std::string_view query() const override;
   [[nodiscard]] std::string_view body() const override { return body_; }
   [[nodiscard]] std::string_view Header(std::string_view name) const override;
-  // All values of a field that may occur several times, with commas between them.
-  [[nodiscard]] std::string AllOf(std::string_view name) const;
+  // Returns all values of a repeated header, joined with commas.
+  [[nodiscard]] std::string CombinedHeader(std::string_view name) const;
   [[nodiscard]] std::string_view peer_address() const override { return peer_address_; }
   [[nodiscard]] std::int64_t received_ns() const override { return received_ns_; }
   [[nodiscard]] std::size_t loop() const override { return loop_; }
@@ -53,7 +53,7 @@ class ParsedRequest final : public HttpRequest {
   [[nodiscard]] std::string_view View(Part part) const {
     return std::string_view(text_).substr(part.at, part.length);
   }
-  Part Keep(std::string_view bytes);
+  Part Store(std::string_view bytes);
   void Clear();
 
   HttpMethod method_ = HttpMethod::kOther;
@@ -76,22 +76,22 @@ class RequestParser {
   // Prepares for the next request.
   void Begin(std::uint32_t max_header_bytes, std::size_t max_body_bytes);
 
-  // Parses the next bytes and returns how many it has consumed. A line of the header is consumed
-  // only when it is complete: pass the rest again, together with the bytes that follow it.
+  // Parses more input and returns the number of bytes consumed. A header line is consumed only once
+  // it is complete, so pass the remainder again with the bytes that follow it.
   std::size_t Feed(std::string_view bytes);
 
   [[nodiscard]] State state() const { return state_; }
-  // In the state kBad: 400, 413, 431 or 505.
+  // Valid in state kBad: 400, 413, 431 or 505.
   [[nodiscard]] unsigned bad_status() const { return bad_status_; }
-  // True once for each request whose client waits for 100 Continue before it sends the body.
+  // Returns true once for a request whose client is waiting for 100 Continue.
   [[nodiscard]] bool TakeExpectation();
 
-  // In the state kComplete.
+  // Valid in state kComplete.
   [[nodiscard]] const ParsedRequest& request() const { return request_; }
   void SetOrigin(std::string_view peer_address, std::int64_t received_ns, std::size_t loop = 0);
   [[nodiscard]] ParsedRequest TakeRequest() { return std::move(request_); }
 
-  // Bytes stored of an incomplete request.
+  // The memory held for an incomplete request.
   [[nodiscard]] std::size_t held_bytes() const;
 
  private:
@@ -110,7 +110,7 @@ class RequestParser {
     void on_response_impl(int status, view reason, int version, code& error) override;
     void on_field_impl(field name, view name_text, view value, code& error) override;
 #if BOOST_VERSION >= 109000
-    // Older versions pass trailers to on_field_impl, which tells them from header fields itself.
+    // Older versions pass trailers to on_field_impl, which distinguishes them from headers itself.
     void on_trailer_field_impl(field name, view name_text, view value, code& error) override {
       on_field_impl(name, name_text, value, error);
     }

@@ -21,14 +21,14 @@ TEST(RequestParserTest, AChunkedBodyMayArriveInPiecesOfAnySize) {
     for (std::size_t piece = 1; piece <= request.size(); ++piece) {
       RequestParser parser;
       parser.Begin(1'024, 1'024);
-      std::string waiting;
+      std::string pending;
       for (std::size_t at = 0; at < request.size(); at += piece) {
-        waiting += request.substr(at, piece);
-        waiting.erase(0, parser.Feed(waiting));
+        pending += request.substr(at, piece);
+        pending.erase(0, parser.Feed(pending));
       }
       ASSERT_EQ(parser.state(), RequestParser::State::kComplete) << request << piece;
       EXPECT_EQ(parser.request().body(), body);
-      EXPECT_EQ(waiting, "");
+      EXPECT_EQ(pending, "");
     }
   }
 }
@@ -41,7 +41,7 @@ TEST(RequestParserTest, TrailersDoNotBecomeHeaderFields) {
   parser.Begin(1'024, 1'024);
   EXPECT_EQ(parser.Feed(kRequest), kRequest.size());
   ASSERT_EQ(parser.state(), RequestParser::State::kComplete);
-  EXPECT_EQ(parser.request().AllOf("X-Forwarded-For"), "a");
+  EXPECT_EQ(parser.request().CombinedHeader("X-Forwarded-For"), "a");
   EXPECT_EQ(parser.request().Header("X-MBX-APIKEY"), "");
   EXPECT_EQ(parser.request().body(), "b");
 }

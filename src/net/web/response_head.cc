@@ -18,7 +18,7 @@ namespace {
 constexpr unsigned kNoContent = 204;
 constexpr std::string_view kCacheControl = "Cache-Control";
 
-std::string_view ReasonOf(unsigned status) {
+std::string_view ReasonPhrase(unsigned status) {
   const auto reason =
       boost::beast::http::obsolete_reason(boost::beast::http::int_to_status(status));
   return {reason.data(), reason.size()};
@@ -36,7 +36,7 @@ void AppendResponseHead(std::string& head, const HttpReply& reply, const Respons
   head += framing.is_http_1_1 ? "HTTP/1.1 " : "HTTP/1.0 ";
   AppendNumber(head, reply.status);
   head += ' ';
-  head += ReasonOf(reply.status);
+  head += ReasonPhrase(reply.status);
   head += "\r\nServer: lockstep\r\nDate: ";
   head += framing.date;
   head += "\r\n";

@@ -1,4 +1,4 @@
-// The status line and header fields of an answer, as bytes.
+// Serializes a response's status line and headers.
 #pragma once
 
 #include <cstddef>
@@ -12,15 +12,15 @@ namespace lockstep {
 struct ResponseFraming {
   bool is_http_1_1 = true;
   bool keep_alive = true;
-  bool any_origin = false;  // a page of any origin may read this answer
-  std::string_view date;    // HttpDate
+  bool any_origin = false;  // a page of any origin may read this response
+  std::string_view date;    // from HttpDate
 };
 
-// Appends the head of `reply` to `head`, with the empty line at its end. A field whose value
-// contains a line break is left out, because a client would read it as several fields.
+// Appends the status line and headers of `reply` to `head`, including the final blank line. Omits
+// any header whose value contains a line break, to prevent header injection.
 void AppendResponseHead(std::string& head, const HttpReply& reply, const ResponseFraming& framing);
 
-// An answer of the server itself, in the form of Binance's errors.
+// Builds an error response from the server itself, in Binance's error format.
 [[nodiscard]] HttpReply MakeErrorReply(unsigned status, int code, std::string_view text);
 
 }  // namespace lockstep

@@ -1,6 +1,6 @@
-// Which handler answers the requests to a path.
+// Maps request paths to handlers.
 //
-// Shape: given at construction, then read only.
+// Shape: immutable after construction.
 // Threads: any.
 #pragma once
 
@@ -17,24 +17,24 @@ namespace lockstep {
 
 enum class WebLoopName : std::uint8_t { kTrading, kStream };
 
-// A route has the path `path` and all paths below it: "/ws" has /ws and /ws/0, but not /ws-api. The
-// longest matching route wins. All handlers outlive the server.
+// A route matches `path` and everything below it: "/ws" matches /ws and /ws/0, but not /ws-api. The
+// longest match wins. All handlers outlive the server.
 struct WebRoute {
   std::string path;
-  // Answers requests that are not upgrades. Null: they are answered with 426.
+  // Handles requests other than upgrades. If null, they get 426.
   HttpHandler* http = nullptr;
-  // Null: a request for an upgrade is handled like any other request.
+  // If null, an upgrade request is handled like any other request.
   WebSocketHandler* websocket = nullptr;
   WebLoopName websocket_loop = WebLoopName::kTrading;
-  // Messages that one peer may send in a second, and also at once. The next one ends the connection
-  // (1008). 0: only the bound for frames holds.
+  // The per-connection message rate and burst limit; exceeding it closes the connection (1008).
+  // With 0, only the frame rate limit applies.
   std::uint32_t max_messages_per_second = 0;
   // Messages are binary in both directions.
   bool takes_bytes = false;
   // Requests are handled even before SetServing.
   bool always_serves = false;
-  // The handlers may be called on each trading loop. Otherwise they are called on the first one,
-  // and requests and WebSockets of the others are carried there.
+  // If true, the handlers may be called on any trading loop. Otherwise they run on the first loop,
+  // and the other loops forward their requests and WebSockets to it.
   bool on_each_loop = false;
 };
 
@@ -46,7 +46,7 @@ class RouteTable {
     });
   }
 
-  // Null: no route has this path.
+  // Returns null if no route matches.
   [[nodiscard]] const WebRoute* Find(std::string_view path) const {
     for (const WebRoute& route : routes_) {
       if (path.starts_with(route.path) &&

@@ -12,11 +12,11 @@ namespace lockstep {
 namespace {
 
 std::string_view Trimmed(std::string_view text) {
-  constexpr std::string_view kBlank = " \t";
-  const std::size_t begin = text.find_first_not_of(kBlank);
+  constexpr std::string_view kWhitespace = " \t";
+  const std::size_t begin = text.find_first_not_of(kWhitespace);
   return begin == std::string_view::npos
              ? std::string_view()
-             : text.substr(begin, text.find_last_not_of(kBlank) + 1 - begin);
+             : text.substr(begin, text.find_last_not_of(kWhitespace) + 1 - begin);
 }
 
 // Some proxies also write the port: "192.0.2.1:4711", "[2001:db8::1]:4711".
@@ -29,8 +29,8 @@ std::string_view WithoutPort(std::string_view text) {
   return colon == text.rfind(':') ? text.substr(0, colon) : text;
 }
 
-// The address in its normal form. Nothing: `text` is not an address.
-std::optional<std::string> AddressIn(std::string_view text) {
+// Returns the address in canonical form, or nullopt if `text` is not an address.
+std::optional<std::string> ParseHop(std::string_view text) {
   const std::string_view address = WithoutPort(Trimmed(text));
   const auto parsed = address.contains('/')
                           ? Result<AddressRange>(Error(StatusCode::kInvalidArgument, "a network"))
@@ -65,12 +65,11 @@ std::string TrustedProxies::ClientOf(std::string_view peer, std::string_view for
   std::string client(peer);
   while (!forwarded.empty() && Trusts(client)) {
     const std::size_t comma = forwarded.rfind(',');
-    auto before =
-        AddressIn(comma == std::string_view::npos ? forwarded : forwarded.substr(comma + 1));
-    if (!before) {
+    auto hop = ParseHop(comma == std::string_view::npos ? forwarded : forwarded.substr(comma + 1));
+    if (!hop) {
       break;
     }
-    client = std::move(*before);
+    client = std::move(*hop);
     forwarded = comma == std::string_view::npos ? std::string_view() : forwarded.substr(0, comma);
   }
   return client;

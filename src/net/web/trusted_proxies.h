@@ -1,8 +1,8 @@
-// The proxies and edges whose header field X-Forwarded-For is trusted to name the client.
+// The proxies and edges whose X-Forwarded-For header is trusted to identify the client.
 //
-// Each hop appends the address that it saw to the field. So the client is the last address in it
-// that is not a trusted proxy. The client itself may have written the addresses in front of that
-// one, so they are ignored. The field is also ignored if the peer is not a trusted proxy.
+// Each hop appends the address that it saw, so the client is the last address that is not a trusted
+// proxy. Earlier addresses are ignored, because the client could have forged them. The whole header
+// is ignored if the peer is not a trusted proxy.
 // Threads: immutable.
 #pragma once
 
@@ -19,18 +19,18 @@ class TrustedProxies {
  public:
   TrustedProxies() = default;  // no proxy is trusted
 
-  // Addresses and networks with commas between them: "10.0.0.5,192.0.2.0/24,2001:db8::/64".
-  // kInvalidArgument names the wrong entry.
+  // Parses comma-separated addresses and networks: "10.0.0.5,192.0.2.0/24,2001:db8::/64".
+  // kInvalidArgument names the invalid entry.
   [[nodiscard]] static Result<TrustedProxies> Parse(std::string_view list);
 
   [[nodiscard]] bool empty() const { return proxies_ == nullptr; }
-  // `address`: numeric, without port.
+  // `address` is numeric, without a port.
   [[nodiscard]] bool Trusts(std::string_view address) const {
     return proxies_ != nullptr && proxies_->Admits(address);
   }
 
-  // The address of the client whose request came from `peer`. `forwarded`: all values of the field,
-  // with commas between them. If a proxy names no valid address, the proxy itself is the client.
+  // Returns the client address for a request from `peer`. `forwarded` holds all values of the
+  // header, joined with commas. A proxy that gives no valid address counts as the client.
   [[nodiscard]] std::string ClientOf(std::string_view peer, std::string_view forwarded) const;
 
  private:

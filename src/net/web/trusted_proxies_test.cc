@@ -14,25 +14,25 @@ TrustedProxies Trusting(std::string_view list) {
   return *proxies;
 }
 
-TEST(TrustedProxiesTest, NobodyIsTrustedUnlessNamed) {
+TEST(TrustedProxiesTest, TrustsOnlyListedProxies) {
   EXPECT_FALSE(TrustedProxies().Trusts("127.0.0.1"));
   EXPECT_EQ(TrustedProxies().ClientOf("127.0.0.1", "192.0.2.1"), "127.0.0.1");
   EXPECT_FALSE(Trusting("").Trusts("127.0.0.1"));
   EXPECT_EQ(Trusting("10.0.0.0/8").ClientOf("11.0.0.1", "192.0.2.1"), "11.0.0.1");
 }
 
-TEST(TrustedProxiesTest, TheClientIsTheLastWhoIsNoProxy) {
+TEST(TrustedProxiesTest, ClientIsTheLastUntrustedHop) {
   const TrustedProxies proxies = Trusting("10.0.0.0/8, 2001:db8::1");
   EXPECT_EQ(proxies.ClientOf("10.0.0.1", "192.0.2.1"), "192.0.2.1");
-  // The first proxy appends the client's address to the field that the client has sent.
+  // The first proxy appends the client's address to the header that the client sent.
   EXPECT_EQ(proxies.ClientOf("10.0.0.1", "203.0.113.9, 192.0.2.1"), "192.0.2.1");
   EXPECT_EQ(proxies.ClientOf("10.0.0.1", "10.0.0.9,192.0.2.1 ,10.0.0.2"), "192.0.2.1");
   EXPECT_EQ(proxies.ClientOf("2001:db8::1", "2001:DB8::2"), "2001:db8::2");
-  // A program on the proxy's machine sends requests itself.
+  // The request originates inside the trusted network.
   EXPECT_EQ(proxies.ClientOf("10.0.0.1", "10.0.0.7"), "10.0.0.7");
 }
 
-TEST(TrustedProxiesTest, AProxyThatNamesNobodySpeaksForItself) {
+TEST(TrustedProxiesTest, ProxyIsTheClientIfTheHeaderIsInvalid) {
   const TrustedProxies proxies = Trusting("10.0.0.0/8");
   for (const char* forwarded :
        {"", " ", "unknown", "192.0.2.1,", "192.0.2.1, x", "192.0.2.0/24", "1.2.3.4.5"}) {
@@ -48,7 +48,7 @@ TEST(TrustedProxiesTest, PortsAndMappedAddressesAreTheSameClient) {
   EXPECT_EQ(proxies.ClientOf("10.0.0.1", "[2001:db8::2]:80"), "2001:db8::2");
 }
 
-TEST(TrustedProxiesTest, TheListIsReadAsPeopleWriteIt) {
+TEST(TrustedProxiesTest, ListAcceptsCommonNotations) {
   for (const char* list : {"10.0.0.1,::1", " 10.0.0.1; [::1] ", "10.0.0.1 ::1,\n"}) {
     const TrustedProxies proxies = Trusting(list);
     EXPECT_TRUE(proxies.Trusts("10.0.0.1")) << list;
@@ -56,7 +56,7 @@ TEST(TrustedProxiesTest, TheListIsReadAsPeopleWriteIt) {
   }
 }
 
-TEST(TrustedProxiesTest, AWrongListIsRefusedByName) {
+TEST(TrustedProxiesTest, ErrorNamesTheInvalidEntry) {
   for (const char* list : {"10.0.0.1,proxy.example", "10.0.0.1/33", "10.0.0.1/8", ","}) {
     const auto proxies = TrustedProxies::Parse(list);
     ASSERT_FALSE(proxies.has_value()) << list;

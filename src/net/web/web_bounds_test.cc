@@ -1,4 +1,4 @@
-// Peers that are slow or silent, send too much or nonsense, or are too many.
+// Tests the limits on slow, silent, oversized, malformed and excess connections.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/resource.h>
@@ -29,7 +29,7 @@ constexpr std::string_view kHealth = "GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n";
 
 class WebBoundsTest : public WebTest {};
 
-TEST_F(WebBoundsTest, OversizedHeadersAndBodiesAreRefusedAndClosed) {
+TEST_F(WebBoundsTest, OversizedHeadersAndBodiesAreRejected) {
   Start({.max_header_bytes = 1'024, .max_body_bytes = 100});
   EXPECT_THAT(Exchange("GET /healthz HTTP/1.1\r\nX: " + std::string(5'000, 'a')),
               StartsWith("HTTP/1.1 431 "));
@@ -42,14 +42,14 @@ TEST_F(WebBoundsTest, OversizedHeadersAndBodiesAreRefusedAndClosed) {
               StartsWith("HTTP/1.1 413 "));
 }
 
-TEST_F(WebBoundsTest, EndlessChunkExtensionsAndTrailersEnd) {
+TEST_F(WebBoundsTest, EndlessChunkExtensionsAndTrailersAreCutOff) {
   Start();
   const std::string head =
       "POST /healthz HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n";
   for (const std::string& start : {head + "1;", head + "0\r\nX: "}) {
     Connection connection(port());
     std::string sent = start;
-    // Far more than any bound: the server refuses it earlier.
+    // Far beyond any limit, so the server rejects the request before it ends.
     for (int i = 0; i < 400 && connection.Send(sent); ++i) {
       sent.assign(16'384, 'e');
     }
@@ -59,14 +59,14 @@ TEST_F(WebBoundsTest, EndlessChunkExtensionsAndTrailersEnd) {
   }
 }
 
-TEST_F(WebBoundsTest, WhatIsNoHttpIsRefusedAndClosed) {
+TEST_F(WebBoundsTest, MalformedRequestsAreRejected) {
   Start();
   EXPECT_THAT(Exchange(std::string("\0\1\2\3\r\n\r\n", 8)), StartsWith("HTTP/1.1 400 "));
   EXPECT_THAT(Exchange("GET /healthz\r\n\r\n"), StartsWith("HTTP/1.1 4"));
   EXPECT_THAT(Exchange("GET /healthz HTTP/7.3\r\n\r\n"), StartsWith("HTTP/1.1 505 "));
   EXPECT_THAT(Exchange("GET /healthz HTTP/1.1\r\nContent-Length: -5\r\n\r\n"),
               StartsWith("HTTP/1.1 400 "));
-  // With two lengths, a second request could be hidden in the first.
+  // Two conflicting lengths would allow request smuggling.
   EXPECT_THAT(Exchange("POST /healthz HTTP/1.1\r\nContent-Length: 5\r\n"
                        "Transfer-Encoding: chunked\r\n\r\n0\r\n\r\n"),
               StartsWith("HTTP/1.1 400 "));
@@ -74,18 +74,18 @@ TEST_F(WebBoundsTest, WhatIsNoHttpIsRefusedAndClosed) {
               StartsWith("HTTP/1.1 400 "));
 }
 
-TEST_F(WebBoundsTest, PipelinedJunkEndsBehindTheGoodAnswers) {
+TEST_F(WebBoundsTest, PipelinedJunkIsRejectedAfterValidResponses) {
   Start();
   const std::string response = Exchange(std::string(kHealth) + "\x16\x03\x01 junk\r\n\r\n");
   EXPECT_THAT(response, StartsWith("HTTP/1.1 200 "));
   EXPECT_THAT(response, HasSubstr("HTTP/1.1 400 "));
 }
 
-TEST_F(WebBoundsTest, ARequestThatComesTooSlowlyIsDropped) {
+TEST_F(WebBoundsTest, SlowRequestTimesOut) {
   Start({.request_timeout_ns = 300 * kNsPerMs, .tick_ns = 20 * kNsPerMs});
   Connection connection(port());
   const auto started = std::chrono::steady_clock::now();
-  // Single bytes do not extend the deadline.
+  // Trickling bytes does not extend the deadline.
   std::thread dripping([&] {
     for (const char byte :
          std::string_view("GET /healthz HTTP/1.1\r\nHost: a-slow-one\r\nX: xxx")) {
@@ -113,7 +113,7 @@ TEST_F(WebBoundsTest, AConnectionThatStaysSilentIsDropped) {
   EXPECT_EQ(counters().timeouts.load(), 2U);
 }
 
-TEST_F(WebBoundsTest, AReaderThatDoesNotReadIsDropped) {
+TEST_F(WebBoundsTest, ClientThatNeverReadsIsDropped) {
   FunctionHandler handler([](const HttpRequest&, std::shared_ptr<HttpResponder> responder) {
     responder->Send({.body = std::string(32U << 20U, 'x')});
   });
@@ -127,7 +127,7 @@ TEST_F(WebBoundsTest, AReaderThatDoesNotReadIsDropped) {
   EXPECT_LT(connection.ReadToEnd().size(), 32U << 20U);
 }
 
-TEST_F(WebBoundsTest, PastTheBoundOnlyProbesAreAnswered) {
+TEST_F(WebBoundsTest, OnlyProbesAreServedOverTheConnectionLimit) {
   FunctionHandler handler([](const HttpRequest&, std::shared_ptr<HttpResponder> responder) {
     responder->Send({.body = "served"});
   });
@@ -149,7 +149,7 @@ TEST_F(WebBoundsTest, PastTheBoundOnlyProbesAreAnswered) {
   EXPECT_THAT(Exchange(kHealth), HasSubstr("\r\n\r\nok\n"));
   EXPECT_LE(counters().connections_open.load(), 5U);
   second.reset();
-  // The place is free once the server has seen the end of the second.
+  // The slot is free once the server has seen the second connection close.
   std::string response;
   for (int attempt = 0; attempt < 1'000 && response.find("served") == std::string::npos;
        ++attempt) {
@@ -160,7 +160,7 @@ TEST_F(WebBoundsTest, PastTheBoundOnlyProbesAreAnswered) {
   EXPECT_THAT(response, HasSubstr("served"));
 }
 
-TEST_F(WebBoundsTest, OneAddressMayBeBounded) {
+TEST_F(WebBoundsTest, EnforcesThePerAddressLimit) {
   Start({.max_connections_per_address = 1});
   Connection first(port());
   first.Send(kHealth);
@@ -168,7 +168,7 @@ TEST_F(WebBoundsTest, OneAddressMayBeBounded) {
   EXPECT_THAT(Exchange("GET /api HTTP/1.1\r\nHost: x\r\n\r\n"), StartsWith("HTTP/1.1 503 "));
 }
 
-TEST_F(WebBoundsTest, RequestsInPartAreBoundedInSum) {
+TEST_F(WebBoundsTest, LimitsTotalMemoryForPartialRequests) {
   Start({.max_held_bytes = 256U << 10U});
   const std::string part =
       "POST /api HTTP/1.1\r\nHost: x\r\nContent-Length: 60000\r\n\r\n" + std::string(50'000, 'b');
@@ -186,28 +186,28 @@ TEST_F(WebBoundsTest, RequestsInPartAreBoundedInSum) {
   EXPECT_THAT(good.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
-// AddressSanitizer needs descriptors of its own to look at objects.
+// AddressSanitizer needs file descriptors of its own to inspect objects.
 #if !defined(LOCKSTEP_SANITIZE_ADDRESS)
-TEST_F(WebBoundsTest, WithoutDescriptorsAcceptingWaitsAndGoesOn) {
+TEST_F(WebBoundsTest, AcceptResumesAfterDescriptorExhaustion) {
   Start();
-  rlimit usual{};
-  ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &usual), 0);
+  rlimit original{};
+  ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &original), 0);
   const int next = dup(STDERR_FILENO);
   close(next);
   // Enough for the client's half of a connection, not for the server's.
-  const rlimit scarce = {.rlim_cur = static_cast<rlim_t>(next) + 1, .rlim_max = usual.rlim_max};
+  const rlimit scarce = {.rlim_cur = static_cast<rlim_t>(next) + 1, .rlim_max = original.rlim_max};
   ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &scarce), 0);
   Connection connection(port());
   connection.Send(kHealth);
   while (counters().accept_pauses.load() == 0) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
-  ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &usual), 0);
+  ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &original), 0);
   EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
-// The number of waiting clients makes no difference.
-TEST_F(WebBoundsTest, WithoutDescriptorsItLooksAgainAtItsOwnPace) {
+// The retry interval does not depend on the number of waiting clients.
+TEST_F(WebBoundsTest, AcceptBacksOffWhileDescriptorsAreExhausted) {
   Start();
   std::vector<FileDescriptor> clients;
   constexpr int kClients = 50;
@@ -215,11 +215,11 @@ TEST_F(WebBoundsTest, WithoutDescriptorsItLooksAgainAtItsOwnPace) {
   for (int i = 0; i < kClients; ++i) {
     clients.emplace_back(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
   }
-  rlimit usual{};
-  ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &usual), 0);
+  rlimit original{};
+  ASSERT_EQ(getrlimit(RLIMIT_NOFILE, &original), 0);
   const int next = dup(STDERR_FILENO);
   close(next);
-  const rlimit scarce = {.rlim_cur = static_cast<rlim_t>(next), .rlim_max = usual.rlim_max};
+  const rlimit scarce = {.rlim_cur = static_cast<rlim_t>(next), .rlim_max = original.rlim_max};
   ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &scarce), 0);
   for (const FileDescriptor& client : clients) {
     EXPECT_TRUE(ConnectToLoopback(client.get(), port()));
@@ -230,7 +230,7 @@ TEST_F(WebBoundsTest, WithoutDescriptorsItLooksAgainAtItsOwnPace) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }
   EXPECT_GE(std::chrono::steady_clock::now() - begin, std::chrono::milliseconds(800));
-  ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &usual), 0);
+  ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &original), 0);
   while (counters().connections_accepted.load() < clients.size()) {
     std::this_thread::sleep_for(std::chrono::milliseconds(1));
   }

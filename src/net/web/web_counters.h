@@ -1,6 +1,6 @@
-// What the HTTP and WebSocket port has done since it started, for metrics.
+// The HTTP and WebSocket port's metrics since it was opened.
 //
-// Threads: written by the loops of the port's connections, read by any.
+// Threads: the loops that serve the port write them; any thread may read them.
 #pragma once
 
 #include "base/counter.h"
@@ -8,10 +8,10 @@
 
 namespace lockstep {
 
-// `timeouts` counts those of requests, answers, idle connections and writes as well.
+// Here `timeouts` also counts request, response, idle and write timeouts.
 struct WebCounters : PortCounters {
-  Counter websockets_open{0};         // a gauge; connections_open has them too
-  Counter connections_over_bound{0};  // accepted on a reserved place
+  Counter websockets_open{0};         // a gauge; also included in connections_open
+  Counter connections_over_bound{0};  // accepted as reserved connections
   Counter requests{0};
   Counter responses_2xx{0};
   Counter responses_3xx{0};
@@ -21,7 +21,7 @@ struct WebCounters : PortCounters {
   Counter held_over_bound{0};
   Counter messages_received{0};
   Counter messages_sent{0};
-  Counter messages_throttled{0};  // WebSockets that were closed for it
+  Counter messages_throttled{0};  // WebSockets closed for exceeding a rate limit
   Counter slow_consumers{0};
   Counter pong_timeouts{0};
 };

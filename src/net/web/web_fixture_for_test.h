@@ -1,4 +1,4 @@
-// A WebServer with its loops on a free port, for the tests of this room.
+// A test fixture that runs a WebServer and its loops on a free port.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -88,31 +88,31 @@ class WebTest : public testing::Test {
   IoThread stream_;
   std::vector<std::unique_ptr<IoThread>> more_loops_;  // see test_loops.h
   Metrics metrics_;
-  CertificateFiles tls_;    // none: without TLS
+  CertificateFiles tls_;    // empty: plaintext
   TrustedProxies proxies_;  // none are trusted
   AllowedOrigins origins_;  // all are allowed
-  std::function<std::optional<HttpReply>(const HttpRequest&)>
-      refuse_;  // null: no request is refused
+  // If null, no request is rejected.
+  std::function<std::optional<HttpReply>(const HttpRequest&)> refuse_;
   std::atomic<bool> healthy_{true};
   std::atomic<bool> leads_{true};
   std::unique_ptr<WebServer> server_;
 };
 
-// Calls `answer` for each request.
+// Calls a function for each request.
 class FunctionHandler final : public HttpHandler {
  public:
-  using Answer = std::function<void(const HttpRequest&, std::shared_ptr<HttpResponder>)>;
-  explicit FunctionHandler(Answer response) : response_(std::move(response)) {}
+  using Function = std::function<void(const HttpRequest&, std::shared_ptr<HttpResponder>)>;
+  explicit FunctionHandler(Function handler) : handler_(std::move(handler)) {}
   void Handle(const HttpRequest& request, std::shared_ptr<HttpResponder> responder) override {
-    response_(request, std::move(responder));
+    handler_(request, std::move(responder));
   }
 
  private:
-  Answer response_;
+  Function handler_;
 };
 
-// Sends each text back. "close" closes the WebSocket with 4001, "twice" is sent back in two
-// messages, and the answer to "who" is the peer's address. The query "slow" delays Open.
+// Echoes each text message. "close" closes the WebSocket with 4001, "twice" is echoed twice, and
+// "who" returns the peer's address. The query string "slow" delays Open.
 class EchoHandler final : public WebSocketHandler {
  public:
   std::unique_ptr<WebSocketSession> Open(const HttpRequest& request,

@@ -44,12 +44,12 @@ void WebLoop::CloseAll() {
 
 void WebLoop::FlushSoon(std::shared_ptr<WebSocketConnection> connection) {
   if (to_flush_.empty()) {
-    thread().Post([this] { FlushWaiting(); });
+    thread().Post([this] { FlushPending(); });
   }
   to_flush_.push_back(std::move(connection));
 }
 
-void WebLoop::FlushWaiting() {
+void WebLoop::FlushPending() {
   flushing_.swap(to_flush_);
   for (const auto& connection : flushing_) {
     connection->Flush();

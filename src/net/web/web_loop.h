@@ -1,8 +1,8 @@
-// What the HTTP connections and WebSockets of one event loop share beside their table: buffers for
-// work that begins and ends within one turn, and the sums that are bounded.
+// Extends ConnectionTable with what a loop's HTTP connections and WebSockets share: scratch buffers
+// for use within one iteration, and the totals that have limits.
 //
 // Lifetime: outlives its connections.
-// Threads: the loop's; after the loop has ended, any single one.
+// Threads: the loop thread, or any single thread after the loop has stopped.
 #pragma once
 
 #include <cstddef>
@@ -25,33 +25,33 @@ class WebSocketConnection;
 
 class WebLoop final : public ConnectionTable {
  public:
-  // `number`: its place among the server's loops of the same kind.
+  // `number` is the loop's index among the server's loops of the same kind.
   WebLoop(std::size_t number, IoThread& thread, const Clock& clock, const WebLimits& limits,
           WebCounters& counters);
   ~WebLoop();
   WebLoop(const WebLoop&) = delete;
   WebLoop& operator=(const WebLoop&) = delete;
 
-  // On the loop.
+  // Call on the loop thread.
   void StartTicking();
 
-  // Once the loop has ended.
+  // Call after the loop has stopped.
   void CloseAll();
 
-  // Writes the connection's queue after the work of this turn, so that everything queued in one
-  // turn leaves in one system call.
+  // Flushes the connection at the end of this iteration, so that everything queued during the
+  // iteration goes out in one system call.
   void FlushSoon(std::shared_ptr<WebSocketConnection> connection);
 
   [[nodiscard]] std::unique_ptr<RequestParser> TakeParser();
   void ReturnParser(std::unique_ptr<RequestParser> parser);
 
-  // The buffer in which heads of answers are written.
+  // The scratch buffer for response headers.
   [[nodiscard]] std::string& head() { return head_; }
-  // For the head of an answer. Valid until the next call.
+  // The value for the Date header. Valid until the next call.
   [[nodiscard]] std::string_view Date() { return date_.At(WallNs()); }
 
-  // A connection holds `now_held` bytes of an incomplete request or message instead of `held`.
-  // False: it holds more than before, and all connections together hold more than allowed.
+  // Updates a connection's count of buffered input from `held` to `now_held` bytes. Returns false
+  // if the count grew and the loop's total is over the limit.
   [[nodiscard]] bool Hold(std::size_t& held, std::size_t now_held);
   std::size_t outbound_bytes = 0;  // queued in all WebSockets
 
@@ -60,7 +60,7 @@ class WebLoop final : public ConnectionTable {
   [[nodiscard]] WebCounters& counters() { return counters_; }
 
  private:
-  void FlushWaiting();
+  void FlushPending();
 
   const std::size_t number_;
   const WebLimits& limits_;

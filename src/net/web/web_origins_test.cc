@@ -1,4 +1,4 @@
-// Which web pages may use the server, and what they may read.
+// Tests the CORS policy: which web pages may use the server, and what they may read.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -51,7 +51,7 @@ class WebOriginsTest : public WebTest {
   EchoHandler echo_;
 };
 
-TEST_F(WebOriginsTest, ByDefaultEveryPageSendsAndReads) {
+TEST_F(WebOriginsTest, AllowsEveryOriginByDefault) {
   StartWith("*");
   const auto readable = AllOf(HasSubstr("\r\nAccess-Control-Allow-Origin: *\r\n"),
                               HasSubstr("\r\nAccess-Control-Expose-Headers: *\r\n"));
@@ -70,7 +70,7 @@ TEST_F(WebOriginsTest, ByDefaultEveryPageSendsAndReads) {
               StartsWith("HTTP/1.1 101 "));
 }
 
-TEST_F(WebOriginsTest, APageThatIsNotInTheListOnlyReadsPublicData) {
+TEST_F(WebOriginsTest, UnlistedOriginMayOnlyReadPublicData) {
   StartWith("https://other.example");
   EXPECT_THAT(Send("OPTIONS", "/api/v3/order", kPage),
               AllOf(StartsWith("HTTP/1.1 403 "), Not(HasSubstr("Access-Control"))));
@@ -93,7 +93,7 @@ TEST_F(WebOriginsTest, APageThatIsNotInTheListOnlyReadsPublicData) {
   EXPECT_EQ(handled_, 1);
 }
 
-TEST_F(WebOriginsTest, TheListIsReadAsPeopleWriteIt) {
+TEST_F(WebOriginsTest, ListAcceptsCommonNotations) {
   StartWith(" https://Trade.example:443/, http://127.0.0.1:3000,http://[::1]:80");
   for (const char* allowed : {"https://trade.example", "http://127.0.0.1:3000", "http://[::1]",
                               "http://exchange.example:8080", "https://Exchange.example:8080"}) {
@@ -104,11 +104,11 @@ TEST_F(WebOriginsTest, TheListIsReadAsPeopleWriteIt) {
         "http://127.0.0.1:30000", "http://exchange.example", "null", "trade.example:443"}) {
     EXPECT_THAT(SendFrom(other), StartsWith("HTTP/1.1 403 ")) << other;
   }
-  EXPECT_THAT(Send("POST", "/api/v3/order", ""), StartsWith("HTTP/1.1 400 ")) << "a program";
+  EXPECT_THAT(Send("POST", "/api/v3/order", ""), StartsWith("HTTP/1.1 400 ")) << "not a browser";
 }
 
-// A browser that another node has sent here does not name the page in Origin.
-TEST_F(WebOriginsTest, BehindARedirectThePageIsTheOneOfTheReferer) {
+// After a redirect from another node, a browser sends "null" as the Origin.
+TEST_F(WebOriginsTest, UsesTheRefererAfterARedirect) {
   StartWith("https://trade.example");
   const auto send = [this](std::string_view method, std::string_view referer) {
     return Send(method, "/api/v3/order",
@@ -126,19 +126,19 @@ TEST_F(WebOriginsTest, BehindARedirectThePageIsTheOneOfTheReferer) {
   }
 }
 
-TEST_F(WebOriginsTest, AnEmptyListAllowsThisServersPages) {
+TEST_F(WebOriginsTest, EmptyListAllowsOnlyTheSameOrigin) {
   StartWith("");
   EXPECT_THAT(SendFrom("https://trade.example"), StartsWith("HTTP/1.1 403 "));
   EXPECT_THAT(SendFrom("http://exchange.example:8080"), StartsWith("HTTP/1.1 400 "));
 }
 
-TEST(AllowedOriginsTest, AnEntryThatIsNoOriginIsNamed) {
-  for (const std::string wrong :
+TEST(AllowedOriginsTest, ErrorNamesTheInvalidEntry) {
+  for (const std::string invalid :
        {"trade.example", "localhost:3000", "https://trade.example/app", "https://*.example",
         "https://", "ftp://trade.example", "wss://trade.example", "*", "null"}) {
-    const auto parsed = AllowedOrigins::Parse("https://good.example," + wrong);
-    ASSERT_FALSE(parsed.has_value()) << wrong;
-    EXPECT_THAT(parsed.error().message(), HasSubstr("'" + wrong + "' is no origin"));
+    const auto parsed = AllowedOrigins::Parse("https://good.example," + invalid);
+    ASSERT_FALSE(parsed.has_value()) << invalid;
+    EXPECT_THAT(parsed.error().message(), HasSubstr("'" + invalid + "' is not an origin"));
   }
 }
 

@@ -1,23 +1,22 @@
-// The port of the process for HTTP/1 and WebSockets. Each path leads to the handler of its route
-// (route_table.h). The bounds are in web_limits.h. A connection gets its answers one after another.
+// The process's HTTP/1 and WebSocket server. It dispatches each path to its route's handler
+// (route_table.h), within the limits in web_limits.h. Each connection gets its responses in order.
 //
-// The server answers these requests itself:
+// The server generates these responses itself:
 //
 //   /healthz  200 "ok", or 503 with the reason
 //   /leaderz  200 "leader" on the node that serves orders, 503 with the reason on the others
-//   /metrics  the metrics as Prometheus reads them
-//   204       OPTIONS of a route
-//   400, 413, 431, 505  what cannot be read; closes the connection
+//   /metrics  the metrics in Prometheus format
+//   204       OPTIONS on a route
+//   400, 413, 431, 505  a request that cannot be parsed; closes the connection
 //   403       a page whose origin is not allowed (allowed_origins.h)
 //   404       a path without a route
 //   405       /healthz, /leaderz and /metrics with a method other than GET and HEAD
-//   426       the path of a WebSocket without an upgrade
-//   503       before SetServing, and past the bound of connections
+//   426       a WebSocket path without an upgrade
+//   503       before SetServing, or over the connection limit
 //
-// Lifetime: the owner stops all loops before it destroys the server, and destroys the loops and
-// the handlers after it.
-// Threads: the first trading loop accepts connections and gives them to all trading loops in turn,
-// which speak HTTP. A WebSocket moves to the loop of its route.
+// Lifetime: the owner stops all loops, then destroys the server, then the loops and handlers.
+// Threads: the first trading loop accepts connections and distributes them round-robin to all
+// trading loops, which handle HTTP. A WebSocket moves to its route's loop.
 #pragma once
 
 #include <cstdint>
@@ -45,34 +44,34 @@ struct WebServerOptions {
   std::string address = "127.0.0.1";  // numeric, IPv4 or IPv6
   std::uint16_t port = 8080;          // 0: the system chooses
   WebLimits limits = {};
-  // Given: the port speaks TLS 1.3 and nothing else. Changed files are read again.
+  // If set, the port accepts only TLS 1.3. Changed files are reloaded.
   CertificateFiles tls = {};
-  // Requests from these peers belong to the clients that the peers name.
+  // Requests from these peers are attributed to the client in X-Forwarded-For.
   TrustedProxies trusted_proxies = {};
   AllowedOrigins allowed_origins = {};
 };
 
-// All outlive the server. The functions are called on any trading loop.
+// The referenced objects outlive the server. The functions may be called on any trading loop.
 struct WebServices {
   const Clock& clock;
   IoThread& trading;
   IoThread& stream;
   const Metrics& metrics;
-  // Why the process cannot serve. Nothing: it can.
+  // Returns why the process cannot serve, or nullopt if it can.
   std::function<std::optional<std::string>()> trouble;
-  // Why clients must ask another node. Nothing: this node leads. Null: there is no other node.
+  // Returns why clients must use another node, or nullopt on the leader. Null on a standalone node.
   std::function<std::optional<std::string>()> why_not_leading = nullptr;
-  // Called before each request, except those for /healthz and /leaderz. Returns the answer to a
-  // request that must not be handled. Null: all requests are handled.
+  // An optional filter for all requests except /healthz and /leaderz. Returns a response that
+  // rejects the request, or nullopt to let it through.
   std::function<std::optional<HttpReply>(const HttpRequest&)> refuse = nullptr;
-  // Further loops; see WebRoute::on_each_loop.
+  // Additional loops; see WebRoute::on_each_loop.
   std::vector<IoThread*> more_trading = {};
   std::vector<IoThread*> more_streams = {};
 };
 
 class WebServer {
  public:
-  // Opens the port. Requests are answered once the loops run. Errors: those of Listener::Open.
+  // Opens the port. Requests are served once the loops run. Returns the errors of Listener::Open.
   static Result<std::unique_ptr<WebServer>> Start(const WebServerOptions& options,
                                                   const WebServices& services,
                                                   std::vector<WebRoute> routes);
@@ -81,15 +80,15 @@ class WebServer {
   WebServer(const WebServer&) = delete;
   WebServer& operator=(const WebServer&) = delete;
 
-  // Until this is true, every route answers 503.
+  // Until this is true, routes respond with 503.
   // Threads: any.
   void SetServing(bool serving);
-  // The process is about to end: each answer announces that its connection closes, so that clients
-  // send no further request on it.
+  // Call when the process is about to exit. Every response then carries "Connection: close", so
+  // that clients stop reusing their connections.
   // Threads: any.
   void SetEnding();
-  // Refuses new connections from now on, so that a client knows that nothing was done. Existing
-  // connections continue.
+  // Refuses new connections from now on, so that a client knows that its request had no effect.
+  // Existing connections stay open.
   // Threads: any.
   void StopAccepting();
 

@@ -27,17 +27,17 @@ namespace {
 constexpr std::size_t kOtherDescriptors = 2'048;
 constexpr int kCodeUnknown = -1000;  // Binance's UNKNOWN
 
-WebServerOptions WithinDescriptors(WebServerOptions options) {
+WebServerOptions ClampToDescriptorLimit(WebServerOptions options) {
   const std::size_t descriptors = RaiseDescriptorLimit();
   if (descriptors != 0) {
-    const std::size_t ours =
+    const std::size_t available =
         descriptors > 2 * kOtherDescriptors ? descriptors - kOtherDescriptors : descriptors / 2;
-    options.limits.max_connections = std::min(options.limits.max_connections, ours);
+    options.limits.max_connections = std::min(options.limits.max_connections, available);
   }
   return options;
 }
 
-std::string SpeakTls(const Clock& clock) {
+std::string TlsRequiredResponse(const Clock& clock) {
   const HttpReply reply =
       MakeErrorReply(400, kCodeUnknown, "This port speaks TLS: use https:// or wss://.");
   HttpDate date;
@@ -54,7 +54,7 @@ std::string SpeakTls(const Clock& clock) {
 
 WebServer::Impl::Impl(const WebServerOptions& options, const WebServices& services,
                       std::vector<WebRoute> routes)
-    : options_(WithinDescriptors(options)),
+    : options_(ClampToDescriptorLimit(options)),
       services_(services),
       routes_(std::move(routes)),
       trading_(MakeLoops(services.trading, services.more_trading)),
@@ -95,7 +95,8 @@ Status WebServer::Impl::Listen() {
        .certificate = options_.tls,
        .door = {.timeout_ns = limits.request_timeout_ns,
                 .reserved_connections = limits.reserved_connections,
-                .answer_to_http = [&clock = services_.clock] { return SpeakTls(clock); }}},
+                .plaintext_response =
+                    [&clock = services_.clock] { return TlsRequiredResponse(clock); }}},
       services_.trading, counters_,
       [this](AcceptedSocket accepted) { OnAccepted(std::move(accepted)); });
   if (!listener) {
@@ -144,7 +145,7 @@ void WebServer::Impl::OnAccepted(AcceptedSocket accepted) {
 void WebServer::Impl::Serve(AcceptedSocket accepted, WebLoop& loop) {
   auto connection = std::make_shared<HttpConnection>(std::move(accepted), loop, *this);
   loop.Add(connection);
-  if (!connection->has_place()) {
+  if (!connection->has_slot()) {
     Count(counters_.connections_over_bound);
     reserved_.Remember(connection);
   }

@@ -1,4 +1,4 @@
-// The inside of WebServer: its port, and what its connections share.
+// WebServer's implementation: the listener, and the state that its connections share.
 #pragma once
 
 #include <atomic>
@@ -64,7 +64,7 @@ class WebServer::Impl final : public HttpServices {
   std::atomic<bool> ending_{false};
   const Loops trading_;
   const Loops streams_;
-  std::size_t next_trading_ = 0;  // for the next connection
+  std::size_t next_trading_ = 0;  // round-robin index for the next connection
   std::atomic<std::size_t> next_stream_{0};
   ReservedConnections reserved_;        // all on the first trading loop
   std::unique_ptr<Listener> listener_;  // set by Listen

@@ -42,7 +42,7 @@ std::vector<std::string> StatusesIn(const std::string& responses) {
   return statuses;
 }
 
-// Answers with the request that it got.
+// Returns a handler that echoes the request.
 FunctionHandler MakeMirror() {
   return FunctionHandler([](const HttpRequest& request, std::shared_ptr<HttpResponder> responder) {
     HttpReply reply;
@@ -62,7 +62,7 @@ class WebServerTest : public WebTest {
   FunctionHandler mirror_ = MakeMirror();
 };
 
-TEST_F(WebServerTest, HealthSaysOkOrWhyNot) {
+TEST_F(WebServerTest, HealthzReportsOkOrTheReason) {
   Start();
   const std::string_view request = "GET /healthz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
   std::string response = Exchange(request);
@@ -74,7 +74,7 @@ TEST_F(WebServerTest, HealthSaysOkOrWhyNot) {
   EXPECT_THAT(response, HasSubstr("\r\n\r\nstorage failed: disk full\n"));
 }
 
-TEST_F(WebServerTest, LeaderzIsForTheOneNodeThatLeadsAndIsWell) {
+TEST_F(WebServerTest, LeaderzSucceedsOnlyOnAHealthyLeader) {
   Start();
   const std::string_view request = "GET /leaderz HTTP/1.1\r\nHost: x\r\nConnection: close\r\n\r\n";
   std::string response = Exchange(request);
@@ -95,22 +95,23 @@ TEST_F(WebServerTest, LeaderzIsForTheOneNodeThatLeadsAndIsWell) {
               StartsWith("HTTP/1.1 405 "));
 }
 
-TEST_F(WebServerTest, MetricsAreReadWhenAsked) {
+TEST_F(WebServerTest, MetricsAreReadAtScrapeTime) {
   std::atomic<std::uint64_t> orders{3};
   LatencyHistogram commits;
-  LatencyHistogram of_another_thread;
+  LatencyHistogram other_thread_commits;
   metrics_.AddCounter("lockstep_orders_total", "Orders.", {{"kind", "new"}},
                       [&] { return static_cast<double>(orders.load()); });
   metrics_.AddCounter("lockstep_orders_total", "Orders.", {{"kind", "cancel"}}, [] { return 1.0; });
   metrics_.AddGauge("lockstep_connections", "Open connections.", {}, [] { return 2.5; });
-  metrics_.AddHistogram("lockstep_commit_seconds", "Commit.", {}, {&commits, &of_another_thread});
+  metrics_.AddHistogram("lockstep_commit_seconds", "Commit.", {},
+                        {&commits, &other_thread_commits});
   metrics_.AddInfo("lockstep_state_info", "State.",
                    [] { return Metrics::Labels{{"digest", "00ff"}}; });
   Start();
   orders = 12;
   commits.Record(1'500);
   commits.Record(3'000'000);
-  of_another_thread.Record(60'000'000'000);
+  other_thread_commits.Record(60'000'000'000);
   commits.Record(-5);
   const std::string response = Exchange("GET /metrics?x=1 HTTP/1.0\r\n\r\n");
   EXPECT_THAT(response, StartsWith("HTTP/1.0 200 OK\r\n"));
@@ -127,7 +128,7 @@ TEST_F(WebServerTest, MetricsAreReadWhenAsked) {
             response.rfind("lockstep_orders_total counter"));
 }
 
-TEST_F(WebServerTest, OtherPathsAndMethodsAreRefused) {
+TEST_F(WebServerTest, OtherPathsAndMethodsAreRejected) {
   Start();
   EXPECT_THAT(Exchange("GET / HTTP/1.0\r\n\r\n"), StartsWith("HTTP/1.0 404 "));
   EXPECT_THAT(Exchange("GET /healthz/ HTTP/1.0\r\n\r\n"), StartsWith("HTTP/1.0 404 "));
@@ -136,7 +137,7 @@ TEST_F(WebServerTest, OtherPathsAndMethodsAreRefused) {
   EXPECT_THAT(response, HasSubstr("\r\nAllow: GET, HEAD\r\n"));
 }
 
-TEST_F(WebServerTest, EveryAnswerHasItsDate) {
+TEST_F(WebServerTest, EveryResponseHasADateHeader) {
   StartWithMirror();
   for (const char* request :
        {"GET /healthz HTTP/1.0\r\n\r\n", "GET /api/v3/ping HTTP/1.0\r\n\r\n",
@@ -146,7 +147,7 @@ TEST_F(WebServerTest, EveryAnswerHasItsDate) {
   }
 }
 
-TEST_F(WebServerTest, ARouteGetsWhatWasSent) {
+TEST_F(WebServerTest, HandlerReceivesTheRequestUnchanged) {
   StartWithMirror();
   Connection connection(port());
   connection.Send(
@@ -169,7 +170,7 @@ TEST_F(WebServerTest, ARouteGetsWhatWasSent) {
   EXPECT_THAT(Exchange("GET /apis HTTP/1.0\r\n\r\n"), HasSubstr("404 Not Found"));
 }
 
-TEST_F(WebServerTest, ABodyInSmallPiecesIsOneBody) {
+TEST_F(WebServerTest, ReassemblesABodySentByteByByte) {
   StartWithMirror();
   Connection connection(port());
   const std::string request =
@@ -182,7 +183,7 @@ TEST_F(WebServerTest, ABodyInSmallPiecesIsOneBody) {
   EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\n/api/2|||"));
 }
 
-TEST_F(WebServerTest, WhoWaitsForContinueIsToldToGoOn) {
+TEST_F(WebServerTest, Sends100ContinueOnRequest) {
   StartWithMirror();
   Connection connection(port());
   connection.Send(
@@ -219,8 +220,8 @@ TEST_F(WebServerTest, PipelinedRequestsAreAnsweredInOrder) {
   EXPECT_THAT(StatusesIn(response), testing::ElementsAre("200", "200", "404", "200"));
 }
 
-// The client's end arrives together with the request, or while the handler works on the answer.
-TEST_F(WebServerTest, WhoSendsNoMoreGetsTheAnswerAndTheEnd) {
+// The client's FIN arrives with the request, or while the handler is building the response.
+TEST_F(WebServerTest, HalfClosedClientStillGetsItsResponse) {
   StartWithMirror();
   for (int i = 0; i < 200; ++i) {
     Connection connection(port());
@@ -230,7 +231,7 @@ TEST_F(WebServerTest, WhoSendsNoMoreGetsTheAnswerAndTheEnd) {
   }
 }
 
-TEST_F(WebServerTest, AnAnswerMayComeLaterAndTheNextRequestWaitsForIt) {
+TEST_F(WebServerTest, NextRequestWaitsForADeferredResponse) {
   std::shared_ptr<HttpResponder> held;
   std::atomic<int> handled{0};
   FunctionHandler later([&](const HttpRequest&, std::shared_ptr<HttpResponder> responder) {
@@ -253,7 +254,7 @@ TEST_F(WebServerTest, AnAnswerMayComeLaterAndTheNextRequestWaitsForIt) {
   EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
-TEST_F(WebServerTest, AResponderWithoutAnAnswerAnswers500AndALateOneNothing) {
+TEST_F(WebServerTest, DroppedResponderSends500AndLateResponseIsIgnored) {
   std::shared_ptr<HttpResponder> held;
   std::atomic<bool> handled{false};
   FunctionHandler forgetful(
@@ -286,7 +287,7 @@ TEST_F(WebServerTest, AResponderWithoutAnAnswerAnswers500AndALateOneNothing) {
   EXPECT_THAT(connection.ReadResponse(), StartsWith("HTTP/1.1 200 "));
 }
 
-TEST_F(WebServerTest, AnAnswerLargerThanTheSocketTakesComesWhole) {
+TEST_F(WebServerTest, ResponseLargerThanTheSocketBufferArrivesIntact) {
   const std::string large(32U << 20U, 'x');
   FunctionHandler handler([&](const HttpRequest&, std::shared_ptr<HttpResponder> responder) {
     responder->Send({.body = large});
@@ -299,7 +300,7 @@ TEST_F(WebServerTest, AnAnswerLargerThanTheSocketTakesComesWhole) {
   EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
-TEST_F(WebServerTest, WhoIsTurnedAwayGetsNothingButTheProbes) {
+TEST_F(WebServerTest, RejectedClientCanReachOnlyTheProbes) {
   refuse_ = [](const HttpRequest& request) {
     EXPECT_EQ(request.peer_address(), "127.0.0.1");
     return std::optional(HttpReply{.status = 418, .body = "{}"});
@@ -317,14 +318,14 @@ TEST_F(WebServerTest, WhoIsTurnedAwayGetsNothingButTheProbes) {
   }
 }
 
-TEST_F(WebServerTest, NothingIsServedBeforeItsTimeButHealth) {
+TEST_F(WebServerTest, OnlyHealthzIsServedBeforeSetServing) {
   StartWithMirror();
   server_->SetServing(false);
   EXPECT_THAT(Exchange("GET /api HTTP/1.0\r\n\r\n"), StartsWith("HTTP/1.0 503 "));
   EXPECT_THAT(Exchange("GET /healthz HTTP/1.0\r\n\r\n"), StartsWith("HTTP/1.0 200 "));
 }
 
-TEST_F(WebServerTest, AtItsEndEachConnectionEndsWithItsNextAnswer) {
+TEST_F(WebServerTest, ConnectionsCloseAfterTheirNextResponseOnShutdown) {
   StartWithMirror();
   Connection connection(port());
   connection.Send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -334,7 +335,7 @@ TEST_F(WebServerTest, AtItsEndEachConnectionEndsWithItsNextAnswer) {
   EXPECT_THAT(connection.ReadToEnd(), HasSubstr("Connection: close"));
 }
 
-TEST_F(WebServerTest, OnceNobodyIsAcceptedWhoIsThereIsStillAnswered) {
+TEST_F(WebServerTest, StopAcceptingKeepsExistingConnections) {
   StartWithMirror();
   Connection connection(port());
   connection.Send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -346,14 +347,14 @@ TEST_F(WebServerTest, OnceNobodyIsAcceptedWhoIsThereIsStillAnswered) {
   do {
     tcp::socket late(context);
     late.connect(endpoint, error);
-    // A connection that was still in the system's queue is reset.
+    // A connection that was still in the kernel's backlog is reset.
   } while (!error || error == boost::asio::error::connection_reset);
   EXPECT_EQ(error, boost::asio::error::connection_refused);
   connection.Send("GET /healthz HTTP/1.1\r\nHost: x\r\n\r\n");
   EXPECT_THAT(connection.ReadResponse(), StartsWith("HTTP/1.1 200 "));
 }
 
-TEST(WebServerStart, SaysWhyItCannotListen) {
+TEST(WebServerStart, ReportsWhyItCannotListen) {
   const SystemClock clock;
   IoThread loop;
   const Metrics metrics;

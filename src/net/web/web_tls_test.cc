@@ -1,4 +1,4 @@
-// The port in TLS 1.3, tested with OpenSSL's own client and with curl.
+// Tests the server over TLS 1.3, with OpenSSL's client and with curl.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -61,13 +61,13 @@ class WebTlsTest : public WebTest {
                    {.path = "/ws", .websocket = &echo_, .websocket_loop = WebLoopName::kStream},
                    {.path = "/ws-api", .websocket = &echo_}});
   }
-  // Asks for /healthz with curl. Returns its exit code, and what it printed in `output`.
+  // Requests /healthz with curl. Returns the exit code and stores what curl printed in `output`.
   int Curl(const std::string& options, std::string& output) {
     const std::string to = directory_.Path("curl");
     const std::string command = "curl -sS " + options + " --cacert " + tls_.chain +
                                 " https://localhost:" + std::to_string(port()) + "/healthz >" + to +
                                 " 2>&1";
-    const int status = std::system(command.c_str());  // NOLINT(cert-env33-c): it is what is tested
+    const int status = std::system(command.c_str());  // NOLINT(cert-env33-c): curl is under test
     std::ifstream file(to);
     output.assign(std::istreambuf_iterator<char>(file), {});
     return WEXITSTATUS(status);
@@ -80,7 +80,7 @@ class WebTlsTest : public WebTest {
   EchoHandler echo_;
 };
 
-TEST_F(WebTlsTest, CurlIsAnsweredInVersion13Alone) {
+TEST_F(WebTlsTest, AcceptsOnlyTls13) {
   StartAll();
   std::string output;
   EXPECT_EQ(Curl("--tlsv1.3", output), 0) << output;
@@ -97,7 +97,7 @@ TEST_F(WebTlsTest, CurlIsAnsweredInVersion13Alone) {
   EXPECT_EQ(counters().tls_handshakes.load(), 2U);
 }
 
-TEST_F(WebTlsTest, AChangedCertificateIsForNewConnectionsAndAnOldOneGoesOn) {
+TEST_F(WebTlsTest, ReloadedCertificateAppliesOnlyToNewConnections) {
   StartAll();
   TlsConnection old(port());
   EXPECT_EQ(old.ServerName(), "first");
@@ -122,7 +122,7 @@ TEST_F(WebTlsTest, AChangedCertificateIsForNewConnectionsAndAnOldOneGoesOn) {
   EXPECT_THAT(old.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
-TEST_F(WebTlsTest, WhatIsNoCertificateWithItsKeyIsRefusedByName) {
+TEST_F(WebTlsTest, InvalidCertificateFilesAreNamedInTheError) {
   const auto why = [this] {
     const auto started = ServerCertificate::Load(tls_);
     return started ? "" : started.error().message();
@@ -151,13 +151,13 @@ TEST_F(WebTlsTest, ASlowOrSilentHandshakeIsDropped) {
   EXPECT_EQ(silent.ReadToEnd(), "");
   EXPECT_EQ(half.ReadToEnd(), "");
   EXPECT_EQ(counters().timeouts.load(), 2U);
-  // After the handshake the time for a request is bounded as well.
+  // The request timeout still applies after the handshake.
   TlsConnection mute(port());
   EXPECT_EQ(mute.ReadToEnd(), "");
   EXPECT_TRUE(mute.closed());
 }
 
-TEST_F(WebTlsTest, WhoSpeaksWithoutTlsIsToldSo) {
+TEST_F(WebTlsTest, PlaintextClientGetsAnExplanation) {
   StartAll();
   EXPECT_THAT(Exchange(kHealth), HasSubstr("This port speaks TLS: use https:// or wss://."));
   Connection junk(port());
@@ -167,7 +167,7 @@ TEST_F(WebTlsTest, WhoSpeaksWithoutTlsIsToldSo) {
   EXPECT_EQ(counters().tls_handshakes_failed.load(), 2U);
 }
 
-TEST_F(WebTlsTest, ABigAnswerArrivesWhole) {
+TEST_F(WebTlsTest, LargeResponseArrivesIntact) {
   StartAll();
   TlsConnection connection(port());
   for (int i = 0; i < 2; ++i) {
@@ -189,7 +189,7 @@ TEST_F(WebTlsTest, ABigAnswerArrivesWhole) {
   EXPECT_THAT(connection.ReadResponse(), HasSubstr("\r\n\r\nok\n"));
 }
 
-TEST_F(WebTlsTest, APeerThatLeavesInTheMiddleLeavesNothingBehind) {
+TEST_F(WebTlsTest, AbruptDisconnectLeaksNothing) {
   StartAll();
   {
     TlsConnection leaves(port());
@@ -207,13 +207,13 @@ TEST_F(WebTlsTest, APeerThatLeavesInTheMiddleLeavesNothingBehind) {
   EXPECT_EQ(Curl("", output), 0) << output;
 }
 
-TEST_F(WebTlsTest, WebSocketsCarryTextsOfAnyLengthOnEitherLoop) {
+TEST_F(WebTlsTest, WebSocketsCarryMessagesOfAnyLengthOnEitherLoop) {
   StartAll();
   for (const char* const path : {"/ws", "/ws-api"}) {
     TlsConnection connection(port());
     EXPECT_THAT(connection.Upgrade(path), StartsWith("HTTP/1.1 101 "));
     EXPECT_EQ(connection.ReadText(), std::string("at ") + path);
-    // Sizes around the length of a record, sent at once.
+    // Sizes around the TLS record length, sent in one write.
     std::string sent;
     for (std::size_t size = 16'370; size < 16'390; ++size) {
       sent += ClientText(Pattern(size));
@@ -227,8 +227,8 @@ TEST_F(WebTlsTest, WebSocketsCarryTextsOfAnyLengthOnEitherLoop) {
   }
 }
 
-// What is queued for a slow reader is dropped after a whole frame, even though TLS has accepted
-// more bytes than the socket.
+// A slow reader's queue is dropped at a frame boundary, even though TLS has accepted more bytes
+// than the socket.
 TEST_F(WebTlsTest, ASlowReaderGetsWholeFramesUpToTheClose) {
   StartAll({.linger_ns = 20'000 * kNsPerMs, .max_outbound_bytes = 1U << 20U});
   std::uint64_t slow = 0;
@@ -254,7 +254,7 @@ TEST_F(WebTlsTest, ASlowReaderGetsWholeFramesUpToTheClose) {
   }
 }
 
-TEST_F(WebTlsTest, AProbeIsAnsweredPastTheBoundOfConnections) {
+TEST_F(WebTlsTest, ProbeIsServedOverTheConnectionLimit) {
   StartAll({.max_connections = 3, .max_connections_per_address = 3, .reserved_connections = 2});
   const std::vector<std::unique_ptr<Connection>> silent = [this] {
     std::vector<std::unique_ptr<Connection>> all;

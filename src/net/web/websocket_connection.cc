@@ -22,8 +22,8 @@ namespace lockstep {
 
 namespace {
 
-// Parts that one system call writes. A message has up to four of them.
-constexpr std::size_t kPartsAtATime = 256;
+// The max number of iovecs per system call. A message needs up to four.
+constexpr std::size_t kMaxPartsPerWrite = 256;
 constexpr std::string_view kSlowConsumer = "slow consumer";
 
 }  // namespace
@@ -46,9 +46,9 @@ WebSocketConnection::WebSocketConnection(UpgradedConnection& upgraded, WebLoop& 
       message_opcode_(upgraded.takes_bytes ? WebSocketOpcode::kBinary : WebSocketOpcode::kText),
       reader_(loop.limits().max_message_bytes, upgraded.takes_bytes),
       messages_(upgraded.max_messages_per_second),
-      // A route may grant more messages than the bound for frames. Each may have two fragments.
+      // A route's message limit may exceed the frame limit. Allow two fragments per message.
       frames_(std::max(loop.limits().max_frames_per_second, 2 * upgraded.max_messages_per_second)),
-      ends_at_ns_(loop.NowNs() + loop.limits().websocket_life_ns),
+      ends_at_ns_(loop.NowNs() + loop.limits().websocket_lifetime_ns),
       ping_at_ns_(loop.NowNs() + loop.limits().ping_interval_ns),
       pong_due_ns_(loop.NowNs() + loop.limits().pong_timeout_ns) {
   Count(loop.counters().websockets_open);
@@ -58,12 +58,12 @@ WebSocketConnection::~WebSocketConnection() = default;
 
 void WebSocketConnection::Start(UpgradedConnection upgraded) {
   ScheduleDeadline();
-  // The session subscribes before the client learns that it is connected, so that the client misses no
-  // result of its next order. The session's first messages wait behind the answer.
+  // Open the session before the client learns that it is connected, so that the client cannot miss
+  // the result of its next order. The session's first messages queue behind the handshake response.
   blocked_ = true;
   session_ = upgraded.handler->Open(upgraded.request, *this);
   iovec part{upgraded.response.data(), upgraded.response.size()};
-  // The answer always fits into the send buffer, which is empty after a handshake.
+  // The response always fits in the send buffer, which is empty at this point.
   if (Write(std::span(&part, 1)).bytes != upgraded.response.size()) {
     TcpConnection::Close();
     return;
@@ -75,7 +75,7 @@ void WebSocketConnection::Start(UpgradedConnection upgraded) {
   Read(std::move(upgraded.received));
 }
 
-// ---- in ----
+// ---- input ----
 
 void WebSocketConnection::OnReadable() {
   const ReadResult read = TcpConnection::Read(loop_.scratch());
@@ -87,13 +87,13 @@ void WebSocketConnection::OnReadable() {
     AwaitReadable();
     return;
   }
-  if (kept_.empty()) {
+  if (buffered_.empty()) {
     const std::span<char> bytes = loop_.scratch().first(read.bytes);
     const std::size_t used = HandleFrames(bytes);
-    kept_.assign(bytes.data() + used, bytes.size() - used);
+    buffered_.assign(bytes.data() + used, bytes.size() - used);
     Read({});
   } else {
-    std::string bytes = std::exchange(kept_, {});
+    std::string bytes = std::exchange(buffered_, {});
     bytes.append(loop_.scratch().data(), read.bytes);
     Read(std::move(bytes));
   }
@@ -103,15 +103,15 @@ void WebSocketConnection::Read(std::string received) {
   if (!received.empty()) {
     const std::size_t used = HandleFrames(received);
     received.erase(0, used);
-    kept_ = std::move(received);
+    buffered_ = std::move(received);
   }
   if (!is_open()) {
     return;
   }
-  if (kept_.empty() && kept_.capacity() > 0) {
-    kept_.shrink_to_fit();
+  if (buffered_.empty() && buffered_.capacity() > 0) {
+    buffered_.shrink_to_fit();
   }
-  if (!loop_.Hold(held_, kept_.size() + reader_.held_bytes())) {
+  if (!loop_.Hold(held_, buffered_.size() + reader_.held_bytes())) {
     Count(loop_.counters().held_over_bound);
     TcpConnection::Close();
     return;
@@ -143,7 +143,7 @@ void WebSocketConnection::HandleFrame(const WebSocketReader::Result& frame) {
     return;
   }
   if (frame.kind == Kind::kClose) {
-    AnswerClose(frame.code);
+    ReplyToClose(frame.code);
     return;
   }
   if (state_ != State::kOpen) {
@@ -176,7 +176,7 @@ bool WebSocketConnection::Throttled(bool is_message, std::int64_t now_ns) {
   return !frames_.Take(now_ns) || (is_message && !messages_.Take(now_ns));
 }
 
-// ---- out ----
+// ---- output ----
 
 void WebSocketConnection::Send(WebSocketText message) {
   if (!is_open() || state_ != State::kOpen) {
@@ -186,7 +186,7 @@ void WebSocketConnection::Send(WebSocketText message) {
   queue_.Push(std::move(message), message_opcode_);
   QueueChanged(before);
   const WebLimits& limits = loop_.limits();
-  const bool unfair = loop_.outbound_bytes > limits.max_outbound_bytes_in_all &&
+  const bool unfair = loop_.outbound_bytes > limits.max_total_outbound_bytes &&
                       queue_.size() > limits.fair_outbound_bytes;
   if (queue_.size() > limits.max_outbound_bytes || unfair) {
     Count(loop_.counters().slow_consumers);
@@ -239,7 +239,7 @@ void WebSocketConnection::QueueChanged(std::size_t before) {
 void WebSocketConnection::Flush() {
   flush_scheduled_ = false;
   while (is_open() && !queue_.empty()) {
-    std::array<iovec, kPartsAtATime> parts;
+    std::array<iovec, kMaxPartsPerWrite> parts;
     const std::size_t count = queue_.Gather(parts);
     std::size_t offered = 0;
     for (const iovec& part : std::span(parts).first(count)) {
@@ -267,13 +267,13 @@ void WebSocketConnection::Flush() {
 
 void WebSocketConnection::OnWritable() { Flush(); }
 
-// ---- the end ----
+// ---- closing ----
 
 void WebSocketConnection::Close(std::uint16_t code, std::string_view reason) {
   BeginClose(static_cast<WebSocketCode>(code), reason, State::kClosing);
 }
 
-void WebSocketConnection::AnswerClose(WebSocketCode code) {
+void WebSocketConnection::ReplyToClose(WebSocketCode code) {
   if (state_ == State::kClosing) {
     state_ = State::kLingering;  // our close frame is queued or sent
     if (queue_.empty()) {
@@ -291,7 +291,7 @@ void WebSocketConnection::BeginClose(WebSocketCode code, std::string_view reason
   state_ = next;
   const std::size_t before = queue_.size();
   if (reason == kSlowConsumer) {
-    queue_.DropWaiting();
+    queue_.DropUnsent();
   }
   queue_.PushControl(WebSocketOpcode::kClose, WebSocketClosePayload(code, reason));
   QueueChanged(before);
@@ -331,14 +331,14 @@ void WebSocketConnection::ScheduleDeadline() {
 void WebSocketConnection::OnClose() {
   loop_.outbound_bytes -= queue_.size();
   queue_ = {};
-  kept_ = {};
+  buffered_ = {};
   static_cast<void>(loop_.Hold(held_, 0));
-  Uncount(loop_.counters().websockets_open);
+  Decrement(loop_.counters().websockets_open);
   // Posted, because the caller may be the session.
   loop_.thread().Post([self = shared_from_this(), this] { EndSession(); });
 }
 
-void WebSocketConnection::EndWithLoop() {
+void WebSocketConnection::CloseOnShutdown() {
   TcpConnection::Close();
   EndSession();
 }

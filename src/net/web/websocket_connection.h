@@ -1,10 +1,11 @@
-// One WebSocket on its loop. It passes messages to a session and sends the session's texts.
+// One server-side WebSocket. It passes incoming messages to a session and sends the session's
+// messages.
 //
-// It implements RFC 6455 itself, because Beast's stream needs one system call for each message.
-// Here everything that one turn of the loop queues for a peer leaves in one gathered write, and
-// SendNow needs no queue at all.
+// It implements RFC 6455 directly, because Beast's stream needs one system call per message. Here,
+// everything queued for a peer in one loop iteration goes out in one gathered write, and SendNow
+// bypasses the queue altogether.
 //
-// Threads: the loop's; Open any.
+// Threads: loop thread only, except that any thread may call Open.
 #pragma once
 
 #include <cstddef>
@@ -24,12 +25,12 @@
 
 namespace lockstep {
 
-// A connection whose opening handshake was read and is not answered yet.
+// A connection whose opening handshake has been read but not yet answered.
 struct UpgradedConnection {
   AcceptedSocket connection;
   ParsedRequest request;
-  std::string response;  // to the handshake
-  std::string received;  // after the request
+  std::string response;  // the handshake response
+  std::string received;  // bytes that followed the request
   WebSocketHandler* handler = nullptr;
   bool takes_bytes = false;
   std::uint32_t max_messages_per_second = 0;
@@ -37,7 +38,7 @@ struct UpgradedConnection {
 
 class WebSocketConnection final : public TcpConnection, public WebSocketChannel {
  public:
-  // Continues with the connection on `loop`.
+  // Moves the connection to `loop` and starts it there.
   static void Open(WebLoop& loop, UpgradedConnection upgraded);
 
   WebSocketConnection(UpgradedConnection& upgraded, WebLoop& loop);
@@ -53,13 +54,13 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   // Writes the queue until it is empty or the socket is full.
   void Flush();
   void OnDeadline(std::int64_t now_ns) override;
-  void EndWithLoop() override;
+  void CloseOnShutdown() override;
 
  private:
   enum class State : std::uint8_t {
     kOpen,
     kClosing,    // our close frame is queued or sent; the peer's has not arrived
-    kLingering,  // both close frames were sent; waits until the peer closes the socket
+    kLingering,  // both sides have sent close frames; waiting for the peer's FIN
   };
 
   void Start(UpgradedConnection upgraded);
@@ -72,7 +73,7 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   [[nodiscard]] std::size_t HandleFrames(std::span<char> bytes);
   void HandleFrame(const WebSocketReader::Result& frame);
   [[nodiscard]] bool Throttled(bool is_message, std::int64_t now_ns);
-  void AnswerClose(WebSocketCode code);
+  void ReplyToClose(WebSocketCode code);
   void BeginClose(WebSocketCode code, std::string_view reason, State next);
   void Queue(WebSocketOpcode opcode, std::string payload);
   void QueueChanged(std::size_t before);
@@ -83,7 +84,7 @@ class WebSocketConnection final : public TcpConnection, public WebSocketChannel 
   WebSocketReader reader_;
   WebSocketQueue queue_;
   std::unique_ptr<WebSocketSession> session_;
-  std::string kept_;  // an incomplete frame
+  std::string buffered_;  // an incomplete frame
   std::size_t held_ = 0;
   Throttle messages_;
   Throttle frames_;

@@ -29,10 +29,10 @@ bool AsksForWebSocket(const ParsedRequest& request) {
 
 Result<std::string> AcceptWebSocket(const ParsedRequest& request, std::string_view date) {
   if (request.method() != HttpMethod::kGet || !request.is_http_1_1()) {
-    return Error(StatusCode::kInvalidArgument, "a WebSocket begins with GET and HTTP/1.1");
+    return Error(StatusCode::kInvalidArgument, "a WebSocket handshake requires GET and HTTP/1.1");
   }
   if (request.Header("Sec-WebSocket-Version") != "13") {
-    return Error(StatusCode::kUnimplemented, "Sec-WebSocket-Version: 13 is spoken here");
+    return Error(StatusCode::kUnimplemented, "only Sec-WebSocket-Version 13 is supported");
   }
   const std::string_view key = request.Header("Sec-WebSocket-Key");
   if (!IsKey(key)) {

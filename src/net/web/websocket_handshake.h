@@ -1,4 +1,4 @@
-// The server's side of the opening handshake of RFC 6455.
+// The server side of the RFC 6455 opening handshake.
 #pragma once
 
 #include <string>
@@ -9,10 +9,10 @@
 
 namespace lockstep {
 
-// True for a request to become a WebSocket, even if it is invalid.
+// True for any WebSocket upgrade request, even an invalid one.
 [[nodiscard]] bool AsksForWebSocket(const ParsedRequest& request);
 
-// The bytes of the answer 101. `date`: HttpDate. kUnimplemented: a version other than 13.
+// Builds the 101 response; `date` comes from HttpDate. kUnimplemented: a version other than 13.
 // kInvalidArgument: the request violates the RFC.
 [[nodiscard]] Result<std::string> AcceptWebSocket(const ParsedRequest& request,
                                                   std::string_view date);

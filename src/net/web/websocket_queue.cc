@@ -12,9 +12,9 @@
 namespace lockstep {
 namespace {
 
-// Capacity for frames that an empty queue keeps.
+// The frame capacity that an empty queue retains.
 constexpr std::size_t kKeptFrames = 4;
-// Written frames are erased once there are this many of them and they are half of all frames.
+// Written frames are erased once there are this many and they fill half the vector.
 constexpr std::size_t kCompactAt = 256;
 
 }  // namespace
@@ -99,7 +99,7 @@ std::size_t WebSocketQueue::Consume(std::size_t bytes) {
   return messages;
 }
 
-void WebSocketQueue::DropWaiting() {
+void WebSocketQueue::DropUnsent() {
   const std::size_t kept = next_ + (written_ > 0 ? 1 : 0);
   while (frames_.size() > kept) {
     size_ -= frames_.back().bytes() + kFrameCost;

@@ -1,8 +1,8 @@
-// The frames that wait to be written to one WebSocket. Their texts are shared with other sockets
-// and never copied.
+// One WebSocket's queue of outbound frames. Their payloads are shared with other sockets and never
+// copied.
 //
-// Shape: a vector with an index of the next frame. After a burst its memory is freed.
-// Threads: the loop's.
+// Shape: a vector and the index of the next frame. The memory is freed after a burst.
+// Threads: loop thread only.
 #pragma once
 
 #include <sys/uio.h>
@@ -22,21 +22,21 @@ namespace lockstep {
 
 class WebSocketQueue {
  public:
-  // Added to the size of each frame, so that the number of small frames is bounded as well.
+  // Added to the size of each frame, so that the byte limit also bounds the number of small frames.
   static constexpr std::size_t kFrameCost = 96;
 
   void Push(WebSocketText message, WebSocketOpcode opcode = WebSocketOpcode::kText);
   void PushControl(WebSocketOpcode opcode, std::string payload);
 
-  // Points `vectors` at the oldest bytes. Returns how many vectors were filled. They are valid
-  // until the next change.
+  // Points `vectors` at the oldest unsent bytes and returns how many it filled. They are valid
+  // until the queue changes.
   [[nodiscard]] std::size_t Gather(std::span<iovec> vectors) const;
-  // Removes the oldest `bytes`, which were written. Returns how many messages are now complete.
+  // Removes the oldest `bytes` after a write. Returns the number of messages that this completes.
   std::size_t Consume(std::size_t bytes);
-  // Removes all frames except one that was written in part.
-  void DropWaiting();
+  // Removes all frames except a partially written one.
+  void DropUnsent();
 
-  // The bytes of all frames, with the addition for each frame.
+  // The total size of all frames, including kFrameCost for each.
   [[nodiscard]] std::size_t size() const { return size_; }
   [[nodiscard]] bool empty() const { return next_ == frames_.size(); }
 
@@ -51,7 +51,7 @@ class WebSocketQueue {
 
   std::vector<Frame> frames_;
   std::size_t next_ = 0;     // frames with a lower index were written
-  std::size_t written_ = 0;  // of frames_[next_]
+  std::size_t written_ = 0;  // bytes of frames_[next_] already written
   std::size_t size_ = 0;
 };
 

@@ -1,4 +1,4 @@
-// WebSockets over real sockets, and their bounds.
+// Tests WebSockets and their limits over real sockets.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -43,7 +43,7 @@ class WebSocketTest : public WebTest {
     EXPECT_THAT(connection.Upgrade(target), StartsWith("HTTP/1.1 101 Switching Protocols\r\n"));
     EXPECT_EQ(connection.ReadText(), "at " + target);
   }
-  // The code with which the server closes a new WebSocket that sends `bytes`.
+  // Sends `bytes` on a new WebSocket and returns the server's close code.
   unsigned CloseCodeFor(const std::string& bytes) {
     Connection connection(port());
     Open(connection);
@@ -64,7 +64,7 @@ class WebSocketTest : public WebTest {
   EchoHandler echo_;
 };
 
-TEST_F(WebSocketTest, TheHandshakeIsThatOfTheRfc) {
+TEST_F(WebSocketTest, HandshakeFollowsTheRfc) {
   StartEcho();
   Connection connection(port());
   const std::string response = connection.Upgrade("/ws/any%20thing/at//all?x");
@@ -89,7 +89,7 @@ TEST_F(WebSocketTest, TheSessionIsOpenBeforeTheHandshakeIsAnswered) {
   EXPECT_EQ(connection.ReadText(), "at /ws");
 }
 
-TEST_F(WebSocketTest, TextsComeBackOnEitherLoop) {
+TEST_F(WebSocketTest, EchoesTextOnEitherLoop) {
   StartEcho();
   for (const std::string target : {"/ws", "/ws-api/v3"}) {
     Connection connection(port());
@@ -105,7 +105,7 @@ TEST_F(WebSocketTest, TextsComeBackOnEitherLoop) {
   }
 }
 
-TEST_F(WebSocketTest, FragmentsPingsAndSingleBytesMakeTheSameMessage) {
+TEST_F(WebSocketTest, ReassemblesFragmentsAroundPingsByteByByte) {
   StartEcho();
   Connection connection(port());
   Open(connection);
@@ -123,7 +123,7 @@ TEST_F(WebSocketTest, FragmentsPingsAndSingleBytesMakeTheSameMessage) {
   EXPECT_EQ(connection.ReadText(), "next");
 }
 
-TEST_F(WebSocketTest, FramesSentBehindTheHandshakeAreNotLost) {
+TEST_F(WebSocketTest, FramesPipelinedAfterTheHandshakeAreNotLost) {
   StartEcho();
   Connection connection(port());
   connection.Send(
@@ -138,7 +138,7 @@ TEST_F(WebSocketTest, FramesSentBehindTheHandshakeAreNotLost) {
   EXPECT_EQ(connection.ReadText(), "later");
 }
 
-TEST_F(WebSocketTest, WhatTheRfcForbidsEndsWithItsCode) {
+TEST_F(WebSocketTest, ProtocolViolationsCloseWithTheRightCode) {
   StartEcho();
   EXPECT_EQ(CloseCodeFor(ClientFrame(0x82, "binary")), 1003U);
   EXPECT_EQ(CloseCodeFor(ClientText("\xFF\xFE")), 1007U);
@@ -146,9 +146,9 @@ TEST_F(WebSocketTest, WhatTheRfcForbidsEndsWithItsCode) {
   EXPECT_EQ(CloseCodeFor("\x81\x05hello"), 1002U) << "not masked";
   EXPECT_EQ(CloseCodeFor(ClientFrame(0xC1, "x")), 1002U) << "reserved bit";
   EXPECT_EQ(CloseCodeFor(ClientFrame(0x83, "x")), 1002U) << "unknown opcode";
-  EXPECT_EQ(CloseCodeFor(ClientFrame(0x80, "x")), 1002U) << "continues nothing";
+  EXPECT_EQ(CloseCodeFor(ClientFrame(0x80, "x")), 1002U) << "continuation without a start";
   EXPECT_EQ(CloseCodeFor(ClientFrame(0x01, "x") + ClientText("y")), 1002U) << "not continued";
-  EXPECT_EQ(CloseCodeFor(ClientFrame(0x09, "x")), 1002U) << "a control frame in fragments";
+  EXPECT_EQ(CloseCodeFor(ClientFrame(0x09, "x")), 1002U) << "fragmented control frame";
   EXPECT_EQ(CloseCodeFor(ClientFrame(0x89, std::string(126, 'x'))), 1002U);
   EXPECT_EQ(CloseCodeFor(ClientFrame(0x88, "\x03")), 1002U);
   EXPECT_EQ(CloseCodeFor(ClientFrame(0x88, "\x03\xEE")), 1002U) << "1006";
@@ -179,7 +179,7 @@ TEST_F(WebSocketTest, EitherSideMayClose) {
   EXPECT_EQ(counters().malformed.load(), 0U);
 }
 
-TEST_F(WebSocketTest, WhoSendsTooOftenIsClosed) {
+TEST_F(WebSocketTest, ClosesAClientOverTheMessageRateLimit) {
   StartEcho({}, 10);
   std::string burst;
   for (int i = 0; i < 50; ++i) {
@@ -189,7 +189,7 @@ TEST_F(WebSocketTest, WhoSendsTooOftenIsClosed) {
   EXPECT_EQ(counters().messages_throttled.load(), 1U);
 }
 
-TEST_F(WebSocketTest, FragmentsOfNothingDoNotGoOnForEver) {
+TEST_F(WebSocketTest, EmptyFragmentsAreRateLimited) {
   StartEcho({.max_frames_per_second = 100});
   std::string fragments = ClientFrame(0x01, "");
   for (int i = 0; i < 500; ++i) {
@@ -198,7 +198,7 @@ TEST_F(WebSocketTest, FragmentsOfNothingDoNotGoOnForEver) {
   EXPECT_EQ(CloseCodeFor(fragments), 1008U);
 }
 
-TEST_F(WebSocketTest, AReaderThatIsTooSlowIsClosed) {
+TEST_F(WebSocketTest, ClosesASlowConsumer) {
   StartEcho({.max_outbound_bytes = 1U << 20U});
   Connection connection(port());
   Open(connection);
@@ -211,21 +211,21 @@ TEST_F(WebSocketTest, AReaderThatIsTooSlowIsClosed) {
   }
 }
 
-TEST_F(WebSocketTest, WhoDoesNotAnswerPingsIsClosed) {
+TEST_F(WebSocketTest, ClosesAClientThatIgnoresPings) {
   StartEcho({.ping_interval_ns = 50 * kNsPerMs,
              .pong_timeout_ns = 400 * kNsPerMs,
              .tick_ns = 10 * kNsPerMs});
-  Connection responses(port());
+  Connection responsive(port());
   Connection silent(port());
-  Open(responses);
+  Open(responsive);
   Open(silent);
-  // Ten seconds of pings at most. The client that answers them stays connected longer.
+  // At most ten seconds of pings. The responsive client outlives the silent one.
   for (int i = 0; i < 200 && counters().pong_timeouts.load() == 0; ++i) {
-    const auto ping = responses.ReadFrame();
+    const auto ping = responsive.ReadFrame();
     ASSERT_TRUE(ping.has_value());
     ASSERT_EQ(ping->opcode, 9U);
     EXPECT_FALSE(ping->payload.empty());
-    responses.Send(ClientFrame(0x8A, ping->payload));
+    responsive.Send(ClientFrame(0x8A, ping->payload));
   }
   EXPECT_EQ(counters().pong_timeouts.load(), 1U);
   unsigned code = 0;
@@ -235,19 +235,19 @@ TEST_F(WebSocketTest, WhoDoesNotAnswerPingsIsClosed) {
   EXPECT_EQ(code, 1008U);
 }
 
-TEST_F(WebSocketTest, NoneLivesForEver) {
-  StartEcho({.websocket_life_ns = 100 * kNsPerMs, .tick_ns = 10 * kNsPerMs});
+TEST_F(WebSocketTest, ClosesAtTheMaxLifetime) {
+  StartEcho({.websocket_lifetime_ns = 100 * kNsPerMs, .tick_ns = 10 * kNsPerMs});
   Connection connection(port());
   Open(connection);
   EXPECT_EQ(connection.ReadFrame().value_or(ServerFrame{}).close_code(), 1001U);
-  // A peer that does not answer the close frame loses its connection all the same.
+  // A peer that ignores the close frame is disconnected anyway.
   EXPECT_FALSE(connection.ReadFrame().has_value());
   while (counters().websockets_open.load() != 0) {
     std::this_thread::yield();
   }
 }
 
-TEST_F(WebSocketTest, AHandlerMayTakeBytesInPlaceOfTexts) {
+TEST_F(WebSocketTest, BinaryRouteAcceptsOnlyBinaryMessages) {
   Start({}, {{.path = "/bytes", .websocket = &echo_, .takes_bytes = true}});
   Connection connection(port());
   EXPECT_THAT(connection.Upgrade("/bytes"), StartsWith("HTTP/1.1 101 "));
