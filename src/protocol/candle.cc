@@ -17,57 +17,57 @@ constexpr std::int64_t kWeekNs = 7 * kDayNs;
 // 1970-01-01 was a Thursday; the first Monday came four days later.
 constexpr std::int64_t kFirstMondayNs = 4 * kDayNs;
 
-struct Shape {
+struct IntervalSpec {
   std::string_view text;
   std::int64_t length_ns;  // 0: calendar months
 };
-constexpr std::array<Shape, kCandleIntervals> kShapes = {{{"1s", kNsPerSecond},
-                                                          {"1m", kMinuteNs},
-                                                          {"3m", 3 * kMinuteNs},
-                                                          {"5m", 5 * kMinuteNs},
-                                                          {"15m", 15 * kMinuteNs},
-                                                          {"30m", 30 * kMinuteNs},
-                                                          {"1h", kHourNs},
-                                                          {"2h", 2 * kHourNs},
-                                                          {"4h", 4 * kHourNs},
-                                                          {"6h", 6 * kHourNs},
-                                                          {"8h", 8 * kHourNs},
-                                                          {"12h", 12 * kHourNs},
-                                                          {"1d", kDayNs},
-                                                          {"3d", 3 * kDayNs},
-                                                          {"1w", kWeekNs},
-                                                          {"1M", 0}}};
+constexpr std::array<IntervalSpec, kCandleIntervals> kIntervalSpecs = {{{"1s", kNsPerSecond},
+                                                                        {"1m", kMinuteNs},
+                                                                        {"3m", 3 * kMinuteNs},
+                                                                        {"5m", 5 * kMinuteNs},
+                                                                        {"15m", 15 * kMinuteNs},
+                                                                        {"30m", 30 * kMinuteNs},
+                                                                        {"1h", kHourNs},
+                                                                        {"2h", 2 * kHourNs},
+                                                                        {"4h", 4 * kHourNs},
+                                                                        {"6h", 6 * kHourNs},
+                                                                        {"8h", 8 * kHourNs},
+                                                                        {"12h", 12 * kHourNs},
+                                                                        {"1d", kDayNs},
+                                                                        {"3d", 3 * kDayNs},
+                                                                        {"1w", kWeekNs},
+                                                                        {"1M", 0}}};
 
-const Shape& ShapeOf(CandleInterval interval) {
-  return kShapes[static_cast<std::size_t>(interval)];
+const IntervalSpec& SpecOf(CandleInterval interval) {
+  return kIntervalSpecs[static_cast<std::size_t>(interval)];
 }
 
-std::chrono::year_month_day DateOf(std::int64_t time_ns) {
+std::chrono::year_month_day ToDate(std::int64_t time_ns) {
   return std::chrono::sys_days(std::chrono::days(time_ns / kDayNs));
 }
 
-std::int64_t NsOf(std::chrono::sys_days day) {
+std::int64_t ToNs(std::chrono::sys_days day) {
   return std::int64_t{day.time_since_epoch().count()} * kDayNs;
 }
 
 }  // namespace
 
 std::optional<CandleInterval> ParseCandleInterval(std::string_view text) {
-  for (std::size_t i = 0; i < kShapes.size(); ++i) {
-    if (kShapes[i].text == text) {
+  for (std::size_t i = 0; i < kIntervalSpecs.size(); ++i) {
+    if (kIntervalSpecs[i].text == text) {
       return static_cast<CandleInterval>(i);
     }
   }
   return std::nullopt;
 }
 
-std::string_view CandleIntervalText(CandleInterval interval) { return ShapeOf(interval).text; }
+std::string_view CandleIntervalText(CandleInterval interval) { return SpecOf(interval).text; }
 
 std::int64_t CandleOpenNs(CandleInterval interval, std::int64_t time_ns) {
-  const std::int64_t length_ns = ShapeOf(interval).length_ns;
+  const std::int64_t length_ns = SpecOf(interval).length_ns;
   if (length_ns == 0) {
-    const auto date = DateOf(time_ns);
-    return NsOf(std::chrono::sys_days(date.year() / date.month() / 1));
+    const auto date = ToDate(time_ns);
+    return ToNs(std::chrono::sys_days(date.year() / date.month() / 1));
   }
   if (length_ns == kWeekNs) {
     const std::int64_t since = time_ns - kFirstMondayNs;
@@ -77,12 +77,12 @@ std::int64_t CandleOpenNs(CandleInterval interval, std::int64_t time_ns) {
 }
 
 std::int64_t NextCandleOpenNs(CandleInterval interval, std::int64_t open_ns) {
-  const std::int64_t length_ns = ShapeOf(interval).length_ns;
+  const std::int64_t length_ns = SpecOf(interval).length_ns;
   if (length_ns != 0) {
     return open_ns + length_ns;
   }
-  const auto date = DateOf(open_ns);
-  return NsOf(std::chrono::sys_days((date.year() / date.month() + std::chrono::months(1)) / 1));
+  const auto date = ToDate(open_ns);
+  return ToNs(std::chrono::sys_days((date.year() / date.month() + std::chrono::months(1)) / 1));
 }
 
 void Candle::Add(std::int64_t price_ticks, std::int64_t quantity_lots, bool taker_is_buyer,

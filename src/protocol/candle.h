@@ -29,7 +29,7 @@ enum class CandleInterval : std::uint8_t {
 };
 inline constexpr int kCandleIntervals = 16;
 
-// "1m", "1M", …; nothing for any other text.
+// Parses "1m", "1M", …; returns nullopt for any other text.
 [[nodiscard]] std::optional<CandleInterval> ParseCandleInterval(std::string_view text);
 [[nodiscard]] std::string_view CandleIntervalText(CandleInterval interval);
 
@@ -59,7 +59,7 @@ struct Candle {
   // Adds one trade, which must be in this candle's interval.
   void Add(std::int64_t price_ticks, std::int64_t quantity_lots, bool taker_is_buyer,
            std::uint64_t trade_id);
-  // Adds the candle that follows within the same longer interval.
+  // Merges the next candle of the same longer interval into this one.
   void Merge(const Candle& later);
 };
 

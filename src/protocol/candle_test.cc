@@ -16,7 +16,7 @@ std::int64_t OpenSeconds(const char* text, std::int64_t time_ns = kNow) {
   return CandleOpenNs(ParseCandleInterval(text).value(), time_ns) / kNsPerSecond;
 }
 
-TEST(CandleTest, BeginsWhereBinanceBegins) {
+TEST(CandleTest, OpenTimesMatchBinance) {
   EXPECT_EQ(OpenSeconds("1s"), 1'795'614'425);
   EXPECT_EQ(OpenSeconds("1m"), 1'795'614'420);
   EXPECT_EQ(OpenSeconds("15m"), 1'795'614'300);
@@ -27,7 +27,7 @@ TEST(CandleTest, BeginsWhereBinanceBegins) {
   EXPECT_EQ(OpenSeconds("1w", 0), -259'200);    // Monday 1969-12-29
 }
 
-TEST(CandleTest, IsFollowedByTheNext) {
+TEST(CandleTest, ConsecutiveCandlesAreContiguous) {
   for (int i = 0; i < kCandleIntervals; ++i) {
     const auto interval = static_cast<CandleInterval>(i);
     const std::int64_t open = CandleOpenNs(interval, kNow);
@@ -43,28 +43,28 @@ TEST(CandleTest, IsFollowedByTheNext) {
 }
 
 TEST(CandleTest, AddsTradesAndMerges) {
-  Candle one;
-  one.open_ns = 60;
-  one.Add(100, 5, true, 7);
-  one.Add(90, 2, false, 8);
-  Candle two;
-  two.Add(120, 1, true, 9);
-  one.Merge(two);
-  one.Merge(Candle{});
-  EXPECT_EQ(one.open, 100);
-  EXPECT_EQ(one.high, 120);
-  EXPECT_EQ(one.low, 90);
-  EXPECT_EQ(one.close, 120);
-  EXPECT_EQ(one.volume, 8);
-  EXPECT_EQ(static_cast<std::int64_t>(one.quote_volume), 800);
-  EXPECT_EQ(one.taker_buy_volume, 6);
-  EXPECT_EQ(static_cast<std::int64_t>(one.taker_buy_quote_volume), 620);
-  EXPECT_EQ(one.trade_count, 3U);
-  EXPECT_EQ(one.first_trade_id, 7U);
-  EXPECT_EQ(one.last_trade_id, 9U);
+  Candle first;
+  first.open_ns = 60;
+  first.Add(100, 5, true, 7);
+  first.Add(90, 2, false, 8);
+  Candle second;
+  second.Add(120, 1, true, 9);
+  first.Merge(second);
+  first.Merge(Candle{});
+  EXPECT_EQ(first.open, 100);
+  EXPECT_EQ(first.high, 120);
+  EXPECT_EQ(first.low, 90);
+  EXPECT_EQ(first.close, 120);
+  EXPECT_EQ(first.volume, 8);
+  EXPECT_EQ(static_cast<std::int64_t>(first.quote_volume), 800);
+  EXPECT_EQ(first.taker_buy_volume, 6);
+  EXPECT_EQ(static_cast<std::int64_t>(first.taker_buy_quote_volume), 620);
+  EXPECT_EQ(first.trade_count, 3U);
+  EXPECT_EQ(first.first_trade_id, 7U);
+  EXPECT_EQ(first.last_trade_id, 9U);
   Candle empty;
   empty.open_ns = 30;
-  empty.Merge(one);
+  empty.Merge(first);
   EXPECT_EQ(empty.open_ns, 30);
   EXPECT_EQ(empty.close, 120);
 }

@@ -60,7 +60,7 @@ inline constexpr MessageShape kCommandShapes[] = {
     ShapeOf<sbe::DelistContract>(0),
 };
 
-// Commands that older rules do not know.
+// Commands that older rules do not support.
 constexpr bool IsListCommand(std::uint16_t template_id) {
   return template_id == sbe::PlaceOrderList::sbeTemplateId() ||
          template_id == sbe::CancelOrderList::sbeTemplateId();
@@ -76,7 +76,8 @@ inline constexpr auto kCommandShapesById = ShapesById<64>(kCommandShapes);
 // Flags of EventHeader.
 inline constexpr std::uint16_t kEventLastOfCommand = 1;
 inline constexpr std::uint16_t kEventImage = 2;
-// Since rules 8: the HoldingUpdate of a takeover or deleveraging, which counts as a forced order.
+// Since rules 8: marks the HoldingUpdate of a takeover or deleveraging, which counts as a forced
+// order.
 inline constexpr std::uint16_t kEventForced = 4;
 
 }  // namespace lockstep

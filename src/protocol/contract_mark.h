@@ -1,4 +1,4 @@
-// What a MarkPrice event says of a perpetual contract, in the event's units.
+// The contents of a perpetual contract's MarkPrice event, in the event's units.
 #pragma once
 
 #include <cstddef>
@@ -11,16 +11,16 @@
 namespace lockstep {
 
 struct ContractMark {
-  std::int64_t time_ns = 0;  // 0: there was no event yet
+  std::int64_t time_ns = 0;  // 0: no event yet
   std::int64_t mark = 0;
   std::int64_t index = 0;
-  std::int64_t funding_rate = 0;  // as it would be at the next funding
+  std::int64_t funding_rate = 0;  // predicted rate for the next funding
   std::int64_t next_funding_ns = 0;
   std::int64_t open_interest = 0;
   std::int64_t fund_equity = 0;
   std::int64_t fund_lots = 0;
   bool is_stale = false;
-  bool is_behind = false;  // with liquidations
+  bool is_behind = false;  // liquidations have a backlog
 };
 
 inline ContractMark MarkOf(std::span<const std::byte> event) {

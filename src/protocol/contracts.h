@@ -19,25 +19,26 @@ inline constexpr std::uint32_t kRulesOfEquity = 7;  // no trade leaves equity be
 inline constexpr std::uint32_t kRulesOfMarginCalls = 7;
 inline constexpr std::uint32_t kRulesOfOpenNotional = 7;  // in the terms of reports
 
-// As the quantity of an order with a trigger that may only reduce a holding: all that is held then.
+// Order quantity that makes a reduce-only conditional order close the whole position when it
+// triggers.
 inline constexpr std::int64_t kWholePosition = limits::kMaxAmount;
 
-// Decimals of money, marks and rates.
+// Decimal places of margin amounts, mark prices and rates.
 inline constexpr int kContractScale = 8;
 
-// Since rules 8: how far from the mark a MARKET order may trade.
+// Since rules 8: how far from the mark price a MARKET order may trade.
 inline constexpr std::int64_t kMarketBoundPpm = 50'000;
 
-// Since rules 8: the largest funding rate, in 1e-8, is 3/4 of the first tier's maintenance rate.
+// Since rules 8: the funding rate cap, in 1e-8, is 3/4 of the first tier's maintenance margin rate.
 constexpr std::int64_t MaxFundingRateOf(std::int32_t maintenance_ppm) {
   return std::int64_t{maintenance_ppm} * 100 * 3 / 4;
 }
 
-// Clients know an order with a trigger by one number, which has the ids of contract and order and fits
-// into 53 bits.
+// Clients identify a conditional order by one number that combines the contract id and the order
+// id, and must fit in 53 bits.
 inline constexpr std::uint32_t kHighestContractId = 9'000;
 
-// Which of an account's orders in a contract CancelAll means.
+// Selects which of an account's orders in a contract CancelAll cancels.
 enum class OrderGroup : std::uint8_t { kAll, kInBook, kWithTrigger };
 
 constexpr bool IsContractCommand(std::uint16_t template_id) {
@@ -45,19 +46,20 @@ constexpr bool IsContractCommand(std::uint16_t template_id) {
          template_id <= sbe::DelistContract::sbeTemplateId();
 }
 
-// From this notional on, a holding may have at most this leverage, and needs this maintenance margin.
+// A margin tier: the max leverage and maintenance margin rate for a position notional of at least
+// `floor`.
 struct TierRow {
   std::int64_t floor;             // in the quote asset's smallest unit
-  std::int32_t highest_leverage;  // 0: there is no such tier
+  std::int32_t highest_leverage;  // 0: unused row
   std::int32_t maintenance_ppm;
 
   friend bool operator==(const TierRow&, const TierRow&) = default;
 };
 static_assert(sizeof(TierRow) == 16);
 
-// One feed of the index.
+// One price feed of the index.
 struct FeedRow {
-  std::uint32_t account;  // that posts its prices; 0: there is no such feed
+  std::uint32_t account;  // the account that posts the prices; 0: unused row
   std::uint16_t weight;
   std::uint16_t is_own_market;
 
@@ -68,8 +70,8 @@ static_assert(sizeof(FeedRow) == 8);
 using TierRows = std::array<TierRow, 12>;
 using FeedRows = std::array<FeedRow, 9>;
 
-// A contract's symbol has the name of its pair and this ending, because a spot market may have the same
-// pair. Clients of /fapi do not see the ending.
+// A contract's symbol is the name of its pair plus this suffix, because a spot market may trade the
+// same pair. Clients of /fapi do not see the suffix.
 inline constexpr std::string_view kPerpetualEnding = ".P";
 constexpr bool IsContractName(std::string_view name) { return name.ends_with(kPerpetualEnding); }
 constexpr std::string_view ShownName(std::string_view name) {

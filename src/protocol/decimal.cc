@@ -12,11 +12,11 @@ namespace {
 
 constexpr std::array<std::uint64_t, kTextDecimals + 1> kPowersOfTen = {
     1, 10, 100, 1'000, 10'000, 100'000, 1'000'000, 10'000'000, 100'000'000};
-constexpr std::size_t kLongestText = 64;
+constexpr std::size_t kMaxTextLength = 64;
 
 bool IsDigit(char c) { return c >= '0' && c <= '9'; }
 
-// Appends one digit to a magnitude. False: it does not fit.
+// Appends one digit to a magnitude. Returns false on overflow.
 bool Accumulate(std::uint64_t& magnitude, char digit) {
   return !__builtin_mul_overflow(magnitude, std::uint64_t{10}, &magnitude) &&
          !__builtin_add_overflow(magnitude, static_cast<std::uint64_t>(digit - '0'), &magnitude);
@@ -51,7 +51,7 @@ std::string DecimalText(std::int64_t units, int scale) {
 }
 
 DecimalError ParseDecimal(std::string_view text, int scale, std::int64_t& units) {
-  if (text.size() > kLongestText) {
+  if (text.size() > kMaxTextLength) {
     return DecimalError::kMalformed;
   }
   const bool negative = text.starts_with('-');

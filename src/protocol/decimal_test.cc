@@ -8,7 +8,7 @@
 namespace lockstep {
 namespace {
 
-TEST(DecimalTest, WritesEightDecimalsAlways) {
+TEST(DecimalTest, AlwaysWritesEightDecimals) {
   EXPECT_EQ(DecimalText(0, 8), "0.00000000");
   EXPECT_EQ(DecimalText(150, 2), "1.50000000");
   EXPECT_EQ(DecimalText(7, 0), "7.00000000");
@@ -17,7 +17,7 @@ TEST(DecimalTest, WritesEightDecimalsAlways) {
   EXPECT_EQ(DecimalText(INT64_MIN, 0), "-9223372036854775808.00000000");
 }
 
-TEST(DecimalTest, ReadsExactly) {
+TEST(DecimalTest, ParsesExactly) {
   std::int64_t units = 0;
   const auto read = [&](const char* text, int scale) {
     EXPECT_EQ(ParseDecimal(text, scale, units), DecimalError::kNone) << text;
@@ -33,7 +33,7 @@ TEST(DecimalTest, ReadsExactly) {
   EXPECT_EQ(read("92233720368.54775807", 8), INT64_MAX);
 }
 
-TEST(DecimalTest, RefusesWhatIsNoNumberAndLeavesTheUnitsAlone) {
+TEST(DecimalTest, RejectsInvalidInputAndLeavesUnitsUnchanged) {
   std::int64_t units = 42;
   for (const char* text :
        {"", ".", "-", "+1", "1e5", "0x10", " 1", "1 ", "1.2.3", "NaN", "1,5", "--1", "\xd9\xa1"}) {
@@ -46,7 +46,7 @@ TEST(DecimalTest, RefusesWhatIsNoNumberAndLeavesTheUnitsAlone) {
   EXPECT_EQ(units, 42);
 }
 
-TEST(DecimalTest, WhatIsWrittenIsReadBack) {
+TEST(DecimalTest, RoundTrips) {
   for (int scale = 0; scale <= 8; ++scale) {
     for (const std::int64_t units : {std::int64_t{0}, std::int64_t{1}, std::int64_t{-99},
                                      std::int64_t{123'456'789}, INT64_MAX, -INT64_MAX}) {

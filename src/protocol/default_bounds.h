@@ -1,4 +1,4 @@
-// The largest price, quantity and notional of a new symbol, unless its creator sets other limits.
+// The default max price, quantity and notional of a new symbol.
 //
 // exchangeInfo publishes these limits, and clients store them in fixed-point numbers:
 // NautilusTrader does not load a symbol with a limit above 9,223,372,036 (64 bits with nine

@@ -1,7 +1,7 @@
-// The shape of a log entry: an SBE EntryHeader message, then each command as a uint32 length and an
-// SBE message (with its message header). Zeros after each command align the next length to 4 bytes.
+// The layout of a log entry: an SBE EntryHeader message, then each command as a uint32 length and
+// an SBE message (with its message header). Zero padding aligns the next length to 4 bytes.
 //
-// Header-only and without allocation, because the engine reads entries with it.
+// Header-only and allocation-free, because the engine reads entries with it.
 #pragma once
 
 #include <cstddef>
@@ -22,7 +22,7 @@ inline constexpr std::size_t kCommandPrefixBytes = 4;
 
 static_assert(kEntryHeaderBytes == 32);
 
-// The four numbers at the start of every SBE message.
+// The four header fields at the start of every SBE message.
 struct MessageHeaderView {
   std::uint16_t block_length;
   std::uint16_t template_id;
@@ -38,14 +38,14 @@ inline MessageHeaderView ReadMessageHeader(std::span<const std::byte> message) {
   return header;
 }
 
-// The generated codecs take char*, our code uses std::byte.
+// The generated codecs take char*, while Lockstep uses std::byte.
 inline char* SbeBuffer(std::byte* bytes) { return reinterpret_cast<char*>(bytes); }
 // The codecs use one class for reading and writing; a reader never writes through this pointer.
 inline char* SbeBuffer(const std::byte* bytes) {
   return const_cast<char*>(reinterpret_cast<const char*>(bytes));
 }
 
-// A codec for an encoded message. Requires that its shape has been checked (protocol/shape.h).
+// Returns a decoder for a message whose shape has already been checked (protocol/shape.h).
 template <class Codec>
 Codec Decode(std::span<const std::byte> message) {
   const MessageHeaderView header = ReadMessageHeader(message);
@@ -79,7 +79,7 @@ class EntryBuilder {
     count_ = 0;
   }
 
-  // False: there is no room for this command; the entry is unchanged.
+  // Returns false and leaves the entry unchanged if the command does not fit.
   [[nodiscard]] bool Add(std::span<const std::byte> command) {
     const std::size_t bytes = (kCommandPrefixBytes + command.size() + 3) & ~std::size_t{3};
     if (bytes > capacity_ - size_) {
@@ -95,7 +95,7 @@ class EntryBuilder {
     return true;
   }
 
-  // The finished entry.
+  // Returns the finished entry.
   std::span<const std::byte> Finish() {
     sbe::EntryHeader header(SbeBuffer(buffer_), kMessageHeaderBytes, capacity_,
                             sbe::EntryHeader::sbeBlockLength(),
@@ -119,15 +119,15 @@ class EntryReader {
  public:
   explicit EntryReader(std::span<const std::byte> entry) : entry_(entry) {}
 
-  // False: this is not an entry (too short, or another template); then call no other function.
+  // False if the bytes are too short or have another template; call no other method in that case.
   [[nodiscard]] bool IsEntry() const {
     return entry_.size() >= kEntryHeaderBytes &&
            ReadMessageHeader(entry_).template_id == sbe::EntryHeader::sbeTemplateId();
   }
   [[nodiscard]] sbe::EntryHeader Header() const { return Decode<sbe::EntryHeader>(entry_); }
 
-  // The next command, with its message header. Empty at the end, or if a length does not fit into
-  // the entry.
+  // Returns the next command with its message header, or an empty span at the end or if a length
+  // overruns the entry.
   std::span<const std::byte> Next() {
     if (entry_.size() - at_ < kCommandPrefixBytes) {
       return {};

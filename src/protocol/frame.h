@@ -1,6 +1,6 @@
-// The frame of each message on a TCP connection: a FIX Simple Open Framing Header of 6 bytes before
-// the message. It is a uint32 big-endian length (header and message together), then a uint16
-// big-endian encoding type.
+// Message framing on TCP connections. A 6-byte FIX Simple Open Framing Header precedes each
+// message: a big-endian uint32 length (header plus message), then a big-endian uint16 encoding
+// type.
 #pragma once
 
 #include <cstddef>
@@ -15,10 +15,10 @@ inline constexpr std::uint16_t kFrameEncodingSbe = 0xEB50;
 
 struct FrameHeader {
   std::uint32_t length;    // bytes, including the frame header
-  std::uint16_t encoding;  // kFrameEncodingSbe; the sender uses another protocol if it differs
+  std::uint16_t encoding;  // kFrameEncodingSbe, unless the sender speaks another protocol
 };
 
-// Requires bytes.size() >= kFrameHeaderBytes. The result is not checked: it may have any values.
+// Requires bytes.size() >= kFrameHeaderBytes. The caller must validate the result.
 inline FrameHeader ReadFrameHeader(std::span<const std::byte> bytes) {
   const auto at = [&](std::size_t i) { return std::to_integer<std::uint32_t>(bytes[i]); };
   return {(at(0) << 24U) | (at(1) << 16U) | (at(2) << 8U) | at(3),

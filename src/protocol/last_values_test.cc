@@ -7,7 +7,7 @@
 namespace lockstep {
 namespace {
 
-TEST(LastValuesTest, TheSchemaHasNoHigherOnes) {
+TEST(LastValuesTest, SchemaHasNoHigherValues) {
   EXPECT_THROW(sbe::RejectReason::get(kLastRejectReason + 1), std::runtime_error);
   EXPECT_THROW(sbe::EndReason::get(kLastEndReason + 1), std::runtime_error);
 }

@@ -1,7 +1,7 @@
-// What an order has besides price and quantity if it has a trigger, belongs to a list, shows only a
-// part of its quantity, or takes its price from the book.
+// An order's optional attributes beyond price and quantity: those of conditional, iceberg and
+// pegged orders, of order lists and of perpetual contracts.
 //
-// In NewOrder, CancelReplace and ExecutionReport these bytes are a TrailingRecord.
+// NewOrder, CancelReplace and ExecutionReport carry them as a TrailingRecord.
 #pragma once
 
 #include <cstddef>
@@ -30,17 +30,17 @@ inline constexpr std::uint32_t kRulesOfMarketLegs = 6;  // MARKET orders in list
 // Binance's limits for trailingDelta, in basis points.
 inline constexpr std::uint32_t kMinTrailingDelta = 10;
 inline constexpr std::uint32_t kMaxTrailingDelta = 2'000;
-// In how many parts the book may show an order, as Binance's ICEBERG_PARTS.
+// The max number of parts of an iceberg order, like Binance's ICEBERG_PARTS.
 inline constexpr std::int64_t kMaxParts = 100;
 
-// From which price level of the book an order takes its price, as one byte. 0: it names its price itself.
-// From 1 on: the best level of its own side, the one behind it, and so on; from 128 on the same for the
-// other side.
+// The price level that an order is pegged to, encoded in one byte. 0 means not pegged. 1 is the
+// best level on the order's own side, 2 the next level, and so on. Values from 128 count the same
+// way on the opposite side.
 struct Peg {
   static constexpr std::uint8_t kMaxOffset = 100;
 
   bool is_opposite = false;
-  std::uint8_t offset = 0;  // levels behind the best one
+  std::uint8_t offset = 0;  // levels away from the best price
 
   [[nodiscard]] constexpr std::uint8_t Byte() const {
     return static_cast<std::uint8_t>((is_opposite ? kFirstOpposite : kFirstOwn) + offset);
@@ -61,34 +61,35 @@ struct Peg {
 
 struct OrderAttributes {
   std::int64_t stop_price;  // ticks
-  std::int64_t working_ns;  // since when it may trade; 0: it waits. Not in commands
-  // ---- only of an order whose trigger follows the price ----
-  std::int64_t trailing_ns;      // since when; 0: not yet, or not any more. Not in commands
+  std::int64_t working_ns;  // when the order started working; 0: not yet. Not in commands
+  // ---- trailing stops only ----
+  std::int64_t trailing_ns;      // when trailing started; 0: not trailing. Not in commands
   std::uint32_t trailing_delta;  // in basis points
   std::uint8_t peg;              // Peg::Byte
   std::uint8_t reserved[3];
-  // ---- only of an order that belongs to a list. Not in commands ----
+  // ---- orders in an order list only. Not in commands ----
   std::uint64_t list_id;
-  // ---- only of an iceberg ----
-  std::int64_t display_quantity;  // the most lots that the book shows at a time
-  // ---- only of a pegged order. Not in commands ----
-  std::int64_t named_price;  // ticks: the worst price that the command has named; 0: none
-  // ---- only of an order in a perpetual contract ----
+  // ---- iceberg orders only ----
+  std::int64_t display_quantity;  // max lots visible in the book at a time
+  // ---- pegged orders only. Not in commands ----
+  std::int64_t named_price;  // ticks: the limit price given in the command; 0: none
+  // ---- perpetual contracts only ----
   std::uint8_t holding_side = 0;  // sbe::HoldingSide
   std::uint8_t reduce_only = 0;
-  std::uint8_t in_contract = 0;  // 1: it is one. Not in commands
-  std::uint8_t on_mark = 0;      // 1: its trigger waits for the mark, not for a trade
-  std::uint8_t is_forced = 0;    // 1: a liquidation or a fund has placed it. Not in commands
+  std::uint8_t in_contract = 0;  // 1: an order in a contract. Not in commands
+  std::uint8_t on_mark = 0;      // 1: triggers on the mark price, not the last price
+  std::uint8_t is_forced = 0;    // 1: placed by a liquidation or fund. Not in commands
   std::uint8_t reserved24[3] = {};
-  std::int64_t profit = 0;  // what the reported trade has realised. Not in commands
-  // Of an order with a trigger: the order that it has become. Of that one: the first. Not in commands
+  std::int64_t profit = 0;  // realised PnL of the reported trade. Not in commands
+  // Links a conditional order and the order that it became on triggering, both ways. Not in
+  // commands
   std::uint64_t other_order_id = 0;
-  // The notional of the account's orders in the book of this contract that may open a holding. An
-  // order that is coming in does not count yet. Not in commands
+  // The notional of the account's resting orders in this contract that may open a position,
+  // excluding the incoming order. Not in commands
   std::int64_t open_buys = 0;
   std::int64_t open_sells = 0;
 
-  // How many bytes a report needs for them, and how many a command.
+  // The encoded size of the attributes in a report (Bytes) and in a command (BytesInCommand).
   [[nodiscard]] std::uint8_t Bytes() const {
     return (open_buys | open_sells) != 0 ? 96
            : other_order_id != 0         ? 80
@@ -108,12 +109,13 @@ struct OrderAttributes {
 };
 static_assert(sizeof(OrderAttributes) == 96);
 
-// The terms behind `data_fields` others. Requires a message with the shape of its template.
+// Returns the attributes that follow `data_fields` other data fields. Requires a well-formed
+// message.
 inline OrderAttributes TermsOf(std::span<const std::byte> message, int data_fields) {
   return TrailingRecord<OrderAttributes>(message, data_fields);
 }
 
-// The same for the message of a codec.
+// Overload for the message that a codec wraps.
 template <class Codec>
   requires requires(Codec codec) { codec.buffer(); }
 OrderAttributes TermsOf(Codec& codec, int data_fields) {

@@ -25,10 +25,10 @@ std::uint32_t WordAt(const std::byte* at) {
 
 void PutWord(std::byte* at, std::uint32_t word) { std::memcpy(at, &word, kWord); }
 
-constexpr std::size_t WordsOf(std::size_t length, std::size_t alignment) {
+constexpr std::size_t WordCount(std::size_t length, std::size_t alignment) {
   return (length + alignment - 1) / alignment * (alignment / kWord);
 }
-constexpr std::size_t MasksOf(std::size_t words) { return (words + kBits - 1) / kBits; }
+constexpr std::size_t MaskCount(std::size_t words) { return (words + kBits - 1) / kBits; }
 
 // Remembers the last record of each size.
 class LastOfSize {
@@ -51,8 +51,8 @@ constexpr std::array<std::uint32_t, kBits> kBit = [] {
   return bits;
 }();
 
-// One bit for each of `count` words, at most kBits. Written so that the compiler compares many at
-// once.
+// Returns a mask with one bit for each of `count` words (at most kBits), set where they differ.
+// Written so that the compiler can vectorize it.
 std::uint32_t Differences(const std::byte* record, const std::byte* last, std::size_t count) {
   std::uint32_t mask = 0;
   for (std::size_t i = 0; i < count; ++i) {
@@ -66,7 +66,7 @@ std::uint32_t Differences(const std::byte* record, const std::byte* last, std::s
 std::byte* PackOne(const std::byte* record, const std::byte* last, std::size_t words,
                    std::byte* to) {
   std::byte* mask_at = to;
-  to += MasksOf(words) * kWord;
+  to += MaskCount(words) * kWord;
   for (std::size_t first = 0; first < words; first += kBits, mask_at += kWord) {
     const std::byte* const from = record + first * kWord;
     std::uint32_t mask = Differences(from, last + first * kWord, std::min(kBits, words - first));
@@ -87,7 +87,7 @@ std::size_t PackRecords(std::span<const std::byte> records, std::size_t alignmen
   std::byte* to = packed.data();
   for (std::size_t at = 0; at < records.size();) {
     const std::uint32_t length = WordAt(&records[at]);
-    const std::size_t words = WordsOf(length, alignment);
+    const std::size_t words = WordCount(length, alignment);
     LOCKSTEP_ASSERT(length <= kMaxPackedRecordBytes &&
                     alignment + words * kWord <= records.size() - at);
     const std::byte* const record = records.data() + at + alignment;
@@ -111,13 +111,13 @@ bool UnpackRecords(std::span<const std::byte> packed, std::size_t alignment,
       return false;
     }
     const std::uint32_t length = WordAt(from);
-    const std::size_t words = WordsOf(length, alignment);
+    const std::size_t words = WordCount(length, alignment);
     const std::byte* mask_at = from + kWord;
     if (length > kMaxPackedRecordBytes || words * kWord > records.size() - at - alignment ||
-        !has(1 + MasksOf(words))) {
+        !has(1 + MaskCount(words))) {
       return false;
     }
-    from = mask_at + MasksOf(words) * kWord;
+    from = mask_at + MaskCount(words) * kWord;
     std::memset(&records[at], 0, alignment);
     PutWord(&records[at], length);
     std::byte* const record = records.data() + at + alignment;

@@ -1,9 +1,9 @@
-// Compresses a series of records: the events of history's spool, and the commands of a cluster's
+// Compresses a series of records: the events in the history spool and the commands in a cluster's
 // log.
 //
-// Most words of a record are equal to those of the previous record of its size: the same account,
-// market, price and names, and many zeros. Only the words that differ are written. The cost is
-// about that of a copy.
+// Most words of a record match the previous record of the same size: the same account, market,
+// price and ids, and many zeros. Packing writes only the words that differ, and costs about as much
+// as a copy.
 //
 // An unpacked record: uint32 length, zeros up to the alignment (4 or 8), that many bytes, zeros up
 // to the alignment.
@@ -26,7 +26,7 @@ namespace lockstep {
 
 inline constexpr std::size_t kMaxPackedRecordBytes = limits::kMaxEventBytes;
 
-// The largest size that `bytes` of records can have after packing.
+// The worst-case packed size of `bytes` of records.
 constexpr std::size_t MaxPackedBytes(std::size_t bytes) { return 2 * bytes + 4; }
 
 // Requires that no record is larger than kMaxPackedRecordBytes, and that `packed` has room for
@@ -34,8 +34,8 @@ constexpr std::size_t MaxPackedBytes(std::size_t bytes) { return 2 * bytes + 4; 
 [[nodiscard]] std::size_t PackRecords(std::span<const std::byte> records, std::size_t alignment,
                                       std::span<std::byte> packed);
 
-// Fills `records`, which must have the size of the original records. False: `packed` does not
-// contain exactly that many bytes of records; the contents of `records` are then undefined.
+// Fills `records`, which must have the original size. Returns false if `packed` does not unpack to
+// exactly that size; the contents of `records` are then undefined.
 [[nodiscard]] bool UnpackRecords(std::span<const std::byte> packed, std::size_t alignment,
                                  std::span<std::byte> records);
 

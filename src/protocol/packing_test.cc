@@ -22,7 +22,7 @@ void AddRecord(Bytes& records, const Bytes& record, std::size_t alignment) {
   std::memcpy(records.data() + at + alignment, record.data(), record.size());
 }
 
-// Records of a few sizes. Each differs in only some bytes from the previous one of its size.
+// Builds records of a few sizes. Each differs in a few bytes from the previous one of its size.
 Bytes SimilarRecords(std::size_t count, std::size_t alignment, std::mt19937_64& random) {
   std::vector<Bytes> kinds;
   for (const std::size_t size : {std::size_t{1}, std::size_t{64}, std::size_t{250},
@@ -51,20 +51,20 @@ class PackingTest : public testing::TestWithParam<std::size_t> {
   std::mt19937_64 random_{1};
 };
 
-TEST_P(PackingTest, GivesBackWhatItWasGiven) {
+TEST_P(PackingTest, RoundTripsSimilarRecords) {
   for (const std::size_t count : {0U, 1U, 2U, 100U, 3U, 1'000U}) {
     const Bytes records = SimilarRecords(count, GetParam(), random_);
     const Bytes packed = Pack(records, GetParam());
-    Bytes again(records.size(), std::byte{1});
-    EXPECT_TRUE(UnpackRecords(packed, GetParam(), again));
-    EXPECT_EQ(again, records);
+    Bytes unpacked(records.size(), std::byte{1});
+    EXPECT_TRUE(UnpackRecords(packed, GetParam(), unpacked));
+    EXPECT_EQ(unpacked, records);
     if (count >= 100) {
       EXPECT_LT(packed.size(), records.size() / 2);
     }
   }
 }
 
-TEST_P(PackingTest, TakesRecordsOfWhichNothingIsAlike) {
+TEST_P(PackingTest, RoundTripsRandomRecords) {
   Bytes records;
   for (int i = 0; i < 200; ++i) {
     Bytes record(random_() % (kMaxPackedRecordBytes + 1));
@@ -73,26 +73,26 @@ TEST_P(PackingTest, TakesRecordsOfWhichNothingIsAlike) {
     }
     AddRecord(records, record, GetParam());
   }
-  Bytes again(records.size());
-  EXPECT_TRUE(UnpackRecords(Pack(records, GetParam()), GetParam(), again));
-  EXPECT_EQ(again, records);
+  Bytes unpacked(records.size());
+  EXPECT_TRUE(UnpackRecords(Pack(records, GetParam()), GetParam(), unpacked));
+  EXPECT_EQ(unpacked, records);
 }
 
-TEST_P(PackingTest, RefusesWhatIsCutShortOrChanged) {
+TEST_P(PackingTest, RejectsTruncatedInputAndSurvivesCorruption) {
   const Bytes records = SimilarRecords(20, GetParam(), random_);
   const Bytes packed = Pack(records, GetParam());
-  Bytes again(records.size());
+  Bytes unpacked(records.size());
   for (std::size_t size = 0; size < packed.size(); ++size) {
-    // An exact copy, so that a sanitizer detects a read after its end.
+    // Use an exact-size copy, so that a sanitizer detects any read past the end.
     EXPECT_FALSE(
         UnpackRecords(Bytes(packed.begin(), packed.begin() + static_cast<std::ptrdiff_t>(size)),
-                      GetParam(), again));
+                      GetParam(), unpacked));
   }
   for (int i = 0; i < 20'000; ++i) {
     Bytes changed = packed;
     changed[random_() % changed.size()] = static_cast<std::byte>(random_());
     Bytes other(random_() % 2 == 0 ? records.size() : random_() % 10'000);
-    // The result does not matter, but it must not use other memory.
+    // The result does not matter, but there must be no out-of-bounds access.
     (void)UnpackRecords(changed, GetParam(), other);
   }
 }

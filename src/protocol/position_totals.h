@@ -1,4 +1,4 @@
-// What a holding has brought so far. It follows the block of HoldingUpdate as a TrailingRecord.
+// A position's running totals, which follow the HoldingUpdate block as a TrailingRecord.
 #pragma once
 
 #include <cstddef>
@@ -12,19 +12,19 @@ namespace lockstep {
 inline constexpr std::uint32_t kRulesOfPositionTotals = 7;
 
 struct PositionTotals {
-  std::int64_t realised;  // profits since the holding was opened, without fees and funding
+  std::int64_t realised;  // realised PnL since the position opened, before fees and funding
 
   friend bool operator==(const PositionTotals&, const PositionTotals&) = default;
 };
 
-// Requires a HoldingUpdate with the shape of its template.
+// Requires a well-formed HoldingUpdate.
 template <class Codec>
 PositionTotals TotalsOf(Codec& update) {
   return TrailingRecord<PositionTotals>(
       std::as_bytes(std::span(update.buffer(), update.bufferLength())), 0);
 }
 
-// Appends the totals to a message whose other fields are set. Without any it has no such field.
+// Appends the totals to an otherwise complete message. Omits the field if they are all zero.
 template <class Codec>
 void PutTotals(Codec& update, const PositionTotals& totals) {
   if (totals != PositionTotals{}) {

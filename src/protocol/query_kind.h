@@ -1,4 +1,4 @@
-// The kinds of a Query, as its field `kind` has them. docs/matching.md says what each one answers.
+// The values of Query's `kind` field. docs/matching.md describes the response to each.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,10 @@ enum class QueryKind : std::uint8_t {
   kReference = 4,
   kAccount = 5,
   kTransfers = 6,
-  kSymbolParts = 7,     // of a frozen symbol
-  kSymbolRequests = 8,  // first results of requests that may concern a symbol
-  kSymbolRest = 9,      // what the target of a move does not know from history
-  kPositions = 10,      // of perpetual contracts
+  kSymbolParts = 7,     // the parts of a frozen symbol
+  kSymbolRequests = 8,  // cached results of requests that may concern a symbol
+  kSymbolRest = 9,      // what a migration's target cannot get from history
+  kPositions = 10,      // positions in perpetual contracts
 };
 
 }  // namespace lockstep

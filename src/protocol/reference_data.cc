@@ -61,7 +61,7 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
     symbol.status = definition.status();
     symbol.filters = FiltersOf(definition.filters());
     symbol.filters.limits = LimitsOf(message);
-    symbol_of_name_[symbol.name] = id;
+    symbol_by_name_[symbol.name] = id;
   } else if (template_id == sbe::ContractDefinition::sbeTemplateId()) {
     auto definition = Decode<sbe::ContractDefinition>(message);
     if (const auto symbol = symbols_.find(SymbolId(definition.symbol()));
@@ -73,7 +73,7 @@ void ReferenceData::Apply(std::span<const std::byte> message) {
                         .funding_interest = definition.fundingInterest(),
                         .liquidation_fee_ppm = definition.liquidationFeePpm(),
                         .closes_ns = definition.closesNs()};
-      contract_money_ = symbol->second.quote.id;
+      margin_asset_ = symbol->second.quote.id;
     }
   } else if (template_id == sbe::RulesActivated::sbeTemplateId()) {
     rules_ = Decode<sbe::RulesActivated>(message).rules();
@@ -100,8 +100,8 @@ const SymbolInfo* ReferenceData::FindSymbol(SymbolId id) const {
 }
 
 const SymbolInfo* ReferenceData::FindSymbol(std::string_view name) const {
-  const auto found = symbol_of_name_.find(name);
-  return found == symbol_of_name_.end() ? nullptr : FindSymbol(found->second);
+  const auto found = symbol_by_name_.find(name);
+  return found == symbol_by_name_.end() ? nullptr : FindSymbol(found->second);
 }
 
 const AssetInfo* ReferenceData::FindAsset(AssetId id) const {

@@ -1,9 +1,9 @@
 // The exchange's assets and symbols, built from its events. A reader of the event ring uses them to
 // turn names into ids and integers into decimals.
 //
-// Reads RulesActivated, AssetDefinition, SymbolDefinition, ContractDefinition and FeeTier, from images and live; the newest
-// definition of each id counts.
-// Threads: one. Each reader of the ring has its own ReferenceData.
+// Reads RulesActivated, AssetDefinition, SymbolDefinition, ContractDefinition and FeeTier, from
+// images and live events. The latest definition of each id wins.
+// Threads: single-threaded. Each reader of the ring has its own ReferenceData.
 #pragma once
 
 #include <cstddef>
@@ -28,7 +28,7 @@ struct AssetInfo {
   int scale = 0;
 };
 
-// 0 switches a filter off. Prices are in ticks, quantities in lots, notionals in quote units,
+// 0 disables a filter. Prices are in ticks, quantities in lots, notionals in quote units, and
 // multipliers in parts per million.
 struct FilterInfo {
   std::int64_t min_price = 0;
@@ -45,17 +45,17 @@ struct FilterInfo {
   std::uint32_t ask_multiplier_down_ppm = 0;
   std::uint32_t max_open_orders = 0;
   std::uint32_t price_range_ppm = 0;
-  SymbolLimits limits{};  // for each account
+  SymbolLimits limits{};  // per account
 };
 
-// What a perpetual contract has besides its symbol.
+// The fields that a perpetual contract adds to its symbol.
 struct PerpetualInfo {
   TierRows tiers{};
   int funding_hours = 0;
-  std::int64_t funding_cap = 0;  // in 1e-8, as the interest
+  std::int64_t funding_cap = 0;  // in 1e-8, like funding_interest
   std::int64_t funding_interest = 0;
   std::int32_t liquidation_fee_ppm = 0;
-  std::int64_t closes_ns = 0;  // 0: it is not delisted
+  std::int64_t closes_ns = 0;  // 0: not being delisted
 };
 
 struct SymbolInfo {
@@ -72,11 +72,11 @@ struct SymbolInfo {
   std::optional<PerpetualInfo> perpetual = std::nullopt;
 };
 
-// The fees of accounts that have traded this much. §17 of docs/matching.md has the rules.
+// The fees for accounts that have traded at least `volume`. See §17 of docs/matching.md.
 struct FeeTierInfo {
   int tier = 0;
-  AssetInfo asset;          // in which volume counts
-  std::int64_t volume = 0;  // in its whole units
+  AssetInfo asset;          // the asset that volume is measured in
+  std::int64_t volume = 0;  // in whole units of that asset
   std::int32_t maker_fee_ppm = 0;
   std::int32_t taker_fee_ppm = 0;
 };
@@ -86,15 +86,15 @@ class ReferenceData {
   // `message`: any event with its message header. Events that define nothing are ignored.
   void Apply(std::span<const std::byte> message);
 
-  // Null: unknown. The address stays the same during the life of this object; later definitions
-  // change the value there.
+  // These return null for an unknown id or name. Pointers stay valid for the lifetime of this
+  // object; later definitions update the value in place.
   [[nodiscard]] const SymbolInfo* FindSymbol(SymbolId id) const;
   [[nodiscard]] const SymbolInfo* FindSymbol(std::string_view name) const;
   [[nodiscard]] const AssetInfo* FindAsset(AssetId id) const;
   [[nodiscard]] const AssetInfo* FindAsset(std::string_view name) const;
 
-  // The quote asset of all perpetual contracts. Null: there is none.
-  [[nodiscard]] const AssetInfo* FindContractMoney() const { return FindAsset(contract_money_); }
+  // Returns the quote asset shared by all perpetual contracts, or null if there is no contract.
+  [[nodiscard]] const AssetInfo* FindContractMoney() const { return FindAsset(margin_asset_); }
 
   // The rules number of the log (protocol/rules.h).
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
@@ -106,10 +106,10 @@ class ReferenceData {
 
  private:
   std::uint32_t rules_ = 0;
-  AssetId contract_money_;
+  AssetId margin_asset_;
   std::map<AssetId, AssetInfo> assets_;
   std::map<SymbolId, SymbolInfo> symbols_;
-  std::map<std::string, SymbolId, std::less<>> symbol_of_name_;
+  std::map<std::string, SymbolId, std::less<>> symbol_by_name_;
   std::map<int, FeeTierInfo> fee_tiers_;
 };
 

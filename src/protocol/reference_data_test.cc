@@ -28,7 +28,7 @@ Message Make(Fill fill) {
   return message;
 }
 
-// Names fill the field up with zeros.
+// Names are zero-padded to the field's length.
 std::array<char, 16> Name16(const std::string& name) {
   std::array<char, 16> field{};
   std::memcpy(field.data(), name.data(), name.size());
@@ -50,7 +50,7 @@ Message Symbol(std::uint32_t id, const std::string& name, sbe::TradingStatus::Va
   });
 }
 
-TEST(ReferenceDataTest, IsWhatTheDefinitionsSay) {
+TEST(ReferenceDataTest, ReflectsTheDefinitions) {
   ReferenceData data;
   data.Apply(Asset(1, "USDT", 8));
   data.Apply(Asset(2, "BTC", 6));
@@ -73,7 +73,7 @@ TEST(ReferenceDataTest, IsWhatTheDefinitionsSay) {
   EXPECT_EQ(data.FindAsset("EUR"), nullptr);
 }
 
-TEST(ReferenceDataTest, TheNewestDefinitionCountsAndTheAddressStays) {
+TEST(ReferenceDataTest, LatestDefinitionWinsAndPointersStayValid) {
   ReferenceData data;
   data.Apply(Asset(1, "USDT", 8));
   data.Apply(Asset(2, "BTC", 8));

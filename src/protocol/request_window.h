@@ -1,8 +1,8 @@
-// The numbers of one series of counted requests that have no answer yet (docs/protocol.md, "Exactly
-// once").
+// Tracks the outstanding sequence numbers in one series of sequenced requests (docs/protocol.md,
+// "Exactly once").
 //
-// The engine remembers the last 128 numbers of a series. So a request can only be repeated until a
-// number 128 above it is used. The client and the gateway both use this class to prevent that.
+// The engine remembers the last 128 numbers of a series, so a request can be retried only until a
+// number 128 higher is used. The client and the gateway use this class to stay within that window.
 #pragma once
 
 #include <cstdint>
@@ -11,13 +11,13 @@
 
 namespace lockstep {
 
-// Flag of CommandHeader: the low half of the request id counts the requests of the series that the
-// high half names.
+// CommandHeader flag: the high half of the request id identifies a series, and the low half is the
+// sequence number within it.
 inline constexpr std::uint16_t kCommandIsSequenced = 1;
-// Flag of CommandHeader from a client to a gateway: this is the first message since the client was
-// redirected, or since it has chosen this node. Logon's countsRequests = 2 says that the client does
-// this. Until such a message comes, the gateway takes no counted request after one that it has
-// refused, because the later one would be executed first.
+// CommandHeader flag from client to gateway: this is the client's first message since it was
+// redirected or chose this node. A client announces its use of the flag with countsRequests = 2 in
+// Logon. After rejecting a sequenced request, the gateway accepts no more until it sees this flag,
+// because a later request would execute out of order.
 inline constexpr std::uint16_t kCommandBeginsAgain = 4;
 inline constexpr std::uint8_t kCountsAndBeginsAgain = 2;
 
@@ -29,26 +29,26 @@ class RequestWindow {
   static constexpr std::uint64_t kNumbers = 128;
 
   [[nodiscard]] std::uint64_t highest() const { return highest_; }
-  // Whether no number has lost its answer by this one: the number may be used.
+  // Whether `number` can be used without pushing an outstanding request out of the window.
   [[nodiscard]] bool Allows(std::uint64_t number) const {
     if (number <= highest_ || open_ == 0) {
       return true;
     }
-    const std::uint64_t numbers = number - highest_;
-    return numbers < kNumbers && open_ >> (kNumbers - numbers) == 0;
+    const std::uint64_t distance = number - highest_;
+    return distance < kNumbers && open_ >> (kNumbers - distance) == 0;
   }
-  // The number is used. Requires Allows(number).
+  // Marks `number` as outstanding. Requires Allows(number).
   void Open(std::uint64_t number) {
     if (number > highest_) {
-      const std::uint64_t numbers = number - highest_;
-      open_ = numbers < kNumbers ? open_ << numbers : 0;
+      const std::uint64_t distance = number - highest_;
+      open_ = distance < kNumbers ? open_ << distance : 0;
       highest_ = number;
     }
     open_ |= BitOf(number);
   }
-  // It has its answer.
+  // Call when the response for `number` has arrived.
   void Close(std::uint64_t number) { open_ &= ~BitOf(number); }
-  // Whether all numbers have an answer.
+  // Whether no request is outstanding.
   [[nodiscard]] bool IsClosed() const { return open_ == 0; }
 
  private:
@@ -58,7 +58,7 @@ class RequestWindow {
   }
 
   std::uint64_t highest_ = 0;
-  UInt128 open_ = 0;  // bit i: highest_ - i has no answer
+  UInt128 open_ = 0;  // bit i: highest_ - i is outstanding
 };
 
 }  // namespace lockstep

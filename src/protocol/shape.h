@@ -1,8 +1,8 @@
-// Checks whether bytes from outside have the shape of one of our SBE messages: known template,
-// complete fixed block, complete data fields. Only after that may a codec read them. The engine or
-// the gateway checks the values later.
+// Checks that untrusted bytes form a well-formed SBE message: a known template, a complete fixed
+// block and complete data fields. A codec may read the bytes only after this check. The engine or
+// the gateway validates the values later.
 //
-// Header-only and without allocation, because the engine and the gateway's parser both use it.
+// Header-only and allocation-free, because the engine and the gateway's parser both use it.
 #pragma once
 
 #include <cstddef>
@@ -23,8 +23,8 @@ struct MessageShape {
 
 enum class ShapeError : std::uint8_t { kNone, kUnknownTemplate, kMalformed };
 
-// Checks `message` (with its message header) against `shape`. Accepts a longer block (the sender is
-// newer) and bytes after the last data field, but no shorter block.
+// Checks `message` (with its message header) against `shape`. Accepts a longer block (from a newer
+// sender) and trailing bytes after the last data field, but not a shorter block.
 inline ShapeError CheckShape(std::span<const std::byte> message, const MessageShape& shape) {
   const MessageHeaderView header = ReadMessageHeader(message);
   if (header.block_length < shape.block_length) {
@@ -52,7 +52,7 @@ constexpr MessageShape ShapeOf(std::uint8_t data_fields) {
   return {Codec::sbeTemplateId(), Codec::sbeBlockLength(), data_fields};
 }
 
-// Shapes by template id, so that no search is needed. Ids without a shape have template id 0.
+// Shapes indexed by template id, to avoid a search. Unused entries have template id 0.
 template <std::size_t kIds>
 struct ShapeTable {
   MessageShape shapes[kIds];

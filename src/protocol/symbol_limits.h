@@ -1,6 +1,6 @@
-// How much one account may have open on a symbol: the filters MAX_POSITION, MAX_NUM_ALGO_ORDERS,
-// MAX_NUM_ICEBERG_ORDERS and MAX_NUM_ORDER_LISTS. They follow the texts of CreateSymbol, SetSymbolRules and
-// SymbolDefinition as a TrailingRecord.
+// Per-account limits on a symbol: the filters MAX_POSITION, MAX_NUM_ALGO_ORDERS,
+// MAX_NUM_ICEBERG_ORDERS and MAX_NUM_ORDER_LISTS. CreateSymbol, SetSymbolRules and SymbolDefinition
+// carry them as a TrailingRecord.
 #pragma once
 
 #include <cstddef>
@@ -11,9 +11,9 @@
 
 namespace lockstep {
 
-// 0 switches a limit off.
+// 0 disables a limit.
 struct SymbolLimits {
-  std::int64_t max_position;  // lots: what the account holds and what its open purchases may bring
+  std::int64_t max_position;  // lots: the account's balance plus its open buy orders
   std::uint32_t max_trigger_orders;
   std::uint32_t max_icebergs;
   std::uint32_t max_order_lists;
@@ -31,7 +31,7 @@ inline SymbolLimits LimitsOf(std::span<const std::byte> message) {
   return limits;
 }
 
-// Appends the limits to a message whose other fields are set. Without any it has no such field.
+// Appends the limits to an otherwise complete message. Omits the field if they are all zero.
 template <class Codec>
 void PutLimits(Codec& codec, const SymbolLimits& limits) {
   if (limits != SymbolLimits{}) {

@@ -1,8 +1,8 @@
-// The parts of a symbol that moves to another cluster, as SymbolPart, ImportChunk and ImportAhead
-// carry them: docs/matching.md, "Moves of symbols".
+// The records that describe a symbol migrating to another cluster, as carried by SymbolPart,
+// ImportChunk and ImportAhead (docs/matching.md).
 //
-// Clusters of two versions may exchange them, so these records never change. New fields take reserved
-// bytes, which are 0. Fields are little-endian. The first byte is the kind.
+// Clusters on different versions may exchange these records, so their layout never changes. New
+// fields use reserved bytes, which are 0. Fields are little-endian. The first byte is the kind.
 #pragma once
 
 #include <cstddef>
@@ -42,7 +42,7 @@ struct MigratedSymbol {
   SymbolPartKind kind;
   std::uint8_t price_scale;
   std::uint8_t quantity_scale;
-  std::uint8_t status;  // TradingStatus before the move
+  std::uint8_t status;  // TradingStatus before the migration
   std::uint32_t id;
   std::int32_t maker_fee_ppm;
   std::int32_t taker_fee_ppm;
@@ -56,9 +56,9 @@ struct MigratedSymbol {
   std::uint64_t sequence;
   std::int64_t last_price_ticks;
   std::uint64_t history_hash;
-  // Only on the way: the source had everything that has arrived so far at this position of its log.
+  // In transit only: the source's log position that the parts received so far reflect.
   std::int64_t copied;
-  std::uint8_t is_anew;  // only on the way: 1: all orders follow, so forget those that have arrived
+  std::uint8_t is_anew;  // in transit only; 1: all orders follow, so discard earlier ones
   std::uint8_t reserved[15];
 };
 static_assert(sizeof(MigratedSymbol) == kSymbolPartBytes);
@@ -90,7 +90,7 @@ struct MigratedFilters {
 };
 static_assert(sizeof(MigratedFilters) == kSymbolPartBytes);
 
-// An open order with its lock.
+// An open order and its locked funds.
 struct MigratedOrder {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kOrder;
   SymbolPartKind kind;
@@ -99,51 +99,51 @@ struct MigratedOrder {
   std::uint8_t time_in_force;
   std::uint8_t self_trade_prevention;
   std::uint8_t client_id_length;
-  std::uint8_t account_status;  // may still change, so the hash does not cover it. 0: not known
-  std::uint8_t is_placed;       // only on the way: 1: it is behind `before` in its queue
+  std::uint8_t account_status;  // may still change, so the hash excludes it; 0: unknown
+  std::uint8_t is_placed;       // in transit only; 1: queued directly behind `before`
   std::uint64_t account;
   std::uint64_t id;
   std::int64_t price_ticks;
-  std::int64_t leaves_lots;  // 0: it has ended
+  std::int64_t leaves_lots;  // 0: no longer open
   std::int64_t quantity_lots;
   std::int64_t cumulative_quote;
   std::int64_t prevented_lots;
   std::int64_t created_ns;
   char client_id[limits::kMaxClientOrderIdBytes];
-  std::uint32_t locked_asset;  // id. The target calculates the lock again
+  std::uint32_t locked_asset;  // asset id; the target recalculates the lock
   std::int64_t locked;
-  std::uint64_t before;  // only on the way: order id, 0: it is the first in its queue
-  // ---- only of an order with a trigger ----
+  std::uint64_t before;  // in transit only: the order ahead in the queue; 0: none
+  // ---- conditional orders only ----
   std::int64_t stop_ticks;
-  std::int64_t working_ns;  // since when it may trade; 0: it waits
-  // 0 in the book, 1 it waits, 2 it trades next, 3 pending: it waits for another order of its list,
-  // 4 that one is filled, and it comes in next, 6 it waits for the end of a call.
+  std::int64_t working_ns;  // when the order started working; 0: not yet
+  // 0: in the book; 1: untriggered; 2: triggered, trades next; 3: pending on another order of its
+  // list; 4: that order has filled, enters next; 6: waiting for the end of an auction.
   std::uint8_t stage;
-  std::uint8_t is_listed;  // 1: it belongs to a list, which comes behind all orders
-  std::uint8_t
-      has_rest;  // 1: its MigratedIceberg follows. The amounts here are those that the book shows
+  std::uint8_t is_listed;  // 1: part of an order list, whose record follows all orders
+  // 1: a MigratedIceberg follows, and the amounts here cover only the visible part.
+  std::uint8_t has_rest;
   std::uint8_t reserved;
-  // ---- only if the trigger follows the price ----
+  // ---- trailing stops only ----
   std::uint32_t trailing_delta;  // in basis points
-  std::int64_t extreme_ticks;    // 0: it does not follow now. Otherwise working_ns says since when
+  std::int64_t extreme_ticks;    // 0: not trailing; otherwise trailing since working_ns
 };
 static_assert(sizeof(MigratedOrder) == kSymbolPartBytes);
 
-// The rest of an order of which the book shows only a part, or that takes its price from the book.
+// The additional fields of an iceberg or pegged order.
 struct MigratedIceberg {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kIceberg;
   SymbolPartKind kind;
-  std::uint8_t peg;  // Peg::Byte; 0: it is not pegged
+  std::uint8_t peg;  // Peg::Byte; 0: not pegged
   std::uint8_t reserved[6];
-  std::uint64_t id;           // of the order
-  std::int64_t display_lots;  // the most that is shown; 0: all
-  std::int64_t hidden_lots;   // now
-  std::int64_t named_ticks;   // of a pegged order: the price in its command; 0: none
+  std::uint64_t id;           // order id
+  std::int64_t display_lots;  // max visible quantity; 0: all
+  std::int64_t hidden_lots;   // currently hidden
+  std::int64_t named_ticks;   // a pegged order's limit price; 0: none
   std::uint8_t reserved2[120];
 };
 static_assert(sizeof(MigratedIceberg) == kSymbolPartBytes);
 
-// What an auction remembers of the symbol. Only if there is something.
+// The symbol's auction state. Sent only if there is any.
 struct MigratedAuction {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kAuction;
   SymbolPartKind kind;
@@ -155,18 +155,18 @@ struct MigratedAuction {
 };
 static_assert(sizeof(MigratedAuction) == kSymbolPartBytes);
 
-// A list with open orders.
+// An order list with open orders.
 struct MigratedList {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kList;
   SymbolPartKind kind;
-  std::uint8_t count;    // of its orders
-  std::uint8_t open;     // bit 0: the first order is open, and so on
-  std::uint8_t working;  // 1: the others come in when the first one is filled; 2: it pays them
-  std::uint8_t shares;   // 1: the last two have one lock together
-  std::uint8_t id_lengths[3];  // of the list's client id, and of those of the ended orders
+  std::uint8_t count;          // number of orders
+  std::uint8_t open;           // bit 0: the first order is open, and so on
+  std::uint8_t working;        // 1: the first order's fill activates the others; 2: and funds them
+  std::uint8_t shares;         // 1: the last two orders share one lock
+  std::uint8_t id_lengths[3];  // client id lengths: the list's, then those of finished orders
   std::uint64_t account;
   std::uint64_t id;
-  std::uint64_t first_order;  // id; the others follow it
+  std::uint64_t first_order;  // order id; the other ids are consecutive
   std::int64_t created_ns;
   std::int64_t locked;
   char client_ids[3][limits::kMaxClientOrderIdBytes];
@@ -174,11 +174,11 @@ struct MigratedList {
 };
 static_assert(sizeof(MigratedList) == kSymbolPartBytes);
 
-// The first result of a request.
+// The cached result of a request.
 struct MigratedRequest {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kRequest;
   SymbolPartKind kind;
-  std::uint8_t is_counted;  // 1: request_id_low counts the requests of a series
+  std::uint8_t is_counted;  // 1: request_id_low is a sequence number
   std::uint8_t order_status;
   std::uint8_t cancel_reason;
   std::uint16_t reason;
@@ -195,8 +195,8 @@ struct MigratedRequest {
 };
 static_assert(sizeof(MigratedRequest) == kSymbolPartBytes);
 
-// A piece of a row of history: docs/formats/history.md. The pieces of a row follow each other. Together
-// they are the length of the row's name (1 byte), the name and the record.
+// A fragment of a history row (docs/formats/history.md). A row's fragments are consecutive. Joined,
+// they hold the length of the row's name (1 byte), the name and the record.
 struct MovedHistory {
   static constexpr SymbolPartKind kKind = SymbolPartKind::kHistory;
   static constexpr std::size_t kMaxBytes = 152;
@@ -209,8 +209,9 @@ struct MovedHistory {
 };
 static_assert(sizeof(MovedHistory) == kSymbolPartBytes);
 
-// Whether the result must go with the symbol. Commands without an order stay where they were
-// executed, and two answers decided nothing: the request may still be executed elsewhere.
+// Whether the result must migrate with the symbol. Results of non-order commands stay on the
+// cluster that executed them. The two excluded rejects are not final: the request may still execute
+// elsewhere.
 constexpr bool GoesWithSymbol(const MigratedRequest& request) {
   return request.template_id >= sbe::NewOrder::sbeTemplateId() &&
          request.template_id <= sbe::CancelOrderList::sbeTemplateId() &&
@@ -218,7 +219,7 @@ constexpr bool GoesWithSymbol(const MigratedRequest& request) {
          request.reason != sbe::RejectReason::SYMBOL_MOVES;
 }
 
-// The part as this kind of record. Requires kSymbolPartBytes bytes.
+// Reads the part as a `Part` record. Requires kSymbolPartBytes bytes.
 template <class Part>
 Part PartAs(std::span<const std::byte> bytes) {
   Part part;

@@ -1,6 +1,6 @@
-// Records that a message may have behind its texts, as one more data field. Older programs do not read that
-// far, and a message without such a record leaves it out, together with its length byte. Fields are only
-// ever added to a record; a shorter form has zeros for what it lacks.
+// An optional record that follows a message's strings as one more data field. Older programs do not
+// read that far. A message without the record omits its length byte too. Fields are only ever
+// appended to a record, and fields missing from a shorter form read as zero.
 #pragma once
 
 #include <algorithm>
@@ -12,7 +12,7 @@
 
 namespace lockstep {
 
-// The record behind `data_fields` others. Requires a message with the shape of its template.
+// Returns the record that follows `data_fields` other data fields. Requires a well-formed message.
 template <class Record>
 Record TrailingRecord(std::span<const std::byte> message, int data_fields) {
   Record record{};

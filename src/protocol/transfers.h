@@ -1,5 +1,5 @@
-// What the log, gateways and Coordinators agree on about transfers of money between clusters:
-// docs/matching.md, "Transfers between clusters".
+// Definitions that the log, gateways and Coordinators share for transferring funds between
+// clusters: docs/matching.md, "Transfers between clusters".
 #pragma once
 
 #include <cstddef>
@@ -16,8 +16,8 @@ namespace lockstep {
 // The engine knows transfers since this rules number (protocol/rules.h).
 inline constexpr std::uint32_t kRulesOfTransfers = 2;
 
-// Flag of CommandHeader in a NewOrder: if the free balance is too small, the sender may fetch money
-// from the account's other clusters and send the same request again.
+// CommandHeader flag in a NewOrder: if the free balance is insufficient, the sender may transfer
+// funds from the account's other clusters and resend the same request.
 inline constexpr std::uint16_t kCommandMayTransfer = 2;
 
 inline constexpr std::size_t kMaxClusterNameBytes = 32;
@@ -35,7 +35,7 @@ constexpr bool IsTransferCommand(std::uint16_t template_id) {
          template_id <= sbe::TransferBack::sbeTemplateId();
 }
 
-// The commands that move symbols between clusters. The same rules know them.
+// The commands that migrate symbols between clusters. They need the same rules as transfers.
 constexpr bool IsMigrationCommand(std::uint16_t template_id) {
   return template_id >= sbe::MoveSymbol::sbeTemplateId() &&
          template_id <= sbe::ImportAhead::sbeTemplateId();

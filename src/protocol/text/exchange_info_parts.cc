@@ -10,7 +10,7 @@
 namespace lockstep {
 namespace {
 
-std::string TextOf(const rapidjson::Value& value) {
+std::string Serialize(const rapidjson::Value& value) {
   rapidjson::StringBuffer buffer;
   rapidjson::Writer<rapidjson::StringBuffer> writer(buffer);
   value.Accept(writer);
@@ -31,12 +31,13 @@ Result<ExchangeInfoParts> SplitExchangeInfo(std::string_view json) {
   if (limits == nullptr || symbols == nullptr || !symbols->IsArray()) {
     return Error(StatusCode::kCorruption, "exchangeInfo has no rateLimits or symbols");
   }
-  ExchangeInfoParts parts{.rate_limits = TextOf(*limits), .symbols = {}};
+  ExchangeInfoParts parts{.rate_limits = Serialize(*limits), .symbols = {}};
   parts.symbols.reserve(symbols->Size());
-  for (const rapidjson::Value& one : symbols->GetArray()) {
-    JsonReader symbol(one);
-    parts.symbols.push_back(
-        {.symbol = symbol.Text("symbol"), .status = symbol.Text("status"), .json = TextOf(one)});
+  for (const rapidjson::Value& element : symbols->GetArray()) {
+    JsonReader symbol(element);
+    parts.symbols.push_back({.symbol = symbol.Text("symbol"),
+                             .status = symbol.Text("status"),
+                             .json = Serialize(element)});
     if (!symbol.wrong().empty()) {
       return Error(StatusCode::kCorruption, "exchangeInfo: a symbol has no " + symbol.wrong());
     }

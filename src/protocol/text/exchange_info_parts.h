@@ -1,6 +1,6 @@
-// Splits an answer to GET exchangeInfo, so that the answers of several clusters can be combined.
+// Splits a GET exchangeInfo response, so that the responses of several clusters can be merged.
 //
-// Threads: any; these are values.
+// Threads: any; these are plain values.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@
 
 namespace lockstep {
 
-// One element of "symbols", exactly as the cluster that owns the symbol has written it.
+// One element of "symbols", exactly as the symbol's cluster wrote it.
 struct ListedSymbol {
   std::string symbol;
   std::string status;  // "TRADING"
@@ -27,7 +27,7 @@ struct ExchangeInfoParts {
   friend bool operator==(const ExchangeInfoParts&, const ExchangeInfoParts&) = default;
 };
 
-// kCorruption: this is not such an answer.
+// kCorruption: `json` is not an exchangeInfo response.
 [[nodiscard]] Result<ExchangeInfoParts> SplitExchangeInfo(std::string_view json);
 
 // `now_ns`: wall clock.

@@ -1,8 +1,8 @@
-// Reads the members of one JSON object and remembers the first one that is missing or has a wrong
-// type. So the caller reads a whole record first and checks once.
+// Reads the members of one JSON object and remembers the first that is missing or has the wrong
+// type, so the caller can read a whole record and check for errors once.
 //
-// Lifetime: that of the document.
-// Threads: one at a time.
+// Lifetime: must not outlive the document.
+// Threads: not thread-safe.
 #pragma once
 
 #include <rapidjson/document.h>
@@ -24,15 +24,15 @@ class JsonReader {
 
   // ---- required members ----
 
-  // Null: there is no such member.
+  // Returns null if there is no such member.
   const rapidjson::Value* Find(const char* name) {
-    const rapidjson::Value* const value = Look(name);
-    return value == nullptr ? Miss(name) : value;
+    const rapidjson::Value* const value = Lookup(name);
+    return value == nullptr ? MarkMissing(name) : value;
   }
   std::string Text(const char* name) {
     const rapidjson::Value* value = Find(name);
     if (value == nullptr || !value->IsString()) {
-      Miss(name);
+      MarkMissing(name);
       return {};
     }
     return {value->GetString(), value->GetStringLength()};
@@ -40,7 +40,7 @@ class JsonReader {
   std::int64_t Number(const char* name) {
     const rapidjson::Value* value = Find(name);
     if (value == nullptr || !value->IsInt64()) {
-      Miss(name);
+      MarkMissing(name);
       return 0;
     }
     return value->GetInt64();
@@ -49,22 +49,22 @@ class JsonReader {
     const rapidjson::Value* value = Find(name);
     return value != nullptr && value->IsBool() && value->GetBool();
   }
-  // Calls `take(reader)` for each object of a list. If one of them lacks a member, wrong() names it
-  // as "name.member".
-  template <class Take>
-  void ForEach(const char* name, const Take& take) {
-    ForEachOf(Find(name), name, take);
+  // Calls `visit(reader)` for each object in an array. If an object lacks a member, wrong() reports
+  // it as "name.member".
+  template <class Visit>
+  void ForEach(const char* name, const Visit& visit) {
+    ForEachOf(Find(name), name, visit);
   }
-  // The same for a list that the caller has already found.
-  template <class Take>
-  void ForEachOf(const rapidjson::Value* list, const char* name, const Take& take) {
+  // Like ForEach, for an array that the caller has already found.
+  template <class Visit>
+  void ForEachOf(const rapidjson::Value* list, const char* name, const Visit& visit) {
     if (list == nullptr || !list->IsArray()) {
-      Miss(name);
+      MarkMissing(name);
       return;
     }
-    for (const rapidjson::Value& one : list->GetArray()) {
-      JsonReader reader(one);
-      take(reader);
+    for (const rapidjson::Value& element : list->GetArray()) {
+      JsonReader reader(element);
+      visit(reader);
       if (wrong_.empty() && !reader.wrong_.empty()) {
         wrong_ = std::string(name) + "." + reader.wrong_;
       }
@@ -74,59 +74,59 @@ class JsonReader {
   // ---- optional members: `to` stays unchanged if the member is missing ----
 
   void Take(const char* name, std::string& to) const {
-    if (const auto* const value = Look(name); value != nullptr && value->IsString()) {
+    if (const auto* const value = Lookup(name); value != nullptr && value->IsString()) {
       to.assign(value->GetString(), value->GetStringLength());
     }
   }
   void Take(const char* name, std::int64_t& to) const {
-    if (const auto* const value = Look(name); value != nullptr && value->IsInt64()) {
+    if (const auto* const value = Lookup(name); value != nullptr && value->IsInt64()) {
       to = value->GetInt64();
     }
   }
   void Take(const char* name, std::uint64_t& to) const {
-    if (const auto* const value = Look(name); value != nullptr && value->IsUint64()) {
+    if (const auto* const value = Lookup(name); value != nullptr && value->IsUint64()) {
       to = value->GetUint64();
     }
   }
   void Take(const char* name, std::uint32_t& to) const {
-    if (const auto* const value = Look(name); value != nullptr && value->IsUint()) {
+    if (const auto* const value = Lookup(name); value != nullptr && value->IsUint()) {
       to = value->GetUint();
     }
   }
   void Take(const char* name, bool& to) const {
-    if (const auto* const value = Look(name); value != nullptr && value->IsBool()) {
+    if (const auto* const value = Lookup(name); value != nullptr && value->IsBool()) {
       to = value->GetBool();
     }
   }
   void Take(const char* name, std::vector<std::string>& to) const {
-    if (const auto* const value = Look(name); value != nullptr && value->IsArray()) {
-      for (const rapidjson::Value& one : value->GetArray()) {
-        to.emplace_back(one.IsString() ? one.GetString() : "");
+    if (const auto* const value = Lookup(name); value != nullptr && value->IsArray()) {
+      for (const rapidjson::Value& element : value->GetArray()) {
+        to.emplace_back(element.IsString() ? element.GetString() : "");
       }
     }
   }
 
   template <class Read>
   void TakeEach(const char* name, const Read& read) const {
-    if (const auto* const value = Look(name); value != nullptr && value->IsArray()) {
-      for (const rapidjson::Value& one : value->GetArray()) {
-        read(JsonReader(one));
+    if (const auto* const value = Lookup(name); value != nullptr && value->IsArray()) {
+      for (const rapidjson::Value& element : value->GetArray()) {
+        read(JsonReader(element));
       }
     }
   }
 
-  // Empty: all required members were there and valid.
+  // The first missing or invalid required member; empty if there is none.
   [[nodiscard]] const std::string& wrong() const { return wrong_; }
 
  private:
-  [[nodiscard]] const rapidjson::Value* Look(const char* name) const {
+  [[nodiscard]] const rapidjson::Value* Lookup(const char* name) const {
     if (!object_.IsObject()) {
       return nullptr;
     }
     const auto found = object_.FindMember(name);
     return found == object_.MemberEnd() ? nullptr : &found->value;
   }
-  const rapidjson::Value* Miss(const char* name) {
+  const rapidjson::Value* MarkMissing(const char* name) {
     wrong_ = wrong_.empty() ? name : wrong_;
     return nullptr;
   }
@@ -135,10 +135,10 @@ class JsonReader {
   std::string wrong_;
 };
 
-// Reads a record. `read(reader, record)` returns its own Status; an error there takes precedence
-// over missing members.
-// kCorruption: `text` is not a JSON object or lacks a required member. `what` names the text in the
-// message.
+// Reads a record. An error returned by `read(reader, record)` takes precedence over missing
+// members.
+// kCorruption: `text` is not a JSON object or lacks a required member. `what` describes the text in
+// the error message.
 template <class Record, class Read>
 [[nodiscard]] Result<Record> ReadJson(std::string_view text, std::string_view what,
                                       const Read& read) {
@@ -149,8 +149,8 @@ template <class Record, class Read>
   }
   JsonReader reader(document);
   Record record;
-  if (Status own = read(reader, record); !own.ok()) {
-    return std::unexpected(std::move(own));
+  if (Status status = read(reader, record); !status.ok()) {
+    return std::unexpected(std::move(status));
   }
   if (!reader.wrong().empty()) {
     return Error(StatusCode::kCorruption, std::string(what) + " has no valid " + reader.wrong());

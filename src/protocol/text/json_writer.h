@@ -1,8 +1,8 @@
 // Writes JSON into a string, including the commas.
 //
-// Shape: the caller closes every object and array that it opens. Keys are written unchanged,
-// because they are constants of ours; strings are escaped. Times are in milliseconds, or in
-// microseconds if the client asked for that.
+// Shape: the caller closes every object and array that it opens. Keys are trusted constants and are
+// written verbatim; string values are escaped. Times are in milliseconds, or in microseconds if the
+// client requests them.
 #pragma once
 
 #include <charconv>
@@ -74,33 +74,33 @@ class JsonWriter {
     Time(ns);
   }
 
-  // Writes an array. `write(one)` writes the value of each element.
-  void List(const auto& things, const auto& write) {
+  // Writes an array. `write(item)` writes the value of each element.
+  void List(const auto& items, const auto& write) {
     BeginArray();
-    for (const auto& one : things) {
-      write(one);
+    for (const auto& item : items) {
+      write(item);
     }
     EndArray();
   }
-  void ListField(std::string_view key, const auto& things, const auto& write) {
+  void ListField(std::string_view key, const auto& items, const auto& write) {
     Key(key);
-    List(things, write);
+    List(items, write);
   }
-  // An array of texts or numbers.
+  // Writes an array of strings or numbers.
   void ListField(std::string_view key, const auto& values) {
     ListField(key, values, [&](const auto& value) { Value(value); });
   }
-  // Writes an array of objects. `write(one)` writes the members of each object.
-  void Objects(const auto& things, const auto& write) {
-    List(things, [&](const auto& one) {
+  // Writes an array of objects. `write(item)` writes the members of each object.
+  void Objects(const auto& items, const auto& write) {
+    List(items, [&](const auto& item) {
       BeginObject();
-      write(one);
+      write(item);
       EndObject();
     });
   }
-  void ObjectsField(std::string_view key, const auto& things, const auto& write) {
+  void ObjectsField(std::string_view key, const auto& items, const auto& write) {
     Key(key);
-    Objects(things, write);
+    Objects(items, write);
   }
 
   // Appends `text` in quotes. Valid UTF-8 outside ASCII stays unchanged.
@@ -157,7 +157,7 @@ class JsonWriter {
   bool comma_ = false;
 };
 
-// One object as text; `write` gets the JsonWriter between the braces.
+// Returns one object as text; `write` receives the JsonWriter and writes the members.
 template <class Write>
 [[nodiscard]] std::string JsonObject(const Write& write) {
   std::string text;

@@ -45,14 +45,15 @@ std::string ToJson(const MoveRows& rows) {
 }
 
 Result<MigrationState> ParseMigrationState(std::string_view json) {
-  return ReadJson<MigrationState>(json, "the answer", [](JsonReader& from, MigrationState& state) {
-    state = ReadState(from);
-    return Status::Ok();
-  });
+  return ReadJson<MigrationState>(json, "the response",
+                                  [](JsonReader& from, MigrationState& state) {
+                                    state = ReadState(from);
+                                    return Status::Ok();
+                                  });
 }
 
 Result<MoveRows> ParseMoveRows(std::string_view json) {
-  return ReadJson<MoveRows>(json, "the answer", [](JsonReader& from, MoveRows& rows) {
+  return ReadJson<MoveRows>(json, "the response", [](JsonReader& from, MoveRows& rows) {
     rows.state = ReadState(from);
     from.Take("position", rows.position);
     from.Take("rows", rows.rows);

@@ -1,5 +1,5 @@
-// What a cluster's log says of a symbol that moves between clusters, and parts of the symbol, as JSON
-// between nodes and Coordinators: docs/openapi-admin.yaml.
+// The JSON that nodes and Coordinators exchange during a symbol migration: the migration's state in
+// a cluster's log, and the symbol's parts. See docs/openapi-admin.yaml.
 #pragma once
 
 #include <cstddef>
@@ -14,34 +14,34 @@
 namespace lockstep {
 
 struct MigrationState {
-  std::string role;  // a name of the schema's SymbolRole; empty: not known
+  std::string role;  // a SymbolRole name from the schema; empty: unknown
   std::uint64_t number = 0;
   std::uint64_t hash = 0;
   std::uint32_t parts = 0;
-  std::int64_t copied = 0;   // position of the other log
-  std::uint32_t copier = 0;  // who copies
-  std::string reason;        // why a part was refused: a name of the schema's RejectReason
-  std::string cluster;       // the other one
+  std::int64_t copied = 0;   // position in the other cluster's log
+  std::uint32_t copier = 0;  // identifies the process that is copying
+  std::string reason;        // why a part was rejected: a RejectReason name from the schema
+  std::string cluster;       // the other cluster
 };
 
-// Parts of a symbol, remembered requests, or rows of history.
+// A page of symbol parts, cached request results or history rows.
 struct MoveRows {
-  MigrationState state;  // not with requests
-  // Of the log, when this was so. Of history: the rows up to here contain everything before it.
+  MigrationState state;  // not set for request results
+  // The log position of this page. For history: the rows so far cover everything before it.
   std::int64_t position = 0;
-  std::vector<std::string> rows;  // each kSymbolPartBytes as hexadecimal text
-  std::uint64_t after = 0;        // the next rows follow this place
-  std::string place;              // of history: the same
+  std::vector<std::string> rows;  // kSymbolPartBytes each, hex-encoded
+  std::uint64_t after = 0;        // cursor for the next page
+  std::string place;              // cursor for the next page of history
   bool more = false;
-  std::uint64_t process = 0;  // of the node: `after` has no meaning in another one
+  std::uint64_t process = 0;  // the node's process; `after` is valid only within it
 };
 
-// Writes the members of an object.
+// Writes the state as members of an open JSON object.
 class JsonWriter;
 void WriteMigrationState(JsonWriter& json, const MigrationState& state);
 [[nodiscard]] std::string ToJson(const MoveRows& rows);
 
-// Other members are ignored.
+// The parsers ignore unknown members.
 [[nodiscard]] Result<MigrationState> ParseMigrationState(std::string_view json);
 [[nodiscard]] Result<MoveRows> ParseMoveRows(std::string_view json);
 

@@ -26,13 +26,13 @@ using text::MessageText;
 constexpr std::string_view kRawWord = "raw";
 constexpr std::string_view kHexDigits = "0123456789abcdef";
 
-// A field of the record behind the texts: OrderAttributes, SymbolLimits or PositionTotals.
-struct Term {
+// A field of a trailing record: OrderAttributes, SymbolLimits or PositionTotals.
+struct TrailerField {
   std::string_view key;
   std::size_t offset;
   std::size_t bytes;
 };
-constexpr std::array<Term, 14> kTerms = {
+constexpr std::array<TrailerField, 14> kAttributes = {
     {{.key = "trigger", .offset = offsetof(OrderAttributes, stop_price), .bytes = 8},
      {.key = "working", .offset = offsetof(OrderAttributes, working_ns), .bytes = 8},
      {.key = "trailing", .offset = offsetof(OrderAttributes, trailing_ns), .bytes = 8},
@@ -48,39 +48,39 @@ constexpr std::array<Term, 14> kTerms = {
      {.key = "profit", .offset = offsetof(OrderAttributes, profit), .bytes = 8},
      {.key = "other_order", .offset = offsetof(OrderAttributes, other_order_id), .bytes = 8}}};
 
-constexpr std::array<Term, 4> kLimits = {
+constexpr std::array<TrailerField, 4> kLimits = {
     {{.key = "max_position", .offset = offsetof(SymbolLimits, max_position), .bytes = 8},
      {.key = "max_triggers", .offset = offsetof(SymbolLimits, max_trigger_orders), .bytes = 4},
      {.key = "max_icebergs", .offset = offsetof(SymbolLimits, max_icebergs), .bytes = 4},
      {.key = "max_lists", .offset = offsetof(SymbolLimits, max_order_lists), .bytes = 4}}};
 
-// Room for either record.
-constexpr std::array<Term, 1> kTotals = {
+constexpr std::array<TrailerField, 1> kTotals = {
     {{.key = "realised", .offset = offsetof(PositionTotals, realised), .bytes = 8}}};
 
-using Terms = std::array<std::byte, std::max(sizeof(OrderAttributes), sizeof(SymbolLimits))>;
+// Large enough for any trailing record.
+using Trailer = std::array<std::byte, std::max(sizeof(OrderAttributes), sizeof(SymbolLimits))>;
 
-std::span<const Term> TermsOfKind(const MessageText& message) {
+std::span<const TrailerField> TrailerFields(const MessageText& message) {
   if (message.shape.template_id == sbe::HoldingUpdate::sbeTemplateId()) {
     return kTotals;
   }
-  return message.is_extended                    ? std::span<const Term>(kTerms)
-         : message.block_offset_of_filters != 0 ? std::span<const Term>(kLimits)
-                                                : std::span<const Term>();
+  return message.is_extended                    ? std::span<const TrailerField>(kAttributes)
+         : message.block_offset_of_filters != 0 ? std::span<const TrailerField>(kLimits)
+                                                : std::span<const TrailerField>();
 }
 
-std::int64_t ValueOf(const Term& term, const Terms& terms) {
+std::int64_t ValueOf(const TrailerField& item, const Trailer& trailer) {
   std::int64_t value = 0;
-  std::memcpy(&value, terms.data() + term.offset, term.bytes);
+  std::memcpy(&value, trailer.data() + item.offset, item.bytes);
   return value;
 }
 
-// How many of the bytes a message has.
-std::size_t SizeOf(const Terms& terms, const MessageText& message) {
+// Returns how many bytes of the trailing record a message carries.
+std::size_t SizeOf(const Trailer& trailer, const MessageText& message) {
   if (!message.is_extended) {
     return sizeof(SymbolLimits);
   }
-  const auto order = std::bit_cast<OrderAttributes>(terms);
+  const auto order = std::bit_cast<OrderAttributes>(trailer);
   return message.shape.template_id == sbe::ExecutionReport::sbeTemplateId()
              ? order.Bytes()
              : order.BytesInCommand();
@@ -89,14 +89,14 @@ std::size_t SizeOf(const Terms& terms, const MessageText& message) {
 // ---- values of single fields ----
 
 struct Value {
-  std::uint64_t low = 0;   // every number, two's complement; of a request id the lower half
+  std::uint64_t low = 0;   // any number, in two's complement; lower half of a request id
   std::uint64_t high = 0;  // upper half of a request id
   std::string characters;  // names and data fields
 
   friend bool operator==(const Value&, const Value&) = default;
 };
 
-std::size_t BytesOf(FieldKind kind) {
+std::size_t FieldBytes(FieldKind kind) {
   switch (kind) {
     case FieldKind::kUint8:
       return 1;
@@ -130,7 +130,7 @@ Value Load(FieldKind kind, const std::byte* at) {
     std::memcpy(&number, at, 4);
     value.low = static_cast<std::uint64_t>(std::int64_t{number});
   } else {
-    std::memcpy(&value.low, at, BytesOf(kind));
+    std::memcpy(&value.low, at, FieldBytes(kind));
   }
   return value;
 }
@@ -144,7 +144,7 @@ void Store(FieldKind kind, const Value& value, std::byte* at) {
     std::memcpy(at, &value.high, 8);
     std::memcpy(at + 8, &value.low, 8);
   } else {
-    std::memcpy(at, &value.low, BytesOf(kind));
+    std::memcpy(at, &value.low, FieldBytes(kind));
   }
 }
 
@@ -161,7 +161,7 @@ std::string Escape(std::string_view raw) {
   return result;
 }
 
-// Converts hex digits to bytes; false: these are not hex digits, or their number is odd.
+// Converts hex digits to bytes. Returns false for an invalid digit or an odd number of digits.
 bool FromHex(std::string_view digits, std::string& bytes) {
   if (digits.size() % 2 != 0) {
     return false;
@@ -256,7 +256,7 @@ bool ParseValue(const Field& field, std::string_view written, Value& value) {
     value.low = static_cast<std::uint64_t>(number);
     return ok;
   }
-  const std::size_t bits = BytesOf(field.kind) * 8;
+  const std::size_t bits = FieldBytes(field.kind) * 8;
   return ParseNumber(written, value.low) && (bits == 64 || value.low >> bits == 0);
 }
 
@@ -289,7 +289,7 @@ struct Line {
   const MessageText* message = nullptr;
   std::vector<std::pair<Field, Value>> fields;
   std::vector<std::pair<std::size_t, std::string>> data;  // index of the data field
-  std::vector<std::pair<Term, std::int64_t>> terms;
+  std::vector<std::pair<TrailerField, std::int64_t>> trailer;
 };
 
 std::vector<std::string_view> SplitWords(std::string_view line) {
@@ -355,15 +355,15 @@ Status ParseItem(std::string_view word, std::string_view text_line, Line& line) 
       line.data.emplace_back(i, std::move(raw));
     }
   }
-  const std::span<const Term> terms = TermsOfKind(*line.message);
-  const auto term = std::ranges::find(terms, key, &Term::key);
-  if (!found && term != terms.end()) {
+  const std::span<const TrailerField> trailer = TrailerFields(*line.message);
+  const auto item = std::ranges::find(trailer, key, &TrailerField::key);
+  if (!found && item != trailer.end()) {
     std::int64_t number = 0;
     found = true;
     if (!ParseNumber(written, number)) {
       status = UnknownWord(word, text_line, "has a value that does not fit");
     }
-    line.terms.emplace_back(*term, number);
+    line.trailer.emplace_back(*item, number);
   }
   return found ? status : UnknownWord(key, text_line, "is not a key of this message");
 }
@@ -386,7 +386,7 @@ Result<Line> ParseLine(std::string_view text_line) {
   return line;
 }
 
-// Requires that the message has the shape of its template.
+// Requires a well-formed message.
 std::vector<std::string> LoadData(const MessageText& message, std::span<const std::byte> bytes) {
   std::size_t at = kMessageHeaderBytes + ReadMessageHeader(bytes).block_length;
   std::vector<std::string> data;
@@ -398,7 +398,7 @@ std::vector<std::string> LoadData(const MessageText& message, std::span<const st
   return data;
 }
 
-// The table for this message. Null: its bytes do not have the shape of a known template.
+// Returns the message's field table, or null if the bytes match no known template.
 const MessageText* Recognize(std::span<const std::byte> bytes) {
   if (bytes.size() < kMessageHeaderBytes) {
     return nullptr;
@@ -444,10 +444,10 @@ std::string ToText(std::span<const std::byte> bytes) {
       result += ' ' + std::string(message->data_keys[i]) + '=' + Escape(data[i]);
     }
   }
-  const auto terms = TrailingRecord<Terms>(bytes, static_cast<int>(data.size()));
-  for (const Term& term : TermsOfKind(*message)) {
-    if (const std::int64_t value = ValueOf(term, terms); value != 0) {
-      result += ' ' + std::string(term.key) + '=' + std::to_string(value);
+  const auto trailer = TrailingRecord<Trailer>(bytes, static_cast<int>(data.size()));
+  for (const TrailerField& item : TrailerFields(*message)) {
+    if (const std::int64_t value = ValueOf(item, trailer); value != 0) {
+      result += ' ' + std::string(item.key) + '=' + std::to_string(value);
     }
   }
   ForEachHeaderField(*message, print);
@@ -486,12 +486,12 @@ Result<std::vector<std::byte>> CommandFromText(std::string_view text_line) {
     const auto characters = std::as_bytes(std::span(raw));
     bytes.insert(bytes.end(), characters.begin(), characters.end());
   }
-  if (!line->terms.empty()) {
-    Terms terms{};
-    for (const auto& [term, value] : line->terms) {
-      std::memcpy(terms.data() + term.offset, &value, term.bytes);
+  if (!line->trailer.empty()) {
+    Trailer trailer{};
+    for (const auto& [item, value] : line->trailer) {
+      std::memcpy(trailer.data() + item.offset, &value, item.bytes);
     }
-    const auto given = std::span(terms).first(SizeOf(terms, message));
+    const auto given = std::span(trailer).first(SizeOf(trailer, message));
     bytes.push_back(static_cast<std::byte>(given.size()));
     bytes.insert(bytes.end(), given.begin(), given.end());
   }
@@ -522,10 +522,10 @@ Result<std::string> DifferenceFromText(std::string_view text_line,
              "', is '" + Escape(data[index]) + "'";
     }
   }
-  const auto terms = TrailingRecord<Terms>(bytes, static_cast<int>(data.size()));
-  for (const auto& [term, expected] : line->terms) {
-    if (const std::int64_t value = ValueOf(term, terms); value != expected) {
-      return std::string(term.key) + " should be " + std::to_string(expected) + ", is " +
+  const auto trailer = TrailingRecord<Trailer>(bytes, static_cast<int>(data.size()));
+  for (const auto& [item, expected] : line->trailer) {
+    if (const std::int64_t value = ValueOf(item, trailer); value != expected) {
+      return std::string(item.key) + " should be " + std::to_string(expected) + ", is " +
              std::to_string(value);
     }
   }

@@ -1,4 +1,4 @@
-// One line of text for each message: for scenarios, logs, `lockstep inspect` and failed tests.
+// A one-line text form of every message, for scenarios, logs, `lockstep inspect` and test failures.
 //
 // Grammar: `word item…`
 // - The word names the message: new, cancel, report, trade …
@@ -12,9 +12,8 @@
 //
 // Example: new account=1 symbol=1 buy limit price=100 qty=5 gtc id=a
 //
-// A message whose bytes do not have the shape of its template becomes `raw hex=…`, which can be
-// read back too.
-// Threads: any; the functions have no state.
+// A malformed message becomes `raw hex=…`, which can be parsed back too.
+// Threads: any; the functions are stateless.
 #pragma once
 
 #include <cstddef>
@@ -27,17 +26,16 @@
 
 namespace lockstep {
 
-// The line for one command, event, query or answer (with its message header). Never fails: see
-// `raw` above.
+// Formats one command, event, query or response (with its message header). Never fails: see `raw`
+// above.
 [[nodiscard]] std::string ToText(std::span<const std::byte> message);
 
-// The bytes of one message (with its message header) for its line. Fields that the line does not
-// name are zero. Made for commands, but reads every message that ToText writes. kInvalidArgument
-// names the word that it did not understand.
+// Parses a line into one message (with its message header). Omitted fields are zero. Intended for
+// commands, but accepts everything that ToText writes. kInvalidArgument names the offending word.
 [[nodiscard]] Result<std::vector<std::byte>> CommandFromText(std::string_view line);
 
-// Compares only the fields that the line names. Empty: they are all equal; otherwise a sentence
-// about the first difference. kInvalidArgument: the line itself is wrong.
+// Compares only the fields that the line names. Returns a description of the first difference, or
+// an empty string if all match. kInvalidArgument: the line itself is invalid.
 [[nodiscard]] Result<std::string> DifferenceFromText(std::string_view line,
                                                      std::span<const std::byte> message);
 

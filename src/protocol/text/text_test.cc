@@ -14,7 +14,7 @@ std::string RoundTrip(std::string_view line) {
   return bytes ? ToText(*bytes) : bytes.error().message();
 }
 
-TEST(TextTest, CommandsComeBackAsTheyWereWritten) {
+TEST(TextTest, CommandsRoundTrip) {
   for (const char* line : {
            "new account=1 symbol=1 buy limit price=100 qty=5 gtc id=a",
            "new account=1 symbol=2 sell market quote=5 ioc stp=expire_both request=3:7 session=9 "
@@ -57,7 +57,7 @@ TEST(TextTest, NumbersMayBeGrouped) {
   EXPECT_EQ(RoundTrip("new price=1_000_000"), "new price=1000000");
 }
 
-TEST(TextTest, WhatIsNotUnderstoodIsNamed) {
+TEST(TextTest, ErrorsNameTheOffendingWord) {
   EXPECT_EQ(RoundTrip("newest price=1"), "'newest' is not a message, in: newest price=1");
   EXPECT_EQ(RoundTrip("new blue"), "'blue' is neither a value nor a key, in: new blue");
   EXPECT_EQ(RoundTrip("new prize=1"), "'prize' is not a key of this message, in: new prize=1");
@@ -77,7 +77,7 @@ TEST(TextTest, EveryCommandHasATextForm) {
 }
 
 // With a wrong offset, a key would show the value of another field.
-TEST(TextTest, FieldsAreTheCodecs) {
+TEST(TextTest, FieldOffsetsMatchTheCodecs) {
   std::byte buffer[512] = {};
   auto report = Encode<sbe::ExecutionReport>(buffer, sizeof(buffer));
   report.header().account(3).symbol(4).position(5);

@@ -42,27 +42,27 @@ std::string ToJson(const TransferList& list) {
 Result<TransferList> ParseTransferList(std::string_view json) {
   return ReadJson<TransferList>(
       json, "the list of transfers", [](JsonReader& from, TransferList& list) {
-        from.ForEach("clusters", [&](JsonReader& one) {
+        from.ForEach("clusters", [&](JsonReader& item) {
           ClusterPair& pair = list.clusters.emplace_back();
-          pair.cluster = one.Text("cluster");
-          one.Take("lastSent", pair.last_sent);
-          one.Take("settledSent", pair.settled_sent);
-          one.Take("lastReceived", pair.last_received);
-          one.Take("settledReceived", pair.settled_received);
-          one.Take("open", pair.open);
-          one.Take("refused", pair.refused);
+          pair.cluster = item.Text("cluster");
+          item.Take("lastSent", pair.last_sent);
+          item.Take("settledSent", pair.settled_sent);
+          item.Take("lastReceived", pair.last_received);
+          item.Take("settledReceived", pair.settled_received);
+          item.Take("open", pair.open);
+          item.Take("refused", pair.refused);
         });
-        from.ForEach("transfers", [&](JsonReader& one) {
+        from.ForEach("transfers", [&](JsonReader& item) {
           ListedTransfer& transfer = list.transfers.emplace_back();
-          transfer.cluster = one.Text("cluster");
-          transfer.number = static_cast<std::uint64_t>(one.Number("number"));
-          transfer.account = static_cast<std::uint64_t>(one.Number("accountId"));
-          one.Take("assetId", transfer.asset);
-          transfer.asset_name = one.Text("asset");
-          transfer.asset_scale = one.Number("scale");
-          transfer.amount = one.Number("units");
-          transfer.is_disabled = one.Flag("accountIsDisabled");
-          transfer.was_refused = one.Flag("wasRefused");
+          transfer.cluster = item.Text("cluster");
+          transfer.number = static_cast<std::uint64_t>(item.Number("number"));
+          transfer.account = static_cast<std::uint64_t>(item.Number("accountId"));
+          item.Take("assetId", transfer.asset);
+          transfer.asset_name = item.Text("asset");
+          transfer.asset_scale = item.Number("scale");
+          transfer.amount = item.Number("units");
+          transfer.is_disabled = item.Flag("accountIsDisabled");
+          transfer.was_refused = item.Flag("wasRefused");
         });
         list.more = from.Flag("more");
         return Status::Ok();
@@ -71,12 +71,12 @@ Result<TransferList> ParseTransferList(std::string_view json) {
 
 Result<std::vector<TransferResult>> ParseTransferResults(std::string_view json) {
   using Results = std::vector<TransferResult>;
-  return ReadJson<Results>(json, "the answer", [](JsonReader& from, Results& results) {
-    from.ForEach("results", [&](JsonReader& one) {
+  return ReadJson<Results>(json, "the response", [](JsonReader& from, Results& results) {
+    from.ForEach("results", [&](JsonReader& item) {
       TransferResult& result = results.emplace_back();
-      result.number = static_cast<std::uint64_t>(one.Number("number"));
-      one.Take("next", result.next);
-      result.state = one.Text("state");
+      result.number = static_cast<std::uint64_t>(item.Number("number"));
+      item.Take("next", result.next);
+      result.state = item.Text("state");
     });
     return Status::Ok();
   });

@@ -1,4 +1,5 @@
-// Transfers between clusters as JSON, as nodes and Coordinators exchange them: docs/openapi-admin.yaml.
+// The JSON that nodes and Coordinators exchange about transfers between clusters. See
+// docs/openapi-admin.yaml.
 #pragma once
 
 #include <cstdint>
@@ -10,9 +11,9 @@
 
 namespace lockstep {
 
-// The numbers of a cluster and another one. The schema's TransferPair describes the fields.
+// The transfer counters between this cluster and another. See TransferPair in the schema.
 struct ClusterPair {
-  std::string cluster;  // the other one
+  std::string cluster;  // the other cluster
   std::uint64_t last_sent = 0;
   std::uint64_t settled_sent = 0;
   std::uint64_t last_received = 0;
@@ -21,16 +22,16 @@ struct ClusterPair {
   std::uint32_t refused = 0;
 };
 
-// A transfer that is open on its source, or that this cluster has refused.
+// A transfer that is open on its source, or that this cluster has rejected.
 struct ListedTransfer {
-  std::string cluster;  // the other one
+  std::string cluster;  // the other cluster
   std::uint64_t number = 0;
   std::uint64_t account = 0;
   std::uint32_t asset = 0;
   std::string asset_name;
   std::int64_t asset_scale = 0;
   std::int64_t amount = 0;   // in the asset's smallest unit
-  bool is_disabled = false;  // the account
+  bool is_disabled = false;  // whether the account is disabled
   bool was_refused = false;
   std::int64_t sent_ns = 0;
 };
@@ -44,8 +45,8 @@ struct TransferList {
 [[nodiscard]] std::string ToJson(const TransferList& list);
 [[nodiscard]] Result<TransferList> ParseTransferList(std::string_view json);
 
-// What a cluster's log has answered. `state` is a name of the schema's TransferState; "REPEATED": the
-// same request was answered before, and its first answer is not known any more.
+// A cluster's response to a transfer command. `state` is a TransferState name from the schema, or
+// "REPEATED" for a duplicate request whose original response is no longer known.
 struct TransferResult {
   std::uint64_t number = 0;
   std::uint64_t next = 0;
