@@ -19,7 +19,7 @@ constexpr std::string_view kEnd = "\"}";
 constexpr std::size_t kHashDigits = 64;
 constexpr std::size_t kHashBytes = 32;
 
-std::string HashOf(std::string_view previous_hash, std::string_view body) {
+std::string ChainHash(std::string_view previous_hash, std::string_view body) {
   constexpr std::string_view kHex = "0123456789abcdef";
   std::array<unsigned char, kHashBytes> digest{};
   EVP_MD_CTX* const context = EVP_MD_CTX_new();
@@ -59,7 +59,7 @@ AuditLink AppendAuditLine(std::string& out, const AuditLink& previous, std::int6
   out.append(kNumber).append(std::to_string(link.number)).append(",\"time\":\"");
   AppendTime(out, wall_ns);
   out.append("\",").append(members);
-  link.hash = HashOf(previous.hash, std::string_view(out).substr(begin));
+  link.hash = ChainHash(previous.hash, std::string_view(out).substr(begin));
   out.append(kHash).append(link.hash).append(kEnd).push_back('\n');
   return link;
 }
@@ -85,7 +85,7 @@ Result<AuditLink> CheckAuditLine(std::string_view line, const AuditLink& previou
                    ": lines before it are missing or out of order");
   }
   link.hash = line.substr(body.size() + kHash.size(), kHashDigits);
-  if (link.hash != HashOf(previous.hash, body)) {
+  if (link.hash != ChainHash(previous.hash, body)) {
     return corrupt(
         "its hash does not match its text and the previous line: one of them was changed");
   }

@@ -1,11 +1,11 @@
-// The form of one line of the audit log, and the hash that links it to the line before.
+// The format of an audit log line, and the hash that chains it to the previous line.
 //
 //   {"number":7,"time":"2026-11-25T14:30:00.000123Z",<members>,"hash":"<64 hex digits>"}\n
 //
-// The hash is the SHA-256 of the previous line's hash, as its 64 digits (zeros for line 1),
-// followed by this line's bytes before `,"hash":`. So a line that was changed, removed or inserted
-// is found there or at the next line. Missing lines at the end of the file cannot be found this
-// way. Numbers begin at 1 and have no gaps. See docs/formats/audit.md.
+// The hash is the SHA-256 of the previous line's hash as 64 hex digits (zeros for line 1), followed
+// by this line's bytes up to `,"hash":`. A changed, removed or inserted line therefore breaks the
+// chain at that line or the next. The chain cannot detect lines missing from the end of the file.
+// Line numbers start at 1 and have no gaps. See docs/formats/audit.md.
 //
 // Threads: any; the functions have no state.
 #pragma once
@@ -27,8 +27,8 @@ struct AuditLink {
   friend bool operator==(const AuditLink&, const AuditLink&) = default;
 };
 
-// Longest line, including the newline. Members contain the parameters of one request, which the
-// HTTP parser limits to less.
+// The max line length, including the newline. A line holds the parameters of one request, which the
+// HTTP parser limits to less than this.
 inline constexpr std::size_t kMaxAuditLineBytes = std::size_t{64} << 10U;
 
 // Appends the next line to `out`. `members`: JSON members without braces, not empty, without
@@ -36,8 +36,8 @@ inline constexpr std::size_t kMaxAuditLineBytes = std::size_t{64} << 10U;
 AuditLink AppendAuditLine(std::string& out, const AuditLink& previous, std::int64_t wall_ns,
                           std::string_view members);
 
-// If `line` (without its newline) follows `previous`: the link after it. kCorruption says what is
-// wrong.
+// Verifies that `line` (without its newline) follows `previous`, and returns the new link.
+// kCorruption describes the mismatch.
 Result<AuditLink> CheckAuditLine(std::string_view line, const AuditLink& previous);
 
 }  // namespace lockstep

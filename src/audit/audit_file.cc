@@ -13,17 +13,16 @@ namespace lockstep {
 namespace {
 
 constexpr std::size_t kReadBytes = std::size_t{256} << 10U;
-// Reserve space in large pieces, so that not every line needs the system call.
-constexpr std::int64_t kReservePieceBytes = std::int64_t{64} << 10U;
+// Preallocate in large chunks, so that most lines need no fallocate call.
+constexpr std::int64_t kReserveChunkBytes = std::int64_t{64} << 10U;
 
 std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
 
-// Reads the lines from `offset` on and passes them, without their newlines, to `take(line, offset)`
-// until it returns false. Returns the bytes after the last newline, or part of a line that is too
-// long.
+// Passes each line from `offset` on, without its newline, to `visit(line, offset)` until that
+// returns false. Returns the bytes after the last newline, or the start of an overlong line.
 Result<std::string> ReadLines(int fd, const std::string& path, std::int64_t offset,
-                              const std::function<bool(std::string_view, std::int64_t)>& take) {
-  std::string held;  // the bytes from `offset` on
+                              const std::function<bool(std::string_view, std::int64_t)>& visit) {
+  std::string pending;  // the bytes from `offset` on
   std::string buffer(kReadBytes, '\0');
   for (std::int64_t next = offset;;) {
     const auto read = ReadAt(fd, path, std::as_writable_bytes(std::span(buffer)), next);
@@ -31,33 +30,33 @@ Result<std::string> ReadLines(int fd, const std::string& path, std::int64_t offs
       return std::unexpected(read.error());
     }
     if (*read == 0) {
-      return held;
+      return pending;
     }
     next += static_cast<std::int64_t>(*read);
-    held.append(buffer, 0, *read);
+    pending.append(buffer, 0, *read);
     std::size_t begin = 0;
-    for (std::size_t end = held.find('\n'); end != std::string::npos;
-         end = held.find('\n', begin)) {
-      const std::string_view line = std::string_view(held).substr(begin, end - begin);
-      if (!take(line, offset + static_cast<std::int64_t>(begin))) {
-        return held.substr(begin);
+    for (std::size_t end = pending.find('\n'); end != std::string::npos;
+         end = pending.find('\n', begin)) {
+      const std::string_view line = std::string_view(pending).substr(begin, end - begin);
+      if (!visit(line, offset + static_cast<std::int64_t>(begin))) {
+        return pending.substr(begin);
       }
       begin = end + 1;
     }
-    held.erase(0, begin);
+    pending.erase(0, begin);
     offset += static_cast<std::int64_t>(begin);
-    if (held.size() > kMaxAuditLineBytes) {
-      return held;
+    if (pending.size() > kMaxAuditLineBytes) {
+      return pending;
     }
   }
 }
 
-// Whether a crash can have left `tail` after the last durable line: part of a line, or blocks that
-// belong to the file although their bytes had not yet reached the disk.
+// Whether a crash could have left `tail` after the last durable line: a partial line, or blocks
+// that were allocated to the file before their data reached the disk.
 bool IsTorn(std::string_view tail) {
-  const bool is_part_of_a_line =
+  const bool is_partial_line =
       tail.size() < kMaxAuditLineBytes && tail.find('\n') == std::string_view::npos;
-  return is_part_of_a_line || tail.find('\0') != std::string_view::npos;
+  return is_partial_line || tail.find('\0') != std::string_view::npos;
 }
 
 Result<AuditScan> Scan(int fd, const std::string& path,
@@ -83,8 +82,8 @@ Result<AuditScan> Scan(int fd, const std::string& path,
     return std::unexpected(size.error());
   }
   scan.torn_bytes = *size - scan.good_bytes;
-  // Many lines become durable together, so more lines may follow a bad one. But a rest that is
-  // larger than one write cannot come from a crash.
+  // Lines are synced in batches, so more lines may follow a bad one. A crash damages only the last
+  // write, so only the first MiB of the tail is examined.
   std::string tail(
       static_cast<std::size_t>(std::min<std::int64_t>(scan.torn_bytes, std::int64_t{1} << 20U)),
       '\0');
@@ -182,7 +181,7 @@ Status AuditFile::Reserve(std::int64_t end) {
   if (end <= reserved_bytes_) {
     return Status::Ok();
   }
-  const std::int64_t wanted = end - bytes_ + kReservePieceBytes;
+  const std::int64_t wanted = end - bytes_ + kReserveChunkBytes;
   if (fallocate(fd_.get(), FALLOC_FL_KEEP_SIZE, bytes_, wanted) == 0) {
     reserved_bytes_ = bytes_ + wanted;
     return Status::Ok();
@@ -191,7 +190,7 @@ Status AuditFile::Reserve(std::int64_t end) {
     // The file system cannot reserve space: a full disk will be noticed when writing.
     return Status::Ok();
   }
-  // The remaining space may be enough for this line and its outcome.
+  // The remaining space may still be enough for this line and its outcome.
   const int error_number = errno;
   if (fallocate(fd_.get(), FALLOC_FL_KEEP_SIZE, bytes_, end - bytes_) == 0) {
     reserved_bytes_ = end;
@@ -200,9 +199,9 @@ Status AuditFile::Reserve(std::int64_t end) {
   return IoError(path_, "fallocate", error_number);
 }
 
-// The cut also changes the page with the last good line, so the sync writes that page again.
-Status AuditFile::Mend() {
-  if (is_mended_) {
+// Truncating also dirties the page with the last good line, so the sync rewrites that page.
+Status AuditFile::Repair() {
+  if (is_clean_) {
     return Status::Ok();
   }
   if (ftruncate(fd_.get(), bytes_) != 0) {
@@ -210,26 +209,26 @@ Status AuditFile::Mend() {
   }
   reserved_bytes_ = bytes_;
   Status synced = SyncData(fd_.get(), path_);
-  is_mended_ = synced.ok();
+  is_clean_ = synced.ok();
   return synced;
 }
 
 Status AuditFile::Append(std::string_view lines, const AuditLink& last,
                          std::int64_t reserve_bytes) {
-  if (Status mended = Mend(); !mended.ok()) {
-    return mended;
+  if (Status repaired = Repair(); !repaired.ok()) {
+    return repaired;
   }
   const std::int64_t end = bytes_ + static_cast<std::int64_t>(lines.size());
   if (Status status = Reserve(end + reserve_bytes); !status.ok()) {
     return status;
   }
   if (Status status = WriteAt(fd_.get(), path_, Bytes(lines), bytes_); !status.ok()) {
-    is_mended_ = ftruncate(fd_.get(), bytes_) == 0;
+    is_clean_ = ftruncate(fd_.get(), bytes_) == 0;
     reserved_bytes_ = bytes_;
     return status;
   }
   if (Status status = SyncData(fd_.get(), path_); !status.ok()) {
-    is_mended_ = false;
+    is_clean_ = false;
     return status;
   }
   std::uint64_t number = last_.number;

@@ -1,16 +1,15 @@
-// The file of the audit log: appends lines durably, reads them by number, and repairs the end after
-// a crash.
+// The audit log file: appends lines durably, reads them by number, and repairs a torn tail after a
+// crash.
 //
-// Opening the file checks every line. A crash can leave bytes after the last good line: an
-// incomplete line, or zeros that the disk had not yet replaced. These are moved to
-// `<path>.torn-<offset>`, and the file is cut there. Any other error is kCorruption, and nothing is
-// changed, because the file may be evidence.
+// Open verifies every line. A crash can leave a partial line, or zeros that the disk had not yet
+// overwritten, after the last good line. Open moves these bytes to `<path>.torn-<offset>` and
+// truncates the file. For any other damage it returns kCorruption and changes nothing, because the
+// file may be evidence.
 //
-// Half-failure: after a failed Append, incomplete lines are cut off again, so the file is as
-// before. After a failed fdatasync or cut it is unknown what the disk has after the last durable
-// line. The next Append then cuts the file there first, and writes nothing until that has
-// succeeded.
-// Threads: one at a time.
+// Partial failure: a failed Append truncates its incomplete lines, which restores the file. After a
+// failed fdatasync or truncation, the disk contents past the last durable line are unknown. The
+// next Append then truncates the file there first, and writes nothing until that succeeds.
+// Threads: not thread-safe.
 #pragma once
 
 #include <cstddef>
@@ -27,9 +26,9 @@
 namespace lockstep {
 
 struct AuditScan {
-  AuditLink last;               // of the last good line
-  std::int64_t good_bytes = 0;  // size up to its end, including the newline
-  std::int64_t torn_bytes = 0;  // bytes after that, which a crash has left
+  AuditLink last;               // link of the last good line
+  std::int64_t good_bytes = 0;  // offset just past that line's newline
+  std::int64_t torn_bytes = 0;  // length of the torn tail
 };
 
 // Checks the lines of an audit log without changing it. Calls `on_line(line, offset)` for each good
@@ -42,29 +41,29 @@ class AuditFile {
   // Creates the file if there is none. kIoError, kCorruption.
   static Result<AuditFile> Open(const std::string& path);
 
-  // Appends whole lines and makes them durable; `last` is the last of them. Also reserves
-  // `reserve_bytes` on the disk, so that the outcome that follows an intent has room on a full
-  // disk. kIoError: nothing was appended.
+  // Appends whole lines and makes them durable; `last` is the link of the final line. Also
+  // preallocates `reserve_bytes`, so that an intent's outcome fits even on a full disk. kIoError:
+  // nothing was appended.
   [[nodiscard]] Status Append(std::string_view lines, const AuditLink& last,
                               std::int64_t reserve_bytes);
 
-  // Up to `limit` lines, starting with number `from`.
+  // Returns up to `limit` lines, starting at line number `from`.
   [[nodiscard]] Result<std::vector<std::string>> Read(std::uint64_t from, std::size_t limit) const;
 
   [[nodiscard]] const AuditLink& last() const { return last_; }
   [[nodiscard]] const std::string& path() const { return path_; }
-  // Says in words what Open had to move away; empty: nothing.
+  // Describes the torn tail that Open moved aside; empty if there was none.
   [[nodiscard]] const std::string& torn_tail() const { return torn_tail_; }
 
  private:
   AuditFile(std::string path, FileDescriptor fd) : path_(std::move(path)), fd_(std::move(fd)) {}
   [[nodiscard]] Status SetTailAside(const AuditScan& scan);
   [[nodiscard]] Status Reserve(std::int64_t end);
-  // Cuts off whatever a failed Append may have left.
-  [[nodiscard]] Status Mend();
+  // Truncates whatever a failed Append may have left.
+  [[nodiscard]] Status Repair();
   void Index(std::uint64_t number, std::int64_t offset);
 
-  // The offset of every kIndexEvery-th line is remembered.
+  // The index holds the offset of every kIndexEvery-th line.
   static constexpr std::uint64_t kIndexEvery = 64;
 
   std::string path_;
@@ -74,7 +73,7 @@ class AuditFile {
   std::int64_t reserved_bytes_ = 0;
   std::vector<std::int64_t> index_;  // [i]: offset of line i * kIndexEvery + 1
   std::string torn_tail_;
-  bool is_mended_ = true;  // false: there may be bytes after bytes_
+  bool is_clean_ = true;  // false: there may be bytes after bytes_
 };
 
 }  // namespace lockstep

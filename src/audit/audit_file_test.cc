@@ -1,5 +1,5 @@
-// The file and its chain: appended lines can be read, changed lines are found, and the remains of a
-// crash are moved away.
+// Tests the audit file and its hash chain: reading lines back, detecting tampering, and moving a
+// torn tail aside.
 #include "audit/audit_file.h"
 
 #include <gmock/gmock.h>
@@ -58,7 +58,7 @@ TEST_F(AuditFileTest, ALineHasNumberTimeMembersAndHash) {
             "\"75e0b92237ca514f193fff324bc69e506c50e841f80f695060874bd126c6771c\"}\n");
 }
 
-TEST_F(AuditFileTest, ReadsBackByNumberAcrossOpenings) {
+TEST_F(AuditFileTest, ReadsByLineNumberAfterReopening) {
   Fill(200);
   Fill(100);
   const auto file = AuditFile::Open(path());
@@ -76,7 +76,7 @@ TEST_F(AuditFileTest, ReadsBackByNumberAcrossOpenings) {
   EXPECT_EQ(file->Read(5, 0)->size(), 0U);
 }
 
-TEST_F(AuditFileTest, EveryAlteredByteIsSeen) {
+TEST_F(AuditFileTest, DetectsEveryAlteredByte) {
   Fill(3);
   const std::string good = Text();
   const std::size_t second = good.find('\n') + 1;
@@ -91,7 +91,7 @@ TEST_F(AuditFileTest, EveryAlteredByteIsSeen) {
   }
 }
 
-TEST_F(AuditFileTest, ARemovedAMovedAndARepeatedLineAreSeen) {
+TEST_F(AuditFileTest, DetectsRemovedReorderedAndDuplicatedLines) {
   Fill(3);
   const std::string good = Text();
   const std::size_t second = good.find('\n') + 1;
@@ -110,7 +110,7 @@ TEST_F(AuditFileTest, ARemovedAMovedAndARepeatedLineAreSeen) {
   EXPECT_TRUE(OpenStatus().ok());
 }
 
-TEST_F(AuditFileTest, ALineOfAnotherChainIsSeen) {
+TEST_F(AuditFileTest, DetectsALineFromAnotherChain) {
   Fill(2);
   const std::string first_chain = Text();
   std::filesystem::remove(path());
@@ -124,7 +124,7 @@ TEST_F(AuditFileTest, ALineOfAnotherChainIsSeen) {
   EXPECT_THAT(OpenStatus().message(), HasSubstr("line 2: its hash does not match its text"));
 }
 
-TEST_F(AuditFileTest, ATornTailIsSetAsideWhereverItWasTorn) {
+TEST_F(AuditFileTest, MovesATornTailOfAnyLengthAside) {
   Fill(2);
   const std::string good = Text();
   const std::string last = good.substr(good.find('\n') + 1);
@@ -143,7 +143,7 @@ TEST_F(AuditFileTest, ATornTailIsSetAsideWhereverItWasTorn) {
   }
 }
 
-TEST_F(AuditFileTest, BlocksThatTheDiskHadNotGotAreATornTail) {
+TEST_F(AuditFileTest, TreatsUnwrittenBlocksAsATornTail) {
   Fill(2);
   const std::string good = Text();
   Rewrite(good + std::string(5'000, '\0'));
@@ -157,7 +157,7 @@ TEST_F(AuditFileTest, BlocksThatTheDiskHadNotGotAreATornTail) {
   EXPECT_TRUE(OpenStatus().ok());
 }
 
-TEST_F(AuditFileTest, LooksWithoutChanging) {
+TEST_F(AuditFileTest, ScanDoesNotModifyTheFile) {
   Fill(3);
   const std::string torn = Text() + "{\"number\":4,";
   Rewrite(torn);

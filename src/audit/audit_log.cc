@@ -10,11 +10,11 @@
 namespace lockstep {
 namespace {
 
-// How long an outcome waits before the next attempt to write it.
+// The interval between attempts to write a pending outcome.
 constexpr auto kRetryEvery = std::chrono::seconds(1);
-// More than any outcome needs: it contains numbers and a reason.
+// Enough for any outcome, which holds only numbers and a reason.
 constexpr std::int64_t kOutcomeBytes = 1'024;
-constexpr std::size_t kLineCostBytes = 256;
+constexpr std::size_t kLineOverheadBytes = 256;
 
 }  // namespace
 
@@ -38,21 +38,21 @@ AuditLog::~AuditLog() { Stop(); }
 void AuditLog::Stop() { EndThread(thread_, mutex_, stop_, wake_); }
 
 void AuditLog::Append(Kind kind, std::string members, Done done) {
-  Waiting line{
+  QueueItem line{
       .kind = kind, .members = std::move(members), .done = std::move(done), .read = nullptr};
-  const Status refusal = Take(line);
-  if (refusal.ok()) {
+  const Status status = Enqueue(line);
+  if (status.ok()) {
     wake_.notify_one();
     return;
   }
   failed_.fetch_add(1, std::memory_order_relaxed);
   if (line.done) {
-    line.done(std::unexpected(refusal));
+    line.done(std::unexpected(status));
   }
 }
 
-Status AuditLog::Take(Waiting& line) {
-  const std::size_t bytes = line.members.size() + kLineCostBytes;
+Status AuditLog::Enqueue(QueueItem& line) {
+  const std::size_t bytes = line.members.size() + kLineOverheadBytes;
   if (bytes > kMaxAuditLineBytes) {
     return {StatusCode::kInvalidArgument, "the line would be too long"};
   }
@@ -91,7 +91,7 @@ Status AuditLog::Problem() const {
   return problem_;
 }
 
-void AuditLog::NoteProblem(const Status& status) {
+void AuditLog::SetProblem(const Status& status) {
   const std::scoped_lock lock(mutex_);
   problem_ = status;
 }
@@ -106,7 +106,7 @@ void AuditLog::Run() {
       wake_.wait_for(lock, kRetryEvery, has_work);
     }
     const bool last_round = stop_;
-    std::deque<Waiting> batch = std::exchange(queue_, {});
+    std::deque<QueueItem> batch = std::exchange(queue_, {});
     queued_bytes_ = 0;
     lock.unlock();
     Write(std::move(batch));
@@ -117,23 +117,23 @@ void AuditLog::Run() {
   }
 }
 
-// All lines between two reads are written together.
-void AuditLog::Write(std::deque<Waiting> batch) {
-  std::vector<Waiting> lines;
-  for (Waiting& waiting : batch) {
-    if (!waiting.read) {
-      lines.push_back(std::move(waiting));
+// Writes all the lines between two reads as one batch.
+void AuditLog::Write(std::deque<QueueItem> batch) {
+  std::vector<QueueItem> lines;
+  for (QueueItem& item : batch) {
+    if (!item.read) {
+      lines.push_back(std::move(item));
       continue;
     }
     WriteLines(lines);
-    waiting.read();
+    item.read();
   }
   WriteLines(lines);
 }
 
-// Takes `lines`: when this returns, each one is durable, waits for the disk, or was refused.
-void AuditLog::WriteLines(std::vector<Waiting>& lines) {
-  std::vector<Waiting> batch = std::exchange(owed_, {});
+// Consumes `lines`. On return, each line is durable, pending a retry, or rejected.
+void AuditLog::WriteLines(std::vector<QueueItem>& lines) {
+  std::vector<QueueItem> batch = std::exchange(owed_, {});
   batch.insert(batch.end(), std::make_move_iterator(lines.begin()),
                std::make_move_iterator(lines.end()));
   lines.clear();
@@ -142,43 +142,43 @@ void AuditLog::WriteLines(std::vector<Waiting>& lines) {
   }
   std::uint64_t first = 0;
   Status status = TryAppend(batch, first);
-  std::vector<Waiting> refused;
+  std::vector<QueueItem> rejected;
   if (!status.ok()) {
     // Try the outcomes alone: they may fit without the other lines.
-    for (Waiting& waiting : batch) {
-      (waiting.kind == Kind::kOutcome ? owed_ : refused).push_back(std::move(waiting));
+    for (QueueItem& item : batch) {
+      (item.kind == Kind::kOutcome ? owed_ : rejected).push_back(std::move(item));
     }
     batch.clear();
-    if (!owed_.empty() && !refused.empty() && TryAppend(owed_, first).ok()) {
+    if (!owed_.empty() && !rejected.empty() && TryAppend(owed_, first).ok()) {
       batch = std::exchange(owed_, {});
     }
   }
-  NoteProblem(status);
-  failed_.fetch_add(refused.size(), std::memory_order_relaxed);
+  SetProblem(status);
+  failed_.fetch_add(rejected.size(), std::memory_order_relaxed);
   owed_count_.store(owed_.size(), std::memory_order_relaxed);
   lines_.store(file_.last().number, std::memory_order_relaxed);
-  for (const Waiting& waiting : batch) {
-    if (waiting.done) {
-      waiting.done(first);
+  for (const QueueItem& item : batch) {
+    if (item.done) {
+      item.done(first);
     }
     ++first;
   }
-  for (const Waiting& waiting : refused) {
-    if (waiting.done) {
-      waiting.done(std::unexpected(status));
+  for (const QueueItem& item : rejected) {
+    if (item.done) {
+      item.done(std::unexpected(status));
     }
   }
 }
 
-Status AuditLog::TryAppend(const std::vector<Waiting>& lines, std::uint64_t& first) {
+Status AuditLog::TryAppend(const std::vector<QueueItem>& lines, std::uint64_t& first) {
   std::string text;
   AuditLink link = file_.last();
   first = link.number + 1;
   std::int64_t without_outcome = intents_without_outcome_;
-  for (const Waiting& waiting : lines) {
-    link = AppendAuditLine(text, link, clock_.WallNs(), waiting.members);
-    without_outcome += waiting.kind == Kind::kIntent ? 1 : 0;
-    without_outcome -= waiting.kind == Kind::kOutcome ? 1 : 0;
+  for (const QueueItem& item : lines) {
+    link = AppendAuditLine(text, link, clock_.WallNs(), item.members);
+    without_outcome += item.kind == Kind::kIntent ? 1 : 0;
+    without_outcome -= item.kind == Kind::kOutcome ? 1 : 0;
   }
   Status status =
       file_.Append(text, link, std::max<std::int64_t>(without_outcome, 0) * kOutcomeBytes);

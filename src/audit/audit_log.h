@@ -1,16 +1,16 @@
-// The audit log for event loops. A loop passes lines on; a thread of the log makes them durable,
-// many with one fdatasync, and reports the result.
+// The audit log's interface for event loops. A loop queues lines; a writer thread makes them
+// durable in batches, with one fdatasync per batch, and reports the result.
 //
 // There are three kinds of lines:
-// - An intent is written before an act. If it cannot be made durable, it is not in the log, and the
-//   act must not be done.
-// - An outcome reports the result of the act. It is never dropped: if the disk is full it waits,
-//   and is written before any other line. Its room on the disk is reserved together with the
-//   intent, so that a full disk prevents the act and not the report.
-// - A note belongs to no act.
+// - An intent precedes an admin action. If it cannot be made durable, it is not in the log, and the
+//   action must not run.
+// - An outcome records the action's result. It is never dropped: on a full disk it stays pending
+//   and is written before any other line. Its disk space is reserved with the intent, so a full
+//   disk blocks the action, not the outcome.
+// - A note is not tied to an action.
 //
-// Limits: at most kMaxQueuedBytes wait; above that, all lines except outcomes are refused at once.
-// Threads: any. `done` is called on the log's thread and must not block it.
+// Limits: once kMaxQueuedBytes are queued, all lines except outcomes are rejected immediately.
+// Threads: any. `done` runs on the writer thread and must not block.
 #pragma once
 
 #include <atomic>
@@ -46,31 +46,31 @@ class AuditLog {
   AuditLog(const AuditLog&) = delete;
   AuditLog& operator=(const AuditLog&) = delete;
 
-  // Writes the waiting lines, if the disk accepts them, and ends the thread; `done` is not called
-  // afterwards. Idempotent. Call it from one thread, when no thread appends any more.
+  // Flushes the queued lines if the disk allows it, and stops the thread; `done` is not called
+  // afterwards. Idempotent. Call it from one thread, after all threads have stopped appending.
   void Stop();
 
-  // `members`: JSON members of the line without braces (audit_chain.h). `done` may be null. Refused
-  // at once: kInvalidArgument (too long), kUnavailable (too many lines wait).
+  // `members` holds the line's JSON members without braces (audit_chain.h). `done` may be null.
+  // Fails immediately with kInvalidArgument (line too long) or kUnavailable (queue full).
   void Append(Kind kind, std::string members, Done done);
 
-  // Up to `limit` lines starting with number `from`; from = 0: the newest ones. Includes all lines
-  // appended before.
+  // Reads up to `limit` lines, starting at line number `from`, or the newest lines if `from` is 0.
+  // Sees all lines appended before the call.
   void Read(std::uint64_t from, std::size_t limit, DoneReading done);
 
   struct Summary {
     std::uint64_t lines = 0;   // number of the last durable line
     std::uint64_t failed = 0;  // lines that could not be written
-    std::uint64_t owed = 0;    // outcomes that are not written yet because the disk refuses them
+    std::uint64_t owed = 0;    // outcomes still pending because of disk errors
   };
   [[nodiscard]] Summary GetSummary() const;
-  // Why lines cannot be written now; Ok: they can.
+  // Returns the error that currently prevents writing, or Ok.
   [[nodiscard]] Status Problem() const;
-  // Says in words what a crash had left in the file; empty: nothing.
+  // Describes the torn tail that a crash left in the file; empty if there was none.
   [[nodiscard]] const std::string& torn_tail() const { return torn_tail_; }
 
  private:
-  struct Waiting {
+  struct QueueItem {
     Kind kind;
     std::string members;  // for a line; otherwise `read` is set
     Done done;
@@ -78,26 +78,26 @@ class AuditLog {
   };
 
   AuditLog(AuditFile file, const Clock& clock);
-  // Adds the line to the queue. After an error `line` is unchanged.
-  [[nodiscard]] Status Take(Waiting& line);
+  // Adds the line to the queue. Leaves `line` unchanged on error.
+  [[nodiscard]] Status Enqueue(QueueItem& line);
   void Run();
-  void Write(std::deque<Waiting> batch);
-  void WriteLines(std::vector<Waiting>& lines);
-  [[nodiscard]] Status TryAppend(const std::vector<Waiting>& lines, std::uint64_t& first);
-  void NoteProblem(const Status& status);
+  void Write(std::deque<QueueItem> batch);
+  void WriteLines(std::vector<QueueItem>& lines);
+  [[nodiscard]] Status TryAppend(const std::vector<QueueItem>& lines, std::uint64_t& first);
+  void SetProblem(const Status& status);
 
-  AuditFile file_;  // used only by the log's thread
+  AuditFile file_;  // writer thread only
   const Clock& clock_;
   const std::string torn_tail_;
-  std::vector<Waiting> owed_;  // log's thread only: outcomes that the disk has not accepted yet
-  std::int64_t intents_without_outcome_ = 0;  // log's thread only
+  std::vector<QueueItem> owed_;               // writer thread only: outcomes that await a retry
+  std::int64_t intents_without_outcome_ = 0;  // writer thread only
   std::atomic<std::uint64_t> lines_;
   std::atomic<std::uint64_t> failed_{0};
   std::atomic<std::uint64_t> owed_count_{0};
 
   mutable std::mutex mutex_;  // guards the members below
   std::condition_variable wake_;
-  std::deque<Waiting> queue_;
+  std::deque<QueueItem> queue_;
   std::size_t queued_bytes_ = 0;
   Status problem_;
   bool stop_ = false;

@@ -1,4 +1,4 @@
-// The log's thread: order, durability before the report, full disks, limits.
+// Tests the writer thread: ordering, durability before the callback, full disks and limits.
 #include "audit/audit_log.h"
 
 #include <gmock/gmock.h>
@@ -20,7 +20,7 @@ namespace {
 using ::testing::HasSubstr;
 using Kind = AuditLog::Kind;
 
-constexpr auto kPatience = std::chrono::seconds(60);
+constexpr auto kTimeout = std::chrono::seconds(60);
 
 class AuditLogTest : public ::testing::Test {
  protected:
@@ -36,7 +36,7 @@ class AuditLogTest : public ::testing::Test {
     ASSERT_TRUE(log) << log.error().message();
     log_ = std::move(*log);
   }
-  // Mounts a separate file system of this size. False: only root may do this.
+  // Mounts a separate file system of this size. Returns false without root privileges.
   bool MountSmall(const char* size) {
     std::filesystem::create_directory(Small());
     mounted_ = mount("tmpfs", Small().c_str(), "tmpfs", 0, size) == 0;
@@ -52,23 +52,23 @@ class AuditLogTest : public ::testing::Test {
   }
   void FreeDisk() const { std::filesystem::remove(Small() + "/filler"); }
 
-  // Appends a line and waits for its number or the refusal.
+  // Appends a line and waits for its number or an error.
   Result<std::uint64_t> Append(Kind kind, const std::string& members) {
-    auto told = std::make_shared<std::promise<Result<std::uint64_t>>>();
-    auto result = told->get_future();
+    auto promise = std::make_shared<std::promise<Result<std::uint64_t>>>();
+    auto result = promise->get_future();
     log_->Append(kind, members,
-                 [told](const Result<std::uint64_t>& number) { told->set_value(number); });
-    if (result.wait_for(kPatience) != std::future_status::ready) {
-      return Error(StatusCode::kUnavailable, "nothing was said of the line");
+                 [promise](const Result<std::uint64_t>& number) { promise->set_value(number); });
+    if (result.wait_for(kTimeout) != std::future_status::ready) {
+      return Error(StatusCode::kUnavailable, "timed out waiting for the callback");
     }
     return result.get();
   }
   std::vector<std::string> Lines() {
-    std::promise<std::vector<std::string>> told;
+    std::promise<std::vector<std::string>> promise;
     log_->Read(1, 100'000, [&](const Result<std::vector<std::string>>& lines) {
-      told.set_value(lines.value_or(std::vector<std::string>{}));
+      promise.set_value(lines.value_or(std::vector<std::string>{}));
     });
-    return told.get_future().get();
+    return promise.get_future().get();
   }
   [[nodiscard]] std::uint64_t LinesOnDisk(const std::string& directory) const {
     std::uint64_t count = 0;
@@ -84,7 +84,7 @@ class AuditLogTest : public ::testing::Test {
   bool mounted_ = false;
 };
 
-TEST_F(AuditLogTest, TellsTheNumberWhenTheLineIsOnDisk) {
+TEST_F(AuditLogTest, ReportsTheLineNumberOnceDurable) {
   Open(directory_.path());
   EXPECT_EQ(Append(Kind::kIntent, "\"kind\":\"INTENT\"").value_or(0), 1U);
   EXPECT_EQ(LinesOnDisk(directory_.path()), 1U);
@@ -92,7 +92,7 @@ TEST_F(AuditLogTest, TellsTheNumberWhenTheLineIsOnDisk) {
   EXPECT_EQ(LinesOnDisk(directory_.path()), 2U);
 }
 
-TEST_F(AuditLogTest, KeepsTheOrderOfItsCallersAndReadsBehindThem) {
+TEST_F(AuditLogTest, PreservesOrderAndReadsSeeEarlierAppends) {
   Open(directory_.path());
   for (int i = 0; i < 2'000; ++i) {
     log_->Append(Kind::kNote, "\"value\":" + std::to_string(i), nullptr);
@@ -105,7 +105,7 @@ TEST_F(AuditLogTest, KeepsTheOrderOfItsCallersAndReadsBehindThem) {
   }
 }
 
-TEST_F(AuditLogTest, WritesWhatWaitsAtItsEnd) {
+TEST_F(AuditLogTest, FlushesQueuedLinesOnShutdown) {
   Open(directory_.path());
   for (int i = 0; i < 1'000; ++i) {
     log_->Append(Kind::kNote, "\"value\":1", nullptr);
@@ -114,17 +114,17 @@ TEST_F(AuditLogTest, WritesWhatWaitsAtItsEnd) {
   EXPECT_EQ(LinesOnDisk(directory_.path()), 1'000U);
 }
 
-TEST_F(AuditLogTest, RefusesALineThatIsTooLong) {
+TEST_F(AuditLogTest, RejectsALineThatIsTooLong) {
   Open(directory_.path());
-  const auto refused = Append(Kind::kNote, std::string(kMaxAuditLineBytes, 'x'));
-  ASSERT_FALSE(refused);
-  EXPECT_EQ(refused.error().code(), StatusCode::kInvalidArgument);
+  const auto rejected = Append(Kind::kNote, std::string(kMaxAuditLineBytes, 'x'));
+  ASSERT_FALSE(rejected);
+  EXPECT_EQ(rejected.error().code(), StatusCode::kInvalidArgument);
   EXPECT_EQ(Append(Kind::kNote, "\"value\":1").value_or(0), 1U);
 }
 
-TEST_F(AuditLogTest, AFullDiskRefusesIntentsAndStillTakesTheOutcomesOfEarlierOnes) {
+TEST_F(AuditLogTest, FullDiskRejectsIntentsButAcceptsEarlierOutcomes) {
   if (!MountSmall("size=1m")) {
-    GTEST_SKIP() << "only root may mount the small file system that is to be filled";
+    GTEST_SKIP() << "only root may mount the small file system that this test fills";
   }
   Open(Small());
   constexpr std::uint64_t kIntents = 200;
@@ -132,7 +132,7 @@ TEST_F(AuditLogTest, AFullDiskRefusesIntentsAndStillTakesTheOutcomesOfEarlierOne
     ASSERT_EQ(Append(Kind::kIntent, "\"kind\":\"INTENT\"").value_or(0), i);
   }
   FillDisk();
-  // The reserved room is used first. Then intents are refused.
+  // Intents use up the preallocated space first, and are then rejected.
   Result<std::uint64_t> last(0);
   std::uint64_t more = 0;
   while ((last = Append(Kind::kIntent, "\"kind\":\"INTENT\""))) {
@@ -147,7 +147,7 @@ TEST_F(AuditLogTest, AFullDiskRefusesIntentsAndStillTakesTheOutcomesOfEarlierOne
     ASSERT_EQ(
         Append(Kind::kOutcome, "\"kind\":\"DONE\",\"intent\":" + std::to_string(i)).value_or(0),
         intents + i)
-        << "an outcome found no room";
+        << "no disk space for an outcome";
   }
   FreeDisk();
   EXPECT_EQ(Append(Kind::kIntent, "\"kind\":\"INTENT\"").value_or(0), 2 * intents + 1);
@@ -155,21 +155,21 @@ TEST_F(AuditLogTest, AFullDiskRefusesIntentsAndStillTakesTheOutcomesOfEarlierOne
   EXPECT_EQ(LinesOnDisk(Small()), 2 * intents + 1);
 }
 
-TEST_F(AuditLogTest, AnOutcomeThatFindsNoRoomWaitsForIt) {
+TEST_F(AuditLogTest, OutcomeIsRetriedUntilSpaceIsFree) {
   if (!MountSmall("size=1m")) {
-    GTEST_SKIP() << "only root may mount the small file system that is to be filled";
+    GTEST_SKIP() << "only root may mount the small file system that this test fills";
   }
   Open(Small());
   FillDisk();
-  auto told = std::make_shared<std::promise<std::uint64_t>>();
-  auto number = told->get_future();
-  // An outcome for which no room was reserved.
+  auto promise = std::make_shared<std::promise<std::uint64_t>>();
+  auto number = promise->get_future();
+  // An outcome without reserved space.
   log_->Append(Kind::kOutcome, "\"kind\":\"DONE\",\"intent\":7",
-               [told](const Result<std::uint64_t>& at) { told->set_value(at.value_or(0)); });
+               [promise](const Result<std::uint64_t>& at) { promise->set_value(at.value_or(0)); });
   EXPECT_FALSE(Append(Kind::kIntent, "\"kind\":\"INTENT\""));
   EXPECT_EQ(log_->GetSummary().owed, 1U);
   FreeDisk();
-  ASSERT_EQ(number.wait_for(kPatience), std::future_status::ready);
+  ASSERT_EQ(number.wait_for(kTimeout), std::future_status::ready);
   EXPECT_EQ(number.get(), 1U);
   EXPECT_EQ(log_->GetSummary().owed, 0U);
   EXPECT_EQ(Append(Kind::kIntent, "\"kind\":\"INTENT\"").value_or(0), 2U);

@@ -1,4 +1,4 @@
-// A disk fails a sync and works again later: acts are refused only in between.
+// A disk fails a sync and later recovers: appends fail only during the outage.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/syscall.h>
@@ -17,7 +17,7 @@ namespace {
 std::atomic<bool> disk_fails{false};
 }  // namespace
 
-// Replaces the C library's function in this whole program.
+// Overrides the C library's fdatasync for the whole test binary.
 extern "C" int fdatasync(int fd) {
   if (disk_fails) {
     errno = EIO;
@@ -36,7 +36,7 @@ Status AppendNote(AuditFile& file, int value) {
   return file.Append(line, link, 0);
 }
 
-TEST(AuditSyncTest, GoesOnWhenTheDiskWorksAgain) {
+TEST(AuditSyncTest, ResumesWhenTheDiskRecovers) {
   const TemporaryDirectory directory;
   auto file = AuditFile::Open(directory.Path("audit.log"));
   ASSERT_TRUE(file) << file.error().message();

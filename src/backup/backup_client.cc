@@ -29,21 +29,21 @@ namespace {
 
 constexpr std::int64_t kTimeoutMs = 10'000;
 constexpr std::uint32_t kRecvWindowMs = 10'000;
-constexpr std::int64_t kPatienceNs = 30 * kNsPerSecond;
+constexpr std::int64_t kRetryTimeoutNs = 30 * kNsPerSecond;
 constexpr auto kPause = std::chrono::milliseconds(100);
 constexpr const char* kBackupPath = "/cluster/v1/backup";
 constexpr const char* kDataPath = "/cluster/v1/backup/data";
 constexpr const char* kEndPath = "/cluster/v1/backup/end";
 
-// The reason in the node's error answer.
-std::string RefusalOf(const std::string& body) {
+// Extracts the reason from the node's error response.
+std::string ErrorMessage(const std::string& body) {
   rapidjson::Document document;
   document.Parse(body.data(), body.size());
   std::string text = JsonReader(document).Text("msg");
   return text.empty() ? body : text;
 }
 
-Status CheckRoom(const std::string& directory, std::int64_t needed_bytes) {
+Status CheckFreeSpace(const std::string& directory, std::int64_t needed_bytes) {
   constexpr std::int64_t kMebibyte = 1 << 20;
   std::error_code error;
   const auto space = std::filesystem::space(directory, error);
@@ -62,12 +62,12 @@ Status CheckRoom(const std::string& directory, std::int64_t needed_bytes) {
 BackupClient::BackupClient(const std::string& address, Credentials credentials)
     : address_(address), credentials_(std::move(credentials)), client_(address) {}
 
-Result<std::string> BackupClient::Ask(RestMethod method, const std::string& path,
-                                      const RestParameters& parameters) {
+Result<std::string> BackupClient::Request(RestMethod method, const std::string& path,
+                                          const RestParameters& parameters) {
   const SystemClock clock;
-  const std::int64_t deadline_ns = clock.MonotonicNs() + kPatienceNs;
+  const std::int64_t deadline_ns = clock.MonotonicNs() + kRetryTimeoutNs;
   for (;;) {
-    // Sign each attempt again: the time stamp expires before the retries end.
+    // Sign each attempt again: the timestamp expires before the retries end.
     auto response = client_.Send(MakeSignedRequest(method, path, parameters, credentials_,
                                                    clock.WallNs() / kNsPerUs, kRecvWindowMs),
                                  kTimeoutMs);
@@ -75,11 +75,12 @@ Result<std::string> BackupClient::Ask(RestMethod method, const std::string& path
       return std::move(response->body);
     }
     if (response && response->IsDefinite()) {
-      return Error(StatusCode::kUnavailable, address_ + ": " + RefusalOf(response->body));
+      return Error(StatusCode::kUnavailable, address_ + ": " + ErrorMessage(response->body));
     }
     if (clock.MonotonicNs() >= deadline_ns) {
-      return response ? Error(StatusCode::kUnavailable, address_ + ": " + RefusalOf(response->body))
-                      : std::unexpected(response.error());
+      return response
+                 ? Error(StatusCode::kUnavailable, address_ + ": " + ErrorMessage(response->body))
+                 : std::unexpected(response.error());
     }
     std::this_thread::sleep_for(kPause);
   }
@@ -87,7 +88,7 @@ Result<std::string> BackupClient::Ask(RestMethod method, const std::string& path
 
 Result<BackupManifest> BackupClient::AwaitManifest() {
   for (;;) {
-    const auto response = Ask(RestMethod::kGet, kBackupPath, {});
+    const auto response = Request(RestMethod::kGet, kBackupPath, {});
     if (!response) {
       return std::unexpected(response.error());
     }
@@ -121,7 +122,7 @@ Status BackupClient::FetchFile(const std::string& directory, const BackupFile& f
     RestParameters parameters;
     parameters.Add("file", file.name);
     parameters.Add("offset", static_cast<std::uint64_t>(offset));
-    const auto bytes = Ask(RestMethod::kGet, kDataPath, parameters);
+    const auto bytes = Request(RestMethod::kGet, kDataPath, parameters);
     if (!bytes) {
       return bytes.error();
     }
@@ -136,22 +137,23 @@ Status BackupClient::FetchFile(const std::string& directory, const BackupFile& f
     offset += static_cast<std::int64_t>(part.size());
     on_bytes(static_cast<std::int64_t>(part.size()));
   }
-  return checksum == file.crc32c ? Status::Ok()
-                                 : Status(StatusCode::kCorruption,
-                                          file.name + ": was changed on the way from " + address_);
+  return checksum == file.crc32c
+             ? Status::Ok()
+             : Status(StatusCode::kCorruption,
+                      file.name + ": was corrupted in transit from " + address_);
 }
 
 Result<BackupManifest> BackupClient::Fetch(const std::string& directory, const Progress& progress) {
-  if (const auto begun = Ask(RestMethod::kPost, kBackupPath, {}); !begun) {
-    return std::unexpected(begun.error());
+  if (const auto started = Request(RestMethod::kPost, kBackupPath, {}); !started) {
+    return std::unexpected(started.error());
   }
   auto manifest = AwaitManifest();
   if (!manifest) {
     return manifest;
   }
   const std::int64_t total = manifest->TotalBytes();
-  if (Status room = CheckRoom(directory, total); !room.ok()) {
-    return std::unexpected(room);
+  if (Status space = CheckFreeSpace(directory, total); !space.ok()) {
+    return std::unexpected(space);
   }
   std::int64_t done = 0;
   for (const BackupFile& file : manifest->files) {
@@ -163,8 +165,8 @@ Result<BackupManifest> BackupClient::Fetch(const std::string& directory, const P
       return std::unexpected(fetched);
     }
   }
-  // An error does not matter: the node removes its copy when nobody has asked for it for a while.
-  [[maybe_unused]] const auto ended = Ask(RestMethod::kPost, kEndPath, {});
+  // Ignore errors: the node deletes its copy anyway after a period without requests.
+  [[maybe_unused]] const auto ended = Request(RestMethod::kPost, kEndPath, {});
   return manifest;
 }
 

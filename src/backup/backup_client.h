@@ -1,8 +1,8 @@
-// Asks a running node to make a copy of itself, and downloads the copy over the node's HTTP port.
+// Requests a backup from a running node and downloads it over the node's HTTP port.
 //
-// The node continues to serve. A failed request is repeated for half a minute. After that the
-// download fails, and `directory` contains no manifest, so it is not a backup.
-// Threads: one caller at a time.
+// The node keeps serving meanwhile. A failed request is retried for 30 s. After that the download
+// fails and leaves `directory` without a manifest, so it does not count as a backup.
+// Threads: not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -21,19 +21,19 @@ class BackupClient {
  public:
   using Progress = std::function<void(std::int64_t done_bytes, std::int64_t total_bytes)>;
 
-  // `address`: host:port of the node. The API key needs the permission ADMIN.
+  // `address` is the node's host:port. The API key needs the ADMIN permission.
   BackupClient(const std::string& address, Credentials credentials);
 
-  // Fills `directory`, which must exist and be empty, and checks each file. Returns the manifest,
-  // but does not write it.
-  // Errors: those of RestClient; kUnavailable with the node's reason if it refuses; kCorruption if
-  // bytes changed on the way; kIoError before the download starts if the disk is too full.
+  // Downloads into `directory`, which must exist and be empty, and verifies each file. Returns the
+  // manifest but does not write it.
+  // Errors: any RestClient error; kUnavailable with the node's reason if it rejects the request;
+  // kCorruption on a checksum mismatch; kIoError, before downloading, if disk space is short.
   [[nodiscard]] Result<BackupManifest> Fetch(const std::string& directory,
                                              const Progress& progress);
 
  private:
-  [[nodiscard]] Result<std::string> Ask(RestMethod method, const std::string& path,
-                                        const RestParameters& parameters);
+  [[nodiscard]] Result<std::string> Request(RestMethod method, const std::string& path,
+                                            const RestParameters& parameters);
   [[nodiscard]] Result<BackupManifest> AwaitManifest();
   [[nodiscard]] Status FetchFile(const std::string& directory, const BackupFile& file,
                                  const std::function<void(std::int64_t)>& on_bytes);

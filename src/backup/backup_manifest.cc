@@ -27,7 +27,7 @@ namespace {
 constexpr std::int64_t kVersion = 1;
 constexpr std::size_t kReadBytes = std::size_t{1} << 20U;
 
-// A manifest comes from another machine, so its names must stay below the directory.
+// A manifest comes from another machine, so its paths must not escape the directory.
 bool StaysInside(const std::string& name) {
   const std::filesystem::path path(name);
   return !name.empty() && path.is_relative() &&

@@ -1,7 +1,7 @@
 // The list of the files in a backup: docs/formats/backup.md.
 //
 // The manifest is written last: a directory without it is not a backup.
-// Threads: any; only one writer for each directory.
+// Threads: any; only one writer per directory.
 #pragma once
 
 #include <cstdint>
@@ -24,11 +24,10 @@ struct BackupFile {
 };
 
 struct BackupManifest {
-  std::int64_t position = 0;  // in the log: the backup contains everything up to here
+  std::int64_t position = 0;  // the backup covers the log up to this position
   std::int64_t made_ns = 0;   // wall clock
-  std::string origin{};       // for people: what was copied
-  // Used while the backup is taken in: moves the replaced data to DATA/evidence instead of removing
-  // them.
+  std::string origin{};       // human-readable description of the source
+  // Used during a restore: if true, the replaced data is moved to DATA/evidence, not deleted.
   bool keeps_old = false;
   std::vector<BackupFile> files{};
 
@@ -36,13 +35,13 @@ struct BackupManifest {
 };
 
 [[nodiscard]] std::string ToJson(const BackupManifest& manifest);
-// kCorruption: the text is not a manifest, or a name leads out of the backup.
+// kCorruption: the text is not a manifest, or a path escapes the backup directory.
 [[nodiscard]] Result<BackupManifest> ParseBackupManifest(std::string_view json);
 
 // Lists all files below `directory`, sorted by name, and computes their checksums. kIoError.
 [[nodiscard]] Result<std::vector<BackupFile>> ListBackupFiles(const std::string& directory);
 
-// Reads every file again. kCorruption: a file is missing or has changed; the message names it.
+// Rereads and verifies every file. kCorruption names a file that is missing or has changed.
 [[nodiscard]] Status CheckBackupFiles(const std::string& directory, const BackupManifest& manifest);
 
 // kNotFound: there is no manifest, so the directory is not a backup, or an unfinished one.

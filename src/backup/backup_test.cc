@@ -1,4 +1,4 @@
-// A backup's files are checked, and a node's directory takes in either the whole backup or nothing.
+// Tests that backup files are verified, and that a restore is all or nothing.
 
 #include <gtest/gtest.h>
 #include <sys/syscall.h>
@@ -26,7 +26,7 @@ std::string synced_directory;
 
 }  // namespace
 
-// Replaces the function of the C library.
+// Overrides the C library's syncfs.
 extern "C" int syncfs(int fd) noexcept {
   synced_with_manifest.push_back(std::filesystem::exists(synced_directory + "/backup.json"));
   return static_cast<int>(syscall(SYS_syncfs, fd));
@@ -53,7 +53,7 @@ class BackupDirectoryTest : public ::testing::Test {
     return {std::istreambuf_iterator<char>(file), {}};
   }
 
-  // A backup without a log, like the one from which an exchange becomes a cluster.
+  // Creates a backup without a log, like one that converts a standalone exchange to a cluster.
   BackupManifest MakeBackup() {
     Write(backup() + "/history/CURRENT", "rows");
     Write(backup() + "/snapshots/1.snapshot", "state");
@@ -69,10 +69,10 @@ class BackupDirectoryTest : public ::testing::Test {
     Write(data() + "/archive/0-0.rec", "old log");
     Write(data() + "/snapshots/0.snapshot", "old state");
     Write(data() + "/first-rules", "1\n");
-    Write(data() + "/audit.log", "deeds");
+    Write(data() + "/audit.log", "actions");
   }
 
-  void ExpectTakenIn() {
+  void ExpectRestored() {
     EXPECT_EQ(Read(data() + "/history/CURRENT"), "rows");
     EXPECT_EQ(Read(data() + "/snapshots/1.snapshot"), "state");
     EXPECT_EQ(Read(data() + "/log-base"), "7\n");
@@ -80,14 +80,14 @@ class BackupDirectoryTest : public ::testing::Test {
     EXPECT_FALSE(fs::exists(data() + "/snapshots/0.snapshot"));
     EXPECT_FALSE(fs::exists(data() + "/first-rules")) << "the other cluster may be older";
     EXPECT_FALSE(fs::exists(data() + "/incoming"));
-    EXPECT_EQ(Read(data() + "/audit.log"), "deeds") << "belongs to the node";
+    EXPECT_EQ(Read(data() + "/audit.log"), "actions") << "belongs to the node";
   }
 
  private:
   const TemporaryDirectory directory_;
 };
 
-TEST_F(BackupDirectoryTest, ManifestSurvivesTheWay) {
+TEST_F(BackupDirectoryTest, ManifestRoundTrips) {
   const BackupManifest manifest = MakeBackup();
   ASSERT_EQ(manifest.files.size(), 3U);
   EXPECT_EQ(manifest.files.front().name, "history/CURRENT");
@@ -98,7 +98,7 @@ TEST_F(BackupDirectoryTest, ManifestSurvivesTheWay) {
   EXPECT_TRUE(CheckBackupFiles(backup(), *read).ok());
 }
 
-TEST_F(BackupDirectoryTest, ManifestThatLeadsOutsideIsRefused) {
+TEST_F(BackupDirectoryTest, RejectsManifestWithPathTraversal) {
   for (const char* name : {"../keys/master.key", "/etc/passwd", "history/../../x", "", "."}) {
     const BackupManifest manifest{.files = {{.name = name, .bytes = 1, .crc32c = 1}}};
     EXPECT_FALSE(ParseBackupManifest(ToJson(manifest))) << name;
@@ -107,50 +107,50 @@ TEST_F(BackupDirectoryTest, ManifestThatLeadsOutsideIsRefused) {
   EXPECT_EQ(ParseBackupManifest(R"({"version":2})").error().code(), StatusCode::kUnimplemented);
 }
 
-// Otherwise a loss of power could leave a reported backup with incomplete files.
-TEST_F(BackupDirectoryTest, FilesAreOnDiskBeforeTheManifestSaysSo) {
+// Otherwise a power failure could leave a supposedly complete backup with incomplete files.
+TEST_F(BackupDirectoryTest, SyncsFilesBeforeWritingTheManifest) {
   synced_directory = backup();
   synced_with_manifest.clear();
   MakeBackup();
   EXPECT_EQ(synced_with_manifest, std::vector<bool>{false});
 }
 
-TEST_F(BackupDirectoryTest, DirectoryWithoutManifestIsNoBackup) {
+TEST_F(BackupDirectoryTest, DirectoryWithoutManifestIsNotABackup) {
   Write(backup() + "/history/CURRENT", "rows");
   EXPECT_EQ(ReadBackupManifest(backup()).error().code(), StatusCode::kNotFound);
 }
 
-TEST_F(BackupDirectoryTest, ChangedByteIsFoundAndNothingIsReplaced) {
+TEST_F(BackupDirectoryTest, DetectsCorruptionAndReplacesNothing) {
   const BackupManifest manifest = MakeBackup();
   FillData();
   Write(backup() + "/snapshots/1.snapshot", "stale");
-  const Status taken = TakeInCopy(backup(), manifest, data(), true);
-  EXPECT_EQ(taken.code(), StatusCode::kCorruption);
-  EXPECT_TRUE(taken.message().contains("snapshots/1.snapshot")) << taken.message();
+  const Status restored = TakeInCopy(backup(), manifest, data(), true);
+  EXPECT_EQ(restored.code(), StatusCode::kCorruption);
+  EXPECT_TRUE(restored.message().contains("snapshots/1.snapshot")) << restored.message();
   EXPECT_EQ(Read(data() + "/archive/0-0.rec"), "old log");
   const auto finished = FinishTakingIn(data());
   ASSERT_TRUE(finished);
-  EXPECT_FALSE(*finished) << "there is no complete backup to take in";
+  EXPECT_FALSE(*finished) << "there is no complete backup to restore";
 }
 
-TEST_F(BackupDirectoryTest, LogOfANodeIsReplacedOnlyWhenAsked) {
+TEST_F(BackupDirectoryTest, ReplacesAnExistingLogOnlyOnRequest) {
   const BackupManifest manifest = MakeBackup();
   FillData();
   EXPECT_EQ(TakeInCopy(backup(), manifest, data(), false).code(), StatusCode::kAlreadyExists);
   EXPECT_EQ(Read(data() + "/archive/0-0.rec"), "old log");
-  const Status taken = TakeInCopy(backup(), manifest, data(), true);
-  EXPECT_TRUE(taken.ok()) << taken.message();
-  ExpectTakenIn();
+  const Status restored = TakeInCopy(backup(), manifest, data(), true);
+  EXPECT_TRUE(restored.ok()) << restored.message();
+  ExpectRestored();
 }
 
-TEST_F(BackupDirectoryTest, ExchangeIsNeverReplaced) {
+TEST_F(BackupDirectoryTest, NeverReplacesAStandaloneExchange) {
   const BackupManifest manifest = MakeBackup();
   Write(data() + "/journal/0.log", "trades");
   EXPECT_EQ(TakeInCopy(backup(), manifest, data(), true).code(), StatusCode::kInvalidArgument);
   EXPECT_EQ(Read(data() + "/journal/0.log"), "trades");
 }
 
-TEST_F(BackupDirectoryTest, WhatCameInPartChangesNothing) {
+TEST_F(BackupDirectoryTest, PartialDownloadChangesNothing) {
   FillData();
   Write(data() + "/incoming/history/CURRENT", "ro");
   const auto finished = FinishTakingIn(data());
@@ -159,10 +159,10 @@ TEST_F(BackupDirectoryTest, WhatCameInPartChangesNothing) {
   EXPECT_EQ(Read(data() + "/archive/0-0.rec"), "old log");
   const BackupManifest manifest = MakeBackup();
   EXPECT_TRUE(TakeInCopy(backup(), manifest, data(), true).ok());
-  ExpectTakenIn();
+  ExpectRestored();
 }
 
-// Interrupted after any step that changes something, the replacement is finished by the next start.
+// The next start completes a restore that was interrupted after any step.
 TEST_F(BackupDirectoryTest, InterruptedReplacementIsFinished) {
   const BackupManifest manifest = MakeBackup();
   const std::string incoming = data() + "/incoming";
@@ -189,12 +189,12 @@ TEST_F(BackupDirectoryTest, InterruptedReplacementIsFinished) {
     const auto finished = FinishTakingIn(data());
     ASSERT_TRUE(finished) << finished.error().message();
     EXPECT_TRUE(*finished);
-    ExpectTakenIn();
+    ExpectRestored();
   }
 }
 
-// As above. Each part of the old data is also kept, whenever the replacement was interrupted.
-TEST_F(BackupDirectoryTest, ReplacedDataAreKeptAsEvidence) {
+// As above, but every part of the old data is also kept, wherever the restore was interrupted.
+TEST_F(BackupDirectoryTest, ReplacedDataIsKeptAsEvidence) {
   BackupManifest manifest = MakeBackup();
   const std::string incoming = data() + "/incoming";
   const std::string evidence = data() + "/" + kEvidenceName;
@@ -224,14 +224,14 @@ TEST_F(BackupDirectoryTest, ReplacedDataAreKeptAsEvidence) {
     const auto finished = FinishTakingIn(data());
     ASSERT_TRUE(finished) << finished.error().message();
     EXPECT_TRUE(*finished);
-    ExpectTakenIn();
+    ExpectRestored();
     EXPECT_EQ(Read(evidence + "/archive/0-0.rec"), "old log");
     EXPECT_EQ(Read(evidence + "/snapshots/0.snapshot"), "old state");
     fs::remove_all(data() + "/history");
   }
 }
 
-TEST_F(BackupDirectoryTest, NewEvidenceTakesThePlaceOfTheOld) {
+TEST_F(BackupDirectoryTest, NewEvidenceReplacesOldEvidence) {
   const BackupManifest manifest = MakeBackup();
   for (const char* log : {"first", "second"}) {
     FillData();
@@ -241,9 +241,9 @@ TEST_F(BackupDirectoryTest, NewEvidenceTakesThePlaceOfTheOld) {
     fs::copy(backup(), data() + "/incoming",
              fs::copy_options::recursive | fs::copy_options::overwrite_existing);
     fs::remove(data() + "/incoming/backup.json");
-    const Status taken = TakeIn(data(), manifest, OldData::kKeepAsEvidence);
-    ASSERT_TRUE(taken.ok()) << taken.message();
-    ExpectTakenIn();
+    const Status restored = TakeIn(data(), manifest, OldData::kKeepAsEvidence);
+    ASSERT_TRUE(restored.ok()) << restored.message();
+    ExpectRestored();
     EXPECT_EQ(Read(data() + "/evidence/archive/0-0.rec"), log);
     EXPECT_TRUE(Read(data() + "/evidence/alarm.json").contains("all statuses"));
   }
@@ -253,7 +253,7 @@ TEST_F(BackupDirectoryTest, NewEvidenceTakesThePlaceOfTheOld) {
   EXPECT_EQ(record->healed, 2);
 }
 
-TEST_F(BackupDirectoryTest, WhatIsLeftOfTheDataCanBeSetAside) {
+TEST_F(BackupDirectoryTest, RemainingDataCanBeSetAside) {
   FillData();
   Write(data() + "/cluster/recording.log", "terms");
   ASSERT_TRUE(NoteHealDue(data(), "archive is missing", "", 0).ok());
@@ -263,28 +263,28 @@ TEST_F(BackupDirectoryTest, WhatIsLeftOfTheDataCanBeSetAside) {
     EXPECT_FALSE(fs::exists(data() + "/" + part)) << part;
     EXPECT_TRUE(fs::exists(data() + "/evidence/" + part)) << part;
   }
-  EXPECT_EQ(Read(data() + "/audit.log"), "deeds") << "the node's own";
+  EXPECT_EQ(Read(data() + "/audit.log"), "actions") << "belongs to the node";
   EXPECT_EQ(ReadHealRecord(data())->due, "");
 }
 
-TEST_F(BackupDirectoryTest, NodeThatFallsIllAgainAndAgainIsLeftToAPerson) {
+TEST_F(BackupDirectoryTest, RepeatedHealsRequireAnOperator) {
   constexpr std::int64_t kMinuteNs = 60'000'000'000;
-  const auto is_noted = [this](std::int64_t minute) {
+  const auto is_recorded = [this](std::int64_t minute) {
     return NoteHealDue(data(), "it differs", "", minute * kMinuteNs).ok();
   };
-  EXPECT_TRUE(is_noted(0));
-  EXPECT_TRUE(is_noted(20));
-  EXPECT_FALSE(is_noted(40)) << "the third time within an hour";
-  EXPECT_TRUE(is_noted(60));
-  EXPECT_FALSE(is_noted(61));
-  EXPECT_TRUE(is_noted(-600)) << "the clock was put back: those were not within this hour";
+  EXPECT_TRUE(is_recorded(0));
+  EXPECT_TRUE(is_recorded(20));
+  EXPECT_FALSE(is_recorded(40)) << "the third time within an hour";
+  EXPECT_TRUE(is_recorded(60));
+  EXPECT_FALSE(is_recorded(61));
+  EXPECT_TRUE(is_recorded(-600)) << "the clock stepped back: earlier heals are outside this hour";
   Write(data() + "/heal.json", "{");
   EXPECT_FALSE(ReadHealRecord(data()));
-  EXPECT_TRUE(is_noted(0)) << "a damaged record does not prevent healing";
+  EXPECT_TRUE(is_recorded(0)) << "a damaged record does not prevent healing";
 }
 
-// After an interruption, the operator asks for another backup instead of starting the node, and
-// that one never arrives: the first backup must be complete.
+// After an interruption, the operator requests another backup instead of starting the node, and the
+// download never completes. The first restore must still have been finished.
 TEST_F(BackupDirectoryTest, InterruptedReplacementIsFinishedBeforeTheNextOneBegins) {
   const BackupManifest manifest = MakeBackup();
   FillData();
@@ -295,30 +295,30 @@ TEST_F(BackupDirectoryTest, InterruptedReplacementIsFinishedBeforeTheNextOneBegi
   fs::rename(incoming + "/snapshots", data() + "/snapshots");
   ASSERT_TRUE(PrepareIncoming(data(), true));
   DropIncoming(data());
-  ExpectTakenIn();
+  ExpectRestored();
 }
 
-// Older programs read the same file and end: testing/three_nodes/upgrade_test.cc.
-TEST_F(BackupDirectoryTest, TheMarkOfANewerReleaseIsNoInterruptedReseed) {
+// Older programs read the same file and exit: testing/three_nodes/upgrade_test.cc.
+TEST_F(BackupDirectoryTest, ReleaseMarkIsNotMistakenForAnInterruptedReseed) {
   FillData();
   ASSERT_TRUE(WriteReleaseMark(data()).ok());
   EXPECT_TRUE(HasReleaseMark(data()));
-  const auto refused = ReadBackupManifest(data() + "/incoming");
-  ASSERT_FALSE(refused);
-  EXPECT_NE(refused.error().message().find("start the newer program again"), std::string::npos)
-      << refused.error().message();
+  const auto rejected = ReadBackupManifest(data() + "/incoming");
+  ASSERT_FALSE(rejected);
+  EXPECT_NE(rejected.error().message().find("start the newer program again"), std::string::npos)
+      << rejected.error().message();
   EXPECT_FALSE(FinishTakingIn(data()).value_or(true));
   EXPECT_EQ(Read(data() + "/snapshots/0.snapshot"), "old state");
 
   const BackupManifest manifest = MakeBackup();
-  const Status taken = TakeInCopy(backup(), manifest, data(), true);
-  ASSERT_TRUE(taken.ok()) << taken.message();
-  ExpectTakenIn();
+  const Status restored = TakeInCopy(backup(), manifest, data(), true);
+  ASSERT_TRUE(restored.ok()) << restored.message();
+  ExpectRestored();
   EXPECT_FALSE(HasReleaseMark(data())) << "the node writes it again when it runs";
 }
 
-// A manifest that is there belongs to data that the next start must take in.
-TEST_F(BackupDirectoryTest, TheMarkReplacesNoManifest) {
+// An existing manifest belongs to data that the next start must restore.
+TEST_F(BackupDirectoryTest, ReleaseMarkNeverOverwritesAManifest) {
   Write(data() + "/incoming/backup.json", ToJson(MakeBackup()));
   ASSERT_TRUE(WriteReleaseMark(data()).ok());
   EXPECT_FALSE(HasReleaseMark(data()));

@@ -60,7 +60,7 @@ Status NoteHealDue(const std::string& data_directory, std::string why, std::stri
   HealRecord record = ReadHealRecord(data_directory).value_or(HealRecord());
   std::erase_if(record.begun_ns,
                 [&](std::int64_t at) { return std::abs(wall_ns - at) >= kHourNs; });
-  if (record.begun_ns.size() >= kHealsInAnHour) {
+  if (record.begun_ns.size() >= kMaxHealsPerHour) {
     return {StatusCode::kUnavailable,
             "it has healed " + std::to_string(record.begun_ns.size()) + " times within an hour"};
   }
@@ -70,7 +70,7 @@ Status NoteHealDue(const std::string& data_directory, std::string why, std::stri
   return WriteHealRecord(data_directory, record);
 }
 
-Status NoteHealed(const std::string& data_directory) {
+Status RecordHealed(const std::string& data_directory) {
   auto record = ReadHealRecord(data_directory);
   if (!record || record->due.empty()) {
     return Status::Ok();

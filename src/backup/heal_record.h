@@ -1,9 +1,10 @@
-// A node's record of its healings, DATA/heal.json: whether one is due, and when earlier ones began.
+// A node's self-healing record, DATA/heal.json: whether a heal is due, and when earlier heals
+// began.
 //
-// Healing replaces the node's data by a copy of another node's (node/recovery/node_heal.h). The record is
-// written before the process ends, so the next start continues after any interruption. Taking in a
-// backup completes the healing, also if a person does it by a command (restore.h).
-// Threads: one caller at a time.
+// A heal replaces the node's data with a copy from another node (node/recovery/node_heal.h). The
+// node writes the record before it exits, so the next start resumes after any interruption.
+// Restoring a backup completes the heal, even if an operator does it manually (restore.h).
+// Threads: not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -16,14 +17,14 @@ namespace lockstep {
 
 inline constexpr const char* kHealRecordName = "heal.json";
 
-// A node may start this many healings within an hour. After that, a person must decide.
-inline constexpr std::size_t kHealsInAnHour = 2;
+// The max number of heals that a node may start per hour. Beyond that, an operator must step in.
+inline constexpr std::size_t kMaxHealsPerHour = 2;
 
 struct HealRecord {
-  std::string due{};                     // the reason for a healing that is due; empty: none is due
+  std::string due{};                     // why a heal is due; empty: none is due
   std::vector<std::int64_t> begun_ns{};  // start times within the last hour, wall clock
-  std::int64_t healed = 0;               // completed healings since this file exists
-  std::string seen{};  // JSON of the status of this node and the other nodes at the alarm
+  std::int64_t healed = 0;               // heals completed since this file was created
+  std::string seen{};  // JSON status of this node and its peers when the alarm was raised
 };
 
 // Returns an empty record if there is no file. kCorruption, kIoError.
@@ -31,11 +32,10 @@ struct HealRecord {
 // Returns after the record is durable. kIoError.
 [[nodiscard]] Status WriteHealRecord(const std::string& data_directory, const HealRecord& record);
 
-// Records that a healing is due. kUnavailable: too many have begun within an hour; nothing was
-// written.
+// Records that a heal is due. kUnavailable: the hourly limit is reached, and nothing was written.
 [[nodiscard]] Status NoteHealDue(const std::string& data_directory, std::string why,
                                  std::string seen, std::int64_t wall_ns);
-// Records that the node's data have been replaced. Does nothing if no healing was due.
-[[nodiscard]] Status NoteHealed(const std::string& data_directory);
+// Records that the node's data has been replaced. Does nothing if no heal was due.
+[[nodiscard]] Status RecordHealed(const std::string& data_directory);
 
 }  // namespace lockstep

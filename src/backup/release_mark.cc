@@ -14,10 +14,12 @@ constexpr const char* kSentence =
     "/ (no file: this cluster has activated rules that this program does not know; start the newer "
     "program again)";
 
-std::string DirectoryOf(const std::string& data_directory) { return data_directory + "/incoming"; }
+std::string MarkDirectory(const std::string& data_directory) {
+  return data_directory + "/incoming";
+}
 
-std::string PathOf(const std::string& data_directory) {
-  return DirectoryOf(data_directory) + "/" + kBackupManifestName;
+std::string MarkPath(const std::string& data_directory) {
+  return MarkDirectory(data_directory) + "/" + kBackupManifestName;
 }
 
 std::string Mark() { return ToJson({.origin = "a newer release", .files = {{.name = kSentence}}}); }
@@ -26,15 +28,15 @@ std::string Mark() { return ToJson({.origin = "a newer release", .files = {{.nam
 
 Status WriteReleaseMark(const std::string& data_directory) {
   std::error_code error;
-  if (std::filesystem::exists(PathOf(data_directory), error)) {
+  if (std::filesystem::exists(MarkPath(data_directory), error)) {
     return Status::Ok();
   }
-  const Status made = MakeDirectories(DirectoryOf(data_directory));
-  return made.ok() ? ReplaceTextFile(PathOf(data_directory), Mark()) : made;
+  const Status created = MakeDirectories(MarkDirectory(data_directory));
+  return created.ok() ? ReplaceTextFile(MarkPath(data_directory), Mark()) : created;
 }
 
 bool HasReleaseMark(const std::string& data_directory) {
-  return ReadWholeTextFile(PathOf(data_directory)).value_or("") == Mark();
+  return ReadWholeTextFile(MarkPath(data_directory)).value_or("") == Mark();
 }
 
 }  // namespace lockstep

@@ -1,12 +1,12 @@
-// Keeps programs of release 7efe502 away from a node's data once they could no longer follow its
+// Stops programs of release 7efe502 from opening a node's data once they can no longer follow its
 // log.
 //
-// Those programs cannot read rules numbers. But each of them reads DATA/incoming/backup.json when it
-// starts, to finish an interrupted reseed, and ends if that manifest names a file outside of the
-// folder. The message then contains the name. So the mark is such a manifest, and its name is a
-// sentence for the operator. The functions of restore.h know the mark and ignore it.
+// That release does not check rules numbers. But it reads DATA/incoming/backup.json at startup, to
+// finish an interrupted reseed, and exits if the manifest names a file outside the folder. Its
+// error message quotes that file name. The mark is such a manifest, and the file name is a message
+// for the operator. The functions in restore.h recognize the mark and ignore it.
 //
-// Threads: one for each directory.
+// Threads: one per directory.
 #pragma once
 
 #include <string>
@@ -15,7 +15,7 @@
 
 namespace lockstep {
 
-// Does nothing if a manifest is there already. kIoError.
+// Does nothing if a manifest already exists. Errors: kIoError.
 [[nodiscard]] Status WriteReleaseMark(const std::string& data_directory);
 
 [[nodiscard]] bool HasReleaseMark(const std::string& data_directory);

@@ -19,16 +19,18 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// The parts of a node's state. All of them come from one backup, or none.
+// The parts of a node's state. A restore replaces all of them or none.
 constexpr std::array<std::string_view, 6> kParts = {"archive", "cluster",  "snapshots",
                                                     "history", "log-base", "first-rules"};
 
-Status Failed(const fs::path& path, const std::error_code& error) {
+Status ToStatus(const fs::path& path, const std::error_code& error) {
   return error ? Status(StatusCode::kIoError, path.string() + ": " + error.message())
                : Status::Ok();
 }
 
-std::string IncomingOf(const std::string& data_directory) { return data_directory + "/incoming"; }
+std::string IncomingDirectory(const std::string& data_directory) {
+  return data_directory + "/incoming";
+}
 
 bool Has(const BackupManifest& manifest, std::string_view part) {
   return std::ranges::any_of(manifest.files, [part](const BackupFile& file) {
@@ -39,26 +41,26 @@ bool Has(const BackupManifest& manifest, std::string_view part) {
 
 Status ReplacePart(const std::string& data_directory, const BackupManifest& manifest,
                    std::string_view part) {
-  const fs::path from = fs::path(IncomingOf(data_directory)) / part;
+  const fs::path from = fs::path(IncomingDirectory(data_directory)) / part;
   const fs::path to = fs::path(data_directory) / part;
   std::error_code error;
-  const bool waits = fs::exists(from, error);
-  if (!error && !waits && Has(manifest, part)) {
-    return Status::Ok();  // the interrupted attempt has moved it already
+  const bool is_staged = fs::exists(from, error);
+  if (!error && !is_staged && Has(manifest, part)) {
+    return Status::Ok();  // the interrupted attempt already moved this part
   }
-  // If old data are to be kept but are not here, the interrupted attempt has moved them already.
+  // If old data should be kept but is missing, the interrupted attempt already moved it.
   if (!error && manifest.keeps_old && fs::exists(to, error) && !error) {
     fs::rename(to, fs::path(data_directory) / kEvidenceName / part, error);
   } else if (!error) {
     fs::remove_all(to, error);
   }
-  if (!error && waits) {
+  if (!error && is_staged) {
     fs::rename(from, to, error);
   }
-  return Failed(to, error);
+  return ToStatus(to, error);
 }
 
-// Makes an empty folder for the data to be replaced, and copies the record of the alarm into it.
+// Creates an empty folder for the data that will be replaced, and copies the heal record into it.
 Status BeginEvidence(const std::string& data_directory) {
   const fs::path evidence = fs::path(data_directory) / kEvidenceName;
   const fs::path record = fs::path(data_directory) / kHealRecordName;
@@ -70,7 +72,7 @@ Status BeginEvidence(const std::string& data_directory) {
   if (!error && fs::exists(record, error)) {
     fs::copy_file(record, evidence / "alarm.json", error);
   }
-  return Failed(evidence, error);
+  return ToStatus(evidence, error);
 }
 
 Status CopyFiles(const fs::path& from, const BackupManifest& manifest, const fs::path& to) {
@@ -82,7 +84,7 @@ Status CopyFiles(const fs::path& from, const BackupManifest& manifest, const fs:
       fs::copy_file(from / file.name, copy, error);
     }
     if (error) {
-      return Failed(from / file.name, error);
+      return ToStatus(from / file.name, error);
     }
   }
   return Status::Ok();
@@ -97,33 +99,33 @@ Result<std::string> PrepareIncoming(const std::string& data_directory, bool repl
         StatusCode::kInvalidArgument,
         data_directory + " is the data directory of an exchange that runs without a cluster");
   }
-  // An interrupted attempt may have left old and new parts: finish it first.
+  // An interrupted restore may have left a mix of old and new parts, so finish it first.
   if (const auto finished = FinishTakingIn(data_directory); !finished) {
     return std::unexpected(finished.error());
   }
-  const auto is_there = [&](std::string_view part) {
+  const auto is_present = [&](std::string_view part) {
     return fs::exists(fs::path(data_directory) / part, error);
   };
-  if (!replace && std::ranges::any_of(kParts, is_there)) {
+  if (!replace && std::ranges::any_of(kParts, is_present)) {
     return Error(StatusCode::kAlreadyExists,
                  data_directory +
                      " already holds a node's log, snapshots or history; use --replace to " +
                      "put the backup in their place");
   }
-  std::string incoming = IncomingOf(data_directory);
+  std::string incoming = IncomingDirectory(data_directory);
   fs::remove_all(incoming, error);
   if (!error) {
     fs::create_directories(incoming, error);
   }
   if (error) {
-    return std::unexpected(Failed(incoming, error));
+    return std::unexpected(ToStatus(incoming, error));
   }
   return incoming;
 }
 
 void DropIncoming(const std::string& data_directory) {
   std::error_code error;
-  const fs::path incoming = IncomingOf(data_directory);
+  const fs::path incoming = IncomingDirectory(data_directory);
   if (!fs::exists(incoming / kBackupManifestName, error) && !error) {
     fs::remove_all(incoming, error);
   }
@@ -131,10 +133,10 @@ void DropIncoming(const std::string& data_directory) {
 
 Status SetAside(const std::string& data_directory) {
   Status status = BeginEvidence(data_directory);
-  const BackupManifest nothing = {.keeps_old = true};
+  const BackupManifest no_files = {.keeps_old = true};
   for (const std::string_view part : kParts) {
     if (status.ok()) {
-      status = ReplacePart(data_directory, nothing, part);
+      status = ReplacePart(data_directory, no_files, part);
     }
   }
   if (status.ok()) {
@@ -152,7 +154,7 @@ Status TakeIn(const std::string& data_directory, BackupManifest manifest, OldDat
   manifest.keeps_old = old_data == OldData::kKeepAsEvidence;
   Status status = manifest.keeps_old ? BeginEvidence(data_directory) : Status::Ok();
   if (status.ok()) {
-    status = WriteBackupManifest(IncomingOf(data_directory), manifest);
+    status = WriteBackupManifest(IncomingDirectory(data_directory), manifest);
   }
   if (!status.ok()) {
     return status;
@@ -165,7 +167,7 @@ Result<bool> FinishTakingIn(const std::string& data_directory) {
   if (HasReleaseMark(data_directory)) {
     return false;
   }
-  const std::string incoming = IncomingOf(data_directory);
+  const std::string incoming = IncomingDirectory(data_directory);
   const auto manifest = ReadBackupManifest(incoming);
   if (!manifest) {
     return manifest.error().code() == StatusCode::kNotFound ? Result<bool>(false)
@@ -178,20 +180,20 @@ Result<bool> FinishTakingIn(const std::string& data_directory) {
   }
   Status status = SyncDirectory(data_directory);
   if (status.ok()) {
-    status = NoteHealed(data_directory);
+    status = RecordHealed(data_directory);
   }
   if (status.ok()) {
     status = RemoveFile(incoming + "/" + kBackupManifestName);
   }
   if (status.ok()) {
-    // If a loss of power restored the manifest, the next start would repeat the replacement and
-    // remove what the node has written since.
+    // If a power failure brought the manifest back, the next start would repeat the restore and
+    // delete everything that the node has written since.
     status = SyncDirectory(incoming);
   }
   std::error_code error;
   fs::remove_all(incoming, error);
   if (status.ok()) {
-    status = Failed(incoming, error);
+    status = ToStatus(incoming, error);
   }
   return status.ok() ? Result<bool>(true) : std::unexpected(status);
 }

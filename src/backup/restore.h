@@ -1,12 +1,12 @@
-// Puts a backup into a node's data directory, either completely or not at all.
+// Restores a backup into a node's data directory, all or nothing.
 //
-// DATA/incoming is filled first; its manifest is written last. Until then, an interruption leaves
-// the node's data as they were. From then on, the backup replaces the old data, and if that is
-// interrupted, the next start of the node (or the same command) finishes it.
+// The files are staged in DATA/incoming, and the manifest is written last. An interruption before
+// that point leaves the node's data untouched. After it, the backup replaces the old data, and the
+// node's next start (or a rerun of the command) finishes an interrupted replacement.
 //
-// Files that belong to the node and not to the log stay: keys, audit log, lock. A healing that was
-// due is then complete (heal_record.h).
-// Threads: one, which holds the directory's lock.
+// Files that belong to the node rather than the log are kept: keys, audit log and lock file. A
+// restore also completes any heal that was due (heal_record.h).
+// Threads: only the thread that holds the directory's lock.
 #pragma once
 
 #include <cstdint>
@@ -17,31 +17,31 @@
 
 namespace lockstep {
 
-// Makes an empty DATA/incoming and returns its path. kAlreadyExists: the directory holds a node's
-// log and `replace` is false; kInvalidArgument: it belongs to an exchange without a cluster.
+// Creates an empty DATA/incoming and returns its path. kAlreadyExists: the directory holds a node's
+// log and `replace` is false. kInvalidArgument: it belongs to a standalone exchange.
 [[nodiscard]] Result<std::string> PrepareIncoming(const std::string& data_directory, bool replace);
 
-// Removes the downloaded files, unless they are complete: then FinishTakingIn must use them.
+// Removes the staged files unless they are complete, in which case FinishRestore must use them.
 void DropIncoming(const std::string& data_directory);
 
-// The folder below the data directory that keeps the old data of a node that had diverged, and
-// alarm.json: the status of this node and the other nodes at that time. Only the newest is kept.
+// The subdirectory that keeps a diverged node's old data, along with alarm.json: the status of the
+// node and its peers at the time. Only the latest evidence is kept.
 inline constexpr const char* kEvidenceName = "evidence";
 
-// Moves all market data of a node to DATA/evidence: it starts next as with an empty disk. No
-// healing is due any more. kIoError.
+// Moves the node's replicated state to DATA/evidence, so that the node next starts as if its disk
+// were empty. Clears any heal that is due. Errors: kIoError.
 [[nodiscard]] Status SetAside(const std::string& data_directory);
 
 enum class OldData : std::uint8_t { kRemove, kKeepAsEvidence };
 
-// Replaces the old data by the files of `manifest`, which must be in DATA/incoming and checked.
+// Replaces the old data with the files in `manifest`, which must be staged and verified.
 [[nodiscard]] Status TakeIn(const std::string& data_directory, BackupManifest manifest,
                             OldData old_data = OldData::kRemove);
 
-// Finishes an interrupted TakeIn. Returns true if there was one.
+// Finishes an interrupted InstallBackup. Returns true if there was one.
 [[nodiscard]] Result<bool> FinishTakingIn(const std::string& data_directory);
 
-// Copies the files of the backup in `directory`, checks them, and takes them in.
+// Stages, verifies and installs a copy of the backup in `directory`.
 [[nodiscard]] Status TakeInCopy(const std::string& directory, const BackupManifest& manifest,
                                 const std::string& data_directory, bool replace);
 

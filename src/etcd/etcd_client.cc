@@ -23,13 +23,13 @@
 namespace lockstep {
 namespace {
 
-// How long one member may take to answer: more than a commit takes on a slow disk.
+// The timeout for one attempt: longer than a commit takes on a slow disk.
 constexpr std::int64_t kAttemptMs = 2'000;
-// Between two attempts. An election takes a second or two.
+// The pause between attempts. An election takes a second or two.
 constexpr std::chrono::milliseconds kPause{50};
-// After a request has failed, the next ones get this fraction of the patience.
-constexpr std::int64_t kShortShare = 10;
-// A mark must live as long as its transaction may be sent again.
+// After a request fails, the retry timeout of later requests is divided by this number.
+constexpr std::int64_t kFailFastDivisor = 10;
+// A marker must outlive any retry of its transaction.
 constexpr std::int64_t kLeaseSeconds = 600;
 
 std::string RandomName() {
@@ -46,45 +46,44 @@ EtcdClient::EtcdClient(EtcdOptions options, const Clock& clock)
   connection_ = std::make_unique<RestClient>(options_.members.front());
 }
 
-void EtcdClient::TurnToNext() {
+void EtcdClient::SwitchToNextMember() {
   member_ = (member_ + 1) % options_.members.size();
   connection_ = std::make_unique<RestClient>(options_.members[member_]);
 }
 
 // kNotFound: the revision or the lease does not exist.
-Result<std::string> EtcdClient::Ask(std::string_view path, const std::string& body) {
+Result<std::string> EtcdClient::Post(std::string_view path, const std::string& body) {
   const RestRequest request{
       .method = RestMethod::kPost, .target = std::string(path), .api_key = {}, .body = body};
-  const std::int64_t patience_ns = options_.patience_ms * kNsPerMs;
+  const std::int64_t timeout_ns = options_.retry_timeout_ms * kNsPerMs;
   const std::int64_t now_ns = clock_.MonotonicNs();
-  const bool short_of_patience = now_ns < short_until_ns_;
+  const bool fails_fast = now_ns < fail_fast_until_ns_;
   const std::int64_t deadline_ns =
-      now_ns + (short_of_patience ? patience_ns / kShortShare : patience_ns);
-  // How many members in a row were not an etcd or had an unknown address.
+      now_ns + (fails_fast ? timeout_ns / kFailFastDivisor : timeout_ns);
+  // The number of consecutive members that were not etcd servers or had an unresolvable address.
   std::size_t not_etcd = 0;
   for (;;) {
     const std::int64_t left_ms = (deadline_ns - clock_.MonotonicNs()) / kNsPerMs;
     auto response = connection_->Send(request, std::clamp<std::int64_t>(left_ms, 1, kAttemptMs));
     if (response && response->status == 200) {
-      short_until_ns_ = 0;
+      fail_fast_until_ns_ = 0;
       return std::move(response->body);
     }
     Status problem;
     if (response) {
-      const EtcdRefusal refusal = ParseEtcdRefusal(response->body);
-      switch (MeaningOf(refusal, response->status)) {
-        case EtcdRefusalMeaning::kNotThere:
-          return Error(StatusCode::kNotFound, "etcd: " + refusal.message);
-        case EtcdRefusalMeaning::kForGood:
-          return Error(StatusCode::kIoError, "etcd refuses: " + refusal.message);
-        case EtcdRefusalMeaning::kNotNow:
-          problem = {StatusCode::kUnavailable, "etcd: " + refusal.message};
+      const EtcdRefusal error = ParseEtcdRefusal(response->body);
+      switch (ClassifyError(error, response->status)) {
+        case EtcdErrorKind::kMissing:
+          return Error(StatusCode::kNotFound, "etcd: " + error.message);
+        case EtcdErrorKind::kPermanent:
+          return Error(StatusCode::kIoError, "etcd refuses: " + error.message);
+        case EtcdErrorKind::kTransient:
+          problem = {StatusCode::kUnavailable, "etcd: " + error.message};
           not_etcd = 0;
       }
     } else if (response.error().code() == StatusCode::kInvalidArgument ||
                response.error().code() == StatusCode::kCorruption) {
-      // Try the other members: the name of a stopped container cannot be resolved until it runs
-      // again.
+      // Try the other members: a stopped container's name does not resolve until it restarts.
       if (++not_etcd >= options_.members.size()) {
         return std::unexpected(response.error());
       }
@@ -93,10 +92,10 @@ Result<std::string> EtcdClient::Ask(std::string_view path, const std::string& bo
       problem = {StatusCode::kUnavailable, "etcd: " + response.error().message()};
       not_etcd = 0;
     }
-    TurnToNext();
+    SwitchToNextMember();
     if (clock_.MonotonicNs() + kPause.count() * kNsPerMs >= deadline_ns) {
-      if (!short_of_patience) {
-        short_until_ns_ = clock_.MonotonicNs() + patience_ns;
+      if (!fails_fast) {
+        fail_fast_until_ns_ = clock_.MonotonicNs() + timeout_ns;
       }
       return std::unexpected(problem);
     }
@@ -107,7 +106,7 @@ Result<std::string> EtcdClient::Ask(std::string_view path, const std::string& bo
 
 Result<EtcdRecords> EtcdClient::Read(const EtcdRead& read) {
   const std::lock_guard lock(mutex_);
-  const auto response = Ask("/v3/kv/range", RangeJson(read));
+  const auto response = Post("/v3/kv/range", RangeJson(read));
   return response ? ParseRange(*response) : std::unexpected(response.error());
 }
 
@@ -116,7 +115,7 @@ Status EtcdClient::RenewLease() {
   if (lease_ != 0 && now_ns - lease_ns_ < kLeaseSeconds * kNsPerSecond / 2) {
     return Status::Ok();
   }
-  const auto response = Ask("/v3/lease/grant", LeaseJson(kLeaseSeconds));
+  const auto response = Post("/v3/lease/grant", LeaseJson(kLeaseSeconds));
   if (!response) {
     return response.error();
   }
@@ -139,12 +138,12 @@ Result<EtcdCommit> EtcdClient::Commit(std::span<const EtcdCondition> conditions,
     if (Status renewed = RenewLease(); !renewed.ok()) {
       return std::unexpected(renewed);
     }
-    // Require the mark as this client last saw it. Then an attempt that was abandoned and arrives
-    // late, after another transaction, has no effect.
+    // Require the marker to be as this client last saw it. An abandoned attempt that arrives late,
+    // after another transaction, then has no effect.
     all.back() = mark_;
     const auto response =
-        Ask("/v3/kv/txn",
-            TransactionJson(all, writes, {.key = mark_.key, .value = number, .lease = lease_}));
+        Post("/v3/kv/txn",
+             TransactionJson(all, writes, {.key = mark_.key, .value = number, .lease = lease_}));
     if (!response && response.error().code() == StatusCode::kNotFound) {
       lease_ = 0;
       continue;
@@ -166,7 +165,7 @@ Result<EtcdCommit> EtcdClient::Commit(std::span<const EtcdCondition> conditions,
     }
     mark_.modified = marked;
     if (transaction->mark && transaction->mark->value == number) {
-      // an attempt whose answer was lost has done it
+      // An earlier attempt committed, but its response was lost.
       return EtcdCommit{.done = true, .revision = marked};
     }
     // An earlier transaction was executed after all, or the lease has expired: try again.

@@ -1,18 +1,21 @@
-// A client of an etcd cluster: reads and transactions.
+// An etcd client for reads and transactions.
 //
-// Shape: blocking. If a member does not answer, stops, or has no leader (etcd_refusal.h), the
-// client sends the request to the next member, for at most `patience_ms` altogether. After a
-// request has failed, later requests get only a tenth of that time, for `patience_ms` or until one
-// succeeds: so callers that wait in a queue do not add up their waiting times.
+// Shape: blocking. If a member does not respond, is stopping or has no leader (etcd_error.h), the
+// client retries on the next member, for at most `retry_timeout_ms` in total. After a failed
+// request, later requests get a tenth of that time, until one succeeds or `retry_timeout_ms` has
+// passed. This keeps the timeouts of queued callers from adding up.
 //
-// A transaction is executed at most once, even if it is sent again. Each writes its number into a
-// key of this client, the mark. From the mark, the next attempt learns whether the previous one was
-// executed. A mark expires within ten minutes after the client's last transaction.
+// A transaction executes at most once, even if it is retried. Each transaction writes its number to
+// a per-client marker key, from which a retry learns whether the previous attempt executed. The
+// marker expires within ten minutes of the client's last transaction.
 //
-// Errors of all methods: kUnavailable: no member answered in time, or the cluster has no majority;
-// kIoError: etcd refuses (too large, no space, no permission); kCorruption: the server is not an
-// etcd; kInvalidArgument: a member's address is invalid.
-// Threads: any; a mutex admits one request at a time.
+// Errors of all methods:
+// - kUnavailable: no member responded in time, or the cluster has no quorum.
+// - kIoError: etcd rejected the request (too large, no space, no permission).
+// - kCorruption: the server is not etcd.
+// - kInvalidArgument: a member's address is invalid.
+//
+// Threads: any; a mutex serializes requests.
 #pragma once
 
 #include <cstddef>
@@ -34,8 +37,8 @@ namespace lockstep {
 
 struct EtcdOptions {
   std::vector<std::string> members;  // host:port of each member's client port
-  std::string mark_prefix;           // prefix of the keys in which transactions write their numbers
-  std::int64_t patience_ms = 5'000;
+  std::string mark_prefix;           // key prefix for the transaction markers
+  std::int64_t retry_timeout_ms = 5'000;
 };
 
 class EtcdClient {
@@ -52,22 +55,22 @@ class EtcdClient {
   [[nodiscard]] Result<EtcdCommit> Commit(std::span<const EtcdCondition> conditions,
                                           std::span<const EtcdWrite> writes);
 
-  // Watches all changes of these keys from this revision on; 0: from now on.
+  // Watches all changes to these keys, starting at `from_revision`; 0 starts now.
   [[nodiscard]] Result<std::unique_ptr<EtcdWatch>> Watch(const EtcdKeys& keys,
                                                          std::int64_t from_revision);
 
  private:
-  [[nodiscard]] Result<std::string> Ask(std::string_view path, const std::string& body);
+  [[nodiscard]] Result<std::string> Post(std::string_view path, const std::string& body);
   [[nodiscard]] Status RenewLease();
-  void TurnToNext();
+  void SwitchToNextMember();
 
   const EtcdOptions options_;
   const Clock& clock_;
   std::mutex mutex_;  // guards the following members
   std::size_t member_ = 0;
   std::unique_ptr<RestClient> connection_;
-  std::int64_t short_until_ns_ = 0;  // monotonic; until then requests get less time
-  EtcdCondition mark_;               // as this client last saw it
+  std::int64_t fail_fast_until_ns_ = 0;  // monotonic; requests time out sooner until then
+  EtcdCondition mark_;                   // as this client last saw it
   std::uint64_t commits_ = 0;
   std::int64_t lease_ = 0;  // 0: none
   std::int64_t lease_ns_ = 0;

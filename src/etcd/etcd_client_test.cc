@@ -1,4 +1,4 @@
-// Tests with real etcds, which are killed, paused and restarted.
+// Tests against real etcd servers, which are killed, paused and restarted.
 #include "etcd/etcd_client.h"
 
 #include <gmock/gmock.h>
@@ -25,14 +25,14 @@ class EtcdTest : public ::testing::Test {
     ASSERT_TRUE(etcd) << etcd.error().message();
     etcd_ = std::move(*etcd);
   }
-  [[nodiscard]] std::unique_ptr<EtcdClient> Client(std::int64_t patience_ms = 20'000) const {
-    return std::make_unique<EtcdClient>(
-        EtcdOptions{
-            .members = etcd_->addresses(), .mark_prefix = "marks/", .patience_ms = patience_ms},
-        clock_);
+  [[nodiscard]] std::unique_ptr<EtcdClient> Client(std::int64_t retry_timeout_ms = 20'000) const {
+    return std::make_unique<EtcdClient>(EtcdOptions{.members = etcd_->addresses(),
+                                                    .mark_prefix = "marks/",
+                                                    .retry_timeout_ms = retry_timeout_ms},
+                                        clock_);
   }
-  // Adds one to the number at `key`. Returns false if another client changed it meanwhile.
-  static bool Count(EtcdClient& client, const std::string& key) {
+  // Increments the number at `key`. Returns false if another client changed it concurrently.
+  static bool Increment(EtcdClient& client, const std::string& key) {
     const auto read = client.Read({.keys = {.key = key}});
     EXPECT_TRUE(read) << read.error().message();
     const EtcdRecord old = read && !read->records.empty() ? read->records[0] : EtcdRecord();
@@ -56,18 +56,18 @@ TEST_F(EtcdTest, WritesAllOrNothing) {
       client->Commit({}, std::vector<EtcdWrite>{{"a/1", bytes}, {"a/2", "two"}, {"b/1", "other"}});
   ASSERT_TRUE(written) << written.error().message();
   EXPECT_TRUE(written->done);
-  const auto refused =
+  const auto failed =
       client->Commit(std::vector<EtcdCondition>{{"a/1", written->revision}, {"a/2", 0}},
                      std::vector<EtcdWrite>{{"a/1", {}}, {"a/3", "three"}});
-  ASSERT_TRUE(refused);
-  EXPECT_FALSE(refused->done);
+  ASSERT_TRUE(failed);
+  EXPECT_FALSE(failed->done);
   const auto all = client->Read({.keys = KeysWithPrefix("a/")});
   ASSERT_TRUE(all);
   ASSERT_EQ(all->records.size(), 2U);
   EXPECT_EQ(all->records[0].value, bytes);
   EXPECT_EQ(all->records[1].modified, written->revision);
   const auto deleted = client->Commit(std::vector<EtcdCondition>{{"a/1", written->revision}},
-                                      std::vector<EtcdWrite>{{"a/1", {}}, {"a/2", "zwei"}});
+                                      std::vector<EtcdWrite>{{"a/1", {}}, {"a/2", "new"}});
   ASSERT_TRUE(deleted && deleted->done);
   const auto changed = client->Read({.keys = KeysWithPrefix(""),
                                      .limit = 1,
@@ -82,7 +82,7 @@ TEST_F(EtcdTest, WritesAllOrNothing) {
   EXPECT_EQ(never.error().code(), StatusCode::kNotFound);
 }
 
-TEST_F(EtcdTest, WatchesFromARevisionOn) {
+TEST_F(EtcdTest, WatchesFromAGivenRevision) {
   ASSERT_NO_FATAL_FAILURE(StartEtcd(1));
   const auto client = Client();
   const auto first = client->Commit({}, std::vector<EtcdWrite>{{"w/1", "one"}, {"x", "no"}});
@@ -103,22 +103,22 @@ TEST_F(EtcdTest, WatchesFromARevisionOn) {
   EXPECT_FALSE((*watch)->Next(20'000));
 }
 
-TEST_F(EtcdTest, SaysWhenThereIsNobody) {
+TEST_F(EtcdTest, ReportsUnavailableWhenAllMembersAreDown) {
   ASSERT_NO_FATAL_FAILURE(StartEtcd(1));
   const auto client = Client(100);
   ASSERT_TRUE(client->Commit({}, std::vector<EtcdWrite>{{"a", "1"}}));
   etcd_->Kill(0);
-  const auto refused = client->Read({.keys = {.key = "a"}});
-  ASSERT_FALSE(refused);
-  EXPECT_EQ(refused.error().code(), StatusCode::kUnavailable);
+  const auto failed = client->Read({.keys = {.key = "a"}});
+  ASSERT_FALSE(failed);
+  EXPECT_EQ(failed.error().code(), StatusCode::kUnavailable);
   EXPECT_FALSE(client->Watch({.key = "a"}, 0));
   ASSERT_TRUE(etcd_->Restart(0).ok());
   const auto read = client->Read({.keys = {.key = "a"}});
   EXPECT_TRUE(read && read->records.size() == 1) << "committed data must be there";
 }
 
-// An operator updates etcd: the members stop cleanly and start again, one after the other.
-TEST_F(EtcdTest, NoCommitFailsWhileMembersAreRestartedInTurn) {
+// A rolling upgrade of etcd: the members shut down cleanly and restart, one at a time.
+TEST_F(EtcdTest, NoCommitFailsDuringARollingRestart) {
   ASSERT_NO_FATAL_FAILURE(StartEtcd(3));
   std::atomic<bool> restarted{false};
   std::atomic<int> counted{0};
@@ -126,7 +126,7 @@ TEST_F(EtcdTest, NoCommitFailsWhileMembersAreRestartedInTurn) {
     const auto client = Client();
     int own = 0;
     while (!restarted && !HasFailure()) {
-      own += Count(*client, key) ? 1 : 0;
+      own += Increment(*client, key) ? 1 : 0;
       ++counted;
     }
     const auto read = client->Read({.keys = {.key = key}});
@@ -138,7 +138,7 @@ TEST_F(EtcdTest, NoCommitFailsWhileMembersAreRestartedInTurn) {
     clients.emplace_back(count, key);
   }
   for (std::size_t member = 0; member < 3; ++member) {
-    // Stop each member while it answers requests.
+    // Stop each member while it is serving requests.
     const int before = counted;
     while (counted < before + 50 && !HasFailure()) {
       std::this_thread::yield();
@@ -152,7 +152,7 @@ TEST_F(EtcdTest, NoCommitFailsWhileMembersAreRestartedInTurn) {
   }
 }
 
-TEST_F(EtcdTest, AMemberThatStopsSaysThatItEndsAWatch) {
+TEST_F(EtcdTest, StoppingMemberEndsAWatchCleanly) {
   ASSERT_NO_FATAL_FAILURE(StartEtcd(1));
   auto watch = Client()->Watch(KeysWithPrefix("w/"), 0);
   ASSERT_TRUE(watch) << watch.error().message();
@@ -163,23 +163,23 @@ TEST_F(EtcdTest, AMemberThatStopsSaysThatItEndsAWatch) {
   EXPECT_NE(events.error().code(), StatusCode::kCorruption) << events.error().message();
 }
 
-// The name of a stopped container cannot be resolved until it runs again.
-TEST_F(EtcdTest, AMemberWhoseNameIsUnknownIsLeftForTheNext) {
+// A stopped container's name does not resolve until it restarts.
+TEST_F(EtcdTest, SkipsAMemberWhoseNameDoesNotResolve) {
   ASSERT_NO_FATAL_FAILURE(StartEtcd(1));
-  // Too long for DNS, so no name server is asked.
+  // The label is too long for DNS, so no name server is queried.
   const std::string unknown = std::string(64, 'x') + ":2379";
   EtcdClient client({.members = {unknown, etcd_->addresses()[0]}, .mark_prefix = "marks/"}, clock_);
   const auto done = client.Commit({}, std::vector<EtcdWrite>{{"a", "1"}});
   EXPECT_TRUE(done) << done.error().message();
-  EtcdClient nowhere({.members = {unknown}, .mark_prefix = "marks/"}, clock_);
-  const auto read = nowhere.Read({.keys = {.key = "a"}});
+  EtcdClient unresolvable({.members = {unknown}, .mark_prefix = "marks/"}, clock_);
+  const auto read = unresolvable.Read({.keys = {.key = "a"}});
   ASSERT_FALSE(read);
   EXPECT_EQ(read.error().code(), StatusCode::kInvalidArgument);
 }
 
-TEST_F(EtcdTest, SaysWhatItRefusesForGood) {
+TEST_F(EtcdTest, ReportsPermanentErrorsImmediately) {
   ASSERT_NO_FATAL_FAILURE(StartEtcd(1));
-  // permanent refusals must not wait for the end of the patience
+  // Permanent errors must not wait for the retry timeout.
   const auto client = Client(600'000);
   const auto too_large =
       client->Commit({}, std::vector<EtcdWrite>{{"a", std::string(std::size_t{2} << 20U, 'x')}});
@@ -190,15 +190,15 @@ TEST_F(EtcdTest, SaysWhatItRefusesForGood) {
   EXPECT_EQ(too_many.error().code(), StatusCode::kIoError);
 }
 
-// Two clients count while members are killed and paused. A transaction that was executed twice or
-// arrived late would count twice.
+// Two clients increment a counter while members are killed and paused. A transaction that executed
+// twice or arrived late would increment it twice.
 TEST_F(EtcdTest, CommitsOnceWhileMembersFail) {
   ASSERT_NO_FATAL_FAILURE(StartEtcd(3));
   constexpr int kEach = 300;
   const auto count = [&] {
     const auto client = Client();
     for (int done = 0; done < kEach;) {
-      done += Count(*client, "n") ? 1 : 0;
+      done += Increment(*client, "n") ? 1 : 0;
       if (HasFailure()) {
         return;
       }
@@ -210,7 +210,7 @@ TEST_F(EtcdTest, CommitsOnceWhileMembersFail) {
     etcd_->Kill(member);
     EXPECT_TRUE(etcd_->Restart(member).ok());
     etcd_->Pause(member);
-    // If this member was the leader, the others elect a new one and answer.
+    // If this member was the leader, the others elect a new one and respond.
     EXPECT_TRUE(Client()->Commit({}, std::vector<EtcdWrite>{{"paused", "yes"}}));
     etcd_->Resume(member);
   }

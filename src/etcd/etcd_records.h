@@ -1,8 +1,8 @@
-// Keys, values and revisions of etcd, as its client and its watch use them.
+// etcd's keys, values and revisions, as the client and the watch use them.
 //
-// A revision numbers the transactions that have written something: one sequence for all keys of the
-// cluster, growing. Keys and values may contain any bytes.
-// Threads: plain values.
+// Revisions number the write transactions, in one increasing sequence across all keys of the
+// cluster. Keys and values may contain any bytes.
+// Threads: any; these are plain values.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ struct EtcdRecord {
   std::string key = {};
   std::string value = {};
   std::int64_t created = 0;   // revision
-  std::int64_t modified = 0;  // revision; for a deleted key, that of the deletion
+  std::int64_t modified = 0;  // revision of the last write or deletion
 };
 
 // One key, or all keys from `key` up to, but not including, `end`.
@@ -34,17 +34,17 @@ struct EtcdRead {
   std::int64_t at = 0;              // read the state at this revision; 0: now
 };
 struct EtcdRecords {
-  std::int64_t revision = 0;  // of the whole store at the time of the read
+  std::int64_t revision = 0;  // the store's revision at the time of the read
   std::vector<EtcdRecord> records = {};
 };
 
 struct EtcdCondition {
   std::string key;
-  std::int64_t modified = 0;  // the value that was read; 0: the key must not exist
+  std::int64_t modified = 0;  // the revision that was read; 0: the key must not exist
 };
 struct EtcdWrite {
   std::string key;
-  std::optional<std::string> value = {};  // nothing: deletes the key
+  std::optional<std::string> value = {};  // nullopt deletes the key
 };
 struct EtcdCommit {
   bool done = false;          // false: a condition did not hold, and nothing was written

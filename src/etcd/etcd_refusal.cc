@@ -24,40 +24,40 @@ constexpr unsigned kBadGateway = 502;
 constexpr unsigned kServiceUnavailable = 503;
 constexpr unsigned kGatewayTimeout = 504;
 
-EtcdRefusalMeaning NotNowIf(bool passes) {
-  return passes ? EtcdRefusalMeaning::kNotNow : EtcdRefusalMeaning::kForGood;
+EtcdErrorKind TransientIf(bool is_transient) {
+  return is_transient ? EtcdErrorKind::kTransient : EtcdErrorKind::kPermanent;
 }
 
 }  // namespace
 
-EtcdRefusalMeaning MeaningOf(const EtcdRefusal& refusal, unsigned http_status) {
-  const auto says = [&](std::string_view text) {
-    return refusal.message.find(text) != std::string::npos;
+EtcdErrorKind ClassifyError(const EtcdRefusal& error, unsigned http_status) {
+  const auto mentions = [&](std::string_view text) {
+    return error.message.find(text) != std::string::npos;
   };
-  switch (refusal.code) {
+  switch (error.code) {
     case 0:
-      return NotNowIf(http_status == kBadGateway || http_status == kServiceUnavailable ||
-                      http_status == kGatewayTimeout);
-    // A member that is stopping closes the connection between its gateway and itself.
+      return TransientIf(http_status == kBadGateway || http_status == kServiceUnavailable ||
+                         http_status == kGatewayTimeout);
+    // A stopping member closes the connection between its JSON gateway and its gRPC server.
     case kCanceled:
-    // etcd 3.4 uses this code for the temporary errors "raft proposal dropped" (the leader
-    // changes), "raft: stopped" and "too many requests". Permanent errors have codes of their own.
+    // etcd 3.4 uses this code for the transient errors "raft proposal dropped" (leader change),
+    // "raft: stopped" and "too many requests". Permanent errors have their own codes.
     case kUnknown:
     case kDeadlineExceeded:
     case kAborted:
     case kInternal:
     case kUnavailable:
-      return EtcdRefusalMeaning::kNotNow;
+      return EtcdErrorKind::kTransient;
     case kNotFound:
     case kOutOfRange:
-      return EtcdRefusalMeaning::kNotThere;
+      return EtcdErrorKind::kMissing;
     // Any other text means that etcd's quota is used up, or the message is too large for gRPC.
     case kResourceExhausted:
-      return NotNowIf(says("too many requests"));
+      return TransientIf(mentions("too many requests"));
     case kFailedPrecondition:
-      return NotNowIf(says("not leader"));
+      return TransientIf(mentions("not leader"));
     default:
-      return EtcdRefusalMeaning::kForGood;
+      return EtcdErrorKind::kPermanent;
   }
 }
 

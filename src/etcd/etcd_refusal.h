@@ -1,9 +1,9 @@
-// What an error answer of etcd means for the request.
+// Classifies etcd's error responses.
 //
-// etcd's JSON gateway answers with a gRPC code and a text. The code alone is not sufficient: the
-// same code is used for temporary and permanent errors. README.md lists what etcd answers in each
+// etcd's JSON gateway responds with a gRPC code and a message. The code alone is not enough,
+// because transient and permanent errors can share one. README.md lists etcd's response in each
 // state.
-// Threads: pure functions.
+// Threads: any; these are pure functions.
 #pragma once
 
 #include <cstdint>
@@ -12,20 +12,20 @@
 namespace lockstep {
 
 struct EtcdRefusal {
-  int code = 0;  // gRPC code; 0: the answer does not come from etcd's gateway
+  int code = 0;  // gRPC code; 0: the response is not from etcd's gateway
   std::string message;
 };
 
-enum class EtcdRefusalMeaning : std::uint8_t {
-  // This member cannot answer now. The request may or may not have been executed: send it to
-  // another member in a way that is safe to repeat.
-  kNotNow,
+enum class EtcdErrorKind : std::uint8_t {
+  // This member cannot serve the request now. The request may or may not have executed, so retry it
+  // idempotently on another member.
+  kTransient,
   // The revision or the lease that the request names does not exist.
-  kNotThere,
-  // Every member would refuse: the request was not executed and never will be.
-  kForGood,
+  kMissing,
+  // Every member would reject the request: it was not executed and never will be.
+  kPermanent,
 };
 
-[[nodiscard]] EtcdRefusalMeaning MeaningOf(const EtcdRefusal& refusal, unsigned http_status);
+[[nodiscard]] EtcdErrorKind ClassifyError(const EtcdRefusal& error, unsigned http_status);
 
 }  // namespace lockstep

@@ -37,7 +37,7 @@ class EtcdWatch::Impl {
     const Deadline deadline = DeadlineAfter(timeout_ms);
     auto socket = BlockingSocket::Connect(member_, deadline);
     if (!socket) {
-      return Broken(socket.error());
+      return WatchError(socket.error());
     }
     socket_ = std::move(*socket);
     const auto request =
@@ -47,9 +47,9 @@ class EtcdWatch::Impl {
       return request.error();
     }
     if (Status written = socket_->Write(*request, deadline); !written.ok()) {
-      return Broken(written);
+      return WatchError(written);
     }
-    // The first line says that the member has the request, the next whether it watches.
+    // The first line acknowledges the request; the next one says whether the watch is active.
     while (!created_) {
       if (Status read = Read(deadline); !read.ok()) {
         return read;
@@ -62,7 +62,7 @@ class EtcdWatch::Impl {
     const Deadline deadline = DeadlineAfter(timeout_ms);
     while (events_.empty()) {
       const Status read = Read(deadline);
-      if (!read.ok() && is_silent_) {
+      if (!read.ok() && timed_out_) {
         break;
       }
       if (!read.ok()) {
@@ -73,33 +73,34 @@ class EtcdWatch::Impl {
   }
 
  private:
-  [[nodiscard]] Status Broken(const Status& why) const {
+  [[nodiscard]] Status WatchError(const Status& why) const {
     return {why.code(), "watching etcd at " + member_ + ": " + why.message()};
   }
 
-  // Takes one piece of the answer. is_silent_: none came in time, and the watch goes on.
+  // Reads one chunk of the response. Sets timed_out_ if none arrived; the watch is then still
+  // alive.
   Status Read(Deadline deadline) {
     if (response_.state() == HttpResponseParser::State::kComplete) {
-      // A member that stops in good order ends its answer.
+      // A member that shuts down cleanly completes its response.
       return {StatusCode::kUnavailable, "etcd at " + member_ + " has ended the watch"};
     }
     std::array<char, kReadBytes> bytes;  // NOLINT(cppcoreguidelines-pro-type-member-init)
     const auto read = socket_->Read(bytes, deadline);
-    is_silent_ = !read && read.error().code() == StatusCode::kUnavailable;
+    timed_out_ = !read && read.error().code() == StatusCode::kUnavailable;
     if (!read) {
-      return Broken(read.error());
+      return WatchError(read.error());
     }
     response_.Feed({bytes.data(), *read});
     if (response_.state() == HttpResponseParser::State::kBad) {
-      return Broken({StatusCode::kCorruption, response_.error()});
+      return WatchError({StatusCode::kCorruption, response_.error()});
     }
     if (response_.has_head() && response_.status() != 200) {
-      return {StatusCode::kIoError, "etcd at " + member_ + " refuses to be watched"};
+      return {StatusCode::kIoError, "etcd at " + member_ + " rejected the watch request"};
     }
-    return TakeLines();
+    return ParseLines();
   }
 
-  Status TakeLines() {
+  Status ParseLines() {
     std::string& text = response_.body();
     std::size_t begin = 0;
     for (std::size_t end = text.find('\n'); end != std::string::npos;
@@ -126,7 +127,7 @@ class EtcdWatch::Impl {
   std::optional<BlockingSocket> socket_;
   HttpResponseParser response_;
   bool created_ = false;
-  bool is_silent_ = false;
+  bool timed_out_ = false;
   std::vector<EtcdEvent> events_;
 };
 

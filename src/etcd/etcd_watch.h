@@ -1,8 +1,8 @@
-// Changes of some keys of an etcd, as they happen, from one of its members.
+// Streams the changes to a key range from one etcd member.
 //
-// Shape: a connection of its own; events come in the order of revisions, none twice and none left
-// out. When the watch has ended, open another one from the revision after the last event's.
-// Threads: one at a time.
+// Shape: uses a dedicated connection. Events arrive in revision order, without duplicates or gaps.
+// When a watch ends, open a new one at the revision after the last event.
+// Threads: not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -17,9 +17,9 @@ namespace lockstep {
 
 class EtcdWatch {
  public:
-  // `member`: host:port. `from_revision`: 0 is from now on. kNotFound: etcd has compacted that
-  // revision, read the keys instead; kUnavailable, kIoError: the member does not answer;
-  // kInvalidArgument: its address; kCorruption: the server is not an etcd.
+  // `member` is host:port. A `from_revision` of 0 starts now. Errors: kNotFound if etcd has
+  // compacted that revision (read the keys instead); kUnavailable or kIoError if the member does
+  // not respond; kInvalidArgument for a bad address; kCorruption if the server is not etcd.
   [[nodiscard]] static Result<std::unique_ptr<EtcdWatch>> Open(const std::string& member,
                                                                const EtcdKeys& keys,
                                                                std::int64_t from_revision,
@@ -28,8 +28,8 @@ class EtcdWatch {
   EtcdWatch(const EtcdWatch&) = delete;
   EtcdWatch& operator=(const EtcdWatch&) = delete;
 
-  // Events that have arrived. Waits up to `timeout_ms` for the first one, and returns none after
-  // that. Errors: those of Open; the watch has ended.
+  // Returns the events that have arrived, waiting up to `timeout_ms` for the first; empty on
+  // timeout. Returns the same errors as Open, and any error ends the watch.
   [[nodiscard]] Result<std::vector<EtcdEvent>> Next(std::int64_t timeout_ms);
 
  private:

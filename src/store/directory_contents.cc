@@ -36,10 +36,10 @@ Status NoteContents(const std::string& directory, const std::string& name) {
   if (!file) {
     return file.error();
   }
-  if (Status given = GiveToOwnerOfDirectory(file->get(), path); !given.ok()) {
-    return given;
+  if (Status chowned = ChownToDirectoryOwner(file->get(), path); !chowned.ok()) {
+    return chowned;
   }
-  // A single write, so that the lines of two processes are not mixed.
+  // Use a single write, so that lines from two processes cannot interleave.
   const std::string line = name + "\n";
   if (!std::cmp_equal(write(file->get(), line.data(), line.size()), line.size())) {
     return IoError(path, "write", errno);

@@ -1,5 +1,5 @@
-// A record of the files in a service's directory, so that the service notices a lost file instead
-// of starting with an empty one.
+// An inventory of the files in a service's directory, so that the service detects a lost file
+// instead of starting with an empty one.
 //
 // Shape: DIR/contents, docs/formats/contents.md. Several processes may add to it.
 // Threads: any.
@@ -12,11 +12,11 @@
 
 namespace lockstep {
 
-// Whether `name` is in the record. Returns false if DIR/contents cannot be read; NoteContents then
-// reports the error.
+// Whether the inventory lists `name`. Returns false if DIR/contents cannot be read; AddToContents
+// then reports the error.
 [[nodiscard]] bool HasHeld(const std::string& directory, std::string_view name);
 
-// Adds `name` durably, unless it is there already. kIoError.
+// Adds `name` durably, unless it is already listed. Errors: kIoError.
 [[nodiscard]] Status NoteContents(const std::string& directory, const std::string& name);
 
 }  // namespace lockstep

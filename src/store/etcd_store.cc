@@ -21,7 +21,7 @@
 namespace lockstep {
 namespace {
 
-// Up to this many revisions are read one by one. If there are more, all records are searched.
+// Up to this many revisions are replayed from etcd's history. Beyond that, all records are scanned.
 constexpr std::uint64_t kMaxHistory = 20'000;
 constexpr std::int64_t kHistoryWaitMs = 5'000;
 
@@ -46,7 +46,7 @@ EtcdStore::EtcdStore(const EtcdPlace& place, const Clock& clock)
   LOCKSTEP_ASSERT(sodium_init() >= 0);
 }
 
-StoredRecord EtcdStore::Stored(EtcdRecord& record) const {
+StoredRecord EtcdStore::ToStoredRecord(EtcdRecord& record) const {
   return {.name = record.key.substr(records_.size()),
           .value = Bytes(record.value),
           .version = static_cast<std::uint64_t>(record.modified)};
@@ -57,7 +57,8 @@ Result<std::optional<StoredRecord>> EtcdStore::Read(const std::string& name) {
   if (!read) {
     return std::unexpected(read.error());
   }
-  return read->records.empty() ? std::nullopt : std::optional(Stored(read->records.front()));
+  return read->records.empty() ? std::nullopt
+                               : std::optional(ToStoredRecord(read->records.front()));
 }
 
 Result<std::vector<StoredRecord>> EtcdStore::List(const std::string& prefix,
@@ -71,7 +72,7 @@ Result<std::vector<StoredRecord>> EtcdStore::List(const std::string& prefix,
   }
   std::vector<StoredRecord> records;
   for (EtcdRecord& record : read->records) {
-    records.push_back(Stored(record));
+    records.push_back(ToStoredRecord(record));
   }
   return records;
 }
@@ -104,13 +105,12 @@ Result<ChangedRecords> EtcdStore::ListChanged(const std::string& prefix, std::ui
   ChangedRecords changed;
   changed.more = read->records.size() == limit;
   if (changed.more) {
-    // All records of one commit have the same version, so the next page begins with the whole
-    // commit.
+    // All records of a commit share one version, so leave the whole last commit to the next page.
     const std::int64_t cut = read->records.back().modified;
     std::erase_if(read->records, [&](const EtcdRecord& record) { return record.modified == cut; });
   }
   for (EtcdRecord& record : read->records) {
-    changed.records.push_back(Stored(record));
+    changed.records.push_back(ToStoredRecord(record));
   }
   return changed;
 }
@@ -144,7 +144,7 @@ Result<std::optional<ChangedRecords>> EtcdStore::ReadHistory(const std::string& 
       if (event.deleted) {
         newest.erase(event.record.key);
       } else {
-        newest[event.record.key] = Stored(event.record);
+        newest[event.record.key] = ToStoredRecord(event.record);
       }
     }
     if (done) {

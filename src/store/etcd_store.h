@@ -1,9 +1,10 @@
-// Records in an etcd. Several processes may share it, and it may lose a minority of its members.
+// A RecordStore in etcd. Several processes may share it, and it survives the loss of a minority of
+// etcd members.
 //
-// Shape: each store has its own prefix, with `records/<name>` and `last`. Each commit writes
-// `last`: its revision is the store's version, and its value the commit's name. Changes are read
-// from etcd's history if that goes back far enough, otherwise by searching all records. This is
-// suitable for some hundred thousand keys, and an etcd has space for few more.
+// Shape: each store has its own prefix, with the keys `records/<name>` and `last`. Every commit
+// writes `last`: its revision is the store's version, and its value is the commit id. Changes come
+// from etcd's history if that reaches back far enough, and otherwise from a scan of all records.
+// This suits a few hundred thousand keys, which is close to etcd's capacity anyway.
 #pragma once
 
 #include <cstddef>
@@ -22,7 +23,7 @@
 namespace lockstep {
 
 struct EtcdPlace {
-  std::vector<std::string> members = {};  // host:port; empty: there is no etcd
+  std::vector<std::string> members = {};  // host:port; empty: etcd is not used
   std::string prefix = {};                // prefix of all keys; each service has its own
 };
 
@@ -43,8 +44,8 @@ class EtcdStore final : public RecordStore {
 
  private:
   [[nodiscard]] Result<StorePoint> LastAt(std::int64_t revision);
-  [[nodiscard]] StoredRecord Stored(EtcdRecord& record) const;
-  // Returns nothing if etcd no longer has this part of its history.
+  [[nodiscard]] StoredRecord ToStoredRecord(EtcdRecord& record) const;
+  // Returns nullopt if etcd has compacted this part of its history.
   [[nodiscard]] Result<std::optional<ChangedRecords>> ReadHistory(const std::string& prefix,
                                                                   std::uint64_t version,
                                                                   std::uint64_t last);

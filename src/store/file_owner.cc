@@ -10,18 +10,17 @@
 
 namespace lockstep {
 
-Status GiveToOwnerOfDirectory(int fd, const std::string& path) {
+Status ChownToDirectoryOwner(int fd, const std::string& path) {
   if (geteuid() != 0) {
     return Status::Ok();
   }
   const std::string parent = std::filesystem::path(path).parent_path();
   const std::string directory = parent.empty() ? "." : parent;
-  struct stat about{};
-  if (stat(directory.c_str(), &about) != 0) {
+  struct stat info{};
+  if (stat(directory.c_str(), &info) != 0) {
     return IoError(directory, "stat", errno);
   }
-  return fchown(fd, about.st_uid, about.st_gid) == 0 ? Status::Ok()
-                                                     : IoError(path, "fchown", errno);
+  return fchown(fd, info.st_uid, info.st_gid) == 0 ? Status::Ok() : IoError(path, "fchown", errno);
 }
 
 }  // namespace lockstep

@@ -1,4 +1,4 @@
-// The owner of a store's files if root creates them.
+// Sets the owner of store files that root creates.
 // Threads: any.
 #pragma once
 
@@ -8,9 +8,9 @@
 
 namespace lockstep {
 
-// If this process runs as root, gives the open file to the owner of its directory; otherwise does
-// nothing. Without this, a command line that root runs would leave files that the service cannot
-// open. kIoError.
-[[nodiscard]] Status GiveToOwnerOfDirectory(int fd, const std::string& path);
+// If this process runs as root, changes the open file's owner to the owner of its directory.
+// Without this, a command run as root would leave files that the service cannot open. Errors:
+// kIoError.
+[[nodiscard]] Status ChownToDirectoryOwner(int fd, const std::string& path);
 
 }  // namespace lockstep

@@ -10,74 +10,78 @@ namespace lockstep {
 namespace {
 
 // Treat errors other than "no such file" as an existing file: the store's own Open reports them.
-bool IsThere(const std::string& path) {
+bool Exists(const std::string& path) {
   std::error_code error;
   const auto type = std::filesystem::status(path, error).type();
   return type != std::filesystem::file_type::not_found;
 }
 
-Status Lost(const std::string& what, const std::string& why_known) {
-  return {StatusCode::kNotFound,
-          what + ", but " + why_known +
-              ". Restore the records from a backup; or, to go on without them, start once with " +
-              kBeginAnewOption};
+Status LostStoreError(const std::string& what, const std::string& evidence) {
+  return {
+      StatusCode::kNotFound,
+      what + ", but " + evidence +
+          ". Restore the records from a backup; or, to continue without them, start once with " +
+          kBeginAnewOption};
 }
 
-Status CheckFile(const StorePlace& place) {
-  // Check the record first and then the store, because another process may be creating both.
-  const bool was_noted = HasHeld(place.directory, place.file);
-  const std::string later = place.directory + "/" + place.later_file;
-  if (!was_noted && (place.later_file.empty() || !IsThere(later))) {
+Status CheckFile(const StorePlace& location) {
+  // Check the inventory before the store, because another process may be creating both.
+  const bool is_listed = HasHeld(location.directory, location.file);
+  const std::string later = location.directory + "/" + location.later_file;
+  if (!is_listed && (location.later_file.empty() || !Exists(later))) {
     return Status::Ok();
   }
-  const std::string path = place.directory + "/" + place.file;
+  const std::string path = location.directory + "/" + location.file;
   std::error_code error;
-  const bool is_there = IsThere(path);
-  if (is_there && (std::filesystem::file_size(path, error) != 0 || error)) {
+  const bool exists = Exists(path);
+  if (exists && (std::filesystem::file_size(path, error) != 0 || error)) {
     return Status::Ok();
   }
-  return Lost(path + (is_there ? " is empty" : " is missing"),
-              was_noted ? place.directory + "/contents says that it was there"
-                        : later + " is there, which is made after it");
+  return LostStoreError(path + (exists ? " is empty" : " is missing"),
+                        is_listed ? location.directory + "/contents says that it was there"
+                                  : later + " exists, which is created after it");
 }
 
-Status CheckEtcd(const StorePlace& place, RecordStore& store) {
-  if (!HasHeld(place.directory, place.file)) {
+Status CheckEtcd(const StorePlace& location, RecordStore& store) {
+  if (!HasHeld(location.directory, location.file)) {
     return Status::Ok();
   }
   const auto last = store.Last();
   if (!last) {
     return last.error();
   }
-  return last->version != 0 ? Status::Ok()
-                            : Lost("the etcd has no records below " + place.etcd.prefix,
-                                   place.directory + "/contents says that this service had some");
+  return last->version != 0
+             ? Status::Ok()
+             : LostStoreError("etcd has no records under " + location.etcd.prefix,
+                              location.directory + "/contents says that this service had some");
 }
 
 }  // namespace
 
-Result<std::unique_ptr<RecordStore>> OpenRecordStore(const StorePlace& place, const Clock& clock) {
-  if (!place.etcd.members.empty()) {
-    auto store = std::make_unique<EtcdStore>(place.etcd, clock);
-    if (Status there = place.begin_anew ? Status::Ok() : CheckEtcd(place, *store); !there.ok()) {
-      return std::unexpected(there);
+Result<std::unique_ptr<RecordStore>> OpenRecordStore(const StorePlace& location,
+                                                     const Clock& clock) {
+  if (!location.etcd.members.empty()) {
+    auto store = std::make_unique<EtcdStore>(location.etcd, clock);
+    if (Status checked = location.begin_anew ? Status::Ok() : CheckEtcd(location, *store);
+        !checked.ok()) {
+      return std::unexpected(checked);
     }
     return store;
   }
-  if (Status there = place.begin_anew ? Status::Ok() : CheckFile(place); !there.ok()) {
-    return std::unexpected(there);
+  if (Status checked = location.begin_anew ? Status::Ok() : CheckFile(location); !checked.ok()) {
+    return std::unexpected(checked);
   }
-  return SqliteStore::Open(place.directory + "/" + place.file);
+  return SqliteStore::Open(location.directory + "/" + location.file);
 }
 
-Status NoteRecordStore(const StorePlace& place, RecordStore& store) {
-  if (!place.etcd.members.empty()) {
+Status NoteRecordStore(const StorePlace& location, RecordStore& store) {
+  if (!location.etcd.members.empty()) {
     const auto last = store.Last();
     if (!last || last->version == 0) {
       return last ? Status::Ok() : last.error();
     }
   }
-  return NoteContents(place.directory, place.file);
+  return NoteContents(location.directory, location.file);
 }
 
 }  // namespace lockstep

@@ -1,10 +1,10 @@
 // Stores a service's records: names, bytes and versions, with atomic commits. SqliteStore is for
 // one machine, EtcdStore for several.
 //
-// Versions: each commit has a higher version than the one before. A record's version is at most
-// that of the commit that wrote it, and above that of the commit before. So a client that knows a
-// version can request all later changes. Several processes may have the store open.
-// Threads: any; requests run one after the other.
+// Versions: each commit has a higher version than the previous one. A record's version is above the
+// previous commit's version and no higher than its own commit's. A client that knows a version can
+// therefore request all later changes. Several processes may have the store open.
+// Threads: any; requests are serialized.
 #pragma once
 
 #include <cstddef>
@@ -26,12 +26,12 @@ struct StoredRecord {
 
 struct RecordWrite {
   std::string name = {};
-  std::optional<std::vector<std::byte>> value = {};  // nothing: deletes the record
+  std::optional<std::vector<std::byte>> value = {};  // nullopt deletes the record
   std::uint64_t expected_version = 0;  // the version that was read; 0: the record must not exist
 };
 
-// A point in the store's history. After a backup is restored, the store reaches the same version
-// again by other commits. The random name of a commit distinguishes them.
+// A point in the store's history. After a restore from backup, different commits reach the same
+// version again. The random commit id distinguishes them.
 struct StorePoint {
   std::uint64_t version = 0;
   std::uint64_t commit = 0;
@@ -41,13 +41,13 @@ struct StorePoint {
 
 struct ChangedRecords {
   std::vector<StoredRecord> records = {};  // sorted by version
-  bool more = false;                       // ask again, with the last record's version
+  bool more = false;                       // if true, call again with the last record's version
 };
 
 class RecordStore {
  public:
-  // Maximum number of writes in a commit: enough for a user with all keys, and the log. It is below
-  // the 128 that an etcd accepts.
+  // The max number of writes per commit: enough for a user, all their keys and the log, and below
+  // etcd's limit of 128.
   static constexpr std::size_t kMaxWrites = 110;
 
   virtual ~RecordStore() = default;
@@ -58,14 +58,15 @@ class RecordStore {
   [[nodiscard]] virtual Result<std::vector<StoredRecord>> List(const std::string& prefix,
                                                                const std::string& after,
                                                                std::size_t limit) = 0;
-  // Returns records whose names begin with `prefix` and whose version is above `version`. About
-  // `limit` of them, which must be above kMaxWrites.
+  // Returns roughly `limit` records whose names begin with `prefix` and whose version is above
+  // `version`. `limit` must exceed kMaxWrites.
   [[nodiscard]] virtual Result<ChangedRecords> ListChanged(const std::string& prefix,
                                                            std::uint64_t version,
                                                            std::size_t limit) = 0;
-  // The point after the last commit.
+  // Returns the point after the last commit.
   [[nodiscard]] virtual Result<StorePoint> Last() = 0;
-  // Whether the store has been at this point. Also returns false if that was too long ago.
+  // Whether this point is in the store's history. Also returns false if the point is too old to
+  // check.
   [[nodiscard]] virtual Result<bool> WasAt(const StorePoint& point) = 0;
 
   // The writes are durable when this returns. kAlreadyExists: a record does not have the expected

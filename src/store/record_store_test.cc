@@ -1,4 +1,4 @@
-// The requirements for every store, tested with SQLite and with a real etcd.
+// The RecordStore contract, tested against SQLite and a real etcd.
 #include "store/record_store.h"
 
 #include <gmock/gmock.h>
@@ -82,10 +82,10 @@ TEST_P(RecordStoreTest, CommitsAllOrNothing) {
   ASSERT_TRUE(a && *a);
   EXPECT_EQ((*a)->value, Bytes("1"));
   const auto other = Open();
-  const Status refused = other->Commit(
+  const Status rejected = other->Commit(
       std::vector<RecordWrite>{{.name = "key/c", .value = Bytes("3")},
                                {.name = "key/b", .value = Bytes("4"), .expected_version = 0}});
-  EXPECT_EQ(refused.code(), StatusCode::kAlreadyExists);
+  EXPECT_EQ(rejected.code(), StatusCode::kAlreadyExists);
   EXPECT_EQ(store_->Read("key/c").value(), std::nullopt);
   ASSERT_TRUE(other
                   ->Commit(std::vector<RecordWrite>{
@@ -95,7 +95,7 @@ TEST_P(RecordStoreTest, CommitsAllOrNothing) {
   EXPECT_EQ(Last(), other->Last().value());
 }
 
-TEST_P(RecordStoreTest, ListsByNames) {
+TEST_P(RecordStoreTest, ListsByName) {
   for (const char* name : {"user/b", "key/c", "key/a", "key/b", "lasts"}) {
     Put(name, "value");
   }
@@ -105,7 +105,7 @@ TEST_P(RecordStoreTest, ListsByNames) {
   EXPECT_THAT(Names(store_->List("none/", "", 10).value()), IsEmpty());
 }
 
-TEST_P(RecordStoreTest, TellsWhatHasChanged) {
+TEST_P(RecordStoreTest, ListsChangedRecords) {
   Put("key/a", "1");
   Put("key/b", "1");
   const StorePoint before = Last();
@@ -123,8 +123,8 @@ TEST_P(RecordStoreTest, TellsWhatHasChanged) {
               ElementsAre("key/b", "key/c", "key/a"));
 }
 
-// Pages never divide a commit, whatever its size.
-TEST_P(RecordStoreTest, TellsAllFromTheBeginningInPages) {
+// A page never splits a commit, whatever its size.
+TEST_P(RecordStoreTest, PagesThroughAllChanges) {
   constexpr int kCommits = 12;
   for (int commit = 0; commit < kCommits; ++commit) {
     std::vector<RecordWrite> writes;
@@ -148,7 +148,7 @@ TEST_P(RecordStoreTest, TellsAllFromTheBeginningInPages) {
   EXPECT_EQ(records, kCommits * RecordStore::kMaxWrites);
 }
 
-TEST_P(RecordStoreTest, KnowsWhereItHasBeen) {
+TEST_P(RecordStoreTest, RecognizesPointsInItsHistory) {
   Put("key/a", "1");
   const StorePoint first = Last();
   Put("key/a", "2");
@@ -161,7 +161,7 @@ TEST_P(RecordStoreTest, KnowsWhereItHasBeen) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Stores, RecordStoreTest, ::testing::Values("sqlite", "etcd"),
-                         [](const auto& about) { return about.param; });
+                         [](const auto& param_info) { return param_info.param; });
 
 }  // namespace
 }  // namespace lockstep

@@ -47,7 +47,7 @@ class Statement {
   Statement(const Statement&) = delete;
   Statement& operator=(const Statement&) = delete;
 
-  // Texts and bytes must outlive the use of the statement.
+  // Bound strings and bytes must outlive this object.
   Statement& Bind(std::string_view text) {
     sqlite3_bind_text(statement_, ++bound_, text.data(), static_cast<int>(text.size()),
                       SQLITE_STATIC);
@@ -86,8 +86,8 @@ class Statement {
   int bound_ = 0;
 };
 
-// The first text after all texts that begin with `prefix`; names are ASCII.
-std::string Behind(std::string prefix) {
+// Returns the first string that sorts after all strings with this prefix. Names are ASCII.
+std::string PrefixEnd(std::string prefix) {
   if (prefix.empty()) {
     return "\x7F";
   }
@@ -102,7 +102,7 @@ class SqliteStore::Impl {
   explicit Impl(std::string path) : path_(std::move(path)) {}
   ~Impl() {
     for (sqlite3_stmt* const statement :
-         {read_, list_, changed_, last_, commit_, add_commit_, forget_commits_, write_, delete_}) {
+         {read_, list_, changed_, last_, commit_, add_commit_, prune_commits_, write_, delete_}) {
       sqlite3_finalize(statement);
     }
     sqlite3_close(database_);
@@ -111,8 +111,8 @@ class SqliteStore::Impl {
   Impl& operator=(const Impl&) = delete;
 
   Status Open() {
-    if (Status made = MakeFile(); !made.ok()) {
-      return made;
+    if (Status created = CreateFile(); !created.ok()) {
+      return created;
     }
     if (sqlite3_open_v2(path_.c_str(), &database_, SQLITE_OPEN_READWRITE | SQLITE_OPEN_NOMUTEX,
                         nullptr) != SQLITE_OK) {
@@ -131,7 +131,7 @@ class SqliteStore::Impl {
             "SELECT name,value,version FROM records WHERE name>? AND name<? ORDER BY name "
             "LIMIT ?",
             list_) &&
-        // The '+' makes SQLite search the changes instead of all names.
+        // The '+' makes SQLite use the version index instead of scanning all names.
         Prepare(
             "SELECT name,value,version FROM records WHERE version>? AND +name>? AND +name<? "
             "ORDER BY version LIMIT ?",
@@ -139,7 +139,7 @@ class SqliteStore::Impl {
         Prepare("SELECT version,name FROM commits ORDER BY version DESC LIMIT 1", last_) &&
         Prepare("SELECT version,name FROM commits WHERE version=?", commit_) &&
         Prepare("INSERT INTO commits VALUES(?,random())", add_commit_) &&
-        Prepare("DELETE FROM commits WHERE version<?", forget_commits_) &&
+        Prepare("DELETE FROM commits WHERE version<?", prune_commits_) &&
         Prepare(
             "INSERT INTO records(name,value,version) VALUES(?,?,?) ON CONFLICT(name) DO UPDATE "
             "SET value=excluded.value,version=excluded.version",
@@ -156,7 +156,7 @@ class SqliteStore::Impl {
   Result<std::vector<StoredRecord>> List(const std::string& prefix, const std::string& after,
                                          std::size_t limit) {
     const std::lock_guard lock(mutex_);
-    const std::string end = Behind(prefix);
+    const std::string end = PrefixEnd(prefix);
     Statement statement(list_);
     statement.Bind(std::max(prefix, after)).Bind(end).Bind(std::uint64_t{limit});
     return ReadAll(statement);
@@ -165,7 +165,7 @@ class SqliteStore::Impl {
   Result<ChangedRecords> ListChanged(const std::string& prefix, std::uint64_t version,
                                      std::size_t limit) {
     const std::lock_guard lock(mutex_);
-    const std::string end = Behind(prefix);
+    const std::string end = PrefixEnd(prefix);
     Statement statement(changed_);
     statement.Bind(version).Bind(prefix).Bind(end).Bind(std::uint64_t{limit});
     auto records = ReadAll(statement);
@@ -224,16 +224,16 @@ class SqliteStore::Impl {
             path_ + ": " + (database_ == nullptr ? "no memory" : sqlite3_errmsg(database_))};
   }
 
-  // Creates the file with a mode that SQLite would not give it; its other files get the same mode.
-  // An existing file must not be opened here: closing it would release SQLite's locks on it in this
-  // process, and another process would then treat the write-ahead log as its own.
-  [[nodiscard]] Status MakeFile() const {
+  // Creates the file with a stricter mode than SQLite's default; SQLite's other files inherit it.
+  // Never open an existing file here: closing it would release this process's SQLite locks on it,
+  // and another process would then treat the write-ahead log as its own.
+  [[nodiscard]] Status CreateFile() const {
     const FileDescriptor file(
         open(path_.c_str(), O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, S_IRUSR | S_IWUSR));
     if (!file.IsOpen()) {
       return errno == EEXIST ? Status::Ok() : IoError(path_, "open", errno);
     }
-    return GiveToOwnerOfDirectory(file.get(), path_);
+    return ChownToDirectoryOwner(file.get(), path_);
   }
 
   Status CheckFormat() {
@@ -317,9 +317,9 @@ class SqliteStore::Impl {
       return Status::Ok();  // there was nothing to write
     }
     const std::uint64_t oldest = version - std::min(version, kKeptCommits);
-    const bool noted = Statement(add_commit_).Bind(version).Step() == SQLITE_DONE &&
-                       Statement(forget_commits_).Bind(oldest).Step() == SQLITE_DONE;
-    return noted ? Status::Ok() : Failure();
+    const bool recorded = Statement(add_commit_).Bind(version).Step() == SQLITE_DONE &&
+                          Statement(prune_commits_).Bind(oldest).Step() == SQLITE_DONE;
+    return recorded ? Status::Ok() : Failure();
   }
 
   const std::string path_;
@@ -331,7 +331,7 @@ class SqliteStore::Impl {
   sqlite3_stmt* last_ = nullptr;
   sqlite3_stmt* commit_ = nullptr;
   sqlite3_stmt* add_commit_ = nullptr;
-  sqlite3_stmt* forget_commits_ = nullptr;
+  sqlite3_stmt* prune_commits_ = nullptr;
   sqlite3_stmt* write_ = nullptr;
   sqlite3_stmt* delete_ = nullptr;
 };
