@@ -250,6 +250,7 @@ Result<PartitionMap> ParsePartitionMap(std::string_view json) {
                                   .id = static_cast<std::uint32_t>(symbol.Number("symbolId")),
                                   .cluster = symbol.Text("cluster")});
         });
+        Status status = Status::Ok();
         reader.TakeEach("moves", [&](const JsonReader& from) {
           ListedMove& migration = read.migrations.emplace_back();
           std::string phase;
@@ -261,9 +262,13 @@ Result<PartitionMap> ParsePartitionMap(std::string_view json) {
           from.Take("calledOff", migration.is_called_off);
           from.Take("reason", migration.reason);
           const auto known = std::ranges::find(kPhases, phase);
-          migration.phase = static_cast<MigrationPhase>(known - kPhases.begin());
+          if (known == kPhases.end()) {
+            status = {StatusCode::kCorruption, "the partition map has no valid moves.phase"};
+          } else {
+            migration.phase = static_cast<MigrationPhase>(known - kPhases.begin());
+          }
         });
-        return Status::Ok();
+        return status;
       });
   if (!map) {
     return map;

@@ -69,6 +69,13 @@ TEST(PartitionMap, ParseErrorNamesTheMissingField) {
             "the partition map has no valid clusters.nodes");
 }
 
+TEST(PartitionMap, RejectsAnUnknownMigrationPhase) {
+  const auto map =
+      ParsePartitionMap(R"({"epoch":1,"clusters":[],"symbols":[],"moves":[{"phase":"LOST"}]})");
+  ASSERT_FALSE(map);
+  EXPECT_EQ(map.error().message(), "the partition map has no valid moves.phase");
+}
+
 TEST(NodeReports, RoundTripThroughJson) {
   const NodeReports reports{.version = 1,
                             .epoch = 2,

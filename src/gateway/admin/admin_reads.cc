@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <string>
+#include <system_error>
 #include <utility>
 #include <vector>
 
@@ -187,7 +188,10 @@ void AdminReads::Migrations(const ApiCall& call, ParameterReader& reader) {
   const std::string_view what = reader.Optional("what").value_or("STATE");
   query.since = reader.Integer("since").value_or(0);
   const std::string_view after = reader.Optional("after").value_or("0");
-  std::from_chars(after.data(), after.data() + after.size(), query.after);
+  const auto parsed = std::from_chars(after.data(), after.data() + after.size(), query.after);
+  if (parsed.ec != std::errc() || parsed.ptr != after.data() + after.size()) {
+    reader.Fail(ErrorKind::kInvalidParameter, "after");
+  }
   const std::string place(reader.Optional("place").value_or(""));
   const auto* const kind =
       std::ranges::find(kKinds, what, &std::pair<std::string_view, QueryKind>::first);
