@@ -1,6 +1,6 @@
 #include "auth/token.h"
 
-#include <simdjson.h>
+#include <rapidjson/document.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -8,6 +8,7 @@
 
 #include "auth/crypto/base64.h"
 #include "auth/permission_names.h"
+#include "protocol/text/json_reader.h"
 #include "protocol/text/json_writer.h"
 
 namespace lockstep {
@@ -41,42 +42,27 @@ std::uint32_t PermissionsIn(std::string_view scope) {
   return permissions;
 }
 
-template <class T>
-bool Take(const simdjson::dom::element& object, const char* name, T& value) {
-  return object[name].get(value) == simdjson::SUCCESS;
-}
-
 std::optional<TokenClaims> ReadClaims(std::string_view encoded, std::int64_t now_s) {
   const auto plain = Base64Decode(encoded, Base64Form::kUrl);
-  if (!plain) {
+  rapidjson::Document document;
+  if (!plain ||
+      !ParseJson({reinterpret_cast<const char*>(plain->data()), plain->size()}, document)) {
     return std::nullopt;
   }
-  simdjson::dom::parser parser;
-  simdjson::dom::element object;
-  if (parser.parse(reinterpret_cast<const char*>(plain->data()), plain->size()).get(object) !=
-      simdjson::SUCCESS) {
-    return std::nullopt;
-  }
-  std::string_view issuer;
-  std::string_view audience;
-  std::string_view user;
-  std::string_view session;
-  std::string_view scope;
-  std::uint64_t account = 0;
-  std::int64_t begins_s = 0;
+  JsonReader reader(document);
+  const rapidjson::Value* const account = reader.Find("account");
   TokenClaims claims;
-  if (!Take(object, "iss", issuer) || issuer != kIssuer || !Take(object, "aud", audience) ||
-      audience != kAudience || !Take(object, "sub", user) || !Take(object, "sid", session) ||
-      !Take(object, "account", account) || !Take(object, "scope", scope) ||
-      !Take(object, "iat", claims.issued_s) || !Take(object, "nbf", begins_s) ||
-      !Take(object, "exp", claims.expires_s) || now_s + kTokenSkewS < begins_s ||
-      now_s >= claims.expires_s) {
+  claims.user = reader.Text("sub");
+  claims.session = reader.Text("sid");
+  claims.permissions = PermissionsIn(reader.Text("scope"));
+  claims.issued_s = reader.Number("iat");
+  claims.expires_s = reader.Number("exp");
+  if (reader.Text("iss") != kIssuer || reader.Text("aud") != kAudience ||
+      now_s + kTokenSkewS < reader.Number("nbf") || now_s >= claims.expires_s ||
+      account == nullptr || !account->IsUint64() || !reader.wrong().empty()) {
     return std::nullopt;
   }
-  claims.user = user;
-  claims.session = session;
-  claims.account = AccountId(account);
-  claims.permissions = PermissionsIn(scope);
+  claims.account = AccountId(account->GetUint64());
   return claims;
 }
 

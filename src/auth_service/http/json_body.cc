@@ -3,10 +3,23 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/os/text_encoding.h"
+#include "protocol/text/json_reader.h"
+
 namespace lockstep {
+namespace {
+
+// Checks the decoded string, because an escape such as \udc00 decodes to invalid UTF-8.
+bool IsText(const rapidjson::Value& value) {
+  return value.IsString() && FindInvalidUtf8(JsonStringView(value)) == std::string_view::npos;
+}
+
+}  // namespace
 
 JsonBody::JsonBody(std::string_view text) {
-  is_object_ = parser_.parse(text.data(), text.size()).get(object_) == simdjson::SUCCESS;
+  is_object_ = ParseJson(text, object_) && object_.IsObject() &&
+               std::all_of(object_.MemberBegin(), object_.MemberEnd(),
+                           [](const auto& member) { return IsText(member.name); });
   if (!is_object_) {
     Fail("The body is not a JSON object.");
   }
@@ -18,26 +31,25 @@ void JsonBody::Fail(AuthError error) {
   }
 }
 
-std::optional<simdjson::dom::element> JsonBody::Take(const char* name) {
+const rapidjson::Value* JsonBody::Find(const char* name) {
   read_.emplace_back(name);
-  simdjson::dom::element element;
-  if (!is_object_ || object_.at_key(name).get(element) != simdjson::SUCCESS || element.is_null()) {
-    return std::nullopt;
+  if (!is_object_) {
+    return nullptr;
   }
-  return element;
+  const auto member = object_.FindMember(name);
+  return member == object_.MemberEnd() || member->value.IsNull() ? nullptr : &member->value;
 }
 
 std::optional<std::string> JsonBody::OptionalText(const char* name) {
-  const auto element = Take(name);
-  std::string_view text;
-  if (!element) {
+  const rapidjson::Value* const value = Find(name);
+  if (value == nullptr) {
     return std::nullopt;
   }
-  if (element->get(text) != simdjson::SUCCESS) {
+  if (!IsText(*value)) {
     Fail("'" + std::string(name) + "' must be a text.");
     return std::nullopt;
   }
-  return std::string(text);
+  return std::string(JsonStringView(*value));
 }
 
 std::string JsonBody::Text(const char* name) {
@@ -49,45 +61,39 @@ std::string JsonBody::Text(const char* name) {
 }
 
 std::optional<std::int64_t> JsonBody::OptionalNumber(const char* name) {
-  const auto element = Take(name);
-  std::int64_t number = 0;
-  if (!element) {
+  const rapidjson::Value* const value = Find(name);
+  if (value == nullptr) {
     return std::nullopt;
   }
-  if (element->get(number) != simdjson::SUCCESS || number < 0) {
+  if (!value->IsInt64() || value->GetInt64() < 0) {
     Fail("'" + std::string(name) + "' must be an integer of at least 0.");
     return std::nullopt;
   }
-  return number;
+  return value->GetInt64();
 }
 
 std::optional<std::vector<std::string>> JsonBody::OptionalTexts(const char* name) {
-  const auto element = Take(name);
-  if (!element) {
+  const rapidjson::Value* const list = Find(name);
+  if (list == nullptr) {
     return std::nullopt;
   }
-  simdjson::dom::array array;
-  bool good = element->get(array) == simdjson::SUCCESS;
-  std::vector<std::string> texts;
-  if (good) {
-    for (const simdjson::dom::element one : array) {
-      std::string_view text;
-      good = good && one.get(text) == simdjson::SUCCESS;
-      texts.emplace_back(text);
-    }
-  }
-  if (!good) {
+  if (!list->IsArray() || !std::all_of(list->Begin(), list->End(), IsText)) {
     Fail("'" + std::string(name) + "' must be a list of texts.");
     return std::nullopt;
+  }
+  std::vector<std::string> texts;
+  for (const rapidjson::Value& value : list->GetArray()) {
+    texts.emplace_back(JsonStringView(value));
   }
   return texts;
 }
 
 std::optional<AuthError> JsonBody::Finish() {
   if (!error_ && is_object_) {
-    for (const simdjson::dom::key_value_pair member : object_) {
-      if (std::ranges::find(read_, member.key) == read_.end()) {
-        Fail("Unknown field '" + std::string(member.key.substr(0, 64)) + "'.");
+    for (const auto& member : object_.GetObject()) {
+      const std::string_view name = JsonStringView(member.name);
+      if (std::ranges::find(read_, name) == read_.end()) {
+        Fail("Unknown field '" + std::string(name.substr(0, 64)) + "'.");
       }
     }
   }

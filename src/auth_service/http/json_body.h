@@ -5,7 +5,7 @@
 // Threads: one at a time.
 #pragma once
 
-#include <simdjson.h>
+#include <rapidjson/document.h>
 
 #include <cstdint>
 #include <optional>
@@ -31,13 +31,13 @@ class JsonBody {
   [[nodiscard]] std::optional<AuthError> Finish();
 
  private:
-  [[nodiscard]] std::optional<simdjson::dom::element> Take(const char* name);
+  // Marks the field as read. Returns null if it is missing or null.
+  [[nodiscard]] const rapidjson::Value* Find(const char* name);
   void Fail(const std::string& message) {
     Fail(MakeAuthError(AuthErrorKind::kBadRequest, message));
   }
 
-  simdjson::dom::parser parser_;
-  simdjson::dom::object object_;
+  rapidjson::Document object_;
   bool is_object_ = false;
   std::vector<std::string_view> read_;
   std::optional<AuthError> error_;

@@ -18,6 +18,18 @@
 
 namespace lockstep {
 
+// Parses `text` into `document`. Returns false unless the text is exactly one JSON value. The parser
+// does not recurse, so deep nesting cannot overflow the stack.
+[[nodiscard]] inline bool ParseJson(std::string_view text, rapidjson::Document& document) {
+  // RapidJSON would stop at a NUL and ignore the rest.
+  return !text.contains('\0') &&
+         !document.Parse<rapidjson::kParseIterativeFlag>(text.data(), text.size()).HasParseError();
+}
+
+[[nodiscard]] inline std::string_view JsonStringView(const rapidjson::Value& string) {
+  return {string.GetString(), string.GetStringLength()};
+}
+
 class JsonReader {
  public:
   explicit JsonReader(const rapidjson::Value& object) : object_(object) {}
@@ -143,8 +155,7 @@ template <class Record, class Read>
 [[nodiscard]] Result<Record> ReadJson(std::string_view text, std::string_view what,
                                       const Read& read) {
   rapidjson::Document document;
-  document.Parse(text.data(), text.size());
-  if (document.HasParseError() || !document.IsObject()) {
+  if (!ParseJson(text, document) || !document.IsObject()) {
     return Error(StatusCode::kCorruption, std::string(what) + " is not a JSON object");
   }
   JsonReader reader(document);
