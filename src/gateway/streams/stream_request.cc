@@ -10,7 +10,7 @@
 #include <cstddef>
 #include <utility>
 
-#include "gateway/streams/json_string.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

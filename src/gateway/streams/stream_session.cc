@@ -4,7 +4,7 @@
 #include <set>
 #include <utility>
 
-#include "gateway/streams/json_string.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 namespace {

@@ -157,6 +157,13 @@ class JsonWriter {
   bool comma_ = false;
 };
 
+// Returns `text` as a JSON string, in quotes.
+[[nodiscard]] inline std::string JsonString(std::string_view text) {
+  std::string quoted;
+  JsonWriter::AppendQuoted(quoted, text);
+  return quoted;
+}
+
 // Returns one object as text; `write` receives the JsonWriter and writes the members.
 template <class Write>
 [[nodiscard]] std::string JsonObject(const Write& write) {

@@ -90,23 +90,6 @@ void AppendThousandths(std::string& out, std::int64_t value) {
   out.push_back('"');
 }
 
-std::string JsonEscaped(std::string_view text) {
-  std::string escaped;
-  for (const char c : text) {
-    if (c == '"' || c == '\\') {
-      escaped.push_back('\\');
-    }
-    escaped.push_back(c);
-  }
-  return escaped;
-}
-
-void SymbolText::AppendName(std::string& out) const {
-  out.push_back('"');
-  out += name_;
-  out.push_back('"');
-}
-
 void SymbolText::AppendPrice(std::string& out, std::int64_t price_ticks) const {
   AppendQuotedDecimal(out, price_ticks, price_scale_);
 }

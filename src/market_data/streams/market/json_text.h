@@ -11,6 +11,7 @@
 
 #include "base/int128.h"
 #include "market_data/depth_fold.h"
+#include "protocol/text/json_writer.h"
 
 namespace lockstep {
 
@@ -32,21 +33,18 @@ void AppendWideDecimal(std::string& out, Int128 units, int scale);
 // Appends thousandths in quotes, as "-0.740".
 void AppendThousandths(std::string& out, std::int64_t value);
 
-// Escapes `text` for JSON, without adding quotes. Supports only printable ASCII.
-[[nodiscard]] std::string JsonEscaped(std::string_view text);
-
 // Formats one symbol's name, prices and quantities.
 class SymbolText {
  public:
   SymbolText() = default;
   SymbolText(std::string_view name, int price_scale, int quantity_scale)
-      : name_(JsonEscaped(name)), price_scale_(price_scale), quantity_scale_(quantity_scale) {}
+      : name_(JsonString(name)), price_scale_(price_scale), quantity_scale_(quantity_scale) {}
 
   [[nodiscard]] int price_scale() const { return price_scale_; }
   [[nodiscard]] int quantity_scale() const { return quantity_scale_; }
 
   // These write their value in quotes.
-  void AppendName(std::string& out) const;
+  void AppendName(std::string& out) const { out += name_; }
   void AppendPrice(std::string& out, std::int64_t price_ticks) const;
   void AppendQuantity(std::string& out, std::int64_t quantity_lots) const;
   // `quote` is in units of price × quantity, like Candle's quote volumes.
@@ -61,7 +59,7 @@ class SymbolText {
   void AppendBest(std::string& out, const PriceLevels<DepthLevel>& levels, std::size_t limit) const;
 
  private:
-  std::string name_;
+  std::string name_ = JsonString("");  // in quotes
   int price_scale_ = 0;
   int quantity_scale_ = 0;
 };
