@@ -19,7 +19,7 @@ constexpr unsigned kNotModified = 304;
 
 bool IsDigit(char c) { return c >= '0' && c <= '9'; }
 
-// False: `text` is not exactly one number.
+// Returns false unless `text` is exactly one number.
 template <class Number>
 bool ReadNumber(std::string_view text, int base, Number& number) {
   const auto read = std::from_chars(text.data(), text.data() + text.size(), number, base);
@@ -51,14 +51,14 @@ void HttpResponseParser::Fail(std::string why) {
 }
 
 std::size_t HttpResponseParser::Feed(std::string_view bytes) {
-  std::size_t taken = 0;
+  std::size_t consumed = 0;
   has_begun_ = has_begun_ || !bytes.empty();
-  while (taken < bytes.size() && state() == State::kNeedsMore) {
-    const std::string_view rest = bytes.substr(taken);
+  while (consumed < bytes.size() && state() == State::kNeedsMore) {
+    const std::string_view rest = bytes.substr(consumed);
     const bool is_body = part_ == Part::kBody || part_ == Part::kBodyToEnd || part_ == Part::kChunk;
-    taken += is_body ? TakeBody(rest) : TakeLine(rest);
+    consumed += is_body ? ConsumeBody(rest) : ConsumeLine(rest);
   }
-  return taken;
+  return consumed;
 }
 
 void HttpResponseParser::End() {
@@ -67,7 +67,7 @@ void HttpResponseParser::End() {
   }
 }
 
-std::size_t HttpResponseParser::TakeBody(std::string_view bytes) {
+std::size_t HttpResponseParser::ConsumeBody(std::string_view bytes) {
   const std::size_t size =
       part_ == Part::kBodyToEnd
           ? bytes.size()
@@ -87,12 +87,12 @@ std::size_t HttpResponseParser::TakeBody(std::string_view bytes) {
   return size;
 }
 
-std::size_t HttpResponseParser::TakeLine(std::string_view bytes) {
+std::size_t HttpResponseParser::ConsumeLine(std::string_view bytes) {
   const std::size_t end = bytes.find('\n');
   const std::string_view piece = bytes.substr(0, end == std::string_view::npos ? end : end + 1);
   head_bytes_ += piece.size();
   line_ += piece;
-  // Checked before the line is complete: a server of another kind may never end it.
+  // Checked before the line is complete: a server with another protocol may never end it.
   if (part_ == Part::kStatusLine && !line_.starts_with(kVersion.substr(0, line_.size()))) {
     Fail("the server does not answer in HTTP/1");
   } else if (head_bytes_ > kMaxHeadBytes) {
@@ -123,7 +123,7 @@ void HttpResponseParser::OnLine(std::string_view line) {
       head_bytes_ = 0;
       part_ = Part::kChunkSize;
       return;
-    case Part::kTrailer:  // its headers mean nothing to any caller
+    case Part::kTrailer:  // no caller needs trailers
       part_ = line.empty() ? Part::kDone : Part::kTrailer;
       return;
     default:
@@ -135,9 +135,9 @@ void HttpResponseParser::OnLine(std::string_view line) {
 void HttpResponseParser::OnStatusLine(std::string_view line) {
   constexpr std::size_t kStatusAt = kVersion.size() + 2;
   constexpr std::size_t kEnd = kStatusAt + 3;
-  const bool is_whole = line.size() >= kEnd && IsDigit(line[kVersion.size()]) &&
+  const bool is_valid = line.size() >= kEnd && IsDigit(line[kVersion.size()]) &&
                         line[kStatusAt - 1] == ' ' && (line.size() == kEnd || line[kEnd] == ' ');
-  if (!is_whole || !ReadNumber(line.substr(kStatusAt, 3), 10, status_) || status_ < 100) {
+  if (!is_valid || !ReadNumber(line.substr(kStatusAt, 3), 10, status_) || status_ < 100) {
     return Fail("the response has no status");
   }
   keeps_connection_ = line[kVersion.size()] != '0';
@@ -182,7 +182,7 @@ void HttpResponseParser::OnHeadersEnd() {
     }
   }
   head_bytes_ = 0;
-  if (responses_head_ || status_ == kSwitchingProtocols || status_ == kNoContent ||
+  if (is_head_request_ || status_ == kSwitchingProtocols || status_ == kNoContent ||
       status_ == kNotModified) {
     part_ = Part::kDone;
   } else if (is_chunked && !length.empty()) {

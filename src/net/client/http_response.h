@@ -1,10 +1,13 @@
-// The bytes of one HTTP/1 response in, its status, headers and body out. No I/O.
+// Parses one HTTP/1 response into its status, headers and body. Does no I/O.
 //
-// Bytes may be cut anywhere: the result is the same. A body may be used in parts while more of it
-// arrives (etcd's watch never ends). Interim responses (1xx) are skipped, 101 excepted.
-// Bounds: kMaxHeadBytes for the status line with the headers, for the line of a chunk, and for the
-// trailer; `max_body_bytes` for the body that is held. A response that exceeds a bound is refused
-// with the byte that exceeds it.
+// The result does not depend on how the bytes are split. The caller may consume the body while more
+// of it arrives (an etcd watch never ends). Interim responses (1xx) other than 101 are skipped.
+// Bounds: kMaxHeadBytes each for the head, a chunk's size line and the trailer; `max_body_bytes` for
+// the buffered body. The parser fails at the first byte that exceeds a bound.
+//
+// This is not Beast's parser, because the SDK links this file: Beast's inline functions would clash
+// with a client's own version of Boost. Beast 1.81 also rejects a status line without a reason.
+//
 // Threads: one at a time.
 #pragma once
 
@@ -24,39 +27,39 @@ class HttpResponseParser {
   static constexpr std::size_t kMaxHeadBytes = std::size_t{16} << 10U;
   static constexpr std::size_t kMaxBodyBytes = std::size_t{64} << 20U;
 
-  // `responses_head`: the request's method was HEAD, so that no body follows the headers.
-  explicit HttpResponseParser(bool responses_head = false,
+  // `is_head_request`: the request's method was HEAD, so no body follows the headers.
+  explicit HttpResponseParser(bool is_head_request = false,
                               std::size_t max_body_bytes = kMaxBodyBytes)
-      : max_body_bytes_(max_body_bytes), responses_head_(responses_head) {}
+      : max_body_bytes_(max_body_bytes), is_head_request_(is_head_request) {}
 
-  // Returns how many bytes belong to the response: all, unless it ends or is refused before.
+  // Returns the number of bytes consumed: all of them, unless the response ends or is invalid.
   std::size_t Feed(std::string_view bytes);
-  // The server has closed the connection. Completes a response whose end is the connection's end.
+  // Call when the server closes the connection. Completes a response that has no length.
   void End();
 
   [[nodiscard]] State state() const;
-  // kBad: why, for a person.
+  // In state kBad: a readable description of the error.
   [[nodiscard]] const std::string& error() const { return error_; }
 
-  // A part of the response has arrived.
+  // Whether any part of the response has arrived.
   [[nodiscard]] bool has_begun() const { return has_begun_; }
-  // Status and headers have arrived.
+  // Whether the status and all headers have arrived.
   [[nodiscard]] bool has_head() const { return part_ >= Part::kBody && part_ <= Part::kDone; }
   [[nodiscard]] unsigned status() const { return status_; }
   [[nodiscard]] HttpHeaders& headers() { return headers_; }
-  // The first value of that name; empty: none.
+  // Returns the first header with this name, or an empty string.
   [[nodiscard]] std::string_view Header(std::string_view name) const;
-  // What has arrived of the body. The caller may erase what it has used.
+  // The body received so far. The caller may erase what it has consumed.
   [[nodiscard]] std::string& body() { return body_; }
-  // kComplete: the server accepts another request on this connection.
+  // In state kComplete: whether the server accepts another request on this connection.
   [[nodiscard]] bool keeps_connection() const { return keeps_connection_; }
 
  private:
-  // In the order in which they come.
+  // In wire order.
   enum class Part : std::uint8_t {
     kStatusLine,
     kHeaders,
-    kBody,  // of a known length
+    kBody,  // with a Content-Length
     kBodyToEnd,
     kChunkSize,
     kChunk,
@@ -66,8 +69,8 @@ class HttpResponseParser {
     kBad,
   };
 
-  [[nodiscard]] std::size_t TakeLine(std::string_view bytes);
-  [[nodiscard]] std::size_t TakeBody(std::string_view bytes);
+  [[nodiscard]] std::size_t ConsumeLine(std::string_view bytes);
+  [[nodiscard]] std::size_t ConsumeBody(std::string_view bytes);
   void OnLine(std::string_view line);
   void OnStatusLine(std::string_view line);
   void OnHeader(std::string_view line);
@@ -76,20 +79,20 @@ class HttpResponseParser {
   void Fail(std::string why);
 
   const std::size_t max_body_bytes_;
-  const bool responses_head_;
+  const bool is_head_request_;
   Part part_ = Part::kStatusLine;
   bool has_begun_ = false;
   bool keeps_connection_ = false;
   unsigned status_ = 0;
   HttpHeaders headers_;
   std::string body_;
-  std::string line_;            // of which the end has not arrived
+  std::string line_;            // the incomplete current line
   std::size_t head_bytes_ = 0;  // see kMaxHeadBytes
-  std::uint64_t left_ = 0;      // of the body or the chunk
+  std::uint64_t left_ = 0;      // bytes left in the body or chunk
   std::string error_;
 };
 
-// The value of the first header of that name; empty: none.
+// Returns the first header with this name, or an empty string.
 [[nodiscard]] std::string_view FindHeader(const HttpHeaders& headers, std::string_view name);
 
 }  // namespace lockstep

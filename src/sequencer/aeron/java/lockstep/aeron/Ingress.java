@@ -45,10 +45,6 @@ final class Ingress {
         new UnsafeBuffer(new byte[AeronCluster.SESSION_HEADER_LENGTH]), 0, new MessageHeaderEncoder());
   }
 
-  int maxPayload() {
-    return publication.maxPayloadLength() - AeronCluster.SESSION_HEADER_LENGTH;
-  }
-
   boolean isConnected() {
     return publication.isConnected();
   }

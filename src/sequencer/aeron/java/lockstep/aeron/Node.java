@@ -392,10 +392,6 @@ final class Node {
     return ingress.append(address, length, termInUse, sessionInUse);
   }
 
-  static int maxEntryBytes() {
-    return ingress.maxPayload();
-  }
-
   /** Requests a snapshot on all nodes. False: the leader cannot take one now. */
   static boolean snapshot() {
     return ClusterControl.ToggleState.SNAPSHOT.toggle(module.context().controlToggleCounter());
