@@ -42,7 +42,7 @@
 namespace lockstep {
 namespace {
 
-constexpr int kOrdersAtATime = 512;
+constexpr int kOrdersPerRound = 512;
 constexpr std::string_view kApiKey =
     "benchbenchbenchbenchbenchbenchbenchbenchbenchbenchbenchbenchbenc";
 constexpr std::string_view kSecret = "secret";
@@ -59,8 +59,8 @@ double CpuSeconds() {
   return static_cast<double>(now.tv_sec) + static_cast<double>(now.tv_nsec) * 1e-9;
 }
 
-// The gateway needs these, but this measurement never calls them.
-class Nothing final : public StreamFeed, public History {
+// The gateway requires these interfaces, but the benchmark never calls them.
+class NullServices final : public StreamFeed, public History {
  public:
   void SubscribeStream(SubscriberId, StreamSink&, std::string) override {}
   void UnsubscribeStream(SubscriberId, StreamSink&, std::string) override {}
@@ -122,9 +122,9 @@ EngineLimits SmallEngine() {
   return limits;
 }
 
-class World {
+class GatewayHarness {
  public:
-  World()
+  GatewayHarness()
       : commands_(std::size_t{1} << 20U),
         queries_(std::size_t{1} << 16U),
         events_(std::size_t{1} << 22U, INT64_MAX, [] {}),
@@ -135,8 +135,8 @@ class World {
                                    .commands = commands_,
                                    .queries = queries_,
                                    .reader = events_.Attach(),
-                                   .feed = nothing_,
-                                   .history = nothing_,
+                                   .feed = null_services_,
+                                   .history = null_services_,
                                    .trading = trading_}) {
     driver_.OnLeadership(1, 0);
     CommandBuilder builder = CommandBuilder::WithoutRequestIds();
@@ -146,16 +146,16 @@ class World {
     RunLoop();
   }
 
-  // Requests for new resting orders; each has different bytes.
-  std::vector<BodyRequest> MakeRequests() {
+  // Builds distinct requests for new resting orders.
+  std::vector<BodyRequest> BuildRequests() {
     const HmacSha256Key hmac(std::as_bytes(std::span(kSecret)));
     std::vector<BodyRequest> requests;
-    for (int i = 0; i < kOrdersAtATime; ++i) {
-      ++made_;
+    for (int i = 0; i < kOrdersPerRound; ++i) {
+      ++created_;
       std::string body = fmt::format(
           "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=0.00001&price={}.{:02}&"
           "newClientOrderId=x-{:016}&recvWindow=5000&timestamp={}",
-          1 + made_ % 1'000, made_ % 100, made_, clock_.WallNs() / 1'000'000);
+          1 + created_ % 1'000, created_ % 100, created_, clock_.WallNs() / 1'000'000);
       body += "&signature=" + HexEncode(hmac.Sign({std::as_bytes(std::span(body))}));
       requests.emplace_back(std::move(body), clock_.WallNs());
     }
@@ -196,8 +196,8 @@ class World {
   SystemClock clock_;
   testing_support::OneKey keys_{std::string(kApiKey), AccountId(1),
                                 kPermissionRead | kPermissionTrade, kSecret};
-  Nothing nothing_;
-  IoThread trading_;  // never started: the measurement runs its work itself
+  NullServices null_services_;
+  IoThread trading_;  // never started: the benchmark runs the loop itself
   IngressRing commands_;
   IngressRing queries_;
   EventRing events_;
@@ -206,7 +206,7 @@ class World {
   BinanceGateway gateway_;
   Responses responses_;
   std::int64_t position_ = 0;
-  std::uint64_t made_ = 0;
+  std::uint64_t created_ = 0;
 };
 
 struct Cost {
@@ -214,29 +214,29 @@ struct Cost {
   double out_ns = 0;
 };
 
-// The median over all rounds, for one order.
+// Returns the cost per order, as the median over all rounds.
 Cost Measure(int rounds) {
-  World world;
+  GatewayHarness harness;
   std::vector<double> in;
   std::vector<double> out;
   for (int round = 0; round < rounds; ++round) {
-    const std::vector<BodyRequest> requests = world.MakeRequests();
+    const std::vector<BodyRequest> requests = harness.BuildRequests();
     const double start = CpuSeconds();
     for (const BodyRequest& request : requests) {
-      world.Handle(request);
+      harness.Handle(request);
     }
     in.push_back(CpuSeconds() - start);
-    world.RunEngine();
+    harness.RunEngine();
     const double responses_start = CpuSeconds();
-    world.RunLoop();
+    harness.RunLoop();
     out.push_back(CpuSeconds() - responses_start);
   }
-  if (world.responses().good != static_cast<std::uint64_t>(rounds) * kOrdersAtATime) {
-    throw std::runtime_error("a valid order was refused");
+  if (harness.responses().good != static_cast<std::uint64_t>(rounds) * kOrdersPerRound) {
+    throw std::runtime_error("a valid order was rejected");
   }
   const auto median_ns = [](std::vector<double>& seconds) {
     std::ranges::sort(seconds);
-    return seconds[seconds.size() / 2] * 1e9 / kOrdersAtATime;
+    return seconds[seconds.size() / 2] * 1e9 / kOrdersPerRound;
   };
   return {.in_ns = median_ns(in), .out_ns = median_ns(out)};
 }
@@ -250,12 +250,12 @@ int Run(const Arguments& arguments) {
         "{{\"bench\":\"api\",\"rounds\":{},\"orders_at_a_time\":{},\"in_ns\":{:.0f},\"out_ns\":{:."
         "0f},"
         "\"target_us\":{:.1f},\"met\":{}}}\n",
-        arguments.rounds, kOrdersAtATime, cost.in_ns, cost.out_ns, arguments.target_us, met);
+        arguments.rounds, kOrdersPerRound, cost.in_ns, cost.out_ns, arguments.target_us, met);
   } else {
-    fmt::print("A signed order of the Binance API, CPU time, median of {} rounds of {}\n",
-               arguments.rounds, kOrdersAtATime);
+    fmt::print("A signed Binance API order, CPU time, median of {} rounds of {}\n",
+               arguments.rounds, kOrdersPerRound);
     fmt::print("  request bytes to command in the ring   {:8.0f} ns\n", cost.in_ns);
-    fmt::print("  events in the ring to answer's text    {:8.0f} ns\n", cost.out_ns);
+    fmt::print("  events in the ring to response text    {:8.0f} ns\n", cost.out_ns);
     fmt::print("  together {:.2f} us (target at most {:.0f} us: {})\n", sum_us, arguments.target_us,
                met ? "met" : "missed");
   }
@@ -267,10 +267,10 @@ int Run(const Arguments& arguments) {
 void AddApiBench(CLI::App& bench, int& exit_code) {
   auto arguments = std::make_shared<Arguments>();
   CLI::App& command = *bench.add_subcommand(
-      "api", "The cost of a signed order in the Binance gateway, without sockets");
+      "api", "Cost of a signed order in the Binance gateway, without sockets");
   command.add_option("--rounds", arguments->rounds, "Rounds of 512 orders")
       ->check(CLI::Range(1, 400));
-  command.add_flag("--json", arguments->json, "One JSON object instead of the table");
+  command.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
   command.callback([arguments, &exit_code] { exit_code = Run(*arguments); });
 }
 

@@ -1,6 +1,5 @@
-// `lockstep bench api`: the cost of the Binance gateway for one signed order: from the bytes of the
-// request to the command in the ring, and from the events to the text of the answer. Does not
-// include sockets or the engine.
+// `lockstep bench api`: the Binance gateway's cost per signed order, from request bytes to the
+// command in the ring, and from events to the response text. Excludes sockets and the engine.
 #pragma once
 
 namespace CLI {

@@ -29,9 +29,9 @@
 namespace lockstep {
 namespace {
 
-// The usual length of a signed order of the Binance API. The target applies to this length.
+// The typical length of a signed Binance API order. The target applies to this length.
 constexpr std::size_t kRequestBytes = 120;
-// So many that their data do not fit into the first-level cache.
+// Enough keys to overflow the L1 cache.
 constexpr std::size_t kKeys = 256;
 constexpr double kMaxNs = 500;
 constexpr double kMaxRatio = 1.3;
@@ -43,30 +43,30 @@ struct Arguments {
   bool json = false;
 };
 
-// CPU time, as `openssl speed` measures it, so that a busy machine does not change the results.
+// CPU time, as in `openssl speed`, so that other load on the machine does not skew the results.
 double CpuSeconds() {
   timespec now{};
   clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
   return static_cast<double>(now.tv_sec) + static_cast<double>(now.tv_nsec) * 1e-9;
 }
 
-// Nanoseconds for each call of `once(i)`, measured over one second of CPU time. `once` returns
+// Nanoseconds per call to `once(i)`, measured over one second of CPU time. `once` returns
 // whether its result was correct.
 template <class Once>
-double NsOfEach(const Once& once) {
-  constexpr std::uint64_t kAtATime = 256;
+double NsPerCall(const Once& once) {
+  constexpr std::uint64_t kCallsPerBatch = 256;
   std::uint64_t done = 0;
   std::uint64_t good = 0;
   const double start = CpuSeconds();
   double seconds = 0;
   while (seconds < 1.0) {
-    for (const std::uint64_t end = done + kAtATime; done < end; ++done) {
+    for (const std::uint64_t end = done + kCallsPerBatch; done < end; ++done) {
       good += once(done) ? 1U : 0U;
     }
     seconds = CpuSeconds() - start;
   }
   if (good != done) {
-    throw std::runtime_error("a valid signature was refused");
+    throw std::runtime_error("a valid signature was rejected");
   }
   return seconds * 1e9 / static_cast<double>(done);
 }
@@ -88,7 +88,7 @@ std::string RequestText(std::size_t number) {
 
 std::span<const std::byte> Bytes(std::string_view text) { return std::as_bytes(std::span(text)); }
 
-std::vector<SignedRequest> SignByHmac(KeyTable& keys) {
+std::vector<SignedRequest> SignWithHmac(KeyTable& keys) {
   std::vector<SignedRequest> requests;
   for (std::size_t i = 0; i < kKeys; ++i) {
     const std::string secret = RandomCredential();
@@ -113,7 +113,7 @@ const unsigned char* Raw(std::span<const std::byte> bytes) {
   return reinterpret_cast<const unsigned char*>(bytes.data());
 }
 
-std::vector<SignedRequest> SignByEd25519(KeyTable& keys) {
+std::vector<SignedRequest> SignWithEd25519(KeyTable& keys) {
   std::vector<SignedRequest> requests;
   for (std::size_t i = 0; i < kKeys; ++i) {
     Ed25519PublicKey public_key;
@@ -133,14 +133,14 @@ std::vector<SignedRequest> SignByEd25519(KeyTable& keys) {
   return requests;
 }
 
-bool VerifyByEd25519(const KeyStore& keys, const SignedRequest& request) {
+bool VerifyWithEd25519(const KeyStore& keys, const SignedRequest& request) {
   const auto key = keys.Find(request.api_key);
   Ed25519Signature signature;
   return key != nullptr && Base64DecodeInto(request.signature, Base64Form::kStandard, signature) &&
          VerifyEd25519(*key->ed25519, Bytes(request.text), signature);
 }
 
-// Tokens of different sessions.
+// Signs one token per session.
 std::vector<std::string> SignTokens(TokenTable& table, std::int64_t now_s) {
   TokenKey key{.id = "bench", .key = {}};
   std::array<unsigned char, crypto_sign_ed25519_SECRETKEYBYTES> secret{};
@@ -167,24 +167,24 @@ double KnownTokenNs() {
   constexpr std::int64_t kNowS = 1'800'000'000;
   TokenTable table;
   const std::vector<std::string> tokens = SignTokens(table, kNowS);
-  return NsOfEach([&](std::uint64_t i) {
+  return NsPerCall([&](std::uint64_t i) {
     return table.FindBearer(tokens[i % kKeys], kNowS * 1'000'000'000).has_value();
   });
 }
 
-// The cost of the library's function alone.
+// The cost of the bare libsodium call.
 double LibraryEd25519Ns(const KeyStore& keys, const SignedRequest& request) {
   const auto key = keys.Find(request.api_key);
   Ed25519Signature signature;
   static_cast<void>(Base64DecodeInto(request.signature, Base64Form::kStandard, signature));
-  return NsOfEach([&](std::uint64_t) {
+  return NsPerCall([&](std::uint64_t) {
     return crypto_sign_ed25519_verify_detached(Raw(signature), Raw(Bytes(request.text)),
                                                request.text.size(), Raw(*key->ed25519)) == 0;
   });
 }
 
-// Nanoseconds for each call, from the line "hmac(sha256)   384670.16k": thousands of bytes in a
-// second.
+// Returns nanoseconds per call, parsed from a line like "hmac(sha256)   384670.16k", which gives
+// thousands of bytes per second.
 std::optional<double> OpensslHmacNs() {
   const std::unique_ptr<FILE, int (*)(FILE*)> pipe(popen(kOpensslCommand, "r"), pclose);
   if (pipe == nullptr) {
@@ -206,7 +206,7 @@ double Median(std::vector<double> values) {
   return values[values.size() / 2];
 }
 
-// The memory of this process.
+// This process's resident memory.
 double ResidentBytes() {
   std::ifstream file("/proc/self/statm");
   double pages = 0;
@@ -232,12 +232,12 @@ LookUps MeasureLookUps(std::size_t count) {
   }
   LookUps result;
   result.bytes_per_key = (ResidentBytes() - before) / static_cast<double>(count);
-  // So many keys that their records do not fit into any cache, in an order that jumps between them.
+  // Enough keys to overflow every cache, in scattered order.
   std::vector<std::string> wanted(std::min<std::size_t>(count, 1'000'000));
   for (std::size_t i = 0; i < wanted.size(); ++i) {
     wanted[i] = NumberedKey(i * 2'654'435'761U % count);
   }
-  result.ns = NsOfEach([&](std::uint64_t i) {
+  result.ns = NsPerCall([&](std::uint64_t i) {
     const auto found = table.Find(wanted[i % wanted.size()]);
     return found != nullptr && found->permissions == kPermissionRead;
   });
@@ -246,18 +246,18 @@ LookUps MeasureLookUps(std::size_t count) {
 
 int Run(const Arguments& arguments) {
   KeyTable keys;
-  const std::vector<SignedRequest> by_hmac = SignByHmac(keys);
-  const std::vector<SignedRequest> by_ed25519 = SignByEd25519(keys);
-  // The step has no common factor with the number of keys, so it reaches every key, but never two
-  // neighbours in a row.
+  const std::vector<SignedRequest> by_hmac = SignWithHmac(keys);
+  const std::vector<SignedRequest> by_ed25519 = SignWithEd25519(keys);
+  // The stride is coprime with the number of keys, so it visits every key, but never two neighbours
+  // in a row.
   const auto at = [](std::uint64_t i) { return i * 97 % kKeys; };
   std::vector<double> ours;
   std::vector<double> openssl;
   for (int round = 0; round < arguments.rounds; ++round) {
-    ours.push_back(NsOfEach([&](std::uint64_t i) { return VerifyHmac(keys, by_hmac[at(i)]); }));
+    ours.push_back(NsPerCall([&](std::uint64_t i) { return VerifyHmac(keys, by_hmac[at(i)]); }));
     const auto theirs = OpensslHmacNs();
     if (!theirs) {
-      fmt::print(stderr, "bench auth: openssl is not installed, or its output is unknown\n");
+      fmt::print(stderr, "bench auth: openssl is not installed, or its output is not recognised\n");
       return 1;
     }
     openssl.push_back(*theirs);
@@ -267,7 +267,7 @@ int Run(const Arguments& arguments) {
   const double ratio = hmac_ns / openssl_ns;
   const bool met = ratio <= kMaxRatio && hmac_ns <= kMaxNs;
   const double ed25519_ns =
-      NsOfEach([&](std::uint64_t i) { return VerifyByEd25519(keys, by_ed25519[at(i)]); });
+      NsPerCall([&](std::uint64_t i) { return VerifyWithEd25519(keys, by_ed25519[at(i)]); });
   const double library_ns = LibraryEd25519Ns(keys, by_ed25519[0]);
   const double token_ns = KnownTokenNs();
   const LookUps look_ups = MeasureLookUps(arguments.keys);
@@ -282,12 +282,12 @@ int Run(const Arguments& arguments) {
         token_ns, arguments.keys, look_ups.ns, look_ups.bytes_per_key);
     return 0;
   }
-  fmt::print("a request of {} bytes, CPU time; HMAC: median of {} rounds in turn\n", kRequestBytes,
-             arguments.rounds);
+  fmt::print("a request of {} bytes, CPU time; HMAC: median of {} alternating rounds\n",
+             kRequestBytes, arguments.rounds);
   fmt::print("  HMAC-SHA256: key look-up, hex, HMAC, compare     {:9.1f} ns\n", hmac_ns);
   fmt::print("    openssl speed -hmac sha256 -bytes {}          {:9.1f} ns\n", kRequestBytes,
              openssl_ns);
-  fmt::print("    ratio {:.3f} (aim: at most {:.1f}, and {:.0f} ns: {})\n", ratio, kMaxRatio,
+  fmt::print("    ratio {:.3f} (target: at most {:.1f}, and {:.0f} ns: {})\n", ratio, kMaxRatio,
              kMaxNs, met ? "met" : "missed");
   fmt::print("  Ed25519: key look-up, base64, signature          {:9.0f} ns\n", ed25519_ns);
   fmt::print("    libsodium's own function alone                 {:9.0f} ns\n", library_ns);
@@ -301,18 +301,18 @@ int Run(const Arguments& arguments) {
 
 void AddAuthBench(CLI::App& bench, int& exit_code) {
   auto arguments = std::make_shared<Arguments>();
-  CLI::App& command = *bench.add_subcommand(
-      "auth", "Verify signed requests, and look keys up among millions of them");
+  CLI::App& command =
+      *bench.add_subcommand("auth", "Verify signed requests, and look up one key among millions");
   command
       .add_option("--rounds", arguments->rounds,
-                  "Rounds of HMAC; each measures both programs for a second")
+                  "HMAC rounds; each measures Lockstep and OpenSSL for a second")
       ->check(CLI::Range(1, 100));
   command
       .add_option("--keys", arguments->keys,
                   "Number of keys for the look-ups; about 200 bytes each")
       ->check(CLI::Range(std::size_t{1'000}, std::size_t{100'000'000}))
       ->capture_default_str();
-  command.add_flag("--json", arguments->json, "One JSON object instead of the table");
+  command.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
   command.callback([arguments, &exit_code] { exit_code = Run(*arguments); });
 }
 

@@ -1,5 +1,5 @@
 // `lockstep bench auth`: the cost of verifying a signed request with HMAC and with Ed25519,
-// compared with the libraries' own figures, and of look-ups among millions of keys.
+// compared with the bare libraries, and the cost of a lookup among millions of keys.
 #pragma once
 
 namespace CLI {

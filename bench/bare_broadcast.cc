@@ -13,7 +13,7 @@
 namespace lockstep {
 namespace {
 
-// A client of a measurement sends its request in one piece.
+// Accept does a single read, because a benchmark client sends its request in one write.
 constexpr std::string_view kResponse = "HTTP/1.1 101 Switching Protocols\r\n\r\n";
 
 bool SendAll(int socket, std::string_view bytes) {
@@ -28,7 +28,7 @@ Result<std::unique_ptr<BareBroadcast>> BareBroadcast::Start(int subscribers) {
   bare->listener_ = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
   bare->port_ = bare->listener_ < 0 ? 0 : BindToLoopback(bare->listener_);
   if (bare->port_ == 0 || listen(bare->listener_, SOMAXCONN) != 0) {
-    return Error(StatusCode::kIoError, "no port can be opened");
+    return Error(StatusCode::kIoError, "cannot open a port");
   }
   bare->accepting_ = std::thread(
       [bare = bare.get(), subscribers] { bare->Accept(static_cast<std::size_t>(subscribers)); });
@@ -37,7 +37,7 @@ Result<std::unique_ptr<BareBroadcast>> BareBroadcast::Start(int subscribers) {
 
 BareBroadcast::~BareBroadcast() {
   if (listener_ >= 0) {
-    shutdown(listener_, SHUT_RDWR);  // ends a waiting accept()
+    shutdown(listener_, SHUT_RDWR);  // unblocks accept()
   }
   if (accepting_.joinable()) {
     accepting_.join();

@@ -1,4 +1,4 @@
-// The limit for `lockstep bench ws`: a loop that calls send() for each subscriber, and nothing else.
+// The baseline for `lockstep bench ws`: a loop that only calls send() for each subscriber.
 #pragma once
 
 #include <cstddef>
@@ -14,16 +14,16 @@ namespace lockstep {
 
 class BareBroadcast {
  public:
-  // Accepts `subscribers` WebSockets on a free port of 127.0.0.1, whatever they ask for.
+  // Accepts `subscribers` WebSockets on a free port of 127.0.0.1, whatever stream they request.
   static Result<std::unique_ptr<BareBroadcast>> Start(int subscribers);
   ~BareBroadcast();
   BareBroadcast(const BareBroadcast&) = delete;
   BareBroadcast& operator=(const BareBroadcast&) = delete;
 
   [[nodiscard]] std::uint16_t port() const { return port_; }
-  // Waits until all subscribers are there.
+  // Waits until all subscribers have connected.
   void AwaitSubscribers() { accepting_.join(); }
-  // Sends a frame with this payload of 126 to 65,535 bytes to each of them.
+  // Sends one frame to every subscriber. The payload must be 126 to 65,535 bytes long.
   void Publish(std::string_view payload);
 
  private:

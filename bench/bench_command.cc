@@ -24,7 +24,8 @@
 namespace lockstep {
 
 void AddBenchCommand(CLI::App& root, int& exit_code) {
-  CLI::App& bench = *root.add_subcommand("bench", "Measure one part of Lockstep on this machine");
+  CLI::App& bench =
+      *root.add_subcommand("bench", "Benchmark one component of Lockstep on this machine");
   bench.require_subcommand(1);
   AddApiBench(bench, exit_code);
   AddAuthBench(bench, exit_code);

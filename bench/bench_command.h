@@ -1,4 +1,4 @@
-// `lockstep bench`, with a subcommand for each measurement.
+// `lockstep bench`, with one subcommand per benchmark.
 #pragma once
 
 namespace CLI {

@@ -37,7 +37,7 @@ Result<BenchSocket> BenchSocket::Subscribe(std::uint16_t port, std::string_view 
                "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n");
   const std::string_view response = socket->Receive();
   if (!response.starts_with("HTTP/1.1 101 ") || !response.ends_with("\r\n\r\n")) {
-    return Error(StatusCode::kIoError, "no WebSocket was opened");
+    return Error(StatusCode::kIoError, "the WebSocket handshake failed");
   }
   return socket;
 }

@@ -1,4 +1,4 @@
-// A blocking client socket to this machine, for measurements.
+// A blocking loopback client socket for benchmarks.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@ namespace lockstep {
 class BenchSocket {
  public:
   static Result<BenchSocket> Connect(std::uint16_t port);
-  // Opens a WebSocket with this stream. What comes next are its frames.
+  // Opens a WebSocket subscribed to `stream`. Further reads return its frames.
   static Result<BenchSocket> Subscribe(std::uint16_t port, std::string_view stream);
   ~BenchSocket();
   BenchSocket(BenchSocket&& other) noexcept : fd_(std::exchange(other.fd_, -1)) {}
@@ -24,8 +24,8 @@ class BenchSocket {
   BenchSocket& operator=(const BenchSocket&) = delete;
 
   void Send(std::string_view bytes) const;
-  // Returns at least one byte; empty: the peer has closed the connection. Valid until this thread's
-  // next call on any such socket.
+  // Returns at least one byte, or nothing if the peer closed the connection. The bytes are valid
+  // until this thread's next Receive on any BenchSocket.
   [[nodiscard]] std::string_view Receive() const;
   [[nodiscard]] int fd() const { return fd_; }
 

@@ -39,40 +39,40 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT of --dev
+constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
 constexpr int kSyncs = 500;
-constexpr std::uint64_t kFirstOrders = 10'000;  // they use memory and files for the first time
+constexpr std::uint64_t kWarmUpOrders = 10'000;  // these fault in memory and files
 constexpr std::size_t kWindow = 1'024;
-constexpr double kSecondsOfSbe = 4;
-constexpr double kFirstSecondsOfRest = 0.5;
-constexpr double kSecondsOfRest = 5;
-// Requests are signed before they are sent, and no machine answers more on one connection port.
+constexpr double kSbeSeconds = 4;
+constexpr double kRestWarmUpSeconds = 0.5;
+constexpr double kRestSeconds = 5;
+// Requests are signed in advance for this rate, which no machine exceeds through one port.
 constexpr std::uint64_t kRestPerSecond = 80'000;
 constexpr int kSubscribers = 100;
-constexpr std::uint64_t kLoneOrders = 2'000;
+constexpr std::uint64_t kUnbatchedOrders = 2'000;
 constexpr int kPollMs = 100;
-constexpr std::chrono::seconds kLongestHistory{30};
+constexpr std::chrono::seconds kHistoryTimeout{30};
 
-// What the exchange has used and counted up to a moment.
+// The exchange's CPU time and metrics at one moment.
 struct Reading {
-  std::map<std::string, double> processor_seconds;
-  std::map<std::string, double> metrics;  // by name, with all labels added up
+  std::map<std::string, double> cpu_seconds;
+  std::map<std::string, double> metrics;  // by name, summed over all labels
 };
 
 struct Usage {
-  std::map<std::string, double> processor_seconds;
+  std::map<std::string, double> cpu_seconds;
   std::map<std::string, double> metrics;
 
-  [[nodiscard]] double Of(const std::string& metric) const {
+  [[nodiscard]] double Metric(const std::string& metric) const {
     const auto found = metrics.find(metric);
     return found == metrics.end() ? 0 : found->second;
   }
-  // Processor time of threads with this name, for one of `count`.
-  [[nodiscard]] std::int64_t NsOf(const std::string& thread, double count) const {
-    const auto found = processor_seconds.find(thread);
-    return found == processor_seconds.end() ? 0 : PerOne(found->second * 1e9, count);
+  // CPU time of the threads with this name, divided by `count`.
+  [[nodiscard]] std::int64_t NsPerItem(const std::string& thread, double count) const {
+    const auto found = cpu_seconds.find(thread);
+    return found == cpu_seconds.end() ? 0 : PerItem(found->second * 1e9, count);
   }
-  [[nodiscard]] static std::int64_t PerOne(double all, double count) {
+  [[nodiscard]] static std::int64_t PerItem(double all, double count) {
     return static_cast<std::int64_t>(all / std::max(1.0, count));
   }
 };
@@ -93,7 +93,7 @@ std::map<std::string, double> ParseMetrics(std::string_view text) {
   return metrics;
 }
 
-std::int64_t BytesBelow(const std::string& directory) {
+std::int64_t DirectoryBytes(const std::string& directory) {
   std::int64_t bytes = 0;
   std::error_code error;
   for (std::filesystem::recursive_directory_iterator entry(directory, error), end;
@@ -107,7 +107,7 @@ std::int64_t BytesBelow(const std::string& directory) {
   return bytes;
 }
 
-// WebSockets that read a stream and throw it away.
+// WebSockets that read a stream and discard it.
 class ProbeSubscribers {
  public:
   ~ProbeSubscribers() {
@@ -126,7 +126,7 @@ class ProbeSubscribers {
       if (!socket) {
         return socket.error();
       }
-      waiting_.push_back({.fd = socket->fd(), .events = POLLIN, .revents = 0});
+      poll_fds_.push_back({.fd = socket->fd(), .events = POLLIN, .revents = 0});
       sockets_.push_back(std::move(*socket));
     }
     thread_ = std::thread([this] { Read(); });
@@ -136,19 +136,19 @@ class ProbeSubscribers {
  private:
   void Read() {
     while (!stopping_.load()) {
-      if (poll(waiting_.data(), waiting_.size(), kPollMs) <= 0) {
+      if (poll(poll_fds_.data(), poll_fds_.size(), kPollMs) <= 0) {
         continue;
       }
       for (std::size_t i = 0; i < sockets_.size(); ++i) {
-        if (waiting_[i].revents != 0 && sockets_[i].Receive().empty()) {
-          waiting_[i].fd = -1;  // closed; poll ignores it
+        if (poll_fds_[i].revents != 0 && sockets_[i].Receive().empty()) {
+          poll_fds_[i].fd = -1;  // closed; poll ignores it
         }
       }
     }
   }
 
   std::vector<BenchSocket> sockets_;
-  std::vector<pollfd> waiting_;
+  std::vector<pollfd> poll_fds_;
   std::atomic<bool> stopping_{false};
   std::thread thread_;
 };
@@ -189,7 +189,7 @@ class CapacityProbe {
       return keys.error();
     }
     keys_ = *keys;
-    figures_.memory_of_process = ResidentBytes(exchange_->pid());
+    figures_.process_memory = ResidentBytes(exchange_->pid());
     const std::string& address = exchange_->http_address();
     std::from_chars(address.data() + address.rfind(':') + 1, address.data() + address.size(),
                     port_);
@@ -197,20 +197,20 @@ class CapacityProbe {
   }
 
   Status MeasureSbe() {
-    const auto first = Trade(kFirstOrders, kWindow);
+    const auto first = Trade(kWarmUpOrders, kWindow);
     if (!first) {
       return first.error();
     }
-    const auto orders = static_cast<std::uint64_t>(first->PerSecond() * kSecondsOfSbe);
+    const auto orders = static_cast<std::uint64_t>(first->PerSecond() * kSbeSeconds);
     const auto before = Read();
     if (!before) {
       return before.error();
     }
-    const auto traded = Trade(std::max(orders, kFirstOrders), kWindow);
+    const auto traded = Trade(std::max(orders, kWarmUpOrders), kWindow);
     if (!traded) {
       return traded.error();
     }
-    // In the long run, orders are taken as fast as history stores them.
+    // The sustained order rate is the rate at which history can store orders.
     const auto late_s = AwaitHistory();
     if (!late_s) {
       return late_s.error();
@@ -220,7 +220,7 @@ class CapacityProbe {
       return used.error();
     }
     const auto count = static_cast<double>(traded->accepted);
-    figures_.sbe = FiguresOf(*used, count, "sbe", "lockstep_gateway_");
+    figures_.sbe = ToOrderFigures(*used, count, "sbe", "lockstep_gateway_");
     figures_.sbe.max_per_second = static_cast<std::int64_t>(count / (traded->seconds + *late_s));
     dense_ = *used;
     return Status::Ok();
@@ -238,10 +238,10 @@ class CapacityProbe {
                             .seconds = seconds});
       };
     };
-    if (const auto first = load(kFirstSecondsOfRest)(); !first) {
+    if (const auto first = load(kRestWarmUpSeconds)(); !first) {
       return first.error();
     }
-    const auto run = load(kSecondsOfRest);
+    const auto run = load(kRestSeconds);
     const auto before = Read();
     if (!before) {
       return before.error();
@@ -250,21 +250,21 @@ class CapacityProbe {
     if (!answered) {
       return answered.error();
     }
-    if (answered->refused != 0) {
+    if (answered->rejected != 0) {
       return {StatusCode::kIoError,
-              std::to_string(answered->refused) + " orders over REST were refused"};
+              std::to_string(answered->rejected) + " orders over REST were rejected"};
     }
     const auto used = Since(*before);
     if (!used) {
       return used.error();
     }
     figures_.rest =
-        FiguresOf(*used, static_cast<double>(answered->answered), "trading", "lockstep_web_");
+        ToOrderFigures(*used, static_cast<double>(answered->answered), "trading", "lockstep_web_");
     figures_.rest.max_per_second = static_cast<std::int64_t>(answered->PerSecond());
     return Status::Ok();
   }
 
-  // Trades one after the other, which all subscribers see. Each order has its own log entry then.
+  // Sends one trade at a time, which all subscribers see. Each order then has its own log entry.
   Status MeasureStreams() {
     ProbeSubscribers subscribers;
     if (Status status = subscribers.Connect(port_); !status.ok()) {
@@ -274,16 +274,17 @@ class CapacityProbe {
     if (!before) {
       return before.error();
     }
-    if (const auto traded = Trade(kLoneOrders, clients_.size()); !traded) {
+    if (const auto traded = Trade(kUnbatchedOrders, clients_.size()); !traded) {
       return traded.error();
     }
     const auto used = Since(*before);
     if (!used) {
       return used.error();
     }
-    const double messages = used->Of("lockstep_web_messages_sent_total");
-    figures_.message_ns = used->NsOf("streams", messages);
-    figures_.message_bytes = Usage::PerOne(used->Of("lockstep_web_sent_bytes_total"), messages);
+    const double messages = used->Metric("lockstep_web_messages_sent_total");
+    figures_.message_ns = used->NsPerItem("streams", messages);
+    figures_.message_bytes =
+        Usage::PerItem(used->Metric("lockstep_web_sent_bytes_total"), messages);
     SolveLogBytes(*used);
     return Status::Ok();
   }
@@ -294,11 +295,11 @@ class CapacityProbe {
       return std::unexpected(all.error());
     }
     const auto orders = all->metrics.find("lockstep_engine_commands_total");
-    figures_.history_bytes_of_order =
-        Usage::PerOne(static_cast<double>(BytesBelow(directory_ + "/data/history")),
-                      orders == all->metrics.end() ? 0 : orders->second);
+    figures_.history_bytes_per_order =
+        Usage::PerItem(static_cast<double>(DirectoryBytes(directory_ + "/data/history")),
+                       orders == all->metrics.end() ? 0 : orders->second);
     exchange_.reset();
-    figures_.memory_of_open_order = MeasureOpenOrderMemory();
+    figures_.memory_per_open_order = MeasureOpenOrderMemory();
     figures_.cores = sysconf(_SC_NPROCESSORS_ONLN);
     figures_.memory_bytes = UsableMemoryBytes();
     return figures_;
@@ -316,23 +317,23 @@ class CapacityProbe {
     if (!response) {
       return std::unexpected(response.error());
     }
-    return Reading{.processor_seconds = ProcessorSeconds(exchange_->pid()),
+    return Reading{.cpu_seconds = CpuSecondsByThread(exchange_->pid()),
                    .metrics = ParseMetrics(response->body)};
   }
 
-  // Returns after how many seconds everything was stored that has happened so far.
+  // Waits until history has stored everything committed so far. Returns the seconds that took.
   Result<double> AwaitHistory() {
-    const auto began = std::chrono::steady_clock::now();
-    double happened = 0;
+    const auto started = std::chrono::steady_clock::now();
+    double committed = 0;
     for (;;) {
       auto now = Read();
       if (!now) {
         return std::unexpected(now.error());
       }
-      happened = happened != 0 ? happened : now->metrics["lockstep_log_committed_position"];
-      const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - began;
-      if (now->metrics["lockstep_history_stored_position"] >= happened ||
-          passed > kLongestHistory) {
+      committed = committed != 0 ? committed : now->metrics["lockstep_log_committed_position"];
+      const std::chrono::duration<double> passed = std::chrono::steady_clock::now() - started;
+      if (now->metrics["lockstep_history_stored_position"] >= committed ||
+          passed > kHistoryTimeout) {
         return passed.count();
       }
       std::this_thread::sleep_for(std::chrono::milliseconds(kPollMs));
@@ -344,65 +345,66 @@ class CapacityProbe {
     if (!now) {
       return std::unexpected(now.error());
     }
-    return Usage{.processor_seconds = UsedBetween(before.processor_seconds, now->processor_seconds),
+    return Usage{.cpu_seconds = UsedBetween(before.cpu_seconds, now->cpu_seconds),
                  .metrics = UsedBetween(before.metrics, now->metrics)};
   }
 
-  static OrderFigures FiguresOf(const Usage& used, double count, const std::string& gateway_thread,
-                                const std::string& gateway_metrics) {
-    return {
-        .gateway_ns = used.NsOf(gateway_thread, count),
-        .sequencer_ns = used.NsOf("sequencer", count),
-        .engine_ns = used.NsOf("engine", count),
-        .router_ns = used.NsOf("router", count),
-        .history_ns = used.NsOf("history", count),
-        .all_ns = Usage::PerOne(SumOf(used.processor_seconds) * 1e9, count),
-        .received_bytes = Usage::PerOne(used.Of(gateway_metrics + "received_bytes_total"), count),
-        .sent_bytes = Usage::PerOne(used.Of(gateway_metrics + "sent_bytes_total"), count)};
+  static OrderFigures ToOrderFigures(const Usage& used, double count,
+                                     const std::string& gateway_thread,
+                                     const std::string& gateway_metrics) {
+    return {.gateway_ns = used.NsPerItem(gateway_thread, count),
+            .sequencer_ns = used.NsPerItem("sequencer", count),
+            .engine_ns = used.NsPerItem("engine", count),
+            .router_ns = used.NsPerItem("router", count),
+            .history_ns = used.NsPerItem("history", count),
+            .all_ns = Usage::PerItem(SumOf(used.cpu_seconds) * 1e9, count),
+            .received_bytes =
+                Usage::PerItem(used.Metric(gateway_metrics + "received_bytes_total"), count),
+            .sent_bytes = Usage::PerItem(used.Metric(gateway_metrics + "sent_bytes_total"), count)};
   }
 
-  // Bytes of the log = orders × a + entries × b, for many orders in an entry and for one.
-  void SolveLogBytes(const Usage& lone) {
-    const auto of_order = [](const Usage& used, const char* metric) {
-      return used.Of(metric) / std::max(1.0, used.Of("lockstep_log_commands_total"));
+  // Solves log bytes = orders × a + entries × b from two runs: many orders per entry, and one.
+  void SolveLogBytes(const Usage& unbatched) {
+    const auto per_order = [](const Usage& used, const char* metric) {
+      return used.Metric(metric) / std::max(1.0, used.Metric("lockstep_log_commands_total"));
     };
     constexpr const char* kBytes = "lockstep_log_committed_position";
     constexpr const char* kEntries = "lockstep_log_entries_total";
-    const double more_entries = of_order(lone, kEntries) - of_order(dense_, kEntries);
-    const double more_bytes = of_order(lone, kBytes) - of_order(dense_, kBytes);
-    const double of_entry = more_entries > 0 ? std::max(0.0, more_bytes / more_entries) : 0;
-    figures_.log_bytes_of_entry = static_cast<std::int64_t>(of_entry);
-    figures_.log_bytes_of_order =
-        static_cast<std::int64_t>(of_order(dense_, kBytes) - of_entry * of_order(dense_, kEntries));
+    const double more_entries = per_order(unbatched, kEntries) - per_order(dense_, kEntries);
+    const double more_bytes = per_order(unbatched, kBytes) - per_order(dense_, kBytes);
+    const double per_entry = more_entries > 0 ? std::max(0.0, more_bytes / more_entries) : 0;
+    figures_.log_bytes_per_entry = static_cast<std::int64_t>(per_entry);
+    figures_.log_bytes_per_order = static_cast<std::int64_t>(
+        per_order(dense_, kBytes) - per_entry * per_order(dense_, kEntries));
   }
 
   const std::string directory_;
   std::unique_ptr<LocalExchange> exchange_;
   KeysFile keys_;
-  std::uint16_t port_ = 0;  // of HTTP
+  std::uint16_t port_ = 0;  // HTTP
   std::vector<std::unique_ptr<SbeClient>> clients_;
-  Usage dense_;  // of the binary protocol under full load
+  Usage dense_;  // the binary protocol under full load
   MachineFigures figures_;
 };
 
 }  // namespace
 
 Result<MachineFigures> MeasureMachine(const std::string& directory,
-                                      const std::function<void(const char* step)>& tell) {
+                                      const std::function<void(const char* step)>& on_step) {
   CapacityProbe probe(directory + "/lockstep-capacity-" + std::to_string(getpid()));
   const auto steps = std::to_array<std::pair<const char*, Status (CapacityProbe::*)()>>(
       {{"the disk", &CapacityProbe::MeasureDisk},
-       {"the start of an exchange", &CapacityProbe::StartExchange},
+       {"exchange startup", &CapacityProbe::StartExchange},
        {"orders over the binary protocol", &CapacityProbe::MeasureSbe},
        {"market data to WebSockets", &CapacityProbe::MeasureStreams},
        {"orders over REST", &CapacityProbe::MeasureRest}});
   for (const auto& [name, measure] : steps) {
-    tell(name);
+    on_step(name);
     if (Status status = (probe.*measure)(); !status.ok()) {
       return Error(status.code(), std::string(name) + ": " + status.message());
     }
   }
-  tell("memory");
+  on_step("memory");
   return probe.Finish();
 }
 

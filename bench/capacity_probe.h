@@ -1,6 +1,6 @@
-// Measures in less than a minute what `lockstep capacity` needs to know about this machine: runs an
-// exchange with a synced log on free ports of 127.0.0.1, trades with it over both protocols, and
-// reads its processor time and metrics.
+// Measures the figures that `lockstep capacity` needs, in under a minute. Runs an exchange with a
+// synced log on free loopback ports, trades over both protocols, and reads its CPU time and
+// metrics.
 //
 // Threads: one caller.
 #pragma once
@@ -13,9 +13,9 @@
 
 namespace lockstep {
 
-// `directory`: on the disk that will have the log; what is written there is removed again. `tell`
-// gets the name of each step. Errors: those of the exchange and its clients.
+// `directory` is on the disk that will hold the log; the probe removes what it writes there.
+// `on_step` receives the name of each step. Passes on errors from the exchange and its clients.
 [[nodiscard]] Result<MachineFigures> MeasureMachine(
-    const std::string& directory, const std::function<void(const char* step)>& tell);
+    const std::string& directory, const std::function<void(const char* step)>& on_step);
 
 }  // namespace lockstep

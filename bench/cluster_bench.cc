@@ -69,7 +69,7 @@ std::string OrdersText(const ClusterOrdersOptions& options, const ClusterOrdersF
       row += fmt::format("{:>9.2f}", us);
     }
   }
-  text += "processor microseconds of an order, by thread and node:\n";
+  text += "CPU microseconds per order, by thread and node:\n";
   for (const auto& [name, row] : rows) {
     text += fmt::format("  {:<18}{}\n", name, row);
   }
@@ -80,8 +80,7 @@ std::string OrdersText(const ClusterOrdersOptions& options, const ClusterOrdersF
   if (options.restarts) {
     text += fmt::format(
         "restart after kill -9 with {} orders logged: one node {:.2f} s; all {:.2f} s, first "
-        "answer "
-        "after {:.2f} s\n",
+        "response after {:.2f} s\n",
         options.orders, figures.restart_one_seconds, figures.restart_all_seconds,
         figures.first_response_seconds);
   }
@@ -103,7 +102,7 @@ std::string OrdersJson(const ClusterOrdersOptions& options, const ClusterOrdersF
       figures.restart_all_seconds, figures.first_response_seconds);
 }
 
-// The results of nodes and of the bare cluster, and their ratio.
+// Formats the results of the gateway-less node and of the bare cluster.
 std::string MembersText(int members, const std::map<std::string, MemberFigures>& all) {
   std::string text = fmt::format("{:<44}{:>9}{:>9}{:>14}\n",
                                  fmt::format("{} member(s), without gateways", members), "p50 us",
@@ -179,44 +178,47 @@ void AddClusterBench(CLI::App& bench, int& exit_code) {
       "cluster", "A cluster on this machine: round trips, throughput, idling, restart");
   auto arguments = std::make_shared<ClusterArguments>();
   ClusterOrdersOptions& orders = arguments->orders;
-  cluster.add_option("--members", orders.members, "Nodes")
+  cluster.add_option("--members", orders.members, "Number of nodes")
       ->check(CLI::IsMember({1, 3, 5}))
       ->capture_default_str();
   cluster
       .add_option("--parts", arguments->parts,
-                  "echo: a bare Aeron Cluster, which is the limit; engine: a node without "
-                  "gateways; orders: "
-                  "complete nodes, over the binary protocol")
+                  "echo: a bare Aeron Cluster, as the baseline; engine: a node without gateways; "
+                  "orders: complete nodes, over the binary protocol")
       ->delimiter(',')
       ->check(CLI::IsMember({"echo", "engine", "orders"}));
   cluster.add_option("--rate", orders.rate, "Orders per second while round trips are measured")
       ->capture_default_str();
   cluster.add_option("--seconds", orders.seconds, "Duration of that measurement")
       ->capture_default_str();
-  cluster.add_option("--orders", orders.orders, "Sent as fast as they are answered")
+  cluster.add_option("--orders", orders.orders, "Orders in the throughput run, sent at full speed")
       ->capture_default_str();
   cluster
       .add_option("--in-flight", orders.in_flight,
-                  "Maximum number of these orders without an answer")
+                  "Maximum orders in flight during the throughput run")
       ->capture_default_str();
   cluster
       .add_option("--cores", arguments->cores,
-                  "Cores on which media driver, consensus module and engine spin; default: "
+                  "Cores on which the media driver, consensus module and engine spin; default: "
                   "they sleep when idle")
       ->delimiter(',')
       ->expected(3);
   cluster.add_flag(
       "--file-sync", arguments->file_sync,
-      "Each node syncs an entry before it confirms it, as with the settings in deploy/");
-  cluster.add_flag("--trades", orders.trades,
-                   "Every order trades; default: it rests, and the next command cancels it");
-  cluster.add_option("--idle-seconds", orders.idle_seconds, "0: not measured")
+      "Each node syncs an entry before it acknowledges it, as with the settings in deploy/");
+  cluster.add_flag(
+      "--trades", orders.trades,
+      "Every order trades; by default an order rests, and the next command cancels it");
+  cluster
+      .add_option("--idle-seconds", orders.idle_seconds,
+                  "Duration of the idle measurement; 0 skips it")
       ->capture_default_str();
-  cluster.add_flag("--restarts,!--no-restarts", orders.restarts, "Kill and start nodes at the end");
+  cluster.add_flag("--restarts,!--no-restarts", orders.restarts,
+                   "Kill and restart nodes at the end");
   cluster.add_option("--dir", arguments->directory,
                      "Directory for the nodes' data; default: the system's temporary directory");
-  cluster.add_flag("--json", arguments->json, "One JSON object instead of a table");
-  MeasureOnCall(cluster, exit_code, [arguments] { return Measure(*arguments); });
+  cluster.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
+  SetBenchCallback(cluster, exit_code, [arguments] { return Measure(*arguments); });
 }
 
 }  // namespace lockstep

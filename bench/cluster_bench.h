@@ -1,4 +1,4 @@
-// `lockstep bench cluster`: a cluster on this machine, compared with the limits of its parts.
+// `lockstep bench cluster`: a cluster on this machine, compared with baselines for its parts.
 #pragma once
 
 namespace CLI {

@@ -52,15 +52,15 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;   // BTCUSDT of --dev
-constexpr std::uint64_t kAccount = 1;  // its maker
+constexpr std::uint32_t kSymbol = 1;   // BTCUSDT, created by --dev
+constexpr std::uint64_t kAccount = 1;  // the --dev maker account
 constexpr const char* kOrderName = "load";
 constexpr std::uint64_t kWarmUpOrders = 400'000;
 constexpr std::int64_t kTimeoutMs = 120'000;
-constexpr int kTurnsAwake = 30;
-constexpr long kLongestPauseNs = 100'000;
+constexpr int kSpinIterations = 30;
+constexpr long kMaxPauseNs = 100'000;
 
-NewOrderFields OrderOfLoad() {
+NewOrderFields LoadOrder() {
   return {.symbol = kSymbol,
           .side = sbe::Side::BUY,
           .price_ticks = 100'000,  // 1,000.00: far below any market
@@ -68,8 +68,8 @@ NewOrderFields OrderOfLoad() {
           .client_order_id = kOrderName};
 }
 
-// A node without gateways, router and history. The caller's thread replaces the gateway and reads
-// every event.
+// A node without gateways, router or history. The caller's thread stands in for the gateway and
+// reads every event.
 class EngineMember {
  public:
   explicit EngineMember(const ExchangeConfig& config)
@@ -97,18 +97,17 @@ class EngineMember {
   }
 
   Status Run(const MemberLoad& load) {
-    // The same kind as a gateway's thread: the scheduler must treat threads that yield to each
-    // other alike.
+    // Same thread kind as a gateway: threads that yield to each other need equal scheduling.
     DescribeThread("gateway", ThreadKind::kPrompt);
     if (Status status = sequencer_.Recover(driver_); !status.ok()) {
       return status;
     }
     engine_thread_.Start();
     sequencer_thread_.Start();
-    while (engine_.TakeMemoryAhead()) {  // a node has done this soon after its start
+    while (engine_.TakeMemoryAhead()) {  // a real node does this soon after startup
     }
     while (leadership_.ingress_epoch() == Leadership::kNoIngressEpoch) {
-      TakeEvents();
+      PollEvents();
       const timespec pause = {0, 1'000'000};
       nanosleep(&pause, nullptr);
     }
@@ -142,37 +141,38 @@ class EngineMember {
     return static_cast<std::uint16_t>(config.member + 1);
   }
 
-  // Waits like the client of the bare echo: with one member it yields; with more it sleeps for
-  // growing times, because there are more threads than cores.
+  // Idles like the bare echo client: yields with one member, and backs off with growing sleeps with
+  // more, because there are then more threads than cores.
   void Idle() {
-    if (TakeEvents() != 0) {
-      idle_turns_ = 0;
+    if (PollEvents() != 0) {
+      idle_iterations_ = 0;
       return;
     }
-    ++idle_turns_;
-    if (config_.members.size() == 1 || idle_turns_ < kTurnsAwake) {
+    ++idle_iterations_;
+    if (config_.members.size() == 1 || idle_iterations_ < kSpinIterations) {
       sched_yield();
       return;
     }
-    const timespec pause = {0, std::min(kLongestPauseNs, 1'000L << (idle_turns_ - kTurnsAwake))};
-    idle_turns_ = std::min(idle_turns_, kTurnsAwake + 7);
+    const timespec pause = {0,
+                            std::min(kMaxPauseNs, 1'000L << (idle_iterations_ - kSpinIterations))};
+    idle_iterations_ = std::min(idle_iterations_, kSpinIterations + 7);
     nanosleep(&pause, nullptr);
   }
 
-  std::size_t TakeEvents() {
+  std::size_t PollEvents() {
     return reader_.Poll(
         [this](std::span<const std::byte> message) {
           if (auto report = As<sbe::ExecutionReport>(message)) {
-            Take(report->reply().requestIdLow());
+            RecordResponse(report->reply().requestIdLow());
           } else if (auto reject = As<sbe::Reject>(message)) {
             ++rejects_;
-            Take(reject->reply().requestIdLow());
+            RecordResponse(reject->reply().requestIdLow());
           }
         },
         SIZE_MAX);
   }
 
-  void Take(std::uint64_t request) {
+  void RecordResponse(std::uint64_t request) {
     if (request != answered_ + 1) {
       return;  // an event from the creation of the market
     }
@@ -184,7 +184,7 @@ class EngineMember {
 
   void SendOne() {
     const auto command = sent_ % 2 == 0
-                             ? builder_.NewOrder(OrderOfLoad())
+                             ? builder_.NewOrder(LoadOrder())
                              : builder_.CancelOrder(kSymbol, {.client_order_id = kOrderName});
     std::array<std::byte, limits::kMaxCommandBytes> copy;
     std::ranges::copy(command, copy.begin());
@@ -196,7 +196,7 @@ class EngineMember {
     ++sent_;
   }
 
-  void EndTurn() {
+  void WakeSequencer() {
     if (wake_) {
       std::exchange(wake_, nullptr)();
     }
@@ -215,7 +215,7 @@ class EngineMember {
       if (intended_ns_.size() < count && clock_.MonotonicNs() >= due_ns) {
         intended_ns_.push_back(due_ns);
         SendOne();
-        EndTurn();
+        WakeSequencer();
       } else {
         Idle();
       }
@@ -229,7 +229,7 @@ class EngineMember {
       while (sent_ < until) {
         SendOne();
       }
-      EndTurn();
+      WakeSequencer();
       Idle();
     }
   }
@@ -249,14 +249,14 @@ class EngineMember {
   SequencerThread sequencer_thread_;
   EngineThread engine_thread_;
 
-  // Wakes the sequencer after all waiting commands are written, as a gateway does.
+  // Wakes the sequencer once all pending commands are written, as a gateway does.
   IngressAdapter ingress_{commands_, queries_, NodeId(Node(config_)),
                           [this](std::function<void()> wake) { wake_ = std::move(wake); }};
   std::function<void()> wake_;
-  int idle_turns_ = 0;
+  int idle_iterations_ = 0;
   CommandBuilder builder_;
   std::uint64_t sent_ = 0;
-  std::uint64_t answered_ = 0;  // requests are answered in order
+  std::uint64_t answered_ = 0;  // responses arrive in request order
   std::uint64_t rejects_ = 0;
   std::uint64_t first_intended_ = 0;
   std::vector<std::int64_t> intended_ns_;
@@ -284,7 +284,7 @@ Status RunMember(const MemberArguments& arguments) {
   std::error_code ignored;
   std::filesystem::create_directories(config.data_directory, ignored);
   CommandBuilder builder;
-  const std::size_t bytes = kCommandPrefixBytes + builder.NewOrder(OrderOfLoad()).size();
+  const std::size_t bytes = kCommandPrefixBytes + builder.NewOrder(LoadOrder()).size();
   return RunAeronEcho(AeronOptionsOf(config, clock),
                       {.command_bytes = (bytes + 7) & ~std::size_t{7},
                        .rate = load.rate,
@@ -295,7 +295,7 @@ Status RunMember(const MemberArguments& arguments) {
 }
 
 // The number after `key=` in the line.
-double NumberOf(std::string_view line, const std::string& key) {
+double ParseFigure(std::string_view line, const std::string& key) {
   const std::size_t at = line.find(key + "=");
   return at == std::string_view::npos ? 0
                                       : std::stod(std::string(line.substr(at + key.size() + 1)));
@@ -337,9 +337,9 @@ Result<MemberFigures> MeasureMembers(MemberKind kind, int members, const std::st
   if (!figures) {
     return std::unexpected(figures.error());
   }
-  return MemberFigures{.p50_us = NumberOf(*figures, "p50_ns") / 1'000,
-                       .p99_us = NumberOf(*figures, "p99_ns") / 1'000,
-                       .orders_per_second = NumberOf(*figures, "orders_per_second")};
+  return MemberFigures{.p50_us = ParseFigure(*figures, "p50_ns") / 1'000,
+                       .p99_us = ParseFigure(*figures, "p99_ns") / 1'000,
+                       .orders_per_second = ParseFigure(*figures, "orders_per_second")};
 }
 
 void AddClusterMember(CLI::App& bench, int& exit_code) {
@@ -353,7 +353,7 @@ void AddClusterMember(CLI::App& bench, int& exit_code) {
   member.add_option("--seconds", arguments->load.seconds);
   member.add_option("--orders", arguments->load.orders);
   member.add_option("--in-flight", arguments->load.in_flight);
-  MeasureOnCall(member, exit_code, [arguments] { return RunMember(*arguments); });
+  SetBenchCallback(member, exit_code, [arguments] { return RunMember(*arguments); });
 }
 
 }  // namespace lockstep

@@ -1,5 +1,5 @@
-// A member of a cluster as a process that also creates the load. It measures what the log and the
-// engine can do without a gateway, and the same for a bare Aeron Cluster that only echoes.
+// A cluster member process that also generates the load. It measures the log and the engine without
+// a gateway, or a bare Aeron Cluster that only echoes.
 #pragma once
 
 #include <cstddef>
@@ -18,7 +18,7 @@ namespace lockstep {
 struct MemberLoad {
   double rate = 10'000;  // orders a second while round trips are measured
   double seconds = 3;
-  std::uint64_t orders = 2'000'000;  // then this many orders as fast as they are answered
+  std::uint64_t orders = 2'000'000;  // then this many orders at full speed
   std::size_t in_flight = 5'000;
 };
 
@@ -30,7 +30,7 @@ struct MemberFigures {
 
 enum class MemberKind : std::uint8_t { kEngine, kEcho };
 
-// Starts this many members on this machine, with their data below `directory`. The leader creates
+// Starts `members` members on this machine, with their data under `directory`. The leader generates
 // the load.
 [[nodiscard]] Result<MemberFigures> MeasureMembers(MemberKind kind, int members,
                                                    const std::string& directory,

@@ -33,9 +33,9 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT of --dev
+constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
 constexpr std::int64_t kTimeoutNs = 60'000 * kNsPerMs;
-// Orders before the measurement, so that all code has run before.
+// Sent before the measurement, to warm up every code path.
 constexpr std::uint64_t kWarmUpOrders = 20'000;
 constexpr double kQuietCores = 0.2;
 
@@ -67,10 +67,10 @@ class ClusterOrders {
 
  private:
   Status Prepare() {
-    Status status = StartOwnCluster({.directory = options_.directory,
-                                     .members = options_.members,
-                                     .cluster_settings = options_.cluster_settings},
-                                    cluster_, keys_);
+    Status status = StartBenchCluster({.directory = options_.directory,
+                                       .members = options_.members,
+                                       .cluster_settings = options_.cluster_settings},
+                                      cluster_, keys_);
     if (status.ok()) {
       status = Connect();
     }
@@ -86,8 +86,8 @@ class ClusterOrders {
     return ConnectTraders(cluster_->sbe_address(*leader), keys_, clients_);
   }
 
-  // The first leader creates the market shortly after its election; until then it rejects orders. A
-  // new leader may refuse some too.
+  // The first leader creates the market shortly after its election, and rejects orders until then.
+  // A new leader may reject a few too.
   Status AwaitMarket() {
     for (const std::int64_t start_ns = clock_.MonotonicNs();;) {
       const std::array<SbeClient*, 1> one = {clients_[0].get()};
@@ -128,9 +128,9 @@ class ClusterOrders {
     std::vector<std::map<std::string, double>> before;
     before.reserve(static_cast<std::size_t>(cluster_->size()));
     for (int member = 0; member < cluster_->size(); ++member) {
-      before.push_back(ProcessorSeconds(cluster_->pid(member)));
+      before.push_back(CpuSecondsByThread(cluster_->pid(member)));
     }
-    const double own_before = SumOf(ProcessorSeconds(getpid()));
+    const double own_before = SumOf(CpuSecondsByThread(getpid()));
     auto flood = Window(options_.orders);
     if (!flood) {
       return flood.error();
@@ -138,13 +138,13 @@ class ClusterOrders {
     const double us_per_order = 1e6 / static_cast<double>(options_.orders);
     for (int member = 0; member < cluster_->size(); ++member) {
       auto used = UsedBetween(before[static_cast<std::size_t>(member)],
-                              ProcessorSeconds(cluster_->pid(member)));
+                              CpuSecondsByThread(cluster_->pid(member)));
       for (auto& [name, seconds] : used) {
         seconds *= us_per_order;
       }
       figures_.node_us.push_back(std::move(used));
     }
-    figures_.client_us = (SumOf(ProcessorSeconds(getpid())) - own_before) * us_per_order;
+    figures_.client_us = (SumOf(CpuSecondsByThread(getpid())) - own_before) * us_per_order;
     figures_.flood = std::move(*flood);
     const std::int64_t end_ns = clock_.MonotonicNs();
     Status caught_up = AwaitApplied(Committed());
@@ -167,18 +167,18 @@ class ClusterOrders {
     std::vector<double> cores;
     cores.reserve(static_cast<std::size_t>(cluster_->size()));
     for (int member = 0; member < cluster_->size(); ++member) {
-      cores.push_back(-SumOf(ProcessorSeconds(cluster_->pid(member))));
+      cores.push_back(-SumOf(CpuSecondsByThread(cluster_->pid(member))));
     }
     const std::int64_t start_ns = clock_.MonotonicNs();
     SleepNs(time_ns);
     for (int member = 0; member < cluster_->size(); ++member) {
       double& used = cores[static_cast<std::size_t>(member)];
-      used = (used + SumOf(ProcessorSeconds(cluster_->pid(member)))) / Since(start_ns);
+      used = (used + SumOf(CpuSecondsByThread(cluster_->pid(member)))) / Since(start_ns);
     }
     return cores;
   }
 
-  // Waits for the work that the orders have left, above all in history, so that it counts for them.
+  // Waits for the orders' background work, mostly in history, so it does not skew the next step.
   void AwaitQuiet() {
     const std::int64_t deadline_ns = clock_.MonotonicNs() + kTimeoutNs;
     while (std::ranges::max(CoresUsed(500 * kNsPerMs)) > kQuietCores &&
@@ -230,28 +230,28 @@ class ClusterOrders {
     return static_cast<double>(clock_.MonotonicNs() - start_ns) / 1e9;
   }
 
-  [[nodiscard]] Result<NodeStatus> StatusOf(int member) const {
+  [[nodiscard]] Result<NodeStatus> FetchStatus(int member) const {
     RestClient client(cluster_->http_address(member));
     const auto response = client.Send(MakePublicRequest("/cluster/v1/status"));
     return response ? ParseNodeStatus(response->body) : std::unexpected(response.error());
   }
 
-  // The highest committed position that any node reports.
+  // The highest committed log position that any node reports.
   [[nodiscard]] std::int64_t Committed() const {
     std::int64_t position = 0;
     for (int member = 0; member < cluster_->size(); ++member) {
-      if (const auto status = StatusOf(member)) {
+      if (const auto status = FetchStatus(member)) {
         position = std::max(position, status->committed);
       }
     }
     return position;
   }
 
-  // Waits until all nodes have applied this position.
+  // Waits until all nodes have applied this log position.
   Status AwaitApplied(std::int64_t position) {
     const std::int64_t deadline_ns = clock_.MonotonicNs() + kTimeoutNs;
     for (int member = 0; member < cluster_->size();) {
-      const auto status = StatusOf(member);
+      const auto status = FetchStatus(member);
       if (status && status->applied >= position) {
         ++member;
       } else if (clock_.MonotonicNs() > deadline_ns) {

@@ -30,20 +30,20 @@
 namespace lockstep {
 namespace {
 
-// BTCUSDT.P with prices in USDT and quantities in 0.001 BTC. Each trader holds 0.1 BTC, long or short,
-// with a leverage of 4 to 50.
-class CrowdedContract final : public EngineAlone {
+// BTCUSDT.P with prices in USDT and quantities in 0.001 BTC. Each trader holds 0.1 BTC, long or
+// short, at 4x to 50x leverage.
+class CrowdedContract final : public StandaloneEngine {
  public:
   static constexpr std::int64_t kFirstPrice = 60'000;
 
   explicit CrowdedContract(std::uint32_t traders)
-      : EngineAlone({.max_accounts = traders + 16,
-                     .max_orders = 1'024,
-                     .max_account_symbols = traders + 16,
-                     .max_requests = 1'024,
-                     .prefault = true}),
+      : StandaloneEngine({.max_accounts = traders + 16,
+                          .max_orders = 1'024,
+                          .max_account_symbols = traders + 16,
+                          .max_requests = 1'024,
+                          .prefault = true}),
         maker_(traders + 1),
-        touched_(traders + 2) {
+        liquidated_(traders + 2) {
     OpenContract();
     OpenAccount(maker_, 1'000'000'000);
     for (int second = 0; second < 5; ++second) {
@@ -75,7 +75,7 @@ class CrowdedContract final : public EngineAlone {
     Place(maker_, sbe::Side::SELL, price + 1, lots);
   }
 
-  // The next second, with all looks at scopes that have changed.
+  // Advances one second, and runs all margin checks for the margin groups that changed.
   void FinishSecond() {
     Post(kFirstPrice);
     Wait(kNsPerSecond);
@@ -83,13 +83,13 @@ class CrowdedContract final : public EngineAlone {
       Tick();
     } while (HasNext());
   }
-  // Two orders that trade with each other. Each makes a holding smaller.
+  // Places two orders that match each other. Each reduces a position.
   void Trade(std::uint32_t long_account, std::uint32_t short_account) {
     Place(long_account, sbe::Side::SELL, kFirstPrice, 1);
     Place(short_account, sbe::Side::BUY, kFirstPrice, 1);
   }
 
-  [[nodiscard]] std::int64_t Liquidated() const { return std::ranges::count(touched_, true); }
+  [[nodiscard]] std::int64_t Liquidated() const { return std::ranges::count(liquidated_, true); }
   [[nodiscard]] bool IsSound() const { return rejects_ == 0 && engine().Audit().ok(); }
 
  private:
@@ -122,15 +122,15 @@ class CrowdedContract final : public EngineAlone {
     });
   }
 
-  void OpenAccount(std::uint32_t account, std::int64_t money) {
+  void OpenAccount(std::uint32_t account, std::int64_t funds) {
     Send<sbe::CreateAccount>([&](auto& command) { command.newAccount(account); });
     Send<sbe::Deposit>([&](auto& command) {
-      command.targetAccount(account).asset(2).amount(money * kUnit).source(1).number(++deposits_);
+      command.targetAccount(account).asset(2).amount(funds * kUnit).source(1).number(++deposits_);
     });
     for (const auto change : {sbe::HoldingChange::WALLET, sbe::HoldingChange::LEVERAGE}) {
       Send<sbe::ChangeHolding>([&](auto& command) {
         command.symbol(1).change(change).header().account(account);
-        command.value(change == sbe::HoldingChange::WALLET ? money * kUnit : 100);
+        command.value(change == sbe::HoldingChange::WALLET ? funds * kUnit : 100);
       });
     }
   }
@@ -150,43 +150,44 @@ class CrowdedContract final : public EngineAlone {
       auto update = Decode<sbe::HoldingUpdate>(event);
       if (update.change() == sbe::HoldingChange::TAKEOVER ||
           update.change() == sbe::HoldingChange::LIQUIDATION_FEE) {
-        touched_[update.header().account()] = true;
+        liquidated_[update.header().account()] = true;
       }
     }
   }
 
   const std::uint32_t maker_;
-  std::vector<bool> touched_;  // by account: a liquidation has
+  std::vector<bool> liquidated_;  // by account: whether it was liquidated
   std::uint64_t posted_ = 0;
   std::uint64_t deposits_ = 0;
   int rejects_ = 0;
 };
 
-double NsOfTick(CrowdedContract& contract) {
+double TimeTickNs(CrowdedContract& contract) {
   const auto begin = std::chrono::steady_clock::now();
   contract.Tick();
   return std::chrono::duration<double, std::nano>(std::chrono::steady_clock::now() - begin).count();
 }
 
-// Index, mark and liquidations are looked at in the first entry of a second.
-bool MeasureQuietSeconds(std::uint32_t holdings) {
-  CrowdedContract contract(holdings);
+// The first entry of each second updates the index and mark price, and runs the margin checks.
+bool MeasureQuietSeconds(std::uint32_t positions) {
+  CrowdedContract contract(positions);
   std::vector<double> ns;
   for (int second = 0; second < 10'000; ++second) {
     contract.Post(CrowdedContract::kFirstPrice + second % 200 - 100);
     contract.Wait(kNsPerSecond);
-    ns.push_back(NsOfTick(contract));
+    ns.push_back(TimeTickNs(contract));
   }
   std::ranges::sort(ns);
-  fmt::print("a new mark beside {} holdings: median {:.0f} ns, p99 {:.0f} ns; {} liquidated\n",
-             holdings, ns[ns.size() / 2], ns[ns.size() * 99 / 100], contract.Liquidated());
+  fmt::print(
+      "a mark price update with {} positions: median {:.0f} ns, p99 {:.0f} ns; {} liquidated\n",
+      positions, ns[ns.size() / 2], ns[ns.size() * 99 / 100], contract.Liquidated());
   return contract.IsSound();
 }
 
-// With the looks that follow in the next second.
+// Includes the margin checks that follow in the next second.
 bool MeasureTrades(std::uint32_t traders) {
   constexpr std::uint32_t kSeconds = 20;
-  constexpr std::uint32_t kStride = 7'919;  // so that neighbours in time are none in memory
+  constexpr std::uint32_t kStride = 7'919;  // scatters consecutive accesses across memory
   const std::uint32_t pairs = traders / 2;
   CrowdedContract contract(traders);
   std::vector<double> ns;
@@ -207,7 +208,7 @@ bool MeasureTrades(std::uint32_t traders) {
   return contract.IsSound();
 }
 
-// `bid_lots`: what the book takes in a second. The rest goes to the fund, and to deleveraging.
+// `bid_lots`: what the book absorbs per second. The rest goes to the insurance fund and to ADL.
 bool MeasureCrash(std::uint32_t traders, std::int64_t bid_lots) {
   CrowdedContract contract(traders);
   std::vector<double> ns;
@@ -218,13 +219,13 @@ bool MeasureCrash(std::uint32_t traders, std::int64_t bid_lots) {
     contract.Quote(price, bid_lots);
     contract.Wait(kNsPerSecond);
     do {
-      ns.push_back(NsOfTick(contract));
+      ns.push_back(TimeTickNs(contract));
     } while (contract.HasNext());
   }
   std::ranges::sort(ns);
   fmt::print(
-      "a fall of 30 % in a minute, bids for {} BTC a second: {} of {} liquidated in {} entries, "
-      "p99 {:.2f} ms, the longest {:.2f} ms\n",
+      "a 30 % drop in a minute, bids for {} BTC a second: {} of {} liquidated in {} entries, "
+      "p99 {:.2f} ms, max {:.2f} ms\n",
       bid_lots / 1'000, contract.Liquidated(), traders, ns.size(), ns[ns.size() * 99 / 100] / 1e6,
       ns.back() / 1e6);
   return contract.IsSound();
@@ -234,22 +235,24 @@ bool MeasureCrash(std::uint32_t traders, std::int64_t bid_lots) {
 
 void AddContractBench(CLI::App& bench, int& exit_code) {
   struct Arguments {
-    std::uint32_t holdings = 1'000'000;
+    std::uint32_t positions = 1'000'000;
     std::uint32_t traders = 100'000;
   };
   auto arguments = std::make_shared<Arguments>();
-  CLI::App& command =
-      *bench.add_subcommand("contracts", "Marks, trades and liquidations of a perpetual");
-  command.add_option("--holdings", arguments->holdings, "While nobody is liquidated")
+  CLI::App& command = *bench.add_subcommand(
+      "contracts", "Mark prices, trades and liquidations in a perpetual contract");
+  command
+      .add_option("--holdings", arguments->positions,
+                  "Open positions in the run without liquidations")
       ->check(CLI::Range(2U, 2'000'000U));
-  command.add_option("--traders", arguments->traders, "In the trades and the crash")
+  command.add_option("--traders", arguments->traders, "Accounts in the trading and crash runs")
       ->check(CLI::Range(2U, 1'000'000U));
   command.callback([arguments, &exit_code] {
     const bool is_sound =
-        MeasureQuietSeconds(arguments->holdings) && MeasureTrades(arguments->traders) &&
+        MeasureQuietSeconds(arguments->positions) && MeasureTrades(arguments->traders) &&
         MeasureCrash(arguments->traders, 10'000'000) && MeasureCrash(arguments->traders, 1'000);
     if (!is_sound) {
-      fmt::print("a command was refused, or the audit has failed\n");
+      fmt::print("a command was rejected, or the audit failed\n");
     }
     exit_code = is_sound ? 0 : 1;
   });

@@ -1,5 +1,5 @@
-// `lockstep bench contracts`: what a new price costs a perpetual contract with many holdings, and how
-// long the entries are in a crash that liquidates half of them.
+// `lockstep bench contracts`: the cost of a mark price update with many open positions, and the
+// time per log entry during a market crash that liquidates half of them.
 #pragma once
 
 namespace CLI {

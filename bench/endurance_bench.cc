@@ -36,8 +36,8 @@ struct EnduranceArguments {
   int keep_seconds = 300;
 };
 
-// Resident memory in MB; 0: the process has ended.
-std::uint64_t MemoryOf(pid_t process) {
+// Resident memory in MB; 0 if the process has exited.
+std::uint64_t ResidentMb(pid_t process) {
   std::ifstream file("/proc/" + std::to_string(process) + "/statm");
   std::uint64_t all = 0;
   std::uint64_t resident = 0;
@@ -63,7 +63,7 @@ class EnduranceBench {
 
   Status Run() {
     KeysFile keys;
-    if (Status started = StartOwnCluster(
+    if (Status started = StartBenchCluster(
             {.directory = directory_,
              .members = kMembers,
              .more_settings =
@@ -74,7 +74,7 @@ class EnduranceBench {
     }
     load_ = std::make_unique<EnduranceLoad>(cluster_->sbe_addresses(), keys.maker,
                                             arguments_.in_flight);
-    for (const std::int64_t start_ns = clock_.MonotonicNs(); !load_->has_begun();) {
+    for (const std::int64_t start_ns = clock_.MonotonicNs(); !load_->has_started();) {
       if (clock_.MonotonicNs() - start_ns > kMarketTimeoutNs) {
         return {StatusCode::kUnavailable, "no order was executed\n" + cluster_->Tail()};
       }
@@ -115,7 +115,7 @@ class EnduranceBench {
     const double seconds = static_cast<double>(clock_.MonotonicNs() - start_ns) / 1e9;
     std::string memory;
     for (int member = 0; member < cluster_->size(); ++member) {
-      memory += fmt::format("{:>8}", MemoryOf(cluster_->pid(member)));
+      memory += fmt::format("{:>8}", ResidentMb(cluster_->pid(member)));
     }
     fmt::print("{:>6} {:>12.0f} {:>17} {} {:>16.1f}\n", minute,
                static_cast<double>(load_->executed() - before) / seconds,
@@ -136,10 +136,10 @@ class EnduranceBench {
 
 void AddEnduranceBench(CLI::App& bench, int& exit_code) {
   CLI::App& endurance = *bench.add_subcommand(
-      "endurance", "A cluster at its highest rate for an hour, with a leader killed every minute");
+      "endurance", "A cluster at full speed for an hour, with its leader killed every minute");
   auto arguments = std::make_shared<EnduranceArguments>();
   endurance.add_option("--minutes", arguments->minutes, "Duration")->capture_default_str();
-  endurance.add_option("--in-flight", arguments->in_flight, "Number of commands without an answer")
+  endurance.add_option("--in-flight", arguments->in_flight, "Number of commands in flight")
       ->check(CLI::Range(1, 8'000))
       ->capture_default_str();
   endurance

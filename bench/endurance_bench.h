@@ -1,6 +1,6 @@
-// lockstep bench endurance: a cluster of three nodes on this machine at its highest rate, with a
-// leader killed (SIGKILL) every minute. Shows that memory stays constant, and proves that each
-// command was executed exactly once.
+// lockstep bench endurance: runs a three-node cluster on this machine at full speed, and kills the
+// leader (SIGKILL) every minute. Shows that memory stays flat, and proves that each command
+// executed exactly once.
 #pragma once
 
 namespace CLI {

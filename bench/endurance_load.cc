@@ -24,12 +24,12 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT of --dev
+constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
 constexpr const char* kOrder = "endurance";
 constexpr int kTries = 500;
 constexpr std::uint64_t kRepeatEvery = 1'000;  // even: an order, not a cancel
 
-std::string ReasonOf(std::span<const std::byte> message) {
+std::string RejectReasonText(std::span<const std::byte> message) {
   auto reject = As<sbe::Reject>(message);
   return reject ? NameOfReason(reject->reasonRaw()) : "no reason";
 }
@@ -40,11 +40,11 @@ EnduranceLoad::EnduranceLoad(const std::vector<std::string>& addresses,
                              const Credentials& credentials, std::size_t in_flight)
     : in_flight_(in_flight),
       client_(
-          PatientOptions(addresses, credentials),
+          NoDeadlineOptions(addresses, credentials),
           {.on_event = nullptr,
            .on_outcome =
                [this](const RequestId& id, Outcome outcome, std::span<const std::byte> message) {
-                 TakeOutcome(id, outcome, message);
+                 HandleOutcome(id, outcome, message);
                },
            .last_private_sequence = nullptr}),
       thread_([this] { Run(); }) {}
@@ -61,7 +61,7 @@ std::string EnduranceLoad::Finish() {
 
 void EnduranceLoad::Run() {
   AwaitMarket();
-  const std::uint64_t before = last_number_;
+  const std::uint64_t before = last_sequence_;
   commands_.CountRequests();
   last_response_ns_ = clock_.MonotonicNs();
   // The last command is a cancel, so that the book is left as it was.
@@ -72,11 +72,11 @@ void EnduranceLoad::Run() {
     }
     client_.Poll(1);
   }
-  // A node may answer the query before it has applied what another one has reported.
-  std::uint64_t events = LastNumber() - before;
+  // The node that serves the query may lag behind the node that acknowledged the commands.
+  std::uint64_t events = QueryLastSequence() - before;
   for (int i = 0; i < kTries && events < executed_.load(); ++i) {
     client_.Poll(10);
-    events = LastNumber() - before;
+    events = QueryLastSequence() - before;
   }
   if (events != executed_.load()) {
     Fail(std::to_string(executed_.load()) + " commands were acknowledged, but " +
@@ -84,13 +84,13 @@ void EnduranceLoad::Run() {
   }
 }
 
-Outcome EnduranceLoad::Ask(std::span<const std::byte> command) {
-  asked_.reset();
+Outcome EnduranceLoad::SendAndWait(std::span<const std::byte> command) {
+  awaited_outcome_.reset();
   client_.Submit(commands_.last_request_id(), command);
-  while (!asked_) {
+  while (!awaited_outcome_) {
     client_.Poll(1);
   }
-  return *asked_;
+  return *awaited_outcome_;
 }
 
 void EnduranceLoad::AwaitMarket() {
@@ -99,15 +99,15 @@ void EnduranceLoad::AwaitMarket() {
                                 .price_ticks = 100'000,
                                 .quantity_lots = 1'000,
                                 .client_order_id = kOrder};
-  while (Ask(commands_.NewOrder(order)) == Outcome::kRejected && !stopping_.load()) {
+  while (SendAndWait(commands_.NewOrder(order)) == Outcome::kRejected && !stopping_.load()) {
     client_.Poll(10);
   }
-  Ask(commands_.CancelOrder(kSymbol, {.order_id = 0, .client_order_id = kOrder}));
+  SendAndWait(commands_.CancelOrder(kSymbol, {.order_id = 0, .client_order_id = kOrder}));
 }
 
-std::uint64_t EnduranceLoad::LastNumber() {
-  Ask(commands_.Query(QueryKind::kBalances));
-  return last_number_;
+std::uint64_t EnduranceLoad::QueryLastSequence() {
+  SendAndWait(commands_.Query(QueryKind::kBalances));
+  return last_sequence_;
 }
 
 void EnduranceLoad::SubmitNext() {
@@ -127,23 +127,23 @@ void EnduranceLoad::SubmitNext() {
   ++submitted_;
 }
 
-void EnduranceLoad::TakeOutcome(const RequestId& id, Outcome outcome,
-                                std::span<const std::byte> message) {
+void EnduranceLoad::HandleOutcome(const RequestId& id, Outcome outcome,
+                                  std::span<const std::byte> message) {
   if (submitted_ == 0 || As<sbe::QueryEnd>(message)) {
     if (auto end = As<sbe::QueryEnd>(message)) {
-      last_number_ = end->reply().privateSequence();
+      last_sequence_ = end->reply().privateSequence();
     } else if (auto report = As<sbe::ExecutionReport, 2>(message)) {
-      last_number_ = report->reply().privateSequence();
+      last_sequence_ = report->reply().privateSequence();
     }
-    asked_ = outcome;
+    awaited_outcome_ = outcome;
     return;
   }
-  NoteTime();
+  RecordResponseTime();
   const auto repetition = std::ranges::find(repetitions_, id, &Repetition::id);
   auto report = As<sbe::ExecutionReport, 2>(message);
   if (repetition != repetitions_.end() && repetition->order_id != 0) {
     if (report && report->orderId() == repetition->order_id) {
-      // The first result once more, from another node. The answer to the repetition is on its way.
+      // Another node repeated the original result. The response to the resend is still to come.
       client_.Submit(id, repetition->command);
       return;
     }
@@ -153,10 +153,10 @@ void EnduranceLoad::TakeOutcome(const RequestId& id, Outcome outcome,
     return;
   }
   auto replayed = As<sbe::RequestReplayed>(message);
-  const bool was_refused = replayed && replayed->reasonRaw() != 0;
-  if ((outcome != Outcome::kExecuted && outcome != Outcome::kReplayed) || was_refused) {
+  const bool was_rejected = replayed && replayed->reasonRaw() != 0;
+  if ((outcome != Outcome::kExecuted && outcome != Outcome::kReplayed) || was_rejected) {
     Fail("a command was not executed: outcome " + std::to_string(static_cast<int>(outcome)) + ", " +
-         ReasonOf(message));
+         RejectReasonText(message));
   }
   executed_.fetch_add(1);
   const std::uint64_t order_id = report ? report->orderId() : replayed ? replayed->orderId() : 0;
@@ -168,7 +168,7 @@ void EnduranceLoad::TakeOutcome(const RequestId& id, Outcome outcome,
   client_.Submit(id, repetition->command);
 }
 
-void EnduranceLoad::NoteTime() {
+void EnduranceLoad::RecordResponseTime() {
   const std::int64_t now_ns = clock_.MonotonicNs();
   const std::int64_t silence_ns = now_ns - std::exchange(last_response_ns_, now_ns);
   if (silence_ns > longest_silence_ns_.load()) {
@@ -180,7 +180,7 @@ void EnduranceLoad::CompareResult(const Repetition& repetition, Outcome outcome,
                                   std::span<const std::byte> message) {
   auto replayed = As<sbe::RequestReplayed>(message);
   if (outcome != Outcome::kReplayed || !replayed || replayed->orderId() != repetition.order_id) {
-    Fail("a repeated command did not get its first result: " + ReasonOf(message));
+    Fail("a repeated command did not get its first result: " + RejectReasonText(message));
   }
   repeated_.fetch_add(1);
 }

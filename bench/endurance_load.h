@@ -1,13 +1,13 @@
-// The load of `lockstep bench endurance`: a client that always has the same number of commands in
-// flight, and proves that each was executed exactly once.
+// The load for `lockstep bench endurance`: a client that keeps a constant number of commands in
+// flight, and proves that each executed exactly once.
 //
-// Orders rest far from the market, and the next command cancels each. The proof:
+// Each order rests far from the market, and the next command cancels it. The proof:
 //
-// - Each executed command has one numbered event, so the account's numbers grow by the number of
-//   commands.
-// - Some commands are sent again after their answer. They must get their first result.
+// - Each executed command produces one private event, so the account's private sequence must grow
+//   by the number of commands.
+// - Some commands are resent after their response, and must get their original result.
 //
-// Threads: it has its own thread. The thread that created it calls the public methods.
+// Threads: runs its own thread. Only the creating thread calls the public methods.
 #pragma once
 
 #include <atomic>
@@ -35,36 +35,36 @@ class EnduranceLoad {
   EnduranceLoad(const EnduranceLoad&) = delete;
   EnduranceLoad& operator=(const EnduranceLoad&) = delete;
 
-  // The market exists, and the load has begun.
-  [[nodiscard]] bool has_begun() const { return executed_.load() != 0; }
+  // True once the market exists and the load has started.
+  [[nodiscard]] bool has_started() const { return executed_.load() != 0; }
   [[nodiscard]] std::uint64_t executed() const { return executed_.load(); }
-  // Finish will return a fault.
+  // True if Finish will return a fault.
   [[nodiscard]] bool has_failed() const { return has_failed_.load(); }
   [[nodiscard]] std::uint64_t repeated() const { return repeated_.load(); }
-  // The longest time without an answer since the last call.
+  // The longest gap between responses since the last call.
   [[nodiscard]] std::int64_t TakeLongestSilenceNs() { return longest_silence_ns_.exchange(0); }
 
-  // Waits until everything is answered, and ends the thread. Returns what was wrong; empty: nothing.
+  // Waits for all responses and stops the thread. Returns the first fault, or "" if there is none.
   [[nodiscard]] std::string Finish();
 
  private:
-  // A command that is sent again after its answer.
+  // A command that is resent after its response.
   struct Repetition {
     RequestId id;
     std::vector<std::byte> command;
-    std::uint64_t order_id = 0;  // of its first result; 0: it is not answered yet
+    std::uint64_t order_id = 0;  // from the original result; 0 until that arrives
   };
 
   void Run();
   // Sends one command and waits for its outcome.
-  Outcome Ask(std::span<const std::byte> command);
+  Outcome SendAndWait(std::span<const std::byte> command);
   // Waits until the exchange accepts orders.
   void AwaitMarket();
-  // The number of the account's newest event.
-  [[nodiscard]] std::uint64_t LastNumber();
+  // The private sequence of the account's latest event.
+  [[nodiscard]] std::uint64_t QueryLastSequence();
   void SubmitNext();
-  void TakeOutcome(const RequestId& id, Outcome outcome, std::span<const std::byte> message);
-  void NoteTime();
+  void HandleOutcome(const RequestId& id, Outcome outcome, std::span<const std::byte> message);
+  void RecordResponseTime();
   void CompareResult(const Repetition& repetition, Outcome outcome,
                      std::span<const std::byte> message);
   void Fail(const std::string& fault);
@@ -74,8 +74,8 @@ class EnduranceLoad {
   CommandBuilder commands_;
   ClusterClient client_;
   std::uint64_t submitted_ = 0;
-  std::optional<Outcome> asked_;  // of Ask
-  std::uint64_t last_number_ = 0;
+  std::optional<Outcome> awaited_outcome_;  // set for SendAndWait
+  std::uint64_t last_sequence_ = 0;
   std::vector<Repetition> repetitions_;
   std::int64_t last_response_ns_ = 0;
   std::string fault_;

@@ -1,6 +1,6 @@
-// An engine without a log or readers, for measurements that write their commands one by one.
+// An engine without a log or readers, for benchmarks that submit commands one at a time.
 //
-// Threads: one.
+// Threads: single-threaded.
 #pragma once
 
 #include <cstddef>
@@ -18,12 +18,12 @@
 
 namespace lockstep {
 
-class EngineAlone : private EventSink {
+class StandaloneEngine : private EventSink {
  public:
-  explicit EngineAlone(const EngineLimits& limits)
+  explicit StandaloneEngine(const EngineLimits& limits)
       : engine_(std::make_unique<MatchingEngine>(limits, static_cast<EventSink&>(*this))) {}
 
-  // An entry with one command.
+  // Applies an entry with one command.
   template <class Codec, class Fill>
   void Send(Fill&& fill) {
     std::byte message[limits::kMaxCommandBytes] = {};
@@ -37,7 +37,7 @@ class EngineAlone : private EventSink {
   void Tick() {
     Send<sbe::Tick>([](sbe::Tick&) {});
   }
-  // Each entry is a microsecond after the one before.
+  // Each entry advances the time by one microsecond.
   void Apply(std::span<const std::byte> entry) {
     ++position_;
     time_ns_ += 1'000;
@@ -45,7 +45,7 @@ class EngineAlone : private EventSink {
   }
   void Wait(std::int64_t ns) { time_ns_ += ns; }
 
-  // Whether the engine has work that waits for the next entry.
+  // Whether the engine has deferred work that is due in the next entry.
   [[nodiscard]] bool HasNext() const { return engine_->NextDeadlineNs() <= time_ns_; }
   [[nodiscard]] std::int64_t time_ns() const { return time_ns_; }
   [[nodiscard]] const MatchingEngine& engine() const { return *engine_; }

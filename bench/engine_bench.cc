@@ -42,7 +42,7 @@ std::uint64_t HashWord(std::uint64_t hash, std::uint64_t word) {
   return (hash ^ word) * 1'099'511'628'211ULL;
 }
 
-// The result that the tape's makers published, computed from our events.
+// The totals that the tape's authors published, recomputed from our events.
 struct Tally {
   std::uint64_t events = 0;
   std::uint64_t trades = 0;
@@ -53,14 +53,14 @@ struct Tally {
   std::uint64_t events_hash = kHashStart;  // covers every byte of every event
 };
 
-// Replaces the event ring: a block that is overwritten repeatedly. It is small enough to stay in
-// the cache, like a ring whose readers keep up.
+// Stands in for the event ring: one block that is overwritten repeatedly. It is small enough to
+// stay in cache, like a ring whose readers keep up.
 class BenchSink final : public EventSink {
  public:
-  // `is_counting`: whether to make the tally, which takes longer than the engine.
+  // `is_counting`: whether to keep the tally, which costs more than the engine itself.
   explicit BenchSink(bool is_counting) : block_(kBlockBytes), is_counting_(is_counting) {}
 
-  // Includes the last event in the hash. Until now the engine could still change it.
+  // Adds the last event to the hash. Until this call, the engine could still modify that event.
   [[nodiscard]] const Tally& Finish() {
     HashLastEvent();
     return tally_;
@@ -69,7 +69,7 @@ class BenchSink final : public EventSink {
  private:
   static constexpr std::size_t kBlockBytes = std::size_t{256} << 10U;
 
-  // While it counts, the sink has no free memory, so each event comes here.
+  // While counting, the sink offers no buffer space, so every event takes this path.
   std::byte* ClaimSlowly(std::size_t /*length*/) override {
     if (is_counting_) {
       HashLastEvent();
@@ -118,10 +118,10 @@ class BenchSink final : public EventSink {
   Tally tally_;
 };
 
-// A new engine with an open market and a filled book.
-class Bed {
+// A fresh engine with an open market and a prefilled book.
+class TestBed {
  public:
-  Bed(const EncodedEntries& market, const EncodedEntries& prefill, bool is_counting)
+  TestBed(const EncodedEntries& market, const EncodedEntries& prefill, bool is_counting)
       : sink_(is_counting),
         engine_(std::make_unique<MatchingEngine>(EngineLimits{.max_accounts = 65'536,
                                                               .max_account_symbols = 1U << 18U,
@@ -171,7 +171,7 @@ std::uint64_t StampAfter() {
   return stamp;
 }
 #else
-// The system's clock, in nanoseconds. On many arm64 machines it advances in steps of 10 to 40 ns,
+// The steady clock, in nanoseconds. On many arm64 machines it advances in steps of 10 to 40 ns,
 // which limits the resolution of the latencies.
 std::uint64_t StampBefore() {
   const std::chrono::nanoseconds now = std::chrono::steady_clock::now().time_since_epoch();
@@ -192,7 +192,7 @@ double StampsPerNs() {
   return static_cast<double>(end - start) / elapsed.count();
 }
 
-// The cost of taking two time stamps, which is subtracted from each latency.
+// The cost of taking two timestamps, which is subtracted from each latency.
 std::uint64_t StampCost() {
   std::vector<std::uint64_t> costs(10'000);
   for (std::uint64_t& cost : costs) {
@@ -203,9 +203,8 @@ std::uint64_t StampCost() {
   return costs[5'000];
 }
 
-// A function of its own, so that callgrind can count the engine's instructions and no others
-// (docs/benchmarks.md).
-[[gnu::noinline]] void ApplyGroup(Bed& bed, const EncodedEntries& entries, std::size_t first,
+// Not inlined, so that callgrind can count only the engine's instructions (docs/benchmarks.md).
+[[gnu::noinline]] void ApplyGroup(TestBed& bed, const EncodedEntries& entries, std::size_t first,
                                   std::size_t last, const std::byte* block) {
   const std::size_t base = entries.offsets[first];
   for (std::size_t i = first; i < last; ++i) {
@@ -214,9 +213,9 @@ std::uint64_t StampCost() {
   }
 }
 
-// Measures all entries together. A sequencer passes an entry on while it is still in the cache. So
-// each group of entries is first copied to a small block, outside of the measured time.
-std::uint64_t TimeAll(Bed& bed, const EncodedEntries& entries) {
+// Times all entries together. A real sequencer hands over an entry while it is still in cache, so
+// each group of entries is first copied to a small block, outside the timed section.
+std::uint64_t TimeAll(TestBed& bed, const EncodedEntries& entries) {
   constexpr std::size_t kGroup = 32;
   std::vector<std::byte> block(kGroup * limits::kMaxBatchBytes);
   std::uint64_t total = 0;
@@ -252,7 +251,7 @@ Result<Figures> Measure(const Arguments& arguments) {
   const EncodedEntries batched = EncodeFlow(*flow, flow->prefill, end, arguments.batch_bytes);
   const double stamps_per_ns = StampsPerNs();
   {
-    Bed bed(market, prefill, true);
+    TestBed bed(market, prefill, true);
     for (std::size_t i = 0; i < batched.commands.size(); ++i) {
       bed.Apply(batched, i);
     }
@@ -264,14 +263,14 @@ Result<Figures> Measure(const Arguments& arguments) {
     }
   }
   for (int run = 0; run < arguments.runs; ++run) {
-    Bed bed(market, prefill, false);
+    TestBed bed(market, prefill, false);
     const double ns = static_cast<double>(TimeAll(bed, batched)) / stamps_per_ns;
     figures.millions_per_second.push_back(static_cast<double>(figures.commands) / ns * 1'000);
   }
   const EncodedEntries single = EncodeFlow(*flow, flow->prefill, end, 0);
   const std::uint64_t stamp_cost = StampCost();
   for (int run = 0; run < arguments.latency_runs; ++run) {
-    Bed bed(market, prefill, false);
+    TestBed bed(market, prefill, false);
     for (std::size_t i = 0; i < single.commands.size(); ++i) {
       const std::uint64_t before = StampBefore();
       bed.Apply(single, i);
@@ -327,7 +326,7 @@ void Print(const Arguments& arguments, const Figures& figures) {
       median, arguments.runs, arguments.batch_bytes);
   fmt::print(
       "  latency ns  p50 {}  p90 {}  p99 {}  p99.9 {}  p99.99 {}  max "
-      "{} (one command an entry)\n",
+      "{} (one command per entry)\n",
       latency.Percentile(50), latency.Percentile(90), latency.Percentile(99),
       latency.Percentile(99.9), latency.Percentile(99.99), latency.Max());
 }

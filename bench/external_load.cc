@@ -27,8 +27,8 @@
 namespace lockstep {
 namespace {
 
-// wrk reads the requests while it sends them. If all of them were in its memory, the measurement
-// would include its garbage collector.
+// wrk streams the requests from the file. If it held them all in memory, the measurement would
+// include Lua's garbage collector.
 constexpr std::string_view kScript = R"(
 local requests, size
 function init(args)
@@ -46,11 +46,11 @@ bool IsInstalled(const char* program) {
 
 Status Missing(const char* program, const char* package) {
   return {StatusCode::kNotFound,
-          fmt::format("{} is not installed (Debian's package {})", program, package)};
+          fmt::format("{} is not installed (Debian package {})", program, package)};
 }
 
-Result<std::string> OutputOf(const std::string& command) {
-  // NOLINTNEXTLINE(cert-env33-c): a measurement runs what its user has installed.
+Result<std::string> RunAndCapture(const std::string& command) {
+  // NOLINTNEXTLINE(cert-env33-c): the benchmark runs tools that the user installed.
   const std::unique_ptr<FILE, int (*)(FILE*)> pipe(popen(command.c_str(), "r"), pclose);
   if (pipe == nullptr) {
     return Error(StatusCode::kIoError, command + ": " + std::strerror(errno));
@@ -65,7 +65,7 @@ Result<std::string> OutputOf(const std::string& command) {
 }
 
 // The word after `label`.
-std::optional<std::string> WordBehind(const std::string& text, std::string_view label) {
+std::optional<std::string> WordAfter(const std::string& text, std::string_view label) {
   std::size_t at = text.find(label);
   if (at == std::string::npos) {
     return std::nullopt;
@@ -102,29 +102,29 @@ Result<WrkFigures> RunWrk(const WrkLoad& load, const std::string& directory) {
     command +=
         fmt::format(" -s {} {} -- {} {}", script, load.url, load.requests_path, load.request_bytes);
   }
-  const auto text = OutputOf(command + " 2>&1");
+  const auto text = RunAndCapture(command + " 2>&1");
   if (!text) {
     return std::unexpected(text.error());
   }
   WrkFigures figures;
-  figures.requests_per_second = Number(WordBehind(*text, "Requests/sec:"));
+  figures.requests_per_second = Number(WordAfter(*text, "Requests/sec:"));
   const std::size_t total = text->find(" requests in ");
   if (total == std::string::npos || figures.requests_per_second <= 0) {
     return Error(StatusCode::kIoError, command + ": " + *text);
   }
   const std::size_t line = text->rfind('\n', total) + 1;
   figures.requests = std::strtoull(text->c_str() + line, nullptr, 10);
-  figures.refused =
-      static_cast<std::uint64_t>(Number(WordBehind(*text, "Non-2xx or 3xx responses:")));
+  figures.rejected =
+      static_cast<std::uint64_t>(Number(WordAfter(*text, "Non-2xx or 3xx responses:")));
   for (const std::string_view kind : {"connect", "read", "write", "timeout"}) {
     if (const std::size_t errors = text->find("Socket errors:"); errors != std::string::npos) {
       figures.socket_errors +=
-          static_cast<std::uint64_t>(Number(WordBehind(text->substr(errors), kind)));
+          static_cast<std::uint64_t>(Number(WordAfter(text->substr(errors), kind)));
     }
   }
-  figures.p50_us = Microseconds(WordBehind(*text, " 50%"));
-  figures.p90_us = Microseconds(WordBehind(*text, " 90%"));
-  figures.p99_us = Microseconds(WordBehind(*text, " 99%"));
+  figures.p50_us = Microseconds(WordAfter(*text, " 50%"));
+  figures.p90_us = Microseconds(WordAfter(*text, " 90%"));
+  figures.p99_us = Microseconds(WordAfter(*text, " 99%"));
   return figures;
 }
 

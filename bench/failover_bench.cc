@@ -74,7 +74,7 @@ class FailoverBench {
         std::fflush(stdout);
       }
       runs_.push_back(*done);
-      if (Status same = NoAlarm(); !same.ok()) {
+      if (Status same = CheckNoDivergence(); !same.ok()) {
         return same;
       }
     }
@@ -93,7 +93,7 @@ class FailoverBench {
                                               : arguments_.directory;
     directory_ += "/lockstep-failover-" + std::to_string(getpid());
     if (Status started =
-            StartOwnCluster({.directory = directory_, .members = kMembers}, cluster_, keys_);
+            StartBenchCluster({.directory = directory_, .members = kMembers}, cluster_, keys_);
         !started.ok()) {
       return started;
     }
@@ -119,8 +119,8 @@ class FailoverBench {
     return {StatusCode::kUnavailable, what + "\n" + cluster_->Tail()};
   }
 
-  // A node that has diverged heals itself, but its folder contains the cause.
-  Status NoAlarm() {
+  // A diverged node heals itself, but its data directory holds the evidence, so keep it.
+  Status CheckNoDivergence() {
     for (const NodeLine& line : cluster_->Lines(checked_lines_)) {
       ++checked_lines_;
       if (line.text.contains("ALARM: ")) {
@@ -132,8 +132,8 @@ class FailoverBench {
     return Status::Ok();
   }
 
-  // Runs one second of undisturbed load and then kills the leader. The node is running again at the
-  // end.
+  // Runs the load undisturbed for a while, then kills the leader. Restarts the node before it
+  // returns.
   Result<FailoverRun> KillLeaderOnce() {
     SleepNs(arguments_.settle_ms * kNsPerMs);
     const auto leader = cluster_->AwaitLeader();
@@ -151,7 +151,7 @@ class FailoverBench {
           return load_->answered() > before + static_cast<std::uint64_t>(arguments_.rate / 2) &&
                  depth_->messages() > 0;
         })) {
-      return std::unexpected(TimedOut("no order was answered"));
+      return std::unexpected(TimedOut("no order was acknowledged"));
     }
     if (cluster_->Leader() != leader.value()) {
       return KillLeaderOnce();  // a busy machine may elect another leader without a failure
@@ -159,17 +159,17 @@ class FailoverBench {
     const std::size_t first_line = cluster_->LineCount();
     const std::int64_t killed_ns = clock_.MonotonicNs();
     depth_->Arm();
-    // A killed process that waits for its disk lives on until the write is done, but it answers
-    // nothing more. So do not wait for its end.
+    // A killed process that is blocked on disk I/O lingers until the write completes, but no longer
+    // responds. So do not wait for it to exit.
     kill(cluster_->pid(*leader), SIGKILL);
     load_->Arm();
     if (!Await([&] { return load_->first_response_ns() != 0; })) {
-      return std::unexpected(TimedOut("no node answered after the kill"));
+      return std::unexpected(TimedOut("no node responded after the kill"));
     }
     // The gap in the observer's market data may end a little later.
     SleepNs(200 * kNsPerMs);
     const std::int64_t answered_ns = load_->first_response_ns();
-    FailoverRun run = PhasesOf(cluster_->Lines(first_line), *leader, killed_ns);
+    FailoverRun run = ParsePhases(cluster_->Lines(first_line), *leader, killed_ns);
     run.killed = *leader;
     run.observed = observed;
     run.answered_ns = answered_ns - killed_ns;
@@ -179,14 +179,14 @@ class FailoverBench {
       run.longest_stall_ns = std::max(run.longest_stall_ns, stall.to_ns - stall.from_ns);
     }
     depth_.reset();
-    if (Status status = BringBack(*leader); !status.ok()) {
+    if (Status status = RestartNode(*leader); !status.ok()) {
       return std::unexpected(status);
     }
     return run;
   }
 
   // Restarts the killed node and waits until it follows a leader.
-  Status BringBack(int member) {
+  Status RestartNode(int member) {
     cluster_->Kill(member);
     const std::size_t first_line = cluster_->LineCount();
     if (Status status = cluster_->Start(member); !status.ok()) {
@@ -197,7 +197,7 @@ class FailoverBench {
         return line.member == member && line.text.contains(" leads at position ");
       });
     });
-    // Its ports open when it has caught up.
+    // The node opens its ports once it has caught up.
     return back ? cluster_->AwaitReady(member) : TimedOut("the killed node did not return");
   }
 
@@ -218,7 +218,7 @@ class FailoverBench {
 
 void AddFailoverBench(CLI::App& bench, int& exit_code) {
   CLI::App& failover = *bench.add_subcommand(
-      "failover", "Time without orders and market data when a cluster's leader is killed");
+      "failover", "Outage of orders and market data when a cluster's leader is killed");
   auto arguments = std::make_shared<FailoverArguments>();
   failover.add_option("--runs", arguments->runs, "Number of kills")->capture_default_str();
   failover.add_option("--rate", arguments->rate, "Orders per second")->capture_default_str();
@@ -227,8 +227,8 @@ void AddFailoverBench(CLI::App& bench, int& exit_code) {
       ->capture_default_str();
   failover.add_option("--dir", arguments->directory,
                       "Directory for the nodes' data; default: the system's temporary directory");
-  failover.add_flag("--json", arguments->json, "One JSON object instead of tables");
-  MeasureOnCall(failover, exit_code, [arguments] { return FailoverBench(*arguments).Run(); });
+  failover.add_flag("--json", arguments->json, "Print one JSON object instead of tables");
+  SetBenchCallback(failover, exit_code, [arguments] { return FailoverBench(*arguments).Run(); });
 }
 
 }  // namespace lockstep

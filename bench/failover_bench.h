@@ -1,5 +1,5 @@
-// lockstep bench failover: how long orders and market data stand still when the leader of a cluster
-// of three nodes on this machine is killed (SIGKILL) under a steady load.
+// lockstep bench failover: how long orders and market data stall when the leader of a three-node
+// cluster on this machine is killed (SIGKILL) under steady load.
 #pragma once
 
 namespace CLI {

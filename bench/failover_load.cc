@@ -24,17 +24,17 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT of --dev
+constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
 constexpr std::uint8_t kDepthKind = 2;
 
 }  // namespace
 
 FailoverLoad::FailoverLoad(const std::vector<std::string>& addresses,
                            const Credentials& credentials, double orders_per_second)
-    : client_(PatientOptions(addresses, credentials),
+    : client_(NoDeadlineOptions(addresses, credentials),
               {.on_event = nullptr,
                .on_outcome = [this](const RequestId& id, Outcome outcome,
-                                    std::span<const std::byte>) { TakeOutcome(id, outcome); },
+                                    std::span<const std::byte>) { HandleOutcome(id, outcome); },
                .last_private_sequence = nullptr}),
       thread_([this, orders_per_second] { Run(orders_per_second); }) {}
 
@@ -71,7 +71,7 @@ void FailoverLoad::Run(double orders_per_second) {
   }
 }
 
-void FailoverLoad::TakeOutcome(const RequestId& id, Outcome outcome) {
+void FailoverLoad::HandleOutcome(const RequestId& id, Outcome outcome) {
   if (outcome != Outcome::kExecuted && outcome != Outcome::kReplayed &&
       outcome != Outcome::kRejected) {
     unknown_.fetch_add(1);

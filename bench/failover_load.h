@@ -1,7 +1,7 @@
-// The load and the observer of `lockstep bench failover`: a client that sends orders at a fixed
-// rate through the current leader, and a subscriber of one node's market data.
+// The load and the observer for `lockstep bench failover`: a client that sends orders to the
+// current leader at a fixed rate, and a subscriber to one node's market data.
 //
-// Threads: each has its own thread. The thread that created them calls the public methods.
+// Threads: each runs its own thread. Only the creating thread calls the public methods.
 #pragma once
 
 #include <atomic>
@@ -20,7 +20,7 @@
 
 namespace lockstep {
 
-// Sends an order that rests far from the market, then a command that cancels it, and so on.
+// Alternately places an order far from the market and cancels it.
 class FailoverLoad {
  public:
   FailoverLoad(const std::vector<std::string>& addresses, const Credentials& credentials,
@@ -29,9 +29,9 @@ class FailoverLoad {
   FailoverLoad(const FailoverLoad&) = delete;
   FailoverLoad& operator=(const FailoverLoad&) = delete;
 
-  // Waits from now on for the first answer to a command that is sent after this call.
+  // Starts watching for the first response to a command sent after this call.
   void Arm();
-  // Monotonic time of that answer; 0: there is none yet.
+  // Monotonic time of that response; 0 if there is none yet.
   [[nodiscard]] std::int64_t first_response_ns() const { return first_response_ns_.load(); }
 
   [[nodiscard]] std::uint64_t answered() const { return answered_.load(); }
@@ -40,7 +40,7 @@ class FailoverLoad {
 
  private:
   void Run(double orders_per_second);
-  void TakeOutcome(const RequestId& id, Outcome outcome);
+  void HandleOutcome(const RequestId& id, Outcome outcome);
 
   SystemClock clock_;
   ClusterClient client_;
@@ -54,7 +54,7 @@ class FailoverLoad {
   std::thread thread_;
 };
 
-// Subscribes to the depth of BTCUSDT at one node and measures the longest time without a message.
+// Subscribes to BTCUSDT depth on one node, and measures the longest gap between messages.
 class DepthListener {
  public:
   [[nodiscard]] static Result<std::unique_ptr<DepthListener>> Start(const std::string& sbe_address,
@@ -63,9 +63,9 @@ class DepthListener {
   DepthListener(const DepthListener&) = delete;
   DepthListener& operator=(const DepthListener&) = delete;
 
-  // Ignores gaps that have ended before this call.
+  // Discards gaps that ended before this call.
   void Arm() { longest_ns_.store(0); }
-  // The longest time between two messages, of which the second arrived after Arm.
+  // The longest gap between two messages that ended after Arm.
   [[nodiscard]] std::int64_t longest_silence_ns() const { return longest_ns_.load(); }
   [[nodiscard]] std::uint64_t messages() const { return messages_.load(); }
   [[nodiscard]] bool has_gap() const { return has_gap_.load(); }

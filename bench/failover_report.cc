@@ -24,8 +24,8 @@ struct Column {
 };
 constexpr std::array<Column, 5> kColumns = {
     {{"no leader is known", "leaderless_ms", &FailoverRun::leaderless_ns},
-     {"another one leads", "leads_ms", &FailoverRun::leads_ns},
-     {"takes commands", "takes_commands_ms", &FailoverRun::takes_ns},
+     {"new leader elected", "leads_ms", &FailoverRun::leads_ns},
+     {"accepts commands", "takes_commands_ms", &FailoverRun::accepts_ns},
      {"first order acknowledged", "answered_ms", &FailoverRun::answered_ns},
      {"gap in market data", "market_data_gap_ms", &FailoverRun::market_data_gap_ns}}};
 constexpr std::array<double, 5> kPercentiles = {0, 50, 90, 99, 100};
@@ -43,7 +43,7 @@ std::vector<std::int64_t> Sorted(const std::vector<FailoverRun>& runs, const Col
   return values;
 }
 
-// The smallest value for which at least `percent` of all values are not larger.
+// The smallest value that is at least as large as `percent` percent of all values.
 std::int64_t At(const std::vector<std::int64_t>& sorted, double percent) {
   if (sorted.empty()) {
     return -1;
@@ -101,7 +101,7 @@ std::string RunJson(const FailoverRun& run) {
 
 }  // namespace
 
-FailoverRun PhasesOf(const std::vector<NodeLine>& lines, int killed, std::int64_t killed_ns) {
+FailoverRun ParsePhases(const std::vector<NodeLine>& lines, int killed, std::int64_t killed_ns) {
   FailoverRun run;
   const auto first = [&](std::int64_t& phase_ns, const NodeLine& line) {
     if (phase_ns < 0) {
@@ -117,7 +117,7 @@ FailoverRun PhasesOf(const std::vector<NodeLine>& lines, int killed, std::int64_
     } else if (line.text.contains(fmt::format("member {0}: member {0} leads", line.member))) {
       first(run.leads_ns, line);
     } else if (line.text.contains(" takes commands")) {
-      first(run.takes_ns, line);
+      first(run.accepts_ns, line);
     }
   }
   return run;
@@ -137,13 +137,13 @@ std::string RunLine(int number, const FailoverRun& run) {
 std::string ReportText(const FailoverSetting& setting, const std::vector<FailoverRun>& runs) {
   std::string text = Table("no core stalled for more than 20 ms", Only(runs, false));
   if (const auto stalled = Only(runs, true); !stalled.empty()) {
-    text += Table("a core stalled for more than 20 ms between kill and answer", stalled);
+    text += Table("a core stalled for more than 20 ms between kill and response", stalled);
   }
   const auto within = std::ranges::count_if(
       runs, [](const FailoverRun& run) { return run.answered_ns < kBoundNs; });
   return text + fmt::format(
-                    "\n{} of {} within 500 ms; {:.0f} orders a second, {} answered, {} of them "
-                    "rejected, {} without an answer\n",
+                    "\n{} of {} within 500 ms; {:.0f} orders a second, {} executed, {} rejected, "
+                    "{} without a response\n",
                     within, runs.size(), setting.rate, setting.answered, setting.rejected,
                     setting.unknown);
 }

@@ -35,18 +35,18 @@ struct Arguments {
   int orders_per_entry = 10;
   double rate = 40'000;
   double seconds = 10;
-  int questions = 2'000;
+  int queries = 2'000;
   std::string directory;
   bool json = false;
 };
 
 struct StoreFigures {
   double orders_per_second = 0;
-  double cpu_ns_per_order = 0;  // of all threads of history, with compaction
+  double cpu_ns_per_order = 0;  // all history threads, including compaction
   double cores = 0;
 };
 
-struct QuestionFigures {
+struct QueryFigures {
   std::string name;
   double p50_us = 0;
   double p99_us = 0;
@@ -70,7 +70,7 @@ void AwaitStored(const HistoryRecorder& recorder, std::int64_t position) {
   }
 }
 
-// `rate` 0: as fast as history reads from memory.
+// With `rate` 0, writes as fast as history can consume.
 StoreFigures Store(HistoryRecorder& recorder, OrderStream& stream, const Arguments& arguments,
                    std::uint64_t orders, double rate) {
   const double cpu_before = OthersCpuSeconds();
@@ -97,8 +97,8 @@ StoreFigures Store(HistoryRecorder& recorder, OrderStream& stream, const Argumen
           .cores = cpu / seconds};
 }
 
-QuestionFigures Ask(HistoryRecorder& recorder, std::string name, int count,
-                    const std::function<void(const HistoryView&, std::uint64_t)>& question) {
+QueryFigures TimeQuery(HistoryRecorder& recorder, std::string name, int count,
+                       const std::function<void(const HistoryView&, std::uint64_t)>& query) {
   std::vector<double> times_us;
   std::uint64_t random = 1;
   for (int i = 0; i < count; ++i) {
@@ -107,7 +107,7 @@ QuestionFigures Ask(HistoryRecorder& recorder, std::string name, int count,
     auto answered = done.get_future();
     const auto started = SteadyClock::now();
     recorder.Ask(0, [&](const HistoryView& view) {
-      question(view, random >> 20U);
+      query(view, random >> 20U);
       done.set_value();
     });
     answered.wait();
@@ -121,8 +121,8 @@ QuestionFigures Ask(HistoryRecorder& recorder, std::string name, int count,
           .max_us = times_us.back()};
 }
 
-std::vector<QuestionFigures> AskAll(HistoryRecorder& recorder, const OrderStream& stream,
-                                    const Arguments& arguments) {
+std::vector<QueryFigures> TimeAllQueries(HistoryRecorder& recorder, const OrderStream& stream,
+                                         const Arguments& arguments) {
   const auto account = [](std::uint64_t random) {
     return AccountId(1 + random % OrderStream::kAccounts);
   };
@@ -136,9 +136,9 @@ std::vector<QuestionFigures> AskAll(HistoryRecorder& recorder, const OrderStream
     range.start_ns = time_ns(random);
     return range;
   };
-  std::vector<QuestionFigures> figures;
-  const auto add = [&](const char* name, auto question) {
-    figures.push_back(Ask(recorder, name, arguments.questions, question));
+  std::vector<QueryFigures> figures;
+  const auto add = [&](const char* name, auto query) {
+    figures.push_back(TimeQuery(recorder, name, arguments.queries, query));
   };
   add("nothing", [](const HistoryView&, std::uint64_t) {});
   add("order by id", [&](const HistoryView& view, std::uint64_t random) {
@@ -171,10 +171,10 @@ std::vector<QuestionFigures> AskAll(HistoryRecorder& recorder, const OrderStream
 }
 
 void Print(const Arguments& arguments, const StoreFigures& flood, const StoreFigures& paced,
-           const std::vector<QuestionFigures>& questions) {
+           const std::vector<QueryFigures>& queries) {
   if (arguments.json) {
     std::string rows;
-    for (const QuestionFigures& row : questions) {
+    for (const QueryFigures& row : queries) {
       rows +=
           fmt::format(R"({}{{"question":"{}","p50_us":{:.1f},"p99_us":{:.1f},"max_us":{:.1f}}})",
                       rows.empty() ? "" : ",", row.name, row.p50_us, row.p99_us, row.max_us);
@@ -194,8 +194,8 @@ void Print(const Arguments& arguments, const StoreFigures& flood, const StoreFig
     fmt::print("{:<22} {:>12.0f} {:>16.0f} {:>8.2f}\n", name, figures.orders_per_second,
                figures.cpu_ns_per_order, figures.cores);
   }
-  fmt::print("\n{:<22} {:>10} {:>10} {:>10}\n", "question, us", "p50", "p99", "max");
-  for (const QuestionFigures& row : questions) {
+  fmt::print("\n{:<22} {:>10} {:>10} {:>10}\n", "query, us", "p50", "p99", "max");
+  for (const QueryFigures& row : queries) {
     fmt::print("{:<22} {:>10.1f} {:>10.1f} {:>10.1f}\n", row.name, row.p50_us, row.p99_us,
                row.max_us);
   }
@@ -217,11 +217,11 @@ int RunHistoryBench(const Arguments& arguments) {
       (*recorder)->Start();
       OrderStream stream(ring);
       const StoreFigures flood = Store(**recorder, stream, arguments, arguments.orders, 0);
-      const auto questions = AskAll(**recorder, stream, arguments);
+      const auto queries = TimeAllQueries(**recorder, stream, arguments);
       const StoreFigures paced =
           Store(**recorder, stream, arguments,
                 static_cast<std::uint64_t>(arguments.rate * arguments.seconds), arguments.rate);
-      Print(arguments, flood, paced, questions);
+      Print(arguments, flood, paced, queries);
       exit_code = 0;
     } else {
       fmt::print(stderr, "{}\n", recorder.error().message());
@@ -235,7 +235,8 @@ int RunHistoryBench(const Arguments& arguments) {
 }  // namespace
 
 void AddHistoryBench(CLI::App& bench, int& exit_code) {
-  CLI::App& command = *bench.add_subcommand("history", "Storing orders, and queries for them");
+  CLI::App& command =
+      *bench.add_subcommand("history", "Cost of storing and querying order history");
   auto arguments = std::make_shared<Arguments>();
   arguments->directory = std::filesystem::temp_directory_path().string();
   command.add_option("--orders", arguments->orders, "Orders stored before the queries")
@@ -250,12 +251,12 @@ void AddHistoryBench(CLI::App& bench, int& exit_code) {
   command.add_option("--seconds", arguments->seconds, "How long the steady rate lasts")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  command.add_option("--questions", arguments->questions, "Queries of each kind")
+  command.add_option("--questions", arguments->queries, "Queries of each kind")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
   command.add_option("--dir", arguments->directory, "Directory for the database")
       ->capture_default_str();
-  command.add_flag("--json", arguments->json, "One JSON object instead of a table");
+  command.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
   command.callback([arguments, &exit_code] { exit_code = RunHistoryBench(*arguments); });
 }
 

@@ -1,4 +1,4 @@
-// `lockstep bench history`: the cost of storing orders and fills, and the time that queries take.
+// `lockstep bench history`: the cost of storing orders and fills, and query latency.
 #pragma once
 
 namespace CLI {

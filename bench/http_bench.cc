@@ -46,7 +46,7 @@ struct HttpFigures {
   Histogram latency_ns;
 };
 
-// Each connection sends its next request after the answer to the last one.
+// Each connection sends its next request when the previous response arrives.
 Status Load(std::uint16_t port, const HttpBenchArguments& arguments, HttpFigures& figures) {
   const SystemClock clock;
   std::vector<Client> clients;
@@ -66,7 +66,7 @@ Status Load(std::uint16_t port, const HttpBenchArguments& arguments, HttpFigures
   std::int64_t now_ns = started_ns;
   while (now_ns < ends_ns) {
     if (poll(waits.data(), waits.size(), 1'000) <= 0) {
-      return {StatusCode::kIoError, "no answer for a second"};
+      return {StatusCode::kIoError, "no response for a second"};
     }
     for (std::size_t i = 0; i < clients.size(); ++i) {
       if (waits[i].revents == 0) {
@@ -75,7 +75,7 @@ Status Load(std::uint16_t port, const HttpBenchArguments& arguments, HttpFigures
       const std::string_view response = clients[i].socket.Receive();
       now_ns = clock.MonotonicNs();
       if (!response.ends_with(kEndOfResponse)) {
-        return {StatusCode::kIoError, "unexpected answer"};
+        return {StatusCode::kIoError, "unexpected response"};
       }
       figures.latency_ns.Record(now_ns - clients[i].sent_ns);
       clients[i].sent_ns = now_ns;
@@ -130,8 +130,8 @@ void AddHttpBench(CLI::App& bench, int& exit_code) {
   http.add_option(
       "--serve", arguments->serve_seconds,
       "Only run the server for this many seconds, so that another program can measure it");
-  http.add_flag("--json", arguments->json, "One JSON object instead of a line");
-  MeasureOnCall(http, exit_code, [arguments] { return Measure(*arguments); });
+  http.add_flag("--json", arguments->json, "Print one JSON object instead of a line");
+  SetBenchCallback(http, exit_code, [arguments] { return Measure(*arguments); });
 }
 
 }  // namespace lockstep

@@ -1,5 +1,5 @@
-// `lockstep bench http`: requests a second through the HTTP port. It can also run only the server,
-// for other measuring programs.
+// `lockstep bench http`: requests per second through the HTTP port. Can also run just the server,
+// for external load generators.
 #pragma once
 
 namespace CLI {

@@ -39,8 +39,8 @@ struct Figures {
   SnapshotFigures snapshot;
 };
 
-// The highest rate for the bare file. No disk completes more than this many syncs one after the
-// other, and a growing queue would give useless results.
+// The rate cap for the bare file. No disk completes more sequential syncs per second than this, and
+// a growing queue would make the results meaningless.
 constexpr double kBareRateLimit = 1'000;
 
 // Each run gets its own directory on the measured disk.
@@ -60,7 +60,7 @@ class ScratchDirectory {
   ScratchDirectory(const ScratchDirectory&) = delete;
   ScratchDirectory& operator=(const ScratchDirectory&) = delete;
 
-  // Empty: it could not be created.
+  // Empty if the directory could not be created.
   [[nodiscard]] const std::string& path() const { return path_; }
 
  private:
@@ -140,17 +140,16 @@ void PrintTable(const Figures& figures) {
     PrintRow(fmt::format("journal at {:.0f}/s", at.rate_per_second), at.journal.latency_ns);
   }
   fmt::print(
-      "flood: {:.0f} commands/s, {:.1f} MB/s of commands, {:.1f} commands an entry, {:.1f} entries "
-      "a commit\n",
+      "flood: {:.0f} commands/s, {:.1f} MB/s of commands, {:.1f} commands per entry, {:.1f} "
+      "entries per commit\n",
       figures.flood.commands_per_second, figures.flood.bytes_per_second * 1e-6,
       figures.flood.commands_per_entry, figures.flood.entries_per_commit);
   const SnapshotFigures& snapshot = figures.snapshot;
   if (snapshot.resting_orders > 0) {
     fmt::print(
         "snapshot at {} resting orders: pause {:.1f} ms median, {:.1f} ms max ({:.1f} ms of work) "
-        "of {} bytes; slowest "
-        "entry meanwhile {:.1f} ms "
-        "(before {:.1f} ms); verified after {:.1f} s\n",
+        "of {} bytes; slowest entry meanwhile {:.1f} ms (before {:.1f} ms); verified after {:.1f} "
+        "s\n",
         snapshot.resting_orders, snapshot.pause_ms_median, snapshot.pause_ms_max,
         snapshot.pause_cpu_ms_max, snapshot.snapshot_bytes, snapshot.slowest_entry_ms,
         snapshot.slowest_entry_ms_before, snapshot.until_verified_seconds);
@@ -219,14 +218,14 @@ void AddJournalBench(CLI::App& bench, int& exit_code) {
                   "Total duration of the load, for all rates together")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  journal.add_option("--rate", arguments->rates, "Commands a second; may be given several times")
+  journal.add_option("--rate", arguments->rates, "Commands a second; may be repeated")
       ->check(CLI::PositiveNumber);
   journal
       .add_option("--resting", arguments->resting_orders,
                   "Orders in the engine for the snapshot; 0: no snapshot")
       ->check(CLI::Range(std::uint64_t{0}, std::uint64_t{1'500'000}))
       ->capture_default_str();
-  journal.add_flag("--json", arguments->json, "One JSON object instead of the table");
+  journal.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
   journal.callback([arguments, &exit_code] { exit_code = Run(*arguments); });
 }
 

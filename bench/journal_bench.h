@@ -1,4 +1,4 @@
-// `lockstep bench journal`: latency of the journal at a fixed rate compared with a bare fdatasync,
+// `lockstep bench journal`: journal latency at a fixed rate compared with a bare fdatasync,
 // throughput with batching, and snapshots of a full engine.
 #pragma once
 

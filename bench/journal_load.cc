@@ -23,8 +23,7 @@ namespace {
 
 constexpr std::size_t kRingBytes = std::size_t{1} << 20;
 
-// Replaces the engine. The first bytes of each command contain the time at which it should have
-// been sent.
+// Stands in for the engine. Each command starts with its scheduled send time.
 class LatencyMachine final : public StateMachine {
  public:
   explicit LatencyMachine(const Clock& clock) : clock_(clock) {}
@@ -53,8 +52,7 @@ class LatencyMachine final : public StateMachine {
   Histogram latency_ns_;
 };
 
-// Waits for each planned time. Sleeps most of the time, so that the measured threads can use the
-// cores.
+// Waits for each scheduled time. Mostly sleeps, to leave the cores to the threads under test.
 class Pacer {
  public:
   Pacer(const Clock& clock, double rate_per_second)
@@ -62,7 +60,7 @@ class Pacer {
     prctl(PR_SET_TIMERSLACK, 1'000);
   }
 
-  // Waits for the time of event `index` and returns it. Returns at once if that time has passed.
+  // Waits until event `index` is due, unless that time has passed. Returns the scheduled time.
   std::int64_t Await(std::uint64_t index) {
     if (rate_per_second_ == 0) {
       return clock_.MonotonicNs();

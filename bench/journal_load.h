@@ -1,4 +1,4 @@
-// Load on a journal with its two threads, and on a bare file for comparison.
+// Puts load on a journal with its two threads, and on a bare file for comparison.
 #pragma once
 
 #include <cstdint>
@@ -11,24 +11,22 @@ namespace lockstep {
 
 inline constexpr std::size_t kBenchCommandBytes = 100;
 
-// Latency in nanoseconds of each command, from the time at which it should have been sent until it
-// was applied.
+// Latency is in nanoseconds per command, from its scheduled send time until it was applied.
 struct JournalLoadFigures {
   Histogram latency_ns;
   double commands_per_second = 0;
   double commands_per_entry = 0;
   double entries_per_commit = 0;
-  double bytes_per_second = 0;  // of commands
+  double bytes_per_second = 0;  // command bytes only
 };
 
-// Sends `rate_per_second` commands at equal intervals for `seconds`. Rate 0: keeps the ring full
-// all the time.
+// Sends `rate_per_second` evenly spaced commands for `seconds`. Rate 0 keeps the ring full.
 Result<JournalLoadFigures> LoadJournal(const std::string& directory, double rate_per_second,
                                        double seconds);
 
-// The minimum cost of durability here: at the same rate, one pwrite with the size of one command in
-// the log and one fdatasync, on a file whose blocks exist already. Measures from the planned time
-// to the end of the sync.
+// The minimum cost of durability on this disk: at the same rate, one pwrite the size of a logged
+// command and one fdatasync, on a preallocated file. Measures from the scheduled time to the end of
+// the sync.
 Result<Histogram> LoadBareFile(const std::string& directory, double rate_per_second,
                                double seconds);
 

@@ -23,7 +23,7 @@ namespace lockstep {
 namespace {
 
 constexpr SymbolId kSymbol(1);
-// Small enough to stay in the cache after the engine's thread has written to it.
+// Small enough to stay in cache after the engine thread has written to it.
 constexpr std::size_t kRingBytes = std::size_t{1} << 20U;
 constexpr int kCommandsPerChunk = 1'000;
 
@@ -35,7 +35,7 @@ struct Arguments {
 
 enum class Wanted : std::uint8_t {
   kNothing,
-  kNothingNoStreams,  // like kNothing, with a router without JSON streams
+  kNothingNoStreams,  // like kNothing, but the router has no JSON streams
   kBinary,            // trades, depth and orders, with one subscriber each
   kJson,              // every JSON stream of the symbol, with one subscriber
 };
@@ -253,8 +253,8 @@ void RunMarketDataBench(const Arguments& arguments) {
 }  // namespace
 
 void AddMarketDataBench(CLI::App& bench, int& exit_code) {
-  CLI::App& command =
-      *bench.add_subcommand("market-data", "Folding and publishing the engine's events");
+  CLI::App& command = *bench.add_subcommand(
+      "market-data", "Cost of building and publishing market data from engine events");
   auto arguments = std::make_shared<Arguments>();
   command.add_option("--commands", arguments->commands, "Commands whose events are routed")
       ->check(CLI::PositiveNumber)
@@ -262,7 +262,7 @@ void AddMarketDataBench(CLI::App& bench, int& exit_code) {
   command.add_option("--per-entry", arguments->commands_per_entry, "Commands in one log entry")
       ->check(CLI::Range(1, 1'000))
       ->capture_default_str();
-  command.add_flag("--json", arguments->json, "One JSON object instead of a table");
+  command.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
   command.callback([arguments, &exit_code] {
     RunMarketDataBench(*arguments);
     exit_code = 0;

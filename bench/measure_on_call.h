@@ -1,5 +1,5 @@
-// Runs a measurement when its subcommand is called. An error goes to stderr, and the program's exit
-// code is then 1.
+// Runs a benchmark when its subcommand is selected. On error, prints it to stderr and sets the exit
+// code to 1.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -11,7 +11,7 @@
 
 namespace lockstep {
 
-inline void MeasureOnCall(CLI::App& command, int& exit_code, std::function<Status()> measure) {
+inline void SetBenchCallback(CLI::App& command, int& exit_code, std::function<Status()> measure) {
   command.callback([&command, &exit_code, measure = std::move(measure)] {
     if (Status status = measure(); !status.ok()) {
       std::fprintf(stderr, "bench %s: %s\n", command.get_name().c_str(), status.message().c_str());

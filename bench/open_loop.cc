@@ -18,14 +18,13 @@ namespace lockstep {
 namespace {
 
 constexpr std::int64_t kLastResponsesNs = 5 * kNsPerSecond;
-// The kernel wakes a sleeping thread up to this much late, at least on a virtual machine. So the
-// thread stays awake for the last part before a send; otherwise its own delay would count as the
-// exchange's.
-constexpr std::int64_t kAwakeNs = 80'000;
+// The kernel can wake a sleeping thread this late, at least on a virtual machine. So the thread
+// spins for the last stretch before a send; otherwise its own delay would count as the exchange's.
+constexpr std::int64_t kSpinNs = 80'000;
 
 struct Sent {
   std::int64_t intended_ns;   // monotonic
-  std::int64_t sent_wall_ns;  // comparable with the exchange's time stamps
+  std::int64_t sent_wall_ns;  // comparable with the exchange's timestamps
 };
 
 class OpenLoop {
@@ -52,7 +51,7 @@ class OpenLoop {
       status = WaitUntil(deadline_ns);
     }
     if (status.ok() && answered_ < count) {
-      status = {StatusCode::kUnavailable, "some orders were not answered"};
+      status = {StatusCode::kUnavailable, "some orders got no response"};
     }
     if (!status.ok()) {
       return std::unexpected(status);
@@ -75,9 +74,9 @@ class OpenLoop {
     return client_.Send(command);
   }
 
-  // Reads incoming messages until this time.
+  // Reads incoming messages until `due_ns`.
   Status WaitUntil(std::int64_t due_ns) {
-    const std::int64_t wait_ns = due_ns - clock_.MonotonicNs() - kAwakeNs;
+    const std::int64_t wait_ns = due_ns - clock_.MonotonicNs() - kSpinNs;
     if (wait_ns > 0) {
       pollfd entry = {client_.fd(), POLLIN, 0};
       const timespec wait = {wait_ns / kNsPerSecond, wait_ns % kNsPerSecond};
@@ -88,11 +87,11 @@ class OpenLoop {
       if (!message) {
         return message.error().code() == StatusCode::kUnavailable ? Status::Ok() : message.error();
       }
-      Take(*message);
+      HandleMessage(*message);
     }
   }
 
-  void Take(std::span<const std::byte> message) {
+  void HandleMessage(std::span<const std::byte> message) {
     if (As<sbe::Reject>(message)) {
       ++figures_.rejects;
       ++answered_;

@@ -1,9 +1,9 @@
-// Sends orders at a fixed rate, whether or not answers arrive, and measures each from the time at
-// which it should have been sent. So a stall counts against every order that it delays (no
-// coordinated omission).
+// Sends orders at a fixed rate, whether or not responses arrive, and measures each from its
+// scheduled send time. A stall therefore counts against every order that it delays (no coordinated
+// omission).
 //
-// Threads: one. An order rests far from the market and the next command cancels it, so the book
-// stays the same.
+// Each order rests far from the market and the next command cancels it, so the book is unchanged.
+// Threads: single-threaded.
 #pragma once
 
 #include <cstdint>
@@ -15,8 +15,8 @@
 namespace lockstep {
 
 struct OpenLoopFigures {
-  Histogram round_trip_ns;  // planned send → answer read
-  // The parts of that time, from the time stamps in the answer.
+  Histogram round_trip_ns;  // scheduled send → response read
+  // The breakdown of that time, from the timestamps in the response.
   Histogram to_gateway_ns;    // sent → received by the gateway
   Histogram to_sequencer_ns;  // received → stamped by the sequencer
   Histogram to_matched_ns;    // → durable and matched
@@ -25,7 +25,7 @@ struct OpenLoopFigures {
   std::uint64_t rejects = 0;
 };
 
-// `client` is logged on; `symbol` has prices of two decimals.
+// `client` must be logged on, and `symbol` must have prices with two decimals.
 [[nodiscard]] Result<OpenLoopFigures> RunOpenLoop(SbeClient& client, std::uint32_t symbol,
                                                   double orders_per_second, double seconds);
 

@@ -28,12 +28,12 @@ namespace {
 
 constexpr std::uint32_t kOrders = 1'000'000;
 constexpr std::uint32_t kPrices = 10'000;
-// Orders that were there before, so that buffers have their lasting size.
-constexpr std::uint32_t kEarlier = 20'000;
+// Placed before the measurement, so that buffers reach their steady-state size.
+constexpr std::uint32_t kWarmUpOrders = 20'000;
 
-// Pools for orders have their default size: the larger a table, the more of its pages a million
-// orders touch.
-EngineLimits LimitsOfMarket() {
+// The order pools keep their default size, because a million orders touch more pages of a larger
+// table.
+EngineLimits MarketLimits() {
   EngineLimits limits;
   limits.max_requests = 1'000;
   return limits;
@@ -67,14 +67,14 @@ class Market {
  private:
   void Apply(std::span<const std::byte> command) {
     std::array<std::byte, limits::kMinBatchBytes> buffer{};
-    std::array<std::byte, limits::kMaxCommandBytes> own{};
-    std::ranges::copy(command, own.begin());
-    sbe::CommandHeader(SbeBuffer(own.data()), kMessageHeaderBytes, command.size(),
+    std::array<std::byte, limits::kMaxCommandBytes> copy{};
+    std::ranges::copy(command, copy.begin());
+    sbe::CommandHeader(SbeBuffer(copy.data()), kMessageHeaderBytes, command.size(),
                        sbe::CommandHeader::sbeSchemaVersion())
         .account(1);
     EntryBuilder builder(buffer.data(), buffer.size());
     builder.Begin(1, 1, static_cast<std::uint64_t>(++position_));
-    const bool fits = builder.Add(std::span(own).first(command.size()));
+    const bool fits = builder.Add(std::span(copy).first(command.size()));
     LOCKSTEP_ASSERT(fits);
     driver_.Apply(position_, clock_.WallNs(), builder.Finish());
     while (router_.DoWork() > 0) {
@@ -84,7 +84,7 @@ class Market {
   const SystemClock clock_;
   EventRing events_{std::size_t{1} << 20U, INT64_MAX, [] {}};
   EventRing::Reader& reader_ = events_.Attach();
-  MatchingEngine engine_{LimitsOfMarket(), events_};
+  MatchingEngine engine_{MarketLimits(), events_};
   StateMachineDriver driver_{engine_, events_, clock_};
   EventsRouter router_{reader_, nullptr};
   OpenOrderIndex history_;
@@ -97,10 +97,10 @@ class Market {
 
 std::int64_t MeasureOpenOrderMemory() {
   Market market;
-  market.AddOrders(kEarlier);
+  market.AddOrders(kWarmUpOrders);
   const std::int64_t before = ResidentBytes(getpid());
   market.AddOrders(kOrders);
-  LOCKSTEP_ASSERT(market.open_orders() == kOrders + kEarlier);
+  LOCKSTEP_ASSERT(market.open_orders() == kOrders + kWarmUpOrders);
   return (ResidentBytes(getpid()) - before) / kOrders;
 }
 

@@ -1,11 +1,11 @@
-// The memory of one open order: in the engine, and in the copy of the book for market data.
+// Measures the memory per open order: in the engine, in market data's book and in history's index.
 #pragma once
 
 #include <cstdint>
 
 namespace lockstep {
 
-// In bytes. Lets half a million orders rest on ten thousand prices in this process.
+// Returns bytes. Places a million resting orders on 10,000 price levels in this process.
 [[nodiscard]] std::int64_t MeasureOpenOrderMemory();
 
 }  // namespace lockstep

@@ -1,5 +1,5 @@
-// Events of artificial orders, to measure how fast they are stored. Each order is new; a while
-// later it is filled or cancelled. Writes private reports and trades as the engine does.
+// Generates synthetic order events to measure how fast history stores them. Each order is placed,
+// and later filled or cancelled. Writes private reports and trades as the engine does.
 //
 // Deterministic. The time advances by 25 µs with each order.
 #pragma once
@@ -24,7 +24,7 @@ class OrderStream {
 
   explicit OrderStream(EventRing& ring) : ring_(ring) {}
 
-  // Writes one log entry with this many new orders, and with events of older ones.
+  // Writes one log entry with `orders` new orders, and with events for older orders.
   void WriteEntry(int orders);
 
   [[nodiscard]] std::int64_t position() const { return position_; }

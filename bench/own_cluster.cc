@@ -9,17 +9,17 @@
 
 namespace lockstep {
 
-Status StartOwnCluster(const OwnClusterOptions& options, std::unique_ptr<LocalCluster>& cluster,
-                       KeysFile& keys) {
-  auto made = LocalCluster::Make({.executable = BesideProgram("lockstep"),
-                                  .directory = options.directory,
-                                  .members = options.members,
-                                  .cluster_settings = options.cluster_settings,
-                                  .more_settings = options.more_settings});
-  if (!made) {
-    return made.error();
+Status StartBenchCluster(const BenchClusterOptions& options, std::unique_ptr<LocalCluster>& cluster,
+                         KeysFile& keys) {
+  auto created = LocalCluster::Make({.executable = BesideProgram("lockstep"),
+                                     .directory = options.directory,
+                                     .members = options.members,
+                                     .cluster_settings = options.cluster_settings,
+                                     .more_settings = options.more_settings});
+  if (!created) {
+    return created.error();
   }
-  cluster = std::move(*made);
+  cluster = std::move(*created);
   if (Status started = cluster->StartAll(); !started.ok()) {
     return started;
   }

@@ -1,4 +1,4 @@
-// A cluster whose nodes run this program, for measurements.
+// Starts a local cluster of this build for a benchmark.
 //
 // Threads: one caller.
 #pragma once
@@ -13,17 +13,17 @@
 
 namespace lockstep {
 
-struct OwnClusterOptions {
+struct BenchClusterOptions {
   std::string directory{};
   int members = 3;
-  std::string cluster_settings{};  // more lines of the section [cluster]
-  std::string more_settings{};     // further sections
+  std::string cluster_settings{};  // extra lines for the [cluster] section
+  std::string more_settings{};     // extra sections
 };
 
-// Starts all nodes and waits for a leader. After an error, `cluster` has the output of the nodes
-// that were started; null: no node was started.
-[[nodiscard]] Status StartOwnCluster(const OwnClusterOptions& options,
-                                     std::unique_ptr<LocalCluster>& cluster, KeysFile& keys);
+// Starts all nodes and waits for a leader. After an error, `cluster` holds the output of the nodes
+// that started, or is null if none did.
+[[nodiscard]] Status StartBenchCluster(const BenchClusterOptions& options,
+                                       std::unique_ptr<LocalCluster>& cluster, KeysFile& keys);
 
 void SleepNs(std::int64_t ns);
 

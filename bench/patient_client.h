@@ -1,4 +1,4 @@
-// The settings of a client that waits for its answers as long as a cluster needs.
+// Options for a client that waits for responses however long the cluster takes.
 #pragma once
 
 #include <string>
@@ -9,8 +9,8 @@
 
 namespace lockstep {
 
-inline ClusterClientOptions PatientOptions(const std::vector<std::string>& addresses,
-                                           const Credentials& credentials) {
+inline ClusterClientOptions NoDeadlineOptions(const std::vector<std::string>& addresses,
+                                              const Credentials& credentials) {
   ClusterClientOptions options;
   options.nodes.assign(addresses.begin(), addresses.end());
   options.credentials = credentials;

@@ -11,14 +11,14 @@
 
 namespace lockstep {
 
-std::map<std::string, double> ProcessorSeconds(pid_t process) {
+std::map<std::string, double> CpuSecondsByThread(pid_t process) {
   std::map<std::string, double> seconds;
   std::error_code error;
   const std::string tasks = "/proc/" + std::to_string(process) + "/task";
   for (const auto& task : std::filesystem::directory_iterator(tasks, error)) {
     std::string name;
     double running_ns = 0;
-    // schedstat contains nanoseconds on a processor, nanoseconds waiting for one, and time slices.
+    // schedstat holds nanoseconds on a CPU, nanoseconds waiting for one, and time slices.
     std::getline(std::ifstream(task.path() / "comm"), name);
     if (std::ifstream(task.path() / "schedstat") >> running_ns) {
       seconds[name] += running_ns / 1e9;

@@ -1,5 +1,4 @@
-// Processor time that another process of this machine has used, by the names of its threads; and its
-// memory.
+// Reads another local process's CPU time, by thread name, and its memory use.
 #pragma once
 
 #include <sys/types.h>
@@ -10,17 +9,17 @@
 
 namespace lockstep {
 
-// Seconds since the start of each thread. Threads with the same name are added up. Empty: the
-// process has ended.
-[[nodiscard]] std::map<std::string, double> ProcessorSeconds(pid_t process);
+// CPU seconds since each thread started, summed over threads with the same name. Empty if the
+// process has exited.
+[[nodiscard]] std::map<std::string, double> CpuSecondsByThread(pid_t process);
 
-// The time used between two readings, without threads that used none.
+// The time used between two readings. Omits threads that used none.
 [[nodiscard]] std::map<std::string, double> UsedBetween(const std::map<std::string, double>& before,
                                                         const std::map<std::string, double>& after);
 
 [[nodiscard]] double SumOf(const std::map<std::string, double>& seconds);
 
-// Memory in use. 0: the process has ended.
+// Returns 0 if the process has exited.
 [[nodiscard]] std::int64_t ResidentBytes(pid_t process);
 
 }  // namespace lockstep

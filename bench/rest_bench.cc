@@ -27,7 +27,7 @@
 namespace lockstep {
 namespace {
 
-// The measurement prepares requests for up to this many a second.
+// The benchmark prepares enough requests for this rate.
 constexpr std::uint64_t kMaxPerSecond = 250'000;
 
 struct RestBenchArguments {
@@ -35,7 +35,7 @@ struct RestBenchArguments {
   int connections = 64;
   int seconds = 5;
   int runs = 3;
-  int loops = 0;  // 0: the default of the exchange
+  int loops = 0;  // 0: the exchange's default
   bool json = false;
 };
 
@@ -58,7 +58,7 @@ class Scratch {
 struct Pair {
   WrkFigures nginx;
   WrkFigures exchange;
-  // Processor time for each order, in microseconds: of the trading loops, and of the whole exchange.
+  // CPU microseconds per order: in the trading loops, and in the whole exchange.
   double trading_us = 0;
   double all_us = 0;
 };
@@ -92,7 +92,7 @@ Result<std::vector<Pair>> Measure(const RestBenchArguments& arguments, const std
     return std::unexpected(status);
   }
   std::vector<Pair> pairs;
-  // Ignore the first run: it uses memory for the first time and enlarges files.
+  // The first run is a warm-up: it faults in memory and grows files.
   for (int run = 0; run <= arguments.runs; ++run) {
     // Both get the same kind of requests, so that the load generator's core does the same work.
     WrkLoad load;
@@ -105,25 +105,25 @@ Result<std::vector<Pair>> Measure(const RestBenchArguments& arguments, const std
     if (!reference) {
       return std::unexpected(reference.error());
     }
-    // The exchange refuses orders that were signed more than a minute ago, so they are made now,
-    // and no more than nginx could answer.
+    // The exchange rejects orders signed more than a minute ago, so sign them now, and only as many
+    // as nginx served.
     if (Status status = orders.Write(for_exchange, reference->requests); !status.ok()) {
       return std::unexpected(status);
     }
     load.requests_path = for_exchange;
     load.url = "http://" + (*exchange)->http_address() + "/";
-    const auto before = ProcessorSeconds((*exchange)->pid());
+    const auto before = CpuSecondsByThread((*exchange)->pid());
     const auto measured = RunWrk(load, scratch);
     if (!measured) {
       return std::unexpected(measured.error());
     }
-    if (measured->refused != 0 || measured->socket_errors != 0) {
+    if (measured->rejected != 0 || measured->socket_errors != 0) {
       return Error(StatusCode::kIoError,
-                   fmt::format("of {} orders {} were refused, and {} sockets failed",
-                               measured->requests, measured->refused, measured->socket_errors));
+                   fmt::format("of {} orders, {} were rejected, and {} sockets failed",
+                               measured->requests, measured->rejected, measured->socket_errors));
     }
     if (run != 0) {
-      auto used = UsedBetween(before, ProcessorSeconds((*exchange)->pid()));
+      auto used = UsedBetween(before, CpuSecondsByThread((*exchange)->pid()));
       const double us_per_order = 1e6 / static_cast<double>(measured->requests);
       pairs.push_back({.nginx = *reference,
                        .exchange = *measured,
@@ -156,9 +156,9 @@ void PrintTable(const RestBenchArguments& arguments, const std::vector<Pair>& pa
     row("nginx, return 204", pair.nginx);
     row("orders over REST", pair.exchange);
     fmt::print("{:<22}{:>12.2f} us in trading loops, {:.2f} us in all threads\n",
-               "  processor time/order", pair.trading_us, pair.all_us);
+               "  CPU time/order", pair.trading_us, pair.all_us);
   }
-  fmt::print("median of the ratios: {:.2f} (aim: at least 0.50)\n", MedianRatio(pairs));
+  fmt::print("median of the ratios: {:.2f} (target: at least 0.50)\n", MedianRatio(pairs));
 }
 
 void PrintJson(const RestBenchArguments& arguments, const std::vector<Pair>& pairs) {
@@ -209,19 +209,20 @@ void AddRestBench(CLI::App& bench, int& exit_code) {
                                          "compared with nginx under the same load");
   auto arguments = std::make_shared<RestBenchArguments>();
   rest.add_option("--dir", arguments->directory, "Directory for the log and the requests");
-  rest.add_option("--connections", arguments->connections, "Kept alive")
+  rest.add_option("--connections", arguments->connections, "Number of keep-alive connections")
       ->check(CLI::Range(1, 10'000))
       ->capture_default_str();
   rest.add_option("--seconds", arguments->seconds, "Duration of each run")
       ->check(CLI::Range(1, 50))
       ->capture_default_str();
-  rest.add_option("--runs", arguments->runs, "Number of runs of each server, in turn")
+  rest.add_option("--runs", arguments->runs, "Number of runs per server, in alternation")
       ->check(CLI::Range(1, 100))
       ->capture_default_str();
-  rest.add_option("--loops", arguments->loops, "gateway_loops of the exchange; default: by cores")
+  rest.add_option("--loops", arguments->loops,
+                  "The exchange's gateway_loops; default: based on the core count")
       ->check(CLI::Range(1, 16));
-  rest.add_flag("--json", arguments->json, "One JSON object instead of a table");
-  MeasureOnCall(rest, exit_code, [arguments] { return Run(*arguments); });
+  rest.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
+  SetBenchCallback(rest, exit_code, [arguments] { return Run(*arguments); });
 }
 
 }  // namespace lockstep

@@ -1,5 +1,5 @@
-// `lockstep bench rest`: signed, distinct orders over REST to a real exchange process that syncs
-// its journal, compared with an nginx that answers 204. Both get the same `wrk -t1 -c64` in turn.
+// `lockstep bench rest`: distinct signed REST orders against a real exchange process that syncs its
+// journal, compared with an nginx that returns 204. Both alternately get the same `wrk -t1 -c64`.
 #pragma once
 
 namespace CLI {

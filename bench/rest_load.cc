@@ -13,13 +13,13 @@
 namespace lockstep {
 namespace {
 
-constexpr int kPatienceMs = 10'000;
+constexpr int kResponseTimeoutMs = 10'000;
 constexpr std::string_view kGood = "HTTP/1.1 200 ";
 constexpr std::string_view kLength = "\r\nContent-Length: ";
 constexpr std::string_view kEndOfHead = "\r\n\r\n";
 
-// Whether `text` has a whole answer. Each answer of the exchange names its length.
-bool IsWhole(std::string_view text) {
+// Whether `text` holds a complete response. The exchange always sends Content-Length.
+bool IsComplete(std::string_view text) {
   const std::size_t head = text.find(kEndOfHead);
   const std::size_t length = text.find(kLength);
   if (head == std::string_view::npos || length == std::string_view::npos) {
@@ -40,7 +40,7 @@ class Clients {
       if (!socket) {
         return std::unexpected(socket.error());
       }
-      waiting_.push_back({.fd = socket->fd(), .events = POLLIN, .revents = 0});
+      poll_fds_.push_back({.fd = socket->fd(), .events = POLLIN, .revents = 0});
       clients_.push_back({.socket = std::move(*socket), .response = {}});
     }
     const std::int64_t started_ns = clock_.MonotonicNs();
@@ -48,13 +48,13 @@ class Clients {
     for (Client& client : clients_) {
       SendNext(client);
     }
-    while (open_ > 0) {
-      if (poll(waiting_.data(), waiting_.size(), kPatienceMs) <= 0) {
-        return Error(StatusCode::kUnavailable, "the exchange has not answered for ten seconds");
+    while (in_flight_ > 0) {
+      if (poll(poll_fds_.data(), poll_fds_.size(), kResponseTimeoutMs) <= 0) {
+        return Error(StatusCode::kUnavailable, "the exchange has not responded for ten seconds");
       }
-      const bool goes_on = clock_.MonotonicNs() < until_ns;
+      const bool keep_sending = clock_.MonotonicNs() < until_ns;
       for (std::size_t i = 0; i < clients_.size(); ++i) {
-        if (waiting_[i].revents != 0 && !Read(clients_[i], goes_on)) {
+        if (poll_fds_[i].revents != 0 && !Read(clients_[i], keep_sending)) {
           return Error(StatusCode::kIoError, "the exchange has closed a connection");
         }
       }
@@ -66,28 +66,28 @@ class Clients {
  private:
   struct Client {
     BenchSocket socket;
-    std::string response;  // what has arrived of it
+    std::string response;  // the part received so far
   };
 
   void SendNext(Client& client) {
     if (sent_bytes_ + load_.request_bytes <= load_.requests.size()) {
       client.socket.Send(load_.requests.substr(sent_bytes_, load_.request_bytes));
       sent_bytes_ += load_.request_bytes;
-      ++open_;
+      ++in_flight_;
     }
   }
 
-  bool Read(Client& client, bool goes_on) {
+  bool Read(Client& client, bool keep_sending) {
     const std::string_view bytes = client.socket.Receive();
     if (bytes.empty()) {
       return false;
     }
     client.response += bytes;
-    if (IsWhole(client.response)) {
-      ++(client.response.starts_with(kGood) ? figures_.answered : figures_.refused);
+    if (IsComplete(client.response)) {
+      ++(client.response.starts_with(kGood) ? figures_.answered : figures_.rejected);
       client.response.clear();
-      --open_;
-      if (goes_on) {
+      --in_flight_;
+      if (keep_sending) {
         SendNext(client);
       }
     }
@@ -97,9 +97,9 @@ class Clients {
   const SystemClock clock_;
   const RestLoad load_;
   std::vector<Client> clients_;
-  std::vector<pollfd> waiting_;
+  std::vector<pollfd> poll_fds_;
   std::size_t sent_bytes_ = 0;
-  int open_ = 0;  // requests without an answer
+  int in_flight_ = 0;  // requests in flight
   RestLoadFigures figures_;
 };
 

@@ -24,7 +24,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT of --dev
+constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
 
 struct RestartBenchArguments {
   std::string program = BesideProgram("lockstep");
@@ -90,7 +90,7 @@ void AddRestartBench(CLI::App& bench, int& exit_code) {
   restart.add_option(
       "--dir", arguments->directory,
       "Directory for the exchange's data; default: the system's temporary directory");
-  MeasureOnCall(restart, exit_code, [arguments] {
+  SetBenchCallback(restart, exit_code, [arguments] {
     // Otherwise the kernel may wake this thread up to 50 µs late.
     prctl(PR_SET_TIMERSLACK, 1);
     const std::string parent = arguments->directory.empty()

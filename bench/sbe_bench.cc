@@ -30,10 +30,10 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT of --dev
+constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
 constexpr int kSyncs = 1'000;
-constexpr std::uint64_t kFirstOrders = 10'000;  // they use memory for the first time
-constexpr std::size_t kWindow = 1'024;          // orders in flight
+constexpr std::uint64_t kWarmUpOrders = 10'000;  // these fault in memory
+constexpr std::size_t kWindow = 1'024;           // orders in flight
 
 struct SbeBenchArguments {
   std::string sbe_address;
@@ -41,7 +41,7 @@ struct SbeBenchArguments {
   std::string directory;
   std::vector<double> rates = {1'000, 5'000, 20'000};
   double seconds = 5;
-  bool most = false;
+  bool peak_rate = false;
   bool json = false;
 };
 
@@ -50,7 +50,7 @@ struct RateFigures {
   OpenLoopFigures figures;
 };
 
-// The measured exchange: a new one in a temporary directory, or one that is running already.
+// The exchange under test: a new one in a temporary directory, or one that is already running.
 class Target {
  public:
   Status Open(const SbeBenchArguments& arguments) {
@@ -153,7 +153,7 @@ void PrintJson(const Histogram& fdatasync_ns, const std::vector<RateFigures>& al
   std::fputs((text + "]}\n").c_str(), stdout);
 }
 
-Status MeasureMost(const SbeBenchArguments& arguments) {
+Status MeasurePeakRate(const SbeBenchArguments& arguments) {
   Target target;
   if (Status status = target.Open(arguments); !status.ok()) {
     return status;
@@ -164,12 +164,12 @@ Status MeasureMost(const SbeBenchArguments& arguments) {
     return maker ? taker.error() : maker.error();
   }
   const std::array<SbeClient*, 2> both = {maker->get(), taker->get()};
-  const auto first = RunWindow(both, kSymbol, kFirstOrders, kWindow);
+  const auto first = RunWindow(both, kSymbol, kWarmUpOrders, kWindow);
   if (!first) {
     return first.error();
   }
   const auto orders = static_cast<std::uint64_t>(first->PerSecond() * arguments.seconds);
-  const auto traded = RunWindow(both, kSymbol, std::max(orders, kFirstOrders), kWindow);
+  const auto traded = RunWindow(both, kSymbol, std::max(orders, kWarmUpOrders), kWindow);
   if (!traded) {
     return traded.error();
   }
@@ -216,18 +216,19 @@ void AddSbeBench(CLI::App& bench, int& exit_code) {
   auto arguments = std::make_shared<SbeBenchArguments>();
   sbe.add_option("--sbe", arguments->sbe_address,
                  "Gateway of a running --dev exchange; default: starts a new exchange");
-  sbe.add_option("--keys", arguments->keys_path, "Its keys file")->needs("--sbe");
+  sbe.add_option("--keys", arguments->keys_path, "That exchange's key file")->needs("--sbe");
   sbe.add_option(
       "--dir", arguments->directory,
       "Directory for a new exchange and the fdatasync measurement; default: the system's "
       "temporary directory");
   sbe.add_option("--rates", arguments->rates, "Orders per second, one run each")->delimiter(',');
   sbe.add_option("--seconds", arguments->seconds, "Duration of each run")->capture_default_str();
-  sbe.add_flag("--most", arguments->most,
-               "Instead of round trips: the highest rate at which two accounts trade, as JSON");
-  sbe.add_flag("--json", arguments->json, "One JSON object instead of a table");
-  MeasureOnCall(sbe, exit_code, [arguments] {
-    return arguments->most ? MeasureMost(*arguments) : Measure(*arguments);
+  sbe.add_flag(
+      "--most", arguments->peak_rate,
+      "Measure the peak trading rate between two accounts instead of round trips; prints JSON");
+  sbe.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
+  SetBenchCallback(sbe, exit_code, [arguments] {
+    return arguments->peak_rate ? MeasurePeakRate(*arguments) : Measure(*arguments);
   });
 }
 

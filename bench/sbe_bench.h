@@ -1,6 +1,5 @@
-// `lockstep bench sbe`: round trips of orders through the binary gateway of a real exchange
-// process, including fsync, compared with the bare fdatasync in the same directory during the same
-// run.
+// `lockstep bench sbe`: order round trips through the binary gateway of a real exchange process,
+// including fsync, compared with a bare fdatasync in the same directory during the same run.
 #pragma once
 
 namespace CLI {

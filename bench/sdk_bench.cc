@@ -39,7 +39,7 @@
 namespace lockstep {
 namespace {
 
-constexpr std::uint32_t kSymbol = 1;  // BTCUSDT of --dev
+constexpr std::uint32_t kSymbol = 1;  // BTCUSDT, created by --dev
 constexpr std::int64_t kPriceTicks = 100'000;
 constexpr std::int64_t kQuantityLots = 10'000;
 constexpr double kMaxRatio = 1.10;
@@ -58,12 +58,12 @@ struct Pair {
 
 double MedianUs(const Histogram& ns) { return static_cast<double>(ns.Percentile(50)) / 1'000; }
 
-double MedianOf(std::vector<double> values) {
+double Median(std::vector<double> values) {
   std::ranges::sort(values);
   return values.empty() ? 0 : values[values.size() / 2];
 }
 
-// A program that only handles bytes: one blocking socket, one message out, one in.
+// A minimal client: one blocking socket, one message out, one in.
 class BareSocket {
  public:
   // Uses the connection of a client that has already logged on.
@@ -87,14 +87,14 @@ class BareSocket {
         return false;
       }
       held_ += static_cast<std::size_t>(got);
-      if (TakeReport()) {
+      if (ConsumeReport()) {
         return true;
       }
     }
   }
 
  private:
-  bool TakeReport() {
+  bool ConsumeReport() {
     bool found = false;
     std::size_t at = 0;
     while (held_ - at >= kFrameHeaderBytes) {
@@ -118,7 +118,7 @@ class BareSocket {
   std::size_t held_ = 0;
 };
 
-// Repeatedly places an order that rests and cancels it. The first ones are not measured.
+// Repeatedly places a resting order and cancels it. The first round trips are a warm-up.
 template <class Place, class Cancel>
 Result<double> Measure(int round_trips, Place place, Cancel cancel) {
   constexpr int kWarmUp = 50;
@@ -193,7 +193,7 @@ Result<std::vector<Pair>> MeasurePairs(const SdkBenchArguments& arguments,
   std::vector<Pair> pairs;
   for (int i = 0; i < arguments.pairs; ++i) {
     Pair pair;
-    // Change the order in each run, so that a change of the machine's speed affects both equally.
+    // Alternate which goes first, so that drift in the machine's speed affects both equally.
     for (const bool raw : {i % 2 == 0, i % 2 != 0}) {
       const auto median = raw ? MeasureRaw(**exchange, keys->maker, arguments.round_trips)
                               : MeasureSdk(**exchange, keys->maker, arguments.round_trips);
@@ -221,16 +221,16 @@ void Print(const std::vector<Pair>& pairs, bool json) {
                            pair.raw_us, pair.sdk_us)
              : fmt::format("{:>12.1f}{:>12.1f}{:>8.3f}\n", pair.raw_us, pair.sdk_us, ratios.back());
   }
-  const double ratio = MedianOf(ratios);
+  const double ratio = Median(ratios);
   const std::string text =
       json ? fmt::format(R"({{"unit":"us","raw_median":{:.1f},"sdk_median":{:.1f},"ratio":{:.3f},)"
                          R"("most_ratio":{:.2f},"pairs":[{}]}})"
                          "\n",
-                         MedianOf(raw), MedianOf(sdk), ratio, kMaxRatio, rows)
+                         Median(raw), Median(sdk), ratio, kMaxRatio, rows)
            : fmt::format(
                  "median us   raw socket         SDK   ratio\n{}all pairs{:>14.1f}{:>12.1f}{:>8.3f}"
-                 " (aim: at most {:.2f})\n",
-                 rows, MedianOf(raw), MedianOf(sdk), ratio, kMaxRatio);
+                 " (target: at most {:.2f})\n",
+                 rows, Median(raw), Median(sdk), ratio, kMaxRatio);
   std::fputs(text.c_str(), stdout);
 }
 
@@ -243,12 +243,12 @@ void AddSdkBench(CLI::App& bench, int& exit_code) {
   sdk.add_option("--pairs", arguments->pairs,
                  "Number of pairs; each measures the SDK and the socket")
       ->capture_default_str();
-  sdk.add_option("--round-trips", arguments->round_trips, "Round trips of each measurement")
+  sdk.add_option("--round-trips", arguments->round_trips, "Round trips per measurement")
       ->capture_default_str();
   sdk.add_option("--dir", arguments->directory,
                  "Directory for the exchange's data; default: the system's temporary directory");
-  sdk.add_flag("--json", arguments->json, "One JSON object instead of a table");
-  MeasureOnCall(sdk, exit_code, [arguments] {
+  sdk.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
+  SetBenchCallback(sdk, exit_code, [arguments] {
     std::error_code ignored;
     const std::string directory =
         (arguments->directory.empty() ? std::filesystem::temp_directory_path().string()

@@ -1,4 +1,4 @@
-// `lockstep bench sdk`: the time that the SDK adds to the round trip of a bare socket.
+// `lockstep bench sdk`: the round-trip time that the SDK adds over a bare socket.
 #pragma once
 
 namespace CLI {

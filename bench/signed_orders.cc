@@ -21,26 +21,26 @@ namespace lockstep {
 namespace {
 
 constexpr std::uint64_t kPrices = 100;
-constexpr std::uint64_t kPartOfFile = 2'000;  // requests, about a megabyte
+constexpr std::uint64_t kRequestsPerWrite = 2'000;  // requests, about a megabyte
 
-HmacSha256Key KeyOf(const Credentials& credentials) {
+HmacSha256Key ToHmacKey(const Credentials& credentials) {
   return HmacSha256Key(std::as_bytes(std::span(credentials.api_secret)));
 }
 
 }  // namespace
 
 std::string SignedOrders::Make(std::uint64_t count) {
-  const HmacSha256Key maker = KeyOf(keys_.maker);
-  const HmacSha256Key taker = KeyOf(keys_.taker);
+  const HmacSha256Key maker = ToHmacKey(keys_.maker);
+  const HmacSha256Key taker = ToHmacKey(keys_.taker);
   const std::int64_t timestamp_ms = SystemClock().WallNs() / kNsPerMs;
   std::string text;
-  for (std::uint64_t i = 0; i < count; ++i, ++made_) {
-    const bool sells = made_ % 2 == 0;
-    const bool by_maker = sells == (made_ / 2 % 2 == 0);
+  for (std::uint64_t i = 0; i < count; ++i, ++created_) {
+    const bool sells = created_ % 2 == 0;
+    const bool by_maker = sells == (created_ / 2 % 2 == 0);
     std::string body = fmt::format(
         "symbol=BTCUSDT&side={}&type=LIMIT&timeInForce=GTC&quantity=0.00010&price=600{:02}.00&"
         "newClientOrderId=b-{:0{}}&recvWindow=60000&timestamp={}",
-        sells ? "SELL" : "BUY", made_ / 2 % kPrices, made_, sells ? 12 : 13, timestamp_ms);
+        sells ? "SELL" : "BUY", created_ / 2 % kPrices, created_, sells ? 12 : 13, timestamp_ms);
     body += "&signature=" +
             HexEncode((by_maker ? maker : taker).Sign({std::as_bytes(std::span(body))}));
     const std::size_t before = text.size();
@@ -58,7 +58,7 @@ std::string SignedOrders::Make(std::uint64_t count) {
 Status SignedOrders::Write(const std::string& path, std::uint64_t count) {
   std::ofstream file(path, std::ios::binary | std::ios::trunc);
   while (count > 0 && file.good()) {
-    const std::uint64_t part = std::min(count, kPartOfFile);
+    const std::uint64_t part = std::min(count, kRequestsPerWrite);
     file << Make(part);
     count -= part;
   }

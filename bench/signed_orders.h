@@ -1,4 +1,4 @@
-// Complete HTTP requests of equal size; each is a different signed order.
+// Builds complete HTTP requests of equal size, each a distinct signed order.
 #pragma once
 
 #include <cstddef>
@@ -10,24 +10,24 @@
 
 namespace lockstep {
 
-// Creates requests of two accounts. One sells and the other buys the same quantity at the same
-// price; then they change sides. So each order is accepted, and neither the book nor the balances
-// grow.
+// The requests alternate between two accounts. One sells and the other buys the same quantity at
+// the same price, then they swap sides. So every order is accepted, and neither the book nor the
+// balances grow.
 class SignedOrders {
  public:
   SignedOrders(std::string host, const KeysFile& keys) : host_(std::move(host)), keys_(keys) {}
 
-  // Returns `count` more requests, one after the other. They must be sent within a minute.
+  // Returns `count` more requests, concatenated. They must be sent within a minute.
   [[nodiscard]] std::string Make(std::uint64_t count);
-  // Writes them to a file. kIoError.
+  // Writes `count` more requests to a file. kIoError: the write failed.
   Status Write(const std::string& path, std::uint64_t count);
-  // The size of each request, once one has been made.
+  // The size of each request; 0 until the first is built.
   [[nodiscard]] std::size_t request_bytes() const { return request_bytes_; }
 
  private:
   std::string host_;
   KeysFile keys_;
-  std::uint64_t made_ = 0;
+  std::uint64_t created_ = 0;
   std::size_t request_bytes_ = 0;
 };
 

@@ -28,17 +28,17 @@ constexpr int kRounds = 5;
 constexpr std::uint32_t kOrdersPerEntry = 40;
 constexpr std::int64_t kLevelsPerSide = 20'000;
 
-// Engine and journal from one start to the next, on one thread and without fsync: this does not
-// measure the disk.
-class Life {
+// One run of an engine and its journal, on one thread and without fsync, so the disk is not
+// measured.
+class EngineRun {
  public:
-  explicit Life(const std::string& directory)
+  explicit EngineRun(const std::string& directory)
       : engine_(EngineLimits{}, sink_), journal_(Options(directory, clock_)) {}
 
   Status Start() { return journal_.Recover(engine_); }
 
-  // Appends, commits and applies one entry with orders that rest. Returns the nanoseconds that
-  // applying took.
+  // Appends, commits and applies one entry of resting orders. Returns the apply time in
+  // nanoseconds.
   Result<std::int64_t> AddOrders() {
     builder_.Begin(0, 1, ++batch_sequence_);
     while (builder_.count() < kOrdersPerEntry && builder_.Add(NextOrder())) {
@@ -129,45 +129,45 @@ std::int64_t ThreadCpuNs() {
 double Milliseconds(std::int64_t ns) { return static_cast<double>(ns) * 1e-6; }
 double Seconds(std::int64_t ns) { return static_cast<double>(ns) * 1e-9; }
 
-Status TakeSnapshots(Life& life, SnapshotFigures& figures) {
+Status TakeSnapshots(EngineRun& run, SnapshotFigures& figures) {
   std::vector<double> pauses_ms;
   for (int round = 0; round < kRounds; ++round) {
     for (int i = 0; i < 200; ++i) {
-      const auto applied_ns = life.AddOrders();
+      const auto applied_ns = run.AddOrders();
       if (!applied_ns) {
         return applied_ns.error();
       }
       figures.slowest_entry_ms_before =
           std::max(figures.slowest_entry_ms_before, Milliseconds(*applied_ns));
     }
-    const std::int64_t position = life.journal().applied_position();
+    const std::int64_t position = run.journal().applied_position();
     std::int64_t cpu_ns = 0;
     std::int64_t started_ns = 0;
     Status taken(StatusCode::kUnavailable, "");
     while (taken.code() == StatusCode::kUnavailable) {
-      // A snapshot is refused while old files of the last round are being removed. That is not a
-      // pause.
+      // TakeSnapshot returns kUnavailable while the last round's files are being removed. That wait
+      // is not a pause.
       std::this_thread::yield();
       cpu_ns = ThreadCpuNs();
-      started_ns = life.clock().MonotonicNs();
-      taken = life.journal().TakeSnapshot(life.engine());
+      started_ns = run.clock().MonotonicNs();
+      taken = run.journal().TakeSnapshot(run.engine());
     }
     if (!taken.ok()) {
       return taken;
     }
-    pauses_ms.push_back(Milliseconds(life.clock().MonotonicNs() - started_ns));
+    pauses_ms.push_back(Milliseconds(run.clock().MonotonicNs() - started_ns));
     figures.pause_cpu_ms_max =
         std::max(figures.pause_cpu_ms_max, Milliseconds(ThreadCpuNs() - cpu_ns));
-    while (life.journal().snapshot_position() < position) {
-      const auto applied_ns = life.AddOrders();
+    while (run.journal().snapshot_position() < position) {
+      const auto applied_ns = run.AddOrders();
       if (!applied_ns) {
         return applied_ns.error();
       }
       figures.slowest_entry_ms = std::max(figures.slowest_entry_ms, Milliseconds(*applied_ns));
-      // Some ten thousand orders a second, so that the pools do not run out.
+      // Throttle to some tens of thousands of orders a second, so that the pools do not fill up.
       std::this_thread::sleep_for(std::chrono::milliseconds(2));
     }
-    figures.until_verified_seconds = Seconds(life.clock().MonotonicNs() - started_ns);
+    figures.until_verified_seconds = Seconds(run.clock().MonotonicNs() - started_ns);
   }
   std::sort(pauses_ms.begin(), pauses_ms.end());
   figures.pause_ms_median = pauses_ms[pauses_ms.size() / 2];
@@ -207,28 +207,28 @@ Result<SnapshotFigures> MeasureSnapshots(const std::string& directory,
   SnapshotFigures figures;
   std::uint64_t digest = 0;
   {
-    auto life = std::make_unique<Life>(directory);
-    Status status = life->Start();
+    auto run = std::make_unique<EngineRun>(directory);
+    Status status = run->Start();
     if (status.ok()) {
-      status = life->SetUp();
+      status = run->SetUp();
     }
-    while (status.ok() && life->orders() < resting_orders) {
-      if (const auto added = life->AddOrders(); !added) {
+    while (status.ok() && run->orders() < resting_orders) {
+      if (const auto added = run->AddOrders(); !added) {
         status = added.error();
       }
     }
-    figures.resting_orders = life->orders();
-    digest = life->engine().Digest();
+    figures.resting_orders = run->orders();
+    digest = run->engine().Digest();
   }
   // Restart without a snapshot while the whole log is still available.
   Status status = Restart(directory, false, digest, figures);
   if (status.ok()) {
-    auto life = std::make_unique<Life>(directory);
-    status = life->Start();
+    auto run = std::make_unique<EngineRun>(directory);
+    status = run->Start();
     if (status.ok()) {
-      status = TakeSnapshots(*life, figures);
+      status = TakeSnapshots(*run, figures);
     }
-    digest = life->engine().Digest();
+    digest = run->engine().Digest();
   }
   if (status.ok()) {
     status = Restart(directory, true, digest, figures);

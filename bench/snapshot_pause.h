@@ -1,5 +1,4 @@
-// The cost of a snapshot of a full engine: how long the market stops, the size of the file, and how
-// fast a restart is.
+// The cost of snapshotting a full engine: the trading pause, the file size and the restart time.
 #pragma once
 
 #include <cstdint>
@@ -11,12 +10,12 @@ namespace lockstep {
 
 struct SnapshotFigures {
   std::uint64_t resting_orders = 0;
-  double pause_ms_max = 0;  // of the engine's thread in TakeSnapshot, over all rounds
+  double pause_ms_max = 0;  // the engine thread's time in TakeSnapshot, over all rounds
   double pause_ms_median = 0;
-  // the part in which the thread worked; the rest it waited for a core
+  // The part of the pause spent on a CPU. For the rest, the thread waited for a core.
   double pause_cpu_ms_max = 0;
-  double slowest_entry_ms = 0;  // an entry that was applied while the child process was writing
-  double slowest_entry_ms_before = 0;  // the slowest of the same entries without a snapshot
+  double slowest_entry_ms = 0;  // among the entries applied while the child process was writing
+  double slowest_entry_ms_before = 0;  // the same without a snapshot in progress
   double until_verified_seconds = 0;   // from the fork until the last round's snapshot is verified
   std::uint64_t snapshot_bytes = 0;
   double load_seconds = 0;               // time to load the snapshot at a restart

@@ -1,8 +1,7 @@
-// Detects times at which a core did not run a thread that was ready. Each core of this process has
-// a thread that is bound to it, repeatedly sleeps for a millisecond, and records when it wakes up
-// much later.
+// Detects periods in which a core failed to run a ready thread. One thread is pinned to each of the
+// process's cores; it repeatedly sleeps for a millisecond and records any very late wake-up.
 //
-// Threads: its own; any thread may call Between.
+// Threads: runs its own threads. Any thread may call Between.
 #pragma once
 
 #include <atomic>
@@ -27,7 +26,7 @@ class StallProbe {
   StallProbe(const StallProbe&) = delete;
   StallProbe& operator=(const StallProbe&) = delete;
 
-  // The stalls above the threshold that overlap with this time.
+  // The stalls above the threshold that overlap this interval.
   [[nodiscard]] std::vector<Stall> Between(std::int64_t from_ns, std::int64_t to_ns) const;
 
  private:

@@ -89,7 +89,7 @@ class EntryWriter {
   std::vector<std::byte> buffer_;
   EntryBuilder builder_;
   std::uint64_t batch_ = 0;
-  // As with real clients, each session counts its own requests.
+  // As with real clients, each session numbers its own requests.
   std::uint64_t session_;
   std::vector<std::uint64_t> requests_;
 };
@@ -141,12 +141,12 @@ EncodedEntries EncodeMarket(std::uint32_t accounts, std::uint32_t rules) {
   EntryWriter writer(entries, limits::kMinBatchBytes, 0);
   if (rules != 0) {
     writer.Add<sbe::ActivateRules>(0, [&](auto& command) {
-      // As from a leader: without a request id. While the table of requests holds anything, a new
-      // series of counted requests is compared with it for 120 s.
+      // No request id, as from a leader. While the request table holds anything, the engine checks
+      // a new series of sequenced requests against it for 120 s.
       command.header().requestIdHigh(0).requestIdLow(0);
       command.rules(rules).knownByAll(rules);
     });
-    writer.Flush();  // they are in force from the next entry on
+    writer.Flush();  // the rules take effect from the next entry
   }
   for (const std::uint32_t asset : {1U, 2U}) {
     writer.Add<sbe::CreateAsset>(0, [&](auto& command) {
@@ -194,9 +194,9 @@ EncodedEntries EncodeFlow(const StandardFlow& flow, std::size_t from, std::size_
         });
         break;
       case 4:
-        writer.Add<sbe::ReplaceOrder>(record.owner, [&](auto& move) {
-          move.symbol(kSymbol).orderId(record.order_id).newPrice(record.price);
-          move.putOrigClientOrderId("", 0);
+        writer.Add<sbe::ReplaceOrder>(record.owner, [&](auto& replace) {
+          replace.symbol(kSymbol).orderId(record.order_id).newPrice(record.price);
+          replace.putOrigClientOrderId("", 0);
         });
         break;
       default:

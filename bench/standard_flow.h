@@ -1,5 +1,5 @@
-// The standard order flow, a tape of commands on one symbol for comparing engines. Reads it and
-// converts it to log entries.
+// Reads the standard order flow, a single-symbol tape for comparing engines, and converts it to log
+// entries.
 //
 // File: 64-byte header "PEERFLW1", then 32-byte records, little-endian; plain or compressed with
 // zstd.
@@ -15,11 +15,11 @@
 namespace lockstep {
 
 struct FlowRecord {
-  std::uint8_t type;  // 1 limit, 2 immediate-or-cancel, 3 cancel, 4 move, 5 reduce
+  std::uint8_t type;  // 1 limit, 2 immediate-or-cancel, 3 cancel, 4 reprice, 5 reduce
   std::uint8_t side;  // 0 ask, 1 bid
   std::uint16_t reserved;
   std::uint32_t owner;  // 1 to 1,000
-  // consecutive from 1 in the order of placing, like the ids that our engine assigns
+  // Consecutive from 1 in order of placement, like the ids that our engine assigns.
   std::uint64_t order_id;
   std::int64_t price;
   std::int64_t quantity;
@@ -33,17 +33,17 @@ struct StandardFlow {
 
 [[nodiscard]] Result<StandardFlow> ReadStandardFlow(const std::string& path);
 
-// Log entries, one after the other in one block.
+// Log entries, stored back to back in one block.
 struct EncodedEntries {
   std::vector<std::byte> bytes;
   std::vector<std::size_t> offsets;  // entry i is bytes[offsets[i], offsets[i + 1])
   std::vector<std::uint32_t> commands;
 };
 
-// The commands that create the market: symbol 1 and this many funded accounts.
+// Encodes the commands that create the market: symbol 1 and `accounts` funded accounts.
 [[nodiscard]] EncodedEntries EncodeMarket(std::uint32_t accounts, std::uint32_t rules);
 
-// Encodes the records [from, to) as entries of at most `batch_bytes`; 0: one command in each entry.
+// Encodes records [from, to) as entries of at most `batch_bytes`; 0 gives one command per entry.
 [[nodiscard]] EncodedEntries EncodeFlow(const StandardFlow& flow, std::size_t from, std::size_t to,
                                         std::size_t batch_bytes);
 

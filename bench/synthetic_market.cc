@@ -98,7 +98,7 @@ void SyntheticMarket::WriteCommand() {
     AddOrder(dice < 45 ? std::min(kTouchLevels, levels_per_side_) : levels_per_side_);
     return;
   }
-  // Cancel and fill mainly new orders.
+  // Cancels and fills mostly hit recent orders.
   const std::size_t young = std::min<std::size_t>(open_.size(), 2'000);
   const std::size_t at = open_.size() - 1 - random_() % young;
   Order& order = open_[at];

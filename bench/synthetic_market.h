@@ -1,6 +1,6 @@
-// Events of an artificial market with the proportions of a busy one, to measure their readers. It
-// has one symbol, whose orders are added, cancelled, reduced and filled at random. Private reports
-// stand between the public events, as the engine writes them.
+// Generates the events of a synthetic market with the mix of a busy one, to benchmark event
+// readers. Orders in its single symbol are added, cancelled, reduced and filled at random. Private
+// reports are interleaved with public events, as the engine writes them.
 //
 // Prices: most changes happen near the best price, the others anywhere within the given number of
 // levels. The same seed gives the same events.
@@ -18,7 +18,7 @@ namespace lockstep {
 
 class SyntheticMarket {
  public:
-  // Engine time begins at `start_ns`.
+  // Engine time starts at `start_ns`.
   SyntheticMarket(SymbolId symbol, EventRing& ring, std::int64_t levels_per_side,
                   std::int64_t start_ns)
       : symbol_(symbol),
@@ -28,7 +28,7 @@ class SyntheticMarket {
         random_(1) {}
 
   void WriteDefinition();
-  // Adds one order at any level of its side.
+  // Adds one order at a random level on its side.
   void AddFarOrder() { AddOrder(levels_per_side_); }
   // Writes the events of one command: two, or three for a fill.
   void WriteCommand();

@@ -32,7 +32,7 @@ void AddMeasureCommand(CLI::App& root, int& exit_code) {
   auto directory = std::make_shared<std::string>();
   CLI::App& measure = *root.add_subcommand(
       "measure", "Print this machine's figures as JSON, for `lockstep capacity --figures`");
-  measure.add_option("--dir", *directory, "Directory on the disk that will have the log")
+  measure.add_option("--dir", *directory, "Directory on the disk that will hold the log")
       ->required();
   measure.callback([directory, &exit_code] { exit_code = PrintMachineFigures(*directory); });
 }

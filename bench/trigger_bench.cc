@@ -24,8 +24,8 @@ constexpr std::int64_t kPrice = 10'000'000;
 constexpr std::uint32_t kAccounts = 1'000;
 
 struct Arguments {
-  std::uint32_t waiting = 1'000'000;
-  std::uint32_t reached = 100'000;
+  std::uint32_t untriggered = 1'000'000;
+  std::uint32_t triggered = 100'000;
   std::uint32_t trades = 500'000;
 };
 
@@ -38,9 +38,9 @@ struct OrderToPlace {
   std::uint32_t trailing_delta = 0;
 };
 
-class Market final : public EngineAlone {
+class Market final : public StandaloneEngine {
  public:
-  Market() : EngineAlone({.max_requests = 1U << 16U, .prefault = true}) {
+  Market() : StandaloneEngine({.max_requests = 1U << 16U, .prefault = true}) {
     const EncodedEntries market = EncodeMarket(kAccounts, kRulesOfTrails);
     for (std::size_t i = 0; i < market.commands.size(); ++i) {
       const std::size_t begin = market.offsets[i];
@@ -53,13 +53,13 @@ class Market final : public EngineAlone {
       command.header().account(order.account);
       command.symbol(1).side(order.side).price(order.price).quantity(order.quantity);
       command.timeInForce(sbe::TimeInForce::GTC).putClientOrderId("", 0);
-      const bool waits = order.trigger != 0 || order.trailing_delta != 0;
-      command.orderType(waits ? sbe::OrderType::STOP_LOSS_LIMIT : sbe::OrderType::LIMIT);
-      if (waits) {
-        OrderAttributes terms{};
-        terms.stop_price = order.trigger;
-        terms.trailing_delta = order.trailing_delta;
-        command.putTerms(reinterpret_cast<const char*>(&terms), terms.BytesInCommand());
+      const bool is_conditional = order.trigger != 0 || order.trailing_delta != 0;
+      command.orderType(is_conditional ? sbe::OrderType::STOP_LOSS_LIMIT : sbe::OrderType::LIMIT);
+      if (is_conditional) {
+        OrderAttributes attributes{};
+        attributes.stop_price = order.trigger;
+        attributes.trailing_delta = order.trailing_delta;
+        command.putTerms(reinterpret_cast<const char*>(&attributes), attributes.BytesInCommand());
       }
     });
   }
@@ -69,11 +69,11 @@ class Market final : public EngineAlone {
   }
 };
 
-// `trails`: the triggers of half of the waiting orders follow the price.
-void PlaceWaiting(Market& market, std::uint32_t waiting, bool trails) {
+// With `trails`, half of the conditional orders are trailing stops.
+void PlaceUntriggered(Market& market, std::uint32_t untriggered, bool trails) {
   market.TradeAt(kPrice);
-  for (std::uint32_t i = 0; i < waiting; ++i) {
-    // In no order, half of them above the price.
+  for (std::uint32_t i = 0; i < untriggered; ++i) {
+    // Scattered triggers, half of them above the price.
     const std::int64_t distance = 1'000 + std::int64_t{i} * 7'919 % 1'000'003;
     const bool buys = i % 2 == 0;
     const std::int64_t trigger = buys ? kPrice + distance : kPrice - distance;
@@ -86,36 +86,36 @@ void PlaceWaiting(Market& market, std::uint32_t waiting, bool trails) {
   }
 }
 
-// The markets take turns, so that a change of the machine's speed meets them all. Prints medians.
-void MeasureTrades(std::uint32_t waiting, std::uint32_t trades) {
-  constexpr std::uint32_t kTurns = 51;
+// The markets take turns, so that drift in the machine's speed affects them all. Prints medians.
+void MeasureTrades(std::uint32_t untriggered, std::uint32_t trades) {
+  constexpr std::uint32_t kRounds = 51;
   std::array<Market, 3> markets;
   for (std::size_t i = 0; i < markets.size(); ++i) {
-    PlaceWaiting(markets[i], i == 0 ? 0 : waiting, i == 2);
+    PlaceUntriggered(markets[i], i == 0 ? 0 : untriggered, i == 2);
   }
-  std::array<std::array<double, kTurns>, 3> ns{};
-  const std::uint32_t in_turn = trades / kTurns;
-  for (std::uint32_t turn = 0; turn < kTurns; ++turn) {
+  std::array<std::array<double, kRounds>, 3> ns{};
+  const std::uint32_t per_round = trades / kRounds;
+  for (std::uint32_t round = 0; round < kRounds; ++round) {
     for (std::size_t i = 0; i < markets.size(); ++i) {
       const auto begin = Clock::now();
-      for (std::uint32_t trade = 0; trade < in_turn; ++trade) {
+      for (std::uint32_t trade = 0; trade < per_round; ++trade) {
         markets[i].TradeAt(kPrice + trade % 100);
       }
-      ns[i][turn] =
-          std::chrono::duration<double, std::nano>(Clock::now() - begin).count() / in_turn;
+      ns[i][round] =
+          std::chrono::duration<double, std::nano>(Clock::now() - begin).count() / per_round;
     }
   }
   std::ranges::for_each(ns, std::ranges::sort);
   fmt::print(
-      "a trade (two orders): {:.0f} ns, with {} waiting orders {:.0f} ns, if half of them trail "
-      "the price {:.0f} ns\n",
-      ns[0][kTurns / 2], waiting, ns[1][kTurns / 2], ns[2][kTurns / 2]);
+      "a trade (two orders): {:.0f} ns, with {} conditional orders {:.0f} ns, if half of them "
+      "trail the price {:.0f} ns\n",
+      ns[0][kRounds / 2], untriggered, ns[1][kRounds / 2], ns[2][kRounds / 2]);
 }
 
-void MeasureCascade(std::uint32_t reached) {
+void MeasureCascade(std::uint32_t triggered) {
   Market market;
   market.TradeAt(kPrice);
-  for (std::uint32_t i = 0; i < reached; ++i) {
+  for (std::uint32_t i = 0; i < triggered; ++i) {
     market.Place({.account = 3 + i % (kAccounts - 2),
                   .side = sbe::Side::SELL,
                   .price = kPrice / 2,
@@ -123,7 +123,7 @@ void MeasureCascade(std::uint32_t reached) {
                   .trigger = kPrice - 1 - i % 1'000});
   }
   market.Place(
-      {.account = 2, .side = sbe::Side::BUY, .price = kPrice - 2'000, .quantity = reached});
+      {.account = 2, .side = sbe::Side::BUY, .price = kPrice - 2'000, .quantity = triggered});
   const auto begin = Clock::now();
   std::chrono::duration<double, std::micro> longest{};
   std::uint32_t entries = 0;
@@ -139,24 +139,26 @@ void MeasureCascade(std::uint32_t reached) {
   }
   const std::chrono::duration<double, std::milli> all = Clock::now() - begin;
   fmt::print(
-      "{} orders reached by one trade: {} entries, the longest {:.0f} µs, {:.1f} ms in all\n",
-      reached, entries, longest.count(), all.count());
+      "{} orders triggered by one trade: {} entries, the longest {:.0f} µs, {:.1f} ms in all\n",
+      triggered, entries, longest.count(), all.count());
 }
 
 }  // namespace
 
 void AddTriggerBench(CLI::App& bench, int& exit_code) {
   auto arguments = std::make_shared<Arguments>();
-  CLI::App& command = *bench.add_subcommand("triggers", "Orders that wait for a price");
-  command.add_option("--waiting", arguments->waiting, "Orders that no trade reaches")
+  CLI::App& command = *bench.add_subcommand("triggers", "Cost of conditional (stop) orders");
+  command.add_option("--waiting", arguments->untriggered, "Conditional orders that never trigger")
       ->check(CLI::Range(1U, 2'000'000U));
-  command.add_option("--reached", arguments->reached, "Orders that one trade reaches")
+  command
+      .add_option("--reached", arguments->triggered,
+                  "Conditional orders that a single trade triggers")
       ->check(CLI::Range(1U, 2'000'000U));
   command.add_option("--trades", arguments->trades, "Trades to measure")
       ->check(CLI::Range(1'000U, 100'000'000U));
   command.callback([arguments, &exit_code] {
-    MeasureTrades(arguments->waiting, arguments->trades);
-    MeasureCascade(arguments->reached);
+    MeasureTrades(arguments->untriggered, arguments->trades);
+    MeasureCascade(arguments->triggered);
     exit_code = 0;
   });
 }

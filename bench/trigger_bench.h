@@ -1,5 +1,5 @@
-// `lockstep bench triggers`: what orders that wait for a price cost the trades that do not reach
-// them, and how long the engine takes for those that are reached.
+// `lockstep bench triggers`: what untriggered conditional orders cost each trade, and how long the
+// engine takes to run those that do trigger.
 #pragma once
 
 namespace CLI {

@@ -1,5 +1,5 @@
-// Only the HTTP and WebSocket port, in this process: a trivial REST handler, and market streams
-// whose events come from the measurement.
+// An in-process HTTP and WebSocket server with no exchange behind it: a trivial REST handler, and
+// market streams that the benchmark feeds.
 #pragma once
 
 #include <cstdint>
@@ -41,8 +41,8 @@ class BenchFeed final : public StreamFeed {
 
 class WebBenchServer {
  public:
-  // Starts on a free port of 127.0.0.1. GET /api/… answers {}, and /ws/… is a stream. There are
-  // `loops` loops for each of the two.
+  // Starts on a free port of 127.0.0.1. GET /api/… returns {}, and /ws/… is a stream. Runs `loops`
+  // trading loops and as many stream loops.
   static Result<std::unique_ptr<WebBenchServer>> Start(int loops = 1);
   ~WebBenchServer();
   WebBenchServer(const WebBenchServer&) = delete;

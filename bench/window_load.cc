@@ -28,15 +28,15 @@
 namespace lockstep {
 namespace {
 
-constexpr int kPatienceMs = 10'000;
-// After this many trades the two accounts change sides, so that neither runs out of an asset.
-constexpr std::uint64_t kTradesOfOneSide = 1'024;
+constexpr int kResponseTimeoutMs = 10'000;
+// After this many trades the two accounts swap sides, so that neither runs out of an asset.
+constexpr std::uint64_t kTradesPerSide = 1'024;
 
 class WindowLoad {
  public:
   WindowLoad(std::span<SbeClient* const> clients, std::uint32_t symbol) : symbol_(symbol) {
     for (SbeClient* client : clients) {
-      traders_.push_back({.client = client, .commands = {}, .waiting = {}});
+      traders_.push_back({.client = client, .commands = {}, .in_flight = {}});
       traders_.back().commands.CountRequests();
     }
   }
@@ -48,7 +48,7 @@ class WindowLoad {
       status = Send(std::min<std::uint64_t>(orders, answered_ + window));
       const std::uint64_t before = answered_;
       for (Trader& trader : traders_) {
-        status = status.ok() ? TakeWaiting(trader) : status;
+        status = status.ok() ? ReadResponses(trader) : status;
       }
       if (status.ok() && answered_ == before) {
         status = Wait();
@@ -70,7 +70,7 @@ class WindowLoad {
   struct Trader {
     SbeClient* client;
     CommandBuilder commands;
-    std::deque<Sent> waiting;  // requests are answered in order
+    std::deque<Sent> in_flight;  // responses arrive in request order
   };
 
   // Sends commands until their total number is `until`.
@@ -81,7 +81,7 @@ class WindowLoad {
       if (Status status = trader.client->Queue(NextCommand(trader)); !status.ok()) {
         return status;
       }
-      trader.waiting.push_back({trader.commands.last_request_id(), now_ns});
+      trader.in_flight.push_back({trader.commands.last_request_id(), now_ns});
     }
     for (Trader& trader : traders_) {
       if (Status status = trader.client->Flush(); !status.ok()) {
@@ -97,7 +97,7 @@ class WindowLoad {
     if (!trades && sent_ % 2 == 1) {
       return trader.commands.CancelOrder(symbol_, {.order_id = 0, .client_order_id = kName});
     }
-    const bool first_buys = sent_ / 2 / kTradesOfOneSide % 2 == 0;
+    const bool first_buys = sent_ / 2 / kTradesPerSide % 2 == 0;
     const bool buys = !trades || first_buys == (&trader == traders_.data());
     return trader.commands.NewOrder({.symbol = symbol_,
                                      .side = buys ? sbe::Side::BUY : sbe::Side::SELL,
@@ -106,7 +106,7 @@ class WindowLoad {
                                      .client_order_id = trades ? "" : kName});
   }
 
-  Status TakeWaiting(Trader& trader) {
+  Status ReadResponses(Trader& trader) {
     const std::int64_t now_ns = clock_.MonotonicNs();
     for (;;) {
       const auto message = trader.client->Receive(0);
@@ -114,29 +114,29 @@ class WindowLoad {
         return message.error().code() == StatusCode::kUnavailable ? Status::Ok() : message.error();
       }
       if (auto report = As<sbe::ExecutionReport>(*message)) {
-        Take(trader, report->reply(), now_ns);
+        MatchResponse(trader, report->reply(), now_ns);
       } else if (auto reject = As<sbe::Reject>(*message)) {
-        if (Take(trader, reject->reply(), now_ns)) {
+        if (MatchResponse(trader, reject->reply(), now_ns)) {
           ++figures_.rejected;
         }
-      } else if (auto refusal = As<sbe::SessionReject>(*message)) {
-        return {StatusCode::kIoError, std::string("the gateway refused an order: ") +
-                                          sbe::SessionError::c_str(refusal->sessionError())};
+      } else if (auto session_reject = As<sbe::SessionReject>(*message)) {
+        return {StatusCode::kIoError, std::string("the gateway rejected an order: ") +
+                                          sbe::SessionError::c_str(session_reject->sessionError())};
       } else if (As<sbe::Redirect>(*message)) {
         return {StatusCode::kIoError, "the node is no longer the leader"};
       }
     }
   }
 
-  // An order may cause several events; the first is its answer. An event that another account's
-  // order has caused has the request id of that order.
-  bool Take(Trader& trader, const sbe::ReplyHeader& reply, std::int64_t now_ns) {
+  // An order may cause several events; the first is its response. An event caused by another
+  // account's order carries that order's request id.
+  bool MatchResponse(Trader& trader, const sbe::ReplyHeader& reply, std::int64_t now_ns) {
     const RequestId id{reply.requestIdHigh(), reply.requestIdLow()};
-    if (trader.waiting.empty() || id != trader.waiting.front().id) {
+    if (trader.in_flight.empty() || id != trader.in_flight.front().id) {
       return false;
     }
-    figures_.round_trip_ns.Record(now_ns - trader.waiting.front().at_ns);
-    trader.waiting.pop_front();
+    figures_.round_trip_ns.Record(now_ns - trader.in_flight.front().at_ns);
+    trader.in_flight.pop_front();
     trader.commands.NoteResponse(id);
     ++answered_;
     return true;
@@ -148,9 +148,9 @@ class WindowLoad {
     for (const Trader& trader : traders_) {
       entries.push_back({.fd = trader.client->fd(), .events = POLLIN, .revents = 0});
     }
-    return poll(entries.data(), entries.size(), kPatienceMs) > 0
+    return poll(entries.data(), entries.size(), kResponseTimeoutMs) > 0
                ? Status::Ok()
-               : Status(StatusCode::kUnavailable, "some orders were not answered");
+               : Status(StatusCode::kUnavailable, "some orders got no response");
   }
 
   SystemClock clock_;

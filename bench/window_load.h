@@ -1,9 +1,9 @@
-// Keeps a fixed number of orders in flight: sends the next one when one is answered, so that the
-// exchange sets the speed. This measures throughput; open_loop.h measures latency at a fixed rate.
+// Keeps a fixed number of orders in flight: each response releases the next order, so the exchange
+// sets the pace. This measures throughput; open_loop.h measures latency at a fixed rate.
 //
-// With one client, an order rests far from the market and the next command cancels it. With two,
-// each order of the first trades with one of the second. In both cases the book stays the same.
-// Threads: one.
+// With one client, each order rests far from the market and the next command cancels it. With two,
+// their orders trade with each other. In both cases the book is unchanged.
+// Threads: single-threaded.
 #pragma once
 
 #include <cstddef>
@@ -24,7 +24,7 @@ struct WindowFigures {
   double seconds = 0;
   std::uint64_t accepted = 0;
   std::uint64_t rejected = 0;
-  Histogram round_trip_ns;  // sent → answer read, including the wait for earlier commands in flight
+  Histogram round_trip_ns;  // sent → response read, including queueing behind earlier commands
 
   [[nodiscard]] double PerSecond() const { return static_cast<double>(accepted) / seconds; }
 };
@@ -34,8 +34,8 @@ struct WindowFigures {
                                     std::vector<std::unique_ptr<SbeClient>>& clients);
 
 // `clients`: one or two logged-on sessions of different accounts. `symbol` must have prices with
-// two decimals and quantities with five. kUnavailable: no answer arrived for some seconds;
-// kIoError: the gateway refused a command.
+// two decimals and quantities with five. kUnavailable: no response arrived for ten seconds.
+// kIoError: the gateway rejected a command.
 [[nodiscard]] Result<WindowFigures> RunWindow(std::span<SbeClient* const> clients,
                                               std::uint32_t symbol, std::uint64_t orders,
                                               std::size_t window);

@@ -37,13 +37,13 @@ namespace {
 
 // The header of a frame with a payload of 126 to 65,535 bytes.
 constexpr std::size_t kFrameHeaderBytes = 4;
-// The payload is about as long as a trade. It begins with the time of its publication, in digits.
+// The payload is about as long as a trade message, and starts with its publish time in digits.
 constexpr std::size_t kPayloadBytes = 150;
 constexpr std::size_t kTimeDigits = 19;
 
 struct WsBenchArguments {
   std::vector<int> subscribers = {1, 100, 1'000};
-  double frames_per_second = 20'000;  // the total of all subscribers
+  double frames_per_second = 20'000;  // across all subscribers
   double seconds = 5;
   int loops = 1;
   bool json = false;
@@ -51,9 +51,9 @@ struct WsBenchArguments {
 
 struct WsFigures {
   int subscribers = 0;
-  bool is_bare = false;  // a loop of send() instead of the product
+  bool is_bare = false;  // a bare send() loop instead of the real server
   double events_per_second = 0;
-  Histogram latency_ns;  // for each event and each subscriber
+  Histogram latency_ns;  // one sample per event and subscriber
 };
 
 // Reads the sockets of all subscribers on one thread.
@@ -79,7 +79,7 @@ class Subscribers {
   Subscribers(const Subscribers&) = delete;
   Subscribers& operator=(const Subscribers&) = delete;
 
-  // Reads until `wanted` frames have arrived, or nothing for a second. Returns their number.
+  // Reads until `wanted` frames have arrived or a second passes in silence. Returns the count.
   std::uint64_t Read(std::uint64_t wanted, Histogram& latency_ns) {
     std::array<epoll_event, 256> events;
     while (frames_ < wanted) {
@@ -121,8 +121,7 @@ class Subscribers {
   std::uint64_t frames_ = 0;
 };
 
-// Publishes at a fixed rate. Each event counts from the time at which it should have been
-// published.
+// Publishes at a fixed rate. Each event's latency is measured from its scheduled publish time.
 using Publish = std::function<void(std::string payload)>;
 
 void PublishAll(const Publish& publish, std::uint64_t events, double events_per_second) {
@@ -259,10 +258,9 @@ Status Measure(const WsBenchArguments& arguments) {
 
 void AddWsBench(CLI::App& bench, int& exit_code) {
   CLI::App& ws = *bench.add_subcommand(
-      "ws", "Time of a market event from the feed to each WebSocket subscriber");
+      "ws", "Latency of a market event from the feed to each WebSocket subscriber");
   auto arguments = std::make_shared<WsBenchArguments>();
-  ws.add_option("--subscribers", arguments->subscribers,
-                "Numbers of subscribers, with one run for each")
+  ws.add_option("--subscribers", arguments->subscribers, "Subscriber counts, one run each")
       ->delimiter(',');
   ws.add_option("--frames", arguments->frames_per_second,
                 "Frames a second for all subscribers together; at most 4,000 events a second")
@@ -271,8 +269,8 @@ void AddWsBench(CLI::App& bench, int& exit_code) {
   ws.add_option("--loops", arguments->loops, "Stream loops that share the subscribers")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  ws.add_flag("--json", arguments->json, "One JSON object instead of a table");
-  MeasureOnCall(ws, exit_code, [arguments] { return Measure(*arguments); });
+  ws.add_flag("--json", arguments->json, "Print one JSON object instead of a table");
+  SetBenchCallback(ws, exit_code, [arguments] { return Measure(*arguments); });
 }
 
 }  // namespace lockstep

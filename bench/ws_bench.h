@@ -1,5 +1,4 @@
-// `lockstep bench ws`: the time of a market event from the feed to each of its WebSocket
-// subscribers.
+// `lockstep bench ws`: the latency of a market event from the feed to each WebSocket subscriber.
 #pragma once
 
 namespace CLI {

@@ -21,16 +21,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends a tape of the standard order flow (bench/standard_flow.h) to exchange-core's fastest order
- * book and prints one line of JSON: rates in million commands a second, and the trades' hash.
+ * Runs a standard order flow tape (bench/standard_flow.h) through exchange-core's fastest order
+ * book, and prints one line of JSON: rates in million commands a second, and the trade hash.
  *
- * <p>Only the book runs: without the ledger, risk checks and ring buffers of exchange-core.
+ * <p>Only the book runs, without exchange-core's ledger, risk checks and ring buffers.
  */
 final class ExchangeCoreBook {
   private static final int HEADER = 64;
   private static final int RECORD = 32;
   private static final int HIGHEST_PRICE = 32;
-  private static final int WARM_UP_RUNS = 3;  // the last compilation ends in the second
+  private static final int WARM_UP_RUNS = 3;  // JIT compilation finishes in the second run
   private static final int EVENTS = 4_096;  // more than one command ever causes here
 
   private final ByteBuffer tape;
@@ -63,7 +63,7 @@ final class ExchangeCoreBook {
     command.uid = tape.getInt(at + 4);
     command.price = tape.getLong(at + 16);
     command.size = tape.getLong(at + 24);
-    command.reserveBidPrice = tape.getLong(HIGHEST_PRICE);  // the limit for later moves of a bid
+    command.reserveBidPrice = tape.getLong(HIGHEST_PRICE);  // the limit for later reprices of a bid
     command.action = tape.get(at + 1) == 1 ? OrderAction.BID : OrderAction.ASK;
     command.matcherEvent = null;
     command.command =

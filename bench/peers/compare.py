@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Measures matching engines on the same tapes, in turn: ours, exchange-core's order book and a bare flat array of prices.
+"""Benchmarks matching engines on the same tapes, in alternation: ours, exchange-core's order book and a bare flat price array.
 
     compare.py [--runs N] [--plot FILE.svg] LOCKSTEP TAPE…
 
-Prints a table for docs/benchmarks.md. All engines must give the same trades, or the comparison fails. Needs g++, a JDK and
+Prints a table for docs/benchmarks.md. All engines must produce the same trades, or the comparison fails. Needs g++, a JDK and
 Maven, and ../shared/tools/flow for the flat array.
 """
 
@@ -101,7 +101,7 @@ def main() -> int:
     parser.add_argument("--runs", type=int, default=5)
     parser.add_argument("--plot", type=Path, metavar="FILE.svg")
     parser.add_argument("lockstep", type=Path)
-    parser.add_argument("tapes", type=Path, nargs="+", metavar="TAPE", help="a file of the standard order flow, not compressed")
+    parser.add_argument("tapes", type=Path, nargs="+", metavar="TAPE", help="an uncompressed standard order flow file")
     arguments = parser.parse_args()
 
     BUILD.mkdir(parents=True, exist_ok=True)
@@ -109,7 +109,7 @@ def main() -> int:
     if LIMIT.is_file():
         engines.append(flat_array())
     else:
-        print(f"left out: the flat array, because {os.path.relpath(LIMIT)} does not exist", file=sys.stderr)
+        print(f"skipping the flat array, because {os.path.relpath(LIMIT)} does not exist", file=sys.stderr)
 
     rows = []
     print("| tape | engine | million commands a second, each run | median |\n|---|---|---|---|")

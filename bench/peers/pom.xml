@@ -1,4 +1,4 @@
-<!-- The libraries of ExchangeCoreBook.java. -->
+<!-- Dependencies of ExchangeCoreBook.java. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>lockstep</groupId>

@@ -1,4 +1,4 @@
-// lockstep auth: the Auth service, and operators' commands for its users and keys; docs/auth.md.
+// lockstep auth: runs the Auth service and manages its users and keys. See docs/auth.md.
 #include <CLI/CLI.hpp>
 #include <cstdint>
 #include <cstdio>
@@ -47,18 +47,18 @@ struct AuthArguments {
 };
 using Shared = std::shared_ptr<AuthArguments>;
 
-void Complain(const std::string& text) { std::fprintf(stderr, "auth: %s\n", text.c_str()); }
+void PrintAuthError(const std::string& text) { std::fprintf(stderr, "auth: %s\n", text.c_str()); }
 
 int Fail(const Status& status) {
-  Complain(status.message());
+  PrintAuthError(status.message());
   return status.code() == StatusCode::kInvalidArgument ? kExitBadInput : kExitFailed;
 }
 int Fail(const AuthError& error) {
-  Complain(error.message);
+  PrintAuthError(error.message);
   return kExitFailed;
 }
 
-// File permissions decide who may do this.
+// The caller is trusted: file permissions control who can open the store.
 Caller CommandLine() { return {.by = "CLI", .peer = {}, .client = {}, .is_trusted = true}; }
 
 int Serve(AuthArguments& arguments) {
@@ -66,11 +66,11 @@ int Serve(AuthArguments& arguments) {
   return ServeUntilStopped<AuthServer>("auth", arguments.server);
 }
 
-// Runs `act(service)` on the store, whether or not the service is running.
+// Runs `action(service)` on the store, whether or not the service is running.
 template <class Action>
 int WithService(const AuthArguments& arguments, const Action& action) {
   if (!std::filesystem::exists(arguments.server.place.directory)) {
-    Complain(arguments.server.place.directory + ": no such directory");
+    PrintAuthError(arguments.server.place.directory + ": no such directory");
     return kExitBadInput;
   }
   static const SystemClock clock;
@@ -183,17 +183,17 @@ int CreateKey(const AuthArguments& arguments) {
   if (!arguments.public_key_file.empty()) {
     auto text = ReadTextFile(arguments.public_key_file);
     if (!text || text->empty()) {
-      Complain(text ? arguments.public_key_file + " is empty" : text.error().message());
+      PrintAuthError(text ? arguments.public_key_file + " is empty" : text.error().message());
       return kExitBadInput;
     }
     public_key = std::move(*text);
   }
   return WithService(arguments, [&](AuthService& service) {
     return ReportResult(service.keys().Create(CommandLine(), arguments.user, terms, public_key, ""),
-                        [](const NewApiKey& made) {
-                          std::printf("LOCKSTEP_API_KEY=%s\n", made.key.api_key.c_str());
-                          if (!made.secret.empty()) {
-                            std::printf("LOCKSTEP_API_SECRET=%s\n", made.secret.c_str());
+                        [](const NewApiKey& created) {
+                          std::printf("LOCKSTEP_API_KEY=%s\n", created.key.api_key.c_str());
+                          if (!created.secret.empty()) {
+                            std::printf("LOCKSTEP_API_SECRET=%s\n", created.secret.c_str());
                           }
                         });
   });
@@ -268,9 +268,9 @@ int RotateTokenKey(const AuthArguments& arguments) {
   });
 }
 
-int MakeFeedSecret(const AuthArguments& arguments) {
+int CreateFeedSecret(const AuthArguments& arguments) {
   if (std::filesystem::exists(arguments.file)) {
-    Complain(arguments.file + " exists already");
+    PrintAuthError(arguments.file + " already exists");
     return kExitBadInput;
   }
   const auto secret = MasterKey::LoadOrCreate(arguments.file);
@@ -300,26 +300,28 @@ void AddUserCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
   };
   with_name(Add(group, arguments, exit_code, "create",
                 "Create a user; reads the password from standard input", CreateUser))
-      .add_flag("--operator", arguments->is_operator, "May have keys with the permission ADMIN");
-  Add(group, arguments, exit_code, "list", "All users", ListUsers);
+      .add_flag("--operator", arguments->is_operator, "Allow keys with the ADMIN permission");
+  Add(group, arguments, exit_code, "list", "List all users", ListUsers);
   with_name(Add(group, arguments, exit_code, "password",
                 "Set a new password, read from standard input, and end all sessions",
                 ResetPassword))
       .add_flag("--without-authenticator", arguments->without_authenticator,
-                "Remove the second factor too");
-  with_name(Add(group, arguments, exit_code, "disable", "Disable a user with all sessions and keys",
-                [](const AuthArguments& given) { return SetDisabled(given, true); }));
-  with_name(Add(group, arguments, exit_code, "enable", "Enable a user and the user's keys again",
-                [](const AuthArguments& given) { return SetDisabled(given, false); }));
+                "Also remove the second factor");
+  with_name(Add(group, arguments, exit_code, "disable",
+                "Disable a user, including sessions and keys",
+                [](const AuthArguments& parsed) { return SetDisabled(parsed, true); }));
+  with_name(Add(group, arguments, exit_code, "enable", "Re-enable a user and the user's keys",
+                [](const AuthArguments& parsed) { return SetDisabled(parsed, false); }));
 }
 
 void AddKeyCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
-  CLI::App& group = Group(auth, "key", "API keys");
+  CLI::App& group = Group(auth, "key", "Manage API keys");
   CLI::App& create = Add(group, arguments, exit_code, "create",
                          "Create a key; its secret is shown only once", CreateKey);
   create.add_option("user", arguments->user, "The key's owner")->required();
-  create.add_option("--label", arguments->label, "A text that describes the key");
-  create.add_option("--account", arguments->account, "Default: the user's first account");
+  create.add_option("--label", arguments->label, "Description of the key");
+  create.add_option("--account", arguments->account,
+                    "Account id; default: the user's first account");
   create.add_option("--permissions", arguments->permissions, "READ, TRADE, TRANSFER, ADMIN, FEED")
       ->delimiter(',')
       ->capture_default_str();
@@ -329,7 +331,7 @@ void AddKeyCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
       ->check(CLI::Range(1, 36'500));
   create.add_option("--public-key", arguments->public_key_file,
                     "File with an Ed25519 public key (PEM), instead of a secret");
-  Add(group, arguments, exit_code, "list", "Keys of a user", ListKeys)
+  Add(group, arguments, exit_code, "list", "List a user's keys", ListKeys)
       .add_option("user", arguments->user, "The keys' owner")
       ->required();
   Add(group, arguments, exit_code, "revoke", "Revoke a key permanently", RevokeKey)
@@ -340,7 +342,7 @@ void AddKeyCommands(CLI::App& auth, const Shared& arguments, int& exit_code) {
 }  // namespace
 
 void AddAuthCommand(CLI::App& root, int& exit_code) {
-  CLI::App& auth = *root.add_subcommand("auth", "Users, API keys and tokens");
+  CLI::App& auth = *root.add_subcommand("auth", "Manage users, API keys and tokens");
   auth.require_subcommand(1);
   auth.fallthrough();
   auto arguments = std::make_shared<AuthArguments>();
@@ -353,21 +355,21 @@ void AddAuthCommand(CLI::App& root, int& exit_code) {
   serve.final_callback([arguments, &exit_code] { exit_code = Serve(*arguments); });
   AddHttpOptions(serve, arguments->server.http);
   serve.add_option("--feed-secret", arguments->server.feed_secret,
-                   "File that the gateways have too; without it they receive no keys");
+                   "Secret file shared with the gateways; without it they receive no keys");
   serve.add_flag("--closed", arguments->is_closed,
-                 "Close the registration; only operators create users");
+                 "Close registration; only operators can create users");
   AddUserCommands(auth, arguments, exit_code);
   AddKeyCommands(auth, arguments, exit_code);
   Add(auth, arguments, exit_code, "log",
-      "Print the audit log in the form that `lockstep admin audit verify` reads", PrintLog)
+      "Print the audit log in the format that `lockstep admin audit verify` reads", PrintLog)
       .add_option("--from", arguments->from, "Number of the first line")
       ->check(CLI::PositiveNumber);
   Add(auth, arguments, exit_code, "rotate-master-key",
       "Seal everything with a new master key; the service must not be running", RotateMasterKey);
   Add(auth, arguments, exit_code, "rotate-token-key", "Sign tokens with a new key", RotateTokenKey);
   Add(auth, arguments, exit_code, "feed-secret",
-      "Create the file that the service and the gateways share", MakeFeedSecret)
-      .add_option("file", arguments->file, "Where")
+      "Create the secret file that the service and the gateways share", CreateFeedSecret)
+      .add_option("file", arguments->file, "Path of the new file")
       ->required();
 }
 

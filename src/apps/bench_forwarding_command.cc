@@ -1,4 +1,4 @@
-// lockstep bench: passes the whole command line to lockstep-tools, which has the benchmarks.
+// lockstep bench: forwards the whole command line to lockstep-tools, which contains the benchmarks.
 #include <CLI/CLI.hpp>
 #include <cstddef>
 #include <cstdio>
@@ -12,7 +12,7 @@
 namespace lockstep {
 
 void AddBenchForwarding(CLI::App& root, const std::vector<std::string>& arguments) {
-  root.add_subcommand("bench", "Measure one part of Lockstep on this machine")
+  root.add_subcommand("bench", "Benchmark one component of Lockstep on this machine")
       ->preparse_callback([arguments](std::size_t) {
         std::fprintf(stderr, "bench: %s\n", ExecTools(arguments).message().c_str());
         throw CLI::RuntimeError(kExitFailed);

@@ -33,18 +33,20 @@ int RunBotsCommand(BotsOptions options, const std::string& keys_path) {
 
 void AddBotsCommand(CLI::App& root, int& exit_code) {
   CLI::App& bots =
-      *root.add_subcommand("bots", "Trade one symbol with a maker and a taker, for demonstrations");
+      *root.add_subcommand("bots", "Trade one symbol with a maker and a taker, for demos");
   auto options = std::make_shared<BotsOptions>();
   auto keys_path = std::make_shared<std::string>();
   bots.add_option("--http", options->http_address, "REST and WebSocket API")->capture_default_str();
-  bots.add_option("--keys", *keys_path, "Keys of maker and taker (dev-keys.json)")->required();
+  bots.add_option("--keys", *keys_path, "File with the maker's and taker's keys (dev-keys.json)")
+      ->required();
   bots.add_option("--symbol", options->symbol, "Symbol to trade; BTCUSDT.P is a perpetual contract")
       ->capture_default_str();
   bots.add_option("--price", options->start_price, "Initial price of a spot market")
       ->check(CLI::PositiveNumber)
       ->capture_default_str();
-  bots.add_option("--seconds", options->seconds, "Stop after this time; 0: on SIGINT or SIGTERM");
-  bots.add_option("--seed", options->seed, "Seed of the random prices")->capture_default_str();
+  bots.add_option("--seconds", options->seconds,
+                  "Stop after this many seconds; 0: on SIGINT or SIGTERM");
+  bots.add_option("--seed", options->seed, "Seed for the random prices")->capture_default_str();
   bots.callback(
       [options, keys_path, &exit_code] { exit_code = RunBotsCommand(*options, *keys_path); });
 }

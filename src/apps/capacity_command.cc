@@ -1,5 +1,5 @@
-// lockstep capacity: says how many machines a load needs, and when limits are reached;
-// docs/capacity.md.
+// lockstep capacity: estimates how many machines a load needs, and forecasts when limits will be
+// reached. See docs/capacity.md.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
@@ -28,7 +28,7 @@ constexpr double kSecondsPerDay = 86'400;
 constexpr int kQueryTimeoutMs = 30'000;
 
 struct CapacityArguments {
-  WantedLoad load;
+  TargetLoad load;
   std::string directory;
   std::string figures_path;  // read instead of measuring
   std::string save_path;
@@ -39,12 +39,12 @@ struct ForecastArguments {
   double days = 7;
 };
 
-int FailCapacity(const std::string& text) {
+int ReportCapacityError(const std::string& text) {
   std::fprintf(stderr, "capacity: %s\n", text.c_str());
   return kExitFailed;
 }
 
-// 0.2, 15 or 1,200: as many digits as matter.
+// Formats with only the digits that matter: 0.2, 15 or 1200.
 std::string Amount(double value) {
   return value >= 10 || value == std::floor(value) ? fmt::format("{:.0f}", value)
                                                    : fmt::format("{:.1f}", value);
@@ -75,25 +75,25 @@ Result<MachineFigures> ReadFigures(const CapacityArguments& arguments) {
   return ParseMachineFigures(*measured);
 }
 
-void PrintMachine(const MachineFigures& figures, const WantedLoad& load) {
+void PrintMachine(const MachineFigures& figures, const TargetLoad& load) {
   const double average = load.orders_per_second * load.average_percent / 100;
   fmt::print(
-      "This machine, with the clients on it: {} cores, {}\n"
-      "  {:>10}  orders a second over REST, {:.1f} µs of processor time each\n"
+      "This machine, with the clients running on it: {} cores, {}\n"
+      "  {:>10}  orders a second over REST, {:.1f} µs of CPU time each\n"
       "  {:>10}  orders a second over the binary protocol, {:.1f} µs each\n"
-      "  {:>10}  for one write and sync of the disk\n"
-      "  {:>10}  of memory for a million more open orders\n"
-      "  {:>10}  of log for a day with {:.0f} orders a second\n\n",
+      "  {:>10}  per disk write and sync\n"
+      "  {:>10}  of memory per million open orders\n"
+      "  {:>10}  of log per day at {:.0f} orders a second\n\n",
       figures.cores, Bytes(static_cast<double>(figures.memory_bytes)), figures.rest.max_per_second,
       static_cast<double>(figures.rest.all_ns) / 1e3, figures.sbe.max_per_second,
       static_cast<double>(figures.sbe.all_ns) / 1e3,
       fmt::format("{:.2f} ms", static_cast<double>(figures.sync_ns) / 1e6),
-      Bytes(static_cast<double>(figures.memory_of_open_order) * 1e6),
+      Bytes(static_cast<double>(figures.memory_per_open_order) * 1e6),
       Bytes(LogBytesPerSecond(figures, average) * kSecondsPerDay), average);
 }
 
-void PrintSettings(const char* whose, const PoolSizes& pools) {
-  fmt::print("\nSettings of the {}:\n[engine]\n", whose);
+void PrintSettings(const char* node_kind, const PoolSizes& pools) {
+  fmt::print("\nSettings for the {}:\n[engine]\n", node_kind);
   for (const Pool pool : {Pool::kAccounts, Pool::kAssets, Pool::kSymbols, Pool::kOrders,
                           Pool::kAccountSymbols, Pool::kRequests}) {
     fmt::print("max_{} = {}\n", kPoolNames[static_cast<std::size_t>(pool)], SizeOf(pools, pool));
@@ -110,7 +110,8 @@ void PrintPlan(const CapacityPlan& plan) {
                Bytes(part.memory_bytes), part.disk_bytes == 0 ? "-" : Bytes(part.disk_bytes),
                part.network_bits == 0 ? "-" : Bits(part.network_bits));
   }
-  fmt::print("\nWhat gives out first, at which part or multiple of this load, and what to do:\n");
+  fmt::print(
+      "\nBottlenecks, the multiple of this load at which each is reached, and the remedy:\n");
   for (const PlannedLimit& limit : plan.limits) {
     fmt::print("{:>8} ×  {}: {}\n",
                limit.growth < 10 ? fmt::format("{:.2f}", limit.growth)
@@ -126,18 +127,18 @@ void PrintPlan(const CapacityPlan& plan) {
 int ShowPlan(const CapacityArguments& arguments) {
   const auto figures = ReadFigures(arguments);
   if (!figures) {
-    return FailCapacity(figures.error().message());
+    return ReportCapacityError(figures.error().message());
   }
   if (!arguments.save_path.empty() &&
       !(std::ofstream(arguments.save_path) << ToJson(*figures) << '\n').flush()) {
-    return FailCapacity(arguments.save_path + " cannot be written");
+    return ReportCapacityError(arguments.save_path + " cannot be written");
   }
   PrintMachine(*figures, arguments.load);
   PrintPlan(MakeCapacityPlan(*figures, arguments.load));
   return 0;
 }
 
-// Prometheus may live below a path: http://host:9090/prometheus.
+// Prometheus may be served under a path prefix: http://host:9090/prometheus.
 struct PrometheusAddress {
   std::string server;
   std::string path;
@@ -165,7 +166,7 @@ std::string WhenReached(double days) {
 int ShowForecast(const ForecastArguments& arguments) {
   const PrometheusAddress address = SplitUrl(arguments.prometheus);
   RestClient client(address.server);
-  const auto ask = [&](const std::string& query) -> Result<std::vector<PrometheusSample>> {
+  const auto run_query = [&](const std::string& query) -> Result<std::vector<PrometheusSample>> {
     RestParameters parameters;
     parameters.Add("query", query);
     const auto response =
@@ -175,15 +176,16 @@ int ShowForecast(const ForecastArguments& arguments) {
     }
     return ParsePrometheusResponse(response->body);
   };
-  const auto rows = ForecastGrowth(ask, arguments.days * kSecondsPerDay);
+  const auto rows = ForecastGrowth(run_query, arguments.days * kSecondsPerDay);
   if (!rows) {
-    return FailCapacity(arguments.prometheus + ": " + rows.error().message());
+    return ReportCapacityError(arguments.prometheus + ": " + rows.error().message());
   }
   if (rows->empty()) {
-    return FailCapacity(arguments.prometheus +
-                        " has no metrics of Lockstep or of its machines (deploy/prometheus.yml)");
+    return ReportCapacityError(
+        arguments.prometheus +
+        " has no metrics from Lockstep or its machines (deploy/prometheus.yml)");
   }
-  fmt::print("{:<34}{:<28}{:>7}{:>15}  {}\n", "limit", "where", "full", "growth a day", "reached");
+  fmt::print("{:<34}{:<28}{:>7}{:>15}  {}\n", "limit", "where", "full", "daily growth", "reached");
   for (const ForecastRow& row : *rows) {
     fmt::print("{:<34}{:<28}{:>6.1f}%{:>+14.2f}%  {}\n", row.limit, row.where, row.full * 100,
                row.growth_per_day * 100, WhenReached(row.days_left));
@@ -197,12 +199,13 @@ int ShowForecast(const ForecastArguments& arguments) {
 
 void AddForecast(CLI::App& capacity, int& exit_code) {
   auto arguments = std::make_shared<ForecastArguments>();
-  CLI::App& forecast =
-      *capacity.add_subcommand("forecast", "Say from recorded growth which limit is reached when");
+  CLI::App& forecast = *capacity.add_subcommand(
+      "forecast", "Forecast from recorded growth when each limit will be reached");
   forecast
-      .add_option("--prometheus", arguments->prometheus, "Its URL, such as http://10.0.0.5:9090")
+      .add_option("--prometheus", arguments->prometheus,
+                  "Prometheus URL, e.g. http://10.0.0.5:9090")
       ->required();
-  forecast.add_option("--days", arguments->days, "How far back to look at the growth")
+  forecast.add_option("--days", arguments->days, "Days of history to extrapolate from")
       ->check(CLI::Range(0.0001, 3'650.0))
       ->capture_default_str();
   forecast.callback([arguments, &exit_code] { exit_code = ShowForecast(*arguments); });
@@ -213,44 +216,41 @@ void AddForecast(CLI::App& capacity, int& exit_code) {
 void AddCapacityCommand(CLI::App& root, int& exit_code) {
   auto arguments = std::make_shared<CapacityArguments>();
   CLI::App& capacity = *root.add_subcommand(
-      "capacity", "Measure this machine, and say how many machines a load needs");
+      "capacity", "Measure this machine and estimate how many machines a load needs");
   capacity.require_subcommand(0, 1);
-  WantedLoad& load = arguments->load;
-  const auto number = [&](const char* name, double& value, const char* help, double least,
-                          double most) {
-    capacity.add_option(name, value, help)->check(CLI::Range(least, most))->capture_default_str();
+  TargetLoad& load = arguments->load;
+  const auto number = [&](const char* name, double& value, const char* help, double min,
+                          double max) {
+    capacity.add_option(name, value, help)->check(CLI::Range(min, max))->capture_default_str();
   };
-  number("--accounts", load.accounts, "Accounts", 1, 1e10);
-  number("--orders", load.orders_per_second, "Orders a second at the peak, cancels included", 1,
-         1e9);
-  number("--symbols", load.symbols, "Symbols", 1, 1e7);
-  number("--subscribers", load.subscribers, "WebSockets with market data at the same time", 0,
-         1e10);
-  number("--days", load.days, "Days for which orders and trades are kept", 0, 36'500);
+  number("--accounts", load.accounts, "Number of accounts", 1, 1e10);
+  number("--orders", load.orders_per_second, "Peak orders per second, including cancels", 1, 1e9);
+  number("--symbols", load.symbols, "Number of symbols", 1, 1e7);
+  number("--subscribers", load.subscribers, "Concurrent market data WebSockets", 0, 1e10);
+  number("--days", load.days, "Retention of orders and trades, in days", 0, 36'500);
   capacity
       .add_option("--failures", load.failures,
-                  "Nodes of a cluster that may fail at the same time; 0: one machine")
+                  "Simultaneous node failures that a cluster must survive; 0: one machine")
       ->check(CLI::Range(0, 2))
       ->capture_default_str();
-  number("--rest", load.rest_percent, "Percent of the orders that come over REST", 0, 100);
-  number("--busiest", load.busiest_percent, "Percent of the orders for the busiest symbol", 0.001,
+  number("--rest", load.rest_percent, "Percentage of orders sent over REST", 0, 100);
+  number("--busiest", load.busiest_percent, "Percentage of orders in the busiest symbol", 0.001,
          100);
-  number("--average", load.average_percent, "Rate of an average day, in percent of the peak", 0.001,
-         100);
-  number("--open-orders", load.open_orders, "Open orders; 0: one for each ten accounts", 0, 1e10);
-  number("--messages", load.messages_per_second, "Messages a second to each subscriber", 0, 1e6);
-  number("--contracts", load.contracts, "Perpetual contracts, besides the symbols", 0, 1e7);
-  number("--futures", load.contract_percent, "Percent of the orders that are for the contracts",
-         0.001, 99.999);
-  number("--holdings", load.holdings, "Holdings in the contracts; 0: one for each ten accounts", 0,
-         1e10);
-  capacity.add_option("--dir", arguments->directory,
-                      "Directory on the disk that will have the log; default: the system's for "
-                      "temporary files");
-  auto* const figures =
-      capacity
-          .add_option("--figures", arguments->figures_path, "Use these figures, do not measure")
-          ->check(CLI::ExistingFile);
+  number("--average", load.average_percent, "Average daily rate, as a percentage of the peak",
+         0.001, 100);
+  number("--open-orders", load.open_orders, "Open orders; 0: one per ten accounts", 0, 1e10);
+  number("--messages", load.messages_per_second, "Messages per second to each subscriber", 0, 1e6);
+  number("--contracts", load.contracts, "Perpetual contracts, in addition to --symbols", 0, 1e7);
+  number("--futures", load.contract_percent, "Percentage of orders in perpetual contracts", 0.001,
+         99.999);
+  number("--holdings", load.positions, "Open futures positions; 0: one per ten accounts", 0, 1e10);
+  capacity.add_option(
+      "--dir", arguments->directory,
+      "Directory on the disk that will hold the log; default: the system's temporary directory");
+  auto* const figures = capacity
+                            .add_option("--figures", arguments->figures_path,
+                                        "Read the figures from this file instead of measuring")
+                            ->check(CLI::ExistingFile);
   capacity.add_option("--save", arguments->save_path, "Write the measured figures to this file")
       ->excludes(figures);
   AddForecast(capacity, exit_code);

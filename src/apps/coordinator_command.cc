@@ -1,4 +1,4 @@
-// lockstep coordinator: keeps which cluster owns which symbol; docs/clusters.md.
+// lockstep coordinator: tracks which cluster owns which symbol. See docs/clusters.md.
 #include <CLI/CLI.hpp>
 #include <memory>
 
@@ -12,7 +12,7 @@
 namespace lockstep {
 void AddCoordinatorCommand(CLI::App& root, int& exit_code) {
   CLI::App& coordinator = *root.add_subcommand(
-      "coordinator", "Inform clients and nodes which cluster owns which symbol, until SIGTERM");
+      "coordinator", "Serve the map of which cluster owns which symbol, until SIGTERM");
   auto config = std::make_shared<CoordinatorServerConfig>();
   coordinator.add_option("--data", config->data_directory, "Data directory; created if missing")
       ->capture_default_str();
@@ -24,7 +24,7 @@ void AddCoordinatorCommand(CLI::App& root, int& exit_code) {
   coordinator.add_option("--auth", config->auth.service,
                          "Auth service's address:port; its ADMIN keys are accepted too");
   coordinator.add_option("--feed-secret", config->auth.secret,
-                         "File that the Auth service and its gateways share");
+                         "Secret file that the Auth service and its gateways share");
   coordinator.add_flag(kBeginAnewOption, config->begin_anew, kBeginAnewHelp);
   coordinator.callback([config, &exit_code] {
     exit_code = ServeUntilStopped<CoordinatorServer>("coordinator", *config);

@@ -1,4 +1,4 @@
-// lockstep doctor: checks a machine or a cluster before it goes live, and says what to change;
+// lockstep doctor: checks a machine or a cluster before it goes live, and recommends changes. See
 // docs/operations.md.
 #include <fmt/format.h>
 
@@ -26,7 +26,7 @@ struct DoctorArguments {
   std::string node;
 };
 
-const char* NameOf(CheckOutcome outcome) {
+const char* OutcomeLabel(CheckOutcome outcome) {
   switch (outcome) {
     case CheckOutcome::kGood:
       break;
@@ -40,7 +40,7 @@ const char* NameOf(CheckOutcome outcome) {
 
 int ReportChecks(const std::vector<MachineCheck>& checks) {
   for (const MachineCheck& check : checks) {
-    fmt::print("{:<7} {:<15} {}\n", NameOf(check.outcome), check.subject, check.text);
+    fmt::print("{:<7} {:<15} {}\n", OutcomeLabel(check.outcome), check.subject, check.text);
   }
   const auto faults = std::ranges::count(checks, CheckOutcome::kFault, &MachineCheck::outcome);
   const auto advice = std::ranges::count(checks, CheckOutcome::kAdvice, &MachineCheck::outcome);
@@ -75,10 +75,10 @@ int CheckBeforeStart(const DoctorArguments& arguments) {
 
 int CheckRunningCluster(const std::string& node) {
   std::vector<SeenNode> nodes = AskAllNodes(node);
-  if (nodes.empty()) {  // an exchange without a cluster lists no members
-    SeenNode alone = AskNode({.id = 0, .rest = node, .sbe = {}});
-    if (alone.status) {
-      nodes.push_back(std::move(alone));
+  if (nodes.empty()) {  // a standalone exchange lists no members
+    SeenNode standalone = AskNode({.id = 0, .rest = node, .sbe = {}});
+    if (standalone.status) {
+      nodes.push_back(std::move(standalone));
     }
   }
   return nodes.empty() ? kExitFailed : ReportChecks(CheckCluster(nodes, true));
@@ -92,8 +92,9 @@ void AddDoctorCommand(CLI::App& root, int& exit_code) {
       "doctor",
       "Check a machine or a cluster before it goes live; exit code 1: something is wrong");
   auto* const what = doctor.add_option_group("what");
-  auto* const config = what->add_option("--config", arguments->config_path,
-                                        "Settings of an exchange or a node that does not run yet");
+  auto* const config =
+      what->add_option("--config", arguments->config_path,
+                       "Settings of an exchange or a node that is not running yet");
   what->add_option("--node", arguments->node, "HTTP address:port of any node of a running cluster");
   what->require_option(1);
   doctor

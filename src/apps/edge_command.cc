@@ -1,4 +1,4 @@
-// lockstep edge: one address in front of several clusters; docs/clusters.md.
+// lockstep edge: one address in front of several clusters. See docs/clusters.md.
 #include <CLI/CLI.hpp>
 #include <memory>
 
@@ -16,8 +16,9 @@ void AddEdgeCommand(CLI::App& root, int& exit_code) {
                   "The Coordinator's address:port, or several separated by commas")
       ->required();
   AddHttpOptions(edge, config->http);
-  edge.add_option("--map", config->map_path,
-                  "File for the last map, so that the edge can start without a Coordinator");
+  edge.add_option(
+      "--map", config->map_path,
+      "Cache file for the latest map, so that the edge can start without a Coordinator");
   edge.callback(
       [config, &exit_code] { exit_code = ServeUntilStopped<EdgeServer>("edge", *config); });
 }

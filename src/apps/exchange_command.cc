@@ -25,7 +25,7 @@
 namespace lockstep {
 namespace {
 
-// How often to check the storage: soon enough that clients get the reason of a failure within a
+// How often to check storage: often enough for clients to learn the cause of a failure within a
 // second.
 constexpr long kWatchNs = 100'000'000;
 
@@ -118,7 +118,7 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
     return 2;
   }
   if (kind == Kind::kExchange) {
-    config.journal.rules = kNewestRules;  // in a cluster an operator decides when
+    config.journal.rules = kNewestRules;  // in a cluster, an operator activates new rules
   }
   if (!config.trusted_ca.empty()) {
     if (Status trusted = TrustOnly(config.trusted_ca); !trusted.ok()) {
@@ -138,13 +138,13 @@ int RunExchange(const ExchangeArguments& arguments, Kind kind) {
   if (!process) {
     std::fprintf(stderr, "%s: %s\n", name, process.error().message().c_str());
     if (StopSignalWaits()) {
-      return 0;  // it ended because it was asked to
+      return 0;  // startup was interrupted by a stop signal
     }
     return process.error().code() == StatusCode::kInvalidArgument ? 2 : 1;
   }
   NoteParts(config);
   if (kind == Kind::kNode) {
-    (*process)->Watch();  // with --dev, a leader creates the market before it says that it is ready
+    (*process)->Watch();  // with --dev, a leader creates the market before it reports ready
   }
   std::printf("%s\n", (*process)->ReadyLine().c_str());
   std::fflush(stdout);
@@ -169,7 +169,7 @@ void AddCommonOptions(CLI::App& command, ExchangeArguments& arguments) {
   command.add_option("--dev-symbols", arguments.dev_symbols,
                      "Which of BTCUSDT,ETHUSDT --dev creates; default: both");
   command.add_flag("--dev-feeds", arguments.dev_feeds,
-                   "--dev also creates the accounts 901, 902 and 903 for price feeds, with keys in "
+                   "--dev also creates the price feed accounts 901, 902 and 903, with keys in "
                    "feed-901.json …");
   command.add_option(
       "--coordinator", arguments.coordinator,
@@ -178,9 +178,8 @@ void AddCommonOptions(CLI::App& command, ExchangeArguments& arguments) {
   command.add_option("--cluster", arguments.cluster,
                      "Name of this cluster in the Coordinator's map (default A)");
   command.add_flag(kBeginAnewOption, arguments.begin_anew,
-                   "If a part of the data is lost (the log, history, the audit log, the store of "
-                   "users, the Coordinator's map), start without it; changes nothing if all is "
-                   "there");
+                   "If some data is lost (the log, history, the audit log, the user store, the "
+                   "Coordinator's map), start without it; has no effect if nothing is missing");
 }
 
 }  // namespace
@@ -196,12 +195,11 @@ void AddExchangeCommand(CLI::App& root, int& exit_code) {
   exchange.add_option("--sbe", arguments->sbe,
                       "Binary gateway's address:port (default 127.0.0.1:9001; port 0: any)");
   exchange.add_option("--config", arguments->config_path,
-                      "Settings, TOML; deploy/exchange.toml shows them all");
+                      "TOML settings file; deploy/exchange.toml lists all settings");
   exchange.add_flag("--auth", arguments->auth,
-                    "With the Auth service in this process: users register at /auth/v1");
-  exchange.add_flag(
-      "--closed", arguments->closed,
-      "With --auth: close the registration; operators create users with `lockstep auth`");
+                    "Run the Auth service in this process; users register at /auth/v1");
+  exchange.add_flag("--closed", arguments->closed,
+                    "With --auth: close registration; operators create users with `lockstep auth`");
   exchange.add_flag("--dev", arguments->dev,
                     "Create BTCUSDT and ETHUSDT, funded accounts maker and taker, and their "
                     "keys in DATA/dev-keys.json");
@@ -215,14 +213,14 @@ void AddNodeCommand(CLI::App& root, int& exit_code) {
       "node", "Run one node of a cluster: gateways, engine and its part of the replicated log");
   auto arguments = std::make_shared<ExchangeArguments>();
   node.add_option("--config", arguments->config_path,
-                  "Settings, TOML; deploy/node.toml shows them all")
+                  "TOML settings file; deploy/node.toml lists all settings")
       ->required();
   node.add_option("--data", arguments->data_directory, "Data directory; created if missing");
   node.add_flag("--dev", arguments->dev,
                 "The first leader creates BTCUSDT, ETHUSDT and funded accounts maker and taker");
   node.add_flag("--found", arguments->founds,
-                "Found a new cluster with a majority of its members, not with all; use it only for "
-                "the first start");
+                "Bootstrap a new cluster from a majority of its members instead of waiting for "
+                "all; use only on the first start");
   AddCommonOptions(node, *arguments);
   node.callback([arguments, &exit_code] { exit_code = RunExchange(*arguments, Kind::kNode); });
 }

@@ -20,7 +20,7 @@ int RunFeederCommand(FeederOptions options, const std::string& addresses) {
     return kExitBadInput;
   }
   options.addresses = *parsed;
-  options.tell = [](const std::string& line) { std::fprintf(stderr, "%s\n", line.c_str()); };
+  options.on_status = [](const std::string& line) { std::fprintf(stderr, "%s\n", line.c_str()); };
   const auto accepted = RunFeeder(options, WatchStopSignals());
   if (!accepted) {
     std::fprintf(stderr, "feeder: %s\n", accepted.error().message().c_str());
@@ -34,7 +34,7 @@ int RunFeederCommand(FeederOptions options, const std::string& addresses) {
 
 void AddFeederCommand(CLI::App& root, int& exit_code) {
   CLI::App& feeder = *root.add_subcommand(
-      "feeder", "Post prices of other venues for the index of a perpetual contract");
+      "feeder", "Post other venues' prices to the index of a perpetual contract");
   auto options = std::make_shared<FeederOptions>();
   auto addresses = std::make_shared<std::string>("127.0.0.1:8080");
   feeder
@@ -44,12 +44,12 @@ void AddFeederCommand(CLI::App& root, int& exit_code) {
   feeder.add_option("--symbol", options->symbol, "The contract")->required();
   feeder
       .add_option("--feed", options->feeds,
-                  "Once for each feed: the file with its key, and its source: binance:BTCUSDT, "
-                  "coinbase:BTC-USDT, kraken:BTC/USDT, bitstamp:btcusdt, okx:BTC-USDT, each with "
-                  "@ADDRESS for another server; or file:prices.csv")
+                  "Once per feed: its key file and its source: binance:BTCUSDT, coinbase:BTC-USDT, "
+                  "kraken:BTC/USDT, bitstamp:btcusdt, okx:BTC-USDT, optionally followed by "
+                  "@ADDRESS to use another server; or file:prices.csv")
       ->type_name("KEY SOURCE")
       ->required();
-  feeder.add_option("--interval-ms", options->interval_ms, "Between two prices of a feed")
+  feeder.add_option("--interval-ms", options->interval_ms, "Time between a feed's updates")
       ->check(CLI::Range(50, 5'000))
       ->capture_default_str();
   feeder.callback(

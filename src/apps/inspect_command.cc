@@ -1,4 +1,4 @@
-// lockstep inspect: shows the content of a data directory. Only reads.
+// lockstep inspect: shows the contents of a data directory. Read-only.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
@@ -61,8 +61,8 @@ void PrintFrame(const FrameView& frame) {
   }
 }
 
-// Finds the segments to read: all in a data directory or its journal/, or a single file. `end`: the
-// position at which to stop printing.
+// Finds the segments to read: all those in a data directory or its journal/, or a single file. Sets
+// `end` to the log position at which to stop printing.
 Result<std::vector<Segment>> SegmentsAt(const std::string& path, std::int64_t& end) {
   namespace fs = std::filesystem;
   std::error_code ignored;
@@ -128,7 +128,7 @@ int InspectSnapshot(const InspectArguments& arguments) {
   return 0;
 }
 
-// Returns whether a debt has grown under rules 8. Older ones are only named.
+// Returns whether any debt has grown under rules 8. Older debts are only reported.
 bool ReportDebts(const MatchingEngine& engine) {
   bool has_new_debt = false;
   for (const Debt& debt : engine.Debts()) {
@@ -174,16 +174,15 @@ int InspectState(const InspectArguments& arguments, bool audit) {
 
 void AddInspectCommand(CLI::App& root, int& exit_code) {
   CLI::App& inspect =
-      *root.add_subcommand("inspect", "Show the content of a data directory; changes nothing");
+      *root.add_subcommand("inspect", "Show the contents of a data directory (read-only)");
   inspect.require_subcommand(1);
   auto arguments = std::make_shared<InspectArguments>();
 
-  CLI::App& log =
-      *inspect.add_subcommand("log", "Print the log's entries with a line for each command");
+  CLI::App& log = *inspect.add_subcommand("log", "Print the log entries, one line per command");
   log.add_option("path", arguments->path, "Data directory, or one .log file")->required();
-  log.add_option("--from", arguments->from, "Start at this position");
+  log.add_option("--from", arguments->from, "Start at this log position");
   log.add_option("--limit", arguments->limit, "Maximum number of entries");
-  log.add_flag("--marks", arguments->marks, "Print commit marks too");
+  log.add_flag("--marks", arguments->marks, "Also print commit marks");
   log.callback([arguments, &exit_code] { exit_code = InspectLog(*arguments); });
 
   CLI::App& snapshot = *inspect.add_subcommand("snapshot", "Check every checksum of a snapshot");
@@ -193,7 +192,7 @@ void AddInspectCommand(CLI::App& root, int& exit_code) {
   for (const bool audit : {false, true}) {
     CLI::App& state = *inspect.add_subcommand(
         audit ? "audit" : "digest", audit ? "Load and replay; check conservation and all invariants"
-                                          : "Load and replay; print the state's digest");
+                                          : "Load and replay; print the state digest");
     state.add_option("directory", arguments->path, "Data directory")->required();
     state.add_flag("--ignore-snapshots", arguments->ignore_snapshots,
                    "Replay from the log's first entry");

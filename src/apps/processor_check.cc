@@ -1,5 +1,5 @@
-// Ends the program with a message on a processor that cannot run it. Without this, the first such
-// instruction ends it with SIGILL.
+// Exits with a message if the CPU cannot run this executable. Otherwise the first unsupported
+// instruction would raise SIGILL.
 
 #include <unistd.h>
 
@@ -11,7 +11,7 @@ namespace {
 
 constexpr int kCannotRun = 1;
 
-// Runs before all other constructors of this program, and is itself compiled for every processor.
+// Runs before all other static constructors, and is itself compiled for baseline x86-64.
 __attribute__((constructor(101), target("arch=x86-64"))) void CheckProcessor() {
   __builtin_cpu_init();
   if (__builtin_cpu_supports("avx2") != 0 && __builtin_cpu_supports("bmi2") != 0) {
@@ -19,7 +19,7 @@ __attribute__((constructor(101), target("arch=x86-64"))) void CheckProcessor() {
   }
   constexpr std::string_view kMessage =
       "lockstep: this processor has no AVX2, which this program needs. In a virtual machine, let "
-      "the hypervisor pass on the processor's features.\n";
+      "the hypervisor pass the CPU features through.\n";
   static_cast<void>(!write(STDERR_FILENO, kMessage.data(), kMessage.size()));
   _exit(kCannotRun);
 }

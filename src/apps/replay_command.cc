@@ -26,7 +26,7 @@
 namespace lockstep {
 namespace {
 
-// Enough to keep every part of the exchange busy, and few enough to fit into its rings many times.
+// Large enough to keep the whole exchange busy, small enough to fit its rings many times over.
 constexpr std::size_t kWindow = 2'048;
 
 struct ReplayArguments {
@@ -40,28 +40,28 @@ struct ReplayArguments {
   ReplayOptions options;
 };
 
-// GOOG_2012-06-21_flow_L10.csv.gz → GOOGUSD; bitstamp-l3 contains bitcoin in dollars.
-MarketWish WishFor(const ReplayArguments& arguments, const TapeReader& tape) {
-  MarketWish wish;
-  wish.symbol = arguments.symbol;
-  if (wish.symbol.empty()) {
+// GOOG_2012-06-21_flow_L10.csv.gz → GOOGUSD. A bitstamp-l3 tape is always BTCUSD.
+MarketSpec MarketSpecFor(const ReplayArguments& arguments, const TapeReader& tape) {
+  MarketSpec spec;
+  spec.symbol = arguments.symbol;
+  if (spec.symbol.empty()) {
     const std::string file = std::filesystem::path(arguments.tape_path).filename().string();
     std::string base =
         arguments.format == "lobster-flow" ? file.substr(0, file.find_first_of("_.")) : "BTC";
-    // Remove other characters from names such as "goog (copy)" or 谷歌.
+    // Strip non-alphanumeric characters from names such as "goog (copy)" or 谷歌.
     std::erase_if(base, [](char c) { return std::isalnum(static_cast<unsigned char>(c)) == 0; });
-    wish.symbol = (base.empty() ? "TAPE" : base.substr(0, 12)) + "USD";
+    spec.symbol = (base.empty() ? "TAPE" : base.substr(0, 12)) + "USD";
   }
   constexpr std::array<std::string_view, 4> kQuotes = {"USDT", "USDC", "USD", "EUR"};
   const auto* quote = std::find_if(kQuotes.begin(), kQuotes.end(), [&](std::string_view candidate) {
-    return wish.symbol.size() > candidate.size() && wish.symbol.ends_with(candidate);
+    return spec.symbol.size() > candidate.size() && spec.symbol.ends_with(candidate);
   });
-  wish.quote = quote == kQuotes.end() ? "USD" : std::string(*quote);
-  wish.base = quote == kQuotes.end() ? wish.symbol
-                                     : wish.symbol.substr(0, wish.symbol.size() - quote->size());
-  wish.price_scale = tape.price_scale();
-  wish.quantity_scale = tape.quantity_scale();
-  return wish;
+  spec.quote = quote == kQuotes.end() ? "USD" : std::string(*quote);
+  spec.base = quote == kQuotes.end() ? spec.symbol
+                                     : spec.symbol.substr(0, spec.symbol.size() - quote->size());
+  spec.price_scale = tape.price_scale();
+  spec.quantity_scale = tape.quantity_scale();
+  return spec;
 }
 
 struct Tape {
@@ -86,8 +86,8 @@ Result<Tape> OpenTape(const ReplayArguments& arguments) {
               }};
 }
 
-// Checks the tape first, so that a damaged one changes nothing. A pipe cannot be checked, because
-// it can only be read once.
+// Validates the tape up front, so that a corrupt tape changes nothing. Skips pipes, which can only
+// be read once.
 Result<TapeSummary> Check(const ReplayArguments& arguments) {
   std::error_code ignored;
   if (!std::filesystem::is_regular_file(arguments.tape_path, ignored)) {
@@ -104,15 +104,15 @@ Result<TapeSummary> Check(const ReplayArguments& arguments) {
              : summary;
 }
 
-// Prepares the market, so that it is as before the first run of any tape.
+// Resets the market, so that every run starts from the same state.
 Result<TapeMarket> Prepare(const ReplayArguments& arguments, const KeysFile& keys,
-                           const MarketWish& wish) {
+                           const MarketSpec& spec) {
   auto admin = SbeClient::ConnectAs(arguments.sbe_address, keys.admin);
   if (!admin) {
     return std::unexpected(admin.error());
   }
   CommandBuilder commands;
-  auto market = EnsureMarket(**admin, commands, wish);
+  auto market = EnsureMarket(**admin, commands, spec);
   if (!market) {
     return market;
   }
@@ -129,7 +129,7 @@ Result<TapeMarket> Prepare(const ReplayArguments& arguments, const KeysFile& key
   }
   Status status;
   if (!market->is_new) {
-    status = EmptyBook(traders, commands, *market, wish.symbol, arguments.is_shared);
+    status = EmptyBook(traders, commands, *market, spec.symbol, arguments.is_shared);
   }
   if (status.ok()) {
     status = FundTraders(**admin, traders, commands, *market);
@@ -137,7 +137,7 @@ Result<TapeMarket> Prepare(const ReplayArguments& arguments, const KeysFile& key
   return status.ok() ? market : std::unexpected(status);
 }
 
-Result<ReplayReport> Replayed(const ReplayArguments& arguments) {
+Result<ReplayReport> ExecuteReplay(const ReplayArguments& arguments) {
   const auto keys = ReadKeysFile(arguments.keys_path);
   if (!keys) {
     return std::unexpected(keys.error());
@@ -150,20 +150,20 @@ Result<ReplayReport> Replayed(const ReplayArguments& arguments) {
   if (!tape) {
     return std::unexpected(tape.error());
   }
-  const MarketWish wish = WishFor(arguments, *tape->reader);
-  const auto claim = ClaimMarket(keys->maker, wish.symbol);
+  const MarketSpec spec = MarketSpecFor(arguments, *tape->reader);
+  const auto claim = ClaimMarket(keys->maker, spec.symbol);
   if (!claim) {
     return std::unexpected(claim.error());
   }
-  const auto known = Prepare(arguments, *keys, wish);
+  const auto known = Prepare(arguments, *keys, spec);
   if (!known) {
     return std::unexpected(known.error());
   }
-  auto maker = OrderLine::Open(arguments.sbe_address, keys->maker, kWindow);
+  auto maker = OrderSession::Open(arguments.sbe_address, keys->maker, kWindow);
   if (!maker) {
     return std::unexpected(maker.error());
   }
-  auto taker = OrderLine::Open(arguments.sbe_address, keys->taker, kWindow);
+  auto taker = OrderSession::Open(arguments.sbe_address, keys->taker, kWindow);
   if (!taker) {
     return std::unexpected(taker.error());
   }
@@ -176,14 +176,14 @@ Result<ReplayReport> Replayed(const ReplayArguments& arguments) {
   if (summary->highest_price_ticks > limits::kMaxAmount / market.price_factor ||
       summary->highest_quantity_lots > limits::kMaxAmount / market.quantity_factor) {
     return Error(StatusCode::kInvalidArgument,
-                 "a price or quantity of the tape is too large for the decimals of " + wish.symbol);
+                 "a price or quantity of the tape is too large for the decimals of " + spec.symbol);
   }
   const auto replay = tape->make_replay(market);
   auto report = RunReplay(*tape->reader, *replay, market, arguments.options);
   if (!report) {
     return report;
   }
-  // A new connection, because the server may have closed one that was silent during the replay.
+  // Reconnect, because the server may have closed a connection that was idle during the replay.
   auto admin = SbeClient::ConnectAs(arguments.sbe_address, keys->admin);
   if (!admin) {
     return std::unexpected(admin.error());
@@ -205,7 +205,7 @@ int RunReplayCommand(ReplayArguments arguments) {
     arguments.options.on_progress = [&bar](double part, std::uint64_t rows) {
       bar.Update(part, rows);
     };
-    report = Replayed(arguments);
+    report = ExecuteReplay(arguments);
   }
   if (!report) {
     std::fprintf(stderr, "replay: %s\n", report.error().message().c_str());
@@ -230,19 +230,20 @@ void AddReplayCommand(CLI::App& root, int& exit_code) {
   CLI::App& replay = *root.add_subcommand(
       "replay",
       "Send recorded order flow through the binary gateway of a running exchange. Each run starts "
-      "with an empty book: it cancels the open orders of the two accounts in that market");
+      "with an empty book: it first cancels both accounts' open orders in that market");
   auto arguments = std::make_shared<ReplayArguments>();
   replay.add_option("--format", arguments->format, "Format of the file")
       ->required()
       ->check(CLI::IsMember({"lobster-flow", "bitstamp-l3"}));
   replay.add_option("--sbe", arguments->sbe_address, "Binary gateway")->capture_default_str();
   replay
-      .add_option("--keys", arguments->keys_path, "Keys of maker, taker and admin (dev-keys.json)")
+      .add_option("--keys", arguments->keys_path,
+                  "File with the maker, taker and admin keys (dev-keys.json)")
       ->required();
   replay.add_option("--symbol", arguments->symbol,
-                    "Symbol to trade, created if missing; default: derived from the file's name");
+                    "Symbol to trade, created if missing; default: derived from the file name");
   replay.add_flag("--shared", arguments->is_shared,
-                  "Allow open orders of other accounts, although the result then depends on them");
+                  "Allow other accounts' open orders, although the result then depends on them");
   replay
       .add_option("--speed", arguments->options.speed,
                   "Multiple of the tape's speed; 0: as fast as possible")

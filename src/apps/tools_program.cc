@@ -28,7 +28,7 @@ Status ExecTools(std::vector<std::string> arguments) {
   const std::string reason = std::strerror(errno);
   return {StatusCode::kUnavailable,
           "measurements need " + program + ": " + reason +
-              ". ./dev build makes it; copy it into the same folder as lockstep"};
+              ". ./dev build builds it; copy it into the same folder as lockstep"};
 }
 
 Result<std::string> RunTools(std::vector<std::string> arguments) {
@@ -51,7 +51,7 @@ Result<std::string> RunTools(std::vector<std::string> arguments) {
   }
   int outcome = 0;
   if (child < 0 || waitpid(child, &outcome, 0) != child || outcome != 0) {
-    return Error(StatusCode::kUnavailable, "lockstep-tools has failed");
+    return Error(StatusCode::kUnavailable, "lockstep-tools failed");
   }
   return text;
 }

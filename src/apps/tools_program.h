@@ -1,6 +1,6 @@
-// Starts `lockstep-tools`, the executable with the benchmarks, from the folder of this executable.
+// Runs `lockstep-tools`, the benchmark executable, from the same directory as this executable.
 //
-// Threads: the main thread, before any other exists.
+// Threads: call from the main thread, before any other thread starts.
 #pragma once
 
 #include <string>
@@ -10,11 +10,12 @@
 
 namespace lockstep {
 
-// Replaces this process, and only returns if that fails. kUnavailable: it is not installed.
+// Replaces this process, and returns only on failure. kUnavailable: the executable is not
+// installed.
 [[nodiscard]] Status ExecTools(std::vector<std::string> arguments);
 
-// Waits for its end, and returns its standard output. kUnavailable: it failed, and the reason is on
-// standard error.
+// Waits for the child to exit, and returns its stdout. kUnavailable: the child failed and wrote the
+// reason to stderr.
 [[nodiscard]] Result<std::string> RunTools(std::vector<std::string> arguments);
 
 }  // namespace lockstep

@@ -1,4 +1,5 @@
-// lockstep trace: shows where the time of a request went; docs/operations.md, "Follow one request".
+// lockstep trace: shows a request's latency breakdown.
+// See docs/operations.md, "Follow one request".
 #include <fmt/chrono.h>
 #include <fmt/format.h>
 #include <rapidjson/document.h>
@@ -25,36 +26,36 @@ struct TraceArguments {
   std::string http = "127.0.0.1:8080";
 };
 
-// What the processes on the way noted, in ns.
+// The timestamps, in ns, that the processes on the request's path recorded.
 struct Trace {
   struct Process {
     std::int64_t received = 0;
     std::int64_t sent = 0;
 
-    [[nodiscard]] double AllMs() const { return static_cast<double>(sent - received) / kNsPerMs; }
+    [[nodiscard]] double TotalMs() const { return static_cast<double>(sent - received) / kNsPerMs; }
   };
 
   std::string request;
   std::int64_t status = 0;
-  std::vector<Process> processes;  // in the order in which they got the request
-  std::int64_t position = 0;       // 0: the request wrote nothing into the log
+  std::vector<Process> processes;  // in the order they received the request
+  std::int64_t position = 0;       // log position; 0: the request wrote no entry
   std::int64_t sequenced = 0;
   std::int64_t matched = 0;
 };
 
-// `noted`: by one process; what the next one noted is in it.
-void Read(const rapidjson::Value& noted, Trace& trace) {
-  const JsonReader reader(noted);
+// `recorded` comes from one process, and nests the record of the next process.
+void Read(const rapidjson::Value& recorded, Trace& trace) {
+  const JsonReader reader(recorded);
   reader.Take("position", trace.position);
   reader.Take("sequencedNs", trace.sequenced);
   reader.Take("matchedNs", trace.matched);
-  if (noted.HasMember("receivedNs")) {
+  if (recorded.HasMember("receivedNs")) {
     Trace::Process& process = trace.processes.emplace_back();
     reader.Take("receivedNs", process.received);
     reader.Take("sentNs", process.sent);
   }
-  if (const auto next = noted.FindMember("next");
-      next != noted.MemberEnd() && next->value.IsObject()) {
+  if (const auto next = recorded.FindMember("next");
+      next != recorded.MemberEnd() && next->value.IsObject()) {
     Read(next->value, trace);
   }
 }
@@ -69,37 +70,37 @@ void Print(const Trace& trace) {
   const Trace::Process& last = trace.processes.back();
   fmt::print("{:%Y-%m-%d %H:%M:%S}.{:03}  {}, answered with {} after {:.3f} ms\n",
              fmt::gmtime(first.received / kNsPerSecond), first.received / kNsPerMs % 1'000,
-             trace.request, trace.status, first.AllMs());
+             trace.request, trace.status, first.TotalMs());
   if (trace.processes.size() > 1) {
-    // Each time comes from one clock, so those of the two machines may differ.
-    PrintStage(first.AllMs() - last.AllMs(), "edge: its work, and the way to the node and back");
+    // Each duration is measured on one clock, so clock skew between the machines does not matter.
+    PrintStage(first.TotalMs() - last.TotalMs(), "edge: processing and the round trip to the node");
   }
   if (trace.position == 0) {
-    PrintStage(last.AllMs(), "node: this request wrote nothing into the log");
+    PrintStage(last.TotalMs(), "node: this request wrote nothing into the log");
     return;
   }
-  PrintStage(last.received, trace.sequenced, "gateway: until the order had its place in the log");
+  PrintStage(last.received, trace.sequenced, "gateway: until the order was sequenced");
   PrintStage(trace.sequenced, trace.matched, "log and engine: until it was durable and executed");
-  PrintStage(trace.matched, last.sent, "gateway: until the answer was sent");
+  PrintStage(trace.matched, last.sent, "gateway: until the response was sent");
   fmt::print("{:>13}  position {} of the log\n", "", trace.position);
 }
 
-// Prints what the process at `address` has kept. False: it does not know the request.
-Result<bool> ShowTracesOf(const std::string& address, const std::string& id) {
+// Prints the traces that the process at `address` has kept. Returns false if it has none for `id`.
+Result<bool> ShowTracesAt(const std::string& address, const std::string& id) {
   RestClient client(address);
   const auto response = client.Send(MakePublicRequest("/trace/v1", RestParameters().Add("id", id)));
   if (!response) {
     return std::unexpected(response.error());
   }
   const auto traces = ReadJson<std::vector<Trace>>(
-      response->body, "the answer", [](JsonReader& reader, std::vector<Trace>& all) {
+      response->body, "the response", [](JsonReader& reader, std::vector<Trace>& all) {
         if (const auto* const list = reader.Find("traces"); list != nullptr && list->IsArray()) {
-          for (const rapidjson::Value& one : list->GetArray()) {
+          for (const rapidjson::Value& entry : list->GetArray()) {
             Trace& trace = all.emplace_back();
-            JsonReader noted(one);
-            trace.request = noted.Text("request");
-            trace.status = noted.Number("status");
-            Read(one, trace);
+            JsonReader recorded(entry);
+            trace.request = recorded.Text("request");
+            trace.status = recorded.Number("status");
+            Read(entry, trace);
           }
         }
         return Status::Ok();
@@ -114,18 +115,18 @@ Result<bool> ShowTracesOf(const std::string& address, const std::string& id) {
 }
 
 int ShowTrace(const TraceArguments& arguments) {
-  const auto known = ShowTracesOf(arguments.http, arguments.id);
+  const auto known = ShowTracesAt(arguments.http, arguments.id);
   if (!known) {
     std::fprintf(stderr, "trace: %s: %s\n", arguments.http.c_str(),
                  known.error().message().c_str());
     return kExitFailed;
   }
   bool found = *known;
-  if (!found) {  // another node of its cluster may have answered the request
-    const SeenNode asked = AskNode({.id = -1, .rest = arguments.http, .sbe = {}});
+  if (!found) {  // another node of the cluster may have served the request
+    const SeenNode queried = AskNode({.id = -1, .rest = arguments.http, .sbe = {}});
     for (const MemberAddresses& member :
-         asked.status ? asked.status->members : std::vector<MemberAddresses>()) {
-      found = ShowTracesOf(member.rest, arguments.id).value_or(false) || found;
+         queried.status ? queried.status->members : std::vector<MemberAddresses>()) {
+      found = ShowTracesAt(member.rest, arguments.id).value_or(false) || found;
     }
   }
   if (!found) {
@@ -140,12 +141,12 @@ int ShowTrace(const TraceArguments& arguments) {
 void AddTraceCommand(CLI::App& root, int& exit_code) {
   auto arguments = std::make_shared<TraceArguments>();
   CLI::App& trace = *root.add_subcommand(
-      "trace", "Show where the time of a request went that had the header X-Request-Id");
+      "trace", "Show the latency breakdown of a request that carried an X-Request-Id header");
   trace.add_option("ID", arguments->id, "The value of that header")->required();
   trace
       .add_option("--http", arguments->http,
-                  "HTTP address:port of the edge or exchange that was asked, or of any node of the "
-                  "cluster")
+                  "HTTP address:port of the edge or exchange that received the request, or of any "
+                  "node of the cluster")
       ->capture_default_str();
   trace.callback([arguments, &exit_code] { exit_code = ShowTrace(*arguments); });
 }

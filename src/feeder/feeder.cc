@@ -60,12 +60,12 @@ class Feed {
       const auto price =
           source_->NewestUntil(clock_.MonotonicNs() + options_.interval_ms * kNsPerMs);
       if (!price) {
-        Tell(price.error().message());
+        ReportStatus(price.error().message());
         if (price.error().code() == StatusCode::kNotFound) {
           return;
         }
       } else if (*price) {
-        Tell(Post(**price));
+        ReportStatus(Post(**price));
       }
     }
   }
@@ -73,10 +73,10 @@ class Feed {
   [[nodiscard]] std::uint64_t accepted() const { return accepted_; }
 
  private:
-  // Returns how it went, in words.
+  // Returns the outcome as a status line.
   std::string Post(const VenuePrice& price) {
     const std::int64_t now_ns = clock_.WallNs();
-    // Numbers must grow, also over restarts.
+    // Sequence numbers must increase, even across restarts.
     number_ = std::max(number_ + 1, static_cast<std::uint64_t>(now_ns));
     RestParameters parameters;
     parameters.Add("symbol", ShownName(options_.symbol)).AddAmount("price", price.price);
@@ -95,7 +95,7 @@ class Feed {
         return "posts prices";
       }
       if (response && response->status / 100 == 4 && response->body.starts_with(R"({"code":)")) {
-        return "the exchange refuses: " + response->body;
+        return "the exchange rejects the price: " + response->body;
       }
       // A follower redirects, and the leader is one of the other addresses.
       failure = options_.addresses[address_] + ": " +
@@ -103,12 +103,12 @@ class Feed {
       address_ = (address_ + 1) % options_.addresses.size();
       rest_ = std::make_unique<RestClient>(options_.addresses[address_]);
     }
-    return "no address takes the price; " + failure;
+    return "no address accepts the price; " + failure;
   }
 
-  void Tell(const std::string& state) {
-    if (std::exchange(told_, state) != state) {
-      options_.tell(name_ + ": " + state);
+  void ReportStatus(const std::string& state) {
+    if (std::exchange(last_status_, state) != state) {
+      options_.on_status(name_ + ": " + state);
     }
   }
 
@@ -118,10 +118,10 @@ class Feed {
   std::unique_ptr<PriceSource> source_;
   const Clock& clock_;
   std::unique_ptr<RestClient> rest_;
-  std::size_t address_ = 0;  // of `rest_`
+  std::size_t address_ = 0;  // index of the address that `rest_` uses
   std::uint64_t number_ = 0;
   std::uint64_t accepted_ = 0;
-  std::string told_;
+  std::string last_status_;
 };
 
 }  // namespace

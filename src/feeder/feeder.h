@@ -1,8 +1,9 @@
-// Posts the prices of several sources to the index of a perpetual contract, each with its own key.
+// Posts prices from several sources to the index of a perpetual contract. Each feed has its own
+// key.
 //
-// A feed posts only what its source has said since the last time. So when a source is silent or
-// broken, its price dies in the engine, and no old price holds up the index.
-// Threads: one for each feed, while RunFeeder runs.
+// A feed posts only when its source has sent a new price. If a source is silent or broken, the
+// engine expires the feed's price, so no stale price props up the index.
+// Threads: one per feed while RunFeeder runs.
 #pragma once
 
 #include <atomic>
@@ -19,15 +20,15 @@ namespace lockstep {
 struct FeederOptions {
   std::vector<std::string> addresses;  // nodes of the contract's cluster, or edges; tried in turn
   std::string symbol;
-  // The file with apiKey and secretKey, and the source as price_source.h describes it.
+  // Per feed: the file with apiKey and secretKey, and the source (see price_source.h).
   std::vector<std::pair<std::string, std::string>> feeds;
   std::int64_t interval_ms = 500;
-  // Gets a line whenever a feed begins to post, or fails in another way than before. Any thread.
-  std::function<void(const std::string&)> tell;
+  // Receives a line when a feed starts posting or its error changes. Called from any thread.
+  std::function<void(const std::string&)> on_status;
 };
 
-// Runs until `stop` is set or all sources have ended, and returns how many prices were accepted.
-// Errors, before anything is posted: a key or a source cannot be read.
+// Runs until `stop` is set or all sources are exhausted. Returns the number of accepted prices.
+// Fails before posting anything if a key or a source cannot be read.
 [[nodiscard]] Result<std::uint64_t> RunFeeder(const FeederOptions& options,
                                               const std::atomic<bool>& stop);
 

@@ -89,9 +89,9 @@ std::int64_t JsonFields::Price(const char* name) {
 
 std::int64_t JsonFields::EpochTime(const char* name) {
   std::int64_t time_ns = 0;
-  if (const std::string_view wrong = ParseTime(Text(name), DecimalSign::kPoint, time_ns);
-      !wrong.empty()) {
-    Fail(name, wrong);
+  if (const std::string_view error = ParseTime(Text(name), DecimalSign::kPoint, time_ns);
+      !error.empty()) {
+    Fail(name, error);
   }
   return time_ns;
 }

@@ -1,9 +1,9 @@
-// The fields of a JSON object whose numbers must stay exact: a number is read from its text, and it
-// makes no difference whether it stands in quotes.
+// Reads the fields of a JSON object without losing precision. A number is parsed from its text,
+// whether or not it is quoted.
 //
 // The first error is remembered, so a caller reads all fields and then checks once.
-// Lifetime: that of the document.
-// Threads: none of its own.
+// Lifetime: the document must outlive this object.
+// Threads: not synchronised.
 #pragma once
 
 #include <rapidjson/document.h>
@@ -16,31 +16,31 @@
 
 namespace lockstep {
 
-// All numbers of the document are texts. kInvalidArgument: the text is not one complete JSON object.
+// Keeps all numbers as strings. kInvalidArgument: the text is not one complete JSON object.
 [[nodiscard]] Status ParseJsonObject(std::string_view text, rapidjson::Document& document);
 
-// The member of an object. Null: there is none, or `value` is not an object.
+// Returns null if the member is missing or `value` is not an object.
 [[nodiscard]] const rapidjson::Value* FindMember(const rapidjson::Value& value, const char* name);
 
 class JsonFields {
  public:
-  // Requires a value of a document that ParseJsonObject has read.
+  // `object` must belong to a document parsed by ParseJsonObject.
   explicit JsonFields(const rapidjson::Value& object) : object_(object) {}
 
-  // Empty: there is no such text.
+  // Returns an empty view if there is no such string field.
   [[nodiscard]] std::string_view Find(const char* name) const;
-  // Required, and not empty.
+  // The field is required and must not be empty.
   std::string_view Text(const char* name);
-  // In 1e-8. Required, and above 0.
+  // In units of 1e-8. The field is required and must be positive.
   std::int64_t Price(const char* name);
-  // The same, but 0 if the field is missing, empty or 0.
+  // Like Price, but returns 0 if the field is missing, empty or 0.
   std::int64_t PriceIfAny(const char* name);
-  // Required: since 1970, in milliseconds, or in microseconds or nanoseconds if it is that large.
+  // A required Unix time in ms, or in µs or ns if the value is large enough.
   std::int64_t EpochTime(const char* name);
-  // Required: as in RFC 3339.
+  // A required RFC 3339 timestamp.
   std::int64_t UtcTime(const char* name);
 
-  // kInvalidArgument, with the name of the first field that was wrong.
+  // kInvalidArgument names the first invalid field.
   [[nodiscard]] const Status& status() const { return status_; }
 
  private:

@@ -58,11 +58,11 @@ Status PriceFile::Begin() {
 }
 
 Result<bool> PriceFile::Next(VenuePrice& price) {
-  if (!has_begun_) {
-    if (Status begun = Begin(); !begun.ok()) {
-      return std::unexpected(std::move(begun));
+  if (!has_started_) {
+    if (Status status = Begin(); !status.ok()) {
+      return std::unexpected(std::move(status));
     }
-    has_begun_ = true;
+    has_started_ = true;
   }
   VenuePrice next = {.symbol = symbol_, .price = 0, .time_ns = 0};
   while (next.price == 0) {
@@ -101,12 +101,12 @@ Result<bool> PriceFile::NextRow(VenuePrice& price) {
                                                "' is not a time such as 2026-05-01T12:00:00Z"));
     }
     price.time_ns = *time_ns;
-  } else if (Status taken = table_.TakeTime(kTime, price.time_ns); !taken.ok()) {
-    return std::unexpected(std::move(taken));
+  } else if (Status status = table_.ReadTime(kTime, price.time_ns); !status.ok()) {
+    return std::unexpected(std::move(status));
   }
   std::int64_t units = 0;
-  if (Status taken = table_.TakeNumber(kPrice, kTextDecimals, units); !taken.ok()) {
-    return std::unexpected(std::move(taken));
+  if (Status status = table_.ReadNumber(kPrice, kTextDecimals, units); !status.ok()) {
+    return std::unexpected(std::move(status));
   }
   if (units == 0) {
     return std::unexpected(lines_->LineError("the price is 0"));

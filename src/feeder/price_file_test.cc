@@ -11,8 +11,8 @@
 namespace lockstep {
 namespace {
 
-// "PRICE@TIME" for each price of BTCUSDT, with the time in milliseconds since 2026-05-01 12:00 UTC,
-// and the error if there is one.
+// Returns "PRICE@TIME" for each BTCUSDT price, followed by the error, if any. TIME is in
+// milliseconds since 2026-05-01 12:00 UTC.
 std::string Read(std::string_view text) {
   constexpr std::int64_t kNoon = 1'777'636'800'000'000'000;
   const std::string path = testing::TempDir() + "prices-" + std::to_string(getpid());
@@ -44,7 +44,7 @@ std::string Read(std::string_view text) {
   return all;
 }
 
-TEST(PriceFile, ReadsTablesAsProgramsSaveThem) {
+TEST(PriceFile, ReadsCommonTableFormats) {
   constexpr std::string_view kBoth = "6000050000000@0 6000100000000@1500 ";
   EXPECT_EQ(Read("time,price\n1777636800000,60000.5\n1777636801500,60001\n"), kBoth);
   EXPECT_EQ(Read("1777636800000,60000.5\n1777636801500,60001"), kBoth);
@@ -58,7 +58,7 @@ TEST(PriceFile, ReadsTablesAsProgramsSaveThem) {
   EXPECT_EQ(Read("time,price\n"), "");
 }
 
-TEST(PriceFile, LeavesOtherSymbolsOut) {
+TEST(PriceFile, SkipsOtherSymbols) {
   EXPECT_EQ(Read("symbol,time,price\nETHUSDT,1777636800000,3000\nbtcusdt,1777636800000,60000\n"
                  "ETHUSDT,1777636800001,3000\n"),
             "6000000000000@0 ");
@@ -78,7 +78,7 @@ TEST(PriceFile, ReadsJsonLines) {
             "FILE:1: '{\"time\":17776368' is not a complete JSON object");
 }
 
-TEST(PriceFile, NamesTheLineThatIsWrong) {
+TEST(PriceFile, ErrorNamesTheInvalidLine) {
   const auto second = [](std::string_view row) {
     return Read("time,price\n1777636800000,1\n" + std::string(row) + "\n");
   };
@@ -94,7 +94,7 @@ TEST(PriceFile, NamesTheLineThatIsWrong) {
   EXPECT_TRUE(second("1777636800000,1,2").contains("FILE:3: the row has 3 columns"));
 }
 
-TEST(PriceFile, NamesAFileThatIsNotThere) {
+TEST(PriceFile, ErrorNamesAMissingFile) {
   EXPECT_TRUE(PriceFile::Open("/nowhere/prices.csv", "BTCUSDT")
                   .error()
                   .message()

@@ -20,10 +20,10 @@ namespace lockstep {
 namespace {
 
 constexpr std::string_view kFileScheme = "file:";
-// OKX closes a connection that is quiet for so long. With the others, it is probably broken.
-constexpr std::int64_t kLongestSilenceNs = 30 * kNsPerSecond;
-// Venues limit how often an address may connect: Binance to 300 times in 5 minutes.
-constexpr std::int64_t kConnectAgainNs = 3 * kNsPerSecond;
+// OKX closes a connection after this much silence. At other venues it suggests a dead connection.
+constexpr std::int64_t kMaxSilenceNs = 30 * kNsPerSecond;
+// Venues rate-limit connections per address: Binance allows 300 in 5 minutes.
+constexpr std::int64_t kReconnectDelayNs = 3 * kNsPerSecond;
 
 // In path and request, % stands for the symbol.
 struct VenueRow {
@@ -58,8 +58,8 @@ std::string InCase(std::string_view text, bool is_lower) {
 
 std::string WithSymbol(std::string_view pattern, std::string_view symbol) {
   std::string text(pattern);
-  const std::size_t place = text.find('%');
-  return place == std::string::npos ? text : text.replace(place, 1, symbol);
+  const std::size_t at = text.find('%');
+  return at == std::string::npos ? text : text.replace(at, 1, symbol);
 }
 
 void SleepUntil(const Clock& clock, std::int64_t end_ns) {
@@ -88,8 +88,8 @@ class VenueSource final : public PriceSource {
 
  private:
   Status Connect() {
-    heard_ns_ = clock_.MonotonicNs();
-    connect_ns_ = heard_ns_ + kConnectAgainNs;
+    last_message_ns_ = clock_.MonotonicNs();
+    connect_ns_ = last_message_ns_ + kReconnectDelayNs;
     auto stream = StreamClient::Open(subscription_.address, subscription_.path);
     if (!stream) {
       return stream.error();
@@ -106,11 +106,11 @@ class VenueSource final : public PriceSource {
       if (message.error().code() != StatusCode::kUnavailable) {
         return message.error();
       }
-      return now_ns - heard_ns_ < kLongestSilenceNs
+      return now_ns - last_message_ns_ < kMaxSilenceNs
                  ? Status::Ok()
                  : Status(StatusCode::kUnavailable, "the venue has sent nothing for 30 s");
     }
-    heard_ns_ = now_ns;
+    last_message_ns_ = now_ns;
     auto prices = ReadVenueMessage(subscription_.venue, *message);
     if (!prices) {
       return prices.error();
@@ -124,8 +124,8 @@ class VenueSource final : public PriceSource {
   const Subscription subscription_;
   const Clock& clock_;
   std::unique_ptr<StreamClient> stream_;
-  std::int64_t connect_ns_ = 0;  // not before
-  std::int64_t heard_ns_ = 0;
+  std::int64_t connect_ns_ = 0;  // earliest time of the next connection attempt
+  std::int64_t last_message_ns_ = 0;
 };
 
 class FileSource final : public PriceSource {
@@ -136,7 +136,7 @@ class FileSource final : public PriceSource {
   };
 
   FileSource(std::vector<Row> rows, const Clock& clock)
-      : rows_(std::move(rows)), clock_(clock), began_ns_(clock.MonotonicNs()) {}
+      : rows_(std::move(rows)), clock_(clock), started_ns_(clock.MonotonicNs()) {}
 
   Result<std::optional<VenuePrice>> NewestUntil(std::int64_t end_ns) override {
     if (next_ == rows_.size()) {
@@ -144,7 +144,7 @@ class FileSource final : public PriceSource {
     }
     SleepUntil(clock_, end_ns);
     while (next_ < rows_.size() && rows_[next_].time_ns - rows_.front().time_ns <=
-                                       std::max<std::int64_t>(end_ns - began_ns_, 0)) {
+                                       std::max<std::int64_t>(end_ns - started_ns_, 0)) {
       ++next_;
     }
     return VenuePrice{.symbol = {}, .price = rows_[next_ - 1].price, .time_ns = 0};
@@ -153,7 +153,7 @@ class FileSource final : public PriceSource {
  private:
   const std::vector<Row> rows_;
   const Clock& clock_;
-  const std::int64_t began_ns_;
+  const std::int64_t started_ns_;
   std::size_t next_ = 0;
 };
 
@@ -197,10 +197,10 @@ Result<Subscription> ParseSubscription(std::string_view source) {
   const std::string_view rest = source.substr(colon + 1);
   const std::size_t at = rest.find('@');
   const std::string symbol = InCase(rest.substr(0, at), row->has_lower_symbols);
-  const auto is_of_symbol = [](unsigned char letter) {
+  const auto is_symbol_char = [](unsigned char letter) {
     return std::isalnum(letter) != 0 || letter == '-' || letter == '/' || letter == '_';
   };
-  if (symbol.empty() || !std::ranges::all_of(symbol, is_of_symbol)) {
+  if (symbol.empty() || !std::ranges::all_of(symbol, is_symbol_char)) {
     return Error(StatusCode::kInvalidArgument,
                  fmt::format("'{}': a symbol has letters, digits, '-', '/' and '_'", source));
   }

@@ -1,7 +1,7 @@
 // Where a feed gets its prices: the public WebSocket of a venue, or a file.
 //
-// A source is written as VENUE:SYMBOL, VENUE:SYMBOL@ADDRESS or file:PATH. The symbol is as the venue
-// writes it. A Lockstep exchange speaks Binance's dialect: binance:BTCUSDT@127.0.0.1:8080.
+// A source is written as VENUE:SYMBOL, VENUE:SYMBOL@ADDRESS or file:PATH, with the venue's own
+// symbol name. A Lockstep exchange serves the Binance API: binance:BTCUSDT@127.0.0.1:8080.
 //
 // Threads: one at a time.
 #pragma once
@@ -19,30 +19,30 @@
 
 namespace lockstep {
 
-// How to ask a venue for the prices of a symbol.
+// How to subscribe to a symbol's prices at a venue.
 struct Subscription {
   Venue venue = Venue::kBinance;
   std::string address;
   std::string path;
-  std::string request;  // the first message; empty: the path says all
+  std::string request;  // the first message to send; empty if the path is enough
 };
 
-// kInvalidArgument: names what is wrong, and the venues.
+// kInvalidArgument describes the problem and lists the venues.
 [[nodiscard]] Result<Subscription> ParseSubscription(std::string_view source);
 
 class PriceSource {
  public:
   virtual ~PriceSource() = default;
 
-  // Waits until this time of the monotonic clock, and returns the newest price that came meanwhile.
-  // After an error the next call tries again. kNotFound: the file is at its end.
+  // Waits until `end_ns` on the monotonic clock, and returns the latest price received in that
+  // time. After an error, the next call retries. kNotFound: end of file.
   [[nodiscard]] virtual Result<std::optional<VenuePrice>> NewestUntil(std::int64_t end_ns) = 0;
 };
 
-// Connects to nobody yet. A file is read as a whole, with its rows of `symbol`; it is played from
-// now on at the pace of its times, and each price holds until the next one.
-// Errors: those of ParseSubscription and of PriceFile; kInvalidArgument if a file has no price, or
-// if its times go back.
+// Does not connect yet. For a file, loads all rows of `symbol` and starts replaying them at their
+// recorded pace; each price holds until the next one.
+// Errors: see ParseSubscription and PriceFile. kInvalidArgument if a file has no prices, or if its
+// timestamps go backwards.
 // Lifetime: `clock` outlives the source.
 [[nodiscard]] Result<std::unique_ptr<PriceSource>> OpenPriceSource(std::string_view source,
                                                                    std::string_view symbol,

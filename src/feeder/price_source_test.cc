@@ -8,7 +8,7 @@
 namespace lockstep {
 namespace {
 
-TEST(PriceSource, ASymbolIsWrittenAsItsVenueWantsIt) {
+TEST(PriceSource, ConvertsTheSymbolToTheVenuesCase) {
   const auto binance = ParseSubscription("Binance:BTCUSDT@127.0.0.1:8080");
   ASSERT_TRUE(binance);
   EXPECT_EQ(binance->address, "127.0.0.1:8080");
@@ -21,7 +21,7 @@ TEST(PriceSource, ASymbolIsWrittenAsItsVenueWantsIt) {
             R"({"op":"subscribe","args":[{"channel":"tickers","instId":"BTC-USDT"}]})");
 }
 
-TEST(PriceSource, WhatIsNoSourceIsRefusedWithTheCause) {
+TEST(PriceSource, RejectsAnInvalidSourceWithTheReason) {
   const auto cause = [](std::string_view source) {
     const auto parsed = ParseSubscription(source);
     return parsed ? "none" : parsed.error().message();

@@ -15,12 +15,12 @@ constexpr int kMinutes = 60;
 constexpr int kSeconds = 60;
 constexpr std::size_t kDecimals = 9;
 
-// Reads a time from its beginning to its end. A piece that is not there makes it invalid.
-class Pieces {
+// Scans a timestamp from left to right. A missing part makes the whole scan invalid.
+class TimeScanner {
  public:
-  explicit Pieces(std::string_view text) : text_(text) {}
+  explicit TimeScanner(std::string_view text) : text_(text) {}
 
-  // A number of exactly so many digits, which is below `end`.
+  // Reads a number with exactly `digits` digits, which must be less than `end`.
   int Number(std::size_t digits, int end) {
     int value = 0;
     for (std::size_t i = 0; i < digits; ++i) {
@@ -29,7 +29,7 @@ class Pieces {
     is_valid_ = is_valid_ && value < end;
     return value;
   }
-  // True: the text went on with one of these characters.
+  // Consumes the next character and returns true if it is one of `any_of`.
   bool Skip(std::string_view any_of) {
     if (text_.empty() || !any_of.contains(text_.front())) {
       return false;
@@ -38,7 +38,7 @@ class Pieces {
     return true;
   }
   void Require(std::string_view any_of) { is_valid_ = Skip(any_of) && is_valid_; }
-  // What follows a decimal point, in nanoseconds.
+  // Reads the digits after the decimal point, as nanoseconds.
   std::int64_t Fraction() {
     std::int64_t value = Digit();
     std::size_t digits = 1;
@@ -73,31 +73,31 @@ class Pieces {
 }  // namespace
 
 std::optional<std::int64_t> ParseUtcTime(std::string_view text) {
-  Pieces pieces(text);
-  const std::chrono::year year(pieces.Number(4, kLastYear + 1));
-  pieces.Require("-");
-  const std::chrono::month month(static_cast<unsigned>(pieces.Number(2, 100)));
-  pieces.Require("-");
-  const std::chrono::day day(static_cast<unsigned>(pieces.Number(2, 100)));
-  pieces.Require("Tt ");
-  const int hours = pieces.Number(2, kHours);
-  pieces.Require(":");
-  const int minutes = pieces.Number(2, kMinutes);
-  pieces.Require(":");
-  const int seconds = pieces.Number(2, kSeconds);
-  const std::int64_t fraction_ns = pieces.Skip(".") ? pieces.Fraction() : 0;
+  TimeScanner scanner(text);
+  const std::chrono::year year(scanner.Number(4, kLastYear + 1));
+  scanner.Require("-");
+  const std::chrono::month month(static_cast<unsigned>(scanner.Number(2, 100)));
+  scanner.Require("-");
+  const std::chrono::day day(static_cast<unsigned>(scanner.Number(2, 100)));
+  scanner.Require("Tt ");
+  const int hours = scanner.Number(2, kHours);
+  scanner.Require(":");
+  const int minutes = scanner.Number(2, kMinutes);
+  scanner.Require(":");
+  const int seconds = scanner.Number(2, kSeconds);
+  const std::int64_t fraction_ns = scanner.Skip(".") ? scanner.Fraction() : 0;
   int offset_minutes = 0;
-  if (!pieces.Skip("Zz")) {
-    const bool is_behind = pieces.Skip("-");
-    if (is_behind || pieces.Skip("+")) {
-      const int offset_hours = pieces.Number(2, kHours);
-      pieces.Require(":");
+  if (!scanner.Skip("Zz")) {
+    const bool is_behind = scanner.Skip("-");
+    if (is_behind || scanner.Skip("+")) {
+      const int offset_hours = scanner.Number(2, kHours);
+      scanner.Require(":");
       offset_minutes =
-          (offset_hours * kMinutes + pieces.Number(2, kMinutes)) * (is_behind ? -1 : 1);
+          (offset_hours * kMinutes + scanner.Number(2, kMinutes)) * (is_behind ? -1 : 1);
     }
   }
   const std::chrono::year_month_day date(year, month, day);
-  if (!pieces.IsValidEnd() || !date.ok() || year < std::chrono::year(kFirstYear)) {
+  if (!scanner.IsValidEnd() || !date.ok() || year < std::chrono::year(kFirstYear)) {
     return std::nullopt;
   }
   const std::int64_t days = std::chrono::sys_days(date).time_since_epoch().count();

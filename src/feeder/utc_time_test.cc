@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::int64_t kNoon = 1'777'636'800'000'000'000;  // 2026-05-01 12:00 UTC
 
-TEST(UtcTime, ReadsTheFormsOfRfc3339) {
+TEST(UtcTime, ParsesRfc3339Variants) {
   EXPECT_EQ(ParseUtcTime("1970-01-01T00:00:00Z"), 0);
   EXPECT_EQ(ParseUtcTime("2026-05-01T12:00:00Z"), kNoon);
   EXPECT_EQ(ParseUtcTime("2026-05-01 12:00:00"), kNoon);
@@ -22,7 +22,7 @@ TEST(UtcTime, ReadsTheFormsOfRfc3339) {
   EXPECT_EQ(ParseUtcTime("2261-12-31T23:59:59.999999999Z"), 9'214'646'399'999'999'999);
 }
 
-TEST(UtcTime, RefusesAllOtherTexts) {
+TEST(UtcTime, RejectsInvalidTimestamps) {
   for (const char* const text : {"",
                                  "2026",
                                  "2026-05-01",

@@ -13,13 +13,13 @@ namespace {
 
 using Prices = std::vector<VenuePrice>;
 
-// 0: there is neither.
-std::int64_t MiddleOrLast(std::int64_t bid, std::int64_t ask, std::int64_t last) {
+// Returns 0 if there is neither a mid nor a last price.
+std::int64_t MidOrLast(std::int64_t bid, std::int64_t ask, std::int64_t last) {
   return bid > 0 && bid <= ask ? bid + (ask - bid) / 2 : last;
 }
 
-Result<Prices> One(const JsonFields& fields, std::string_view symbol, std::int64_t price,
-                   std::int64_t time_ns) {
+Result<Prices> SinglePrice(const JsonFields& fields, std::string_view symbol, std::int64_t price,
+                           std::int64_t time_ns) {
   if (!fields.status().ok()) {
     return std::unexpected(fields.status());
   }
@@ -30,20 +30,20 @@ Result<Prices> One(const JsonFields& fields, std::string_view symbol, std::int64
   return prices;
 }
 
-Result<Prices> Refused(std::string_view reason) {
+Result<Prices> VenueError(std::string_view reason) {
   return Error(StatusCode::kUnavailable, "the venue reports '" + ShownText(reason) + "'");
 }
 
-// Reads each object of the message's list `data`.
+// Reads each object in the message's `data` array.
 template <class Read>
-Result<Prices> Each(const rapidjson::Value& message, const Read& read) {
+Result<Prices> ReadEach(const rapidjson::Value& message, const Read& read) {
   const rapidjson::Value* const list = FindMember(message, "data");
   if (list == nullptr || !list->IsArray()) {
     return Error(StatusCode::kInvalidArgument, "the message has no list 'data'");
   }
   Prices all;
-  for (const rapidjson::Value& one : list->GetArray()) {
-    Result<Prices> prices = read(JsonFields(one));
+  for (const rapidjson::Value& item : list->GetArray()) {
+    Result<Prices> prices = read(JsonFields(item));
     if (!prices) {
       return prices;
     }
@@ -58,13 +58,13 @@ Result<Prices> Each(const rapidjson::Value& message, const Read& read) {
 
 Result<Prices> ReadBinance(const rapidjson::Value& message) {
   if (const rapidjson::Value* const error = FindMember(message, "error"); error != nullptr) {
-    return Refused(JsonFields(*error).Find("msg"));
+    return VenueError(JsonFields(*error).Find("msg"));
   }
-  // Several streams over one connection: {"stream":"btcusdt@trade","data":{…}}.
+  // A combined stream wraps its events: {"stream":"btcusdt@trade","data":{…}}.
   const rapidjson::Value* const data = FindMember(message, "data");
   JsonFields fields(data != nullptr ? *data : message);
   if (!fields.Find("msg").empty()) {
-    return Refused(fields.Find("msg"));
+    return VenueError(fields.Find("msg"));
   }
   const std::string_view event = fields.Find("e");
   if (event == "trade" || event == "aggTrade") {
@@ -74,15 +74,15 @@ Result<Prices> ReadBinance(const rapidjson::Value& message) {
     }
     const std::string_view symbol = fields.Text("s");
     const std::int64_t price = fields.Price("p");
-    return One(fields, symbol, price, fields.EpochTime("T"));
+    return SinglePrice(fields, symbol, price, fields.EpochTime("T"));
   }
-  // On the spot market this message has neither a name nor a time.
+  // The spot bookTicker has neither an event name nor a timestamp.
   if (event == "bookTicker" || (event.empty() && !fields.Find("u").empty())) {
     const std::string_view symbol = fields.Text("s");
     static_cast<void>(fields.Text("b"));
     static_cast<void>(fields.Text("a"));
-    const std::int64_t middle = MiddleOrLast(fields.PriceIfAny("b"), fields.PriceIfAny("a"), 0);
-    return One(fields, symbol, middle, event.empty() ? 0 : fields.EpochTime("T"));
+    const std::int64_t mid = MidOrLast(fields.PriceIfAny("b"), fields.PriceIfAny("a"), 0);
+    return SinglePrice(fields, symbol, mid, event.empty() ? 0 : fields.EpochTime("T"));
   }
   return Prices();
 }
@@ -93,16 +93,17 @@ Result<Prices> ReadCoinbase(const rapidjson::Value& message) {
   JsonFields fields(message);
   const std::string_view type = fields.Text("type");
   if (type == "error") {
-    return Refused(fields.Find("reason").empty() ? fields.Find("message") : fields.Find("reason"));
+    return VenueError(fields.Find("reason").empty() ? fields.Find("message")
+                                                    : fields.Find("reason"));
   }
   if (type != "ticker") {
-    return One(fields, {}, 0, 0);
+    return SinglePrice(fields, {}, 0, 0);
   }
   const std::string_view symbol = fields.Text("product_id");
   const std::int64_t last = fields.Price("price");
   const std::int64_t price =
-      MiddleOrLast(fields.PriceIfAny("best_bid"), fields.PriceIfAny("best_ask"), last);
-  return One(fields, symbol, price, fields.UtcTime("time"));
+      MidOrLast(fields.PriceIfAny("best_bid"), fields.PriceIfAny("best_ask"), last);
+  return SinglePrice(fields, symbol, price, fields.UtcTime("time"));
 }
 
 // ---- Kraken ----
@@ -110,18 +111,18 @@ Result<Prices> ReadCoinbase(const rapidjson::Value& message) {
 Result<Prices> ReadKraken(const rapidjson::Value& message) {
   const JsonFields head(message);
   if (!head.Find("error").empty()) {
-    return Refused(head.Find("error"));
+    return VenueError(head.Find("error"));
   }
   if (head.Find("channel") != "ticker") {
     return Prices();
   }
-  return Each(message, [](JsonFields fields) {
+  return ReadEach(message, [](JsonFields fields) {
     const std::string_view symbol = fields.Text("symbol");
     const std::int64_t price =
-        MiddleOrLast(fields.PriceIfAny("bid"), fields.PriceIfAny("ask"), fields.PriceIfAny("last"));
-    // Older messages have no time.
+        MidOrLast(fields.PriceIfAny("bid"), fields.PriceIfAny("ask"), fields.PriceIfAny("last"));
+    // Older messages have no timestamp.
     const bool has_time = !fields.Find("timestamp").empty();
-    return One(fields, symbol, price, has_time ? fields.UtcTime("timestamp") : 0);
+    return SinglePrice(fields, symbol, price, has_time ? fields.UtcTime("timestamp") : 0);
   });
 }
 
@@ -134,7 +135,7 @@ Result<Prices> ReadBitstamp(const rapidjson::Value& message) {
   const std::string_view channel = head.Find("channel");
   const rapidjson::Value* const data = FindMember(message, "data");
   if (event == "bts:error") {
-    return Refused(data != nullptr ? JsonFields(*data).Find("message") : std::string_view());
+    return VenueError(data != nullptr ? JsonFields(*data).Find("message") : std::string_view());
   }
   if (event != "trade" || !channel.starts_with(kChannel)) {
     return Prices();
@@ -143,9 +144,10 @@ Result<Prices> ReadBitstamp(const rapidjson::Value& message) {
     return Error(StatusCode::kInvalidArgument, "the message has no data");
   }
   JsonFields fields(*data);
-  // `price` is the same as a number, which may be rounded.
+  // `price` holds the same value as a JSON number, which may be rounded.
   const std::int64_t price = fields.Price(fields.Find("price_str").empty() ? "price" : "price_str");
-  return One(fields, channel.substr(kChannel.size()), price, fields.EpochTime("microtimestamp"));
+  return SinglePrice(fields, channel.substr(kChannel.size()), price,
+                     fields.EpochTime("microtimestamp"));
 }
 
 // ---- OKX ----
@@ -153,25 +155,25 @@ Result<Prices> ReadBitstamp(const rapidjson::Value& message) {
 Result<Prices> ReadOkx(const rapidjson::Value& message) {
   const JsonFields head(message);
   if (head.Find("event") == "error") {
-    return Refused(head.Find("msg"));
+    return VenueError(head.Find("msg"));
   }
   const rapidjson::Value* const subscription = FindMember(message, "arg");
   if (!head.Find("event").empty() || subscription == nullptr ||
       JsonFields(*subscription).Find("channel") != "tickers") {
     return Prices();
   }
-  return Each(message, [](JsonFields fields) {
+  return ReadEach(message, [](JsonFields fields) {
     const std::string_view symbol = fields.Text("instId");
-    const std::int64_t price = MiddleOrLast(fields.PriceIfAny("bidPx"), fields.PriceIfAny("askPx"),
-                                            fields.PriceIfAny("last"));
-    return One(fields, symbol, price, fields.EpochTime("ts"));
+    const std::int64_t price = MidOrLast(fields.PriceIfAny("bidPx"), fields.PriceIfAny("askPx"),
+                                         fields.PriceIfAny("last"));
+    return SinglePrice(fields, symbol, price, fields.EpochTime("ts"));
   });
 }
 
 }  // namespace
 
 Result<Prices> ReadVenueMessage(Venue venue, std::string_view text) {
-  // OKX answers a ping outside of JSON.
+  // OKX replies to a ping in plain text, not JSON.
   if (venue == Venue::kOkx && text == "pong") {
     return Prices();
   }

@@ -1,4 +1,4 @@
-// Reads public WebSocket messages of other venues.
+// Parses other venues' public WebSocket messages.
 //
 // | venue    | messages                     | as documented in                                        |
 // |----------|------------------------------|---------------------------------------------------------|
@@ -8,8 +8,8 @@
 // | Bitstamp | live_trades                  | "Websocket API v2"                                      |
 // | OKX      | tickers                      | "WS / Tickers channel" of the API guide, v5             |
 //
-// The price is the middle of best bid and best ask if the message has both, cut to 1e-8. Otherwise,
-// or while they cross, it is the last trade.
+// The price is the mid of the best bid and ask, truncated to 1e-8. If the message lacks either side
+// or the book is crossed, the price is the last trade.
 //
 // Threads: any.
 #pragma once
@@ -25,12 +25,11 @@ namespace lockstep {
 
 enum class Venue : std::uint8_t { kBinance, kCoinbase, kKraken, kBitstamp, kOkx };
 
-// All prices of a message, in its order. Empty: it has none, as heartbeats and answers to a
-// subscription. Messages of Binance's futures are read too, but takeovers by its insurance fund are
-// not trades.
+// Returns the message's prices in order; none for a heartbeat or a subscription response. Also
+// reads Binance futures messages, but does not count insurance fund takeovers as trades.
 //
-// kInvalidArgument: the text is not complete, or a field is missing or wrong; the message names it.
-// kUnavailable: the venue reports an error, such as an unknown symbol; the message has its words.
+// kInvalidArgument: the text is truncated, or the named field is missing or invalid.
+// kUnavailable: the venue reports an error, such as an unknown symbol; the status quotes it.
 [[nodiscard]] Result<std::vector<VenuePrice>> ReadVenueMessage(Venue venue, std::string_view text);
 
 }  // namespace lockstep

@@ -32,7 +32,7 @@ TEST(VenueMessages, Binance) {
   EXPECT_EQ(read(R"({"e":"aggTrade","E":1777636800124000,"s":"ETHUSDT","a":7,"p":"3000.01",
                      "q":"0.5","f":1,"l":2,"T":1777636800123456,"m":true,"M":true})"),
             "ETHUSDT 300001000000 1777636800123456000");
-  // The spot market's best prices have no time.
+  // The spot bookTicker has no timestamp.
   EXPECT_EQ(
       read(R"({"u":9,"s":"BTCUSDT","b":"60000.10000000","B":"1","a":"60000.20000000","A":"2"})"),
       "BTCUSDT 6000015000000 0");
@@ -60,7 +60,7 @@ TEST(VenueMessages, Coinbase) {
                      "best_ask_size":"1","side":"buy","time":"2026-05-01T12:00:00.123456Z",
                      "trade_id":4,"last_size":"0.1"})"),
             "BTC-USD 6000100500000 1777636800123456000");
-  // Batches have no best prices.
+  // Batched tickers have no best bid or ask.
   EXPECT_EQ(read(R"({"type":"ticker","product_id":"BTC-USD","price":"60000.00",
                      "time":"2026-05-01T12:00:00Z"})"),
             "BTC-USD 6000000000000 1777636800000000000");
@@ -89,7 +89,7 @@ TEST(VenueMessages, Kraken) {
   EXPECT_EQ(read(R"({"error":"Currency pair not supported XBT/USD","method":"subscribe",
                      "success":false})"),
             "refused: the venue reports 'Currency pair not supported XBT/USD'");
-  // One bad ticker, and none is returned.
+  // One invalid ticker fails the whole message.
   EXPECT_EQ(read(R"({"channel":"ticker","data":[{"symbol":"BTC/USD","bid":1,"ask":1,"last":1},
                      {"symbol":"X/USD","bid":1e-05,"ask":1,"last":1}]})"),
             "error: bid '1e-05' is in scientific notation: its digits may be incomplete");
@@ -120,7 +120,7 @@ TEST(VenueMessages, Okx) {
                      "instId":"BTC-USDT","last":"60000.1","lastSz":"0.1","askPx":"60000.4",
                      "askSz":"11","bidPx":"60000.2","bidSz":"5","ts":"1777636800123"}]})"),
             "BTC-USDT 6000030000000 1777636800123000000");
-  // Nobody buys.
+  // There are no bids.
   EXPECT_EQ(read(R"({"arg":{"channel":"tickers","instId":"BTC-USDT"},"data":[
                      {"instId":"BTC-USDT","last":"60000.1","askPx":"60000.4","bidPx":"",
                       "ts":"1777636800123"}]})"),
@@ -132,7 +132,7 @@ TEST(VenueMessages, Okx) {
             "refused: the venue reports 'X-Y doesn't exist.'");
 }
 
-TEST(VenueMessages, NameWhatIsWrong) {
+TEST(VenueMessages, ErrorsNameTheInvalidField) {
   const auto price = [](std::string_view text) {
     return Read(Venue::kBinance,
                 R"({"e":"trade","s":"X","T":1777636800123,"p":)" + std::string(text) + "}");

@@ -1,4 +1,4 @@
-// One price of another venue.
+// One price from another venue.
 #pragma once
 
 #include <cstdint>
@@ -7,9 +7,9 @@
 namespace lockstep {
 
 struct VenuePrice {
-  std::string symbol;    // as the venue writes it
+  std::string symbol;    // the venue's own symbol name
   std::int64_t price;    // in 1e-8 of the quote asset; from 1 to limits::kMaxAmount
-  std::int64_t time_ns;  // the venue's own time, since 1970; 0: the message has none
+  std::int64_t time_ns;  // the venue's timestamp, since 1970; 0 if the message has none
 
   friend bool operator==(const VenuePrice&, const VenuePrice&) = default;
 };

@@ -12,39 +12,39 @@
 namespace lockstep {
 namespace {
 
-constexpr double kNsPerSecondOfCore = 1e9;
+constexpr double kNsPerCoreSecond = 1e9;
 constexpr double kSecondsPerDay = 86'400;
-// Threads, pools and networks are planned for this share of their limit. The rest is for bursts,
+// The plan uses this share of each thread, pool and network. The rest is headroom for bursts,
 // snapshots and the minutes after a failure.
 constexpr double kPlannedShare = 0.7;
 
-// ---- figures from docs/benchmarks.md that one minute on one machine cannot show ----
+// ---- figures from docs/benchmarks.md that a one-minute run on one machine cannot measure ----
 
-// "three members without gateways": 0.6 million orders a second on two cores, for each member.
+// Per member. From "three members without gateways": 0.6 million orders a second on two cores.
 constexpr double kConsensusNs = 1'100;
-// It is spread over three threads: media driver, consensus, engine.
+// That cost is spread over three threads: media driver, consensus, engine.
 constexpr double kConsensusThreads = 3;
-// A snapshot of a million resting orders has 208 MB. A node keeps two.
-constexpr double kSnapshotBytesOfOrder = 208;
+// A snapshot of a million resting orders takes 208 MB. A node keeps two snapshots.
+constexpr double kSnapshotBytesPerOrder = 208;
 constexpr double kSnapshots = 2;
-constexpr double kBytesOfConnection = 1'536;
-// What an order in a perpetual contract costs the engine more, if it trades.
+constexpr double kBytesPerConnection = 1'536;
+// Extra engine time for a perpetual contract order that trades.
 constexpr double kContractOrderNs = 2'000;
-// Of a holding in a snapshot, with its stake and its wallet (engine/perpetual/risk/risk_snapshot.h).
-constexpr double kSnapshotBytesOfPosition = 152;
-// A crash is planned for: it liquidates half of all holdings within a minute. Each costs as much as an
-// order.
+// Includes the position's contract account and wallet (engine/perpetual/risk/risk_snapshot.h).
+constexpr double kSnapshotBytesPerPosition = 152;
+// The plan covers a market crash that liquidates half of all positions within a minute. Each
+// liquidation costs as much as an order.
 constexpr double kLiquidatedPerSecond = 0.5 / 60;
-// Each funding adds one row of history for each holding. Such a row is counted as an order.
+// Each funding payment adds one history row per position, which counts as an order.
 constexpr double kFundingsPerDay = 3;
 
-// Of a key in a gateway's memory (src/auth/key_table.h).
-constexpr double kBytesOfKey = 200;
-// For how long the results of requests over REST are remembered (limits::kRequestMemoryNs).
+// Gateway memory per API key (src/auth/key_table.h).
+constexpr double kBytesPerKey = 200;
+// How long the engine remembers the result of a REST request (limits::kRequestMemoryNs).
 constexpr double kRequestSeconds = 120;
-// In how many symbols an account has had orders, on average: as the default sizes of the pools.
-constexpr double kSymbolsOfAccount = 4;
-// While a snapshot is written, memory that changes exists twice.
+// Average number of symbols in which an account has had orders; matches the default pool sizes.
+constexpr double kSymbolsPerAccount = 4;
+// Pages that change while a snapshot is being written are copied.
 constexpr double kSnapshotMemory = 1.25;
 constexpr double kNetworkBits = 10e9;
 constexpr double kMaxGatewayLoops = 16;
@@ -53,35 +53,35 @@ constexpr double kReadTwice = 2;
 
 double LargestPool(Pool pool) { return SizeOf(kLargestPools, pool); }
 
-// The average of REST and the binary protocol.
-double Mixed(const MachineFigures& figures, const WantedLoad& load,
+// The weighted average of REST and the binary protocol.
+double Mixed(const MachineFigures& figures, const TargetLoad& load,
              std::int64_t OrderFigures::* field) {
   const double rest = load.rest_percent / 100;
   return rest * static_cast<double>(figures.rest.*field) +
          (1 - rest) * static_cast<double>(figures.sbe.*field);
 }
 
-// The busiest thread of a cluster's leader, in ns for one order.
+// The busiest thread on a cluster's leader, and its time per order.
 struct BusiestThread {
   const char* name;
   double ns;
 };
 
-// `more_engine_ns`: beyond what an order of a spot market costs.
-BusiestThread FindBusiestThread(const MachineFigures& figures, const WantedLoad& load,
-                                double more_engine_ns = 0) {
+// `extra_engine_ns`: engine time beyond the cost of a spot order.
+BusiestThread FindBusiestThread(const MachineFigures& figures, const TargetLoad& load,
+                                double extra_engine_ns = 0) {
   const double rest = load.rest_percent / 100;
   const double consensus = load.failures == 0 ? 0 : kConsensusNs / kConsensusThreads;
   const std::vector<BusiestThread> threads = {
-      {.name = "the engine's thread",
-       .ns = Mixed(figures, load, &OrderFigures::engine_ns) + consensus + more_engine_ns},
-      {.name = "the sequencer's thread",
+      {.name = "the engine thread",
+       .ns = Mixed(figures, load, &OrderFigures::engine_ns) + consensus + extra_engine_ns},
+      {.name = "the sequencer thread",
        .ns = Mixed(figures, load, &OrderFigures::sequencer_ns) + consensus},
-      {.name = "the market data's thread", .ns = Mixed(figures, load, &OrderFigures::router_ns)},
-      {.name = "the history's threads", .ns = Mixed(figures, load, &OrderFigures::history_ns)},
-      {.name = "the binary gateway's thread",
+      {.name = "the market data thread", .ns = Mixed(figures, load, &OrderFigures::router_ns)},
+      {.name = "the history threads", .ns = Mixed(figures, load, &OrderFigures::history_ns)},
+      {.name = "the binary gateway thread",
        .ns = (1 - rest) * static_cast<double>(figures.sbe.gateway_ns)},
-      {.name = "the REST gateway's threads",
+      {.name = "the REST gateway threads",
        .ns = rest * static_cast<double>(figures.rest.gateway_ns) / kMaxGatewayLoops}};
   return *std::ranges::max_element(threads, {}, &BusiestThread::ns);
 }
@@ -93,41 +93,41 @@ std::uint32_t PoolFor(Pool pool, double used, double smallest) {
       std::min(std::max(std::ceil(used / kPlannedShare), smallest), LargestPool(pool)));
 }
 
-// The load of one cluster: an equal share, or what the busiest symbol brings.
+// The load on one cluster: an equal share, or the busiest symbol's load if that is higher.
 struct ClusterLoad {
   double orders_per_second;
   double average_orders_per_second;
   double open_orders;
   double symbols;
-  double holdings = 0;  // 0: it has no perpetual contracts
+  double positions = 0;  // 0: the cluster has no perpetual contracts
 };
 
-ClusterLoad ContractLoadOf(const WantedLoad& load, double open_orders) {
+ClusterLoad FuturesClusterLoad(const TargetLoad& load, double open_orders) {
   const double orders = load.orders_per_second * load.contract_percent / 100;
-  const double holdings = load.holdings > 0 ? load.holdings : load.accounts / 10;
-  return {.orders_per_second = orders + holdings * kLiquidatedPerSecond,
+  const double positions = load.positions > 0 ? load.positions : load.accounts / 10;
+  return {.orders_per_second = orders + positions * kLiquidatedPerSecond,
           .average_orders_per_second =
-              orders * load.average_percent / 100 + holdings * kFundingsPerDay / kSecondsPerDay,
+              orders * load.average_percent / 100 + positions * kFundingsPerDay / kSecondsPerDay,
           .open_orders = open_orders,
           .symbols = load.contracts,
-          .holdings = holdings};
+          .positions = positions};
 }
 
-// They share the margin, so one cluster has them all.
-std::vector<PlannedLimit> ContractLimitsOf(const MachineFigures& figures, const WantedLoad& load,
-                                           const ClusterLoad& cluster) {
+// The contracts share margin, so they must all be in one cluster.
+std::vector<PlannedLimit> FuturesClusterLimits(const MachineFigures& figures,
+                                               const TargetLoad& load, const ClusterLoad& cluster) {
   const BusiestThread busiest = FindBusiestThread(figures, load, kContractOrderNs);
   const std::string remedy = "perpetual contracts cannot be split among clusters: ";
   return {{.what = fmt::format("{} of the futures cluster, in a crash", busiest.name),
            .remedy = remedy + "use faster cores, and `threads = \"dedicated\"`",
-           .growth = kPlannedShare * kNsPerSecondOfCore / busiest.ns / cluster.orders_per_second},
-          {.what = "the contracts and holdings of the futures cluster",
+           .growth = kPlannedShare * kNsPerCoreSecond / busiest.ns / cluster.orders_per_second},
+          {.what = "the contracts and positions of the futures cluster",
            .remedy = remedy + "run separate exchanges",
            .growth = std::min(LargestPool(Pool::kSymbols) / cluster.symbols,
-                              LargestPool(Pool::kAccountSymbols) / cluster.holdings)}};
+                              LargestPool(Pool::kAccountSymbols) / cluster.positions)}};
 }
 
-PoolSizes PoolsFor(const WantedLoad& load, const ClusterLoad& cluster) {
+PoolSizes PoolsFor(const TargetLoad& load, const ClusterLoad& cluster) {
   PoolSizes sizes = EngineLimits().Sizes();
   const auto set = [&sizes](Pool pool, double used) {
     auto& size = sizes[static_cast<std::size_t>(pool)];
@@ -138,7 +138,7 @@ PoolSizes PoolsFor(const WantedLoad& load, const ClusterLoad& cluster) {
   set(Pool::kSymbols, cluster.symbols);
   set(Pool::kOrders, cluster.open_orders);
   set(Pool::kAccountSymbols,
-      std::max(cluster.holdings, load.accounts * std::min(kSymbolsOfAccount, cluster.symbols)));
+      std::max(cluster.positions, load.accounts * std::min(kSymbolsPerAccount, cluster.symbols)));
   set(Pool::kRequests, cluster.orders_per_second * load.rest_percent / 100 * kRequestSeconds);
   return sizes;
 }
@@ -147,20 +147,20 @@ double EngineMemory(const PoolSizes& sizes, const MachineFigures& figures,
                     const ClusterLoad& cluster) {
   EngineLimits limits;
   limits.SetSizes(sizes);
-  const std::size_t of_contracts =
-      cluster.holdings > 0 ? MatchingEngine::MemoryOfContracts(limits) : 0;
-  // Open orders are measured, together with their copy in market data.
+  const std::size_t contract_bytes =
+      cluster.positions > 0 ? MatchingEngine::MemoryOfContracts(limits) : 0;
+  // The cost of open orders is measured instead, and includes their copy in market data.
   limits.max_orders = 1;
-  return static_cast<double>(MatchingEngine::MemoryWhenFull(limits) + of_contracts) +
-         cluster.open_orders * static_cast<double>(figures.memory_of_open_order);
+  return static_cast<double>(MatchingEngine::MemoryWhenFull(limits) + contract_bytes) +
+         cluster.open_orders * static_cast<double>(figures.memory_per_open_order);
 }
 
-// Without its name and number. `messages`: a second, to subscribers or edges.
-PlannedPart PlanNode(const MachineFigures& figures, const WantedLoad& load,
+// Leaves the name and count empty. `messages`: per second, to subscribers or edges.
+PlannedPart PlanNode(const MachineFigures& figures, const TargetLoad& load,
                      const ClusterLoad& cluster, double messages) {
   const double order_ns = Mixed(figures, load, &OrderFigures::all_ns) +
                           (load.failures == 0 ? 0 : kConsensusNs) +
-                          (cluster.holdings > 0 ? kContractOrderNs : 0);
+                          (cluster.positions > 0 ? kContractOrderNs : 0);
   const double to_members =
       2 * load.failures * LogBytesPerSecond(figures, cluster.orders_per_second);
   const double out_bits =
@@ -168,22 +168,22 @@ PlannedPart PlanNode(const MachineFigures& figures, const WantedLoad& load,
            to_members + messages * static_cast<double>(figures.message_bytes));
   const double in_bits =
       8 * cluster.orders_per_second * Mixed(figures, load, &OrderFigures::received_bytes);
-  const double snapshot_bytes = kSnapshotBytesOfOrder * (cluster.open_orders + load.accounts) +
-                                kSnapshotBytesOfPosition * cluster.holdings;
+  const double snapshot_bytes = kSnapshotBytesPerOrder * (cluster.open_orders + load.accounts) +
+                                kSnapshotBytesPerPosition * cluster.positions;
   return {
       .name = {},
       .count = 0,
       .cores = std::max(2.0, std::ceil((cluster.orders_per_second * order_ns +
                                         messages * static_cast<double>(figures.message_ns)) /
-                                       kNsPerSecondOfCore / kPlannedShare)),
-      .memory_bytes = kSnapshotMemory * (static_cast<double>(figures.memory_of_process) +
+                                       kNsPerCoreSecond / kPlannedShare)),
+      .memory_bytes = kSnapshotMemory * (static_cast<double>(figures.process_memory) +
                                          EngineMemory(PoolsFor(load, cluster), figures, cluster)) +
-                      load.accounts * kBytesOfKey,
-      // A day's log is kept for a member that is away.
+                      load.accounts * kBytesPerKey,
+      // A node keeps a day of log for a member that is down.
       .disk_bytes =
           (LogBytesPerSecond(figures, cluster.average_orders_per_second) * kSecondsPerDay +
            load.days * kSecondsPerDay * cluster.average_orders_per_second *
-               static_cast<double>(figures.history_bytes_of_order) +
+               static_cast<double>(figures.history_bytes_per_order) +
            kSnapshots * snapshot_bytes) /
           kPlannedShare,
       .network_bits = std::max(in_bits, out_bits)};
@@ -191,22 +191,22 @@ PlannedPart PlanNode(const MachineFigures& figures, const WantedLoad& load,
 
 }  // namespace
 
-double OrdersOfOneCluster(const MachineFigures& figures, const WantedLoad& load) {
-  return kPlannedShare * kNsPerSecondOfCore / FindBusiestThread(figures, load).ns;
+double MaxOrdersPerCluster(const MachineFigures& figures, const TargetLoad& load) {
+  return kPlannedShare * kNsPerCoreSecond / FindBusiestThread(figures, load).ns;
 }
 
 double LogBytesPerSecond(const MachineFigures& figures, double orders_per_second) {
-  // All orders that come during one sync share the next entry.
+  // All orders that arrive during one sync share the next entry.
   const double syncs_per_second =
-      kNsPerSecondOfCore / std::max(1.0, static_cast<double>(figures.sync_ns));
+      kNsPerCoreSecond / std::max(1.0, static_cast<double>(figures.sync_ns));
   const double entries = std::min(orders_per_second, syncs_per_second);
-  return orders_per_second * static_cast<double>(figures.log_bytes_of_order) +
-         entries * static_cast<double>(figures.log_bytes_of_entry);
+  return orders_per_second * static_cast<double>(figures.log_bytes_per_order) +
+         entries * static_cast<double>(figures.log_bytes_per_entry);
 }
 
-CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& load) {
+CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const TargetLoad& load) {
   CapacityPlan plan;
-  const double of_one_cluster = OrdersOfOneCluster(figures, load);
+  const double max_per_cluster = MaxOrdersPerCluster(figures, load);
   const double open_orders = load.open_orders > 0 ? load.open_orders : load.accounts / 10;
   const double contract_share = load.contracts > 0 ? load.contract_percent / 100 : 0;
   const double spot_orders = load.orders_per_second * (1 - contract_share);
@@ -214,7 +214,7 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
   const double busiest = spot_orders * load.busiest_percent / 100;
   plan.members = 2 * load.failures + 1;
   const double spot_clusters = AtLeastOne(std::max(
-      {spot_orders / of_one_cluster, load.symbols / (kPlannedShare * LargestPool(Pool::kSymbols)),
+      {spot_orders / max_per_cluster, load.symbols / (kPlannedShare * LargestPool(Pool::kSymbols)),
        spot_open_orders / (kPlannedShare * LargestPool(Pool::kOrders))}));
   plan.clusters = spot_clusters + (load.contracts > 0 ? 1 : 0);
   const double nodes = plan.clusters * plan.members;
@@ -233,7 +233,7 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
   double node_messages = messages / nodes;
   if (plan.clusters > 1 || load.subscribers / nodes > sockets) {
     edges = AtLeastOne(std::max({load.subscribers / sockets,
-                                 messages * message_ns / kNsPerSecondOfCore / kPlannedShare,
+                                 messages * message_ns / kNsPerCoreSecond / kPlannedShare,
                                  messages * message_bits / kNetworkBits / kPlannedShare})) +
             load.failures;
     const double streams =
@@ -250,14 +250,14 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
   node.count = spot_clusters * plan.members;
   plan.parts.push_back(node);
   if (load.contracts > 0) {
-    const ClusterLoad contracts = ContractLoadOf(load, open_orders * contract_share);
+    const ClusterLoad contracts = FuturesClusterLoad(load, open_orders * contract_share);
     plan.contract_pools = PoolsFor(load, contracts);
     PlannedPart other = PlanNode(figures, load, contracts, node_messages);
     other.name = "futures " + node.name;
     other.count = plan.members;
     plan.parts.push_back(other);
-    plan.limits = ContractLimitsOf(figures, load, contracts);
-    // The limits of a machine are those of the larger kind.
+    plan.limits = FuturesClusterLimits(figures, load, contracts);
+    // The machine limits apply to the larger of the two kinds of node.
     node.cores = std::max(node.cores, other.cores);
     node.memory_bytes = std::max(node.memory_bytes, other.memory_bytes);
     node.network_bits = std::max(node.network_bits, other.network_bits);
@@ -266,8 +266,8 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
     plan.parts.push_back({.name = "edge",
                           .count = edges,
                           .cores = 2,
-                          .memory_bytes = static_cast<double>(figures.memory_of_process) +
-                                          load.subscribers / edges * kBytesOfConnection,
+                          .memory_bytes = static_cast<double>(figures.process_memory) +
+                                          load.subscribers / edges * kBytesPerConnection,
                           .disk_bytes = 0,
                           .network_bits = messages / edges * message_bits});
   }
@@ -275,19 +275,19 @@ CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& l
     plan.parts.push_back({.name = "Coordinator",
                           .count = load.failures + 1.0,
                           .cores = 1,
-                          .memory_bytes = static_cast<double>(figures.memory_of_process),
+                          .memory_bytes = static_cast<double>(figures.process_memory),
                           .disk_bytes = 0,
                           .network_bits = 0});
   }
 
-  // ---- what gives out first ----
+  // ---- bottlenecks ----
   const std::vector<PlannedLimit> limits = {
       {.what = fmt::format("{} of a cluster", FindBusiestThread(figures, load).name),
        .remedy = "add a cluster, and place symbols there",
-       .growth = spot_clusters * of_one_cluster / spot_orders},
+       .growth = spot_clusters * max_per_cluster / spot_orders},
       {.what = "the market with the most orders",
        .remedy = "one market cannot be split: use faster cores, and `threads = \"dedicated\"`",
-       .growth = of_one_cluster / busiest},
+       .growth = max_per_cluster / busiest},
       {.what = "the accounts of a cluster",
        .remedy = "every cluster has an account for each user: run separate exchanges for groups of "
                  "users",

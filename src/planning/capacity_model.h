@@ -1,7 +1,7 @@
-// How many machines a load needs, and what gives out first when the load grows. docs/capacity.md
-// explains the model.
+// Estimates how many machines a load needs, and which limit it hits first as it grows.
+// docs/capacity.md explains the model.
 //
-// A pure function of the measured figures and the wanted load.
+// A pure function of the measured figures and the target load.
 #pragma once
 
 #include <cstdint>
@@ -14,35 +14,35 @@
 
 namespace lockstep {
 
-struct WantedLoad {
+struct TargetLoad {
   double accounts = 100'000;
   double orders_per_second = 10'000;  // at the peak; cancels and amends count as orders
   double symbols = 100;
-  double subscribers = 10'000;      // WebSockets with market data
-  double days = 30;                 // for which orders and trades are kept
-  int failures = 1;                 // nodes of a cluster that may fail at the same time
-  double rest_percent = 50;         // of the orders; the others use the binary protocol
-  double busiest_percent = 10;      // of the orders: those for the busiest symbol
-  double average_percent = 20;      // an average day's rate, of the peak
-  double open_orders = 0;           // 0: one for each ten accounts
-  double messages_per_second = 10;  // to each subscriber
-  double contracts = 0;             // perpetual ones, besides the symbols
-  double contract_percent = 50;     // of the orders, if there are any contracts
-  double holdings = 0;              // in all contracts; 0: one for each ten accounts
+  double subscribers = 10'000;      // market data WebSockets
+  double days = 30;                 // retention of orders and trades
+  int failures = 1;                 // simultaneous node failures that a cluster survives
+  double rest_percent = 50;         // share of orders; the rest use the binary protocol
+  double busiest_percent = 10;      // the busiest symbol's share of orders
+  double average_percent = 20;      // average daily rate, relative to the peak
+  double open_orders = 0;           // 0: one per ten accounts
+  double messages_per_second = 10;  // per subscriber
+  double contracts = 0;             // perpetual contracts, in addition to `symbols`
+  double contract_percent = 50;     // the contracts' share of orders, if there are any
+  double positions = 0;             // across all contracts; 0: one per ten accounts
 };
 
 // One kind of machine.
 struct PlannedPart {
   std::string name;
   double count = 0;
-  // Of each machine:
+  // Per machine:
   double cores = 0;
   double memory_bytes = 0;
   double disk_bytes = 0;
-  double network_bits = 0;  // a second, in the busier direction
+  double network_bits = 0;  // per second, in the busier direction
 };
 
-// Something that is full at `growth` times the wanted load. Below 1: the load is not possible.
+// A resource that runs out at `growth` times the target load. Below 1, the load does not fit.
 struct PlannedLimit {
   std::string what;
   std::string remedy;
@@ -51,23 +51,22 @@ struct PlannedLimit {
 
 struct CapacityPlan {
   double clusters = 0;
-  int members = 0;  // of each cluster
+  int members = 0;  // per cluster
   std::vector<PlannedPart> parts;
-  std::vector<PlannedLimit> limits;  // the first to be reached first; never empty
+  std::vector<PlannedLimit> limits;  // tightest first; never empty
   double log_bytes_per_day = 0;      // written by each node on an average day
   PoolSizes pools{};                 // the sizes for [engine]
-  // Those of the cluster with the perpetual contracts, which `clusters` counts. Nothing: there is none.
+  // Pool sizes for the futures cluster, if there is one. `clusters` includes that cluster.
   std::optional<PoolSizes> contract_pools;
 };
 
-// Requires figures and a load above 0.
-[[nodiscard]] CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const WantedLoad& load);
+// The figures and the load must be positive.
+[[nodiscard]] CapacityPlan MakeCapacityPlan(const MachineFigures& figures, const TargetLoad& load);
 
-// Orders a second that one cluster can take of this mix, by its busiest thread.
-[[nodiscard]] double OrdersOfOneCluster(const MachineFigures& figures, const WantedLoad& load);
+// Orders per second that one cluster sustains with this mix, as limited by its busiest thread.
+[[nodiscard]] double MaxOrdersPerCluster(const MachineFigures& figures, const TargetLoad& load);
 
-// Bytes of the log that `orders_per_second` write in a second. The fewer there are, the fewer share
-// an entry.
+// Log bytes written per second at this order rate. At lower rates, fewer orders share an entry.
 [[nodiscard]] double LogBytesPerSecond(const MachineFigures& figures, double orders_per_second);
 
 }  // namespace lockstep

@@ -21,12 +21,12 @@ const PlannedPart* Find(const CapacityPlan& plan, const std::string& name) {
   return nullptr;
 }
 
-// History's 5 µs for an order are the most of any thread: 0.7 s / 5 µs.
+// History is the slowest thread at 5 µs per order: 0.7 s / 5 µs.
 TEST(CapacityModel, TheBusiestThreadLimitsACluster) {
-  EXPECT_NEAR(OrdersOfOneCluster(RoundFigures(), {}), 140'000, 1);
+  EXPECT_NEAR(MaxOrdersPerCluster(RoundFigures(), {}), 140'000, 1);
   MachineFigures slow_engine = RoundFigures();
   slow_engine.rest.engine_ns = slow_engine.sbe.engine_ns = 7'000;
-  EXPECT_NEAR(OrdersOfOneCluster(slow_engine, {.failures = 0}), 100'000, 1);
+  EXPECT_NEAR(MaxOrdersPerCluster(slow_engine, {.failures = 0}), 100'000, 1);
 }
 
 TEST(CapacityModel, ASmallMarketNeedsOneClusterWithoutEdges) {
@@ -39,24 +39,24 @@ TEST(CapacityModel, ASmallMarketNeedsOneClusterWithoutEdges) {
   EXPECT_GT(plan.limits.front().growth, 1) << plan.limits.front().what;
 }
 
-TEST(CapacityModel, ContractsHaveOneClusterOfTheirOwn) {
+TEST(CapacityModel, ContractsGetADedicatedCluster) {
   const CapacityPlan few = MakeCapacityPlan(RoundFigures(), {.contracts = 10});
   EXPECT_EQ(few.clusters, 2);
   ASSERT_NE(Find(few, "futures node"), nullptr);
   EXPECT_EQ(Find(few, "futures node")->count, 3);
   EXPECT_NE(Find(few, "Coordinator"), nullptr);
   const CapacityPlan many =
-      MakeCapacityPlan(RoundFigures(), {.accounts = 5e6, .contracts = 10, .holdings = 30e6});
+      MakeCapacityPlan(RoundFigures(), {.accounts = 5e6, .contracts = 10, .positions = 30e6});
   EXPECT_EQ(many.clusters, 2);
   EXPECT_GE(SizeOf(many.contract_pools.value(), Pool::kAccountSymbols), 30'000'000U);
-  // A stake alone has 192 bytes.
+  // A contract account alone takes 192 bytes.
   EXPECT_GT(Find(many, "futures node")->memory_bytes - Find(many, "node")->memory_bytes,
             30e6 * 192);
 }
 
-// 5,000 orders and 250,000 liquidations a second, of the 140,000 that history takes.
-TEST(CapacityModel, ACrashLimitsTheHoldings) {
-  const CapacityPlan plan = MakeCapacityPlan(RoundFigures(), {.contracts = 10, .holdings = 30e6});
+// 5,000 orders and 250,000 liquidations a second, against the 140,000 that history can store.
+TEST(CapacityModel, AMarketCrashLimitsTheNumberOfPositions) {
+  const CapacityPlan plan = MakeCapacityPlan(RoundFigures(), {.contracts = 10, .positions = 30e6});
   const auto crash = std::ranges::find_if(
       plan.limits, [](const PlannedLimit& limit) { return limit.what.contains("in a crash"); });
   ASSERT_NE(crash, plan.limits.end());
@@ -92,22 +92,22 @@ TEST(CapacityModel, TheFirstLimitIsNamedWithARemedy) {
   }
 }
 
-// At most one entry is written for each sync of 1 ms.
-TEST(CapacityModel, OrdersThatComeTogetherShareAnEntryOfTheLog) {
+// The log writes at most one entry per 1 ms sync.
+TEST(CapacityModel, OrdersThatArriveTogetherShareALogEntry) {
   EXPECT_NEAR(LogBytesPerSecond(RoundFigures(), 100), 100 * 150, 1);
   EXPECT_NEAR(LogBytesPerSecond(RoundFigures(), 10'000), 10'000 * 100 + 1'000 * 50, 1);
 }
 
 TEST(CapacityModel, MemoryGrowsWithOpenOrdersAsMeasured) {
-  const WantedLoad few = {.open_orders = 1e6};
-  WantedLoad many = few;
+  const TargetLoad few = {.open_orders = 1e6};
+  TargetLoad many = few;
   many.open_orders = 2e6;
   const double more = MakeCapacityPlan(RoundFigures(), many).parts.front().memory_bytes -
                       MakeCapacityPlan(RoundFigures(), few).parts.front().memory_bytes;
   EXPECT_NEAR(more, 1e6 * 300 * 1.25, 1e6);
 }
 
-TEST(MachineFigures, AreTheSameAfterAFile) {
+TEST(MachineFigures, RoundTripThroughJson) {
   const std::string text = ToJson(RoundFigures());
   const auto read = ParseMachineFigures(text);
   ASSERT_TRUE(read) << read.error().message();

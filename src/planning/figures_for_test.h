@@ -1,4 +1,4 @@
-// Figures of a machine in round numbers, near those of one with two cores.
+// Machine figures in round numbers, close to those measured on a two-core machine.
 #pragma once
 
 #include <cstdint>
@@ -25,11 +25,11 @@ inline MachineFigures RoundFigures() {
           .sync_ns = 1'000'000,
           .rest = rest,
           .sbe = sbe,
-          .log_bytes_of_order = 100,
-          .log_bytes_of_entry = 50,
-          .history_bytes_of_order = 200,
-          .memory_of_process = 300 << 20U,
-          .memory_of_open_order = 300,
+          .log_bytes_per_order = 100,
+          .log_bytes_per_entry = 50,
+          .history_bytes_per_order = 200,
+          .process_memory = 300 << 20U,
+          .memory_per_open_order = 300,
           .message_ns = 4'000,
           .message_bytes = 150};
 }

@@ -13,7 +13,7 @@ namespace lockstep {
 namespace {
 
 constexpr double kSecondsPerDay = 86'400;
-// Points through which the line of the growth is laid.
+// Number of samples in the linear fit.
 constexpr double kPoints = 200;
 
 struct WatchedLimit {
@@ -34,21 +34,21 @@ constexpr WatchedLimit kLimits[] = {
      .full =
          "1 - min by (instance) (lockstep_data_disk_free_bytes / (lockstep_data_disk_size_bytes "
          "> 0))",
-     .remedy = "enlarge the disk, or move old backups away"},
+     .remedy = "enlarge the disk, or move old backups elsewhere"},
     {.name = "disk {}",
      .named_by = "mountpoint",
      .full = "max by (instance, mountpoint) (1 - node_filesystem_avail_bytes{fstype!~\"tmpfs|"
              "ramfs\"} / (node_filesystem_size_bytes > 0))",
-     .remedy = "enlarge the disk, or move old backups away"},
+     .remedy = "enlarge the disk, or move old backups elsewhere"},
     {.name = "memory",
      .named_by = "",
      .full = "1 - max by (instance) (node_memory_MemAvailable_bytes / node_memory_MemTotal_bytes)",
-     .remedy = "use a machine with more memory, or move symbols to another cluster"},
-    {.name = "processors at the day's peak",
+     .remedy = "use a machine with more memory, or migrate symbols to another cluster"},
+    {.name = "CPU at the daily peak",
      .named_by = "",
      .full = "max_over_time((1 - avg by (instance) (rate(node_cpu_seconds_total{mode=\"idle\"}"
              "[{minutes}])))[{day}:{minutes}])",
-     .remedy = "use a machine with more cores, or move symbols to another cluster"}};
+     .remedy = "use a machine with more cores, or migrate symbols to another cluster"}};
 
 std::string Filled(std::string text, const std::string& what, double seconds) {
   const std::string duration = fmt::format("{:.0f}s", std::max(1.0, seconds));
@@ -58,8 +58,8 @@ std::string Filled(std::string text, const std::string& what, double seconds) {
   return text;
 }
 
-// The place as people know it: the labels that tell one row of a limit from another.
-std::string PlaceOf(const std::map<std::string, std::string>& labels) {
+// A readable location, taken from the labels that distinguish the rows of one limit.
+std::string LocationText(const std::map<std::string, std::string>& labels) {
   const auto cluster = labels.find("cluster");
   if (cluster != labels.end()) {
     return "cluster " + cluster->second;
@@ -68,7 +68,7 @@ std::string PlaceOf(const std::map<std::string, std::string>& labels) {
   return instance == labels.end() ? std::string() : instance->second;
 }
 
-std::string NameOf(const WatchedLimit& limit, const std::map<std::string, std::string>& labels) {
+std::string LimitName(const WatchedLimit& limit, const std::map<std::string, std::string>& labels) {
   std::string name = limit.name;
   const auto label = labels.find(limit.named_by);
   if (const auto at = name.find("{}"); at != std::string::npos) {
@@ -77,26 +77,26 @@ std::string NameOf(const WatchedLimit& limit, const std::map<std::string, std::s
   return name;
 }
 
-Status AddRows(const WatchedLimit& limit, const AskPrometheus& ask, double window_s,
+Status AddRows(const WatchedLimit& limit, const PrometheusQuery& run_query, double window_s,
                std::vector<ForecastRow>& rows) {
-  // Five minutes as in the dashboard; less if the window is short.
+  // Five minutes, as in the dashboard; less if the window is short.
   std::string full = Filled(limit.full, "{minutes}", std::min(300.0, window_s / 4));
   full = Filled(std::move(full), "{day}", std::min(kSecondsPerDay, window_s / 2));
-  const auto now = ask(full);
+  const auto now = run_query(full);
   if (!now) {
     return now.error();
   }
   const auto growth =
-      ask(Filled(Filled("deriv((" + full + ")[{window}:{step}])", "{window}", window_s), "{step}",
-                 window_s / kPoints));
+      run_query(Filled(Filled("deriv((" + full + ")[{window}:{step}])", "{window}", window_s),
+                       "{step}", window_s / kPoints));
   if (!growth) {
     return growth.error();
   }
   for (const PrometheusSample& sample : *now) {
     const auto grows = std::ranges::find(*growth, sample.labels, &PrometheusSample::labels);
     const double per_day = grows == growth->end() ? 0 : grows->value * kSecondsPerDay;
-    rows.push_back({.limit = NameOf(limit, sample.labels),
-                    .where = PlaceOf(sample.labels),
+    rows.push_back({.limit = LimitName(limit, sample.labels),
+                    .where = LocationText(sample.labels),
                     .full = sample.value,
                     .growth_per_day = per_day,
                     .days_left = per_day > 0 ? std::max(0.0, 1 - sample.value) / per_day
@@ -114,10 +114,10 @@ Result<std::vector<PrometheusSample>> ParsePrometheusResponse(std::string_view j
   if (!document.HasParseError() && document.IsObject() && document.HasMember("error") &&
       document["error"].IsString()) {
     return Error(StatusCode::kIoError,
-                 std::string("Prometheus refused a query: ") + document["error"].GetString());
+                 std::string("Prometheus rejected a query: ") + document["error"].GetString());
   }
   const auto bad = [] {
-    return Error(StatusCode::kCorruption, "the answer is not one of Prometheus to a query");
+    return Error(StatusCode::kCorruption, "the response is not a Prometheus query result");
   };
   if (document.HasParseError() || !document.IsObject() || !document.HasMember("data") ||
       !document["data"].IsObject() || !document["data"].HasMember("result") ||
@@ -142,10 +142,10 @@ Result<std::vector<PrometheusSample>> ParsePrometheusResponse(std::string_view j
   return samples;
 }
 
-Result<std::vector<ForecastRow>> ForecastGrowth(const AskPrometheus& ask, double window_s) {
+Result<std::vector<ForecastRow>> ForecastGrowth(const PrometheusQuery& run_query, double window_s) {
   std::vector<ForecastRow> rows;
   for (const WatchedLimit& limit : kLimits) {
-    if (Status status = AddRows(limit, ask, window_s, rows); !status.ok()) {
+    if (Status status = AddRows(limit, run_query, window_s, rows); !status.ok()) {
       return std::unexpected(status);
     }
   }

@@ -8,7 +8,7 @@ namespace lockstep {
 namespace {
 
 template <class Figures, class Each>
-void EachOfOrder(const std::string& protocol, Figures& order, const Each& each) {
+void ForEachOrderFigure(const std::string& protocol, Figures& order, const Each& each) {
   each(protocol + "MostPerSecond", order.max_per_second);
   each(protocol + "GatewayNs", order.gateway_ns);
   each(protocol + "SequencerNs", order.sequencer_ns);
@@ -20,19 +20,19 @@ void EachOfOrder(const std::string& protocol, Figures& order, const Each& each) 
   each(protocol + "SentBytes", order.sent_bytes);
 }
 
-// Calls each(name, field). One list for writing and reading.
+// Calls each(name, field) for every figure, so that the writer and the parser share one list.
 template <class Figures, class Each>
-void EachFigure(Figures& figures, const Each& each) {
+void ForEachFigure(Figures& figures, const Each& each) {
   each("cores", figures.cores);
   each("memoryBytes", figures.memory_bytes);
   each("syncNs", figures.sync_ns);
-  EachOfOrder("rest", figures.rest, each);
-  EachOfOrder("sbe", figures.sbe, each);
-  each("logBytesOfOrder", figures.log_bytes_of_order);
-  each("logBytesOfEntry", figures.log_bytes_of_entry);
-  each("historyBytesOfOrder", figures.history_bytes_of_order);
-  each("memoryOfProcess", figures.memory_of_process);
-  each("memoryOfOpenOrder", figures.memory_of_open_order);
+  ForEachOrderFigure("rest", figures.rest, each);
+  ForEachOrderFigure("sbe", figures.sbe, each);
+  each("logBytesOfOrder", figures.log_bytes_per_order);
+  each("logBytesOfEntry", figures.log_bytes_per_entry);
+  each("historyBytesOfOrder", figures.history_bytes_per_order);
+  each("memoryOfProcess", figures.process_memory);
+  each("memoryOfOpenOrder", figures.memory_per_open_order);
   each("messageNs", figures.message_ns);
   each("messageBytes", figures.message_bytes);
 }
@@ -41,7 +41,7 @@ void EachFigure(Figures& figures, const Each& each) {
 
 std::string ToJson(const MachineFigures& figures) {
   std::string text;
-  EachFigure(figures, [&](const std::string& name, std::int64_t value) {
+  ForEachFigure(figures, [&](const std::string& name, std::int64_t value) {
     text += fmt::format("{}\"{}\":{}", text.empty() ? "{" : ",", name, value);
   });
   return text + "}";
@@ -49,8 +49,8 @@ std::string ToJson(const MachineFigures& figures) {
 
 Result<MachineFigures> ParseMachineFigures(std::string_view json) {
   return ReadJson<MachineFigures>(
-      json, "the file of figures", [](JsonReader& reader, MachineFigures& figures) {
-        EachFigure(figures, [&](const std::string& name, std::int64_t& value) {
+      json, "the figures file", [](JsonReader& reader, MachineFigures& figures) {
+        ForEachFigure(figures, [&](const std::string& name, std::int64_t& value) {
           value = reader.Number(name.c_str());
         });
         return Status::Ok();

@@ -1,7 +1,7 @@
-// What a machine needs for one order and one message. `lockstep capacity` measures it
-// (bench/capacity_probe.h) and can keep it in a file.
+// What one order and one message cost on a machine. `lockstep capacity` measures these figures
+// (bench/capacity_probe.h) and can save them to a file.
 //
-// Processor time is in nanoseconds of one core of that machine.
+// CPU time is in nanoseconds on one core of that machine.
 #pragma once
 
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 namespace lockstep {
 
-// Of an order that came over one protocol, sync of the disk included. Half of the orders trade.
+// The cost of one order over one protocol, including the disk sync. Half of the orders trade.
 struct OrderFigures {
   std::int64_t max_per_second = 0;  // with the clients on the same machine
   std::int64_t gateway_ns = 0;
@@ -20,7 +20,7 @@ struct OrderFigures {
   std::int64_t engine_ns = 0;
   std::int64_t router_ns = 0;
   std::int64_t history_ns = 0;
-  std::int64_t all_ns = 0;          // of all threads, these five included
+  std::int64_t all_ns = 0;          // all threads, including the five above
   std::int64_t received_bytes = 0;  // from the client
   std::int64_t sent_bytes = 0;      // to the client
 };
@@ -28,21 +28,21 @@ struct OrderFigures {
 struct MachineFigures {
   std::int64_t cores = 0;
   std::int64_t memory_bytes = 0;
-  std::int64_t sync_ns = 0;  // median of one write and sync of the disk
+  std::int64_t sync_ns = 0;  // median time of one disk write and sync
   OrderFigures rest;
   OrderFigures sbe;
-  std::int64_t log_bytes_of_order = 0;
-  std::int64_t log_bytes_of_entry = 0;  // besides its orders
-  std::int64_t history_bytes_of_order = 0;
-  std::int64_t memory_of_process = 0;  // of an exchange without orders
-  std::int64_t memory_of_open_order = 0;
-  std::int64_t message_ns = 0;  // for each WebSocket that gets it
+  std::int64_t log_bytes_per_order = 0;
+  std::int64_t log_bytes_per_entry = 0;  // overhead, excluding the orders
+  std::int64_t history_bytes_per_order = 0;
+  std::int64_t process_memory = 0;  // an exchange with no orders
+  std::int64_t memory_per_open_order = 0;
+  std::int64_t message_ns = 0;  // per receiving WebSocket
   std::int64_t message_bytes = 0;
 };
 
-// One JSON object with a member for each field.
+// Returns a JSON object with one member per field.
 [[nodiscard]] std::string ToJson(const MachineFigures& figures);
-// kCorruption: `json` is no JSON object, or lacks a member; the message names it.
+// kCorruption: `json` is not a JSON object, or lacks the member that the message names.
 [[nodiscard]] Result<MachineFigures> ParseMachineFigures(std::string_view json);
 
 }  // namespace lockstep

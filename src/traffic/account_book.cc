@@ -27,24 +27,24 @@ bool IsOpen(sdk::OrderStatus status) {
 
 }  // namespace
 
-std::unique_ptr<AccountBook> AccountBook::Open(sdk::ClientOptions options, std::uint64_t number,
-                                               std::string& error) {
-  std::unique_ptr<AccountBook> book(new AccountBook());
-  book->number_ = number;
-  options.on_execution = [raw = book.get()](const sdk::Execution& execution) {
-    raw->TakeExecution(execution);
+std::unique_ptr<AccountTracker> AccountTracker::Open(sdk::ClientOptions options,
+                                                     std::uint64_t number, std::string& error) {
+  std::unique_ptr<AccountTracker> tracker(new AccountTracker());
+  tracker->number_ = number;
+  options.on_execution = [raw = tracker.get()](const sdk::Execution& execution) {
+    raw->HandleExecution(execution);
   };
-  options.on_missed_executions = [raw = book.get()](std::uint64_t last) {
+  options.on_missed_executions = [raw = tracker.get()](std::uint64_t last) {
     const std::lock_guard lock(raw->mutex_);
-    raw->Fault("events up to " + std::to_string(last) + " never arrived");
+    raw->RecordFault("events up to " + std::to_string(last) + " never arrived");
   };
-  book->client_ = sdk::Client::Open(std::move(options), error);
-  return book->client_ == nullptr ? nullptr : std::move(book);
+  tracker->client_ = sdk::Client::Open(std::move(options), error);
+  return tracker->client_ == nullptr ? nullptr : std::move(tracker);
 }
 
 // ---- requests ----
 
-void AccountBook::Place(sdk::NewOrder order) {
+void AccountTracker::Place(sdk::NewOrder order) {
   {
     const std::lock_guard lock(mutex_);
     ++counts_.requests;
@@ -54,11 +54,11 @@ void AccountBook::Place(sdk::NewOrder order) {
   }
   client_->PlaceOrder(order,
                       [this, now_ns = clock_.MonotonicNs()](const sdk::OrderAnswer& response) {
-                        TakeResponse(response, now_ns, true);
+                        HandleResponse(response, now_ns, true);
                       });
 }
 
-bool AccountBook::CancelOne(std::mt19937_64& random) {
+bool AccountTracker::CancelOne(std::mt19937_64& random) {
   OrderKey order;
   {
     const std::lock_guard lock(mutex_);
@@ -74,13 +74,13 @@ bool AccountBook::CancelOne(std::mt19937_64& random) {
   }
   client_->CancelOrder(order.first, {.order_id = order.second, .client_order_id = {}},
                        [this, now_ns = clock_.MonotonicNs()](const sdk::OrderAnswer& response) {
-                         TakeResponse(response, now_ns, false);
+                         HandleResponse(response, now_ns, false);
                        });
   return true;
 }
 
-void AccountBook::TakeResponse(const sdk::OrderAnswer& response, std::int64_t submitted_ns,
-                               bool is_placement) {
+void AccountTracker::HandleResponse(const sdk::OrderAnswer& response, std::int64_t submitted_ns,
+                                    bool is_placement) {
   const std::int64_t waited_ns = clock_.MonotonicNs() - submitted_ns;
   std::int64_t longest_ns = longest_wait_ns_.load();
   while (waited_ns > longest_ns && !longest_wait_ns_.compare_exchange_weak(longest_ns, waited_ns)) {
@@ -93,14 +93,14 @@ void AccountBook::TakeResponse(const sdk::OrderAnswer& response, std::int64_t su
   counts_.not_executed += response.outcome == sdk::Outcome::kNotExecuted ? 1U : 0U;
   counts_.unknown += response.outcome == sdk::Outcome::kUnknown ? 1U : 0U;
   if (response.outcome == sdk::Outcome::kInvalid) {
-    Fault("a request was refused: " + response.reason);
+    RecordFault("a request was invalid: " + response.reason);
   }
   if (!is_placement) {
     return;
   }
   Placement& placement = placements_[response.request_id.low];
   if (placement.outcome) {
-    Fault("request " + std::to_string(response.request_id.low) + " was answered twice");
+    RecordFault("request " + std::to_string(response.request_id.low) + " was answered twice");
   }
   placement.outcome = response.outcome;
   placement.order_id = response.order_id;
@@ -108,31 +108,32 @@ void AccountBook::TakeResponse(const sdk::OrderAnswer& response, std::int64_t su
 
 // ---- events ----
 
-void AccountBook::TakeExecution(const sdk::Execution& execution) {
+void AccountTracker::HandleExecution(const sdk::Execution& execution) {
   const std::lock_guard lock(mutex_);
-  // Balance updates use numbers of the same sequence, so gaps are normal.
+  // Balance updates share this sequence, so gaps are normal.
   std::uint64_t& last = last_sequences_[execution.cluster];
   if (execution.sequence <= last) {
-    Fault("event " + std::to_string(execution.sequence) + " came after " + std::to_string(last));
+    RecordFault("event " + std::to_string(execution.sequence) + " came after " +
+                std::to_string(last));
   }
   last = execution.sequence;
   counts_.trades += execution.type == sdk::ExecutionType::kTrade ? 1U : 0U;
   if (execution.type == sdk::ExecutionType::kNew && execution.request_id.high == number_) {
     Placement& placement = placements_[execution.request_id.low];
     if (++placement.created > 1) {
-      Fault("request " + std::to_string(execution.request_id.low) + " created two orders");
+      RecordFault("request " + std::to_string(execution.request_id.low) + " created two orders");
     }
   }
   const OrderKey key{execution.symbol, execution.order_id};
   if (!IsOpen(execution.status)) {
     open_.erase(key);
     ended_.insert(key);
-  } else if (!ended_.contains(key)) {  // otherwise it ended on the cluster to which it had moved
+  } else if (!ended_.contains(key)) {  // else it already ended on the cluster it migrated to
     open_[key] = execution.open_quantity;
   }
 }
 
-void AccountBook::Fault(const std::string& what) {
+void AccountTracker::RecordFault(const std::string& what) {
   if (fault_.empty()) {
     fault_ = what;
   }
@@ -140,22 +141,22 @@ void AccountBook::Fault(const std::string& what) {
 
 // ---- results ----
 
-std::uint64_t AccountBook::in_flight() const {
+std::uint64_t AccountTracker::in_flight() const {
   const std::lock_guard lock(mutex_);
   return counts_.requests - counts_.responses;
 }
 
-AccountCounts AccountBook::counts() const {
+AccountCounts AccountTracker::counts() const {
   const std::lock_guard lock(mutex_);
   return counts_;
 }
 
-void AccountBook::MergeRoundTrips(Histogram& to) const {
+void AccountTracker::MergeRoundTrips(Histogram& to) const {
   const std::lock_guard lock(mutex_);
   to.Merge(round_trip_ns_);
 }
 
-std::string AccountBook::Check() {
+std::string AccountTracker::Check() {
   const sdk::BalancesAnswer balances = client_->Balances();
   if (!balances.ok()) {
     return "the balances cannot be read: " + balances.reason;
@@ -173,8 +174,8 @@ std::string AccountBook::Check() {
   return fault;
 }
 
-// The exchange may know about a request before its events arrive here: wait for them.
-std::string AccountBook::AwaitEvents(const std::string& cluster, std::uint64_t sequence) {
+// The exchange may have executed a request whose events have not arrived yet, so wait for them.
+std::string AccountTracker::AwaitEvents(const std::string& cluster, std::uint64_t sequence) {
   const std::int64_t until_ns = clock_.MonotonicNs() + kEventsNs;
   for (;;) {
     {
@@ -194,7 +195,7 @@ std::string AccountBook::AwaitEvents(const std::string& cluster, std::uint64_t s
   }
 }
 
-std::string AccountBook::CheckPlacements() const {
+std::string AccountTracker::CheckPlacements() const {
   const std::lock_guard lock(mutex_);
   if (!fault_.empty()) {
     return fault_;
@@ -202,7 +203,7 @@ std::string AccountBook::CheckPlacements() const {
   for (const auto& [request, placement] : placements_) {
     const std::string name = "request " + std::to_string(request);
     if (!placement.outcome) {
-      return name + " has no answer";
+      return name + " has no response";
     }
     if (*placement.outcome == sdk::Outcome::kDone && placement.created != 1) {
       return name + " was acknowledged, but created no order";
@@ -216,7 +217,7 @@ std::string AccountBook::CheckPlacements() const {
   return {};
 }
 
-std::string AccountBook::CheckOpenOrders(const std::string& symbol) {
+std::string AccountTracker::CheckOpenOrders(const std::string& symbol) {
   const sdk::OrdersAnswer orders = client_->OpenOrders(symbol);
   if (!orders.ok()) {
     return "the open orders cannot be read: " + orders.reason;

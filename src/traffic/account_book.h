@@ -1,4 +1,4 @@
-// One account of a load: its client, its requests, and the exchange's answers and events.
+// One account of an OrderLoad: its client, its requests, and the responses and events it received.
 //
 // Threads: any.
 #pragma once
@@ -32,16 +32,17 @@ struct AccountCounts {
   std::uint64_t trades = 0;
 };
 
-class AccountBook {
+class AccountTracker {
  public:
-  // `number` is the upper half of its request ids; each account of the load needs another one.
+  // `number` is the upper half of the account's request ids and must be unique within the load.
   // Returns null on failure and sets `error`.
-  [[nodiscard]] static std::unique_ptr<AccountBook> Open(sdk::ClientOptions options,
-                                                         std::uint64_t number, std::string& error);
-  AccountBook(const AccountBook&) = delete;
-  AccountBook& operator=(const AccountBook&) = delete;
+  [[nodiscard]] static std::unique_ptr<AccountTracker> Open(sdk::ClientOptions options,
+                                                            std::uint64_t number,
+                                                            std::string& error);
+  AccountTracker(const AccountTracker&) = delete;
+  AccountTracker& operator=(const AccountTracker&) = delete;
 
-  // Both return at once. The answer arrives later and is recorded here.
+  // Both return immediately. The response arrives later and is recorded here.
   void Place(sdk::NewOrder order);
   // Cancels an open order. Returns false if there is none.
   [[nodiscard]] bool CancelOne(std::mt19937_64& random);
@@ -56,17 +57,18 @@ class AccountBook {
 
  private:
   using OrderKey = std::pair<std::string, std::uint64_t>;  // symbol, order id
-  // The known facts about an order that was requested.
+  // What is known about a submitted order.
   struct Placement {
     std::optional<sdk::Outcome> outcome;
     int created = 0;  // how many events reported it as created
     std::uint64_t order_id = 0;
   };
 
-  AccountBook() = default;
-  void TakeResponse(const sdk::OrderAnswer& response, std::int64_t submitted_ns, bool is_placement);
-  void TakeExecution(const sdk::Execution& execution);
-  void Fault(const std::string& what);
+  AccountTracker() = default;
+  void HandleResponse(const sdk::OrderAnswer& response, std::int64_t submitted_ns,
+                      bool is_placement);
+  void HandleExecution(const sdk::Execution& execution);
+  void RecordFault(const std::string& what);
   [[nodiscard]] std::string AwaitEvents(const std::string& cluster, std::uint64_t sequence);
   [[nodiscard]] std::string CheckPlacements() const;
   [[nodiscard]] std::string CheckOpenOrders(const std::string& symbol);
@@ -84,7 +86,7 @@ class AccountBook {
   Histogram round_trip_ns_;
   std::string fault_;
   std::atomic<std::int64_t> longest_wait_ns_{0};
-  // declared last, so destroyed first: its threads use the other members
+  // Declared last, so destroyed first: the client's threads use the other members.
   std::unique_ptr<sdk::Client> client_;
 };
 

@@ -26,12 +26,12 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kWhole = 100'000'000;
+constexpr std::int64_t kDepositUnits = 100'000'000;
 constexpr std::int64_t kListingNs = 30'000'000'000;
-// The exchange identifies a deposit by its source and number; the numbers of a source grow.
+// The exchange identifies a deposit by source and number. A source's numbers must increase.
 constexpr std::uint64_t kSource = 2'000'000;
 
-// An operator that executes one command at a time.
+// An admin client that executes one command at a time.
 class Operator {
  public:
   Operator(const std::vector<std::string>& addresses, const Credentials& admin)
@@ -42,13 +42,13 @@ class Operator {
                 {.on_event = nullptr,
                  .on_outcome =
                      [this](const RequestId&, Outcome outcome, std::span<const std::byte> message) {
-                       TakeOutcome(outcome, message);
+                       HandleOutcome(outcome, message);
                      },
                  .last_private_sequence = nullptr,
                  .on_row = [this](const RequestId&,
                                   std::span<const std::byte> row) { reference_.Apply(row); }}) {}
 
-  void Do(std::span<const std::byte> command) {
+  void Execute(std::span<const std::byte> command) {
     client_.Submit(commands.last_request_id(), command);
     while (client_.in_flight() > 0) {
       client_.Poll(20);
@@ -60,9 +60,9 @@ class Operator {
   CommandBuilder commands;
 
  private:
-  void TakeOutcome(Outcome outcome, std::span<const std::byte> message) {
+  void HandleOutcome(Outcome outcome, std::span<const std::byte> message) {
     if (auto reject = As<sbe::Reject, 1>(message)) {
-      // An earlier run has made the account, or has used the deposit's number.
+      // An earlier run already created the account or used the deposit number.
       const bool is_repeated = reject->reasonRaw() == sbe::RejectReason::ALREADY_EXISTS ||
                                reject->reasonRaw() == sbe::RejectReason::NUMBER_PASSED ||
                                reject->reasonRaw() == sbe::RejectReason::NUMBER_FORGOTTEN;
@@ -84,8 +84,8 @@ class Operator {
 
 Result<std::vector<Credentials>> AccountFactory::MakeKeys(const std::string& key_directory,
                                                           int count) {
-  if (Status made = MakeDirectories(key_directory); !made.ok()) {
-    return std::unexpected(made);
+  if (Status created = MakeDirectories(key_directory); !created.ok()) {
+    return std::unexpected(created);
   }
   const auto store = EmbeddedKeyStore::Open(key_directory);
   if (!store) {
@@ -105,38 +105,39 @@ Result<std::vector<Credentials>> AccountFactory::MakeKeys(const std::string& key
 
 Status AccountFactory::Fund(const std::vector<std::string>& sbe_addresses, const Credentials& admin,
                             int count, const std::vector<std::string>& symbols) {
-  Operator action(sbe_addresses, admin);
+  Operator admin_client(sbe_addresses, admin);
   const SystemClock clock;
   const std::int64_t until_ns = clock.MonotonicNs() + kListingNs;
   const auto is_listed = [&](const std::string& symbol) {
-    return action.reference().FindSymbol(symbol) != nullptr;
+    return admin_client.reference().FindSymbol(symbol) != nullptr;
   };
   // The symbols appear when the first leader has listed them.
-  while (action.status().ok() && !std::ranges::all_of(symbols, is_listed)) {
+  while (admin_client.status().ok() && !std::ranges::all_of(symbols, is_listed)) {
     if (clock.MonotonicNs() > until_ns) {
       return {StatusCode::kUnavailable, "the symbols to trade are not listed"};
     }
-    action.Do(action.commands.Query(QueryKind::kReference));
+    admin_client.Execute(admin_client.commands.Query(QueryKind::kReference));
   }
-  std::map<std::uint32_t, int> scales;  // of the assets
+  std::map<std::uint32_t, int> scales;  // by asset id
   for (const std::string& name : symbols) {
-    if (const SymbolInfo* symbol = action.reference().FindSymbol(name)) {
+    if (const SymbolInfo* symbol = admin_client.reference().FindSymbol(name)) {
       scales[symbol->base.id.value()] = symbol->base.scale;
       scales[symbol->quote.id.value()] = symbol->quote.scale;
     }
   }
-  for (int i = 0; i < count && action.status().ok(); ++i) {
+  for (int i = 0; i < count && admin_client.status().ok(); ++i) {
     const std::uint64_t account = kFirstAccount + static_cast<std::uint64_t>(i);
-    action.Do(action.commands.CreateAccount(account));
+    admin_client.Execute(admin_client.commands.CreateAccount(account));
     for (const auto& [asset, scale] : scales) {
-      std::int64_t amount = kWhole;
+      std::int64_t amount = kDepositUnits;
       for (int decimal = 0; decimal < scale; ++decimal) {
         amount *= 10;
       }
-      action.Do(action.commands.Deposit(account, asset, amount, kSource + account, asset));
+      admin_client.Execute(
+          admin_client.commands.Deposit(account, asset, amount, kSource + account, asset));
     }
   }
-  return action.status();
+  return admin_client.status();
 }
 
 }  // namespace lockstep

@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::int64_t kStepNs = 20 * kNsPerMs;
 constexpr double kE8 = 1e8;
-// One step changes the price by about this fraction: some 0.05 % in a minute.
+// One step moves the price by about this fraction, which gives roughly 0.05 % a minute.
 constexpr double kStepVolatility = 0.00001;
 constexpr double kTakeNotional = 150;  // minimum value of a taker order, in the quote asset
 constexpr double kTakesPerStep = 0.15;
@@ -39,19 +39,19 @@ class Bots {
         fair_price_(options.start_price) {}
 
   Result<BotsSummary> Run(const std::atomic<bool>& stop) {
-    Status status = TakeBack();
+    Status status = CancelOpenOrders();
     const std::int64_t started_ns = clock_.MonotonicNs();
     std::int64_t due_ns = started_ns;
     while (status.ok() && !stop.load() && !IsTimeUp(started_ns)) {
       status = Step();
-      // If the loop is late, do not catch up: that would exceed its rate.
+      // If the loop falls behind, do not catch up: that would exceed the command rate.
       due_ns = std::max(due_ns + kStepNs, clock_.MonotonicNs());
       if (status.ok()) {
-        status = TakeReports(due_ns);
+        status = HandleReports(due_ns);
       }
     }
     if (status.ok()) {
-      status = TakeBack();
+      status = CancelOpenOrders();
     }
     if (!status.ok()) {
       return std::unexpected(status);
@@ -68,8 +68,8 @@ class Bots {
            static_cast<double>(clock_.MonotonicNs() - started_ns) / 1e9 >= options_.seconds;
   }
 
-  // Also cancels quotes that an earlier run has left.
-  Status TakeBack() {
+  // Also cancels quotes left over from an earlier run.
+  Status CancelOpenOrders() {
     for (SpotApi* api : {&maker_, &taker_}) {
       ++summary_.commands;
       if (const auto cancelled = api->CancelOpenOrders(symbol_.name); !cancelled) {
@@ -87,13 +87,13 @@ class Bots {
       status = asks_.Refresh(level, fair_price_, bids_.BestE8());
     }
     if (status.ok() && uniform_(random_) < kTakesPerStep) {
-      status = Take();
+      status = SendTakerOrder();
     }
     return status;
   }
 
-  // Processes reports about the maker's quotes until the next step is due.
-  Status TakeReports(std::int64_t due_ns) {
+  // Handles the maker's execution reports until the next step is due.
+  Status HandleReports(std::int64_t due_ns) {
     for (;;) {
       const std::int64_t wait_ns = due_ns - clock_.MonotonicNs();
       const auto message =
@@ -112,7 +112,7 @@ class Bots {
     }
   }
 
-  Status Take() {
+  Status SendTakerOrder() {
     const double position = position_ * fair_price_ / kTakerPositionNotional;
     const bool is_buy = uniform_(random_) < 0.5 - 0.5 * std::clamp(position, -1.0, 1.0);
     // Mostly small orders, and sometimes one that trades through several levels.
@@ -163,7 +163,7 @@ class Bots {
   std::normal_distribution<double> normal_;
   std::uniform_real_distribution<double> uniform_;
   double fair_price_;
-  double position_ = 0;  // of the taker, in the base asset, since the start
+  double position_ = 0;  // the taker's, in the base asset, since the start
   std::uint64_t step_ = 0;
   BotsSummary summary_;
 };

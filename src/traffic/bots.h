@@ -1,4 +1,4 @@
-// Creates a moving market: a maker quotes both sides of a random price, and a taker trades against
+// Simulates a live market: a maker quotes both sides of a random walk, and a taker trades against
 // the quotes. Both use the public REST API; the maker also uses its user data stream.
 //
 // Limits: at most 110 commands a second, a few per cent of a core, and far below the rate limits of
@@ -36,8 +36,8 @@ struct BotsSummary {
   [[nodiscard]] std::string ToText(const std::string& symbol) const;
 };
 
-// Runs until the time is up or `stop` is set, and then cancels its quotes. Errors: those of SpotApi
-// (kInvalidArgument: unknown symbol or keys) and of StreamClient.
+// Runs until the time is up or `stop` is set, then cancels its quotes. Errors: see SpotApi
+// (kInvalidArgument: unknown symbol or keys) and StreamClient.
 [[nodiscard]] Result<BotsSummary> RunBots(const BotsOptions& options,
                                           const std::atomic<bool>& stop);
 

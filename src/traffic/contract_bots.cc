@@ -22,23 +22,23 @@
 namespace lockstep {
 namespace {
 
-// An answer of /fapi.
+// A response from /fapi.
 class FapiResponse {
  public:
   explicit FapiResponse(const std::string& body = "{}") { json_.Parse(body.c_str()); }
 
-  // By a JSON pointer. Empty: there is no such text.
+  // Looks up a string by JSON pointer. Returns "" if there is none.
   [[nodiscard]] std::string Text(const std::string& pointer) const {
     const rapidjson::Value* const value = Find(pointer);
     return value != nullptr && value->IsString() ? value->GetString() : "";
   }
-  // With quotes or without. 0: there is none.
+  // Accepts quoted and unquoted numbers. Returns 0 if there is none.
   [[nodiscard]] double Number(const std::string& pointer) const {
     const rapidjson::Value* const value = Find(pointer);
     return value != nullptr && value->IsNumber() ? value->GetDouble()
                                                  : std::strtod(Text(pointer).c_str(), nullptr);
   }
-  [[nodiscard]] bool IsRefusal() const { return Number("/code") < 0; }
+  [[nodiscard]] bool IsReject() const { return Number("/code") < 0; }
 
  private:
   [[nodiscard]] const rapidjson::Value* Find(const std::string& pointer) const {
@@ -67,7 +67,7 @@ class ContractBots {
       std::this_thread::sleep_for(kPause);
       summary_.seconds = static_cast<double>(clock_.MonotonicNs() - started_ns) / 1e9;
     }
-    Ask(maker_, RestMethod::kDelete, "/fapi/v1/allOpenOrders", OfSymbol());
+    SendSigned(maker_, RestMethod::kDelete, "/fapi/v1/allOpenOrders", SymbolParameters());
     if (!status_.ok()) {
       return std::unexpected(status_);
     }
@@ -77,18 +77,20 @@ class ContractBots {
  private:
   static constexpr std::chrono::milliseconds kPause{200};
   static constexpr int kQuotedLevels = 5;
-  static constexpr double kLevelDistance = 0.00005;  // as a part of the index
-  static constexpr double kLevelNotional = 10'000;   // of the nearest level; the others are larger
-  static constexpr double kMinTaken = 150;           // notional of a taker's order
-  static constexpr double kTakeChance = 0.3;         // in each step
+  static constexpr double kLevelDistance = 0.00005;  // as a fraction of the index
+  static constexpr double kLevelNotional = 10'000;   // at the best level; deeper levels are larger
+  static constexpr double kMinTakerNotional = 150;   // of a taker order
+  static constexpr double kTakeChance = 0.3;         // per step
   static constexpr double kPositionNotional = 20'000;
   static constexpr std::uint64_t kWallet = 200'000;
 
-  [[nodiscard]] RestParameters OfSymbol() const { return RestParameters().Add("symbol", symbol_); }
+  [[nodiscard]] RestParameters SymbolParameters() const {
+    return RestParameters().Add("symbol", symbol_);
+  }
 
-  // The first error is kept, and ends the run. A refusal is an answer.
-  FapiResponse Ask(SpotApi& api, RestMethod method, std::string_view path,
-                   const RestParameters& parameters) {
+  // The first error is kept and stops the run. A reject is an ordinary response, not an error.
+  FapiResponse SendSigned(SpotApi& api, RestMethod method, std::string_view path,
+                          const RestParameters& parameters) {
     return Send(api, api.Sign(method, path, parameters));
   }
   FapiResponse Send(SpotApi& api, const RestRequest& request) {
@@ -106,51 +108,56 @@ class ContractBots {
 
   void Prepare() {
     const FapiResponse info = Send(maker_, MakePublicRequest("/fapi/v1/exchangeInfo"));
-    std::string place;
-    for (int i = 0; info.Text(place + "/symbol") != symbol_; ++i) {
-      place = fmt::format("/symbols/{}", i);
-      if (info.Text(place + "/symbol").empty()) {
+    std::string pointer;
+    for (int i = 0; info.Text(pointer + "/symbol") != symbol_; ++i) {
+      pointer = fmt::format("/symbols/{}", i);
+      if (info.Text(pointer + "/symbol").empty()) {
         status_ = status_.ok() ? Status(StatusCode::kInvalidArgument,
                                         "there is no contract " + options_.symbol)
                                : status_;
         return;
       }
     }
-    price_digits_ = static_cast<int>(info.Number(place + "/pricePrecision"));
-    quantity_digits_ = static_cast<int>(info.Number(place + "/quantityPrecision"));
+    price_digits_ = static_cast<int>(info.Number(pointer + "/pricePrecision"));
+    quantity_digits_ = static_cast<int>(info.Number(pointer + "/quantityPrecision"));
     for (SpotApi* api : {&maker_, &taker_}) {
-      if (Ask(*api, RestMethod::kGet, "/fapi/v3/balance", {}).Number("/0/balance") * 2 < kWallet) {
-        Ask(*api, RestMethod::kPost, "/sapi/v1/futures/transfer",
-            RestParameters()
-                .Add("asset", info.Text(place + "/marginAsset"))
-                .Add("amount", kWallet)
-                .Add("type", 1));
+      if (SendSigned(*api, RestMethod::kGet, "/fapi/v3/balance", {}).Number("/0/balance") * 2 <
+          kWallet) {
+        SendSigned(*api, RestMethod::kPost, "/sapi/v1/futures/transfer",
+                   RestParameters()
+                       .Add("asset", info.Text(pointer + "/marginAsset"))
+                       .Add("amount", kWallet)
+                       .Add("type", 1));
       }
     }
-    const double most = Ask(taker_, RestMethod::kGet, "/fapi/v1/leverageBracket", OfSymbol())
-                            .Number("/0/brackets/0/initialLeverage");
-    Ask(taker_, RestMethod::kPost, "/fapi/v1/marginType", OfSymbol().Add("marginType", "ISOLATED"));
-    Ask(taker_, RestMethod::kPost, "/fapi/v1/leverage",
-        OfSymbol().Add("leverage", static_cast<std::uint64_t>(most)));
+    const double max_leverage =
+        SendSigned(taker_, RestMethod::kGet, "/fapi/v1/leverageBracket", SymbolParameters())
+            .Number("/0/brackets/0/initialLeverage");
+    SendSigned(taker_, RestMethod::kPost, "/fapi/v1/marginType",
+               SymbolParameters().Add("marginType", "ISOLATED"));
+    SendSigned(taker_, RestMethod::kPost, "/fapi/v1/leverage",
+               SymbolParameters().Add("leverage", static_cast<std::uint64_t>(max_leverage)));
   }
 
   void Step(int level) {
     const double index =
-        Send(maker_, MakePublicRequest("/fapi/v1/premiumIndex", OfSymbol())).Number("/indexPrice");
+        Send(maker_, MakePublicRequest("/fapi/v1/premiumIndex", SymbolParameters()))
+            .Number("/indexPrice");
     if (index == 0) {
-      return;  // the feeds have not begun
+      return;  // the feeds have not started yet
     }
     Quote("BUY", level, index * (1 - kLevelDistance * (level + 1)));
     Quote("SELL", level, index * (1 + kLevelDistance * (level + 1)));
     if (uniform_(random_) < kTakeChance) {
-      Take(index);
+      SendTakerOrder(index);
     }
   }
 
   void Quote(std::string_view side, int level, double price) {
     const std::string id = fmt::format("bot-{}-{}", side, level);
-    Ask(maker_, RestMethod::kDelete, "/fapi/v1/order", OfSymbol().Add("origClientOrderId", id));
-    Place(maker_, OfSymbol()
+    SendSigned(maker_, RestMethod::kDelete, "/fapi/v1/order",
+               SymbolParameters().Add("origClientOrderId", id));
+    Place(maker_, SymbolParameters()
                       .Add("side", side)
                       .Add("type", "LIMIT")
                       .Add("timeInForce", "GTX")
@@ -159,19 +166,20 @@ class ContractBots {
                       .Add("newClientOrderId", id));
   }
 
-  // The taker keeps to one side, until it has lost its position.
-  void Take(double index) {
+  // The taker sticks to one side until it loses its position.
+  void SendTakerOrder(double index) {
     const double held =
-        Ask(taker_, RestMethod::kGet, "/fapi/v2/positionRisk", OfSymbol()).Number("/0/notional");
+        SendSigned(taker_, RestMethod::kGet, "/fapi/v2/positionRisk", SymbolParameters())
+            .Number("/0/notional");
     const double wanted = std::copysign(kPositionNotional, held);
     const bool is_buy =
         uniform_(random_) < (held == 0 ? 0.5 : 0.5 + 0.5 * (wanted - held) / kPositionNotional);
-    const FapiResponse order =
-        Place(taker_,
-              OfSymbol()
-                  .Add("side", is_buy ? "BUY" : "SELL")
-                  .Add("type", "MARKET")
-                  .Add("quantity", Quantity(kMinTaken * std::exp(2.5 * uniform_(random_)), index)));
+    const FapiResponse order = Place(
+        taker_, SymbolParameters()
+                    .Add("side", is_buy ? "BUY" : "SELL")
+                    .Add("type", "MARKET")
+                    .Add("quantity",
+                         Quantity(kMinTakerNotional * std::exp(2.5 * uniform_(random_)), index)));
     if (order.Number("/executedQty") > 0) {
       summary_.volume += order.Number("/executedQty");
       summary_.last_price = order.Number("/avgPrice");
@@ -180,8 +188,8 @@ class ContractBots {
   }
 
   FapiResponse Place(SpotApi& api, const RestParameters& order) {
-    FapiResponse response = Ask(api, RestMethod::kPost, "/fapi/v1/order", order);
-    summary_.rejects += response.IsRefusal() ? 1U : 0U;
+    FapiResponse response = SendSigned(api, RestMethod::kPost, "/fapi/v1/order", order);
+    summary_.rejects += response.IsReject() ? 1U : 0U;
     return response;
   }
 
@@ -193,7 +201,7 @@ class ContractBots {
   const BotsOptions& options_;
   const std::string symbol_;
   SystemClock clock_;
-  SpotApi maker_;  // for its signatures and its connection
+  SpotApi maker_;  // used only for signing and for its connection
   SpotApi taker_;
   std::mt19937_64 random_;
   std::uniform_real_distribution<double> uniform_;

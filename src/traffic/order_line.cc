@@ -12,10 +12,10 @@
 namespace lockstep {
 namespace {
 
-// A healthy exchange answers within milliseconds. After this time, treat it as stopped or stuck.
+// A healthy exchange responds within milliseconds. After this time, treat it as down or stuck.
 constexpr std::int64_t kResponseTimeoutMs = 30'000;
 
-OrderEvent::Kind KindOf(sbe::ExecType::Value exec_type) {
+OrderEvent::Kind ToEventKind(sbe::ExecType::Value exec_type) {
   switch (exec_type) {
     case sbe::ExecType::NEW:
       return OrderEvent::Kind::kNew;
@@ -34,26 +34,26 @@ OrderEvent::Kind KindOf(sbe::ExecType::Value exec_type) {
 
 }  // namespace
 
-OrderLine::OrderLine(std::unique_ptr<SbeClient> client, const LogonResponse& logon,
-                     std::size_t window)
+OrderSession::OrderSession(std::unique_ptr<SbeClient> client, const LogonResponse& logon,
+                           std::size_t window)
     : client_(std::move(client)),
       account_(logon.account),
       session_(logon.session),
       window_(window),
       handler_([](const OrderEvent&) {}) {}
 
-Result<std::unique_ptr<OrderLine>> OrderLine::Open(const std::string& address,
-                                                   const Credentials& credentials,
-                                                   std::size_t window) {
+Result<std::unique_ptr<OrderSession>> OrderSession::Open(const std::string& address,
+                                                         const Credentials& credentials,
+                                                         std::size_t window) {
   LogonResponse logon;
   auto client = SbeClient::ConnectAs(address, credentials, &logon);
   if (!client) {
     return std::unexpected(client.error());
   }
-  return std::unique_ptr<OrderLine>(new OrderLine(std::move(*client), logon, window));
+  return std::unique_ptr<OrderSession>(new OrderSession(std::move(*client), logon, window));
 }
 
-Status OrderLine::Send(std::span<const std::byte> command, Expected expected) {
+Status OrderSession::Send(std::span<const std::byte> command, Expected expected) {
   if (expected == Expected::kUntilEnd) {
     // Reports of this order could be confused with those of other orders, so no other command may
     // be in flight.
@@ -79,7 +79,7 @@ Status OrderLine::Send(std::span<const std::byte> command, Expected expected) {
   return Status::Ok();
 }
 
-Status OrderLine::CancelAll(std::uint32_t symbol) {
+Status OrderSession::CancelAll(std::uint32_t symbol) {
   // Its reports look like those of a single cancel, so no other command may be in flight.
   if (Status status = Drain(); !status.ok()) {
     return status;
@@ -95,11 +95,11 @@ Status OrderLine::CancelAll(std::uint32_t symbol) {
   return status;
 }
 
-Status OrderLine::Drain() {
+Status OrderSession::Drain() {
   return AwaitEvents([this] { return outstanding_ == 0; });
 }
 
-Status OrderLine::AwaitEvents(const std::function<bool()>& done) {
+Status OrderSession::AwaitEvents(const std::function<bool()>& done) {
   while (!done()) {
     if (Status status = ReceiveOne(kResponseTimeoutMs); !status.ok()) {
       return status;
@@ -108,9 +108,9 @@ Status OrderLine::AwaitEvents(const std::function<bool()>& done) {
   return Status::Ok();
 }
 
-Status OrderLine::Barrier() {
+Status OrderSession::Barrier() {
   barrier_passed_ = false;
-  // The query names no order, so its answer is a single message. It arrives after all earlier
+  // The query names no order, so its response is a single message, which arrives after all earlier
   // events.
   if (Status status = client_->Queue(commands_.Query(QueryKind::kOrder)); !status.ok()) {
     return status;
@@ -118,7 +118,7 @@ Status OrderLine::Barrier() {
   return AwaitEvents([this] { return barrier_passed_; });
 }
 
-Status OrderLine::Idle(std::int64_t timeout_ms) {
+Status OrderSession::Idle(std::int64_t timeout_ms) {
   Status status = ReceiveOne(timeout_ms);
   while (status.ok()) {
     status = ReceiveOne(0);
@@ -126,12 +126,12 @@ Status OrderLine::Idle(std::int64_t timeout_ms) {
   return status.code() == StatusCode::kUnavailable ? Status::Ok() : status;
 }
 
-Status OrderLine::ReceiveOne(std::int64_t timeout_ms) {
+Status OrderSession::ReceiveOne(std::int64_t timeout_ms) {
   const auto message = client_->Receive(timeout_ms);
   return message ? Handle(*message) : message.error();
 }
 
-Status OrderLine::Handle(std::span<const std::byte> message) {
+Status OrderSession::Handle(std::span<const std::byte> message) {
   switch (TemplateIdOf(message)) {
     case sbe::ExecutionReport::sbeTemplateId():
       HandleReport(message);
@@ -149,7 +149,7 @@ Status OrderLine::Handle(std::span<const std::byte> message) {
       auto reject = As<sbe::SessionReject>(message);
       const char* reason = reject ? sbe::SessionError::c_str(reject->sessionError()) : "malformed";
       return {StatusCode::kInvalidArgument,
-              std::string("the gateway refused a message: ") + reason};
+              std::string("the gateway rejected a message: ") + reason};
     }
     default:
       break;  // balances and definitions: a replay does not need them
@@ -157,13 +157,13 @@ Status OrderLine::Handle(std::span<const std::byte> message) {
   return Status::Ok();
 }
 
-void OrderLine::HandleReport(std::span<const std::byte> message) {
+void OrderSession::HandleReport(std::span<const std::byte> message) {
   auto report = As<sbe::ExecutionReport, 2>(message);
   if (!report || report->execType() == sbe::ExecType::STATUS) {
     return;
   }
   OrderEvent event;
-  event.kind = KindOf(report->execType());
+  event.kind = ToEventKind(report->execType());
   event.is_own = report->reply().originSession() == session_ &&
                  report->reply().requestIdHigh() == commands_.last_request_id().high;
   event.symbol = report->header().symbol();
@@ -186,7 +186,7 @@ void OrderLine::HandleReport(std::span<const std::byte> message) {
   handler_(event);
 }
 
-void OrderLine::HandleReject(std::span<const std::byte> message) {
+void OrderSession::HandleReject(std::span<const std::byte> message) {
   auto reject = As<sbe::Reject, 1>(message);
   if (!reject) {
     return;

@@ -1,8 +1,8 @@
-// A logged-on connection that sends commands without waiting for their answers, and passes on the
-// events of its account's orders.
+// A logged-on order entry session that pipelines commands and passes its account's order events to
+// a handler.
 //
 // Threads: one caller at a time.
-// Errors: those of SbeClient. After an error the connection can no longer be used.
+// Errors: see SbeClient. After an error, the session is unusable.
 #pragma once
 
 #include <cstddef>
@@ -32,7 +32,7 @@ struct OrderEvent {
     kOther
   };
   Kind kind = Kind::kOther;
-  bool is_own = false;        // caused by a command of this connection
+  bool is_own = false;        // caused by a command from this session
   bool is_order_end = false;  // the order is no longer open
   std::uint32_t symbol = 0;   // 0 for a reject
   std::uint64_t order_id = 0;
@@ -45,20 +45,20 @@ struct OrderEvent {
   std::string_view client_order_id = {};  // valid during the call
 };
 
-// How many answers a command causes on its own connection.
+// How many responses a command produces on its own session.
 enum class Expected : std::uint8_t {
   kOne,       // most commands: one report or reject
-  kUntilEnd,  // IOC, FOK and MARKET orders: reports until the order has ended
+  kUntilEnd,  // IOC, FOK and MARKET orders: reports until the order is done
 };
 
-class OrderLine {
+class OrderSession {
  public:
   using Handler = std::function<void(const OrderEvent&)>;
 
-  // `window`: the maximum number of unanswered commands.
-  [[nodiscard]] static Result<std::unique_ptr<OrderLine>> Open(const std::string& address,
-                                                               const Credentials& credentials,
-                                                               std::size_t window);
+  // `window`: the maximum number of commands in flight.
+  [[nodiscard]] static Result<std::unique_ptr<OrderSession>> Open(const std::string& address,
+                                                                  const Credentials& credentials,
+                                                                  std::size_t window);
 
   void set_handler(Handler handler) { handler_ = std::move(handler); }
   [[nodiscard]] CommandBuilder& commands() { return commands_; }
@@ -68,25 +68,23 @@ class OrderLine {
   [[nodiscard]] Status Send(std::span<const std::byte> command, Expected expected = Expected::kOne);
   // Cancels all open orders of the account on the symbol and waits for the result.
   [[nodiscard]] Status CancelAll(std::uint32_t symbol);
-  // Waits until all commands have been answered.
+  // Waits until every command has a response.
   [[nodiscard]] Status Drain();
-  // Waits until `done()` returns true; for events that other connections cause.
+  // Waits until `done()` returns true. Use it for events that other sessions cause.
   [[nodiscard]] Status AwaitEvents(const std::function<bool()>& done);
-  // Waits until all events that the exchange has created so far for this account have been
-  // processed.
+  // Waits until the handler has seen every event that the exchange has produced for this account.
   [[nodiscard]] Status Barrier();
-  // Processes messages for up to `timeout_ms`, and at least those that have already arrived. Keeps
-  // the connection alive.
+  // Processes pending messages, waiting up to `timeout_ms` for the first. Keeps the session alive.
   [[nodiscard]] Status Idle(std::int64_t timeout_ms);
 
   [[nodiscard]] std::uint64_t sent_count() const { return sent_count_; }
-  // The number of rejects by the engine and the gateway.
+  // The number of rejects from the engine and the gateway.
   [[nodiscard]] std::uint64_t reject_count() const { return reject_count_; }
-  // The first reject as text; empty: there was none.
+  // The first reject as text; empty if there was none.
   [[nodiscard]] const std::string& first_reject() const { return first_reject_; }
 
  private:
-  OrderLine(std::unique_ptr<SbeClient> client, const LogonResponse& logon, std::size_t window);
+  OrderSession(std::unique_ptr<SbeClient> client, const LogonResponse& logon, std::size_t window);
   [[nodiscard]] Status ReceiveOne(std::int64_t timeout_ms);
   [[nodiscard]] Status Handle(std::span<const std::byte> message);
   void HandleReport(std::span<const std::byte> message);

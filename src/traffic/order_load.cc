@@ -19,15 +19,15 @@
 namespace lockstep {
 namespace {
 
-constexpr std::int64_t kNap = 1'000'000;
+constexpr std::int64_t kSleepNs = 1'000'000;
 constexpr std::uint64_t kLoadPrice = 1'000;  // whole units of the quote asset
 constexpr std::uint64_t kPriceSteps = 5;     // up and down
 // Cancels keep the number of open orders well below one page of OpenOrders.
 constexpr std::uint64_t kCancelPercent = 45;
 constexpr std::uint64_t kMarketPercent = 5;
 
-void Nap() {
-  const timespec pause = {0, kNap};
+void SleepBriefly() {
+  const timespec pause = {0, kSleepNs};
   nanosleep(&pause, nullptr);
 }
 
@@ -38,8 +38,8 @@ std::string OrderLoadReport::ToText() const {
     return static_cast<double>(round_trip_ns.Percentile(percent)) / 1e6;
   };
   return fmt::format(
-      "{} requests, {} answers: {} rejected, {} never executed, {} unknown, {} found done by a "
-      "retry; {} sides of trades; round trip p50 {:.2f} p99 {:.1f} p99.9 {:.1f} max {:.1f} ms",
+      "{} requests, {} responses: {} rejected, {} never executed, {} unknown, {} replayed; {} "
+      "fills; round trip p50 {:.2f} p99 {:.1f} p99.9 {:.1f} max {:.1f} ms",
       requests, responses, rejected, not_executed, unknown, replayed, trades, ms(50), ms(99),
       ms(99.9), static_cast<double>(round_trip_ns.Max()) / 1e6);
 }
@@ -50,14 +50,14 @@ OrderLoad::OrderLoad(OrderLoadOptions options)
 std::unique_ptr<OrderLoad> OrderLoad::Start(OrderLoadOptions options, std::string& error) {
   std::unique_ptr<OrderLoad> load(new OrderLoad(std::move(options)));
   for (std::size_t i = 0; i < load->options_.accounts.size(); ++i) {
-    // The seed makes the ids of two loads on one exchange different.
-    auto book = AccountBook::Open(load->options_.accounts[i],
-                                  load->options_.seed * 1'000'000 + i + 1, error);
-    if (book == nullptr) {
+    // The seed keeps the request ids of two loads on one exchange distinct.
+    auto tracker = AccountTracker::Open(load->options_.accounts[i],
+                                        load->options_.seed * 1'000'000 + i + 1, error);
+    if (tracker == nullptr) {
       error = "account " + std::to_string(i) + ": " + error;
       return nullptr;
     }
-    load->books_.push_back(std::move(book));
+    load->trackers_.push_back(std::move(tracker));
   }
   load->thread_ = std::thread([raw = load.get()] { raw->Run(); });
   return load;
@@ -71,8 +71,9 @@ void OrderLoad::Stop() {
     return;
   }
   thread_.join();
-  while (std::ranges::any_of(books_, [](const auto& book) { return book->in_flight() > 0; })) {
-    Nap();
+  while (std::ranges::any_of(trackers_,
+                             [](const auto& tracker) { return tracker->in_flight() > 0; })) {
+    SleepBriefly();
   }
 }
 
@@ -83,19 +84,19 @@ void OrderLoad::Run() {
     const auto due =
         static_cast<std::uint64_t>(static_cast<double>(clock_.MonotonicNs() - start_ns) / gap_ns);
     for (; sent < due && !stopping_.load(); ++sent) {
-      AccountBook& book = *books_[sent % books_.size()];
+      AccountTracker& tracker = *trackers_[sent % trackers_.size()];
       // Requests that could not be sent in time are skipped.
-      if (book.in_flight() < static_cast<std::uint64_t>(options_.max_in_flight)) {
-        SubmitOne(book);
+      if (tracker.in_flight() < static_cast<std::uint64_t>(options_.max_in_flight)) {
+        SubmitOne(tracker);
       }
     }
-    Nap();
+    SleepBriefly();
   }
 }
 
-void OrderLoad::SubmitOne(AccountBook& book) {
+void OrderLoad::SubmitOne(AccountTracker& tracker) {
   const std::uint64_t draw = random_() % 100;
-  if (draw < kCancelPercent && book.CancelOne(random_)) {
+  if (draw < kCancelPercent && tracker.CancelOne(random_)) {
     return;
   }
   sdk::NewOrder order;
@@ -111,29 +112,29 @@ void OrderLoad::SubmitOne(AccountBook& book) {
                                                                            : kLoadPrice + step - 1),
                    0};
   }
-  book.Place(std::move(order));
+  tracker.Place(std::move(order));
 }
 
 std::uint64_t OrderLoad::answered() const {
   std::uint64_t all = 0;
-  for (const auto& book : books_) {
-    all += book->counts().responses;
+  for (const auto& tracker : trackers_) {
+    all += tracker->counts().responses;
   }
   return all;
 }
 
 std::int64_t OrderLoad::TakeLongestWaitNs() {
   std::int64_t longest_ns = 0;
-  for (const auto& book : books_) {
-    longest_ns = std::max(longest_ns, book->TakeLongestWaitNs());
+  for (const auto& tracker : trackers_) {
+    longest_ns = std::max(longest_ns, tracker->TakeLongestWaitNs());
   }
   return longest_ns;
 }
 
 OrderLoadReport OrderLoad::Report() const {
   OrderLoadReport report;
-  for (const auto& book : books_) {
-    const AccountCounts counts = book->counts();
+  for (const auto& tracker : trackers_) {
+    const AccountCounts counts = tracker->counts();
     report.requests += counts.requests;
     report.responses += counts.responses;
     report.rejected += counts.rejected;
@@ -141,14 +142,14 @@ OrderLoadReport OrderLoad::Report() const {
     report.unknown += counts.unknown;
     report.replayed += counts.replayed;
     report.trades += counts.trades;
-    book->MergeRoundTrips(report.round_trip_ns);
+    tracker->MergeRoundTrips(report.round_trip_ns);
   }
   return report;
 }
 
 std::string OrderLoad::Check() {
-  for (std::size_t i = 0; i < books_.size(); ++i) {
-    std::string fault = books_[i]->Check();
+  for (std::size_t i = 0; i < trackers_.size(); ++i) {
+    std::string fault = trackers_[i]->Check();
     if (!fault.empty()) {
       return "account " + std::to_string(i) + ": " + fault;
     }

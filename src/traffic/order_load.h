@@ -1,10 +1,11 @@
-// Many accounts that place, trade and cancel orders in several symbols at a given rate. Each
-// account records all its answers and events, and compares them with the exchange at the end.
+// A load generator: many accounts place, trade and cancel orders in several symbols at a given
+// rate. Each account records its responses and events, and reconciles them with the exchange at the
+// end.
 //
-// Use: Start, wait, Stop, Check. Prices stay close to a fixed one, so that about every third order
-// trades at once and the books stay short.
-// Threads: its own thread sends the requests. Any thread may call the methods, but Report and Check
-// only after Stop.
+// Use: Start, wait, Stop, Check. Prices stay near a fixed level, so about one order in three trades
+// immediately and the books stay small.
+// Threads: an internal thread sends the requests. Any thread may call the methods, but Report and
+// Check only after Stop.
 #pragma once
 
 #include <atomic>
@@ -24,11 +25,11 @@
 namespace lockstep {
 
 struct OrderLoadOptions {
-  // One for each account. The load receives their events.
+  // One per account. The load installs its own event handlers.
   std::vector<sdk::ClientOptions> accounts;
   std::vector<std::string> symbols;
-  double requests_per_second = 1'000;  // all accounts together
-  // For each account: it waits when this many requests are unanswered.
+  double requests_per_second = 1'000;  // across all accounts
+  // An account pauses while this many of its requests are in flight.
   int max_in_flight = 64;
   std::uint64_t seed = 1;
 };
@@ -39,11 +40,11 @@ struct OrderLoadReport {
   std::uint64_t rejected = 0;
   std::uint64_t not_executed = 0;
   std::uint64_t unknown = 0;
-  std::uint64_t replayed = 0;  // executed when sent earlier
-  std::uint64_t trades = 0;    // each trade counts once for each side
-  Histogram round_trip_ns;     // from sending to the answer
+  std::uint64_t replayed = 0;  // already executed by an earlier attempt
+  std::uint64_t trades = 0;    // counted once per side
+  Histogram round_trip_ns;     // from request to response
 
-  // One line for people.
+  // A one-line summary.
   [[nodiscard]] std::string ToText() const;
 };
 
@@ -57,29 +58,29 @@ class OrderLoad {
   OrderLoad& operator=(const OrderLoad&) = delete;
 
   [[nodiscard]] std::uint64_t answered() const;
-  // The longest round trip among the requests answered since the last call.
+  // The longest round trip among the responses received since the last call.
   [[nodiscard]] std::int64_t TakeLongestWaitNs();
 
-  // Sends no more requests and waits until each has an answer, at most until all deadlines have
-  // passed.
+  // Stops sending, and waits until every request has a response or has passed its deadline.
   void Stop();
 
   // ---- call these after Stop ----
   [[nodiscard]] OrderLoadReport Report() const;
-  // Compares the recorded events with the exchange, which must be running. Every request must have
-  // one answer; acknowledged requests must have been executed once, and refused ones not at all;
-  // the open orders must match the events. Returns the first difference; empty: none.
+  // Reconciles the recorded events with the exchange, which must be running. Every request must
+  // have one response. Acknowledged requests must have executed exactly once, and rejected ones
+  // never. The open orders must match the events. Returns the first mismatch, or "" if there is
+  // none.
   [[nodiscard]] std::string Check();
 
  private:
   explicit OrderLoad(OrderLoadOptions options);
   void Run();
-  void SubmitOne(AccountBook& book);
+  void SubmitOne(AccountTracker& tracker);
 
   const OrderLoadOptions options_;
   SystemClock clock_;
   std::mt19937_64 random_;
-  std::vector<std::unique_ptr<AccountBook>> books_;
+  std::vector<std::unique_ptr<AccountTracker>> trackers_;
   std::atomic<bool> stopping_{false};
   std::thread thread_;
 };

@@ -7,7 +7,7 @@ namespace lockstep {
 namespace {
 
 constexpr double kE8 = 1e8;
-constexpr double kLevelDistance = 0.00005;  // distance of two quotes as a fraction of the price
+constexpr double kLevelDistance = 0.00005;  // spacing of the quotes, as a fraction of the price
 constexpr double kQuoteNotional = 1'200;    // value of one quote in the quote asset
 
 }  // namespace
@@ -25,13 +25,13 @@ Status Quotes::Refresh(std::size_t level, double fair_price, std::int64_t own_op
       quote.executed_e8 * 2 < quote.quantity_e8) {
     return Status::Ok();
   }
-  const bool meets_own =
+  const bool crosses_own =
       own_opposite_e8 != 0 && (is_buy_ ? price_e8 >= own_opposite_e8 : price_e8 <= own_opposite_e8);
-  return meets_own ? Cancel(quote) : Place(quote, price_e8);
+  return crosses_own ? Cancel(quote) : Place(quote, price_e8);
 }
 
 template <class Value>
-bool Quotes::Took(const Result<Value>& result, Status& status) {
+bool Quotes::CheckResult(const Result<Value>& result, Status& status) {
   ++commands_;
   if (!result && result.error().code() == StatusCode::kInvalidArgument) {
     ++rejects_;  // usually an order that was filled before its cancel arrived
@@ -44,7 +44,7 @@ bool Quotes::Took(const Result<Value>& result, Status& status) {
 Status Quotes::Cancel(Quote& quote) {
   Status status;
   if (quote.order_id != 0) {
-    Took(api_.CancelOrder(symbol_.name, quote.order_id), status);
+    CheckResult(api_.CancelOrder(symbol_.name, quote.order_id), status);
     quote = {};
   }
   return status;
@@ -67,10 +67,11 @@ Status Quotes::Place(Quote& quote, std::int64_t price_e8) {
   Status status;
   std::optional<SpotOrder> placed;
   if (old.order_id == 0) {
-    if (auto response = api_.PlaceOrder(order); Took(response, status)) {
+    if (auto response = api_.PlaceOrder(order); CheckResult(response, status)) {
       placed = std::move(*response);
     }
-  } else if (auto response = api_.ReplaceOrder(old.order_id, order); Took(response, status)) {
+  } else if (auto response = api_.ReplaceOrder(old.order_id, order);
+             CheckResult(response, status)) {
     rejects_ += response->placed ? 0U : 1U;
     placed = std::move(response->placed);
   }

@@ -1,8 +1,8 @@
-// The quotes of one side. Each is a LIMIT_MAKER order, which is replaced when the price has moved
-// away or half of the order is executed.
+// A market maker's quotes on one side. Each is a LIMIT_MAKER order, which is replaced when the
+// price moves away or the order is half filled.
 //
 // Threads: one caller at a time.
-// Errors: those of SpotApi, except for rejects, which are counted.
+// Errors: see SpotApi. Rejects are counted, not returned.
 #pragma once
 
 #include <array>
@@ -22,20 +22,20 @@ class Quotes {
   Quotes(SpotApi& api, const SpotSymbol& symbol, bool is_buy)
       : api_(api), symbol_(symbol), is_buy_(is_buy) {}
 
-  // Updates the quote of one level around `fair_price`. `own_opposite_e8`: the price of the own
-  // quotes on the other side, which it must not reach; 0: there are none.
+  // Updates one level's quote around `fair_price`. `own_opposite_e8` is the maker's best price on
+  // the other side, which the quote must not cross or lock; 0 if there is none.
   Status Refresh(std::size_t level, double fair_price, std::int64_t own_opposite_e8);
-  // Processes a report about an order of the account.
+  // Handles an execution report for one of the account's orders.
   void OnReport(const SpotReport& report);
 
-  // The own price that is closest to the other side; 0: there is no quote.
+  // The best quoted price; 0 if there is no quote.
   [[nodiscard]] std::int64_t BestE8() const;
   [[nodiscard]] std::uint64_t commands() const { return commands_; }
   [[nodiscard]] std::uint64_t rejects() const { return rejects_; }
 
  private:
   struct Quote {
-    std::uint64_t order_id = 0;  // 0: there is none
+    std::uint64_t order_id = 0;  // 0: no live order
     std::int64_t price_e8 = 0;
     std::int64_t quantity_e8 = 0;
     std::int64_t executed_e8 = 0;
@@ -47,7 +47,7 @@ class Quotes {
   // Returns true if `result` has a value. Otherwise counts a reject, or stores another error in
   // `status`.
   template <class Value>
-  bool Took(const Result<Value>& result, Status& status);
+  bool CheckResult(const Result<Value>& result, Status& status);
 
   SpotApi& api_;
   SpotSymbol symbol_;

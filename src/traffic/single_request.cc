@@ -9,26 +9,26 @@
 namespace lockstep {
 namespace {
 
-Status RefusalOf(std::span<const std::byte> message) {
+Status RejectToStatus(std::span<const std::byte> message) {
   if (auto reject = As<sbe::Reject>(message)) {
     return {StatusCode::kInvalidArgument, std::string("the exchange rejected the command: ") +
                                               sbe::RejectReason::c_str(reject->reason())};
   }
   if (auto reject = As<sbe::SessionReject>(message)) {
-    return {StatusCode::kInvalidArgument, std::string("the gateway refused the command: ") +
+    return {StatusCode::kInvalidArgument, std::string("the gateway rejected the command: ") +
                                               sbe::SessionError::c_str(reject->sessionError())};
   }
   if (TemplateIdOf(message) == sbe::Redirect::sbeTemplateId()) {
-    return {StatusCode::kInvalidArgument,
-            "this node does not lead its cluster: use the leader's address"};
+    return {StatusCode::kInvalidArgument, "this node is not the leader: use the leader's address"};
   }
   return Status::Ok();
 }
 
 }  // namespace
 
-Status Ask(SbeClient& client, std::span<const std::byte> message,
-           const std::function<bool(std::span<const std::byte>)>& take, std::int64_t timeout_ms) {
+Status SendAndWait(SbeClient& client, std::span<const std::byte> message,
+                   const std::function<bool(std::span<const std::byte>)>& on_message,
+                   std::int64_t timeout_ms) {
   if (Status status = client.Send(message); !status.ok()) {
     return status;
   }
@@ -37,11 +37,11 @@ Status Ask(SbeClient& client, std::span<const std::byte> message,
     if (!response) {
       return response.error();
     }
-    if (take(*response)) {
+    if (on_message(*response)) {
       return Status::Ok();
     }
-    if (Status refusal = RefusalOf(*response); !refusal.ok()) {
-      return refusal;
+    if (Status reject_status = RejectToStatus(*response); !reject_status.ok()) {
+      return reject_status;
     }
   }
 }

@@ -13,8 +13,7 @@
 namespace lockstep {
 namespace {
 
-// The scale of a new quote asset: the most decimals possible, so that every notional is as exact as
-// possible.
+// A new quote asset gets the maximum scale, so that notionals are as exact as possible.
 constexpr std::uint8_t kQuoteScale = 8;
 
 std::string NameText(const char* name) {
@@ -61,7 +60,7 @@ std::int64_t PowerOfTen(int exponent) {
 
 Result<Listings> QueryReferenceData(SbeClient& client, CommandBuilder& commands) {
   Listings data;
-  Status status = Ask(
+  Status status = SendAndWait(
       client, commands.Query(QueryKind::kReference), [&data](std::span<const std::byte> message) {
         if (auto asset = As<sbe::AssetDefinition>(message)) {
           data.assets[NameText(asset->name())] = {asset->asset(), asset->scale()};
@@ -87,30 +86,29 @@ Result<Listings> QueryReferenceData(SbeClient& client, CommandBuilder& commands)
 }
 
 Result<TapeMarket> EnsureMarket(SbeClient& client, CommandBuilder& commands,
-                                const MarketWish& wish) {
+                                const MarketSpec& spec) {
   auto data = QueryReferenceData(client, commands);
   if (!data) {
     return std::unexpected(data.error());
   }
-  if (const auto found = data->symbols.find(wish.symbol); found != data->symbols.end()) {
-    if (found->second.price_scale < wish.price_scale ||
-        found->second.quantity_scale < wish.quantity_scale) {
+  if (const auto found = data->symbols.find(spec.symbol); found != data->symbols.end()) {
+    if (found->second.price_scale < spec.price_scale ||
+        found->second.quantity_scale < spec.quantity_scale) {
       return Error(StatusCode::kInvalidArgument,
-                   wish.symbol + " has fewer decimals than the tape; choose another --symbol");
+                   spec.symbol + " has fewer decimals than the tape; choose another --symbol");
     }
     if (found->second.status != sbe::TradingStatus::TRADING) {
       return Error(StatusCode::kInvalidArgument,
-                   wish.symbol + " is in the state " +
-                       sbe::TradingStatus::c_str(found->second.status) +
+                   spec.symbol + " has status " + sbe::TradingStatus::c_str(found->second.status) +
                        " and accepts no orders: resume it, or choose another --symbol");
     }
     return found->second;
   }
-  if (Status status = EnsureAsset(client, commands, *data, wish.base, wish.quantity_scale);
+  if (Status status = EnsureAsset(client, commands, *data, spec.base, spec.quantity_scale);
       !status.ok()) {
     return std::unexpected(status);
   }
-  if (Status status = EnsureAsset(client, commands, *data, wish.quote, kQuoteScale); !status.ok()) {
+  if (Status status = EnsureAsset(client, commands, *data, spec.quote, kQuoteScale); !status.ok()) {
     return std::unexpected(status);
   }
   TapeMarket info;
@@ -118,16 +116,16 @@ Result<TapeMarket> EnsureMarket(SbeClient& client, CommandBuilder& commands,
     info.symbol = std::max(info.symbol, other.symbol);
   }
   ++info.symbol;
-  info.base_asset = data->assets[wish.base].asset;
-  info.quote_asset = data->assets[wish.quote].asset;
-  info.base_scale = data->assets[wish.base].scale;
-  info.quote_scale = data->assets[wish.quote].scale;
-  info.price_scale = wish.price_scale;
-  info.quantity_scale = wish.quantity_scale;
+  info.base_asset = data->assets[spec.base].asset;
+  info.quote_asset = data->assets[spec.quote].asset;
+  info.base_scale = data->assets[spec.base].scale;
+  info.quote_scale = data->assets[spec.quote].scale;
+  info.price_scale = spec.price_scale;
+  info.quantity_scale = spec.quantity_scale;
   info.is_new = true;
   const Status status = Request<sbe::SymbolDefinition>(
       client, commands.CreateSymbol({.symbol = info.symbol,
-                                     .name = wish.symbol,
+                                     .name = spec.symbol,
                                      .base_asset = info.base_asset,
                                      .quote_asset = info.quote_asset,
                                      .price_scale = info.price_scale,

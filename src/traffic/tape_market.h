@@ -1,8 +1,7 @@
-// The assets and symbols of a running exchange, from its reference data, and a function to add
-// some.
+// Queries a running exchange for its assets and symbols, and creates those that a tape needs.
 //
 // Threads: one caller at a time.
-// Errors: those of SbeClient; kInvalidArgument also if the exchange rejects a command.
+// Errors: see SbeClient. Also kInvalidArgument if the exchange rejects a command.
 #pragma once
 
 #include <cstdint>
@@ -30,20 +29,20 @@ struct TapeMarket {
   std::uint8_t base_scale = 0;
   std::uint8_t quote_scale = 0;
   sbe::TradingStatus::Value status = sbe::TradingStatus::TRADING;
-  bool is_new = false;  // EnsureMarket has created it
+  bool is_new = false;  // created by this call to EnsureMarket
 };
 
 struct Listings {
   std::map<std::string, ListedAsset> assets;
   std::map<std::string, TapeMarket> symbols;
-  std::int64_t position = 0;  // of the last applied log entry
+  std::int64_t position = 0;  // log position of the last applied entry
   std::uint64_t digest = 0;   // of the whole state at `position`
 };
 
 [[nodiscard]] Result<Listings> QueryReferenceData(SbeClient& client, CommandBuilder& commands);
 
 // The symbol that a tape needs.
-struct MarketWish {
+struct MarketSpec {
   std::string symbol;  // such as GOOGUSD
   std::string base;    // such as GOOG
   std::string quote;   // such as USD
@@ -55,7 +54,7 @@ struct MarketWish {
 // kInvalidArgument: the symbol exists with fewer decimals than the tape has, or accepts no orders.
 // `client` is logged on as an operator.
 [[nodiscard]] Result<TapeMarket> EnsureMarket(SbeClient& client, CommandBuilder& commands,
-                                              const MarketWish& wish);
+                                              const MarketSpec& spec);
 
 // `exponent`: 0 to 18.
 [[nodiscard]] std::int64_t PowerOfTen(int exponent);

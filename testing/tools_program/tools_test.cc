@@ -1,4 +1,5 @@
-// `lockstep bench` and `lockstep capacity` start lockstep-tools, which a server may be without.
+// `lockstep bench` and `lockstep capacity` run lockstep-tools, which a server may not have
+// installed.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -14,27 +15,27 @@ namespace {
 
 using ::testing::HasSubstr;
 
-TEST(ToolsTest, BenchGetsItsArgumentsAndGivesItsExitCode) {
+TEST(ToolsTest, BenchForwardsArgumentsAndExitCode) {
   const TemporaryDirectory directory;
   const Finished help = RunLockstep({"bench", "cluster", "--help"});
   EXPECT_EQ(help.exit_code, 0);
   EXPECT_THAT(help.output, HasSubstr("--parts"));
   EXPECT_EQ(RunLockstep({"bench", "engine", "--no-such-option"}).exit_code, 2);
-  // This benchmark starts the server in turn.
+  // This benchmark then starts `lockstep` itself as a server.
   const Finished measured = RunLockstep(
       {"bench", "sbe", "--json", "--rates", "100", "--seconds", "1", "--dir", directory.path()});
   EXPECT_EQ(measured.exit_code, 0) << measured.output;
   EXPECT_THAT(measured.output, HasSubstr("round_trip"));
 }
 
-TEST(ToolsTest, AServerWithoutThemSaysWhatIsMissing) {
+TEST(ToolsTest, ReportsThatTheToolsAreMissing) {
   const TemporaryDirectory directory;
   const std::string server = directory.Path("lockstep");
   std::filesystem::copy_file(Executable(), server);
   for (const char* const command : {"bench", "capacity"}) {
-    const Finished refused = RunProgram(server, {command});
-    EXPECT_EQ(refused.exit_code, 1) << command;
-    EXPECT_THAT(refused.output, HasSubstr("need " + directory.Path("lockstep-tools")));
+    const Finished failed = RunProgram(server, {command});
+    EXPECT_EQ(failed.exit_code, 1) << command;
+    EXPECT_THAT(failed.output, HasSubstr("need " + directory.Path("lockstep-tools")));
   }
 }
 

@@ -1,4 +1,4 @@
-// lockstep admin: operators' commands through the admin API; docs/admin.md.
+// lockstep admin: sends operator commands through the admin API. See docs/admin.md.
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdint>
@@ -28,21 +28,21 @@ namespace lockstep {
 namespace {
 
 constexpr std::uint32_t kRecvWindowMs = 5'000;
-// Longer than for an order: a command first waits for the disk of the audit log.
+// Longer than for an order, because a command first waits for the audit log to reach the disk.
 constexpr std::int64_t kTimeoutMs = 10'000;
 
 struct AdminArguments {
   std::string http = "127.0.0.1:8080";
   std::string keys;
   bool json = false;
-  // The parameters of the request: those of the selected subcommand, and its options.
+  // Request parameters that the selected subcommand sets itself.
   std::vector<std::pair<std::string, std::string>> parameters;
-  struct Given {
+  struct BoundOption {
     const char* parameter;
     std::string value;
     CLI::Option* option;
   };
-  std::list<Given> options;  // of all subcommands
+  std::list<BoundOption> options;  // across all subcommands
 };
 using SharedAdminArguments = std::shared_ptr<AdminArguments>;
 
@@ -59,9 +59,9 @@ int Send(const AdminArguments& arguments, const std::string& node, RestMethod me
   for (const auto& [name, value] : arguments.parameters) {
     parameters.Add(name, value);
   }
-  for (const AdminArguments::Given& given : arguments.options) {
-    if (given.option->count() != 0) {
-      parameters.Add(given.parameter, given.value);
+  for (const AdminArguments::BoundOption& bound : arguments.options) {
+    if (bound.option->count() != 0) {
+      parameters.Add(bound.parameter, bound.value);
     }
   }
   RestClient client(node);
@@ -90,16 +90,16 @@ int VerifyAuditFile(const std::string& path) {
     PrintAdminError(scan.error().message());
     return scan.error().code() == StatusCode::kNotFound ? kExitBadInput : kExitFailed;
   }
-  std::printf("%llu lines, each follows from the one before; last hash %s\n",
+  std::printf("%llu lines, hash chain intact; last hash %s\n",
               static_cast<unsigned long long>(scan->last.number), scan->last.hash.c_str());
   if (scan->torn_bytes != 0) {
-    std::printf("%lld bytes after them are not a complete line\n",
+    std::printf("%lld trailing bytes are not a complete line\n",
                 static_cast<long long>(scan->torn_bytes));
   }
   return 0;
 }
 
-// Creates the tree of subcommands.
+// Builds the tree of subcommands.
 class Builder {
  public:
   Builder(CLI::App& admin, SharedAdminArguments arguments, int& exit_code)
@@ -111,7 +111,7 @@ class Builder {
     return group;
   }
 
-  // A positional argument, or a named option, that becomes a parameter of the request.
+  // Adds a positional argument or a named option that becomes a request parameter.
   void Argument(CLI::App& command, const char* name, const char* parameter,
                 const char* help) const {
     Add(command, name, parameter, help)->required();
@@ -144,9 +144,9 @@ class Builder {
  private:
   CLI::Option* Add(CLI::App& command, const char* name, const char* parameter,
                    const char* help) const {
-    AdminArguments::Given& given = arguments_->options.emplace_back(parameter, "", nullptr);
-    given.option = command.add_option(name, given.value, help);
-    return given.option;
+    AdminArguments::BoundOption& bound = arguments_->options.emplace_back(parameter, "", nullptr);
+    bound.option = command.add_option(name, bound.value, help);
+    return bound.option;
   }
 
   CLI::App& admin_;
@@ -155,138 +155,137 @@ class Builder {
 };
 
 void AddFilters(const Builder& build, CLI::App& command) {
-  build.Option(command, "--tick-size", "tickSize", "Prices must be multiples of this");
-  build.Option(command, "--min-price", "minPrice", "Lowest price");
-  build.Option(command, "--max-price", "maxPrice", "Highest price");
-  build.Option(command, "--step-size", "stepSize", "Quantities must be multiples of this");
-  build.Option(command, "--min-qty", "minQty", "Smallest quantity");
-  build.Option(command, "--max-qty", "maxQty", "Largest quantity");
-  build.Option(command, "--min-notional", "minNotional", "Minimum of price times quantity");
-  build.Option(command, "--max-notional", "maxNotional", "Maximum of price times quantity");
+  build.Option(command, "--tick-size", "tickSize", "Price increment");
+  build.Option(command, "--min-price", "minPrice", "Minimum price");
+  build.Option(command, "--max-price", "maxPrice", "Maximum price");
+  build.Option(command, "--step-size", "stepSize", "Quantity increment");
+  build.Option(command, "--min-qty", "minQty", "Minimum quantity");
+  build.Option(command, "--max-qty", "maxQty", "Maximum quantity");
+  build.Option(command, "--min-notional", "minNotional", "Minimum notional (price × quantity)");
+  build.Option(command, "--max-notional", "maxNotional", "Maximum notional (price × quantity)");
   build.Option(command, "--bid-multiplier-up", "bidMultiplierUp",
-               "Highest price of a bid, as a multiple of the last price");
+               "Maximum bid price, as a multiple of the last price");
   build.Option(command, "--bid-multiplier-down", "bidMultiplierDown",
-               "Lowest price of a bid, as a multiple of the last price");
+               "Minimum bid price, as a multiple of the last price");
   build.Option(command, "--ask-multiplier-up", "askMultiplierUp",
-               "Highest price of an ask, as a multiple of the last price");
+               "Maximum ask price, as a multiple of the last price");
   build.Option(command, "--ask-multiplier-down", "askMultiplierDown",
-               "Lowest price of an ask, as a multiple of the last price");
-  build.Option(command, "--max-num-orders", "maxNumOrders",
-               "Maximum number of open orders of an account");
+               "Minimum ask price, as a multiple of the last price");
+  build.Option(command, "--max-num-orders", "maxNumOrders", "Maximum open orders per account");
   build.Option(command, "--max-num-algo-orders", "maxNumAlgoOrders",
-               "Maximum number of open orders of an account that have a trigger");
+               "Maximum open conditional orders per account");
   build.Option(command, "--max-num-iceberg-orders", "maxNumIcebergOrders",
-               "Maximum number of open icebergs of an account");
+               "Maximum open iceberg orders per account");
   build.Option(command, "--max-num-order-lists", "maxNumOrderLists",
-               "Maximum number of open order lists of an account");
+               "Maximum open order lists per account");
   build.Option(command, "--max-position", "maxPosition",
-               "Maximum of the base asset that an account may have, with its open purchases");
+               "Maximum base asset balance per account, including open buy orders");
   build.Option(command, "--price-range", "priceRange",
-               "How far one order may move the price before an auction begins, such as 0.03");
+               "How far one order may move the price before an auction starts, e.g. 0.03");
 }
 
 void AddFees(const Builder& build, CLI::App& command) {
-  build.Option(command, "--maker-fee", "makerFee", "Fraction of the traded amount, such as 0.001");
+  build.Option(command, "--maker-fee", "makerFee", "Fraction of the traded amount, e.g. 0.001");
   build.Option(command, "--taker-fee", "takerFee",
-               "Fraction of the traded amount; below 0: a rebate");
+               "Fraction of the traded amount; negative for a rebate");
 }
 
 void AddAssetCommands(const Builder& build) {
-  CLI::App& asset = build.Group("asset", "Assets that accounts trade and hold");
+  CLI::App& asset = build.Group("asset", "Manage assets");
   CLI::App& create = *asset.add_subcommand("create", "Define an asset");
-  build.Argument(create, "name", "asset", "As BTC");
-  build.Option(create, "--scale", "scale", "Decimals of an amount, 0 to 8", true);
-  build.Option(create, "--id", "assetId", "Default: the next free one");
+  build.Argument(create, "name", "asset", "Asset, e.g. BTC");
+  build.Option(create, "--scale", "scale", "Decimal places in an amount, 0 to 8", true);
+  build.Option(create, "--id", "assetId", "Asset id; default: the next free id");
   build.Sends(create, RestMethod::kPost, "/admin/v1/asset");
-  build.Sends(*asset.add_subcommand("list", "All assets"), RestMethod::kGet, "/admin/v1/assets",
-              AdminView::kAssets);
+  build.Sends(*asset.add_subcommand("list", "List all assets"), RestMethod::kGet,
+              "/admin/v1/assets", AdminView::kAssets);
 }
 
-// The calls of commands that move markets. Their own options are not parameters of a request.
-MoveCalls CallsOf(const SharedAdminArguments& arguments) {
+// Context for the migration commands, whose own options are not request parameters.
+MigrationContext ToMigrationContext(const SharedAdminArguments& arguments) {
   return {.coordinator = arguments->http,
           .is_quiet = arguments->json,
           .begin = [arguments](const std::string& symbol, const std::string& to) {
-            AdminArguments move = *arguments;
-            move.options.clear();
-            move.parameters = {{"symbol", symbol}, {"to", to}};
-            return Send(move, move.http, RestMethod::kPost, "/coordinator/v1/move",
+            AdminArguments request = *arguments;
+            request.options.clear();
+            request.parameters = {{"symbol", symbol}, {"to", to}};
+            return Send(request, request.http, RestMethod::kPost, "/coordinator/v1/move",
                         AdminView::kAction);
           }};
 }
 
-// Two texts, and what to do with them.
-void AddMove(const Builder& build, const SharedAdminArguments& arguments, CLI::App& command,
-             const char* what,
-             int (*run)(const MoveCalls&, const std::string&, const std::string&)) {
-  const auto texts = std::make_shared<std::pair<std::string, std::string>>();
-  command.add_option("name", texts->first, what)->required();
-  command.add_option("--to", texts->second, "The other cluster's name in the Coordinator's map")
+// Adds the arguments of a migration command: what to migrate, and the target cluster.
+void AddMigration(const Builder& build, const SharedAdminArguments& arguments, CLI::App& command,
+                  const char* name_help,
+                  int (*run)(const MigrationContext&, const std::string&, const std::string&)) {
+  const auto names = std::make_shared<std::pair<std::string, std::string>>();
+  command.add_option("name", names->first, name_help)->required();
+  command.add_option("--to", names->second, "Target cluster, as named in the Coordinator's map")
       ->required();
-  build.Calls(command, [arguments, texts, run] {
-    return run(CallsOf(arguments), texts->first, texts->second);
+  build.Calls(command, [arguments, names, run] {
+    return run(ToMigrationContext(arguments), names->first, names->second);
   });
 }
 
 void AddSymbolCommands(const Builder& build, const SharedAdminArguments& arguments) {
-  CLI::App& symbol = build.Group("symbol", "Markets, their states and rules");
+  CLI::App& symbol = build.Group("symbol", "Manage markets, their status and trading rules");
   CLI::App& create = *symbol.add_subcommand("create", "Open a market");
-  build.Argument(create, "name", "symbol", "As BTCUSDT");
+  build.Argument(create, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Option(create, "--base", "baseAsset", "The asset that is bought and sold", true);
   build.Option(create, "--quote", "quoteAsset", "The asset that pays for it", true);
-  build.Option(create, "--price-scale", "priceScale", "Decimals of a price", true);
-  build.Option(create, "--quantity-scale", "quantityScale", "Decimals of a quantity", true);
-  build.Option(create, "--status", "status", "Default: TRADING");
-  build.Option(create, "--id", "symbolId", "Default: the next free one");
+  build.Option(create, "--price-scale", "priceScale", "Decimal places in a price", true);
+  build.Option(create, "--quantity-scale", "quantityScale", "Decimal places in a quantity", true);
+  build.Option(create, "--status", "status", "Initial status; default: TRADING");
+  build.Option(create, "--id", "symbolId", "Symbol id; default: the next free id");
   AddFilters(build, create);
   AddFees(build, create);
   build.Option(create, "--cluster", "cluster",
                "The market's cluster; a Coordinator requires this and --id");
-  // If a Coordinator runs in an exchange's process, /admin belongs to the exchange.
+  // When a Coordinator is embedded in an exchange process, /admin belongs to the exchange.
   build.SendsTo(create, RestMethod::kPost, [&create]() -> std::string_view {
     return create.count("--cluster") == 0 ? "/admin/v1/symbol" : "/coordinator/v1/symbol";
   });
 
   CLI::App& place =
       *symbol.add_subcommand("place", "Add an existing market to a Coordinator's map");
-  build.Argument(place, "name", "symbol", "As BTCUSDT");
+  build.Argument(place, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Option(place, "--id", "symbolId", "The market's id in its cluster", true);
-  build.Option(place, "--cluster", "cluster", "Its name in the Coordinator's map", true);
+  build.Option(place, "--cluster", "cluster", "The cluster's name in the Coordinator's map", true);
   build.Sends(place, RestMethod::kPut, "/coordinator/v1/placement");
   CLI::App& displace =
       *symbol.add_subcommand("displace", "Remove a market from a Coordinator's map");
-  build.Argument(displace, "name", "symbol", "As BTCUSDT");
+  build.Argument(displace, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Sends(displace, RestMethod::kDelete, "/coordinator/v1/placement");
 
   CLI::App& move =
-      *symbol.add_subcommand("move", "Move a market with its open orders to another cluster");
-  AddMove(build, arguments, move, "As BTCUSDT", MoveSymbol);
-  CLI::App& stay = *symbol.add_subcommand("stay", "Call off a market's move");
-  build.Argument(stay, "name", "symbol", "As BTCUSDT");
+      *symbol.add_subcommand("move", "Migrate a market and its open orders to another cluster");
+  AddMigration(build, arguments, move, "Symbol, e.g. BTCUSDT", MigrateSymbol);
+  CLI::App& stay = *symbol.add_subcommand("stay", "Abort a market's migration");
+  build.Argument(stay, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Sends(stay, RestMethod::kDelete, "/coordinator/v1/move");
 
-  CLI::App& status = *symbol.add_subcommand("status", "Set a market's state");
-  build.Argument(status, "name", "symbol", "As BTCUSDT");
+  CLI::App& status = *symbol.add_subcommand("status", "Set a market's status");
+  build.Argument(status, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Argument(status, "status", "status", "TRADING, POST_ONLY, CANCEL_ONLY, HALT or CLOSED");
   build.Sends(status, RestMethod::kPut, "/admin/v1/symbol/status");
 
   CLI::App& filters = *symbol.add_subcommand("filters", "Change filters; 0 disables a filter");
-  build.Argument(filters, "name", "symbol", "As BTCUSDT");
+  build.Argument(filters, "name", "symbol", "Symbol, e.g. BTCUSDT");
   AddFilters(build, filters);
   build.Sends(filters, RestMethod::kPut, "/admin/v1/symbol/filters", AdminView::kRules);
 
   CLI::App& fees = *symbol.add_subcommand("fees", "Change fees");
-  build.Argument(fees, "name", "symbol", "As BTCUSDT");
+  build.Argument(fees, "name", "symbol", "Symbol, e.g. BTCUSDT");
   AddFees(build, fees);
   build.Sends(fees, RestMethod::kPut, "/admin/v1/symbol/fees", AdminView::kRules);
 
-  CLI::App& list = *symbol.add_subcommand("list", "All markets, or one");
-  build.Option(list, "name", "symbol", "As BTCUSDT");
+  CLI::App& list = *symbol.add_subcommand("list", "List all markets, or show one");
+  build.Option(list, "name", "symbol", "Symbol, e.g. BTCUSDT");
   build.Sends(list, RestMethod::kGet, "/admin/v1/symbols", AdminView::kSymbols);
 }
 
-// Converts "127.0.0.1:8080/127.0.0.1:9001" for each node, with https:// in front for TLS, to the
-// form that the Coordinator accepts.
+// Converts one "127.0.0.1:8080/127.0.0.1:9001" per node (prefixed with https:// for TLS) to the
+// JSON that the Coordinator accepts.
 Result<std::string> NodesJson(const std::vector<std::string>& addresses) {
   std::vector<PartitionNode> nodes;
   for (const std::string& text : addresses) {
@@ -313,13 +312,13 @@ Result<std::string> NodesJson(const std::vector<std::string>& addresses) {
 }
 
 void AddClusterCommands(const Builder& build, const SharedAdminArguments& arguments) {
-  CLI::App& cluster = build.Group("cluster", "Clusters in a Coordinator's map");
+  CLI::App& cluster = build.Group("cluster", "Manage the clusters in a Coordinator's map");
   CLI::App& set = *cluster.add_subcommand("set", "Add a cluster, or change its addresses");
-  build.Argument(set, "name", "cluster", "As A");
+  build.Argument(set, "name", "cluster", "Cluster name, e.g. A");
   const auto nodes = std::make_shared<std::vector<std::string>>();
   set.add_option("nodes", *nodes,
-                 "HTTP and SBE address of each node, by member id: HOST:PORT/HOST:PORT; with "
-                 "https:// in front for TLS")
+                 "HTTP and SBE address of each node, in member id order: HOST:PORT/HOST:PORT; "
+                 "prefix with https:// for TLS")
       ->required();
   set.parse_complete_callback([arguments, nodes] {
     const auto json = NodesJson(*nodes);
@@ -330,144 +329,147 @@ void AddClusterCommands(const Builder& build, const SharedAdminArguments& argume
   });
   build.Sends(set, RestMethod::kPut, "/coordinator/v1/cluster");
   CLI::App& remove = *cluster.add_subcommand("remove", "Remove a cluster that owns no market");
-  build.Argument(remove, "name", "cluster", "As A");
+  build.Argument(remove, "name", "cluster", "Cluster name, e.g. A");
   build.Sends(remove, RestMethod::kDelete, "/coordinator/v1/cluster");
-  AddMove(build, arguments,
-          *cluster.add_subcommand("drain", "Move all markets of a cluster to another one"), "As A",
-          DrainCluster);
+  AddMigration(
+      build, arguments,
+      *cluster.add_subcommand("drain", "Migrate all of a cluster's markets to another cluster"),
+      "Cluster name, e.g. A", DrainCluster);
 }
 
-void AddTermsCommands(const Builder& build, CLI::App& account) {
-  CLI::App& fees = *account.add_subcommand("fees", "Give an account fees of its own");
-  build.Argument(fees, "id", "accountId", "A number");
+void AddAccountProfileCommands(const Builder& build, CLI::App& account) {
+  CLI::App& fees = *account.add_subcommand("fees", "Set custom fees for an account");
+  build.Argument(fees, "id", "accountId", "Account id");
   AddFees(build, fees);
   build.Sends(fees, RestMethod::kPut, "/admin/v1/account/fees");
   CLI::App& standard =
-      *account.add_subcommand("standard-fees", "Let an account pay what others pay");
-  build.Argument(standard, "id", "accountId", "A number");
+      *account.add_subcommand("standard-fees", "Return an account to the standard fees");
+  build.Argument(standard, "id", "accountId", "Account id");
   build.Fixed(standard, "standard", "true");
   build.Sends(standard, RestMethod::kPut, "/admin/v1/account/fees");
   CLI::App& group = *account.add_subcommand(
-      "group", "Accounts of one trade group are one for self-trade prevention");
-  build.Argument(group, "id", "accountId", "A number");
-  build.Argument(group, "group", "tradeGroupId", "A number; 0: no group");
+      "group", "Set the trade group, whose accounts count as one for self-trade prevention");
+  build.Argument(group, "id", "accountId", "Account id");
+  build.Argument(group, "group", "tradeGroupId", "Trade group id; 0: no group");
   build.Sends(group, RestMethod::kPut, "/admin/v1/account/group");
 
-  CLI::App& tiers = build.Group("fees", "Fees of accounts that trade much");
+  CLI::App& tiers = build.Group("fees", "Manage volume-based fee tiers");
   CLI::App& tier = *tiers.add_subcommand("tier", "Set a tier");
-  build.Argument(tier, "tier", "tier", "1 to 9; the highest that an account reaches counts");
+  build.Argument(tier, "tier", "tier", "1 to 9; an account gets the highest tier it reaches");
   build.Option(tier, "--volume", "volume",
-               "What the account must have traded in 30 days, in whole units; 0 removes the tier",
-               true);
-  build.Option(tier, "--asset", "asset", "The asset in which volume counts, such as USDT", true);
+               "Required 30-day trading volume, in whole units; 0 removes the tier", true);
+  build.Option(tier, "--asset", "asset", "The asset in which volume is measured, e.g. USDT", true);
   AddFees(build, tier);
   build.Sends(tier, RestMethod::kPut, "/admin/v1/fees/tier");
-  build.Sends(*tiers.add_subcommand("list", "All tiers"), RestMethod::kGet, "/admin/v1/fees",
+  build.Sends(*tiers.add_subcommand("list", "List all tiers"), RestMethod::kGet, "/admin/v1/fees",
               AdminView::kFeeTiers);
 }
 
 void AddContractCommands(const Builder& build) {
-  CLI::App& contract = build.Group("contract", "Perpetual contracts");
+  CLI::App& contract = build.Group("contract", "Manage perpetual contracts");
   CLI::App& set = *contract.add_subcommand(
-      "set", "Make a symbol without orders a perpetual contract, or change a contract's terms");
-  build.Argument(set, "symbol", "symbol", "As BTCUSDT.P");
+      "set", "Turn a symbol with no orders into a perpetual contract, or change a contract spec");
+  build.Argument(set, "symbol", "symbol", "Contract, e.g. BTCUSDT.P");
   build.Option(set, "--feeds", "feeds",
                "Accounts that post prices, each with its weight: 1001:1,1002:1,1003:1:own", true);
   build.Option(set, "--tiers", "tiers",
-               "From this notional on, the highest leverage and the maintenance margin: "
+               "Notional floor, max leverage and maintenance margin rate of each tier: "
                "0:125:0.004,50000:100:0.005");
   build.Option(set, "--fund", "fundAccountId",
-               "A new contract: number of a new account that shows the insurance fund's trades");
-  build.Option(set, "--mark", "firstMark", "A new contract: its price until the feeds have one");
-  build.Option(set, "--funding-hours", "fundingHours", "Between two fundings; 8 by default");
-  build.Option(set, "--funding-interest", "fundingInterest", "0.0001 by default");
-  build.Option(set, "--funding-cap", "fundingCap", "The largest rate; 0.003 by default");
-  build.Option(set, "--liquidation-fee", "liquidationFee", "0.005 by default");
+               "For a new contract: id of a new account that shows the insurance fund's trades");
+  build.Option(set, "--mark", "firstMark",
+               "For a new contract: the mark price until the feeds supply one");
+  build.Option(set, "--funding-hours", "fundingHours", "Funding interval in hours; default: 8");
+  build.Option(set, "--funding-interest", "fundingInterest",
+               "Funding interest rate; default: 0.0001");
+  build.Option(set, "--funding-cap", "fundingCap", "Maximum funding rate; default: 0.003");
+  build.Option(set, "--liquidation-fee", "liquidationFee", "Liquidation fee rate; default: 0.005");
   build.Sends(set, RestMethod::kPut, "/admin/v1/contract");
   CLI::App& delist = *contract.add_subcommand(
-      "delist", "Close a contract for ever, after 30 minutes in which orders only reduce holdings");
-  build.Argument(delist, "symbol", "symbol", "As BTCUSDT.P");
+      "delist", "Close a contract permanently, after 30 minutes of reduce-only trading");
+  build.Argument(delist, "symbol", "symbol", "Contract, e.g. BTCUSDT.P");
   build.Sends(delist, RestMethod::kDelete, "/admin/v1/contract");
 }
 
 void AddAccountCommands(const Builder& build) {
   CLI::App& account = build.Group("account", "Manage accounts");
   CLI::App& create = *account.add_subcommand("create", "Open an account");
-  build.Argument(create, "id", "accountId", "A number");
+  build.Argument(create, "id", "accountId", "Account id");
   build.Sends(create, RestMethod::kPost, "/admin/v1/account");
-  CLI::App& show = *account.add_subcommand("show", "State, open orders and balances");
-  build.Argument(show, "id", "accountId", "A number");
+  CLI::App& show = *account.add_subcommand("show", "Show status, open orders and balances");
+  build.Argument(show, "id", "accountId", "Account id");
   build.Sends(show, RestMethod::kGet, "/admin/v1/account", AdminView::kAccount);
   CLI::App& disable =
-      *account.add_subcommand("disable", "Refuse its new orders and cancel its open ones");
-  build.Argument(disable, "id", "accountId", "A number");
+      *account.add_subcommand("disable", "Cancel the account's open orders and reject new ones");
+  build.Argument(disable, "id", "accountId", "Account id");
   build.Fixed(disable, "status", "DISABLED");
   build.Sends(disable, RestMethod::kPut, "/admin/v1/account/status");
   CLI::App& enable = *account.add_subcommand("enable", "Allow the account to trade again");
-  build.Argument(enable, "id", "accountId", "A number");
+  build.Argument(enable, "id", "accountId", "Account id");
   build.Fixed(enable, "status", "ACTIVE");
   build.Sends(enable, RestMethod::kPut, "/admin/v1/account/status");
-  AddTermsCommands(build, account);
+  AddAccountProfileCommands(build, account);
 }
 
 void AddFundsCommand(const Builder& build, CLI::App& admin, const char* name, const char* help,
                      std::string_view path) {
-  CLI::App& move = *admin.add_subcommand(name, help);
-  build.Argument(move, "account", "accountId", "A number");
-  build.Argument(move, "asset", "asset", "As USDT");
-  build.Argument(move, "amount", "amount", "The amount, such as 12.5");
-  build.Option(move, "--source", "source",
-               "The source that numbers its movements, such as a bank or a blockchain", true);
-  build.Option(move, "--number", "number",
-               "The number of this movement at its source; each is applied only once", true);
-  build.Sends(move, RestMethod::kPost, path);
+  CLI::App& command = *admin.add_subcommand(name, help);
+  build.Argument(command, "account", "accountId", "Account id");
+  build.Argument(command, "asset", "asset", "Asset, e.g. USDT");
+  build.Argument(command, "amount", "amount", "Amount, e.g. 12.5");
+  build.Option(command, "--source", "source",
+               "The source that numbers the transactions, e.g. a bank or a blockchain", true);
+  build.Option(command, "--number", "number",
+               "Sequence number of this transaction at its source; each is applied only once",
+               true);
+  build.Sends(command, RestMethod::kPost, path);
 }
 
 void AddTransferCommands(const Builder& build, CLI::App& admin) {
-  CLI::App& move =
-      *admin.add_subcommand("transfer", "Move an account's money to its wallet on another cluster");
-  build.Argument(move, "account", "accountId", "A number");
-  build.Argument(move, "asset", "asset", "As USDT");
-  build.Argument(move, "amount", "amount", "The amount, such as 12.5");
-  build.Option(move, "--to", "to", "Name of the other cluster", true);
-  build.Sends(move, RestMethod::kPost, "/admin/v1/transfer");
-  CLI::App& list = *admin.add_subcommand("transfers", "Show the transfers that are under way");
-  build.Option(list, "--cluster", "cluster", "Only those to and from this cluster");
+  CLI::App& command = *admin.add_subcommand(
+      "transfer", "Transfer an account's funds to its wallet on another cluster");
+  build.Argument(command, "account", "accountId", "Account id");
+  build.Argument(command, "asset", "asset", "Asset, e.g. USDT");
+  build.Argument(command, "amount", "amount", "Amount, e.g. 12.5");
+  build.Option(command, "--to", "to", "Target cluster", true);
+  build.Sends(command, RestMethod::kPost, "/admin/v1/transfer");
+  CLI::App& list = *admin.add_subcommand("transfers", "List the transfers in progress");
+  build.Option(list, "--cluster", "cluster", "Only transfers to and from this cluster");
   build.Sends(list, RestMethod::kGet, "/admin/v1/transfers", AdminView::kTransfers);
 }
 
-// halt, cancel-only, resume and auction, for one market or all.
-struct Switch {
+// The halt, cancel-only, resume and auction commands, for one market or for all.
+struct KillSwitch {
   const char* name;
   const char* help;
   const char* status;
-  const char* from;  // with --all: only markets in this state; null: all except CLOSED ones
+  const char* from;  // --all selects markets in this status; null: all but CLOSED
 };
 
-void AddSwitch(const Builder& build, CLI::App& admin, const SharedAdminArguments& arguments,
-               const Switch& kill) {
-  CLI::App& command = *admin.add_subcommand(kill.name, kill.help);
-  build.Fixed(command, "status", kill.status);
+void AddKillSwitch(const Builder& build, CLI::App& admin, const SharedAdminArguments& arguments,
+                   const KillSwitch& kill_switch) {
+  CLI::App& command = *admin.add_subcommand(kill_switch.name, kill_switch.help);
+  build.Fixed(command, "status", kill_switch.status);
   CLI::App& which = *command.add_option_group("markets");
   build.Option(which, "--symbol", "symbol", "One market");
   which.add_flag_callback(
       "--all",
-      [arguments, from = kill.from] {
+      [arguments, from = kill_switch.from] {
         arguments->parameters.emplace_back("all", "true");
         if (from != nullptr) {
           arguments->parameters.emplace_back("from", from);
         }
       },
-      kill.from == nullptr ? "Every market that is not CLOSED" : "Every market in HALT");
+      kill_switch.from == nullptr ? "Every market that is not CLOSED" : "Every market in HALT");
   which.require_option(1);
   build.Sends(command, RestMethod::kPut, "/admin/v1/symbol/status");
 }
 
-// Sends the request to each node separately, because revocations are not shared between nodes.
+// Revocations are not shared between nodes, so `revoke` sends its request to each node.
 void AddAdminKeyCommands(const Builder& build, const SharedAdminArguments& arguments) {
-  CLI::App& key = build.Group("key", "API keys, on the nodes themselves");
+  CLI::App& key = build.Group("key", "Manage API keys directly on the nodes");
   CLI::App& revoke =
-      *key.add_subcommand("revoke", "Revoke a key at once, with or without the Auth service");
+      *key.add_subcommand("revoke", "Revoke a key immediately, with or without the Auth service");
   build.Argument(revoke, "key", "key", "The apiKey");
   auto nodes = std::make_shared<std::vector<std::string>>();
   revoke
@@ -492,12 +494,12 @@ void AddAdminKeyCommands(const Builder& build, const SharedAdminArguments& argum
 }
 
 void AddAuditCommands(const Builder& build) {
-  CLI::App& audit = build.Group("audit", "The log of operators' commands");
-  CLI::App& show = *audit.add_subcommand("show", "Show the newest lines of a running exchange");
+  CLI::App& audit = build.Group("audit", "Read the audit log of operator commands");
+  CLI::App& show = *audit.add_subcommand("show", "Show the latest lines from a running exchange");
   build.Option(show, "--from", "from", "Number of the first line");
   build.Option(show, "--limit", "limit", "Maximum number of lines, up to 1000");
   build.Sends(show, RestMethod::kGet, "/admin/v1/audit", AdminView::kAudit);
-  CLI::App& verify = *audit.add_subcommand("verify", "Check a file's chain; changes nothing");
+  CLI::App& verify = *audit.add_subcommand("verify", "Verify a file's hash chain (read-only)");
   auto path = std::make_shared<std::string>();
   verify.add_option("file", *path, "DATA/audit.log")->required();
   build.Calls(verify, [path] { return VerifyAuditFile(*path); });
@@ -514,24 +516,23 @@ void AddAdminCommand(CLI::App& root, int& exit_code) {
       ->capture_default_str();
   admin.add_option("--keys", arguments->keys,
                    "File with the operator's key (dev-keys.json); default: the environment");
-  admin.add_flag("--json", arguments->json, "Print the unchanged answer");
+  admin.add_flag("--json", arguments->json, "Print the raw JSON response");
   const Builder build(admin, arguments, exit_code);
   AddAssetCommands(build);
   AddSymbolCommands(build, arguments);
   AddClusterCommands(build, arguments);
   AddAccountCommands(build);
   AddContractCommands(build);
-  AddFundsCommand(build, admin, "deposit", "Add to an account's balance", "/admin/v1/deposit");
-  AddFundsCommand(build, admin, "withdraw", "Take from an account's balance",
-                  "/admin/v1/withdrawal");
+  AddFundsCommand(build, admin, "deposit", "Credit an account's balance", "/admin/v1/deposit");
+  AddFundsCommand(build, admin, "withdraw", "Debit an account's balance", "/admin/v1/withdrawal");
   AddTransferCommands(build, admin);
-  AddSwitch(build, admin, arguments,
-            {"halt", "Stop trading: refuse orders, allow cancels", "HALT", nullptr});
-  AddSwitch(build, admin, arguments,
-            {"cancel-only", "Refuse new orders, allow cancels", "CANCEL_ONLY", nullptr});
-  AddSwitch(build, admin, arguments, {"resume", "Trade again", "TRADING", "HALT"});
-  AddSwitch(build, admin, arguments,
-            {"auction", "Trade again, beginning with an auction", "AUCTION", "HALT"});
+  AddKillSwitch(build, admin, arguments,
+                {"halt", "Stop trading: reject orders, allow cancels", "HALT", nullptr});
+  AddKillSwitch(build, admin, arguments,
+                {"cancel-only", "Reject new orders, allow cancels", "CANCEL_ONLY", nullptr});
+  AddKillSwitch(build, admin, arguments, {"resume", "Resume trading", "TRADING", "HALT"});
+  AddKillSwitch(build, admin, arguments,
+                {"auction", "Resume trading with an auction", "AUCTION", "HALT"});
   AddAdminKeyCommands(build, arguments);
   AddAuditCommands(build);
 }

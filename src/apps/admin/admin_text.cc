@@ -12,7 +12,7 @@ namespace dom = simdjson::dom;
 
 constexpr std::size_t kShownKeyBytes = 8;
 
-// A value in a short form for people: "0.00100000" becomes 0.001.
+// Formats a value without trailing zeros: "0.00100000" becomes 0.001.
 std::string Plain(const dom::element& value) {
   std::string_view text;
   if (value.get_string().get(text) != simdjson::SUCCESS) {
@@ -30,7 +30,7 @@ std::string Plain(const dom::element& value) {
   return plain;
 }
 
-// "-": the member is missing.
+// Returns "-" if the member is missing.
 std::string Member(const dom::element& object, const char* name) {
   dom::element value;
   return object[name].get(value) == simdjson::SUCCESS ? Plain(value) : "-";
@@ -92,9 +92,9 @@ std::string AccountText(const dom::element& account) {
                                  Member(account, "status"),
                                  Member(account, "moreOpenOrders") == "true" ? "more than " : "",
                                  Member(account, "openOrders"));
-  dom::element own;
-  if (account["makerFee"].get(own) == simdjson::SUCCESS) {
-    text += fmt::format("fees of its own: maker {}, taker {}\n", Plain(own),
+  dom::element custom_fee;
+  if (account["makerFee"].get(custom_fee) == simdjson::SUCCESS) {
+    text += fmt::format("custom fees: maker {}, taker {}\n", Plain(custom_fee),
                         Member(account, "takerFee"));
   }
   text += fmt::format("fee tier {}, volume {}, trade group {}\n", Member(account, "feeTier"),
@@ -107,7 +107,7 @@ std::string AccountText(const dom::element& account) {
   return text;
 }
 
-// Prints a line of the log as one line of the screen, with a shortened key.
+// Formats one audit record as one line, with the API key shortened.
 std::string AuditLineText(const dom::element& line) {
   std::string text = fmt::format("{:>6} {} {:<7}", Member(line, "number"), Member(line, "time"),
                                  Member(line, "kind"));
@@ -139,11 +139,12 @@ std::string TransfersText(const dom::element& response) {
         fmt::format(fmt::runtime(kClusters), Member(pair, "cluster"), Member(pair, "lastSent"),
                     Member(pair, "lastReceived"), Member(pair, "open"), Member(pair, "refused"));
   }
-  for (const dom::element one : dom::array(response["transfers"])) {
+  for (const dom::element transfer : dom::array(response["transfers"])) {
     text += fmt::format("{} {} number {}: account {}, {} units of {}\n",
-                        Member(one, "wasRefused") == "true" ? "refused, from" : "open, to",
-                        Member(one, "cluster"), Member(one, "number"), Member(one, "accountId"),
-                        Member(one, "units"), Member(one, "asset"));
+                        Member(transfer, "wasRefused") == "true" ? "refused, from" : "open, to",
+                        Member(transfer, "cluster"), Member(transfer, "number"),
+                        Member(transfer, "accountId"), Member(transfer, "units"),
+                        Member(transfer, "asset"));
   }
   return text + (Member(response, "more") == "true" ? "and others\n" : "");
 }

@@ -1,4 +1,4 @@
-// Converts answers of the admin API to text for people.
+// Formats admin API responses as human-readable text.
 // Threads: pure functions.
 #pragma once
 
@@ -9,7 +9,7 @@ namespace lockstep {
 
 enum class AdminView : std::uint8_t {
   kAction,   // one line
-  kRules,    // for a command whose answer contains a symbol's rules
+  kRules,    // for a command whose response contains a symbol's rules
   kAssets,   // a table
   kSymbols,  // a table
   kFeeTiers,
@@ -18,10 +18,10 @@ enum class AdminView : std::uint8_t {
   kTransfers,
 };
 
-// `json`: an answer with status 200. Unexpected answers are printed unchanged.
+// `json` is the body of a 200 response. A body of unexpected shape is returned unchanged.
 [[nodiscard]] std::string AdminText(AdminView view, const std::string& json);
 
-// One line with the error and its reason.
+// Returns one line with the error code and message.
 [[nodiscard]] std::string AdminErrorText(int status, const std::string& json);
 
 }  // namespace lockstep

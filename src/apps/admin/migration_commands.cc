@@ -20,27 +20,27 @@ constexpr std::int64_t kTimeoutMs = 10'000;
 constexpr std::uint32_t kMapWaitMs = 2'000;
 constexpr unsigned kNotModified = 304;
 
-std::string TextOf(const ListedMove& move) {
-  const std::string what = "move " + std::to_string(move.number) + ": ";
-  if (move.is_called_off) {
-    return what +
-           (move.phase == MigrationPhase::kSettled ? "called off, cluster "
-                                                   : "returns to cluster ") +
-           move.from + " trades " + move.symbol + " (" + move.reason + ")";
+std::string ProgressText(const ListedMove& migration) {
+  const std::string prefix = "migration " + std::to_string(migration.number) + ": ";
+  if (migration.is_called_off) {
+    return prefix +
+           (migration.phase == MigrationPhase::kSettled ? "aborted, cluster "
+                                                        : "returns to cluster ") +
+           migration.from + " trades " + migration.symbol + " (" + migration.reason + ")";
   }
-  switch (move.phase) {
+  switch (migration.phase) {
     case MigrationPhase::kMoving:
-      return what + "from cluster " + move.from + " to cluster " + move.to;
+      return prefix + "from cluster " + migration.from + " to cluster " + migration.to;
     case MigrationPhase::kNamed:
-      return what + "cluster " + move.to + " trades " + move.symbol;
+      return prefix + "cluster " + migration.to + " trades " + migration.symbol;
     case MigrationPhase::kSettled:
       break;
   }
-  return what + "done";
+  return prefix + "done";
 }
 
-// The next map after `epoch`. An empty one: there was none for a while.
-Result<PartitionMap> AskForMap(RestClient& client, std::uint64_t epoch) {
+// Long-polls for the next map after `epoch`. Returns an empty map if the poll times out.
+Result<PartitionMap> FetchMap(RestClient& client, std::uint64_t epoch) {
   RestParameters parameters;
   parameters.Add("epoch", epoch).Add("waitMs", std::uint64_t{epoch == 0 ? 0 : kMapWaitMs});
   const auto response =
@@ -51,19 +51,20 @@ Result<PartitionMap> AskForMap(RestClient& client, std::uint64_t epoch) {
   return response->status == kNotModified ? PartitionMap() : ParsePartitionMap(response->body);
 }
 
-// Why the move does not go on. Empty: it does, or an older Coordinator does not say it.
-std::string WaitsFor(RestClient& client, const std::string& symbol) {
+// Returns what blocks the migration. Empty if nothing does, or if the Coordinator is too old to
+// say.
+std::string FetchBlocker(RestClient& client, const std::string& symbol) {
   const auto response = client.Send(MakePublicRequest("/coordinator/v1/moves", {}), kTimeoutMs);
   if (!response) {
     return {};
   }
-  return ReadJson<std::string>(response->body, "the list of moves",
+  return ReadJson<std::string>(response->body, "the list of migrations",
                                [&](JsonReader& reader, std::string& reason) {
-                                 reader.TakeEach("moves", [&](const JsonReader& move) {
+                                 reader.TakeEach("moves", [&](const JsonReader& migration) {
                                    std::string name;
-                                   move.Take("symbol", name);
+                                   migration.Take("symbol", name);
                                    if (name == symbol) {
-                                     move.Take("waitsFor", reason);
+                                     migration.Take("waitsFor", reason);
                                    }
                                  });
                                  return Status::Ok();
@@ -73,45 +74,48 @@ std::string WaitsFor(RestClient& client, const std::string& symbol) {
 
 }  // namespace
 
-int MoveSymbol(const MoveCalls& calls, const std::string& symbol, const std::string& to) {
-  if (const int begun = calls.begin(symbol, to); begun != 0) {
-    return begun;
+int MigrateSymbol(const MigrationContext& context, const std::string& symbol,
+                  const std::string& to) {
+  if (const int exit_code = context.begin(symbol, to); exit_code != 0) {
+    return exit_code;
   }
-  const std::int64_t began_ns = SystemClock().MonotonicNs();
-  std::string told;
+  const std::int64_t started_ns = SystemClock().MonotonicNs();
+  std::string last_printed;
   std::uint64_t epoch = 0;
-  RestClient client(calls.coordinator);
+  RestClient client(context.coordinator);
   for (;;) {
-    const auto map = AskForMap(client, epoch);
+    const auto map = FetchMap(client, epoch);
     if (!map) {
-      std::fprintf(stderr, "admin: %s: %s. The move goes on without us.\n",
-                   calls.coordinator.c_str(), map.error().message().c_str());
+      std::fprintf(stderr, "admin: %s: %s. The migration continues in the background.\n",
+                   context.coordinator.c_str(), map.error().message().c_str());
       return kExitFailed;
     }
-    const ListedMove* const move = map->FindMove(symbol);
-    std::string now = move == nullptr ? WaitsFor(client, symbol) : TextOf(*move);
-    if (!calls.is_quiet && !now.empty() && now != told) {
+    const ListedMove* const migration = map->FindMove(symbol);
+    std::string progress =
+        migration == nullptr ? FetchBlocker(client, symbol) : ProgressText(*migration);
+    if (!context.is_quiet && !progress.empty() && progress != last_printed) {
       std::printf("%6.0f ms  %s%s\n",
-                  static_cast<double>(SystemClock().MonotonicNs() - began_ns) / 1e6,
-                  move == nullptr ? "waits: " : "", now.c_str());
+                  static_cast<double>(SystemClock().MonotonicNs() - started_ns) / 1e6,
+                  migration == nullptr ? "waiting: " : "", progress.c_str());
       std::fflush(stdout);
-      told = std::move(now);
+      last_printed = std::move(progress);
     }
-    if (move == nullptr) {
+    if (migration == nullptr) {
       continue;  // nothing has changed
     }
     epoch = map->epoch;
-    if (move->phase == MigrationPhase::kSettled) {
-      return move->is_called_off ? kExitFailed : 0;
+    if (migration->phase == MigrationPhase::kSettled) {
+      return migration->is_called_off ? kExitFailed : 0;
     }
   }
 }
 
-int DrainCluster(const MoveCalls& calls, const std::string& cluster, const std::string& to) {
-  RestClient client(calls.coordinator);
-  const auto map = AskForMap(client, 0);
+int DrainCluster(const MigrationContext& context, const std::string& cluster,
+                 const std::string& to) {
+  RestClient client(context.coordinator);
+  const auto map = FetchMap(client, 0);
   if (!map) {
-    std::fprintf(stderr, "admin: %s: %s\n", calls.coordinator.c_str(),
+    std::fprintf(stderr, "admin: %s: %s\n", context.coordinator.c_str(),
                  map.error().message().c_str());
     return kExitFailed;
   }
@@ -119,18 +123,18 @@ int DrainCluster(const MoveCalls& calls, const std::string& cluster, const std::
     std::fprintf(stderr, "admin: there is no cluster %s\n", cluster.c_str());
     return kExitFailed;
   }
-  int moved = 0;
+  int migrated = 0;
   for (const PlacedSymbol& symbol : map->symbols) {
     if (symbol.cluster != cluster) {
       continue;
     }
-    if (const int result = MoveSymbol(calls, symbol.symbol, to); result != 0) {
+    if (const int result = MigrateSymbol(context, symbol.symbol, to); result != 0) {
       return result;
     }
-    ++moved;
+    ++migrated;
   }
-  if (!calls.is_quiet) {
-    std::printf("cluster %s owns no market now; %d moved\n", cluster.c_str(), moved);
+  if (!context.is_quiet) {
+    std::printf("cluster %s owns no market now; %d migrated\n", cluster.c_str(), migrated);
   }
   return 0;
 }

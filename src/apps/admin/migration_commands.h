@@ -1,5 +1,5 @@
-// `lockstep admin symbol move` and `cluster drain`: begin moves at a Coordinator and wait until they
-// are over.
+// `lockstep admin symbol move` and `cluster drain`: start migrations through a Coordinator and wait
+// for them to finish.
 #pragma once
 
 #include <functional>
@@ -7,18 +7,18 @@
 
 namespace lockstep {
 
-struct MoveCalls {
+struct MigrationContext {
   std::string coordinator;  // address:port
-  bool is_quiet = false;    // prints no progress
-  // Asks the Coordinator to begin a move. Returns an exit code.
+  bool is_quiet = false;    // suppresses progress output
+  // Asks the Coordinator to start a migration. Returns an exit code.
   std::function<int(const std::string& symbol, const std::string& to)> begin;
 };
 
 // Both return an exit code.
-[[nodiscard]] int MoveSymbol(const MoveCalls& calls, const std::string& symbol,
-                             const std::string& to);
-// All markets of `cluster`, one after the other. Ends with the first that does not move.
-[[nodiscard]] int DrainCluster(const MoveCalls& calls, const std::string& cluster,
+[[nodiscard]] int MigrateSymbol(const MigrationContext& context, const std::string& symbol,
+                                const std::string& to);
+// Migrates the markets of `cluster` one at a time. Stops at the first failure.
+[[nodiscard]] int DrainCluster(const MigrationContext& context, const std::string& cluster,
                                const std::string& to);
 
 }  // namespace lockstep

@@ -20,8 +20,8 @@ constexpr std::uint32_t kRecvWindowMs = 5'000;
 
 }  // namespace
 
-int ActOnNode(const ClusterArguments& arguments, const std::string& address, std::string_view path,
-              RestParameters parameters) {
+int SendNodeAction(const ClusterArguments& arguments, const std::string& address,
+                   std::string_view path, RestParameters parameters) {
   const auto credentials = FindOperatorKey(arguments.keys);
   if (!credentials) {
     ComplainOfCluster(credentials.error().message());

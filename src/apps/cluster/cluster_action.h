@@ -1,4 +1,4 @@
-// Sends one node of a cluster a command that an operator's key signs, and prints the answer.
+// Sends one cluster node a command signed with the operator's key, and prints the response.
 #pragma once
 
 #include <string>
@@ -9,9 +9,9 @@
 
 namespace lockstep {
 
-// Returns the exit code: 1: the node refused or did not answer; 2: there is no key. Reports both on
-// stderr.
-[[nodiscard]] int ActOnNode(const ClusterArguments& arguments, const std::string& address,
-                            std::string_view path, RestParameters parameters);
+// Returns the exit code: 1 if the node rejected the command or did not respond, 2 if there is no
+// key. Reports both errors on stderr.
+[[nodiscard]] int SendNodeAction(const ClusterArguments& arguments, const std::string& address,
+                                 std::string_view path, RestParameters parameters);
 
 }  // namespace lockstep

@@ -55,27 +55,27 @@ std::string Describe(const BackupManifest& manifest) {
                      static_cast<double>(manifest.TotalBytes()) / kMebibyte);
 }
 
-// A follower that is up to date, so that the leader is not disturbed; the leader if there is no
-// such follower.
-const SeenNode* DonorAmong(const std::vector<SeenNode>& all) {
-  const auto worth = [](const SeenNode& seen) -> std::int64_t {
+// Picks the most up-to-date serving follower, so that the leader is not disturbed. Falls back to
+// the leader.
+const SeenNode* ChooseDonor(const std::vector<SeenNode>& all) {
+  const auto score = [](const SeenNode& seen) -> std::int64_t {
     if (!seen.status || seen.status->phase != "serving") {
       return -1;
     }
     return seen.status->takes_commands ? 0 : 1 + seen.status->applied;
   };
-  const auto best = std::ranges::max_element(all, {}, worth);
-  return best == all.end() || worth(*best) < 0 ? nullptr : &*best;
+  const auto best = std::ranges::max_element(all, {}, score);
+  return best == all.end() || score(*best) < 0 ? nullptr : &*best;
 }
 
-// Copies the most suitable node into `directory`, and prints which one it is.
-Result<BackupManifest> FetchFromOne(const std::vector<SeenNode>& all, const std::string& keys,
-                                    const std::string& directory) {
+// Copies the best donor's data into `directory`, and prints which node that is.
+Result<BackupManifest> FetchFromDonor(const std::vector<SeenNode>& all, const std::string& keys,
+                                      const std::string& directory) {
   auto credentials = FindOperatorKey(keys);
   if (!credentials) {
     return std::unexpected(credentials.error());
   }
-  const SeenNode* const donor = DonorAmong(all);
+  const SeenNode* const donor = ChooseDonor(all);
   if (donor == nullptr) {
     return Error(StatusCode::kUnavailable, "no node is serving now");
   }
@@ -92,16 +92,16 @@ Result<BackupManifest> FetchFromOne(const std::vector<SeenNode>& all, const std:
 
 // ---- backup ----
 
-// Lets `fill` write a backup into a new directory. After an error nothing is left there.
-int MakeBackup(const std::string& directory,
-               const std::function<Result<BackupManifest>(const std::string&)>& fill) {
+// Calls `fill` to write a backup into a new directory. Removes the directory on error.
+int CreateBackup(const std::string& directory,
+                 const std::function<Result<BackupManifest>(const std::string&)>& fill) {
   std::error_code error;
   if (fs::exists(directory, error) && !fs::is_empty(directory, error)) {
     ComplainOfCluster(directory + " exists and is not empty");
     return kExitBadInput;
   }
-  if (Status made = MakeDirectories(directory); !made.ok()) {
-    return FailBackup(made);
+  if (Status created = MakeDirectories(directory); !created.ok()) {
+    return FailBackup(created);
   }
   const auto manifest = fill(directory);
   Status status = manifest ? WriteBackupManifest(directory, *manifest) : manifest.error();
@@ -114,8 +114,8 @@ int MakeBackup(const std::string& directory,
 }
 
 int BackUp(const ClusterArguments& cluster, const BackupArguments& arguments) {
-  return MakeBackup(arguments.directory, [&](const std::string& directory) {
-    return FetchFromOne(AskAllNodes(cluster.node), cluster.keys, directory);
+  return CreateBackup(arguments.directory, [&](const std::string& directory) {
+    return FetchFromDonor(AskAllNodes(cluster.node), cluster.keys, directory);
   });
 }
 
@@ -126,20 +126,20 @@ int Seed(const BackupArguments& arguments) {
       return FailBackup(status);
     }
   }
-  return MakeBackup(arguments.directory, [&](const std::string& directory) {
+  return CreateBackup(arguments.directory, [&](const std::string& directory) {
     return SeedFromJournal(arguments.journal, config.engine, directory);
   });
 }
 
-// ---- into a node's data directory ----
+// ---- restore and reseed ----
 
-// The settings of a node that is not running, and the lock on its directory.
+// The settings of a stopped node, and the lock on its data directory.
 struct StoppedNode {
   ExchangeConfig config;
   FileDescriptor lock;
 };
 
-Result<StoppedNode> HoldNode(const std::string& config_path) {
+Result<StoppedNode> LockStoppedNode(const std::string& config_path) {
   StoppedNode node;
   Status status = ReadConfigFile(config_path, node.config);
   if (status.ok() && (node.config.members.empty() || node.config.data_directory.empty())) {
@@ -160,7 +160,7 @@ Result<StoppedNode> HoldNode(const std::string& config_path) {
   return node;
 }
 
-int SayTaken(const ExchangeConfig& config, const BackupManifest& manifest) {
+int PrintRestored(const ExchangeConfig& config, const BackupManifest& manifest) {
   fmt::print("{}: {}; start the node\n", config.data_directory, Describe(manifest));
   const std::string keys =
       config.key_directory.empty() ? config.data_directory : config.key_directory;
@@ -168,8 +168,7 @@ int SayTaken(const ExchangeConfig& config, const BackupManifest& manifest) {
   if (!fs::exists(keys + "/keys.sealed", error)) {
     fmt::print(
         "there are no API keys in {}: copy keys.sealed and master.key there from another node; "
-        "otherwise this "
-        "node knows no keys\n",
+        "otherwise this node knows no keys\n",
         keys);
   }
   return 0;
@@ -180,17 +179,17 @@ int Restore(const BackupArguments& arguments) {
   if (!manifest) {
     return FailBackup(manifest.error());
   }
-  const auto node = HoldNode(arguments.config);
+  const auto node = LockStoppedNode(arguments.config);
   if (!node) {
     return FailBackup(node.error());
   }
-  const Status taken =
+  const Status restored =
       TakeInCopy(arguments.directory, *manifest, node->config.data_directory, arguments.replace);
-  return taken.ok() ? SayTaken(node->config, *manifest) : FailBackup(taken);
+  return restored.ok() ? PrintRestored(node->config, *manifest) : FailBackup(restored);
 }
 
 int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
-  const auto node = HoldNode(arguments.config);
+  const auto node = LockStoppedNode(arguments.config);
   if (!node) {
     return FailBackup(node.error());
   }
@@ -205,12 +204,12 @@ int Reseed(const ClusterArguments& cluster, const BackupArguments& arguments) {
       others.push_back(AskNode({.id = member.id, .rest = member.rest, .sbe = member.sbe}));
     }
   }
-  const auto manifest = FetchFromOne(others, cluster.keys, *incoming);
-  const Status taken = manifest ? TakeIn(data, *manifest) : manifest.error();
-  if (!taken.ok()) {
+  const auto manifest = FetchFromDonor(others, cluster.keys, *incoming);
+  const Status restored = manifest ? TakeIn(data, *manifest) : manifest.error();
+  if (!restored.ok()) {
     DropIncoming(data);
   }
-  return taken.ok() ? SayTaken(node->config, *manifest) : FailBackup(taken);
+  return restored.ok() ? PrintRestored(node->config, *manifest) : FailBackup(restored);
 }
 
 }  // namespace
@@ -219,34 +218,35 @@ void AddBackupCommands(CLI::App& cluster, const std::shared_ptr<ClusterArguments
                        int& exit_code) {
   const auto add = [&](const char* name, const char* help,
                        std::function<int(const BackupArguments&)> run) {
-    auto own = std::make_shared<BackupArguments>();
+    auto options = std::make_shared<BackupArguments>();
     CLI::App& command = *cluster.add_subcommand(name, help)->fallthrough();
-    command.final_callback([own, run = std::move(run), &exit_code] { exit_code = run(*own); });
-    return std::pair<CLI::App&, std::shared_ptr<BackupArguments>>(command, own);
+    command.final_callback(
+        [options, run = std::move(run), &exit_code] { exit_code = run(*options); });
+    return std::pair<CLI::App&, std::shared_ptr<BackupArguments>>(command, options);
   };
-  const auto add_node = [](CLI::App& command, BackupArguments& own) {
-    command.add_option("--config", own.config, "Settings of the node, which must not be running")
+  const auto add_node = [](CLI::App& command, BackupArguments& options) {
+    command
+        .add_option("--config", options.config, "Settings of the node, which must not be running")
         ->required();
-    command.add_flag("--replace", own.replace,
+    command.add_flag("--replace", options.replace,
                      "Replace the log if the node's data directory already contains one");
   };
   const auto [backup, backup_arguments] =
-      add("backup", "Copy log, snapshot and history of a running node to a new directory",
-          [arguments](const BackupArguments& own) { return BackUp(*arguments, own); });
+      add("backup", "Copy a running node's log, snapshot and history to a new directory",
+          [arguments](const BackupArguments& options) { return BackUp(*arguments, options); });
   backup.add_option("DIR", backup_arguments->directory, "New directory, or an empty one")
       ->required();
   const auto [restore, restore_arguments] =
-      add("restore", "Put a backup into the data directory of a node that is not running", Restore);
-  restore.add_option("DIR", restore_arguments->directory, "Directory that `backup` has created")
+      add("restore", "Restore a backup into the data directory of a stopped node", Restore);
+  restore.add_option("DIR", restore_arguments->directory, "Directory created by `backup`")
       ->required();
   add_node(restore, *restore_arguments);
   const auto [reseed, reseed_arguments] =
-      add("reseed", "Copy the data of a running member to a lost node of the same cluster",
-          [arguments](const BackupArguments& own) { return Reseed(*arguments, own); });
+      add("reseed", "Rebuild a lost node from a running member of the same cluster",
+          [arguments](const BackupArguments& options) { return Reseed(*arguments, options); });
   add_node(reseed, *reseed_arguments);
-  const auto [seed, seed_arguments] =
-      add("seed", "Make a backup of a stopped exchange on one machine, to start a cluster with it",
-          Seed);
+  const auto [seed, seed_arguments] = add(
+      "seed", "Convert a stopped standalone exchange into a backup that can start a cluster", Seed);
   seed.add_option("--from-journal", seed_arguments->journal,
                   "Data directory of `lockstep exchange`, which must not be running")
       ->required();

@@ -1,4 +1,4 @@
-// lockstep cluster backup | restore | reseed | seed: copy a node, and use such a copy.
+// lockstep cluster backup | restore | reseed | seed: copy a node's data, and load such a copy.
 #pragma once
 
 #include <memory>
@@ -11,7 +11,7 @@ class App;
 
 namespace lockstep {
 
-// Like the functions of subcommands.h, but adds subcommands to `cluster`.
+// Like the functions in subcommands.h, but adds subcommands to `cluster`.
 void AddBackupCommands(CLI::App& cluster, const std::shared_ptr<ClusterArguments>& arguments,
                        int& exit_code);
 

@@ -1,4 +1,4 @@
-// lockstep cluster: shows operators the state of a cluster and sends commands to its nodes;
+// lockstep cluster: shows the state of a cluster and sends operator commands to its nodes. See
 // docs/operations.md.
 #include <fmt/format.h>
 
@@ -55,7 +55,7 @@ void PrintRow(const SeenNode& seen, std::int64_t highest) {
              static_cast<double>(seen.clock_offset_ns) / kNsPerMs);
 }
 
-void PrintTroubles(const SeenNode& seen) {
+void PrintProblems(const SeenNode& seen) {
   if (!seen.status) {
     return;
   }
@@ -93,7 +93,7 @@ int ShowStatus(const Arguments& arguments) {
       PrintRow(seen, highest);
     }
     for (const SeenNode& seen : all) {
-      PrintTroubles(seen);
+      PrintProblems(seen);
     }
   }
   return leader == nullptr ? kExitFailed : 0;
@@ -144,7 +144,7 @@ int Verify(const Arguments& arguments) {
 }
 
 // Only the leader can take a snapshot or step down.
-int ActOnLeader(const Arguments& arguments, std::string_view path) {
+int SendLeaderAction(const Arguments& arguments, std::string_view path) {
   const std::vector<SeenNode> all = AskAllNodes(arguments.node);
   if (all.empty()) {
     return kExitFailed;
@@ -154,10 +154,10 @@ int ActOnLeader(const Arguments& arguments, std::string_view path) {
     ComplainOfCluster("no node accepts commands now");
     return kExitFailed;
   }
-  return ActOnNode(arguments, leader->addresses.rest, path, {});
+  return SendNodeAction(arguments, leader->addresses.rest, path, {});
 }
 
-// Removes the log that no node needs. A node that does not answer may need all of it.
+// Purges the part of the log that no node needs. An unreachable node may need the whole log.
 int Purge(const Arguments& arguments) {
   const std::vector<SeenNode> all = AskAllNodes(arguments.node);
   std::vector<LogNeed> needs;
@@ -181,14 +181,14 @@ int Purge(const Arguments& arguments) {
   for (const SeenNode& seen : all) {
     RestParameters parameters;
     parameters.Add("position", static_cast<std::uint64_t>(position));
-    outcome = std::max(outcome, ActOnNode(arguments, seen.addresses.rest, "/cluster/v1/purge",
-                                          std::move(parameters)));
+    outcome = std::max(outcome, SendNodeAction(arguments, seen.addresses.rest, "/cluster/v1/purge",
+                                               std::move(parameters)));
   }
   return outcome;
 }
 
-// Uses the same Java as nodes without the setting `java_home`.
-int MakeClassArchive() {
+// Uses the same JVM as a node whose `java_home` setting is empty.
+int CreateClassArchive() {
   JavaMachineOptions java;
   java.jars = AeronJars();
   const std::string path = AeronClassArchive();
@@ -203,14 +203,14 @@ int MakeClassArchive() {
 }  // namespace
 
 void AddClusterCommand(CLI::App& root, int& exit_code) {
-  CLI::App& cluster = *root.add_subcommand("cluster", "Show and operate the nodes of a cluster");
+  CLI::App& cluster = *root.add_subcommand("cluster", "Inspect and operate the nodes of a cluster");
   cluster.require_subcommand(1);
   auto arguments = std::make_shared<Arguments>();
   cluster.add_option("--node", arguments->node, "HTTP address:port of any node")
       ->capture_default_str();
   cluster.add_option("--keys", arguments->keys,
                      "File with the operator's key (dev-keys.json); default: the environment");
-  cluster.add_flag("--json", arguments->json, "Print the unchanged answers");
+  cluster.add_flag("--json", arguments->json, "Print the raw JSON responses");
   const auto add = [&](const char* name, const char* help, std::function<int()> run) {
     cluster.add_subcommand(name, help)
         ->fallthrough()
@@ -224,13 +224,13 @@ void AddClusterCommand(CLI::App& root, int& exit_code) {
   add("verify", "Compare the nodes' digests at the same positions; exit code 1: they differ",
       [arguments] { return Verify(*arguments); });
   add("snapshot", "Make all nodes take a snapshot at the same position",
-      [arguments] { return ActOnLeader(*arguments, "/cluster/v1/snapshot"); });
-  add("step-down", "Make the leader finish its requests and give the leadership to another node",
-      [arguments] { return ActOnLeader(*arguments, "/cluster/v1/step-down"); });
+      [arguments] { return SendLeaderAction(*arguments, "/cluster/v1/snapshot"); });
+  add("step-down", "Make the leader finish its requests and hand leadership to another node",
+      [arguments] { return SendLeaderAction(*arguments, "/cluster/v1/step-down"); });
   add("class-archive",
-      "Create an archive of Java's classes beside the program, so that nodes start faster",
-      &MakeClassArchive);
-  add("purge", "Remove the log that no node needs for a restart",
+      "Create a Java class archive next to the executable, so that nodes start faster",
+      &CreateClassArchive);
+  add("purge", "Remove the part of the log that no node needs for a restart",
       [arguments] { return Purge(*arguments); });
 }
 

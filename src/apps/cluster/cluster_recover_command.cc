@@ -55,7 +55,7 @@ int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
   const RecoverySurvey survey = PrintLogs(all);
   if (survey.present.size() <= all.size() / 2) {
     ComplainOfCluster(
-        "a majority of nodes must run: start the lost ones, with empty disks if need be");
+        "a majority of nodes must run: start the lost ones, with empty disks if necessary");
     return kExitFailed;
   }
   if (LeaderOf(all) != nullptr || survey.missing.empty() || !survey.has_doubt) {
@@ -64,15 +64,15 @@ int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
   }
   const std::string members = fmt::format("{}", fmt::join(survey.missing, " and "));
   fmt::print(
-      "\nThe cluster waits for member {}. If it goes on without, {}.\n", members,
+      "\nThe cluster waits for member {}. If it continues regardless, {}.\n", members,
       survey.best.term < 0
           ? std::string("it opens an EMPTY market")
           : fmt::format("everything after position {} of term {} is LOST: orders, trades and "
                         "deposits that only a missing member has recorded",
                         survey.best.position, survey.best.term));
-  fmt::print("A member that was given up can return only by a reseed.\n");
+  fmt::print("A member that was given up can rejoin only after a reseed.\n");
   if (!accepts_loss) {
-    fmt::print("Nothing was changed. To go on, add --accept-loss.\n");
+    fmt::print("Nothing was changed. To continue, add --accept-loss.\n");
     return kExitFailed;
   }
   const std::string id = NewClusterId();
@@ -81,8 +81,8 @@ int RecoverCluster(const ClusterArguments& arguments, bool accepts_loss) {
     RestParameters parameters;
     parameters.Add("without", fmt::format("{}", fmt::join(survey.missing, ",")));
     parameters.Add("clusterId", id);
-    outcome = std::max(outcome, ActOnNode(arguments, seen->addresses.rest, "/cluster/v1/recover",
-                                          std::move(parameters)));
+    outcome = std::max(outcome, SendNodeAction(arguments, seen->addresses.rest,
+                                               "/cluster/v1/recover", std::move(parameters)));
   }
   return outcome;
 }
@@ -93,8 +93,9 @@ void AddRecoverCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments
                        int& exit_code) {
   auto accepts_loss = std::make_shared<bool>(false);
   CLI::App& recover = *cluster.add_subcommand(
-      "recover", "Show which members the cluster waits for, and what would be lost without them");
-  recover.add_flag("--accept-loss", *accepts_loss, "Go on without these members");
+      "recover",
+      "Show which members the cluster is waiting for, and what would be lost without them");
+  recover.add_flag("--accept-loss", *accepts_loss, "Continue without these members");
   recover.fallthrough()->final_callback([arguments, accepts_loss, &exit_code] {
     exit_code = RecoverCluster(*arguments, *accepts_loss);
   });

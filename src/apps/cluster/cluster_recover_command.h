@@ -1,4 +1,4 @@
-// lockstep cluster recover: lets a cluster go on without members that never come back;
+// lockstep cluster recover: lets a cluster continue without members that are permanently lost. See
 // docs/recovery.md.
 #pragma once
 
@@ -12,7 +12,7 @@ class App;
 
 namespace lockstep {
 
-// Like the functions of subcommands.h, but adds the subcommand to `cluster`.
+// Like the functions in subcommands.h, but adds the subcommand to `cluster`.
 void AddRecoverCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments>& arguments,
                        int& exit_code);
 

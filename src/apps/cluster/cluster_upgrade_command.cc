@@ -24,9 +24,9 @@ namespace lockstep {
 namespace {
 
 constexpr NewProgram kThisProgram = {.version = kProgramVersion, .newest_rules = kNewestRules};
-constexpr std::chrono::milliseconds kLookEvery{500};
-// Enough for all members to execute the entry that activates the rules.
-constexpr int kLooksAfterActivation = 40;
+constexpr std::chrono::milliseconds kPollInterval{500};
+// Enough polls for all members to apply the entry that activates the rules.
+constexpr int kPollsAfterActivation = 40;
 
 struct UpgradeArguments {
   bool follow = false;
@@ -37,7 +37,7 @@ bool FollowsNewestRules(const SeenNode& seen) {
   return seen.status && seen.status->rules >= kNewestRules;
 }
 
-UpgradePlan PlanOf(const std::vector<SeenNode>& all) {
+UpgradePlan BuildPlan(const std::vector<SeenNode>& all) {
   std::vector<UpgradingMember> members;
   members.reserve(all.size());
   for (const SeenNode& seen : all) {
@@ -48,7 +48,7 @@ UpgradePlan PlanOf(const std::vector<SeenNode>& all) {
 
 // ---- text ----
 
-std::string TableOf(const std::vector<SeenNode>& all) {
+std::string MemberTable(const std::vector<SeenNode>& all) {
   std::string text = "member  address                role       version  knows rules  in force\n";
   for (const SeenNode& seen : all) {
     if (!seen.status) {
@@ -66,7 +66,7 @@ std::string TableOf(const std::vector<SeenNode>& all) {
   return text;
 }
 
-std::string TextOfStep(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
+std::string StepText(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
   const auto seen = std::ranges::find_if(
       all, [&plan](const SeenNode& node) { return node.addresses.id == plan.member; });
   const std::string address = seen == all.end() ? std::string() : seen->addresses.rest;
@@ -76,21 +76,21 @@ std::string TextOfStep(const UpgradePlan& plan, const std::vector<SeenNode>& all
       return "Next: wait until " + name +
              " serves again and has caught up. Stop no other node meanwhile.\n";
     case UpgradeStep::kAwaitLeader:
-      return "Next: wait until a node takes orders. Stop no node meanwhile.\n";
+      return "Next: wait until a node accepts orders. Stop no node meanwhile.\n";
     case UpgradeStep::kReplace:
       return "Next: replace the program of " + name +
              ".\n"
-             "  1. Stop the node with SIGTERM, and wait until its process has ended.\n"
+             "  1. Stop the node with SIGTERM, and wait until its process has exited.\n"
              "  2. Install the new program. Leave settings and data as they are.\n"
              "  3. Start the node. `lockstep cluster upgrade` then shows the next step.\n";
     case UpgradeStep::kStepDown:
       return "Next: let " + name +
-             " step down. It leads, and is the last member with another program.\n"
+             " step down. It is the leader, and the last member to upgrade.\n"
              "  lockstep cluster --node " +
              address + " step-down\n";
     case UpgradeStep::kActivate:
       return fmt::format(
-          "Next: activate rules {}, once you are sure that no node must go back.\n"
+          "Next: activate rules {}, once you are sure that no node needs a rollback.\n"
           "With open positions in contracts, read docs/solvency.md first.\n"
           "  lockstep cluster --node {} upgrade --activate\n",
           kNewestRules, all.front().addresses.rest);
@@ -100,22 +100,22 @@ std::string TextOfStep(const UpgradePlan& plan, const std::vector<SeenNode>& all
   return "The upgrade is complete.\n";
 }
 
-std::string TextOfWayBack(const std::vector<SeenNode>& all) {
+std::string RollbackText(const std::vector<SeenNode>& all) {
   return std::ranges::any_of(all, FollowsNewestRules)
-             ? fmt::format("Way back: none, because rules {} are in force.\n", kNewestRules)
+             ? fmt::format("Rollback: none, because rules {} are in force.\n", kNewestRules)
              : fmt::format(
-                   "Way back: until rules {} are in force, any node can get its former program "
-                   "again, in the same way.\n",
+                   "Rollback: until rules {} are in force, any node can be downgraded in the same "
+                   "way.\n",
                    kNewestRules);
 }
 
-std::string TextOf(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
+std::string PlanText(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
   return fmt::format("{}\n{} of {} members have this program: version {}, rules 0 to {}.\n{}{}",
-                     TableOf(all), plan.replaced, all.size(), kProgramVersion, kNewestRules,
-                     TextOfStep(plan, all), TextOfWayBack(all));
+                     MemberTable(all), plan.replaced, all.size(), kProgramVersion, kNewestRules,
+                     StepText(plan, all), RollbackText(all));
 }
 
-std::string JsonOf(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
+std::string PlanJson(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
   constexpr const char* kSteps[] = {"AWAIT_MEMBER", "AWAIT_LEADER", "REPLACE",
                                     "STEP_DOWN",    "ACTIVATE",     "DONE"};
   return fmt::format(
@@ -124,9 +124,9 @@ std::string JsonOf(const UpgradePlan& plan, const std::vector<SeenNode>& all) {
       kNewestRules);
 }
 
-// ---- acts ----
+// ---- actions ----
 
-// Lets the leader activate the rules, and waits until all members follow them.
+// Asks the leader to activate the rules, and waits until they are in force on all members.
 int Activate(const ClusterArguments& arguments, const SeenNode* leader) {
   if (leader == nullptr) {
     ComplainOfCluster("no node accepts commands now");
@@ -140,34 +140,34 @@ int Activate(const ClusterArguments& arguments, const SeenNode* leader) {
   }
   RestParameters parameters;
   parameters.Add("rules", static_cast<std::uint64_t>(kNewestRules));
-  const int refused =
-      ActOnNode(arguments, leader->addresses.rest, "/cluster/v1/rules", std::move(parameters));
-  for (int looks = 0; refused == 0 && looks < kLooksAfterActivation; ++looks) {
+  const int exit_code =
+      SendNodeAction(arguments, leader->addresses.rest, "/cluster/v1/rules", std::move(parameters));
+  for (int polls = 0; exit_code == 0 && polls < kPollsAfterActivation; ++polls) {
     if (std::ranges::all_of(AskAllNodes(leader->addresses.rest), FollowsNewestRules)) {
       return 0;
     }
-    std::this_thread::sleep_for(kLookEvery);
+    std::this_thread::sleep_for(kPollInterval);
   }
-  if (refused == 0) {
-    ComplainOfCluster("not all members have reported the new rules yet: ask again");
+  if (exit_code == 0) {
+    ComplainOfCluster("not all members have reported the new rules yet: check again");
   }
-  return refused == 0 ? kExitFailed : refused;
+  return exit_code == 0 ? kExitFailed : exit_code;
 }
 
 void Show(const ClusterArguments& arguments, const UpgradePlan& plan,
           const std::vector<SeenNode>& all) {
-  const std::string text = arguments.json ? JsonOf(plan, all) : TextOf(plan, all);
+  const std::string text = arguments.json ? PlanJson(plan, all) : PlanText(plan, all);
   std::fputs(text.c_str(), stdout);
   std::fflush(stdout);
 }
 
-// Shows each change until all members have this program. The leader steps down when it is the last
-// one without it.
+// Prints each change until all members run this version. Makes the leader step down when it is the
+// last member left to upgrade.
 int Follow(const ClusterArguments& arguments, std::vector<SeenNode>& all) {
   std::string shown;
-  for (bool was_refused = false;;) {
-    const UpgradePlan plan = PlanOf(all);
-    if (const std::string text = TextOf(plan, all); text != shown) {
+  for (bool failed_before = false;;) {
+    const UpgradePlan plan = BuildPlan(all);
+    if (const std::string text = PlanText(plan, all); text != shown) {
       std::fputs(shown.empty() || arguments.json ? "" : "\n", stdout);
       Show(arguments, plan, all);
       shown = text;
@@ -176,40 +176,40 @@ int Follow(const ClusterArguments& arguments, std::vector<SeenNode>& all) {
       return 0;
     }
     if (plan.step == UpgradeStep::kStepDown) {
-      const int refused =
-          ActOnNode(arguments, LeaderOf(all)->addresses.rest, "/cluster/v1/step-down", {});
-      // Another node may have become the leader since the last look.
-      if (refused != 0 && was_refused) {
-        return refused;
+      const int exit_code =
+          SendNodeAction(arguments, LeaderOf(all)->addresses.rest, "/cluster/v1/step-down", {});
+      // Another node may have become the leader since the last poll.
+      if (exit_code != 0 && failed_before) {
+        return exit_code;
       }
-      was_refused = refused != 0;
+      failed_before = exit_code != 0;
     }
-    std::this_thread::sleep_for(kLookEvery);
-    // Any of the nodes may be away.
+    std::this_thread::sleep_for(kPollInterval);
+    // Query each node directly, because any of them may be down.
     for (SeenNode& seen : all) {
       seen = AskNode(seen.addresses);
     }
   }
 }
 
-int Upgrade(const ClusterArguments& arguments, const UpgradeArguments& own) {
+int Upgrade(const ClusterArguments& arguments, const UpgradeArguments& options) {
   std::vector<SeenNode> all = AskAllNodes(arguments.node);
   if (all.empty()) {
     return kExitFailed;
   }
-  if (own.follow) {
+  if (options.follow) {
     if (const int failed = Follow(arguments, all); failed != 0) {
       return failed;
     }
   }
-  if (own.activate) {
+  if (options.activate) {
     if (const int failed = Activate(arguments, LeaderOf(all)); failed != 0) {
       return failed;
     }
     all = AskAllNodes(arguments.node);
   }
-  if (own.activate || !own.follow) {
-    Show(arguments, PlanOf(all), all);
+  if (options.activate || !options.follow) {
+    Show(arguments, BuildPlan(all), all);
   }
   return 0;
 }
@@ -218,19 +218,20 @@ int Upgrade(const ClusterArguments& arguments, const UpgradeArguments& own) {
 
 void AddUpgradeCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments>& arguments,
                        int& exit_code) {
-  auto own = std::make_shared<UpgradeArguments>();
-  CLI::App& command = *cluster
-                           .add_subcommand("upgrade",
-                                           "Show how to give all nodes this program without a "
-                                           "stop, and what is the next step")
-                           ->fallthrough();
-  command.add_flag("--follow", own->follow,
-                   "Show each change until all nodes have this program; the leader steps down when "
-                   "only its node is left");
-  command.add_flag(
-      "--activate", own->activate,
-      "Let the log follow the newest rules; no older program can come back afterwards");
-  command.final_callback([arguments, own, &exit_code] { exit_code = Upgrade(*arguments, *own); });
+  auto options = std::make_shared<UpgradeArguments>();
+  CLI::App& command =
+      *cluster
+           .add_subcommand(
+               "upgrade",
+               "Show the progress and the next step of a rolling upgrade to this version")
+           ->fallthrough();
+  command.add_flag("--follow", options->follow,
+                   "Show each change until all nodes run this version; the leader steps down when "
+                   "it is the last one left");
+  command.add_flag("--activate", options->activate,
+                   "Activate the newest rules; this rules out a rollback to an older version");
+  command.final_callback(
+      [arguments, options, &exit_code] { exit_code = Upgrade(*arguments, *options); });
 }
 
 }  // namespace lockstep

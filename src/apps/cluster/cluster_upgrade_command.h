@@ -1,5 +1,5 @@
-// lockstep cluster upgrade: leads an operator through the change of a running cluster to this
-// program's version; docs/operations.md, "New versions".
+// lockstep cluster upgrade: guides an operator through a rolling upgrade to this executable's
+// version. See docs/operations.md, "New versions".
 #pragma once
 
 #include <memory>
@@ -12,7 +12,7 @@ class App;
 
 namespace lockstep {
 
-// Like the functions of subcommands.h, but adds the subcommand to `cluster`.
+// Like the functions in subcommands.h, but adds the subcommand to `cluster`.
 void AddUpgradeCommand(CLI::App& cluster, const std::shared_ptr<ClusterArguments>& arguments,
                        int& exit_code);
 

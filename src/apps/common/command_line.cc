@@ -29,8 +29,8 @@ int RunCommandLine(int argc, char** argv,
   root.set_version_flag("--version", VersionLine());
   std::string trusted;
   root.add_option("--ca", trusted,
-                  "File of the only certificate authorities (PEM) to trust at https:// addresses; "
-                  "default: SSL_CERT_FILE or the system's")
+                  "PEM file with the only certificate authorities to trust for https:// addresses; "
+                  "default: SSL_CERT_FILE or the system trust store")
       ->check([](const std::string& file) { return TrustOnly(file).message(); });
   add_subcommands(root, exit_code);
   try {

@@ -1,4 +1,4 @@
-// What `lockstep` and `lockstep-tools` have in common: --version, --ca, and the handling of errors.
+// What `lockstep` and `lockstep-tools` share: --version, --ca and error handling.
 #pragma once
 
 #include <functional>
@@ -9,8 +9,8 @@ class App;
 
 namespace lockstep {
 
-// Runs the subcommand that the arguments name, and returns the exit code of the process.
-// `add_subcommands` adds those of this executable, with the functions of subcommands.h.
+// Runs the subcommand that the arguments name, and returns the process's exit code.
+// `add_subcommands` registers this executable's subcommands; see subcommands.h.
 int RunCommandLine(int argc, char** argv,
                    const std::function<void(CLI::App& root, int& exit_code)>& add_subcommands);
 

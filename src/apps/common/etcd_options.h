@@ -1,4 +1,4 @@
-// --etcd and --etcd-prefix for every service that can store its records in an etcd.
+// --etcd and --etcd-prefix, for every service that can store its records in etcd.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -8,17 +8,16 @@
 
 namespace lockstep {
 
-// `variable`: the name of an environment variable that can replace --etcd. The same name with
-// _PREFIX at its end can replace --etcd-prefix.
+// `variable` names the environment variable that stands in for --etcd. The same name with the
+// suffix _PREFIX stands in for --etcd-prefix.
 inline void AddEtcdOptions(CLI::App& command, const std::string& variable, EtcdPlace& place) {
   command
-      .add_option(
-          "--etcd", place.members,
-          "address:port of an etcd's members, which then stores the records; other services of "
-          "this kind may share them. All other data are in --data")
+      .add_option("--etcd", place.members,
+                  "address:port of each etcd member. etcd then stores the records, which other "
+                  "instances of this service may share. All other data stays in --data")
       ->delimiter(',')
       ->envname(variable);
-  command.add_option("--etcd-prefix", place.prefix, "Prefix of all keys in that etcd")
+  command.add_option("--etcd-prefix", place.prefix, "Prefix for all etcd keys")
       ->capture_default_str()
       ->envname(variable + "_PREFIX");
 }

@@ -1,4 +1,4 @@
-// What the operators' commands return besides 0.
+// Non-zero exit codes of the operator commands.
 #pragma once
 
 namespace lockstep {

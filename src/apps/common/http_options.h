@@ -1,4 +1,4 @@
-// The options for the HTTP port of every command that serves clients.
+// HTTP port options, shared by every command that serves clients.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -22,7 +22,7 @@ inline void AddTlsOptions(CLI::App& command, CertificateFiles& files) {
   key->needs(certificate);
 }
 
-// `value`: a Value, or an optional of it that stays empty without the option.
+// `value` is a Value, or an optional<Value> that stays empty if the option is absent.
 template <class Value>
 void AddParsedOption(CLI::App& command, const std::string& name, auto& value,
                      const std::string& help) {
@@ -38,18 +38,17 @@ void AddParsedOption(CLI::App& command, const std::string& name, auto& value,
       help);
 }
 
-// `origins`: AllowedOrigins, or an optional of it.
+// `origins` is an AllowedOrigins or an optional<AllowedOrigins>.
 void AddClientOptions(CLI::App& command, CertificateFiles& tls, TrustedProxies& proxies,
                       auto& origins) {
   AddTlsOptions(command, tls);
-  AddParsedOption<TrustedProxies>(
-      command, "--trusted-proxies", proxies,
-      "Addresses and networks, separated by commas, of proxies and edges whose "
-      "X-Forwarded-For names the client; default: none");
+  AddParsedOption<TrustedProxies>(command, "--trusted-proxies", proxies,
+                                  "Comma-separated addresses and networks of proxies and edges "
+                                  "whose X-Forwarded-For header is trusted; default: none");
   AddParsedOption<AllowedOrigins>(
       command, "--allowed-origins", origins,
-      "Origins of web pages that may send requests: *, or a list separated by commas, such "
-      "as https://trade.example.com; other pages may only read public data; default: *");
+      "Origins of web pages that may send requests: *, or a comma-separated list such as "
+      "https://trade.example.com; other pages may only read public data; default: *");
 }
 
 inline void AddHttpOptions(CLI::App& command, HttpPlace& place) {
@@ -57,9 +56,8 @@ inline void AddHttpOptions(CLI::App& command, HttpPlace& place) {
       ->capture_default_str();
   AddClientOptions(command, place.tls, place.trusted_proxies, place.allowed_origins);
   command
-      .add_option(
-          "--connections-per-address", place.connections_per_address,
-          "Maximum number of connections from one address; there is no limit for trusted proxies")
+      .add_option("--connections-per-address", place.connections_per_address,
+                  "Maximum connections from one address; trusted proxies are exempt")
       ->capture_default_str()
       ->check(CLI::PositiveNumber);
 }

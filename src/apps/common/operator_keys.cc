@@ -18,10 +18,10 @@ Result<Credentials> FindOperatorKey(const std::string& keys_file) {
   const char* const secret = std::getenv("LOCKSTEP_API_SECRET");
   if (key == nullptr || secret == nullptr) {
     return Error(StatusCode::kInvalidArgument,
-                 "give --keys FILE, or LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET in the "
+                 "pass --keys FILE, or set LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET in the "
                  "environment");
   }
-  // If a shell reads an .env file from Windows, each value ends with a carriage return: remove it.
+  // Strip the carriage return that ends each value when a shell reads a Windows .env file.
   return Credentials{.api_key = PlainLine(key), .api_secret = PlainLine(secret)};
 }
 

@@ -1,4 +1,4 @@
-// The key that signs operators' commands, from a file or the environment.
+// Finds the key that signs operator commands, in a file or in the environment.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace lockstep {
 
-// `keys_file`: in the form of dev-keys.json; empty: uses LOCKSTEP_API_KEY and LOCKSTEP_API_SECRET.
-// kInvalidArgument: neither exists.
+// `keys_file` has the format of dev-keys.json. If it is empty, the key comes from LOCKSTEP_API_KEY
+// and LOCKSTEP_API_SECRET. kInvalidArgument: neither source exists.
 [[nodiscard]] Result<Credentials> FindOperatorKey(const std::string& keys_file);
 
 }  // namespace lockstep

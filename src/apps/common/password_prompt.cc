@@ -11,8 +11,8 @@
 namespace lockstep {
 namespace {
 
-std::string Ask(const char* what) {
-  std::fprintf(stderr, "%s: ", what);
+std::string PromptWithoutEcho(const char* prompt) {
+  std::fprintf(stderr, "%s: ", prompt);
   termios before{};
   const bool is_changed = tcgetattr(STDIN_FILENO, &before) == 0;
   termios silent = before;
@@ -34,12 +34,12 @@ std::string Ask(const char* what) {
 Result<std::string> ReadNewPassword() {
   std::string password;
   if (isatty(STDIN_FILENO) == 0) {
-    // Editors and PowerShell may add a byte-order mark or a line end: remove them.
+    // Strip the byte-order mark or line ending that editors and PowerShell may add.
     std::getline(std::cin, password);
     password = PlainLine(password);
   } else {
-    password = Ask("Password");
-    if (Ask("Repeat the password") != password) {
+    password = PromptWithoutEcho("Password");
+    if (PromptWithoutEcho("Repeat the password") != password) {
       return Error(StatusCode::kInvalidArgument, "the two passwords differ");
     }
   }

@@ -1,5 +1,5 @@
-// Reads a password, either typed without being shown or as the first line of a pipe. It is never on
-// the command line, which other users can see.
+// Reads a password from the terminal with echo off, or from the first line of a pipe. A password
+// never goes on the command line, where other users could see it.
 #pragma once
 
 #include <string>
@@ -8,7 +8,7 @@
 
 namespace lockstep {
 
-// kInvalidArgument: there was none, or the two typed passwords differ.
+// kInvalidArgument: the password is empty, or the two typed passwords differ.
 [[nodiscard]] Result<std::string> ReadNewPassword();
 
 }  // namespace lockstep

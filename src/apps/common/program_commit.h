@@ -3,8 +3,8 @@
 
 namespace lockstep {
 
-// Such as "e835975b12f0", or "e835975b12f0 with changes" if files of the program had changed since.
-// Empty: the sources were not in a git checkout.
+// For example "e835975b12f0", or "e835975b12f0 with changes" if source files were modified. Empty
+// if the sources were not in a git checkout.
 extern const char* const kProgramCommit;
 
 }  // namespace lockstep

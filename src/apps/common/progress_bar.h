@@ -1,4 +1,4 @@
-// A progress line on stderr that is redrawn repeatedly. Does nothing if stderr is not a terminal.
+// A progress line that is redrawn in place on stderr. Does nothing if stderr is not a terminal.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,4 @@
-// The common part of all commands that run a server: start it, print the ready line, run until
-// SIGTERM.
+// Shared by all commands that run a server: start it, print the ready line, and run until SIGTERM.
 #pragma once
 
 #include <csignal>
@@ -10,8 +9,8 @@
 
 namespace lockstep {
 
-// Returns the exit code: 0 stopped, 1 failed, 2 invalid input. `name`: the command's name for error
-// messages. Call this before any other thread starts.
+// Returns the exit code: 0 stopped, 1 failed, 2 invalid input. `name` prefixes error messages. Call
+// this before any other thread starts.
 template <class Server, class Config>
 int ServeUntilStopped(const char* name, const Config& config) {
   const sigset_t stop_signals = BlockStopSignals();

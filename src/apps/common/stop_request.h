@@ -1,4 +1,4 @@
-// For commands that look between their steps whether they shall end.
+// For commands that poll for a stop request between steps.
 #pragma once
 
 #include <atomic>

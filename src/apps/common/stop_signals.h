@@ -5,9 +5,9 @@
 
 namespace lockstep {
 
-// Call this before any thread starts: all threads then inherit that both signals are blocked, and
-// they stay pending until a thread waits for them. Also ignores SIGPIPE and SIGXFSZ: a closed
-// connection or a limit on the size of files (ulimit -f) then only causes an error of the write.
+// Call this before any thread starts. All threads then inherit the signal mask, so both signals
+// stay pending until a thread waits for them. Also ignores SIGPIPE and SIGXFSZ, so that a closed
+// connection or a file size limit (ulimit -f) only makes the write fail.
 [[nodiscard]] inline sigset_t BlockStopSignals() {
   sigset_t stop_signals;
   sigemptyset(&stop_signals);

@@ -1,5 +1,5 @@
-// The subcommands of `lockstep`. Each function adds one to `root`. If it is on the command line, it
-// runs during parsing and stores the exit code in `exit_code` (0 done, 1 failed, 2 invalid input).
+// The subcommands of `lockstep`. Each function adds one to `root`. The selected subcommand runs
+// during parsing and stores its result in `exit_code` (0 done, 1 failed, 2 invalid input).
 // Lifetime: `exit_code` outlives `root`.
 #pragma once
 
@@ -28,7 +28,7 @@ void AddReplayCommand(CLI::App& root, int& exit_code);
 void AddTopCommand(CLI::App& root, int& exit_code);
 void AddTraceCommand(CLI::App& root, int& exit_code);
 
-// `arguments`: the whole command line without the name of the program.
+// `arguments`: the whole command line without the program name.
 void AddBenchForwarding(CLI::App& root, const std::vector<std::string>& arguments);
 
 }  // namespace lockstep

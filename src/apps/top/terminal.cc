@@ -8,7 +8,7 @@
 namespace lockstep {
 namespace {
 
-// Uses the alternate screen, hides the cursor, and disables the wrapping of long lines.
+// Switches to the alternate screen, hides the cursor and disables line wrapping.
 constexpr const char* kEnter = "\x1b[?1049h\x1b[?25l\x1b[?7l\x1b[2J";
 constexpr const char* kLeave = "\x1b[0m\x1b[?7h\x1b[?25h\x1b[?1049l";
 constexpr const char* kHome = "\x1b[H";
@@ -17,13 +17,13 @@ constexpr const char* kClearBelow = "\x1b[J";
 
 }  // namespace
 
-bool Terminal::IsOne() { return isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1; }
+bool Terminal::IsInteractive() { return isatty(STDIN_FILENO) == 1 && isatty(STDOUT_FILENO) == 1; }
 
 Terminal::Terminal() {
-  tcgetattr(STDIN_FILENO, &before_);
-  termios raw = before_;
+  tcgetattr(STDIN_FILENO, &saved_settings_);
+  termios raw = saved_settings_;
   raw.c_lflag &= ~static_cast<tcflag_t>(ICANON | ECHO);
-  raw.c_cc[VMIN] = 0;  // reading never waits
+  raw.c_cc[VMIN] = 0;  // reads never block
   raw.c_cc[VTIME] = 0;
   tcsetattr(STDIN_FILENO, TCSANOW, &raw);
   Write(kEnter);
@@ -31,7 +31,7 @@ Terminal::Terminal() {
 
 Terminal::~Terminal() {
   Write(kLeave);
-  tcsetattr(STDIN_FILENO, TCSANOW, &before_);
+  tcsetattr(STDIN_FILENO, TCSANOW, &saved_settings_);
 }
 
 void Terminal::Write(const std::string& bytes) {
@@ -39,7 +39,7 @@ void Terminal::Write(const std::string& bytes) {
   while (written < bytes.size()) {
     const ssize_t count = write(STDOUT_FILENO, bytes.data() + written, bytes.size() - written);
     if (count <= 0) {
-      return;  // the terminal is closed; the next signal ends the program
+      return;  // the terminal is closed; the next signal stops the program
     }
     written += static_cast<std::size_t>(count);
   }
@@ -47,8 +47,9 @@ void Terminal::Write(const std::string& bytes) {
 
 std::size_t Terminal::Rows() {
   winsize size{};
-  constexpr std::size_t kUsual = 24;
-  return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_row > 0 ? size.ws_row : kUsual;
+  constexpr std::size_t kDefaultRows = 24;
+  return ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_row > 0 ? size.ws_row
+                                                                         : kDefaultRows;
 }
 
 void Terminal::Draw(const std::vector<std::string>& lines) const {

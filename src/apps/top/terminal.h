@@ -1,8 +1,8 @@
-// The terminal while a program uses the whole screen: alternate screen, no echo, single keys. The
+// Puts the terminal into full-screen mode: alternate screen, no echo, unbuffered keys. The
 // destructor restores the previous state.
 //
 // Ctrl-C still raises SIGINT.
-// Threads: one; only one object may exist at a time.
+// Threads: single-threaded. Only one instance may exist at a time.
 #pragma once
 
 #include <termios.h>
@@ -16,27 +16,27 @@ namespace lockstep {
 
 class Terminal {
  public:
-  // Standard input and output must be terminals (IsOne).
+  // Standard input and output must be terminals (see IsInteractive).
   Terminal();
   ~Terminal();
   Terminal(const Terminal&) = delete;
   Terminal& operator=(const Terminal&) = delete;
 
-  [[nodiscard]] static bool IsOne();
+  [[nodiscard]] static bool IsInteractive();
 
-  // 24 if the terminal does not report it.
+  // Returns 24 if the terminal does not report its size.
   [[nodiscard]] static std::size_t Rows();
 
   // Draws from the top left corner. Lines that do not fit are omitted.
   void Draw(const std::vector<std::string>& lines) const;
 
-  // Returns a waiting key, or nothing if there is none.
+  // Returns a pending key press, if any. Does not block.
   [[nodiscard]] std::optional<char> ReadKey() const;
 
  private:
   static void Write(const std::string& bytes);
 
-  termios before_{};
+  termios saved_settings_{};
 };
 
 }  // namespace lockstep

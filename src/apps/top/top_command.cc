@@ -30,9 +30,8 @@ namespace {
 constexpr std::size_t kLevels = 10;
 constexpr std::int64_t kFrameNs = 200 * kNsPerMs;
 // The maximum number of messages before the keyboard and the clock are checked again.
-constexpr int kMessagesPerTurn = 10'000;
-// `--once` shows everything that arrives within the first time, and fails if there is no book
-// within the second.
+constexpr int kMessagesPerIteration = 10'000;
+// `--once` shows what arrives within kOnceNs, and fails if no book arrives within kOnceLimitNs.
 constexpr std::int64_t kOnceNs = 1'000 * kNsPerMs;
 constexpr std::int64_t kOnceLimitNs = 5'000 * kNsPerMs;
 
@@ -45,7 +44,7 @@ struct TopArguments {
 
 volatile std::sig_atomic_t stop_requested = 0;
 
-// The levels of each side, so that the lines below the book are visible too.
+// The number of levels per side that leaves room for the lines below the book.
 std::size_t LevelsThatFit() {
   const std::size_t rows = std::max(Terminal::Rows(), kTopOtherLines + 2);
   return std::min(kLevels, (rows - kTopOtherLines) / 2);
@@ -64,10 +63,10 @@ void StopOnSignals() {
 class Top {
  public:
   Status Open(const TopArguments& arguments);
-  // Runs until a key is pressed, a signal arrives or the connection ends.
+  // Runs until the user presses q, a signal arrives or the connection closes.
   Status Watch();
-  // Runs until there is something to show.
-  Status Look();
+  // Waits until there is something to show, and prints one frame.
+  Status ShowOnce();
 
  private:
   Status Subscribe();
@@ -127,7 +126,7 @@ Status Top::Subscribe() {
 }
 
 Result<bool> Top::Receive() {
-  for (int i = 0; i < kMessagesPerTurn; ++i) {
+  for (int i = 0; i < kMessagesPerIteration; ++i) {
     const auto message = client_->Receive(0);
     if (const auto round_trip_ns = client_->TakeRoundTripNs()) {
       model_.round_trips.Add(*round_trip_ns);
@@ -164,7 +163,7 @@ void Top::Sleep(bool keys) const {
   const std::int64_t until_ns = std::min(next_ping_ns_, next_frame_ns_) - clock_.MonotonicNs();
   std::array<pollfd, 2> wait = {{{.fd = client_->fd(), .events = POLLIN, .revents = 0},
                                  {.fd = STDIN_FILENO, .events = POLLIN, .revents = 0}}};
-  // Rounded up: if the wait ended too early, the loop would spin until the time has come.
+  // Round up. If poll returned early, the loop would spin until the deadline.
   const auto timeout_ms = static_cast<int>(std::max<std::int64_t>(until_ns, 0) / kNsPerMs + 1);
   poll(wait.data(), keys ? 2 : 1, timeout_ms);
 }
@@ -193,7 +192,7 @@ Status Top::Watch() {
   return Status::Ok();
 }
 
-Status Top::Look() {
+Status Top::ShowOnce() {
   const std::int64_t started_ns = clock_.MonotonicNs();
   while (stop_requested == 0) {
     const std::int64_t passed_ns = clock_.MonotonicNs() - started_ns;
@@ -222,7 +221,7 @@ Status Top::Look() {
 }
 
 int RunTop(const TopArguments& arguments) {
-  if (!arguments.once && !Terminal::IsOne()) {
+  if (!arguments.once && !Terminal::IsInteractive()) {
     std::fputs("top: this is not a terminal; --once prints a single frame\n", stderr);
     return 2;
   }
@@ -230,7 +229,7 @@ int RunTop(const TopArguments& arguments) {
   Top top;
   Status status = top.Open(arguments);
   if (status.ok()) {
-    status = arguments.once ? top.Look() : top.Watch();
+    status = arguments.once ? top.ShowOnce() : top.Watch();
   }
   if (!status.ok()) {
     std::fprintf(stderr, "top: %s\n", status.message().c_str());
@@ -242,15 +241,14 @@ int RunTop(const TopArguments& arguments) {
 }  // namespace
 
 void AddTopCommand(CLI::App& root, int& exit_code) {
-  CLI::App& top =
-      *root.add_subcommand("top", "Watch book, tape and latency of a running exchange (q quits)");
+  CLI::App& top = *root.add_subcommand(
+      "top", "Watch the book, tape and latency of a running exchange (q quits)");
   auto arguments = std::make_shared<TopArguments>();
   top.add_option("--sbe", arguments->sbe_address, "Binary gateway")->capture_default_str();
   top.add_option("--symbol", arguments->symbol,
                  "Symbol to watch; default: BTCUSDT, or the first existing symbol");
-  top.add_option("--keys", arguments->keys_path, "Keys' file (dev-keys.json)")
-      ->capture_default_str();
-  top.add_flag("--once", arguments->once, "Print one frame as plain text and end");
+  top.add_option("--keys", arguments->keys_path, "Key file (dev-keys.json)")->capture_default_str();
+  top.add_flag("--once", arguments->once, "Print one frame as plain text and exit");
   top.callback([arguments, &exit_code] { exit_code = RunTop(*arguments); });
 }
 

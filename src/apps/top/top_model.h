@@ -1,6 +1,6 @@
 // The state of one symbol that `lockstep top` shows, built only from public messages.
 //
-// Threads: one.
+// Threads: single-threaded.
 #pragma once
 
 #include <cstddef>
@@ -14,14 +14,14 @@
 
 namespace lockstep {
 
-// The latest durations of one kind.
+// A sliding window of the latest latency samples.
 class DurationWindow {
  public:
   struct Percentiles {
     std::int64_t p50_ns = 0;
     std::int64_t p99_ns = 0;
     std::int64_t max_ns = 0;
-    std::size_t count = 0;  // number of durations
+    std::size_t count = 0;  // number of samples
   };
 
   void Add(std::int64_t duration_ns);
@@ -45,8 +45,8 @@ class TopModel {
  public:
   static constexpr std::size_t kTapeRows = 64;
 
-  // Processes any message of the server except heartbeats. `wall_ns`: the time of its arrival.
-  // Returns false if updates were missed, so that a new snapshot is needed.
+  // Handles any server message except a heartbeat. `wall_ns` is its arrival time. Returns false
+  // after a gap in the updates; the caller then needs a new snapshot.
   [[nodiscard]] bool OnMessage(std::span<const std::byte> message, std::int64_t wall_ns);
 
   std::string address;
@@ -58,9 +58,9 @@ class TopModel {
   std::deque<TapeRow> tape;  // newest first
   std::uint64_t trades = 0;
   std::uint64_t depth_updates = 0;
-  std::int64_t position = 0;  // in the log, from the newest message
+  std::int64_t position = 0;  // log position of the latest message
   DurationWindow round_trips;
-  DurationWindow trade_delays;  // from the log's time stamp until the arrival here
+  DurationWindow trade_delays;  // from the log timestamp to arrival here
 };
 
 }  // namespace lockstep

@@ -31,9 +31,9 @@ constexpr std::array<TableColumn, 7> kColumns = {
 
 constexpr std::string_view kOrderEvent = "order_";
 
-// The member as text, with the digits of the file; empty: it is absent. If a number has a string
-// "<name>_str" beside it, the string is the exact value.
-std::string_view TextOf(const rapidjson::Value& object, const char* name) {
+// Returns the member's text exactly as written, or "" if it is absent. Prefers "<name>_str", which
+// holds the exact value of a number.
+std::string_view MemberText(const rapidjson::Value& object, const char* name) {
   for (const std::string& one : {std::string(name) + "_str", std::string(name)}) {
     const auto member = object.FindMember(one.c_str());
     if (member != object.MemberEnd() && member->value.IsString()) {
@@ -43,24 +43,24 @@ std::string_view TextOf(const rapidjson::Value& object, const char* name) {
   return {};
 }
 
-std::string Wrong(const char* name, std::string_view text, std::string_view why) {
+std::string FieldErrorText(const char* name, std::string_view text, std::string_view why) {
   return std::string(name) + " '" + ShownText(text) + "' " + std::string(why);
 }
 
-std::string TakeNumber(const rapidjson::Value& object, const char* name, int scale,
+std::string ReadNumber(const rapidjson::Value& object, const char* name, int scale,
                        std::int64_t& value) {
-  const std::string_view text = TextOf(object, name);
-  const std::string_view wrong = ParseNumber(text, scale, DecimalSign::kPoint, value);
-  return wrong.empty() ? std::string() : Wrong(name, text, wrong);
+  const std::string_view text = MemberText(object, name);
+  const std::string_view problem = ParseNumber(text, scale, DecimalSign::kPoint, value);
+  return problem.empty() ? std::string() : FieldErrorText(name, text, problem);
 }
 
-// The text before the JSON: a time and the event's name, only the time, or nothing.
+// The text before the JSON: a timestamp and an event name, only a timestamp, or nothing.
 struct Prefix {
   std::string_view time;
   std::string_view name;
 };
 
-Prefix PrefixOf(std::string_view text) {
+Prefix ParsePrefix(std::string_view text) {
   Prefix prefix;
   while (!text.empty()) {
     const std::size_t end = std::min(text.find_first_of(" \t"), text.size());
@@ -73,7 +73,7 @@ Prefix PrefixOf(std::string_view text) {
   return prefix;
 }
 
-// Events that do not concern a single order. Events about the connection begin with "bts:".
+// Events that are not about a single order. Connection events start with "bts:".
 bool IsOther(std::string_view event) {
   return event == "trade" || event == "order_book" || event.starts_with("bts:");
 }
@@ -83,7 +83,7 @@ bool IsOther(std::string_view event) {
 BitstampReader::BitstampReader(std::unique_ptr<LineReader> lines)
     : lines_(std::move(lines)), table_(*lines_, "bitstamp-l3", kColumns) {}
 
-Status BitstampReader::FindForm() {
+Status BitstampReader::DetectFormat() {
   std::string_view line;
   do {
     const auto more = lines_->Next(line);
@@ -91,24 +91,24 @@ Status BitstampReader::FindForm() {
       return more ? Status::Ok() : more.error();
     }
   } while (line.find_first_not_of(" \t") == std::string_view::npos);
-  form_ = line.contains('{') ? Form::kLog : Form::kTable;
+  format_ = line.contains('{') ? Format::kLog : Format::kTable;
   lines_->Repeat();
   return Status::Ok();
 }
 
 Result<bool> BitstampReader::Next(TapeEvent& event) {
-  if (form_ == Form::kUnknown) {
-    if (Status found = FindForm(); !found.ok()) {
+  if (format_ == Format::kUnknown) {
+    if (Status found = DetectFormat(); !found.ok()) {
       return std::unexpected(found);
     }
   }
-  if (form_ == Form::kTable) {
+  if (format_ == Format::kTable) {
     const auto more = table_.Next();
     if (!more || !*more) {
       return more;
     }
-    const Status taken = TakeRow(event);
-    return taken.ok() ? Result<bool>(true) : std::unexpected(taken);
+    const Status status = ParseRow(event);
+    return status.ok() ? Result<bool>(true) : std::unexpected(status);
   }
   std::string_view line;
   for (;;) {
@@ -117,8 +117,8 @@ Result<bool> BitstampReader::Next(TapeEvent& event) {
       return more;
     }
     bool is_order = false;
-    if (const std::string wrong = TakeLine(line, event, is_order); !wrong.empty()) {
-      return std::unexpected(lines_->LineError(wrong));
+    if (const std::string problem = ParseLine(line, event, is_order); !problem.empty()) {
+      return std::unexpected(lines_->LineError(problem));
     }
     if (is_order) {
       return true;
@@ -126,25 +126,25 @@ Result<bool> BitstampReader::Next(TapeEvent& event) {
   }
 }
 
-Status BitstampReader::TakeRow(TapeEvent& event) {
+Status BitstampReader::ParseRow(TapeEvent& event) {
   std::int64_t order_id = 0;
   std::size_t action = 0;
   std::size_t direction = 0;
-  Status status = table_.TakeNumber(kId, 0, order_id);
+  Status status = table_.ReadNumber(kId, 0, order_id);
   if (status.ok()) {
-    status = table_.TakeTime(kTime, event.timestamp_ns);
+    status = table_.ReadTime(kTime, event.timestamp_ns);
   }
   if (status.ok()) {
-    status = table_.TakeNumber(kPrice, kPriceScale, event.price_ticks);
+    status = table_.ReadNumber(kPrice, kPriceScale, event.price_ticks);
   }
   if (status.ok()) {
-    status = table_.TakeNumber(kVolume, 0, event.quantity_lots);
+    status = table_.ReadNumber(kVolume, 0, event.quantity_lots);
   }
   if (status.ok()) {
-    status = table_.TakeWord(kAction, action);
+    status = table_.ReadWord(kAction, action);
   }
   if (status.ok()) {
-    status = table_.TakeWord(kDirection, direction);
+    status = table_.ReadWord(kDirection, direction);
   }
   event.order_id = static_cast<std::uint64_t>(order_id);
   event.action = kActions[action];
@@ -152,12 +152,12 @@ Status BitstampReader::TakeRow(TapeEvent& event) {
   return status;
 }
 
-std::string BitstampReader::TakeLine(std::string_view line, TapeEvent& event, bool& is_order) {
+std::string BitstampReader::ParseLine(std::string_view line, TapeEvent& event, bool& is_order) {
   const std::size_t brace = std::min(line.find('{'), line.size());
-  Prefix prefix = PrefixOf(line.substr(0, brace));
+  Prefix prefix = ParsePrefix(line.substr(0, brace));
   if ((brace == line.size() && prefix.time.empty() && prefix.name.empty()) ||
       IsOther(prefix.name)) {
-    return {};  // skip a book snapshot at once: it is long and not needed
+    return {};  // skip without parsing: a book snapshot is long and not needed
   }
   rapidjson::Document document;
   const std::string_view json = line.substr(brace);
@@ -169,7 +169,7 @@ std::string BitstampReader::TakeLine(std::string_view line, TapeEvent& event, bo
   const rapidjson::Value* order = &document;
   if (const auto data = document.FindMember("data");
       prefix.name.empty() && data != document.MemberEnd()) {
-    prefix.name = TextOf(document, "event");
+    prefix.name = MemberText(document, "event");
     order = &data->value;
     if (IsOther(prefix.name)) {
       return {};
@@ -183,29 +183,29 @@ std::string BitstampReader::TakeLine(std::string_view line, TapeEvent& event, bo
   }
   event.action = kActions[static_cast<std::size_t>(word - kActionWords.begin())];
   if (prefix.time.empty()) {
-    prefix.time = TextOf(*order, "microtimestamp");
+    prefix.time = MemberText(*order, "microtimestamp");
   }
   std::int64_t order_id = 0;
   std::int64_t order_type = 0;
-  if (const std::string_view wrong =
+  if (const std::string_view problem =
           ParseTime(prefix.time, DecimalSign::kPoint, event.timestamp_ns);
-      !wrong.empty()) {
-    return Wrong("the time", prefix.time, wrong);
+      !problem.empty()) {
+    return FieldErrorText("the time", prefix.time, problem);
   }
-  std::string wrong = TakeNumber(*order, "id", 0, order_id);
-  if (wrong.empty()) {
-    wrong = TakeNumber(*order, "price", kPriceScale, event.price_ticks);
+  std::string problem = ReadNumber(*order, "id", 0, order_id);
+  if (problem.empty()) {
+    problem = ReadNumber(*order, "price", kPriceScale, event.price_ticks);
   }
-  if (wrong.empty()) {
-    wrong = TakeNumber(*order, "amount", kAmountScale, event.quantity_lots);
+  if (problem.empty()) {
+    problem = ReadNumber(*order, "amount", kAmountScale, event.quantity_lots);
   }
-  if (wrong.empty()) {
-    wrong = TakeNumber(*order, "order_type", 0, order_type);
+  if (problem.empty()) {
+    problem = ReadNumber(*order, "order_type", 0, order_type);
   }
   event.order_id = static_cast<std::uint64_t>(order_id);
   event.is_buy = order_type == 0;
   is_order = true;
-  return wrong;
+  return problem;
 }
 
 }  // namespace lockstep

@@ -1,14 +1,14 @@
-// Reads bitstamp-l3 in any of its common forms:
+// Reads bitstamp-l3 in any of its common formats:
 //
 //   table  id,timestamp,exchange.timestamp,price,volume,action,direction
 //          Prices in dollars, volumes in satoshi, times in ms; direction "bid" is a buy order.
 //   log    <ms> order_created|order_changed|order_deleted {"price": "236.47", "id": 1, …}
-//          order_type 0 is a buy order. Amounts are strings or numbers; a number may have an exact
-//          string beside it, such as "price_str".
+//          order_type 0 is a buy order. Amounts are strings or numbers; a number may come with an
+//          exact string, such as "price_str".
 //   feed   {"event": "order_created", "data": {…}, …}
-//          The messages of the channel live_orders, with or without a time in front of them.
+//          Messages from the live_orders channel, with or without a leading timestamp.
 //
-// Skips lines of a log about trades, book snapshots and subscriptions.
+// Skips log lines about trades, book snapshots and subscriptions.
 #pragma once
 
 #include <cstdint>
@@ -32,17 +32,17 @@ class BitstampReader final : public TapeReader {
   [[nodiscard]] double Progress() const override { return lines_->Progress(); }
 
  private:
-  enum class Form : std::uint8_t { kUnknown, kTable, kLog };
+  enum class Format : std::uint8_t { kUnknown, kTable, kLog };
 
-  [[nodiscard]] Status FindForm();
-  [[nodiscard]] Status TakeRow(TapeEvent& event);
-  // Returns the line's error; empty: none. `is_order`: whether the line is about an order.
-  [[nodiscard]] static std::string TakeLine(std::string_view line, TapeEvent& event,
-                                            bool& is_order);
+  [[nodiscard]] Status DetectFormat();
+  [[nodiscard]] Status ParseRow(TapeEvent& event);
+  // Returns the error, or "" if the line is valid. Sets `is_order` if the line is an order event.
+  [[nodiscard]] static std::string ParseLine(std::string_view line, TapeEvent& event,
+                                             bool& is_order);
 
   std::unique_ptr<LineReader> lines_;
   TableReader table_;
-  Form form_ = Form::kUnknown;
+  Format format_ = Format::kUnknown;
 };
 
 }  // namespace lockstep

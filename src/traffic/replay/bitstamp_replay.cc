@@ -5,7 +5,7 @@
 namespace lockstep {
 
 BitstampReplay::BitstampReplay(const ReplayMarket& market)
-    : market_(market), speaking_(market.maker) {
+    : market_(market), active_(market.maker) {
   market_.maker->set_handler([this](const OrderEvent& event) { OnOrderEvent(event); });
   market_.taker->set_handler([this](const OrderEvent& event) { OnOrderEvent(event); });
 }
@@ -34,23 +34,23 @@ void BitstampReplay::Report(ReplayReport& report) const {
   report.unknown_orders = unknown_orders_;
 }
 
-Status BitstampReplay::TakeTurn(OrderLine& line) {
-  if (speaking_ == &line) {
+Status BitstampReplay::SwitchTo(OrderSession& session) {
+  if (active_ == &session) {
     return Status::Ok();
   }
-  Status status = speaking_->Drain();
-  speaking_ = &line;
+  Status status = active_->Drain();
+  active_ = &session;
   return status;
 }
 
 Status BitstampReplay::Settle() {
-  for (OrderLine* line : {market_.maker, market_.taker}) {
-    if (Status status = line->Drain(); !status.ok()) {
+  for (OrderSession* session : {market_.maker, market_.taker}) {
+    if (Status status = session->Drain(); !status.ok()) {
       return status;
     }
   }
-  for (OrderLine* line : {market_.maker, market_.taker}) {
-    if (Status status = line->Barrier(); !status.ok()) {
+  for (OrderSession* session : {market_.maker, market_.taker}) {
+    if (Status status = session->Barrier(); !status.ok()) {
       return status;
     }
   }
@@ -80,27 +80,24 @@ Status BitstampReplay::Add(const TapeEvent& event) {
     return Status::Ok();
   }
   const bool crosses = Crosses(event.is_buy, event.price_ticks);
-  OrderLine& line = crosses ? *market_.taker : *market_.maker;
-  if (Status status = TakeTurn(line); !status.ok()) {
+  OrderSession& session = crosses ? *market_.taker : *market_.maker;
+  if (Status status = SwitchTo(session); !status.ok()) {
     return status;
   }
   Order& order = orders_[event.order_id];
-  order = {&line,
-           event.is_buy,
-           event.price_ticks,
-           event.quantity_lots,
-           event.quantity_lots,
-           event.quantity_lots};
+  order = {
+      &session,           event.is_buy, event.price_ticks, event.quantity_lots, event.quantity_lots,
+      event.quantity_lots};
   AddToBook(order);
   const std::string name = std::to_string(event.order_id);
-  const Status status = line.Send(
-      line.commands().NewOrder({.symbol = market_.symbol,
-                                .side = event.is_buy ? sbe::Side::BUY : sbe::Side::SELL,
-                                .order_type = sbe::OrderType::LIMIT,
-                                .time_in_force = sbe::TimeInForce::GTC,
-                                .price_ticks = event.price_ticks * market_.price_factor,
-                                .quantity_lots = event.quantity_lots * market_.quantity_factor,
-                                .client_order_id = name}));
+  const Status status = session.Send(
+      session.commands().NewOrder({.symbol = market_.symbol,
+                                   .side = event.is_buy ? sbe::Side::BUY : sbe::Side::SELL,
+                                   .order_type = sbe::OrderType::LIMIT,
+                                   .time_in_force = sbe::TimeInForce::GTC,
+                                   .price_ticks = event.price_ticks * market_.price_factor,
+                                   .quantity_lots = event.quantity_lots * market_.quantity_factor,
+                                   .client_order_id = name}));
   // The next order depends on the trades, which are known only when their reports have arrived.
   return status.ok() && crosses ? Settle() : status;
 }
@@ -116,30 +113,30 @@ Status BitstampReplay::Change(const TapeEvent& event) {
   const bool has_grown = event.quantity_lots > order.tape_leaves;
   order.tape_leaves = event.quantity_lots;
   if (!has_moved && !has_grown && event.quantity_lots >= order.leaves) {
-    // The exchange has already executed at least as much of the order as the venue.
+    // The exchange has already filled at least as much of the order as the venue did.
     ++already_filled_;
     return Status::Ok();
   }
   if (event.quantity_lots == 0) {
     return Cancel(event);
   }
-  if (Status status = TakeTurn(*order.line); !status.ok()) {
+  if (Status status = SwitchTo(*order.session); !status.ok()) {
     return status;
   }
-  CommandBuilder& commands = order.line->commands();
+  CommandBuilder& commands = order.session->commands();
   const std::string name = std::to_string(event.order_id);
   const std::int64_t new_quantity = order.quantity - order.leaves + event.quantity_lots;
   const bool crosses = has_moved && Crosses(order.is_buy, event.price_ticks);
   order.quantity = new_quantity;
   order.leaves = event.quantity_lots;
   if (!has_moved && !has_grown) {
-    return order.line->Send(commands.AmendOrder(market_.symbol, {.client_order_id = name},
-                                                new_quantity * market_.quantity_factor));
+    return order.session->Send(commands.AmendOrder(market_.symbol, {.client_order_id = name},
+                                                   new_quantity * market_.quantity_factor));
   }
   RemoveFromBook(order);
   order.price_ticks = event.price_ticks;
   AddToBook(order);
-  const Status status = order.line->Send(commands.ReplaceOrder(
+  const Status status = order.session->Send(commands.ReplaceOrder(
       market_.symbol, {.client_order_id = name}, event.price_ticks * market_.price_factor,
       new_quantity * market_.quantity_factor));
   return status.ok() && crosses ? Settle() : status;
@@ -151,14 +148,14 @@ Status BitstampReplay::Cancel(const TapeEvent& event) {
     ++(executed_.erase(event.order_id) > 0 ? already_filled_ : unknown_orders_);
     return Status::Ok();
   }
-  OrderLine& line = *found->second.line;
-  if (Status status = TakeTurn(line); !status.ok()) {
+  OrderSession& session = *found->second.session;
+  if (Status status = SwitchTo(session); !status.ok()) {
     return status;
   }
   RemoveFromBook(found->second);
   orders_.erase(found);
   const std::string name = std::to_string(event.order_id);
-  return line.Send(line.commands().CancelOrder(market_.symbol, {.client_order_id = name}));
+  return session.Send(session.commands().CancelOrder(market_.symbol, {.client_order_id = name}));
 }
 
 void BitstampReplay::OnOrderEvent(const OrderEvent& event) {

@@ -29,12 +29,11 @@ namespace {
 
 // Whole units of each asset: more than any tape needs.
 constexpr std::int64_t kFunds = 1'000'000'000;
-// The exchange identifies a deposit by its source and number; the numbers of a source grow. Each
-// account has its own source, which no other tool uses. As number, use the sequence of the
-// account's private events: it grows with each deposit, and it is the same whenever the same
-// commands were sent.
+// The exchange identifies a deposit by source and number, and a source's numbers must increase.
+// Each account has its own source, which no other tool uses. The number is the account's private
+// sequence: it increases with each deposit, and the same commands always give the same value.
 constexpr std::uint64_t kFirstSource = 1'000'000'000;
-// Market data comes from another thread than the answers, and may arrive later.
+// Market data comes from a different thread than responses, and may lag behind them.
 constexpr std::int64_t kBookLagMs = 2'000;
 
 struct Funds {
@@ -44,19 +43,19 @@ struct Funds {
 
 Result<Funds> QueryFunds(SbeClient& client, CommandBuilder& commands) {
   Funds funds;
-  Status status = Ask(client, commands.Query(QueryKind::kBalances),
-                      [&funds](std::span<const std::byte> message) {
-                        if (auto row = As<sbe::BalanceRow>(message)) {
-                          funds.free[row->asset()] = row->free();
-                        }
-                        auto end = As<sbe::QueryEnd>(message);
-                        funds.last_number = end ? end->reply().privateSequence() : 0;
-                        return end.has_value();
-                      });
+  Status status = SendAndWait(client, commands.Query(QueryKind::kBalances),
+                              [&funds](std::span<const std::byte> message) {
+                                if (auto row = As<sbe::BalanceRow>(message)) {
+                                  funds.free[row->asset()] = row->free();
+                                }
+                                auto end = As<sbe::QueryEnd>(message);
+                                funds.last_number = end ? end->reply().privateSequence() : 0;
+                                return end.has_value();
+                              });
   return status.ok() ? Result<Funds>(std::move(funds)) : std::unexpected(status);
 }
 
-// Its source and number identify a withdrawal, so it needs no request id.
+// A withdrawal is identified by its source and number, so it needs no request id.
 auto Withdrawal(std::uint64_t account, std::uint32_t asset, std::int64_t amount,
                 std::uint64_t source, std::uint64_t number) {
   std::array<std::byte, kMessageHeaderBytes + sbe::Withdraw::sbeBlockLength()> bytes{};
@@ -66,32 +65,31 @@ auto Withdrawal(std::uint64_t account, std::uint32_t asset, std::int64_t amount,
 }
 
 // Sends a deposit or a withdrawal and waits for the result.
-Status Move(SbeClient& admin, std::span<const std::byte> command) {
+Status AdjustBalance(SbeClient& admin, std::span<const std::byte> command) {
   bool was_applied_before = false;
-  Status status = Ask(admin, command, [&](std::span<const std::byte> message) {
+  Status status = SendAndWait(admin, command, [&](std::span<const std::byte> message) {
     auto update = As<sbe::BalanceUpdate>(message);
     was_applied_before = update && update->alreadyApplied() != 0;
     return update.has_value();
   });
-  return status.ok() && was_applied_before
-             ? Status(StatusCode::kInvalidArgument,
-                      "the accounts cannot be funded: another tool has used the replay's source of "
-                      "deposits")
-             : status;
+  return status.ok() && was_applied_before ? Status(StatusCode::kInvalidArgument,
+                                                    "the accounts cannot be funded: another tool "
+                                                    "has used the replay's deposit source")
+                                           : status;
 }
 
-// Whether the book is empty after all events up to `position`.
+// Whether the book is empty after all events up to log position `position`.
 Result<bool> IsBookEmpty(SbeClient& client, CommandBuilder& commands, std::uint32_t symbol,
                          std::int64_t position) {
   std::set<std::pair<std::uint8_t, std::int64_t>> levels;  // by side and price
-  const Status status = Ask(
+  const Status status = SendAndWait(
       client, commands.Subscribe(symbol, sbe::MarketDataKind::DEPTH),
       [&](std::span<const std::byte> message) {
         auto update = As<sbe::DepthUpdate>(message);
         if (!update || update->symbol() != symbol) {
           return false;
         }
-        const bool goes_on = update->more() != 0;
+        const bool has_more = update->more() != 0;
         const bool is_new = update->position() >= position;
         auto& rows = update->levels();
         while (rows.hasNext()) {
@@ -100,7 +98,7 @@ Result<bool> IsBookEmpty(SbeClient& client, CommandBuilder& commands, std::uint3
           rows.quantity() == 0 ? static_cast<void>(levels.erase(level))
                                : static_cast<void>(levels.insert(level));
         }
-        return !goes_on && (levels.empty() || is_new);
+        return !has_more && (levels.empty() || is_new);
       },
       kBookLagMs);
   if (!status.ok() && status.code() != StatusCode::kUnavailable) {
@@ -116,8 +114,7 @@ Result<FileDescriptor> ClaimMarket(const Credentials& maker, const std::string& 
   if (!claim.IsOpen()) {
     return std::unexpected(IoError(symbol, "socket", errno));
   }
-  // A socket's name that is not a file: the kernel frees it when the process ends, even after a
-  // crash.
+  // An abstract socket address: the kernel frees it when the process exits, even after a crash.
   sockaddr_un address{};
   address.sun_family = AF_UNIX;
   const std::string name =
@@ -139,12 +136,12 @@ Status EmptyBook(std::array<ReplayTrader, 2>& traders, CommandBuilder& commands,
                  const TapeMarket& market, const std::string& symbol, bool may_be_shared) {
   std::int64_t position = 0;
   for (const ReplayTrader& trader : traders) {
-    Status status = Ask(*trader.client, commands.CancelAll(market.symbol),
-                        [&position](std::span<const std::byte> message) {
-                          auto report = As<sbe::CancelAllReport>(message);
-                          position = report ? report->header().position() : position;
-                          return report.has_value();
-                        });
+    Status status = SendAndWait(*trader.client, commands.CancelAll(market.symbol),
+                                [&position](std::span<const std::byte> message) {
+                                  auto report = As<sbe::CancelAllReport>(message);
+                                  position = report ? report->header().position() : position;
+                                  return report.has_value();
+                                });
     if (!status.ok()) {
       return status;
     }
@@ -179,23 +176,25 @@ Status FundTraders(SbeClient& admin, std::array<ReplayTrader, 2>& traders, Comma
     const std::int64_t wanted = kFunds * PowerOfTen(scale);
     for (std::size_t i = 0; i < traders.size(); ++i) {
       const std::size_t other = 1 - i;
-      const std::int64_t lacking = wanted - funds[i].free[asset];
-      if (lacking <= 0) {
+      const std::int64_t shortfall = wanted - funds[i].free[asset];
+      if (shortfall <= 0) {
         continue;
       }
-      const std::int64_t taken = std::min(lacking, funds[other].free[asset] - wanted);
-      if (taken > 0) {
+      const std::int64_t withdrawn = std::min(shortfall, funds[other].free[asset] - wanted);
+      if (withdrawn > 0) {
         const std::uint64_t account = traders[other].account;
-        Status status = Move(admin, Withdrawal(account, asset, taken, kFirstSource + account,
-                                               ++funds[other].last_number));
+        Status status =
+            AdjustBalance(admin, Withdrawal(account, asset, withdrawn, kFirstSource + account,
+                                            ++funds[other].last_number));
         if (!status.ok()) {
           return status;
         }
-        funds[other].free[asset] -= taken;
+        funds[other].free[asset] -= withdrawn;
       }
       const std::uint64_t account = traders[i].account;
-      Status status = Move(admin, commands.Deposit(account, asset, lacking, kFirstSource + account,
-                                                   ++funds[i].last_number));
+      Status status =
+          AdjustBalance(admin, commands.Deposit(account, asset, shortfall, kFirstSource + account,
+                                                ++funds[i].last_number));
       if (!status.ok()) {
         return status;
       }

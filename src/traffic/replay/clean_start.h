@@ -2,7 +2,7 @@
 // and two accounts with the same free funds.
 //
 // Threads: one caller at a time.
-// Errors: those of Ask.
+// Errors: see SendAndWait.
 #pragma once
 
 #include <array>
@@ -25,20 +25,20 @@ struct ReplayTrader {
   std::uint64_t account = 0;
 };
 
-// Hold the result while a replay runs. A second replay with the same market and keys on this
-// machine would cancel the first one's orders. kAlreadyExists: such a replay is running.
+// Takes a lock to hold while a replay runs. A second replay on this machine with the same market
+// and keys would cancel the first one's orders. kAlreadyExists: such a replay is running.
 [[nodiscard]] Result<FileDescriptor> ClaimMarket(const Credentials& maker,
                                                  const std::string& symbol);
 
-// Cancels the open orders of both accounts on the symbol, which an earlier run has left.
+// Cancels any orders that an earlier run left open for either account on the symbol.
 // kAlreadyExists: other accounts have open orders there, and `may_be_shared` is false.
 [[nodiscard]] Status EmptyBook(std::array<ReplayTrader, 2>& traders, CommandBuilder& commands,
                                const TapeMarket& market, const std::string& symbol,
                                bool may_be_shared);
 
-// Gives each account at least a thousand million free units of both assets. Takes them from the
-// other account first, if that has more than it needs: otherwise repeated runs would reach the
-// maximum amount of an asset. `admin` is logged on as an operator.
+// Tops up each account to a billion free units of both assets. Withdraws the other account's
+// surplus first, or else repeated runs would hit the maximum amount of an asset. `admin` is logged
+// on as an operator.
 [[nodiscard]] Status FundTraders(SbeClient& admin, std::array<ReplayTrader, 2>& traders,
                                  CommandBuilder& commands, const TapeMarket& market);
 

@@ -10,7 +10,7 @@
 namespace lockstep {
 namespace {
 
-// Room for the longest line, its end, and a part of the next line.
+// Room for the longest line, its ending, and part of the next line.
 constexpr std::size_t kBufferBytes = LineReader::kMaxLineBytes + (std::size_t{64} << 10U);
 
 gzFile Handle(void* file) { return static_cast<gzFile>(file); }
@@ -78,7 +78,7 @@ void LineReader::Repeat() {
 }
 
 Status LineReader::Fill() {
-  if (!has_begun_) {
+  if (!has_started_) {
     std::string first(kTextStartBytes, '\0');
     std::size_t size = 0;
     for (bool more = true; more && size < first.size();) {
@@ -113,9 +113,9 @@ Status LineReader::Fill() {
   } else {
     // Two bytes of UTF-16 become at most three bytes of UTF-8.
     const std::size_t kept = utf16_.size();
-    const std::size_t room = std::max<std::size_t>((buffer_.size() - end_) / 2, 4) - kept;
-    utf16_.resize(kept + room);
-    const auto count = Read(utf16_.data() + kept, room);
+    const std::size_t capacity = std::max<std::size_t>((buffer_.size() - end_) / 2, 4) - kept;
+    utf16_.resize(kept + capacity);
+    const auto count = Read(utf16_.data() + kept, capacity);
     if (!count) {
       return count.error();
     }
@@ -129,8 +129,8 @@ Status LineReader::Fill() {
     end_ += text.size();
     at_end_ = *count == 0;
   }
-  if (!has_begun_) {
-    has_begun_ = true;
+  if (!has_started_) {
+    has_started_ = true;
     ChooseLineEnd();
   }
   return Status::Ok();
@@ -139,15 +139,15 @@ Status LineReader::Fill() {
 void LineReader::ChooseLineEnd() {
   const std::string_view text(buffer_.data(), end_);
   const std::size_t first = text.find_first_of("\r\n");
-  const std::size_t behind = text.find_first_not_of('\r', std::min(first, text.size()));
+  const std::size_t after = text.find_first_not_of('\r', std::min(first, text.size()));
   // '\r' alone ends the lines of old Mac files. Some programs on Windows write "\r\r\n".
-  if (behind != first && behind != std::string_view::npos && text[behind] != '\n') {
+  if (after != first && after != std::string_view::npos && text[after] != '\n') {
     line_end_ = '\r';
   }
 }
 
-Result<std::size_t> LineReader::Read(char* to, std::size_t room) {
-  const int count = gzread(Handle(file_), to, static_cast<unsigned>(room));
+Result<std::size_t> LineReader::Read(char* to, std::size_t capacity) {
+  const int count = gzread(Handle(file_), to, static_cast<unsigned>(capacity));
   int code = Z_OK;
   const char* text = gzerror(Handle(file_), &code);
   if (count < 0 || (code != Z_OK && code != Z_STREAM_END)) {

@@ -1,7 +1,7 @@
-// Reads the lines of a text file: plain or gzip, with any kind of line end, in UTF-8 or UTF-16.
+// Reads the lines of a text file: plain or gzip, with any line ending, in UTF-8 or UTF-16.
 // Returns them in UTF-8 without a byte-order mark.
 //
-// Cost: a search for the end of the line and no copy, except for UTF-16.
+// Cost: one scan for the line ending, and no copy except for UTF-16.
 #pragma once
 
 #include <cstddef>
@@ -27,8 +27,8 @@ class LineReader {
   LineReader(const LineReader&) = delete;
   LineReader& operator=(const LineReader&) = delete;
 
-  // Sets `line` to the next line without its end, valid until the next call. Returns false at the
-  // end of the file. kCorruption: the gzip data are damaged, the file is not text, or a line is
+  // Sets `line` to the next line without its ending, valid until the next call. Returns false at
+  // the end of the file. kCorruption: the gzip data is corrupt, the file is not text, or a line is
   // longer than kMaxLineBytes.
   [[nodiscard]] Result<bool> Next(std::string_view& line);
   // Makes Next return the same line again. Allowed once after each Next.
@@ -44,9 +44,9 @@ class LineReader {
   LineReader(std::string path, void* file, std::uint64_t file_bytes);
   // Appends more of the file to the buffer.
   [[nodiscard]] Status Fill();
-  // Reads as much as fits into `room`. Returns the number of bytes; 0 at the end.
-  [[nodiscard]] Result<std::size_t> Read(char* to, std::size_t room);
-  // Detects the kind of line end. Called after the first Fill.
+  // Reads up to `room` bytes. Returns the number read; 0 at the end of the file.
+  [[nodiscard]] Result<std::size_t> Read(char* to, std::size_t capacity);
+  // Detects the line ending. Called after the first Fill.
   void ChooseLineEnd();
 
   std::string path_;
@@ -58,7 +58,7 @@ class LineReader {
   std::size_t end_ = 0;
   std::size_t last_begin_ = 0;  // start of the last returned line
   bool at_end_ = false;
-  bool has_begun_ = false;
+  bool has_started_ = false;
   char line_end_ = '\n';
   TextEncoding encoding_ = TextEncoding::kUtf8;
   std::string utf16_ = {};  // bytes read but not converted yet

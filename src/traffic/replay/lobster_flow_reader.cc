@@ -14,7 +14,7 @@ enum Column : std::uint8_t { kTime, kKind, kOrderId, kSide, kPrice, kQuantity, k
 constexpr std::array<std::string_view, 6> kKinds = {"a", "r", "d", "x", "h", "t"};
 constexpr std::array<TapeAction, 4> kActions = {TapeAction::kAdd, TapeAction::kReduce,
                                                 TapeAction::kCancel, TapeAction::kExecute};
-// "-" stands in the rows of halts
+// Halt rows have "-" as their side.
 constexpr std::array<std::string_view, 3> kSides = {"b", "s", "-"};
 constexpr std::array<TableColumn, 7> kColumns = {{{.name = "ts_ns"},
                                                   {.name = "ev", .words = kKinds},
@@ -36,42 +36,42 @@ Result<bool> LobsterFlowReader::Next(TapeEvent& event) {
       return more;
     }
     std::size_t kind = 0;
-    if (Status status = table_.TakeWord(kKind, kind); !status.ok()) {
+    if (Status status = table_.ReadWord(kKind, kind); !status.ok()) {
       return std::unexpected(status);
     }
     if (kind >= kActions.size()) {
       continue;
     }
-    if (Status status = Take(kind, event); !status.ok()) {
+    if (Status status = ParseRow(kind, event); !status.ok()) {
       return std::unexpected(status);
     }
-    if (const char* const wrong = Follow(event); *wrong != '\0') {
+    if (const char* const problem = Track(event); *problem != '\0') {
       return std::unexpected(
-          lines_->LineError("order " + std::to_string(event.order_id) + " " + wrong));
+          lines_->LineError("order " + std::to_string(event.order_id) + " " + problem));
     }
     return true;
   }
 }
 
-Status LobsterFlowReader::Take(std::size_t kind, TapeEvent& event) {
+Status LobsterFlowReader::ParseRow(std::size_t kind, TapeEvent& event) {
   std::int64_t order_id = 0;
   std::int64_t flag = 1;
   std::size_t side = 0;
-  Status status = table_.TakeNumber(kTime, 0, event.timestamp_ns);
+  Status status = table_.ReadNumber(kTime, 0, event.timestamp_ns);
   if (status.ok()) {
-    status = table_.TakeNumber(kOrderId, 0, order_id);
+    status = table_.ReadNumber(kOrderId, 0, order_id);
   }
   if (status.ok()) {
-    status = table_.TakeWord(kSide, side);
+    status = table_.ReadWord(kSide, side);
   }
   if (status.ok()) {
-    status = table_.TakeNumber(kPrice, 0, event.price_ticks);
+    status = table_.ReadNumber(kPrice, 0, event.price_ticks);
   }
   if (status.ok()) {
-    status = table_.TakeNumber(kQuantity, 0, event.quantity_lots);
+    status = table_.ReadNumber(kQuantity, 0, event.quantity_lots);
   }
   if (status.ok() && !table_.Field(kFlag).empty()) {
-    status = table_.TakeNumber(kFlag, 0, flag);
+    status = table_.ReadNumber(kFlag, 0, flag);
   }
   if (status.ok() && side == 2) {
     status = lines_->LineError("an order's side must be B or S");
@@ -83,7 +83,7 @@ Status LobsterFlowReader::Take(std::size_t kind, TapeEvent& event) {
   return status;
 }
 
-const char* LobsterFlowReader::Follow(const TapeEvent& event) {
+const char* LobsterFlowReader::Track(const TapeEvent& event) {
   if (event.quantity_lots == 0 && event.action != TapeAction::kCancel) {
     return "has no quantity";
   }

@@ -4,8 +4,8 @@
 // - side: B or S, of the resting order.
 // - price in 1/10000 of a dollar, quantity in shares; flag 0: an event of the venue itself.
 //
-// A valid file only reduces, deletes or executes orders that are open. The reader checks that, so
-// that an error names the line.
+// A valid file only reduces, deletes or executes open orders. The reader checks this, so that the
+// error can name the line.
 #pragma once
 
 #include <cstdint>
@@ -28,9 +28,9 @@ class LobsterFlowReader final : public TapeReader {
   [[nodiscard]] double Progress() const override { return lines_->Progress(); }
 
  private:
-  [[nodiscard]] Status Take(std::size_t kind, TapeEvent& event);
-  // Checks the event against all earlier ones. Returns the error; empty: none.
-  [[nodiscard]] const char* Follow(const TapeEvent& event);
+  [[nodiscard]] Status ParseRow(std::size_t kind, TapeEvent& event);
+  // Checks the event against all earlier ones. Returns the error, or "" if the event is valid.
+  [[nodiscard]] const char* Track(const TapeEvent& event);
 
   std::unique_ptr<LineReader> lines_;
   TableReader table_;

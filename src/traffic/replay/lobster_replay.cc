@@ -6,7 +6,7 @@
 namespace lockstep {
 namespace {
 
-sbe::Side::Value SideOf(bool is_buy) { return is_buy ? sbe::Side::BUY : sbe::Side::SELL; }
+sbe::Side::Value ToSide(bool is_buy) { return is_buy ? sbe::Side::BUY : sbe::Side::SELL; }
 
 }  // namespace
 
@@ -59,14 +59,14 @@ Status LobsterReplay::Enter(std::uint64_t order_id, Order& order) {
   const std::string name = std::to_string(order_id);
   return market_.maker->Send(market_.maker->commands().NewOrder(
       {.symbol = market_.symbol,
-       .side = SideOf(order.level.first),
+       .side = ToSide(order.level.first),
        .order_type = sbe::OrderType::LIMIT_MAKER,
        .price_ticks = order.level.second * market_.price_factor,
        .quantity_lots = order.tape_leaves * market_.quantity_factor,
        .client_order_id = name}));
 }
 
-Status LobsterReplay::Withdraw(std::uint64_t order_id) {
+Status LobsterReplay::SendCancel(std::uint64_t order_id) {
   const std::string name = std::to_string(order_id);
   return market_.maker->Send(
       market_.maker->commands().CancelOrder(market_.symbol, {.client_order_id = name}));
@@ -85,7 +85,7 @@ Status LobsterReplay::Reduce(const TapeEvent& event) {
 
 Status LobsterReplay::Cancel(const TapeEvent& event) {
   Forget(event.order_id);
-  return Withdraw(event.order_id);
+  return SendCancel(event.order_id);
 }
 
 void LobsterReplay::Forget(std::uint64_t order_id) {
@@ -99,7 +99,7 @@ void LobsterReplay::Forget(std::uint64_t order_id) {
 }
 
 Status LobsterReplay::Execute(const TapeEvent& event) {
-  if (Status status = Take(event); !status.ok()) {
+  if (Status status = SendTakerOrder(event); !status.ok()) {
     return status;
   }
   Compare(event);
@@ -127,16 +127,16 @@ Status LobsterReplay::Execute(const TapeEvent& event) {
   return Status::Ok();
 }
 
-Status LobsterReplay::Take(const TapeEvent& event) {
+Status LobsterReplay::SendTakerOrder(const TapeEvent& event) {
   if (Status status = market_.maker->Drain(); !status.ok()) {
     return status;
   }
   taker_fills_ = 0;
   makers_.clear();
-  OrderLine& taker = *market_.taker;
+  OrderSession& taker = *market_.taker;
   Status status = taker.Send(
       taker.commands().NewOrder({.symbol = market_.symbol,
-                                 .side = SideOf(!event.is_buy),
+                                 .side = ToSide(!event.is_buy),
                                  .order_type = sbe::OrderType::LIMIT,
                                  .time_in_force = sbe::TimeInForce::IOC,
                                  .price_ticks = event.price_ticks * market_.price_factor,
@@ -168,7 +168,7 @@ Status LobsterReplay::ReenterLevel(const LevelKey& key, std::uint64_t executed_o
   const std::vector<std::uint64_t>& ids = levels_.at(key);
   for (const std::uint64_t id : ids) {
     if (orders_.at(id).exchange_leaves > 0) {
-      if (Status status = Withdraw(id); !status.ok()) {
+      if (Status status = SendCancel(id); !status.ok()) {
         return status;
       }
     }

@@ -18,7 +18,7 @@ constexpr std::string_view kThousands = "may have thousands separators: write nu
 bool IsDigit(char c) { return c >= '0' && c <= '9'; }
 bool AreDigits(std::string_view text) { return std::ranges::all_of(text, IsDigit); }
 
-struct Written {
+struct NumberParts {
   std::string_view whole;
   std::string_view fraction;
   int exponent = 0;
@@ -27,7 +27,7 @@ struct Written {
 };
 
 // Reads an exponent such as "E+12" at the end of a number. Returns false if it is invalid.
-bool TakeExponent(std::string_view& text, Written& number) {
+bool ParseExponent(std::string_view& text, NumberParts& number) {
   const std::size_t at = text.find_first_of("eE");
   if (at == std::string_view::npos) {
     return true;
@@ -41,16 +41,15 @@ bool TakeExponent(std::string_view& text, Written& number) {
     return false;
   }
   number.has_exponent = true;
-  // Spreadsheets save long numbers with only six digits: 1.43044E+12. Other programs omit only
-  // zeros.
+  // Spreadsheets save long numbers with only six digits: 1.43044E+12. Other tools drop only zeros.
   constexpr int kFirstLost = 11;
   number.may_have_lost_digits = text[at] == 'E' && number.exponent >= kFirstLost;
   text = text.substr(0, at);
   return true;
 }
 
-// Divides "1234.50" at its decimal sign. Returns the error; empty: none.
-std::string_view Divide(std::string_view text, DecimalSign sign, Written& number) {
+// Splits "1234.50" at its decimal separator. Returns the error, or "" on success.
+std::string_view Split(std::string_view text, DecimalSign sign, NumberParts& number) {
   const std::size_t at = text.find_first_of(".,");
   number.whole = text.substr(0, at);
   if (at == std::string_view::npos) {
@@ -60,7 +59,7 @@ std::string_view Divide(std::string_view text, DecimalSign sign, Written& number
   if (number.fraction.find_first_of(".,") != std::string_view::npos) {
     return AreDigits(number.whole) ? kThousands : kNoNumber;
   }
-  // 1.234 and 1,234 may mean one thousand and more.
+  // In 1.234 and 1,234 the separator may mark thousands.
   const bool may_be_thousands =
       !number.has_exponent && number.fraction.size() == kThousandsDigits && !number.whole.empty() &&
       number.whole.size() <= kThousandsDigits && number.whole != "0";
@@ -77,18 +76,18 @@ bool ParseInteger(std::string_view text, std::int64_t& value) {
 
 std::string_view ParseNumber(std::string_view text, int scale, DecimalSign sign,
                              std::int64_t& value) {
-  Written number;
+  NumberParts number;
   if (text.empty()) {
     return "is empty";
   }
   if (text.starts_with('-') && text.size() > 1 && IsDigit(text[1])) {
     return "is below 0";
   }
-  if (!TakeExponent(text, number)) {
+  if (!ParseExponent(text, number)) {
     return kNoNumber;
   }
-  if (const std::string_view wrong = Divide(text, sign, number); !wrong.empty()) {
-    return wrong;
+  if (const std::string_view problem = Split(text, sign, number); !problem.empty()) {
+    return problem;
   }
   if (number.whole.empty() || !AreDigits(number.whole) || !AreDigits(number.fraction)) {
     return kNoNumber;
@@ -130,29 +129,29 @@ std::string_view ParseNumber(std::string_view text, int scale, DecimalSign sign,
 
 std::string_view ParseTime(std::string_view text, DecimalSign sign, std::int64_t& timestamp_ns) {
   constexpr std::int64_t kFirstSeconds = 1'000'000'000;  // the year 2001
-  constexpr std::int64_t kBehindSeconds = 10 * kFirstSeconds;
+  constexpr std::int64_t kEndSeconds = 10 * kFirstSeconds;
   // Larger values would be milliseconds or microseconds after the year 2255, which do not fit into
   // int64 as nanoseconds.
   constexpr std::int64_t kFirstMicroseconds = 9'000'000'000'000;
   constexpr std::int64_t kFirstNanoseconds = 9'000'000'000'000'000;
   std::int64_t value = 0;
   if (!ParseInteger(text, value)) {
-    std::string_view wrong = ParseNumber(text, 0, sign, value);
-    if (!wrong.empty()) {
+    std::string_view problem = ParseNumber(text, 0, sign, value);
+    if (!problem.empty()) {
       // Seconds with a fraction.
       const std::string_view as_seconds = ParseNumber(text, 6, sign, value);
       if (!as_seconds.empty()) {
         return as_seconds;
       }
       timestamp_ns = value * 1'000;
-      return value / 1'000'000 >= kFirstSeconds ? std::string_view() : wrong;
+      return value / 1'000'000 >= kFirstSeconds ? std::string_view() : problem;
     }
   }
   if (value >= kFirstNanoseconds) {
     timestamp_ns = value;
   } else if (value >= kFirstMicroseconds) {
     timestamp_ns = value * 1'000;
-  } else if (value >= kFirstSeconds && value < kBehindSeconds) {
+  } else if (value >= kFirstSeconds && value < kEndSeconds) {
     timestamp_ns = value * 1'000'000'000;
   } else {
     timestamp_ns = value * 1'000'000;

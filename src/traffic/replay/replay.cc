@@ -12,10 +12,10 @@ namespace {
 
 constexpr std::uint64_t kRowsBetweenProgress = 256;
 constexpr std::uint64_t kRowsReadBetweenProgress = std::uint64_t{1} << 18U;
-// Short enough to keep both connections alive during a pause of the tape.
-constexpr std::int64_t kLongestPauseMs = 100;
+// Short enough to keep both sessions alive during a gap in the tape.
+constexpr std::int64_t kMaxPauseMs = 100;
 
-// Waits for the event's time and keeps both connections alive meanwhile.
+// Waits until the event is due, and keeps both sessions alive meanwhile.
 Status Pace(std::int64_t due_ns, const Clock& clock, const ReplayMarket& market) {
   for (;;) {
     const std::int64_t wait_ms = (due_ns - clock.MonotonicNs()) / kNsPerMs;
@@ -25,7 +25,7 @@ Status Pace(std::int64_t due_ns, const Clock& clock, const ReplayMarket& market)
     if (Status status = market.taker->Idle(0); !status.ok()) {
       return status;
     }
-    if (Status status = market.maker->Idle(std::min(wait_ms, kLongestPauseMs)); !status.ok()) {
+    if (Status status = market.maker->Idle(std::min(wait_ms, kMaxPauseMs)); !status.ok()) {
       return status;
     }
   }
@@ -88,7 +88,7 @@ Result<ReplayReport> RunReplay(TapeReader& tape, Replay& replay, const ReplayMar
       return std::unexpected(status);
     }
     if (report.rows % kRowsBetweenProgress == 0) {
-      // The taker may have nothing to send for a long time: keep its connection alive.
+      // The taker may have nothing to send for a long time, so keep its session alive.
       if (Status alive = market.taker->Idle(0); !alive.ok()) {
         return std::unexpected(alive);
       }

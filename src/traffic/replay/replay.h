@@ -1,4 +1,4 @@
-// Runs a tape through a replay: timing, progress and the report.
+// Runs a tape through a replay, and handles pacing, progress and the report.
 #pragma once
 
 #include <cstdint>
@@ -13,11 +13,11 @@
 
 namespace lockstep {
 
-// The target of a tape's orders: two connections and a symbol. The factors convert the tape's
+// The target of a tape's orders: two sessions and a symbol. The factors convert the tape's
 // prices and quantities to those of the symbol.
 struct ReplayMarket {
-  OrderLine* maker = nullptr;
-  OrderLine* taker = nullptr;
+  OrderSession* maker = nullptr;
+  OrderSession* taker = nullptr;
   std::uint32_t symbol = 0;
   std::int64_t price_factor = 1;
   std::int64_t quantity_factor = 1;
@@ -28,8 +28,8 @@ struct ReplayMarket {
   }
 };
 
-// Finds the order of an event in a map by the tape's ids. A replay's client order ids are the
-// tape's ids in decimal.
+// Finds an event's order in a map keyed by tape id. A replay's client order ids are the tape ids in
+// decimal.
 template <class Orders>
 [[nodiscard]] auto FindOrder(Orders& orders, const OrderEvent& event) {
   std::int64_t id = 0;
@@ -39,23 +39,23 @@ template <class Orders>
 
 struct ReplayReport {
   std::uint64_t rows = 0;
-  std::uint64_t commands = 0;  // order commands sent, on both connections
+  std::uint64_t commands = 0;  // order commands sent on both sessions
   std::uint64_t trades = 0;
-  // `known`: executions on the tape whose resting order the tape itself had shown before.
-  // `known_match`: those where the exchange chose the same maker. `queued`, `queued_match`: the
-  // same, only where two or more orders stood at that price.
+  // `known`: executions on the tape whose resting order appeared earlier on the tape.
+  // `known_match`: known executions for which the exchange chose the same maker.
+  // `queued`, `queued_match`: the same, but only where two or more orders rested at that price.
   std::uint64_t known = 0;
   std::uint64_t known_match = 0;
   std::uint64_t queued = 0;
   std::uint64_t queued_match = 0;
   std::uint64_t levels_reentered = 0;  // after the exchange chose another maker
-  // Changes and cancels of orders that the exchange had already executed.
+  // Changes and cancels of orders that the exchange had already filled.
   std::uint64_t already_filled = 0;
   std::uint64_t unknown_orders = 0;  // changes and cancels of orders older than the tape
   std::uint64_t unexpected_rejects = 0;
-  std::string first_reject;  // as text; empty: there was none
+  std::string first_reject;  // as text; empty if there was none
   double seconds = 0;
-  std::int64_t position = 0;  // of the log, at the end
+  std::int64_t position = 0;  // log position at the end
   std::uint64_t digest = 0;   // of the exchange's state at `position`
 
   [[nodiscard]] std::string ToJson() const;
@@ -68,7 +68,7 @@ class Replay {
   virtual ~Replay() = default;
 
   [[nodiscard]] virtual Status OnEvent(const TapeEvent& event) = 0;
-  // Called at the end of the tape: waits for the last answers.
+  // Called at the end of the tape. Waits for the last responses.
   [[nodiscard]] virtual Status Finish() = 0;
   // Adds the replay's own counts to `report`.
   virtual void Report(ReplayReport& report) const = 0;
@@ -88,8 +88,8 @@ struct TapeSummary {
   std::int64_t highest_quantity_lots = 0;
 };
 
-// Reads the same part of the tape as a replay, so that a damaged tape is refused before its first
-// order is sent. Errors: those of the reader.
+// Reads the part of the tape that a replay would, so that a corrupt tape is rejected before any
+// order is sent. Passes on the reader's errors.
 [[nodiscard]] Result<TapeSummary> ReadAhead(TapeReader& tape, const ReplayOptions& options);
 
 // Fills in the whole report except position and digest.

@@ -23,12 +23,12 @@ namespace {
 
 using namespace std::string_literals;
 
-// A file, gzip or plain, that is removed at the end of the test.
+// A temporary file, gzip or plain, that the destructor removes.
 class TapeFile {
  public:
   explicit TapeFile(std::string_view text, bool is_plain = false)
       : path_(testing::TempDir() + "tape-" + std::to_string(getpid()) + "-" +
-              std::to_string(++files_made)) {
+              std::to_string(++files_created)) {
     gzFile file = gzopen(path_.c_str(), is_plain ? "wbT" : "wb1");
     gzwrite(file, text.data(), static_cast<unsigned>(text.size()));
     gzclose(file);
@@ -40,7 +40,7 @@ class TapeFile {
   [[nodiscard]] const std::string& path() const { return path_; }
 
  private:
-  static inline int files_made = 0;
+  static inline int files_created = 0;
   std::string path_;
 };
 
@@ -59,7 +59,7 @@ std::string Replaced(std::string text, std::string_view from, std::string_view t
   return text;
 }
 
-// Reads a file and returns a line for each event, and the error if there is one.
+// Parses `text` as a tape. Returns one line per event, followed by the error, if any.
 template <class Reader>
 std::string Read(std::string_view text) {
   const TapeFile file(text);
@@ -88,16 +88,16 @@ std::string Read(std::string_view text) {
   }
 }
 
-struct Refused {
+struct ErrorCase {
   std::string text;
-  std::string_view said;  // a part of the message
+  std::string_view expected_text;  // a substring of the error message
 };
 
 template <class Reader>
-void ExpectMessages(const std::vector<Refused>& cases) {
-  for (const Refused& one : cases) {
+void ExpectMessages(const std::vector<ErrorCase>& cases) {
+  for (const ErrorCase& one : cases) {
     const std::string read = Read<Reader>(one.text);
-    EXPECT_NE(read.find(one.said), std::string::npos) << one.text << read;
+    EXPECT_NE(read.find(one.expected_text), std::string::npos) << one.text << read;
   }
 }
 
@@ -109,7 +109,7 @@ void ExpectFourLines(LineReader& reader) {
   }
 }
 
-TEST(LineReaderTest, ReadsLinesOfGzipAndKnowsWhereItIs) {
+TEST(LineReaderTest, ReadsGzipLinesAndTracksProgress) {
   const TapeFile file("one\r\ntwo\n\nfour");
   auto reader = LineReader::Open(file.path());
   ASSERT_TRUE(reader);
@@ -121,7 +121,7 @@ TEST(LineReaderTest, ReadsLinesOfGzipAndKnowsWhereItIs) {
   EXPECT_EQ(LineReader::Open("/nonexistent/tape").error().code(), StatusCode::kIoError);
 }
 
-TEST(LineReaderTest, KnowsEveryLineEnd) {
+TEST(LineReaderTest, HandlesEveryLineEnding) {
   for (const char* end : {"\n", "\r\n", "\r", "\r\r\n"}) {
     for (const bool is_utf16 : {false, true}) {
       const std::string text = Replaced("one\ntwo\n\nfour\n", "\n", end);
@@ -139,7 +139,7 @@ TEST(LineReaderTest, KnowsEveryLineEnd) {
   }
 }
 
-TEST(LineReaderTest, LinesAcrossItsBufferAreWhole) {
+TEST(LineReaderTest, ReadsLinesThatSpanABufferRefill) {
   std::string text;
   std::vector<std::string> expected;
   std::mt19937 random(7);
@@ -160,7 +160,7 @@ TEST(LineReaderTest, LinesAcrossItsBufferAreWhole) {
   }
 }
 
-TEST(LineReaderTest, RefusesWhatIsNoTextAndLinesWithoutEnd) {
+TEST(LineReaderTest, RejectsBinaryFilesAndEndlessLines) {
   std::string_view line;
   const TapeFile workbook("PK\x03\x04 and so on", true);
   EXPECT_NE(
@@ -173,11 +173,11 @@ TEST(LineReaderTest, RefusesWhatIsNoTextAndLinesWithoutEnd) {
             std::string::npos);
 }
 
-TEST(NumbersTest, AreExactOrRefused) {
+TEST(NumbersTest, ParsesExactlyOrRejects) {
   struct Case {
     const char* text;
     int scale;
-    std::int64_t value;  // -1: refused
+    std::int64_t value;  // -1: rejected
   };
   for (const Case& one : std::to_array<Case>({
            {"236.47", 2, 23'647},
@@ -207,9 +207,9 @@ TEST(NumbersTest, AreExactOrRefused) {
            {"1.43044E+12", 0, -1},  // as a spreadsheet shows 1430438404518
        })) {
     std::int64_t value = -1;
-    const std::string_view wrong = ParseNumber(one.text, one.scale, DecimalSign::kPoint, value);
-    EXPECT_EQ(wrong.empty(), one.value >= 0) << one.text << " " << wrong;
-    if (wrong.empty()) {
+    const std::string_view problem = ParseNumber(one.text, one.scale, DecimalSign::kPoint, value);
+    EXPECT_EQ(problem.empty(), one.value >= 0) << one.text << " " << problem;
+    if (problem.empty()) {
       EXPECT_EQ(value, one.value) << one.text;
     }
   }
@@ -219,7 +219,7 @@ TEST(NumbersTest, AreExactOrRefused) {
   EXPECT_NE(ParseNumber("200.000", 2, DecimalSign::kEither, value), "");
 }
 
-TEST(NumbersTest, TimesTellTheirUnit) {
+TEST(NumbersTest, InfersTheTimeUnitFromTheMagnitude) {
   for (const char* text : {"1430438404.518", "1430438404518", "1430438404518000",
                            "1430438404518000000", "1.430438404518E+12"}) {
     std::int64_t timestamp_ns = 0;
@@ -240,7 +240,7 @@ constexpr const char* kFlow =
     "34200015105079,X,16113575,S,5794100,18,0\n"
     "34200015105080,D,9000000001,B,5794000,490,0\n";
 
-TEST(LobsterFlowReaderTest, ReadsEventsAndLeavesOutHiddenTradesAndHalts) {
+TEST(LobsterFlowReaderTest, ReadsEventsAndSkipsHiddenTradesAndHalts) {
   EXPECT_EQ(Read<LobsterFlowReader>(kFlow),
             "34200015105074 0 9000000001 1 5794000 496 1 \n"
             "34200015105077 0 16113575 0 5794100 18 0 \n"
@@ -249,7 +249,7 @@ TEST(LobsterFlowReaderTest, ReadsEventsAndLeavesOutHiddenTradesAndHalts) {
             "34200015105080 2 9000000001 1 5794000 490 0 \n");
 }
 
-TEST(LobsterFlowReaderTest, NamesTheLineThatIsWrong) {
+TEST(LobsterFlowReaderTest, ErrorNamesTheInvalidLine) {
   ExpectMessages<LobsterFlowReader>({
       {"1,A,1,B,5,5,0\n1,A,x,B,5,5,0\n", "FILE:2: order_id 'x' is not a number"},
       {"1,A,1,B,5,5,0\nnonsense\n", "FILE:2: the row has no ev; expected ts_ns,ev,"},
@@ -275,7 +275,7 @@ constexpr const char* kOrdersRead =
     "1430438404635000000 4 65595247 1 23647 178855669 0 \n"
     "1430438404637000000 2 65595187 0 23650 0 0 \n";
 
-TEST(BitstampReaderTest, AllFormsSayTheSame) {
+TEST(BitstampReaderTest, AllFormatsGiveTheSameEvents) {
   EXPECT_EQ(Read<BitstampReader>(kOrders), kOrdersRead);
   const std::string log =
       "1430438404645 trade {\"price\": 236.47, \"amount\": 0.21144331, \"id\": 8111041}\n"
@@ -288,7 +288,7 @@ TEST(BitstampReaderTest, AllFormsSayTheSame) {
       "\"id\": 65595187, \"order_type\": 1} \n";
   EXPECT_EQ(Read<BitstampReader>(log), kOrdersRead);
   EXPECT_EQ(Read<BitstampReader>(Utf16(Replaced(log, "\n", "\r\n"))), kOrdersRead);
-  // Today's feed: numbers, which may have lost digits, with exact strings beside them.
+  // The current feed format: numbers that may have lost digits, alongside exact strings.
   const std::string feed =
       R"({"event":"bts:subscription_succeeded","channel":"live_orders_btcusd","data":{}})"
       "\n"
@@ -304,7 +304,7 @@ TEST(BitstampReaderTest, AllFormsSayTheSame) {
   EXPECT_EQ(Read<BitstampReader>(feed), kOrdersRead);
 }
 
-TEST(BitstampReaderTest, NamesTheLineThatIsWrong) {
+TEST(BitstampReaderTest, ErrorNamesTheInvalidLine) {
   const std::string header = "id,timestamp,exchange.timestamp,price,volume,action,direction\n";
   ExpectMessages<BitstampReader>({
       {header + "1,1000,1000,236.475,5,created,bid\n", "FILE:2: price '236.475' has too many"},
@@ -319,7 +319,7 @@ TEST(BitstampReaderTest, NamesTheLineThatIsWrong) {
   });
 }
 
-// The way in which a program writes a table.
+// How a tool formats a table.
 struct Style {
   char separator = ',';
   bool quotes = false;
@@ -331,7 +331,7 @@ struct Style {
   bool empty_column = false;
 };
 
-std::string Written(const std::string& plain, const Style& style, std::mt19937& random) {
+std::string Formatted(const std::string& plain, const Style& style, std::mt19937& random) {
   std::string text;
   std::size_t row = 0;
   for (std::size_t at = 0; at < plain.size(); ++row) {
@@ -362,7 +362,7 @@ std::string Written(const std::string& plain, const Style& style, std::mt19937& 
   return text;
 }
 
-TEST(TableReaderTest, AnyProgramsTableIsReadTheSame) {
+TEST(TableReaderTest, EveryTableStyleGivesTheSameEvents) {
   std::mt19937 random(18);
   constexpr std::array<std::string_view, 5> kTitles = {
       "", "Orders of May\n", "Orders of May,,,\n,,,\n", "# Exported: 2015-05-02\n", "sep=;\n"};
@@ -377,7 +377,7 @@ TEST(TableReaderTest, AnyProgramsTableIsReadTheSame) {
                 .empty_column = flip()};
     style.decimal_comma = flip() && (style.separator != ',' || style.quotes);
     std::string text =
-        std::string(kTitles[random() % kTitles.size()]) + Written(kOrders, style, random);
+        std::string(kTitles[random() % kTitles.size()]) + Formatted(kOrders, style, random);
     constexpr std::array kEnds = {"\n", "\r\n", "\r"};
     text = Replaced(text, "\n", kEnds[random() % kEnds.size()]);
     text = flip() ? text : flip() ? "\xEF\xBB\xBF" + text : Utf16(text, flip());
@@ -386,7 +386,7 @@ TEST(TableReaderTest, AnyProgramsTableIsReadTheSame) {
 }
 
 // For any bytes, the reader returns events or an error and does not crash.
-TEST(TableReaderTest, DamagedTapesEndInAnError) {
+TEST(TableReaderTest, CorruptTapesDoNotCrashTheReader) {
   std::mt19937 random(19);
   for (int i = 0; i < 4'000; ++i) {
     std::string text = i % 2 == 0 ? kOrders : kFlow;
@@ -399,9 +399,9 @@ TEST(TableReaderTest, DamagedTapesEndInAnError) {
   }
 }
 
-TEST(TableReaderTest, TablesOfRAndPandasAreRead) {
+TEST(TableReaderTest, ReadsTablesFromRAndPandas) {
   const std::string read = Read<LobsterFlowReader>(kFlow);
-  // pandas: read_csv(header=None).to_csv(); R: write.csv and write.table of the same.
+  // pandas: read_csv(header=None).to_csv(). R: write.csv and write.table.
   std::string pandas = ",0,1,2,3,4,5,6\n";
   std::string r = "\"\",\"V1\",\"V2\",\"V3\",\"V4\",\"V5\",\"V6\",\"V7\"\n";
   std::string table = "\"V1\" \"V2\" \"V3\" \"V4\" \"V5\" \"V6\" \"V7\"\n";
@@ -420,7 +420,7 @@ TEST(TableReaderTest, TablesOfRAndPandasAreRead) {
   EXPECT_EQ(Read<LobsterFlowReader>(table), read);
 }
 
-TEST(ReadAheadTest, SumsUpATape) {
+TEST(ReadAheadTest, SummarisesATape) {
   const TapeFile file(kOrders);
   BitstampReader reader(*LineReader::Open(file.path()));
   const auto summary = ReadAhead(reader, {});

@@ -10,9 +10,9 @@
 namespace lockstep {
 namespace {
 
-// Try them in this order: names and titles may contain blanks.
+// Tried in this order. Space comes last, because names and titles may contain spaces.
 constexpr std::array<char, 5> kSeparators = {',', ';', '\t', '|', ' '};
-// A title and some lines about the export may stand above the table.
+// A title and a few lines about the export may precede the table.
 constexpr std::size_t kMaxTitleRows = 20;
 
 bool IsDigit(char c) { return c >= '0' && c <= '9'; }
@@ -27,9 +27,9 @@ std::string_view Trimmed(std::string_view text) {
   return text;
 }
 
-// Programs write "exchange.timestamp", "exchange_timestamp" or "Exchange Timestamp".
+// Tools write "exchange.timestamp", "exchange_timestamp" or "Exchange Timestamp".
 bool IsSameName(std::string_view written, std::string_view name) {
-  const auto essence = [](std::string_view text) {
+  const auto normalise = [](std::string_view text) {
     std::string letters;
     for (const char c : text) {
       if (c != ' ' && c != '_' && c != '.' && c != '-') {
@@ -38,18 +38,18 @@ bool IsSameName(std::string_view written, std::string_view name) {
     }
     return letters;
   };
-  return essence(written) == essence(name);
+  return normalise(written) == normalise(name);
 }
 
 }  // namespace
 
 TableReader::TableReader(LineReader& lines, std::string_view format,
                          std::span<const TableColumn> columns)
-    : lines_(lines), format_(format), columns_(columns), places_(columns.size()) {}
+    : lines_(lines), format_(format), columns_(columns), field_indexes_(columns.size()) {}
 
-std::size_t TableReader::Divide(std::string_view line, char separator) {
+std::size_t TableReader::Split(std::string_view line, char separator) {
   std::size_t count = 0;
-  std::size_t last = 0;  // the position after the last field that is not empty
+  std::size_t last = 0;  // one past the last non-empty field
   const bool has_quotes = std::memchr(line.data(), '"', line.size()) != nullptr;
   for (bool more = !line.empty(); more && count < kMaxFields; ++count) {
     std::size_t end = 0;
@@ -82,11 +82,11 @@ std::size_t TableReader::Divide(std::string_view line, char separator) {
 }
 
 Result<bool> TableReader::Next() {
-  if (!has_begun_) {
-    if (Status begun = Begin(); !begun.ok()) {
-      return std::unexpected(begun);
+  if (!has_started_) {
+    if (Status status = Begin(); !status.ok()) {
+      return std::unexpected(status);
     }
-    has_begun_ = true;
+    has_started_ = true;
   }
   std::string_view line;
   for (;;) {
@@ -94,7 +94,7 @@ Result<bool> TableReader::Next() {
     if (!more || !*more) {
       return more;
     }
-    const std::size_t count = Divide(line, separator_);
+    const std::size_t count = Split(line, separator_);
     if (count == 0) {
       continue;
     }
@@ -102,7 +102,7 @@ Result<bool> TableReader::Next() {
       return std::unexpected(lines_.LineError("the row has " + std::to_string(count) +
                                               " columns; expected " + Names()));
     }
-    // The header appears again where several files were joined.
+    // The header repeats where several files were concatenated.
     const std::string_view first = Field(0);
     if (first.empty() || IsDigit(first.front()) || !IsSameName(first, columns_[0].name) ||
         !IsSameName(Field(1), columns_[1].name)) {
@@ -113,8 +113,8 @@ Result<bool> TableReader::Next() {
 
 Status TableReader::Begin() {
   std::string_view line;
-  Status first;  // error of the first line that is neither header nor row
-  Status doubt;  // error of the first such line that may be a damaged row and not a title
+  Status first;        // error of the first line that is neither header nor row
+  Status suspect_row;  // error of the first such line that looks like a corrupt row, not a title
   for (std::size_t titles = 0; titles < kMaxTitleRows;) {
     const auto more = lines_.Next(line);
     if (!more) {
@@ -123,11 +123,11 @@ Status TableReader::Begin() {
     if (!*more) {
       return first;
     }
-    std::string wrong;
+    std::string problem;
     std::size_t widest = 0;
     for (const char separator : kSeparators) {
-      const std::size_t count = Divide(line, separator);
-      const auto is_header = TakeHeader(count);
+      const std::size_t count = Split(line, separator);
+      const auto is_header = ParseHeader(count);
       if (!is_header) {
         return is_header.error();
       }
@@ -135,34 +135,34 @@ Status TableReader::Begin() {
         separator_ = separator;
         return SkipRowNumbers(count);
       }
-      std::string why = TakeFirstRow(count);
+      std::string why = ParseFirstRow(count);
       if (why.empty()) {
         separator_ = separator;
         lines_.Repeat();
-        return doubt;
+        return suspect_row;
       }
       if (count > widest && separator != ' ') {
         widest = count;
-        wrong = std::move(why);
+        problem = std::move(why);
       }
     }
     if (widest == 0) {
       continue;
     }
     ++titles;
-    const Status error = lines_.LineError(wrong);
+    const Status error = lines_.LineError(problem);
     first = first.ok() ? error : first;
     constexpr std::size_t kMaxTitleFields = 2;  // "Exported;2024-05-01"
-    if (doubt.ok() && (widest > kMaxTitleFields || IsDigit(Trimmed(line).front()))) {
-      doubt = error;
+    if (suspect_row.ok() && (widest > kMaxTitleFields || IsDigit(Trimmed(line).front()))) {
+      suspect_row = error;
     }
   }
   return first;
 }
 
-Result<bool> TableReader::TakeHeader(std::size_t count) {
+Result<bool> TableReader::ParseHeader(std::size_t count) {
   max_fields_ = count;
-  if (TakeSequencedHeader(count)) {
+  if (ParseNumberedHeader(count)) {
     return true;
   }
   std::size_t found = 0;
@@ -173,7 +173,7 @@ Result<bool> TableReader::TakeHeader(std::size_t count) {
       ++field;
     }
     // A missing column refers to the field after the last one, which is always empty.
-    places_[column] = field < count ? field : kMaxFields;
+    field_indexes_[column] = field < count ? field : kMaxFields;
     found += field < count ? 1U : 0U;
     if (field == count && !columns_[column].may_be_missing && missing.empty()) {
       missing = columns_[column].name;
@@ -189,7 +189,7 @@ Result<bool> TableReader::TakeHeader(std::size_t count) {
   return true;
 }
 
-bool TableReader::TakeSequencedHeader(std::size_t count) {
+bool TableReader::ParseNumberedHeader(std::size_t count) {
   const std::size_t before = fields_[0].empty() ? 1 : 0;  // the column of row numbers
   if (count != columns_.size() + before) {
     return false;
@@ -199,7 +199,7 @@ bool TableReader::TakeSequencedHeader(std::size_t count) {
     if (name != std::to_string(column) && name != "V" + std::to_string(column + 1)) {
       return false;
     }
-    places_[column] = column + before;
+    field_indexes_[column] = column + before;
   }
   return true;
 }
@@ -212,20 +212,20 @@ Status TableReader::SkipRowNumbers(std::size_t header_fields) {
     if (!more || !*more) {
       return more ? Status::Ok() : more.error();
     }
-    count = Divide(line, separator_);
+    count = Split(line, separator_);
   }
   lines_.Repeat();
   if (count == header_fields + 1) {
     max_fields_ = count;
-    for (std::size_t& place : places_) {
-      place = std::min(place + 1, kMaxFields);
+    for (std::size_t& index : field_indexes_) {
+      index = std::min(index + 1, kMaxFields);
     }
   }
   return Status::Ok();
 }
 
-std::string TableReader::TakeFirstRow(std::size_t count) {
-  std::string wrong;
+std::string TableReader::ParseFirstRow(std::size_t count) {
+  std::string problem;
   // The rows may begin with row numbers.
   for (const std::size_t before : {std::size_t{0}, std::size_t{1}}) {
     const bool has_number = before == 0 || (!fields_[0].empty() && IsDigit(fields_[0].front()));
@@ -233,19 +233,19 @@ std::string TableReader::TakeFirstRow(std::size_t count) {
                           ? "the row has " + std::to_string(count) + " columns"
                           : std::string();
     for (std::size_t column = 0; column < columns_.size() && why.empty(); ++column) {
-      places_[column] = column + before;
-      why = WhatIsWrong(fields_[column + before], column);
+      field_indexes_[column] = column + before;
+      why = CheckField(fields_[column + before], column);
     }
     if (why.empty()) {
       max_fields_ = columns_.size() + before;
       return {};
     }
-    wrong = before == 0 ? why + "; expected " + Names() : wrong;
+    problem = before == 0 ? why + "; expected " + Names() : problem;
   }
-  return wrong;
+  return problem;
 }
 
-std::string TableReader::WhatIsWrong(std::string_view field, std::size_t column) const {
+std::string TableReader::CheckField(std::string_view field, std::size_t column) const {
   const TableColumn& expected = columns_[column];
   if (field.empty() && expected.may_be_missing) {
     return {};
@@ -258,21 +258,21 @@ std::string TableReader::WhatIsWrong(std::string_view field, std::size_t column)
   return fits ? std::string() : std::string(expected.name) + " is '" + ShownText(field) + "'";
 }
 
-Status TableReader::TakeNumber(std::size_t column, int scale, std::int64_t& value) const {
+Status TableReader::ReadNumber(std::size_t column, int scale, std::int64_t& value) const {
   const std::string_view field = Field(column);
   if (scale == 0 && ParseInteger(field, value)) {
     return Status::Ok();
   }
-  const std::string_view wrong = ParseNumber(field, scale, sign(), value);
-  return wrong.empty() ? Status::Ok() : FieldError(column, wrong);
+  const std::string_view problem = ParseNumber(field, scale, sign(), value);
+  return problem.empty() ? Status::Ok() : FieldError(column, problem);
 }
 
-Status TableReader::TakeTime(std::size_t column, std::int64_t& timestamp_ns) const {
-  const std::string_view wrong = ParseTime(Field(column), sign(), timestamp_ns);
-  return wrong.empty() ? Status::Ok() : FieldError(column, wrong);
+Status TableReader::ReadTime(std::size_t column, std::int64_t& timestamp_ns) const {
+  const std::string_view problem = ParseTime(Field(column), sign(), timestamp_ns);
+  return problem.empty() ? Status::Ok() : FieldError(column, problem);
 }
 
-Status TableReader::TakeWord(std::size_t column, std::size_t& word) const {
+Status TableReader::ReadWord(std::size_t column, std::size_t& word) const {
   const std::string_view field = Field(column);
   const std::span<const std::string_view> words = columns_[column].words;
   const auto found = std::ranges::find_if(

@@ -1,11 +1,11 @@
 // Reads the rows of a table in a text file, as spreadsheets, R, pandas and databases save it.
 //
-// The file's header gives the order of the columns; without a header, they have the order of the
-// format. The separator can be a comma, a semicolon, a tab, '|' or a blank; the first row shows
-// which. The reader ignores quotes around fields, blanks beside them, empty rows and columns, a
-// title above the table, and a leading column of row numbers.
+// The header gives the column order; without a header, the format's default order applies. The
+// separator is detected from the first row: comma, semicolon, tab, '|' or space. The reader ignores
+// quotes and spaces around fields, empty rows and columns, a title above the table, and a leading
+// column of row numbers.
 //
-// Errors: kCorruption; the text contains the line, the column, its content, and what was expected.
+// Errors: kCorruption. The message gives the line, the column, its content and what was expected.
 #pragma once
 
 #include <array>
@@ -24,7 +24,7 @@ namespace lockstep {
 
 struct TableColumn {
   std::string_view name;
-  // The words that the column may contain, in lower case; none: it contains numbers.
+  // The allowed values, in lower case; empty for a numeric column.
   std::span<const std::string_view> words = {};
   // In a file without a header, rows may end before this column.
   bool may_be_missing = false;
@@ -32,55 +32,54 @@ struct TableColumn {
 
 class TableReader {
  public:
-  // Both outlive the reader. `format` is the name of the format for messages.
+  // `lines` and `columns` must outlive the reader. `format` names the format in error messages.
   TableReader(LineReader& lines, std::string_view format, std::span<const TableColumn> columns);
 
   // Reads the next row. Returns false at the end. Fields are valid until the next call.
   [[nodiscard]] Result<bool> Next();
-  // The field in the column with this number; empty if the row ends before it.
+  // The current row's field in `column`; empty if the row ends before it.
   [[nodiscard]] std::string_view Field(std::size_t column) const {
-    return fields_[places_[column]];
+    return fields_[field_indexes_[column]];
   }
 
-  // These read a field as a number or a time. `scale`: as in ParseNumber.
-  [[nodiscard]] Status TakeNumber(std::size_t column, int scale, std::int64_t& value) const;
-  [[nodiscard]] Status TakeTime(std::size_t column, std::int64_t& timestamp_ns) const;
-  // Finds the field among the column's words, in any letter case.
-  [[nodiscard]] Status TakeWord(std::size_t column, std::size_t& word) const;
+  // These parse a field as a number or a time. For `scale`, see ParseNumber.
+  [[nodiscard]] Status ReadNumber(std::size_t column, int scale, std::int64_t& value) const;
+  [[nodiscard]] Status ReadTime(std::size_t column, std::int64_t& timestamp_ns) const;
+  // Sets `word` to the field's index among the column's words, ignoring case.
+  [[nodiscard]] Status ReadWord(std::size_t column, std::size_t& word) const;
 
  private:
   static constexpr std::size_t kMaxFields = 64;
 
-  // A comma that separates columns cannot be a decimal sign, unless the field is in quotes.
+  // A comma that separates columns cannot be a decimal separator, unless the field is quoted.
   [[nodiscard]] DecimalSign sign() const {
     return separator_ == ',' ? DecimalSign::kPoint : DecimalSign::kEither;
   }
-  // Divides a line into fields_. Returns their number; empty fields at the end do not count.
-  std::size_t Divide(std::string_view line, char separator);
-  // Reads up to the first row and detects the form of the table.
+  // Splits a line into fields_. Returns the number of fields, not counting trailing empty ones.
+  std::size_t Split(std::string_view line, char separator);
+  // Reads up to the first row and detects the table's layout.
   [[nodiscard]] Status Begin();
-  // Learns the places of the columns from a header. Returns false if this is not a header.
-  [[nodiscard]] Result<bool> TakeHeader(std::size_t count);
-  // The same for columns without names, which pandas numbers as 0, 1, 2… and R as V1, V2, V3….
-  [[nodiscard]] bool TakeSequencedHeader(std::size_t count);
-  // Handles tables of R's write.table, whose rows begin with a number that the header does not
-  // name.
+  // Maps the columns from a header line. Returns false if the line is not a header.
+  [[nodiscard]] Result<bool> ParseHeader(std::size_t count);
+  // The same for unnamed columns, which pandas numbers 0, 1, 2… and R numbers V1, V2, V3….
+  [[nodiscard]] bool ParseNumberedHeader(std::size_t count);
+  // Handles R's write.table, whose rows start with a row number that the header does not name.
   [[nodiscard]] Status SkipRowNumbers(std::size_t header_fields);
-  // Learns the places of the columns from a row. Returns its error; empty: none.
-  [[nodiscard]] std::string TakeFirstRow(std::size_t count);
-  [[nodiscard]] std::string WhatIsWrong(std::string_view field, std::size_t column) const;
+  // Maps the columns from a data row. Returns the error, or "" on success.
+  [[nodiscard]] std::string ParseFirstRow(std::size_t count);
+  [[nodiscard]] std::string CheckField(std::string_view field, std::size_t column) const;
   [[nodiscard]] Status FieldError(std::size_t column, std::string_view why) const;
   [[nodiscard]] std::string Names() const;
 
   LineReader& lines_;
   const std::string_view format_;
   const std::span<const TableColumn> columns_;
-  std::vector<std::size_t> places_;                           // the place of each column in fields_
+  std::vector<std::size_t> field_indexes_;                    // each column's index in fields_
   std::array<std::string_view, kMaxFields + 1> fields_ = {};  // the last one is always empty
-  std::size_t used_ = 0;        // the fields from this one on are empty
-  std::size_t max_fields_ = 0;  // the maximum for a row
+  std::size_t used_ = 0;                                      // fields from this index on are empty
+  std::size_t max_fields_ = 0;                                // per row
   char separator_ = ',';
-  bool has_begun_ = false;
+  bool has_started_ = false;
 };
 
 }  // namespace lockstep
