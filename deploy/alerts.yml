@@ -1,9 +1,9 @@
-# Alerts for Prometheus. Each has a summary, a runbook (what to do first) and the section of the documentation that says more.
+# Prometheus alerts. Each has a summary, a runbook (what to do first) and a link to the relevant section of the manual.
 #
-# severity   page: the market stands still, or the next failure stops it. Wake somebody.
-#            ticket: somebody looks at it on the same day.
+# severity   page: trading has stopped, or the next failure will stop it. Page the on-call operator.
+#            ticket: investigate on the same day.
 #
-# Nodes of one cluster need the same label `cluster`, see prometheus.yml. Rules about disks need prometheus-node-exporter.
+# All nodes of a cluster need the same `cluster` label; see prometheus.yml. The disk rules need prometheus-node-exporter.
 groups:
   - name: lockstep-market
     rules:
@@ -12,99 +12,99 @@ groups:
         for: 5s
         labels: {severity: page}
         annotations:
-          summary: "No node of cluster {{ $labels.cluster }} takes orders."
-          runbook: "Start the nodes that are down: orders are taken again as soon as a majority runs. If all run, `lockstep cluster status` and stderr say what they wait for."
+          summary: "No node in cluster {{ $labels.cluster }} is accepting orders."
+          runbook: "Start the nodes that are down: trading resumes as soon as a majority is up. If all nodes are up, `lockstep cluster status` and stderr show what they are waiting for."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepDown
         expr: up{job=~"lockstep.*"} == 0
         for: 10s
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} does not answer on /metrics."
-          runbook: "Look at its unit and at the end of its stderr, which names the reason. Start it again: it takes what it lacks from the others."
+          summary: "{{ $labels.instance }} is not responding on /metrics."
+          runbook: "Check its unit and the end of its stderr for the cause. Restart it: the node catches up from the others."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepRestarts
         expr: changes(lockstep_start_time_seconds[15m]) >= 3
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} has started {{ $value }} times in 15 minutes."
-          runbook: "Its stderr says before each end why. If it names an entry that has stopped it twice, that entry stops every node: follow the linked section."
+          summary: "{{ $labels.instance }} has restarted {{ $value }} times in 15 minutes."
+          runbook: "Its stderr gives the cause of each exit. If the same log entry has stopped it twice, that entry will stop every node: follow the linked section."
           docs: docs/operations.md#an-entry-that-stops-every-node
       - alert: LockstepElections
         expr: max by (cluster) (changes(lockstep_cluster_term[15m])) > 3
         labels: {severity: page}
         annotations:
-          summary: "Cluster {{ $labels.cluster }} has changed its leader {{ $value }} times in 15 minutes; each time, orders wait for some tenths of a second."
-          runbook: "Look for a leader whose threads stand still (other work on the machine, no right to raise priorities), a lossy network or a slow disk."
+          summary: "Cluster {{ $labels.cluster }} has changed leader {{ $value }} times in 15 minutes; each election delays orders by a few hundred milliseconds."
+          runbook: "Check for stalled threads on the leader (other load on the machine, or no permission to raise priorities), packet loss, or a slow disk."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepCutOff
         expr: lockstep_cluster_leader == -1 and on (cluster) max by (cluster) (lockstep_cluster_takes_commands) == 1
         for: 30s
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} knows no leader, but its cluster has one."
-          runbook: "Check the network between the members: their six UDP ports, the firewall and the `rest` addresses. stderr says what the node waits for."
-          docs: docs/operations.md#ports-of-the-members
+          summary: "{{ $labels.instance }} sees no leader, although its cluster has one."
+          runbook: "Check the network between the members: their six UDP ports, the firewall and the `rest` addresses. stderr shows what the node is waiting for."
+          docs: docs/operations.md#member-ports
       - alert: LockstepNodeBehind
         expr: max by (cluster) (lockstep_log_committed_position) - on (cluster) group_right lockstep_log_applied_position > 67108864
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} is {{ $value | humanize1024 }}B of the log behind its cluster."
-          runbook: "If it has just started, wait. Otherwise its disk or processor is too slow for the load, or other work runs there."
+          summary: "{{ $labels.instance }} lags its cluster by {{ $value | humanize1024 }}B of log."
+          runbook: "If the node has just started, wait. Otherwise its disk or CPU is too slow for the load, or other workloads compete with it."
           docs: docs/operations.md#watch
       - alert: LockstepEngineBehind
         expr: lockstep_log_committed_position - lockstep_log_applied_position > 8388608
         for: 5s
         labels: {severity: page}
         annotations:
-          summary: "Committed entries wait for the engine of {{ $labels.instance }}: half of the journal's memory is in use."
-          runbook: "The engine's core is overloaded: stop other work on this machine, or give the engine a core of its own."
+          summary: "Committed entries are queuing for the engine on {{ $labels.instance }}: half of the journal's memory is in use."
+          runbook: "The engine's core is overloaded: stop other workloads on this machine, or give the engine a dedicated core."
           docs: docs/operations.md#cores
       - alert: LockstepReaderBehind
         expr: lockstep_event_ring_lag_bytes > 33554432
         for: 2s
         labels: {severity: page}
         annotations:
-          summary: "The reader {{ $labels.reader }} of {{ $labels.instance }} is behind by half of the event ring; a full ring blocks the engine and then stops the process."
-          runbook: "Stop other work on this machine. If this happens at each peak, the machine needs more cores; a larger `[rings] events_mib` helps over short peaks."
+          summary: "Reader {{ $labels.reader }} on {{ $labels.instance }} lags by half of the event ring; a full ring blocks the engine and then stops the process."
+          runbook: "Stop other workloads on this machine. If this happens at every peak, the machine needs more cores; a larger `[rings] events_mib` absorbs short bursts."
           docs: docs/operations.md#cores
       - alert: LockstepBackPressure
         expr: rate(lockstep_gateway_back_pressured_total[1m]) + rate(lockstep_binance_back_pressured_total[1m]) > 0
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} refuses {{ $value | humanize }} requests a second: more arrive than its disk or engine can handle."
-          runbook: "If the leader's disk is slow, let it step down. Otherwise move symbols to another cluster, or lower `[limits]`."
+          summary: "{{ $labels.instance }} is rejecting {{ $value | humanize }} requests per second: its disk or engine cannot keep up."
+          runbook: "If the leader's disk is slow, make the leader step down. Otherwise migrate symbols to another cluster, or lower `[limits]`."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepOrdersSlow
         expr: histogram_quantile(0.99, sum by (cluster, instance, le) (rate(lockstep_order_seconds_bucket[5m]))) > 0.1
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "One order in a hundred takes {{ $value | humanizeDuration }} or longer inside {{ $labels.instance }}."
-          runbook: "Look at `Stages of an order` in the dashboard. If `matched` is slow, it is the disk or the network between the members: let the leader step down. Otherwise the processors are busy: stop other work there."
+          summary: "p99 order latency inside {{ $labels.instance }} is {{ $value | humanizeDuration }}."
+          runbook: "Check `Order latency by stage` in the dashboard. If `matched` is slow, the cause is the disk or the network between the members: make the leader step down. Otherwise the CPUs are busy: stop other workloads."
           docs: docs/operations.md#stages-of-an-order
       - alert: LockstepSlowConsumers
         expr: rate(lockstep_gateway_slow_consumers_total[5m]) + rate(lockstep_web_slow_consumers_total[5m]) > 0.1
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} ends {{ $value | humanize }} sessions a second because their clients read too slowly."
-          runbook: "If many clients are affected, look at this machine's network. If it is one, ask its owner to subscribe to less."
+          summary: "{{ $labels.instance }} is disconnecting {{ $value | humanize }} slow consumers per second."
+          runbook: "If many clients are affected, check this machine's network. If only one is, ask its owner to subscribe to fewer streams."
           docs: docs/api.md#market-streams
       - alert: LockstepSnapshotPause
         expr: lockstep_snapshot_pause_max_seconds > 0.05 and changes(lockstep_snapshot_pause_max_seconds[1h]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "Starting a snapshot stopped the engine of {{ $labels.instance }} for {{ $value | humanizeDuration }}."
+          summary: "Starting a snapshot paused the engine on {{ $labels.instance }} for {{ $value | humanizeDuration }}."
           runbook: "The pause grows with the memory in use. Check that the machine has free memory and idle cores."
           docs: docs/capacity.md#memory
       - alert: LockstepNoSnapshots
         expr: increase(lockstep_snapshots_total[1h]) == 0 and increase(lockstep_log_applied_position[1h]) > 0 and lockstep_uptime_seconds > 3600
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has started no snapshot for an hour: its log is not trimmed, and a restart takes longer each minute."
-          runbook: "stderr says why a snapshot failed. Free space on its disk, then run `lockstep cluster snapshot`."
+          summary: "{{ $labels.instance }} has not started a snapshot for an hour: its log is not being trimmed, and its restart time keeps growing."
+          runbook: "stderr shows why a snapshot failed. Free up disk space, then run `lockstep cluster snapshot`."
           docs: docs/operations.md#the-log-on-disk
 
   - name: lockstep-disks
@@ -113,78 +113,78 @@ groups:
         expr: lockstep_log_storage_failed == 1
         labels: {severity: page}
         annotations:
-          summary: "The log of {{ $labels.instance }} accepts no more commands; no acknowledged order is lost."
-          runbook: "/healthz names the failed call and the file. If the disk is full, make space: commands are then accepted again. If it is damaged, repair it and restart."
+          summary: "The log on {{ $labels.instance }} has stopped accepting commands; no acknowledged order is lost."
+          runbook: "/healthz shows the failed call and the file. If the disk is full, free up space, and the log accepts commands again. If the disk is damaged, repair it and restart."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepDiskFull
         expr: node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.05 and node_filesystem_readonly == 0
         for: 10s
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} has only {{ $value | humanizePercentage }} of its space left. A node whose disk is full ends."
-          runbook: "Make space: remove `DATA/evidence` and old backups. `lockstep cluster purge` removes log that no node needs."
+          summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} has only {{ $value | humanizePercentage }} of its space left. A node exits when its disk is full."
+          runbook: "Free up space: remove `DATA/evidence` and old backups. `lockstep cluster purge` removes log segments that no node needs."
           docs: docs/operations.md#the-log-on-disk
       - alert: LockstepDiskFills
         expr: predict_linear(node_filesystem_avail_bytes[30m], 4 * 3600) < 0 and node_filesystem_avail_bytes / node_filesystem_size_bytes < 0.5 and node_filesystem_readonly == 0
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} is full within four hours if it goes on filling as in the last half hour."
-          runbook: "If a member of the cluster is away, the others keep the log for it: bring it back. Otherwise make space, or enlarge the disk."
+          summary: "{{ $labels.mountpoint }} on {{ $labels.instance }} will be full within four hours at the growth rate of the last half hour."
+          runbook: "If a cluster member is down, the others retain the log for it: bring it back. Otherwise free up space or enlarge the disk."
           docs: docs/operations.md#the-log-on-disk
       - alert: LockstepDiskSlow
         expr: rate(lockstep_log_sync_seconds_sum[5m]) / rate(lockstep_log_sync_seconds_count[5m]) > 0.02 or rate(node_disk_write_time_seconds_total[5m]) / rate(node_disk_writes_completed_total[5m]) > 0.05
         for: 5m
         labels: {severity: ticket}
         annotations:
-          summary: "A write to the disk {{ $labels.device }} of {{ $labels.instance }} takes {{ $value | humanizeDuration }}."
-          runbook: "If this node leads, let it step down: a slow follower holds up nobody. Then look for other work on the disk, and replace it if there is none."
+          summary: "Writes to disk {{ $labels.device }} on {{ $labels.instance }} take {{ $value | humanizeDuration }} on average."
+          runbook: "If this node is the leader, make it step down: a slow follower does not delay the cluster. Then check for other load on the disk, and replace the disk if there is none."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepAuditProblem
         expr: lockstep_audit_problem == 1
         labels: {severity: page}
         annotations:
-          summary: "The audit log of {{ $labels.instance }} cannot be written: operators' commands are refused, including kill switches."
-          runbook: "Free space on its disk, or repair it: the log continues with the next command."
+          summary: "The audit log on {{ $labels.instance }} cannot be written: admin commands are being rejected, including kill switches."
+          runbook: "Free up space on the disk, or repair it. The audit log resumes with the next command."
           docs: docs/admin.md#the-audit-log
       - alert: LockstepHistoryProblem
         expr: lockstep_history_problem == 1
         for: 10s
         labels: {severity: page}
         annotations:
-          summary: "History is not stored on {{ $labels.instance }}: queries for orders and trades are refused, and the log is not trimmed."
-          runbook: "Repair its disk: history then continues by itself. If stderr says 'recording stops', also restart the node: the log then provides the missing part."
+          summary: "History is not being stored on {{ $labels.instance }}: order and trade queries are rejected, and the log is not trimmed."
+          runbook: "Repair the disk, and recording resumes automatically. If stderr says 'recording stops', also restart the node, which then recovers the missing history from the log."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepHistoryIncomplete
         expr: lockstep_history_incomplete == 1
         for: 10m
         labels: {severity: ticket}
         annotations:
-          summary: "The history of {{ $labels.instance }} lacks orders and trades."
-          runbook: "`lockstep cluster verify` names the positions. Reseed the node from a member that has them. If none has, they are only in a backup."
+          summary: "The history on {{ $labels.instance }} is missing orders and trades."
+          runbook: "`lockstep cluster verify` lists the missing log positions. Reseed the node from a member that has them. If no member does, they exist only in a backup."
           docs: docs/healing.md#when-an-operator-is-needed
       - alert: LockstepLogInDoubt
         expr: lockstep_cluster_log_in_doubt == 1
         for: 5m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} may have forgotten entries, and has not been brought up to date for five minutes."
-          runbook: "`lockstep cluster status` names the member that it waits for: start that one. If it is permanently lost, see `lockstep cluster recover`."
+          summary: "{{ $labels.instance }} may have lost log entries, and has not caught up for five minutes."
+          runbook: "`lockstep cluster status` shows which member the node is waiting for: start that member. If it is permanently lost, see `lockstep cluster recover`."
           docs: docs/recovery.md#what-happens
       - alert: LockstepHealing
         expr: lockstep_healing == 1
         for: 10m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.instance }} has been replacing its data by another node's for ten minutes: one more failure may stop the market."
-          runbook: "Its /healthz says what it is waiting for."
+          summary: "{{ $labels.instance }} has been replacing its data with a copy from another node for ten minutes: one more failure may stop trading."
+          runbook: "Its /healthz shows what it is waiting for."
           docs: docs/healing.md#what-happens
       - alert: LockstepHealed
         expr: increase(lockstep_heals_total[1d]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} had wrong or old data and has copied another node's."
-          runbook: "Its stderr has the reason. Look at DATA/evidence, then remove it."
+          summary: "{{ $labels.instance }} had wrong or stale data and has replaced it with a copy from another node."
+          runbook: "Its stderr gives the cause. Inspect DATA/evidence, then remove it."
           docs: docs/healing.md#what-happens
 
   - name: lockstep-limits
@@ -193,23 +193,23 @@ groups:
         expr: lockstep_engine_pool_used / lockstep_engine_pool_size > 0.75
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its {{ $labels.pool }}; when all are used, new ones are refused."
+          summary: "{{ $labels.instance }} is at {{ $value | humanizePercentage }} of its limit on {{ $labels.pool }}; at the limit, new ones are rejected."
           runbook: "Raise the setting in [engine] and restart."
-          docs: docs/capacity.md#raise-a-size
+          docs: docs/capacity.md#resize-a-pool
       - alert: LockstepPoolFullSoon
         expr: predict_linear(lockstep_engine_pool_used[6h], 3 * 86400) > lockstep_engine_pool_size and lockstep_engine_pool_used / lockstep_engine_pool_size > 0.25
         for: 30m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has no more {{ $labels.pool }} within three days if they go on growing as in the last six hours."
+          summary: "{{ $labels.instance }} will reach its limit on {{ $labels.pool }} within three days at the growth rate of the last six hours."
           runbook: "Raise the setting in [engine] and restart."
-          docs: docs/capacity.md#raise-a-size
+          docs: docs/capacity.md#resize-a-pool
       - alert: LockstepSocketBuffers
         expr: lockstep_cluster_socket_buffer_bytes < 2097152
         labels: {severity: ticket}
         annotations:
-          summary: "The kernel of {{ $labels.instance }} gives sockets only {{ $value }} bytes instead of 2 MiB: datagrams are lost under load."
-          runbook: "Install deploy/sysctl-lockstep.conf, which is a part of the Debian package, and restart the node."
+          summary: "The kernel on {{ $labels.instance }} limits socket buffers to {{ $value }} bytes instead of 2 MiB: datagrams will be dropped under load."
+          runbook: "Install deploy/sysctl-lockstep.conf, which ships in the Debian package, and restart the node."
           docs: docs/operations.md#when-something-fails
 
   - name: lockstep-clocks
@@ -219,7 +219,7 @@ groups:
         for: 10s
         labels: {severity: page}
         annotations:
-          summary: "The clock of {{ $labels.instance }} differs by {{ $value | humanizeDuration }} from the majority's. Above 1 s the node does not lead."
+          summary: "The clock on {{ $labels.instance }} differs from the majority by {{ $value | humanizeDuration }}. A node that is more than 1 s off cannot lead."
           runbook: "Check its NTP client: `chronyc tracking`."
           docs: docs/operations.md#when-something-fails
       - alert: LockstepLogTimeOff
@@ -227,8 +227,8 @@ groups:
         for: 10s
         labels: {severity: ticket}
         annotations:
-          summary: "The log's time differs from the clock of {{ $labels.instance }} by {{ $value | humanizeDuration }}."
-          runbook: "Correct the clock if it is wrong. Otherwise it was set, or the node lags: the difference then shrinks by itself."
+          summary: "Log time differs from the clock on {{ $labels.instance }} by {{ $value | humanizeDuration }}."
+          runbook: "Correct the clock if it is wrong. Otherwise the clock was stepped or the node is lagging, and the difference will shrink on its own."
           docs: docs/operations.md#when-something-fails
 
   - name: lockstep-keys
@@ -237,36 +237,36 @@ groups:
         expr: lockstep_key_feed_age_seconds > 5
         labels: {severity: page}
         annotations:
-          summary: "The Auth service has not answered {{ $labels.instance }} for {{ $value | humanizeDuration }}: trading continues, but new keys and revocations do not arrive."
-          runbook: "Start the service again. After a day (auth.max_age_seconds) its keys are refused. To revoke a key meanwhile, name each node."
+          summary: "The Auth service has not responded to {{ $labels.instance }} for {{ $value | humanizeDuration }}: trading continues, but new keys and revocations are not arriving."
+          runbook: "Restart the service. After a day (auth.max_age_seconds), nodes reject its keys. To revoke a key in the meantime, run `lockstep admin key revoke` against every node."
           docs: docs/auth.md#how-keys-reach-the-gateways
       - alert: LockstepAuthRecordDamaged
         expr: lockstep_auth_damaged_records > 0
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} records of the Auth service are damaged: their API keys no longer work on any node."
-          runbook: "Its stderr names them. Check its disk, and restore a backup or create new keys."
+          summary: "{{ $value }} Auth service records are damaged: their API keys no longer work on any node."
+          runbook: "The service's stderr lists the records. Check its disk, then restore a backup or create new keys."
           docs: docs/auth.md#how-keys-reach-the-gateways
       - alert: LockstepCertificateEnds
         expr: lockstep_web_tls_certificate_expires_seconds > 0 and lockstep_web_tls_certificate_expires_seconds - time() < 14 * 86400
         labels: {severity: ticket}
         annotations:
-          summary: "The certificate of the HTTP port of {{ $labels.instance }} expires within two weeks."
-          runbook: "Replace its files: the node loads them without a restart."
+          summary: "The TLS certificate for the HTTP port of {{ $labels.instance }} expires within two weeks."
+          runbook: "Replace the certificate and key files; the node reloads them without a restart."
           docs: docs/network.md#tls
       - alert: LockstepCertificateRefused
         expr: increase(lockstep_web_tls_certificates_refused_total[1h]) > 0
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} could not load its new certificate and goes on with the old one."
-          runbook: "stderr says why. Put a certificate and its key in place that match."
+          summary: "{{ $labels.instance }} could not load its new certificate and is still using the old one."
+          runbook: "stderr gives the cause. Install a matching certificate and key."
           docs: docs/network.md#tls
       - alert: LockstepMapOld
         expr: lockstep_partition_map_age_seconds > 30
         labels: {severity: ticket}
         annotations:
-          summary: "No Coordinator has answered {{ $labels.instance }} for {{ $value | humanizeDuration }}: clients go on with the last map."
-          runbook: "Start a Coordinator again. Until then symbols cannot be placed or moved."
+          summary: "No Coordinator has responded to {{ $labels.instance }} for {{ $value | humanizeDuration }}: clients are routed by the last known partition map."
+          runbook: "Restart a Coordinator. Until then, symbols cannot be placed or migrated."
           docs: docs/clusters.md#several-coordinators-on-an-etcd
 
   - name: lockstep-futures
@@ -276,52 +276,52 @@ groups:
         for: 15s
         labels: {severity: page}
         annotations:
-          summary: "{{ $value }} contracts of cluster {{ $labels.cluster }} are frozen: nobody is liquidated in them."
-          runbook: "A halt freezes a contract. Otherwise the feeders' stderr says which source or key fails. Three feeds with half of all weight must post."
-          docs: docs/futures.md#watch
+          summary: "{{ $value }} contracts in cluster {{ $labels.cluster }} are frozen: their liquidations are suspended."
+          runbook: "A halt freezes a contract. Otherwise the feeders' stderr shows which source or key is failing. At least three feeds, with half of the total weight, must post prices."
+          docs: docs/futures.md#monitoring
       - alert: LockstepFundLow
         expr: min by (cluster) (lockstep_lowest_fund_equity) < 10000 and max by (cluster) (lockstep_contracts) > 0
         for: 1m
         labels: {severity: ticket}
         annotations:
-          summary: "An insurance fund of cluster {{ $labels.cluster }} has only {{ $value | humanize }}: bankrupt holdings will soon be deleveraged."
-          runbook: "GET /fapi/v1/insuranceBalance names it. Pay into it. Set this limit to a fifth of the largest holding that a fund shall take over."
-          docs: docs/futures.md#watch
+          summary: "An insurance fund in cluster {{ $labels.cluster }} is down to {{ $value | humanize }}: bankrupt positions will soon be auto-deleveraged."
+          runbook: "GET /fapi/v1/insuranceBalance shows which fund. Top it up. Set this alert's threshold to a fifth of the largest position that a fund should be able to take over."
+          docs: docs/futures.md#monitoring
       - alert: LockstepFundInDebt
         expr: max by (cluster) (lockstep_fund_debt) > 0
         for: 1m
         labels: {severity: page}
         annotations:
-          summary: "The insurance funds of cluster {{ $labels.cluster }} have paid {{ $value | humanize }} that they did not have."
-          runbook: "This money is missing. GET /fapi/v1/insuranceBalance names the fund. Pay it in with POST /fapi/v1/fundPayment."
-          docs: docs/solvency.md#watch
+          summary: "The insurance funds in cluster {{ $labels.cluster }} have a deficit of {{ $value | humanize }}."
+          runbook: "The deficit is a real shortfall. GET /fapi/v1/insuranceBalance shows which fund. Cover it with POST /fapi/v1/fundPayment."
+          docs: docs/solvency.md#monitoring
       - alert: LockstepFeeAccountFalls
         expr: max by (cluster) (increase(lockstep_fee_account_losses_total[10m])) > 0 and max by (cluster) (lockstep_rules) < 8
         labels: {severity: page}
         annotations:
-          summary: "The fee account of cluster {{ $labels.cluster }} loses on trades: it pays rebates that no fee covers."
+          summary: "The fee account in cluster {{ $labels.cluster }} is losing money on trades: it pays rebates that no fee covers."
           runbook: "A trader may be farming the rebate. Set the negative fees to 0, or activate rules 8."
-          docs: docs/solvency.md#watch
+          docs: docs/solvency.md#monitoring
       - alert: LockstepUnsafeRules
         expr: max by (cluster) (lockstep_rules) < 8
         for: 1h
         labels: {severity: ticket}
         annotations:
-          summary: "Cluster {{ $labels.cluster }} follows rules {{ $value }}, under which traders can take money from the funds and the fee account."
-          runbook: "Activate rules 8 with lockstep cluster upgrade --activate."
+          summary: "Cluster {{ $labels.cluster }} runs rules {{ $value }}, under which traders can drain the insurance funds and the fee account."
+          runbook: "Activate rules 8 with `lockstep cluster upgrade --activate`."
           docs: docs/solvency.md#from-rules-7-to-rules-8
       - alert: LockstepDeleveraging
         expr: max by (cluster) (increase(lockstep_holdings_deleveraged_total[10m])) > 0
         labels: {severity: page}
         annotations:
-          summary: "Cluster {{ $labels.cluster }} has closed holdings of winners, because a fund could not hold what it took over."
-          runbook: "Check that the index is right and that the book has orders. Pay into the fund, or lower the leverage of the tiers."
-          docs: docs/futures.md#watch
+          summary: "Cluster {{ $labels.cluster }} has auto-deleveraged profitable positions because an insurance fund could not carry a position that it took over."
+          runbook: "Check that the index price is correct and that the book has liquidity. Top up the fund, or lower the tiers' leverage."
+          docs: docs/futures.md#monitoring
       - alert: LockstepLiquidationsBehind
         expr: max by (cluster) (lockstep_contracts_behind) > 0
         for: 15s
         labels: {severity: page}
         annotations:
-          summary: "Cluster {{ $labels.cluster }} does not finish the liquidations of one second within it."
-          runbook: "They go on in each entry of the log. If the index is wrong, stop the feeders: without an index nobody is liquidated."
-          docs: docs/futures.md#watch
+          summary: "Cluster {{ $labels.cluster }} needs more than a second to process one second's liquidations."
+          runbook: "Liquidations continue in every log entry. If the index price is wrong, stop the feeders: liquidations are suspended without an index."
+          docs: docs/futures.md#monitoring

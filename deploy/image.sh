@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
-# Makes an OCI image from the Debian package, without a container engine: deploy/image.sh DIRECTORY
-# DIRECTORY has lockstep_*.deb. The image goes there as lockstep_VERSION.oci.tar. Needs root, mmdebstrap and umoci.
+# Builds an OCI image from the Debian package, without a container engine: deploy/image.sh DIRECTORY
+# Reads lockstep_*.deb from DIRECTORY and writes lockstep_VERSION.oci.tar there. Needs root, mmdebstrap and umoci.
 set -euo pipefail
 directory=$(cd "$1" && pwd)
 package=$(ls "$directory"/lockstep_*.deb)
 version=$(dpkg-deb --field "$package" Version)
 tag=${version//+/-}  # a tag may not contain '+'
 architecture=$(dpkg-deb --field "$package" Architecture)
-# The package needs the libraries of the release on which it was built.
+# The package needs the libraries of the Debian release that it was built on.
 release=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# A fixed user, since volumes belong to a number and not to a name. No package sources: a newer image replaces this one.
-# Java's package fails if the directory for its manual is missing.
+# The user id is fixed because volumes are owned by id, not by name. apt sources are removed: upgrades replace the whole image.
+# The Java package fails to install if its man page directory is missing.
 # shellcheck disable=SC2016  # mmdebstrap sets $1 to the directory of the new system
 mmdebstrap --quiet --variant=minbase --architectures="$architecture" --hook-dir=/usr/share/mmdebstrap/hooks/file-mirror-automount \
   --include="$package" --include=default-jre-headless \

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Makes the Debian packages of a finished build: deploy/package.sh BUILD DIRECTORY
-# BUILD has the program, its .jar files and the SDK's library. The packages and lintian's report go to DIRECTORY.
+# Builds the Debian packages from a finished build: deploy/package.sh BUILD DIRECTORY
+# BUILD holds the program, its .jar files and the SDK library. The packages and lintian's report go to DIRECTORY.
 set -euo pipefail
 source_directory=$(cd "$(dirname "$0")/.." && pwd)
 build=$(cd "$1" && pwd)
@@ -8,7 +8,7 @@ mkdir -p "$2"
 output=$(cd "$2" && pwd)
 
 cd "$source_directory"
-# Each commit is a newer version than the last one.
+# The commit time makes each commit a newer version than the previous one.
 version=$(sed -n 's/^project(lockstep VERSION \([0-9.]*\).*/\1/p' CMakeLists.txt)+$(TZ=UTC git log -1 --date=format-local:%Y%m%d%H%M%S --format=%cd.%h)
 rm -rf "$output"/lockstep-* "$output"/*.deb "$output"/*.buildinfo "$output"/*.changes
 tree=$output/lockstep-$version

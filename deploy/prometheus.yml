@@ -1,4 +1,4 @@
-# Settings of Prometheus for Lockstep. Enter your own addresses; the nodes of one cluster need the same label `cluster`.
+# Prometheus configuration for Lockstep. Enter your own addresses; all nodes of a cluster need the same `cluster` label.
 global:
   scrape_interval: 5s
   evaluation_interval: 5s
@@ -16,6 +16,6 @@ scrape_configs:
   - job_name: lockstep-services   # Auth services, Coordinators and edges
     static_configs:
       - targets: []
-  - job_name: machines            # prometheus-node-exporter on each machine: disks, memory, processors
+  - job_name: machines            # prometheus-node-exporter on each machine: disks, memory, CPUs
     static_configs:
       - targets: ["127.0.0.1:9100"]

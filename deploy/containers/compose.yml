@@ -6,12 +6,12 @@ x-node: &node
   command: node --config /etc/lockstep/node.toml
   depends_on: {secret: {condition: service_completed_successfully}}
   restart: on-failure
-  stop_grace_period: 30s # the leader hands over before it ends
+  stop_grace_period: 30s # the leader hands over before it exits
   shm_size: 256m
   ulimits: {nice: 40, nofile: 65536} # a node raises the priority of its consensus threads
 
 services:
-  # Makes the file that the Auth service and all nodes share.
+  # Creates the feed secret that the Auth service and all nodes share.
   secret:
     image: lockstep
     entrypoint: [sh, -c, "[ -e feed.secret ] || lockstep auth feed-secret feed.secret"]
@@ -42,7 +42,7 @@ services:
     networks: {default: {aliases: [lockstep-2.lockstep]}}
     volumes: ["node2:/var/lib/lockstep", "secret:/run/lockstep:ro", "./node.toml:/etc/lockstep/node.toml:ro"]
 
-  # One address for clients outside: http://127.0.0.1:8080 is the node that leads.
+  # A single address for external clients: http://127.0.0.1:8080 forwards to the leader.
   proxy:
     image: haproxy:2.6
     ports: ["127.0.0.1:8080:8000", "127.0.0.1:9001:9000"]

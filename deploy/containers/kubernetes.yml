@@ -3,13 +3,13 @@ apiVersion: v1
 kind: Service
 metadata: {name: lockstep}
 spec:
-  # The members' own names, lockstep-0.lockstep and so on. They must find each other before any of them is ready.
+  # The members' host names: lockstep-0.lockstep and so on. Members must be able to resolve each other before any of them is ready.
   clusterIP: None
   publishNotReadyAddresses: true
   selector: {app: lockstep}
   ports: [{name: http, port: 8080}]
 ---
-# For clients: the node that leads, since only that one is ready.
+# For clients. Routes to the leader, because only the leader reports ready.
 apiVersion: v1
 kind: Service
 metadata: {name: lockstep-leader}
@@ -25,12 +25,12 @@ spec:
   replicas: 3
   selector: {matchLabels: {app: lockstep}}
   podManagementPolicy: Parallel
-  # `lockstep cluster upgrade` says which pod to delete next: two of three nodes are always needed.
+  # `lockstep cluster upgrade` says which pod to delete next: the cluster always needs two of its three nodes.
   updateStrategy: {type: OnDelete}
   template:
     metadata: {labels: {app: lockstep}}
     spec:
-      terminationGracePeriodSeconds: 30 # the leader hands over before it ends
+      terminationGracePeriodSeconds: 30 # the leader hands over before it exits
       securityContext: {runAsNonRoot: true, runAsUser: 900, runAsGroup: 900, fsGroup: 900, fsGroupChangePolicy: OnRootMismatch}
       affinity:
         podAntiAffinity:
@@ -43,7 +43,7 @@ spec:
           args: [node, --config, /etc/lockstep/node.toml]
           ports: [{name: http, containerPort: 8080}, {name: binary, containerPort: 9001}]
           resources: {requests: {cpu: "2", memory: 2Gi}, limits: {memory: 8Gi}}
-          # A node that replays a long log, or copies another node's data, is alive but not yet healthy.
+          # A node that is replaying a long log, or copying another node's data, is alive but not yet healthy.
           startupProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 5, failureThreshold: 720}
           livenessProbe: {tcpSocket: {port: http}, periodSeconds: 10, failureThreshold: 6}
           readinessProbe: {httpGet: {path: /leaderz, port: http}, periodSeconds: 1, failureThreshold: 1}

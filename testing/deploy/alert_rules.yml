@@ -1,5 +1,5 @@
-# Run by `./dev check`: promtool test rules. Each alert is quiet before its fault, and alone when it fires.
-# Values: `1x10 0x10` is 1 for eleven minutes, then 0; `0+60x10` grows by 60 a minute.
+# `./dev check` runs these cases with `promtool test rules`. Each alert must be silent before its fault, and the only one firing after it.
+# Value notation: `1x10 0x10` is 1 for eleven minutes, then 0; `0+60x10` grows by 60 per minute.
 rule_files: [../../deploy/alerts.yml]
 evaluation_interval: 1m
 tests:

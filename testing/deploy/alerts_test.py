@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Causes the faults that deploy/alerts.yml names. Each alert must reach Alertmanager's receiver, and must be resolved after the repair."""
+"""Injects the faults that deploy/alerts.yml covers. Each alert must reach Alertmanager's receiver, and must resolve after the repair."""
 
 import json
 import os
@@ -33,22 +33,22 @@ class Alerts(unittest.TestCase):
         cls.addClassCleanup(cls.monitoring.stop)
 
     def fires(self, alerts, cause, repair):
-        """`alerts`: names of those that the fault causes."""
-        # A counter that Prometheus first sees after the fault has not grown.
-        wait_until(self.monitoring.has_seen_all, "Prometheus has read every target")
+        """`alerts` names the alerts that `cause` must trigger and `repair` must resolve."""
+        # Prometheus sees no increase in a counter that it first scrapes after the fault.
+        wait_until(self.monitoring.has_seen_all, "Prometheus has scraped every target")
         for alert in alerts:
-            wait_until(lambda alert=alert: not self.monitoring.firing(alert), f"{alert} does not fire before its fault is there")
+            wait_until(lambda alert=alert: not self.monitoring.firing(alert), f"{alert} is silent before the fault")
         self.monitoring.receiver.notifications.clear()
         try:
             cause()
-            about = {alert: self.monitoring.await_notification("firing", alert) for alert in alerts}
-        finally:  # the next test needs a machine without faults
+            labels = {alert: self.monitoring.await_notification("firing", alert) for alert in alerts}
+        finally:  # the next test needs a healthy machine
             repair()
         for alert in alerts:
-            self.monitoring.await_notification("resolved", alert, **{name: about[alert][name] for name in about[alert] if name in ("instance", "cluster")})
+            self.monitoring.await_notification("resolved", alert, **{name: labels[alert][name] for name in labels[alert] if name in ("instance", "cluster")})
 
 
-class OfACluster(Alerts):
+class ClusterAlerts(Alerts):
     @classmethod
     def setUpClass(cls):
         directory = cls.make_directory()
@@ -66,8 +66,8 @@ class OfACluster(Alerts):
     def test_a_killed_node(self):
         self.fires(["LockstepDown"], self.followers[0].kill, self.followers[0].start)
 
-    def test_a_node_that_stands_still(self):
-        """Afterwards it ends by itself, as it does not know what it has missed. systemd starts it again."""
+    def test_a_node_that_stalls(self):
+        """After resuming, the node exits because it cannot know what it missed. The test restarts it, as systemd would."""
         node = self.followers[0]
         address = self.cluster.http[self.cluster.nodes.index(node)]
 
@@ -76,11 +76,11 @@ class OfACluster(Alerts):
                 node.start()
             return fetch(f"http://{address}/healthz")
 
-        def go_on():
-            node.go_on()
+        def resume():
+            node.resume()
             wait_until(is_back, node.tail)
 
-        self.fires(["LockstepDown"], node.pause, go_on)
+        self.fires(["LockstepDown"], node.pause, resume)
 
     def test_a_lost_majority(self):
         self.fires(["LockstepMarketStopped"], lambda: [node.kill() for node in self.followers], lambda: [node.start() for node in self.followers])
@@ -88,9 +88,9 @@ class OfACluster(Alerts):
     def test_a_clock_that_is_ahead(self):
         self.fires(["LockstepClockOff"], lambda: self.clock.set_ahead(0.5), lambda: self.clock.set_ahead(0))
 
-    def test_leaders_that_leave_again_and_again(self):
+    def test_leader_churn(self):
         def newest_term():
-            """As Prometheus has seen it: several changes between two of its readings would count as one."""
+            """Returns the term as Prometheus sees it: several changes between two scrapes would count as one."""
             return max((term for _, term in self.monitoring.query("lockstep_cluster_term")), default=-1)
 
         def step_down():
@@ -102,7 +102,7 @@ class OfACluster(Alerts):
         self.fires(["LockstepElections"], lambda: wait_until(step_down, self.cluster.tail), self.cluster.await_ready)
 
     def test_a_lost_log(self):
-        """The node cannot heal until a majority without it follows one leader."""
+        """The node cannot heal until a majority of the other nodes agrees on a leader."""
         waiting, lost = self.followers
 
         def lose_log():
@@ -115,24 +115,23 @@ class OfACluster(Alerts):
         self.monitoring.await_notification("firing", "LockstepHealed")
         self.monitoring.await_notification("resolved", "LockstepHealed")
 
-
     def test_closed_ports(self):
-        """The others cannot reach the node's UDP ports."""
+        """The other members cannot reach the node's UDP ports."""
         member = self.cluster.nodes.index(self.followers[0])
         settings = self.cluster.directory / f"node{member}.toml"
-        right = settings.read_text()
+        original = settings.read_text()
 
         def restart_with(text):
             self.followers[0].stop()
             settings.write_text(text)
             self.followers[0].start()
 
-        wrong = re.sub(rf'(id = {member}\nhost = "127.0.0.1"\nport = )\d+', rf"\g<1>{free_ports(6)}", right)
-        self.fires(["LockstepCutOff"], lambda: restart_with(wrong), lambda: restart_with(right))
+        wrong = re.sub(rf'(id = {member}\nhost = "127.0.0.1"\nport = )\d+', rf"\g<1>{free_ports(6)}", original)
+        self.fires(["LockstepCutOff"], lambda: restart_with(wrong), lambda: restart_with(original))
 
     def test_small_socket_buffers(self):
         node = self.followers[0]
-        usual = node.env
+        original_env = node.env
 
         def restart_with(environment):
             node.stop()
@@ -140,10 +139,10 @@ class OfACluster(Alerts):
             node.start()
 
         small = preloaded(self.cluster.directory, "small_sockets")
-        self.fires(["LockstepSocketBuffers"], lambda: restart_with({**(usual or {}), **small}), lambda: restart_with(usual))
+        self.fires(["LockstepSocketBuffers"], lambda: restart_with({**(original_env or {}), **small}), lambda: restart_with(original_env))
 
-    def test_a_node_that_is_slow(self):
-        """Its engine stands still while the others trade."""
+    def test_a_node_that_lags(self):
+        """One follower's engine stalls while the cluster keeps trading."""
         stopped = []
         bots = []
 
@@ -152,7 +151,7 @@ class OfACluster(Alerts):
             bots.append(Process(self.cluster.directory / "load.log", LOCKSTEP, "bench", "sbe", "--sbe", self.cluster.binary[self.leader], "--keys", self.cluster.keys,
                                 "--rates", "20000", "--seconds", "600"))
 
-        self.fires(["LockstepNodeBehind"], stop_engine, lambda: (bots[0].kill(), stopped[0].go_on()))
+        self.fires(["LockstepNodeBehind"], stop_engine, lambda: (bots[0].kill(), stopped[0].resume()))
 
     def test_no_snapshots(self):
         def take_snapshot():
@@ -162,7 +161,7 @@ class OfACluster(Alerts):
         self.fires(["LockstepNoSnapshots"], lambda: None, lambda: wait_until(take_snapshot, self.cluster.tail))
 
 
-class OfAnExchange(Alerts):
+class ExchangeAlerts(Alerts):
     @classmethod
     def setUpClass(cls):
         directory = cls.make_directory()
@@ -171,8 +170,8 @@ class OfAnExchange(Alerts):
             cls.history_disk = SmallDisk(directory / "disk/exchange/data/history")
         except PermissionError as error:
             raise unittest.SkipTest(f"this system allows no mounts: {error}") from error
-        cls.addClassCleanup(cls.disk.vanish)
-        cls.addClassCleanup(cls.history_disk.vanish)
+        cls.addClassCleanup(cls.disk.unmount)
+        cls.addClassCleanup(cls.history_disk.unmount)
         cls.clock = SettableClock(directory)
         cls.certificates = Certificates(directory / "tls")
         cls.tape = directory / "tape.csv"
@@ -180,53 +179,53 @@ class OfAnExchange(Alerts):
         exporter = f"127.0.0.1:{free_ports(1)}"
         cls.on_disk = Exchange(cls.disk.path / "exchange", settings="[journal]\nsegment_mib = 1\n")
         cls.small = Exchange(directory / "small", settings="[engine]\nmax_assets = 8\n", environment=cls.clock.environment)
-        # An engine or a reader may stand still here without the end of the process.
-        cls.patient = Exchange(directory / "patient", settings="[rings]\nstall_limit_ms = 600000\n\n[snapshot]\ninterval_seconds = 10\n")
+        # On this exchange, the engine or a reader can stall without stopping the process.
+        cls.tolerant = Exchange(directory / "tolerant", settings="[rings]\nstall_limit_ms = 600000\n\n[snapshot]\ninterval_seconds = 10\n")
         cls.secure = Exchange(directory / "secure", "--tls-cert", cls.certificates.chain, "--tls-key", cls.certificates.key)
-        for process in (node_exporter(directory / "exporter.log", exporter), cls.on_disk.process, cls.small.process, cls.patient.process, cls.secure.process):
+        for process in (node_exporter(directory / "exporter.log", exporter), cls.on_disk.process, cls.small.process, cls.tolerant.process, cls.secure.process):
             cls.addClassCleanup(process.kill)
         cls.on_disk.await_ready()
         cls.small.await_ready()
-        cls.patient.await_ready()
-        cls.watch(directory, {"disk": [cls.on_disk.address], "small": [cls.small.address], "patient": [cls.patient.address], "secure": [cls.secure.address]}, machines=[exporter],
+        cls.tolerant.await_ready()
+        cls.watch(directory, {"disk": [cls.on_disk.address], "small": [cls.small.address], "tolerant": [cls.tolerant.address], "secure": [cls.secure.address]}, machines=[exporter],
                   secure=["secure"], authority=cls.certificates.chain)
 
     def replay(self):
         return lockstep("replay", "--format", "lobster-flow", "--symbol", "AAPL", "--sbe", self.on_disk.binary, "--keys", self.on_disk.keys, self.tape)
 
-    def test_a_full_disk_of_the_log(self):
+    def test_a_full_log_disk(self):
         def fill():
-            self.disk.fill(but=200_000)  # room for the audit log, but not for a file of the log
+            self.disk.fill(keep_free=200_000)  # enough space for the audit log, but not for a log segment
             self.assertIn("STORAGE_FAILED", self.replay()[1])
 
-        self.fires(["LockstepDiskFull", "LockstepStorageFailed"], fill, self.disk.give_space)
+        self.fires(["LockstepDiskFull", "LockstepStorageFailed"], fill, self.disk.release_space)
 
-    def test_a_full_disk_of_the_audit_log(self):
+    def test_a_full_audit_log_disk(self):
         def does_not_fit():
-            self.disk.fill()  # again, since a failed snapshot gives space back
+            self.disk.fill()  # refill, because a failed snapshot releases space
             return self.on_disk.admin("halt", "--symbol", "BTCUSDT")[0] != 0
 
         def repair():
-            self.disk.give_space()
+            self.disk.release_space()
             wait_until(lambda: self.on_disk.admin("resume", "--symbol", "BTCUSDT")[0] == 0, self.on_disk.process.tail)
 
         self.fires(["LockstepAuditProblem"], lambda: wait_until(does_not_fit, "the audit log is full"), repair)
 
-    def test_a_full_disk_of_the_history(self):
+    def test_a_full_history_disk(self):
         def fill():
             for log in self.history_disk.path.glob("*.log"):
-                os.truncate(log, log.stat().st_size)  # gives back the space that the store has reserved behind its end
+                os.truncate(log, log.stat().st_size)  # releases the space that the store preallocated past the end of the file
             self.history_disk.fill()
             self.replay()
 
-        self.fires(["LockstepHistoryProblem"], fill, self.history_disk.give_space)
+        self.fires(["LockstepHistoryProblem"], fill, self.history_disk.release_space)
 
     def test_a_disk_that_fills(self):
         def fill_slowly():
-            self.disk.take(self.disk.free() * 2 // 3)
-            wait_until(lambda: self.disk.take(10_000) or self.monitoring.firing("LockstepDiskFills"), "the alert sees the disk fill")
+            self.disk.consume(self.disk.free() * 2 // 3)
+            wait_until(lambda: self.disk.consume(10_000) or self.monitoring.firing("LockstepDiskFills"), "the alert detects the filling disk")
 
-        self.fires(["LockstepDiskFills"], fill_slowly, self.disk.give_space)
+        self.fires(["LockstepDiskFills"], fill_slowly, self.disk.release_space)
 
     def test_a_pool_that_fills(self):
         def restart_with_more():
@@ -240,54 +239,54 @@ class OfAnExchange(Alerts):
 
         self.fires(["LockstepPoolFullSoon", "LockstepPoolFills"], create_assets, restart_with_more)
 
-    def test_a_clock_that_was_set(self):
+    def test_a_clock_step(self):
         self.fires(["LockstepLogTimeOff"], lambda: self.clock.set_ahead(5), lambda: self.clock.set_ahead(0))
 
-    def test_a_process_that_ends_again_and_again(self):
+    def test_a_process_in_a_crash_loop(self):
         started = f'lockstep_start_time_seconds{{instance="{self.small.address}"}}'
 
         def restart():
-            wait_until(lambda: self.monitoring.query(started), "Prometheus has not seen the first process")
-            for already in range(3):
+            wait_until(lambda: self.monitoring.query(started), "Prometheus has scraped the first process")
+            for restarts in range(3):
                 self.small.process.kill()
                 self.small.process.start()
-                wait_until(lambda already=already: self.monitoring.query(f"changes({started}[{WINDOW}]) > {already}"),
+                wait_until(lambda restarts=restarts: self.monitoring.query(f"changes({started}[{WINDOW}]) > {restarts}"),
                            self.small.process.tail)
 
         self.fires(["LockstepRestarts"], restart, lambda: None)
 
-    def flood(self, exchange, *how):
-        """Sends orders without waiting for answers; with --most, as many as two accounts can trade."""
+    def flood(self, exchange, *options):
+        """Sends orders without waiting for responses; with --most, as fast as two accounts can trade."""
         return Process(exchange.settings.parent / "flood.log", LOCKSTEP, "bench", "sbe", "--sbe", exchange.binary, "--keys", exchange.keys,
-                       "--seconds", "600", *(how or ("--rates", "50000")))
+                       "--seconds", "600", *(options or ("--rates", "50000")))
 
     def with_stopped_thread(self, alerts, thread):
         faults = []
 
         def stop():
-            faults.append(self.flood(self.patient))
-            # It cannot log in while the engine stands still.
-            sent = f'rate(lockstep_gateway_commands_total{{instance="{self.patient.address}"}}[{WINDOW}]) > 1000'
+            faults.append(self.flood(self.tolerant))
+            # The load generator cannot log on while the engine is stalled, so wait until its orders flow.
+            sent = f'rate(lockstep_gateway_commands_total{{instance="{self.tolerant.address}"}}[{WINDOW}]) > 1000'
             wait_until(lambda: self.monitoring.query(sent), faults[0].tail)
-            faults.append(StoppedThread(self.patient.process, thread))
+            faults.append(StoppedThread(self.tolerant.process, thread))
 
-        self.fires(alerts, stop, lambda: (faults[0].kill(), faults[1].go_on()))
+        self.fires(alerts, stop, lambda: (faults[0].kill(), faults[1].resume()))
 
-    def test_an_engine_that_stands_still(self):
+    def test_an_engine_that_stalls(self):
         self.with_stopped_thread(["LockstepEngineBehind"], "engine")
 
-    def test_a_log_that_stands_still(self):
-        """Soon there is no room for more commands. The binary protocol lets them wait, REST refuses them."""
-        key = json.loads(self.patient.keys.read_text())["maker"]
+    def test_a_log_that_stalls(self):
+        """The ingress ring soon fills up. The binary protocol then queues commands, while REST rejects them."""
+        key = json.loads(self.tolerant.keys.read_text())["maker"]
         order = "symbol=BTCUSDT&side=BUY&type=LIMIT&timeInForce=GTC&quantity=0.001&price=50000"
         done = threading.Event()
 
         def place_orders():
             while not done.wait(0.1):
                 try:
-                    urllib.request.urlopen(signed(self.patient.address, "POST", "order", order, key), timeout=5).close()
+                    urllib.request.urlopen(signed(self.tolerant.address, "POST", "order", order, key), timeout=5).close()
                 except OSError:
-                    pass  # refused, or its outcome is unknown
+                    pass  # rejected, or the outcome is unknown
 
         placing = threading.Thread(target=place_orders)
         placing.start()
@@ -295,11 +294,11 @@ class OfAnExchange(Alerts):
         self.addCleanup(done.set)
         self.with_stopped_thread(["LockstepBackPressure"], "sequencer")
 
-    def test_a_reader_that_stands_still(self):
+    def test_a_reader_that_stalls(self):
         self.with_stopped_thread(["LockstepReaderBehind"], "router")
 
     def test_clients_that_do_not_read(self):
-        host, port = self.patient.address.split(":")
+        host, port = self.tolerant.address.split(":")
         clients = []
 
         def subscribe_and_sleep():
@@ -310,18 +309,18 @@ class OfAnExchange(Alerts):
                 client.sendall(b"GET /ws/btcusdt@trade HTTP/1.1\r\nHost: x\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
                                b"Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: dGhlIHNhbXBsZSBub25jZQ==\r\n\r\n")
                 clients.append(client)
-            clients.append(self.flood(self.patient, "--most"))
+            clients.append(self.flood(self.tolerant, "--most"))
 
         self.fires(["LockstepSlowConsumers"], subscribe_and_sleep, lambda: clients[-1].kill())
 
-    def test_a_snapshot_that_stops_the_engine(self):
-        """The system takes 0.1 s to start the process that writes it."""
+    def test_a_snapshot_that_pauses_the_engine(self):
+        """Forking the snapshot writer takes 0.1 s."""
         slow = []
 
         def slow_down():
-            slow.append(Process(self.patient.settings.parent / "strace.log", "strace", "-f", "-q", "-o", "/dev/null", "-e", "trace=clone,clone3",
-                                "-e", "inject=clone,clone3:delay_exit=100000", "-p", self.patient.process.running.pid))
-            slow.append(self.flood(self.patient))
+            slow.append(Process(self.tolerant.settings.parent / "strace.log", "strace", "-f", "-q", "-o", "/dev/null", "-e", "trace=clone,clone3",
+                                "-e", "inject=clone,clone3:delay_exit=100000", "-p", self.tolerant.process.running.pid))
+            slow.append(self.flood(self.tolerant))
 
         self.fires(["LockstepSnapshotPause"], slow_down, lambda: [process.stop() for process in slow])
 
@@ -339,14 +338,14 @@ class OfAnExchange(Alerts):
         self.fires(["LockstepOrdersSlow", "LockstepDiskSlow"], slow_down, lambda: [process.stop() for process in (*delays, bots)])
 
     def test_certificates(self):
-        """The first one ends soon; the next does not match its key."""
-        wait_until(lambda: self.monitoring.firing("LockstepCertificateEnds"), "the alert sees that the certificate ends within a week")
+        """The first certificate expires soon; its replacement does not match the key."""
+        wait_until(lambda: self.monitoring.firing("LockstepCertificateEnds"), "the alert detects that the certificate expires within a week")
         self.fires(["LockstepCertificateRefused"], self.certificates.mix_up, self.certificates.renew)
         self.monitoring.await_notification("resolved", "LockstepCertificateEnds")
 
 
-class OfServices(Alerts):
-    """An exchange that takes its keys from an Auth service, and an edge that takes its map from a Coordinator."""
+class ServiceAlerts(Alerts):
+    """An exchange that gets its keys from an Auth service, and an edge that gets its map from a Coordinator."""
 
     @classmethod
     def setUpClass(cls):
@@ -373,14 +372,14 @@ class OfServices(Alerts):
         self.fires(["LockstepKeysOld", "LockstepMapOld"], lambda: (self.auth.kill(), self.coordinator.kill()), lambda: (self.auth.start(), self.coordinator.start()))
 
     def test_damaged_records(self):
-        code, said = lockstep("auth", "--data", self.auth_data, "user", "create", "olga", input="correct horse battery\n")
-        self.assertEqual(code, 0, said)
-        for _ in range(2):  # if all records are damaged, the master key is wrong
-            code, said = lockstep("auth", "--data", self.auth_data, "key", "create", "olga")
-            self.assertEqual(code, 0, said)
+        code, output = lockstep("auth", "--data", self.auth_data, "user", "create", "olga", input="correct horse battery\n")
+        self.assertEqual(code, 0, output)
+        for _ in range(2):  # if every record were damaged, the service would blame the master key
+            code, output = lockstep("auth", "--data", self.auth_data, "key", "create", "olga")
+            self.assertEqual(code, 0, output)
 
         def change(value):
-            """Returns the old value. The service notices a damaged record when an exchange asks for all keys."""
+            """Returns the old value. The service notices a damaged record when an exchange requests all keys."""
             self.exchange.process.stop()
             self.auth.stop()
             with sqlite3.connect(self.store) as store:
@@ -392,8 +391,8 @@ class OfServices(Alerts):
             self.exchange.process.start()
             return old
 
-        right = []
-        self.fires(["LockstepAuthRecordDamaged"], lambda: right.append(change(None)), lambda: change(right[0]))
+        original = []
+        self.fires(["LockstepAuthRecordDamaged"], lambda: original.append(change(None)), lambda: change(original[0]))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""A bare Debian 12 in a directory, in which packages are installed. It shares the machine's kernel and loopback, and has no init system."""
+"""A minimal Debian 12 chroot for installing packages. It shares the machine's kernel and loopback, and has no init system."""
 
 import shutil
 import subprocess
@@ -8,25 +8,25 @@ from machine import SmallDisk
 
 
 class BareDebian:
-    """Needs root. The system is in memory and vanishes with this process."""
+    """Needs root. The chroot lives in memory and disappears when this process exits."""
 
     def __init__(self, directory):
         self.disk = SmallDisk(directory / "debian", "3g")
         self.root = self.disk.path
-        # apt in the new system uses the sources of this one, and so the same mirror.
-        made = subprocess.run(["mmdebstrap", "--variant=minbase", "--mode=root", "bookworm", self.root], capture_output=True, text=True)
-        assert made.returncode == 0, made.stderr[-2000:]
-        # Its own /proc, and the few devices that mmdebstrap has made: nothing here belongs to the machine.
+        # apt in the chroot uses the host's sources, and so the same mirror.
+        result = subprocess.run(["mmdebstrap", "--variant=minbase", "--mode=root", "bookworm", self.root], capture_output=True, text=True)
+        assert result.returncode == 0, result.stderr[-2000:]
+        # The chroot gets its own /proc and the few devices that mmdebstrap created; nothing is shared with the host.
         subprocess.run(["mount", "-t", "proc", "proc", self.root / "proc"], check=True)
-        # Debian's own way to say that no service may be started here.
+        # Debian's standard way to stop packages from starting services.
         (self.root / "usr/sbin/policy-rc.d").write_text("#!/bin/sh\nexit 101\n")
         (self.root / "usr/sbin/policy-rc.d").chmod(0o755)
 
     def close(self):
-        self.disk.vanish()
+        self.disk.unmount()
 
     def run(self, *command, **options):
-        """Returns the output. AssertionError: the command failed."""
+        """Returns the output. Raises AssertionError if the command fails."""
         environment = {"PATH": "/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND": "noninteractive", "LC_ALL": "C.UTF-8", "HOME": "/"}
         done = subprocess.run(["chroot", self.root, *(str(part) for part in command)], env=environment, text=True, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, stdin=subprocess.DEVNULL, **options)
@@ -34,14 +34,14 @@ class BareDebian:
         return done.stdout
 
     def start(self, log, user, *command):
-        """Starts a process as a user of this system."""
+        """Starts a process as a user of the chroot."""
         return Process(log, "chroot", f"--userspec={self.id_of(user)}", self.root, *command)
 
     def id_of(self, user):
         return self.run("id", "-u", user).strip() + ":" + self.run("id", "-g", user).strip()
 
     def put(self, file, directory):
-        """Copies a file into the system and returns its path there."""
+        """Copies a file into the chroot and returns its path there."""
         (self.root / directory.lstrip("/")).mkdir(parents=True, exist_ok=True)
         shutil.copy(file, self.root / directory.lstrip("/"))
         return f"{directory}/{file.name}"

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""`lockstep capacity` measures this machine, and `lockstep capacity forecast` reads a Prometheus that watches an exchange."""
+"""`lockstep capacity` measures this machine, and `lockstep capacity forecast` queries a Prometheus that monitors an exchange."""
 
 import json
 import pathlib
@@ -21,12 +21,12 @@ class Capacity(unittest.TestCase):
 
     def test_measures_this_machine(self):
         figures = self.directory / "figures.json"
-        # A process of its own, because a busy machine needs longer than a minute.
+        # Use Process, which has no timeout: the command takes over a minute on a busy machine.
         process = Process(self.directory / "capacity.log", LOCKSTEP, "capacity", "--dir", self.directory, "--save", figures)
         wait_until(lambda: process.running.poll() is not None, process.tail)
         self.assertEqual(process.running.returncode, 0, process.tail())
         self.assertEqual([name for name, value in json.loads(figures.read_text()).items() if value <= 0], [], "each figure is measured")
-        self.assertEqual([path.name for path in self.directory.iterdir() if path.is_dir()], [], "it leaves nothing behind")
+        self.assertEqual([path.name for path in self.directory.iterdir() if path.is_dir()], [], "the command cleans up its folders")
         self.assertIn("What gives out first", process.log.read_text())
 
     def test_forecasts_from_recorded_growth(self):
@@ -44,12 +44,12 @@ class Capacity(unittest.TestCase):
             if created < 30:
                 created += 1
                 self.assertEqual(exchange.admin("asset", "create", f"A{created}", "--scale", "8")[0], 0)
-            time.sleep(1)  # the growth is a matter of time
-            code, said = lockstep("capacity", "forecast", "--prometheus", f"http://{monitoring.prometheus}/", "--days", "0.001")
-            return code == 0 and said
+            time.sleep(1)  # the forecast needs growth over time
+            code, output = lockstep("capacity", "forecast", "--prometheus", f"http://{monitoring.prometheus}/", "--days", "0.001")
+            return code == 0 and output
 
         rows = ("pool of assets +cluster A +[0-9.]+% +[+][0-9.]+% +in [0-9.]+ hours", "disk of the data directory ", "disk /", "memory ", "processors at the day's peak ")
-        wait_until(lambda: (said := forecast()) and all(re.search(row, said) for row in rows), lambda: str(forecast()))
+        wait_until(lambda: (output := forecast()) and all(re.search(row, output) for row in rows), lambda: str(forecast()))
 
 
 if __name__ == "__main__":

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs every query of deploy/dashboard.json against a Prometheus that watches two markets: each must return data."""
+"""Runs every query in deploy/dashboard.json against a Prometheus that monitors two markets: each query must return data."""
 
 import json
 import pathlib
@@ -16,7 +16,7 @@ DASHBOARD = json.loads((ROOT / "deploy/dashboard.json").read_text())
 
 
 def queries():
-    """Returns [(title of the panel, expression with Grafana's variables filled in)]."""
+    """Returns [(panel title, expression with Grafana's variables filled in)]."""
     found = [(panel["title"], target["expr"]) for panel in DASHBOARD["panels"] for target in panel.get("targets", [])]
     return [(title, shortened(expression.replace("$cluster", ".*").replace("$__rate_interval", WINDOW))) for title, expression in found]
 
@@ -29,7 +29,7 @@ class Dashboard(unittest.TestCase):
             cls.disk = SmallDisk(directory / "disk")
         except PermissionError as error:
             raise unittest.SkipTest(f"this system allows no mounts: {error}") from error
-        cls.addClassCleanup(cls.disk.vanish)
+        cls.addClassCleanup(cls.disk.unmount)
         port = free_ports(4)
         auth, coordinator, edge, exporter = (f"127.0.0.1:{port + at}" for at in range(4))
         secret = directory / "feed-secret"
@@ -59,7 +59,7 @@ class Dashboard(unittest.TestCase):
         self.assertGreater(len(queries()), 30)
 
         def without_data():
-            self.disk.take(10_000)  # one panel shows only disks that fill
+            self.disk.consume(10_000)  # one panel shows only disks that are filling
             return [(title, expression) for title, expression in queries() if not self.monitoring.query(expression)]
 
         wait_until(lambda: not without_data(), lambda: f"these queries return data: {without_data()}")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Makes the OCI image from the package, and runs the example of three nodes (deploy/containers) with it under crun, in a network of its own.
+"""Builds the OCI image from the package, and runs the three-node example (deploy/containers) with it under crun, in a private network.
 
 PACKAGES names the directory with the .deb files."""
 
@@ -19,7 +19,7 @@ from machine import SmallDisk
 
 PACKAGES = pathlib.Path(os.environ.get("PACKAGES", ROOT / "build/package"))
 EXAMPLE = ROOT / "deploy/containers"
-USER = 900  # of the image
+USER = 900  # the image's user id
 CLONE_NEWNET = 0x40000000
 NODES = [f"lockstep-{member}" for member in range(3)]
 SERVICES = {name: f"10.1.0.{at + 1}" for at, name in enumerate(["lockstep-auth", *NODES])}
@@ -32,7 +32,7 @@ def run(*command, **options):
 
 
 def command_of(subcommand):
-    """The command that compose.yml gives to a service."""
+    """Returns the command that compose.yml defines for a service."""
     return re.search(rf"^ +command: ({subcommand} .*)$", (EXAMPLE / "compose.yml").read_text(), re.MULTILINE)[1].split()
 
 
@@ -40,11 +40,11 @@ class Image(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         if os.geteuid() != 0:
-            raise unittest.SkipTest("only root can make namespaces")
+            raise unittest.SkipTest("only root can create namespaces")
         cls.directory = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix="lockstep-image-")))
-        cls.disk = SmallDisk(cls.directory / "disk", "6g")  # with it, this process gets mounts of its own
-        cls.addClassCleanup(cls.disk.vanish)
-        # crun refuses a machine that has both versions of cgroups mounted. The containers need neither.
+        cls.disk = SmallDisk(cls.directory / "disk", "6g")  # also gives this process its own mount namespace
+        cls.addClassCleanup(cls.disk.unmount)
+        # crun fails if both cgroup versions are mounted. The containers need neither.
         subprocess.run(["umount", "/sys/fs/cgroup/unified"], capture_output=True)
         package, = PACKAGES.glob("lockstep_*.deb")
         shutil.copy(package, cls.disk.path)
@@ -61,7 +61,7 @@ class Image(unittest.TestCase):
 
     @classmethod
     def make_network(cls):
-        """A bridge with a port for each container; this process has the address .254."""
+        """Creates a bridge with one port per container; this process gets the address .254."""
         assert ctypes.CDLL(None).unshare(CLONE_NEWNET) == 0
         (cls.directory / "hosts").write_text("127.0.0.1 localhost\n" + "".join(f"{address} {name} {name}.lockstep\n" for name, address in SERVICES.items()))
         for command in ("link set lo up", "link add hub type bridge", "address add 10.1.0.254/24 dev hub", "link set hub up"):
@@ -108,7 +108,7 @@ class Image(unittest.TestCase):
         return next((name for name in NODES if fetch(f"http://{SERVICES[name]}:8080/leaderz")), None)
 
     def test_three_nodes(self):
-        # As a secret of Kubernetes: it belongs to root, and the container's group may read it.
+        # Like a Kubernetes secret, the file is owned by root and readable by the container's group.
         secret = self.directory / "secret"
         secret.mkdir()
         (secret / "feed.secret").write_bytes(os.urandom(32))
@@ -125,19 +125,19 @@ class Image(unittest.TestCase):
         self.execute("lockstep-auth", *service, "user", "create", "olga", "--operator", input="correct horse battery\n")
         key = dict(line.split("=", 1) for line in self.execute("lockstep-auth", *service, "key", "create", "olga", "--permissions", "READ,ADMIN").splitlines() if "=" in line)
 
-        refusals = [""]
+        outputs = [""]
 
         def create(asset):
             done = subprocess.run(["crun", "--cgroup-manager=disabled", "exec", f"--user={USER}:{USER}", *(f"--env={name}={value}" for name, value in key.items()), self.leader() or NODES[0],
                                    "/usr/bin/lockstep", "admin", "--http", f"{self.leader()}.lockstep:8080", "asset", "create", asset, "--scale", "8"], capture_output=True, text=True)
-            refusals.append(done.stdout + done.stderr)
+            outputs.append(done.stdout + done.stderr)
             return done.returncode == 0
 
-        wait_until(lambda: create("USDT"), lambda: refusals[-1] + tail())
+        wait_until(lambda: create("USDT"), lambda: outputs[-1] + tail())
         lost = self.leader()
         run("crun", "--cgroup-manager=disabled", "kill", lost, "KILL")
         wait_until(lambda: self.leader() not in (None, lost), tail)
-        wait_until(lambda: create("BTC"), lambda: refusals[-1] + tail())
+        wait_until(lambda: create("BTC"), lambda: outputs[-1] + tail())
         status = fetch_json(f"http://{SERVICES[self.leader()]}:8080/cluster/v1/status")
         self.assertEqual(len(status["members"]), 3)
 

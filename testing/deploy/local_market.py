@@ -1,4 +1,4 @@
-"""Exchanges and clusters of three nodes, on ports that the caller has chosen."""
+"""Starts standalone exchanges and three-node clusters on free local ports."""
 
 import hashlib
 import hmac
@@ -14,20 +14,20 @@ MEMBERS = range(3)
 
 
 def lockstep(*arguments, **options):
-    """Runs one command to its end. Returns (exit code, output)."""
+    """Runs one command to completion. Returns (exit code, output)."""
     done = subprocess.run([LOCKSTEP, *(str(part) for part in arguments)], capture_output=True, text=True, timeout=60, **options)
     return done.returncode, done.stdout + done.stderr
 
 
 def signed(address, method, path, parameters, key):
-    """A request under /api/v3. `parameters`: as in an address."""
+    """Builds a signed request under /api/v3. `parameters` is a query string."""
     text = f"{parameters}&timestamp={time.time_ns() // 1000}".lstrip("&")
     signature = hmac.new(key["apiSecret"].encode(), text.encode(), hashlib.sha256).hexdigest()
     return urllib.request.Request(f"http://{address}/api/v3/{path}?{text}&signature={signature}", headers={"X-MBX-APIKEY": key["apiKey"]}, method=method)
 
 
 class Exchange:
-    """`settings`: text of exchange.toml."""
+    """A standalone exchange. `settings` is the content of exchange.toml."""
 
     def __init__(self, directory, *options, settings="", environment=None):
         directory.mkdir(exist_ok=True)
@@ -47,10 +47,10 @@ class Exchange:
 
 
 class Cluster:
-    """Three nodes that use the keys of an Auth service, if there is one."""
+    """Three nodes. If `auth` is given, they get their keys from that Auth service."""
 
     def __init__(self, directory, auth=None, secret=None, environment=None):
-        """`environment`: {member: variables of its process}."""
+        """`environment` maps a member to the environment variables for its process."""
         self.directory, self.environment = directory, environment or {}
         directory.mkdir(exist_ok=True)
         first = free_ports(30)
@@ -58,7 +58,7 @@ class Cluster:
         self.binary = [f"127.0.0.1:{first + 10 * member + 1}" for member in MEMBERS]
         self.drivers = [f"/dev/shm/lockstep-operators-{first + 10 * member}" for member in MEMBERS]
         self.keys = directory / "keys/dev-keys.json"
-        # A busy machine must not cause elections that the tests do not want.
+        # Long timeouts keep a busy machine from causing spurious elections.
         timing = "heartbeat_timeout_ms = 1000\nheartbeat_interval_ms = 100\nelection_timeout_ms = 200\n"
         members = "".join(f'\n[[cluster.members]]\nid = {member}\nhost = "127.0.0.1"\nport = {first + 10 * member + 2}\nrest = "{self.http[member]}"\n'
                           f'sbe = "127.0.0.1:{first + 10 * member + 1}"\n' for member in MEMBERS)
@@ -71,12 +71,12 @@ class Cluster:
                               env=self.environment.get(member)) for member in MEMBERS]
 
     def status(self):
-        """Returns what the members report, or None as long as there is no leader with two followers."""
+        """Returns the cluster status, or None until there is a leader with two followers."""
         code, output = lockstep("cluster", "--node", self.http[0], "--json", "status")
         return json.loads(output) if code == 0 else None
 
     def leader(self):
-        """Returns the member that takes orders, or None."""
+        """Returns the member that accepts orders, or None."""
         return next((member for member in MEMBERS if fetch(f"http://{self.http[member]}/leaderz")), None)
 
     def await_ready(self):

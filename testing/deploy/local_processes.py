@@ -1,4 +1,4 @@
-"""Processes that a test starts on free ports of 127.0.0.1, and ends by their ids."""
+"""Processes that a test starts on free ports of 127.0.0.1, and stops by process id."""
 
 import json
 import os
@@ -12,14 +12,14 @@ import urllib.request
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LOCKSTEP = os.environ.get("LOCKSTEP", str(ROOT / "build/release/lockstep"))
-PATIENCE_S = 240  # of a busy machine
+TIMEOUT_S = 240  # long enough for a busy machine
 
 _reservations = []
 
 
 def free_ports(count):
-    """Returns the first of at most 100 consecutive ports, below the range from which the system gives ports to clients. They are reserved
-    until this process ends, as testing/launch/local_port.h describes."""
+    """Returns the first of `count` (at most 100) consecutive ports below the ephemeral range. The ports stay reserved until this process
+    exits, as testing/launch/local_port.h describes."""
     for _ in range(1000):
         first = random.randrange(10000, 30900, 10)
         reservations, probes = [], []
@@ -41,21 +41,21 @@ def free_ports(count):
     raise RuntimeError("there are no free ports on 127.0.0.1")
 
 
-def wait_until(condition, what, seconds=PATIENCE_S):
+def wait_until(condition, what, seconds=TIMEOUT_S):
     """Waits for a change that another process causes, and returns the condition's value."""
     deadline = time.monotonic() + seconds
     while not (value := condition()):
         if time.monotonic() > deadline:
-            raise AssertionError(f"this did not happen within {seconds} s: {what() if callable(what) else what}")
+            raise AssertionError(f"timed out after {seconds} s waiting for: {what() if callable(what) else what}")
         time.sleep(0.05)
     return value
 
 
 def fetch(url):
-    """Returns the text of an answer; None: there is no answer, or an error."""
+    """Returns the response body, or None if the request fails."""
     try:
-        with urllib.request.urlopen(url, timeout=5) as answer:
-            return answer.read().decode()
+        with urllib.request.urlopen(url, timeout=5) as response:
+            return response.read().decode()
     except OSError:
         return None
 
@@ -66,7 +66,7 @@ def fetch_json(url):
 
 
 class Process:
-    """One program. Its output goes to a file. It ends with this process, however that ends."""
+    """A child process whose output goes to a file. The child is killed when this process exits for any reason."""
 
     def __init__(self, log, *command, env=None):
         self.log, self.command, self.env = pathlib.Path(log), ["setpriv", "--pdeathsig", "KILL", *(str(part) for part in command)], env
@@ -78,7 +78,7 @@ class Process:
             self.running = subprocess.Popen(self.command, stdout=output, stderr=output, stdin=subprocess.DEVNULL, env=dict(os.environ, **(self.env or {})))
 
     def kill(self):
-        """Like a crash; does nothing if the process has ended."""
+        """Simulates a crash. Does nothing if the process has exited."""
         if self.running.poll() is None:
             self.running.kill()
         self.running.wait()
@@ -91,7 +91,7 @@ class Process:
     def pause(self):
         self.running.send_signal(signal.SIGSTOP)
 
-    def go_on(self):
+    def resume(self):
         self.running.send_signal(signal.SIGCONT)
 
     def tail(self):

@@ -1,4 +1,4 @@
-"""Parts of a machine that a test may spoil: a small disk, a clock that can be set, threads that stand still."""
+"""Fault injection for tests: a small disk, a settable clock, and stalled threads."""
 
 import ctypes
 import errno
@@ -12,65 +12,65 @@ from local_processes import ROOT, Process
 CLONE_NEWNS = 0x20000
 MS_REC, MS_PRIVATE = 0x4000, 0x40000
 PTRACE_ATTACH, PTRACE_DETACH = 16, 17
-WALL = 0x40000000  # waitpid: for threads, too
+WALL = 0x40000000  # waitpid flag: also wait for threads
 
 
 class SmallDisk:
-    """A tmpfs that only this process and its children see; it vanishes with them. PermissionError: this system allows none."""
+    """A tmpfs that only this process and its children see, and that disappears with them. Raises PermissionError if mounts are not allowed."""
 
     def __init__(self, path, size="256m"):
         self.path = path
         path.mkdir(parents=True)
         libc = ctypes.CDLL(None, use_errno=True)
-        for done in (lambda: libc.unshare(CLONE_NEWNS),
+        for step in (lambda: libc.unshare(CLONE_NEWNS),
                      lambda: libc.mount(None, b"/", None, MS_REC | MS_PRIVATE, None),
                      lambda: libc.mount(b"tmpfs", str(path).encode(), b"tmpfs", 0, f"size={size}".encode())):
-            if done() != 0:
+            if step() != 0:
                 raise PermissionError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
         self.ballast = path / "ballast"
 
-    def vanish(self):
-        """Earlier than the process, so that its directory can be removed."""
+    def unmount(self):
+        """Unmounts the disk before the process exits, so that its directory can be removed."""
         subprocess.run(["umount", "--lazy", self.path], check=True)
 
     def free(self):
         state = os.statvfs(self.path)
         return state.f_bavail * state.f_frsize
 
-    def take(self, size):
+    def consume(self, size):
         with open(self.ballast, "ab", buffering=0) as file:
             file.write(bytes(size))
 
-    def fill(self, but=0):
-        """Leaves only `but` free bytes."""
+    def fill(self, keep_free=0):
+        """Fills the disk, leaving only `keep_free` bytes."""
         try:
-            while True:  # a write that does not fit is cut; the next one fails
-                self.take(max(4096, self.free()))
+            while True:  # a write that does not fit is truncated; the next one fails
+                self.consume(max(4096, self.free()))
         except OSError as error:
             if error.errno != errno.ENOSPC:
                 raise
-        if but:
-            os.truncate(self.ballast, self.ballast.stat().st_size - but)
+        if keep_free:
+            os.truncate(self.ballast, self.ballast.stat().st_size - keep_free)
 
-    def give_space(self):
+    def release_space(self):
         self.ballast.unlink(missing_ok=True)
 
 
 def node_exporter(log, address):
-    """The exporter reads the mounts of process 1, so it gets its own process namespace and is process 1 there."""
+    """The exporter reads the mounts of process 1, so it runs as process 1 in its own PID namespace."""
     return Process(log, "unshare", "--pid", "--fork", "--kill-child", "--mount-proc", "prometheus-node-exporter", f"--web.listen-address={address}",
                    "--collector.disable-defaults", "--collector.filesystem", "--collector.cpu", "--collector.meminfo", "--collector.diskstats")
 
 
 class StoppedThread:
-    """One thread of a process stands still, as on a core that something else uses; the others go on. Use it from one thread."""
+    """Stalls one thread of a process, as if its core were taken; the other threads keep running. Use an instance from one thread only."""
 
     def __init__(self, process, name):
         self.thread, = (int(task.name) for task in pathlib.Path(f"/proc/{process.running.pid}/task").iterdir() if (task / "comm").read_text().strip() == name)
         self._call(PTRACE_ATTACH)
         os.waitpid(self.thread, WALL)
 
-    def go_on(self):
+    def resume(self):
         self._call(PTRACE_DETACH)
 
     def _call(self, request):
@@ -79,7 +79,7 @@ class StoppedThread:
 
 
 def preloaded(directory, name):
-    """Compiles a library of testing/support, and returns the variables of a process that uses it."""
+    """Compiles a library from testing/support, and returns the environment variables that preload it."""
     subprocess.run(["cc", "-shared", "-fPIC", "-O2", "-o", directory / f"{name}.so", ROOT / f"testing/support/{name}.c"], check=True)
     return {"LD_PRELOAD": str(directory / f"{name}.so")}
 
@@ -98,7 +98,7 @@ class SettableClock:
 
 
 class Certificates:
-    """A certificate that ends within a week, and its successors."""
+    """A certificate that expires within a week, and its replacements."""
 
     def __init__(self, directory):
         directory.mkdir()
@@ -108,7 +108,7 @@ class Certificates:
         self._sign(self.key, days=7)
 
     def mix_up(self):
-        """The new certificate is for another key."""
+        """Installs a new certificate that does not match the key."""
         self._sign(self.other_key, days=365)
 
     def renew(self):

@@ -1,4 +1,4 @@
-"""Prometheus and Alertmanager with the settings of deploy/: only addresses and durations differ."""
+"""Runs Prometheus and Alertmanager with the configuration in deploy/; only addresses and durations differ."""
 
 import http.server
 import json
@@ -8,13 +8,13 @@ import urllib.parse
 
 from local_processes import ROOT, Process, fetch, fetch_json, free_ports, wait_until
 
-# A test cannot wait for the durations of the real rules, nor write so much log. `promtool test rules` checks the rules as they are.
+# A test cannot wait out the real rules' durations or write that much log. `promtool test rules` checks the unmodified rules.
 WINDOW = "60s"
 DELAY = "1s"
 
 
 def shortened(rules):
-    """The rules with every range and every delay shortened, and a node or an engine behind after 1 MiB of the log."""
+    """Returns the rules with every range and delay shortened, and with the node and engine lag thresholds lowered to 1 MiB."""
     rules = re.sub(r"\[\d+[smhd]\]", f"[{WINDOW}]", rules)
     rules = rules.replace("lockstep_uptime_seconds > 3600", f"lockstep_uptime_seconds > {WINDOW[:-1]}")
     rules = re.sub("> (67108864|8388608)", "> 1048576", rules)
@@ -22,14 +22,14 @@ def shortened(rules):
 
 
 def replaced(text, changes):
-    for there, here in changes.items():
-        assert text.count(there) == 1, f"deploy/prometheus.yml has no single {there}"
-        text = text.replace(there, here)
+    for old, new in changes.items():
+        assert text.count(old) == 1, f"deploy/prometheus.yml must contain {old} exactly once"
+        text = text.replace(old, new)
     return text
 
 
 class Receiver:
-    """Receives what Alertmanager sends to a person. `is_ours`: which labels belong to the test."""
+    """Receives Alertmanager's notifications. `is_ours` decides from an alert's labels whether it belongs to the test."""
 
     def __init__(self, is_ours):
         self.notifications = []  # (status, labels)
@@ -55,7 +55,7 @@ class Receiver:
 
 
 class Monitoring:
-    """`clusters`: {name: addresses of its nodes}; `secure`: names of those that speak TLS, with certificates of `authority`."""
+    """`clusters` maps a name to its nodes' addresses. `secure` names the clusters that use TLS, with certificates issued by `authority`."""
 
     def __init__(self, directory, clusters, services=(), machines=(), secure=(), authority=None):
         self.directory = str(directory)
@@ -93,7 +93,7 @@ class Monitoring:
         return "\n".join(process.tail() for process in self.processes)
 
     def is_ours(self, labels):
-        """Other disks of this machine may be full, too."""
+        """Ignores the machine's other disks, which may also be full."""
         return labels.get("mountpoint", self.directory).startswith(self.directory)
 
     def has_seen_all(self):
@@ -103,21 +103,21 @@ class Monitoring:
         return [labels for labels, _ in self.query(f'ALERTS{{alertname="{alert}",alertstate="firing"}}') if self.is_ours(labels)]
 
     def query(self, expression):
-        """Returns [(labels, value)]. AssertionError: Prometheus does not accept the expression."""
+        """Returns [(labels, value)]. Raises AssertionError if Prometheus rejects the expression."""
         url = f"http://{self.prometheus}/api/v1/query?{urllib.parse.urlencode({'query': expression})}"
-        answer = wait_until(lambda: fetch_json(url), f"Prometheus answers the query {expression}", 60)
-        return [(row["metric"], float(row["value"][1])) for row in answer["data"]["result"]]
+        response = wait_until(lambda: fetch_json(url), f"Prometheus responds to the query {expression}", 60)
+        return [(row["metric"], float(row["value"][1])) for row in response["data"]["result"]]
 
     def await_notification(self, status, alert, **labels):
-        """`status`: "firing" or "resolved". Returns the labels of the notification, and forgets all of this alert up to it."""
+        """Waits for a "firing" or "resolved" notification, removes it from the list, and returns its labels."""
         wanted = {"alertname": alert, **labels}
 
         def received():
-            for at, (is_now, about) in enumerate(self.receiver.notifications):
-                if is_now == status and wanted.items() <= about.items():
-                    return at, about
+            for at, (received_status, received_labels) in enumerate(self.receiver.notifications):
+                if received_status == status and wanted.items() <= received_labels.items():
+                    return at, received_labels
             return None
 
-        at, about = wait_until(received, lambda: f"{alert} {labels} is {status}; there were {sorted({(s, a['alertname']) for s, a in self.receiver.notifications})}")
+        at, received_labels = wait_until(received, lambda: f"{alert} {labels} is {status}; there were {sorted({(s, a['alertname']) for s, a in self.receiver.notifications})}")
         del self.receiver.notifications[at]
-        return about
+        return received_labels

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Installs the packages of `./dev package` in a bare Debian 12: a market runs, data of an installation by hand are kept, and nothing deletes them.
+"""Installs the packages from `./dev package` on a minimal Debian 12. A market must run, and upgrading or purging must preserve the data.
 
-PACKAGES names the directory with the .deb files. The upgrade needs the released program in ../shared and is skipped without it."""
+PACKAGES names the directory with the .deb files. The upgrade test needs the released program in ../shared and is skipped without it."""
 
 import json
 import os
@@ -23,20 +23,20 @@ RELEASED = ROOT.parent / "shared/released/7efe502"
 DATA = "/var/lib/lockstep"
 
 
-QUESTIONS = ("account", "openOrders", "allOrders?symbol=BTCUSDT&orderId=0&limit=1000", "myTrades?symbol=BTCUSDT&fromId=0&limit=1000")
+QUERIES = ("account", "openOrders", "allOrders?symbol=BTCUSDT&orderId=0&limit=1000", "myTrades?symbol=BTCUSDT&fromId=0&limit=1000")
 
 
 def unpack(archive, directory):
     subprocess.run(["tar", "--extract", "--use-compress-program", "zstd -d --long=27", "--file", archive, "--directory", directory, "--no-same-owner"], check=True)
 
 
-def ask(address, question, key):
-    """Returns the answer to a signed question."""
-    path, _, parameters = question.partition("?")
-    with urllib.request.urlopen(signed(address, "GET", path, parameters, key), timeout=60) as answer:
-        value = json.load(answer)
-    if question == "account":
-        del value["updateTime"]  # the time of the answer
+def fetch_signed(address, query, key):
+    """Returns the response to a signed query."""
+    path, _, parameters = query.partition("?")
+    with urllib.request.urlopen(signed(address, "GET", path, parameters, key), timeout=60) as response:
+        value = json.load(response)
+    if query == "account":
+        del value["updateTime"]  # the time of the response
     return value
 
 
@@ -51,7 +51,7 @@ class Packages(unittest.TestCase):
         cls.debian.run("apt-get", "update")
 
     def install(self, pattern):
-        """Without the recommended packages: a market on one machine needs no Java."""
+        """Skips the recommended packages: a standalone exchange needs no Java."""
         package, = PACKAGES.glob(pattern)
         path = self.debian.put(package, "/packages")
         return self.debian.run("apt-get", "install", "--yes", "--no-install-recommends", "-o", "Dpkg::Options::=--force-confold", path)
@@ -65,13 +65,13 @@ class Packages(unittest.TestCase):
         process.log.write_text("")
         return process, f"127.0.0.1:{port}"
 
-    def as_the_unit_does(self, unit):
+    def start_from_unit(self, unit):
         """Starts the exchange with the user and the command of a unit."""
         command = re.search(r"^ExecStart=(.*)$", unit, re.MULTILINE)[1]
         return self.start(re.search(r"^User=(.*)$", unit, re.MULTILINE)[1], *command.split())
 
-    def install_by_hand(self):
-        """As the first release said: the program below /usr/local, and a unit and settings in /etc."""
+    def install_manually(self):
+        """Installs as the first release's instructions said: the program under /usr/local, and a unit and settings in /etc."""
         unpack(RELEASED / "program.tar.zst", self.directory)
         unpack(RELEASED / "data/exchange-stopped.tar.zst", self.directory)
         self.debian.run("apt-get", "install", "--yes", "--no-install-recommends", "librocksdb7.8", "libprometheus-cpp-core1.0", "libsodium23", "libsimdjson14",
@@ -88,35 +88,35 @@ class Packages(unittest.TestCase):
         self.debian.run("chown", "-R", "lockstep:lockstep", DATA)
         return unit
 
-    def answers(self, address):
+    def responses(self, address):
         actors = json.loads((RELEASED / "expected/exchange-stopped.json").read_text())["actors"]
-        return {(name, question): ask(address, question, actors[name]) for name in ("maker", "taker", "alice") for question in QUESTIONS}
+        return {(name, query): fetch_signed(address, query, actors[name]) for name in ("maker", "taker", "alice") for query in QUERIES}
 
     def digest(self, program):
-        """Returns digest and position of the data, by this program's replay."""
+        """Replays the data with the given program, and returns the digest and log position."""
         return re.search("digest .*", self.debian.run(program, "inspect", "digest", DATA))[0]
 
-    def test_installation_by_hand_is_upgraded(self):
-        """Runs first, by its name: the system does not have the package's users yet."""
+    def test_a_manual_installation_is_upgraded(self):
+        """Must sort first by name: it needs a system that does not have the package's users yet."""
         if not RELEASED.is_dir():
-            self.skipTest("the released program is not here")
-        process, address = self.as_the_unit_does(self.install_by_hand())
-        before = self.answers(address)
-        self.assertGreater(len(before["maker", QUESTIONS[2]]), 10)
+            self.skipTest("the released program is not available")
+        process, address = self.start_from_unit(self.install_manually())
+        before = self.responses(address)
+        self.assertGreater(len(before["maker", QUERIES[2]]), 10)
         self.assertEqual(process.stop(), 0)
         digest = self.digest("/usr/local/bin/lockstep")
         settings = (self.debian.root / "etc/lockstep/exchange.toml").read_text()
 
-        self.assertIn("an installation by hand hides this package", self.install("lockstep_*.deb"))
+        self.assertIn("a manual installation overrides this package", self.install("lockstep_*.deb"))
         script = re.search(r"```sh\n(systemctl stop.*?)```", (ROOT / "deploy/README.md").read_text(), re.DOTALL)[1]
-        by_hand = [line for line in script.splitlines() if line.startswith("rm ")]
-        self.assertTrue(by_hand)
-        self.debian.run("sh", "-e", "-c", "\n".join(by_hand))
+        cleanup = [line for line in script.splitlines() if line.startswith("rm ")]
+        self.assertTrue(cleanup)
+        self.debian.run("sh", "-e", "-c", "\n".join(cleanup))
         self.assertFalse((self.debian.root / "usr/local/bin/lockstep").is_symlink())
         self.assertEqual(self.digest("lockstep"), digest)
         self.assertEqual((self.debian.root / "etc/lockstep/exchange.toml").read_text(), settings, "an operator's settings are kept")
-        process, address = self.as_the_unit_does((self.debian.root / "lib/systemd/system/lockstep.service").read_text())
-        self.assertEqual(self.answers(address), before)
+        process, address = self.start_from_unit((self.debian.root / "lib/systemd/system/lockstep.service").read_text())
+        self.assertEqual(self.responses(address), before)
         self.assertEqual(process.stop(), 0)
         self.remove_and_purge()
 
@@ -131,19 +131,19 @@ class Packages(unittest.TestCase):
             self.assertEqual(data(), before)
         self.assertFalse((self.debian.root / "etc/lockstep/exchange.toml").exists())
 
-    def test_market_outside_of_any_checkout(self):
+    def test_market_runs_without_a_checkout(self):
         self.install("lockstep_*.deb")
         commit = self.debian.run("dpkg-query", "--show", "--showformat=${Version}", "lockstep").strip().split(".")[-1]
         self.assertIn(f", commit {commit}", self.debian.run("lockstep", "--version"))
         self.debian.run("mkdir", "-m", "777", "-p", "/market")
         process, address = self.start("nobody", "lockstep", "exchange", "--dev", "--data", "/market/data")
-        said = self.debian.run("lockstep", "bots", "--http", address, "--keys", "/market/data/dev-keys.json", "--seconds", "3")
-        self.assertRegex(said, r" [1-9][0-9]* trades, ")
+        output = self.debian.run("lockstep", "bots", "--http", address, "--keys", "/market/data/dev-keys.json", "--seconds", "3")
+        self.assertRegex(output, r" [1-9][0-9]* trades, ")
         self.assertEqual(process.stop(), 0)
 
     def test_sdk(self):
-        said = self.install("liblockstep-dev_*.deb")
-        self.assertNotIn("rror", said)
+        output = self.install("liblockstep-dev_*.deb")
+        self.assertNotIn("rror", output)
         for file in ("include/lockstep", "lib/liblockstep.a", "lib/cmake/Lockstep/LockstepConfig.cmake"):
             self.assertTrue((self.debian.root / "usr" / file).exists(), file)
 

@@ -35,47 +35,46 @@ std::string TextOf(const std::filesystem::path& path) {
   return text.str();
 }
 
-TEST(Units, AreStartedAgainHoweverOftenTheyHaveFailed) {
+TEST(Units, RestartAfterAnyNumberOfFailures) {
   const auto units = Units();
   ASSERT_GE(units.size(), 5U);
   for (const auto& unit : units) {
     const std::string text = TextOf(unit);
     for (const char* line : {"\nStartLimitIntervalSec=0\n", "\nRestart=on-failure\n",
-                             // wait for the correct time, if the machine can tell when its clock is
-                             // right
+                             // Wait for clock sync, if the machine reports it.
                              "\nAfter=network-online.target time-sync.target\n"}) {
       EXPECT_TRUE(text.contains(line)) << unit << " lacks" << line;
     }
   }
 }
 
-TEST(Units, AreWhatSystemdUnderstands) {
-  // NOLINTNEXTLINE(cert-env33-c): ours, no input
+TEST(Units, PassSystemdVerification) {
+  // NOLINTNEXTLINE(cert-env33-c): fixed command
   if (std::system("systemd-analyze --version >/dev/null 2>&1") != 0) {
     GTEST_SKIP() << "systemd is not installed here";
   }
   const TemporaryDirectory directory;
   for (const auto& unit : Units()) {
     std::string text = TextOf(unit);
-    // This program is not installed on the test's machine.
+    // The program is not installed on the test machine.
     const std::string program = "/usr/bin/lockstep";
     const std::size_t at = text.find(program);
     ASSERT_NE(at, std::string::npos) << unit;
     text.replace(at, program.size(), "/bin/true");
     std::ofstream(directory.Path(unit.filename().string())) << text;
   }
-  std::FILE* output =  // NOLINTNEXTLINE(cert-env33-c): ours, no input
+  std::FILE* output =  // NOLINTNEXTLINE(cert-env33-c): fixed command
       popen(fmt::format("systemd-analyze verify --man=no {}/*.service 2>&1", directory.path())
                 .c_str(),
             "re");
   ASSERT_NE(output, nullptr);
-  std::string said;
+  std::string report;
   std::array<char, 4'096> buffer{};
   while (std::fgets(buffer.data(), static_cast<int>(buffer.size()), output) != nullptr) {
-    said += buffer.data();
+    report += buffer.data();
   }
   EXPECT_EQ(pclose(output), 0);
-  EXPECT_EQ(said, "") << "unknown keys are reported, but are no failure to systemd";
+  EXPECT_EQ(report, "") << "systemd only warns about unknown keys, so there must be no output";
 }
 
 }  // namespace

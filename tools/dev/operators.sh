@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./dev operators: tests what deploy/ gives to operators.
+# ./dev operators: tests the operator files in deploy/.
 source tools/dev/lib/compile.sh
 source tools/dev/lib/stages.sh
 
@@ -7,11 +7,11 @@ setup operators
 ./dev package
 export LOCKSTEP=$PWD/build/release/lockstep
 say "testing alerts, dashboard and packages"
-# One process for each part: they wait most of the time.
-parts=("alerts_test.py OfACluster" "alerts_test.py OfAnExchange" "alerts_test.py OfServices" dashboard_test.py capacity_test.py packages_test.py image_test.py)
+# The parts run in parallel because they mostly wait.
+parts=("alerts_test.py ClusterAlerts" "alerts_test.py ExchangeAlerts" "alerts_test.py ServiceAlerts" dashboard_test.py capacity_test.py packages_test.py image_test.py)
 pids=()
 for part in "${parts[@]}"; do
-  # shellcheck disable=SC2086  # a file and the name of a class
+  # shellcheck disable=SC2086  # a file and a class name
   python3 testing/deploy/$part >"build/logs/operators-${part// /-}.log" 2>&1 &
   pids+=("$!")
 done
