@@ -1,8 +1,8 @@
-# The Java part of the Aeron sequencer: lockstep-aeron.jar (ours) and aeron-all.jar (from Maven
-# Central, downloaded by `./dev setup`) beside the executables, and jni.h. Only a node of a cluster
-# loads libjvm, at run time.
+# The Java part of the Aeron sequencer. Puts lockstep-aeron.jar (ours) and aeron-all.jar (which
+# `./dev setup` downloads from Maven Central) next to the executables, and locates jni.h. Only
+# cluster nodes load libjvm, at run time.
 find_package(Java 17 REQUIRED COMPONENTS Runtime Development)
-set(AERON_JAR "${CMAKE_SOURCE_DIR}/build/tools/aeron/aeron-all-1.51.0.jar" CACHE FILEPATH "Aeron with all of its parts")
+set(AERON_JAR "${CMAKE_SOURCE_DIR}/build/tools/aeron/aeron-all-1.51.0.jar" CACHE FILEPATH "Path of the aeron-all jar")
 
 file(GLOB aeron_sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/sequencer/aeron/java/lockstep/aeron/*.java)
 set(aeron_classes ${CMAKE_BINARY_DIR}/aeron-classes)

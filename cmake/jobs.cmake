@@ -1,4 +1,4 @@
-# Runs one compiler for each core, but no more than the memory holds. The environment variable LOCKSTEP_JOBS overrides both.
+# Runs one compiler per core, or fewer if memory is short. The environment variable LOCKSTEP_JOBS overrides both limits.
 set(mib_per_compiler 1200)
 cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
 if(EXISTS /sys/fs/cgroup/memory.max)  # a container's limit

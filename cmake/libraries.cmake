@@ -46,9 +46,9 @@ endfunction()
 
 # lockstep_engine(DEPENDS targets…): defines the library lockstep_engine. It has no precompiled headers, so that it cannot include a clock by accident.
 #
-# A command passes through a dozen small files, so GCC optimises a release's engine as a whole. An executable must then choose one of two forms:
-#   lockstep_engine_for_programs  is optimised while the executable is linked, which saves a fifth of the instructions but takes 20 s of a core;
-#   lockstep_engine_for_tests     is optimised once, into an object that links at once.
+# A command passes through a dozen small files, so in a release build GCC optimises the engine as a whole. An executable links one of two forms:
+#   lockstep_engine_for_programs  is optimised at link time, which saves a fifth of the instructions but costs 20 s of CPU per link;
+#   lockstep_engine_for_tests     is optimised once, into an object that links quickly.
 function(lockstep_engine)
   cmake_parse_arguments(ARG "" "" "DEPENDS" ${ARGN})
   lockstep_sources(engine sources)
@@ -56,10 +56,10 @@ function(lockstep_engine)
   if(CMAKE_BUILD_TYPE STREQUAL "Release")
     set(flags -O3)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-      # These passes want more registers than there are, and the engine would move values to the stack and back.
+      # These passes raise register pressure, and the engine would spill values to the stack.
       list(APPEND flags -fno-tree-pre -fno-tree-slp-vectorize)
     endif()
-    # One object for each file, for tools/checks/purity_objects.py.
+    # One object per file, for tools/checks/purity_objects.py.
     add_library(lockstep_engine_files STATIC EXCLUDE_FROM_ALL ${sources})
     lockstep_link_library(lockstep_engine_files ${ARG_DEPENDS})
     target_compile_options(lockstep_engine_files PRIVATE ${flags})

@@ -1,20 +1,20 @@
-# Warnings, sanitizers and the compiler cache, only for our own code (generated codecs are system
-# includes).
-# GCC 12 reports many inlined `"literal" + std::string` as a copy beyond the end of an array. These
-# warnings are wrong, as AddressSanitizer shows, so they are disabled.
+# Warnings, sanitizers and the compiler cache. Warnings apply only to our own code (generated codecs
+# are system includes).
+# GCC 12 reports many inlined `"literal" + std::string` expressions as out-of-bounds copies.
+# AddressSanitizer shows that these are false positives, so the warnings are disabled.
 set(LOCKSTEP_WRONG_WARNINGS -Wno-restrict -Wno-stringop-overflow -Wno-stringop-overread -Wno-array-bounds)
 add_library(lockstep_options INTERFACE)
 target_compile_options(lockstep_options INTERFACE
   -Wall -Wextra -Wpedantic -Wconversion -Wsign-conversion -Wshadow ${LOCKSTEP_WRONG_WARNINGS} $<$<BOOL:${LOCKSTEP_WERROR}>:-Werror>)
 if(LOCKSTEP_UNITY)
-  # A local name may be like a constant of another file that is compiled with it (unity.cmake), and GCC
-  # takes unnamed namespaces for those of headers. The preset dev and the linter look for shadows.
+  # In a unity build (unity.cmake), a local name may shadow a constant from another file, and GCC treats
+  # unnamed namespaces as if they were in headers. The dev preset and the linter check for shadowing.
   target_compile_options(lockstep_options INTERFACE -Wno-shadow $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 endif()
 target_include_directories(lockstep_options INTERFACE ${CMAKE_SOURCE_DIR}/src ${CMAKE_SOURCE_DIR}/include)
 target_include_directories(lockstep_options SYSTEM INTERFACE ${RAPIDJSON_DIRECTORY})
 
-# Writes a file only if its content changes, so that nothing is rebuilt because of it.
+# Writes a file only if its content has changed, to avoid needless rebuilds.
 function(lockstep_write path text)
   set(before)
   if(EXISTS ${path})
@@ -33,15 +33,14 @@ elseif(CMAKE_SYSTEM_PROCESSOR MATCHES "aarch64|arm64")
 endif()
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 set(CMAKE_CXX_FLAGS_DEBUG "-O1 -g")
-# Cold code starts processes, reads settings and serves operators. It and the tests are compiled in less time with less optimisation.
+# Cold code starts processes, reads settings and serves operators. Cold code and tests are optimised less so that they compile faster.
 set(LOCKSTEP_COLD_FLAGS)
 set(LOCKSTEP_TEST_FLAGS)
 if(CMAKE_BUILD_TYPE STREQUAL "Release")
   set(LOCKSTEP_COLD_FLAGS -Og)
   set(LOCKSTEP_TEST_FLAGS -Og)
 endif()
-# Builds with sanitizers are only for tests. With little optimisation, building and testing take
-# half the time.
+# Sanitizer builds are only for tests. Low optimisation halves the combined build and test time.
 if(LOCKSTEP_SANITIZE MATCHES "address|thread")
   set(CMAKE_CXX_FLAGS_DEBUG "-O0 -g1")
 endif()
@@ -50,8 +49,8 @@ if(NOT LOCKSTEP_SANITIZE STREQUAL "" AND NOT CMAKE_CXX_COMPILER_ID STREQUAL "Cla
 endif()
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   add_compile_options(-Wno-unknown-warning-option)  # some of these options exist only in GCC
-  # Debian's RapidJSON has an operator that assigns to constants, which clang refuses, and it adds
-  # to null pointers, which the sanitizer reports. Replace both as later versions of RapidJSON do.
+  # Debian's RapidJSON has an operator that assigns to const members, which clang rejects, and does
+  # arithmetic on null pointers, which the sanitizer reports. Patch both as later RapidJSON versions do.
   file(COPY ${RAPIDJSON_DIRECTORY}/rapidjson DESTINATION ${CMAKE_BINARY_DIR}/headers PATTERN document.h EXCLUDE PATTERN stack.h EXCLUDE)
   file(READ ${RAPIDJSON_DIRECTORY}/rapidjson/document.h text)
   string(REPLACE "{ s = rhs.s; length = rhs.length; }" "= delete;" text "${text}")
@@ -72,7 +71,7 @@ elseif(LOCKSTEP_SANITIZE STREQUAL "thread")
   add_compile_options(-fsanitize=thread -fno-omit-frame-pointer)
   add_link_options(-fsanitize=thread)
 elseif(LOCKSTEP_SANITIZE STREQUAL "fuzzer")
-  # cmake/fuzz.cmake links the main function of the fuzzers.
+  # cmake/fuzz.cmake links in libFuzzer's main().
   add_compile_options(-fsanitize=fuzzer-no-link,address,undefined -fno-sanitize-recover=all -fno-omit-frame-pointer)
   add_link_options(-fsanitize=address,undefined)
 elseif(NOT LOCKSTEP_SANITIZE STREQUAL "")
@@ -81,8 +80,8 @@ endif()
 
 find_program(CCACHE ccache)
 if(CCACHE)
-  # The first two settings let a second clone, or a build in another folder, use the cache of the first. With the third, a miss
-  # does not run the preprocessor twice. The others are those that ccache's manual recommends for precompiled headers.
+  # The first two settings let another clone or build folder share the cache. The third stops a cache miss from
+  # running the preprocessor twice. ccache's manual recommends the rest for precompiled headers.
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${CMAKE_SOURCE_DIR} CCACHE_NOHASHDIR=true CCACHE_DEPEND=true
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime CCACHE_PCH_EXTSUM=true ${CCACHE})
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
@@ -92,11 +91,11 @@ if(CCACHE)
   endif()
 endif()
 
-# Both link a test in less than a second; the default linker takes several.
+# mold and lld link a test in under a second; the default linker takes several.
 find_program(QUICK_LINKER NAMES ld.mold ld.lld NAMES_PER_DIR)
 if(QUICK_LINKER MATCHES "ld\\.(mold|lld)$")
   set(LOCKSTEP_LINKER ${CMAKE_MATCH_1})
   add_link_options(-fuse-ld=${LOCKSTEP_LINKER})
-  # If the code ends just before a page does, mold 1.10 lets RELRO begin in an unmapped page, and the program cannot be loaded.
+  # If the code ends just before a page boundary, mold 1.10 starts RELRO in an unmapped page, and the program fails to load.
   add_link_options(LINKER:-z,separate-code)
 endif()

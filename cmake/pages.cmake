@@ -1,5 +1,5 @@
-# Compiles the web page into the program. `./dev build` makes web/dist first; without it, the
-# program has no page.
+# Embeds the web UI in the program. `./dev build` creates web/dist first; without that folder, the
+# program has no web UI.
 file(GLOB_RECURSE page_files CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/web/dist/*)
 set(page_source ${CMAKE_BINARY_DIR}/built_page_files.cc)
 add_custom_command(

@@ -1,6 +1,6 @@
-"""Writes the files of the built web page as C++ (src/pages/page_file.h): pages.py DIST OUTPUT.
+"""Writes the files of the built web UI as C++ (src/pages/page_file.h): pages.py DIST OUTPUT.
 
-Without the directory DIST the program has no page, and says so at /."""
+If DIST does not exist, the program has no web UI and says so at /."""
 
 import gzip
 import pathlib
@@ -16,7 +16,7 @@ BYTES_IN_A_LINE = 64
 
 
 def literal(content):
-    """A string literal of any length: compilers join the lines."""
+    """Returns a string literal of any length, split into lines that the compiler concatenates."""
     lines = [content[at:at + BYTES_IN_A_LINE] for at in range(0, len(content), BYTES_IN_A_LINE)]
     text = "\n".join('    "' + "".join(f"\\{byte:03o}" for byte in line) + '"' for line in lines)
     return f"std::string_view(\n{text},\n    {len(content)})"

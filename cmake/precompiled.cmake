@@ -1,13 +1,13 @@
-# Precompiles the headers that nearly every file includes, which takes half of the time of compiling
-# a small file. Each file must still include what it uses: tools/checks/standard_headers.py finds
-# what is missing.
+# Precompiles the headers that nearly every file includes; parsing them takes half the compile time
+# of a small file. Each file must still include what it uses: tools/checks/standard_headers.py
+# reports missing includes.
 #
-# lockstep_precompile(target [COLD|TEST]): for targets with lockstep_options and no other options. It also sets the flags of that kind of code.
+# lockstep_precompile(target [COLD|TEST]): for targets whose only options are lockstep_options. Also sets the flags for that kind of code.
 #
-# GCC optimises a file as it did the precompiled headers, whatever the file's own flags say. So each kind has headers with its flags.
+# GCC optimises a file at the level of its precompiled headers, whatever the file's own flags are. So each kind of code has its own headers.
 #
-# With clang, this file does itself what CMake would do: CMake uses absolute paths, so the compiler
-# cache would not work in another folder.
+# With clang, this file replaces CMake's own support, whose absolute paths would stop other folders
+# from sharing the compiler cache.
 function(lockstep_precompile target)
   set(headers lockstep_headers)
   if(ARGN STREQUAL "TEST")
@@ -24,8 +24,8 @@ function(lockstep_precompile target)
   endif()
 endfunction()
 
-# Compiling the same headers twice gives slightly different bytes, and then all later objects would
-# miss the compiler cache. So the cache uses the text of the headers instead (CCACHE_PCH_EXTSUM in
+# Compiling the same headers twice gives slightly different bytes, which would make every dependent
+# object miss the compiler cache. So the cache hashes the header text instead (CCACHE_PCH_EXTSUM in
 # options.cmake).
 function(lockstep_precompiled_headers target flags)
   list(TRANSFORM ARGN REPLACE "(.+)" "#include \\1" OUTPUT_VARIABLE lines)

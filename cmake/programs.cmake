@@ -6,14 +6,14 @@ function(lockstep_programs)
   set(all lockstep_commit ${libraries} lockstep_options CLI11::CLI11 tomlplusplus::tomlplusplus fmt::fmt ZLIB::ZLIB PkgConfig::ZSTD)
 
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/src/apps/*.cc)
-  set(processor_check ${CMAKE_SOURCE_DIR}/src/apps/processor_check.cc)  # nothing calls it, so a library would not bring it
+  set(processor_check ${CMAKE_SOURCE_DIR}/src/apps/processor_check.cc)  # unreferenced, so the linker would drop it from a library
   list(REMOVE_ITEM sources ${processor_check})
   add_library(lockstep_commands STATIC ${sources})
   target_link_libraries(lockstep_commands PUBLIC ${all})
   lockstep_precompile(lockstep_commands COLD)
   lockstep_unity(lockstep_commands)
   add_executable(lockstep ${processor_check})
-  # Of an inline function, the linker keeps the first copy that it sees. That must be an optimised one.
+  # The linker keeps the first copy of an inline function that it sees, so the optimised libraries must come first.
   get_property(hot GLOBAL PROPERTY LOCKSTEP_HOT_LIBRARIES)
   list(REMOVE_ITEM hot lockstep_sequencer_simulated)
   target_link_libraries(lockstep PRIVATE lockstep_engine_for_programs ${hot} lockstep_commands)
@@ -26,7 +26,7 @@ function(lockstep_programs)
   target_link_libraries(lockstep_launch PUBLIC lockstep_client PRIVATE lockstep_options fmt::fmt)
   lockstep_precompile(lockstep_launch COLD)
   lockstep_unity(lockstep_launch)
-  # With a sanitizer, measurements would be meaningless, and no cluster is started.
+  # Sanitizer builds start no clusters, and their measurements would be meaningless.
   if(NOT LOCKSTEP_SANITIZE STREQUAL "")
     return()
   endif()
@@ -34,17 +34,17 @@ function(lockstep_programs)
   file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/bench/*.cc)
   add_executable(lockstep-tools ${sources} ${CMAKE_SOURCE_DIR}/src/apps/common/command_line.cc ${processor_check})
   target_link_libraries(lockstep-tools PRIVATE lockstep_engine_for_programs ${hot} lockstep_launch ${all})
-  # The code that sends the load must not be what a benchmark measures, so it is not cold.
+  # The load generator must not be the bottleneck of a benchmark, so it is not compiled as cold code.
   target_compile_options(lockstep-tools PRIVATE $<$<CONFIG:Release>:-O1>)
   lockstep_unity(lockstep-tools)
   add_dependencies(programs lockstep-tools)
 
-  # Lets nodes start faster. If it cannot be created, the build must continue.
+  # The class archive speeds up node start-up. It is optional, so a failure must not stop the build.
   add_custom_command(
     OUTPUT ${CMAKE_BINARY_DIR}/lockstep-aeron.jsa
     COMMAND sh -c "./lockstep cluster class-archive || true"
     DEPENDS ${CMAKE_BINARY_DIR}/lockstep-aeron.jar $<TARGET_FILE:lockstep_sequencer_aeron> WORKING_DIRECTORY ${CMAKE_BINARY_DIR}
-    COMMENT "Having Java write down the classes of a node" VERBATIM)
+    COMMENT "Creating the Java class archive for nodes" VERBATIM)
   add_custom_target(lockstep_class_archive ALL DEPENDS ${CMAKE_BINARY_DIR}/lockstep-aeron.jsa)
   add_dependencies(lockstep_class_archive lockstep)
 endfunction()

@@ -1,10 +1,10 @@
-# The C++ SDK as its users install it. `cmake --install build/release --component sdk --prefix DIR`
+# The installable C++ SDK. `cmake --install build/release --component sdk --prefix DIR`
 # installs the headers of include/lockstep, one static library and the CMake package Lockstep. The
 # library contains the folders of src/ that the SDK uses; it also needs OpenSSL and threads.
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)
 
-# All folders of src/ that a folder depends on, including itself.
+# Returns a library and all libraries of src/ that it depends on, directly or indirectly.
 function(lockstep_rooms_of room result)
   set(rooms ${room})
   get_target_property(libraries ${room} LINK_LIBRARIES)

@@ -1,22 +1,22 @@
-# A GoogleTest executable for each folder of src/ and testing/ that has *_test.cc: src/gateway/sbe has gateway_sbe_test.
+# Defines a GoogleTest executable for each folder in src/ and testing/ that has *_test.cc files: src/gateway/sbe gets gateway_sbe_test.
 
-# Each test's label is its lane in tools/test_runner. The lane of all other executables is `compute`.
+# A test's label selects its lane in tools/test_runner. Executables that are not listed here use the `compute` lane.
 set(LOCKSTEP_CLUSTER_TESTS three_nodes_test faults_test)
 set(LOCKSTEP_PROCESS_TESTS system_test tools_program_test hostile_test sdk_package_test sequencer_aeron_test etcd_test store_test net_web_test binance_api_test)
 
 # The files of testing/three_nodes that testing/faults uses too.
 set(LOCKSTEP_CLUSTER_FIXTURES "cluster_fixture|cluster_trader|operations_fixture|private_network")
 
-# These start `lockstep`.
+# These tests start `lockstep`.
 set(LOCKSTEP_TESTS_OF_PROGRAM three_nodes_test faults_test system_test sdk_package_test)
 
-# Tests of the gateways. They run with several event loops as well (testing/support/test_loops.h).
+# Gateway tests, which also run with several event loops (testing/support/test_loops.h).
 set(LOCKSTEP_TESTS_WITH_LOOPS net_web_test binance_api_test gateway_sbe_test)
 
-# These run millions of commands, so their own code is optimised like the product's.
+# These tests run millions of commands, so they are optimised like the product.
 set(LOCKSTEP_OPTIMISED_TESTS simulation_test differential_test solvency_test)
 
-# lockstep_<name>: the executable with one file deliberately built wrong. A test runs it as a node of a cluster, to show the resulting fault.
+# lockstep_<name>: the program with a bug planted in one file. A test runs it as a cluster node to demonstrate the resulting fault.
 function(lockstep_planted tests name source definition)
   add_executable(lockstep_${name} ${CMAKE_SOURCE_DIR}/src/${source})
   target_compile_definitions(lockstep_${name} PRIVATE ${definition})
@@ -33,10 +33,10 @@ function(lockstep_register_tests name)
   endif()
   set(properties TIMEOUT 900 LABELS ${lane})
   if(name STREQUAL "sequencer_aeron_test" AND LOCKSTEP_SANITIZE STREQUAL "address")
-    # The JVM handles SIGSEGV itself and does not free its memory at the end.
+    # The JVM handles SIGSEGV itself and does not free its memory on exit.
     list(APPEND properties ENVIRONMENT "ASAN_OPTIONS=abort_on_error=1:handle_segv=0:detect_leaks=0:detect_stack_use_after_return=0")
   endif()
-  # Disabled tests are parts of others, which run them in a child process.
+  # Disabled tests are helpers that other tests run in a child process.
   gtest_discover_tests(${name} DISCOVERY_MODE PRE_TEST DISCOVERY_TIMEOUT 120 TEST_FILTER "-*.DISABLED_*" PROPERTIES ${properties})
   if(name IN_LIST LOCKSTEP_TESTS_WITH_LOOPS AND NOT LOCKSTEP_SANITIZE STREQUAL "address")
     foreach(loops 2 3)
@@ -62,7 +62,7 @@ function(lockstep_test_executable name sources)
   lockstep_register_tests(${name})
 endfunction()
 
-# What the folders of testing/ share: helpers and the model of the engine.
+# Libraries that the folders of testing/ share: helpers and the reference model of the engine.
 function(lockstep_test_libraries)
   # The only object that contains the path of this tree.
   add_library(lockstep_test_directories STATIC ${CMAKE_SOURCE_DIR}/testing/support/directories.cc)
@@ -110,8 +110,8 @@ function(lockstep_tests)
     file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cc)
     set(tests ${sources})
     list(FILTER tests INCLUDE REGEX "_test\\.cc$")
-    # A sanitizer is too slow for three JVMs with elections within tenths of a second, and has its own malloc, so purity_test could not count.
-    # Nobody installs a package or runs a benchmark that was built with one.
+    # Sanitizers are too slow for three JVMs that hold sub-second elections, and they replace malloc, so purity_test could not count allocations.
+    # Packages and benchmarks are never built with a sanitizer.
     if(NOT tests OR (name MATCHES "^(three_nodes|faults|sdk_package|purity|tools_program)$" AND NOT LOCKSTEP_SANITIZE STREQUAL ""))
       continue()
     endif()
@@ -130,7 +130,7 @@ function(lockstep_tests)
     add_dependencies(tools_program_test programs)
     add_dependencies(three_nodes_test lockstep_class_archive)
     add_dependencies(faults_test lockstep_class_archive)
-    # One node forgets an order; one accepts every node at once; one has a clock that is 3 s ahead; one trusts an empty disk; one loses a trade of its history.
+    # In order: a node that drops an order, admits every joining node immediately, has a clock 3 s fast, loses a trade from history, or trusts an empty disk.
     lockstep_planted(three_nodes_test divergent sequencer/state_machine_driver.cc LOCKSTEP_PLANTED_DIVERGENCE)
     lockstep_planted(three_nodes_test ungated sequencer/members/join_gate.cc LOCKSTEP_PLANTED_OPEN_GATE)
     lockstep_planted(three_nodes_test early base/clock.cc LOCKSTEP_PLANTED_WRONG_CLOCK)

@@ -1,12 +1,12 @@
-# lockstep_unity(target): in all builds but the preset dev, several of the target's files are compiled as one, since reading the headers is most of
-# what a small file costs. cmake/unity_groups.py decides which files fit together.
+# lockstep_unity(target): compiles groups of the target's files as single units, because parsing headers dominates the cost of a small file.
+# The dev preset turns this off. cmake/unity_groups.py decides which files can share a group.
 #
-# CMake can do this too (UNITY_BUILD), but its files have absolute paths, so the compiler cache would not work in another folder.
+# CMake's own UNITY_BUILD writes absolute paths, which would stop other folders from sharing the compiler cache.
 
-# The interpreter itself, not a launcher such as pyenv's: it is started for each target.
+# Resolve the real interpreter: it starts once per target, and a launcher such as pyenv's is slow.
 execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')" OUTPUT_VARIABLE unity_python COMMAND_ERROR_IS_FATAL ANY)
 
-# Each is compiled by itself: the first five replace a member of their libraries, which must not contain other files; the last one defines malloc.
+# Compiled separately. Planted bugs replace the objects of the first five files, which must therefore hold nothing else; the last file defines malloc.
 set(lockstep_compiled_alone src/sequencer/state_machine_driver.cc src/sequencer/members/join_gate.cc src/sequencer/members/recovery_rule.cc
   src/history/event_tail.cc src/base/clock.cc testing/purity/memory_counter.cc)
 
@@ -36,6 +36,6 @@ function(lockstep_unity target)
   endforeach()
   set_target_properties(${target} PROPERTIES SOURCES "${all}")
   target_compile_options(${target} PRIVATE "SHELL:-iquote ${CMAKE_SOURCE_DIR}")
-  # A name that is new in a file may change its group.
+  # Adding a name to a file may change the file's group.
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${sources})
 endfunction()

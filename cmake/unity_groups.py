@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
-"""Which source files may be compiled as one.
+"""Groups source files that can be compiled as one unit.
 
-Reads paths, one a line; prints a group's number for each, in the same order. Files of one group define no name twice at the top of an unnamed namespace,
-where each file may use short names of its own. Only an alias may be repeated, with the same text.
+Reads one path per line and prints each file's group number, in the same order. No two files in a group define the same name at the top level of
+an unnamed namespace, so each file may use its own short names. The only exception is an alias with identical text.
 """
 
 import re
 import sys
 
-# A group of this many files is compiled in about 20 s, which is the wait after a change of one of them.
+# A full group compiles in about 20 s, which is the rebuild time after a change to any of its files.
 MOST_IN_GROUP = 17
 MOST_TESTS_IN_GROUP = 8
 UNNAMED = re.compile(r"^namespace \{\n(.*?)^\}  // namespace$", re.DOTALL | re.MULTILINE)
@@ -19,7 +19,7 @@ PLAIN_ENUM = re.compile(r"^enum\s+\w+[^{;]*\{(.*?)\}", re.DOTALL | re.MULTILINE)
 
 
 def names(text: str) -> dict[str, str | None]:
-    """Returns each name, with its line if that line may be repeated."""
+    """Maps each name to its source line if that line may be repeated, otherwise to None."""
     found: dict[str, str | None] = {}
     for block in UNNAMED.findall(text):
         for values in PLAIN_ENUM.findall(block):

@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 90
     container:
       image: debian:12
-      # Tests make network namespaces and small file systems, and trace system calls. Nodes share their log buffers in /dev/shm.
+      # Tests create network namespaces and small file systems, and trace system calls. Nodes share their log buffers in /dev/shm.
       options: --privileged --init --shm-size=8g
     steps:
       - name: Install git

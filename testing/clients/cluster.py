@@ -1,4 +1,4 @@
-"""Three real nodes behind the HAProxy settings of deploy/: clients use a single URL."""
+"""Three real nodes behind the HAProxy configuration in deploy/, so that clients use a single URL."""
 
 import json
 import pathlib
@@ -13,8 +13,8 @@ from exchange import LOCKSTEP, ROOT, wait_until
 from local_processes import free_ports
 
 MEMBERS = range(3)
-# Much longer than nodes need: other work may have the machine's cores.
-PATIENCE_S = 240
+# Far longer than nodes normally need, because the machine may be busy.
+TIMEOUT_S = 240
 HAPROXY = shutil.which("haproxy")
 
 
@@ -24,11 +24,11 @@ def need_haproxy():
 
 
 def start_haproxy(shipped, changes, directory):
-    """Uses the settings of deploy/ with only the ports changed."""
+    """Starts HAProxy with a configuration from deploy/, changing only the ports."""
     settings = (ROOT / "deploy" / shipped).read_text()
-    for there, here in changes.items():
-        assert there in settings, f"deploy/{shipped} has no {there}"
-        settings = settings.replace(there, here)
+    for old, new in changes.items():
+        assert old in settings, f"deploy/{shipped} has no {old}"
+        settings = settings.replace(old, new)
     path = directory / shipped
     path.write_text(settings)
     checked = subprocess.run([HAPROXY, "-c", "-f", str(path)], capture_output=True, text=True)
@@ -38,10 +38,10 @@ def start_haproxy(shipped, changes, directory):
 
 
 class Cluster:
-    """Starts on free ports with a temporary directory, and ends all processes by their ids.
+    """Starts the nodes on free ports in a temporary directory, and stops them by process id.
 
-    `program`: which executable the nodes begin with; `programs` has that of each node's next start.
-    `settings`: more lines of the section [cluster]. `options`: more arguments of each node."""
+    `program` is the nodes' initial executable; `programs` holds the executable for each node's next start.
+    `settings` adds lines to the [cluster] section. `options` adds arguments to each node's command."""
 
     def __init__(self, program=LOCKSTEP, settings="", options=()):
         need_haproxy()
@@ -62,7 +62,7 @@ class Cluster:
             self._start_proxy(first + 30, first + 31)
             self.await_leader()
             # The first leader creates the market.
-            wait_until(lambda: requests.get(f"http://{self.address}/api/v3/exchangeInfo?symbol=BTCUSDT", timeout=5).status_code == 200, PATIENCE_S)
+            wait_until(lambda: requests.get(f"http://{self.address}/api/v3/exchangeInfo?symbol=BTCUSDT", timeout=5).status_code == 200, TIMEOUT_S)
         except BaseException:
             print(self.tail())
             self.stop()
@@ -108,34 +108,34 @@ class Cluster:
 
     def await_leader(self):
         found = []
-        wait_until(lambda: found.append(self.leader()) or found[-1] is not None, PATIENCE_S)
+        wait_until(lambda: found.append(self.leader()) or found[-1] is not None, TIMEOUT_S)
         return found[-1]
 
     def serves(self, member):
-        """Returns whether the node takes part and has caught up. `verify` is content with a node that still waits to be let in."""
+        """Returns whether the node has joined and caught up. `verify` also passes while a node is still waiting to join."""
         try:
             return requests.get(f"http://127.0.0.1:{self.http[member]}/healthz", timeout=5).status_code == 200
         except requests.RequestException:
             return False
 
-    def end(self, member):
-        """Stops the node in good order and returns its exit code."""
+    def shut_down(self, member):
+        """Shuts the node down gracefully and returns its exit code."""
         self.nodes[member].terminate()
-        return self.nodes[member].wait(timeout=PATIENCE_S)
+        return self.nodes[member].wait(timeout=TIMEOUT_S)
 
     def kill(self, member):
         self.nodes[member].kill()
         self.nodes[member].wait()
 
-    def act(self, *words):
+    def run_command(self, *arguments):
         """Runs `lockstep cluster` as the operator, and returns its exit code."""
         keys = str(self.data / "keys/dev-keys.json")
-        command = [LOCKSTEP, "cluster", "--node", f"127.0.0.1:{self.http[0]}", "--keys", keys, *words]
+        command = [LOCKSTEP, "cluster", "--node", f"127.0.0.1:{self.http[0]}", "--keys", keys, *arguments]
         return subprocess.run(command, capture_output=True).returncode
 
     def step_down(self):
-        """Exit code 0: the leader will step down."""
-        return self.act("step-down")
+        """Returns 0 if the leader has agreed to step down."""
+        return self.run_command("step-down")
 
     def verify(self):
         """Returns whether all nodes are running and have equal digests."""

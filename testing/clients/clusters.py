@@ -15,13 +15,13 @@ SYMBOLS = {"A": ("BTCUSDT", 1), "B": ("ETHUSDT", 2)}
 
 
 class Clusters:
-    """Starts on free ports with a temporary directory, and ends all processes by their ids. Each
-    node is a process with the key (cluster, member).
+    """Starts the processes on free ports in a temporary directory, and stops them by process id.
+    A node is identified by (cluster, member).
 
-    `sections`: additional settings of the nodes, TOML. `proxies`: the addresses that nodes and
-    edges trust to name clients. `origins`: the web pages that may use nodes and edges.
-    `certificate`: a directory with chain.pem and key.pem, with which the nodes use TLS. `ca`: the
-    certificates that the other processes trust; default: that chain.
+    `sections`: extra TOML settings for the nodes. `proxies`: the trusted proxies of nodes and edges.
+    `origins`: the web origins that nodes and edges allow. `certificate`: a directory with chain.pem
+    and key.pem, which turns on TLS for the nodes. `ca`: the certificates that the other processes
+    trust; default: that chain.
     """
 
     def __init__(self, nodes, edges=1, sections="", proxies=None, origins=None, certificate=None, ca=None):
@@ -85,10 +85,10 @@ class Clusters:
     def _driver_directory(self, node):
         return f"/dev/shm/lockstep-clients-{self.http[node]}"
 
-    def _run(self, what, *arguments):
-        believed = ["--ca", self.ca] if self.ca else []
-        with open(self.data / f"{what}.log", "ab") as output:
-            self.processes[what] = subprocess.Popen([LOCKSTEP, *believed, *arguments], stdout=output, stderr=output)
+    def _run(self, label, *arguments):
+        ca_options = ["--ca", self.ca] if self.ca else []
+        with open(self.data / f"{label}.log", "ab") as output:
+            self.processes[label] = subprocess.Popen([LOCKSTEP, *ca_options, *arguments], stdout=output, stderr=output)
 
     def start(self, node):
         name, member = node
@@ -97,20 +97,20 @@ class Clusters:
 
     def start_coordinator(self):
         self._run("coordinator", "coordinator", "--data", str(self.data / "coordinator"), "--keys", str(self.data / "keys"), "--listen", self.coordinator)
-        wait_until(lambda: self._answers(f"http://{self.coordinator}/healthz"))
+        wait_until(lambda: self._responds(f"http://{self.coordinator}/healthz"))
 
     def start_edge(self, edge=0):
         self._run(f"edge{edge}", "edge", "--coordinator", self.coordinator, "--listen", self.edges[edge], *self.options)
-        wait_until(lambda: self._answers(f"http://{self.edges[edge]}/healthz"))
+        wait_until(lambda: self._responds(f"http://{self.edges[edge]}/healthz"))
 
-    def _answers(self, url):
+    def _responds(self, url):
         try:
             return requests.get(url, timeout=1, verify=f"{self.certificate}/chain.pem" if self.certificate else None).status_code == 200
         except requests.RequestException:
             return False
 
     def admin(self, *arguments):
-        """Runs an operator's command at the Coordinator."""
+        """Runs an admin command through the Coordinator."""
         return subprocess.run([LOCKSTEP, "admin", "--http", self.coordinator, "--keys", str(self.data / "keys/dev-keys.json"), *arguments],
                               check=True, capture_output=True, text=True).stdout
 
@@ -124,28 +124,28 @@ class Clusters:
 
     def leader(self, cluster):
         """Returns the member whose /leaderz is 200, or None."""
-        return next((member for member in range(self.nodes) if self._answers(f"{self.scheme}://{self.address(cluster, member)}/leaderz")), None)
+        return next((member for member in range(self.nodes) if self._responds(f"{self.scheme}://{self.address(cluster, member)}/leaderz")), None)
 
     def await_leader(self, cluster):
         found = []
 
-        def is_there():
+        def has_leader():
             found.append(self.leader(cluster))
             assert any(self.processes[f"{cluster}{member}"].poll() is None for member in range(self.nodes)), self.tail()
             return found[-1] is not None
 
-        wait_until(is_there)
+        wait_until(has_leader)
         return found[-1]
 
     def await_nodes(self):
-        """Waits until every node serves, and leads to both symbols. Each node gets the map in its own time."""
+        """Waits until every node serves or redirects both symbols. Nodes receive the map at different times."""
         for node in self.http:
             for symbol, _ in SYMBOLS.values():
-                wait_until(lambda: self._answers(f"{self.scheme}://{self.address(*node)}/api/v3/depth?symbol={symbol}&limit=5"))
+                wait_until(lambda: self._responds(f"{self.scheme}://{self.address(*node)}/api/v3/depth?symbol={symbol}&limit=5"))
 
-    def kill(self, what):
-        self.processes[what].kill()
-        self.processes[what].wait()
+    def kill(self, label):
+        self.processes[label].kill()
+        self.processes[label].wait()
 
     def tail(self):
         return "\n".join(f"{path.name}:\n" + "\n".join(path.read_text().splitlines()[-15:]) for path in sorted(self.data.glob("*.log")))

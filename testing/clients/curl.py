@@ -8,7 +8,7 @@ import urllib.parse
 
 
 @dataclasses.dataclass
-class Answer:
+class Response:
     status: int
     headers: dict
     body: object
@@ -24,7 +24,7 @@ def run_curl(*arguments):
     first, *rest = head.decode().split("\r\n")
     headers = {name.lower(): value for name, value in (line.split(": ", 1) for line in rest)}
     is_json = headers.get("content-type", "").startswith("application/json")
-    return Answer(int(first.split()[1]), headers, json.loads(body) if is_json else body.decode())
+    return Response(int(first.split()[1]), headers, json.loads(body) if is_json else body.decode())
 
 
 def signature_of(text, secret):
@@ -33,7 +33,7 @@ def signature_of(text, secret):
 
 
 class Curl:
-    """The requests of one account. Tests may replace `key` and `secret` to cause a refusal."""
+    """Sends one account's requests. Tests may replace `key` and `secret` to cause a rejection."""
 
     def __init__(self, address, keys):
         self.base = f"http://{address}"
@@ -49,7 +49,7 @@ class Curl:
         return f"{text}&signature={signature_of(text, self.secret)}"
 
     def send(self, method, path, text):
-        """Sends the bytes `text`: in the body for POST, otherwise in the query."""
+        """Sends `text` verbatim: in the body for POST, otherwise in the query string."""
         header = ("-H", f"X-MBX-APIKEY: {self.key}")
         if method == "POST":
             return run_curl(*header, "-d", text, self.base + path)

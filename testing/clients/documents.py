@@ -1,6 +1,5 @@
-"""Reads docs/openapi.yaml, docs/asyncapi.yaml and the endpoint table in
-src/gateway/api/endpoint.cc, and creates strict schemas, which accept only the keys that they
-name."""
+"""Reads the API specifications in docs/ and the endpoint table in src/gateway/api/endpoint.cc, and
+validates responses against strict schemas, which allow only the keys that they list."""
 
 import copy
 import dataclasses
@@ -32,8 +31,8 @@ DOCUMENTS = {"openapi.yaml": OPENAPI, "openapi-futures.yaml": OPENAPI_FUTURES, "
 REGISTRY = Registry().with_resources((name, Resource(contents=contents, specification=DRAFT202012)) for name, contents in DOCUMENTS.items())
 
 
-def asyncapi_faults(document):
-    """Returns what AsyncAPI's own schema finds wrong with a document."""
+def asyncapi_errors(document):
+    """Returns the errors from validating a document against AsyncAPI's own schema."""
     schema = ROOT / "build/clients/node/node_modules/@asyncapi/specs/schemas/3.0.0-without-$id.json"
     assert schema.exists(), "npm has not installed testing/clients/package.json under build/clients/node"
     return [f"{error.json_path}: {error.message}" for error in Draft7Validator(json.loads(schema.read_text())).iter_errors(document)]
@@ -49,10 +48,10 @@ def operations(document):
 def resolve(node, document):
     """Follows a local $ref, if there is one."""
     while "$ref" in node:
-        place = document
+        target = document
         for part in node["$ref"].removeprefix("#/").split("/"):
-            place = place[part]
-        node = place
+            target = target[part]
+        node = target
     return node
 
 
@@ -70,30 +69,30 @@ def absolute(schema, document_name):
     return [absolute(value, document_name) for value in schema] if isinstance(schema, list) else schema
 
 
-def check(schema, document_name, answer, what):
-    """Checks the answer against its schema. Also checks that the schema refuses an additional key."""
+def check(schema, document_name, response, what):
+    """Validates the response against its schema. Also checks that the schema rejects an extra key."""
     checker = validator(schema, document_name)
-    wrong = [f"{error.json_path}: {error.message}" for error in checker.iter_errors(answer)]
-    assert not wrong, f"{what}: {wrong} in {str(answer)[:2000]}"
-    for surprised in surprises(answer):
-        assert not checker.is_valid(surprised), f"{what}: the schema allows {str(surprised)[:2000]}"
+    errors = [f"{error.json_path}: {error.message}" for error in checker.iter_errors(response)]
+    assert not errors, f"{what}: {errors} in {str(response)[:2000]}"
+    for variant in with_extra_key(response):
+        assert not checker.is_valid(variant), f"{what}: the schema allows {str(variant)[:2000]}"
 
 
-def surprises(answer):
-    """Yields the answer with an additional key in its first object, and in each kind of object
-    below that."""
-    if isinstance(answer, dict):
-        yield answer | {"surprise": 1}
-        for key, value in answer.items():
-            for surprised in surprises(value):
-                yield answer | {key: surprised}
-    elif isinstance(answer, list) and answer:
-        for surprised in surprises(answer[0]):
-            yield [surprised, *copy.copy(answer[1:])]
+def with_extra_key(response):
+    """Yields copies of the response with an extra key: in its first object, and in each kind of
+    object nested in that one."""
+    if isinstance(response, dict):
+        yield response | {"surprise": 1}
+        for key, value in response.items():
+            for variant in with_extra_key(value):
+                yield response | {key: variant}
+    elif isinstance(response, list) and response:
+        for variant in with_extra_key(response[0]):
+            yield [variant, *copy.copy(response[1:])]
 
 
 def open_objects(node, path=""):
-    """Yields the places of object schemas that allow unknown keys."""
+    """Yields the paths of object schemas that allow unknown keys."""
     if isinstance(node, dict):
         if node.get("type") == "object" and node.get("additionalProperties") is not False:
             yield path
@@ -104,7 +103,7 @@ def open_objects(node, path=""):
             yield from open_objects(value, f"{path}/{index}")
 
 
-def is_of_futures(path):
+def is_futures_path(path):
     return path.startswith(("/fapi/", "/sapi/v1/futures/"))
 
 
@@ -120,5 +119,5 @@ class Endpoint:
 def endpoint_table():
     source = (ROOT / "src/gateway/api/endpoint.cc").read_text()
     rows = re.findall(r'\{Id::k\w+,\s*k(\w+),\s*"([^"]*)",\s*"([^"]*)",\s*(?:Security::)?k(\w+),\s*(\d+)\}', source)
-    assert len(rows) == source.count("{Id::k"), "endpoint.cc is not read as a whole"
+    assert len(rows) == source.count("{Id::k"), "some rows of endpoint.cc were not parsed"
     return [Endpoint("" if method == "NotRest" else method.lower(), path, name, security != "Public", int(weight)) for method, path, name, security, weight in rows]

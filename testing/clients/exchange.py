@@ -1,4 +1,4 @@
-"""A real exchange process with its development accounts, and the published clients connected to it."""
+"""A real exchange process with its development accounts, and third-party clients connected to it."""
 
 import json
 import os
@@ -11,7 +11,7 @@ import time
 
 import ccxt.pro
 from binance import AsyncClient, BinanceSocketManager, Client
-from local_processes import PATIENCE_S
+from local_processes import TIMEOUT_S
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LOCKSTEP = os.environ.get("LOCKSTEP", str(ROOT / "build/release/lockstep"))
@@ -27,13 +27,13 @@ def ccxt_at(address, keys):
 def replaced(urls, address):
     if isinstance(urls, dict):
         return {name: replaced(url, address) for name, url in urls.items()}
-    # The host names of market streams become paths: ccxt reads a stream as spot only if its address contains "/stream".
+    # Market stream host names become paths: ccxt treats a stream as spot only if its URL contains "/stream".
     url = re.sub(r"^wss://(f?stream)\.[^/]+", rf"ws://{address}/\1", urls)
     return re.sub(r"^(http|ws)s://[^/]+", rf"\1://{address}", url)
 
 
 class Exchange:
-    """Starts on free ports with a temporary directory, and ends the process by its id."""
+    """Starts the exchange on free ports in a temporary directory, and stops it by process id."""
 
     def __init__(self, *options, environment=None):
         self.options = options
@@ -54,7 +54,7 @@ class Exchange:
                 self.address = fields["http"]
                 self.binary_address = fields["sbe"]
                 return
-        raise RuntimeError(f"the exchange ended with {self.process.wait()} before it was ready")
+        raise RuntimeError(f"the exchange exited with {self.process.wait()} before it was ready")
 
     def stop(self):
         self.process.send_signal(signal.SIGTERM)
@@ -83,8 +83,8 @@ class Exchange:
         return await AsyncClient.create(keys["apiKey"], keys["apiSecret"])
 
 
-async def all_of(page_from, key):
-    """Returns all rows of `page_from(lowest key)`, which returns pages of 1,000 rows."""
+async def fetch_all(page_from, key):
+    """Returns the rows of all pages. `page_from(lowest key)` returns one page of up to 1,000 rows."""
     rows = page = await page_from(0)
     while len(page) == 1000:
         page = await page_from(int(page[-1][key]) + 1)
@@ -92,11 +92,11 @@ async def all_of(page_from, key):
     return rows
 
 
-def wait_until(condition, seconds=PATIENCE_S):
+def wait_until(condition, seconds=TIMEOUT_S):
     """Waits for a change that another process causes."""
     deadline = time.monotonic() + seconds
     pause = 0.01
     while not condition():
-        assert time.monotonic() < deadline, "it did not happen in time"
+        assert time.monotonic() < deadline, "timed out waiting for the condition"
         time.sleep(pause)
-        pause = min(pause * 1.5, 0.2)  # some conditions start a program
+        pause = min(pause * 1.5, 0.2)  # back off, because some conditions start a program

@@ -1,4 +1,4 @@
-"""freqtrade as a process of its own, with a strategy that does nothing by itself."""
+"""Runs freqtrade in its own process, with a strategy that never enters a trade on its own."""
 
 import json
 import subprocess
@@ -35,7 +35,7 @@ class Patient(IStrategy):
 
 
 class Bot:
-    """Buys when its own API asks for it; the rest is its own doing."""
+    """Enters a trade when the test requests one through the bot's API, then manages the trade itself."""
 
     def __init__(self, exchange, account, /, environment=None, **changes):
         port = free_ports(1)
@@ -80,10 +80,10 @@ class Bot:
         except requests.RequestException:
             return False
 
-    def ask(self, method, path, **body):
-        answer = requests.request(method, f"{self.url}/{path}", auth=USER, json=body or None, timeout=20)
-        assert answer.ok, answer.text + self.log.read_text()[-5000:]
-        return answer.json()
+    def request(self, method, path, **body):
+        response = requests.request(method, f"{self.url}/{path}", auth=USER, json=body or None, timeout=20)
+        assert response.ok, response.text + self.log.read_text()[-5000:]
+        return response.json()
 
 
 def futures_bot(exchange, account, environment=None, **changes):

@@ -12,19 +12,19 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DerivativesTradingUsdsFutures } from '@binance/derivatives-trading-usds-futures';
 
 const symbol = 'BTCUSDT';
-const PATIENCE_MS = 60_000;  // the client's own limit is 1 s for REST, and 5 s for the WebSocket API
+const TIMEOUT_MS = 60_000;  // the client's default is 1 s for REST, and 5 s for the WebSocket API
 const data = mkdtempSync(join(tmpdir(), 'lockstep-clients-'));
 let server, helpers, address, keys;
 
 const client = (account) => new DerivativesTradingUsdsFutures({
-  configurationRestAPI: { ...keys[account], basePath: `http://${address}`, timeout: PATIENCE_MS },
-  configurationWebsocketAPI: { ...keys[account], wsURL: `ws://${address}/ws-fapi/v1`, timeout: PATIENCE_MS },
+  configurationRestAPI: { ...keys[account], basePath: `http://${address}`, timeout: TIMEOUT_MS },
+  configurationWebsocketAPI: { ...keys[account], wsURL: `ws://${address}/ws-fapi/v1`, timeout: TIMEOUT_MS },
   configurationWebsocketStreams: { wsURL: `ws://${address}/fstream` },
 });
 const rest = async (call) => (await call).data();
 const first = (stream, isWanted) => new Promise((resolve) => stream.on('message', (event) => isWanted(event) && resolve(event)));
 
-// The bots fill the futures wallets, and quote both sides.
+// The bots fund the futures wallets and quote both sides.
 before(async () => {
   const lockstep = process.env.LOCKSTEP;
   server = spawn(lockstep, ['exchange', '--dev', '--dev-feeds', '--data', data, '--listen', '127.0.0.1:0', '--sbe', '127.0.0.1:0']);
@@ -46,9 +46,9 @@ before(async () => {
 
 after(async () => {
   for (const process of [...helpers, server]) {
-    const ended = once(process, 'exit');
+    const exited = once(process, 'exit');
     process.kill('SIGTERM');
-    assert.equal((await ended)[0], 0);
+    assert.equal((await exited)[0], 0);
   }
   rmSync(data, { recursive: true });
 });
@@ -66,16 +66,16 @@ test('a user sets leverage, reads a position, and places a stop and a batch', as
   assert.equal((await rest(maker.cancelMultipleOrders({ symbol, orderIdList: [orderId] })))[0].status, 'CANCELED');
 });
 
-test('an order over the WebSocket API shows in the streams', async () => {
+test('an order over the WebSocket API appears in the streams', async () => {
   const taker = client('taker');
   const { listenKey } = await rest(taker.restAPI.startUserDataStream());
   const streams = await taker.websocketStreams.connect();
-  const told = first(streams.userData(listenKey), (event) => event.e === 'ORDER_TRADE_UPDATE' && event.o.c === 'mine' && event.o.X === 'FILLED');
+  const filled = first(streams.userData(listenKey), (event) => event.e === 'ORDER_TRADE_UPDATE' && event.o.c === 'mine' && event.o.X === 'FILLED');
   assert.equal(Number((await first(streams.markPriceStream({ symbol }), () => true)).i), 60000);
   assert.ok((await first(streams.diffBookDepthStreams({ symbol }), () => true)).pu > 0);
   const api = await taker.websocketAPI.connect();
   const order = (await api.newOrder({ symbol, side: 'BUY', type: 'MARKET', quantity: 0.01, newClientOrderId: 'mine' })).data;
-  assert.equal((await told).o.i, order.orderId);
+  assert.equal((await filled).o.i, order.orderId);
   await api.disconnect();
   await streams.disconnect();
 });

@@ -1,12 +1,12 @@
-"""A live node of NautilusTrader with a small strategy, in a process with its own Python
+"""Runs a live NautilusTrader node with a small strategy, in its own Python environment
 (requirements-nautilus.txt).
 
     python nautilus_node.py ADDRESS API_KEY PRIVATE_KEY_FILE REPORT_FILE trade|resume|protect
 
-`trade` places an order that rests, an order that trades, and one that is rejected. `resume` cancels
-the order that the first run has left. `protect` buys, places orders of the other types that this
-client has for the spot market, and sells a part, so that the price reaches its stop. At the end, the
-node writes what it has received into REPORT_FILE.
+`trade` places one order that rests, one that fills, and one that is rejected. `resume` cancels the
+order left by the first run. `protect` buys, places the other spot order types that this client
+supports, and sells part of the position so that its stop triggers. On exit, the node writes what it
+received to REPORT_FILE.
 """
 
 import json
@@ -30,7 +30,7 @@ BTCUSDT = InstrumentId.from_str(f"BTCUSDT.{BINANCE}")
 
 
 class Trader(Strategy):
-    """Ends the node when it has received everything in `awaited`."""
+    """Stops the node once it has received everything in `awaited`."""
 
     awaited = {
         "trade": {"OrderAccepted", "OrderFilled", "OrderRejected", "quote", "trade", "book"},
@@ -66,7 +66,7 @@ class Trader(Strategy):
         instrument, new = self.cache.instrument(BTCUSDT), self.order_factory
         amount, price = instrument.make_qty(0.01), instrument.make_price
         self.stop_order = new.stop_limit(BTCUSDT, OrderSide.SELL, amount, price(58000), price(59500))
-        self.waiting = [
+        self.protective_orders = [
             self.stop_order,
             new.limit_if_touched(BTCUSDT, OrderSide.SELL, amount, price(65000), price(64000)),
             new.limit(BTCUSDT, OrderSide.BUY, instrument.make_qty(0.03), price(50000), display_qty=amount),
@@ -79,13 +79,13 @@ class Trader(Strategy):
         if event.client_order_id == self.stop_order.client_order_id:
             self.saw("stop sold")
         elif event.order_side == OrderSide.BUY:
-            for order in self.waiting:
+            for order in self.protective_orders:
                 self.submit_order(order)
 
     def on_order_accepted(self, event):
-        if self.task == "protect" and event.client_order_id in [order.client_order_id for order in self.waiting]:
+        if self.task == "protect" and event.client_order_id in [order.client_order_id for order in self.protective_orders]:
             self.accepted += 1
-            if self.accepted == len(self.waiting):
+            if self.accepted == len(self.protective_orders):
                 self.submit_order(self.order_factory.market(BTCUSDT, OrderSide.SELL, self.stop_order.quantity))
 
     def on_event(self, event):

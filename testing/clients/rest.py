@@ -10,7 +10,7 @@ from requests.adapters import HTTPAdapter
 
 
 def now_ms():
-    """A later millisecond than any earlier call has returned: the exchange takes two requests with the same bytes for one."""
+    """Returns a later millisecond than any earlier call, because the exchange deduplicates requests with identical bytes."""
     called = time.time_ns() // 1_000_000
     while (now := time.time_ns() // 1_000_000) == called:
         time.sleep(0.0002)
@@ -21,7 +21,7 @@ def text_of(value):
     return str(value).lower() if isinstance(value, bool) else str(value)
 
 
-class From(HTTPAdapter):
+class SourceAddressAdapter(HTTPAdapter):
     def __init__(self, source):
         self.source = source
         super().__init__()
@@ -31,7 +31,7 @@ class From(HTTPAdapter):
 
 
 class Rest:
-    """`source`: the address of this machine from which the requests come."""
+    """`source` is the local address to send requests from."""
 
     def __init__(self, address, keys, source=None):
         self.address = address
@@ -39,7 +39,7 @@ class Rest:
         self.secret = keys["apiSecret"]
         self.session = requests.Session()
         if source:
-            self.session.mount("http://", From(source))
+            self.session.mount("http://", SourceAddressAdapter(source))
 
     def sign(self, text):
         return hmac.new(self.secret.encode(), text.encode(), hashlib.sha256).hexdigest()
@@ -56,6 +56,6 @@ class Rest:
         return self.session.request(method, url, headers={"X-MBX-APIKEY": self.key}, timeout=20)
 
     def signed(self, method, path, **parameters):
-        answer = self.call(method, path, {"timestamp": now_ms()} | parameters, signed=True)
-        assert answer.status_code == 200, answer.text
-        return answer.json()
+        response = self.call(method, path, {"timestamp": now_ms()} | parameters, signed=True)
+        assert response.status_code == 200, response.text
+        return response.json()

@@ -10,7 +10,7 @@ import { after, before, test } from 'node:test';
 import { Spot } from '@binance/spot';
 
 const symbol = 'BTCUSDT';
-const PATIENCE_MS = 60_000;  // the client's own limit is 1 s for REST, and 5 s for the WebSocket API
+const TIMEOUT_MS = 60_000;  // the client's default is 1 s for REST, and 5 s for the WebSocket API
 const data = mkdtempSync(join(tmpdir(), 'lockstep-clients-'));
 let server, address, keys;
 
@@ -27,15 +27,15 @@ before(async () => {
 });
 
 after(async () => {
-  const ended = new Promise((resolve) => server.once('exit', resolve));
+  const exited = new Promise((resolve) => server.once('exit', resolve));
   server.kill('SIGTERM');
-  assert.equal(await ended, 0);
+  assert.equal(await exited, 0);
   rmSync(data, { recursive: true });
 });
 
 const client = (account) => new Spot({
-  configurationRestAPI: { ...keys[account], basePath: `http://${address}`, timeout: PATIENCE_MS },
-  configurationWebsocketAPI: { ...keys[account], wsURL: `ws://${address}/ws-api/v3`, timeout: PATIENCE_MS },
+  configurationRestAPI: { ...keys[account], basePath: `http://${address}`, timeout: TIMEOUT_MS },
+  configurationWebsocketAPI: { ...keys[account], wsURL: `ws://${address}/ws-api/v3`, timeout: TIMEOUT_MS },
   configurationWebsocketStreams: { wsURL: `ws://${address}` },
 });
 
@@ -67,7 +67,7 @@ test('two users trade over REST', async () => {
   await assert.rejects(rest(maker.deleteOrder({ symbol, orderId: ask.orderId })), /Unknown order sent/);
 });
 
-test('streams and the own execution reports arrive', async (t) => {
+test('market streams and execution reports arrive', async (t) => {
   const maker = client('maker');
   const streams = await maker.websocketStreams.connect();
   const api = await maker.websocketAPI.connect();

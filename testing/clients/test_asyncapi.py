@@ -8,18 +8,18 @@ import subprocess
 import time
 
 import pytest
-from documents import ASYNCAPI, ROOT, asyncapi_faults, check, endpoint_table, is_of_futures, open_objects, resolve, validator
+from documents import ASYNCAPI, ROOT, asyncapi_errors, check, endpoint_table, is_futures_path, open_objects, resolve, validator
 from exchange import LOCKSTEP, Exchange
 from rest import Rest, now_ms, text_of
 from websockets.sync.client import connect
 
 DOCUMENT = "asyncapi.yaml"
-NO_STREAMS = ("raw", "combined", "websocketApi")
-# These parameters are those of the corresponding REST operation.
-OPEN_BY_INTENT = ["/components/schemas/ApiRequest/properties/params"]
+NON_STREAM_CHANNELS = ("raw", "combined", "websocketApi")
+# These parameters are the same as in the corresponding REST operation.
+INTENTIONALLY_OPEN = ["/components/schemas/ApiRequest/properties/params"]
 SYMBOL = "BTCUSDT"
 AUCTION = f"/topic/market/auction/{SYMBOL}"
-PATIENCE_S = 30
+TIMEOUT_S = 30
 
 
 @pytest.fixture(scope="module")
@@ -47,7 +47,7 @@ def streams():
     """Yields (channel, message, name) for every stream in the document, with each value of each
     parameter."""
     for channel_id, channel in ASYNCAPI["channels"].items():
-        if channel_id in NO_STREAMS:
+        if channel_id in NON_STREAM_CHANNELS:
             continue
         (message,) = channel["messages"]
         parameters = {name: resolve(one, ASYNCAPI) for name, one in channel.get("parameters", {}).items()}
@@ -63,39 +63,39 @@ def check_message(message, received, what):
     check(payload_of(message), DOCUMENT, received, what)
 
 
-def text_of_request(message, request):
+def encode_request(message, request):
     assert validator(payload_of(message), DOCUMENT).is_valid(request), request
     return json.dumps(request)
 
 
 def test_the_document_is_valid_and_strict():
-    assert asyncapi_faults(ASYNCAPI) == []
-    assert asyncapi_faults(ASYNCAPI | {"channels": {"raw": {"adress": "/ws"}}})
-    assert list(open_objects(ASYNCAPI)) == OPEN_BY_INTENT
+    assert asyncapi_errors(ASYNCAPI) == []
+    assert asyncapi_errors(ASYNCAPI | {"channels": {"raw": {"adress": "/ws"}}})
+    assert list(open_objects(ASYNCAPI)) == INTENTIONALLY_OPEN
 
 
-def test_it_has_every_stream_that_the_exchange_knows():
+def test_the_document_lists_every_stream():
     names = (ROOT / "src/market_data/streams/stream_name.cc").read_text()
-    names = re.sub(r"constexpr std::array k\w*Contract\w* = \{.*?\n\};", "", names, flags=re.DOTALL)  # asyncapi-futures.yaml has those
+    names = re.sub(r"constexpr std::array k\w*Contract\w* = \{.*?\n\};", "", names, flags=re.DOTALL)  # asyncapi-futures.yaml covers these streams
     intervals = re.findall(r'\{"(\d+\w)", ', (ROOT / "src/protocol/candle.cc").read_text())
-    of_symbols = re.findall(r'NamedKind\{"([^"]+)"', names)
-    assert len(intervals) == 16 and len(of_symbols) == 18
-    known = {f"btcusdt@{name}" for name in of_symbols} | {f"btcusdt@kline_{interval}" for interval in intervals}
+    per_symbol = re.findall(r'NamedKind\{"([^"]+)"', names)
+    assert len(intervals) == 16 and len(per_symbol) == 18
+    known = {f"btcusdt@{name}" for name in per_symbol} | {f"btcusdt@kline_{interval}" for interval in intervals}
     known |= set(re.findall(r'"(!\w+@[^"]+)"', names)) | {topic + SYMBOL for topic in re.findall(r'"(/topic/[^"]+)"', names)}
     assert {name for _, _, name in streams()} == known
 
 
 class Market:
-    """Changes the book and the price until the time is up."""
+    """Moves the book and the price on demand, and fails the test after a deadline."""
 
     def __init__(self, maker, taker):
         self.maker = maker
         self.taker = taker
-        self.deadline = time.monotonic() + PATIENCE_S
+        self.deadline = time.monotonic() + TIMEOUT_S
         self.step = 0
 
     def move(self, waiting_for):
-        assert time.monotonic() < self.deadline, f"nothing came of {sorted(waiting_for)}"
+        assert time.monotonic() < self.deadline, f"no message on {sorted(waiting_for)}"
         self.step += 1
         price = 60000 + self.step
         self.maker.signed("POST", "/api/v3/order", **order("SELL", price))
@@ -114,19 +114,19 @@ def receive_all(socket, seconds):
 
 
 def names_of(topics):
-    """Returns only topics, or only streams: a topic is another name for a stream, and a stream has
-    only one name on each connection."""
+    """Returns either the topics or the streams. A topic is an alias for a stream, and a connection
+    can use only one name per stream."""
     return {name: message for channel_id, message, name in streams() if channel_id.endswith("Topic") == topics}
 
 
 @pytest.mark.parametrize("topics", [False, True])
-def test_every_stream_sends_what_it_says(own_exchange, maker, taker, topics):
+def test_every_stream_matches_its_schema(own_exchange, maker, taker, topics):
     messages = names_of(topics)
     waiting = set(messages) - {AUCTION}
     market = Market(maker, taker)
     with connect(f"ws://{own_exchange.address}/stream") as socket:
-        socket.send(text_of_request("streamRequest", {"method": "SUBSCRIBE", "params": sorted(waiting), "id": "all"}))
-        check_message("streamResult", json.loads(socket.recv(timeout=PATIENCE_S)), "SUBSCRIBE")
+        socket.send(encode_request("streamRequest", {"method": "SUBSCRIBE", "params": sorted(waiting), "id": "all"}))
+        check_message("streamResult", json.loads(socket.recv(timeout=TIMEOUT_S)), "SUBSCRIBE")
         while waiting:
             market.move(waiting)
             for received in receive_all(socket, 0.2):
@@ -135,8 +135,8 @@ def test_every_stream_sends_what_it_says(own_exchange, maker, taker, topics):
                 waiting.discard(received["stream"])
 
 
-@pytest.mark.parametrize("channel_id", [one for one in ASYNCAPI["channels"] if one not in NO_STREAMS and "Topic" not in one])
-def test_an_address_carries_its_stream(own_exchange, maker, taker, channel_id):
+@pytest.mark.parametrize("channel_id", [one for one in ASYNCAPI["channels"] if one not in NON_STREAM_CHANNELS and "Topic" not in one])
+def test_a_raw_stream_url_delivers_its_stream(own_exchange, maker, taker, channel_id):
     message, name = next((message, name) for channel, message, name in streams() if channel == channel_id)
     market = Market(maker, taker)
     with connect(f"ws://{own_exchange.address}/ws/{name}") as socket:
@@ -148,15 +148,15 @@ def test_an_address_carries_its_stream(own_exchange, maker, taker, channel_id):
             check_message(message, one, name)
 
 
-def test_an_auction_sends_what_it_says(own_exchange):
+def test_auction_events_match_their_schema(own_exchange):
     admin = Rest(own_exchange.address, own_exchange.keys["admin"])
     states = []
     with connect(f"ws://{own_exchange.address}/ws") as socket:
-        socket.send(text_of_request("streamRequest", {"method": "SUBSCRIBE", "params": [AUCTION], "id": 1}))
-        check_message("streamResult", json.loads(socket.recv(timeout=PATIENCE_S)), "SUBSCRIBE")
+        socket.send(encode_request("streamRequest", {"method": "SUBSCRIBE", "params": [AUCTION], "id": 1}))
+        check_message("streamResult", json.loads(socket.recv(timeout=TIMEOUT_S)), "SUBSCRIBE")
         for status in ("AUCTION", "TRADING"):
             admin.signed("PUT", "/admin/v1/symbol/status", symbol=SYMBOL, status=status)
-            received = json.loads(socket.recv(timeout=PATIENCE_S))
+            received = json.loads(socket.recv(timeout=TIMEOUT_S))
             check_message("auction", received, AUCTION)
             states.append(received["x"])
     assert states == ["STARTED", "DONE"]
@@ -174,39 +174,39 @@ CONTROLS = [
 
 
 @pytest.mark.parametrize("path", ["/ws", "/stream"])
-def test_requests_are_answered_as_it_says(own_exchange, path):
+def test_control_responses_match_their_schemas(own_exchange, path):
     with connect(f"ws://{own_exchange.address}{path}") as socket:
         for message, request in CONTROLS:
-            socket.send(text_of_request("streamRequest", request))
-            answer = json.loads(socket.recv(timeout=PATIENCE_S))
-            check_message(message, answer, str(request))
-            assert answer["id"] == request["id"]
+            socket.send(encode_request("streamRequest", request))
+            response = json.loads(socket.recv(timeout=TIMEOUT_S))
+            check_message(message, response, str(request))
+            assert response["id"] == request["id"]
         for text, code in (("{", 3), ('{"method":"SELL","id":1}', 2)):
             socket.send(text)
-            answer = json.loads(socket.recv(timeout=PATIENCE_S))
-            check_message("streamError", answer, text)
-            assert answer["error"]["code"] == code
+            response = json.loads(socket.recv(timeout=TIMEOUT_S))
+            check_message("streamError", response, text)
+            assert response["error"]["code"] == code
 
 
 class Api:
-    """A connection to the WebSocket API with one account. It separates events from answers."""
+    """One account's connection to the WebSocket API. Separates events from responses."""
 
     def __init__(self, socket, rest):
         self.socket = socket
         self.rest = rest
         self.events = []
         self.number = 0
-        self.signed_methods = {row.name for row in endpoint_table() if row.name and row.signed and not is_of_futures(row.path)}
+        self.signed_methods = {row.name for row in endpoint_table() if row.name and row.signed and not is_futures_path(row.path)}
 
     def signed(self, parameters):
         parameters = {"apiKey": self.rest.key, "timestamp": now_ms()} | parameters
         text = "&".join(f"{name}={text_of(value)}" for name, value in sorted(parameters.items()))
         return parameters | {"signature": self.rest.sign(text)}
 
-    def ask(self, method, **parameters):
+    def request(self, method, **parameters):
         self.number += 1
         request = {"id": self.number, "method": method, "params": self.signed(parameters) if method in self.signed_methods else parameters}
-        self.socket.send(text_of_request("apiRequest", request))
+        self.socket.send(encode_request("apiRequest", request))
         while True:
             received = self.receive()
             if "event" not in received:
@@ -214,22 +214,22 @@ class Api:
                 return received
 
     def receive(self):
-        received = json.loads(self.socket.recv(timeout=PATIENCE_S))
+        received = json.loads(self.socket.recv(timeout=TIMEOUT_S))
         if "event" in received:
             check_message("userEvent", received, str(received))
             self.events.append(received["event"])
         return received
 
     def __call__(self, method, **parameters):
-        answer = self.ask(method, **parameters)
-        check_message("apiAnswer", answer | {"result": None}, method)
-        check(ASYNCAPI["components"]["messages"]["apiAnswer"]["x-results"][method], DOCUMENT, answer["result"], method)
-        return answer["result"]
+        response = self.request(method, **parameters)
+        check_message("apiAnswer", response | {"result": None}, method)
+        check(ASYNCAPI["components"]["messages"]["apiAnswer"]["x-results"][method], DOCUMENT, response["result"], method)
+        return response["result"]
 
-    def refused(self, method, **parameters):
-        answer = self.ask(method, **parameters)
-        check_message("apiError", answer, method)
-        return answer["error"]["code"]
+    def rejected(self, method, **parameters):
+        response = self.request(method, **parameters)
+        check_message("apiError", response, method)
+        return response["error"]["code"]
 
     def event(self, wanted):
         while not any(wanted(event) for event in self.events):
@@ -253,11 +253,11 @@ def market_calls():
 
 
 def call_lists(call):
-    sale = {"symbol": SYMBOL, "side": "SELL", "quantity": "0.01"}
+    sell = {"symbol": SYMBOL, "side": "SELL", "quantity": "0.01"}
     profit = {"aboveType": "LIMIT_MAKER", "abovePrice": "90000"}
     loss = {"belowType": "STOP_LOSS", "belowStopPrice": "30000"}
-    placed = call("orderList.place.oco", **sale, **profit, **loss)
-    call("orderList.place", **sale, price="90000", stopPrice="30000")
+    placed = call("orderList.place.oco", **sell, **profit, **loss)
+    call("orderList.place", **sell, price="90000", stopPrice="30000")
     entry = {"symbol": SYMBOL, "workingType": "LIMIT", "workingSide": "BUY", "workingPrice": "40000", "workingQuantity": "0.01", "workingTimeInForce": "GTC",
              "pendingSide": "SELL", "pendingQuantity": "0.01"}
     call("orderList.place.oto", **entry, pendingType="STOP_LOSS", pendingStopPrice="30000")
@@ -271,7 +271,7 @@ def call_lists(call):
     call("orderList.cancel", symbol=SYMBOL, orderListId=placed["orderListId"])
 
 
-def test_every_method_answers_as_it_says(api, maker, taker):
+def test_every_method_matches_its_schema(api, maker, taker):
     Market(maker, taker).move([])
     called = set()
 
@@ -299,18 +299,18 @@ def test_every_method_answers_as_it_says(api, maker, taker):
         call(method, **parameters)
     message = ASYNCAPI["components"]["messages"]["apiAnswer"]
     assert called == set(message["x-results"])
-    assert called | set(message["x-refused"]) == {row.name for row in endpoint_table() if row.name and not is_of_futures(row.path)}
+    assert called | set(message["x-refused"]) == {row.name for row in endpoint_table() if row.name and not is_futures_path(row.path)}
 
 
-def test_refusals_are_as_it_says(api):
+def test_rejections_match_their_schema(api):
     for method in ASYNCAPI["components"]["messages"]["apiAnswer"]["x-refused"]:
-        assert api.refused(method) < 0
-    assert api.refused("depth", symbol="NOSUCH") == -1121
-    assert api.refused("no.such") == -1020
+        assert api.rejected(method) < 0
+    assert api.rejected("depth", symbol="NOSUCH") == -1121
+    assert api.rejected("no.such") == -1020
     gone = {"cancelReplaceMode": "STOP_ON_FAILURE", "cancelOrderId": 999_999_999}
-    assert api.refused("order.cancelReplace", **order("BUY", 50000), **gone) == -2022
+    assert api.rejected("order.cancelReplace", **order("BUY", 50000), **gone) == -2022
     api.rest = Rest(api.rest.address, {"apiKey": api.rest.key, "apiSecret": "0" * 64})
-    assert api.refused("order.place", **order("BUY", 50000)) == -1022
+    assert api.rejected("order.place", **order("BUY", 50000)) == -1022
 
 
 def deposit(exchange, tmp_path):
@@ -322,9 +322,9 @@ def deposit(exchange, tmp_path):
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_every_event_of_the_user_is_as_it_says(own_exchange, api, taker, tmp_path):
+def test_every_user_event_matches_its_schema(own_exchange, api, taker, tmp_path):
     api("userDataStream.subscribe.signature")
-    assert api.refused("userDataStream.subscribe.signature") == -2035
+    assert api.rejected("userDataStream.subscribe.signature") == -2035
     first = api("order.place", **order("SELL", 70000, "0.01"))
     api("order.amend.keepPriority", symbol=SYMBOL, orderId=first["orderId"], newQty="0.005", newClientOrderId="smaller")
     pegged = api("order.place", **order("SELL", 70000, "0.01", pegPriceType="PRIMARY_PEG"))

@@ -8,7 +8,7 @@ import subprocess
 import time
 
 import pytest
-from documents import ASYNCAPI_FUTURES, ROOT, asyncapi_faults, check, endpoint_table, is_of_futures, open_objects, resolve
+from documents import ASYNCAPI_FUTURES, ROOT, asyncapi_errors, check, endpoint_table, is_futures_path, open_objects, resolve
 from exchange import LOCKSTEP, Exchange
 from futures import Market
 from rest import now_ms, text_of
@@ -17,7 +17,7 @@ from websockets.sync.client import connect
 DOCUMENT = "asyncapi-futures.yaml"
 MESSAGES = ASYNCAPI_FUTURES["components"]["messages"]
 SYMBOL = "BTCUSDT"
-PATIENCE_S = 60
+TIMEOUT_S = 60
 
 
 @pytest.fixture
@@ -28,7 +28,7 @@ def market():
 
 
 def streams():
-    """Returns the message of every market stream in the document, with each value of each parameter."""
+    """Maps every market stream in the document, with each value of each parameter, to its message."""
     messages = {}
     for channel in ASYNCAPI_FUTURES["channels"].values():
         if channel["address"].startswith("/fstream/ws/"):
@@ -43,7 +43,7 @@ def check_message(message, received):
 
 
 def move_to(market, price):
-    """Index and book go there, and so the mark."""
+    """Moves the index and the book to `price`, which also moves the mark price."""
     market.maker.signed("DELETE", "/fapi/v1/allOpenOrders", symbol=SYMBOL)
     market.quote("BUY", price - 10)
     market.quote("SELL", price + 10)
@@ -51,7 +51,7 @@ def move_to(market, price):
 
 
 def buy_with_little_margin(market):
-    """The holding gets a margin call at 59,520, and is liquidated at 59,330."""
+    """The position gets a margin call at 59,520, and is liquidated at 59,330."""
     market.taker.signed("POST", "/fapi/v1/marginType", symbol=SYMBOL, marginType="ISOLATED")
     market.taker.signed("POST", "/fapi/v1/leverage", symbol=SYMBOL, leverage=50)
     market.quote("SELL", 60_000, 0.1)
@@ -59,54 +59,54 @@ def buy_with_little_margin(market):
 
 
 def test_the_document_is_valid_and_strict():
-    assert asyncapi_faults(ASYNCAPI_FUTURES) == []
+    assert asyncapi_errors(ASYNCAPI_FUTURES) == []
     assert list(open_objects(ASYNCAPI_FUTURES)) == []
 
 
-def test_it_has_every_stream_that_only_contracts_have():
+def test_the_document_lists_every_futures_only_stream():
     source = (ROOT / "src/market_data/streams/stream_name.cc").read_text()
     tables = "".join(re.findall(r"constexpr std::array k\w*Contract\w* = \{.*?\n\};", source, flags=re.DOTALL))
     known = {name.replace(".p@", "@") if name.startswith("!") else f"btcusdt@{name}" for name in re.findall(r'NamedKind\{"([^"]+)"', tables)}
     assert len(known) == 15 and known <= set(streams())
 
 
-@pytest.mark.parametrize("left_out", [r"@depth\d*$", "@250ms"])  # two names of one stream
-def test_every_stream_sends_what_it_says(market, left_out):
+@pytest.mark.parametrize("excluded", [r"@depth\d*$", "@250ms"])  # two names for the same stream
+def test_every_stream_matches_its_schema(market, excluded):
     messages = streams()
-    waiting = {name for name in messages if not re.search(left_out, name)}
+    waiting = {name for name in messages if not re.search(excluded, name)}
     with connect(f"ws://{market.exchange.address}/fstream/stream", max_queue=None) as socket:
         socket.send(json.dumps({"method": "SUBSCRIBE", "params": sorted(waiting), "id": 1}))
-        assert json.loads(socket.recv(timeout=PATIENCE_S)) == {"result": None, "id": 1}
+        assert json.loads(socket.recv(timeout=TIMEOUT_S)) == {"result": None, "id": 1}
         buy_with_little_margin(market)
         move_to(market, 59_330)
-        deadline = time.monotonic() + PATIENCE_S
+        deadline = time.monotonic() + TIMEOUT_S
         while waiting:
-            assert time.monotonic() < deadline, f"nothing came of {sorted(waiting)}"
-            received = json.loads(socket.recv(timeout=PATIENCE_S))
+            assert time.monotonic() < deadline, f"no message on {sorted(waiting)}"
+            received = json.loads(socket.recv(timeout=TIMEOUT_S))
             check_message(messages[received["stream"]], received["data"])
             waiting.discard(received["stream"])
 
 
-def test_every_method_answers_as_it_says(market):
-    rows = {row.name: row for row in endpoint_table() if row.name and is_of_futures(row.path)}
+def test_every_method_matches_its_schema(market):
+    rows = {row.name: row for row in endpoint_table() if row.name and is_futures_path(row.path)}
     results = MESSAGES["apiAnswer"]["x-results"]
     called = set()
     with connect(f"ws://{market.exchange.address}/ws-fapi/v1") as socket:
-        def ask(method, **parameters):
+        def request(method, **parameters):
             if method.startswith("userDataStream."):
                 parameters["apiKey"] = market.taker.key
             elif rows[method].signed:
                 parameters |= {"apiKey": market.taker.key, "timestamp": now_ms()}
                 parameters["signature"] = market.taker.sign("&".join(f"{name}={text_of(value)}" for name, value in sorted(parameters.items())))
             socket.send(json.dumps({"id": len(called), "method": method, "params": parameters}))
-            return json.loads(socket.recv(timeout=PATIENCE_S))
+            return json.loads(socket.recv(timeout=TIMEOUT_S))
 
         def call(method, **parameters):
-            answer = ask(method, **parameters)
-            check_message("apiAnswer", answer | {"result": None})
-            check(results[method], DOCUMENT, answer["result"], method)
+            response = request(method, **parameters)
+            check_message("apiAnswer", response | {"result": None})
+            check(results[method], DOCUMENT, response["result"], method)
             called.add(method)
-            return answer["result"]
+            return response["result"]
 
         buy_with_little_margin(market)
         bid = {"symbol": SYMBOL, "side": "BUY", "quantity": "0.01"}
@@ -121,18 +121,18 @@ def test_every_method_answers_as_it_says(market):
         for method in rows:
             if "account." in method or method.startswith("userDataStream."):
                 call(method)
-        check_message("apiError", ask("order.cancel", symbol=SYMBOL, **order))
+        check_message("apiError", request("order.cancel", symbol=SYMBOL, **order))
     assert called == set(results) == set(rows)
 
 
-def test_every_event_of_the_user_is_as_it_says(market):
+def test_every_user_event_matches_its_schema(market):
     taker = market.taker
     listen_key = taker.call("POST", "/fapi/v1/listenKey", {}).json()["listenKey"]
     events = []
     with connect(f"ws://{market.exchange.address}/fstream/private/ws/{listen_key}") as socket:
         def await_event(is_wanted):
             while not any(is_wanted(event) for event in events):
-                events.append(json.loads(socket.recv(timeout=PATIENCE_S)))
+                events.append(json.loads(socket.recv(timeout=TIMEOUT_S)))
                 check_message("userEvent", events[-1])
 
         taker.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=1, type=2)
@@ -151,7 +151,7 @@ def test_every_event_of_the_user_is_as_it_says(market):
         move_to(market, 59_330)
         await_event(lambda event: event["e"] == "ACCOUNT_UPDATE" and event["a"]["m"] == "INSURANCE_CLEAR")
         subprocess.run([LOCKSTEP, "admin", "--keys", str(market.exchange.data / "dev-keys.json"), "key", "revoke", listen_key, "--node", market.exchange.address],
-                       capture_output=True, timeout=PATIENCE_S, check=True)
+                       capture_output=True, timeout=TIMEOUT_S, check=True)
         await_event(lambda event: event["e"] == "listenKeyExpired")
     kinds = [resolve(kind, ASYNCAPI_FUTURES) for kind in ASYNCAPI_FUTURES["components"]["schemas"]["UserEvent"]["oneOf"]]
     assert {event["e"] for event in events} == {kind["properties"]["e"]["const"] for kind in kinds}

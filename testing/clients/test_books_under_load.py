@@ -2,7 +2,7 @@
 trade.
 
 Each client builds its book from the stream. The test requests the REST depth independently. For the
-update id of each REST answer, a client that was ever at that id must have had the same book.
+update id in each REST response, a client that reached that id must have had the same book.
 LOCKSTEP_COMPARISONS sets how many books of each client are compared (default 120).
 """
 
@@ -15,7 +15,7 @@ import signal
 import sys
 
 from binance import DepthCacheManager
-from local_processes import PATIENCE_S
+from local_processes import TIMEOUT_S
 
 SYMBOL = "BTCUSDT"
 COMPARISONS = int(os.environ.get("LOCKSTEP_COMPARISONS", "120"))
@@ -29,17 +29,17 @@ class Books:
     """The books of one client by update id. Compares each with the REST depth as soon as both are
     known."""
 
-    def __init__(self, rest, moved):
+    def __init__(self, rest, changed):
         self.rest = rest
-        self.moved = moved
+        self.changed = changed
         self.seen = {}
         self.compared = 0
 
-    def take(self, update_id, bids, asks):
+    def record(self, update_id, bids, asks):
         self.seen[update_id] = (bids, asks)
         if update_id in self.rest:
             self.compare(update_id)
-        self.moved.set()
+        self.changed.set()
 
     def compare(self, update_id):
         for side, ours, theirs in zip(("bids", "asks"), self.seen[update_id], self.rest[update_id]):
@@ -48,8 +48,8 @@ class Books:
 
     async def reach(self, update_id):
         while max(self.seen, default=0) < update_id:
-            self.moved.clear()
-            await self.moved.wait()
+            self.changed.clear()
+            await self.changed.wait()
 
 
 def levels(rows):
@@ -59,21 +59,21 @@ def levels(rows):
 async def watch_ccxt(client, books):
     while True:
         book = await client.watch_order_book("BTC/USDT")
-        books.take(book["nonce"], levels(book["bids"]), levels(book["asks"]))
+        books.record(book["nonce"], levels(book["bids"]), levels(book["asks"]))
 
 
 async def watch_depth_cache(socket, books):
     while True:
         cache = await socket.recv()
-        books.take(socket._last_update_id, levels(cache.get_bids()), levels(cache.get_asks()))
+        books.record(socket._last_update_id, levels(cache.get_bids()), levels(cache.get_asks()))
 
 
-async def ask_rest(client, rest, watched, moved):
-    """Requests the depth once for each change of either book, when its update id may still be the
-    newest."""
+async def poll_rest(client, rest, watched, changed):
+    """Requests the depth once for each change to either book, while that update id may still be the
+    latest."""
     while True:
-        await moved.wait()
-        moved.clear()
+        await changed.wait()
+        changed.clear()
         depth = await client.get_order_book(symbol=SYMBOL, limit=LEVELS)
         update_id = depth["lastUpdateId"]
         if update_id not in rest:
@@ -85,7 +85,7 @@ async def ask_rest(client, rest, watched, moved):
 
 @contextlib.asynccontextmanager
 async def trading(exchange):
-    """Runs the traders. Whatever the test finds, they are gone before the next one."""
+    """Runs the traders, and stops them before the next test even if this test fails."""
     traders = await asyncio.create_subprocess_exec(sys.executable, str(TRADERS), exchange.address, str(exchange.data / "dev-keys.json"), stdout=asyncio.subprocess.PIPE)
     try:
         yield traders
@@ -95,31 +95,31 @@ async def trading(exchange):
             await traders.wait()
 
 
-async def test_the_books_of_both_clients_equal_rest_depth(exchange, record_property):
-    rest, moved = {}, asyncio.Event()
-    ccxt_books, cache_books = Books(rest, moved), Books(rest, moved)
+async def test_both_clients_books_equal_the_rest_depth(exchange, record_property):
+    rest, changed = {}, asyncio.Event()
+    ccxt_books, cache_books = Books(rest, changed), Books(rest, changed)
     ccxt_client = exchange.ccxt("taker")
     client = await exchange.async_python_binance("maker")
     tasks = []
-    # The cache reads the book, connects, and then needs every change since. If one is missing, it reads
-    # the book again and applies the older change to it. So nobody trades until it is connected.
+    # The cache fetches the book, connects, and then needs every update since the fetch. After a gap, it
+    # refetches the book and applies the older update to it. So trading starts only once it is connected.
     async with DepthCacheManager(client, SYMBOL, limit=1000, ws_interval=100) as socket, trading(exchange) as traders:
         try:
             watching = [watch_ccxt(ccxt_client, ccxt_books), watch_depth_cache(socket, cache_books)]
-            ended = asyncio.create_task(traders.wait())
-            tasks = [asyncio.create_task(task) for task in (*watching, ask_rest(client, rest, (ccxt_books, cache_books), moved))]
-            async with asyncio.timeout(PATIENCE_S + COMPARISONS):
+            exited = asyncio.create_task(traders.wait())
+            tasks = [asyncio.create_task(task) for task in (*watching, poll_rest(client, rest, (ccxt_books, cache_books), changed))]
+            async with asyncio.timeout(TIMEOUT_S + COMPARISONS):
                 while min(ccxt_books.compared, cache_books.compared) < COMPARISONS:
-                    done, _ = await asyncio.wait([*tasks, ended], timeout=0.2, return_when=asyncio.FIRST_COMPLETED)
+                    done, _ = await asyncio.wait([*tasks, exited], timeout=0.2, return_when=asyncio.FIRST_COMPLETED)
                     assert not done, [task.exception() or task.result() for task in done]
             traders.send_signal(signal.SIGTERM)
             output, _ = await traders.communicate()
-            assert await ended == 0
+            assert await exited == 0
             tasks.pop().cancel()
             # After the load, compare the complete books once more.
             depth = await client.get_order_book(symbol=SYMBOL, limit=ALL_LEVELS)
             for books in (ccxt_books, cache_books):
-                await asyncio.wait_for(books.reach(depth["lastUpdateId"]), PATIENCE_S)
+                await asyncio.wait_for(books.reach(depth["lastUpdateId"]), TIMEOUT_S)
                 assert books.seen[depth["lastUpdateId"]] == (levels(depth["bids"]), levels(depth["asks"]))
         finally:
             for task in tasks:

@@ -32,7 +32,7 @@ async def test_loads_markets_with_default_options(maker):
     assert market["limits"]["amount"]["max"] == market["limits"]["price"]["max"] == 9e9
 
 
-async def test_reads_its_fees(maker):
+async def test_fetches_trading_fees(maker):
     fees = await maker.fetch_trading_fees()
     assert {symbol: (fee["maker"], fee["taker"]) for symbol, fee in fees.items()} == {"BTC/USDT": (0.001, 0.001), "ETH/USDT": (0.001, 0.001)}
 
@@ -63,7 +63,7 @@ async def test_two_users_trade(maker, taker):
     assert hit["id"] in [order["id"] for order in closed]
 
 
-async def test_post_only_and_the_errors_that_ccxt_maps(maker, taker):
+async def test_post_only_orders_and_error_mapping(maker, taker):
     ask = await maker.create_order(SYMBOL, "limit", "sell", 0.1, 61000, {"postOnly": True})
     with pytest.raises(ccxt.OrderImmediatelyFillable):
         await taker.create_order(SYMBOL, "limit", "buy", 0.1, 61000, {"postOnly": True})
@@ -75,11 +75,11 @@ async def test_post_only_and_the_errors_that_ccxt_maps(maker, taker):
         await taker.fetch_order("999999999", SYMBOL)
     with pytest.raises(ccxt.BadSymbol):
         await taker.public_get_depth({"symbol": "NOSUCH"})
-    wrong = taker.secret
+    secret = taker.secret
     taker.secret = "not the secret"
     with pytest.raises(ccxt.AuthenticationError):
         await taker.fetch_balance()
-    taker.secret = wrong
+    taker.secret = secret
     await maker.cancel_all_orders(SYMBOL)
     assert ask["id"] not in [order["id"] for order in await maker.fetch_open_orders(SYMBOL)]
 
@@ -102,7 +102,7 @@ async def test_reads_market_data(maker, taker):
     await maker.cancel_all_orders(SYMBOL)
 
 
-async def test_watches(maker, taker):
+async def test_watch_methods(maker, taker):
     ask = await maker.create_order(SYMBOL, "limit", "sell", 1, 62000)
     watches = {
         "trades": asyncio.create_task(taker.watch_trades(SYMBOL)),

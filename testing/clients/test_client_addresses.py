@@ -1,5 +1,5 @@
-"""The client's address behind HAProxy and an edge: keys with address lists, limits and bans apply
-to the client itself, and no client can claim another address."""
+"""Client addresses behind HAProxy and an edge: API key address lists, rate limits and bans apply to
+the real client, and no client can spoof another address."""
 
 import json
 import subprocess
@@ -31,11 +31,11 @@ def service():
         process = subprocess.Popen([LOCKSTEP, "auth", "--data", f"{data}/auth", "serve", "--listen", address, "--feed-secret", f"{data}/secret"],
                                    stdout=subprocess.DEVNULL)
         try:
-            wait_until(lambda: answers(f"http://{address}/healthz"))
+            wait_until(lambda: responds(f"http://{address}/healthz"))
             auth("user", "create", "olga", input="a long enough password\n")
-            made = dict(line.split("=", 1) for line in auth("key", "create", "olga", "--permissions", "READ,TRADE", "--address", HOME).split())
+            created = dict(line.split("=", 1) for line in auth("key", "create", "olga", "--permissions", "READ,TRADE", "--address", HOME).split())
             yield {"settings": f'[auth]\nservice = "{address}"\nsecret = "{data}/secret"\n',
-                   "keys": {"apiKey": made["LOCKSTEP_API_KEY"], "apiSecret": made["LOCKSTEP_API_SECRET"]}}
+                   "keys": {"apiKey": created["LOCKSTEP_API_KEY"], "apiSecret": created["LOCKSTEP_API_SECRET"]}}
         finally:
             process.kill()
             process.wait()
@@ -46,14 +46,14 @@ def clusters(service):
     running = Clusters(nodes=1, sections=LIMITS + service["settings"], proxies=PROXY)
     try:
         home = Rest(running.edge, service["keys"], HOME)
-        # keys arrive through the feed, and the market opens their accounts
+        # Keys arrive through the key feed, and the exchange then creates their accounts.
         wait_until(lambda: account(home).status_code == 200)
         yield running
     finally:
         running.stop()
 
 
-def answers(url):
+def responds(url):
     try:
         return requests.get(url, timeout=1).status_code == 200
     except requests.RequestException:
@@ -65,46 +65,46 @@ def account(client, **headers):
     return client.call("GET", "/api/v3/account", {"timestamp": now_ms()}, signed=True)
 
 
-def test_a_key_bound_to_an_address_works_there_alone(clusters, service):
+def test_an_ip_restricted_key_works_only_from_its_address(clusters, service):
     for address in (clusters.edge, clusters.address("A"), clusters.address("B")):
         assert account(Rest(address, service["keys"], HOME)).status_code == 200
-        refused = account(Rest(address, service["keys"], ELSEWHERE))
-        assert (refused.status_code, refused.json()["code"]) == (401, -2015), refused.text
+        rejected = account(Rest(address, service["keys"], ELSEWHERE))
+        assert (rejected.status_code, rejected.json()["code"]) == (401, -2015), rejected.text
 
 
-def test_nobody_can_claim_to_be_at_home(clusters, service):
+def test_a_client_cannot_spoof_an_allowed_address(clusters, service):
     for address in (clusters.edge, clusters.address("A")):
         for claim in (HOME, f"{HOME}, {PROXY}"):
             claimed = account(Rest(address, service["keys"], ELSEWHERE), **{"X-Forwarded-For": claim})
             assert claimed.status_code == 401, (address, claim, claimed.text)
-        # A false claim about the own address has no effect either.
+        # A spoofed header from the allowed address is ignored too.
         assert account(Rest(address, service["keys"], HOME), **{"X-Forwarded-For": ELSEWHERE}).status_code == 200
 
 
-async def test_a_websocket_of_the_edge_is_its_clients(clusters, service):
+async def test_an_edge_websocket_keeps_the_clients_address(clusters, service):
     client = Rest(clusters.edge, service["keys"])
     for source, status in ((HOME, 200), (ELSEWHERE, 401)):
         async with websockets.connect(f"ws://{clusters.edge}/ws-api/v3", local_addr=(source, 0)) as socket:
             parameters = {"apiKey": client.key, "timestamp": now_ms()}
             parameters["signature"] = client.sign("&".join(f"{name}={value}" for name, value in parameters.items()))
             await socket.send(json.dumps({"id": 1, "method": "account.status", "params": parameters}))
-            answer = json.loads(await socket.recv())
-            assert answer["status"] == status, answer
+            response = json.loads(await socket.recv())
+            assert response["status"] == status, response
 
 
-def test_a_ban_meets_the_client_and_not_the_edge(clusters, service):
+def test_a_ban_applies_to_the_client_and_not_to_the_edge(clusters, service):
     greedy, modest = (Rest(clusters.edge, service["keys"], source) for source in (GREEDY, HOME))
 
-    def ask(client):
+    def fetch_depth(client):
         return client.call("GET", "/api/v3/depth", {"symbol": "BTCUSDT", "limit": 5000})
 
     seen = []
     while 418 not in seen:
-        seen.append(ask(greedy).status_code)
+        seen.append(fetch_depth(greedy).status_code)
         assert len(seen) < 100, seen
     assert seen[0] == 200 and 429 in seen
-    assert int(ask(greedy).headers["Retry-After"]) > 60
-    assert ask(modest).status_code == 200
+    assert int(fetch_depth(greedy).headers["Retry-After"]) > 60
+    assert fetch_depth(modest).status_code == 200
     # The ban applies at the node too, because the address is the same.
-    assert ask(Rest(clusters.address("A"), service["keys"], GREEDY)).status_code == 418
-    assert ask(Rest(clusters.address("A"), service["keys"])).status_code == 200
+    assert fetch_depth(Rest(clusters.address("A"), service["keys"], GREEDY)).status_code == 418
+    assert fetch_depth(Rest(clusters.address("A"), service["keys"])).status_code == 200

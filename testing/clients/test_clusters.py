@@ -1,5 +1,5 @@
-"""Clients that know a single address of two clusters: every node redirects them, and an edge needs
-no redirects."""
+"""Clients that know only one address of a two-cluster deployment: any node redirects them, and an
+edge serves them without redirects."""
 
 import asyncio
 import json
@@ -29,12 +29,12 @@ def clusters():
     running.stop()
 
 
-def test_the_coordinator_answers_as_its_document_says(clusters):
+def test_coordinator_responses_match_their_schemas(clusters):
     validate(OPENAPI_COORDINATOR, base_uri=(ROOT / "docs/openapi-coordinator.yaml").as_uri())
     for path in ("map", "nodes", "exchangeInfo", "moves"):
-        answer = requests.get(f"http://{clusters.coordinator}/coordinator/v1/{path}", timeout=5)
+        response = requests.get(f"http://{clusters.coordinator}/coordinator/v1/{path}", timeout=5)
         documented = OPENAPI_COORDINATOR["paths"][f"/coordinator/v1/{path}"]["get"]["responses"]["200"]
-        check(documented["content"]["application/json"]["schema"], "openapi-coordinator.yaml", answer.json(), path)
+        check(documented["content"]["application/json"]["schema"], "openapi-coordinator.yaml", response.json(), path)
     known = requests.get(f"http://{clusters.coordinator}/coordinator/v1/map", timeout=5)
     again = requests.get(known.url, headers={"If-None-Match": known.headers["ETag"]}, timeout=5)
     assert (again.status_code, again.text) == (304, "")
@@ -44,30 +44,30 @@ def rest(clusters, address, account="maker"):
     return Rest(address, clusters.keys[account])
 
 
-def test_curl_follows_to_the_owner(clusters):
+def test_curl_follows_the_redirect_to_the_owner(clusters):
     client = rest(clusters, clusters.address("A"))
     command = ["curl", "-sS", "-L", "-H", f"X-MBX-APIKEY: {client.key}", "--data", client.signed_text(**order("ETHUSDT")), f"http://{client.address}/api/v3/order"]
-    answer = json.loads(subprocess.run(command, check=True, capture_output=True, text=True).stdout)
-    assert (answer["symbol"], answer["status"]) == ("ETHUSDT", "NEW")
-    # The same bytes are the same order.
-    assert json.loads(subprocess.run(command, check=True, capture_output=True, text=True).stdout) == answer
+    response = json.loads(subprocess.run(command, check=True, capture_output=True, text=True).stdout)
+    assert (response["symbol"], response["status"]) == ("ETHUSDT", "NEW")
+    # Resending the same bytes returns the same order.
+    assert json.loads(subprocess.run(command, check=True, capture_output=True, text=True).stdout) == response
 
 
-def test_requests_follows_and_sees_where_to(clusters):
+def test_requests_follows_a_redirect_that_names_the_owner(clusters):
     client = rest(clusters, clusters.address("B"))
     request = {"url": f"http://{client.address}/api/v3/order", "data": client.signed_text(**order("BTCUSDT")), "headers": {"X-MBX-APIKEY": client.key}, "timeout": 10}
     redirect = requests.post(**request, allow_redirects=False)
     assert redirect.status_code == 307
     assert redirect.headers["Location"] == f"http://{clusters.address('A')}/api/v3/order"
-    told = redirect.json()
-    assert told["cluster"] == "A"
-    assert [node["rest"] for node in told["nodes"]] == [f"http://{clusters.address('A')}"]
-    assert told["epoch"] == requests.get(f"http://{clusters.coordinator}/coordinator/v1/map", timeout=5).json()["epoch"]
-    answer = requests.post(**request)
-    assert (answer.status_code, answer.json()["status"], len(answer.history)) == (200, "NEW", 1)
+    body = redirect.json()
+    assert body["cluster"] == "A"
+    assert [node["rest"] for node in body["nodes"]] == [f"http://{clusters.address('A')}"]
+    assert body["epoch"] == requests.get(f"http://{clusters.coordinator}/coordinator/v1/map", timeout=5).json()["epoch"]
+    response = requests.post(**request)
+    assert (response.status_code, response.json()["status"], len(response.history)) == (200, "NEW", 1)
 
 
-async def test_ccxt_trades_elsewhere_through_the_wrong_cluster(clusters):
+async def test_ccxt_trades_through_a_cluster_that_does_not_own_the_symbol(clusters):
     client = ccxt_at(clusters.address("A"), clusters.keys["maker"])
     try:
         placed = await client.create_order("ETH/USDT", "limit", "sell", 0.5, 3500)
@@ -91,7 +91,7 @@ def test_operators_reach_the_owner_through_the_coordinator(clusters):
         clusters.admin("symbol", "status", "ETHUSDT", "TRADING")
 
 
-def test_a_market_is_listed_and_placed_in_one_act(clusters):
+def test_one_admin_action_lists_and_places_a_symbol(clusters):
     # Assets belong to a single cluster.
     subprocess.run([LOCKSTEP, "admin", "--http", clusters.address("B"), "--keys", str(clusters.data / "keys/dev-keys.json"), "asset", "create", "XRP", "--scale", "8"], check=True, capture_output=True)
     clusters.admin("symbol", "create", "XRPUSDT", "--base", "XRP", "--quote", "USDT", "--price-scale", "4", "--quantity-scale", "1", "--id", "3", "--cluster", "B")
@@ -106,7 +106,7 @@ def test_a_market_is_listed_and_placed_in_one_act(clusters):
     wait_until(lambda: requests.get(f"http://{clusters.address('B')}/api/v3/depth?symbol=XRPUSDT", timeout=5).status_code == 400)
 
 
-def test_account_wide_questions_at_the_edge_are_answered_for_all(clusters):
+def test_the_edge_merges_account_wide_queries_across_clusters(clusters):
     edge = rest(clusters, clusters.edge, "taker")
     for symbol in PRICES:
         assert place(edge, symbol).status_code == 200
@@ -123,7 +123,7 @@ def test_account_wide_questions_at_the_edge_are_answered_for_all(clusters):
         assert sorted(one["symbol"] for one in prices) == sorted(PRICES)
 
 
-def test_the_edge_finds_a_list_of_orders_wherever_it_is(clusters):
+def test_the_edge_finds_an_order_list_on_any_cluster(clusters):
     edge = rest(clusters, clusters.edge, "taker")
     entry = {"workingType": "LIMIT", "workingSide": "BUY", "workingPrice": "1000", "workingQuantity": "0.01", "workingTimeInForce": "GTC",
              "pendingType": "LIMIT", "pendingSide": "SELL", "pendingPrice": "2000", "pendingQuantity": "0.01", "pendingTimeInForce": "GTC"}
@@ -137,7 +137,7 @@ def test_the_edge_finds_a_list_of_orders_wherever_it_is(clusters):
     assert edge.signed("GET", "/api/v3/openOrderList") == []
 
 
-async def test_the_users_own_events_of_both_come_on_one_socket(clusters):
+async def test_user_events_from_both_clusters_arrive_on_one_socket(clusters):
     AsyncClient.API_URL = f"http://{clusters.edge}/api"
     AsyncClient.WS_API_URL = f"ws://{clusters.edge}/ws-api/v3"
     keys = clusters.keys["maker"]
@@ -156,22 +156,22 @@ async def test_the_users_own_events_of_both_come_on_one_socket(clusters):
         await client.close_connection()
 
 
-def test_without_the_coordinator_everything_goes_on(clusters):
+def test_trading_continues_without_the_coordinator(clusters):
     clusters.kill("coordinator")
     try:
-        # A node that starts now uses the map that it has saved.
+        # A node that starts now uses its saved map.
         clusters.kill("A0")
         clusters.start(("A", 0))
         clusters.await_leader("A")
         for address in (clusters.address("A"), clusters.address("B"), clusters.edge):
             for symbol in PRICES:
-                answer = place(rest(clusters, address), symbol)
-                assert answer.status_code == 200, (address, symbol, answer.text)
+                response = place(rest(clusters, address), symbol)
+                assert response.status_code == 200, (address, symbol, response.text)
     finally:
         clusters.start_coordinator()
 
 
-def test_one_cluster_stopped_leaves_the_other_alone(clusters):
+def test_a_stopped_cluster_does_not_affect_the_other(clusters):
     edge = rest(clusters, clusters.edge)
 
     def timed(symbol):
@@ -180,12 +180,12 @@ def test_one_cluster_stopped_leaves_the_other_alone(clusters):
 
     clusters.kill("B0")
     try:
-        answer, seconds = timed("ETHUSDT")
-        assert answer.status_code == 503 and "Cluster B" in answer.json()["msg"], answer.text
+        response, seconds = timed("ETHUSDT")
+        assert response.status_code == 503 and "Cluster B" in response.json()["msg"], response.text
         assert seconds < 5  # clients give up after 10 s
         for _ in range(20):
-            answer, seconds = timed("BTCUSDT")
-            assert answer.status_code == 200 and seconds < 1, (answer.text, seconds)
+            response, seconds = timed("BTCUSDT")
+            assert response.status_code == 200 and seconds < 1, (response.text, seconds)
         account = edge.call("GET", "/api/v3/account", {"timestamp": now_ms()}, signed=True)
         assert (account.status_code, account.headers["X-Lockstep-Missing"]) == (200, "B")
     finally:

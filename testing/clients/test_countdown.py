@@ -1,4 +1,4 @@
-"""A client that has set a countdown falls silent: its orders end, also after the death of a leader and on several clusters."""
+"""A client sets a countdown and goes silent. Its orders are canceled, even after a failover and across several clusters."""
 
 import json
 import time
@@ -41,29 +41,29 @@ def clusters():
     running.stop()
 
 
-def test_a_countdown_outlives_the_leader(cluster):
+def test_a_countdown_survives_a_failover(cluster):
     silent, alive = (Rest(cluster.address, cluster.keys[name]) for name in ("maker", "taker"))
-    # A new cluster has its newest rules soon after its market.
+    # A new cluster activates the latest rules shortly after it creates its market.
     wait_until(lambda: silent.call("POST", COUNTDOWN, {"timestamp": now_ms(), "countdownTime": 0}, signed=True).status_code == 200)
     for client in (silent, alive):
         client.signed("POST", "/api/v3/order", symbol="BTCUSDT", **ORDER)
-    began = time.monotonic()
-    for client in (silent, alive):  # the election must be over within this time
+    started = time.monotonic()
+    for client in (silent, alive):  # the election must finish within the countdown
         assert client.signed("POST", COUNTDOWN, countdownTime=10000) == {"countdownTime": "10000"}
     cluster.kill(cluster.await_leader())
     cluster.await_leader()
 
-    def is_over():
+    def has_expired():
         alive.signed("POST", COUNTDOWN, countdownTime=60000)
         return not open_orders(silent, ["BTCUSDT"])
 
-    wait_until(is_over)
-    assert time.monotonic() - began > 9.5
+    wait_until(has_expired)
+    assert time.monotonic() - started > 9.5
     assert silent.signed("GET", "/api/v3/allOrders", symbol="BTCUSDT")[-1]["status"] == "CANCELED"
     assert open_orders(alive, ["BTCUSDT"]) == 1
 
 
-async def test_a_countdown_holds_on_all_clusters(clusters):
+async def test_a_countdown_applies_to_all_clusters(clusters):
     client = Rest(clusters.edge, clusters.keys["maker"])
 
     def place():
@@ -73,20 +73,20 @@ async def test_a_countdown_holds_on_all_clusters(clusters):
     place()
     client.signed("POST", COUNTDOWN, countdownTime=60000)
     assert open_orders(client) == 2
-    began = time.monotonic()
+    started = time.monotonic()
     assert client.signed("POST", COUNTDOWN, countdownTime=1000) == {"countdownTime": "1000"}
     wait_until(lambda: open_orders(client) < 2)
-    assert time.monotonic() - began > 0.9
+    assert time.monotonic() - started > 0.9
     wait_until(lambda: not open_orders(client))
 
     place()
     assert (await over_websocket(client))["result"] == {"countdownTime": "1000"}
     wait_until(lambda: not open_orders(client))
 
-    # A cluster that does not answer is not left out in silence.
+    # An unreachable cluster causes an error instead of being silently skipped.
     clusters.processes["B0"].kill()
     clusters.processes["B0"].wait()
-    answer = client.call("POST", COUNTDOWN, {"timestamp": now_ms(), "countdownTime": 1000}, signed=True)
-    assert answer.status_code >= 500, answer.text
-    for _ in range(2):  # the edge finds out, and then knows it
+    response = client.call("POST", COUNTDOWN, {"timestamp": now_ms(), "countdownTime": 1000}, signed=True)
+    assert response.status_code >= 500, response.text
+    for _ in range(2):  # the edge first discovers the failure, then already knows about it
         assert (await over_websocket(client))["status"] >= 500

@@ -1,5 +1,5 @@
 """Clients disconnect in the middle of requests, streams and sessions. Operators must still get
-answers, and the process must end quickly and without errors."""
+responses, and the process must exit quickly and cleanly."""
 
 import asyncio
 import json
@@ -19,14 +19,14 @@ RESTING = {"symbol": "ETHUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "
 
 @pytest.fixture
 def exchange():
-    """One for each test, because the test checks how it ends."""
+    """A new exchange for each test, because each test checks the shutdown."""
     running = Exchange("--auth")
     yield running
-    assert running.stop() == 0, "something was still waited for"
+    assert running.stop() == 0, "the exchange did not shut down cleanly"
 
 
 def operate(exchange):
-    """Runs an operator's usual commands; each must get an answer."""
+    """Runs an operator's usual commands; each must succeed."""
     for arguments in (["deposit", "2", "USDT", "5", "--source", "5", "--number", "1"], ["halt", "--symbol", "BTCUSDT"], ["resume", "--symbol", "BTCUSDT"],
                       ["symbol", "filters", "ETHUSDT", "--tick-size", "0.01"], ["asset", "list"], ["account", "show", "2"]):
         done = subprocess.run([LOCKSTEP, "admin", "--http", exchange.address, "--keys", str(exchange.data / "dev-keys.json"), *arguments],
@@ -47,13 +47,13 @@ async def watch_and_leave(exchange, account):
     await client.close()
 
 
-async def test_two_customers_had_user_data_streams(exchange):
+async def test_two_clients_close_their_user_data_streams(exchange):
     await watch_and_leave(exchange, "maker")
     await watch_and_leave(exchange, "taker")
     operate(exchange)
 
 
-async def test_an_operator_is_answered_while_customers_have_user_data_streams(exchange):
+async def test_admin_commands_work_while_user_data_streams_are_open(exchange):
     clients = [exchange.ccxt(account) for account in ("maker", "taker", "maker", "taker")]
     watching = [asyncio.create_task(client.watch_balance()) for client in clients]
     await asyncio.wait(watching, timeout=5)
@@ -62,13 +62,13 @@ async def test_an_operator_is_answered_while_customers_have_user_data_streams(ex
         await client.close()
 
 
-def vanish(connection):
+def reset(connection):
     """Resets the connection, as when a process is killed or a page is closed."""
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
     connection.close()
 
 
-def test_http_requests_whose_clients_have_gone(exchange):
+def test_abandoned_http_requests(exchange):
     host, port = exchange.address.split(":")
     maker, admin = Curl(exchange.address, exchange.keys["maker"]), Curl(exchange.address, exchange.keys["admin"])
     login = json.dumps({"name": "nobody", "password": "correct horse battery"})
@@ -80,7 +80,7 @@ def test_http_requests_whose_clients_have_gone(exchange):
         ("POST", "/auth/v1/login", lambda: login, ""),
         ("POST", "/auth/v1/user", lambda: login, ""),
     ]
-    for leave in (vanish, socket.socket.close):
+    for leave in (reset, socket.socket.close):
         for method, path, text_of, key in requests * 3:
             text = text_of()
             target, body = (path, text) if method == "POST" else (f"{path}?{text}", "")
@@ -90,7 +90,7 @@ def test_http_requests_whose_clients_have_gone(exchange):
     operate(exchange)
 
 
-async def test_websockets_whose_clients_have_gone(exchange):
+async def test_abandoned_websockets(exchange):
     maker = Curl(exchange.address, exchange.keys["maker"])
     names = ["btcusdt@ticker", "btcusdt@depth", "ethusdt@bookTicker", "!miniTicker@arr"]
     for round in range(3):
@@ -123,5 +123,5 @@ def test_binary_sessions_whose_clients_were_killed(exchange):
     host, port = exchange.binary_address.split(":")
     half = socket.create_connection((host, int(port)))  # never logs on
     wait_until(lambda: half.recv(1))
-    vanish(half)
+    reset(half)
     operate(exchange)

@@ -38,11 +38,11 @@ async def watch(clusters, trades, stop):
         await client.close_connection()
 
 
-async def watch_by_ccxt(client, symbol, trades, stop):
-    """The same with ccxt, which subscribes to each market separately."""
+async def watch_with_ccxt(client, symbol, trades, stop):
+    """Collects trade ids with ccxt, which subscribes to each market separately."""
     waiting = asyncio.ensure_future(client.watch_trades(symbol))
     while not stop.is_set():
-        # The call goes on: the first one also connects, which may take long on a busy machine.
+        # Keep the call pending across timeouts: the first call also connects, which can be slow on a busy machine.
         done, _ = await asyncio.wait([waiting], timeout=0.5)
         if done:
             trades.extend(int(trade["id"]) for trade in waiting.result())
@@ -50,7 +50,7 @@ async def watch_by_ccxt(client, symbol, trades, stop):
     waiting.cancel()
 
 
-async def order_by_python_binance(clusters, names, stop):
+async def order_with_python_binance(clusters, names, stop):
     client = await python_binance_at(clusters.edge, clusters.keys["maker"])
     try:
         await rest_orders(client, names, stop)
@@ -58,7 +58,7 @@ async def order_by_python_binance(clusters, names, stop):
         await client.close_connection()
 
 
-async def test_orders_and_streams_of_both_through_the_death_of_leaders(clusters):
+async def test_orders_and_streams_on_both_clusters_survive_leader_kills(clusters):
     traders = {(symbol, side): Trader(clusters, account, side, price, symbol, clusters.edge)
                for symbol, price in PRICES.items() for account, side in (("maker", "sell"), ("taker", "buy"))}
     trades = {name: [] for name in STREAMS.values()}
@@ -66,13 +66,13 @@ async def test_orders_and_streams_of_both_through_the_death_of_leaders(clusters)
     watcher = ccxt_at(clusters.edge, clusters.keys["taker"])
     seen_by_ccxt = {symbol: [] for symbol in STREAMS}
     names = []
-    watching = asyncio.gather(watch(clusters, trades, stop), *(watch_by_ccxt(watcher, symbol, seen_by_ccxt[symbol], stop) for symbol in STREAMS))
-    running = asyncio.gather(order_by_python_binance(clusters, names, stop), *(trader.run(stop) for trader in traders.values()))
+    watching = asyncio.gather(watch(clusters, trades, stop), *(watch_with_ccxt(watcher, symbol, seen_by_ccxt[symbol], stop) for symbol in STREAMS))
+    running = asyncio.gather(order_with_python_binance(clusters, names, stop), *(trader.run(stop) for trader in traders.values()))
 
     async def orders(more):
-        wanted = {trader: len(trader.told) + more for trader in traders.values()}
+        wanted = {trader: len(trader.acknowledged) + more for trader in traders.values()}
         deadline = time.monotonic() + 60
-        while any(len(trader.told) < count for trader, count in wanted.items()):
+        while any(len(trader.acknowledged) < count for trader, count in wanted.items()):
             assert not running.done() and not watching.done() and time.monotonic() < deadline, clusters.tail()
             await asyncio.sleep(0.01)
 
@@ -99,7 +99,7 @@ async def test_orders_and_streams_of_both_through_the_death_of_leaders(clusters)
                 assert seen == list(range(seen[0], seen[0] + len(seen))), (stream, seen)
                 assert len(seen) > ORDERS_BETWEEN_KILLS
         assert len(names) > ORDERS_BETWEEN_KILLS
-        print({who: (len(trader.told), round(trader.longest, 3), trader.errors) for who, trader in traders.items()})
+        print({who: (len(trader.acknowledged), round(trader.longest, 3), trader.errors) for who, trader in traders.items()})
         assert max(trader.longest for trader in traders.values()) < LONGEST_PAUSE_S
     finally:
         stop.set()
@@ -108,9 +108,9 @@ async def test_orders_and_streams_of_both_through_the_death_of_leaders(clusters)
         await asyncio.gather(running, watching, watcher.close(), *(trader.client.close() for trader in traders.values()), return_exceptions=True)
 
 
-async def test_a_follower_of_the_wrong_cluster_is_enough(clusters):
-    """Follows redirects: to the other cluster, and there to its leader."""
-    await asyncio.to_thread(clusters.await_nodes)  # the test before has started two of them again
+async def test_a_follower_in_the_wrong_cluster_redirects_to_the_right_leader(clusters):
+    """The client follows two redirects: to the other cluster, and then to that cluster's leader."""
+    await asyncio.to_thread(clusters.await_nodes)  # the previous test restarted two nodes
     for symbol, elsewhere in (("ETHUSDT", "A"), ("BTCUSDT", "B")):
         leader = await asyncio.to_thread(clusters.await_leader, elsewhere)
         follower = clusters.address(elsewhere, (leader + 1) % clusters.nodes)
@@ -118,14 +118,14 @@ async def test_a_follower_of_the_wrong_cluster_is_enough(clusters):
         order = {"symbol": symbol, "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.1", "price": "1000"}
         request = {"url": f"http://{follower}/api/v3/order", "data": client.signed_text(**order), "headers": {"X-MBX-APIKEY": client.key}, "timeout": 10}
         assert requests.post(**request, allow_redirects=False).status_code == 307
-        answer = requests.post(**request)
-        assert (answer.status_code, answer.json()["symbol"], answer.json()["status"]) == (200, symbol, "NEW")
-        # The same bytes from another client are the same order.
+        response = requests.post(**request)
+        assert (response.status_code, response.json()["symbol"], response.json()["status"]) == (200, symbol, "NEW")
+        # The same bytes from another client return the same order.
         command = ["curl", "-sS", "-L", "-H", f"X-MBX-APIKEY: {client.key}", "--data", request["data"], request["url"]]
         same = {"code": -1001}
         while same.get("code") == -1001:  # "Send the same request again."
             same = json.loads(subprocess.run(command, check=True, capture_output=True, text=True).stdout)
-        assert same == answer.json()
+        assert same == response.json()
         trader = ccxt_at(follower, clusters.keys["maker"])
         try:
             placed = await trader.create_order(symbol.replace("USDT", "/USDT"), "limit", "buy", 0.1, 1000)

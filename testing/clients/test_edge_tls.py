@@ -1,5 +1,5 @@
-"""An edge in front of clusters whose nodes use TLS. It works with the right certificates, and sends
-nothing to nodes with other ones."""
+"""An edge in front of clusters whose nodes use TLS. The edge works with trusted certificates, and
+sends nothing to nodes with untrusted ones."""
 
 import asyncio
 
@@ -16,18 +16,18 @@ SYMBOLS = {"BTCUSDT": "60000", "ETHUSDT": "3000"}
 
 @pytest.fixture(scope="module")
 def certificates(tmp_path_factory):
-    """A certificate for the nodes, and one that they do not trust."""
-    made = {name: str(tmp_path_factory.mktemp(name)) for name in ("nodes", "stranger")}
-    for name, directory in made.items():
+    """A certificate for the nodes, and an unrelated one."""
+    directories = {name: str(tmp_path_factory.mktemp(name)) for name in ("nodes", "stranger")}
+    for name, directory in directories.items():
         write_certificate(directory, name)
-    return made
+    return directories
 
 
-async def test_an_edge_before_nodes_in_tls(certificates):
+async def test_an_edge_in_front_of_tls_nodes(certificates):
     clusters = await asyncio.to_thread(Clusters, nodes=1, certificate=certificates["nodes"])
     try:
-        told = requests.get(f"http://{clusters.coordinator}/coordinator/v1/nodes", timeout=5).json()["nodes"]
-        assert [node["role"] for node in told] == ["LEADER", "LEADER"]
+        nodes = requests.get(f"http://{clusters.coordinator}/coordinator/v1/nodes", timeout=5).json()["nodes"]
+        assert [node["role"] for node in nodes] == ["LEADER", "LEADER"]
         maker = ccxt_at(clusters.edge, clusters.keys["maker"])
         AsyncClient.API_URL = f"http://{clusters.edge}/api"
         AsyncClient.WS_API_URL = f"ws://{clusters.edge}/ws-api/v3"
@@ -58,17 +58,17 @@ async def test_an_edge_before_nodes_in_tls(certificates):
         clusters.stop()
 
 
-def test_nodes_with_a_certificate_of_nobody_known_get_nothing(certificates):
+def test_nodes_with_an_untrusted_certificate_receive_nothing(certificates):
     clusters = Clusters(nodes=1, certificate=certificates["nodes"], ca=f"{certificates['stranger']}/chain.pem")
     try:
         client = Rest(clusters.edge, clusters.keys["maker"])
         order = {"symbol": "BTCUSDT", "side": "BUY", "type": "LIMIT", "timeInForce": "GTC", "quantity": "0.01", "price": "1000"}
-        answer = client.call("POST", "/api/v3/order", {"timestamp": now_ms(), **order}, signed=True)
-        assert answer.status_code == 503 and "nothing was done" in answer.json()["msg"], answer.text
+        response = client.call("POST", "/api/v3/order", {"timestamp": now_ms(), **order}, signed=True)
+        assert response.status_code == 503 and "nothing was done" in response.json()["msg"], response.text
         for process in ("edge0", "coordinator"):
             wait_until(lambda: f"tls: https://{clusters.address('A')} is refused: certificate verify failed" in (clusters.data / f"{process}.log").read_text())
-        told = requests.get(f"http://{clusters.coordinator}/coordinator/v1/nodes", timeout=5).json()["nodes"]
-        assert [node["role"] for node in told] == ["UNREACHABLE", "UNREACHABLE"]
+        nodes = requests.get(f"http://{clusters.coordinator}/coordinator/v1/nodes", timeout=5).json()["nodes"]
+        assert [node["role"] for node in nodes] == ["UNREACHABLE", "UNREACHABLE"]
         # The node is running and has not received the order.
         node = requests.get(f"https://{clusters.address('A')}/metrics", verify=f"{certificates['nodes']}/chain.pem", timeout=5).text
         assert "lockstep_web" in node and client.key not in node

@@ -9,7 +9,7 @@ import pytest
 from binance import AsyncClient, BinanceSocketManager
 from cluster import need_haproxy, start_haproxy
 from clusters import Clusters
-from exchange import all_of, wait_until
+from exchange import fetch_all, wait_until
 from local_processes import free_ports
 from rest import Rest
 from test_failover import PAUSE_S, Trader
@@ -27,7 +27,7 @@ class Edges(Clusters):
         self.url = f"127.0.0.1:{port}"
         ports = {f"127.0.0.1:800{edge + 1}": address for edge, address in enumerate(self.edges)}
         self.processes["haproxy"] = start_haproxy("haproxy-edges.cfg", {"bind :8000": f"bind {self.url}"} | ports, self.data)
-        wait_until(lambda: self._answers(f"http://{self.url}/healthz"))
+        wait_until(lambda: self._responds(f"http://{self.url}/healthz"))
 
     def await_up(self, edge):
         """Waits until the proxy reports that the edge is up again."""
@@ -60,15 +60,14 @@ async def messages(client, streams, stop):
 
 async def watch(client, trades, reconnects, stop):
     async for message in messages(client, list(STREAMS.values()), stop):
-        if message.get("e") == "error":  # this client's message when it connects again
+        if message.get("e") == "error":  # the client emits this message when it reconnects
             reconnects.append(message)
         else:
             trades[message["stream"]].append(message["data"]["t"])
 
 
 async def rest_orders(client, names, stop):
-    """Places orders far below the market and cancels them. No failure of an edge may cause an
-    error."""
+    """Places orders far below the market and cancels them. An edge failure must not cause an error."""
     while not stop.is_set():
         name = uuid.uuid4().hex
         for symbol in STREAMS:
@@ -78,7 +77,7 @@ async def rest_orders(client, names, stop):
         await asyncio.sleep(PAUSE_S)
 
 
-async def test_clients_through_the_death_of_edges(edges):
+async def test_clients_survive_edge_kills(edges):
     client = await python_binance_at(edges.url, edges.keys["maker"])
     traders = [Trader(edges, account, side, price, symbol, edges.url)
                for symbol, price in PRICES.items() for account, side in (("maker", "sell"), ("taker", "buy"))]
@@ -88,7 +87,7 @@ async def test_clients_through_the_death_of_edges(edges):
 
     async def progress():
         def counts():
-            return [len(trader.told) for trader in traders] + [len(seen) for seen in trades.values()] + [len(names)]
+            return [len(trader.acknowledged) for trader in traders] + [len(seen) for seen in trades.values()] + [len(names)]
 
         wanted = [count + PACE for count in counts()]
         deadline = time.monotonic() + 60
@@ -105,14 +104,13 @@ async def test_clients_through_the_death_of_edges(edges):
             await asyncio.to_thread(edges.await_up, edge)
         stop.set()
         await running
-        # Every order that a client received was placed exactly once, and no client received an
-        # error.
+        # Every acknowledged order was placed exactly once, and no client received an error.
         assert [trader.errors for trader in traders] == [[]] * len(traders)
-        told = {(trader.symbol.replace("/", ""), trader.side): set(trader.told) for trader in traders}
+        acknowledged = {(trader.symbol.replace("/", ""), trader.side): set(trader.acknowledged) for trader in traders}
         for symbol in STREAMS:
-            orders = await all_of(lambda first, symbol=symbol: client.get_all_orders(symbol=symbol, limit=1000, orderId=first), "orderId")
-            assert sorted(order["clientOrderId"] for order in orders) == sorted([*told[symbol, "sell"], *names])
-        # The streams' own connection was among those that failed.
+            orders = await fetch_all(lambda first, symbol=symbol: client.get_all_orders(symbol=symbol, limit=1000, orderId=first), "orderId")
+            assert sorted(order["clientOrderId"] for order in orders) == sorted([*acknowledged[symbol, "sell"], *names])
+        # One of the kills must have hit the stream connection.
         assert reconnects
         for seen in trades.values():
             assert seen == sorted(set(seen))
@@ -123,13 +121,13 @@ async def test_clients_through_the_death_of_edges(edges):
         await asyncio.gather(running, client.close_connection(), *(trader.client.close() for trader in traders), return_exceptions=True)
 
 
-def test_the_edge_and_the_nodes_know_the_client_behind_the_proxy(edges):
-    """One address has used up its weight; other addresses have not."""
+def test_the_edge_and_the_nodes_see_the_client_behind_the_proxy(edges):
+    """Request weight is counted per client address."""
 
     def used(source):
-        answer = Rest(edges.url, edges.keys["maker"], source).call("GET", "/api/v3/depth", {"symbol": "BTCUSDT", "limit": 5000})
-        assert answer.status_code == 200
-        return int(answer.headers["X-MBX-USED-WEIGHT-1M"])
+        response = Rest(edges.url, edges.keys["maker"], source).call("GET", "/api/v3/depth", {"symbol": "BTCUSDT", "limit": 5000})
+        assert response.status_code == 200
+        return int(response.headers["X-MBX-USED-WEIGHT-1M"])
 
     first = used("127.0.0.7")
     assert used("127.0.0.7") > first

@@ -1,5 +1,5 @@
-"""`lockstep feeder` with a real exchange: its sources are that exchange's own spot market, a file, and servers of this test that
-speak as other venues do."""
+"""`lockstep feeder` with a real exchange. Its sources are that exchange's own spot market, a file, and mock servers that imitate
+other venues."""
 
 import contextlib
 import json
@@ -32,7 +32,7 @@ def command(exchange, *sources, addresses=None):
 
 @contextlib.contextmanager
 def venue(message):
-    """Answers a subscription with the message, ten times a second. It drops its first connection."""
+    """A mock venue that sends the message to a subscriber ten times a second. It drops its first connection."""
     subscriptions = queue.Queue()
 
     def talk(socket):
@@ -47,7 +47,7 @@ def venue(message):
         yield f"127.0.0.1:{server.socket.getsockname()[1]}", subscriptions
 
 
-def test_the_index_is_the_median_of_three_kinds_of_sources(exchange, tmp_path):
+def test_the_index_is_the_median_of_three_source_types(exchange, tmp_path):
     maker = Rest(exchange.address, exchange.keys["maker"])
     prices = tmp_path / "prices.csv"
     prices.write_bytes("Time;Price\r\n2026-05-01T12:00:00Z;59000\r\n\r\n2026-05-01T13:00:00Z;1\r\n".encode("utf-16"))
@@ -63,7 +63,7 @@ def test_the_index_is_the_median_of_three_kinds_of_sources(exchange, tmp_path):
         return float(maker.call("GET", "/fapi/v1/premiumIndex", {"symbol": "BTCUSDT"}).json()["indexPrice"]) == 60_100.5
 
     with venue(ticker) as (okx, subscriptions):
-        # The first address is no exchange.
+        # The first address is not an exchange.
         arguments = command(exchange, f"binance:BTCUSDT@{exchange.address}", f"file:{prices}", f"okx:BTC-USDT@{okx}", addresses=f"{okx},{exchange.address}")
         with subprocess.Popen(arguments, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as feeder:
             try:
@@ -75,7 +75,7 @@ def test_the_index_is_the_median_of_three_kinds_of_sources(exchange, tmp_path):
     assert subscriptions.get() == ("/ws/v5/public", {"op": "subscribe", "args": [{"channel": "tickers", "instId": "BTC-USDT"}]})
 
 
-def test_it_says_what_is_wrong(exchange, tmp_path):
+def test_the_feeder_explains_its_errors(exchange, tmp_path):
     def run(arguments):
         done = subprocess.run(arguments, capture_output=True, text=True, timeout=30)
         return done.returncode, done.stderr
@@ -83,11 +83,11 @@ def test_it_says_what_is_wrong(exchange, tmp_path):
     prices = tmp_path / "prices.csv"
     for text, cause in (("time,price\n1777636801,5\n1777636800,5\n", "sort the rows"), ("time,price\n", "no price"), ("time,price\n1777636801,cheap\n", "cheap")):
         prices.write_text(text)
-        code, said = run(command(exchange, f"file:{prices}"))
-        assert code == 2 and cause in said, said
+        code, output = run(command(exchange, f"file:{prices}"))
+        assert code == 2 and cause in output, output
     prices.write_text("time,price\n1777636801,60000\n")
     assert run(command(exchange, f"file:{prices}"))[0] == 0
     arguments = command(exchange, f"file:{prices}")
     arguments[-2] = str(exchange.data / "visitor-key.json")
-    code, said = run(arguments)
-    assert code == 1 and "-2015" in said, said
+    code, output = run(arguments)
+    assert code == 1 and "-2015" in output, output

@@ -1,4 +1,4 @@
-"""freqtrade, unchanged, in live spot and futures mode: it buys, leaves its stop on the exchange, and the stop sells when the price falls."""
+"""freqtrade, unchanged, in live spot and futures mode: the bot buys, places its stop on the exchange, and the stop sells when the price falls."""
 
 import time
 
@@ -18,12 +18,12 @@ def exchange():
 
 
 @pytest.mark.skipif(not FREQTRADE.exists(), reason="freqtrade is not installed")
-def test_its_stop_on_the_exchange_sells_when_the_price_falls(exchange):
+def test_a_spot_stop_on_the_exchange_sells_when_the_price_falls(exchange):
     maker, trader = exchange.python_binance("maker"), exchange.python_binance("taker")
     maker.order_limit_sell(symbol=SYMBOL, quantity="1", price="60000")
     maker.order_limit_buy(symbol=SYMBOL, quantity="1", price="59900")
     with Bot(exchange, "taker") as bot:
-        bot.ask("POST", "forceenter", pair=PAIR, side="long")
+        bot.request("POST", "forceenter", pair=PAIR, side="long")
         wait_until(lambda: trader.get_open_orders(symbol=SYMBOL))
         (stop,) = trader.get_open_orders(symbol=SYMBOL)
         assert (stop["type"], stop["side"], stop["isWorking"], float(stop["stopPrice"])) == ("STOP_LOSS_LIMIT", "SELL", False, 57000)
@@ -32,8 +32,8 @@ def test_its_stop_on_the_exchange_sells_when_the_price_falls(exchange):
         maker.order_limit_sell(symbol=SYMBOL, quantity="2", price="57000")  # through both bids
         maker.order_limit_buy(symbol=SYMBOL, quantity="1", price="56900")
         wait_until(lambda: trader.get_order(symbol=SYMBOL, orderId=stop["orderId"])["status"] == "FILLED")
-        wait_until(lambda: bot.ask("GET", "trades")["trades_count"] == 1)
-        (trade,) = bot.ask("GET", "trades")["trades"]
+        wait_until(lambda: bot.request("GET", "trades")["trades_count"] == 1)
+        (trade,) = bot.request("GET", "trades")["trades"]
         assert (trade["is_open"], trade["exit_reason"]) == (False, "stoploss_on_exchange")
 
 
@@ -45,11 +45,11 @@ def market():
 
 
 @pytest.mark.skipif(not FREQTRADE.exists(), reason="freqtrade is not installed")
-def test_it_holds_a_perpetual_until_its_stop_sells(market):
+def test_a_perpetual_position_is_closed_by_its_stop(market):
     market.quote("SELL", 60_000)
     market.quote("BUY", 59_900, 0.01)
     with futures_bot(market.exchange, "taker") as bot:
-        bot.ask("POST", "forceenter", pair=PERPETUAL, side="long", leverage=2)
+        bot.request("POST", "forceenter", pair=PERPETUAL, side="long", leverage=2)
         wait_until(lambda: time.sleep(0.1) or market.taker.signed("GET", "/fapi/v1/openAlgoOrders"))
         (stop,) = market.taker.signed("GET", "/fapi/v1/openAlgoOrders")
         assert (stop["orderType"], stop["side"], stop["reduceOnly"], float(stop["triggerPrice"])) == ("STOP", "SELL", True, 58_500)
@@ -58,6 +58,6 @@ def test_it_holds_a_perpetual_until_its_stop_sells(market):
 
         market.quote("BUY", 58_500)
         market.maker.signed("POST", "/fapi/v1/order", symbol=SYMBOL, side="SELL", type="MARKET", quantity=0.02, selfTradePreventionMode="NONE")
-        wait_until(lambda: bot.ask("GET", "trades")["trades_count"] == 1)
-        (trade,) = bot.ask("GET", "trades")["trades"]
+        wait_until(lambda: bot.request("GET", "trades")["trades_count"] == 1)
+        (trade,) = bot.request("GET", "trades")["trades"]
         assert (trade["is_open"], trade["exit_reason"], trade["close_rate"]) == (False, "stoploss_on_exchange", 58_500)

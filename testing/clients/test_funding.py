@@ -1,4 +1,4 @@
-"""Unchanged clients live through a funding and a margin call. The exchange's machine sleeps for an hour, in steps of 5 s."""
+"""Unmodified clients go through a funding settlement and a margin call. The exchange's clock skips ahead by an hour, in steps of 5 s."""
 
 import asyncio
 import json
@@ -19,20 +19,20 @@ from rest import Rest
 
 SYMBOL = "BTC/USDT:USDT"
 HOUR_S = 3_600
-# Seconds of the machine's hour. The real time runs on too, so clients on a busy machine get minutes to connect.
+# Seconds into the exchange's hour. Real time keeps passing too, so clients on a busy machine get minutes to connect.
 BEFORE_FUNDING, AFTER_FUNDING = HOUR_S - 300, HOUR_S + 10
 NODE_HOME = ROOT / "build/clients/node"
 
 
 class SleepingMachine:
-    """The clock of testing/support/machine_clock.c. It begins 10 minutes after a full hour."""
+    """Controls the clock in testing/support/machine_clock.c. The clock starts 10 minutes past the hour."""
 
     def __init__(self, directory):
         library, times = directory / "machine_clock.so", directory / "times"
         subprocess.run(["cc", "-shared", "-fPIC", "-O2", "-o", library, ROOT / "testing/support/machine_clock.c"], check=True)
         self.set_s = 600 - int(time.time()) % HOUR_S
         self.slept_s = 0
-        self.hour_began_s = (int(time.time()) + self.set_s) // HOUR_S * HOUR_S
+        self.hour_start_s = (int(time.time()) + self.set_s) // HOUR_S * HOUR_S
         times.write_bytes(struct.pack("qq", self.set_s * 10**9, 0))
         with times.open("r+b") as file:
             self.times = memoryview(mmap.mmap(file.fileno(), 0)).cast("q")
@@ -43,26 +43,26 @@ class SleepingMachine:
         self.times[1] = self.slept_s * 10**9
 
     def second_of_hour(self):
-        return time.time() + self.set_s + self.slept_s - self.hour_began_s
+        return time.time() + self.set_s + self.slept_s - self.hour_start_s
 
     def ahead_ms(self):
         return (self.set_s + self.slept_s) * 1000
 
 
 class FastMarket:
-    """A contract with a funding each hour. The maker has sold 0.5 BTC to the taker, who has 1,000 USDT."""
+    """A contract with hourly funding. The maker has sold 0.5 BTC to the taker, who has 1,000 USDT."""
 
     def __init__(self, machine):
         self.machine = machine
         self.exchange = Exchange("--dev-feeds", environment=machine.environment)
         address, data = self.exchange.address, self.exchange.data
-        open_contract(address, data, 60_000, terms=["--funding-hours", "1"], environment=machine.environment)
+        open_contract(address, data, 60_000, contract_options=["--funding-hours", "1"], environment=machine.environment)
         files = [json.loads((data / f"feed-{account}.json").read_text()) for account in FEEDS]
         self.feeds = [Rest(address, {"apiKey": key["apiKey"], "apiSecret": key["secretKey"]}) for key in files]
         self.maker, self.taker = (Rest(address, self.exchange.keys[account]) for account in ("maker", "taker"))
         self.pass_time(20, 60_000)
-        for trader, money, side in ((self.maker, 100_000, "SELL"), (self.taker, 1_000, "BUY")):
-            trader.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=money, type=1)
+        for trader, amount, side in ((self.maker, 100_000, "SELL"), (self.taker, 1_000, "BUY")):
+            trader.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=amount, type=1)
             trader.signed("POST", "/fapi/v1/leverage", symbol="BTCUSDT", leverage=50)
             trader.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side=side, type="LIMIT", timeInForce="GTC", quantity=0.5, price=60_000)
 
@@ -94,7 +94,7 @@ async def event_named(socket, name):
     return event
 
 
-async def test_the_long_one_pays_the_short_one_and_gets_a_margin_call(market):
+async def test_the_long_pays_the_short_and_gets_a_margin_call(market):
     address = market.exchange.address
     market.pass_until(BEFORE_FUNDING)
     short = usdm(address, market.exchange.keys["maker"])
@@ -117,14 +117,14 @@ async def test_the_long_one_pays_the_short_one_and_gets_a_margin_call(market):
             [funding] = await short.fetch_funding_rate_history(SYMBOL)
             assert (funding["fundingRate"], funding["timestamp"] // 1000 % HOUR_S < 6) == (0.0000125, True)
 
-            # 984.625 USDT are left. They are 5/4 of the maintenance margin of 1 % at 58,765.32. With this bid the mark is the index.
+            # 984.625 USDT remain, which is 5/4 of the 1 % maintenance margin at 58,765.32. With this bid, the mark price equals the index.
             market.maker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="BUY", type="LIMIT", timeInForce="GTC", quantity=0.01, price=1_000)
             market.pass_time(5, 60_000)
             market.pass_time(10, 58_700)
-            [called] = (await event_named(user, "MARGIN_CALL"))["p"]
-            assert (called["s"], called["mt"], float(called["pa"])) == ("BTCUSDT", "CROSSED", 0.5)
-            assert float(called["mm"]) == pytest.approx(float(called["mp"]) / 200)
-            assert 58_616 < float(called["mp"]) < 58_766
+            [position] = (await event_named(user, "MARGIN_CALL"))["p"]
+            assert (position["s"], position["mt"], float(position["pa"])) == ("BTCUSDT", "CROSSED", 0.5)
+            assert float(position["mm"]) == pytest.approx(float(position["mp"]) / 200)
+            assert 58_616 < float(position["mp"]) < 58_766
 
             market.pass_time(10, 60_000)
             market.taker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="SELL", type="LIMIT", timeInForce="GTC", quantity=0.1, price=61_000)
@@ -135,8 +135,8 @@ async def test_the_long_one_pays_the_short_one_and_gets_a_margin_call(market):
         await long.close_connection()
 
 
-@pytest.mark.skipif(not (NODE_HOME / "node_modules").exists(), reason="the clients for Node are not installed")
-def test_binances_own_client_sees_the_funding_announced_paid_and_listed(market):
+@pytest.mark.skipif(not (NODE_HOME / "node_modules").exists(), reason="the Node clients are not installed")
+def test_the_binance_client_sees_funding_announced_paid_and_listed(market):
     market.pass_until(BEFORE_FUNDING)
     script = (ROOT / "testing/clients/funding_watcher.mjs").read_text()
     command = ["node", "--input-type=module", "--eval", script, market.exchange.address, json.dumps(market.exchange.keys["taker"])]
@@ -152,22 +152,22 @@ def test_binances_own_client_sees_the_funding_announced_paid_and_listed(market):
 
 
 @pytest.mark.skipif(not FREQTRADE.exists(), reason="freqtrade is not installed")
-def test_freqtrade_counts_the_funding_into_its_trade(market):
+def test_freqtrade_includes_funding_in_its_trade(market):
     def quote(side, price, quantity):
         market.maker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side=side, type="LIMIT", timeInForce="GTC", quantity=quantity, price=price)
 
-    quote("BUY", 60_000, 0.5)  # the bot begins without a position
+    quote("BUY", 60_000, 0.5)  # the bot starts without a position
     market.taker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="SELL", type="MARKET", quantity=0.5)
     quote("SELL", 60_000, 1)
     quote("BUY", 59_990, 1)
     market.pass_until(BEFORE_FUNDING)
     order_types = {"entry": "limit", "exit": "limit", "stoploss": "limit", "stoploss_on_exchange": False}
     with futures_bot(market.exchange, "taker", market.machine.environment, stake_amount=300, order_types=order_types) as bot:
-        market.pass_time(20, 60_000)  # the index has become stale while the bot started
-        trade = bot.ask("POST", "forceenter", pair=SYMBOL, side="long", leverage=2)
-        wait_until(lambda: bot.ask("GET", "status")[0]["amount"] == 0.01)
+        market.pass_time(20, 60_000)  # the index went stale while the bot started
+        trade = bot.request("POST", "forceenter", pair=SYMBOL, side="long", leverage=2)
+        wait_until(lambda: bot.request("GET", "status")[0]["amount"] == 0.01)
         market.pass_until(AFTER_FUNDING)
-        bot.ask("POST", "forceexit", tradeid=str(trade["trade_id"]))
-        wait_until(lambda: bot.ask("GET", "trades")["trades_count"] == 1)
+        bot.request("POST", "forceexit", tradeid=str(trade["trade_id"]))
+        wait_until(lambda: bot.request("GET", "trades")["trades_count"] == 1)
         # An eighth of 0.01 % of 600.
-        assert bot.ask("GET", "trades")["trades"][0]["funding_fees"] == pytest.approx(-0.0075, abs=1e-5)
+        assert bot.request("GET", "trades")["trades"][0]["funding_fees"] == pytest.approx(-0.0075, abs=1e-5)

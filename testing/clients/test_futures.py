@@ -1,4 +1,4 @@
-"""Perpetual contracts with ccxt's binanceusdm and python-binance, both unchanged: orders, stops, leverage, holdings,
+"""Perpetual contracts with ccxt's binanceusdm and python-binance, both unchanged: orders, stops, leverage, positions,
 income, and all streams."""
 
 import asyncio
@@ -42,7 +42,7 @@ async def until(watch, is_wanted):
     return found
 
 
-async def test_two_users_hold_a_contract(maker, taker):
+async def test_two_users_trade_a_contract(maker, taker):
     market = (await taker.load_markets())[SYMBOL]
     assert market["swap"] and market["linear"] and market["precision"] == {"amount": 0.001, "price": 0.01, "base": 1e-08, "quote": 1e-08}
     await taker.transfer("USDT", 1_000, "spot", "linear")
@@ -77,7 +77,7 @@ async def test_two_users_hold_a_contract(maker, taker):
     assert await taker.fetch_funding_rate_history(SYMBOL) is not None
 
 
-async def test_a_stop_closes_a_position_and_the_streams_tell_all(market, taker):
+async def test_a_stop_closes_a_position_and_the_streams_report_it(market, taker):
     market.quote("SELL", 60_000)
     market.quote("BUY", 59_000, 0.1)
     market.quote("BUY", 58_900)
@@ -101,14 +101,14 @@ async def test_a_stop_closes_a_position_and_the_streams_tell_all(market, taker):
 
     await taker.create_order(SYMBOL, "limit", "sell", 0.1, 59_000, {"clientOrderId": "first"})
     await orders
-    ended = (await taker.fetch_order(stop["id"], SYMBOL, {"trigger": True}))["info"]
-    assert (ended["algoStatus"], float(ended["actualPrice"])) == ("FINISHED", 58_900)
-    assert (await taker.fetch_order(ended["actualOrderId"], SYMBOL))["filled"] == 0.4
-    await until(lambda: asyncio.sleep(0.05), lambda _: book["bids"] == [[58_900, 0.6]])  # ccxt keeps it up to date
+    algo_order = (await taker.fetch_order(stop["id"], SYMBOL, {"trigger": True}))["info"]
+    assert (algo_order["algoStatus"], float(algo_order["actualPrice"])) == ("FINISHED", 58_900)
+    assert (await taker.fetch_order(algo_order["actualOrderId"], SYMBOL))["filled"] == 0.4
+    await until(lambda: asyncio.sleep(0.05), lambda _: book["bids"] == [[58_900, 0.6]])  # ccxt updates the book in place
     assert book["asks"] == [[60_000, 0.5]]
 
 
-async def test_a_liquidation_is_told_to_the_user_and_to_all(market):
+async def test_a_liquidation_is_reported_on_the_user_and_public_streams(market):
     address = market.exchange.address
     market.taker.signed("POST", "/fapi/v1/marginType", symbol="BTCUSDT", marginType="ISOLATED")
     market.taker.signed("POST", "/fapi/v1/leverage", symbol="BTCUSDT", leverage=50)
@@ -125,9 +125,9 @@ async def test_a_liquidation_is_told_to_the_user_and_to_all(market):
         market.feeds.price = 59_330
         forced = (await until(lambda: event_of(public), lambda event: True))["o"]
         assert (forced["s"], forced["S"], float(forced["ap"])) == ("BTCUSDT", "SELL", 59_320)
-        told = (await until(lambda: event_of(private), lambda event: event["e"] == "ORDER_TRADE_UPDATE" and event["o"]["X"] == "FILLED"))["o"]
-        assert told["c"].startswith("autoclose-") and float(told["L"]) == 59_320
-    assert market.taker.signed("GET", "/fapi/v1/forceOrders")[0]["orderId"] == told["i"]
+        report = (await until(lambda: event_of(private), lambda event: event["e"] == "ORDER_TRADE_UPDATE" and event["o"]["X"] == "FILLED"))["o"]
+        assert report["c"].startswith("autoclose-") and float(report["L"]) == 59_320
+    assert market.taker.signed("GET", "/fapi/v1/forceOrders")[0]["orderId"] == report["i"]
     wallet = float(market.taker.signed("GET", "/fapi/v3/balance")[0]["balance"])
     incomes = market.taker.signed("GET", "/fapi/v1/income")
     assert "INSURANCE_CLEAR" in {row["incomeType"] for row in incomes}
@@ -139,7 +139,7 @@ async def test_a_liquidation_is_told_to_the_user_and_to_all(market):
         await websockets.connect(f"ws://{address}/fstream/private/ws?listenKey={'a' * 64}")
 
 
-async def test_python_binance_reads_trades_and_listens(market):
+async def test_python_binance_queries_trades_and_streams(market):
     address = market.exchange.address
     client = await market.exchange.async_python_binance("maker")
     BinanceSocketManager.FSTREAM_URL = f"ws://{address}/fstream/"
@@ -168,12 +168,12 @@ async def test_a_takeover_and_a_deleveraging_are_forced_orders(market):
     market.taker.signed("POST", "/fapi/v1/order", symbol="BTCUSDT", side="BUY", type="MARKET", quantity=0.1)
     async with websockets.connect(f"ws://{market.exchange.address}/fstream/ws/!forceOrder@arr") as public:
         await asyncio.sleep(0.5)
-        market.feeds.price = 58_000  # past the margin, and the fund has nothing
+        market.feeds.price = 58_000  # beyond the bankruptcy price, and the insurance fund is empty
         forced = json.loads(await asyncio.wait_for(public.recv(), 20))["o"]
     assert (forced["S"], forced["X"], float(forced["z"]), float(forced["p"]), float(forced["ap"])) == ("SELL", "FILLED", 0.1, 58_830, 58_830)
 
-    def listed(rest, **terms):
-        rows = rest.signed("GET", "/fapi/v1/forceOrders", **terms)
+    def listed(rest, **filters):
+        rows = rest.signed("GET", "/fapi/v1/forceOrders", **filters)
         return [(row["orderId"], row["clientOrderId"], row["side"], float(row["executedQty"]), float(row["avgPrice"])) for row in rows]
 
     wait_until(lambda: listed(market.maker))

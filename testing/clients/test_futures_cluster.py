@@ -1,4 +1,4 @@
-"""A perpetual contract on a cluster of three nodes, behind an edge: money comes from another cluster, and a stop outlives the leader."""
+"""A perpetual contract on a three-node cluster behind an edge: funds come from another cluster, and a stop survives a failover."""
 
 import asyncio
 import subprocess
@@ -7,7 +7,7 @@ import ccxt
 import pytest
 from clusters import Clusters
 from exchange import wait_until
-from futures import Feeds, await_user_stream, open_contract, takes_orders, usdm
+from futures import Feeds, accepts_orders, await_user_stream, open_contract, usdm
 from rest import Rest
 
 SYMBOL = "BTC/USDT:USDT"
@@ -27,15 +27,15 @@ def clusters():
         running.stop()
 
 
-async def test_a_stop_outlives_the_leader(clusters):
+async def test_a_stop_survives_a_failover(clusters):
     rest = Rest(clusters.edge, clusters.keys["maker"])
     wait_until(lambda: rest.call("GET", "/fapi/v1/premiumIndex", {"symbol": "BTCUSDT"}).ok)
-    # Each of the two clusters has 1,000,000 of the account.
+    # The account has 1,000,000 USDT on each of the two clusters.
     rest.signed("POST", "/sapi/v1/futures/transfer", asset="USDT", amount=1_500_000, type=1)
-    wait_until(lambda: takes_orders(rest))
-    with pytest.raises(subprocess.CalledProcessError) as refused:
+    wait_until(lambda: accepts_orders(rest))
+    with pytest.raises(subprocess.CalledProcessError) as rejected:
         clusters.admin("symbol", "move", "BTCUSDT.P", "--to", "A")
-    assert "shares its margin" in refused.value.stderr
+    assert "shares its margin" in rejected.value.stderr
 
     async with usdm(clusters.edge, clusters.keys["maker"]) as maker, usdm(clusters.edge, clusters.keys["taker"]) as taker:
         assert (await maker.fetch_balance())["USDT"]["total"] == 1_500_000
@@ -50,18 +50,18 @@ async def test_a_stop_outlives_the_leader(clusters):
             while not any(order["filled"] == 0.4 for order in await taker.watch_orders(SYMBOL)):
                 pass
 
-        told = asyncio.create_task(watch_for_the_stop())
+        stop_filled = asyncio.create_task(watch_for_the_stop())
         await await_user_stream(taker)
         leader = await asyncio.to_thread(clusters.await_leader, "B")
         clusters.kill(f"B{leader}")
         await asyncio.to_thread(clusters.await_leader, "B")
         with pytest.raises(ccxt.NetworkError, match="1012"):
-            await asyncio.wait_for(told, 20)
-        told = asyncio.create_task(watch_for_the_stop())  # with the same listenKey
+            await asyncio.wait_for(stop_filled, 20)
+        stop_filled = asyncio.create_task(watch_for_the_stop())  # with the same listenKey
         await await_user_stream(taker)
         await taker.create_order_ws(SYMBOL, "limit", "sell", 0.1, 59_000, {"reduceOnly": True})
-        await asyncio.wait_for(told, 20)
+        await asyncio.wait_for(stop_filled, 20)
         assert (await taker.fetch_order(stop["id"], SYMBOL, {"trigger": True}))["info"]["algoStatus"] == "FINISHED"
         assert await taker.fetch_positions([SYMBOL]) == []
-        for _ in range(2):  # once in each period, though the mark stands still
+        for _ in range(2):  # one event per period, even though the mark price is unchanged
             assert (await asyncio.wait_for(taker.watch_mark_price(SYMBOL), 20))["indexPrice"] == 60_000

@@ -1,8 +1,8 @@
 """unicorn-binance-local-depth-cache builds a book from our streams and the REST snapshot. It must
 equal the exchange's book.
 
-The client reads X-MBX-USED-WEIGHT and Date of each REST answer, and accepts no snapshot without
-them.
+The client reads the X-MBX-USED-WEIGHT and Date headers of each REST response, and rejects a snapshot
+without them.
 """
 
 import signal
@@ -23,20 +23,20 @@ SECONDS_OF_TRADE = 5
 
 @pytest.fixture
 def rest(exchange, monkeypatch):
-    """The client has no option for another server. So replace all of its address constants; then it
+    """The client has no option for another server, so replace all of its URL constants. It then
     cannot contact any other host."""
     for name in [name for name in vars(BinanceRestApiManager) if name.endswith("_URL")]:
         monkeypatch.setattr(BinanceRestApiManager, name, f"http://{exchange.address}/{'sapi' if 'MARGIN' in name else 'api'}")
     for name, (subscriptions, _, _) in connection_settings.CONNECTION_SETTINGS.items():
         monkeypatch.setitem(connection_settings.CONNECTION_SETTINGS, name,
                             (subscriptions, f"ws://{exchange.address}/", f"ws://{exchange.address}/ws-api/v3"))
-    # with `tld` it uses the constants
+    # With `tld` set, the client uses the constants.
     manager = BinanceRestApiManager(tld="", warn_on_update=False)
     yield manager
     manager.stop_manager()
 
 
-def test_its_book_equals_the_exchanges(exchange, rest):
+def test_the_cached_book_equals_the_exchanges_book(exchange, rest):
     assert rest.get_used_weight()["weight"] > 0
     traders = subprocess.Popen([sys.executable, str(TRADERS), exchange.address, str(exchange.data / "dev-keys.json")], stdout=subprocess.PIPE)
     with BinanceLocalDepthCacheManager(exchange="binance.com", ubra_manager=rest, init_interval=0.5, depth_cache_update_interval=100,

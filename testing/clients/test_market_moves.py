@@ -1,17 +1,17 @@
-"""ccxt and python-binance, unchanged, trade and watch a market at an edge while it moves between two
-clusters."""
+"""ccxt and python-binance, unchanged, trade and watch a symbol through an edge while it migrates
+between two clusters."""
 
 import asyncio
 import time
 
 import pytest
 from clusters import Clusters
-from exchange import all_of
+from exchange import fetch_all
 from test_edges import python_binance_at, rest_orders, watch
 from test_failover import Trader
 
 STREAM = "btcusdt@trade"
-PACE = 20  # orders of each trader, and trades of the stream, between two moves
+PACE = 20  # orders of each trader, and trades of the stream, between two migrations
 
 
 @pytest.fixture
@@ -21,7 +21,7 @@ def clusters():
     running.stop()
 
 
-async def test_clients_see_no_error_while_their_market_moves(clusters):
+async def test_clients_see_no_error_while_their_symbol_migrates(clusters):
     client = await python_binance_at(clusters.edge, clusters.keys["maker"])
     traders = [Trader(clusters, account, side, 60000, address=clusters.edge) for account, side in (("maker", "sell"), ("taker", "buy"))]
     trades, reconnects, names = {STREAM: [], "ethusdt@trade": []}, [], []
@@ -30,7 +30,7 @@ async def test_clients_see_no_error_while_their_market_moves(clusters):
 
     async def progress():
         def counts():
-            return [*(len(trader.told) for trader in traders), len(trades[STREAM]), len(names)]
+            return [*(len(trader.acknowledged) for trader in traders), len(trades[STREAM]), len(names)]
 
         wanted = [count + PACE for count in counts()]
         deadline = time.monotonic() + 60
@@ -48,9 +48,9 @@ async def test_clients_see_no_error_while_their_market_moves(clusters):
         assert [trader.errors for trader in traders] == [[], []]
         assert not reconnects
         assert trades[STREAM] == list(range(trades[STREAM][0], trades[STREAM][0] + len(trades[STREAM])))
-        # Everything that happened on either cluster is there, once.
-        orders = await all_of(lambda first: client.get_all_orders(symbol="BTCUSDT", limit=1000, orderId=first), "orderId")
-        assert sorted(order["clientOrderId"] for order in orders) == sorted([*traders[0].told, *names])
+        # Every order from either cluster appears exactly once.
+        orders = await fetch_all(lambda first: client.get_all_orders(symbol="BTCUSDT", limit=1000, orderId=first), "orderId")
+        assert sorted(order["clientOrderId"] for order in orders) == sorted([*traders[0].acknowledged, *names])
         assert await traders[0].check(names) == await traders[1].check()
         print("longest wait", max(trader.longest for trader in traders))
     finally:

@@ -19,12 +19,12 @@ NODE = pathlib.Path(__file__).with_name("nautilus_node.py")
 SYMBOL = "BTCUSDT"
 LOGIN = {"name": "trader", "password": "correct horse battery"}
 
-pytestmark = pytest.mark.skipif(not PYTHON.exists(), reason="NautilusTrader needs Python 3.12 or newer, and there is none here")
+pytestmark = pytest.mark.skipif(not PYTHON.exists(), reason="NautilusTrader needs Python 3.12 or newer, which is not installed")
 
 
 @pytest.fixture
 def exchange():
-    """With the Auth service, because NautilusTrader logs on with an Ed25519 key, as Binance
+    """Runs with the Auth service, because NautilusTrader logs on with an Ed25519 key, as Binance
     requires."""
     running = Exchange("--auth")
     yield running
@@ -49,9 +49,9 @@ class User:
 
     def post(self, path, body, token=None):
         headers = {"Authorization": f"Bearer {token}"} if token else {}
-        answer = requests.post(f"http://{self.exchange.address}/auth/v1/{path}", json=body, headers=headers, timeout=20)
-        assert answer.status_code == 200, answer.text
-        return answer.json()
+        response = requests.post(f"http://{self.exchange.address}/auth/v1/{path}", json=body, headers=headers, timeout=20)
+        assert response.status_code == 200, response.text
+        return response.json()
 
     def run_node(self, task):
         report = self.exchange.data / f"{task}.json"
@@ -61,7 +61,7 @@ class User:
         return json.loads(report.read_text())
 
 
-def test_it_trades_and_finds_all_of_it_again(exchange):
+def test_nautilus_trades_and_reconciles_after_a_restart(exchange):
     maker = exchange.python_binance("maker")
     user = User(exchange)
     maker.order_limit_sell(symbol=SYMBOL, quantity="1", price="60000")
@@ -69,11 +69,11 @@ def test_it_trades_and_finds_all_of_it_again(exchange):
     first = user.run_node("trade")
     assert set(first["found"]["instruments"]) == {"BTCUSDT.BINANCE", "ETHUSDT.BINANCE"}
     assert [Decimal(fee) for fee in first["fees"]] == [Decimal("0.001")] * 2
-    resting, taken, refused = first["orders"]
-    assert (resting["status"], taken["status"], refused["status"]) == ("ACCEPTED", "FILLED", "REJECTED")
+    resting, taken, rejected = first["orders"]
+    assert (resting["status"], taken["status"], rejected["status"]) == ("ACCEPTED", "FILLED", "REJECTED")
     assert Decimal(first["balances"]["BTC"]) == Decimal("1.02997") and Decimal(first["balances"]["USDT"]) == 8200
 
-    # while the node is stopped
+    # This trade happens while the node is stopped.
     maker.order_limit_sell(symbol=SYMBOL, quantity="0.004", price="50000")
     second = user.run_node("resume")
     found = {order["id"]: (order["status"], Decimal(order["filled"])) for order in second["found"]["orders"]}
@@ -83,7 +83,7 @@ def test_it_trades_and_finds_all_of_it_again(exchange):
     assert {order["id"]: order["status"] for order in second["orders"]} == {resting["id"]: "CANCELED", taken["id"]: "FILLED"}
 
 
-def test_its_order_types(exchange):
+def test_nautilus_order_types(exchange):
     maker = exchange.python_binance("maker")
     user = User(exchange)
     maker.order_limit_sell(symbol=SYMBOL, quantity="0.03", price="60000")

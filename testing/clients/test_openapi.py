@@ -1,17 +1,17 @@
 """Compares docs/openapi.yaml with the running exchange: every operation with every parameter, and
-every answer with its schema."""
+every response with its schema."""
 
 import itertools
 import json
 
 import pytest
-from documents import OPENAPI, check, endpoint_table, is_of_futures, open_objects, operations, resolve, validator
+from documents import OPENAPI, check, endpoint_table, is_futures_path, open_objects, operations, resolve, validator
 from exchange import Exchange, wait_until
 from openapi_spec_validator import validate
 from rest import Rest, now_ms
 
 DOCUMENT = "openapi.yaml"
-NOT_OF_THE_DIALECT = {("get", "/healthz"), ("get", "/leaderz"), ("get", "/metrics")}
+NON_BINANCE_OPERATIONS = {("get", "/healthz"), ("get", "/leaderz"), ("get", "/metrics")}
 SYMBOL = "BTCUSDT"
 OPERATIONS = list(operations(OPENAPI))
 
@@ -21,17 +21,17 @@ def test_the_document_is_valid_and_strict():
     assert list(open_objects(OPENAPI)) == []
 
 
-def test_it_has_what_the_endpoint_table_has():
-    table = {(row.method, row.path): row for row in endpoint_table() if row.path and not is_of_futures(row.path)}
+def test_the_document_matches_the_endpoint_table():
+    table = {(row.method, row.path): row for row in endpoint_table() if row.path and not is_futures_path(row.path)}
     document = {(method, path): operation for method, path, operation in OPERATIONS}
-    assert set(document) - NOT_OF_THE_DIALECT == set(table)
+    assert set(document) - NON_BINANCE_OPERATIONS == set(table)
     for key, row in table.items():
         assert document[key]["x-weight"] == row.weight, key
         assert ("security" in document[key]) == row.signed, key
 
 
 class Caller:
-    """Calls operations by their id, checks the answers, and records which parameters were used."""
+    """Calls operations by their id, checks the responses, and records which parameters were used."""
 
     def __init__(self, rest, document=OPENAPI, name=DOCUMENT):
         self.rest = rest
@@ -51,18 +51,18 @@ class Caller:
             assert {name for name, one in documented.items() if one.get("required")} <= set(parameters) | {"signature"}, operation_id
             for name, value in parameters.items():
                 assert validator(documented[name]["schema"], self.name).is_valid(value), (operation_id, name, value)
-        answer = self.rest.call(method, path, parameters, signed)
-        return self.checked(operation_id, answer, status, parameters)
+        response = self.rest.call(method, path, parameters, signed)
+        return self.checked(operation_id, response, status, parameters)
 
-    def checked(self, operation_id, answer, status, parameters=()):
+    def checked(self, operation_id, response, status, parameters=()):
         what = f"{operation_id} {dict(parameters)}"
-        assert answer.status_code == status, f"{what}: {answer.text}"
-        response = resolve(self.by_id[operation_id][2]["responses"][str(status)], self.document)
-        for name, header in response.get("headers", {}).items():
-            assert validator(resolve(header, self.document)["schema"], self.name).is_valid(answer.headers.get(name)), f"{what}: {name}"
-        (media, content), = response["content"].items()
-        assert answer.headers["Content-Type"].split(";")[0] == media
-        body = json.loads(answer.text) if media == "application/json" else answer.text.strip() if operation_id in ("health", "leader") else answer.text
+        assert response.status_code == status, f"{what}: {response.text}"
+        spec = resolve(self.by_id[operation_id][2]["responses"][str(status)], self.document)
+        for name, header in spec.get("headers", {}).items():
+            assert validator(resolve(header, self.document)["schema"], self.name).is_valid(response.headers.get(name)), f"{what}: {name}"
+        (media, content), = spec["content"].items()
+        assert response.headers["Content-Type"].split(";")[0] == media
+        body = json.loads(response.text) if media == "application/json" else response.text.strip() if operation_id in ("health", "leader") else response.text
         check(content["schema"], self.name, body, what)
         self.tried.setdefault((operation_id, status), set()).update(parameters)
         return body
@@ -70,8 +70,8 @@ class Caller:
 
 @pytest.fixture(scope="module")
 def own_exchange():
-    """A separate exchange: the test needs its own market, and uses so much weight that it would
-    disturb other tests."""
+    """A separate exchange: these tests need their own market, and use so much request weight that
+    they would disturb other tests."""
     exchange = Exchange()
     yield exchange
     assert exchange.stop() == 0
@@ -82,7 +82,7 @@ def limit(side, price, quantity="0.01", **others):
 
 
 def one_level_behind(prefix=""):
-    """The second best price of the order's own side."""
+    """Returns the parameters that peg an order to the second best price on its own side."""
     peg = f"{prefix}Peg" if prefix else "peg"
     return {f"{peg}PriceType": "PRIMARY_PEG", f"{peg}OffsetType": "PRICE_LEVEL", f"{peg}OffsetValue": 1}
 
@@ -149,7 +149,7 @@ def walk_orders(call, taker):
     new_id = replaced["newOrderResponse"]["orderId"]
     again = call("cancelReplace", symbol=SYMBOL, side="BUY", type="MARKET", quoteOrderQty="100", cancelReplaceMode="ALLOW_FAILURE", cancelOrderId=new_id)
     assert again["newOrderResponse"]["status"] == "FILLED"
-    # In turn: neither the cancel nor the order succeeds; only the cancel fails; the request is
+    # Three cases: both the cancel and the new order fail; only the cancel fails; the request is
     # invalid.
     gone = {"cancelReplaceMode": "STOP_ON_FAILURE", "cancelOrderId": new_id}
     assert call("cancelReplace", 400, **limit("BUY", "49001"), **gone)["data"]["newOrderResponse"] is None
@@ -161,7 +161,7 @@ def walk_orders(call, taker):
     assert call("cancelOpenOrders", symbol=SYMBOL, nonce="1", recvWindow=5000)
     order = '{"side":"BUY","type":"LIMIT","timeInForce":"GTC","quantity":"0.01","price":"41000","newClientOrderId":"%s"}'
     placed = call("placeBatch", symbol=SYMBOL, batchOrders=f"[{order % 'one'},{order % 'two'},{order % 'two'}]", nonce="1", recvWindow=5000)
-    assert ["orderId" in answer for answer in placed] == [True, True, False]
+    assert ["orderId" in response for response in placed] == [True, True, False]
     cancelled = call("cancelBatch", symbol=SYMBOL, orderIdList=f"[{placed[0]['orderId']}]", nonce="1", recvWindow=5000)
     cancelled += call("cancelBatch", symbol=SYMBOL, origClientOrderIdList='["two"]')
     assert [order["status"] for order in cancelled] == ["CANCELED", "CANCELED"]
@@ -176,7 +176,7 @@ def walk_lists(call):
     def names(prefix):
         return {f"{prefix}IcebergQty": "0.01", f"{prefix}StrategyId": 1, f"{prefix}StrategyType": 1_000_000, f"{prefix}ClientOrderId": prefix}
 
-    def make_bids():
+    def place_bids():
         for price in ("40500", "40400"):
             call("placeOrder", **limit("BUY", price))
 
@@ -198,7 +198,7 @@ def walk_lists(call):
         return {"pending" + name[0].upper() + name[1:]: value for name, value in leg.items()} | {f"pending{next(iter(leg))[:5].capitalize()}ClientOrderId": "p" + next(iter(leg))[:5]}
 
     single = {name.replace("below", "pending"): value for name, value in below.items()} | {"pendingClientOrderId": "pending"}
-    make_bids()
+    place_bids()
     oto = call("placeOto", **working, **names("working"), **one_level_behind("working"), **pending, **single, listClientOrderId="the-oto", **others)
     assert [order["status"] for order in oto["orderReports"]] == ["NEW", "PENDING_NEW"]
     again = names("working") | one_level_behind("working") | {"workingClientOrderId": "working-again"}
@@ -214,7 +214,7 @@ def walk_lists(call):
     assert {order["clientOrderId"] for order in cancelled["orderReports"]} == {"gone"}
     assert len([one for one in call("cancelOpenOrders", symbol=SYMBOL) if "orderReports" in one]) == 4
     del pending["pendingQuantity"]
-    make_bids()
+    place_bids()
     for kind, legs in (("placeOpo", single), ("placeOpoco", renamed(above) | renamed(below))):
         paid = call(kind, **working, **again, **pending, **legs, listClientOrderId="paid", **others)
         assert [order["status"] for order in paid["orderReports"]][1:] == ["PENDING_NEW"] * (len(paid["orders"]) - 1)
@@ -268,7 +268,7 @@ def walk_market(call):
         call("ticker24h", type="MINI", **parameters)
 
 
-def walk_start(call):
+def walk_startup(call):
     for operation in ("dapiPing", "dapiTime", "dapiExchangeInfo"):
         call(operation)
     for operation in ("currencies", "marginPairs", "isolatedMarginPairs"):
@@ -279,18 +279,18 @@ def walk_start(call):
     call("metrics")
 
 
-# An exchange alone refuses them. testing/system/transfers_test.cc has two clusters.
+# A standalone exchange rejects these operations. testing/system/transfers_test.cc tests them with two clusters.
 BETWEEN_CLUSTERS = {"transfer", "transfers"}
 
 
-def test_every_operation_answers_as_it_says(own_exchange):
+def test_every_operation_matches_its_schema(own_exchange):
     call = Caller(Rest(own_exchange.address, own_exchange.keys["maker"]))
     taker = Rest(own_exchange.address, own_exchange.keys["taker"])
     order_id = walk_orders(call, taker)
     walk_lists(call)
     walk_account(call, order_id)
     walk_market(call)
-    walk_start(call)
+    walk_startup(call)
     for operation_id, (_, _, operation) in call.by_id.items():
         if operation_id in BETWEEN_CLUSTERS:
             call(operation_id, 400)
@@ -303,7 +303,7 @@ SIGNED = [operation["operationId"] for _, _, operation in OPERATIONS if "securit
 
 
 @pytest.mark.parametrize("operation_id", SIGNED)
-def test_refusals_are_as_they_say(own_exchange, operation_id):
+def test_rejections_match_their_schemas(own_exchange, operation_id):
     call = Caller(Rest(own_exchange.address, own_exchange.keys["maker"]))
     call.rest.secret = "0" * 64
     assert call(operation_id, 400)["code"] == -1022
@@ -316,6 +316,6 @@ WITH_SYMBOL = [operation["operationId"] for _, _, operation in OPERATIONS
 
 
 @pytest.mark.parametrize("operation_id", WITH_SYMBOL)
-def test_an_unknown_symbol_is_refused(own_exchange, operation_id):
+def test_an_unknown_symbol_is_rejected(own_exchange, operation_id):
     call = Caller(Rest(own_exchange.address, own_exchange.keys["maker"]))
     assert call(operation_id, 400, symbol="NOSUCH")["code"] == -1121

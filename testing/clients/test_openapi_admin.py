@@ -1,5 +1,5 @@
 """Compares docs/openapi-admin.yaml with the running exchange: every operation with every parameter,
-and every answer with its schema."""
+and every response with its schema."""
 
 import json
 
@@ -23,7 +23,7 @@ def test_the_document_is_valid_and_strict():
 
 
 class Caller:
-    """Sends operations, checks the answers, and records which parameters were used."""
+    """Sends operations, checks the responses, and records which parameters were used."""
 
     def __init__(self, rest):
         self.rest = rest
@@ -42,11 +42,11 @@ class Caller:
             for key, value in parameters.items():
                 assert validator(documented[key]["schema"], DOCUMENT).is_valid(value), (operation, key, value)
             self.tried.setdefault(operation, {"signature"}).update(parameters)
-        answer = self.rest.call(method, f"/admin/v1/{name}", parameters, signed=True)
-        assert answer.status_code == status, f"{operation} {parameters}: {answer.text}"
-        response = resolve(self.operations[operation]["responses"][str(status)], OPENAPI_ADMIN)
-        check(response["content"]["application/json"]["schema"], DOCUMENT, answer.json(), str(operation))
-        return answer.json()
+        response = self.rest.call(method, f"/admin/v1/{name}", parameters, signed=True)
+        assert response.status_code == status, f"{operation} {parameters}: {response.text}"
+        spec = resolve(self.operations[operation]["responses"][str(status)], OPENAPI_ADMIN)
+        check(spec["content"]["application/json"]["schema"], DOCUMENT, response.json(), str(operation))
+        return response.json()
 
 
 @pytest.fixture(scope="module")
@@ -94,10 +94,10 @@ def walk_accounts(call):
 
 def walk_contracts(call):
     call("POST", "symbol", symbol="BTCUSDT.P", baseAsset="BTC", quoteAsset="USDT", priceScale=2, quantityScale=3)
-    terms = {"symbol": "BTCUSDT.P", "feeds": "7:2,8,9:1:own", "tiers": "0:50:0.01,1000000:20:0.02", "fundingHours": 4, "fundingInterest": "0.0001",
+    contract_spec = {"symbol": "BTCUSDT.P", "feeds": "7:2,8,9:1:own", "tiers": "0:50:0.01,1000000:20:0.02", "fundingHours": 4, "fundingInterest": "0.0001",
              "fundingCap": "0.003", "liquidationFee": "0.005"}
-    call("PUT", "contract", **terms, fundAccountId=2_000, firstMark="60000")
-    call("PUT", "contract", **terms)
+    call("PUT", "contract", **contract_spec, fundAccountId=2_000, firstMark="60000")
+    call("PUT", "contract", **contract_spec)
     call("PUT", "contract", 400, symbol="BTCUSDT.P", feeds="7:2")
     call("DELETE", "contract", symbol="BTCUSDT.P")
 
@@ -107,12 +107,12 @@ def walk_transfers(call):
     sent = call("GET", "transfers", cluster="B")
     credited = call("POST", "transfers/in", source="C", settled=0, list=json.dumps(sent))  # as if they came from another cluster
     assert [one["state"] for one in credited["results"]] == ["CREDITED"]
-    ended = call("POST", "transfers/end", target="B", credited="1", refused="2")
-    assert [one["state"] for one in ended["results"]] == ["FINISHED", "NOT_OPEN"]
+    settled = call("POST", "transfers/end", target="B", credited="1", refused="2")
+    assert [one["state"] for one in settled["results"]] == ["FINISHED", "NOT_OPEN"]
 
 
-def walk_moves(call):
-    """SOLUSDT leaves for another cluster and comes back."""
+def walk_migrations(call):
+    """SOLUSDT migrates to another cluster and back."""
 
     def step(number, step, **parts):
         return call("POST", "moves/step", symbolId=7, number=number, cluster="B", step=step, **parts)
@@ -130,13 +130,13 @@ def walk_moves(call):
     assert step(2, "OPEN_IMPORTED", parts=frozen["parts"], hash=frozen["hash"])["role"] == "OPEN"
 
 
-def test_every_operation_answers_as_it_says(venue):
+def test_every_operation_matches_its_schema(venue):
     call = Caller(Rest(venue.address, venue.keys["admin"]))
     walk_markets(call)
     walk_accounts(call)
     walk_contracts(call)
     walk_transfers(call)
-    walk_moves(call)
+    walk_migrations(call)
     lines = call("GET", "audit", **{"from": 1}, limit=1000)
     for line in lines:  # the schema check above only covers the first line
         check(OPENAPI_ADMIN["components"]["schemas"]["AuditLine"], DOCUMENT, line, "a line of the audit log")

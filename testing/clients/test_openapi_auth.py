@@ -1,5 +1,5 @@
 """Compares docs/openapi-auth.yaml with the running Auth service: every operation with every field,
-and every answer with its schema. Also verifies tokens with an independent library."""
+and every response with its schema. Also verifies tokens with an independent library."""
 
 import base64
 import hashlib
@@ -27,7 +27,7 @@ def test_the_document_is_valid_and_strict():
     assert list(open_objects(OPENAPI_AUTH)) == []
 
 
-def test_it_has_what_the_endpoint_table_has():
+def test_the_document_matches_the_endpoint_table():
     source = (ROOT / "src/auth_service/http/auth_endpoint.cc").read_text()
     table = {(method.lower(), path) for method, path in re.findall(r'AuthEndpoint\{k(\w+), "([^"]+)"', source)}
     assert len(table) == source.count("AuthEndpoint{k")
@@ -45,7 +45,7 @@ def service():
 
 
 class Caller:
-    """Calls operations by their id, checks the answers, and records which fields were used."""
+    """Calls operations by their id, checks the responses, and records which fields were used."""
 
     def __init__(self, address):
         self.address = address
@@ -59,14 +59,14 @@ class Caller:
         if has_body and status == 200:
             check(operation["requestBody"]["content"]["application/json"]["schema"], DOCUMENT, fields, operation_id)
         headers = {} if operation.get("security") == [] else {"Authorization": f"Bearer {self.token}"}
-        answer = requests.request(method, f"http://{self.address}{path}", headers=headers, timeout=20,
+        response = requests.request(method, f"http://{self.address}{path}", headers=headers, timeout=20,
                                   **({"json": fields} if has_body else {"params": fields}))
-        assert answer.status_code == status, f"{operation_id} {fields}: {answer.text}"
-        response = resolve(operation["responses"][str(status)], OPENAPI_AUTH)
-        check(response["content"]["application/json"]["schema"], DOCUMENT, answer.json(), operation_id)
+        assert response.status_code == status, f"{operation_id} {fields}: {response.text}"
+        spec = resolve(operation["responses"][str(status)], OPENAPI_AUTH)
+        check(spec["content"]["application/json"]["schema"], DOCUMENT, response.json(), operation_id)
         if status == 200:
             self.tried.setdefault(operation_id, set()).update(fields)
-        return answer.json()
+        return response.json()
 
     def documented(self, operation_id):
         _, _, operation = self.by_id[operation_id]
@@ -95,30 +95,30 @@ def log_in(call, **more):
 def walk_keys(call, codes):
     account = call("addAccount", label="bots")["accountId"]
     later = int(time.time() * 1000) + 3_600_000
-    terms = {"label": "bot", "accountId": account, "permissions": ["READ", "TRADE"], "addresses": ["10.0.0.0/8", "::1"], "expiresAt": later}
-    made = call("createKey", **terms, code=codes.pop())
-    assert {name: made[name] for name in terms} == terms and made["secretKey"]
+    settings = {"label": "bot", "accountId": account, "permissions": ["READ", "TRADE"], "addresses": ["10.0.0.0/8", "::1"], "expiresAt": later}
+    created = call("createKey", **settings, code=codes.pop())
+    assert {name: created[name] for name in settings} == settings and created["secretKey"]
     own = call("createKey", publicKey=public_pem(), code=codes.pop())
     assert own["algorithm"] == "ED25519" and "secretKey" not in own
-    changed = call("changeKey", apiKey=made["apiKey"], **(terms | {"label": "other"}), code=codes.pop())
+    changed = call("changeKey", apiKey=created["apiKey"], **(settings | {"label": "other"}), code=codes.pop())
     assert changed["label"] == "other"
-    call("rotateKey", apiKey=made["apiKey"], overlapSeconds=60, code=codes.pop())
+    call("rotateKey", apiKey=created["apiKey"], overlapSeconds=60, code=codes.pop())
     call("rotateKey", apiKey=own["apiKey"], publicKey=public_pem(), code=codes.pop())
     assert len(call("showKeys")["keys"]) == 4
-    call("revokeKey", apiKey=made["apiKey"])
-    call("revokeKey", 404, apiKey=made["apiKey"])
+    call("revokeKey", apiKey=created["apiKey"])
+    call("revokeKey", 404, apiKey=created["apiKey"])
     call("createKey", 401)  # the user has an authenticator, so a code is required
     call("createKey", 403, permissions=["ADMIN"])
 
 
-def test_every_operation_answers_as_it_says(service):
+def test_every_operation_matches_its_schema(service):
     call = Caller(service)
-    made = call("register", name="Alice", password=PASSWORD)
-    assert made["name"] == "alice"
+    created = call("register", name="Alice", password=PASSWORD)
+    assert created["name"] == "alice"
     call("register", 409, name="alice", password=PASSWORD)
     call("register", 400, name="bob", password="short")
     call("logIn", 401, name="alice", password="wrong password")
-    call("logIn", name="alice", password=PASSWORD, accountId=made["accounts"][0]["accountId"], permissions=["READ"])
+    call("logIn", name="alice", password=PASSWORD, accountId=created["accounts"][0]["accountId"], permissions=["READ"])
     log_in(call)
     assert call("showUser")["hasAuthenticator"] is False
     secret = call("offerAuthenticator", password=PASSWORD)["secret"]
@@ -140,7 +140,7 @@ def test_every_operation_answers_as_it_says(service):
             call(operation_id, 401)
 
 
-def test_tokens_are_what_the_key_set_says(service):
+def test_tokens_verify_against_the_published_key_set(service):
     call = Caller(service)
     call("register", name="carol", password=PASSWORD)
     token = call("logIn", name="carol", password=PASSWORD)["accessToken"]
@@ -160,9 +160,9 @@ def test_tokens_are_what_the_key_set_says(service):
     ('{"name":7,"password":"x"}', "'name' must be a text."),
     ('{"name":"dave","password":"x","pasword":"y"}', "Unknown field 'pasword'."),
 ])
-def test_says_what_is_wrong_with_a_body(service, body, why):
-    answer = requests.post(f"http://{service}/auth/v1/login", data=body, timeout=20)
-    assert (answer.status_code, answer.json()) == (400, {"code": -9101, "msg": why})
+def test_an_invalid_body_is_rejected_with_the_reason(service, body, why):
+    response = requests.post(f"http://{service}/auth/v1/login", data=body, timeout=20)
+    assert (response.status_code, response.json()) == (400, {"code": -9101, "msg": why})
 
 
 def test_the_validator_is_used(service):

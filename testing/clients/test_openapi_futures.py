@@ -4,7 +4,7 @@ import json
 import time
 
 import pytest
-from documents import OPENAPI_FUTURES, ROOT, endpoint_table, is_of_futures, open_objects, operations, resolve
+from documents import OPENAPI_FUTURES, ROOT, endpoint_table, is_futures_path, open_objects, operations, resolve
 from exchange import Exchange, wait_until
 from futures import Market
 from openapi_spec_validator import validate
@@ -19,8 +19,8 @@ def test_the_document_is_valid_and_strict():
     assert list(open_objects(OPENAPI_FUTURES)) == []
 
 
-def test_it_has_what_the_endpoint_table_has():
-    table = {(row.method, row.path): row for row in endpoint_table() if is_of_futures(row.path)}
+def test_the_document_matches_the_endpoint_table():
+    table = {(row.method, row.path): row for row in endpoint_table() if is_futures_path(row.path)}
     document = {(method, path): operation for method, path, operation in operations(OPENAPI_FUTURES)}
     assert set(document) == set(table)
     for key, row in table.items():
@@ -89,7 +89,7 @@ def walk_account(call):
 
 
 def walk_settings(call):
-    """Of an account without positions."""
+    """Needs an account without positions."""
     call("setMarginType", symbol=SYMBOL, marginType="ISOLATED", recvWindow=5000)
     assert call("setMarginType", 400, symbol=SYMBOL, marginType="ISOLATED")["code"] == -4046
     call("placeFuturesOrder", symbol=SYMBOL, side="BUY", type="MARKET", quantity="0.01")
@@ -126,8 +126,8 @@ def walk_market(call):
 def walk_changes(call):
     call("testFuturesOrder", recvWindow=5000, **limit("BUY", "50000"))
     orders = [limit("BUY", "50000", newClientOrderId="one"), limit("BUY", "50001", newClientOrderId="two"), limit("BUY", "0")]
-    one, two, refused = call("placeFuturesBatch", batchOrders=json.dumps(orders), recvWindow=5000)
-    assert refused["code"] < 0
+    one, two, rejected = call("placeFuturesBatch", batchOrders=json.dumps(orders), recvWindow=5000)
+    assert rejected["code"] < 0
     for price, name in (("50002", {"orderId": one["orderId"]}), ("50003", {"origClientOrderId": "one"})):
         changed = call("modifyFuturesOrder", symbol=SYMBOL, side="BUY", quantity="0.02", price=price, recvWindow=5000, **name)
         assert (changed["orderId"], float(changed["price"])) == (one["orderId"], float(price))
@@ -151,7 +151,7 @@ def walk_triggers(call):
         assert call("algoOrder", recvWindow=5000, **name)["algoStatus"] == "CANCELED"
     call("cancelAlgoOrders", symbol=SYMBOL, recvWindow=5000)
     assert call("openAlgoOrders") == []
-    assert call("futuresOpenOrders"), "the orders in the book stay"
+    assert call("futuresOpenOrders"), "resting orders must stay open"
     assert len(call("allAlgoOrders", symbol=SYMBOL, limit=10, recvWindow=5000, **last_hours())) == 3
     assert len(call("allAlgoOrders", symbol=SYMBOL, algoId=second["algoId"])) == 2
     assert call("placeFuturesOrder", 400, symbol=SYMBOL, side="BUY", type="STOP_MARKET", quantity="0.01")["code"] == -4120
@@ -162,14 +162,14 @@ def walk_keys(call, feed):
     for operation_id in ("openListenKey", "keepListenKey", "closeListenKey"):
         method, path, _ = call.by_id[operation_id]
         call.checked(operation_id, call.rest.call(method, path, {}), 200)
-    # Far ahead of the feed's own thread, whose prices are numbered by their times. Nothing after this needs the index.
+    # Use a number far ahead of the feed thread's, which numbers its prices by time. No later step needs the index.
     feed("feedPrice", symbol=SYMBOL, price="60000", feedTime=now_ms(), number=(now_ms() + 60_000) * 1_000_000, recvWindow=5000)
     call("feedPrice", 401, symbol=SYMBOL, price="60000")
     feed("placeFuturesOrder", 401, **limit("BUY", "50000"))
     feed("futuresBalance3", 401)
 
 
-def test_every_operation_answers_as_it_says(market):
+def test_every_operation_matches_its_schema(market):
     call, other, feed = caller(market.maker), caller(market.taker), caller(market.feeds.feeds[0])
     other.tried = feed.tried = call.tried
     call("placeFuturesOrder", **limit("BUY", "59000"))
@@ -186,7 +186,7 @@ def test_every_operation_answers_as_it_says(market):
         assert call.tried[operation_id, 200] >= documented, f"{operation_id}: a parameter was never sent"
 
 
-def test_an_unknown_symbol_is_refused(market):
+def test_an_unknown_symbol_is_rejected(market):
     call = caller(market.maker)
     for operation_id in ("futuresDepth", "premiumIndex", "futuresKlines"):
         more = {"interval": "1m"} if operation_id == "futuresKlines" else {}

@@ -1,4 +1,4 @@
-"""Runs the commands in the pages for operators unchanged. Each must print the text below it, except for numbers."""
+"""Runs the commands in the operator manuals verbatim. Each command must print the text below it, except for numbers."""
 
 import json
 import os
@@ -9,9 +9,9 @@ import subprocess
 import pytest
 from documents import ROOT
 from exchange import LOCKSTEP, Exchange
-from test_readme import LEFT_OUT, without_values
+from test_readme import ELLIPSIS, without_values
 
-TRANSCRIPTS = {  # document: where its commands begin, and the prompt of each
+TRANSCRIPTS = {  # document: (heading above the commands, command prompt)
     "docs/exchange.md": ("## Operate\n", "build/release/lockstep admin --keys data/dev-keys.json "),
     "docs/admin.md": ("## The first minute\n", "$ admin "),
 }
@@ -19,8 +19,8 @@ TRANSCRIPTS = {  # document: where its commands begin, and the prompt of each
 
 def transcript(name):
     """Returns (arguments of `lockstep admin`, lines that it prints)."""
-    begin, prompt = TRANSCRIPTS[name]
-    section = (ROOT / name).read_text().split(begin)[1].split("\n## ")[0].replace("\\\n", "")
+    heading, prompt = TRANSCRIPTS[name]
+    section = (ROOT / name).read_text().split(heading)[1].split("\n## ")[0].replace("\\\n", "")
     found = []
     for line in section.splitlines():
         if line.startswith("    " + prompt):
@@ -29,25 +29,25 @@ def transcript(name):
             found[-1][1].append(line.strip())
         elif found:
             break
-    assert len(found) > 3, "the commands have gone, or are written otherwise"
+    assert len(found) > 3, "the commands are missing, or their format has changed"
     return found
 
 
 @pytest.mark.parametrize("document", TRANSCRIPTS)
-def test_the_commands_print_what_is_said(document):
+def test_the_commands_print_the_documented_output(document):
     exchange = Exchange()
     keys = str(exchange.data / "dev-keys.json")
     for arguments, printed in transcript(document):
         done = subprocess.run([LOCKSTEP, "admin", "--http", exchange.address, "--keys", keys, *arguments], capture_output=True, text=True, timeout=30)
         lines = [line.strip() for line in (done.stdout + done.stderr).splitlines()]
         assert len(lines) == len(printed), f"{arguments}: {lines}"
-        for line, said in zip(lines, printed):
-            pattern = ".*".join(re.escape(without_values(part.strip())) for part in said.split(LEFT_OUT))
-            assert re.fullmatch(pattern, without_values(line)), f"{line}\nis not as\n{said}"
+        for line, expected in zip(lines, printed):
+            pattern = ".*".join(re.escape(without_values(part.strip())) for part in expected.split(ELLIPSIS))
+            assert re.fullmatch(pattern, without_values(line)), f"{line}\ndoes not match\n{expected}"
     assert exchange.stop() == 0
 
 
-def test_a_server_goes_from_nothing_to_a_market(tmp_path):
+def test_a_fresh_server_is_set_up_with_a_market(tmp_path):
     """Runs the unit's own command with its settings, and then the commands of deploy/README.md."""
     unit = (ROOT / "deploy/lockstep.service").read_text()
     command = re.search(r"^ExecStart=/usr/bin/lockstep (.*)$", unit, re.MULTILINE)[1]
@@ -61,16 +61,16 @@ def test_a_server_goes_from_nothing_to_a_market(tmp_path):
         assert "lockstep auth --data /var/lib/lockstep/auth" in script
         pause = "sleep 1 "
         assert pause in script
-        # independent of the machine's speed
+        # Poll instead of sleeping, so that the test does not depend on the machine's speed.
         script = script.replace(pause, "until lockstep admin asset list >/dev/null 2>&1; do sleep 0.1; done ")
         script = script.replace("/var/lib/lockstep", str(data)).replace("lockstep admin ", f"lockstep admin --http {address} ")
-        here = tmp_path / "bin"
-        here.mkdir()
-        (here / "lockstep").symlink_to(LOCKSTEP)
-        # replaces runuser, because the unit's user does not exist on this machine
-        (here / "runuser").write_text('#!/bin/sh\nshift 3\nexec "$@"\n')
-        (here / "runuser").chmod(0o755)
-        path = {"PATH": f"{here}:{os.environ['PATH']}"}
+        bin_folder = tmp_path / "bin"
+        bin_folder.mkdir()
+        (bin_folder / "lockstep").symlink_to(LOCKSTEP)
+        # Stub out runuser, because the unit's user does not exist on this machine.
+        (bin_folder / "runuser").write_text('#!/bin/sh\nshift 3\nexec "$@"\n')
+        (bin_folder / "runuser").chmod(0o755)
+        path = {"PATH": f"{bin_folder}:{os.environ['PATH']}"}
         done = subprocess.run(["bash", "-euo", "pipefail", "-c", script], cwd=tmp_path, env=os.environ | path, input="correct horse battery\n",
                               capture_output=True, text=True, timeout=60)
         assert done.returncode == 0, done.stderr

@@ -1,4 +1,4 @@
-"""Lists of orders with the published clients: a position that is protected from both sides."""
+"""Order lists with third-party clients: a position protected by both a take-profit and a stop-loss."""
 
 import asyncio
 
@@ -70,7 +70,7 @@ async def test_the_stream_reports_the_list(exchange, market):
         while sum(event["e"] == "listStatus" for event in events) < 2:
             message = await asyncio.wait_for(stream.recv(), 10)
             events.append(message.get("event", message))
-    begun, ended = (event for event in events if event["e"] == "listStatus")
-    assert (begun["g"], begun["c"], begun["l"], ended["L"]) == (placed["orderListId"], "OCO", "EXEC_STARTED", "ALL_DONE")
+    started, finished = (event for event in events if event["e"] == "listStatus")
+    assert (started["g"], started["c"], started["l"], finished["L"]) == (placed["orderListId"], "OCO", "EXEC_STARTED", "ALL_DONE")
     assert {event["g"] for event in events if event["e"] == "executionReport"} == {placed["orderListId"]}
     await client.close_connection()

@@ -1,5 +1,5 @@
-"""Each limit that exchangeInfo publishes for a symbol is applied. The tests walk through the published filters and their fields, so a new
-one fails them until it has an order that breaks it."""
+"""Every symbol limit that exchangeInfo publishes is enforced. The tests iterate over the published filters and their fields, so a new
+limit fails them until it has an order that violates it."""
 
 import subprocess
 from decimal import Decimal
@@ -10,20 +10,20 @@ from futures import Feeds, open_contract
 from rest import Rest, now_ms
 
 SPOT, FUTURES = "/api/v3/order", "/fapi/v1/order"
-# Fields that describe a limit, but are none.
-DESCRIPTIONS = {"filterType", "avgPriceMins", "multiplierDecimal"}
+# Fields that describe a limit but are not limits themselves.
+NON_LIMIT_FIELDS = {"filterType", "avgPriceMins", "multiplierDecimal"}
 
 
 class Venue:
-    """A spot symbol that has traded at 100, and a contract at 60,000. Both have the default limits besides those named here."""
+    """A spot symbol that has traded at 100, and a contract at 60,000. Limits that are not set here have their default values."""
 
     def __init__(self):
         self.exchange = Exchange("--dev-feeds")
         self.maker, self.taker = (Rest(self.exchange.address, self.exchange.keys[name]) for name in ("maker", "taker"))
-        self.must("asset create SOL --scale 8")
-        self.must("symbol create SOLUSDT --base SOL --quote USDT --price-scale 2 --quantity-scale 3 --tick-size 0.05 --min-price 10 --max-price 1000 "
+        self.admin_ok("asset create SOL --scale 8")
+        self.admin_ok("symbol create SOLUSDT --base SOL --quote USDT --price-scale 2 --quantity-scale 3 --tick-size 0.05 --min-price 10 --max-price 1000 "
                   "--step-size 0.01 --min-qty 0.02 --max-qty 100 --min-notional 5 --max-notional 20000 --max-position 500")
-        self.must("deposit 1 SOL 1000 --source 50 --number 1")
+        self.admin_ok("deposit 1 SOL 1000 --source 50 --number 1")
         self.spot(self.maker, "SELL", 100, 1)
         assert self.spot(self.taker, "BUY", 100, 1).json()["status"] == "FILLED"
         open_contract(self.exchange.address, self.exchange.data, 60_000, *"--tick-size 0.1 --min-price 1000 --max-price 90000 --step-size 0.002 "
@@ -33,19 +33,19 @@ class Venue:
         self.feeds = Feeds(self.exchange.address, self.exchange.data, 60_000)
         wait_until(lambda: self.futures(self.maker, "BUY", 50_000, 1, timeInForce="IOC").ok)
 
-    def admin(self, words):
-        command = [LOCKSTEP, "admin", "--http", self.exchange.address, "--keys", str(self.exchange.data / "dev-keys.json"), *words.split()]
+    def admin(self, command_line):
+        command = [LOCKSTEP, "admin", "--http", self.exchange.address, "--keys", str(self.exchange.data / "dev-keys.json"), *command_line.split()]
         return subprocess.run(command, capture_output=True, text=True, timeout=30)
 
-    def must(self, words):
-        done = self.admin(words)
+    def admin_ok(self, command_line):
+        done = self.admin(command_line)
         assert done.returncode == 0, done.stdout + done.stderr
 
     @staticmethod
     def place(trader, path, symbol, side, price, quantity, **more):
-        terms = {"type": "MARKET"} if price is None else {"type": "LIMIT", "timeInForce": "GTC", "price": price}
+        parameters = {"type": "MARKET"} if price is None else {"type": "LIMIT", "timeInForce": "GTC", "price": price}
         amount = {} if quantity is None else {"quantity": quantity}
-        return trader.call("POST", path, {"symbol": symbol, "side": side, **terms, **amount, **more, "timestamp": now_ms()}, signed=True)
+        return trader.call("POST", path, {"symbol": symbol, "side": side, **parameters, **amount, **more, "timestamp": now_ms()}, signed=True)
 
     def spot(self, trader, side, price, quantity, **more):
         return self.place(trader, SPOT, "SOLUSDT", side, price, quantity, **more)
@@ -69,18 +69,18 @@ def venue():
 
 def one_more_than(count, place):
     for _ in range(int(count)):
-        assert (answer := place()).ok, answer.text
+        assert (response := place()).ok, response.text
     return place()
 
 
 def walk(venue, filters, breaches):
-    """`breaches`: for each filter and field, a function of the published value that sends too much, and the text that must refuse it."""
-    published = {(one["filterType"], field): value for one in filters for field, value in one.items() if field not in DESCRIPTIONS}
+    """`breaches` maps each (filter, field) to a function that violates the published value, and to the expected rejection text."""
+    published = {(one["filterType"], field): value for one in filters for field, value in one.items() if field not in NON_LIMIT_FIELDS}
     assert set(published) == set(breaches)
     for key, value in published.items():
         breach, text = breaches[key]
-        answer = breach(value if isinstance(value, bool) else Decimal(value))
-        assert answer.status_code == 400 and text in answer.text, (key, answer.text)
+        response = breach(value if isinstance(value, bool) else Decimal(value))
+        assert response.status_code == 400 and text in response.text, (key, response.text)
         venue.clear()
 
 
@@ -95,51 +95,51 @@ def test_spot(venue):
         return order(100, 1, type="STOP_LOSS_LIMIT", trailingDelta=delta)
 
     def pair():
-        terms = {"symbol": "SOLUSDT", "workingType": "LIMIT", "workingSide": "BUY", "workingPrice": 90, "workingQuantity": 1, "workingTimeInForce": "GTC",
+        parameters = {"symbol": "SOLUSDT", "workingType": "LIMIT", "workingSide": "BUY", "workingPrice": 90, "workingQuantity": 1, "workingTimeInForce": "GTC",
                  "pendingType": "LIMIT", "pendingSide": "SELL", "pendingPrice": 110, "pendingQuantity": 1, "pendingTimeInForce": "GTC"}
-        return venue.taker.call("POST", "/api/v3/orderList/oto", terms | {"timestamp": now_ms()}, signed=True)
+        return venue.taker.call("POST", "/api/v3/orderList/oto", parameters | {"timestamp": now_ms()}, signed=True)
 
-    def budget(most):
-        assert sell(100, most).ok and sell(100, most).ok
-        assert "LOT_SIZE" in buy(None, most + 1).text
-        return buy(None, None, quoteOrderQty=(most + 1) * 100)
+    def budget(maximum):
+        assert sell(100, maximum).ok and sell(100, maximum).ok
+        assert "LOT_SIZE" in buy(None, maximum + 1).text
+        return buy(None, None, quoteOrderQty=(maximum + 1) * 100)
 
     def largest_at_market(_):
-        venue.must("symbol filters SOLUSDT --max-notional 5000")
-        answer = buy(None, 51)
-        venue.must("symbol filters SOLUSDT --max-notional 20000")
-        return answer
+        venue.admin_ok("symbol filters SOLUSDT --max-notional 5000")
+        response = buy(None, 51)
+        venue.admin_ok("symbol filters SOLUSDT --max-notional 20000")
+        return response
 
     tick, lot = Decimal("0.05"), Decimal("0.01")
     band = "PERCENT_PRICE_BY_SIDE"
     walk(venue, venue.taker.call("GET", "/api/v3/exchangeInfo", {"symbol": "SOLUSDT"}).json()["symbols"][0]["filters"], {
-        ("PRICE_FILTER", "minPrice"): (lambda least: buy(least - tick, 1), "PRICE_FILTER"),
-        ("PRICE_FILTER", "maxPrice"): (lambda most: sell(most + tick, 1), "PRICE_FILTER"),
+        ("PRICE_FILTER", "minPrice"): (lambda minimum: buy(minimum - tick, 1), "PRICE_FILTER"),
+        ("PRICE_FILTER", "maxPrice"): (lambda maximum: sell(maximum + tick, 1), "PRICE_FILTER"),
         ("PRICE_FILTER", "tickSize"): (lambda step: buy(90 + step / 5, 1), "PRICE_FILTER"),
-        ("LOT_SIZE", "minQty"): (lambda least: buy(90, least - lot), "LOT_SIZE"),
-        ("LOT_SIZE", "maxQty"): (lambda most: buy(90, most + lot), "LOT_SIZE"),
+        ("LOT_SIZE", "minQty"): (lambda minimum: buy(90, minimum - lot), "LOT_SIZE"),
+        ("LOT_SIZE", "maxQty"): (lambda maximum: buy(90, maximum + lot), "LOT_SIZE"),
         ("LOT_SIZE", "stepSize"): (lambda step: buy(90, 1 + step / 2), "LOT_SIZE"),
-        ("MARKET_LOT_SIZE", "minQty"): (lambda least: buy(None, least - lot), "LOT_SIZE"),
+        ("MARKET_LOT_SIZE", "minQty"): (lambda minimum: buy(None, minimum - lot), "LOT_SIZE"),
         ("MARKET_LOT_SIZE", "maxQty"): (budget, "LOT_SIZE"),
         ("MARKET_LOT_SIZE", "stepSize"): (lambda step: buy(None, 1 + step / 2), "LOT_SIZE"),
-        ("NOTIONAL", "minNotional"): (lambda least: buy(least * 10 - tick, "0.1"), "NOTIONAL"),
-        ("NOTIONAL", "maxNotional"): (lambda most: sell(most / 100 + tick, 100), "NOTIONAL"),
+        ("NOTIONAL", "minNotional"): (lambda minimum: buy(minimum * 10 - tick, "0.1"), "NOTIONAL"),
+        ("NOTIONAL", "maxNotional"): (lambda maximum: sell(maximum / 100 + tick, 100), "NOTIONAL"),
         ("NOTIONAL", "applyMinToMarket"): (lambda _: buy(None, "0.04"), "NOTIONAL"),
         ("NOTIONAL", "applyMaxToMarket"): (largest_at_market, "NOTIONAL"),
         (band, "bidMultiplierUp"): (lambda factor: buy(100 * factor + tick, 1), band),
         (band, "bidMultiplierDown"): (lambda factor: buy(100 * factor - tick, 1), band),
         (band, "askMultiplierUp"): (lambda factor: sell(100 * factor + tick, 1), band),
         (band, "askMultiplierDown"): (lambda factor: sell(100 * factor - tick, 1), band),
-        ("ICEBERG_PARTS", "limit"): (lambda most: buy(90, (most + 1) / 10, icebergQty="0.1"), "ICEBERG_PARTS"),
-        ("TRAILING_DELTA", "minTrailingAboveDelta"): (lambda least: trailing(buy, least - 1), "TRAILING_DELTA"),
-        ("TRAILING_DELTA", "maxTrailingAboveDelta"): (lambda most: trailing(buy, most + 1), "TRAILING_DELTA"),
-        ("TRAILING_DELTA", "minTrailingBelowDelta"): (lambda least: trailing(sell, least - 1), "TRAILING_DELTA"),
-        ("TRAILING_DELTA", "maxTrailingBelowDelta"): (lambda most: trailing(sell, most + 1), "TRAILING_DELTA"),
-        ("MAX_NUM_ORDERS", "maxNumOrders"): (lambda most: one_more_than(most, lambda: sell(110, 1)), "MAX_NUM_ORDERS"),
-        ("MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders"): (lambda most: one_more_than(most, lambda: trailing(sell, 100)), "MAX_NUM_ALGO_ORDERS"),
-        ("MAX_NUM_ICEBERG_ORDERS", "maxNumIcebergOrders"): (lambda most: one_more_than(most, lambda: sell(110, 2, icebergQty=1)), "MAX_NUM_ICEBERG_ORDERS"),
-        ("MAX_NUM_ORDER_LISTS", "maxNumOrderLists"): (lambda most: one_more_than(most, pair), "MAX_NUM_ORDER_LISTS"),
-        ("MAX_POSITION", "maxPosition"): (lambda most: one_more_than(most / 100 - 1, lambda: buy(90, 100)), "MAX_POSITION"),
+        ("ICEBERG_PARTS", "limit"): (lambda maximum: buy(90, (maximum + 1) / 10, icebergQty="0.1"), "ICEBERG_PARTS"),
+        ("TRAILING_DELTA", "minTrailingAboveDelta"): (lambda minimum: trailing(buy, minimum - 1), "TRAILING_DELTA"),
+        ("TRAILING_DELTA", "maxTrailingAboveDelta"): (lambda maximum: trailing(buy, maximum + 1), "TRAILING_DELTA"),
+        ("TRAILING_DELTA", "minTrailingBelowDelta"): (lambda minimum: trailing(sell, minimum - 1), "TRAILING_DELTA"),
+        ("TRAILING_DELTA", "maxTrailingBelowDelta"): (lambda maximum: trailing(sell, maximum + 1), "TRAILING_DELTA"),
+        ("MAX_NUM_ORDERS", "maxNumOrders"): (lambda maximum: one_more_than(maximum, lambda: sell(110, 1)), "MAX_NUM_ORDERS"),
+        ("MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders"): (lambda maximum: one_more_than(maximum, lambda: trailing(sell, 100)), "MAX_NUM_ALGO_ORDERS"),
+        ("MAX_NUM_ICEBERG_ORDERS", "maxNumIcebergOrders"): (lambda maximum: one_more_than(maximum, lambda: sell(110, 2, icebergQty=1)), "MAX_NUM_ICEBERG_ORDERS"),
+        ("MAX_NUM_ORDER_LISTS", "maxNumOrderLists"): (lambda maximum: one_more_than(maximum, pair), "MAX_NUM_ORDER_LISTS"),
+        ("MAX_POSITION", "maxPosition"): (lambda maximum: one_more_than(maximum / 100 - 1, lambda: buy(90, 100)), "MAX_POSITION"),
     })
 
 
@@ -154,56 +154,56 @@ def test_futures(venue):
         assert sell(60_000 * (1 + bound) + tick, 1).ok
         return buy(None, 1)
 
-    def least_notional(least):
+    def below_min_notional(minimum):
         assert "-4164" in buy(None, "0.004").text
-        return buy(least * 100 - tick, "0.01")
+        return buy(minimum * 100 - tick, "0.01")
 
     tick, lot = Decimal("0.1"), Decimal("0.002")
     symbol = venue.taker.call("GET", "/fapi/v1/exchangeInfo", {}).json()["symbols"][0]
     walk(venue, [*symbol["filters"], {"filterType": "symbol", "marketTakeBound": symbol["marketTakeBound"]}], {
-        ("PRICE_FILTER", "minPrice"): (lambda least: buy(least - tick, 1), "-4013"),
-        ("PRICE_FILTER", "maxPrice"): (lambda most: sell(most + tick, 1), "-4002"),
+        ("PRICE_FILTER", "minPrice"): (lambda minimum: buy(minimum - tick, 1), "-4013"),
+        ("PRICE_FILTER", "maxPrice"): (lambda maximum: sell(maximum + tick, 1), "-4002"),
         ("PRICE_FILTER", "tickSize"): (lambda step: buy(50_000 + step / 2, 1), "-4014"),
-        ("LOT_SIZE", "minQty"): (lambda least: buy(50_000, least - lot), "-4004"),
-        ("LOT_SIZE", "maxQty"): (lambda most: buy(50_000, most + lot), "-4005"),
+        ("LOT_SIZE", "minQty"): (lambda minimum: buy(50_000, minimum - lot), "-4004"),
+        ("LOT_SIZE", "maxQty"): (lambda maximum: buy(50_000, maximum + lot), "-4005"),
         ("LOT_SIZE", "stepSize"): (lambda step: buy(50_000, 1 + step / 2), "-4023"),
-        ("MARKET_LOT_SIZE", "minQty"): (lambda least: buy(None, least - lot), "-4004"),
-        ("MARKET_LOT_SIZE", "maxQty"): (lambda most: buy(None, most + lot), "-4005"),
+        ("MARKET_LOT_SIZE", "minQty"): (lambda minimum: buy(None, minimum - lot), "-4004"),
+        ("MARKET_LOT_SIZE", "maxQty"): (lambda maximum: buy(None, maximum + lot), "-4005"),
         ("MARKET_LOT_SIZE", "stepSize"): (lambda step: buy(None, 1 + step / 2), "-4023"),
-        ("MIN_NOTIONAL", "notional"): (least_notional, "-4164"),
-        ("MAX_NUM_ORDERS", "limit"): (lambda most: one_more_than(most, lambda: buy(50_000, "0.01")), "-2025"),
+        ("MIN_NOTIONAL", "notional"): (below_min_notional, "-4164"),
+        ("MAX_NUM_ORDERS", "limit"): (lambda maximum: one_more_than(maximum, lambda: buy(50_000, "0.01")), "-2025"),
         ("PERCENT_PRICE", "multiplierUp"): (lambda factor: buy(60_000 * factor + tick, 1), "-4016"),
         ("PERCENT_PRICE", "multiplierDown"): (lambda factor: sell(60_000 * factor - tick, 1), "-4024"),
         ("symbol", "marketTakeBound"): (beyond_bound, "-4131"),
     })
 
 
-def test_an_account_is_told_its_own_rates_in_a_contract(venue):
-    venue.must("account fees 2 --maker-fee 0.0001 --taker-fee 0.0003")
-    told = venue.taker.signed("GET", "/fapi/v1/commissionRate", symbol="BTCUSDT")
-    assert (Decimal(told["makerCommissionRate"]), Decimal(told["takerCommissionRate"])) == (Decimal("0.0001"), Decimal("0.0003"))
+def test_an_account_sees_its_own_futures_commission_rates(venue):
+    venue.admin_ok("account fees 2 --maker-fee 0.0001 --taker-fee 0.0003")
+    rates = venue.taker.signed("GET", "/fapi/v1/commissionRate", symbol="BTCUSDT")
+    assert (Decimal(rates["makerCommissionRate"]), Decimal(rates["takerCommissionRate"])) == (Decimal("0.0001"), Decimal("0.0003"))
 
 
-@pytest.mark.parametrize("words, reason", [
+@pytest.mark.parametrize("command_line, reason", [
     ("symbol fees SOLUSDT --maker-fee -0.002 --taker-fee 0.001", "a rebate must not be above"),
     ("symbol fees BTCUSDT.P --taker-fee 0.01", "below the first tier's maintenance rate"),
     ("contract set BTCUSDT.P --feeds 901,902,903 --tiers 0:100:0.01", "at a leverage of 100"),
 ])
-def test_unsafe_terms_are_refused_with_the_reason(venue, words, reason):
-    done = venue.admin(words)
+def test_unsafe_settings_are_rejected_with_the_reason(venue, command_line, reason):
+    done = venue.admin(command_line)
     assert done.returncode != 0 and "-9016" in done.stderr and reason in done.stderr, done.stdout + done.stderr
 
 
-@pytest.mark.parametrize("path, terms", [
+@pytest.mark.parametrize("path, parameters", [
     ("/sapi/v1/futures/transfer", {"asset": "USDT", "type": 1}),
     ("/sapi/v1/futures/transfer", {"asset": "USDT", "type": 2}),
     ("/fapi/v1/fundPayment", {"symbol": "BTCUSDT"}),
     ("/fapi/v1/positionMargin", {"symbol": "BTCUSDT", "type": 1}),
 ])
 @pytest.mark.parametrize("amount", ["0", "1000000000", "50000000000", "92233720368"])
-def test_a_wrong_amount_gets_a_definite_refusal(venue, path, terms, amount):
-    answer = venue.taker.call("POST", path, terms | {"amount": amount, "timestamp": now_ms()}, signed=True)
-    assert answer.status_code == 400, answer.text
+def test_an_invalid_amount_gets_a_definite_rejection(venue, path, parameters, amount):
+    response = venue.taker.call("POST", path, parameters | {"amount": amount, "timestamp": now_ms()}, signed=True)
+    assert response.status_code == 400, response.text
 
 
 def test_the_published_funding_cap_is_the_one_in_force(venue):

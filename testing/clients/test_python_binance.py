@@ -38,7 +38,7 @@ def test_rest(exchange):
     assert (unknown.value.code, unknown.value.message) == (-2011, "Unknown order sent.")
 
 
-async def test_streams_and_the_users_own(exchange):
+async def test_market_streams_and_the_user_data_stream(exchange):
     maker = await exchange.async_python_binance("maker")
     manager = BinanceSocketManager(maker)
     seen = {}

@@ -1,5 +1,5 @@
-"""A market without any activity: a new subscriber receives the current values at once and need not
-wait for the next trade."""
+"""A market without any activity: a new subscriber receives the current values immediately, without
+waiting for the next trade."""
 
 import asyncio
 import json
@@ -11,7 +11,7 @@ from exchange import Exchange, ccxt_at
 from websockets.asyncio.client import connect
 
 SYMBOL = "BTC/USDT"
-PATIENCE = 20  # seconds; the value should arrive within one second, even on a busy machine
+TIMEOUT_S = 20  # the value should arrive within one second, even on a busy machine
 
 
 async def trade_once(maker, taker):
@@ -22,7 +22,7 @@ async def trade_once(maker, taker):
 
 
 async def first(watched):
-    return await asyncio.wait_for(watched, PATIENCE)
+    return await asyncio.wait_for(watched, TIMEOUT_S)
 
 
 async def check_all_watches(client):
@@ -54,7 +54,7 @@ async def test_ccxt_and_python_binance(quiet):
     try:
         await trade_once(*clients[:2])
         await check_all_watches(clients[1])
-        await check_all_watches(clients[2])  # these streams exist already
+        await check_all_watches(clients[2])  # these streams already exist
         assert (await first(clients[2].watch_tickers()))[SYMBOL]["last"] == 60000
     finally:
         for client in clients:
@@ -63,17 +63,17 @@ async def test_ccxt_and_python_binance(quiet):
     names = {"btcusdt@ticker": "c", "btcusdt@miniTicker": "c", "btcusdt@avgPrice": "w", "btcusdt@bookTicker": "a", "btcusdt@kline_1h": "k",
              "btcusdt@depth5": "asks", "!miniTicker@arr": None}
     async with BinanceSocketManager(client).multiplex_socket(list(names)) as socket:
-        told = {}
-        while set(told) != set(names):
+        received = {}
+        while set(received) != set(names):
             message = await first(socket.recv())
-            told[message["stream"]] = message["data"]
-    assert all(told[name][key] == "60000.00000000" for name, key in names.items() if key in ("c", "w", "a"))
-    assert told["btcusdt@kline_1h"]["k"]["c"] == "60000.00000000" and told["btcusdt@depth5"]["asks"] == [["60000.00000000", "0.30000000"]]
-    assert {ticker["s"] for ticker in told["!miniTicker@arr"]} == {"BTCUSDT", "ETHUSDT"}
+            received[message["stream"]] = message["data"]
+    assert all(received[name][key] == "60000.00000000" for name, key in names.items() if key in ("c", "w", "a"))
+    assert received["btcusdt@kline_1h"]["k"]["c"] == "60000.00000000" and received["btcusdt@depth5"]["asks"] == [["60000.00000000", "0.30000000"]]
+    assert {ticker["s"] for ticker in received["!miniTicker@arr"]} == {"BTCUSDT", "ETHUSDT"}
     await client.close_connection()
 
 
-async def test_several_clients_of_one_edge():
+async def test_several_clients_on_one_edge():
     clusters = Clusters(nodes=1)
     clients = [ccxt_at(clusters.edge, clusters.keys[name]) for name in ("maker", "taker", "taker", "taker")]
     try:

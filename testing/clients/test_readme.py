@@ -1,5 +1,5 @@
-"""Runs the code of README and the first steps unchanged against `./dev demo`, in both languages. Each block must print the text below it,
-except for numbers. The recommended addresses must work although spot and the perpetual are both named BTCUSDT."""
+"""Runs the code in the README and the first-steps tutorial verbatim against `./dev demo`, in both languages. Each block must print the text
+below it, except for numbers. The recommended URLs must work although spot and the perpetual are both named BTCUSDT."""
 
 import asyncio
 import dataclasses
@@ -18,7 +18,7 @@ from exchange import LOCKSTEP, ccxt_at, replaced, wait_until
 from rest import Rest
 
 PAGES = {"README.md": "README.zh-CN.md", "docs/first-steps.md": "docs/first-steps.zh-CN.md"}
-LEFT_OUT = "…"
+ELLIPSIS = "…"
 DOCUMENTED_ADDRESS = "127.0.0.1:8080"
 
 
@@ -49,7 +49,7 @@ def demo(tmp_path_factory):
     with output.open("w") as file:
         process = subprocess.Popen(["./dev", "demo"], cwd=ROOT, env=environment, stdin=subprocess.DEVNULL, stdout=file, stderr=subprocess.STDOUT)
     try:
-        wait_until(lambda: process.poll() is not None or "Ctrl-C ends it." in output.read_text(), seconds=120)
+        wait_until(lambda: process.poll() is not None or "Press Ctrl-C to stop." in output.read_text(), seconds=120)
         text = output.read_text()
         assert process.poll() is None, text
         running = Demo(re.search(r"trade in your browser +http://(\S+)", text)[1], pathlib.Path(re.search(r"^ +keys +(.+\.json)", text, re.MULTILINE)[1]))
@@ -69,7 +69,7 @@ def demo(tmp_path_factory):
 
 
 def address_table(name):
-    """Returns Binance's addresses, each with the address that the page recommends instead."""
+    """Maps each Binance URL to the URL that the document recommends instead."""
     return dict(re.findall(r"^\| `(\w+://[^`]*binance\.com[^`]*)` \| `([^`]+)` \|$", (ROOT / name).read_text(), re.MULTILINE))
 
 
@@ -85,7 +85,7 @@ def test_both_languages_have_the_same_code(english, chinese):
 
 @pytest.mark.parametrize("language, code, printed", [block for page in PAGES for block in blocks(page)],
                          ids=["first-order", "curl", "ccxt", "python-binance", "user"])
-def test_the_code_prints_what_it_says(demo, language, code, printed):
+def test_the_code_prints_the_documented_output(demo, language, code, printed):
     assert DOCUMENTED_ADDRESS in code and "build/demo/dev-keys.json" in code
     code = code.replace(DOCUMENTED_ADDRESS, demo.address).replace("build/demo/dev-keys.json", str(demo.keys_file)).replace("build/release/lockstep", LOCKSTEP)
     command = ["bash", "-euo", "pipefail", "-c", code] if language == "sh" else [sys.executable, "-c", code]
@@ -93,9 +93,9 @@ def test_the_code_prints_what_it_says(demo, language, code, printed):
     assert done.returncode == 0, done.stderr
     lines = done.stdout.splitlines()
     assert len(lines) == len(printed), done.stdout
-    for line, said in zip(lines, printed):
-        pattern = ".*".join(re.escape(without_values(part.strip())) for part in said.split(LEFT_OUT))
-        assert re.fullmatch(pattern, without_values(line)), f"{line}\nis not as\n{said}"
+    for line, expected in zip(lines, printed):
+        pattern = ".*".join(re.escape(without_values(part.strip())) for part in expected.split(ELLIPSIS))
+        assert re.fullmatch(pattern, without_values(line)), f"{line}\ndoes not match\n{expected}"
 
 
 @pytest.mark.parametrize("page, rows", [("README.md", 6), ("README.zh-CN.md", 6), ("docs/futures.md", 3)])
@@ -105,14 +105,14 @@ def test_the_tables_recommend_the_addresses_that_the_tests_use(page, rows):
     assert table == {binance: replaced(binance, DOCUMENTED_ADDRESS) for binance in table}
 
 
-def test_the_recipe_for_freqtrade_prints_the_addresses_that_the_tests_use():
+def test_the_freqtrade_recipe_prints_the_addresses_that_the_tests_use():
     code = re.search(r"```sh\npython3 -c '(import ccxt.*?)'\n```", (ROOT / "docs/api.md").read_text(), re.DOTALL)[1]
     printed = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, timeout=60, check=True).stdout
     assert json.loads("{" + printed + "}")["ccxt_config"]["urls"]["api"] == replaced(ccxt.pro.binance().urls["api"], DOCUMENTED_ADDRESS)
 
 
 async def test_one_ccxt_client_watches_spot_and_the_perpetual_of_the_same_name(demo):
-    """The maker's bots cause the user data. A watch method never returns if ccxt assigns its messages to the other market."""
+    """The maker's bots generate the user data. A watch method never returns if ccxt assigns its messages to the other market."""
     client = ccxt_at(demo.address, demo.keys("maker"))
 
     async def watch(symbol):

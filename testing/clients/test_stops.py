@@ -1,4 +1,4 @@
-"""Orders with a trigger: what freqtrade does with ccxt to protect a position, and python-binance."""
+"""Conditional orders: the ccxt calls that freqtrade uses to protect a position, and python-binance."""
 
 import ccxt
 import pytest
@@ -28,9 +28,9 @@ async def trade_at(maker, trader, price):
 async def test_a_stop_sells_when_the_price_falls(market):
     maker, trader = market
     stop = await trader.create_order(SYMBOL, "stop_loss_limit", "sell", 0.2, 59400, {"stopPrice": 60000})
-    waiting = await trader.fetch_order(stop["id"], SYMBOL)
-    assert (waiting["status"], waiting["filled"], waiting["triggerPrice"], waiting["price"]) == ("open", 0, 60000, 59400)
-    assert waiting["info"]["isWorking"] is False and waiting["info"]["workingTime"] == -1
+    untriggered = await trader.fetch_order(stop["id"], SYMBOL)
+    assert (untriggered["status"], untriggered["filled"], untriggered["triggerPrice"], untriggered["price"]) == ("open", 0, 60000, 59400)
+    assert untriggered["info"]["isWorking"] is False and untriggered["info"]["workingTime"] == -1
     assert stop["id"] in [order["id"] for order in await trader.fetch_open_orders(SYMBOL)]
 
     await maker.create_order(SYMBOL, "limit", "buy", 1, 59500)
@@ -42,7 +42,7 @@ async def test_a_stop_sells_when_the_price_falls(market):
     assert sum(trade["amount"] for trade in await trader.fetch_my_trades(SYMBOL, params={"orderId": stop["id"]})) == pytest.approx(0.2)
 
 
-async def test_ccxts_own_words_for_triggers(market):
+async def test_ccxt_unified_trigger_parameters(market):
     maker, trader = market
     profit = await trader.create_order(SYMBOL, "market", "sell", 0.1, None, {"takeProfitPrice": 65000})
     assert (await trader.fetch_order(profit["id"], SYMBOL))["info"]["type"] == "TAKE_PROFIT"
@@ -56,7 +56,7 @@ async def test_a_stop_trails_the_price(market):
     maker, trader = market
     stop = await trader.create_order(SYMBOL, "market", "sell", 0.1, None, {"trailingPercent": 1, "stopLossOrTakeProfit": "stopLoss"})
     await maker.create_order(SYMBOL, "limit", "buy", 1, 61000)
-    for price in (64000, 63361):  # a percent below the highest one is 63,360
+    for price in (64000, 63361):  # 1 % below the high is 63,360
         await trade_at(maker, trader, price)
         assert (await trader.fetch_order(stop["id"], SYMBOL))["filled"] == 0
     await trade_at(maker, trader, 63360)

@@ -1,5 +1,5 @@
-"""The clients with https:// and wss:// and the test's own certificate; old versions of TLS; and a
-certificate that is replaced while they are connected."""
+"""Clients over https:// and wss:// with the test's own certificate. Also tests old TLS versions, and
+replacing the certificate while clients are connected."""
 
 import asyncio
 import json
@@ -62,13 +62,13 @@ async def test_ccxt(secure):
     exchange = ccxt.pro.binance({"apiKey": keys["apiKey"], "secret": keys["apiSecret"], "options": {"fetchMarkets": {"types": ["spot"]}}})
     exchange.cafile = secure.chain
 
-    def at_ours(urls):
+    def to_local(urls):
         if isinstance(urls, dict):
-            return {name: at_ours(url) for name, url in urls.items()}
+            return {name: to_local(url) for name, url in urls.items()}
         scheme, rest = urls.split("://", 1)
         return f"{scheme}://{secure.address}/{rest.split('/', 1)[1] if '/' in rest else ''}"
 
-    exchange.urls["api"] = at_ours(exchange.urls["api"])
+    exchange.urls["api"] = to_local(exchange.urls["api"])
     try:
         await exchange.load_markets()
         placed = await exchange.create_order("ETH/USDT", "limit", "buy", 1, 1000)
@@ -79,11 +79,11 @@ async def test_ccxt(secure):
 
 def test_old_versions_and_a_new_certificate(secure):
     def s_client(*options):
-        asked = subprocess.run(["openssl", "s_client", "-connect", secure.address, *options], input="", capture_output=True, text=True)
-        return asked.stdout + asked.stderr
+        result = subprocess.run(["openssl", "s_client", "-connect", secure.address, *options], input="", capture_output=True, text=True)
+        return result.stdout + result.stderr
 
     for version in ("-tls1", "-tls1_1", "-tls1_2"):
-        assert "protocol version" in s_client(version, "-cipher", "DEFAULT@SECLEVEL=0")  # or the client itself would refuse
+        assert "protocol version" in s_client(version, "-cipher", "DEFAULT@SECLEVEL=0")  # without SECLEVEL=0, the client itself would refuse
     assert "Protocol  : TLSv1.3" in s_client() or "TLSv1.3, Cipher is" in s_client()
     session = requests.Session()
     session.trust_env = False  # otherwise REQUESTS_CA_BUNDLE would be used

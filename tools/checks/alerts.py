@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Each alert of deploy/alerts.yml says what to do and names a section that exists, and fires in testing/deploy/alert_rules.yml.
-Prometheus' own tool runs these tests, and checks the rules and settings."""
+"""Checks that every alert in deploy/alerts.yml has a runbook, links to an existing section, and fires in testing/deploy/alert_rules.yml.
+promtool runs those tests and validates the rules and the Prometheus configuration."""
 
 import re
 import subprocess
@@ -11,7 +11,7 @@ from common import finish, read
 from pages import broken_link
 
 RULES, TESTS, SETTINGS = "deploy/alerts.yml", "testing/deploy/alert_rules.yml", "deploy/prometheus.yml"
-WANTED = (r"severity: (?:page|ticket)", r"summary: \"", r"runbook: \"", r"docs: docs/")
+REQUIRED = (r"severity: (?:page|ticket)", r"summary: \"", r"runbook: \"", r"docs: docs/")
 
 
 def alerts(text):
@@ -28,7 +28,7 @@ def promtool(root, *arguments):
 def check(root):
     rules = alerts(read(root, RULES))
     tested = set(re.findall(r'alertname="(\w+)"', read(root, TESTS)))
-    findings = [f"{RULES}: {name} lacks {wanted}" for name, rule in rules.items() for wanted in WANTED if not re.search(wanted, rule)]
+    findings = [f"{RULES}: {name} lacks {required}" for name, rule in rules.items() for required in REQUIRED if not re.search(required, rule)]
     findings += [f"{RULES}: {name} fires in no test of {TESTS}" for name in rules if name not in tested]
     links = [(name, link) for name, rule in rules.items() for link in re.findall(r"docs: (\S+)$", rule, re.MULTILINE)]
     findings += [f"{RULES}: {name}: {problem}" for name, link in links if (problem := broken_link(root, "README.md", link))]

@@ -1,21 +1,21 @@
-"""Functions for all checks: lists our files, removes comments and strings from C++ text, and
-reports findings."""
+"""Helpers shared by all checks: they list our files, strip comments and strings from C++ source, and
+report findings."""
 
 import os
 import re
 import sys
 
-LEFT_OUT = {".git", "build", ".cache", "node_modules", "__pycache__"}
+EXCLUDED = {".git", "build", ".cache", "node_modules", "__pycache__"}
 
 
 def walk(root, *tops):
-    """Returns the paths of all files below `tops` (or in the whole checkout), relative to root,
-    sorted. A top may also be a single file."""
+    """Returns the sorted paths, relative to root, of all files under `tops` (default: the whole
+    checkout). An entry of `tops` may also be a single file."""
     found = [os.path.normpath(top) for top in tops if os.path.isfile(os.path.join(root, top))]
     for top in tops or ("",):
         for folder, folders, files in os.walk(os.path.join(root, top)):
-            folders[:] = sorted(f for f in folders if f not in LEFT_OUT)
-            found += [os.path.relpath(os.path.join(folder, f), root) for f in files if f not in LEFT_OUT]
+            folders[:] = sorted(f for f in folders if f not in EXCLUDED)
+            found += [os.path.relpath(os.path.join(folder, f), root) for f in files if f not in EXCLUDED]
     return sorted(found)
 
 
@@ -58,12 +58,11 @@ def includes(text):
     ]
 
 
-def finish(name, findings, looked_at):
-    """Prints the findings and exits with 1 if there are any. A check that has read no file fails
-    too."""
+def finish(name, findings, checked):
+    """Prints the findings and exits with 1 if there are any. A check that read no files also fails."""
     for finding in findings:
         print(finding)
-    if not looked_at:
+    if not checked:
         print(f"{name}: found nothing to look at")
         sys.exit(1)
     if findings:

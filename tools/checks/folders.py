@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Each folder with source files has a README.md of a few lines: what it owns, what it must not
-know, where to start reading."""
+"""Checks that every folder with source files has a short README.md: what the folder owns, what it
+must not know, and where to start reading."""
 
 import os
 import sys
@@ -9,7 +9,7 @@ from common import finish, read, walk
 
 SOURCE = (".cc", ".h", ".py", ".java", ".ts")
 TOPS = ("src", "include", "testing", "bench", "tools", "schema", "deploy", "web", "java")
-FEWEST, MOST = 3, 40
+MIN_LINES, MAX_LINES = 3, 40
 
 
 def check(root):
@@ -22,8 +22,8 @@ def check(root):
             findings.append(f"{readme}: missing")
             continue
         lines = len([l for l in read(root, readme).splitlines() if l.strip()])
-        if not FEWEST <= lines <= MOST:
-            findings.append(f"{readme}: {lines} lines; a folder's README has {FEWEST} to {MOST}")
+        if not MIN_LINES <= lines <= MAX_LINES:
+            findings.append(f"{readme}: {lines} lines; a folder's README has {MIN_LINES} to {MAX_LINES}")
     return findings, len(folders)
 
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Each class name is defined only once in a namespace. If two files define lockstep::X, both
-compile and link, but one then runs the other's constructors and destructors, and neither the
-compiler nor the linker reports it."""
+"""Checks that each class name is defined only once per namespace. If two files define lockstep::X,
+both compile and link without a warning, but one then runs the other's constructors and
+destructors."""
 
 import re
 import sys
@@ -10,12 +10,12 @@ from common import finish, read, walk, without_comments
 
 ANONYMOUS = re.compile(r"^namespace \{$.*?^\}  // namespace$", re.MULTILINE | re.DOTALL)
 NAMESPACE = re.compile(r"^namespace ([\w:]+) \{", re.MULTILINE)
-# Only at the beginning of a line: an indented definition is part of a class.
+# Matches only at the start of a line: an indented definition is nested in a class.
 DEFINITION = re.compile(r"^(?:struct|class|enum class|union) (?:alignas\([^)]*\) )?(\w+)(?: final)?(?: :[^;{]*)?\s*\{", re.MULTILINE)
 
 
 def definitions(text):
-    # Do this first: the comment after the bracket shows where an anonymous namespace ends.
+    # Strip anonymous namespaces before comments: the comment after the closing brace marks their end.
     text = without_comments(ANONYMOUS.sub(lambda match: "\n" * match.group(0).count("\n"), text))
     spaces = [(match.start(), match.group(1)) for match in NAMESPACE.finditer(text)]
     for match in DEFINITION.finditer(text):
@@ -27,8 +27,8 @@ def definitions(text):
 def check(root):
     findings, first = [], {}
     files = [p for p in walk(root) if p.startswith(("src/", "bench/", "testing/")) and p.endswith((".h", ".cc"))]
-    # The names of a test may conflict with those of the program, but not with those in other
-    # folders of tests.
+    # A class in testing/ must not clash with one in the product. Classes in different test folders
+    # may share a name.
     for path in sorted(files, key=lambda p: (p.startswith("testing/"), p)):
         is_test = path.startswith("testing/")
         for name, line in definitions(read(root, path)):

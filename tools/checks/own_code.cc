@@ -1,9 +1,9 @@
 // A clang plugin for tidy.py that limits the checks to our own declarations.
 //
-// clang-tidy applies its checks to everything that a file includes, and then reports only findings
-// in our code. So two thirds of its time go to Boost, GoogleTest and the standard library. This
-// plugin runs before the checks and selects the declarations that they visit, as clangd does for
-// editors.
+// clang-tidy runs its checks on everything that a file includes, but reports only findings in our
+// code. As a result, it spends two thirds of its time on Boost, GoogleTest and the standard
+// library. This plugin runs before the checks and selects the declarations that they visit, as
+// clangd does for editors.
 #include <clang/AST/ASTConsumer.h>
 #include <clang/AST/ASTContext.h>
 #include <clang/Basic/SourceManager.h>
@@ -21,7 +21,7 @@ class OwnCode final : public clang::ASTConsumer {
   void HandleTranslationUnit(clang::ASTContext& context) override {
     const clang::SourceManager& sources = context.getSourceManager();
     std::vector<clang::Decl*> ours;
-    // Without loading declarations from a precompiled header: none of them are ours.
+    // Skip the declarations in the precompiled header: none of them are ours.
     for (clang::Decl* const one : context.getTranslationUnitDecl()->noload_decls()) {
       if (!sources.isInSystemHeader(sources.getExpansionLoc(one->getLocation()))) {
         ours.push_back(one);

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Comments, messages and pages are in plain English: finds phrases that stop a reader.
+"""Checks comments, messages and documents for phrases that are not plain English.
 
 plain_english.py             the whole checkout
 plain_english.py src/foo …   only these files and folders
@@ -13,8 +13,8 @@ import tokenize
 
 from common import finish, read, walk
 
-# (what to look for, what to write instead). A space stands for any white space, so that a phrase is found over a line's end.
-# A phrase belongs here if good text has no need of it.
+# (pattern, what to write instead). A space matches any whitespace, so a phrase may span a line break.
+# Add a phrase only if good text never needs it.
 PHRASES = [
     (r"whoever", "name the actor: the caller, the client, the process that …"),
     (r"(?-i:Who) (?!leads|may)[a-z]+(?![^.:]*\?)", "name the actor: the caller, the client, the node that …"),
@@ -35,7 +35,7 @@ PHRASES = [
 ]
 _PHRASES = [(re.compile(r"(?<![\w'-])(?:" + p.replace(" ", r"\s+") + r")(?![\w'-])", re.IGNORECASE), instead) for p, instead in PHRASES]
 
-# The reader of a header looks for these words at the left edge.
+# Readers of a header expect these labels at the start of a line.
 _PHRASES.append((re.compile(r"(?<=[^\s\0])[ \t]+(?:Threads|Lifetime):(?=\s)"), "begin a line with it"))
 
 _C = re.compile(
@@ -48,12 +48,12 @@ PAGES = (".md", ".html")
 
 
 def _blank(piece):
-    """Code shrinks to a sign that no phrase crosses; its lines stay."""
+    """Replaces each line of code with a marker that no phrase can match across. Line numbers are preserved."""
     return re.sub(r"[^\n]*\S[^\n]*", "\0", piece)
 
 
 def _kept(text, pieces):
-    """`text` with everything but `pieces` (start, end) blanked. The signs of comments are white space: a sentence crosses lines."""
+    """Returns `text` with everything but `pieces` (start, end) blanked. Comment markers become whitespace, so a sentence can span lines."""
     out, at = [], 0
     for start, end in pieces:
         out.append(_blank(text[at:start]))
@@ -63,7 +63,7 @@ def _kept(text, pieces):
 
 
 def prose(path, text):
-    """The parts of a file that people read, on their lines; None for a kind of file that has none."""
+    """Returns the prose of a file with its line numbers intact, or None if this type of file has no prose."""
     if path.endswith(C_LIKE):
         return _kept(text, [m.span() for m in _C.finditer(text)])
     if path.endswith(".py"):
@@ -81,22 +81,22 @@ def prose(path, text):
 
 
 # These files must contain the phrases.
-NAMES_PHRASES = ("tools/checks/plain_english.py", "tools/checks/planted_test.py")
+EXEMPT_FILES = ("tools/checks/plain_english.py", "tools/checks/planted_test.py")
 
 
 def check(root, tops):
-    findings, looked_at = [], 0
+    findings, checked = [], 0
     for path in walk(root, *tops):
-        if path in NAMES_PHRASES:
+        if path in EXEMPT_FILES:
             continue
         text = prose(path, read(root, path))
         if text is None:
             continue
-        looked_at += 1
+        checked += 1
         found = [(m.start(), m[0], instead) for pattern, instead in _PHRASES for m in pattern.finditer(text)]
         findings += [f"{path}:{text.count(chr(10), 0, at) + 1}: \"{' '.join(phrase.split())}\": {instead}"
                      for at, phrase, instead in sorted(found)]
-    return findings, looked_at
+    return findings, checked
 
 
 if __name__ == "__main__":

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""The repository contains nothing that is valid on one machine only: no absolute paths of a work
-tree or a home directory, and no hosts of package registries or mirrors (apt, Maven and npm have
-their own settings for these)."""
+"""Checks that the repository contains nothing machine-specific: no absolute paths to a work tree or
+home directory, and no host names of package registries or mirrors (apt, Maven and npm have their
+own settings for those)."""
 
 import re
 import sys
@@ -9,7 +9,7 @@ import sys
 from common import finish, read, walk
 
 BINARY = (".png", ".webp", ".jpg", ".ico", ".gz", ".zst", ".bin", ".jar", ".woff2")
-# The pieces are joined here, so that this file does not match itself.
+# The patterns are built from pieces so that this file does not match itself.
 FORBIDDEN = [
     (re.compile(r"(?<![\w.$}])/(?:" + "|".join(["work", "home", "root", "Users"]) + r")/\w"), "absolute path"),
     (re.compile("|".join([

@@ -1,15 +1,15 @@
 #!/usr/bin/env python3
-"""Compares the external symbols of each object of the compiled engine with a list, and finds
-instructions that compute with floating point.
+"""Checks the external symbols of each engine object file against an allowlist, and reports
+floating-point instructions.
 
     purity_objects.py LIBRARY.a [ALLOWED.txt]
 
 ALLOWED.txt contains lines of `object-pattern symbol-pattern` (shell patterns for demangled names; #
-begins a comment). A symbol that another object of the same library defines is always allowed. A
-line that no longer allows anything is a finding too, so that the list stays minimal. The list is
-written for x86-64, so this applies only there.
+starts a comment). A symbol that another object of the same library defines is always allowed. An
+unused line is also a finding, which keeps the list minimal. The list is written for x86-64, so
+unused lines are reported only on that architecture.
 
-For a library of another architecture, name its tools in NM, OBJCOPY and OBJDUMP.
+To check a library for another architecture, set NM, OBJCOPY and OBJDUMP to its tools.
 """
 
 import fnmatch
@@ -30,7 +30,7 @@ X86_FLOAT = re.compile(
 # On arm64 all such instructions start with "f" or convert to floating point. fmov only copies bits.
 ARM_FLOAT = re.compile(r"^f(?!mov$)\w+$|^[su]cvtf$")
 FLOAT_OF_FORMAT = {"elf64-x86-64": X86_FLOAT, "elf64-littleaarch64": ARM_FLOAT}
-# arm64 computes with long double in functions of the compiler's library, such as __addtf3.
+# On arm64, long double arithmetic calls compiler runtime functions such as __addtf3.
 FLOAT_FUNCTION = re.compile(r"^__[a-z]+tf[a-z]*\d?$")
 
 
@@ -39,7 +39,7 @@ def run(tool, *arguments):
 
 
 def plain(library, folder):
-    """Makes a copy without the intermediate code of link-time optimisation, which nm would
+    """Returns a copy of the library without link-time optimisation sections, which nm would
     otherwise read instead of the machine code."""
     copy = os.path.join(folder, os.path.basename(library))
     run("objcopy", "--wildcard", "-R", ".gnu.lto_*", "-R", ".gnu.debuglto_*", library, copy)
@@ -54,8 +54,8 @@ def members(library):
         if header:
             current = objects.setdefault(header.group(1), (set(), set()))
             continue
-        # name, type, and for defined symbols also value and size; demangled names may contain
-        # blanks
+        # Fields: name, type and, for defined symbols, value and size. Demangled names may contain
+        # spaces.
         parts = re.match(r"^(.*?) ([A-Za-z])(?: [0-9a-f]+(?: [0-9a-f]*)?)?\s*$", line)
         if parts and current is not None:
             name, kind = parts.groups()
@@ -64,7 +64,7 @@ def members(library):
 
 
 def format_of(library: str) -> str:
-    """Returns objdump's name for the architecture of the first object; empty: there is none."""
+    """Returns objdump's name for the architecture of the first object, or "" if there is no object."""
     found = re.search(r"file format (\S+)", run("objdump", "-f", library))
     return found[1] if found else ""
 
@@ -86,7 +86,7 @@ def float_instructions(library, file_format):
                 if words and FLOAT_OF_FORMAT[file_format].match(words[0]):
                     findings.append(f"{where}: floating point: {words[0]} in {function}")
     if not instructions:
-        findings.append(f"{os.path.basename(library)}: holds no machine code to look at")
+        findings.append(f"{os.path.basename(library)}: holds no machine code to check")
     return findings
 
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""The engine is a pure function of the log: neither src/engine nor any of our headers that it
-includes uses a clock, random numbers, threads, I/O, floating point, the order of a hash table, or
+"""Checks that the engine is a pure function of the log. Neither src/engine nor any of our headers
+that it includes may use a clock, random numbers, threads, I/O, floating point, hash table order, or
 the value of a pointer."""
 
 import os

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Each file includes the standard headers that it needs, itself or by a header of ours. The compiler would not notice a missing one, since these
-headers are precompiled for all files (cmake/precompiled.cmake)."""
+"""Checks that each file includes the standard headers that it needs, directly or through one of our headers. The compiler would not notice a
+missing include, because these headers are precompiled for all files (cmake/precompiled.cmake)."""
 
 import os
 import re
@@ -29,7 +29,7 @@ NAMES = {
     "vector": r"vector",
 }
 USES = {header: re.compile(rf"\bstd::(?:{names})\b") for header, names in NAMES.items()}
-# What the standard, or each library that we use, provides with another header.
+# Headers that another header provides, according to the standard or to a library that we use.
 PROVIDES = {
     "string": {"string_view"}, "thread": {"chrono"}, "condition_variable": {"mutex", "chrono"}, "sstream": {"string"}, "filesystem": {"string", "chrono"},
     "gtest/gtest.h": {"string", "vector", "memory", "utility"}, "fmt/format.h": {"string", "string_view"},
@@ -38,7 +38,7 @@ FOLDERS = ("", "src", "include")
 
 
 class Headers:
-    """The standard headers that a file includes, by way of ours too."""
+    """The standard headers that a file includes, directly or through our headers."""
 
     def __init__(self, root):
         self.root, self.known = root, {}

@@ -1,17 +1,16 @@
 #!/usr/bin/env python3
-"""Runs clang-tidy on all of our .cc files, one for each core, and remembers the files without findings.
+"""Runs clang-tidy on all of our .cc files, one process per core, and caches which files are clean.
 
     tidy.py [--fix] [--build DIR] [--jobs N] [FILE…]
 
-A file is checked again only if the file, a header that it includes itself (ours, or one generated
-from the schema), the lint settings or its compile flags have changed; the memory's key is a hash of
-all of these. Headers behind those headers hardly ever change a finding, and a change of one in
-src/base would have everything checked again.
+A file is checked again only if the file, a header that it includes directly (ours, or one generated
+from the schema), the lint settings or its compile flags have changed; the cache key is a hash of
+all of these. Indirect includes are ignored: they rarely change a finding, and any change in
+src/base would invalidate the whole cache.
 
-Tests are not analysed by the static analyzer, which would take most of the time and mainly read
-gtest's macros. For other files, the time for each function is limited. misc-include-cleaner reports
-unused includes. It does not report a missing include if another header provides the name, but --fix
-adds it.
+The static analyzer skips tests, where it would spend most of the run on gtest's macros. In other
+files, its time per function is limited. misc-include-cleaner reports unused includes. A missing
+include is not reported if another header provides the name, but --fix adds it.
 """
 
 import argparse
@@ -34,21 +33,20 @@ RAPIDJSON_CHECKS = "-clang-analyzer-cplusplus.NewDelete*,-clang-analyzer-cpluspl
 TEST_CHECKS = "-clang-analyzer-*,-performance-unnecessary-*,-bugprone-implicit-widening-of-multiplication-result"
 
 # Debian's RapidJSON contains an unused template that does not compile. Without delayed parsing,
-# clang reports it. Assertions of libraries are left out, as in a release: the analyzer would follow them.
+# clang reports it. Library assertions are disabled, as in a release build, because the analyzer would follow them.
 DIALECT = ["-DNDEBUG", "-Wno-unknown-warning-option", "-fdelayed-template-parsing", "-Wno-delayed-template-parsing-in-cxx20",
            "-Xclang", "-analyzer-config", "-Xclang", "max-nodes=20000"]
-# Ignored: another header provides the name. If none does, standard_headers.py reports it.
+# Ignored because another header provides the name. standard_headers.py reports the real omissions.
 MISSING_INCLUDE = "is directly included [misc-include-cleaner"
 
 
-def memory_folder():
+def cache_folder():
     base = os.environ.get("XDG_CACHE_HOME") or os.path.join(os.path.expanduser("~"), ".cache")
     return os.path.join(base, "lockstep-tidy")
 
 
 class Commands:
-    """The compile flags of each file, and the standard library's headers precompiled for clang, in
-    BUILD/tidy."""
+    """Each file's compile flags, and the standard headers precompiled for clang in BUILD/tidy."""
 
     def __init__(self, root, build):
         self.folder = os.path.join(root, build, "tidy")
@@ -69,7 +67,7 @@ class Commands:
         with open(os.path.join(self.folder, "compile_commands.json"), "w", encoding="utf-8") as file:
             json.dump(database, file)
         if not jobs:
-            print("tidy: slow, since compile_commands.json names no precompiled headers")
+            print("tidy: this run will be slow: compile_commands.json lists no precompiled headers")
         for name, header, entry in jobs:
             self.precompile(name, header, entry)
 
@@ -79,22 +77,22 @@ class Commands:
         command = f"clang++-19 {' '.join(DIALECT)} {''.join(flags)} -w -x c++-header {header} -o {target}"
         done = subprocess.run(command, shell=True, cwd=entry["directory"], capture_output=True, text=True)
         if done.returncode != 0:
-            print(f"tidy: slow, since the standard headers cannot be precompiled: {done.stderr.strip()[-500:]}")
+            print(f"tidy: this run will be slow: the standard headers cannot be precompiled: {done.stderr.strip()[-500:]}")
             self.precompiled = {}
 
 
-def build_plugin(memory):
+def build_plugin(cache):
     """Builds the plugin, which makes clang-tidy three times as fast. The findings are the same
     without it."""
     source = os.path.join(os.path.dirname(os.path.abspath(__file__)), "own_code.cc")
     with open(source, "rb") as file:
-        library = os.path.join(memory, f"own_code-{hashlib.sha256(file.read()).hexdigest()[:16]}.so")
+        library = os.path.join(cache, f"own_code-{hashlib.sha256(file.read()).hexdigest()[:16]}.so")
     if not os.path.exists(library):
         unfinished = f"{library}.{os.getpid()}"
         done = subprocess.run(["g++", "-std=c++17", "-O1", "-fPIC", "-shared", "-fno-rtti", "-isystem", CLANG_HEADERS,
                                source, "-o", unfinished], capture_output=True, text=True)
         if done.returncode != 0:
-            print(f"tidy: slow, since {PLUGIN} cannot be built (libclang-19-dev and llvm-19-dev are missing?)")
+            print(f"tidy: this run will be slow: {PLUGIN} cannot be built (are libclang-19-dev and llvm-19-dev installed?)")
             return []
         os.replace(unfinished, library)
     return [f"-load={library}"]
@@ -133,7 +131,7 @@ class Key:
     def of(self, path, flags):
         digest = hashlib.sha256(self.common + flags.encode())
         for one in sorted({path, *self.direct(path)}):
-            # Each generated header includes all types, so a new one changes them all.
+            # Each generated header includes all types, so ignore the includes: a new type would change every header.
             own = re.sub(r"^#include .*\n", "", self.text(one), flags=re.MULTILINE) if "/codecs/" in one else self.text(one)
             digest.update(one.encode() + b"\0" + own.encode() + b"\0")
         return digest.hexdigest()
@@ -142,10 +140,10 @@ class Key:
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--root", default=".")
-    parser.add_argument("--build", default="build/dev", help="where compile_commands.json is, of a preset that compiles each file by itself")
+    parser.add_argument("--build", default="build/dev", help="the folder with compile_commands.json; must not be a unity build")
     parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
     parser.add_argument("--progress", action="store_true", help="print [done/total] after each file")
-    parser.add_argument("--fix", action="store_true", help="let clang-tidy correct what it can")
+    parser.add_argument("--fix", action="store_true", help="let clang-tidy fix what it can")
     parser.add_argument("files", nargs="*")
     args = parser.parse_args()
     root = os.path.abspath(args.root)
@@ -157,17 +155,17 @@ def main():
         return 1
 
     key = Key(root, args.build)
-    memory = memory_folder()
-    os.makedirs(memory, exist_ok=True)
-    plugin = build_plugin(memory)
+    cache = cache_folder()
+    os.makedirs(cache, exist_ok=True)
+    plugin = build_plugin(cache)
     todo = []
     for path in wanted:
-        mark = os.path.join(memory, key.of(path, commands.of[path]))
-        if args.fix or not os.path.exists(mark):
-            todo.append((path, mark))
+        marker = os.path.join(cache, key.of(path, commands.of[path]))
+        if args.fix or not os.path.exists(marker):
+            todo.append((path, marker))
 
-    def look(item):
-        path, mark = item
+    def lint(item):
+        path, marker = item
         command = [TIDY, *plugin, "-p", commands.folder, "--quiet", f"--header-filter={HEADERS}"]
         command += [f"--extra-arg={word}" for word in DIALECT]
         checks = ""
@@ -181,7 +179,7 @@ def main():
             command += ["--fix", "--fix-errors", "--format-style=file"]
         precompiled = [f"--extra-arg={word}" for word in ("-include-pch", commands.precompiled.get(path)) if path in commands.precompiled]
         done = subprocess.run(command + precompiled + [path], cwd=root, capture_output=True, text=True)
-        # the precompiled header was created with other flags
+        # Retry without the precompiled header if it was built with different flags.
         if precompiled and re.search(r"PCH file|precompiled header", done.stdout + done.stderr):
             done = subprocess.run(command + [path], cwd=root, capture_output=True, text=True)
         findings = [line.replace(root + "/", "") for line in done.stdout.splitlines()
@@ -189,21 +187,21 @@ def main():
         if done.returncode != 0 and not done.stdout.strip():
             findings.append(f"{path}: clang-tidy failed: {done.stderr.strip()[-2000:]}")
         if not findings:
-            open(mark, "w", encoding="utf-8").close()
+            open(marker, "w", encoding="utf-8").close()
         return findings
 
-    bad, told = 0, set()
-    # Two files that include the same header must not both correct it.
+    bad, reported = 0, set()
+    # Run fixes serially, so that two files do not both edit a shared header.
     jobs = 1 if args.fix else args.jobs
     with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
-        for count, findings in enumerate(pool.map(look, todo), 1):
+        for count, findings in enumerate(pool.map(lint, todo), 1):
             if args.progress:
                 print(f"[{count}/{len(todo)}]", flush=True)
             bad += 1 if findings else 0
             for line in findings:
-                # report a finding in a header once, not for each file that includes it
-                if line not in told:
-                    told.add(line)
+                # Report a finding in a header once, not for each file that includes the header.
+                if line not in reported:
+                    reported.add(line)
                     print(line.replace(",-warnings-as-errors", "").replace(": error: ", ": "))
     print(f"tidy: {len(wanted)} files, {len(wanted) - len(todo)} known to be clean, {bad} with findings")
     return 1 if bad else 0

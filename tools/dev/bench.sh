@@ -15,10 +15,10 @@ bench() {
       say "engine, $name"
       taskset -c "$(($(nproc) - 1))" "$lockstep" bench engine --flow "build/bench/$name"  # the last core gets the fewest interrupts
     done
-    say "engine, in turn with others"
+    say "engine, alternating with peer engines"
     bench/peers/compare.py "$lockstep" build/bench/*.bin
   else
-    say "engine: left out, because ../shared/data/flow (the standard order flow) does not exist"
+    say "engine: skipped because ../shared/data/flow (the standard order flow) does not exist"
   fi
   for name in journal sbe sdk ws http market-data history auth; do
     say "$name"
@@ -28,9 +28,9 @@ bench() {
     say "rest"
     "$lockstep" bench rest
   else
-    say "rest: left out, because wrk and nginx (Debian's wrk and nginx-light) are not installed"
+    say "rest: skipped because wrk and nginx (Debian's wrk and nginx-light) are not installed"
   fi
-  say "left out, because they take minutes: $lockstep bench cluster, $lockstep bench failover"
+  say "skipped because they take minutes: $lockstep bench cluster, $lockstep bench failover"
 }
 
 bench

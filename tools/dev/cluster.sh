@@ -12,11 +12,11 @@ cluster() {  # [--keep]
   mkdir -p "$data"
   first=$(choose_port 8080)
   local http=("$first" $((first + 10)) $((first + 20)))
-  trap end_demo EXIT
+  trap stop_demo EXIT
   trap 'exit 130' INT TERM
   for i in 0 1 2; do
     cluster_settings "$i" "$data" "${http[@]}" >"$data/node$i.toml"
-    start_part "$data/node$i.log" "$lockstep" node --dev --config "$data/node$i.toml"
+    start_process "$data/node$i.log" "$lockstep" node --dev --config "$data/node$i.toml"
   done
   for i in 0 1 2; do
     await_ready "${demo_pids[$i]}" "$data/node$i.log"
@@ -27,12 +27,12 @@ cluster() {  # [--keep]
     [ "$SECONDS" -lt "$deadline" ] || { cat "$data/status.txt" >&2; fail "the nodes did not form a cluster within 60 s"; }
     sleep 0.2
   done
-  printf '\nA cluster of three runs, with BTCUSDT and ETHUSDT:\n\n'
+  printf '\nA three-node cluster is running with BTCUSDT and ETHUSDT:\n\n'
   cat "$data/status.txt"
   cat <<TEXT
 
    trade in your browser http://127.0.0.1:$first
-   operate in it         http://127.0.0.1:$first/ops   there you can also kill the leader, and see what it costs
+   operator console      http://127.0.0.1:$first/ops   kill the leader there to watch a failover
    keys                  $data/keys/dev-keys.json   (maker, taker, admin)
    logs, snapshots       $data/node0 … node2   output: $data/node0.log …
 

@@ -2,7 +2,7 @@
 # ./dev clusters [3]
 source tools/dev/lib/processes.sh
 
-# Writes the settings of a node, with or without a cluster.
+# Prints the settings of a cluster node or a standalone exchange.
 clusters_settings() {  # name nodes member data http-ports…
   local name=$1 nodes=$2 member=$3 data=$4
   shift 4
@@ -19,7 +19,7 @@ start_clusters() {  # nodes data
   local nodes=$1 data=$2 name i port=$first kind=exchange addresses=() node_logs=()
   [ "$nodes" = 1 ] || kind=node
   "$lockstep" auth feed-secret "$data/feed-secret"
-  start_part "$data/auth.log" "$lockstep" auth --data "$data/auth" serve --listen "127.0.0.1:$auth" --feed-secret "$data/feed-secret"
+  start_process "$data/auth.log" "$lockstep" auth --data "$data/auth" serve --listen "127.0.0.1:$auth" --feed-secret "$data/feed-secret"
   await_ready "${demo_pids[-1]}" "$data/auth.log"
   local -A symbols=([A]=BTCUSDT [B]=ETHUSDT [C]=none)
   for name in A B C; do
@@ -28,7 +28,7 @@ start_clusters() {  # nodes data
     mkdir -p "$data/$name"
     for ((i = 0; i < nodes; i++)); do
       clusters_settings "$name" "$nodes" "$i" "$data" "${http[@]}" >"$data/$name/node$i.toml"
-      start_part "$data/$name/node$i.log" "$lockstep" "$kind" --dev --dev-feeds --dev-symbols "${symbols[$name]}" --config "$data/$name/node$i.toml" --data "$data/$name/node$i"
+      start_process "$data/$name/node$i.log" "$lockstep" "$kind" --dev --dev-feeds --dev-symbols "${symbols[$name]}" --config "$data/$name/node$i.toml" --data "$data/$name/node$i"
       node_logs+=("${demo_pids[-1]} $data/$name/node$i.log")
       addresses+=("$name 127.0.0.1:${http[$i]}/127.0.0.1:$((${http[$i]} + 1000))")
     done
@@ -36,7 +36,7 @@ start_clusters() {  # nodes data
   for i in "${node_logs[@]}"; do
     await_ready "${i%% *}" "${i#* }"
   done
-  start_part "$data/coordinator.log" "$lockstep" coordinator --data "$data/coordinator" --keys "$data/keys" --listen "127.0.0.1:$coordinator"
+  start_process "$data/coordinator.log" "$lockstep" coordinator --data "$data/coordinator" --keys "$data/keys" --listen "127.0.0.1:$coordinator"
   await_ready "${demo_pids[-1]}" "$data/coordinator.log"
   local admin=("$lockstep" admin --http "127.0.0.1:$coordinator" --keys "$data/keys/dev-keys.json")
   for name in A B C; do
@@ -49,7 +49,7 @@ start_clusters() {  # nodes data
   "${admin[@]}" symbol place BTCUSDT --id 1 --cluster A
   "${admin[@]}" symbol place ETHUSDT --id 2 --cluster B
   open_perpetual "$coordinator" "$data/keys" --id 3 --cluster C
-  start_part "$data/edge.log" "$lockstep" edge --coordinator "127.0.0.1:$coordinator" --listen "127.0.0.1:$edge" --map "$data/edge-map"
+  start_process "$data/edge.log" "$lockstep" edge --coordinator "127.0.0.1:$coordinator" --listen "127.0.0.1:$edge" --map "$data/edge-map"
   await_ready "${demo_pids[-1]}" "$data/edge.log"
 }
 
@@ -64,7 +64,7 @@ clusters() {  # [3]
   edge=$(choose_port 8000)
   coordinator=$(choose_port 8060)
   auth=$(choose_port 8070)
-  trap end_demo EXIT
+  trap stop_demo EXIT
   trap 'exit 130' INT TERM
   start_clusters "$nodes" "$data"
   deadline=$((SECONDS + 60))
@@ -80,7 +80,7 @@ Three clusters run: A trades BTCUSDT, B trades ETHUSDT, and on C bots trade the 
    trade in your browser http://127.0.0.1:$edge
    one address for all   http://127.0.0.1:$edge/api/v3   http://127.0.0.1:$edge/fapi/v1   ws://127.0.0.1:$edge/stream?streams=btcusdt@trade/ethusdt@trade
    A, B, C               http://127.0.0.1:$first   http://127.0.0.1:$((first + 30))   http://127.0.0.1:$((first + 60))   (each redirects requests for the others' symbols)
-   operate the clusters  http://127.0.0.1:$coordinator   (move a market from one to another)
+   operate the clusters  http://127.0.0.1:$coordinator   (migrate a symbol between them)
    partition map         http://127.0.0.1:$coordinator/coordinator/v1/map
    users and their keys  http://127.0.0.1:$auth/auth/v1
    keys                  $data/keys/dev-keys.json   (maker, taker, admin)
@@ -88,7 +88,7 @@ Three clusters run: A trades BTCUSDT, B trades ETHUSDT, and on C bots trade the 
 
 Try, in another terminal:
    curl -s 'http://127.0.0.1:$edge/api/v3/ticker/price'
-   curl -sL 'http://127.0.0.1:$first/api/v3/depth?symbol=ETHUSDT'     # asks the wrong cluster, which redirects
+   curl -sL 'http://127.0.0.1:$first/api/v3/depth?symbol=ETHUSDT'     # queries the wrong cluster, which redirects
    build/release/lockstep admin --http 127.0.0.1:$coordinator --keys $data/keys/dev-keys.json symbol status ETHUSDT HALT
    build/release/lockstep admin --http 127.0.0.1:$coordinator --keys $data/keys/dev-keys.json symbol move BTCUSDT --to B     # with open orders and history
    kill -9 ${demo_pids[1]}     # a node of A: B is not affected

@@ -11,24 +11,24 @@ demo() {  # [--keep]
   mkdir -p "$data"
   http=${DEMO_HTTP_PORT:-$(choose_port 8080)}
   sbe=${DEMO_SBE_PORT:-$(choose_port 9001)}
-  trap end_demo EXIT
+  trap stop_demo EXIT
   trap 'exit 130' INT TERM
-  start_part "$data/exchange.log" "$lockstep" exchange --dev --dev-feeds --auth --data "$data" --listen "127.0.0.1:$http" --sbe "127.0.0.1:$sbe"
+  start_process "$data/exchange.log" "$lockstep" exchange --dev --dev-feeds --auth --data "$data" --listen "127.0.0.1:$http" --sbe "127.0.0.1:$sbe"
   exchange=${demo_pids[0]}
   await_ready "$exchange" "$data/exchange.log"
-  # The exchange has chosen a port that was given as 0.
+  # If a port was given as 0, the exchange has picked one.
   http=$(sed -n 's/^ready.* http=[^ ]*:\([0-9]*\).*/\1/p' "$data/exchange.log")
   sbe=$(sed -n 's/^ready.* sbe=[^ ]*:\([0-9]*\).*/\1/p' "$data/exchange.log")
-  start_part "$data/bots.log" "$lockstep" bots --http "127.0.0.1:$http" --keys "$data/dev-keys.json"
+  start_process "$data/bots.log" "$lockstep" bots --http "127.0.0.1:$http" --keys "$data/dev-keys.json"
   curl -sf "http://127.0.0.1:$http/fapi/v1/premiumIndex?symbol=BTCUSDT" >/dev/null ||
     open_perpetual "$http" "$data" >/dev/null
   start_perpetual "$http" "$data" "$data" "binance:BTCUSDT@127.0.0.1:$http"
   cat <<TEXT
 
-Lockstep is running: BTCUSDT and its perpetual are traded by bots, ETHUSDT stays quiet.
+Lockstep is running: bots trade BTCUSDT and its perpetual; ETHUSDT stays quiet.
    trade in your browser  http://127.0.0.1:$http
-   operate in it          http://127.0.0.1:$http/ops
-   REST                   http://127.0.0.1:$http/api/v3   in Binance's dialect: docs/api.md
+   operator console       http://127.0.0.1:$http/ops
+   REST                   http://127.0.0.1:$http/api/v3   Binance-compatible: docs/api.md
    market streams         ws://127.0.0.1:$http/stream/ws   ws://127.0.0.1:$http/stream?streams=btcusdt@trade/btcusdt@depth
    WebSocket API          ws://127.0.0.1:$http/ws-api/v3   with the user data streams
    perpetual futures      http://127.0.0.1:$http/fapi/v1   ws://127.0.0.1:$http/fstream/ws/btcusdt@markPrice   docs/futures.md
@@ -43,16 +43,16 @@ TEXT
   demo_commands "$sbe" "$http" "$data"
   echo
   if [ -z "${DEMO_SECONDS:-}" ]; then
-    echo "Ctrl-C ends it."
-    trap 'end_demo; demo_summary "$data"; exit 0' INT TERM
-    wait "$exchange" || fail "the exchange ended by itself; its output is in $data/exchange.log"
+    echo "Press Ctrl-C to stop."
+    trap 'stop_demo; demo_summary "$data"; exit 0' INT TERM
+    wait "$exchange" || fail "the exchange exited unexpectedly; its output is in $data/exchange.log"
     return
   fi
   demo_wait "$exchange" "$data"
   for pid in "${demo_pids[@]}"; do
-    kill -0 "$pid" 2>/dev/null || { cat "$data"/{bots,feeder,perpetual-bots}.log >&2; fail "bots or feeder ended by themselves"; }
+    kill -0 "$pid" 2>/dev/null || { cat "$data"/{bots,feeder,perpetual-bots}.log >&2; fail "the bots or the feeder exited unexpectedly"; }
   done
-  end_demo
+  stop_demo
   demo_summary "$data"
 }
 
@@ -70,9 +70,9 @@ demo_summary() {  # data
 
 demo_wait() {  # pid data
   local end=$((SECONDS + DEMO_SECONDS))
-  echo "It ends in $DEMO_SECONDS s (DEMO_SECONDS)."
+  echo "The demo stops in $DEMO_SECONDS s (DEMO_SECONDS)."
   while [ "$SECONDS" -lt "$end" ]; do
-    kill -0 "$1" 2>/dev/null || { tail -n 20 "$2/exchange.log" >&2; fail "the exchange ended by itself"; }
+    kill -0 "$1" 2>/dev/null || { tail -n 20 "$2/exchange.log" >&2; fail "the exchange exited unexpectedly"; }
     sleep 0.5
   done
 }

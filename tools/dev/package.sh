@@ -4,5 +4,5 @@ source tools/dev/lib/compile.sh
 
 setup package
 compile release programs lockstep_sdk
-say "packing"
+say "packaging"
 deploy/package.sh build/release build/package

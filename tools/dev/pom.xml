@@ -1,4 +1,4 @@
-<!-- The jars that the build needs. `./dev setup` has Maven copy them into build/tools, and compares them with jars.sha256. -->
+<!-- The jars that the build needs. `./dev setup` runs Maven to copy them into build/tools, and verifies them against jars.sha256. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>lockstep</groupId>

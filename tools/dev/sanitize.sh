@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# ./dev sanitize [asan|tsan|fuzz…]: the part of the sanitizers' work that CI does.
+# ./dev sanitize [asan|tsan|fuzz…]: the sanitizer runs that are part of CI.
 source tools/dev/lib/sanitizers.sh
 
-# The folders with several threads.
+# The tests of multithreaded code.
 TSAN_IN_CI=(base_test net_test net_web_test auth_feed_test market_data_test market_data_streams_test market_feed_test gateway_test gateway_sbe_test
   gateway_streams_test gateway_api_test gateway_rate_limit_test gateway_binance_test routing_test relay_test edge_test coordinator_test client_test client_sdk_test)
 

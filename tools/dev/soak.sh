@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./dev soak [NAME…]: what is too long for CI. Each test with random choices prints its seed.
+# ./dev soak [NAME…]: the tests that take too long for CI. Every randomised test prints its seed.
 source tools/dev/lib/sanitizers.sh
 
 rounds=${SOAK_ROUNDS:-200}

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# ./dev test [NAME…]: one build, and the tests of all languages in it.
+# ./dev test [NAME…]: builds once, then runs the tests in all languages.
 source tools/dev/lib/compile.sh
 source tools/dev/lib/clients.sh
 
@@ -12,9 +12,9 @@ mapfile -t clients < <(grep '^testing/clients/' <<<"$chosen")
 [ $# -gt 0 ] || targets=(all)
 compile release "${targets[@]}"
 if grep -q / <<<"$chosen"; then
-  quietly page-install install_page_tools || fail "Node.js and the page's tools could not be installed: are PyPI and npm within reach?"
+  quietly page-install install_page_tools || fail "Node.js and the web UI's tools could not be installed: are PyPI and npm reachable?"
 fi
 [ ${#clients[@]} -eq 0 ] || provide_clients "${clients[@]}"
 say "testing"
-[ -d "$(shared_directory)" ] || echo "   $(shared_directory) does not exist: tests with its recorded markets and released programs are left out, and named at the end"
+[ -d "$(shared_directory)" ] || echo "   $(shared_directory) does not exist: tests that need its recorded markets or released programs are skipped and listed at the end"
 LOCKSTEP=$PWD/build/release/lockstep exec python3 -u tools/test_runner/main.py "$@"

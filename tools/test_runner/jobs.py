@@ -1,4 +1,4 @@
-"""A job is one process that runs tests: a test of CTest, some files for pytest, or a file for Node's runner."""
+"""A job is one process that runs tests: a CTest test, a group of pytest files, or one file for Node's test runner."""
 
 import json
 import re
@@ -16,7 +16,7 @@ BROWSERS = ("chromium-headless-shell", "chromium")
 class Lane(Enum):
     """Each lane has a fixed number of workers."""
 
-    CLUSTER = "cluster"  # several nodes, each with its Java machine
+    CLUSTER = "cluster"  # several nodes, each with its own JVM
     PROCESS = "process"  # a server and its clients, which mostly wait for each other
     COMPUTE = "compute"  # everything happens in the test's own process
 
@@ -29,12 +29,12 @@ class Job:
     directory: Path
     lane: Lane
     environment: dict[str, str] = field(default_factory=dict)
-    report: Path | None = None  # JUnit's XML, if the job runs several tests
+    report: Path | None = None  # JUnit XML, if the job runs several tests
     missing: str = ""  # why this machine cannot run the job
 
 
 def ctest_jobs(build: Path, executables: set[str]) -> list[Job]:
-    """The label of a test is its lane (cmake/tests.cmake)."""
+    """A test's CTest label is its lane (cmake/tests.cmake)."""
     listed = subprocess.run(["ctest", "--test-dir", str(build), "--show-only=json-v1"], stdout=subprocess.PIPE, text=True, check=True)
     jobs = []
     for test in json.loads(listed.stdout)["tests"]:
@@ -61,7 +61,7 @@ def needs_browser(file: Path) -> bool:
 
 
 def script_job(root: Path, files: list[Path], reports: Path) -> Job:
-    """Several files: all are for pytest, and of one lane."""
+    """If there are several files, they must all be pytest files in the same lane."""
     file, lane = files[0], lane_of(files[0])
     name = file.name + (f" and {len(files) - 1} more" if len(files) > 1 else "")
     report = reports / f"{file.name}.xml"
@@ -81,7 +81,7 @@ def script_job(root: Path, files: list[Path], reports: Path) -> Job:
 
 
 def script_jobs(root: Path, files: list[Path], reports: Path, widths: dict[Lane, int]) -> list[Job]:
-    """Pytest needs two seconds to import the clients, so its files share as few processes as keep their lane busy."""
+    """Pytest takes two seconds to import the clients, so its files are grouped into just enough processes to keep each lane busy."""
     shared = [file for file in files if file.suffix == ".py" and not needs_browser(file)]
     groups = [[file] for file in files if file not in shared]
     for lane, width in widths.items():

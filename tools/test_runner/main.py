@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs tests that are already built. The last line counts them; the exit code is 1 if one has failed."""
+"""Runs tests that are already built. The last line prints the totals; the exit code is 1 if any test failed."""
 
 import argparse
 import json
@@ -16,22 +16,22 @@ from scheduler import Run, Scheduler, lane_widths
 from selection import select
 
 ROOT = Path(__file__).resolve().parents[2]
-LINES_OF_A_FAILURE = 80
-# Assumed until a job has run once in this checkout.
-USUAL_SECONDS = {Lane.CLUSTER: 15.0, Lane.PROCESS: 2.0, Lane.COMPUTE: 0.1}
-USUAL_SECONDS_OF_A_FILE = 20.0
+FAILURE_TAIL_LINES = 80
+# Estimates for jobs that have not yet run in this checkout.
+DEFAULT_SECONDS = {Lane.CLUSTER: 15.0, Lane.PROCESS: 2.0, Lane.COMPUTE: 0.1}
+DEFAULT_FILE_SECONDS = 20.0
 
 
 class Durations:
-    """How long each job took last time. It decides the order of the jobs and the time left, never which jobs run."""
+    """How long each job took last time. Durations set the job order and the time estimate, but never which jobs run."""
 
     def __init__(self, path: Path) -> None:
         self._path = path
         self._known = json.loads(path.read_text()) if path.exists() else {}
 
     def expected(self, job: Job) -> float:
-        usual = USUAL_SECONDS_OF_A_FILE if job.report else USUAL_SECONDS[job.lane]
-        return float(self._known.get(f"{job.suite} {job.name}", {}).get("seconds", usual))
+        default = DEFAULT_FILE_SECONDS if job.report else DEFAULT_SECONDS[job.lane]
+        return float(self._known.get(f"{job.suite} {job.name}", {}).get("seconds", default))
 
     def record(self, run: Run) -> None:
         self._known[f"{run.job.suite} {run.job.name}"] = {"seconds": round(run.seconds, 2), "cpu_seconds": round(run.cpu_seconds, 2)}
@@ -46,7 +46,7 @@ def minutes(seconds: float) -> str:
 
 def print_failure(run: Run) -> None:
     print("\033[K" * sys.stdout.isatty() + f"== FAILED: {run.job.name} (exit code {run.exit_code}); {run.log.relative_to(ROOT)}")
-    for line in run.log.read_text(errors="replace").splitlines()[-LINES_OF_A_FAILURE:]:
+    for line in run.log.read_text(errors="replace").splitlines()[-FAILURE_TAIL_LINES:]:
         print(f"   {line[:400]}")
 
 
@@ -54,8 +54,8 @@ def run_all(jobs: list[Job], logs: Path, durations: Durations) -> Results:
     expected = {id(job): durations.expected(job) for job in jobs}
     scheduler = Scheduler(sorted(jobs, key=lambda job: -expected[id(job)]), logs)
     pause, end = (1, "\033[K\r") if sys.stdout.isatty() else (20, "\n")
-    total, began = Results(), time.monotonic()
-    shown, work, work_done = began, sum(expected.values()), 0.0
+    total, started = Results(), time.monotonic()
+    shown, work, work_done = started, sum(expected.values()), 0.0
     with closing(scheduler.runs()) as runs:
         for run in runs:
             if run:
@@ -68,18 +68,18 @@ def run_all(jobs: list[Job], logs: Path, durations: Durations) -> Results:
             now = time.monotonic()
             if now - shown >= pause:
                 shown = now
-                # The lanes' width at first, and the rate so far once that says more.
-                rate = work_done / (now - began) if work_done > work / 4 else sum(lane_widths().values())
+                # Estimate the rate from the worker count at first, and from measured progress once there is enough of it.
+                rate = work_done / (now - started) if work_done > work / 4 else sum(lane_widths().values())
                 print(f"   {100 * work_done / work:3.0f} %, about {minutes((work - work_done) / rate)} left: {total.count()}", end=end)
     durations.save()
-    print("\033[K" * sys.stdout.isatty() + f"   tested in {minutes(time.monotonic() - began)}")
+    print("\033[K" * sys.stdout.isatty() + f"   tested in {minutes(time.monotonic() - started)}")
     return total
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--preset", default="release")
-    parser.add_argument("--needs", action="store_true", help="only print the executables and the files of scripts that the names choose")
+    parser.add_argument("--needs", action="store_true", help="only print the executables and script files that the names select")
     parser.add_argument("names", nargs="*")
     args = parser.parse_args()
     try:
@@ -98,7 +98,7 @@ def main() -> int:
     jobs += script_jobs(ROOT, selection.scripts, logs, lane_widths())
     total = run_all(jobs, logs, Durations(build / "test-durations.json"))
     total.failed += [f"{name} has no test to run" for name in selection.executables if not any(job.suite == name for job in jobs)]
-    for line in [*total.left_out(), *(f"failed: {name}" for name in total.failed)]:
+    for line in [*total.skip_report(), *(f"failed: {name}" for name in total.failed)]:
         print(f"   {line}")
     print(total.count())
     return 1 if total.failed else 0

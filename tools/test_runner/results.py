@@ -1,4 +1,4 @@
-"""Counts the tests of finished jobs. A job that ends badly, or without running a test, counts as a failure."""
+"""Counts the results of finished jobs. A job that exits with an error, or runs no test, counts as a failure."""
 
 import re
 from collections import Counter
@@ -7,7 +7,7 @@ from xml.etree import ElementTree
 
 from scheduler import Run
 
-# GoogleTest prints the reason of a skip below the place of GTEST_SKIP.
+# GoogleTest prints the skip reason on the line after the location of GTEST_SKIP.
 SKIP_REASON = re.compile(r": Skipped\n(.+)")
 
 
@@ -25,32 +25,32 @@ class Results:
     def count(self) -> str:
         return f"{self.passed} passed, {len(self.failed)} failed" + (f", {len(self.skipped)} skipped" if self.skipped else "")
 
-    def left_out(self) -> list[str]:
+    def skip_report(self) -> list[str]:
         lines = []
         for reason, count in Counter(reason for _, reason in self.skipped).most_common():
-            lines.append(f"left out, {count}: {reason}")
+            lines.append(f"{count} skipped: {reason}")
             lines += [f"   {test}" for test, why in self.skipped if why == reason]
         return lines
 
 
-def of_gtest(run: Run) -> Results:
+def parse_gtest(run: Run) -> Results:
     output = run.log.read_text(errors="replace")
     if re.search(r"^\[  PASSED  \] [1-9]", output, re.MULTILINE):
         return Results(passed=1)
     if "[  SKIPPED ]" in output:
         reason = SKIP_REASON.search(output)
-        return Results(skipped=[(run.job.name, reason[1] if reason else "no reason is given")])
+        return Results(skipped=[(run.job.name, reason[1] if reason else "no reason given")])
     return Results()
 
 
-def of_junit(run: Run) -> Results:
+def parse_junit(run: Run) -> Results:
     results = Results()
     try:
         cases = list(ElementTree.parse(str(run.job.report)).iter("testcase"))
     except (OSError, ElementTree.ParseError):
         return results
     for case in cases:
-        # Pytest names the test's module, Node's runner only "test".
+        # Pytest reports the test's module as the class name; Node's runner reports only "test".
         module = case.get("classname", "")
         name = f"{module if module.startswith('test_') else run.job.name}: {case.get('name')}"
         skipped = case.find("skipped")
@@ -67,9 +67,9 @@ def results_of(run: Run) -> Results:
     if run.job.missing:
         return Results(skipped=[(run.job.name, run.job.missing)])
     if run.job.report is None:
-        results = of_gtest(run) if run.exit_code == 0 else Results()
+        results = parse_gtest(run) if run.exit_code == 0 else Results()
     else:
-        results = of_junit(run)
+        results = parse_junit(run)
     if not results.failed and (run.exit_code != 0 or results == Results()):
         results.failed.append(run.job.name)
     return results

@@ -1,4 +1,4 @@
-"""The runner must not call a bad run good. `./dev check planted` runs these tests."""
+"""The runner must never report a failed run as passed. `./dev check planted` runs these tests."""
 
 import pathlib
 import tempfile
@@ -21,23 +21,23 @@ class Verdicts(unittest.TestCase):
         [run] = filter(None, Scheduler([job], self.folder).runs())
         return results_of(run)
 
-    def test_a_test_passes_only_if_it_says_so_and_ends_well(self):
+    def test_a_test_passes_only_if_it_reports_success_and_exits_with_zero(self):
         self.assertEqual(self.run_job("echo '[  PASSED  ] 1 test.'"), Results(passed=1))
         for script in ("echo '[  PASSED  ] 1 test.'; exit 1", "echo '[  PASSED  ] 0 tests.'", "true", "kill -ABRT $$"):
             self.assertEqual(self.run_job(script), Results(failed=["A.B"]), script)
         self.assertEqual(self.run_job("", program="/nowhere/program"), Results(failed=["A.B"]))
 
-    def test_a_skipped_test_is_named_with_its_reason(self):
+    def test_a_skipped_test_is_listed_with_its_reason(self):
         results = self.run_job(r"printf 'a.cc:7: Skipped\nneeds root\n[  SKIPPED ] A.B\n[  PASSED  ] 0 tests.\n'")
-        self.assertEqual((results.count(), results.left_out()), ("0 passed, 0 failed, 1 skipped", ["left out, 1: needs root", "   A.B"]))
+        self.assertEqual((results.count(), results.skip_report()), ("0 passed, 0 failed, 1 skipped", ["1 skipped: needs root", "   A.B"]))
 
-    def test_a_file_counts_each_of_its_tests(self):
+    def test_every_test_in_a_file_is_counted(self):
         cases = '<testcase name="a"/><testcase name="b"><failure/></testcase><testcase name="c"><skipped message="why"/></testcase>'
         self.assertEqual(self.run_job(f"echo '<s>{cases}</s>' >r.xml; exit 1", "r.xml"), Results(1, ["A.B: b"], [("A.B: c", "why")]))
         self.assertEqual(self.run_job("echo '<s><testcase/></s>' >r.xml; exit 1", "r.xml"), Results(1, ["A.B"]))
         self.assertEqual(self.run_job("true", "missing.xml"), Results(failed=["A.B"]))
 
-    def test_servers_end_with_their_test(self):
+    def test_servers_are_killed_when_their_test_exits(self):
         self.run_job("sleep 600 & echo $! >pid")
         state = pathlib.Path("/proc", (self.folder / "pid").read_text().strip(), "stat")
         deadline = time.monotonic() + 60
@@ -51,7 +51,7 @@ class Verdicts(unittest.TestCase):
 
 
 class Scripts(unittest.TestCase):
-    def test_each_file_is_run_once_however_many_cores_there_are(self):
+    def test_each_file_runs_once_for_any_core_count(self):
         files = script_files(ROOT)
         for width in (1, 4, 64):
             jobs = script_jobs(ROOT, files, ROOT / "build", dict.fromkeys(Lane, width))
@@ -60,15 +60,15 @@ class Scripts(unittest.TestCase):
 
 
 class Names(unittest.TestCase):
-    def test_an_executable_is_not_confused_with_files_of_its_name(self):
+    def test_an_executable_is_not_confused_with_files_of_the_same_name(self):
         self.assertEqual(select(ROOT, ["auth_test"]).executables, {"auth_test": set()})
 
-    def test_a_source_file_chooses_its_own_tests_or_those_of_its_folder(self):
+    def test_a_source_file_selects_its_own_tests_or_its_folders_tests(self):
         own = select(ROOT, ["src/base/smooth_clock.cc"]).executables
         self.assertTrue(list(own) == ["base_test"] and all(test.startswith("SmoothClock") for test in own["base_test"]) and own["base_test"], own)
         self.assertEqual(select(ROOT, ["src/base/os/program_folder.cc"]).executables, {"base_test": set()})
 
-    def test_a_name_that_fits_nothing_is_refused(self):
+    def test_a_name_that_matches_nothing_is_rejected(self):
         self.assertRaises(LookupError, select, ROOT, ["NoSuchTestAnywhere"])
 
 

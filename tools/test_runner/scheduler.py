@@ -1,4 +1,4 @@
-"""Runs jobs side by side. Tests with real processes mostly wait, so the other tests use the cores meanwhile."""
+"""Runs jobs in parallel. Tests with real processes mostly wait, so compute-bound tests use the cores in the meantime."""
 
 import contextlib
 import os
@@ -16,7 +16,7 @@ from jobs import TIMEOUT_S, Job, Lane
 
 GIB_PER_CLUSTER = 3
 COMPUTE_NICENESS = 5
-# The lanes from which a worker takes its jobs, in this order. So no worker is idle while jobs wait, and one worker in three never runs a cluster.
+# The lanes that a worker takes jobs from, in order of preference. Workers help other lanes, but one worker in three never runs a cluster.
 SOURCES = {Lane.CLUSTER: (Lane.CLUSTER, Lane.PROCESS, Lane.COMPUTE),
            Lane.PROCESS: (Lane.PROCESS, Lane.CLUSTER, Lane.COMPUTE),
            Lane.COMPUTE: (Lane.COMPUTE, Lane.PROCESS)}
@@ -34,35 +34,35 @@ class Run:
 def lane_widths() -> dict[Lane, int]:
     cores = int(os.environ.get("LOCKSTEP_JOBS") or len(os.sched_getaffinity(0)))
     memory_gib = os.sysconf("SC_PHYS_PAGES") * os.sysconf("SC_PAGE_SIZE") >> 30
-    # Three nodes keep more than one core busy when they start, and overloaded nodes spend their time on elections.
+    # Three nodes need more than one core at start-up, and overloaded nodes waste their time on elections.
     return dict.fromkeys(Lane, max(1, min(cores // 2, memory_gib // GIB_PER_CLUSTER)))
 
 
-def end_group(leader: int) -> None:
+def kill_group(leader: int) -> None:
     with contextlib.suppress(ProcessLookupError):
         os.killpg(leader, signal.SIGKILL)
 
 
 class Scheduler:
-    """Starts the jobs of each lane in the given order. A lane without jobs helps the others."""
+    """Starts each lane's jobs in the given order. Workers whose lane is empty help the other lanes."""
 
     def __init__(self, jobs: list[Job], logs: Path) -> None:
         self._waiting = list(jobs)
         self._logs = logs
         self._lock = threading.Lock()
         self._running: set[int] = set()
-        self._ended: queue.Queue[Run] = queue.Queue()
+        self._finished: queue.Queue[Run] = queue.Queue()
         self._left = len(jobs)
 
     def runs(self) -> Generator[Run | None, None, None]:
-        """Yields each job when it has ended, and None after each second in which none has."""
+        """Yields each run as it finishes, and None after every second in which no run finishes."""
         for lane, width in lane_widths().items():
             for _ in range(width):
                 threading.Thread(target=self._work, args=(lane,), daemon=True).start()
         try:
             while self._left > 0:
                 try:
-                    yield self._ended.get(timeout=1)
+                    yield self._finished.get(timeout=1)
                     self._left -= 1
                 except queue.Empty:
                     yield None
@@ -70,7 +70,7 @@ class Scheduler:
             with self._lock:
                 self._waiting.clear()
                 for leader in self._running:
-                    end_group(leader)
+                    kill_group(leader)
 
     def _take(self, lane: Lane) -> Job | None:
         with self._lock:
@@ -84,28 +84,28 @@ class Scheduler:
         while job := self._take(lane):
             log = self._logs / (re.sub(r"[^\w.-]", "_", f"{job.suite}-{job.name}")[:200] + ".log")
             try:
-                self._ended.put(Run(job, 0, log) if job.missing else self._run(job, log))
+                self._finished.put(Run(job, 0, log) if job.missing else self._run(job, log))
             except OSError as error:
                 log.write_text(f"{error}\n")
-                self._ended.put(Run(job, 1, log))
+                self._finished.put(Run(job, 1, log))
 
     def _run(self, job: Job, log: Path) -> Run:
-        began = time.monotonic()
+        started = time.monotonic()
         with log.open("wb") as output, self._lock:
-            # In a process group of its own, so that the servers of a test that crashes or hangs are ended too.
+            # The job gets its own process group, so that the servers of a crashed or hung test can be killed too.
             process = subprocess.Popen(job.command, cwd=job.directory, env=os.environ | job.environment, stdin=subprocess.DEVNULL,
                                        stdout=output, stderr=output, process_group=0)
             self._running.add(process.pid)
         if job.lane is Lane.COMPUTE:
-            # Servers wake up thousands of times while they wait, so they cost least when they never wait for a core.
+            # Servers wake up thousands of times while they wait, so lower the priority of compute jobs to keep a core available.
             os.setpriority(os.PRIO_PGRP, process.pid, os.nice(0) + COMPUTE_NICENESS)
-        limit = threading.Timer(TIMEOUT_S, end_group, [process.pid])
+        limit = threading.Timer(TIMEOUT_S, kill_group, [process.pid])
         limit.daemon = True
         limit.start()
         _, status, usage = os.wait4(process.pid, 0)
         process.returncode = os.waitstatus_to_exitcode(status)
         limit.cancel()
         with self._lock:
-            end_group(process.pid)
+            kill_group(process.pid)
             self._running.remove(process.pid)
-        return Run(job, process.returncode, log, time.monotonic() - began, usage.ru_utime + usage.ru_stime)
+        return Run(job, process.returncode, log, time.monotonic() - started, usage.ru_utime + usage.ru_stime)

@@ -1,4 +1,4 @@
-"""Translates the names on the command line into what must be built and run."""
+"""Translates the names on the command line into the targets to build and the tests to run."""
 
 import re
 from dataclasses import dataclass, field
@@ -13,12 +13,12 @@ LIBRARY = re.compile(r"^lockstep_library\(([\w/]+)", re.MULTILINE)
 
 @dataclass
 class Selection:
-    executables: dict[str, set[str]] = field(default_factory=dict)  # with the chosen tests as "Suite.Name"; none: all of them
+    executables: dict[str, set[str]] = field(default_factory=dict)  # the selected tests as "Suite.Name"; an empty set selects all
     scripts: list[Path] = field(default_factory=list)
 
     def contains(self, job: Job) -> bool:
         tests = self.executables[job.suite]
-        # A test with parameters is named Prefix/Suite.Name/Parameter.
+        # A parameterised test is named Prefix/Suite.Name/Parameter.
         return not tests or any(part in tests for part in job.name.split("/"))
 
 
@@ -28,7 +28,7 @@ def library_folders(root: Path) -> set[str]:
 
 
 def executable_of(root: Path, source: Path) -> str:
-    """src/gateway/sbe has gateway_sbe_test, and testing/system has system_test. A subfolder that is not a library belongs to its parent."""
+    """src/gateway/sbe maps to gateway_sbe_test, and testing/system to system_test. A subfolder that is not a library belongs to its parent."""
     parts = source.relative_to(root).parts[1:-1]
     while len(parts) > 1 and "/".join(parts) not in library_folders(root):
         parts = parts[:-1]
@@ -40,7 +40,7 @@ def tests_in(source: Path) -> set[str]:
 
 
 def select(root: Path, names: list[str]) -> Selection:
-    """No names: everything. LookupError: a name fits no test."""
+    """Selects everything if `names` is empty. Raises LookupError if a name matches no test."""
     sources = sorted([*root.glob("src/**/*_test.cc"), *root.glob("testing/*/*_test.cc")])
     scripts = script_files(root)
     if not names:
@@ -57,7 +57,7 @@ def select(root: Path, names: list[str]) -> Selection:
         tests = [(source, test) for source in sources for test in tests_in(source)
                  if source == path or (not files and not folders and (name in (source.name, source.stem) or name in test))]
         if not files and not folders and not tests:
-            raise LookupError(f"no test fits '{name}'. Name a folder, a file, an executable such as system_test, clients, pages, or a part of Suite.Test")
+            raise LookupError(f"no test matches '{name}'. Name a folder, a file, an executable such as system_test, clients, pages, or part of Suite.Test")
         selection.scripts += [file for file in files if file not in selection.scripts]
         whole |= folders
         for source, test in tests:

@@ -5,13 +5,13 @@ can_be_root() { [ "$(id -u)" = 0 ] || { have sudo && sudo -n true 2>/dev/null; }
 can_ask_for_root() { have sudo && [ -t 0 ]; }
 as_root() { if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi; }
 
-apt_offers() {  # package least-version
+apt_offers() {  # package min-version
   local version
   version=$(LC_ALL=C apt-cache "${apt_options[@]}" policy "$1" | sed -n 's/^ *Candidate: \([0-9]\)/\1/p')
   [ -n "$version" ] && dpkg --compare-versions "$version" ge "$2"
 }
 
-# Reads the lists of packages once. Without root, it keeps its own copy of them.
+# Updates the package lists once. Without root, keeps a private copy of them.
 apt_options=()
 apt_update() {  # [as_root]
   [ -z "${apt_is_updated:-}" ] || return 0
@@ -23,7 +23,7 @@ apt_update() {  # [as_root]
   apt_is_updated=yes
 }
 
-# Prints the packages that apt would install for these, including dependencies.
+# Prints the packages that apt would install for the given ones, including dependencies.
 apt_plan() {  # package…
   LC_ALL=C apt-get "${apt_options[@]}" install --simulate --no-install-recommends "$@" 2>build/logs/apt-plan.log | awk '$1 == "Inst" {print $2}' ||
     fail "apt does not offer all of these packages: $* ($(tail -n 1 build/logs/apt-plan.log))"
@@ -34,7 +34,7 @@ apt_sizes() {  # package…
     awk '/^Size:/ {download += $2} /^Installed-Size:/ {disk += $2} END {printf "%.0f MB to download, %.0f MB on disk", download / 1e6, disk / 1e3}'
 }
 
-# Debian 12's default Boost is too old, and its promtool is a part of the package prometheus.
+# Debian 12's default Boost is too old, and its promtool ships in the prometheus package.
 apt_name() {  # package
   case $1 in
     libboost-dev) if apt_offers libboost-dev 1.81; then echo "$1"; else echo libboost1.81-dev; fi ;;
@@ -48,11 +48,11 @@ apt_install() {  # package…
   for package in "$@"; do packages+=("$(apt_name "$package")"); done
   plan=$(apt_plan "${packages[@]}")
   [ -n "$plan" ] || fail "apt has installed these packages, but they are too old or not on the PATH: ${packages[*]}"
-  # shellcheck disable=SC2086  # names of packages
+  # shellcheck disable=SC2086  # package names
   say "installing with apt: $(wc -l <<<"$plan") packages including dependencies, $(apt_sizes $plan)"
   echo "${packages[*]}" | fold -s -w 110 | sed 's/^/   /'
-  # apt counts the download and the installation separately. The download is the first quarter here.
-  # Its progress needs a descriptor of its own, which must be opened behind sudo.
+  # apt reports download and installation progress separately; the download counts as the first quarter here.
+  # The progress output needs its own file descriptor, which must be opened inside sudo.
   as_root sh -c 'DEBIAN_FRONTEND=noninteractive exec apt-get "$@" 3>&1' sh install -y -qq --no-install-recommends \
     -o APT::Status-Fd=3 -o Dpkg::Use-Pty=0 "${packages[@]}" 2>&1 |
     while IFS= read -r line; do
@@ -62,22 +62,22 @@ apt_install() {  # package…
     done | progress apt-install || fail "apt-get could not install the packages; its output is in build/logs/apt-install.log"
 }
 
-# Needs no root, and runs none of the packages' scripts: so no service is enabled, and no default changes.
+# Needs no root and runs no maintainer scripts, so it enables no service and changes no default.
 apt_unpack() {  # package:program…
   local home=$PWD/build/programs entry packages=() plan archive
   for entry in "$@"; do packages+=("$(apt_name "${entry%:*}")"); done
   plan=$({ apt_plan "${packages[@]}" && printf '%s\n' "${packages[@]}"; } | sort -u)
-  # shellcheck disable=SC2086  # names of packages
+  # shellcheck disable=SC2086  # package names
   say "unpacking into build/programs: ${packages[*]}; $(wc -l <<<"$plan") packages including dependencies, $(apt_sizes $plan)"
   rm -rf "$home/archives"
   mkdir -p "$home"/{archives,bin,root}
-  # shellcheck disable=SC2086  # names of packages
+  # shellcheck disable=SC2086  # package names
   quietly apt-download env -C "$home/archives" apt-get "${apt_options[@]}" download $plan || fail "the packages could not be downloaded: check the network"
   for archive in "$home"/archives/*.deb; do
     dpkg-deb --extract "$archive" "$home/root"
   done
   rm -rf "$home/archives"
-  # The browser needs a font, and a bare system has no settings for fonts.
+  # The browser needs a font, and a minimal system has no font configuration.
   printf '<fontconfig><dir>/usr/share/fonts</dir><dir>%s</dir><cachedir>%s</cachedir></fontconfig>\n' "$home/root/usr/share/fonts" "$home/font-cache" >"$home/fonts.conf"
   for entry in "$@"; do write_launcher "$home" "${entry#*:}"; done
 }

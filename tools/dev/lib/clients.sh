@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# The published clients that testing/clients drives, in the versions that it lists.
+# Installs the third-party clients that testing/clients drives, at the versions pinned there.
 
-# Python compiles only the modules that a test imports, when it first does. It must be allowed to keep the result.
+# Python compiles a module when a test first imports it, and must be allowed to cache the bytecode.
 unset PYTHONDONTWRITEBYTECODE
 
 install_python_packages() {  # what home python requirements
@@ -9,8 +9,8 @@ install_python_packages() {  # what home python requirements
   log=install-$(basename "$4" .txt)
   say "installing $1 from PyPI into $2"
   rm -rf "$2"
-  quietly "$log" "$3" -m venv "$2" || fail "$3 cannot make a virtual environment"
-  quietly "$log" "$2/bin/pip" install --disable-pip-version-check --no-compile -r "$4" || fail "$1 could not be installed: is PyPI within reach?"
+  quietly "$log" "$3" -m venv "$2" || fail "$3 cannot create a virtual environment"
+  quietly "$log" "$2/bin/pip" install --disable-pip-version-check --no-compile -r "$4" || fail "$1 could not be installed: is PyPI reachable?"
 }
 
 provide_python_packages() {  # what home python requirements
@@ -22,10 +22,10 @@ install_node_clients() {
   rm -rf build/clients/node
   mkdir -p build/clients/node
   cp testing/clients/package*.json build/clients/node
-  quietly install-node-clients npm --prefix build/clients/node ci --no-audit --no-fund || fail "the clients could not be installed: is npm within reach?"
+  quietly install-node-clients npm --prefix build/clients/node ci --no-audit --no-fund || fail "the clients could not be installed: is npm reachable?"
 }
 
-# NautilusTrader needs a newer Python than Debian 12 has. Without one, its tests say that they are left out.
+# NautilusTrader needs a newer Python than Debian 12 ships. Without one, its tests are skipped.
 provide_nautilus() {
   local python
   for python in python3 python3.{14,13,12} "${PYENV_ROOT:-$HOME/.pyenv}"/versions/3.1[2-4].*/bin/python; do
@@ -35,9 +35,9 @@ provide_nautilus() {
   done
 }
 
-provide_clients() {  # file of tests…
+provide_clients() {  # test-file…
   provide_python_packages "ccxt, python-binance and pytest" build/clients/python python3 testing/clients/requirements.txt
-  # freqtrade needs other versions of packages than the rest.
+  # freqtrade pins package versions that conflict with the other clients.
   ! grep -q freqtrade "$@" || provide_python_packages freqtrade build/freqtrade python3 testing/clients/requirements-freqtrade.txt
   ! grep -q nautilus "$@" || provide_nautilus
   unless_done build/clients/node/installed testing/clients/package*.json -- install_node_clients

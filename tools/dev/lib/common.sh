@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Messages, logs and progress. Every job reads this file first, and runs in the root of the checkout.
+# Messages, logs and progress. Every job sources this file first and runs in the root of the checkout.
 set -euo pipefail
 mkdir -p build/logs
 
@@ -9,7 +9,7 @@ have() { command -v "$1" >/dev/null; }
 
 shared_directory() { echo "${LOCKSTEP_SHARED_DIR:-../shared}"; }
 
-# Prints the end of the command's output if it fails, otherwise nothing.
+# Runs the command silently, and prints the end of its output if it fails.
 quietly() {  # log-name command…
   local log=build/logs/$1.log
   shift
@@ -20,8 +20,8 @@ duration() {  # seconds
   if [ "$1" -lt 60 ]; then echo "$1 s"; else echo "$(($1 / 60)) min $(($1 % 60)) s"; fi
 }
 
-# Copies its input to a log. Lines that begin with "[done/total]" are shown as a percentage with the time left:
-# in one line on a terminal, otherwise in a new line every 20 s.
+# Copies its input to a log. Lines that start with "[done/total]" are shown as a percentage with the time left:
+# in place on a terminal, otherwise as a new line every 20 s.
 progress() {  # log-name
   local line started=$SECONDS shown=$SECONDS pause=20 end='\n' finished total left
   [ ! -t 1 ] || { pause=1; end='\033[K\r'; }
@@ -42,10 +42,10 @@ need_disk() {  # gigabytes
   local free_kb
   free_kb=$(df -Pk . | awk 'NR == 2 {print $4}')
   [ "$free_kb" -ge $(($1 * 1024 * 1024)) ] ||
-    fail "$1 GB of free disk space are needed in $PWD, but there are only $((free_kb / 1024 / 1024))"
+    fail "$PWD needs $1 GB of free disk space, but has only $((free_kb / 1024 / 1024)) GB"
 }
 
-# Runs the command unless it has already succeeded for the same content of these files.
+# Runs the command unless it has already succeeded and the files have not changed since.
 unless_done() {  # stamp-file file… -- command…
   local stamp=$1 inputs=() wanted
   shift

@@ -1,13 +1,13 @@
 # shellcheck shell=bash
-# Configures and builds a preset. The number of compilers follows cores and memory (cmake/jobs.cmake).
+# Configures and builds a preset. The number of parallel compilers depends on cores and memory (cmake/jobs.cmake).
 source tools/dev/lib/common.sh
 source tools/dev/lib/page.sh
 source tools/dev/lib/needs.sh
 
-# Warnings are errors in CI only: a newer compiler has new warnings, which must not stop a user.
+# Warnings are errors in CI only: new warnings from a newer compiler must not break a user's build.
 configure() {  # preset
   local options=(--preset "$1" "-DLOCKSTEP_WERROR=${LOCKSTEP_WERROR:-OFF}") stamp=build/$1/configured-with state
-  # Installing GoogleTest or a quicker linker changes the result too.
+  # Installing GoogleTest or a faster linker also changes the configuration.
   state="${options[*]} $(missing_of libgmock-dev:gmock/gmock.h "${ACCELERATORS[@]}")"
   [ ! -f "build/$1/build.ninja" ] || [ "$(cat "$stamp" 2>/dev/null)" != "$state" ] || return 0
   quietly "configure-$1" cmake "${options[@]}" || fail "cmake could not configure preset $1"
@@ -25,6 +25,6 @@ compile() {  # preset target…
     grep -v '^\[[0-9]*/[0-9]*\]' "$log" | cut -c1-400 | head -n 100 >&2
     fail "the build of preset $preset failed; its output is in $log"
   fi
-  ! grep -q 'warning:' "$log" || echo "   the compiler has warnings: $log"
+  ! grep -q 'warning:' "$log" || echo "   the compiler reported warnings: $log"
   echo "   built in $(duration $((SECONDS - started)))"
 }

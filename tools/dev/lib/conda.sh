@@ -17,7 +17,7 @@ conda_install() {  # environment-file
     fail "$tool could not install $1; its output is in build/logs/conda.log"
 }
 
-# Sets what the build needs. Conda's own activation would also set compiler flags, which differ from ours.
+# Sets the build's environment. Conda's own activation would also set compiler flags that differ from ours.
 conda_activate() {
   local prefix=$PWD/build/conda
   export PATH=$prefix/bin:$PATH CMAKE_PREFIX_PATH=$prefix PKG_CONFIG_PATH=$prefix/lib/pkgconfig:$prefix/share/pkgconfig JAVA_HOME=$prefix/lib/jvm

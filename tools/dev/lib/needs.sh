@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# What each job needs, and where it comes from. A need is PACKAGE:PROOF: Debian's package, and a program or a header that
-# shows that the machine has it, from whatever source. docs/building.md has the same lists.
+# Each job's dependencies and how to install them. A need is PACKAGE:PROOF: the Debian package, and a program or header
+# whose presence shows that it is installed, from any source. docs/building.md has the same lists.
 source tools/dev/lib/apt.sh
 source tools/dev/lib/conda.sh
 
@@ -11,7 +11,7 @@ BUILD_NEEDS=(g++:c++ cmake:cmake ninja-build:ninja pkgconf:pkg-config default-jd
   libboost-dev:boost/unordered/unordered_flat_map.hpp libssl-dev:openssl/ssl.h libsodium-dev:sodium.h libsqlite3-dev:sqlite3.h zlib1g-dev:zlib.h libzstd-dev:zstd.h
   prometheus-cpp-dev:prometheus/registry.h libfmt-dev:fmt/format.h libcli11-dev:CLI/CLI.hpp libtomlplusplus-dev:toml++/toml.h
   rapidjson-dev:rapidjson/document.h libsimdjson-dev:simdjson.h librocksdb-dev:rocksdb/db.h)
-# These only make builds quicker. They are installed together with others, but never ask for root by themselves.
+# These tools only speed up builds. They are installed along with other packages, but never trigger a root prompt on their own.
 ACCELERATORS=(ccache:ccache mold:mold make:make)
 TEST_NEEDS=(libgtest-dev:gtest/gtest.h libgmock-dev:gmock/gmock.h python3-venv:venv make:make)
 TEST_PROGRAMS=(etcd-server:etcd haproxy:haproxy chromium-headless-shell:chromium-headless-shell strace:strace iproute2:ip nftables:nft zstd:zstd)
@@ -38,11 +38,11 @@ missing_of() {  # need…
   for need in "$@"; do is_present "${need#*:}" || echo "$need"; done
 }
 
-# Returns 1 if this machine's apt cannot be used: there is none, no root, or the system is older than Debian 12.
+# Returns 1 if apt cannot be used: it is missing, root is unavailable, or the system is older than Debian 12.
 provide_with_apt() {  # need…
   have apt-get && [ "${LOCKSTEP_SETUP:-apt}" = apt ] || return 1
   can_be_root || { ! conda_tool >/dev/null && can_ask_for_root; } || return 1
-  say "$# dependencies are missing: asking apt"
+  say "$# dependencies are missing: trying apt"
   apt_update as_root
   apt_offers cmake 3.25 || return 1
   local accelerators
@@ -61,8 +61,8 @@ provide() {  # conda-environment-file-or-"" need…
   [ ${#missing[@]} -gt 0 ] || return 0
   ! provide_with_apt "${missing[@]}" || return 0
   [ -n "$environment" ] || fail "this job needs these Debian packages; install them, or run it again as root or with sudo: ${missing[*]%%:*}"
-  conda_tool >/dev/null || fail "these dependencies are missing (by Debian's names): ${missing[*]%%:*}
-Choose one way to go on:
+  conda_tool >/dev/null || fail "these dependencies are missing (Debian package names): ${missing[*]%%:*}
+To continue, do one of the following:
   - on Debian 12 or later, or a derivative: run this command again as root, or as a user who may use sudo;
   - on any Linux, without root: put micromamba, mamba or conda on the PATH, and run this command again;
   - install them with your system's own tools: docs/building.md lists them."
@@ -70,7 +70,7 @@ Choose one way to go on:
   conda_provide "$environment"
 }
 
-# Programs that tests start. Without apt they stay missing, and their tests say that they are left out.
+# Programs that tests start. Without apt they cannot be installed, and the tests that need them are skipped.
 provide_programs() {  # need…
   local missing
   mapfile -t missing < <(missing_of "$@")
@@ -84,7 +84,7 @@ download_jars() {
   say "downloading Aeron and sbe-tool from Maven Central (6 MB)"
   quietly maven mvn -B -f tools/dev/pom.xml dependency:copy ||
     fail "Aeron and sbe-tool could not be downloaded from Maven Central: check the network, or the mirror in Maven's settings"
-  sha256sum -c --quiet tools/dev/jars.sha256 || fail "a downloaded file has an unexpected content (its SHA-256 differs)"
+  sha256sum -c --quiet tools/dev/jars.sha256 || fail "a downloaded file does not match its SHA-256 checksum"
 }
 
 has_jars() { sha256sum -c --status tools/dev/jars.sha256 2>/dev/null; }

@@ -1,8 +1,8 @@
 # shellcheck shell=bash
-# Starts and ends the processes of the demos.
+# Starts and stops the demo processes.
 source tools/dev/lib/compile.sh
 
-# LOCKSTEP names a program that is already built; otherwise the targets are built first.
+# Uses the prebuilt program in $LOCKSTEP if that is set; otherwise builds the targets first.
 use_program() {  # target…
   lockstep=${LOCKSTEP:-build/release/lockstep}
   [ -z "${LOCKSTEP:-}" ] || return 0
@@ -17,15 +17,15 @@ choose_port() {  # port
   local port=$1
   until port_is_free "$port"; do
     port=$((port + 1))
-    [ "$port" -lt $(($1 + 100)) ] || fail "no free port from $1 on"
+    [ "$port" -lt $(($1 + 100)) ] || fail "no free port at or above $1"
   done
   [ "$port" = "$1" ] || echo "   port $1 is taken: using $port" >&2
   echo "$port"
 }
 
 demo_pids=()
-# The last one first, so that clients end before their servers.
-end_demo() {
+# Stops the processes in reverse order, so that clients exit before their servers.
+stop_demo() {
   local i
   for ((i = ${#demo_pids[@]} - 1; i >= 0; i--)); do
     kill -TERM "${demo_pids[$i]}" 2>/dev/null || true
@@ -34,16 +34,16 @@ end_demo() {
   demo_pids=()
 }
 
-# Waits for Ctrl-C. With CLUSTER_SECONDS: waits that long, and runs the command before the nodes end.
+# Waits for Ctrl-C. If CLUSTER_SECONDS is set, waits that long instead and runs the command before stopping the nodes.
 run_until_stopped() {  # command…
   if [ -n "${CLUSTER_SECONDS:-}" ]; then
     sleep "$CLUSTER_SECONDS"
     "$@"
-    end_demo
+    stop_demo
     return
   fi
-  echo "Ctrl-C ends it."
-  trap 'end_demo; exit 0' INT TERM
+  echo "Press Ctrl-C to stop."
+  trap 'stop_demo; exit 0' INT TERM
   wait
 }
 
@@ -52,38 +52,38 @@ await_ready() {  # pid log
   until grep -q '^ready' "$2"; do
     if ! kill -0 "$1" 2>/dev/null; then
       cat "$2" >&2
-      fail "the exchange ended before it was ready"
+      fail "the exchange exited before it was ready"
     fi
     [ "$SECONDS" -lt "$deadline" ] || fail "the exchange was not ready within 60 s; its output is in $2"
     sleep 0.1
   done
 }
 
-# In a session of its own: Ctrl-C only reaches this script, which then ends the parts in the right order.
-start_part() {  # log command…
+# Each process gets its own session, so Ctrl-C reaches only this script, which stops the processes in the right order.
+start_process() {  # log command…
   : >"$1"
   setsid "${@:2}" >"$1" 2>&1 &
   demo_pids+=("$!")
 }
 
-# The high leverage lets the bots be liquidated within minutes.
-open_perpetual() {  # port keys [option of symbol create…]
+# High leverage gets the bots liquidated within minutes.
+open_perpetual() {  # port keys [symbol-create-option…]
   local admin=("$lockstep" admin --http "127.0.0.1:$1" --keys "$2/dev-keys.json")
   "${admin[@]}" symbol create BTCUSDT.P --base BTC --quote USDT --price-scale 2 --quantity-scale 3 --maker-fee 0.0002 --taker-fee 0.0005 "${@:3}"
   "${admin[@]}" contract set BTCUSDT.P --feeds 901,902,903 --fund 2000 --mark 60000 --tiers 0:200:0.004,250000:50:0.01,5000000:10:0.05
 }
 
-# All three feeds read the same source here. On a real exchange each reads another venue.
+# All three feeds read the same source here. In production, each would read a different venue.
 start_perpetual() {  # port data keys source
   local feeds=() account
   for account in 901 902 903; do
     feeds+=(--feed "$3/feed-$account.json" "$4")
   done
-  start_part "$2/feeder.log" "$lockstep" feeder --http "127.0.0.1:$1" --symbol BTCUSDT.P "${feeds[@]}"
-  start_part "$2/perpetual-bots.log" "$lockstep" bots --http "127.0.0.1:$1" --keys "$3/dev-keys.json" --symbol BTCUSDT.P
+  start_process "$2/feeder.log" "$lockstep" feeder --http "127.0.0.1:$1" --symbol BTCUSDT.P "${feeds[@]}"
+  start_process "$2/perpetual-bots.log" "$lockstep" bots --http "127.0.0.1:$1" --keys "$3/dev-keys.json" --symbol BTCUSDT.P
 }
 
-cluster_settings() {  # member data http-ports… : three of them
+cluster_settings() {  # member data http-port0 http-port1 http-port2
   local member=$1 data=$2 i
   shift 2
   local http=("$@")

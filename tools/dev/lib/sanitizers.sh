@@ -6,10 +6,10 @@ source tools/dev/lib/stages.sh
 export ASAN_OPTIONS=detect_stack_use_after_return=1:abort_on_error=1 UBSAN_OPTIONS=print_stacktrace=1
 export TSAN_OPTIONS=halt_on_error=1:second_deadlock_stack=1:suppressions=$PWD/testing/tsan_suppressions.txt
 
-# With AddressSanitizer these are too slow for CI, and run in `./dev soak`.
+# These tests are too slow for CI under AddressSanitizer, so they run in `./dev soak`.
 ASAN_IN_SOAK=(system_test binance_api_test simulation_test)
 
-# All other executables, except for those that cmake/tests.cmake never builds with a sanitizer.
+# Prints all other test executables, except the ones that cmake/tests.cmake never builds with a sanitizer.
 asan_in_ci() {
   python3 tools/test_runner/main.py --needs | grep '_test$' |
     grep -v -x -F "$(printf '%s\n' "${ASAN_IN_SOAK[@]}" three_nodes_test faults_test sdk_package_test purity_test tools_program_test)"
@@ -18,13 +18,13 @@ asan_in_ci() {
 build_and_test() {  # preset executable…
   local fixed_addresses=()
   compile "$@"
-  # The sanitizers need fixed addresses for their shadow memory, which address space randomisation may already use.
+  # Sanitizers need fixed addresses for their shadow memory, and address space randomisation may have taken them.
   ! setarch "$(uname -m)" -R true 2>/dev/null || fixed_addresses=(setarch "$(uname -m)" -R)
   say "testing $1"
   "${fixed_addresses[@]}" python3 -u tools/test_runner/main.py --preset "$@"
 }
 
-# Each fuzzer makes the same number of runs from the same seed. FUZZ_SEED=0 is a random one.
+# Every fuzzer does the same number of runs from the same seed. FUZZ_SEED=0 picks a random seed.
 fuzz() {  # runs
   local source name pids=() names=() at code
   for source in testing/fuzz/*_fuzz.cc; do

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Runs the stages of a job one after the other. A failure does not prevent the others, and the last line counts all of them.
+# Runs the stages of a job in sequence. A failed stage does not stop the others, and the last line prints the totals.
 
 passed=0
 failed=0
@@ -10,7 +10,7 @@ failures=()
 stage() {  # name command…
   local name=$1 log=build/logs/stage-$1.log started=$SECONDS outcome
   shift
-  # Not in a condition, where bash would ignore set -e.
+  # Do not run the command in a condition, where bash would ignore set -e.
   set +e
   (set -e; "$@") >"$log" 2>&1
   outcome=$?
@@ -21,17 +21,17 @@ stage() {  # name command…
   else
     failed=$((failed + 1))
     failures+=("$name")
-    printf '   %-20s FAILED; the whole output is in %s\n' "$name" "$log"
+    printf '   %-20s FAILED; the full output is in %s\n' "$name" "$log"
     tail -n 60 "$log" | sed 's/^/      /'
   fi
 }
 
 skip_stage() {  # name reason
   skipped=$((skipped + 1))
-  printf '   %-20s left out: %s\n' "$1" "$2"
+  printf '   %-20s skipped: %s\n' "$1" "$2"
 }
 
-# For a command whose last line is a count: shows its output, and adds the count.
+# Runs a command whose last line is a test count. Shows its output and adds the count to the totals.
 counted_stage() {  # name command…
   local name=$1 log=build/logs/stage-$1.log outcome=0 bad=0
   shift
@@ -54,7 +54,7 @@ end_stages() {
   [ "$failed" = 0 ]
 }
 
-# Calls the function PREFIX_NAME for each of the given names, or for all names; a - in a name is a _ there.
+# Calls the function PREFIX_NAME for each given name (default: all names). A - in a name becomes a _ in the function name.
 run_chosen() {  # prefix all-names name…
   local prefix=$1 all name
   read -r -a all <<<"$2"
@@ -69,7 +69,7 @@ run_chosen() {  # prefix all-names name…
   end_stages
 }
 
-# The command of a stage that has already run, in the background or with its progress.
+# Reports the log and exit code of a stage that has already run, in the background or with a progress display.
 replay_outcome() {  # log exit-code
   grep -v '^\[[0-9]*/[0-9]*\]$' "$1" || true
   return "$2"
