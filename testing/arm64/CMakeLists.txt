@@ -19,7 +19,7 @@ if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER "")
 endif()
 
-# unity_sources(target files…): adds the files to the target, compiled in the groups of the normal build.
+# unity_sources(target files…): adds the files to the target, in the same unity groups as the normal build.
 function(unity_sources target)
   list(JOIN ARGN "\n" text)
   file(WRITE ${CMAKE_BINARY_DIR}/${target}.txt "${text}\n")
@@ -63,7 +63,7 @@ endforeach()
 add_library(engine STATIC)
 unity_sources(engine ${sources})
 target_compile_options(engine PRIVATE -O1 -march=armv8-a+crc)
-target_link_options(engine INTERFACE -static)  # qemu then needs no libraries of arm64
+target_link_options(engine INTERFACE -static)  # qemu then needs no arm64 libraries
 
 set(gtest ${GOOGLETEST_SOURCES}/googletest)
 add_library(gtest STATIC ${gtest}/src/gtest-all.cc ${gtest}/src/gtest_main.cc)

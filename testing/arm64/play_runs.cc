@@ -1,5 +1,5 @@
-// play_runs: plays the runs of record_runs from standard input on the engine. Prints a line for each
-// run, with the digest of its last state and the checksums of all its events and snapshots.
+// play_runs: replays the output of record_runs from standard input on the engine. Prints one line
+// per run, with the final state digest and the checksums of all events and snapshots.
 #include <cinttypes>
 #include <cstddef>
 #include <cstdint>
@@ -68,7 +68,7 @@ class PlayedRun {
   std::uint32_t snapshots_crc_ = 0;
 };
 
-// False: the input ends within a run.
+// Returns false if the input ends in the middle of a run.
 bool PlayAll() {
   std::optional<PlayedRun> run;
   std::vector<std::byte> bytes;

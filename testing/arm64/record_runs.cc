@@ -1,5 +1,5 @@
-// record_runs SEEDS: writes one random run of spot markets and one of perpetuals for each seed to
-// standard output, in the format of recorded_step.h. Fails if the engine differs from its model.
+// record_runs SEEDS: writes one random spot run and one random perpetual run per seed to standard
+// output, in the format of recorded_step.h. Fails if the engine differs from its model.
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
@@ -24,7 +24,7 @@ namespace {
 
 using Kind = RecordedStep::Kind;
 
-constexpr std::size_t kStepsOfOneRun = 25'000;
+constexpr std::size_t kStepsPerRun = 25'000;
 
 void Write(RecordedStep step, std::span<const std::byte> bytes) {
   step.bytes = static_cast<std::uint32_t>(bytes.size());
@@ -32,7 +32,7 @@ void Write(RecordedStep step, std::span<const std::byte> bytes) {
   std::cout.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes));
 }
 
-// The engine, with everything that it receives written down.
+// Wraps the engine and records all of its input.
 class RecordingMachine final : public Machine {
  public:
   explicit RecordingMachine(const EngineLimits& limits) : engine_(limits) {
@@ -60,8 +60,8 @@ class RecordingMachine final : public Machine {
 
 bool Record(const std::string& market, RandomRun plan) {
   const std::string name = market + " " + std::to_string(plan.seed);
-  plan.steps = kStepsOfOneRun;
-  plan.see = [](const std::vector<Message>& /*events*/) {};
+  plan.steps = kStepsPerRun;
+  plan.observe = [](const std::vector<Message>& /*events*/) {};
   const auto found = RunRandomly(
       plan, [](const EngineLimits& limits) { return std::make_unique<RecordingMachine>(limits); });
   if (found) {

@@ -1,5 +1,5 @@
-// The file in which record_runs hands its runs to play_runs: a sequence of steps, each a RecordedStep
-// followed by its bytes. Both architectures are little-endian and lay out these records alike.
+// The file format that record_runs writes and play_runs reads: a sequence of RecordedSteps, each
+// followed by its bytes. Both architectures are little-endian and use the same record layout.
 #pragma once
 
 #include <cstdint>

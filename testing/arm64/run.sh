@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Shows that the engine computes the same on arm64 as on x86-64: testing/arm64/run.sh [BUILD [DIRECTORY]]
-# BUILD (build/release) has the codecs and the engine's libraries for x86-64. Everything made here goes to DIRECTORY (build/arm64).
-# ARM64_SEEDS (10) chooses how many runs of 25,000 steps each kind of market gets. CMAKE_BUILD_PARALLEL_LEVEL limits the compilers.
+# Shows that the engine gives the same results on arm64 as on x86-64: testing/arm64/run.sh [BUILD [DIRECTORY]]
+# BUILD (build/release) has the codecs and the engine's libraries for x86-64. All output goes to DIRECTORY (build/arm64).
+# ARM64_SEEDS (10) sets the number of 25,000-step runs per market type. CMAKE_BUILD_PARALLEL_LEVEL limits the parallel compiles.
 # Needs the Debian packages g++-aarch64-linux-gnu, qemu-user, googletest and rapidjson-dev.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
@@ -36,7 +36,7 @@ done
 mkdir -p "$output"
 
 say "compiling the engine and its tests"
-# The empty flags replace those of the environment, which are meant for x86-64.
+# The empty flags override the environment's flags, which are meant for x86-64.
 compile arm64 -D CMAKE_SYSTEM_NAME=Linux -D CMAKE_SYSTEM_PROCESSOR=aarch64 -D CMAKE_CXX_COMPILER=aarch64-linux-gnu-g++ \
   -D CMAKE_CXX_FLAGS= -D CMAKE_EXE_LINKER_FLAGS=
 

@@ -15,10 +15,10 @@ namespace lockstep::testing {
 namespace {
 
 constexpr std::int64_t kOneUsdt = 100'000'000;
-constexpr std::uint32_t kMoneyAsset = 2;
+constexpr std::uint32_t kMarginAsset = 2;
 constexpr std::uint32_t kFirstFeedAccount = 1'001;
 constexpr std::uint32_t kFeedAccounts = 4;
-constexpr std::uint64_t kFundAccounts = 2'000;  // and the contract's id
+constexpr std::uint64_t kFundAccounts = 2'000;  // plus the contract id
 constexpr std::uint32_t kSpotSymbol = 5;
 
 template <class Small>
@@ -26,7 +26,7 @@ Small As(std::int64_t number) {
   return static_cast<Small>(number);
 }
 
-std::int64_t Moved(std::int64_t amount, std::int64_t ppm) {
+std::int64_t Shifted(std::int64_t amount, std::int64_t ppm) {
   return amount + model::Narrow(model::Wide{amount} * ppm / limits::kPpm);
 }
 
@@ -44,7 +44,7 @@ ContractGenerator::ContractGenerator(std::uint64_t seed)
       limits_(EngineLimits::ForTests()),
       now_ns_(random_.Between(1'700'000'000, 1'700'100'000) * kNsPerSecond),
       accounts_(random_.Chance(5) ? 150 : random_.Between(3, 12)),
-      wildness_(random_.Pick<int>({2, 10, 40})),
+      jump_rate_(random_.Pick<int>({2, 10, 40})),
       first_rules_(random_.Pick<std::uint32_t>({6, 7, 7, 8, 8, 8, 8})) {
   limits_.max_accounts = 256;
   limits_.max_orders = random_.Pick<std::uint32_t>({12, 60, 60, 60});
@@ -52,7 +52,7 @@ ContractGenerator::ContractGenerator(std::uint64_t seed)
   limits_.max_requests = 256;
   limits_.steps_in_entry = random_.Pick<std::uint32_t>({1, 2, 64});
   limits_.positions_in_entry = random_.Pick<std::uint32_t>({1, 3, 1'000});
-  // The order of creation is not that of the ids.
+  // The order of creation differs from the order of ids.
   const std::vector<std::vector<std::uint32_t>> ids = {{1}, {2, 1}, {3, 1, 2}};
   for (const std::uint32_t id : random_.Pick(ids)) {
     markets_.push_back({.id = id,
@@ -67,16 +67,16 @@ std::vector<Step> ContractGenerator::Opening() {
   std::vector<Message> commands = {
       Bytes(ActivateRules{.rules = first_rules_, .known_by_all = 8}),
       Bytes(CreateAsset{.asset = 1, .name = "BTC", .scale = 4}),
-      Bytes(CreateAsset{.asset = kMoneyAsset, .name = "USDT", .scale = 8}),
+      Bytes(CreateAsset{.asset = kMarginAsset, .name = "USDT", .scale = 8}),
       Bytes(CreateSymbol{.symbol = kSpotSymbol, .name = "SPOT"})};
   for (std::int64_t account = accounts_; account > 0; --account) {
     commands.push_back(Bytes(CreateAccount{.target = As<std::uint64_t>(account)}));
     commands.push_back(Bytes(AdjustBalance{.target = As<std::uint64_t>(account),
-                                           .asset = kMoneyAsset,
+                                           .asset = kMarginAsset,
                                            .amount = 10'000'000 * kOneUsdt,
                                            .number = ++last_number_}));
   }
-  // Before there is a contract.
+  // Two commands that arrive before any contract exists.
   commands.push_back(Bytes(SetContract{.symbol = kSpotSymbol}));
   commands.push_back(Bytes(ChangeHolding{.change = sbe::HoldingChange::POSITION_MODE, .value = 1}));
   for (const Market& market : markets_) {
@@ -85,7 +85,7 @@ std::vector<Step> ContractGenerator::Opening() {
                                           .price_scale = market.price_scale,
                                           .quantity_scale = market.quantity_scale,
                                           .rules = RandomRules()}));
-    commands.push_back(Bytes(RandomTerms(market)));
+    commands.push_back(Bytes(RandomSpec(market)));
   }
   std::vector<Step> steps;
   steps.reserve(commands.size());
@@ -117,10 +117,10 @@ void ContractGenerator::PassTime() {
                           : random_.Between(3 * kNsPerSecond, 7 * kNsPerSecond);
   silent_ = random_.Between(0, 299) == 0 ? 6 : std::max(0, silent_ - 1);
   for (Market& market : markets_) {
-    const bool jumps = random_.Between(0, 999) < wildness_;
+    const bool jumps = random_.Between(0, 999) < jump_rate_;
     const std::int64_t max_ppm = jumps ? random_.Pick<std::int64_t>({30'000, 250'000}) : 4'000;
-    market.price = std::clamp(Moved(market.price, random_.Between(-max_ppm, max_ppm)), 5 * kOneUsdt,
-                              10'000 * kOneUsdt);
+    market.price = std::clamp(Shifted(market.price, random_.Between(-max_ppm, max_ppm)),
+                              5 * kOneUsdt, 10'000 * kOneUsdt);
     market.tilt_ppm = random_.Chance(1) ? As<int>(random_.Between(-8'000, 8'000)) : market.tilt_ppm;
     const bool all_post = jumps || pace == 0 || pace >= 300;
     for (std::uint32_t feed = 0; feed < kFeedAccounts; ++feed) {
@@ -130,11 +130,12 @@ void ContractGenerator::PassTime() {
       const std::int64_t error_ppm = random_.Chance(2) ? 200'000 : 200;
       planned_.push_back(
           {planned_.empty() ? StepKind::kCommand : StepKind::kJoined, now_ns_,
-           Bytes(PostPrice{.feed = kFirstFeedAccount + feed,
-                           .symbol = market.id,
-                           .number = ++last_number_,
-                           .feed_time_ns = now_ns_ + random_.Between(-kNsPerSecond, kNsPerSecond),
-                           .price = Moved(market.price, random_.Between(-error_ppm, error_ppm))})});
+           Bytes(
+               PostPrice{.feed = kFirstFeedAccount + feed,
+                         .symbol = market.id,
+                         .number = ++last_number_,
+                         .feed_time_ns = now_ns_ + random_.Between(-kNsPerSecond, kNsPerSecond),
+                         .price = Shifted(market.price, random_.Between(-error_ppm, error_ppm))})});
     }
   }
 }
@@ -144,8 +145,8 @@ Message ContractGenerator::AnyCommand(const model::ModelEngine& model) {
   return what < 640   ? RandomOrder(model)
          : what < 820 ? ChangeOrder(model)
          : what < 970 ? ChangeSettings(model)
-         : what < 985 ? Administration()
-                      : Mistake();
+         : what < 985 ? AdminCommand()
+                      : InvalidCommand();
 }
 
 std::uint64_t ContractGenerator::RandomAccount() {
@@ -164,7 +165,7 @@ std::int64_t ContractGenerator::RandomPrice(const Market& market) {
   const std::int64_t max_ppm = random_.Pick<std::int64_t>({2'000, 2'000, 9'000, 9'000, 60'000});
   const std::int64_t ppm = random_.Chance(2) ? random_.Between(-limits::kPpm, limits::kPpm)
                                              : market.tilt_ppm + random_.Between(-max_ppm, max_ppm);
-  return std::max<std::int64_t>(1, Moved(market.price, ppm) / market.Tick());
+  return std::max<std::int64_t>(1, Shifted(market.price, ppm) / market.Tick());
 }
 
 Message ContractGenerator::RandomOrder(const model::ModelEngine& model) {
@@ -182,14 +183,14 @@ Message ContractGenerator::RandomOrder(const model::ModelEngine& model) {
   const auto contract_account =
       std::ranges::find(wallet.contract_accounts, market.id, &model::ContractAccount::contract);
   const bool has_contract_account = contract_account != wallet.contract_accounts.end();
-  // Up to a little more than the wallet allows.
-  const model::Wide power = std::max<model::Wide>(wallet.money, kOneUsdt) *
+  // Up to slightly more than the wallet can margin.
+  const model::Wide power = std::max<model::Wide>(wallet.balance, kOneUsdt) *
                             (has_contract_account ? contract_account->leverage : 20);
-  const std::int64_t most = model::Narrow(power * PowerOfTen(market.quantity_scale) / market.price);
-  order.quantity = random_.Between(1, 2 + most / random_.Pick<std::int64_t>({1, 1, 3, 20}));
+  const std::int64_t max = model::Narrow(power * PowerOfTen(market.quantity_scale) / market.price);
+  order.quantity = random_.Between(1, 2 + max / random_.Pick<std::int64_t>({1, 1, 3, 20}));
   order.holding_side = As<std::uint8_t>(wallet.is_hedged ? random_.Between(1, 2) : 0);
   const std::int64_t held =
-      has_contract_account ? contract_account->holdings[order.holding_side == 2].lots : 0;
+      has_contract_account ? contract_account->positions[order.holding_side == 2].lots : 0;
   if (held != 0 && random_.Chance(30)) {
     order.side = held > 0 ? kSell : kBuy;
     order.quantity = random_.Chance(50) ? std::abs(held) : random_.Between(1, std::abs(held) + 1);
@@ -263,14 +264,14 @@ Message ContractGenerator::ChangeSettings(const model::ModelEngine& model) {
                                             What::MARGIN, What::WALLET, What::WALLET, What::FUND}),
       .value = random_.Between(0, 1),
       .origin = RandomOrigin()};
-  const std::int64_t money = model::Narrow(WalletOf(model, change.account).money);
-  if (money < 20 * kOneUsdt && random_.Chance(70)) {
+  const std::int64_t balance = model::Narrow(WalletOf(model, change.account).balance);
+  if (balance < 20 * kOneUsdt && random_.Chance(70)) {
     change.change = What::WALLET;
     change.value = random_.Between(1, 2'000 * kOneUsdt);
   } else if (change.change == What::LEVERAGE) {
     change.value = random_.Pick<std::int64_t>({0, 1, 3, 10, 20, 20, 50, 50, 100, 100, 126});
   } else if (change.change == What::WALLET) {
-    change.value = -random_.Between(0, std::max<std::int64_t>(0, money));
+    change.value = -random_.Between(0, std::max<std::int64_t>(0, balance));
   } else if (change.change == What::MARGIN || change.change == What::FUND) {
     change.value = random_.Between(-10 * kOneUsdt, 10 * kOneUsdt);
     change.side = As<std::uint8_t>(random_.Between(0, 2));
@@ -291,34 +292,34 @@ SymbolRules ContractGenerator::RandomRules() {
   return rules;
 }
 
-SetContract ContractGenerator::RandomTerms(const Market& market) {
-  SetContract terms{.symbol = market.id,
-                    .first_mark = market.price,
-                    .fund = kFundAccounts + market.id,
-                    .interest = random_.Pick<std::int64_t>({10'000, -30'000, 0}),
-                    .cap = random_.Pick<std::int64_t>({30'000, 3'000'000}),
-                    .hours = random_.Pick<std::uint16_t>({1, 1, 1, 1, 1, 2}),
-                    .liquidation_fee_ppm = random_.Pick<std::int32_t>({0, 1'000, 5'000, 15'000})};
+SetContract ContractGenerator::RandomSpec(const Market& market) {
+  SetContract spec{.symbol = market.id,
+                   .first_mark = market.price,
+                   .fund = kFundAccounts + market.id,
+                   .interest = random_.Pick<std::int64_t>({10'000, -30'000, 0}),
+                   .cap = random_.Pick<std::int64_t>({30'000, 3'000'000}),
+                   .hours = random_.Pick<std::uint16_t>({1, 1, 1, 1, 1, 2}),
+                   .liquidation_fee_ppm = random_.Pick<std::int32_t>({0, 1'000, 5'000, 15'000})};
   const std::int64_t floor = random_.Between(500, 20'000) * kOneUsdt + 1;
   const std::int32_t rate_ppm = random_.Pick<std::int32_t>({4'000, 9'001, 30'000});
-  terms.tiers = random_.Pick<std::vector<TierRow>>(
+  spec.tiers = random_.Pick<std::vector<TierRow>>(
       {{{0, 125, rate_ppm}},
        {{0, 10, rate_ppm}},
        {{0, 100, rate_ppm}, {floor, 50, 2 * rate_ppm}, {3 * floor, 20, 3 * rate_ppm + 1}},
        {{0, 125, rate_ppm}, {floor, 100, rate_ppm + 1}, {9 * floor, 2, 200'000}}});
   for (std::uint32_t feed = 0; feed < kFeedAccounts - (random_.Chance(10) ? 1 : 0); ++feed) {
-    terms.feeds.push_back(
+    spec.feeds.push_back(
         {.account = kFirstFeedAccount + feed,
          .weight = As<std::uint16_t>(random_.Between(feed == 0 ? 1 : 3, feed == 0 ? 3 : 6)),
          .is_own_market = As<std::uint16_t>(feed == 0 ? 1 : 0)});
   }
-  return terms;
+  return spec;
 }
 
-Message ContractGenerator::Administration() {
+Message ContractGenerator::AdminCommand() {
   const Market& market = random_.Pick(markets_);
   const std::int64_t what = random_.Between(0, 999);
-  // The first contract stays, so that something trades until the end.
+  // The first contract is never delisted, so trading continues to the end.
   if (what < 12 && &market != &markets_.front()) {
     return Bytes(DelistContract{.symbol = market.id});
   }
@@ -329,7 +330,7 @@ Message ContractGenerator::Administration() {
     return Bytes(SetPoolSizes{.orders = As<std::uint32_t>(random_.Between(10, 100))});
   }
   if (what < 100) {
-    return Bytes(RandomTerms(market));
+    return Bytes(RandomSpec(market));
   }
   if (what < 200) {
     return Bytes(SetSymbolRules{.symbol = market.id, .rules = RandomRules()});
@@ -340,10 +341,10 @@ Message ContractGenerator::Administration() {
         .status = As<std::uint8_t>(random_.Chance(90) ? 1 : random_.Between(2, 6))});
   }
   if (what < 850) {
-    // Rules 6 do not refuse to enable a fund's account, and do not say what it may do then.
-    const bool is_of_fund = first_rules_ >= 7 && what < 620;
+    // Rules 6 allow enabling a fund's account, but leave its behaviour unspecified.
+    const bool targets_fund = first_rules_ >= 7 && what < 620;
     return Bytes(
-        SetAccountStatus{.target = is_of_fund ? kFundAccounts + market.id : RandomAccount(),
+        SetAccountStatus{.target = targets_fund ? kFundAccounts + market.id : RandomAccount(),
                          .status = As<std::uint8_t>(random_.Chance(92) ? 1 : 2)});
   }
   if (what < 930) {
@@ -359,8 +360,8 @@ Message ContractGenerator::Administration() {
       .target = RandomAccount(), .term = 3, .trade_group = random_.Chance(30) ? 1U : 0U});
 }
 
-// A command with one field that is wrong, or at its limit.
-Message ContractGenerator::Mistake() {
+// A command with one invalid or boundary value.
+Message ContractGenerator::InvalidCommand() {
   const Market& market = random_.Pick(markets_);
   const std::uint32_t symbol =
       random_.Chance(85) ? market.id : random_.Pick<std::uint32_t>({0, kSpotSymbol, 9});
@@ -372,7 +373,7 @@ Message ContractGenerator::Mistake() {
                  .symbol = market.id,
                  .price = RandomPrice(market),
                  .quantity = 10};
-  SetContract terms = RandomTerms(market);
+  SetContract spec = RandomSpec(market);
   switch (random_.Between(0, 19)) {
     case 0:
       return Bytes(CancelReplace{.order = order, .cancel_order_id = 1});
@@ -397,22 +398,21 @@ Message ContractGenerator::Mistake() {
     case 6:
       return Bytes(SetSymbolRules{.symbol = market.id, .rules = {.price_range_ppm = 1}});
     case 7:
-      terms.tiers.push_back({.floor = odd, .highest_leverage = 1, .maintenance_ppm = 100'000});
-      return Bytes(terms);
+      spec.tiers.push_back({.floor = odd, .highest_leverage = 1, .maintenance_ppm = 100'000});
+      return Bytes(spec);
     case 8:
-      terms.feeds.push_back(
-          {.account = kFirstFeedAccount + As<std::uint32_t>(random_.Between(3, 4)),
-           .weight = As<std::uint16_t>(random_.Between(0, 1)),
-           .is_own_market = As<std::uint16_t>(random_.Between(0, 1))});
-      return Bytes(terms);
+      spec.feeds.push_back({.account = kFirstFeedAccount + As<std::uint32_t>(random_.Between(3, 4)),
+                            .weight = As<std::uint16_t>(random_.Between(0, 1)),
+                            .is_own_market = As<std::uint16_t>(random_.Between(0, 1))});
+      return Bytes(spec);
     case 9:
-      (random_.Chance(50) ? terms.cap : terms.interest) = odd;
-      terms.hours = random_.Pick<std::uint16_t>({0, 1, 5});
-      return Bytes(terms);
+      (random_.Chance(50) ? spec.cap : spec.interest) = odd;
+      spec.hours = random_.Pick<std::uint16_t>({0, 1, 5});
+      return Bytes(spec);
     case 10:
-      terms.symbol = random_.Chance(50) ? kSpotSymbol : 9;
-      terms.fund = random_.Pick<std::uint64_t>({0, 1});
-      return Bytes(terms);
+      spec.symbol = random_.Chance(50) ? kSpotSymbol : 9;
+      spec.fund = random_.Pick<std::uint64_t>({0, 1});
+      return Bytes(spec);
     case 11:
       order.display = 1;
       break;

@@ -1,8 +1,8 @@
-// Random commands, weighted so that every rule of docs/futures-rules.md is met often: few accounts with
-// high leverage, thin books, prices that jump, feeds that stop, and hours that pass quickly.
+// Random commands, weighted to exercise every rule of docs/futures-rules.md often: few accounts
+// with high leverage, thin books, price gaps, feed outages and a fast clock.
 //
-// Reads a model's state to find existing orders and holdings.
-// Determinism: the same seed and the same answers give the same steps.
+// Reads a model's state to find existing orders and positions.
+// Determinism: the same seed and the same responses give the same steps.
 #pragma once
 
 #include <cstdint>
@@ -18,15 +18,15 @@ namespace lockstep::testing {
 
 class ContractGenerator {
  public:
-  // The seed decides pool sizes, scales, terms, and how wild the prices are.
+  // The seed determines pool sizes, scales, contract specs and volatility.
   explicit ContractGenerator(std::uint64_t seed);
 
   [[nodiscard]] const EngineLimits& limits() const { return limits_; }
-  // The rules with which the log begins: 6, 7 or 8. It gets newer ones later.
+  // The initial rules number: 6, 7 or 8. Newer rules are activated during the run.
   [[nodiscard]] std::uint32_t first_rules() const { return first_rules_; }
   // Creates assets, contracts and accounts.
   [[nodiscard]] std::vector<Step> Opening();
-  // The next step. `model` must be in the state after all steps so far.
+  // Returns the next step. `model` must have applied the previous steps.
   [[nodiscard]] Step Next(const model::ModelEngine& model);
 
  private:
@@ -34,23 +34,23 @@ class ContractGenerator {
     std::uint32_t id;
     std::uint8_t price_scale;
     std::uint8_t quantity_scale;
-    std::int64_t price;  // that the feeds know, in 1e-8
-    int tilt_ppm;        // how far from it the traders trade
+    std::int64_t price;  // the feeds' price, in 1e-8
+    int tilt_ppm;        // offset of order prices from `price`
 
     [[nodiscard]] std::int64_t Tick() const;
   };
 
-  // Moves time and prices, and lets the feeds post.
+  // Advances time and prices, and queues the feeds' updates.
   void PassTime();
   Message AnyCommand(const model::ModelEngine& model);
   Message RandomOrder(const model::ModelEngine& model);
   void AddTrigger(const Market& market, NewOrder& order);
   Message ChangeOrder(const model::ModelEngine& model);
   Message ChangeSettings(const model::ModelEngine& model);
-  Message Administration();
-  Message Mistake();
+  Message AdminCommand();
+  Message InvalidCommand();
   Message RandomQuery();
-  SetContract RandomTerms(const Market& market);
+  SetContract RandomSpec(const Market& market);
   SymbolRules RandomRules();
   std::int64_t RandomPrice(const Market& market);
   std::uint64_t RandomAccount();
@@ -62,8 +62,8 @@ class ContractGenerator {
   std::deque<Step> planned_;
   std::int64_t now_ns_;
   std::int64_t accounts_;
-  int wildness_;    // how many of a thousand seconds bring a jump
-  int silent_ = 0;  // for so many more times, most feeds do not post
+  int jump_rate_;   // price jumps per 1,000 time steps
+  int silent_ = 0;  // remaining time steps of a feed outage
   std::uint32_t first_rules_;
   std::uint64_t last_number_ = 0;
 };

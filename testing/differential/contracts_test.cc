@@ -1,5 +1,6 @@
-// Compares the engine with its model in perpetual contracts. After each entry both also audit
-// themselves: the law holds, and each scope that is not healthy is in liquidation or about to be looked at.
+// Compares the engine with its model on perpetual contracts. After each entry, both also audit
+// themselves: the conservation invariant holds, and every unhealthy margin group is in liquidation
+// or due for a margin check.
 #include <gtest/gtest.h>
 
 #include <iostream>
@@ -24,9 +25,9 @@ constexpr std::uint64_t kContractCommands = 1'000'000;
 #else
 constexpr std::uint64_t kContractCommands = 100'000;
 #endif
-constexpr std::size_t kStepsOfOneMarket = 25'000;
+constexpr std::size_t kStepsPerMarket = 25'000;
 
-// How often each rule was met, by the name of its reason or change.
+// How often each rule was exercised, by the name of its reason or change.
 using RuleCounts = std::map<std::string, std::uint64_t>;
 
 void CountRule(const Message& event, RuleCounts& counts) {
@@ -46,16 +47,16 @@ void CountRule(const Message& event, RuleCounts& counts) {
   }
 }
 
-// A loss that no holding stands for any more: nobody would ever pay it.
+// A negative wallet without a cross position is bad debt that nobody would ever pay.
 void ExpectNoDebts(const model::Futures& futures) {
   for (const auto& [holder, wallet] : futures.wallets) {
     const bool holds = std::ranges::any_of(
         wallet.contract_accounts, [](const model::ContractAccount& contract_account) {
-          return !contract_account.is_isolated &&
-                 (contract_account.holdings[0].lots != 0 || contract_account.holdings[1].lots != 0);
+          return !contract_account.is_isolated && (contract_account.positions[0].lots != 0 ||
+                                                   contract_account.positions[1].lots != 0);
         });
-    EXPECT_TRUE(holds || holder >= model::kFirstFund || wallet.money >= 0)
-        << "account " << holder << " has " << model::Narrow(wallet.money);
+    EXPECT_TRUE(holds || holder >= model::kFirstFund || wallet.balance >= 0)
+        << "account " << holder << " has " << model::Narrow(wallet.balance);
   }
 }
 
@@ -68,16 +69,16 @@ std::optional<Found> RunMarket(std::uint64_t seed, const MachineFactory& right,
     }
     return generator.Next(model);
   };
-  const auto see = [&](const std::vector<Message>& events) {
+  const auto observe = [&](const std::vector<Message>& events) {
     for (const Message& event : events) {
       CountRule(event, counts);
     }
   };
   return RunRandomly({.seed = seed,
                       .run = {generator.limits(), generator.Opening()},
-                      .steps = kStepsOfOneMarket,
+                      .steps = kStepsPerMarket,
                       .next = next,
-                      .see = see,
+                      .observe = observe,
                       .audits_each_entry = true},
                      right);
 }
@@ -88,13 +89,13 @@ TEST(ContractDifferentialTest, EngineAndModelAgreeOnEveryEvent) {
   const std::uint64_t first_seed = FromEnvironment("LOCKSTEP_DIFFERENTIAL_SEED", 1);
   RuleCounts counts;
   std::uint64_t done = 0;
-  for (std::uint64_t seed = first_seed; done < commands; ++seed, done += kStepsOfOneMarket) {
+  for (std::uint64_t seed = first_seed; done < commands; ++seed, done += kStepsPerMarket) {
     const auto found = RunMarket(seed, MakeEngineMachine, counts);
     ASSERT_FALSE(found.has_value()) << "seed " << seed << "; left: model, right: engine\n"
                                     << Counterexample(*found, MakeEngineMachine);
     ASSERT_FALSE(HasFailure()) << "seed " << seed;
   }
-  std::cout << done << " steps from seed " << first_seed << " on:";
+  std::cout << done << " steps from seed " << first_seed << ":";
   for (const auto& [rule, count] : counts) {
     std::cout << ' ' << rule << '=' << count;
   }
@@ -126,7 +127,7 @@ TEST(ContractDifferentialTest, EngineAndModelAgreeOnEveryEvent) {
                            "MARGIN",
                            "FUND",
                            "OLD_PRICE"}) {
-    EXPECT_TRUE(done < 1'000'000 || counts[rule] > 0) << "never met: " << rule;
+    EXPECT_TRUE(done < 1'000'000 || counts[rule] > 0) << "never exercised: " << rule;
   }
 }
 
@@ -140,7 +141,7 @@ class RebateRoundedDown final : public model::ModelEngine {
   }
 };
 
-TEST(ContractDifferentialTest, FindsARoundingOfOneUnit) {
+TEST(ContractDifferentialTest, FindsARoundingErrorOfOneUnit) {
   const MachineFactory broken = [](const EngineLimits& limits) {
     return std::make_unique<ModelMachine>(std::make_unique<RebateRoundedDown>(limits));
   };

@@ -24,9 +24,9 @@ constexpr std::uint64_t kCommands = 4'000'000;
 #else
 constexpr std::uint64_t kCommands = 400'000;
 #endif
-constexpr std::size_t kStepsOfOneSeed = 20'000;
+constexpr std::size_t kStepsPerSeed = 20'000;
 
-// How often each reject reason occurred: a run that never meets a rule proves nothing about it.
+// How often each reject reason occurred: a run proves nothing about a rule that it never hits.
 using ReasonCounts = std::map<std::uint16_t, std::uint64_t>;
 
 void Count(const std::vector<Message>& events, ReasonCounts& reasons) {
@@ -47,7 +47,7 @@ std::optional<Found> RunSeed(std::uint64_t seed, std::size_t steps, const Machin
        .steps = steps,
        .next =
            [&](const model::ModelEngine& model) { return numbers.Change(generator.Next(model)); },
-       .see =
+       .observe =
            [&](const std::vector<Message>& events) {
              if (reasons != nullptr) {
                Count(events, *reasons);
@@ -62,12 +62,12 @@ TEST(DifferentialTest, EngineAndModelAgreeOnEveryEvent) {
   ReasonCounts reasons;
   std::uint64_t done = 0;
   for (std::uint64_t seed = first_seed; done < commands; ++seed) {
-    const auto found = RunSeed(seed, kStepsOfOneSeed, MakeEngineMachine, &reasons);
+    const auto found = RunSeed(seed, kStepsPerSeed, MakeEngineMachine, &reasons);
     ASSERT_FALSE(found.has_value()) << "seed " << seed << "; left: model, right: engine\n"
                                     << Counterexample(*found, MakeEngineMachine);
-    done += kStepsOfOneSeed;
+    done += kStepsPerSeed;
   }
-  std::cout << done << " steps from seed " << first_seed << " on; rejects by reason:";
+  std::cout << done << " steps from seed " << first_seed << "; rejects by reason:";
   for (const auto& [reason, count] : reasons) {
     std::cout << ' ' << sbe::RejectReason::c_str(static_cast<sbe::RejectReason::Value>(reason))
               << '=' << count;
@@ -76,7 +76,7 @@ TEST(DifferentialTest, EngineAndModelAgreeOnEveryEvent) {
   for (std::uint16_t reason = 1; done >= 200'000 && reason < sbe::RejectReason::NO_OPEN_ORDERS;
        ++reason) {
     EXPECT_GT(reasons[reason], 0U)
-        << "never given: "
+        << "never returned: "
         << sbe::RejectReason::c_str(static_cast<sbe::RejectReason::Value>(reason));
   }
   for (const std::uint16_t reason :
@@ -86,9 +86,9 @@ TEST(DifferentialTest, EngineAndModelAgreeOnEveryEvent) {
   }
 }
 
-// ---- tests of the comparison itself: it must find models with one wrong rule ----
+// ---- tests of the comparison itself: it must catch a model with one wrong rule ----
 
-class LastComesFirst final : public model::ModelEngine {
+class LifoQueue final : public model::ModelEngine {
  public:
   using ModelEngine::ModelEngine;
 
@@ -142,9 +142,9 @@ class TriggersMustBePassed final : public model::ModelEngine {
   using ModelEngine::ModelEngine;
 
  protected:
-  [[nodiscard]] bool IsReached(const model::OrderRequest& order,
-                               std::int64_t price) const override {
-    return price != order.trigger && ModelEngine::IsReached(order, price);
+  [[nodiscard]] bool IsTriggeredAt(const model::OrderRequest& order,
+                                   std::int64_t price) const override {
+    return price != order.trigger && ModelEngine::IsTriggeredAt(order, price);
   }
 };
 
@@ -154,7 +154,7 @@ void ExpectFoundAndShrunk(std::size_t max_steps) {
     return std::make_unique<ModelMachine>(std::make_unique<Broken>(limits));
   };
   for (std::uint64_t seed = 1; seed <= 20; ++seed) {
-    const auto found = RunSeed(seed, kStepsOfOneSeed, broken);
+    const auto found = RunSeed(seed, kStepsPerSeed, broken);
     if (!found) {
       continue;
     }
@@ -170,21 +170,19 @@ void ExpectFoundAndShrunk(std::size_t max_steps) {
   FAIL() << "no seed found the error";
 }
 
-// Two assets, a symbol, two accounts and their deposits need seven steps; the other steps show the
-// error.
-TEST(DifferentialTest, FindsOrdersThatOvertake) { ExpectFoundAndShrunk<LastComesFirst>(14); }
-TEST(DifferentialTest, FindsARoundingOfTheBuyer) { ExpectFoundAndShrunk<BuyerPaysRoundedDown>(13); }
-TEST(DifferentialTest, FindsARoundingOfTheFee) { ExpectFoundAndShrunk<FeeRoundedAway>(13); }
-// The smallest table of requests has room for eight.
+// Setup takes seven steps: two assets, a symbol, two accounts and their deposits. The remaining
+// steps show the error.
+TEST(DifferentialTest, FindsBrokenTimePriority) { ExpectFoundAndShrunk<LifoQueue>(14); }
+TEST(DifferentialTest, FindsWrongCostRounding) { ExpectFoundAndShrunk<BuyerPaysRoundedDown>(13); }
+TEST(DifferentialTest, FindsWrongFeeRounding) { ExpectFoundAndShrunk<FeeRoundedAway>(13); }
+// The smallest request table has eight slots.
 TEST(DifferentialTest, FindsRequestsKeptTooLong) {
   ExpectFoundAndShrunk<RequestsForgottenLate>(12);
 }
 TEST(DifferentialTest, FindsSeriesKeptTooLong) { ExpectFoundAndShrunk<SeriesForgottenLate>(12); }
 
-// A trade comes before the order, and another one reaches its trigger.
-TEST(DifferentialTest, FindsTriggersThatComeTooLate) {
-  ExpectFoundAndShrunk<TriggersMustBePassed>(20);
-}
+// One trade must precede the order, and another must trigger it.
+TEST(DifferentialTest, FindsLateTriggers) { ExpectFoundAndShrunk<TriggersMustBePassed>(20); }
 
 TEST(DifferentialTest, TheSameSeedGivesTheSameRun) {
   const auto text = [] {

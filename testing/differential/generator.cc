@@ -17,7 +17,7 @@ constexpr std::int64_t kHugeNumbers[] = {(std::int64_t{1} << 62) - 1,
                                          4'000'000'000'000'000,
                                          -1,
                                          INT64_MIN};
-// Quantities may be at the ends of their range, so sums may wrap.
+// Quantities may be extreme, so sums may wrap.
 std::int64_t WrappingSum(std::int64_t a, std::int64_t b) {
   return static_cast<std::int64_t>(static_cast<std::uint64_t>(a) + static_cast<std::uint64_t>(b));
 }
@@ -38,9 +38,9 @@ std::uint64_t Random::Next() {
   return z ^ (z >> 31U);
 }
 
-std::int64_t Random::Between(std::int64_t least, std::int64_t most) {
-  const auto width = static_cast<std::uint64_t>(most - least) + 1;
-  return least + static_cast<std::int64_t>(Next() % width);
+std::int64_t Random::Between(std::int64_t min, std::int64_t max) {
+  const auto width = static_cast<std::uint64_t>(max - min) + 1;
+  return min + static_cast<std::int64_t>(Next() % width);
 }
 
 Generator::Generator(std::uint64_t seed) : random_(seed) {
@@ -74,11 +74,11 @@ std::vector<Step> Generator::Opening() {
     const int quote_scale = scales[quote - 1];
     const auto quantity_scale =
         static_cast<std::uint8_t>(random_.Between(0, std::min(base_scale, 4)));
-    const std::int64_t most = std::min<std::int64_t>(8, quote_scale + 8 - quantity_scale);
-    // In half of the runs exact, otherwise with a remainder of one to three digits.
+    const std::int64_t max = std::min<std::int64_t>(8, quote_scale + 8 - quantity_scale);
+    // Exact notionals in half of the runs; otherwise a remainder of one to three digits.
     const std::int64_t wanted =
         quote_scale - quantity_scale + (random_.Chance(50) ? 0 : random_.Between(1, 3));
-    const auto price_scale = static_cast<std::uint8_t>(std::clamp<std::int64_t>(wanted, 0, most));
+    const auto price_scale = static_cast<std::uint8_t>(std::clamp<std::int64_t>(wanted, 0, max));
     CreateSymbol command{.symbol = symbol,
                          .name = "S" + std::to_string(symbol),
                          .base_asset = base,
@@ -108,7 +108,7 @@ Step Generator::Next(const model::ModelEngine& model) {
     return {StepKind::kQuery, now_ns_, RandomQuery(model)};
   }
   if (middle_price_ > kWindowPrices && random_.Between(0, 999) == 0) {
-    // Further than the prices that a book keeps at hand.
+    // Jump beyond the book's price window.
     middle_price_ = random_.Between(kWindowPrices + 1, 10 * std::int64_t{kWindowPrices});
   }
   now_ns_ += random_.Between(0, kNsPerSecond / 100);
@@ -134,7 +134,7 @@ Message Generator::AnyCommand(const model::ModelEngine& model) {
     return RandomList(model);
   }
   if (dice < 480) {
-    return RandomMove(model);
+    return RandomReprice(model);
   }
   const Target target = RandomTarget(model);
   const bool by_id = random_.Chance(70);
@@ -207,7 +207,7 @@ Message Generator::AnyCommand(const model::ModelEngine& model) {
   if (dice < 950) {
     return RandomTransfer(model);
   }
-  return Administration(model);
+  return AdminCommand(model);
 }
 
 NewOrder Generator::RandomOrder(const model::ModelEngine& model) {
@@ -288,7 +288,7 @@ NewOrder Generator::RandomOrder(const model::ModelEngine& model) {
   return order;
 }
 
-// Usually a level that is there.
+// Usually a level that exists.
 std::uint8_t Generator::RandomPeg() {
   if (random_.Chance(3)) {
     return static_cast<std::uint8_t>(random_.Between(0, 255));
@@ -297,7 +297,8 @@ std::uint8_t Generator::RandomPeg() {
                                    (random_.Chance(60) ? 0 : random_.Between(1, 3)));
 }
 
-// Makes it an order with a trigger, usually near the last price and on the side where it waits.
+// Turns the order into a conditional order. The trigger is usually near the last price, on the
+// valid side.
 void Generator::AddTrigger(const model::ModelEngine& model, NewOrder& order) {
   order.type = static_cast<std::uint8_t>(random_.Between(kStopLoss, kTakeProfitLimit));
   const bool has_limit = order.type == kStopLossLimit || order.type == kTakeProfitLimit;
@@ -318,7 +319,7 @@ void Generator::AddTrigger(const model::ModelEngine& model, NewOrder& order) {
   order.quantity = order.quantity == 0 ? RandomQuantity() : order.quantity;
 }
 
-// Usually such that it is accepted, and that its orders are near the last price.
+// Usually a valid order list with prices near the last price.
 Message Generator::RandomList(const model::ModelEngine& model) {
   const std::uint32_t symbol_id = RandomSymbol();
   const auto symbol = model.symbols().find(symbol_id);
@@ -398,22 +399,21 @@ Message Generator::RandomList(const model::ModelEngine& model) {
                                         ? random_.Pick<std::uint8_t>({kIoc, kFok})
                                         : kGtc;
   }
-  if (command.working.type != 0 && random_.Chance(35)) {  // the legs sell what it buys
+  if (command.working.type != 0 && random_.Chance(35)) {  // the legs sell what is bought
     command.first.quantity = 0;
     command.second.quantity = random_.Chance(97) ? 0 : RandomQuantity();
   }
-  if (random_.Chance(4)) {  // as RandomOrder makes it, right or wrong
+  if (random_.Chance(4)) {  // an arbitrary order, valid or not
     (random_.Chance(50) ? command.first : command.working) = RandomOrder(model);
   }
   return Bytes(command);
 }
 
-// The most frequent command of real markets, for which the engine takes short cuts: the owner moves
-// an order, which it names by id alone, to another price. Half of these commands differ from that
-// in one point.
-Message Generator::RandomMove(const model::ModelEngine& model) {
+// The most frequent command in real markets, for which the engine has a fast path: the owner
+// reprices an order by its id alone. Half of these commands deviate from that pattern in one field.
+Message Generator::RandomReprice(const model::ModelEngine& model) {
   const Target target = RandomTarget(model);
-  ReplaceOrder move{
+  ReplaceOrder reprice{
       .account = target.account,
       .symbol = target.symbol,
       .order_id = target.order_id,
@@ -423,51 +423,52 @@ Message Generator::RandomMove(const model::ModelEngine& model) {
       .origin = RandomOrigin()};
   switch (random_.Between(0, 25)) {
     case 0:
-      move.account = RandomAccount();
+      reprice.account = RandomAccount();
       break;
     case 1:
-      move.symbol = RandomSymbol();
+      reprice.symbol = RandomSymbol();
       break;
     case 2:
-      ++move.order_id;
+      ++reprice.order_id;
       break;
     case 3:
-      move.order_id = 0;
-      move.orig_client_order_id = target.client_order_id;
+      reprice.order_id = 0;
+      reprice.orig_client_order_id = target.client_order_id;
       break;
     case 4:
-      move.orig_client_order_id = target.client_order_id;
+      reprice.orig_client_order_id = target.client_order_id;
       break;
     case 5:
-      move.new_price = target.price;
+      reprice.new_price = target.price;
       break;
-    case 6:  // may cross, or leave the window of prices
-      move.new_price = RandomPrice(model, target.symbol);
+    case 6:  // may cross, or leave the price window
+      reprice.new_price = RandomPrice(model, target.symbol);
       break;
     case 7:
-      move.new_quantity = target.quantity;
+      reprice.new_quantity = target.quantity;
       break;
     case 8:
-      move.new_quantity = WrappingSum(target.quantity, random_.Between(-2, 2));
+      reprice.new_quantity = WrappingSum(target.quantity, random_.Between(-2, 2));
       break;
     case 9:
-    case 10:  // the last price that meets no order, or the first one that does
-      move.new_price = WrappingSum(PriceOfOthers(model, target), random_.Between(-1, 1));
+    case 10:  // the last price that does not cross, or the first one that does
+      reprice.new_price = WrappingSum(BestOppositePrice(model, target), random_.Between(-1, 1));
       break;
-    case 11:  // the first price outside of the window, or the last one in it
-      move.new_price = WrappingSum(target.price, random_.Pick<std::int64_t>({-1, 1}) *
-                                                     (kWindowPrices - random_.Between(0, 1)));
+    case 11:  // the first price outside the window, or the last one inside
+      reprice.new_price = WrappingSum(target.price, random_.Pick<std::int64_t>({-1, 1}) *
+                                                        (kWindowPrices - random_.Between(0, 1)));
       break;
     case 12:  // more than the filters, the funds or the arithmetic allow
-      move.new_price = random_.Pick(std::vector(std::begin(kHugeNumbers), std::end(kHugeNumbers)));
+      reprice.new_price =
+          random_.Pick(std::vector(std::begin(kHugeNumbers), std::end(kHugeNumbers)));
       break;
     default:
       break;
   }
-  return Bytes(move);
+  return Bytes(reprice);
 }
 
-std::int64_t Generator::PriceOfOthers(const model::ModelEngine& model, const Target& target) {
+std::int64_t Generator::BestOppositePrice(const model::ModelEngine& model, const Target& target) {
   const auto symbol = model.symbols().find(target.symbol);
   if (symbol == model.symbols().end() || !symbol->second.orders.contains(target.order_id)) {
     return target.price;
@@ -555,7 +556,7 @@ SymbolRules Generator::RandomRules() {
   rules.ask_down_ppm = on(std::uint32_t{950'001});
   rules.max_open_orders = on(static_cast<std::uint32_t>(random_.Between(1, 6)));
   rules.price_range_ppm = on(static_cast<std::uint32_t>(random_.Between(9'000, 60'000)));
-  // Often near to what an account has, whatever a lot is.
+  // Often close to an account's balance, whatever the lot size.
   std::int64_t held = rich_ ? 1'000'000'000'000'000 : random_.Between(1, 20'000);
   for (std::int64_t digits = random_.Between(0, 8); digits > 0; --digits) {
     held /= 10;
@@ -587,12 +588,12 @@ Message Generator::RandomFunds(bool withdraw) {
   return Bytes(command);
 }
 
-// Mostly what a Coordinator would send: the next number, and ends of open transfers.
+// Mostly what a Coordinator would send: the next number, or the end of an open transfer.
 Message Generator::RandomTransfer(const model::ModelEngine& model) {
   const std::string name =
       random_.Chance(97) ? random_.Pick<std::string>({"A", "B", "C"})
                          : random_.Pick<std::string>({"", "D", "no blanks", std::string(33, 'x')});
-  const auto cluster = std::ranges::find(model.clusters(), name, &model::OtherCluster::name);
+  const auto cluster = std::ranges::find(model.clusters(), name, &model::PeerCluster::name);
   const bool is_known = cluster != model.clusters().end();
   const auto asset =
       static_cast<std::uint32_t>(random_.Between(1, random_.Chance(3) ? 9 : kAssets));
@@ -644,9 +645,9 @@ Message Generator::RandomTransfer(const model::ModelEngine& model) {
                            .origin = RandomOrigin()});
 }
 
-Message Generator::Administration(const model::ModelEngine& model) {
+Message Generator::AdminCommand(const model::ModelEngine& model) {
   const Origin origin = RandomOrigin();
-  // Halted symbols soon trade again, and suspended accounts are soon active again.
+  // Halted symbols and disabled accounts are soon restored.
   for (const auto& [id, symbol] : model.symbols()) {
     if (symbol.status != sbe::TradingStatus::TRADING &&
         random_.Chance(symbol.IsCollecting() ? 5 : 60)) {
@@ -754,7 +755,7 @@ Message Generator::RandomQuery(const model::ModelEngine& model) {
   const Target target = RandomTarget(model);
   Query query;
   query.account = target.account;
-  // The model does not have the kinds 7 to 9. Instead there is one that the engine does not know.
+  // The model does not implement kinds 7 to 9, so kind 10 (positions) replaces 7.
   query.kind = static_cast<std::uint8_t>(random_.Between(1, 7));
   query.kind = query.kind == 7 ? std::uint8_t{10} : query.kind;
   query.symbol = random_.Chance(20) ? 0 : target.symbol;
@@ -766,7 +767,7 @@ Message Generator::RandomQuery(const model::ModelEngine& model) {
   return Bytes(query);
 }
 
-// A command that is cut off, or has another template or block length.
+// A command that is truncated or has a corrupted byte.
 Message Generator::Garbage(Message command) {
   switch (random_.Between(0, 3)) {
     case 0:
@@ -787,7 +788,7 @@ Message Generator::Garbage(Message command) {
   if (command.size() >= kMessageHeaderBytes) {
     const std::uint16_t template_id = ReadMessageHeader(command).template_id;
     if (IsMigrationCommand(template_id) || IsContractCommand(template_id)) {
-      command[2] = std::byte{0};  // the model does not move symbols, and has no contracts
+      command[2] = std::byte{0};  // this run covers neither migrations nor contracts
     }
   }
   return command;

@@ -1,8 +1,8 @@
-// Random commands, weighted so that every rule of docs/matching.md is met often: few prices, few
-// accounts, small balances, repeated names and numbers, and sometimes garbage.
+// Random commands, weighted to exercise every rule of docs/matching.md often: few prices, few
+// accounts, small balances, repeated names and numbers, and occasional garbage.
 //
 // Reads a model's state to find existing orders.
-// Determinism: the same seed and the same answers give the same steps.
+// Determinism: the same seed and the same responses give the same steps.
 #pragma once
 
 #include <cstdint>
@@ -20,8 +20,8 @@ class Random {
   explicit Random(std::uint64_t seed) : state_(seed) {}
 
   std::uint64_t Next();  // splitmix64
-  // A number from `least` to `most`.
-  std::int64_t Between(std::int64_t least, std::int64_t most);
+  // A number from `min` to `max`, inclusive.
+  std::int64_t Between(std::int64_t min, std::int64_t max);
   bool Chance(int percent) { return Between(0, 99) < percent; }
   template <class T>
   const T& Pick(const std::vector<T>& from) {
@@ -34,13 +34,13 @@ class Random {
 
 class Generator {
  public:
-  // The seed decides pool sizes, scales and rules of this run.
+  // The seed determines the run's pool sizes, scales and symbol rules.
   explicit Generator(std::uint64_t seed);
 
   [[nodiscard]] const EngineLimits& limits() const { return limits_; }
-  // Creates assets, symbols and accounts, and makes the first deposits.
+  // Creates assets, symbols and accounts, and funds the accounts.
   [[nodiscard]] std::vector<Step> Opening();
-  // The next step. `model` must be in the state after all steps so far.
+  // Returns the next step. `model` must have applied the previous steps.
   [[nodiscard]] Step Next(const model::ModelEngine& model);
 
  private:
@@ -49,13 +49,13 @@ class Generator {
   Message RandomFunds(bool withdraw);
   Message RandomTransfer(const model::ModelEngine& model);
   Message RandomQuery(const model::ModelEngine& model);
-  Message Administration(const model::ModelEngine& model);
+  Message AdminCommand(const model::ModelEngine& model);
   Message RandomPoolSizes(const Origin& origin);
   NewOrder RandomOrder(const model::ModelEngine& model);
   void AddTrigger(const model::ModelEngine& model, NewOrder& order);
   std::uint8_t RandomPeg();
   Message RandomList(const model::ModelEngine& model);
-  Message RandomMove(const model::ModelEngine& model);
+  Message RandomReprice(const model::ModelEngine& model);
   SymbolRules RandomRules();
   Origin RandomOrigin();
   std::string RandomClientId();
@@ -64,7 +64,7 @@ class Generator {
   std::int64_t RandomPrice(const model::ModelEngine& model, std::uint32_t symbol);
   std::int64_t RandomQuantity();
 
-  // The order that a command names: mostly an open one of a known account, sometimes any values.
+  // The order that a command refers to: usually an open order, sometimes arbitrary values.
   struct Target {
     std::uint64_t account = 1;
     std::uint32_t symbol = 1;
@@ -75,8 +75,8 @@ class Generator {
     std::int64_t leaves = 0;
   };
   Target RandomTarget(const model::ModelEngine& model);
-  // The best price of the other side of the book; the order's own price if there is none.
-  static std::int64_t PriceOfOthers(const model::ModelEngine& model, const Target& target);
+  // Falls back to the order's own price if the opposite side is empty.
+  static std::int64_t BestOppositePrice(const model::ModelEngine& model, const Target& target);
 
   Random random_;
   EngineLimits limits_;

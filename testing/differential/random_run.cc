@@ -13,19 +13,19 @@ namespace {
 
 constexpr std::size_t kStepsBetweenReloads = 500;
 
-struct AtWork {
+struct CurrentRun {
   std::uint64_t seed = 0;
   const Run* run = nullptr;
 };
-AtWork at_work;
+CurrentRun current_run;
 
 void OnAbort(int) {
-  std::cerr << "stopped in seed " << at_work.seed << " at step " << at_work.run->steps.size()
-            << "; the last steps:\n";
-  Run tail{at_work.run->limits, {}};
-  const std::size_t count = std::min<std::size_t>(at_work.run->steps.size(), 12);
-  tail.steps.assign(at_work.run->steps.end() - static_cast<std::ptrdiff_t>(count),
-                    at_work.run->steps.end());
+  std::cerr << "stopped in seed " << current_run.seed << " at step "
+            << current_run.run->steps.size() << "; the last steps:\n";
+  Run tail{current_run.run->limits, {}};
+  const std::size_t count = std::min<std::size_t>(current_run.run->steps.size(), 12);
+  tail.steps.assign(current_run.run->steps.end() - static_cast<std::ptrdiff_t>(count),
+                    current_run.run->steps.end());
   std::cerr << Describe(tail, {});
 }
 
@@ -45,17 +45,17 @@ std::optional<Mismatch> Extend(Run& run, const RandomRun& plan, const MachineFac
   const auto other = right(run.limits);
   SideBySide both(model, *other);
   OrderNames names;
-  const auto put = [&](std::size_t first) -> std::optional<Mismatch> {
+  const auto execute = [&](std::size_t first) -> std::optional<Mismatch> {
     std::vector<Message> events;
     const auto group = std::span(run.steps).subspan(first);
     for (std::size_t i = first; i < run.steps.size(); ++i) {
       run.steps[i].serial = i + 1;
-      run.steps[i].names_order_of = names.MakerOf(run.steps[i].message);
+      run.steps[i].names_order_of = names.CreatorOf(run.steps[i].message);
     }
-    if (auto mismatch = both.Put(group, &events)) {
+    if (auto mismatch = both.Execute(group, &events)) {
       return mismatch;
     }
-    plan.see(events);
+    plan.observe(events);
     if (group.front().kind != StepKind::kCommand) {
       return std::nullopt;
     }
@@ -65,7 +65,7 @@ std::optional<Mismatch> Extend(Run& run, const RandomRun& plan, const MachineFac
 
   for (const Step& step : plan.run.steps) {
     run.steps.push_back(step);
-    if (auto mismatch = put(run.steps.size() - 1)) {
+    if (auto mismatch = execute(run.steps.size() - 1)) {
       return mismatch;
     }
   }
@@ -80,12 +80,12 @@ std::optional<Mismatch> Extend(Run& run, const RandomRun& plan, const MachineFac
       next = plan.next(model.engine());
     } while (run.steps[first].kind == StepKind::kCommand && next.kind == StepKind::kJoined &&
              run.steps.size() - first < 4);
-    if (auto mismatch = put(first)) {
+    if (auto mismatch = execute(first)) {
       return mismatch;
     }
     if (run.steps.size() / kStepsBetweenReloads != first / kStepsBetweenReloads) {
       run.steps.push_back({StepKind::kReload, 0, {}});
-      if (auto mismatch = put(run.steps.size() - 1)) {
+      if (auto mismatch = execute(run.steps.size() - 1)) {
         return mismatch;
       }
     }
@@ -97,11 +97,11 @@ std::optional<Mismatch> Extend(Run& run, const RandomRun& plan, const MachineFac
 
 std::optional<Found> RunRandomly(const RandomRun& plan, const MachineFactory& right) {
   Run run{plan.run.limits, {}};
-  at_work = {plan.seed, &run};
+  current_run = {plan.seed, &run};
   std::signal(SIGABRT, OnAbort);
   std::optional<Mismatch> mismatch = Extend(run, plan, right);
   std::signal(SIGABRT, SIG_DFL);
-  at_work = {};
+  current_run = {};
   return mismatch ? std::optional(Found{std::move(run), std::move(*mismatch)}) : std::nullopt;
 }
 

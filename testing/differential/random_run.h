@@ -1,4 +1,4 @@
-// One seed: a generator's steps go to a model and to another machine, until their answers differ.
+// Runs one seed: feeds generated steps to a model and another machine until their events differ.
 #pragma once
 
 #include <cstddef>
@@ -17,10 +17,10 @@ inline constexpr std::size_t kMaxReplays = 3'000;
 
 struct RandomRun {
   std::uint64_t seed = 0;
-  Run run;                // with the opening steps
-  std::size_t steps = 0;  // in all
+  Run run;                // starts with the opening steps
+  std::size_t steps = 0;  // total
   std::function<Step(const model::ModelEngine&)> next;
-  std::function<void(const std::vector<Message>&)> see;  // the events on which both agree
+  std::function<void(const std::vector<Message>&)> observe;  // gets the matching events
   bool audits_each_entry = false;
 };
 
@@ -29,11 +29,11 @@ struct Found {
   Mismatch mismatch;
 };
 
-// The left machine is a model, because the generator reads its state. If an assertion of the engine
-// ends the process, the last steps are printed.
+// The left machine is a model, because the generator reads its state. Prints the last steps if an
+// assertion in the engine aborts the process.
 [[nodiscard]] std::optional<Found> RunRandomly(const RandomRun& plan, const MachineFactory& right);
 
-// The difference as a scenario with as few steps as can be found.
+// Shrinks the failing run and formats it as a scenario.
 [[nodiscard]] std::string Counterexample(const Found& found, const MachineFactory& right);
 
 [[nodiscard]] std::uint64_t FromEnvironment(const char* name, std::uint64_t otherwise);

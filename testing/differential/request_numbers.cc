@@ -34,7 +34,7 @@ Step RequestNumbers::Change(Step step) {
   if (random_.Chance(50)) {
     return step;
   }
-  // 0 and 1 are also those of requests that are not counted.
+  // Unsequenced requests also use 0 and 1 as their high half.
   const auto high = static_cast<std::uint64_t>(random_.Between(0, 3));
   std::uint64_t& highest = highest_[{header.account(), high}];
   header.requestIdHigh(high).requestIdLow(NextNumber(highest));
@@ -45,8 +45,8 @@ Step RequestNumbers::Change(Step step) {
 }
 
 std::uint64_t RequestNumbers::NextNumber(std::uint64_t& highest) {
-  const auto back = [&](std::int64_t least, std::int64_t most) {
-    return highest - std::min(highest, static_cast<std::uint64_t>(random_.Between(least, most)));
+  const auto back = [&](std::int64_t min, std::int64_t max) {
+    return highest - std::min(highest, static_cast<std::uint64_t>(random_.Between(min, max)));
   };
   const std::int64_t dice = random_.Between(0, 99);
   if (dice < 75) {

@@ -1,5 +1,5 @@
-// Gives some commands of a run other request ids: those of clients that count their requests, with
-// repeated, late and missing numbers. At some step, the log activates the rules that know them.
+// Gives some commands of a run sequenced request ids, with repeated, late and missing numbers. At a
+// random step, it activates rules that support sequenced requests.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,7 @@ class RequestNumbers {
 
   Random random_;
   std::int64_t steps_until_rules_;
-  std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> highest_;  // of each series
+  std::map<std::pair<std::uint64_t, std::uint64_t>, std::uint64_t> highest_;  // by series
 };
 
 }  // namespace lockstep::testing

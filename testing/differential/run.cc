@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t kMaxJoined = 16;
 
-// The text form if it can be converted back to exactly these bytes, otherwise the bytes.
+// Returns the text form if it converts back to exactly these bytes, otherwise a hex dump.
 std::string ExactText(const Message& message) {
   std::string line = ToText(message);
   const auto bytes = CommandFromText(line);
@@ -32,8 +32,8 @@ std::string ExactText(const Message& message) {
   return hex + "  # " + line;
 }
 
-// The offset of the order id in the message, and the order's symbol. Offset 0: the message names no
-// order.
+// The offset of the order id in the message, and the order's symbol. The offset is 0 if the message
+// refers to no order.
 struct NamedOrder {
   std::size_t id_offset = 0;
   std::uint32_t symbol = 0;
@@ -83,7 +83,7 @@ void OrderNames::Learn(std::span<const Step> steps, const std::vector<Message>& 
   }
 }
 
-std::uint64_t OrderNames::MakerOf(const Message& message) const {
+std::uint64_t OrderNames::CreatorOf(const Message& message) const {
   const NamedOrder named = FindNamedOrder(message);
   if (named.id_offset == 0) {
     return 0;
@@ -115,8 +115,8 @@ std::size_t GroupLength(std::span<const Step> steps, std::size_t first) {
   return length;
 }
 
-std::optional<Mismatch> SideBySide::Put(std::span<const Step> steps,
-                                        std::vector<Message>* response) {
+std::optional<Mismatch> SideBySide::Execute(std::span<const Step> steps,
+                                            std::vector<Message>* response) {
   Mismatch mismatch;
   switch (steps.front().kind) {
     case StepKind::kCommand:
@@ -172,7 +172,7 @@ std::optional<Mismatch> Replay(Run& run, const MachineFactory& left, const Machi
     for (Step& step : group) {
       names.Rename(step);
     }
-    auto mismatch = both.Put(group, &response);
+    auto mismatch = both.Execute(group, &response);
     if (!mismatch && group.front().kind != StepKind::kQuery &&
         group.front().kind != StepKind::kReload) {
       names.Learn(group, response);

@@ -1,4 +1,4 @@
-// A run: steps that two machines execute side by side until their answers differ.
+// A run: steps that two machines execute side by side until their events differ.
 #pragma once
 
 #include <cstddef>
@@ -16,8 +16,8 @@
 namespace lockstep::testing {
 
 enum class StepKind : std::uint8_t {
-  kCommand,  // a log entry of its own
-  kJoined,   // one more command in the previous entry, if the previous step is a command too
+  kCommand,  // in its own log entry
+  kJoined,   // added to the previous entry, if the previous step is a command too
   kQuery,
   kReload,  // audit and snapshot; `message` is empty
 };
@@ -26,9 +26,9 @@ struct Step {
   StepKind kind = StepKind::kCommand;
   std::int64_t timestamp_ns = 0;
   Message message;
-  // `serial`: the number of this step in the original run. `names_order_of`: the step that created
-  // the order which this one names by id; 0: none. With these, a command still names the same order
-  // after earlier steps were dropped and ids have changed.
+  // `serial`: this step's number in the original run. `names_order_of`: the step that created the
+  // order that this step refers to by id; 0: none. They keep a command tied to its order when
+  // shrinking drops earlier steps and the ids shift.
   std::uint64_t serial = 0;
   std::uint64_t names_order_of = 0;
 };
@@ -45,16 +45,15 @@ struct Mismatch {
   std::vector<Message> right;
 };
 
-// Executes steps on both machines and compares the answers.
+// Executes steps on both machines and compares their events.
 class SideBySide {
  public:
   SideBySide(Machine& left, Machine& right) : left_(left), right_(right) {}
 
-  // Executes steps that belong together: one entry, one query or one reload. Returns the
-  // difference; nothing: both machines agree. Writes the left machine's events to `answer`, unless
-  // it is null.
-  [[nodiscard]] std::optional<Mismatch> Put(std::span<const Step> steps,
-                                            std::vector<Message>* response = nullptr);
+  // Executes one entry, one query or one reload. Returns the difference, or nullopt if the machines
+  // agree. Writes the left machine's events to `response`, unless it is null.
+  [[nodiscard]] std::optional<Mismatch> Execute(std::span<const Step> steps,
+                                                std::vector<Message>* response = nullptr);
 
  private:
   Machine& left_;
@@ -62,14 +61,14 @@ class SideBySide {
   std::int64_t position_ = 0;
 };
 
-// Which step created which order, learnt from the answers.
+// Tracks which step created which order, from the execution reports.
 class OrderNames {
  public:
-  // Remembers the orders that `steps` created; `answer`: the events that they caused.
+  // Records the orders that `steps` created. `response`: the events that they caused.
   void Learn(std::span<const Step> steps, const std::vector<Message>& response);
-  // The step that created the order which the message names by id; 0: none, or unknown.
-  [[nodiscard]] std::uint64_t MakerOf(const Message& message) const;
-  // Writes the present id of the order of `names_order_of` into the step's message.
+  // The step that created the order that the message refers to by id; 0: none, or unknown.
+  [[nodiscard]] std::uint64_t CreatorOf(const Message& message) const;
+  // Writes the current id of the order from `names_order_of` into the step's message.
   void Rename(Step& step) const;
 
  private:
@@ -78,21 +77,19 @@ class OrderNames {
   std::map<std::uint64_t, Order> order_of_;
 };
 
-// How many steps from `first` on belong together.
+// The number of steps, starting at `first`, that execute together.
 [[nodiscard]] std::size_t GroupLength(std::span<const Step> steps, std::size_t first);
 
-// Executes a whole run on two new machines. Changes the run's messages so that they contain the
-// present ids of their orders.
+// Executes a whole run on two new machines. Updates the order ids in the run's messages.
 [[nodiscard]] std::optional<Mismatch> Replay(Run& run, const MachineFactory& left,
                                              const MachineFactory& right);
 
 // Returns a smaller run on which the machines still differ. Drops the steps after the difference,
-// then smaller and smaller groups of steps, down to single ones, while any difference remains. Runs
-// at most `max_replays` replays.
+// then ever smaller groups of steps, down to single steps. Uses at most `max_replays` replays.
 [[nodiscard]] Run Shrink(const Run& run, const MachineFactory& left, const MachineFactory& right,
                          std::size_t max_replays);
 
-// The run in the text form of testing/scenarios, with both answers to its last step.
+// Formats the run as a scenario (testing/scenarios), with both responses to its last step.
 [[nodiscard]] std::string Describe(const Run& run, const Mismatch& mismatch);
 
 }  // namespace lockstep::testing

@@ -14,7 +14,9 @@ constexpr int kHighestTier = 9;
 constexpr std::int64_t kVolumeDays = 30;
 constexpr std::int64_t kDayNs = 86'400'000'000'000;
 
-bool IsFee(std::int32_t ppm) { return ppm >= -limits::kMaxFeePpm && ppm <= limits::kMaxFeePpm; }
+bool IsValidFee(std::int32_t ppm) {
+  return ppm >= -limits::kMaxFeePpm && ppm <= limits::kMaxFeePpm;
+}
 
 }  // namespace
 
@@ -25,8 +27,8 @@ void ModelEngine::SetFeeTier(std::span<const std::byte> command) {
   }
   const FeeTier tier{codec.volume(), {codec.makerFeePpm(), codec.takerFeePpm()}};
   if (codec.tier() == 0 || codec.tier() > kHighestTier || tier.volume < 0 ||
-      tier.volume > limits::kMaxAmount || !IsFee(tier.fees.maker_ppm) ||
-      !IsFee(tier.fees.taker_ppm)) {
+      tier.volume > limits::kMaxAmount || !IsValidFee(tier.fees.maker_ppm) ||
+      !IsValidFee(tier.fees.taker_ppm)) {
     return Reject(sbe::RejectReason::INVALID_DEFINITION);
   }
   if (codec.asset() != fee_asset_) {
@@ -40,17 +42,18 @@ void ModelEngine::SetFeeTier(std::span<const std::byte> command) {
   if (tier.volume != 0) {
     fee_tiers_[codec.tier()] = tier;
   }
-  events_.FeeTierDefinition(AnswerPlace(), fee_asset_, codec.tier(), tier, false);
+  events_.FeeTierDefinition(ResponseAddress(), fee_asset_, codec.tier(), tier, false);
 }
 
-void ModelEngine::SetAccountTerms(std::span<const std::byte> command) {
+void ModelEngine::SetAccountProfile(std::span<const std::byte> command) {
   const auto codec = Decode<sbe::SetAccountTerms>(command);
   const auto account = accounts_.find(codec.targetAccount());
   if (account == accounts_.end()) {
     return Reject(sbe::RejectReason::UNKNOWN_ACCOUNT);
   }
   const Fees fees{codec.makerFeePpm(), codec.takerFeePpm()};
-  if (codec.termRaw() == sbe::AccountTerm::FEES && IsFee(fees.maker_ppm) && IsFee(fees.taker_ppm)) {
+  if (codec.termRaw() == sbe::AccountTerm::FEES && IsValidFee(fees.maker_ppm) &&
+      IsValidFee(fees.taker_ppm)) {
     account->second.own_fees = fees;
   } else if (codec.termRaw() == sbe::AccountTerm::NO_FEES) {
     account->second.own_fees.reset();
@@ -59,7 +62,7 @@ void ModelEngine::SetAccountTerms(std::span<const std::byte> command) {
   } else {
     return Reject(sbe::RejectReason::INVALID_DEFINITION);
   }
-  ReportTerms(codec.targetAccount());
+  ReportProfile(codec.targetAccount());
 }
 
 std::int64_t ModelEngine::VolumeOf(const Account& account) const {
@@ -78,11 +81,11 @@ std::int64_t ModelEngine::VolumeOf(const Account& account) const {
 }
 
 int ModelEngine::TierOf(const Account& account) const {
-  int reached = 0;
+  int qualified = 0;
   for (const auto& [number, tier] : fee_tiers_) {
-    reached = VolumeOf(account) >= tier.volume ? number : reached;
+    qualified = VolumeOf(account) >= tier.volume ? number : qualified;
   }
-  return reached;
+  return qualified;
 }
 
 Fees ModelEngine::FeesOf(const Account& account, const Symbol& symbol) const {
@@ -105,15 +108,15 @@ void ModelEngine::CountVolume(const Symbol& symbol, const Order& maker, const Or
   }
   for (const std::uint64_t id : {maker.account, taker.account}) {
     accounts_.at(id).traded[now_ns_ / kDayNs] += amount;
-    accounts_.at(id).has_counted = true;
+    accounts_.at(id).has_volume = true;
   }
 }
 
-void ModelEngine::ReportTerms(std::uint64_t id) {
+void ModelEngine::ReportProfile(std::uint64_t id) {
   const Account& account = accounts_.at(id);
   const int tier = TierOf(account);
   const Fees fees = account.own_fees.value_or(tier == 0 ? Fees{} : fee_tiers_.at(tier).fees);
-  events_.TermsOfAccount(AnswerPlace(), id, account, VolumeOf(account), tier, fees);
+  events_.ProfileReport(ResponseAddress(), id, account, VolumeOf(account), tier, fees);
 }
 
 }  // namespace lockstep::model

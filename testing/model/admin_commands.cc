@@ -54,7 +54,7 @@ Filters ReadFilters(sbe::SymbolFilters& codec, std::span<const std::byte> comman
   return filters;
 }
 
-bool AreRules(const Filters& filters, std::int32_t maker_fee_ppm, std::int32_t taker_fee_ppm) {
+bool AreValidRules(const Filters& filters, std::int32_t maker_fee_ppm, std::int32_t taker_fee_ppm) {
   for (const std::int64_t fee_ppm : {maker_fee_ppm, taker_fee_ppm}) {
     if (fee_ppm > limits::kMaxFeePpm || fee_ppm < -limits::kMaxFeePpm) {
       return false;
@@ -68,8 +68,8 @@ bool AreRules(const Filters& filters, std::int32_t maker_fee_ppm, std::int32_t t
       return false;
     }
   }
-  const auto in_order = [](std::int64_t least, std::int64_t most) {
-    return least == 0 || most == 0 || least <= most;
+  const auto in_order = [](std::int64_t min, std::int64_t max) {
+    return min == 0 || max == 0 || min <= max;
   };
   return filters.price_range_ppm < 1'000'000 && in_order(filters.min_price, filters.max_price) &&
          in_order(filters.min_quantity, filters.max_quantity) &&
@@ -96,7 +96,7 @@ void ModelEngine::CreateAsset(std::span<const std::byte> command) {
   Asset& asset = assets_[codec.asset()];
   asset.name = name;
   asset.scale = codec.scale();
-  events_.AssetDefinition(AnswerPlace(), codec.asset(), asset, false);
+  events_.AssetDefinition(ResponseAddress(), codec.asset(), asset, false);
 }
 
 void ModelEngine::CreateSymbol(std::span<const std::byte> command) {
@@ -120,7 +120,7 @@ void ModelEngine::CreateSymbol(std::span<const std::byte> command) {
   if (codec.baseAsset() == codec.quoteAsset() || codec.quantityScale() > base_scale ||
       codec.priceScale() > limits::kMaxScale ||
       codec.priceScale() + codec.quantityScale() > quote_scale + 8 ||
-      !AreRules(filters, codec.makerFeePpm(), codec.takerFeePpm()) ||
+      !AreValidRules(filters, codec.makerFeePpm(), codec.takerFeePpm()) ||
       !IsTradingStatus(codec.statusRaw(), rules_)) {
     return Reject(INVALID_DEFINITION);
   }
@@ -141,15 +141,15 @@ void ModelEngine::CreateSymbol(std::span<const std::byte> command) {
   symbol.filters = filters;
   symbol.notional = Notional(quote_scale, symbol.price_scale, symbol.quantity_scale);
   symbol.base_units_per_lot = PowerOfTen(base_scale - symbol.quantity_scale);
-  AnswerWithSymbol(symbol);
+  RespondWithSymbol(symbol);
   if (symbol.IsCollecting()) {
     BeginAuction(symbol);
   }
 }
 
-void ModelEngine::AnswerWithSymbol(Symbol& symbol) {
+void ModelEngine::RespondWithSymbol(Symbol& symbol) {
   ++symbol.sequence;
-  events_.SymbolDefinition(AnswerPlace(), symbol, false);
+  events_.SymbolDefinition(ResponseAddress(), symbol, false);
 }
 
 void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
@@ -170,12 +170,12 @@ void ModelEngine::SetSymbolStatus(std::span<const std::byte> command) {
   }
   if (symbol->IsCollecting() && !was_collecting) {
     BeginAuction(*symbol);
-    TradeNext(*symbol);
+    RunTriggered(*symbol);
   } else if (symbol->ends_ns != 0 && (symbol->status == sbe::TradingStatus::TRADING ||
                                       symbol->status == sbe::TradingStatus::POST_ONLY)) {
-    EndCall(*symbol, FindClearing(*symbol));
+    EndAuction(*symbol, FindClearing(*symbol));
   }
-  AnswerWithSymbol(*symbol);
+  RespondWithSymbol(*symbol);
 }
 
 void ModelEngine::SetSymbolRules(std::span<const std::byte> command) {
@@ -185,7 +185,7 @@ void ModelEngine::SetSymbolRules(std::span<const std::byte> command) {
     return Reject(UNKNOWN_SYMBOL);
   }
   const Filters filters = ReadFilters(codec.filters(), command, rules_);
-  if (!AreRules(filters, codec.makerFeePpm(), codec.takerFeePpm()) ||
+  if (!AreValidRules(filters, codec.makerFeePpm(), codec.takerFeePpm()) ||
       (symbol->is_contract && (filters.price_range_ppm != 0 || filters.limits != SymbolLimits{}))) {
     return Reject(INVALID_DEFINITION);
   }
@@ -200,7 +200,7 @@ void ModelEngine::SetSymbolRules(std::span<const std::byte> command) {
   } else if (symbol->reference == 0) {
     symbol->reference = symbol->last_trade_price;
   }
-  AnswerWithSymbol(*symbol);
+  RespondWithSymbol(*symbol);
 }
 
 Account& ModelEngine::AddAccount(std::uint64_t id) {
@@ -221,7 +221,7 @@ void ModelEngine::CreateAccount(std::span<const std::byte> command) {
     return Reject(EXCHANGE_FULL);
   }
   AddAccount(codec.newAccount());
-  events_.AccountDefinition(AnswerPlace(), codec.newAccount(), sbe::AccountStatus::ACTIVE);
+  events_.AccountDefinition(ResponseAddress(), codec.newAccount(), sbe::AccountStatus::ACTIVE);
 }
 
 void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
@@ -233,7 +233,7 @@ void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
       return Reject(EXCHANGE_FULL);
     }
     AddAccount(codec.targetAccount()).status = sbe::AccountStatus::DISABLED;
-    return events_.AccountDefinition(AnswerPlace(), codec.targetAccount(),
+    return events_.AccountDefinition(ResponseAddress(), codec.targetAccount(),
                                      sbe::AccountStatus::DISABLED);
   }
   if (account == accounts_.end()) {
@@ -251,7 +251,7 @@ void ModelEngine::SetAccountStatus(std::span<const std::byte> command) {
     return Reject(INVALID_DEFINITION);
   }
   account->second.status = status;
-  events_.AccountDefinition(AnswerPlace(), codec.targetAccount(), status);
+  events_.AccountDefinition(ResponseAddress(), codec.targetAccount(), status);
 }
 
 void ModelEngine::Deposit(std::span<const std::byte> command) {
@@ -276,11 +276,11 @@ void ModelEngine::AdjustBalance(const Codec& codec, bool deposit) {
     return Reject(INVALID_AMOUNT);
   }
   Balance& balance = BalanceOf(codec.targetAccount(), codec.asset());
-  EventPlace place = Place(codec.targetAccount(), 0);
+  EventAddress address = AddressOf(codec.targetAccount(), 0);
   BalanceChange change{codec.asset(), codec.source(), codec.number(), 0, false, {}};
   const auto source = sources_.find(codec.source());
-  const std::array<Wide, 4> asked = {codec.number(), codec.targetAccount(), codec.asset(),
-                                     deposit ? codec.amount() : -codec.amount()};
+  const std::array<Wide, 4> requested = {codec.number(), codec.targetAccount(), codec.asset(),
+                                         deposit ? codec.amount() : -codec.amount()};
   std::vector<std::array<Wide, 4>>& applied = applied_[codec.source()];
   if (rules_ >= 8 && applied.empty()) {
     applied.push_back({source == sources_.end() ? 0 : source->second});
@@ -288,13 +288,13 @@ void ModelEngine::AdjustBalance(const Codec& codec, bool deposit) {
   if (source != sources_.end() && codec.number() <= source->second) {
     if (rules_ >= 8) {
       const auto remembered = applied.end() - std::min<std::ptrdiff_t>(64, std::ssize(applied) - 1);
-      if (std::find(remembered, applied.end(), asked) == applied.end()) {
+      if (std::find(remembered, applied.end(), requested) == applied.end()) {
         return Reject(codec.number() <= remembered[-1][0] ? NUMBER_FORGOTTEN : NUMBER_PASSED);
       }
     }
     change.already_applied = true;
     change.after = balance;
-    return events_.BalanceUpdate(place, change);
+    return events_.BalanceUpdate(address, change);
   }
   if (deposit && asset->second.deposits_less_withdrawals + codec.amount() > limits::kMaxAmount) {
     return Reject(INVALID_AMOUNT);
@@ -307,14 +307,14 @@ void ModelEngine::AdjustBalance(const Codec& codec, bool deposit) {
   }
   sources_[codec.source()] = codec.number();
   if (rules_ >= 8) {
-    applied.push_back(asked);
+    applied.push_back(requested);
   }
   change.change = deposit ? codec.amount() : -codec.amount();
   balance.free += change.change;
   asset->second.deposits_less_withdrawals += change.change;
   change.after = balance;
-  place.private_sequence = ++account->second.private_sequence;
-  events_.BalanceUpdate(place, change);
+  address.private_sequence = ++account->second.private_sequence;
+  events_.BalanceUpdate(address, change);
 }
 
 void ModelEngine::SetPoolSizes(std::span<const std::byte> command) {
@@ -348,7 +348,7 @@ void ModelEngine::ActivateRules(std::span<const std::byte> command) {
     return Reject(OLDER_RULES);
   }
   next_rules_ = codec.rules();
-  events_.RulesActivated(AnswerPlace(), codec.rules());
+  events_.RulesActivated(ResponseAddress(), codec.rules());
 }
 
 }  // namespace lockstep::model

@@ -1,5 +1,5 @@
-// The arithmetic of docs/matching.md §2 in 128 bits. A product that would not fit becomes kHuge,
-// which is above every limit.
+// The arithmetic of docs/matching.md §2 in 128 bits. A product that would overflow saturates at
+// kHuge, which is above every limit.
 #pragma once
 
 #include <cstdint>
@@ -14,18 +14,18 @@ inline constexpr Wide kHuge = Wide{1} << 126;
 [[nodiscard]] Wide Multiply(Wide a, Wide b);
 
 constexpr Wide Absolute(Wide amount) { return amount < 0 ? -amount : amount; }
-// Divisions of an amount of either sign. Require a divisor above 0.
+// Floor and ceiling division of a signed amount. The divisor must be positive.
 constexpr Wide RoundDown(Wide amount, Wide divisor) {
   return (amount >= 0 ? amount : amount - divisor + 1) / divisor;
 }
 constexpr Wide RoundUp(Wide amount, Wide divisor) { return -RoundDown(-amount, divisor); }
-// For an amount that is known to fit.
+// Requires that the amount fits into 64 bits.
 constexpr std::int64_t Narrow(Wide amount) { return static_cast<std::int64_t>(amount); }
 
-// Halves the range from `low`, which does not count as passing, to `high`, which does, until they are
-// neighbours. Returns the one that passes.
+// Binary search for the first value above `low` that passes. Assumes that `low` fails and `high`
+// passes.
 template <class Passes>
-std::int64_t FirstByHalving(std::int64_t low, std::int64_t high, Passes&& passes) {
+std::int64_t BinarySearch(std::int64_t low, std::int64_t high, Passes&& passes) {
   while (low + 1 < high) {
     const std::int64_t middle = (low + high) / 2;
     (passes(middle) ? high : low) = middle;

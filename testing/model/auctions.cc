@@ -11,10 +11,10 @@ namespace lockstep::model {
 namespace {
 
 constexpr std::int64_t kNsPerSecond = 1'000'000'000;
-constexpr std::int64_t kCallNs = 30 * kNsPerSecond;
+constexpr std::int64_t kCallPhaseNs = 30 * kNsPerSecond;
 constexpr std::int64_t kSpreadNs = 15 * kNsPerSecond;
 
-// When an order came into the book.
+// When the order entered the book.
 std::int64_t Since(const Order& order) {
   return order.working_ns != 0 ? order.working_ns : order.created_ns;
 }
@@ -31,22 +31,22 @@ bool ModelEngine::IsInRange(const Symbol& symbol, std::int64_t price) const {
 
 void ModelEngine::ReportAuction(const Symbol& symbol, sbe::AuctionState::Value state,
                                 const Clearing& clearing) {
-  events_.AuctionReport(Place(0, symbol.id), symbol.ends_ns, state, clearing);
+  events_.AuctionReport(AddressOf(0, symbol.id), symbol.ends_ns, state, clearing);
 }
 
 void ModelEngine::BeginAuction(Symbol& symbol) {
-  symbol.ends_ns = now_ns_ + kCallNs;
+  symbol.ends_ns = now_ns_ + kCallPhaseNs;
   symbol.is_extended = false;
   ReportAuction(symbol, sbe::AuctionState::STARTED, {});
 }
 
-void ModelEngine::CallByTrade(Symbol& symbol) {
-  const bool before = events_.AnswerNobody(true);
+void ModelEngine::BeginVolatilityAuction(Symbol& symbol) {
+  const bool before = events_.SetUnsolicited(true);
   symbol.status = sbe::TradingStatus::AUCTION;
   ++symbol.sequence;
-  events_.SymbolDefinition(Place(0, symbol.id), symbol, false);
+  events_.SymbolDefinition(AddressOf(0, symbol.id), symbol, false);
   BeginAuction(symbol);
-  events_.AnswerNobody(before);
+  events_.SetUnsolicited(before);
 }
 
 void ModelEngine::OnSecond(std::int64_t before_ns) {
@@ -68,21 +68,21 @@ void ModelEngine::OnSecond(std::int64_t before_ns) {
     } else if (found.quantity != 0 && symbol.reference != 0 && !symbol.is_extended &&
                distance * limits::kPpm >
                    Wide{2} * symbol.filters.price_range_ppm * symbol.reference) {
-      symbol.ends_ns = now_ns_ + kCallNs;
+      symbol.ends_ns = now_ns_ + kCallPhaseNs;
       symbol.is_extended = true;
       ReportAuction(symbol, sbe::AuctionState::EXTENDED, found);
     } else {
       symbol.status = sbe::TradingStatus::TRADING;
       ++symbol.sequence;
-      events_.SymbolDefinition(Place(0, symbol.id), symbol, false);
-      EndCall(symbol, found);
+      events_.SymbolDefinition(AddressOf(0, symbol.id), symbol, false);
+      EndAuction(symbol, found);
     }
   }
 }
 
-void ModelEngine::EndCall(Symbol& symbol, const Clearing& found) {
-  const bool before = events_.AnswerNobody(true);
-  const Outcome of_command = outcome_;
+void ModelEngine::EndAuction(Symbol& symbol, const Clearing& found) {
+  const bool before = events_.SetUnsolicited(true);
+  const Outcome command_outcome = outcome_;
   symbol.ends_ns = 0;
   symbol.is_extended = false;
   if (found.quantity != 0 && symbol.filters.price_range_ppm != 0) {
@@ -91,18 +91,18 @@ void ModelEngine::EndCall(Symbol& symbol, const Clearing& found) {
   ReportAuction(symbol, sbe::AuctionState::DONE, found);
   for (const std::uint64_t id : symbol.deferred) {
     Order& order = symbol.orders.at(id);
-    order.stage = order.HasTrigger() ? Stage::kNext : Stage::kReleased;
+    order.stage = order.HasTrigger() ? Stage::kTriggered : Stage::kReleased;
     symbol.next.push_back(id);
   }
   symbol.deferred.clear();
   if (found.quantity != 0) {
     while (TradeFirstPair(symbol, found.price)) {
     }
-    LookAt(symbol, found.price);
+    CheckTriggers(symbol, found.price);
   }
-  events_.AnswerNobody(before);
-  TradeNext(symbol);
-  outcome_ = of_command;
+  events_.SetUnsolicited(before);
+  RunTriggered(symbol);
+  outcome_ = command_outcome;
 }
 
 Clearing ModelEngine::FindClearing(const Symbol& symbol) const {
@@ -111,7 +111,7 @@ Clearing ModelEngine::FindClearing(const Symbol& symbol) const {
   }
   const std::int64_t low = symbol.asks.begin()->first;
   const std::int64_t high = symbol.bids.rbegin()->first;
-  // Between these prices nothing changes.
+  // The volume and surplus change only at these prices.
   std::set<std::int64_t> prices = {low, high};
   std::vector<const Order*> orders;
   for (const auto& [id, order] : symbol.orders) {
@@ -187,7 +187,7 @@ bool ModelEngine::TradeFirstPair(Symbol& symbol, std::int64_t price) {
     Book(symbol,
          {sbe::BookAction::REMOVE, taker.id, taker.side, taker.price, 0, taker.price, shown});
     if (taker.leaves == 0) {
-      FollowEnd(symbol, taker);
+      AfterOrderEnds(symbol, taker);
     } else {
       Rest(symbol, taker);
     }

@@ -14,7 +14,7 @@ using enum sbe::RejectReason::Value;
 
 namespace {
 
-bool AreTiers(const std::vector<TierRow>& tiers) {
+bool AreValidTiers(const std::vector<TierRow>& tiers) {
   TierRow before{.floor = -1, .highest_leverage = 1'001, .maintenance_ppm = 0};
   for (const TierRow& tier : tiers) {
     if (tier.floor <= before.floor || tier.floor > limits::kMaxAmount ||
@@ -27,7 +27,7 @@ bool AreTiers(const std::vector<TierRow>& tiers) {
   return !tiers.empty() && tiers.front().floor == 0;
 }
 
-bool AreFeeds(const std::vector<FeedRow>& feeds) {
+bool AreValidFeeds(const std::vector<FeedRow>& feeds) {
   std::set<std::uint32_t> accounts;
   int all = 0;
   int own = 0;
@@ -42,7 +42,7 @@ bool AreFeeds(const std::vector<FeedRow>& feeds) {
   return feeds.size() >= 3 && 3 * own <= all;
 }
 
-void ReadTerms(sbe::SetContract& codec, Contract& contract) {
+void ReadSpec(sbe::SetContract& codec, Contract& contract) {
   contract.tier_rows = RowsFrom<TierRows>(codec.tiers());
   contract.feed_rows = RowsFrom<FeedRows>(codec.feeds());
   contract.tiers.assign(contract.tier_rows.begin(),
@@ -64,20 +64,20 @@ void Contracts::Dispatch(std::span<const std::byte> command) {
   const Reason reason = kind == sbe::SetContract::SBE_TEMPLATE_ID     ? SetContract(command)
                         : futures_.contracts.empty()                  ? UNKNOWN_SYMBOL
                         : kind == sbe::PostPrice::SBE_TEMPLATE_ID     ? PostPrice(command)
-                        : kind == sbe::ChangeHolding::SBE_TEMPLATE_ID ? ChangeHolding(command)
+                        : kind == sbe::ChangeHolding::SBE_TEMPLATE_ID ? ChangePosition(command)
                                                                       : Delist();
   if (reason != NONE) {
     engine_.Reject(reason);
   }
 }
 
-bool Contracts::IsDefinition(const Symbol& symbol, const Contract& contract) const {
-  const FundingTerms& funding = contract.funding;
+bool Contracts::IsValidDefinition(const Symbol& symbol, const Contract& contract) const {
+  const FundingSpec& funding = contract.funding;
   return engine_.assets_.at(symbol.quote_asset).scale == 8 &&
          (futures_.contracts.empty() || futures_.asset == symbol.quote_asset) &&
          symbol.price_scale + symbol.quantity_scale <= 8 && symbol.filters.price_range_ppm == 0 &&
          symbol.filters.limits == SymbolLimits{} && !symbol.IsCollecting() &&
-         AreTiers(contract.tiers) && AreFeeds(contract.feeds) && funding.hours != 0 &&
+         AreValidTiers(contract.tiers) && AreValidFeeds(contract.feeds) && funding.hours != 0 &&
          24 % funding.hours == 0 && Absolute(funding.interest) <= funding.cap &&
          funding.cap <= 10'000'000 && contract.liquidation_ppm >= 0 &&
          contract.liquidation_ppm < limits::kPpm;
@@ -93,8 +93,8 @@ Reason Contracts::SetContract(std::span<const std::byte> command) {
   if (contract.closes_ns != 0) {
     return MARKET_CLOSED;
   }
-  ReadTerms(codec, contract);
-  if (!IsDefinition(*symbol, contract)) {
+  ReadSpec(codec, contract);
+  if (!IsValidDefinition(*symbol, contract)) {
     return INVALID_DEFINITION;
   }
   if (symbol->is_contract) {
@@ -116,7 +116,7 @@ Reason Contracts::SetContract(std::span<const std::byte> command) {
     }
     engine_.AddAccount(contract.fund_account).status = sbe::AccountStatus::DISABLED;
     engine_.account_symbols_.insert({contract.fund_account, symbol->id});
-    engine_.events_.AccountDefinition(engine_.Place(engine_.context_.account, 0),
+    engine_.events_.AccountDefinition(engine_.AddressOf(engine_.context_.account, 0),
                                       contract.fund_account, sbe::AccountStatus::DISABLED);
     BeginPeriod(contract, engine_.now_ns_);
     symbol->is_contract = true;
@@ -124,7 +124,7 @@ Reason Contracts::SetContract(std::span<const std::byte> command) {
     futures_.contracts[symbol->id] = contract;
     ledger_.OpenContractAccount(FundOf(symbol->id), symbol->id);
   }
-  engine_.events_.ContractDefinition(engine_.AnswerPlace(), contract, false);
+  engine_.events_.ContractDefinition(engine_.ResponseAddress(), contract, false);
   return NONE;
 }
 
@@ -149,7 +149,7 @@ void Contracts::BeginSafeguards() {
 void Contracts::AfterStatus(const Symbol& symbol) {
   if (IsHalted(symbol)) {
     Prices& prices = futures_.contracts.at(symbol.id).prices;
-    prices.lives_since_ns = 0;
+    prices.live_since_ns = 0;
     prices.is_stale = true;
   }
 }
@@ -173,7 +173,7 @@ Reason Contracts::PostPrice(std::span<const std::byte> command) {
   }
   contract.prices.posted[feed->account] = {codec.number(), codec.price(),
                                            std::min(codec.feedTimeNs(), engine_.now_ns_)};
-  engine_.events_.PricePosted(engine_.AnswerPlace(), codec.number());
+  engine_.events_.PricePosted(engine_.ResponseAddress(), codec.number());
   return NONE;
 }
 
@@ -185,11 +185,11 @@ Reason Contracts::Delist() {
   if (contract.closes_ns == 0) {
     contract.closes_ns = engine_.now_ns_ + 1'800 * kNsPerSecond;
   }
-  engine_.events_.ContractDefinition(engine_.AnswerPlace(), contract, false);
+  engine_.events_.ContractDefinition(engine_.ResponseAddress(), contract, false);
   return NONE;
 }
 
-Reason Contracts::ChangeHolding(std::span<const std::byte> command) {
+Reason Contracts::ChangePosition(std::span<const std::byte> command) {
   using What = sbe::HoldingChange;
   const auto codec = Decode<sbe::ChangeHolding>(command);
   const auto account = engine_.accounts_.find(engine_.context_.account);
@@ -220,8 +220,8 @@ Reason Contracts::ChangeHolding(std::span<const std::byte> command) {
   const Reason reason = what == What::LEVERAGE        ? SetLeverage(key, value)
                         : what == What::MARGIN_TYPE   ? SetMarginType(key, value == 1)
                         : what == What::POSITION_MODE ? SetPositionMode(key.holder, value == 1)
-                        : what == What::MARGIN        ? MoveMargin(key, value)
-                        : what == What::WALLET        ? MoveWallet(key.holder, value)
+                        : what == What::MARGIN        ? AdjustMargin(key, value)
+                        : what == What::WALLET        ? TransferWallet(key.holder, value)
                                                       : PayFund(key, value);
   if (reason == NONE) {
     Report(key,
@@ -230,7 +230,7 @@ Reason Contracts::ChangeHolding(std::span<const std::byte> command) {
   return reason;
 }
 
-bool Contracts::HasRoom(const PositionKey& key) const {
+bool Contracts::HasCapacity(const PositionKey& key) const {
   if (ledger_.FindContractAccount(key.holder, key.contract) != nullptr) {
     return true;
   }
@@ -240,7 +240,7 @@ bool Contracts::HasRoom(const PositionKey& key) const {
   }
   const std::size_t pool = engine_.limits_.max_account_symbols;
   if (futures_.wallets.size() * futures_.contracts.size() < pool) {
-    return true;  // a large market need not be counted
+    return true;  // the pool cannot be full, so skip the count
   }
   std::size_t all = 0;
   for (const auto& [holder, wallet] : futures_.wallets) {
@@ -249,7 +249,7 @@ bool Contracts::HasRoom(const PositionKey& key) const {
   return all < pool;
 }
 
-// `contract`: 0 for all.
+// `contract` 0 means all contracts.
 void Contracts::ForgetEmpty(Holder holder, std::uint32_t contract) {
   futures_.wallets[holder].contract_accounts.remove_if(
       [&](const ContractAccount& contract_account) {
@@ -262,7 +262,7 @@ Reason Contracts::SetLeverage(const PositionKey& key, std::int64_t value) {
   if (value < 1 || value > ledger_.TierOf(key.contract, 0).highest_leverage) {
     return INVALID_LEVERAGE;
   }
-  if (!HasRoom(key)) {
+  if (!HasCapacity(key)) {
     return TOO_MANY_HOLDINGS;
   }
   const auto leverage = static_cast<std::int32_t>(value);
@@ -288,9 +288,9 @@ Reason Contracts::SetLeverage(const PositionKey& key, std::int64_t value) {
   return NONE;
 }
 
-Reason Contracts::WhatIsOpen(Holder holder, std::uint32_t contract) const {
+Reason Contracts::CheckNothingOpen(Holder holder, std::uint32_t contract) const {
   Reason reason = NONE;
-  for (const auto& [id, terms] : futures_.contracts) {
+  for (const auto& [id, spec] : futures_.contracts) {
     if (contract != 0 && id != contract) {
       continue;
     }
@@ -309,17 +309,17 @@ Reason Contracts::SetMarginType(const PositionKey& key, bool is_isolated) {
   if (ledger_.IsIsolated(key) == is_isolated) {
     return NOTHING_TO_CHANGE;
   }
-  if (const Reason reason = WhatIsOpen(key.holder, key.contract); reason != NONE) {
+  if (const Reason reason = CheckNothingOpen(key.holder, key.contract); reason != NONE) {
     return reason;
   }
-  if (!HasRoom(key)) {
+  if (!HasCapacity(key)) {
     return TOO_MANY_HOLDINGS;
   }
   ContractAccount& contract_account = ledger_.OpenContractAccount(key.holder, key.contract);
   contract_account.is_isolated = is_isolated;
-  contract_account.holdings = {};
-  ledger_.Unnote({key.holder, key.contract, false});
-  ledger_.Unnote({key.holder, key.contract, true});
+  contract_account.positions = {};
+  ledger_.UnscheduleCheck({key.holder, key.contract, false});
+  ledger_.UnscheduleCheck({key.holder, key.contract, true});
   ForgetEmpty(key.holder, key.contract);
   return NONE;
 }
@@ -329,7 +329,7 @@ Reason Contracts::SetPositionMode(Holder holder, bool is_hedged) {
   if (wallet.is_hedged == is_hedged) {
     return NOTHING_TO_CHANGE;
   }
-  const Reason reason = WhatIsOpen(holder, 0);
+  const Reason reason = CheckNothingOpen(holder, 0);
   if (reason != HAS_OPEN_ORDERS && is_hedged && wallet.contract_accounts.size() > 64) {
     return TOO_MANY_HOLDINGS;
   }
@@ -340,36 +340,36 @@ Reason Contracts::SetPositionMode(Holder holder, bool is_hedged) {
   return NONE;
 }
 
-Reason Contracts::MoveMargin(const PositionKey& key, Wide amount) {
+Reason Contracts::AdjustMargin(const PositionKey& key, Wide amount) {
   if (!ledger_.IsIsolated(key) || ledger_.PositionOf(key).lots == 0) {
     return NO_HOLDING;
   }
-  const Wide most =
-      amount > 0 ? std::min(ledger_.Available(key.holder), futures_.wallets[key.holder].money)
+  const Wide max_amount =
+      amount > 0 ? std::min(ledger_.Available(key.holder), futures_.wallets[key.holder].balance)
                  : ledger_.PositionOf(key).isolated - ledger_.Owed(key) +
                        std::min<Wide>(0, ledger_.Profit(key)) -
                        ledger_.InitialMargin(key, {}, ledger_.LeverageOf(key.holder, key.contract));
   if (Absolute(amount) >
-      std::min(most, ledger_.Spare(amount > 0 ? MarginGroup{key.holder} : key))) {
+      std::min(max_amount, ledger_.Spare(amount > 0 ? MarginGroup{key.holder} : key))) {
     return MARGIN_INSUFFICIENT;
   }
-  ledger_.AddMoney(key.holder, -amount);
+  ledger_.AddBalance(key.holder, -amount);
   ledger_.AddIsolated(key, amount);
   return NONE;
 }
 
-Reason Contracts::MoveWallet(Holder holder, std::int64_t amount) {
+Reason Contracts::TransferWallet(Holder holder, std::int64_t amount) {
   const Wide missing = amount - engine_.BalanceOf(holder, futures_.asset).free;
   if (missing > 0 && engine_.context_.may_transfer) {
-    engine_.events_.FundsMissing(engine_.Place(holder, 0), futures_.asset, Narrow(missing));
+    engine_.events_.FundsMissing(engine_.AddressOf(holder, 0), futures_.asset, Narrow(missing));
     return FUNDS_MISSING;
   }
-  if (missing > 0 || -amount > ledger_.MayLeave(holder)) {
+  if (missing > 0 || -amount > ledger_.Withdrawable(holder)) {
     return INSUFFICIENT_BALANCE;
   }
-  ledger_.AddMoney(holder, amount);
+  ledger_.AddBalance(holder, amount);
   futures_.paid_in += amount;
-  engine_.MoveTransferred(holder, futures_.asset, -amount, 0);
+  engine_.ApplyTransfer(holder, futures_.asset, -amount, 0);
   return NONE;
 }
 
@@ -377,11 +377,11 @@ Reason Contracts::PayFund(const PositionKey& key, Wide amount) {
   if (amount < 0) {
     return INVALID_AMOUNT;
   }
-  if (amount > ledger_.MayLeave(key.holder)) {
+  if (amount > ledger_.Withdrawable(key.holder)) {
     return INSUFFICIENT_BALANCE;
   }
-  ledger_.AddMoney(key.holder, -amount);
-  ledger_.AddMoney(FundOf(key.contract), amount);
+  ledger_.AddBalance(key.holder, -amount);
+  ledger_.AddBalance(FundOf(key.contract), amount);
   return NONE;
 }
 

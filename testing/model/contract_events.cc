@@ -13,30 +13,31 @@
 
 namespace lockstep::model {
 
-void EventWriter::PutContractTerms(sbe::ExecutionReport& event, const Order& order,
-                                   const ReportDetails& details) {
-  OrderAttributes terms{};
-  terms.stop_price = order.trigger;
-  terms.working_ns = order.working_ns;
-  terms.holding_side = static_cast<std::uint8_t>(order.holding_side);
-  terms.reduce_only = order.reduce_only ? 1 : 0;
-  terms.in_contract = 1;
-  terms.on_mark = order.on_mark ? 1 : 0;
-  terms.is_forced = order.is_forced ? 1 : 0;
-  terms.profit = details.exec_type == sbe::ExecType::TRADE ? Narrow(order.last_match.profit) : 0;
-  terms.other_order_id = order.other_id;
-  terms.open_buys = Narrow(details.open_buys);
-  terms.open_sells = Narrow(details.open_sells);
-  event.putTerms(reinterpret_cast<const char*>(&terms), terms.Bytes());
+void EventWriter::PutContractAttributes(sbe::ExecutionReport& event, const Order& order,
+                                        const ReportDetails& details) {
+  OrderAttributes attributes{};
+  attributes.stop_price = order.trigger;
+  attributes.working_ns = order.working_ns;
+  attributes.holding_side = static_cast<std::uint8_t>(order.position_side);
+  attributes.reduce_only = order.reduce_only ? 1 : 0;
+  attributes.in_contract = 1;
+  attributes.on_mark = order.on_mark ? 1 : 0;
+  attributes.is_forced = order.is_forced ? 1 : 0;
+  attributes.profit =
+      details.exec_type == sbe::ExecType::TRADE ? Narrow(order.last_match.profit) : 0;
+  attributes.other_order_id = order.other_id;
+  attributes.open_buys = Narrow(details.open_buys);
+  attributes.open_sells = Narrow(details.open_sells);
+  event.putTerms(reinterpret_cast<const char*>(&attributes), attributes.Bytes());
 }
 
-void EventWriter::ContractDefinition(const EventPlace& place, const Contract& contract,
+void EventWriter::ContractDefinition(const EventAddress& address, const Contract& contract,
                                      bool image) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::ContractDefinition>(bytes, sizeof(bytes));
-  Header(event, place, image);
-  Reply(event, place);
-  event.fundAccount(contract.fund_account).symbol(place.symbol).closesNs(contract.closes_ns);
+  Header(event, address, image);
+  Reply(event, address);
+  event.fundAccount(contract.fund_account).symbol(address.symbol).closesNs(contract.closes_ns);
   event.fundingInterest(contract.funding.interest).fundingCap(contract.funding.cap);
   event.fundingHours(static_cast<std::uint16_t>(contract.funding.hours));
   event.liquidationFeePpm(contract.liquidation_ppm);
@@ -45,45 +46,45 @@ void EventWriter::ContractDefinition(const EventPlace& place, const Contract& co
   Add(bytes, event);
 }
 
-void EventWriter::PricePosted(const EventPlace& place, std::uint64_t number) {
+void EventWriter::PricePosted(const EventAddress& address, std::uint64_t number) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::PricePosted>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.number(number);
   Add(bytes, event);
 }
 
-void EventWriter::MarkPrice(const EventPlace& place, const Contract& contract,
+void EventWriter::MarkPrice(const EventAddress& address, const Contract& contract,
                             const MarkDetails& details) {
   const Prices& prices = contract.prices;
-  const PassedSecond& passed = details.passed;
+  const PriceUpdate& update = details.update;
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::MarkPrice>(bytes, sizeof(bytes));
-  Header(event, place);
+  Header(event, address);
   event.mark(contract.mark).index(prices.index).isStale(prices.is_stale ? 1 : 0);
-  event.fundingRate(prices.last_rate).nextFundingRate(passed.estimated_rate);
-  event.nextFundingNs(prices.ends_ns).isFunded(passed.is_funded ? 1 : 0);
-  event.premium(passed.premium.value_or(0)).hasPremium(passed.premium ? 1 : 0);
+  event.fundingRate(prices.last_rate).nextFundingRate(update.estimated_rate);
+  event.nextFundingNs(prices.ends_ns).isFunded(update.is_funded ? 1 : 0);
+  event.premium(update.premium.value_or(0)).hasPremium(update.premium ? 1 : 0);
   event.openInterest(details.long_lots).isBehind(details.is_behind ? 1 : 0);
   event.fundEquity(Narrow(details.fund_equity)).fundQuantity(details.fund_lots);
   Add(bytes, event);
 }
 
-void EventWriter::HoldingUpdate(const EventPlace& place, const PositionView& view,
-                                const HoldingChange& change) {
+void EventWriter::PositionUpdate(const EventAddress& address, const PositionView& view,
+                                 const PositionChange& change) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::HoldingUpdate>(bytes, sizeof(bytes));
-  Header(event, place);
+  Header(event, address);
   if (change.is_forced) {
     event.header().flags(kEventForced);
   }
   if (change.named_side) {
-    Reply(event, place);
+    Reply(event, address);
   }
   event.wallet(Narrow(view.wallet)).allIsolated(Narrow(view.all_isolated));
-  event.quantity(view.holding.lots).cost(Narrow(view.holding.cost));
-  event.isolatedMargin(Narrow(view.holding.isolated)).leverage(view.leverage);
+  event.quantity(view.position.lots).cost(Narrow(view.position.cost));
+  event.isolatedMargin(Narrow(view.position.isolated)).leverage(view.leverage);
   event.side(change.named_side.value_or(view.side));
   event.isIsolated(view.is_isolated ? 1 : 0).isHedged(view.is_hedged ? 1 : 0);
   event.change(change.what).profit(Narrow(change.profit)).amount(Narrow(change.amount));
@@ -93,32 +94,32 @@ void EventWriter::HoldingUpdate(const EventPlace& place, const PositionView& vie
                           change.what == sbe::HoldingChange::TAKEOVER ||
                           change.what == sbe::HoldingChange::DELEVERAGING ||
                           change.what == sbe::HoldingChange::DELISTING;
-  if (view.holding.lots != 0 || is_closing) {
-    PutTotals(event, {.realised = Narrow(view.holding.realised)});
+  if (view.position.lots != 0 || is_closing) {
+    PutTotals(event, {.realised = Narrow(view.position.realised)});
   }
   Add(bytes, event);
 }
 
-void EventWriter::MarginCall(const EventPlace& place, const PositionView& view) {
+void EventWriter::MarginCall(const EventAddress& address, const PositionView& view) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::MarginCall>(bytes, sizeof(bytes));
-  Header(event, place);
-  event.wallet(Narrow(view.wallet)).quantity(view.holding.lots).mark(view.mark);
-  event.isolatedMargin(Narrow(view.holding.isolated)).profit(Narrow(view.profit));
+  Header(event, address);
+  event.wallet(Narrow(view.wallet)).quantity(view.position.lots).mark(view.mark);
+  event.isolatedMargin(Narrow(view.position.isolated)).profit(Narrow(view.profit));
   event.maintenanceMargin(Narrow(view.maintenance)).side(view.side);
   event.isIsolated(view.is_isolated ? 1 : 0);
   Add(bytes, event);
 }
 
-void EventWriter::HoldingRow(const EventPlace& place, const PositionView& view,
-                             const PositionMargins& margins) {
+void EventWriter::PositionRow(const EventAddress& address, const PositionView& view,
+                              const PositionMargins& margins) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::HoldingRow>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
-  event.quantity(view.holding.lots).cost(Narrow(view.holding.cost)).mark(view.mark);
-  event.isolatedMargin(Narrow(view.holding.isolated)).averagePrice(Narrow(margins.average));
-  event.value(Narrow(view.holding.cost + view.profit)).profit(Narrow(view.profit));
+  Header(event, address);
+  Reply(event, address);
+  event.quantity(view.position.lots).cost(Narrow(view.position.cost)).mark(view.mark);
+  event.isolatedMargin(Narrow(view.position.isolated)).averagePrice(Narrow(margins.average));
+  event.value(Narrow(view.position.cost + view.profit)).profit(Narrow(view.profit));
   event.initialMargin(Narrow(margins.own_part)).orderMargin(Narrow(margins.orders_part));
   event.maintenanceMargin(Narrow(view.maintenance));
   event.liquidationPrice(Narrow(margins.liquidation_price)).deleveragingRank(margins.rank);
@@ -127,13 +128,15 @@ void EventWriter::HoldingRow(const EventPlace& place, const PositionView& view,
   Add(bytes, event);
 }
 
-void EventWriter::FuturesWalletRow(const EventPlace& place, const Wallet& wallet,
-                                   std::uint32_t asset, Wide available, Wide may_leave) {
+void EventWriter::FuturesWalletRow(const EventAddress& address, const Wallet& wallet,
+                                   std::uint32_t asset, Wide available, Wide withdrawable) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::FuturesWalletRow>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
-  event.wallet(Narrow(wallet.money)).available(Narrow(available)).withdrawable(Narrow(may_leave));
+  Header(event, address);
+  Reply(event, address);
+  event.wallet(Narrow(wallet.balance))
+      .available(Narrow(available))
+      .withdrawable(Narrow(withdrawable));
   event.asset(asset).isHedged(wallet.is_hedged ? 1 : 0);
   Add(bytes, event);
 }

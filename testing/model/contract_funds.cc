@@ -27,27 +27,28 @@ Wide Contracts::DebtOf(std::uint32_t id) const {
 
 void Contracts::RunFund(std::uint32_t id) {
   const PositionKey fund{FundOf(id), id};
-  const Holding& holding = ledger_.PositionOf(fund);
-  if (holding.lots == 0) {
+  const Position& position = ledger_.PositionOf(fund);
+  if (position.lots == 0) {
     return;
   }
   const auto equity = [&] { return std::max<Wide>(0, ledger_.HealthOf({fund.holder}).equity); };
-  Force(fund, std::abs(holding.lots),
-        futures_.has_safeguards ? LimitOf(fund, std::clamp<Wide>(ledger_.Profit(fund), 0, equity()))
-                                : BandLimit(id, holding.lots < 0, 1));
+  SendForcedOrder(fund, std::abs(position.lots),
+                  futures_.has_safeguards
+                      ? LimitOf(fund, std::clamp<Wide>(ledger_.Profit(fund), 0, equity()))
+                      : BandLimit(id, position.lots < 0, 1));
   const bool is_in_debt = futures_.has_safeguards && DebtOf(id) != 0;
   const Wide kept =
       is_in_debt ? 0 : 5 * equity() * ledger_.UnitOf(id) / futures_.contracts.at(id).mark;
-  if (std::abs(holding.lots) > kept) {
-    Deleverage(id, Narrow(std::abs(holding.lots) - kept));
+  if (std::abs(position.lots) > kept) {
+    Deleverage(id, Narrow(std::abs(position.lots) - kept));
   }
 }
 
-std::vector<PositionKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t of_fund) const {
+std::vector<PositionKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t fund_lots) const {
   std::multimap<Wide, PositionKey> by_average;
   for (const PositionKey& key : ledger_.PositionsIn(id)) {
-    if (ledger_.Closable(key, of_fund > 0) != 0) {
-      by_average.emplace(of_fund > 0 ? -ledger_.AverageOf(key) : ledger_.AverageOf(key), key);
+    if (ledger_.Closable(key, fund_lots > 0) != 0) {
+      by_average.emplace(fund_lots > 0 ? -ledger_.AverageOf(key) : ledger_.AverageOf(key), key);
     }
   }
   std::vector<PositionKey> ranked;
@@ -58,19 +59,19 @@ std::vector<PositionKey> Contracts::RankedAgainst(std::uint32_t id, std::int64_t
 
 bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
   const PositionKey fund{FundOf(id), id};
-  const std::int64_t of_fund = ledger_.PositionOf(fund).lots;
+  const std::int64_t fund_lots = ledger_.PositionOf(fund).lots;
   const Wide deficit = DeficitOf(id);
   const Wide worth = WorthOf(fund, -deficit);
   const Contract& contract = futures_.contracts.at(id);
   const auto price_of = [&](std::int64_t lots) {
-    return futures_.has_safeguards && of_fund > 0 ? RoundUp(worth * lots, of_fund)
-                                                  : RoundDown(worth * lots, std::abs(of_fund));
+    return futures_.has_safeguards && fund_lots > 0 ? RoundUp(worth * lots, fund_lots)
+                                                    : RoundDown(worth * lots, std::abs(fund_lots));
   };
   const auto loss_of = [&](std::int64_t lots, Wide mark) {
     const Wide above_mark = price_of(lots) - lots * mark / ledger_.UnitOf(id);
-    return of_fund > 0 ? above_mark : -above_mark;
+    return fund_lots > 0 ? above_mark : -above_mark;
   };
-  const auto room_of = [&](const PositionKey& key) {
+  const auto capacity_of = [&](const PositionKey& key) {
     const std::int64_t held = std::abs(ledger_.PositionOf(key).lots);
     const Health health = ledger_.HealthOf(ledger_.MarginGroupOf(key));
     const auto is_too_much = [&](std::int64_t lots) {
@@ -78,36 +79,36 @@ bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
              health.maintenance - ledger_.Maintenance(id, held) +
                  ledger_.Maintenance(id, held - lots);
     };
-    return is_too_much(held) ? FirstByHalving(0, held, is_too_much) - 1 : held;
+    return is_too_much(held) ? BinarySearch(0, held, is_too_much) - 1 : held;
   };
 
-  const std::vector<PositionKey> others = RankedAgainst(id, of_fund);
-  const std::size_t group = futures_.has_safeguards ? 1 : 64;
+  const std::vector<PositionKey> others = RankedAgainst(id, fund_lots);
+  const std::size_t batch = futures_.has_safeguards ? 1 : 64;
   std::vector<std::int64_t> given(others.size());
-  for (std::size_t first = 0; first < others.size() && wanted != 0; first += group) {
-    const std::size_t end = std::min(first + group, others.size());
-    Wide room = 0;
+  for (std::size_t first = 0; first < others.size() && wanted != 0; first += batch) {
+    const std::size_t end = std::min(first + batch, others.size());
+    Wide capacity = 0;
     for (std::size_t i = first; i < end; ++i) {
-      room += room_of(others[i]);
+      capacity += capacity_of(others[i]);
       ++ranked_;
     }
-    const Wide of_group = std::min<Wide>(wanted, room);
-    Wide left = of_group;
-    for (std::size_t i = first; i < end && room != 0; ++i) {
-      given[i] = Narrow(of_group * room_of(others[i]) / room);
+    const Wide batch_lots = std::min<Wide>(wanted, capacity);
+    Wide left = batch_lots;
+    for (std::size_t i = first; i < end && capacity != 0; ++i) {
+      given[i] = Narrow(batch_lots * capacity_of(others[i]) / capacity);
       left -= given[i];
     }
     for (std::size_t i = first; i < end && left != 0; ++i) {
-      if (given[i] < room_of(others[i])) {
+      if (given[i] < capacity_of(others[i])) {
         ++given[i];
         --left;
       }
     }
-    wanted -= Narrow(of_group);
+    wanted -= Narrow(batch_lots);
   }
   for (std::size_t i = 0; i < others.size(); ++i) {
     if (given[i] != 0) {
-      Hand(others[i], sbe::HoldingChange::DELEVERAGING, given[i], price_of(given[i]));
+      CloseOffBook(others[i], sbe::HoldingChange::DELEVERAGING, given[i], price_of(given[i]));
     }
   }
   if (!futures_.has_safeguards || deficit == 0) {
@@ -115,20 +116,20 @@ bool Contracts::Deleverage(std::uint32_t id, std::int64_t wanted) {
   }
 
   const std::int64_t after_first = wanted;
-  for (const PositionKey& key : RankedAgainst(id, of_fund)) {
-    const MarginGroup scope = ledger_.MarginGroupOf(key);
+  for (const PositionKey& key : RankedAgainst(id, fund_lots)) {
+    const MarginGroup group = ledger_.MarginGroupOf(key);
     const std::int64_t lots = std::min(wanted, std::abs(ledger_.PositionOf(key).lots));
-    const Wide equity = ledger_.HealthOf(scope).equity;
+    const Wide equity = ledger_.HealthOf(group).equity;
     Wide settled = equity;
-    for (const PositionKey& one : ledger_.PositionsOf(scope)) {
+    for (const PositionKey& one : ledger_.PositionsOf(group)) {
       settled -= ledger_.Gain(one);
     }
     ranked_ += lots != 0 ? 1 : 0;
     if (lots != 0 && (equity >= loss_of(lots, contract.mark) ||
                       settled >= loss_of(lots, contract.settled_mark))) {
-      Hand(key, sbe::HoldingChange::DELEVERAGING, lots, price_of(lots));
-      ledger_.Unnote(scope);
-      futures_.waiting.push_back(scope);
+      CloseOffBook(key, sbe::HoldingChange::DELEVERAGING, lots, price_of(lots));
+      ledger_.UnscheduleCheck(group);
+      futures_.waiting.push_back(group);
       wanted -= lots;
     }
   }

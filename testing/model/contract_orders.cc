@@ -38,8 +38,8 @@ Reason Contracts::CheckAToB(const OrderRequest& request) const {
   if (request.stp == sbe::SelfTradePrevention::TRANSFER) {
     return INVALID_SELF_TRADE_PREVENTION;
   }
-  const bool is_both = request.holding_side == sbe::HoldingSide::BOTH;
-  return request.holding_side > sbe::HoldingSide::SHORT || (request.reduce_only && !is_both)
+  const bool is_both = request.position_side == sbe::HoldingSide::BOTH;
+  return request.position_side > sbe::HoldingSide::SHORT || (request.reduce_only && !is_both)
              ? WRONG_HOLDING_SIDE
              : NONE;
 }
@@ -89,22 +89,23 @@ Reason Contracts::CheckFToL(const Symbol& symbol, const Order& order) const {
   if (notional > limits::kMaxAmount) {
     return HOLDING_TOO_LARGE;
   }
-  if (futures_.wallets[key.holder].is_hedged == (order.holding_side == sbe::HoldingSide::BOTH)) {
+  if (futures_.wallets[key.holder].is_hedged == (order.position_side == sbe::HoldingSide::BOTH)) {
     return WRONG_HOLDING_SIDE;
   }
-  if (ledger_.FindingOf(ledger_.MarginGroupOf(key)) == Finding::kInLiquidation) {
+  if (ledger_.MarginStatusOf(ledger_.MarginGroupOf(key)) == MarginStatus::kInLiquidation) {
     return IN_LIQUIDATION;
   }
   if (order.IsReducing()) {
-    const std::int64_t most = ledger_.Closable(key, order.IsBuy());
-    return most == 0 || (!order.reduce_only && now.quantity + later > most) ? NOTHING_TO_REDUCE
-                                                                            : NONE;
+    const std::int64_t closable = ledger_.Closable(key, order.IsBuy());
+    return closable == 0 || (!order.reduce_only && now.quantity + later > closable)
+               ? NOTHING_TO_REDUCE
+               : NONE;
   }
   const bool collects = futures_.has_safeguards && symbol.status == sbe::TradingStatus::POST_ONLY;
   if ((contract.prices.is_stale && !collects) || contract.closes_ns != 0) {
     return ONLY_REDUCING;
   }
-  return HasRoom(key) ? CheckKToL(order, now.quantity + later, notional) : TOO_MANY_HOLDINGS;
+  return HasCapacity(key) ? CheckKToL(order, now.quantity + later, notional) : TOO_MANY_HOLDINGS;
 }
 
 ModelEngine::Execution Contracts::DryRun(const Symbol& symbol, const Order& order) const {
@@ -128,7 +129,7 @@ ModelEngine::Execution Contracts::DryRun(const Symbol& symbol, const Order& orde
               : order.stp == sbe::SelfTradePrevention::DECREMENT  ? lots
                                                                   : left;
     } else if (const Bookings match = BookingsOf(symbol, maker, order, lots);
-               trial.Bears(match.maker)) {
+               trial.CanAfford(match.maker)) {
       trial.Book(match.taker);
       execution.quantity += lots;
       execution.cost += match.taker.notional;
@@ -138,21 +139,21 @@ ModelEngine::Execution Contracts::DryRun(const Symbol& symbol, const Order& orde
   return execution;
 }
 
-Wide Contracts::RoomToReduce(const Symbol& symbol, const Order& order) const {
-  Wide room = ledger_.Closable(KeyOf(order), order.IsBuy());
+Wide Contracts::ReducibleLots(const Symbol& symbol, const Order& order) const {
+  Wide capacity = ledger_.Closable(KeyOf(order), order.IsBuy());
   for (const auto& [id, other] : symbol.orders) {
     if (futures_.has_safeguards && order.MayRest() && id != order.id &&
         other.account == order.account && other.side == order.side && other.IsReducing() &&
         !other.HasTrigger() && other.Allows(order.price)) {
-      room -= other.leaves;
+      capacity -= other.leaves;
     }
   }
-  return room;
+  return capacity;
 }
 
 std::vector<const Order*> Contracts::OrdersOf(std::uint64_t account) const {
   std::vector<const Order*> orders;
-  for (const auto& [contract, terms] : futures_.contracts) {
+  for (const auto& [contract, spec] : futures_.contracts) {
     for (const auto& [id, order] : engine_.symbols_.at(contract).orders) {
       if (order.account == account) {
         orders.push_back(&order);
@@ -168,8 +169,8 @@ Reason Contracts::CheckKToL(const Order& order, Wide lots, Wide notional) const 
   OpenNotional after = before;
   (order.IsBuy() ? after.buys : after.sells) += notional;
   const Wide value = ledger_.Value(key.contract, ledger_.PositionOf(key).lots);
-  const Wide reached = Absolute(order.IsBuy() ? value + after.buys : value - after.sells);
-  if (std::max({after.buys, after.sells, reached}) > PowerOfTen(18)) {
+  const Wide exposure = Absolute(order.IsBuy() ? value + after.buys : value - after.sells);
+  if (std::max({after.buys, after.sells, exposure}) > PowerOfTen(18)) {
     return HOLDING_TOO_LARGE;
   }
   const std::int32_t leverage = ledger_.LeverageOf(key.holder, key.contract);
@@ -178,7 +179,7 @@ Reason Contracts::CheckKToL(const Order& order, Wide lots, Wide notional) const 
   if (rise <= 0) {
     return NONE;
   }
-  if (ledger_.TierOf(key.contract, reached).highest_leverage < leverage) {
+  if (ledger_.TierOf(key.contract, exposure).highest_leverage < leverage) {
     return HOLDING_TOO_LARGE;
   }
   const Wide above_mark = notional - ledger_.Value(key.contract, lots);
@@ -186,7 +187,7 @@ Reason Contracts::CheckKToL(const Order& order, Wide lots, Wide notional) const 
   return rise + loss > ledger_.Available(key.holder) ? MARGIN_INSUFFICIENT : NONE;
 }
 
-Reason Contracts::CheckTriggered(const Symbol& symbol, const Order& order) const {
+Reason Contracts::CheckConditional(const Symbol& symbol, const Order& order) const {
   OrderRequest checked = order;
   if (order.IsReducing() && order.quantity == limits::kMaxAmount) {
     const Wide step = std::max<std::int64_t>(1, symbol.filters.lot_multiple);
@@ -196,30 +197,31 @@ Reason Contracts::CheckTriggered(const Symbol& symbol, const Order& order) const
   if (const Reason reason = CheckCToD(symbol, checked); reason != NONE) {
     return reason;
   }
-  if (futures_.wallets[order.account].is_hedged == (order.holding_side == sbe::HoldingSide::BOTH)) {
+  if (futures_.wallets[order.account].is_hedged ==
+      (order.position_side == sbe::HoldingSide::BOTH)) {
     return WRONG_HOLDING_SIDE;
   }
   if (!order.on_mark && symbol.last_trade_price == 0) {
     return NOT_IN_THIS_PHASE;
   }
-  const bool is_reached =
+  const bool is_triggered =
       order.on_mark
-          ? order.IsReachedByMark(futures_.contracts.at(symbol.id).mark, symbol.price_scale)
-          : engine_.IsReached(order, symbol.last_trade_price);
-  return is_reached ? TRIGGER_REACHED : NONE;
+          ? order.IsTriggeredByMark(futures_.contracts.at(symbol.id).mark, symbol.price_scale)
+          : engine_.IsTriggeredAt(order, symbol.last_trade_price);
+  return is_triggered ? TRIGGER_REACHED : NONE;
 }
 
 void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
   Order order = OrderOf(request, engine_.context_.account);
   Reason reason = CheckAToB(order);
   if (reason == NONE) {
-    reason = order.HasTrigger() ? CheckTriggered(symbol, order) : CheckCToD(symbol, order);
+    reason = order.HasTrigger() ? CheckConditional(symbol, order) : CheckCToD(symbol, order);
   }
-  if (const std::int64_t most = ledger_.Closable(KeyOf(order), order.IsBuy());
-      reason == NONE && order.IsReducing() && !order.HasTrigger() && most != 0 &&
-      (order.reduce_only || order.quantity <= most)) {
+  if (const std::int64_t closable = ledger_.Closable(KeyOf(order), order.IsBuy());
+      reason == NONE && order.IsReducing() && !order.HasTrigger() && closable != 0 &&
+      (order.reduce_only || order.quantity <= closable)) {
     order.quantity = order.leaves =
-        Narrow(std::min<Wide>(order.quantity, RoomToReduce(symbol, order)));
+        Narrow(std::min<Wide>(order.quantity, ReducibleLots(symbol, order)));
     reason = order.quantity > 0 ? NONE : NOTHING_TO_REDUCE;
   }
   const bool may_stay = order.HasTrigger() || order.MayRest();
@@ -245,18 +247,18 @@ void Contracts::NewOrder(Symbol& symbol, const OrderRequest& request) {
   engine_.account_symbols_.insert({order.account, symbol.id});
   if (order.HasTrigger()) {
     order.price = order.HasTriggeredLimit() ? order.price : order.trigger;
-    return engine_.PlaceWaiting(symbol, order);
+    return engine_.PlaceConditional(symbol, order);
   }
-  engine_.ComeIn(symbol, order);
+  engine_.AcceptAndMatch(symbol, order);
   AfterMatches(symbol, order.account);
-  engine_.FollowTrades(symbol);
+  engine_.AfterTrades(symbol);
 }
 
 Reason Contracts::CheckReplacement(Symbol& symbol, const Order& before, const Order& after) {
   if (const Reason reason = CheckD(symbol, after); reason != NONE) {
     return reason;
   }
-  if (after.IsReducing() && after.leaves > RoomToReduce(symbol, after)) {
+  if (after.IsReducing() && after.leaves > ReducibleLots(symbol, after)) {
     return NOTHING_TO_REDUCE;
   }
   symbol.orders.at(before.id).leaves = 0;
@@ -266,32 +268,32 @@ Reason Contracts::CheckReplacement(Symbol& symbol, const Order& before, const Or
   return reason;
 }
 
-void Contracts::StartNext(Symbol& symbol) {
-  Order reached = symbol.orders.at(symbol.next.front());
-  OrderRequest request = reached;
+void Contracts::ActivateNext(Symbol& symbol) {
+  Order triggered = symbol.orders.at(symbol.next.front());
+  OrderRequest request = triggered;
   request.trigger = 0;
   request.on_mark = false;
-  request.type = reached.HasTriggeredLimit() ? sbe::OrderType::LIMIT : sbe::OrderType::MARKET;
-  if (!reached.HasTriggeredLimit()) {
+  request.type = triggered.HasTriggeredLimit() ? sbe::OrderType::LIMIT : sbe::OrderType::MARKET;
+  if (!triggered.HasTriggeredLimit()) {
     request.price = 0;
     request.time_in_force = sbe::TimeInForce::IOC;
   }
-  if (reached.IsReducing()) {
-    const Wide room = RoomToReduce(symbol, OrderOf(request, reached.account));
-    request.quantity = Narrow(std::min<Wide>(reached.leaves, room));
+  if (triggered.IsReducing()) {
+    const Wide capacity = ReducibleLots(symbol, OrderOf(request, triggered.account));
+    request.quantity = Narrow(std::min<Wide>(triggered.leaves, capacity));
   }
-  Order order = OrderOf(request, reached.account);
-  order.other_id = reached.id;
+  Order order = OrderOf(request, triggered.account);
+  order.other_id = triggered.id;
   const bool passes = engine_.accounts_.at(order.account).status == sbe::AccountStatus::ACTIVE &&
                       CheckCToD(symbol, order) == NONE && CheckFToL(symbol, order) == NONE;
-  reached.other_id = passes ? symbol.last_order_id + 1 : 0;
-  engine_.RemoveFromBook(symbol, reached);
-  engine_.ReportEnd(symbol, reached, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
+  triggered.other_id = passes ? symbol.last_order_id + 1 : 0;
+  engine_.RemoveFromBook(symbol, triggered);
+  engine_.ReportEnd(symbol, triggered, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
                     passes ? sbe::EndReason::TRIGGERED : sbe::EndReason::REJECTED);
   if (passes) {
-    engine_.ComeIn(symbol, order);
+    engine_.AcceptAndMatch(symbol, order);
     AfterMatches(symbol, order.account);
-    engine_.LookAtTrades(symbol);
+    engine_.CheckTriggersOnTrades(symbol);
   }
 }
 
@@ -304,7 +306,7 @@ void Contracts::AfterResting(const Order& order) {
 void Contracts::AfterLeavingBook(const Order& order) {
   if (!order.IsReducing() &&
       ledger_.IsEmpty(order.account, *ledger_.FindContractAccount(order.account, order.symbol))) {
-    ledger_.Note({order.account});
+    ledger_.ScheduleCheck({order.account});
   }
 }
 
@@ -323,13 +325,13 @@ bool Contracts::WouldBeFilled(const Symbol& symbol, const Order& taker) const {
   return order.cumulative_quantity == order.quantity;
 }
 
-PositionKey Contracts::HeldBy(const Order& order) const {
+PositionKey Contracts::PositionKeyFor(const Order& order) const {
   return order.account == futures_.contracts.at(order.symbol).fund_account
              ? PositionKey{FundOf(order.symbol), order.symbol}
              : KeyOf(order);
 }
 
-// `taker`: has the account 0 if no account owns it.
+// In a trial without a real taker, `taker.account` is 0.
 Contracts::Bookings Contracts::BookingsOf(const Symbol& symbol, const Order& maker,
                                           const Order& taker, std::int64_t lots) const {
   const Wide notional = symbol.notional.Floor(maker.price, lots);
@@ -338,30 +340,30 @@ Contracts::Bookings Contracts::BookingsOf(const Symbol& symbol, const Order& mak
                ? engine_.FeesOf(engine_.accounts_.at(order.account), symbol)
                : Fees{symbol.maker_fee_ppm, symbol.taker_fee_ppm};
   };
-  const Wide of_maker = engine_.Fee(notional, rates_of(maker).maker_ppm);
-  const Wide of_taker = taker.is_forced ? 0 : engine_.Fee(notional, rates_of(taker).taker_ppm);
+  const Wide maker_fee = engine_.Fee(notional, rates_of(maker).maker_ppm);
+  const Wide taker_fee = taker.is_forced ? 0 : engine_.Fee(notional, rates_of(taker).taker_ppm);
   const auto booking = [&](const Order& order, bool is_buy, Wide own, Wide other) {
-    return Booking{.key = order.account == 0 ? PositionKey{} : HeldBy(order),
+    return Booking{.key = order.account == 0 ? PositionKey{} : PositionKeyFor(order),
                    .lots = is_buy ? lots : -lots,
                    .notional = notional,
                    .fee = futures_.has_safeguards ? std::max(own, -std::max<Wide>(0, other)) : own,
                    .is_liquidation = order.is_forced};
   };
-  return {booking(maker, maker.IsBuy(), of_maker, of_taker),
-          booking(taker, !maker.IsBuy(), of_taker, of_maker)};
+  return {booking(maker, maker.IsBuy(), maker_fee, taker_fee),
+          booking(taker, !maker.IsBuy(), taker_fee, maker_fee)};
 }
 
 bool Contracts::TryMatch(Symbol& symbol, Order& maker, Order& taker, std::int64_t lots) {
   FuturesTrial trial(futures_, engine_.symbols_);
   const Bookings match = BookingsOf(symbol, maker, taker, lots);
-  if (!trial.Bears(match.maker)) {
-    const bool before = engine_.events_.AnswerNobody(true);
+  if (!trial.CanAfford(match.maker)) {
+    const bool before = engine_.events_.SetUnsolicited(true);
     engine_.EndResting(symbol, maker.id, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
                        sbe::EndReason::NO_EQUITY, {});
-    engine_.events_.AnswerNobody(before);
+    engine_.events_.SetUnsolicited(before);
     return false;
   }
-  if (!taker.is_forced && !trial.Bears(match.taker)) {
+  if (!taker.is_forced && !trial.CanAfford(match.taker)) {
     engine_.ReportEnd(symbol, taker, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
                       sbe::EndReason::NO_EQUITY);
     return false;
@@ -380,11 +382,11 @@ void Contracts::BookMatch(const Symbol& symbol, Order& maker, Order& taker, std:
 
 void Contracts::AfterReports(Symbol& symbol, const Order& maker, const Order& taker) {
   for (const Order* order : {&maker, &taker}) {
-    Report(HeldBy(*order), {.what = sbe::HoldingChange::TRADE,
-                            .profit = order->last_match.profit,
-                            .amount = -order->last_match.fee,
-                            .funding = -order->last_match.funding,
-                            .trade_id = symbol.last_trade_id});
+    Report(PositionKeyFor(*order), {.what = sbe::HoldingChange::TRADE,
+                                    .profit = order->last_match.profit,
+                                    .amount = -order->last_match.fee,
+                                    .funding = -order->last_match.funding,
+                                    .trade_id = symbol.last_trade_id});
   }
   CancelLarger(maker.account, symbol);
   CancelLarger(taker.account, symbol);
@@ -398,11 +400,11 @@ void Contracts::AfterMatches(Symbol& symbol, std::uint64_t account) {
   CancelUncovered(account, symbol);
 }
 
-void Contracts::CancelUnasked(const Order& order, EndReason reason) {
-  const bool before = engine_.events_.AnswerNobody(true);
+void Contracts::CancelUnsolicited(const Order& order, EndReason reason) {
+  const bool before = engine_.events_.SetUnsolicited(true);
   engine_.EndResting(engine_.symbols_.at(order.symbol), order.id, sbe::ExecType::CANCELED,
                      sbe::OrderStatus::CANCELED, reason, {});
-  engine_.events_.AnswerNobody(before);
+  engine_.events_.SetUnsolicited(before);
 }
 
 void Contracts::CancelUncovered(std::uint64_t account, Symbol& symbol) {
@@ -414,10 +416,10 @@ void Contracts::CancelUncovered(std::uint64_t account, Symbol& symbol) {
     }
   }
   std::map<bool, Wide> sums;
-  for (const auto& [place, order] : reducing) {
+  for (const auto& [priority, order] : reducing) {
     sums[order->IsBuy()] += order->leaves;
     if (sums[order->IsBuy()] > ledger_.Closable(KeyOf(*order), order->IsBuy())) {
-      CancelUnasked(*order, sbe::EndReason::HOLDING_REDUCED);
+      CancelUnsolicited(*order, sbe::EndReason::HOLDING_REDUCED);
     }
   }
 }
@@ -429,7 +431,7 @@ void Contracts::CancelExcess(std::uint64_t account) {
                       engine_.symbols_.at(order->symbol).number, order->id);
   });
   for (; std::ssize(orders) > ledger_.AllowanceOf(account); orders.pop_back()) {
-    CancelUnasked(*orders.back(), sbe::EndReason::NO_EQUITY);
+    CancelUnsolicited(*orders.back(), sbe::EndReason::NO_EQUITY);
   }
 }
 
@@ -442,7 +444,7 @@ void Contracts::CancelLarger(std::uint64_t account, Symbol& symbol) {
     }
   }
   for (const Order* order : larger) {
-    CancelUnasked(*order, sbe::EndReason::HOLDING_REDUCED);
+    CancelUnsolicited(*order, sbe::EndReason::HOLDING_REDUCED);
   }
 }
 
@@ -468,7 +470,7 @@ Wide Contracts::LimitOf(const PositionKey& key, Wide share) const {
                   : std::min(band, RoundDown(WorthOf(key, share), at_one_tick));
 }
 
-Wide Contracts::Force(const PositionKey& key, std::int64_t lots, Wide limit_ticks) {
+Wide Contracts::SendForcedOrder(const PositionKey& key, std::int64_t lots, Wide limit_ticks) {
   Symbol& symbol = engine_.symbols_.at(key.contract);
   OrderRequest request;
   request.symbol = key.contract;
@@ -477,7 +479,7 @@ Wide Contracts::Force(const PositionKey& key, std::int64_t lots, Wide limit_tick
   request.time_in_force = sbe::TimeInForce::IOC;
   request.price = Narrow(limit_ticks);
   request.quantity = lots;
-  request.holding_side = ledger_.SideOf(key);
+  request.position_side = ledger_.SideOf(key);
   request.client_order_id = "autoclose-" + std::to_string(symbol.last_order_id + 1);
   Order order =
       OrderOf(request, key.holder >= kFirstFund ? futures_.contracts.at(key.contract).fund_account
@@ -487,9 +489,9 @@ Wide Contracts::Force(const PositionKey& key, std::int64_t lots, Wide limit_tick
       (!futures_.has_safeguards && engine_.AllOpenOrders() >= engine_.limits_.max_orders)) {
     return 0;
   }
-  engine_.ComeIn(symbol, order);
+  engine_.AcceptAndMatch(symbol, order);
   AfterMatches(symbol, order.account);
-  engine_.LookAtTrades(symbol);
+  engine_.CheckTriggersOnTrades(symbol);
   return order.cumulative_quote;
 }
 

@@ -1,4 +1,4 @@
-// docs/futures-rules.md §9, and the reports of holdings.
+// docs/futures-rules.md §9, and position reports.
 #include <algorithm>
 #include <cstdlib>
 
@@ -7,37 +7,37 @@
 
 namespace lockstep::model {
 
-// With the contract 0, only the wallet.
+// For contract 0, the view contains only the wallet.
 PositionView Contracts::ViewOf(const PositionKey& key) const {
   const Wallet& wallet = futures_.wallets[key.holder];
   PositionView view{
-      .wallet = wallet.money, .side = ledger_.SideOf(key), .is_hedged = wallet.is_hedged};
+      .wallet = wallet.balance, .side = ledger_.SideOf(key), .is_hedged = wallet.is_hedged};
   for (const ContractAccount& contract_account : wallet.contract_accounts) {
     view.all_isolated +=
-        contract_account.holdings[0].isolated + contract_account.holdings[1].isolated;
+        contract_account.positions[0].isolated + contract_account.positions[1].isolated;
   }
   if (key.contract != 0) {
-    view.holding = ledger_.PositionOf(key);
+    view.position = ledger_.PositionOf(key);
     view.mark = futures_.contracts.at(key.contract).mark;
     view.profit = ledger_.Profit(key);
-    view.maintenance = ledger_.Maintenance(key.contract, view.holding.lots);
+    view.maintenance = ledger_.Maintenance(key.contract, view.position.lots);
     view.leverage = ledger_.LeverageOf(key.holder, key.contract);
     view.is_isolated = ledger_.IsIsolated(key);
   }
   return view;
 }
 
-void Contracts::Report(const PositionKey& key, const HoldingChange& change) {
+void Contracts::Report(const PositionKey& key, const PositionChange& change) {
   const std::uint64_t account =
       key.holder >= kFirstFund ? futures_.contracts.at(key.contract).fund_account : key.holder;
-  HoldingChange marked = change;
+  PositionChange marked = change;
   marked.is_forced =
       engine_.rules_ >= kRulesOfSolvency && (change.what == sbe::HoldingChange::TAKEOVER ||
                                              change.what == sbe::HoldingChange::DELEVERAGING);
-  engine_.events_.HoldingUpdate(engine_.Place(account, key.contract), ViewOf(key), marked);
+  engine_.events_.PositionUpdate(engine_.AddressOf(account, key.contract), ViewOf(key), marked);
 }
 
-void Contracts::ReportForced(const PositionKey& key, const HoldingChange& change) {
+void Contracts::ReportForced(const PositionKey& key, const PositionChange& change) {
   if (key.holder < kFirstFund) {
     Report(key, change);
     CancelLarger(key.holder, engine_.symbols_.at(key.contract));
@@ -45,7 +45,7 @@ void Contracts::ReportForced(const PositionKey& key, const HoldingChange& change
   }
 }
 
-// With tiers that are given, E − MM is a straight line in the mark.
+// For fixed tiers, E − MM is linear in the mark price.
 Wide Contracts::LiquidationPrice(const PositionKey& key) const {
   const std::uint32_t id = key.contract;
   const Contract& contract = futures_.contracts.at(id);
@@ -99,19 +99,19 @@ std::uint8_t Contracts::RankOf(const PositionKey& key) const {
   return static_cast<std::uint8_t>(std::min<Wide>(4, 5 * gain_of(key) / largest));
 }
 
-std::uint32_t Contracts::AnswerHoldings() {
+std::uint32_t Contracts::QueryPositions() {
   const Holder holder = engine_.context_.account;
   const Wallet& wallet = futures_.wallets[holder];
-  engine_.events_.FuturesWalletRow(engine_.Place(holder, 0), wallet, futures_.asset,
-                                   ledger_.Available(holder), ledger_.MayLeave(holder));
+  engine_.events_.FuturesWalletRow(engine_.AddressOf(holder, 0), wallet, futures_.asset,
+                                   ledger_.Available(holder), ledger_.Withdrawable(holder));
   std::uint32_t rows = 1;
   for (const ContractAccount& contract_account : wallet.contract_accounts) {
     for (int side = 0; side < (wallet.is_hedged ? 2 : 1); ++side, ++rows) {
       const PositionKey key{holder, contract_account.contract, side == 1};
       const OpenNotional open = ledger_.OpenOf(key);
       const Wide own_part = ledger_.InitialMargin(key, {}, contract_account.leverage);
-      engine_.events_.HoldingRow(
-          engine_.Place(holder, key.contract), ViewOf(key),
+      engine_.events_.PositionRow(
+          engine_.AddressOf(holder, key.contract), ViewOf(key),
           {.average = ledger_.AverageOf(key),
            .own_part = own_part,
            .orders_part = ledger_.InitialMargin(key, open, contract_account.leverage) - own_part,
@@ -126,7 +126,7 @@ std::uint32_t Contracts::AnswerHoldings() {
 
 std::uint32_t Contracts::WriteDefinitions(bool image) {
   for (const auto& [id, contract] : futures_.contracts) {
-    engine_.events_.ContractDefinition(engine_.Place(engine_.context_.account, id), contract,
+    engine_.events_.ContractDefinition(engine_.AddressOf(engine_.context_.account, id), contract,
                                        image);
   }
   return static_cast<std::uint32_t>(futures_.contracts.size());

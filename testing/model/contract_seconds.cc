@@ -25,9 +25,9 @@ void Contracts::BeginEntry(bool is_new_second) {
       OnSecond(id);
     }
     futures_.waiting.splice(futures_.waiting.end(), futures_.queued);
-    futures_.waiting.splice(futures_.waiting.end(), futures_.noted);
+    futures_.waiting.splice(futures_.waiting.end(), futures_.scheduled);
     futures_.is_settled = false;
-    futures_.alarms_from = 0;
+    futures_.thresholds_from = 0;
     futures_.funds_wait = true;
     futures_.has_work = true;
   }
@@ -39,12 +39,13 @@ void Contracts::BeginEntry(bool is_new_second) {
     is_done = Visit(id) && is_done;
     is_done = (futures_.has_safeguards || Close(id)) && is_done;
   }
-  const bool has_looked = futures_.has_safeguards ? Settle() && SendForcedOrders() : TakeLooks();
-  if (has_looked && std::exchange(futures_.funds_wait, false)) {
+  const bool has_checked =
+      futures_.has_safeguards ? Settle() && SendForcedOrders() : CheckMargins();
+  if (has_checked && std::exchange(futures_.funds_wait, false)) {
     for (const std::uint32_t id : InOrder()) {
       if (!futures_.contracts.at(id).prices.is_stale) {
         RunFund(id);
-        ReachByMark(id);
+        TriggerByMark(id);
       }
     }
     for (auto& [id, contract] : futures_.contracts) {
@@ -52,9 +53,9 @@ void Contracts::BeginEntry(bool is_new_second) {
     }
   }
   for (const std::uint32_t id : InOrder()) {
-    is_done = (!futures_.has_safeguards || !has_looked || Close(id)) && is_done;
+    is_done = (!futures_.has_safeguards || !has_checked || Close(id)) && is_done;
   }
-  futures_.has_work = !is_done || !has_looked;
+  futures_.has_work = !is_done || !has_checked;
 }
 
 bool Contracts::IsHalted(const Symbol& symbol) const {
@@ -69,7 +70,7 @@ void Contracts::OnSecond(std::uint32_t id) {
   if (contract.is_closing || symbol.status == sbe::TradingStatus::CLOSED) {
     return;
   }
-  // One for each side, with the prices of the second before.
+  // One trial per side, at the previous second's prices.
   std::map<bool, FuturesTrial> trials;
   for (const bool is_buy : {false, true}) {
     if (futures_.has_safeguards && IsSampleDue(contract, engine_.now_ns_)) {
@@ -78,25 +79,25 @@ void Contracts::OnSecond(std::uint32_t id) {
   }
   const auto can_trade = [&](const Order& maker, std::int64_t lots) {
     FuturesTrial& trial = trials.at(maker.IsBuy());
-    return !trial.HasCancelled(maker) && trial.Bears(BookingsOf(symbol, maker, {}, lots).maker);
+    return !trial.HasCancelled(maker) && trial.CanAfford(BookingsOf(symbol, maker, {}, lots).maker);
   };
-  const PassedSecond passed = PassPrices(contract, symbol, engine_.now_ns_,
-                                         {futures_.has_safeguards, IsHalted(symbol), can_trade});
-  if (passed.is_funded && contract.prices.last_rate != 0) {
+  const PriceUpdate update = UpdatePrices(contract, symbol, engine_.now_ns_,
+                                          {futures_.has_safeguards, IsHalted(symbol), can_trade});
+  if (update.is_funded && contract.prices.last_rate != 0) {
     contract.funding_index += Wide{contract.mark} * contract.prices.last_rate;
     contract.next_visit = ledger_.OpenedAfter(id, 0);
     if (futures_.has_safeguards) {
       ledger_.BookFunding({FundOf(id), id});
     }
   }
-  MarkDetails details{.passed = passed,
+  MarkDetails details{.update = update,
                       .fund_equity = ledger_.HealthOf({FundOf(id)}).equity,
                       .fund_lots = ledger_.PositionOf({FundOf(id), id}).lots,
                       .is_behind = futures_.funds_wait};
-  ledger_.ForEachPosition(id, [&](const PositionKey&, const Holding& holding) {
-    details.long_lots += std::max<std::int64_t>(0, holding.lots);
+  ledger_.ForEachPosition(id, [&](const PositionKey&, const Position& position) {
+    details.long_lots += std::max<std::int64_t>(0, position.lots);
   });
-  engine_.events_.MarkPrice(engine_.Place(0, id), contract, details);
+  engine_.events_.MarkPrice(engine_.AddressOf(0, id), contract, details);
 }
 
 bool Contracts::Visit(std::uint32_t id) {
@@ -116,7 +117,7 @@ bool Contracts::Visit(std::uint32_t id) {
     }
     const Wide paid = ledger_.BookFunding(key);
     if (contract.is_reviewed) {
-      ledger_.Note(ledger_.MarginGroupOf(key));
+      ledger_.ScheduleCheck(ledger_.MarginGroupOf(key));
     }
     if (paid != 0) {
       ReportForced(key, {.what = sbe::HoldingChange::FUNDING, .funding = -paid});
@@ -129,28 +130,29 @@ bool Contracts::Visit(std::uint32_t id) {
 }
 
 void Contracts::EmptyPot(std::uint32_t id) {
-  ledger_.AddMoney(FundOf(id), std::exchange(futures_.contracts.at(id).pot, 0));
+  ledger_.AddBalance(FundOf(id), std::exchange(futures_.contracts.at(id).pot, 0));
 }
 
-void Contracts::ReachByMark(std::uint32_t id) {
+void Contracts::TriggerByMark(std::uint32_t id) {
   Symbol& symbol = engine_.symbols_.at(id);
-  std::set<std::tuple<bool, std::int64_t, std::uint64_t>> reached;
+  std::set<std::tuple<bool, std::int64_t, std::uint64_t>> triggered;
   for (const auto& [order_id, order] : symbol.orders) {
-    if (order.stage == Stage::kWaiting && order.on_mark &&
-        order.IsReachedByMark(futures_.contracts.at(id).mark, symbol.price_scale)) {
-      reached.emplace(!order.WaitsForRise(), order.WaitsForRise() ? order.trigger : -order.trigger,
-                      order_id);
+    if (order.stage == Stage::kUntriggered && order.on_mark &&
+        order.IsTriggeredByMark(futures_.contracts.at(id).mark, symbol.price_scale)) {
+      triggered.emplace(!order.TriggersOnRise(),
+                        order.TriggersOnRise() ? order.trigger : -order.trigger, order_id);
     }
   }
-  for (const auto& [falls, trigger, order_id] : reached) {
-    symbol.orders.at(order_id).stage = Stage::kNext;
+  for (const auto& [falls, trigger, order_id] : triggered) {
+    symbol.orders.at(order_id).stage = Stage::kTriggered;
     symbol.next.push_back(order_id);
   }
 }
 
 // ---- §8 ----
 
-void Contracts::Hand(const PositionKey& key, Change change, std::int64_t lots, Wide notional) {
+void Contracts::CloseOffBook(const PositionKey& key, Change change, std::int64_t lots,
+                             Wide notional) {
   const std::int64_t held = ledger_.PositionOf(key).lots > 0 ? lots : -lots;
   const Booked booked = ledger_.Book({.key = key, .lots = -held, .notional = notional});
   if (change != sbe::HoldingChange::DELISTING) {
@@ -171,9 +173,9 @@ std::uint64_t Contracts::FirstToCancel(const Symbol& symbol) {
   }
   std::set<std::tuple<bool, bool, std::int64_t, std::uint64_t>> waiting;
   for (const auto& [id, order] : symbol.orders) {
-    if (order.stage == Stage::kWaiting) {
-      waiting.emplace(order.on_mark, !order.WaitsForRise(),
-                      order.WaitsForRise() ? order.trigger : -order.trigger, id);
+    if (order.stage == Stage::kUntriggered) {
+      waiting.emplace(order.on_mark, !order.TriggersOnRise(),
+                      order.TriggersOnRise() ? order.trigger : -order.trigger, id);
     }
   }
   return !waiting.empty()      ? std::get<3>(*waiting.begin())
@@ -188,8 +190,8 @@ bool Contracts::Close(std::uint32_t id) {
       symbol.status == sbe::TradingStatus::CLOSED) {
     return true;
   }
-  const std::uint32_t most = engine_.limits_.positions_in_entry;
-  for (std::uint32_t i = 0; i < most && !contract.is_closing; ++i) {
+  const std::uint32_t max_items = engine_.limits_.positions_in_entry;
+  for (std::uint32_t i = 0; i < max_items && !contract.is_closing; ++i) {
     symbol.status = sbe::TradingStatus::CANCEL_ONLY;
     const std::uint64_t order = FirstToCancel(symbol);
     contract.is_closing = order == 0;
@@ -199,16 +201,16 @@ bool Contracts::Close(std::uint32_t id) {
       engine_.CancelResting(symbol, order, sbe::EndReason::DELISTED, {});
     }
   }
-  for (std::uint32_t i = 0; i < most && contract.is_closing && !ledger_.PositionsIn(id).empty();
-       ++i) {
+  for (std::uint32_t i = 0;
+       i < max_items && contract.is_closing && !ledger_.PositionsIn(id).empty(); ++i) {
     const PositionKey key = ledger_.PositionsIn(id).front();
     const std::int64_t lots = ledger_.PositionOf(key).lots;
     if (key.holder < kFirstFund && ledger_.HealthOf(ledger_.MarginGroupOf(key)).equity <= 0) {
-      TakeStep(ledger_.MarginGroupOf(key));
+      RunLiquidationStep(ledger_.MarginGroupOf(key));
     } else {
       const Wide value = RoundDown(Wide{lots} * contract.mark, ledger_.UnitOf(id));
       contract.pot -= value;
-      Hand(key, sbe::HoldingChange::DELISTING, std::abs(lots), Absolute(value));
+      CloseOffBook(key, sbe::HoldingChange::DELISTING, std::abs(lots), Absolute(value));
     }
   }
   if (!contract.is_closing || !ledger_.PositionsIn(id).empty()) {
@@ -217,7 +219,7 @@ bool Contracts::Close(std::uint32_t id) {
   EmptyPot(id);
   symbol.status = sbe::TradingStatus::CLOSED;
   ++symbol.sequence;
-  engine_.events_.SymbolDefinition(engine_.Place(0, id), symbol, false);
+  engine_.events_.SymbolDefinition(engine_.AddressOf(0, id), symbol, false);
   return true;
 }
 

@@ -52,12 +52,12 @@ void EventWriter::EndCommand() {
 
 std::vector<Message> EventWriter::Take() { return std::exchange(events_, {}); }
 
-void EventWriter::Report(const EventPlace& place, const Order& order,
+void EventWriter::Report(const EventAddress& address, const Order& order,
                          const ReportDetails& details) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::ExecutionReport>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.orderId(order.id)
       .executionId(details.execution_id)
       .tradeId(details.trade_id)
@@ -91,30 +91,30 @@ void EventWriter::Report(const EventPlace& place, const Order& order,
   event.putClientOrderId(std::string_view(order.client_order_id))
       .putRequestClientOrderId(std::string_view(details.request_client_order_id));
   if (order.in_contract) {
-    PutContractTerms(event, order, details);
-  } else if (order.HasTerms() || order.list != 0) {
-    const std::int64_t terms[] = {order.trigger,
-                                  order.working_ns,
-                                  order.trailing_ns,
-                                  order.delta | std::int64_t{order.peg} << 32,
-                                  static_cast<std::int64_t>(order.list),
-                                  order.display,
-                                  order.named};
+    PutContractAttributes(event, order, details);
+  } else if (order.IsExtended() || order.list != 0) {
+    const std::int64_t attributes[] = {order.trigger,
+                                       order.working_ns,
+                                       order.trailing_ns,
+                                       order.delta | std::int64_t{order.peg} << 32,
+                                       static_cast<std::int64_t>(order.list),
+                                       order.display,
+                                       order.named};
     const auto length = static_cast<std::uint8_t>(order.peg != 0       ? 56
                                                   : order.display != 0 ? 48
                                                   : order.list != 0    ? 40
                                                   : order.delta != 0   ? 32
                                                                        : 16);
-    event.putTerms(reinterpret_cast<const char*>(terms), length);
+    event.putTerms(reinterpret_cast<const char*>(attributes), length);
   }
   Add(bytes, event);
 }
 
-void EventWriter::ListReport(const EventPlace& place, const OrderList& list, bool is_done) {
+void EventWriter::ListReport(const EventAddress& address, const OrderList& list, bool is_done) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::OrderListReport>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.orderListId(list.id)
       .firstOrderId(list.first_order)
       .createdNs(list.created_ns)
@@ -129,20 +129,20 @@ void EventWriter::ListReport(const EventPlace& place, const OrderList& list, boo
   Add(bytes, event);
 }
 
-void EventWriter::Reject(const EventPlace& place, Reason reason, std::uint64_t order_id) {
+void EventWriter::Reject(const EventAddress& address, Reason reason, std::uint64_t order_id) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::Reject>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.orderId(order_id).commandTemplateId(context_.template_id).reason(reason);
   event.putClientOrderId(std::string_view(context_.client_order_id));
   Add(bytes, event);
 }
 
-void EventWriter::Trade(const EventPlace& place, const TradeDetails& details) {
+void EventWriter::Trade(const EventAddress& address, const TradeDetails& details) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::Trade>(bytes, sizeof(bytes));
-  Header(event, place);
+  Header(event, address);
   event.tradeId(details.trade_id)
       .aggregateTradeId(details.aggregate_trade_id)
       .takerOrderId(details.taker_order_id)
@@ -154,11 +154,11 @@ void EventWriter::Trade(const EventPlace& place, const TradeDetails& details) {
   Add(bytes, event);
 }
 
-void EventWriter::AuctionReport(const EventPlace& place, std::int64_t ends_ns,
+void EventWriter::AuctionReport(const EventAddress& address, std::int64_t ends_ns,
                                 sbe::AuctionState::Value state, const Clearing& clearing) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::AuctionReport>(bytes, sizeof(bytes));
-  Header(event, place);
+  Header(event, address);
   event.price(clearing.price)
       .quantity(clearing.quantity)
       .surplus(clearing.surplus)
@@ -167,10 +167,10 @@ void EventWriter::AuctionReport(const EventPlace& place, std::int64_t ends_ns,
   Add(bytes, event);
 }
 
-void EventWriter::Book(const EventPlace& place, const BookChange& change, bool image) {
+void EventWriter::Book(const EventAddress& address, const BookChange& change, bool image) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::BookUpdate>(bytes, sizeof(bytes));
-  Header(event, place, image);
+  Header(event, address, image);
   event.orderId(change.order_id)
       .price(change.price)
       .quantity(change.quantity)
@@ -181,11 +181,11 @@ void EventWriter::Book(const EventPlace& place, const BookChange& change, bool i
   Add(bytes, event);
 }
 
-void EventWriter::BalanceUpdate(const EventPlace& place, const BalanceChange& change) {
+void EventWriter::BalanceUpdate(const EventAddress& address, const BalanceChange& change) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::BalanceUpdate>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.source(change.source)
       .number(change.number)
       .change(change.change)
@@ -196,21 +196,21 @@ void EventWriter::BalanceUpdate(const EventPlace& place, const BalanceChange& ch
   Add(bytes, event);
 }
 
-void EventWriter::CancelAllReport(const EventPlace& place, std::uint64_t count) {
+void EventWriter::CancelAllReport(const EventAddress& address, std::uint64_t count) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::CancelAllReport>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.cancelledCount(count);
   Add(bytes, event);
 }
 
-void EventWriter::Replayed(const EventPlace& place, const RememberedRequest& request) {
+void EventWriter::Replayed(const EventAddress& address, const RememberedRequest& request) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::RequestReplayed>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
-  event.firstPosition(request.position)
+  Header(event, address);
+  Reply(event, address);
+  event.firstPosition(request.log_position)
       .orderId(request.outcome.order_id)
       .cumulativeQuantity(request.outcome.cumulative_quantity)
       .cumulativeQuote(request.outcome.cumulative_quote)
@@ -222,24 +222,24 @@ void EventWriter::Replayed(const EventPlace& place, const RememberedRequest& req
   Add(bytes, event);
 }
 
-void EventWriter::AssetDefinition(const EventPlace& place, std::uint32_t id, const Asset& asset,
+void EventWriter::AssetDefinition(const EventAddress& address, std::uint32_t id, const Asset& asset,
                                   bool image) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::AssetDefinition>(bytes, sizeof(bytes));
-  Header(event, place, image);
+  Header(event, address, image);
   if (!image) {
-    Reply(event, place);
+    Reply(event, address);
   }
   event.asset(id).scale(static_cast<std::uint8_t>(asset.scale)).putName(asset.name);
   Add(bytes, event);
 }
 
-void EventWriter::SymbolDefinition(const EventPlace& place, const Symbol& symbol, bool image) {
+void EventWriter::SymbolDefinition(const EventAddress& address, const Symbol& symbol, bool image) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::SymbolDefinition>(bytes, sizeof(bytes));
-  Header(event, place, image);
+  Header(event, address, image);
   if (!image) {
-    Reply(event, place);
+    Reply(event, address);
   }
   event.symbol(symbol.id)
       .baseAsset(symbol.base_asset)
@@ -270,57 +270,59 @@ void EventWriter::SymbolDefinition(const EventPlace& place, const Symbol& symbol
   Add(bytes, event);
 }
 
-void EventWriter::AccountDefinition(const EventPlace& place, std::uint64_t id,
+void EventWriter::AccountDefinition(const EventAddress& address, std::uint64_t id,
                                     AccountStatus status) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::AccountDefinition>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.targetAccount(id).status(status);
   Add(bytes, event);
 }
 
-void EventWriter::FeeTierDefinition(const EventPlace& place, std::uint32_t asset, int number,
+void EventWriter::FeeTierDefinition(const EventAddress& address, std::uint32_t asset, int number,
                                     const FeeTier& tier, bool image) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::FeeTier>(bytes, sizeof(bytes));
-  Header(event, place, image);
+  Header(event, address, image);
   if (!image) {
-    Reply(event, place);
+    Reply(event, address);
   }
   event.volume(tier.volume).makerFeePpm(tier.fees.maker_ppm).takerFeePpm(tier.fees.taker_ppm);
   event.asset(asset).tier(static_cast<std::uint8_t>(number));
   Add(bytes, event);
 }
 
-void EventWriter::TermsOfAccount(const EventPlace& place, std::uint64_t id, const Account& account,
-                                 std::int64_t volume, int tier, const Fees& fees) {
+void EventWriter::ProfileReport(const EventAddress& address, std::uint64_t id,
+                                const Account& account, std::int64_t volume, int tier,
+                                const Fees& fees) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::AccountTerms>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.targetAccount(id).volume(volume);
   event.makerFeePpm(fees.maker_ppm).takerFeePpm(fees.taker_ppm).tradeGroup(account.trade_group);
   event.tier(static_cast<std::uint8_t>(tier)).hasOwnFees(account.own_fees ? 1 : 0);
   Add(bytes, event);
 }
 
-void EventWriter::RulesActivated(const EventPlace& place, std::uint32_t rules, bool image) {
+void EventWriter::RulesActivated(const EventAddress& address, std::uint32_t rules, bool image) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::RulesActivated>(bytes, sizeof(bytes));
-  Header(event, place, image);
+  Header(event, address, image);
   if (!image) {
-    Reply(event, place);
+    Reply(event, address);
   }
   event.rules(rules);
   Add(bytes, event);
 }
 
-void EventWriter::BalanceRow(const EventPlace& place, std::uint32_t asset, const Balance& balance) {
+void EventWriter::BalanceRow(const EventAddress& address, std::uint32_t asset,
+                             const Balance& balance) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::BalanceRow>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.free(Narrow(balance.free)).locked(Narrow(balance.locked)).asset(asset);
   Add(bytes, event);
 }
@@ -330,9 +332,9 @@ void EventWriter::TransferReport(sbe::TransferState::Value state, const std::str
                                  const Transfer& transfer) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::TransferReport>(bytes, sizeof(bytes));
-  const EventPlace place{.account = transfer.account};
-  Header(event, place);
-  Reply(event, place);
+  const EventAddress address{.account = transfer.account};
+  Header(event, address);
+  Reply(event, address);
   event.number(number)
       .nextNumber(next)
       .amount(transfer.amount)
@@ -345,11 +347,11 @@ void EventWriter::TransferReport(sbe::TransferState::Value state, const std::str
   Add(bytes, event);
 }
 
-void EventWriter::TransferPair(const EventPlace& place, const OtherCluster& cluster) {
+void EventWriter::TransferPair(const EventAddress& address, const PeerCluster& cluster) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::TransferPair>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.lastSent(cluster.last_sent)
       .settledSent(cluster.open.empty() ? cluster.last_sent : cluster.open.begin()->first - 1)
       .lastReceived(cluster.last_received)
@@ -365,9 +367,9 @@ void EventWriter::TransferRow(const std::string& cluster, std::uint64_t number,
                               AccountStatus account_status) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::TransferRow>(bytes, sizeof(bytes));
-  const EventPlace place{.account = transfer.account};
-  Header(event, place);
-  Reply(event, place);
+  const EventAddress address{.account = transfer.account};
+  Header(event, address);
+  Reply(event, address);
   event.number(number)
       .amount(transfer.amount)
       .sentPosition(transfer.sent_position)
@@ -382,21 +384,22 @@ void EventWriter::TransferRow(const std::string& cluster, std::uint64_t number,
   Add(bytes, event);
 }
 
-void EventWriter::FundsMissing(const EventPlace& place, std::uint32_t asset, std::int64_t missing) {
+void EventWriter::FundsMissing(const EventAddress& address, std::uint32_t asset,
+                               std::int64_t missing) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::FundsMissing>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.missing(missing).asset(asset);
   Add(bytes, event);
 }
 
-void EventWriter::QueryEnd(const EventPlace& place, std::uint8_t kind, std::uint32_t rows,
+void EventWriter::QueryEnd(const EventAddress& address, std::uint8_t kind, std::uint32_t rows,
                            bool more, Reason reason) {
   std::byte bytes[limits::kMaxEventBytes] = {};
   auto event = Encode<sbe::QueryEnd>(bytes, sizeof(bytes));
-  Header(event, place);
-  Reply(event, place);
+  Header(event, address);
+  Reply(event, address);
   event.rows(rows).more(more ? 1 : 0).kind(kind).reason(reason);
   Add(bytes, event);
 }

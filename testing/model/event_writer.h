@@ -30,26 +30,26 @@ using EndReason = sbe::EndReason::Value;
 using Liquidity = sbe::Liquidity::Value;
 using BookAction = sbe::BookAction::Value;
 
-// The current command: its place in the log and its sender.
+// The current command: its log position and its sender.
 struct CommandContext {
-  std::int64_t position = 0;
+  std::int64_t log_position = 0;
   std::uint16_t command_index = 0;
   std::int64_t now_ns = 0;
   std::uint16_t template_id = 0;
   std::uint64_t account = 0;
   std::uint32_t symbol = 0;     // from the command; 0 for commands without one
-  std::string client_order_id;  // the one that a Reject contains
+  std::string client_order_id;  // echoed in a Reject
   std::uint64_t session = 0;
   std::uint16_t node = 0;
   std::uint64_t request_high = 0;
   std::uint64_t request_low = 0;
-  bool is_counted = false;    // the flag of the command's header
-  bool may_transfer = false;  // the same
+  bool is_sequenced = false;  // a flag of the command header
+  bool may_transfer = false;  // a flag of the command header
   std::int64_t received_ns = 0;
 };
 
-// The values of one event's header that are not in the context.
-struct EventPlace {
+// The header fields of an event that do not come from the context.
+struct EventAddress {
   std::uint64_t account = 0;
   std::uint32_t symbol = 0;
   std::uint64_t symbol_sequence = 0;
@@ -75,7 +75,7 @@ struct ReportDetails {
   Balance base;
   Balance quote;
   std::string request_client_order_id;
-  Wide open_buys = 0;  // in a contract
+  Wide open_buys = 0;  // contracts only
   Wide open_sells = 0;
 };
 
@@ -109,10 +109,10 @@ struct BalanceChange {
   Balance after;
 };
 
-// ---- of contracts ----
+// ---- perpetual contracts ----
 
 struct MarkDetails {
-  PassedSecond passed;
+  PriceUpdate update;
   std::int64_t long_lots = 0;
   Wide fund_equity = 0;
   std::int64_t fund_lots = 0;
@@ -120,19 +120,19 @@ struct MarkDetails {
 };
 
 struct PositionView {
-  Holding holding{};
+  Position position{};
   Wide wallet = 0;
   Wide all_isolated = 0;
   std::int64_t mark = 0;
-  Wide profit = 0;  // not realised
+  Wide profit = 0;  // unrealised PnL
   Wide maintenance = 0;
   std::int32_t leverage = 0;
-  HoldingSide side = sbe::HoldingSide::BOTH;
+  PositionSide side = sbe::HoldingSide::BOTH;
   bool is_isolated = false;
   bool is_hedged = false;
 };
 
-struct HoldingChange {
+struct PositionChange {
   sbe::HoldingChange::Value what = sbe::HoldingChange::NONE;
   Wide profit = 0;
   Wide amount = 0;
@@ -140,8 +140,8 @@ struct HoldingChange {
   std::int64_t closed_lots = 0;
   Wide closed_notional = 0;
   std::uint64_t trade_id = 0;
-  std::optional<HoldingSide> named_side{};  // by the command that it answers
-  bool is_forced = false;                   // see kEventForced
+  std::optional<PositionSide> named_side{};  // set in the response to a command
+  bool is_forced = false;                    // see kEventForced
 };
 
 struct PositionMargins {
@@ -156,98 +156,99 @@ struct PositionMargins {
 
 class EventWriter {
  public:
-  // Begins the events of one command; all following events belong to it.
+  // Starts a command; all following events belong to it.
   void BeginCommand(const CommandContext& context);
   // Marks the last event of the command, if there was one.
   void EndCommand();
-  // Whether the following events answer the command's account.
-  // Returns what held before.
-  bool AnswerNobody(bool nobody) { return std::exchange(answers_nobody_, nobody); }
+  // Unsolicited events carry no request id or origin. Returns the previous setting.
+  bool SetUnsolicited(bool is_unsolicited) {
+    return std::exchange(is_unsolicited_, is_unsolicited);
+  }
   // Returns all events since the last call.
   [[nodiscard]] std::vector<Message> Take();
 
-  void Report(const EventPlace& place, const Order& order, const ReportDetails& details);
-  void ListReport(const EventPlace& place, const OrderList& list, bool is_done);
-  void Reject(const EventPlace& place, Reason reason, std::uint64_t order_id);
-  void Trade(const EventPlace& place, const TradeDetails& details);
-  void Book(const EventPlace& place, const BookChange& change, bool image);
-  void AuctionReport(const EventPlace& place, std::int64_t ends_ns, sbe::AuctionState::Value state,
-                     const Clearing& clearing);
-  void BalanceUpdate(const EventPlace& place, const BalanceChange& change);
-  void CancelAllReport(const EventPlace& place, std::uint64_t count);
-  void Replayed(const EventPlace& place, const RememberedRequest& request);
-  void AssetDefinition(const EventPlace& place, std::uint32_t id, const Asset& asset, bool image);
-  void SymbolDefinition(const EventPlace& place, const Symbol& symbol, bool image);
-  void AccountDefinition(const EventPlace& place, std::uint64_t id, AccountStatus status);
-  void FeeTierDefinition(const EventPlace& place, std::uint32_t asset, int number,
+  void Report(const EventAddress& address, const Order& order, const ReportDetails& details);
+  void ListReport(const EventAddress& address, const OrderList& list, bool is_done);
+  void Reject(const EventAddress& address, Reason reason, std::uint64_t order_id);
+  void Trade(const EventAddress& address, const TradeDetails& details);
+  void Book(const EventAddress& address, const BookChange& change, bool image);
+  void AuctionReport(const EventAddress& address, std::int64_t ends_ns,
+                     sbe::AuctionState::Value state, const Clearing& clearing);
+  void BalanceUpdate(const EventAddress& address, const BalanceChange& change);
+  void CancelAllReport(const EventAddress& address, std::uint64_t count);
+  void Replayed(const EventAddress& address, const RememberedRequest& request);
+  void AssetDefinition(const EventAddress& address, std::uint32_t id, const Asset& asset,
+                       bool image);
+  void SymbolDefinition(const EventAddress& address, const Symbol& symbol, bool image);
+  void AccountDefinition(const EventAddress& address, std::uint64_t id, AccountStatus status);
+  void FeeTierDefinition(const EventAddress& address, std::uint32_t asset, int number,
                          const FeeTier& tier, bool image);
-  void TermsOfAccount(const EventPlace& place, std::uint64_t id, const Account& account,
-                      std::int64_t volume, int tier, const Fees& fees);
-  void RulesActivated(const EventPlace& place, std::uint32_t rules, bool image = false);
-  void BalanceRow(const EventPlace& place, std::uint32_t asset, const Balance& balance);
+  void ProfileReport(const EventAddress& address, std::uint64_t id, const Account& account,
+                     std::int64_t volume, int tier, const Fees& fees);
+  void RulesActivated(const EventAddress& address, std::uint32_t rules, bool image = false);
+  void BalanceRow(const EventAddress& address, std::uint32_t asset, const Balance& balance);
   void TransferReport(sbe::TransferState::Value state, const std::string& cluster,
                       std::uint64_t number, std::uint64_t next, const Transfer& transfer);
-  void TransferPair(const EventPlace& place, const OtherCluster& cluster);
+  void TransferPair(const EventAddress& address, const PeerCluster& cluster);
   void TransferRow(const std::string& cluster, std::uint64_t number, const Transfer& transfer,
                    const Asset& asset, AccountStatus account_status);
-  void FundsMissing(const EventPlace& place, std::uint32_t asset, std::int64_t missing);
-  void QueryEnd(const EventPlace& place, std::uint8_t kind, std::uint32_t rows, bool more,
+  void FundsMissing(const EventAddress& address, std::uint32_t asset, std::int64_t missing);
+  void QueryEnd(const EventAddress& address, std::uint8_t kind, std::uint32_t rows, bool more,
                 Reason reason);
 
   // ---- contract_events.cc ----
-  void ContractDefinition(const EventPlace& place, const Contract& contract, bool image);
-  void PricePosted(const EventPlace& place, std::uint64_t number);
-  void MarkPrice(const EventPlace& place, const Contract& contract, const MarkDetails& details);
-  void HoldingUpdate(const EventPlace& place, const PositionView& view,
-                     const HoldingChange& change);
-  void MarginCall(const EventPlace& place, const PositionView& view);
-  void HoldingRow(const EventPlace& place, const PositionView& view,
-                  const PositionMargins& margins);
-  void FuturesWalletRow(const EventPlace& place, const Wallet& wallet, std::uint32_t asset,
-                        Wide available, Wide may_leave);
+  void ContractDefinition(const EventAddress& address, const Contract& contract, bool image);
+  void PricePosted(const EventAddress& address, std::uint64_t number);
+  void MarkPrice(const EventAddress& address, const Contract& contract, const MarkDetails& details);
+  void PositionUpdate(const EventAddress& address, const PositionView& view,
+                      const PositionChange& change);
+  void MarginCall(const EventAddress& address, const PositionView& view);
+  void PositionRow(const EventAddress& address, const PositionView& view,
+                   const PositionMargins& margins);
+  void FuturesWalletRow(const EventAddress& address, const Wallet& wallet, std::uint32_t asset,
+                        Wide available, Wide withdrawable);
 
  private:
-  static void PutContractTerms(sbe::ExecutionReport& event, const Order& order,
-                               const ReportDetails& details);
+  static void PutContractAttributes(sbe::ExecutionReport& event, const Order& order,
+                                    const ReportDetails& details);
   template <class Codec>
-  void Header(Codec& codec, const EventPlace& place, bool image = false);
+  void Header(Codec& codec, const EventAddress& address, bool image = false);
   template <class Codec>
-  void Reply(Codec& codec, const EventPlace& place);
+  void Reply(Codec& codec, const EventAddress& address);
   template <class Codec>
   void Add(const std::byte* bytes, Codec& codec);
 
   CommandContext context_;
-  bool answers_nobody_ = false;
+  bool is_unsolicited_ = false;
   std::uint32_t next_index_ = 0;
   std::vector<Message> events_;
 };
 
 template <class Codec>
-void EventWriter::Header(Codec& codec, const EventPlace& place, bool image) {
+void EventWriter::Header(Codec& codec, const EventAddress& address, bool image) {
   codec.header()
-      .position(context_.position)
+      .position(context_.log_position)
       .timestampNs(context_.now_ns)
-      .account(place.account)
-      .symbolSequence(place.symbol_sequence)
-      .symbol(place.symbol)
+      .account(address.account)
+      .symbolSequence(address.symbol_sequence)
+      .symbol(address.symbol)
       .eventIndex(next_index_++)
       .commandIndex(context_.command_index)
       .flags(image ? kEventImage : std::uint16_t{0})
       .reserved(0);
 }
 
-// Only events of the account that sent the command, and answers to an administrator, contain the
-// request id.
+// Only events for the command's sender, and responses to an administrator, carry the request id.
 template <class Codec>
-void EventWriter::Reply(Codec& codec, const EventPlace& place) {
-  codec.reply().privateSequence(place.private_sequence);
-  if (answers_nobody_) {
+void EventWriter::Reply(Codec& codec, const EventAddress& address) {
+  codec.reply().privateSequence(address.private_sequence);
+  if (is_unsolicited_) {
     return;
   }
   const bool maker_of_another_account =
       (Codec::sbeTemplateId() == sbe::ExecutionReport::sbeTemplateId() ||
        Codec::sbeTemplateId() == sbe::OrderListReport::sbeTemplateId()) &&
-      place.account != context_.account;
+      address.account != context_.account;
   if (maker_of_another_account) {
     return;
   }

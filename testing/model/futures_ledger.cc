@@ -9,7 +9,7 @@
 
 namespace lockstep::model {
 
-// ---- stakes ----
+// ---- contract accounts ----
 
 ContractAccount* FuturesLedger::FindContractAccount(Holder holder, std::uint32_t contract) const {
   std::list<ContractAccount>& contract_accounts = futures_.wallets[holder].contract_accounts;
@@ -27,10 +27,10 @@ ContractAccount& FuturesLedger::OpenContractAccount(Holder holder, std::uint32_t
   return *FindContractAccount(holder, contract);
 }
 
-const Holding& FuturesLedger::PositionOf(const PositionKey& key) const {
-  static constexpr Holding kNothing;
+const Position& FuturesLedger::PositionOf(const PositionKey& key) const {
+  static constexpr Position kNothing;
   const ContractAccount* contract_account = FindContractAccount(key.holder, key.contract);
-  return contract_account == nullptr ? kNothing : contract_account->holdings[key.is_short];
+  return contract_account == nullptr ? kNothing : contract_account->positions[key.is_short];
 }
 
 std::int32_t FuturesLedger::LeverageOf(Holder holder, std::uint32_t contract) const {
@@ -46,7 +46,7 @@ bool FuturesLedger::IsIsolated(const PositionKey& key) const {
 
 bool FuturesLedger::IsEmpty(Holder holder, const ContractAccount& contract_account) const {
   for (const bool is_short : {false, true}) {
-    if (contract_account.is_isolated || contract_account.holdings[is_short].lots != 0) {
+    if (contract_account.is_isolated || contract_account.positions[is_short].lots != 0) {
       return false;
     }
     if (const OpenNotional open = OpenOf({holder, contract_account.contract, is_short});
@@ -62,24 +62,25 @@ MarginGroup FuturesLedger::MarginGroupOf(const PositionKey& key) const {
   return IsIsolated(key) ? key : MarginGroup{key.holder};
 }
 
-HoldingSide FuturesLedger::SideOf(const PositionKey& key) const {
+PositionSide FuturesLedger::SideOf(const PositionKey& key) const {
   return key.is_short                             ? sbe::HoldingSide::SHORT
          : futures_.wallets[key.holder].is_hedged ? sbe::HoldingSide::LONG
                                                   : sbe::HoldingSide::BOTH;
 }
 
-Finding& FuturesLedger::FindingOf(const MarginGroup& scope) const {
-  return scope.contract == 0
-             ? futures_.wallets[scope.holder].finding
-             : FindContractAccount(scope.holder, scope.contract)->holdings[scope.is_short].finding;
+MarginStatus& FuturesLedger::MarginStatusOf(const MarginGroup& group) const {
+  return group.contract == 0 ? futures_.wallets[group.holder].margin_status
+                             : FindContractAccount(group.holder, group.contract)
+                                   ->positions[group.is_short]
+                                   .margin_status;
 }
 
-std::vector<PositionKey> FuturesLedger::PositionsOf(const MarginGroup& scope) const {
+std::vector<PositionKey> FuturesLedger::PositionsOf(const MarginGroup& group) const {
   std::vector<PositionKey> keys;
-  for (const ContractAccount& contract_account : futures_.wallets[scope.holder].contract_accounts) {
+  for (const ContractAccount& contract_account : futures_.wallets[group.holder].contract_accounts) {
     for (const bool is_short : {false, true}) {
-      const PositionKey key{scope.holder, contract_account.contract, is_short};
-      if (contract_account.holdings[is_short].lots != 0 && MarginGroupOf(key) == scope) {
+      const PositionKey key{group.holder, contract_account.contract, is_short};
+      if (contract_account.positions[is_short].lots != 0 && MarginGroupOf(key) == group) {
         keys.push_back(key);
       }
     }
@@ -89,9 +90,9 @@ std::vector<PositionKey> FuturesLedger::PositionsOf(const MarginGroup& scope) co
 
 std::vector<PositionKey> FuturesLedger::PositionsIn(std::uint32_t contract) const {
   std::map<std::uint64_t, PositionKey> by_number;
-  ForEachPosition(contract, [&](const PositionKey& key, const Holding& holding) {
-    if (holding.lots != 0) {
-      by_number[holding.number] = key;
+  ForEachPosition(contract, [&](const PositionKey& key, const Position& position) {
+    if (position.lots != 0) {
+      by_number[position.number] = key;
     }
   });
   const auto keys = std::views::values(by_number);
@@ -100,9 +101,9 @@ std::vector<PositionKey> FuturesLedger::PositionsIn(std::uint32_t contract) cons
 
 std::uint64_t FuturesLedger::OpenedAfter(std::uint32_t contract, std::uint64_t number) const {
   std::uint64_t next = 0;
-  ForEachPosition(contract, [&](const PositionKey&, const Holding& holding) {
-    if (holding.lots != 0 && holding.number > number && (next == 0 || holding.number < next)) {
-      next = holding.number;
+  ForEachPosition(contract, [&](const PositionKey&, const Position& position) {
+    if (position.lots != 0 && position.number > number && (next == 0 || position.number < next)) {
+      next = position.number;
     }
   });
   return next;
@@ -154,9 +155,9 @@ Wide FuturesLedger::Gain(const PositionKey& key) const {
 }
 
 Wide FuturesLedger::Owed(const PositionKey& key) const {
-  const Holding& holding = PositionOf(key);
+  const Position& position = PositionOf(key);
   return RoundUp(
-      holding.lots * (futures_.contracts.at(key.contract).funding_index - holding.funding_index),
+      position.lots * (futures_.contracts.at(key.contract).funding_index - position.funding_index),
       UnitOf(key.contract) * PowerOfTen(8));
 }
 
@@ -184,13 +185,13 @@ Wide FuturesLedger::InitialMargin(const PositionKey& key, const OpenNotional& op
   return RoundUp(std::max(Absolute(value + open.buys), Absolute(value - open.sells)), leverage);
 }
 
-Health FuturesLedger::HealthOf(const MarginGroup& scope) const {
+Health FuturesLedger::HealthOf(const MarginGroup& group) const {
   Health health;
-  health.equity = scope.contract == 0 ? futures_.wallets[scope.holder].money : 0;
-  for (const PositionKey& key : PositionsOf(scope)) {
+  health.equity = group.contract == 0 ? futures_.wallets[group.holder].balance : 0;
+  for (const PositionKey& key : PositionsOf(group)) {
     health.equity += PositionOf(key).isolated + Profit(key) - Owed(key);
     health.maintenance += Maintenance(key.contract, PositionOf(key).lots);
-    ++health.holdings;
+    ++health.positions;
     if (futures_.contracts.at(key.contract).prices.is_stale) {
       ++health.frozen;
       health.frozen_margin += Absolute(Value(key.contract, PositionOf(key).lots)) / 5;
@@ -212,7 +213,7 @@ Wide FuturesLedger::Available(Holder holder) const {
   return available;
 }
 
-Wide FuturesLedger::MayLeave(Holder holder) const {
+Wide FuturesLedger::Withdrawable(Holder holder) const {
   Wide profit = 0;
   for (const PositionKey& key : PositionsOf({holder})) {
     profit += Profit(key);
@@ -221,23 +222,23 @@ Wide FuturesLedger::MayLeave(Holder holder) const {
                         std::min(Available(holder) - std::max<Wide>(0, profit), Spare({holder})));
 }
 
-Wide FuturesLedger::Spare(const MarginGroup& scope) const {
-  const Health health = HealthOf(scope);
-  return futures_.has_safeguards && health.holdings != 0
+Wide FuturesLedger::Spare(const MarginGroup& group) const {
+  const Health health = HealthOf(group);
+  return futures_.has_safeguards && health.positions != 0
              ? health.equity - health.maintenance - health.frozen_margin - 1
              : kHuge;
 }
 
 Wide FuturesLedger::AllowanceOf(Holder holder) const {
-  Wide money = futures_.wallets[holder].money;
+  Wide balance = futures_.wallets[holder].balance;
   Wide for_positions = 0;
   for (const ContractAccount& contract_account : futures_.wallets[holder].contract_accounts) {
-    for (const Holding& holding : contract_account.holdings) {
-      money += holding.isolated;
-      for_positions += holding.lots != 0 ? 4 : 0;
+    for (const Position& position : contract_account.positions) {
+      balance += position.isolated;
+      for_positions += position.lots != 0 ? 4 : 0;
     }
   }
-  return for_positions + std::max<Wide>(0, money / PowerOfTen(8));
+  return for_positions + std::max<Wide>(0, balance / PowerOfTen(8));
 }
 
 std::int64_t FuturesLedger::Closable(const PositionKey& key, bool is_buy) const {
@@ -246,58 +247,61 @@ std::int64_t FuturesLedger::Closable(const PositionKey& key, bool is_buy) const 
 }
 
 Status FuturesLedger::CheckConservation() const {
-  Wide money = futures_.fees;
+  Wide balance = futures_.fees;
   std::map<std::uint32_t, Wide> lots;
   for (const auto& [holder, wallet] : futures_.wallets) {
-    money += wallet.money;
+    balance += wallet.balance;
     for (const ContractAccount& contract_account : wallet.contract_accounts) {
-      for (const Holding& holding : contract_account.holdings) {
-        money += holding.isolated - holding.cost;
-        lots[contract_account.contract] += holding.lots;
+      for (const Position& position : contract_account.positions) {
+        balance += position.isolated - position.cost;
+        lots[contract_account.contract] += position.lots;
       }
     }
   }
   for (const auto& [id, contract] : futures_.contracts) {
-    money += contract.pot;
+    balance += contract.pot;
     if (lots[id] != 0 && !contract.is_closing) {
-      return {StatusCode::kCorruption, "long and short differ in " + symbols_.at(id).name};
+      return {StatusCode::kCorruption,
+              "long and short positions differ in " + symbols_.at(id).name};
     }
   }
-  return money == futures_.paid_in ? Status::Ok()
-                                   : Status(StatusCode::kCorruption, "the law of the futures");
+  return balance == futures_.paid_in
+             ? Status::Ok()
+             : Status(StatusCode::kCorruption, "conservation of futures balances");
 }
 
 // ---- changes ----
 
-bool FuturesLedger::IsNoted(const MarginGroup& scope) const {
-  return std::ranges::count(futures_.noted, scope) + std::ranges::count(futures_.waiting, scope) +
-             std::ranges::count(futures_.queued, scope) !=
+bool FuturesLedger::IsCheckScheduled(const MarginGroup& group) const {
+  return std::ranges::count(futures_.scheduled, group) +
+             std::ranges::count(futures_.waiting, group) +
+             std::ranges::count(futures_.queued, group) !=
          0;
 }
 
-void FuturesLedger::Note(const MarginGroup& scope) {
-  if (scope.holder < kFirstFund && !IsNoted(scope)) {
-    futures_.noted.push_back(scope);
+void FuturesLedger::ScheduleCheck(const MarginGroup& group) {
+  if (group.holder < kFirstFund && !IsCheckScheduled(group)) {
+    futures_.scheduled.push_back(group);
   }
 }
 
-void FuturesLedger::Unnote(const MarginGroup& scope) {
-  futures_.noted.remove(scope);
-  futures_.waiting.remove(scope);
-  futures_.queued.remove(scope);
+void FuturesLedger::UnscheduleCheck(const MarginGroup& group) {
+  futures_.scheduled.remove(group);
+  futures_.waiting.remove(group);
+  futures_.queued.remove(group);
 }
 
-void FuturesLedger::AddMoney(Holder holder, Wide amount) {
-  futures_.wallets[holder].money += amount;
+void FuturesLedger::AddBalance(Holder holder, Wide amount) {
+  futures_.wallets[holder].balance += amount;
   if (amount < 0) {
-    Note({holder});
+    ScheduleCheck({holder});
   }
 }
 
 void FuturesLedger::AddIsolated(const PositionKey& key, Wide amount) {
-  OpenContractAccount(key.holder, key.contract).holdings[key.is_short].isolated += amount;
+  OpenContractAccount(key.holder, key.contract).positions[key.is_short].isolated += amount;
   if (amount < 0) {
-    Note(key);
+    ScheduleCheck(key);
   }
 }
 
@@ -305,29 +309,29 @@ void FuturesLedger::Pay(const PositionKey& key, Wide amount) {
   if (IsIsolated(key) && PositionOf(key).lots != 0) {
     AddIsolated(key, -amount);
   } else {
-    AddMoney(key.holder, -amount);
+    AddBalance(key.holder, -amount);
   }
 }
 
 void FuturesLedger::AddLots(const PositionKey& key, std::int64_t lots, Wide cost) {
-  Holding& holding = OpenContractAccount(key.holder, key.contract).holdings[key.is_short];
-  holding.number = holding.lots == 0 ? ++futures_.opened : holding.number;
-  holding.lots += lots;
-  holding.cost += cost;
+  Position& position = OpenContractAccount(key.holder, key.contract).positions[key.is_short];
+  position.number = position.lots == 0 ? ++futures_.opened : position.number;
+  position.lots += lots;
+  position.cost += cost;
   std::uint64_t& next_visit = futures_.contracts.at(key.contract).next_visit;
-  if (holding.lots == 0 && next_visit == holding.number) {
-    next_visit = OpenedAfter(key.contract, holding.number);
+  if (position.lots == 0 && next_visit == position.number) {
+    next_visit = OpenedAfter(key.contract, position.number);
   }
-  Note(MarginGroupOf(key));
+  ScheduleCheck(MarginGroupOf(key));
 }
 
 Wide FuturesLedger::BookFunding(const PositionKey& key) {
   Contract& contract = futures_.contracts.at(key.contract);
   const Wide owed = Owed(key);
-  Holding& holding = OpenContractAccount(key.holder, key.contract).holdings[key.is_short];
-  holding.funding_index = contract.funding_index;
+  Position& position = OpenContractAccount(key.holder, key.contract).positions[key.is_short];
+  position.funding_index = contract.funding_index;
   if (key.holder >= kFirstFund && futures_.has_safeguards) {
-    holding.cost += owed;
+    position.cost += owed;
   } else {
     Pay(key, owed);
   }
@@ -339,9 +343,9 @@ Booked FuturesLedger::Book(const Booking& booking) {
   const PositionKey& key = booking.key;
   Booked booked;
   booked.funding = BookFunding(key);
-  Holding& holding = OpenContractAccount(key.holder, key.contract).holdings[key.is_short];
-  if (holding.lots == 0) {
-    holding.realised = 0;
+  Position& position = OpenContractAccount(key.holder, key.contract).positions[key.is_short];
+  if (position.lots == 0) {
+    position.realised = 0;
   }
   const std::int64_t sign = booking.lots > 0 ? 1 : -1;
   const std::int64_t lots = std::abs(booking.lots);
@@ -351,12 +355,12 @@ Booked FuturesLedger::Book(const Booking& booking) {
   const Wide closed_fee =
       futures_.has_safeguards && IsIsolated(key) ? booking.fee * closed / lots : 0;
   if (closed != 0) {
-    const Wide cost = holding.cost * closed / held;
-    const Wide margin = RoundDown(holding.isolated * closed, held);
+    const Wide cost = position.cost * closed / held;
+    const Wide margin = RoundDown(position.isolated * closed, held);
     booked.profit = -sign * closed_for - cost;
     if (futures_.counts_realised) {
-      holding.realised = std::clamp<Wide>(holding.realised + booked.profit, -limits::kMaxAmount,
-                                          limits::kMaxAmount);
+      position.realised = std::clamp<Wide>(position.realised + booked.profit, -limits::kMaxAmount,
+                                           limits::kMaxAmount);
     }
     AddLots(key, sign * closed, -cost);
     const Wide result = booked.profit - closed_fee;
@@ -364,7 +368,7 @@ Booked FuturesLedger::Book(const Booking& booking) {
       AddIsolated(key, result);
     } else {
       AddIsolated(key, -margin);
-      AddMoney(key.holder, margin + result);
+      AddBalance(key.holder, margin + result);
       booked.overdraws = IsIsolated(key) && margin + result < 0;
     }
   }
@@ -373,8 +377,8 @@ Booked FuturesLedger::Book(const Booking& booking) {
     AddLots(key, sign * (lots - closed), sign * opened_for);
     if (IsIsolated(key)) {
       const Wide margin = std::min(RoundUp(opened_for, LeverageOf(key.holder, key.contract)),
-                                   std::max<Wide>(0, futures_.wallets[key.holder].money));
-      AddMoney(key.holder, -margin);
+                                   std::max<Wide>(0, futures_.wallets[key.holder].balance));
+      AddBalance(key.holder, -margin);
       AddIsolated(key, margin);
     }
   }

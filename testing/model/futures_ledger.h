@@ -1,7 +1,7 @@
-// The money of docs/futures-rules.md: the arithmetic of §1, the booking of §4, and the notes of §7.
-// Nothing is kept that can be calculated: each sum goes through all orders or holdings.
+// The accounting of docs/futures-rules.md: arithmetic (§1), booking (§4) and the scheduling of
+// margin checks (§7). Nothing is cached: each sum iterates over all orders or positions.
 //
-// Lifetime: a view of a state, which must outlive it.
+// Lifetime: the ledger is a view; the state must outlive it.
 #pragma once
 
 #include <cstdint>
@@ -17,11 +17,11 @@ namespace lockstep::model {
 struct Health {
   Wide equity = 0;
   Wide maintenance = 0;
-  std::int64_t holdings = 0;
-  std::int64_t frozen = 0;  // of these
+  std::int64_t positions = 0;
+  std::int64_t frozen = 0;  // number of frozen positions
   Wide frozen_margin = 0;
 
-  [[nodiscard]] bool IsHealthy() const { return holdings == 0 || equity > maintenance; }
+  [[nodiscard]] bool IsHealthy() const { return positions == 0 || equity > maintenance; }
 };
 
 struct OpenNotional {
@@ -32,7 +32,7 @@ struct OpenNotional {
 // One side of a trade.
 struct Booking {
   PositionKey key;
-  std::int64_t lots = 0;  // below 0: sold
+  std::int64_t lots = 0;  // negative for a sell
   Wide notional = 0;
   Wide fee = 0;
   bool is_liquidation = false;
@@ -41,7 +41,7 @@ struct Booking {
 struct Booked {
   Wide profit = 0;
   Wide funding = 0;        // paid
-  bool overdraws = false;  // closing an isolated holding has taken money from the wallet
+  bool overdraws = false;  // closing an isolated position debited the wallet
 };
 
 class FuturesLedger {
@@ -49,33 +49,33 @@ class FuturesLedger {
   FuturesLedger(Futures& futures, const std::map<std::uint32_t, Symbol>& symbols)
       : futures_(futures), symbols_(symbols) {}
 
-  // ---- stakes ----
+  // ---- contract accounts ----
   [[nodiscard]] ContractAccount* FindContractAccount(Holder holder, std::uint32_t contract) const;
   ContractAccount& OpenContractAccount(Holder holder, std::uint32_t contract);
-  // An empty one if there is no stake.
-  [[nodiscard]] const Holding& PositionOf(const PositionKey& key) const;
+  // Returns an empty position if there is no contract account.
+  [[nodiscard]] const Position& PositionOf(const PositionKey& key) const;
   [[nodiscard]] std::int32_t LeverageOf(Holder holder, std::uint32_t contract) const;
   [[nodiscard]] bool IsIsolated(const PositionKey& key) const;
   [[nodiscard]] bool IsEmpty(Holder holder, const ContractAccount& contract_account) const;
   [[nodiscard]] MarginGroup MarginGroupOf(const PositionKey& key) const;
-  [[nodiscard]] HoldingSide SideOf(const PositionKey& key) const;
-  [[nodiscard]] Finding& FindingOf(const MarginGroup& scope) const;
-  // Those with lots: of a scope, and of a contract in the order of opening.
-  [[nodiscard]] std::vector<PositionKey> PositionsOf(const MarginGroup& scope) const;
+  [[nodiscard]] PositionSide SideOf(const PositionKey& key) const;
+  [[nodiscard]] MarginStatus& MarginStatusOf(const MarginGroup& group) const;
+  // The open positions of a margin group, or of a contract in the order of opening.
+  [[nodiscard]] std::vector<PositionKey> PositionsOf(const MarginGroup& group) const;
   [[nodiscard]] std::vector<PositionKey> PositionsIn(std::uint32_t contract) const;
-  // Calls visit(key, holding) for all holdings of a contract, also the empty ones.
+  // Calls visit(key, position) for all positions in a contract, including empty ones.
   template <class Visit>
   void ForEachPosition(std::uint32_t contract, Visit&& visit) const {
     for (const auto& [holder, wallet] : futures_.wallets) {
       for (const ContractAccount& contract_account : wallet.contract_accounts) {
         if (contract_account.contract == contract) {
-          visit(PositionKey{holder, contract, false}, contract_account.holdings[0]);
-          visit(PositionKey{holder, contract, true}, contract_account.holdings[1]);
+          visit(PositionKey{holder, contract, false}, contract_account.positions[0]);
+          visit(PositionKey{holder, contract, true}, contract_account.positions[1]);
         }
       }
     }
   }
-  // The number of the holding that was opened after this one; 0: none.
+  // The number of the first open position after `number`, or 0.
   [[nodiscard]] std::uint64_t OpenedAfter(std::uint32_t contract, std::uint64_t number) const;
 
   // ---- §1 ----
@@ -85,32 +85,32 @@ class FuturesLedger {
   [[nodiscard]] Wide DeductionOf(std::uint32_t contract, const TierRow& tier) const;
   [[nodiscard]] Wide Maintenance(std::uint32_t contract, Wide lots) const;
   [[nodiscard]] Wide Profit(const PositionKey& key) const;
-  // Since the settled mark.
+  // PnL since the settled mark.
   [[nodiscard]] Wide Gain(const PositionKey& key) const;
   [[nodiscard]] Wide Owed(const PositionKey& key) const;
   [[nodiscard]] Wide AverageOf(const PositionKey& key) const;
   [[nodiscard]] OpenNotional OpenOf(const PositionKey& key) const;
   [[nodiscard]] Wide InitialMargin(const PositionKey& key, const OpenNotional& open,
                                    std::int32_t leverage) const;
-  [[nodiscard]] Health HealthOf(const MarginGroup& scope) const;
+  [[nodiscard]] Health HealthOf(const MarginGroup& group) const;
   [[nodiscard]] Wide Available(Holder holder) const;
-  [[nodiscard]] Wide MayLeave(Holder holder) const;
-  // What rules 8 let leave a scope at most.
-  [[nodiscard]] Wide Spare(const MarginGroup& scope) const;
+  [[nodiscard]] Wide Withdrawable(Holder holder) const;
+  // The max amount that rules 8 allow to leave a margin group.
+  [[nodiscard]] Wide Spare(const MarginGroup& group) const;
   [[nodiscard]] Wide AllowanceOf(Holder holder) const;
   // How many lots an order can close.
   [[nodiscard]] std::int64_t Closable(const PositionKey& key, bool is_buy) const;
   [[nodiscard]] Status CheckConservation() const;
 
   // ---- changes ----
-  void Note(const MarginGroup& scope);
-  void Unnote(const MarginGroup& scope);
-  [[nodiscard]] bool IsNoted(const MarginGroup& scope) const;
-  void AddMoney(Holder holder, Wide amount);
+  void ScheduleCheck(const MarginGroup& group);
+  void UnscheduleCheck(const MarginGroup& group);
+  [[nodiscard]] bool IsCheckScheduled(const MarginGroup& group) const;
+  void AddBalance(Holder holder, Wide amount);
   void AddIsolated(const PositionKey& key, Wide amount);
-  // From the isolated margin if lots are held, else from the wallet.
+  // Debits the isolated margin of an open isolated position, otherwise the wallet.
   void Pay(const PositionKey& key, Wide amount);
-  // Returns what was paid.
+  // Returns the funding paid.
   Wide BookFunding(const PositionKey& key);
   Booked Book(const Booking& booking);
 
@@ -122,7 +122,7 @@ class FuturesLedger {
 };
 
 [[nodiscard]] inline PositionKey KeyOf(const Order& order) {
-  return {order.account, order.symbol, order.holding_side == sbe::HoldingSide::SHORT};
+  return {order.account, order.symbol, order.position_side == sbe::HoldingSide::SHORT};
 }
 
 }  // namespace lockstep::model

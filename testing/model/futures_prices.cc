@@ -16,9 +16,9 @@ constexpr std::int64_t kFundingHourNs = 3'600 * kNsPerSecond;
 constexpr std::int64_t kSampleNs = 5 * kNsPerSecond;
 constexpr Wide kRateOfOne = 100'000'000;
 
-// 0: too few feeds live.
+// Returns 0 if too few feeds are live.
 std::int64_t IndexOf(const Contract& contract, std::int64_t now_ns, bool needs_two) {
-  std::vector<std::pair<std::int64_t, FeedRow>> living;
+  std::vector<std::pair<std::int64_t, FeedRow>> live;
   std::int64_t all = 0;
   std::int64_t outside = 0;
   std::int64_t own = 0;
@@ -26,35 +26,34 @@ std::int64_t IndexOf(const Contract& contract, std::int64_t now_ns, bool needs_t
     all += feed.weight;
     const auto posted = contract.prices.posted.find(feed.account);
     if (posted != contract.prices.posted.end() &&
-        now_ns < posted->second.born_ns + 10 * kNsPerSecond) {
-      living.emplace_back(posted->second.price, feed);
+        now_ns < posted->second.quoted_ns + 10 * kNsPerSecond) {
+      live.emplace_back(posted->second.price, feed);
       (feed.is_own_market != 0 ? own : outside) += feed.weight;
     }
   }
-  if (living.size() < 3 || 2 * (outside + own) < all) {
+  if (live.size() < 3 || 2 * (outside + own) < all) {
     return 0;
   }
-  std::ranges::sort(living, {}, [](const auto& one) { return one.first; });
+  std::ranges::sort(live, {}, [](const auto& one) { return one.first; });
   const std::int64_t own_halves = std::min(2 * own, outside);
   std::int64_t halves = 0;
-  for (const auto& [price, feed] : living) {
+  for (const auto& [price, feed] : live) {
     halves += feed.is_own_market != 0 ? own_halves : 2 * feed.weight;
     if (2 * halves >= 2 * outside + own_halves) {
-      return needs_two ? std::clamp(price, living[1].first, living[living.size() - 2].first)
-                       : price;
+      return needs_two ? std::clamp(price, live[1].first, live[live.size() - 2].first) : price;
     }
   }
   return 0;
 }
 
-Wide TicksCut(const Symbol& symbol, std::int64_t ticks) {
+Wide CappedTicks(const Symbol& symbol, std::int64_t ticks) {
   return std::min<Wide>(ticks, limits::kMaxAmount / PowerOfTen(8 - symbol.price_scale));
 }
-Wide InMoney(const Symbol& symbol, std::int64_t ticks) {
-  return TicksCut(symbol, ticks) * PowerOfTen(8 - symbol.price_scale);
+Wide InQuoteUnits(const Symbol& symbol, std::int64_t ticks) {
+  return CappedTicks(symbol, ticks) * PowerOfTen(8 - symbol.price_scale);
 }
 
-// 0: the side is too small.
+// The impact price, or 0 if this side of the book is too thin.
 Wide ImpactOf(const Contract& contract, const Symbol& symbol, bool bids,
               const PriceSafeguards& safeguards) {
   const Wide wanted = 200 * contract.prices.period.highest_leverage *
@@ -64,14 +63,14 @@ Wide ImpactOf(const Contract& contract, const Symbol& symbol, bool bids,
   int tried = 0;
   for (const std::uint64_t id : symbol.InPriority(bids)) {
     const Order& order = symbol.orders.at(id);
-    const Wide ticks = TicksCut(symbol, order.price);
+    const Wide ticks = CappedTicks(symbol, order.price);
     if (safeguards.apply && tried++ < 1'024 &&
         !safeguards.can_trade(order, Narrow(std::min<Wide>(order.leaves, RoundUp(left, ticks))))) {
       continue;
     }
     if (ticks * order.leaves >= left) {
-      // wanted / (lots + left / ticks), without rounding on the way.
-      return wanted * InMoney(symbol, order.price) / (lots * ticks + left);
+      // wanted / (lots + left / ticks), without intermediate rounding.
+      return wanted * InQuoteUnits(symbol, order.price) / (lots * ticks + left);
     }
     left -= ticks * order.leaves;
     lots += order.leaves;
@@ -95,9 +94,10 @@ Wide Median(std::array<Wide, 3> three) {
 
 // Bid, ask and last.
 std::array<Wide, 3> TopOf(const Symbol& symbol, Wide index) {
-  const Wide last = symbol.last_trade_price == 0 ? index : InMoney(symbol, symbol.last_trade_price);
-  return {symbol.bids.empty() ? last : InMoney(symbol, symbol.bids.rbegin()->first),
-          symbol.asks.empty() ? last : InMoney(symbol, symbol.asks.begin()->first), last};
+  const Wide last =
+      symbol.last_trade_price == 0 ? index : InQuoteUnits(symbol, symbol.last_trade_price);
+  return {symbol.bids.empty() ? last : InQuoteUnits(symbol, symbol.bids.rbegin()->first),
+          symbol.asks.empty() ? last : InQuoteUnits(symbol, symbol.asks.begin()->first), last};
 }
 
 std::int64_t MarkOf(const Prices& prices, const Symbol& symbol, std::int64_t now_ns) {
@@ -114,7 +114,7 @@ std::int64_t MarkOf(const Prices& prices, const Symbol& symbol, std::int64_t now
   return static_cast<std::int64_t>(std::min<Wide>(mark, limits::kMaxAmount));
 }
 
-// `to_come`: samples.
+// `to_come`: the samples still expected in this period.
 std::int64_t RateOf(const Prices& prices, std::int64_t to_come) {
   const std::int64_t length_ns = prices.ends_ns - prices.begins_ns;
   const auto taken = static_cast<std::int64_t>(prices.premiums.size());
@@ -143,25 +143,25 @@ bool IsSampleDue(const Contract& contract, std::int64_t now_ns) {
   return now_ns / kSampleNs != contract.prices.sampled;
 }
 
-PassedSecond PassPrices(Contract& contract, const Symbol& symbol, std::int64_t now_ns,
-                        const PriceSafeguards& safeguards) {
+PriceUpdate UpdatePrices(Contract& contract, const Symbol& symbol, std::int64_t now_ns,
+                         const PriceSafeguards& safeguards) {
   Prices& prices = contract.prices;
   const std::int64_t index = IndexOf(contract, now_ns, safeguards.apply);
   prices.index = index != 0 ? index : prices.index;
   if (index == 0 || safeguards.is_halted) {
-    prices.lives_since_ns = 0;
-  } else if (prices.lives_since_ns == 0) {
-    prices.lives_since_ns = now_ns;
+    prices.live_since_ns = 0;
+  } else if (prices.live_since_ns == 0) {
+    prices.live_since_ns = now_ns;
   }
   const bool was_stale = prices.is_stale;
-  prices.is_stale = prices.lives_since_ns == 0 || now_ns < prices.lives_since_ns + 3 * kNsPerSecond;
-  PassedSecond passed;
+  prices.is_stale = prices.live_since_ns == 0 || now_ns < prices.live_since_ns + 3 * kNsPerSecond;
+  PriceUpdate update;
   if (!prices.is_stale && IsSampleDue(contract, now_ns)) {
     prices.sampled = now_ns / kSampleNs;
     const std::array<Wide, 3> top = TopOf(symbol, prices.index);
     prices.basis.pop_front();
     prices.basis.push_back((top[0] + top[1]) / 2 - prices.index);
-    passed.premium = PremiumOf(contract, symbol, safeguards);
+    update.premium = PremiumOf(contract, symbol, safeguards);
   }
   if (!prices.is_stale && contract.closes_ns != 0) {
     std::vector<std::int64_t>& all = prices.since_delisting;
@@ -175,21 +175,21 @@ PassedSecond PassPrices(Contract& contract, const Symbol& symbol, std::int64_t n
       safeguards.apply ? kRateOfOne * contract.tiers.front().maintenance_ppm * 3 / 4 / limits::kPpm
                        : kRateOfOne);
   if (now_ns >= prices.ends_ns) {
-    passed.is_funded = true;
+    update.is_funded = true;
     const Wide lower_mark = std::min(contract.mark, contract.settled_mark);
-    const std::int64_t most = !safeguards.apply ? cap
-                              : was_stale || prices.is_stale
-                                  ? 0
-                                  : Narrow(cap * lower_mark / contract.mark);
-    prices.last_rate = std::clamp(RateOf(prices, 0), -most, most);
+    const std::int64_t max_rate = !safeguards.apply ? cap
+                                  : was_stale || prices.is_stale
+                                      ? 0
+                                      : Narrow(cap * lower_mark / contract.mark);
+    prices.last_rate = std::clamp(RateOf(prices, 0), -max_rate, max_rate);
     BeginPeriod(contract, now_ns);
   }
-  if (passed.premium) {
-    prices.premiums.push_back(*passed.premium);
+  if (update.premium) {
+    prices.premiums.push_back(*update.premium);
   }
-  passed.estimated_rate =
+  update.estimated_rate =
       std::clamp(RateOf(prices, (prices.ends_ns - 1 - now_ns) / kSampleNs), -cap, cap);
-  return passed;
+  return update;
 }
 
 }  // namespace lockstep::model

@@ -10,26 +10,26 @@
 
 namespace lockstep::model {
 
-// What a second has brought besides the prices in the contract.
-struct PassedSecond {
+// The results of one second's update, besides the prices stored in the contract.
+struct PriceUpdate {
   std::optional<std::int64_t> premium;
   bool is_funded = false;
   std::int64_t estimated_rate = 0;
 };
 
-// With the contract's present funding terms.
+// Starts a funding period with the contract's current funding spec.
 void BeginPeriod(Contract& contract, std::int64_t now_ns);
 
-// What rules 8 need besides.
+// Additional inputs under rules 8.
 struct PriceSafeguards {
   bool apply = false;
   bool is_halted = false;
-  // Books so many lots of an order on a trial, if it could trade them.
+  // Whether the maker could trade these lots. Books them in a trial.
   std::function<bool(const Order& maker, std::int64_t lots)> can_trade;
 };
-// Whether the second takes samples, unless the index is stale.
+// Whether a premium sample is due. No sample is taken while the index is stale.
 [[nodiscard]] bool IsSampleDue(const Contract& contract, std::int64_t now_ns);
-PassedSecond PassPrices(Contract& contract, const Symbol& symbol, std::int64_t now_ns,
-                        const PriceSafeguards& safeguards);
+PriceUpdate UpdatePrices(Contract& contract, const Symbol& symbol, std::int64_t now_ns,
+                         const PriceSafeguards& safeguards);
 
 }  // namespace lockstep::model

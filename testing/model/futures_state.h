@@ -14,60 +14,60 @@
 
 namespace lockstep::model {
 
-using HoldingSide = sbe::HoldingSide::Value;
+using PositionSide = sbe::HoldingSide::Value;
 
-// Whose wallet it is: an account's id, or FundOf a contract.
+// The owner of a wallet: an account id, or FundOf(contract).
 using Holder = std::uint64_t;
 inline constexpr Holder kFirstFund = Holder{1} << 63U;
 constexpr Holder FundOf(std::uint32_t contract) { return kFirstFund + contract; }
 
-// One holding; or, with the contract 0, all cross holdings of the holder.
+// Identifies one position or, with contract 0, all cross positions of the holder.
 struct PositionKey {
   Holder holder = 0;
   std::uint32_t contract = 0;
-  bool is_short = false;  // the SHORT one of hedge mode
+  bool is_short = false;  // the SHORT position in hedge mode
 
   friend bool operator==(const PositionKey&, const PositionKey&) = default;
 };
 using MarginGroup = PositionKey;
 
-// What the last look has found of a scope.
-enum class Finding : std::uint8_t { kHealthy, kLow, kInLiquidation };
+// The result of a margin group's last margin check.
+enum class MarginStatus : std::uint8_t { kHealthy, kLow, kInLiquidation };
 
-struct Holding {
+struct Position {
   std::int64_t lots = 0;
   Wide cost = 0;
   Wide isolated = 0;
   Wide realised = 0;
   Wide funding_index = 0;
-  std::uint64_t number = 0;  // of its opening
-  // The alarms of a cross stake are in its first holding. 0: none.
+  std::uint64_t number = 0;  // in the order of opening
+  // Risk thresholds; 0: none. A cross contract account keeps them in its first position.
   Wide low = 0;
   Wide high = 0;
-  Finding finding = Finding::kHealthy;  // if it is isolated
+  MarginStatus margin_status = MarginStatus::kHealthy;  // isolated positions only
 };
 
 struct ContractAccount {
   std::uint32_t contract = 0;
   std::int32_t leverage = 0;
   bool is_isolated = false;
-  std::array<Holding, 2> holdings;
+  std::array<Position, 2> positions;
 };
 
 struct Wallet {
-  Wide money = 0;
+  Wide balance = 0;
   bool is_hedged = false;
-  Finding finding = Finding::kHealthy;           // of the cross scope
-  std::list<ContractAccount> contract_accounts;  // the newest first
+  MarginStatus margin_status = MarginStatus::kHealthy;  // of the cross margin group
+  std::list<ContractAccount> contract_accounts;         // newest first
 };
 
 struct FeedPrice {
   std::uint64_t number = 0;
   std::int64_t price = 0;
-  std::int64_t born_ns = 0;
+  std::int64_t quoted_ns = 0;
 };
 
-struct FundingTerms {
+struct FundingSpec {
   std::int64_t hours = 0;
   std::int64_t interest = 0;
   std::int64_t cap = 0;
@@ -78,11 +78,11 @@ struct FundingTerms {
 struct Prices {
   std::map<std::uint32_t, FeedPrice> posted;  // by feed
   std::int64_t index = 0;
-  std::int64_t lives_since_ns = 0;  // 0: it does not live
+  std::int64_t live_since_ns = 0;  // 0: the index is not live
   bool is_stale = true;
   std::deque<Wide> basis = std::deque<Wide>(30, 0);
-  std::int64_t sampled = 0;  // which 5 s had the last samples
-  FundingTerms period;
+  std::int64_t sampled = 0;  // the 5 s interval of the last sample
+  FundingSpec period;
   std::int64_t begins_ns = 0;
   std::int64_t ends_ns = 0;
   std::vector<std::int64_t> premiums;
@@ -91,10 +91,10 @@ struct Prices {
 };
 
 struct Contract {
-  // As the command has named them.
+  // As given in SetContract.
   TierRows tier_rows{};
   FeedRows feed_rows{};
-  FundingTerms funding;
+  FundingSpec funding;
   std::int32_t liquidation_ppm = 0;
   std::uint64_t fund_account = 0;
   std::vector<TierRow> tiers;
@@ -106,7 +106,7 @@ struct Contract {
   Wide old_debt = 0;
   Wide funding_index = 0;
   Wide pot = 0;
-  std::uint64_t next_visit = 0;  // the number of a holding; 0: none
+  std::uint64_t next_visit = 0;  // a position's number; 0: none
   bool is_reviewed = false;
   std::int64_t closes_ns = 0;
   bool is_closing = false;
@@ -121,14 +121,14 @@ struct Futures {
   Wide paid_in = 0;
   bool counts_realised = false;       // rules 7
   bool has_safeguards = false;        // rules 8
-  std::vector<std::uint64_t> makers;  // the accounts that the incoming order has traded with
+  std::vector<std::uint64_t> makers;  // accounts that the incoming order has traded with
 
-  // §6 and §7.
-  std::list<MarginGroup> noted;    // for the next second
-  std::list<MarginGroup> waiting;  // for this one
-  std::list<MarginGroup> queued;   // for a forced order
+  // Margin groups with pending work (§6 and §7).
+  std::list<MarginGroup> scheduled;  // to check in the next second
+  std::list<MarginGroup> waiting;    // to check in this second
+  std::list<MarginGroup> queued;     // awaiting a forced order
   bool is_settled = false;
-  std::uint64_t alarms_from = 0;  // Symbol::number of the contract whose alarms are next
+  std::uint64_t thresholds_from = 0;  // Symbol::number of the next contract to scan
   bool has_work = false;
   bool funds_wait = false;
 };

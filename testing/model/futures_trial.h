@@ -1,6 +1,7 @@
-// docs/futures-rules.md §4: books matches on a copy, to find those that an account cannot bear.
+// docs/futures-rules.md §4: books matches on a copy of the state, to find the matches that an
+// account cannot afford.
 //
-// Lifetime: the state and the symbols must outlive it.
+// Lifetime: the state and the symbols must outlive the trial.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +21,7 @@ class FuturesTrial {
   FuturesTrial(const FuturesTrial&) = delete;
   FuturesTrial& operator=(const FuturesTrial&) = delete;
 
-  // Whether it is a reducing order that has become larger than its holding.
+  // Whether the maker is a reducing order that now exceeds its position.
   bool HasCancelled(const Order& maker) {
     WalletOf(maker.account);
     return maker.IsReducing() && maker.leaves > ledger_.Closable(KeyOf(maker), maker.IsBuy());
@@ -31,18 +32,19 @@ class FuturesTrial {
     return ledger_.Book(booking);
   }
 
-  // False: nothing was booked.
-  bool Bears(const Booking& booking) {
+  // Books the match if the account can afford it; otherwise returns false.
+  bool CanAfford(const Booking& booking) {
     Wallet& wallet = WalletOf(booking.key.holder);
     const Wallet before = wallet;
     const bool overdraws = Book(booking).overdraws && copy_.has_safeguards;
     const bool opens = Wide{booking.lots} * ledger_.PositionOf(booking.key).lots > 0;
-    const bool bears = !overdraws && HasEnough(ledger_.MarginGroupOf(booking.key), opens) &&
-                       (wallet.money >= before.money || HasEnough({booking.key.holder}, opens));
-    if (!bears) {
+    const bool can_afford =
+        !overdraws && HasEnough(ledger_.MarginGroupOf(booking.key), opens) &&
+        (wallet.balance >= before.balance || HasEnough({booking.key.holder}, opens));
+    if (!can_afford) {
       wallet = before;
     }
-    return bears;
+    return can_afford;
   }
 
  private:
@@ -53,9 +55,9 @@ class FuturesTrial {
     return copy_.wallets[holder];
   }
 
-  [[nodiscard]] bool HasEnough(const MarginGroup& scope, bool opens) const {
-    const Health health = ledger_.HealthOf(scope);
-    return copy_.has_safeguards && health.holdings != 0
+  [[nodiscard]] bool HasEnough(const MarginGroup& group, bool opens) const {
+    const Health health = ledger_.HealthOf(group);
+    return copy_.has_safeguards && health.positions != 0
                ? health.equity > health.maintenance + (opens ? health.frozen_margin : 0)
                : health.equity >= 0;
   }

@@ -111,13 +111,13 @@ Reason ModelEngine::CheckList(Symbol& symbol, ListRequest& request) {
   return is_apart && is_beyond ? kPass : INVALID_LIST_PRICES;
 }
 
-Reason ModelEngine::CheckPlaceOfList(Symbol& symbol, const ListRequest& request) {
+Reason ModelEngine::CheckListPlacement(Symbol& symbol, const ListRequest& request) {
   const std::vector<OrderRequest>& orders = request.orders;
   if (const Reason reason = CheckLimits(symbol, orders, 0); reason != kPass) {
     return reason;
   }
-  const std::uint32_t most = symbol.filters.max_open_orders;
-  if (most != 0 && OpenOrders(symbol, context_.account) + orders.size() > most) {
+  const std::uint32_t max_open = symbol.filters.max_open_orders;
+  if (max_open != 0 && OpenOrders(symbol, context_.account) + orders.size() > max_open) {
     return TOO_MANY_OPEN_ORDERS;
   }
   std::set<std::string> ids;
@@ -193,7 +193,7 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
   if (const Reason reason = CheckList(symbol, request); reason != kPass) {
     return Reject(reason);
   }
-  if (const Reason reason = CheckPlaceOfList(symbol, request); reason != kPass) {
+  if (const Reason reason = CheckListPlacement(symbol, request); reason != kPass) {
     return Reject(reason);
   }
 
@@ -218,7 +218,7 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
     order.created_ns = now_ns_;
     order.list = list.id;
     order.has_lock = is_working;
-    order.stage = request.has_working ? Stage::kPending : Stage::kWaiting;
+    order.stage = request.has_working ? Stage::kPending : Stage::kUntriggered;
     order.status = order.OpenStatus();
     if (!request.has_working && order.HasTrigger() && order.trigger == 0) {
       order.extreme = symbol.last_trade_price;
@@ -230,7 +230,7 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
   const std::uint64_t first = list.first_order;
   if (!request.has_working) {
     list.shares = true;
-    SetListLock(symbol, list, NeedOfLegs(symbol, list));
+    SetListLock(symbol, list, LockForLegs(symbol, list));
   } else {
     symbol.orders.at(first).stage = Stage::kBook;
     Lock(symbol, symbol.orders.at(first), symbol.orders.at(first).leaves);
@@ -256,7 +256,7 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
   }
   ReportList(symbol, list, false);
   if (!request.has_working) {
-    return Remember(symbol.orders.at(first));
+    return RecordOutcome(symbol.orders.at(first));
   }
   Order working = symbol.orders.at(first);
   symbol.orders.erase(first);
@@ -272,9 +272,9 @@ void ModelEngine::PlaceOrderList(std::span<const std::byte> command) {
   } else {
     MatchAndRest(symbol, working);
   }
-  Remember(working);
-  FollowEnd(symbol, working);
-  FollowTrades(symbol);
+  RecordOutcome(working);
+  AfterOrderEnds(symbol, working);
+  AfterTrades(symbol);
 }
 
 void ModelEngine::CancelOrderList(std::span<const std::byte> command) {
@@ -307,13 +307,13 @@ void ModelEngine::CancelOrderList(std::span<const std::byte> command) {
   outcome_ = {};
   outcome_.order_id = list.first_order;
   outcome_.status = sbe::OrderStatus::CANCELED;
-  EndRest(symbol, list.id, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED,
+  EndList(symbol, list.id, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED,
           sbe::EndReason::CANCEL, cancel_id);
 }
 
 // ---- locks ----
 
-Wide ModelEngine::NeedOfLegs(const Symbol& symbol, const OrderList& list) const {
+Wide ModelEngine::LockForLegs(const Symbol& symbol, const OrderList& list) const {
   Wide need = 0;
   for (std::uint64_t id = list.first_order + (list.has_working ? 1 : 0); id < list.End(); ++id) {
     if (const auto leg = symbol.orders.find(id); leg != symbol.orders.end()) {
@@ -348,10 +348,10 @@ void ModelEngine::KeepForLegs(Symbol& symbol, const Order& order, Wide received)
     return;
   }
   const Wide kept = list->locked + std::max<Wide>(received, 0);
-  SetListLock(symbol, *list, list->pays ? kept : std::min(kept, NeedOfLegs(symbol, *list)));
+  SetListLock(symbol, *list, list->pays ? kept : std::min(kept, LockForLegs(symbol, *list)));
 }
 
-// ---- what one order does to the others ----
+// ---- effects of one order on the rest of its list ----
 
 void ModelEngine::ExpireOther(Symbol& symbol, const Order& order) {
   const OrderList list = *ListOf(symbol, order);
@@ -363,7 +363,7 @@ void ModelEngine::ExpireOther(Symbol& symbol, const Order& order) {
   }
 }
 
-void ModelEngine::FollowEnd(Symbol& symbol, const Order& order) {
+void ModelEngine::AfterOrderEnds(Symbol& symbol, const Order& order) {
   OrderList* list = ListOf(symbol, order);
   if (list == nullptr || !HasEnded(order)) {
     return;
@@ -372,11 +372,11 @@ void ModelEngine::FollowEnd(Symbol& symbol, const Order& order) {
   if (was_working && order.status == sbe::OrderStatus::FILLED) {
     return ReleaseLegs(symbol, *list);
   }
-  EndRest(symbol, list->id, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
+  EndList(symbol, list->id, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
           was_working ? sbe::EndReason::OTO_PHASE_ONE_EXPIRED : sbe::EndReason::OCO_TRIGGER);
 }
 
-void ModelEngine::EndRest(Symbol& symbol, std::uint64_t list_id, ExecType exec_type,
+void ModelEngine::EndList(Symbol& symbol, std::uint64_t list_id, ExecType exec_type,
                           OrderStatus status, EndReason reason,
                           const std::string& request_client_order_id) {
   OrderList& list = symbol.lists.at(list_id);
@@ -404,10 +404,10 @@ void ModelEngine::EndOpen(Symbol& symbol, std::uint64_t order_id, ExecType exec_
 }
 
 void ModelEngine::ReportList(Symbol& symbol, const OrderList& list, bool is_done) {
-  events_.ListReport(Place(list.account, symbol.id), list, is_done);
+  events_.ListReport(AddressOf(list.account, symbol.id), list, is_done);
 }
 
-// ---- changes of both orders of a pair ----
+// ---- changes to both legs of an OCO pair ----
 
 void ModelEngine::ShrinkPair(Symbol& symbol, Order& maker, std::int64_t lots) {
   OrderList& list = *ListOf(symbol, maker);
@@ -421,7 +421,7 @@ void ModelEngine::ShrinkPair(Symbol& symbol, Order& maker, std::int64_t lots) {
       other->second.prevented += lots;
     }
   }
-  SetListLock(symbol, list, NeedOfLegs(symbol, list));
+  SetListLock(symbol, list, LockForLegs(symbol, list));
   maker.leaves += lots;
 }
 
@@ -456,7 +456,7 @@ void ModelEngine::AmendLegs(Symbol& symbol, Order& order, std::int64_t differenc
       }
     }
   }
-  const Wide need = NeedOfLegs(symbol, list);
+  const Wide need = LockForLegs(symbol, list);
   SetListLock(symbol, list, list.shares ? need : std::min(need, list.locked));
   for (Order* other : others) {
     ReportAmended(symbol, *other, difference, {});

@@ -13,7 +13,7 @@ namespace lockstep::model {
 
 namespace {
 
-// Parts of `amount` in proportion to the weights.
+// Splits `amount` in proportion to the weights.
 std::vector<Wide> PartsOf(Wide amount, const std::vector<Wide>& weights) {
   std::vector<Wide> parts;
   for (auto weight = weights.begin(); weight != weights.end(); ++weight) {
@@ -26,14 +26,14 @@ std::vector<Wide> PartsOf(Wide amount, const std::vector<Wide>& weights) {
 
 }  // namespace
 
-bool Contracts::TakeLook(MarginGroup scope) {
-  steps_ += Look(scope) ? 1U : 0U;
-  return ++looks_ < 4 * engine_.limits_.steps_in_entry && steps_ < engine_.limits_.steps_in_entry;
+bool Contracts::RunCheck(MarginGroup group) {
+  steps_ += CheckMarginGroup(group) ? 1U : 0U;
+  return ++checks_ < 4 * engine_.limits_.steps_in_entry && steps_ < engine_.limits_.steps_in_entry;
 }
 
 bool Contracts::Settle() {
   while (!futures_.is_settled) {
-    if (!TakeLooks() || ranked_ >= 1'024) {
+    if (!CheckMargins() || ranked_ >= 1'024) {
       return false;
     }
     bool repeats = false;
@@ -52,45 +52,46 @@ bool Contracts::Settle() {
 }
 
 bool Contracts::SendForcedOrders() {
-  while (!futures_.queued.empty() && TakeLook(futures_.queued.front())) {
+  while (!futures_.queued.empty() && RunCheck(futures_.queued.front())) {
   }
   return futures_.queued.empty();
 }
 
-bool Contracts::TakeLooks() {
+bool Contracts::CheckMargins() {
   for (const std::uint32_t id : InOrder()) {
-    if (engine_.symbols_.at(id).number < futures_.alarms_from) {
+    if (engine_.symbols_.at(id).number < futures_.thresholds_from) {
       continue;
     }
-    futures_.alarms_from = engine_.symbols_.at(id).number;
+    futures_.thresholds_from = engine_.symbols_.at(id).number;
     for (const PositionKey& key : CrossedRiskThresholds(id)) {
-      if (!TakeLook(ledger_.MarginGroupOf(key))) {
+      if (!RunCheck(ledger_.MarginGroupOf(key))) {
         return false;
       }
     }
   }
-  futures_.alarms_from = UINT64_MAX;
+  futures_.thresholds_from = UINT64_MAX;
   while (!futures_.waiting.empty()) {
-    if (!TakeLook(futures_.waiting.front())) {
+    if (!RunCheck(futures_.waiting.front())) {
       return false;
     }
   }
   return true;
 }
 
-// A look changes only the alarms of its own scope, and sets none that is reached.
+// Valid for the whole pass: a margin check only changes its own margin group's thresholds, and
+// never sets one that is already crossed.
 std::vector<PositionKey> Contracts::CrossedRiskThresholds(std::uint32_t id) const {
   const Wide mark = futures_.contracts.at(id).mark;
-  // Whether it is a high one, its price in the order of the looks, the account's age, and the side.
-  std::map<std::tuple<bool, Wide, std::uint64_t, bool>, PositionKey> reached;
-  ledger_.ForEachPosition(id, [&](const PositionKey& key, const Holding& holding) {
-    if (holding.low >= mark) {
-      reached[{false, -holding.low, engine_.accounts_.at(key.holder).number, key.is_short}] = key;
-    } else if (holding.high != 0 && holding.high <= mark) {
-      reached[{true, holding.high, engine_.accounts_.at(key.holder).number, key.is_short}] = key;
+  // Sort key: low before high, then the threshold price, the account's age and the side.
+  std::map<std::tuple<bool, Wide, std::uint64_t, bool>, PositionKey> crossed;
+  ledger_.ForEachPosition(id, [&](const PositionKey& key, const Position& position) {
+    if (position.low >= mark) {
+      crossed[{false, -position.low, engine_.accounts_.at(key.holder).number, key.is_short}] = key;
+    } else if (position.high != 0 && position.high <= mark) {
+      crossed[{true, position.high, engine_.accounts_.at(key.holder).number, key.is_short}] = key;
     }
   });
-  const auto keys = std::views::values(reached);
+  const auto keys = std::views::values(crossed);
   return {keys.begin(), keys.end()};
 }
 
@@ -98,91 +99,95 @@ Wide Contracts::AboveTakeover(const Health& health) const {
   return health.equity - (futures_.has_safeguards ? RoundUp(3 * health.maintenance, 4) : 0);
 }
 
-bool Contracts::Look(const MarginGroup& scope) {
+bool Contracts::CheckMarginGroup(const MarginGroup& group) {
   if (futures_.has_safeguards) {
-    CancelExcess(scope.holder);
+    CancelExcess(group.holder);
   }
-  ledger_.Unnote(scope);
-  RemoveRiskThresholds(scope);
-  const Health health = ledger_.HealthOf(scope);
-  Finding& finding = ledger_.FindingOf(scope);
-  if (futures_.has_safeguards ? !health.IsHealthy() && health.frozen == health.holdings
+  ledger_.UnscheduleCheck(group);
+  RemoveRiskThresholds(group);
+  const Health health = ledger_.HealthOf(group);
+  MarginStatus& margin_status = ledger_.MarginStatusOf(group);
+  if (futures_.has_safeguards ? !health.IsHealthy() && health.frozen == health.positions
                               : health.frozen != 0) {
-    finding =
-        futures_.has_safeguards && finding == Finding::kInLiquidation ? Finding::kLow : finding;
-    ledger_.Note(scope);
+    margin_status = futures_.has_safeguards && margin_status == MarginStatus::kInLiquidation
+                        ? MarginStatus::kLow
+                        : margin_status;
+    ledger_.ScheduleCheck(group);
     return false;
   }
   if (!health.IsHealthy()) {
-    if (std::exchange(finding, Finding::kInLiquidation) != Finding::kInLiquidation) {
-      CancelOrdersOf(scope);
+    if (std::exchange(margin_status, MarginStatus::kInLiquidation) !=
+        MarginStatus::kInLiquidation) {
+      CancelOrdersOf(group);
     }
     if (futures_.has_safeguards && !futures_.is_settled && AboveTakeover(health) > 0) {
-      ledger_.Unnote(scope);
-      futures_.queued.push_back(scope);
+      ledger_.UnscheduleCheck(group);
+      futures_.queued.push_back(group);
       return false;
     }
-    TakeStep(scope);
-    ledger_.Note(scope);
+    RunLiquidationStep(group);
+    ledger_.ScheduleCheck(group);
     return true;
   }
   const bool is_low =
-      engine_.rules_ >= 7 && health.holdings != 0 && 4 * health.equity <= 5 * health.maintenance;
-  if (std::exchange(finding, is_low ? Finding::kLow : Finding::kHealthy) != Finding::kLow &&
+      engine_.rules_ >= 7 && health.positions != 0 && 4 * health.equity <= 5 * health.maintenance;
+  if (std::exchange(margin_status, is_low ? MarginStatus::kLow : MarginStatus::kHealthy) !=
+          MarginStatus::kLow &&
       is_low) {
-    for (const PositionKey& key : ledger_.PositionsOf(scope)) {
-      engine_.events_.MarginCall(engine_.Place(key.holder, key.contract), ViewOf(key));
+    for (const PositionKey& key : ledger_.PositionsOf(group)) {
+      engine_.events_.MarginCall(engine_.AddressOf(key.holder, key.contract), ViewOf(key));
     }
   }
-  if (scope.contract == 0) {
-    ForgetEmpty(scope.holder, 0);
+  if (group.contract == 0) {
+    ForgetEmpty(group.holder, 0);
   }
-  if (health.holdings != 0 && !SetRiskThresholds(scope, health, is_low)) {
-    RemoveRiskThresholds(scope);
-    ledger_.Note(scope);
+  if (health.positions != 0 && !SetRiskThresholds(group, health, is_low)) {
+    RemoveRiskThresholds(group);
+    ledger_.ScheduleCheck(group);
   }
   return false;
 }
 
-// The holdings in which the scope has its alarms.
-std::vector<PositionKey> Contracts::RiskThresholdsOf(const MarginGroup& scope) const {
-  if (scope.contract != 0) {
-    return {scope};
+// The positions that store the margin group's risk thresholds.
+std::vector<PositionKey> Contracts::RiskThresholdsOf(const MarginGroup& group) const {
+  if (group.contract != 0) {
+    return {group};
   }
   std::vector<PositionKey> keys;
-  for (const ContractAccount& contract_account : futures_.wallets[scope.holder].contract_accounts) {
+  for (const ContractAccount& contract_account : futures_.wallets[group.holder].contract_accounts) {
     if (!contract_account.is_isolated) {
-      keys.push_back({scope.holder, contract_account.contract});
+      keys.push_back({group.holder, contract_account.contract});
     }
   }
   return keys;
 }
 
-void Contracts::RemoveRiskThresholds(const MarginGroup& scope) {
-  for (const PositionKey& key : RiskThresholdsOf(scope)) {
-    Holding& holding = ledger_.OpenContractAccount(key.holder, key.contract).holdings[key.is_short];
-    holding.low = holding.high = 0;
+void Contracts::RemoveRiskThresholds(const MarginGroup& group) {
+  for (const PositionKey& key : RiskThresholdsOf(group)) {
+    Position& position =
+        ledger_.OpenContractAccount(key.holder, key.contract).positions[key.is_short];
+    position.low = position.high = 0;
   }
 }
 
-bool Contracts::SetRiskThresholds(const MarginGroup& scope, const Health& health, bool is_low) {
+bool Contracts::SetRiskThresholds(const MarginGroup& group, const Health& health, bool is_low) {
   const Wide quarters = engine_.rules_ >= 7 && !is_low ? 5 : 4;
   const Wide slack =
-      health.equity - RoundUp(quarters * health.maintenance, 4) - quarters * health.holdings;
+      health.equity - RoundUp(quarters * health.maintenance, 4) - quarters * health.positions;
   bool is_watched = slack > 0;
-  for (const PositionKey& place : RiskThresholdsOf(scope)) {
-    const Contract& contract = futures_.contracts.at(place.contract);
+  for (const PositionKey& anchor : RiskThresholdsOf(group)) {
+    const Contract& contract = futures_.contracts.at(anchor.contract);
     Wide net = 0;
     Wide gross = 0;
     Wide maintenance = 0;
-    for (const PositionKey& key : ledger_.PositionsOf(scope)) {
-      const std::int64_t lots = key.contract == place.contract ? ledger_.PositionOf(key).lots : 0;
+    for (const PositionKey& key : ledger_.PositionsOf(group)) {
+      const std::int64_t lots = key.contract == anchor.contract ? ledger_.PositionOf(key).lots : 0;
       net += lots;
       gross += std::abs(lots);
       maintenance += ledger_.Maintenance(key.contract, lots);
     }
     const Wide part = slack * maintenance / std::max<Wide>(1, health.maintenance) *
-                      ledger_.UnitOf(place.contract);
+                      ledger_.UnitOf(anchor.contract);
     const Wide divisor =
         quarters * gross * contract.tiers.back().maintenance_ppm - 4 * net * limits::kPpm;
     Wide below = net > 0 ? part / net : kHuge;
@@ -191,21 +196,21 @@ bool Contracts::SetRiskThresholds(const MarginGroup& scope, const Health& health
       below = std::min<Wide>(below, contract.mark / 100);
       above = std::min<Wide>(above, contract.mark / 100);
     }
-    Holding& holding =
-        ledger_.OpenContractAccount(place.holder, place.contract).holdings[place.is_short];
-    holding.low = std::max<Wide>(0, contract.mark - below);
-    holding.high = above == kHuge ? 0 : contract.mark + above;
+    Position& position =
+        ledger_.OpenContractAccount(anchor.holder, anchor.contract).positions[anchor.is_short];
+    position.low = std::max<Wide>(0, contract.mark - below);
+    position.high = above == kHuge ? 0 : contract.mark + above;
     is_watched = is_watched && below > 0 && above > 0;
   }
   return is_watched;
 }
 
-void Contracts::CancelOrdersOf(const MarginGroup& scope) {
+void Contracts::CancelOrdersOf(const MarginGroup& group) {
   for (const std::uint32_t id : InOrder()) {
     Symbol& symbol = engine_.symbols_.at(id);
     std::vector<std::uint64_t> own;
     for (const auto& [order_id, order] : symbol.orders) {
-      if (ledger_.MarginGroupOf(KeyOf(order)) == scope) {
+      if (ledger_.MarginGroupOf(KeyOf(order)) == group) {
         own.push_back(order_id);
       }
     }
@@ -231,7 +236,7 @@ std::int64_t Contracts::LotsOfStep(const PositionKey& key, const Health& health)
       continue;
     }
     if (is_enough(Narrow(lots))) {
-      const std::int64_t fewest = FirstByHalving(before, Narrow(lots), is_enough);
+      const std::int64_t fewest = BinarySearch(before, Narrow(lots), is_enough);
       return ledger_.Value(id, held - fewest) < engine_.symbols_.at(id).filters.min_notional
                  ? held
                  : fewest;
@@ -241,7 +246,7 @@ std::int64_t Contracts::LotsOfStep(const PositionKey& key, const Health& health)
   return held;
 }
 
-bool Contracts::Stays(const PositionKey& key) const {
+bool Contracts::IsFrozen(const PositionKey& key) const {
   return futures_.has_safeguards && futures_.contracts.at(key.contract).prices.is_stale;
 }
 
@@ -273,35 +278,35 @@ std::vector<Wide> Contracts::SharesOf(const std::vector<PositionKey>& keys,
   return shares;
 }
 
-void Contracts::TakeStep(const MarginGroup& scope) {
-  const Health health = ledger_.HealthOf(scope);
+void Contracts::RunLiquidationStep(const MarginGroup& group) {
+  const Health health = ledger_.HealthOf(group);
   const auto maintenance_of = [&](const PositionKey& key) {
     return ledger_.Maintenance(key.contract, ledger_.PositionOf(key).lots);
   };
-  std::vector<PositionKey> keys = ledger_.PositionsOf(scope);
+  std::vector<PositionKey> keys = ledger_.PositionsOf(group);
   std::ranges::sort(keys, {}, [&](const PositionKey& key) {
-    return std::tuple(Stays(key), -maintenance_of(key), ledger_.PositionOf(key).number);
+    return std::tuple(IsFrozen(key), -maintenance_of(key), ledger_.PositionOf(key).number);
   });
   if (AboveTakeover(health) <= 0) {
     const std::vector<Wide> shares = SharesOf(keys, health);
-    for (std::size_t i = 0; i < keys.size() && !Stays(keys[i]); ++i) {
-      Hand(keys[i], sbe::HoldingChange::TAKEOVER, std::abs(ledger_.PositionOf(keys[i]).lots),
-           WorthOf(keys[i], shares[i]));
+    for (std::size_t i = 0; i < keys.size() && !IsFrozen(keys[i]); ++i) {
+      CloseOffBook(keys[i], sbe::HoldingChange::TAKEOVER,
+                   std::abs(ledger_.PositionOf(keys[i]).lots), WorthOf(keys[i], shares[i]));
     }
     return;
   }
   const PositionKey key = keys.front();
   const Wide share = health.equity * maintenance_of(key) / std::max<Wide>(1, health.maintenance);
-  const Wide money_before = futures_.wallets[key.holder].money;
-  const Wide notional = Force(key, LotsOfStep(key, health), LimitOf(key, share));
-  const Wide left = scope.contract != 0 && ledger_.PositionOf(key).lots == 0
-                        ? futures_.wallets[key.holder].money - money_before
-                        : AboveTakeover(ledger_.HealthOf(scope));
+  const Wide balance_before = futures_.wallets[key.holder].balance;
+  const Wide notional = SendForcedOrder(key, LotsOfStep(key, health), LimitOf(key, share));
+  const Wide left = group.contract != 0 && ledger_.PositionOf(key).lots == 0
+                        ? futures_.wallets[key.holder].balance - balance_before
+                        : AboveTakeover(ledger_.HealthOf(group));
   const Wide fee =
       std::min(notional * futures_.contracts.at(key.contract).liquidation_ppm / limits::kPpm, left);
   if (fee > 0) {
     ledger_.Pay(key, fee);
-    ledger_.AddMoney(FundOf(key.contract), fee);
+    ledger_.AddBalance(FundOf(key.contract), fee);
     ReportForced(key, {.what = sbe::HoldingChange::LIQUIDATION_FEE, .amount = -fee});
   }
 }
@@ -310,11 +315,12 @@ Status Contracts::Audit() const {
   for (const auto& [holder, wallet] : futures_.wallets) {
     for (const ContractAccount& contract_account : wallet.contract_accounts) {
       for (const bool is_short : {false, true}) {
-        const MarginGroup scope =
+        const MarginGroup group =
             ledger_.MarginGroupOf({holder, contract_account.contract, is_short});
-        if (holder < kFirstFund && contract_account.holdings[is_short].lots != 0 &&
-            !ledger_.HealthOf(scope).IsHealthy() && !WillBeLookedAt(scope)) {
-          return {StatusCode::kCorruption, "account " + std::to_string(holder) + " is overlooked"};
+        if (holder < kFirstFund && contract_account.positions[is_short].lots != 0 &&
+            !ledger_.HealthOf(group).IsHealthy() && !WillBeChecked(group)) {
+          return {StatusCode::kCorruption,
+                  "account " + std::to_string(holder) + " escapes its margin check"};
         }
       }
     }
@@ -322,17 +328,18 @@ Status Contracts::Audit() const {
   return ledger_.CheckConservation();
 }
 
-// A scope that is in liquidation is always noted.
-bool Contracts::WillBeLookedAt(const MarginGroup& scope) const {
-  return ledger_.IsNoted(scope) ||
-         std::ranges::any_of(RiskThresholdsOf(scope), [&](const PositionKey& key) {
+// A margin group in liquidation always has a check scheduled.
+bool Contracts::WillBeChecked(const MarginGroup& group) const {
+  return ledger_.IsCheckScheduled(group) ||
+         std::ranges::any_of(RiskThresholdsOf(group), [&](const PositionKey& key) {
            const Contract& contract = futures_.contracts.at(key.contract);
-           const Holding& holding = ledger_.PositionOf(key);
-           const bool is_reached =
-               holding.low >= contract.mark || (holding.high != 0 && holding.high <= contract.mark);
-           // A visit, or the closing, books what is owed; a review notes the scope.
+           const Position& position = ledger_.PositionOf(key);
+           const bool is_crossed = position.low >= contract.mark ||
+                                   (position.high != 0 && position.high <= contract.mark);
+           // A funding pass or a delisting books the funding owed; a review schedules a check.
            return contract.next_visit != 0 || contract.is_closing ||
-                  (is_reached && engine_.symbols_.at(key.contract).number >= futures_.alarms_from);
+                  (is_crossed &&
+                   engine_.symbols_.at(key.contract).number >= futures_.thresholds_from);
          });
 }
 

@@ -12,8 +12,8 @@ namespace lockstep::model {
 
 namespace {
 
-// TRANSFER is DECREMENT with an exchange, and DECREMENT needs a quantity, which an order with a budget does
-// not have.
+// TRANSFER is DECREMENT plus a transfer. DECREMENT needs a quantity, which an order by quote
+// quantity does not have.
 StpMode EffectiveMode(const Order& taker) {
   if (taker.stp < sbe::SelfTradePrevention::DECREMENT) {
     return taker.stp;
@@ -39,7 +39,7 @@ bool ModelEngine::IsSelfTradePrevented(const Order& maker, const Order& taker) c
   return is_own && taker.stp != sbe::SelfTradePrevention::NONE;
 }
 
-bool ModelEngine::DoExchange(const Order& maker, const Order& taker) {
+bool ModelEngine::IsStpTransfer(const Order& maker, const Order& taker) {
   return maker.account != taker.account && maker.stp == sbe::SelfTradePrevention::TRANSFER &&
          taker.stp == sbe::SelfTradePrevention::TRANSFER && !taker.HasBudget() && maker.list == 0 &&
          taker.list == 0;
@@ -57,7 +57,7 @@ void ModelEngine::JoinQueue(Queue& queue, std::uint64_t order_id) const {
   queue.push_back(order_id);
 }
 
-// ---- what would happen ----
+// ---- dry run ----
 
 Wide ModelEngine::BudgetLots(const Symbol& symbol, const Order& taker, std::int64_t price) const {
   const Wide lot = std::max<std::int64_t>(symbol.filters.lot_multiple, 1);
@@ -66,7 +66,7 @@ Wide ModelEngine::BudgetLots(const Symbol& symbol, const Order& taker, std::int6
 
 std::vector<ModelEngine::Part> ModelEngine::PartsInPriority(const Symbol& symbol, bool buy) {
   std::vector<Part> parts;
-  std::list<std::pair<Part, std::int64_t>> line;  // of one price, with what comes after this part
+  std::list<std::pair<Part, std::int64_t>> line;  // one level; each slice with its hidden rest
   const auto empty_line = [&] {
     while (!line.empty()) {
       const auto [part, rest] = line.front();
@@ -96,23 +96,23 @@ ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Ord
   Execution execution;
   for (const auto& [maker_id, shown] : PartsInPriority(symbol, !taker.IsBuy())) {
     const Order& maker = symbol.orders.at(maker_id);
-    const Wide most =
+    const Wide max_lots =
         taker.HasBudget() ? BudgetLots(symbol, taker, maker.price) : Wide{taker.leaves};
-    if (most == 0 || !taker.Allows(maker.price) || !IsInRange(symbol, maker.price)) {
+    if (max_lots == 0 || !taker.Allows(maker.price) || !IsInRange(symbol, maker.price)) {
       return execution;
     }
-    const std::int64_t quantity = Narrow(std::min<Wide>(most, shown));
+    const std::int64_t quantity = Narrow(std::min<Wide>(max_lots, shown));
     if (IsSelfTradePrevented(maker, taker)) {
       switch (EffectiveMode(taker)) {
         case sbe::SelfTradePrevention::EXPIRE_MAKER:
           continue;
         case sbe::SelfTradePrevention::DECREMENT:
           taker.leaves -= quantity;
-          if (DoExchange(maker, taker)) {
+          if (IsStpTransfer(maker, taker)) {
             execution.cost += symbol.notional.Ceil(maker.price, quantity);
           }
           continue;
-        default:  // the taker has ended
+        default:  // the taker expires
           return execution;
       }
     }
@@ -121,7 +121,7 @@ ModelEngine::Execution ModelEngine::WouldExecute(const Symbol& symbol, const Ord
     execution.cost += cost;
     if (taker.HasBudget()) {
       taker.budget -= taker.IsBuy() ? cost : symbol.notional.Floor(maker.price, quantity);
-      if (quantity < shown) {  // the budget limited the fill: the order has ended
+      if (quantity < shown) {  // the budget is used up, so the order ends
         return execution;
       }
     } else {
@@ -174,17 +174,17 @@ void ModelEngine::Report(Symbol& symbol, const Order& order, ReportDetails detai
   details.base = BalanceOf(order.account, symbol.base_asset);
   details.quote = BalanceOf(order.account, symbol.quote_asset);
   AddOpenNotional(order, details);
-  EventPlace place = Place(order.account, symbol.id);
-  place.private_sequence = ++accounts_.at(order.account).private_sequence;
-  events_.Report(place, order, details);
+  EventAddress address = AddressOf(order.account, symbol.id);
+  address.private_sequence = ++accounts_.at(order.account).private_sequence;
+  events_.Report(address, order, details);
 }
 
 void ModelEngine::Book(Symbol& symbol, const BookChange& change) {
   ++symbol.sequence;
-  events_.Book(Place(0, symbol.id), change, false);
+  events_.Book(AddressOf(0, symbol.id), change, false);
 }
 
-// Releases what the order still locks, then reports that it has ended.
+// Releases the order's remaining lock, then reports its end.
 void ModelEngine::ReportEnd(Symbol& symbol, Order& order, ExecType exec_type, OrderStatus status,
                             EndReason reason, const std::string& request_client_order_id) {
   Release(symbol, order, order.leaves);
@@ -198,7 +198,7 @@ void ModelEngine::ReportEnd(Symbol& symbol, Order& order, ExecType exec_type, Or
   Report(symbol, order, details);
 }
 
-void ModelEngine::Remember(const Order& order) {
+void ModelEngine::RecordOutcome(const Order& order) {
   outcome_ = {sbe::RejectReason::NONE, order.id, order.status, order.cumulative_quantity,
               order.cumulative_quote};
 }
@@ -210,21 +210,21 @@ void ModelEngine::PlaceOrder(Symbol& symbol, const OrderRequest& request) {
   account_symbols_.insert({context_.account, symbol.id});
   first_price_ = 0;
   if (request.HasTrigger()) {
-    return PlaceWaiting(symbol, request);
+    return PlaceConditional(symbol, request);
   }
   Order order;
   static_cast<OrderRequest&>(order) = request;
   order.account = context_.account;
   order.leaves = request.quantity;
   order.budget = request.quote_quantity;
-  ComeIn(symbol, order);
+  AcceptAndMatch(symbol, order);
 }
 
-void ModelEngine::ComeIn(Symbol& symbol, Order& order) {
+void ModelEngine::AcceptAndMatch(Symbol& symbol, Order& order) {
   first_price_ = 0;
   order.id = ++symbol.last_order_id;
   order.created_ns = now_ns_;
-  order.working_ns = order.HasTerms() ? now_ns_ : 0;
+  order.working_ns = order.IsExtended() ? now_ns_ : 0;
   const bool killed =
       order.time_in_force == sbe::TimeInForce::FOK &&
       (symbol.is_contract && rules_ >= 7 ? !Contracts(*this).WouldBeFilled(symbol, order)
@@ -241,7 +241,7 @@ void ModelEngine::ComeIn(Symbol& symbol, Order& order) {
   } else {
     MatchAndRest(symbol, order);
   }
-  Remember(order);
+  RecordOutcome(order);
 }
 
 Order* ModelEngine::BestMaker(Symbol& symbol, const Order& taker) {
@@ -266,15 +266,15 @@ void ModelEngine::MatchAndRest(Symbol& symbol, Order& taker) {
   for (Order* maker = BestMaker(symbol, taker); maker != nullptr && !symbol.IsCollecting();
        maker = BestMaker(symbol, taker)) {
     if (!taker.HasBudget() && taker.leaves == 0) {
-      break;  // the last of it was prevented, or traded after that
+      break;  // prevention and trades have used up the taker
     }
     if (!IsInRange(symbol, maker->price)) {
-      CallByTrade(symbol);
+      BeginVolatilityAuction(symbol);
       break;
     }
-    const Wide most =
+    const Wide max_lots =
         taker.HasBudget() ? BudgetLots(symbol, taker, maker->price) : Wide{taker.leaves};
-    if (most == 0) {
+    if (max_lots == 0) {
       break;
     }
     if (IsSelfTradePrevented(*maker, taker)) {
@@ -283,7 +283,7 @@ void ModelEngine::MatchAndRest(Symbol& symbol, Order& taker) {
       }
       continue;
     }
-    const std::int64_t quantity = Narrow(std::min<Wide>(most, maker->shown));
+    const std::int64_t quantity = Narrow(std::min<Wide>(max_lots, maker->shown));
     if (symbol.is_contract && rules_ >= 7 &&
         !Contracts(*this).TryMatch(symbol, *maker, taker, quantity)) {
       if (taker.status == sbe::OrderStatus::EXPIRED) {
@@ -330,7 +330,7 @@ ModelEngine::FillFees ModelEngine::SettleSpot(Symbol& symbol, Order& maker, Orde
   Wide buyer_fee = Fee(base_units, fee_ppm(buyer));
   Wide seller_fee = Fee(gets, fee_ppm(seller));
   Wide in_quote = 0;  // the buyer's rebate
-  Wide in_base = 0;   // the seller's
+  Wide in_base = 0;   // the seller's rebate
   if (rules_ >= 8) {
     buyer_fee = std::max<Wide>(0, buyer_fee);
     seller_fee = std::max<Wide>(0, seller_fee);
@@ -382,7 +382,7 @@ void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t 
     order->status = StatusAfterTrade(*order);
   }
   maker.shown -= quantity;
-  // A copy, because the report follows after the maker may have left the book.
+  // Copied because the maker may leave the book before it is reported.
   const Order maker_after = maker;
   if (maker.leaves == 0) {
     RemoveFromBook(symbol, maker_after);
@@ -397,7 +397,7 @@ void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t 
 
   ++symbol.sequence;
   const std::uint64_t trade_id = ++symbol.last_trade_id;
-  events_.Trade(Place(0, symbol.id),
+  events_.Trade(AddressOf(0, symbol.id),
                 {trade_id, symbol.last_aggregate_trade_id, taker.id, maker_after.id, price,
                  quantity, maker_after.shown, taker.side});
   for (const Order* order : {&maker_after, static_cast<const Order*>(&taker)}) {
@@ -424,13 +424,13 @@ void ModelEngine::Fill(Symbol& symbol, Order& maker, Order& taker, std::int64_t 
       list != nullptr && !list->IsWorking(maker_after.id)) {
     ExpireOther(symbol, maker_after);
   }
-  FollowEnd(symbol, maker_after);
+  AfterOrderEnds(symbol, maker_after);
   if (maker_after.shown == 0 && maker_after.leaves > 0) {
-    ShowNext(symbol, maker_after.id);
+    ReplenishIceberg(symbol, maker_after.id);
   }
 }
 
-void ModelEngine::ShowNext(Symbol& symbol, std::uint64_t order_id) {
+void ModelEngine::ReplenishIceberg(Symbol& symbol, std::uint64_t order_id) {
   Order order = symbol.orders.at(order_id);
   RemoveFromBook(symbol, order);
   Rest(symbol, order);
@@ -445,7 +445,7 @@ bool ModelEngine::Prevent(Symbol& symbol, Order& maker, Order& taker) {
   const std::int64_t price = maker.price;
   const std::uint64_t maker_id = maker.id;
   const std::uint64_t match = rules_ >= 5 ? symbol.last_execution_id + 1 : 0;
-  const bool exchange = DoExchange(maker, taker);
+  const bool exchange = IsStpTransfer(maker, taker);
   const Wide pays = exchange ? symbol.notional.Ceil(price, both) : Wide{0};
   const Wide gets = exchange ? symbol.notional.Floor(price, both) : Wide{0};
   const std::uint32_t group =
@@ -491,8 +491,8 @@ bool ModelEngine::Prevent(Symbol& symbol, Order& maker, Order& taker) {
   if (maker_loses) {
     const std::int64_t shown_before = maker.shown;
     const std::int64_t lost = decrement ? both : maker.leaves;
-    const bool is_of_pair = !maker.has_lock;
-    if (is_of_pair) {
+    const bool is_oco_leg = !maker.has_lock;
+    if (is_oco_leg) {
       ShrinkPair(symbol, maker, lost);
     }
     lose(maker, lost, taker.id);
@@ -503,13 +503,13 @@ bool ModelEngine::Prevent(Symbol& symbol, Order& maker, Order& taker) {
     if (maker.leaves == 0) {
       const Order ended = maker;
       RemoveFromBook(symbol, ended);
-      FollowEnd(symbol, ended);
+      AfterOrderEnds(symbol, ended);
     } else {
-      if (is_of_pair) {
+      if (is_oco_leg) {
         ReportShrunkPair(symbol, maker, lost, taker.id);
       }
       if (is_hidden) {
-        ShowNext(symbol, maker_id);
+        ReplenishIceberg(symbol, maker_id);
       }
     }
   }

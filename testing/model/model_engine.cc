@@ -16,8 +16,8 @@ namespace {
 
 using enum sbe::RejectReason::Value;
 
-// Every command begins with the same header. If the bytes are too short for it, the sender is
-// unknown.
+// All commands start with the same header. If the message is too short for the header, the sender
+// is unknown.
 CommandContext ReadContext(std::span<const std::byte> command) {
   CommandContext context;
   if (command.size() >= kMessageHeaderBytes) {
@@ -32,7 +32,7 @@ CommandContext ReadContext(std::span<const std::byte> command) {
     context.node = header.originNode();
     context.request_high = header.requestIdHigh();
     context.request_low = header.requestIdLow();
-    context.is_counted = (header.flags() & 1) != 0;
+    context.is_sequenced = (header.flags() & 1) != 0;
     context.may_transfer = (header.flags() & 2) != 0;
     context.received_ns = header.gatewayReceivedNs();
   }
@@ -50,7 +50,7 @@ void KeepIfValid(std::string client_order_id, CommandContext& context) {
   }
 }
 
-// The parts of the command that a Reject repeats. Data fields are read in the order of the schema.
+// Reads the fields that a Reject echoes. Variable-length fields must be read in schema order.
 void ReadSymbolAndClientId(std::span<const std::byte> command, CommandContext& context) {
   switch (context.template_id) {
     case sbe::NewOrder::SBE_TEMPLATE_ID: {
@@ -116,9 +116,9 @@ void ReadSymbolAndClientId(std::span<const std::byte> command, CommandContext& c
 
 }  // namespace
 
-std::vector<Message> ModelEngine::Apply(std::int64_t position, std::int64_t timestamp_ns,
+std::vector<Message> ModelEngine::Apply(std::int64_t log_position, std::int64_t timestamp_ns,
                                         std::span<const std::byte> entry) {
-  position_ = position;
+  log_position_ = log_position;
   const std::int64_t before_ns = now_ns_;
   now_ns_ = std::max(now_ns_, timestamp_ns);
   BeginEntry(before_ns);
@@ -126,7 +126,7 @@ std::vector<Message> ModelEngine::Apply(std::int64_t position, std::int64_t time
   std::uint16_t index = 0;
   for (auto command = reader.Next(); !command.empty(); command = reader.Next()) {
     context_ = ReadContext(command);
-    context_.position = position;
+    context_.log_position = log_position;
     context_.command_index = index++;
     context_.now_ns = now_ns_;
     outcome_ = {};
@@ -151,7 +151,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
       context_.template_id <= sbe::TransferBack::SBE_TEMPLATE_ID) {
     return Reject(UNKNOWN_COMMAND);
   }
-  if (IsMigrationCommand(context_.template_id) ||  // the model has no §12
+  if (IsMigrationCommand(context_.template_id) ||  // the model does not implement §12
       (rules_ < 6 && IsContractCommand(context_.template_id)) ||
       (rules_ < 4 && IsListCommand(context_.template_id)) ||
       (rules_ < 6 && IsTermsCommand(context_.template_id)) ||
@@ -167,8 +167,8 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
       break;
   }
   ReadSymbolAndClientId(command, context_);
-  // A command that is rejected only because of its request id is not read further, so its Reject
-  // has no client order id.
+  // A command rejected because of its request id is not decoded further, so its Reject has no
+  // client order id.
   CommandContext unread = context_;
   unread.client_order_id.clear();
   events_.BeginCommand(unread);
@@ -178,7 +178,7 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
     return Dispatch(command);
   }
   if (const auto known = requests_.find(key); known != requests_.end()) {
-    return AnswerAgain(known->second, command);
+    return RespondToDuplicate(known->second, command);
   }
   if (rules_ == 0) {
     if (requests_.size() >= limits_.max_requests) {
@@ -188,10 +188,10 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
     return;
   }
   const SeriesKey series{key.account, key.high};
-  if (context_.is_counted || series_.contains(series)) {
+  if (context_.is_sequenced || series_.contains(series)) {
     return ApplySequenced(command, series);
   }
-  if (!HasRoom(1)) {
+  if (!HasCapacity(1)) {
     return Reject(REQUEST_TABLE_FULL);
   }
   const std::uint64_t holder = HolderOfRequest();
@@ -199,12 +199,12 @@ void ModelEngine::ApplyCommand(std::span<const std::byte> command) {
   requests_[key].holder = holder;
 }
 
-void ModelEngine::AnswerAgain(RememberedRequest& first, std::span<const std::byte> command) {
+void ModelEngine::RespondToDuplicate(RememberedRequest& first, std::span<const std::byte> command) {
   if (first.template_id != context_.template_id) {
     return Reject(REQUEST_ID_REUSED);
   }
   if (first.outcome.reason != FUNDS_MISSING) {
-    return events_.Replayed(AnswerPlace(), first);
+    return events_.Replayed(ResponseAddress(), first);
   }
   RememberedRequest again = Execute(command);
   again.at_ns = first.at_ns;
@@ -217,7 +217,7 @@ RememberedRequest ModelEngine::Execute(std::span<const std::byte> command) {
   Dispatch(command);
   return {.at_ns = now_ns_,
           .holder = std::nullopt,
-          .position = position_,
+          .log_position = log_position_,
           .command_index = context_.command_index,
           .template_id = context_.template_id,
           .outcome = outcome_};
@@ -269,7 +269,7 @@ void ModelEngine::Dispatch(std::span<const std::byte> command) {
     case sbe::SetFeeTier::SBE_TEMPLATE_ID:
       return SetFeeTier(command);
     case sbe::SetAccountTerms::SBE_TEMPLATE_ID:
-      return SetAccountTerms(command);
+      return SetAccountProfile(command);
     case sbe::TransferOut::SBE_TEMPLATE_ID:
       return TransferOut(command);
     case sbe::TransferIn::SBE_TEMPLATE_ID:
@@ -290,10 +290,10 @@ bool ModelEngine::IsForgotten(const RememberedRequest& request) const {
 void ModelEngine::Reject(Reason reason, std::uint64_t order_id) {
   outcome_.reason = reason;
   outcome_.order_id = order_id;
-  events_.Reject(AnswerPlace(), reason, order_id);
+  events_.Reject(ResponseAddress(), reason, order_id);
 }
 
-EventPlace ModelEngine::Place(std::uint64_t account, std::uint32_t symbol) const {
+EventAddress ModelEngine::AddressOf(std::uint64_t account, std::uint32_t symbol) const {
   const auto found = symbols_.find(symbol);
   return {account, symbol, found == symbols_.end() ? 0 : found->second.sequence, 0};
 }

@@ -100,7 +100,7 @@ Reason ModelEngine::CheckSteps1To21(OrderRequest& request) {
     return UNKNOWN_SYMBOL;
   }
   if (symbol->is_contract) {
-    return INVALID_ORDER_TYPE;  // only NewOrder places its orders
+    return INVALID_ORDER_TYPE;  // only NewOrder can place a contract order
   }
   if (!symbol->IsOpenForOrders()) {
     return MARKET_CLOSED;
@@ -138,7 +138,7 @@ Reason ModelEngine::CheckVisible(const Symbol& symbol, OrderRequest& request, bo
 
 Reason ModelEngine::CheckPlain(const Symbol& symbol, OrderRequest& request, bool pending) const {
   if (request.HasTrigger() && request.type <= sbe::OrderType::TAKE_PROFIT_LIMIT && rules_ >= 3) {
-    return CheckTriggered(symbol, request, pending);
+    return CheckConditional(symbol, request, pending);
   }
   if (const Reason reason = CheckEnums(symbol, request, HighestMode()); reason != kPass) {
     return reason;
@@ -253,12 +253,12 @@ Reason ModelEngine::CheckLimits(const Symbol& symbol, const std::vector<OrderReq
   const SymbolLimits& limits = symbol.filters.limits;
   std::size_t triggers = 0;
   std::size_t icebergs = 0;
-  Wide purchases = 0;
+  Wide buy_lots = 0;
   for (const auto& [id, order] : symbol.orders) {
     if (order.account == context_.account && id != without) {
       triggers += order.HasTrigger() ? 1U : 0U;
       icebergs += order.display != 0 ? 1U : 0U;
-      purchases += order.IsBuy() ? order.leaves : 0;
+      buy_lots += order.IsBuy() ? order.leaves : 0;
     }
   }
   const auto lists = std::ranges::count_if(
@@ -275,7 +275,7 @@ Reason ModelEngine::CheckLimits(const Symbol& symbol, const std::vector<OrderReq
     if (order.IsBuy()) {
       const Wide lots = order.HasBudget() ? WouldExecute(symbol, order).quantity : order.quantity;
       buys = buys || lots != 0;
-      purchases += lots;
+      buy_lots += lots;
     }
   }
   if (limits.max_trigger_orders != 0 && adds_trigger && triggers > limits.max_trigger_orders) {
@@ -287,14 +287,14 @@ Reason ModelEngine::CheckLimits(const Symbol& symbol, const std::vector<OrderReq
   if (limits.max_order_lists != 0 && requests.size() > 1 && lists >= limits.max_order_lists) {
     return TOO_MANY_ORDER_LISTS;
   }
-  return buys ? CheckPosition(symbol, purchases) : kPass;
+  return buys ? CheckPosition(symbol, buy_lots) : kPass;
 }
 
-Reason ModelEngine::CheckPosition(const Symbol& symbol, Wide purchases) {
+Reason ModelEngine::CheckPosition(const Symbol& symbol, Wide buy_lots) {
   const Balance& held = BalanceOf(context_.account, symbol.base_asset);
-  const Wide most = symbol.filters.limits.max_position;
-  return most != 0 && held.free + held.locked + purchases * symbol.base_units_per_lot >
-                          most * symbol.base_units_per_lot
+  const Wide limit = symbol.filters.limits.max_position;
+  return limit != 0 && held.free + held.locked + buy_lots * symbol.base_units_per_lot >
+                           limit * symbol.base_units_per_lot
              ? POSITION_TOO_LARGE
              : kPass;
 }
@@ -306,9 +306,9 @@ Reason ModelEngine::CheckStep22(const Symbol& symbol, const OrderRequest& reques
   }
   const std::size_t open_orders =
       OpenOrders(symbol, context_.account) - (symbol.orders.contains(without) ? 1 : 0);
-  const std::uint32_t most = symbol.filters.max_open_orders;
+  const std::uint32_t limit = symbol.filters.max_open_orders;
   const bool may_stay = request.HasTrigger() || AsOrder(request, 0).MayRest();
-  return most != 0 && may_stay && open_orders >= most ? TOO_MANY_OPEN_ORDERS : kPass;
+  return limit != 0 && may_stay && open_orders >= limit ? TOO_MANY_OPEN_ORDERS : kPass;
 }
 
 Reason ModelEngine::CheckSteps23To26(Symbol& symbol, const OrderRequest& request) {
@@ -336,12 +336,12 @@ std::size_t ModelEngine::AllOpenOrders() const {
   return count;
 }
 
-Reason ModelEngine::CheckStep26(const Symbol& symbol, bool needs_place) const {
+Reason ModelEngine::CheckStep26(const Symbol& symbol, bool needs_slot) const {
   const bool new_pair = !account_symbols_.contains({context_.account, symbol.id});
   const bool counters_end =
       std::max({symbol.last_order_id, symbol.last_trade_id, symbol.last_aggregate_trade_id,
                 symbol.last_execution_id, symbol.sequence}) >= limits::kMaxClientVisibleId;
-  if ((needs_place && AllOpenOrders() >= limits_.max_orders) || counters_end ||
+  if ((needs_slot && AllOpenOrders() >= limits_.max_orders) || counters_end ||
       (new_pair && account_symbols_.size() >= limits_.max_account_symbols)) {
     return EXCHANGE_FULL;
   }
@@ -367,14 +367,14 @@ Wide ModelEngine::FreeFor(const Symbol& symbol, const OrderRequest& request) {
   return BalanceOf(context_.account, buy ? symbol.quote_asset : symbol.base_asset).free;
 }
 
-// §11, orders that may fetch money.
-void ModelEngine::AskForFunds(const Symbol& symbol, const OrderRequest& request) {
+// §11: orders that may pull funds from other clusters.
+void ModelEngine::ReportMissingFunds(const Symbol& symbol, const OrderRequest& request) {
   const Wide missing = FundsFor(symbol, request) - FreeFor(symbol, request);
   if (missing > limits::kMaxAmount) {
     return Reject(INSUFFICIENT_BALANCE);
   }
   const bool buy = request.side == sbe::Side::BUY;
-  events_.FundsMissing(Place(context_.account, 0), buy ? symbol.quote_asset : symbol.base_asset,
+  events_.FundsMissing(AddressOf(context_.account, 0), buy ? symbol.quote_asset : symbol.base_asset,
                        static_cast<std::int64_t>(missing));
   Reject(FUNDS_MISSING);
 }

@@ -35,7 +35,7 @@ void ModelEngine::NewOrder(std::span<const std::byte> command) {
   auto codec = Decode<sbe::NewOrder>(command);
   OrderRequest request = ReadRequest(codec);
   request.client_order_id = codec.getClientOrderIdAsString();
-  ReadTerms(TermsOf(command, 1), request);
+  ReadAttributes(TermsOf(command, 1), request);
   if (futures_.contracts.contains(request.symbol)) {
     const Reason reason = CheckAccountAndSymbol(false);
     return reason == kPass || reason == MARKET_CLOSED
@@ -51,11 +51,11 @@ void ModelEngine::NewOrder(std::span<const std::byte> command) {
   }
   if (const Reason reason = CheckSteps23To26(symbol, request); reason != kPass) {
     return reason == INSUFFICIENT_BALANCE && context_.may_transfer && rules_ >= 2
-               ? AskForFunds(symbol, request)
+               ? ReportMissingFunds(symbol, request)
                : Reject(reason);
   }
   PlaceOrder(symbol, request);
-  FollowTrades(symbol);
+  AfterTrades(symbol);
 }
 
 ModelEngine::Named ModelEngine::LookUp(Symbol& symbol, std::uint64_t order_id,
@@ -74,12 +74,12 @@ ModelEngine::Named ModelEngine::LookUp(Symbol& symbol, std::uint64_t order_id,
   return {&symbol.orders.at((first != nullptr ? first : second)->id), kPass};
 }
 
-Reason ModelEngine::CheckAccountAndSymbol(bool disabled_may) {
+Reason ModelEngine::CheckAccountAndSymbol(bool allow_disabled) {
   const auto account = accounts_.find(context_.account);
   if (account == accounts_.end()) {
     return UNKNOWN_ACCOUNT;
   }
-  if (!disabled_may && account->second.status != sbe::AccountStatus::ACTIVE) {
+  if (!allow_disabled && account->second.status != sbe::AccountStatus::ACTIVE) {
     return ACCOUNT_DISABLED;
   }
   const Symbol* symbol = FindSymbol(context_.symbol);
@@ -97,12 +97,12 @@ void ModelEngine::CancelResting(Symbol& symbol, std::uint64_t order_id, EndReaso
     SetListLock(symbol, *list, 0);
     EndOpen(symbol, order_id, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED, reason,
             request_client_order_id);
-    EndRest(symbol, list_id, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED, reason);
+    EndList(symbol, list_id, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED, reason);
     order.status = sbe::OrderStatus::CANCELED;
-    return Remember(order);
+    return RecordOutcome(order);
   }
-  Remember(EndResting(symbol, order_id, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED, reason,
-                      request_client_order_id));
+  RecordOutcome(EndResting(symbol, order_id, sbe::ExecType::CANCELED, sbe::OrderStatus::CANCELED,
+                           reason, request_client_order_id));
 }
 
 Order ModelEngine::EndResting(Symbol& symbol, std::uint64_t order_id, ExecType exec_type,
@@ -169,7 +169,7 @@ void ModelEngine::CancelAll(std::span<const std::byte> command) {
   }
   const std::int64_t count =
       CancelOrdersOf(context_.account, chosen, side, reason, static_cast<OrderGroup>(group));
-  events_.CancelAllReport(AnswerPlace(), static_cast<std::uint64_t>(count));
+  events_.CancelAllReport(ResponseAddress(), static_cast<std::uint64_t>(count));
   outcome_ = {};
   outcome_.cumulative_quantity = count;
 }
@@ -186,7 +186,7 @@ std::int64_t ModelEngine::CancelOrdersOf(std::uint64_t account, const std::vecto
       }
     }
     for (const std::uint64_t id : mine) {
-      if (symbol->orders.contains(id)) {  // not cancelled with another one of its list
+      if (symbol->orders.contains(id)) {  // not already cancelled with its order list
         const std::size_t before = symbol->orders.size();
         CancelResting(*symbol, id, reason, {});
         count += static_cast<std::int64_t>(before - symbol->orders.size());
@@ -205,7 +205,7 @@ void ModelEngine::CancelAllAfter(std::span<const std::byte> command) {
   if (countdown_ms != 0) {
     countdowns_[context_.account] = now_ns_ + countdown_ms * 1'000'000;
   }
-  events_.CancelAllReport(AnswerPlace(), 0);
+  events_.CancelAllReport(ResponseAddress(), 0);
 }
 
 void ModelEngine::EndCountdowns() {
@@ -288,7 +288,7 @@ void ModelEngine::AmendOrder(std::span<const std::byte> command) {
     order.leaves -= difference;
     ReportAmended(symbol, order, difference, new_client_id);
   }
-  Remember(order);
+  RecordOutcome(order);
 }
 
 void ModelEngine::ReportAmended(Symbol& symbol, Order& order, std::int64_t difference,
@@ -374,11 +374,11 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
     return Reject(POST_ONLY_MARKET, before.id);
   }
   if (after.IsBuy() && after.quantity > before.quantity) {
-    Wide purchases = after.quantity - before.quantity;
+    Wide buy_lots = after.quantity - before.quantity;
     for (const auto& [id, order] : symbol.orders) {
-      purchases += order.account == context_.account && order.IsBuy() ? order.leaves : 0;
+      buy_lots += order.account == context_.account && order.IsBuy() ? order.leaves : 0;
     }
-    if (const Reason too_large = CheckPosition(symbol, purchases); too_large != kPass) {
+    if (const Reason too_large = CheckPosition(symbol, buy_lots); too_large != kPass) {
       return Reject(too_large, before.id);
     }
   }
@@ -416,9 +416,9 @@ void ModelEngine::ReplaceOrder(std::span<const std::byte> command) {
     Book(symbol, {sbe::BookAction::MOVE, after.id, after.side, after.price, after.leaves,
                   before.price, before.shown});
   }
-  Remember(after);
+  RecordOutcome(after);
   if (crosses) {
-    FollowTrades(symbol);
+    AfterTrades(symbol);
   }
 }
 
@@ -427,9 +427,9 @@ void ModelEngine::CancelReplace(std::span<const std::byte> command) {
   OrderRequest request = ReadRequest(codec);
   const std::string named_client_id = codec.getCancelClientOrderIdAsString();
   request.client_order_id = codec.getClientOrderIdAsString();
-  ReadTerms(TermsOf(command, 2), request);
-  const bool go_on = static_cast<sbe::CancelReplaceMode::Value>(codec.modeRaw()) ==
-                     sbe::CancelReplaceMode::ALLOW_FAILURE;
+  ReadAttributes(TermsOf(command, 2), request);
+  const bool allow_failure = static_cast<sbe::CancelReplaceMode::Value>(codec.modeRaw()) ==
+                             sbe::CancelReplaceMode::ALLOW_FAILURE;
   // (a)
   if (const Reason reason = CheckSteps1To21(request); reason != kPass) {
     return Reject(reason);
@@ -447,7 +447,7 @@ void ModelEngine::CancelReplace(std::span<const std::byte> command) {
     CancelResting(symbol, named.order->id, sbe::EndReason::CANCEL_REPLACE, {});
   } else {
     Reject(named.reason);
-    if (!go_on) {
+    if (!allow_failure) {
       outcome_.cancel_reason = named.reason;
       return;
     }
@@ -460,16 +460,16 @@ void ModelEngine::CancelReplace(std::span<const std::byte> command) {
   if (reason == kPass) {
     PlaceOrder(symbol, request);
   } else {
-    const Outcome of_cancel = outcome_;
+    const Outcome cancel_outcome = outcome_;
     Reject(reason);
     if (named.order != nullptr) {
-      outcome_ = of_cancel;
+      outcome_ = cancel_outcome;
       outcome_.reason = reason;
     }
   }
   outcome_.cancel_reason = named.reason;
   if (reason == kPass) {
-    FollowTrades(symbol);
+    AfterTrades(symbol);
   }
 }
 

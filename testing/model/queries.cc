@@ -31,7 +31,7 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
   auto codec = Decode<sbe::Query>(query);
   sbe::CommandHeader& header = codec.header();
   context_ = {};
-  context_.position = position_;
+  context_.log_position = log_position_;
   context_.now_ns = now_ns_;
   context_.template_id = sbe::Query::SBE_TEMPLATE_ID;
   context_.account = header.account();
@@ -65,7 +65,7 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     details.base = BalanceOf(order.account, of.base_asset);
     details.quote = BalanceOf(order.account, of.quote_asset);
     AddOpenNotional(order, details);
-    events_.Report(Place(order.account, of.id), order, details);
+    events_.Report(AddressOf(order.account, of.id), order, details);
     ++rows;
   };
 
@@ -77,7 +77,7 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
     }
   } else if (reason == kPass && kind == kOpenOrders) {
     const bool one = codec.symbol() != 0;
-    const std::uint32_t asked = one && codec.maxRows() != 0 ? codec.maxRows() : kMaxRows;
+    const std::uint32_t requested = one && codec.maxRows() != 0 ? codec.maxRows() : kMaxRows;
     const std::uint64_t after = one ? codec.afterOrderId() : 0;
     for (const auto& [symbol_id, any_symbol] : symbols_) {
       for (const auto& [id, order] : any_symbol.orders) {
@@ -85,7 +85,7 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
             id <= after) {
           continue;
         }
-        if (rows == std::min(asked, kMaxRows)) {
+        if (rows == std::min(requested, kMaxRows)) {
           more = true;
           break;
         }
@@ -93,73 +93,74 @@ std::vector<Message> ModelEngine::Query(std::span<const std::byte> query) {
       }
     }
   } else if (reason == kPass && kind == kBalances) {
-    if (account->second.HasTerms()) {
-      ReportTerms(context_.account);
+    if (account->second.HasProfile()) {
+      ReportProfile(context_.account);
     }
     for (const auto& [asset, balance] : account->second.balances) {
       if (balance.free != 0 || balance.locked != 0) {
-        events_.BalanceRow(Place(context_.account, 0), asset, balance);
+        events_.BalanceRow(AddressOf(context_.account, 0), asset, balance);
         ++rows;
       }
     }
   } else if (reason == kPass && kind == kReference) {
     for (const auto& [id, asset] : assets_) {
-      events_.AssetDefinition(Place(context_.account, 0), id, asset, false);
+      events_.AssetDefinition(AddressOf(context_.account, 0), id, asset, false);
       ++rows;
     }
     for (const auto& [id, any_symbol] : symbols_) {
-      events_.SymbolDefinition(Place(context_.account, id), any_symbol, false);
+      events_.SymbolDefinition(AddressOf(context_.account, id), any_symbol, false);
       ++rows;
     }
     rows += Contracts(*this).WriteDefinitions(false);
     for (const auto& [number, tier] : fee_tiers_) {
-      events_.FeeTierDefinition(Place(context_.account, 0), fee_asset_, number, tier, false);
+      events_.FeeTierDefinition(AddressOf(context_.account, 0), fee_asset_, number, tier, false);
       ++rows;
     }
   } else if (reason == kPass && kind == kPositions && !futures_.contracts.empty()) {
-    rows = Contracts(*this).AnswerHoldings();
+    rows = Contracts(*this).QueryPositions();
   } else if (reason == kPass && kind == kAccount) {
-    events_.AccountDefinition(Place(context_.account, 0), context_.account, account->second.status);
+    events_.AccountDefinition(AddressOf(context_.account, 0), context_.account,
+                              account->second.status);
     ++rows;
   } else if (reason == kPass && kind == kTransfers) {
-    const std::uint32_t most = codec.maxRows() == 0 ? kMaxRows : codec.maxRows();
-    rows = AnswerTransfers(codec.getOrigClientOrderIdAsString(), codec.afterOrderId(),
-                           std::min(most, kMaxRows), more);
+    const std::uint32_t max_rows = codec.maxRows() == 0 ? kMaxRows : codec.maxRows();
+    rows = QueryTransfers(codec.getOrigClientOrderIdAsString(), codec.afterOrderId(),
+                          std::min(max_rows, kMaxRows), more);
   } else if (reason == kPass) {
     reason = UNKNOWN_COMMAND;
   }
-  EventPlace place = AnswerPlace();
+  EventAddress address = ResponseAddress();
   if (account != accounts_.end()) {
-    place.private_sequence = account->second.private_sequence;
+    address.private_sequence = account->second.private_sequence;
   }
-  events_.QueryEnd(place, kind, rows, more, reason);
+  events_.QueryEnd(address, kind, rows, more, reason);
   events_.EndCommand();
   return events_.Take();
 }
 
 std::vector<Message> ModelEngine::Image() {
   context_ = {};
-  context_.position = position_;
+  context_.log_position = log_position_;
   context_.now_ns = now_ns_;
   events_.BeginCommand(context_);
   if (rules_ != 0) {
-    events_.RulesActivated(Place(0, 0), rules_, true);
+    events_.RulesActivated(AddressOf(0, 0), rules_, true);
   }
   for (const auto& [id, asset] : assets_) {
-    events_.AssetDefinition(Place(0, 0), id, asset, true);
+    events_.AssetDefinition(AddressOf(0, 0), id, asset, true);
   }
   for (const auto& [id, symbol] : symbols_) {
-    events_.SymbolDefinition(Place(0, id), symbol, true);
+    events_.SymbolDefinition(AddressOf(0, id), symbol, true);
   }
   Contracts(*this).WriteDefinitions(true);
   for (const auto& [number, tier] : fee_tiers_) {
-    events_.FeeTierDefinition(Place(0, 0), fee_asset_, number, tier, true);
+    events_.FeeTierDefinition(AddressOf(0, 0), fee_asset_, number, tier, true);
   }
   for (const auto& [id, symbol] : symbols_) {
     for (const bool bids : {true, false}) {
       for (const std::uint64_t order_id : symbol.InPriority(bids)) {
         const Order& order = symbol.orders.at(order_id);
-        events_.Book(Place(0, id),
+        events_.Book(AddressOf(0, id),
                      {sbe::BookAction::ADD, order.id, order.side, order.price, order.shown, 0, 0},
                      true);
       }
@@ -197,7 +198,7 @@ Status ModelEngine::Audit() {
       }
       held += balance->second.free + balance->second.locked;
     }
-    for (const OtherCluster& cluster : clusters_) {
+    for (const PeerCluster& cluster : clusters_) {
       for (const auto& [number, transfer] : cluster.open) {
         held += transfer.asset == asset_id ? transfer.amount : 0;
       }

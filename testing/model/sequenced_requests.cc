@@ -1,4 +1,4 @@
-// §3, counted requests: rules 1.
+// docs/matching.md §3: sequenced requests, since rules 1.
 #include <algorithm>
 
 #include "base/time_units.h"
@@ -10,10 +10,10 @@ namespace {
 using enum sbe::RejectReason::Value;
 
 constexpr std::uint64_t kNumbers = 128;
-constexpr std::uint64_t kResultsOfABlock = 8;
-constexpr std::uint64_t kBlocks = kNumbers / kResultsOfABlock;
+constexpr std::uint64_t kResultsPerBlock = 8;
+constexpr std::uint64_t kBlocks = kNumbers / kResultsPerBlock;
 
-std::uint64_t BlockOf(std::uint64_t number) { return number % kNumbers / kResultsOfABlock; }
+std::uint64_t BlockOf(std::uint64_t number) { return number % kNumbers / kResultsPerBlock; }
 
 }  // namespace
 
@@ -21,35 +21,35 @@ bool ModelEngine::IsPast(std::int64_t second) const {
   return now_ns_ / kNsPerSecond - second > 120;
 }
 
-// All accounts that do not exist count as one.
+// All unknown accounts share one quota.
 std::uint64_t ModelEngine::HolderOfRequest() const {
   return accounts_.contains(context_.account) ? context_.account : 0;
 }
 
-bool ModelEngine::HasRoom(std::size_t places) const {
+bool ModelEngine::HasCapacity(std::size_t slots) const {
   std::size_t used = requests_.size();
   const std::uint64_t holder = HolderOfRequest();
   auto held = static_cast<std::size_t>(std::ranges::count_if(
       requests_, [&](const auto& entry) { return entry.second.holder == holder; }));
   for (const auto& [key, series] : series_) {
     for (const auto& [block, holder_of_block] : series.blocks) {
-      used += kResultsOfABlock;
-      held += holder_of_block == holder ? kResultsOfABlock : 0;
+      used += kResultsPerBlock;
+      held += holder_of_block == holder ? kResultsPerBlock : 0;
     }
   }
-  return held + places + used <= limits_.max_requests;
+  return held + slots + used <= limits_.max_requests;
 }
 
-// From the oldest block on, up to the first one with a result that has not expired.
-void ModelEngine::ReturnPastBlocks(Series& series) const {
+// Frees blocks, oldest first, until one contains an unexpired result.
+void ModelEngine::FreeExpiredBlocks(Series& series) const {
   const std::uint64_t newest = BlockOf(series.highest);
   for (std::uint64_t step = 1; step < kBlocks; ++step) {
     const std::uint64_t block = (newest + step) % kBlocks;
     if (!series.blocks.contains(block)) {
       continue;
     }
-    const auto first = series.results.lower_bound(block * kResultsOfABlock);
-    const auto end = series.results.lower_bound((block + 1) * kResultsOfABlock);
+    const auto first = series.results.lower_bound(block * kResultsPerBlock);
+    const auto end = series.results.lower_bound((block + 1) * kResultsPerBlock);
     if (!std::all_of(first, end, [this](const auto& result) {
           return IsPast(result.second.at_ns / kNsPerSecond);
         })) {
@@ -61,7 +61,7 @@ void ModelEngine::ReturnPastBlocks(Series& series) const {
 }
 
 void ModelEngine::ApplySequenced(std::span<const std::byte> command, const SeriesKey& key) {
-  if (!series_.contains(key) && !HasRoom(kResultsOfABlock)) {
+  if (!series_.contains(key) && !HasCapacity(kResultsPerBlock)) {
     return Reject(REQUEST_TABLE_FULL);
   }
   const std::uint64_t number = context_.request_low;
@@ -75,14 +75,14 @@ void ModelEngine::ApplySequenced(std::span<const std::byte> command, const Serie
     const auto first = series.results.find(number % kNumbers);
     return first == series.results.end() || IsPast(first->second.at_ns / kNsPerSecond)
                ? Reject(REQUEST_ID_TOO_OLD)
-               : AnswerAgain(first->second, command);
+               : RespondToDuplicate(first->second, command);
   }
   if (!begins && number > series.highest &&
-      number / kResultsOfABlock != series.highest / kResultsOfABlock) {
-    ReturnPastBlocks(series);
+      number / kResultsPerBlock != series.highest / kResultsPerBlock) {
+    FreeExpiredBlocks(series);
   }
   if (!series.blocks.contains(BlockOf(number))) {
-    if (!HasRoom(kResultsOfABlock)) {
+    if (!HasCapacity(kResultsPerBlock)) {
       return Reject(REQUEST_TABLE_FULL);
     }
     series.blocks[BlockOf(number)] = HolderOfRequest();

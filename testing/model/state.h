@@ -70,69 +70,69 @@ struct OrderRequest {
   std::int64_t quote_quantity = 0;
   std::int64_t trigger = 0;  // §13
   std::uint32_t delta = 0;   // in basis points
-  std::int64_t display = 0;  // §15; 0: the book shows all
+  std::int64_t display = 0;  // §15; 0: fully visible
   std::uint8_t peg = 0;      // §18
-  std::int64_t named = 0;    // the price in the command of a pegged order
+  std::int64_t named = 0;    // a pegged order's limit price, as submitted
   std::string client_order_id;
   // docs/futures-rules.md §3.
   bool in_contract = false;
-  sbe::HoldingSide::Value holding_side = sbe::HoldingSide::BOTH;
+  sbe::HoldingSide::Value position_side = sbe::HoldingSide::BOTH;
   bool reduce_only = false;
   bool on_mark = false;
 
   [[nodiscard]] bool IsReducing() const {
-    return reduce_only || holding_side == (side == sbe::Side::BUY ? sbe::HoldingSide::SHORT
-                                                                  : sbe::HoldingSide::LONG);
+    return reduce_only || position_side == (side == sbe::Side::BUY ? sbe::HoldingSide::SHORT
+                                                                   : sbe::HoldingSide::LONG);
   }
-  [[nodiscard]] bool IsReachedByMark(Wide mark, int price_scale) const {
+  [[nodiscard]] bool IsTriggeredByMark(Wide mark, int price_scale) const {
     const Wide at = trigger * PowerOfTen(8 - price_scale);
-    return WaitsForRise() ? mark >= at : mark <= at;
+    return TriggersOnRise() ? mark >= at : mark <= at;
   }
   [[nodiscard]] bool HasTrigger() const { return type > sbe::OrderType::LIMIT_MAKER; }
-  // Whether it names the price at which it trades once its trigger is reached.
+  // Whether the type is a stop-limit or take-profit-limit.
   [[nodiscard]] bool HasTriggeredLimit() const {
     return type == sbe::OrderType::STOP_LOSS_LIMIT || type == sbe::OrderType::TAKE_PROFIT_LIMIT;
   }
-  // Whether its reports have terms.
-  [[nodiscard]] bool HasTerms() const {
+  // Whether the order's execution reports carry order attributes.
+  [[nodiscard]] bool IsExtended() const {
     return HasTrigger() || display != 0 || peg != 0 || in_contract;
   }
-  // Whether its price is one that its owner has chosen.
-  [[nodiscard]] bool NamesLimit() const {
+  // Whether the client specified the limit price.
+  [[nodiscard]] bool HasClientLimit() const {
     return type != sbe::OrderType::STOP_LOSS && type != sbe::OrderType::TAKE_PROFIT &&
            type != sbe::OrderType::MARKET && (peg == 0 || named != 0);
   }
-  [[nodiscard]] bool WaitsForRise() const {
+  [[nodiscard]] bool TriggersOnRise() const {
     const bool stop = type == sbe::OrderType::STOP_LOSS || type == sbe::OrderType::STOP_LOSS_LIMIT;
     return stop == (side == sbe::Side::BUY);
   }
 };
 
-// kPending: until another order of its list is filled. kReleased: that has happened, and it is next.
-// kDeferred: it is next, but cannot rest, so it waits for the end of a call.
-enum class Stage : std::uint8_t { kBook, kWaiting, kNext, kPending, kReleased, kDeferred };
+// kPending: waits for the working order of its list to fill. kReleased: the working order has
+// filled. kDeferred: cannot rest, so its activation waits for the end of the auction.
+enum class Stage : std::uint8_t { kBook, kUntriggered, kTriggered, kPending, kReleased, kDeferred };
 
 struct Order : OrderRequest {
   std::uint64_t id = 0;
   std::uint64_t account = 0;
   std::int64_t leaves = 0;
-  std::int64_t shown = 0;  // in the book
-  Wide budget = 0;         // the rest of quote_quantity
+  std::int64_t shown = 0;  // visible quantity
+  Wide budget = 0;         // unspent part of quote_quantity
   std::int64_t cumulative_quantity = 0;
   std::int64_t cumulative_quote = 0;
   std::int64_t prevented = 0;
   std::int64_t created_ns = 0;
   OrderStatus status = sbe::OrderStatus::NEW;
   Stage stage = Stage::kBook;
-  std::int64_t working_ns = 0;   // of an order with a trigger
-  std::int64_t extreme = 0;      // the price that its trigger follows; 0: it follows none
-  std::int64_t trailing_ns = 0;  // since when
-  std::uint64_t list = 0;        // id; 0: it belongs to none
-  bool has_lock = true;          // false: its list has it
-  // In a contract.
+  std::int64_t working_ns = 0;   // when the order started working
+  std::int64_t extreme = 0;      // the price that a trailing stop follows; 0: not trailing
+  std::int64_t trailing_ns = 0;  // when trailing started
+  std::uint64_t list = 0;        // order list id; 0: none
+  bool has_lock = true;          // false: its order list holds the lock
+  // Contracts only.
   bool is_forced = false;
   std::int64_t bound = 0;      // the worst price of a MARKET order; 0: none
-  std::uint64_t other_id = 0;  // the order that its trigger has placed, or the other way round
+  std::uint64_t other_id = 0;  // links a conditional order and the order that it places
   struct {
     Wide profit = 0;
     Wide fee = 0;
@@ -140,7 +140,7 @@ struct Order : OrderRequest {
   } last_match;
 
   [[nodiscard]] bool IsBuy() const { return side == sbe::Side::BUY; }
-  // Without a limit. That of a list has one when it comes in.
+  // True without a limit price. A MARKET leg of an order list is given one.
   [[nodiscard]] bool IsMarket() const { return type == sbe::OrderType::MARKET && price == 0; }
   [[nodiscard]] bool HasBudget() const { return IsMarket() && quote_quantity > 0; }
   [[nodiscard]] bool Allows(std::int64_t other_price) const {
@@ -159,11 +159,11 @@ struct Order : OrderRequest {
   }
 };
 
-// What an auction gives.
+// The result of an auction.
 struct Clearing {
   std::int64_t price = 0;
   std::int64_t quantity = 0;
-  std::int64_t surplus = 0;  // of the buyers
+  std::int64_t surplus = 0;  // buy quantity minus sell quantity
 };
 
 using Queue = std::list<std::uint64_t>;  // order ids, oldest first
@@ -179,7 +179,7 @@ struct OrderList {
   std::vector<std::string> order_ids;  // client order ids
   std::int64_t created_ns = 0;
   Wide locked = 0;
-  bool shares = false;  // the legs have one lock
+  bool shares = false;  // the legs share one lock
 
   [[nodiscard]] std::uint64_t End() const { return first_order + order_ids.size(); }
   [[nodiscard]] bool IsWorking(std::uint64_t order) const {
@@ -211,14 +211,14 @@ struct Symbol {
   std::uint64_t sequence = 0;
   std::int64_t last_trade_price = 0;
 
-  std::map<std::uint64_t, Order> orders;     // open ones
+  std::map<std::uint64_t, Order> orders;     // open orders
   std::map<std::int64_t, Queue> bids;        // best: the last
   std::map<std::int64_t, Queue> asks;        // best: the first
-  Queue next;                                // orders whose triggers were reached, the oldest first
-  std::map<std::uint64_t, OrderList> lists;  // open ones
+  Queue next;                                // orders awaiting activation, oldest first
+  std::map<std::uint64_t, OrderList> lists;  // open order lists
   // §16.
   Queue deferred;
-  std::int64_t ends_ns = 0;  // of the call; 0: nothing is to be cleared
+  std::int64_t ends_ns = 0;  // end of the call phase; 0: no auction to clear
   bool is_extended = false;
   std::int64_t reference = 0;
 
@@ -230,7 +230,7 @@ struct Symbol {
 
   [[nodiscard]] std::map<std::int64_t, Queue>& Book(bool buy) { return buy ? bids : asks; }
 
-  // Ids of the resting orders of one side, in the order in which a taker meets them.
+  // Ids of the resting orders on one side, in matching priority.
   [[nodiscard]] std::vector<std::uint64_t> InPriority(bool buy) const {
     std::vector<std::uint64_t> ids;
     if (buy) {
@@ -245,7 +245,7 @@ struct Symbol {
     return ids;
   }
 
-  // Whether an order with this side and price would meet a resting one.
+  // Whether an order with this side and price would cross the book.
   [[nodiscard]] bool Crosses(bool buy, std::int64_t price) const {
     return buy ? !asks.empty() && asks.begin()->first <= price
                : !bids.empty() && bids.rbegin()->first >= price;
@@ -276,10 +276,10 @@ struct Account {
   std::optional<Fees> own_fees;
   std::uint32_t trade_group = 0;
   std::map<std::int64_t, Wide> traded;  // by day
-  bool has_counted = false;             // a fill, ever
+  bool has_volume = false;              // a fill has ever counted toward its volume
 
-  [[nodiscard]] bool HasTerms() const {
-    return own_fees.has_value() || trade_group != 0 || has_counted;
+  [[nodiscard]] bool HasProfile() const {
+    return own_fees.has_value() || trade_group != 0 || has_volume;
   }
 };
 
@@ -290,10 +290,10 @@ struct Transfer {
   std::int64_t amount = 0;
   std::int64_t sent_position = 0;
   std::int64_t sent_ns = 0;
-  Reason reason = sbe::RejectReason::NONE;  // why it was refused
+  Reason reason = sbe::RejectReason::NONE;  // why the target refused it
 };
 
-struct OtherCluster {
+struct PeerCluster {
   std::string name;
   std::uint64_t last_sent = 0;
   std::uint64_t last_received = 0;
@@ -302,7 +302,7 @@ struct OtherCluster {
   std::map<std::uint64_t, Transfer> refused;  // by number
 };
 
-// The result of a command, as a repeated request receives it.
+// The result of a command, as returned to a repeated request.
 struct Outcome {
   Reason reason = sbe::RejectReason::NONE;
   std::uint64_t order_id = 0;
@@ -314,8 +314,8 @@ struct Outcome {
 
 struct RememberedRequest {
   std::int64_t at_ns = 0;
-  std::optional<std::uint64_t> holder;  // who holds its place; nothing: it is from rules 0
-  std::int64_t position = 0;
+  std::optional<std::uint64_t> holder;  // charged for its slot; nullopt under rules 0
+  std::int64_t log_position = 0;
   std::uint16_t command_index = 0;
   std::uint16_t template_id = 0;
   Outcome outcome;
@@ -333,13 +333,13 @@ struct RequestKey {
 // (account, request id high)
 using SeriesKey = std::pair<std::uint64_t, std::uint64_t>;
 
-// Counted requests. A block has the results of eight places; place: number modulo 128.
+// A series of sequenced requests. A request's slot is its number modulo 128; a block has 8 slots.
 struct Series {
   std::int64_t used_second = 0;
   std::uint64_t highest = 0;
-  std::set<std::uint64_t> executed;                    // numbers
-  std::map<std::uint64_t, RememberedRequest> results;  // by place
-  std::map<std::uint64_t, std::uint64_t> blocks;       // by place / 8: who holds it
+  std::set<std::uint64_t> executed;                    // request numbers
+  std::map<std::uint64_t, RememberedRequest> results;  // by slot
+  std::map<std::uint64_t, std::uint64_t> blocks;       // holders, by slot / 8
 };
 
 }  // namespace lockstep::model

@@ -20,27 +20,27 @@ bool IsCluster(const std::string& name) {
 
 }  // namespace
 
-OtherCluster* ModelEngine::FindCluster(const std::string& name) {
-  const auto found = std::ranges::find(clusters_, name, &OtherCluster::name);
+PeerCluster* ModelEngine::FindCluster(const std::string& name) {
+  const auto found = std::ranges::find(clusters_, name, &PeerCluster::name);
   return found == clusters_.end() ? nullptr : &*found;
 }
 
 std::size_t ModelEngine::CountTransfers(
-    std::map<std::uint64_t, Transfer> OtherCluster::* kind) const {
+    std::map<std::uint64_t, Transfer> PeerCluster::* kind) const {
   std::size_t count = 0;
-  for (const OtherCluster& cluster : clusters_) {
+  for (const PeerCluster& cluster : clusters_) {
     count += (cluster.*kind).size();
   }
   return count;
 }
 
-void ModelEngine::MoveTransferred(std::uint64_t account, std::uint32_t asset, std::int64_t change,
-                                  std::uint64_t number) {
+void ModelEngine::ApplyTransfer(std::uint64_t account, std::uint32_t asset, std::int64_t change,
+                                std::uint64_t number) {
   Balance& balance = BalanceOf(account, asset);
   balance.free += change;
-  EventPlace place = Place(account, 0);
-  place.private_sequence = ++accounts_.at(account).private_sequence;
-  events_.BalanceUpdate(place, {asset, 0, number, change, false, balance});
+  EventAddress address = AddressOf(account, 0);
+  address.private_sequence = ++accounts_.at(account).private_sequence;
+  events_.BalanceUpdate(address, {asset, 0, number, change, false, balance});
 }
 
 void ModelEngine::TransferOut(std::span<const std::byte> command) {
@@ -70,11 +70,11 @@ void ModelEngine::TransferOut(std::span<const std::byte> command) {
   if (amount == 0 || amount > free) {
     return Reject(INSUFFICIENT_BALANCE);
   }
-  OtherCluster* cluster = FindCluster(target);
+  PeerCluster* cluster = FindCluster(target);
   if (cluster == nullptr && clusters_.size() >= limits_.max_sources) {
     return Reject(TOO_MANY_SOURCES);
   }
-  if (CountTransfers(&OtherCluster::open) >= limits_.max_accounts) {
+  if (CountTransfers(&PeerCluster::open) >= limits_.max_accounts) {
     return Reject(EXCHANGE_FULL);
   }
   cluster = cluster == nullptr ? &clusters_.emplace_back(target) : cluster;
@@ -82,11 +82,11 @@ void ModelEngine::TransferOut(std::span<const std::byte> command) {
   const Transfer transfer{.account = context_.account,
                           .asset = codec.asset(),
                           .amount = static_cast<std::int64_t>(amount),
-                          .sent_position = position_,
+                          .sent_position = log_position_,
                           .sent_ns = now_ns_,
                           .reason = NONE};
   cluster->open[number] = transfer;
-  MoveTransferred(context_.account, codec.asset(), -transfer.amount, number);
+  ApplyTransfer(context_.account, codec.asset(), -transfer.amount, number);
   events_.TransferReport(State::SENT, target, number, 0, transfer);
   outcome_.order_id = number;
   outcome_.cumulative_quantity = transfer.amount;
@@ -131,7 +131,7 @@ void ModelEngine::TransferIn(std::span<const std::byte> command) {
     }
     clusters_.emplace_back(source);
   }
-  OtherCluster& cluster = *FindCluster(source);
+  PeerCluster& cluster = *FindCluster(source);
   cluster.settled = std::max(cluster.settled, codec.settled());
   std::erase_if(cluster.refused, [&](const auto& entry) { return entry.first <= cluster.settled; });
   Transfer transfer{.account = codec.targetAccount(),
@@ -151,17 +151,17 @@ void ModelEngine::TransferIn(std::span<const std::byte> command) {
       transfer.reason = refused->second.reason;
     }
   } else if (number > cluster.last_received + 1) {
-    // an earlier one is missing
+    // an earlier transfer is missing
   } else if (const Reason reason = WhyNotCredited(codec); reason == NONE) {
     state = State::CREDITED;
     if (!accounts_.contains(transfer.account)) {
       AddAccount(transfer.account);
-      events_.AccountDefinition(AnswerPlace(), transfer.account, sbe::AccountStatus::ACTIVE);
+      events_.AccountDefinition(ResponseAddress(), transfer.account, sbe::AccountStatus::ACTIVE);
     }
     assets_.at(transfer.asset).deposits_less_withdrawals += transfer.amount;
-    MoveTransferred(transfer.account, transfer.asset, transfer.amount, number);
+    ApplyTransfer(transfer.account, transfer.asset, transfer.amount, number);
     cluster.last_received = number;
-  } else if (CountTransfers(&OtherCluster::refused) < limits_.max_accounts) {
+  } else if (CountTransfers(&PeerCluster::refused) < limits_.max_accounts) {
     state = State::REFUSED;
     transfer.reason = reason;
     cluster.refused[number] = transfer;
@@ -181,7 +181,7 @@ void ModelEngine::TransferBack(std::span<const std::byte> command) {
 }
 
 void ModelEngine::EndTransfer(const std::string& target, std::uint64_t number, bool credited) {
-  OtherCluster* const cluster = FindCluster(target);
+  PeerCluster* const cluster = FindCluster(target);
   if (cluster == nullptr || !cluster->open.contains(number)) {
     return events_.TransferReport(State::NOT_OPEN, target, number, 0,
                                   {.account = context_.account});
@@ -191,22 +191,22 @@ void ModelEngine::EndTransfer(const std::string& target, std::uint64_t number, b
   if (credited) {
     assets_.at(transfer.asset).deposits_less_withdrawals -= transfer.amount;
   } else {
-    MoveTransferred(transfer.account, transfer.asset, transfer.amount, number);
+    ApplyTransfer(transfer.account, transfer.asset, transfer.amount, number);
   }
   events_.TransferReport(credited ? State::FINISHED : State::RETURNED, target, number, 0, transfer);
 }
 
-std::uint32_t ModelEngine::AnswerTransfers(const std::string& only, std::uint64_t after,
-                                           std::uint32_t most, bool& more) {
+std::uint32_t ModelEngine::QueryTransfers(const std::string& only, std::uint64_t after,
+                                          std::uint32_t max_rows, bool& more) {
   std::uint32_t rows = 0;
-  for (const OtherCluster& cluster : clusters_) {
+  for (const PeerCluster& cluster : clusters_) {
     if (only.empty() || only == cluster.name) {
-      events_.TransferPair(Place(context_.account, 0), cluster);
+      events_.TransferPair(AddressOf(context_.account, 0), cluster);
       ++rows;
     }
   }
   std::uint32_t transfers = 0;
-  for (const OtherCluster& cluster : clusters_) {
+  for (const PeerCluster& cluster : clusters_) {
     if (!only.empty() && only != cluster.name) {
       continue;
     }
@@ -215,7 +215,7 @@ std::uint32_t ModelEngine::AnswerTransfers(const std::string& only, std::uint64_
         if (number <= after || (context_.account != 0 && context_.account != transfer.account)) {
           continue;
         }
-        if (transfers == most) {
+        if (transfers == max_rows) {
           more = true;
           return rows;
         }

@@ -14,10 +14,10 @@ using enum sbe::RejectReason::Value;
 namespace {
 
 constexpr Reason kPass = sbe::RejectReason::NONE;
-constexpr int kMaxInOneEntry = 64;
+constexpr int kMaxPerEntry = 64;
 constexpr std::uint16_t kNoCommand = 65'535;
 
-// Where the trigger is when the price that it follows has come to `extreme`.
+// The trigger price of a trailing stop whose best price so far is `extreme`.
 std::int64_t TriggerFrom(std::int64_t extreme, const OrderRequest& request) {
   const Wide all = 10'000;
   return static_cast<std::int64_t>(request.side == sbe::Side::SELL
@@ -39,25 +39,25 @@ std::int64_t LimitOf(const Symbol& symbol, const OrderRequest& request, std::int
   return static_cast<std::int64_t>(std::min<Wide>(std::max(price, step), INT64_MAX));
 }
 
-void ModelEngine::ReadTerms(const OrderAttributes& terms, OrderRequest& request) const {
-  request.trigger = request.HasTrigger() ? terms.stop_price : 0;
-  request.delta = request.HasTrigger() && rules_ >= 4 ? terms.trailing_delta : 0;
-  request.display = rules_ >= 5 ? terms.display_quantity : 0;
-  request.peg = rules_ >= 6 ? terms.peg : 0;
-  request.holding_side = static_cast<HoldingSide>(terms.holding_side);
-  request.reduce_only = terms.reduce_only != 0;
-  request.on_mark =
-      terms.on_mark != 0 && request.HasTrigger() && futures_.contracts.contains(request.symbol);
+void ModelEngine::ReadAttributes(const OrderAttributes& attributes, OrderRequest& request) const {
+  request.trigger = request.HasTrigger() ? attributes.stop_price : 0;
+  request.delta = request.HasTrigger() && rules_ >= 4 ? attributes.trailing_delta : 0;
+  request.display = rules_ >= 5 ? attributes.display_quantity : 0;
+  request.peg = rules_ >= 6 ? attributes.peg : 0;
+  request.position_side = static_cast<PositionSide>(attributes.holding_side);
+  request.reduce_only = attributes.reduce_only != 0;
+  request.on_mark = attributes.on_mark != 0 && request.HasTrigger() &&
+                    futures_.contracts.contains(request.symbol);
 }
 
-bool ModelEngine::IsReached(const OrderRequest& order, std::int64_t price) const {
-  return order.WaitsForRise() ? price >= order.trigger : price <= order.trigger;
+bool ModelEngine::IsTriggeredAt(const OrderRequest& order, std::int64_t price) const {
+  return order.TriggersOnRise() ? price >= order.trigger : price <= order.trigger;
 }
 
-Reason ModelEngine::CheckTriggered(const Symbol& symbol, OrderRequest& request,
-                                   bool pending) const {
+Reason ModelEngine::CheckConditional(const Symbol& symbol, OrderRequest& request,
+                                     bool pending) const {
   const bool has_limit = request.HasTriggeredLimit();
-  const bool names_limit = request.NamesLimit();
+  const bool has_client_limit = request.HasClientLimit();
   if (request.side != sbe::Side::BUY && request.side != sbe::Side::SELL) {
     return INVALID_SIDE;
   }
@@ -76,7 +76,7 @@ Reason ModelEngine::CheckTriggered(const Symbol& symbol, OrderRequest& request,
   if (!IsClientOrderId(request.client_order_id)) {
     return INVALID_CLIENT_ORDER_ID;
   }
-  if (names_limit ? request.price <= 0 : request.price != 0) {
+  if (has_client_limit ? request.price <= 0 : request.price != 0) {
     return INVALID_PRICE;
   }
   if (request.quantity <= 0 || request.quantity > limits::kMaxAmount ||
@@ -93,10 +93,10 @@ Reason ModelEngine::CheckTriggered(const Symbol& symbol, OrderRequest& request,
   const std::int64_t seen = request.trigger == 0 ? symbol.last_trade_price : request.trigger;
   const std::int64_t trigger = request.delta == 0 ? seen : TriggerFrom(seen, request);
   Reason reason = request.trigger == 0 ? kPass : CheckPriceFilters(symbol, request.trigger);
-  if (reason == kPass && names_limit) {
+  if (reason == kPass && has_client_limit) {
     reason = CheckPriceFilters(symbol, request.price);
   }
-  request.price = names_limit ? request.price : LimitOf(symbol, request, trigger);
+  request.price = has_client_limit ? request.price : LimitOf(symbol, request, trigger);
   if (reason == kPass) {
     reason = CheckQuantityFilters(symbol, request.quantity);
   }
@@ -106,13 +106,13 @@ Reason ModelEngine::CheckTriggered(const Symbol& symbol, OrderRequest& request,
   if (pending) {
     return reason;
   }
-  if (reason == kPass && names_limit) {
+  if (reason == kPass && has_client_limit) {
     reason = CheckBand(symbol, request.side == sbe::Side::BUY, request.price, trigger);
   }
   if (reason == kPass && symbol.last_trade_price == 0) {
     reason = NOT_IN_THIS_PHASE;
   }
-  if (reason == kPass && request.trigger != 0 && IsReached(request, symbol.last_trade_price)) {
+  if (reason == kPass && request.trigger != 0 && IsTriggeredAt(request, symbol.last_trade_price)) {
     reason = TRIGGER_REACHED;
   }
   return reason;
@@ -149,7 +149,7 @@ Reason ModelEngine::CheckPegged(const Symbol& symbol, OrderRequest& request, boo
   }
   request.named = request.price;
   if (request.HasTrigger()) {
-    return CheckTriggered(symbol, request, pending);
+    return CheckConditional(symbol, request, pending);
   }
   if (pending) {
     if (request.named == 0 && symbol.last_trade_price == 0) {
@@ -174,7 +174,7 @@ Reason ModelEngine::CheckPegged(const Symbol& symbol, OrderRequest& request, boo
   return CheckPlain(symbol, request, pending);
 }
 
-void ModelEngine::TakePegPrice(Symbol& symbol, Order& order) {
+void ModelEngine::ApplyPegPrice(Symbol& symbol, Order& order) {
   const std::int64_t price = PriceOfPeg(symbol, order);
   if (price == 0 || (order.IsBuy() ? price > order.price : price < order.price)) {
     return;
@@ -184,18 +184,18 @@ void ModelEngine::TakePegPrice(Symbol& symbol, Order& order) {
   Lock(symbol, order, order.leaves);
   if (!order.has_lock) {
     OrderList& list = *ListOf(symbol, order);
-    SetListLock(symbol, list, NeedOfLegs(symbol, list));
+    SetListLock(symbol, list, LockForLegs(symbol, list));
   }
 }
 
-void ModelEngine::PlaceWaiting(Symbol& symbol, const OrderRequest& request) {
+void ModelEngine::PlaceConditional(Symbol& symbol, const OrderRequest& request) {
   Order order;
   static_cast<OrderRequest&>(order) = request;
   order.id = ++symbol.last_order_id;
   order.account = context_.account;
   order.leaves = request.quantity;
   order.created_ns = now_ns_;
-  order.stage = Stage::kWaiting;
+  order.stage = Stage::kUntriggered;
   if (order.trigger == 0) {
     order.extreme = symbol.last_trade_price;
     order.trailing_ns = now_ns_;
@@ -207,49 +207,50 @@ void ModelEngine::PlaceWaiting(Symbol& symbol, const OrderRequest& request) {
   details.status = sbe::OrderStatus::NEW;
   details.leaves = order.leaves;
   Report(symbol, order, details);
-  Remember(order);
+  RecordOutcome(order);
 }
 
-// The orders that this price reaches become next.
-void ModelEngine::LookAt(Symbol& symbol, std::int64_t price) {
-  // Whether the price falls, the trigger in the order in which the price passes it, and the id.
-  std::set<std::tuple<bool, std::int64_t, std::uint64_t>> reached;
+// Queues the orders that this price triggers.
+void ModelEngine::CheckTriggers(Symbol& symbol, std::int64_t price) {
+  // Sort key: rising before falling, then the order in which the price passes the triggers, then
+  // id.
+  std::set<std::tuple<bool, std::int64_t, std::uint64_t>> triggered;
   for (auto& [id, order] : symbol.orders) {
-    if (order.stage != Stage::kWaiting || order.on_mark) {
+    if (order.stage != Stage::kUntriggered || order.on_mark) {
       continue;
     }
-    const bool is_sale = order.side == sbe::Side::SELL;
+    const bool is_sell = order.side == sbe::Side::SELL;
     if (order.extreme == 0) {
-      if (!IsReached(order, price)) {
+      if (!IsTriggeredAt(order, price)) {
         continue;
       }
       if (order.delta == 0) {
-        reached.emplace(!order.WaitsForRise(),
-                        order.WaitsForRise() ? order.trigger : -order.trigger, id);
+        triggered.emplace(!order.TriggersOnRise(),
+                          order.TriggersOnRise() ? order.trigger : -order.trigger, id);
         continue;
       }
       order.extreme = order.trigger;
       order.trailing_ns = now_ns_;
     }
-    order.extreme = is_sale ? std::max(order.extreme, price) : std::min(order.extreme, price);
+    order.extreme = is_sell ? std::max(order.extreme, price) : std::min(order.extreme, price);
     const std::int64_t trigger = TriggerFrom(order.extreme, order);
-    if (is_sale ? price <= trigger : price >= trigger) {
-      reached.emplace(is_sale, is_sale ? -trigger : trigger, id);
+    if (is_sell ? price <= trigger : price >= trigger) {
+      triggered.emplace(is_sell, is_sell ? -trigger : trigger, id);
     }
   }
-  for (const auto& [falls, trigger, id] : reached) {
+  for (const auto& [falls, trigger, id] : triggered) {
     if (!symbol.orders.contains(id)) {
-      continue;  // expired, because the other order of its pair was reached before it
+      continue;  // expired: the other leg of its OCO pair triggered first
     }
     Order& order = symbol.orders.at(id);
-    order.stage = Stage::kNext;
+    order.stage = Stage::kTriggered;
     order.extreme = 0;
     order.trailing_ns = 0;
     if (!order.has_lock) {
       TakeListLock(symbol, order);
       ExpireOther(symbol, order);
     }
-    if (order.delta != 0 && !order.NamesLimit()) {
+    if (order.delta != 0 && !order.HasClientLimit()) {
       Release(symbol, order, order.leaves);
       order.price = LimitOf(symbol, order, falls ? -trigger : trigger);
       Lock(symbol, order, order.leaves);
@@ -258,35 +259,35 @@ void ModelEngine::LookAt(Symbol& symbol, std::int64_t price) {
   }
 }
 
-void ModelEngine::LookAtTrades(Symbol& symbol) {
+void ModelEngine::CheckTriggersOnTrades(Symbol& symbol) {
   if (first_price_ != 0) {
-    LookAt(symbol, first_price_);
-    LookAt(symbol, last_price_);
+    CheckTriggers(symbol, first_price_);
+    CheckTriggers(symbol, last_price_);
   }
 }
 
-void ModelEngine::FollowTrades(Symbol& symbol) {
+void ModelEngine::AfterTrades(Symbol& symbol) {
   if (first_price_ != 0) {
-    events_.AnswerNobody(true);
-    LookAtTrades(symbol);
-    events_.AnswerNobody(false);
-    TradeNext(symbol);
+    events_.SetUnsolicited(true);
+    CheckTriggersOnTrades(symbol);
+    events_.SetUnsolicited(false);
+    RunTriggered(symbol);
   }
 }
 
-void ModelEngine::TradeNext(Symbol& symbol) {
-  const Outcome of_command = outcome_;
-  const bool before = events_.AnswerNobody(true);
-  while (!symbol.next.empty() && may_trade_ > 0 &&
+void ModelEngine::RunTriggered(Symbol& symbol) {
+  const Outcome command_outcome = outcome_;
+  const bool before = events_.SetUnsolicited(true);
+  while (!symbol.next.empty() && activations_left_ > 0 &&
          (symbol.status == sbe::TradingStatus::TRADING || symbol.IsCollecting())) {
-    --may_trade_;
+    --activations_left_;
     if (symbol.is_contract) {
-      Contracts(*this).StartNext(symbol);
+      Contracts(*this).ActivateNext(symbol);
       continue;
     }
     Order& next = symbol.orders.at(symbol.next.front());
     if (next.stage == Stage::kReleased && next.HasTrigger()) {
-      BeginWaiting(symbol, next.id);
+      ArmTrigger(symbol, next.id);
       continue;
     }
     if (symbol.IsCollecting() && next.time_in_force != sbe::TimeInForce::GTC) {
@@ -296,7 +297,7 @@ void ModelEngine::TradeNext(Symbol& symbol) {
       continue;
     }
     if (next.peg != 0) {
-      TakePegPrice(symbol, next);
+      ApplyPegPrice(symbol, next);
     }
     if (!next.has_lock && !symbol.IsCollecting() && symbol.Crosses(next.IsBuy(), next.price)) {
       TakeListLock(symbol, next);
@@ -316,15 +317,15 @@ void ModelEngine::TradeNext(Symbol& symbol) {
     if (killed) {
       ReportEnd(symbol, order, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
                 sbe::EndReason::FILL_OR_KILL);
-      FollowEnd(symbol, order);
+      AfterOrderEnds(symbol, order);
       continue;
     }
     MatchAndRest(symbol, order);
-    FollowEnd(symbol, order);
-    LookAtTrades(symbol);
+    AfterOrderEnds(symbol, order);
+    CheckTriggersOnTrades(symbol);
   }
-  events_.AnswerNobody(before);
-  outcome_ = of_command;
+  events_.SetUnsolicited(before);
+  outcome_ = command_outcome;
 }
 
 // §14: the working order is filled.
@@ -351,14 +352,14 @@ void ModelEngine::ReleaseLegs(Symbol& symbol, OrderList& list) {
   for (std::uint64_t id = list.first_order + 1; id < list.End(); ++id) {
     legs.push_back(&symbol.orders.at(id));
     Order& leg = *legs.back();
-    if (leg.trigger == 0 && !leg.NamesLimit()) {
+    if (leg.trigger == 0 && !leg.HasClientLimit()) {
       leg.price = LimitOf(symbol, leg, TriggerFrom(symbol.last_trade_price, leg));
     }
   }
   const bool is_enough = !list.pays || SellReceived(symbol, list, legs);
-  const Wide need = NeedOfLegs(symbol, list);
+  const Wide need = LockForLegs(symbol, list);
   if (!is_enough || need > LockedIn(symbol, *legs.front()).free + list.locked) {
-    return EndRest(symbol, list.id, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
+    return EndList(symbol, list.id, sbe::ExecType::EXPIRED, sbe::OrderStatus::EXPIRED,
                    sbe::EndReason::REJECTED);
   }
   SetListLock(symbol, list, need);
@@ -373,10 +374,10 @@ void ModelEngine::ReleaseLegs(Symbol& symbol, OrderList& list) {
   }
 }
 
-void ModelEngine::BeginWaiting(Symbol& symbol, std::uint64_t order_id) {
+void ModelEngine::ArmTrigger(Symbol& symbol, std::uint64_t order_id) {
   symbol.next.remove(order_id);
   Order& order = symbol.orders.at(order_id);
-  order.stage = Stage::kWaiting;
+  order.stage = Stage::kUntriggered;
   order.status = sbe::OrderStatus::NEW;
   if (order.trigger == 0) {
     order.extreme = symbol.last_trade_price;
@@ -387,27 +388,27 @@ void ModelEngine::BeginWaiting(Symbol& symbol, std::uint64_t order_id) {
   details.status = sbe::OrderStatus::NEW;
   details.leaves = order.leaves;
   Report(symbol, order, details);
-  LookAt(symbol, symbol.last_trade_price);
+  CheckTriggers(symbol, symbol.last_trade_price);
 }
 
 void ModelEngine::BeginEntry(std::int64_t before_ns) {
-  may_trade_ = kMaxInOneEntry;
+  activations_left_ = kMaxPerEntry;
   context_ = {};
-  context_.position = position_;
+  context_.log_position = log_position_;
   context_.command_index = kNoCommand;
   context_.now_ns = now_ns_;
   events_.BeginCommand(context_);
-  events_.AnswerNobody(true);
+  events_.SetUnsolicited(true);
   Contracts(*this).BeginEntry(before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000);
   EndCountdowns();
-  events_.AnswerNobody(false);
+  events_.SetUnsolicited(false);
   if (rules_ >= 5 && before_ns / 1'000'000'000 != now_ns_ / 1'000'000'000) {
-    events_.AnswerNobody(true);
+    events_.SetUnsolicited(true);
     OnSecond(before_ns);
-    events_.AnswerNobody(false);
+    events_.SetUnsolicited(false);
   }
   for (auto& [id, symbol] : symbols_) {
-    TradeNext(symbol);
+    RunTriggered(symbol);
   }
   events_.EndCommand();
 }
