@@ -26,7 +26,7 @@
 namespace lockstep::simulation {
 namespace {
 
-// Of a private event without the times that gateways write into it.
+// The checksum of a private event, without the timestamps that gateways add.
 std::uint32_t SumWithoutStamps(std::span<const std::byte> event) {
   std::array<std::byte, limits::kMaxEventBytes> copy;
   std::memcpy(copy.data(), event.data(), event.size());
@@ -45,11 +45,11 @@ bool HasReply(std::uint16_t template_id) {
 
 }  // namespace
 
-void Chronicle::OnEntry(Place& place, std::int64_t position, std::int64_t timestamp_ns,
+void Chronicle::OnEntry(Cursor& cursor, std::int64_t log_position, std::int64_t timestamp_ns,
                         std::span<const std::byte> entry, std::uint64_t digest,
                         EventRing::Reader& events) {
-  const bool is_first = place.next == entries_.size();
-  const std::uint64_t before = place.next == 0 ? 0 : entries_[place.next - 1].hash;
+  const bool is_first = cursor.next == entries_.size();
+  const std::uint64_t before = cursor.next == 0 ? 0 : entries_[cursor.next - 1].hash;
   std::uint32_t sum = Crc32c(entry, Crc32c(std::as_bytes(std::span(&timestamp_ns, 1))));
   if (is_first) {
     ReadCommands(entry);
@@ -57,38 +57,40 @@ void Chronicle::OnEntry(Place& place, std::int64_t position, std::int64_t timest
   events.Poll(
       [&](std::span<const std::byte> event) {
         if (ReadMessageHeader(event).template_id == sbe::BatchEnd::sbeTemplateId()) {
-          return;  // names times of this replica
+          return;  // contains replica-specific timestamps
         }
         sum = Crc32c(event, sum);
         if (is_first) {
-          Take(event);
+          HandleEvent(event);
         }
       },
       SIZE_MAX);
-  const Entry now = {.position = position,
+  const Entry now = {.log_position = log_position,
                      .digest = digest,
                      .hash = (before ^ sum) * 0x9E3779B97F4A7C15U + before};
   if (is_first) {
     entries_.push_back(now);
     CloseEntry();
-  } else if (const Entry& known = entries_[place.next]; known.position != position) {
-    verdict_.Fail(place.name + " executes position " + std::to_string(position) +
-                  ", another replica had position " + std::to_string(known.position) + " there");
+  } else if (const Entry& known = entries_[cursor.next]; known.log_position != log_position) {
+    verdict_.Fail(cursor.name + " executes position " + std::to_string(log_position) +
+                  ", another replica had position " + std::to_string(known.log_position) +
+                  " there");
   } else if (known.hash != now.hash) {
-    verdict_.Fail(place.name + " has another entry or other events at position " +
-                  std::to_string(position));
+    verdict_.Fail(cursor.name + " has a different entry or different events at position " +
+                  std::to_string(log_position));
   } else if (known.digest != digest) {
-    verdict_.Fail(place.name + " has another digest at position " + std::to_string(position));
+    verdict_.Fail(cursor.name + " has a different digest at position " +
+                  std::to_string(log_position));
   }
-  ++place.next;
+  ++cursor.next;
 }
 
-void Chronicle::OnSnapshot(Place& place, std::int64_t position, std::uint64_t digest) {
-  const auto after = std::ranges::upper_bound(entries_, position, {}, &Entry::position);
-  place.next = static_cast<std::size_t>(after - entries_.begin());
-  if (place.next != 0 && entries_[place.next - 1].digest != digest) {
-    verdict_.Fail(place.name + " has another digest after the snapshot of position " +
-                  std::to_string(position));
+void Chronicle::OnSnapshot(Cursor& cursor, std::int64_t log_position, std::uint64_t digest) {
+  const auto after = std::ranges::upper_bound(entries_, log_position, {}, &Entry::log_position);
+  cursor.next = static_cast<std::size_t>(after - entries_.begin());
+  if (cursor.next != 0 && entries_[cursor.next - 1].digest != digest) {
+    verdict_.Fail(cursor.name + " has a different digest after the snapshot at position " +
+                  std::to_string(log_position));
   }
 }
 
@@ -123,10 +125,10 @@ void Chronicle::ReadCommands(std::span<const std::byte> entry) {
   outcomes_.assign(requests_.size(), Result::kNone);
 }
 
-void Chronicle::Take(std::span<const std::byte> event) {
+void Chronicle::HandleEvent(std::span<const std::byte> event) {
   const std::uint16_t template_id = ReadMessageHeader(event).template_id;
   const sbe::EventHeader header = EventHeaderOf(event);
-  // At the beginning of an entry, orders trade whose triggers were reached: no command has caused it.
+  // Triggered orders trade at the start of an entry; no command causes those events.
   const bool has_command = header.commandIndex() < outcomes_.size();
   if (has_command && outcomes_[header.commandIndex()] == Result::kNone) {
     outcomes_[header.commandIndex()] = template_id == sbe::Reject::sbeTemplateId() ? ResultOf(event)
@@ -136,24 +138,24 @@ void Chronicle::Take(std::span<const std::byte> event) {
   }
   if (HasReply(template_id)) {
     if (const std::uint64_t sequence = ReplyHeaderOf(event).privateSequence(); sequence != 0) {
-      TakeNumbered(event, header.account(), sequence);
+      HandleNumbered(event, header.account(), sequence);
     }
   }
-  books_.money.OnEvent(cluster_, event);
-  holdings_.OnEvent(event);
+  books_.transfer_book.OnEvent(cluster_, event);
+  positions_.OnEvent(event);
   if (template_id == sbe::Trade::sbeTemplateId()) {
     ++trades_;
-    TakeTrade(event);
+    HandleTrade(event);
   } else if (template_id == sbe::RulesActivated::sbeTemplateId()) {
     rules_ = Decode<sbe::RulesActivated>(event).rules();
   } else if (template_id == sbe::MoveReport::sbeTemplateId()) {
     for (const MigratedOrder& order :
-         books_.moves.OnReport(cluster_, messages_.at(header.commandIndex()), event)) {
+         books_.migrations.OnReport(cluster_, messages_.at(header.commandIndex()), event)) {
       accounts_[order.account].balances[order.locked_asset] += order.locked;
     }
   } else if (template_id == sbe::BookUpdate::sbeTemplateId() &&
              (header.flags() & kEventImage) != 0) {
-    TakeMoved(event);
+    HandleMigratedOrder(event);
   } else if (template_id == sbe::SymbolDefinition::sbeTemplateId()) {
     auto symbol = Decode<sbe::SymbolDefinition>(event);
     symbols_[symbol.symbol()] = {symbol.baseAsset(), symbol.quoteAsset()};
@@ -162,7 +164,7 @@ void Chronicle::Take(std::span<const std::byte> event) {
     const auto [base, quote] = symbols_.at(header.symbol());
     SetBalance(header.account(), base, report.baseFree() + report.baseLocked());
     SetBalance(header.account(), quote, report.quoteFree() + report.quoteLocked());
-    if (report.fee() != 0 && !holdings_.IsContract(header.symbol())) {
+    if (report.fee() != 0 && !positions_.IsContract(header.symbol())) {
       totals_[report.feeAsset()] += report.fee();
     }
   } else if (template_id == sbe::BalanceUpdate::sbeTemplateId()) {
@@ -174,20 +176,20 @@ void Chronicle::Take(std::span<const std::byte> event) {
   }
 }
 
-void Chronicle::TakeMoved(std::span<const std::byte> update) {
+void Chronicle::HandleMigratedOrder(std::span<const std::byte> update) {
   auto codec = Decode<sbe::BookUpdate>(update);
   if (codec.action() == sbe::BookAction::REMOVE) {
-    const MigratedOrder order = books_.moves.OnDeparture(
+    const MigratedOrder order = books_.migrations.OnDeparture(
         cluster_, messages_.at(EventHeaderOf(update).commandIndex()), codec.orderId());
     accounts_[order.account].balances[order.locked_asset] -= order.locked;
   }
 }
 
-void Chronicle::TakeTrade(std::span<const std::byte> event) {
+void Chronicle::HandleTrade(std::span<const std::byte> event) {
   const std::uint64_t id = Decode<sbe::Trade>(event).tradeId();
   const std::uint32_t symbol = EventHeaderOf(event).symbol();
   std::vector<std::uint32_t>& sums =
-      symbol == kMovingSymbol ? books_.moves.trades() : trade_sums_[symbol];
+      symbol == kMigratingSymbol ? books_.migrations.trades() : trade_sums_[symbol];
   if (id != sums.size() + 1) {
     verdict_.Fail("trade " + std::to_string(id) + " follows trade " + std::to_string(sums.size()));
   }
@@ -207,8 +209,8 @@ void Chronicle::SetBalance(std::uint64_t account, std::uint32_t asset, std::int6
   balance = amount;
 }
 
-void Chronicle::TakeNumbered(std::span<const std::byte> event, std::uint64_t account,
-                             std::uint64_t sequence) {
+void Chronicle::HandleNumbered(std::span<const std::byte> event, std::uint64_t account,
+                               std::uint64_t sequence) {
   std::vector<std::uint32_t>& events = accounts_[account].events;
   if (sequence != events.size() + 1) {
     verdict_.Fail("account " + std::to_string(account) + " has the private sequence " +
@@ -223,7 +225,7 @@ void Chronicle::CloseEntry() {
     if (total != 0) {
       verdict_.Fail("asset " + std::to_string(asset) + " has " + std::to_string(total) +
                     " units more than were paid in, at position " +
-                    std::to_string(entries_.back().position));
+                    std::to_string(entries_.back().log_position));
     }
   }
   for (std::size_t i = 0; i < requests_.size(); ++i) {
@@ -233,19 +235,19 @@ void Chronicle::CloseEntry() {
       continue;
     }
     if (books_.requests.forbidden.contains(request)) {
-      verdict_.Fail(request.Name() + " was done, but its client knows that it never will be");
+      verdict_.Fail(request.Name() + " was executed after being reported as never executed");
     }
     if (!books_.requests.results.emplace(request, outcomes_[i]).second &&
         outcomes_[i] != Result::kRefused) {
-      verdict_.Fail(request.Name() + " was done twice");
+      verdict_.Fail(request.Name() + " was executed twice");
     }
-    if (const auto place = books_.requests.in_order.find(request);
-        place != books_.requests.in_order.end()) {
-      std::uint64_t& last = last_done_[request.account.value()];
-      if (place->second < last) {
-        verdict_.Fail(request.Name() + " was done behind a later one");
+    if (const auto cursor = books_.requests.in_order.find(request);
+        cursor != books_.requests.in_order.end()) {
+      std::uint64_t& last = last_executed_[request.account.value()];
+      if (cursor->second < last) {
+        verdict_.Fail(request.Name() + " was executed after a later request");
       }
-      last = place->second;
+      last = cursor->second;
     }
   }
 }
@@ -269,7 +271,7 @@ void Chronicle::OnOutcome(AccountId account, const RequestId& id, Outcome outcom
       return;
     case Outcome::kReplayed:
       if (result == Result::kNone) {
-        verdict_.Fail(request.Name() + " was answered as a repetition, but it was the first");
+        verdict_.Fail(request.Name() + " was reported as a duplicate, but it was the first");
       }
       return;
     case Outcome::kMoved:  // the client sends it to another cluster
@@ -277,8 +279,7 @@ void Chronicle::OnOutcome(AccountId account, const RequestId& id, Outcome outcom
     case Outcome::kRefused:
     case Outcome::kNeverExecuted:
       if (result != Result::kNone) {
-        verdict_.Fail(request.Name() +
-                      " was done, but its client received the answer that it was not");
+        verdict_.Fail(request.Name() + " was executed, but reported as never executed");
       }
       books_.requests.forbidden.insert(request);
       return;
@@ -298,7 +299,7 @@ void Chronicle::OnPrivateEvent(std::span<const std::byte> message) {
                   std::to_string(sequence) + ", which the log does not have");
   } else if (sequence != 0 && events[sequence - 1] != SumWithoutStamps(message)) {
     verdict_.Fail("account " + std::to_string(account) + " has received event " +
-                  std::to_string(sequence) + " with other content than in the log");
+                  std::to_string(sequence) + " with content that differs from the log");
   }
 }
 

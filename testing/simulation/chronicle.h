@@ -1,11 +1,10 @@
-// What really happened in one simulated cluster: the committed log as the first replica executed it.
-// Every other replica, and every answer to a client, must agree with it.
+// The ground truth of one simulated cluster: the committed log, as the first replica executed it.
+// Every other replica and every response to a client must agree with it.
 //
-// After each entry it checks that money is conserved: for each asset, the balances of all accounts
-// and the fees are equal to the deposits minus the withdrawals. It counts them from the events, and
-// knows no engine.
+// After each entry, the chronicle checks conservation: for each asset, balances plus fees equal
+// deposits minus withdrawals. It derives the totals from events alone, without reading any engine.
 //
-// The first disagreement is kept in the world's Verdict.
+// The run's Verdict records the first mismatch.
 // Threads: one.
 #pragma once
 
@@ -31,38 +30,37 @@ namespace lockstep::simulation {
 
 class Chronicle {
  public:
-  // A replica's place in the log.
-  struct Place {
+  // A replica's progress through the log.
+  struct Cursor {
     std::string name;      // for messages
-    std::size_t next = 0;  // so many entries are in its state
+    std::size_t next = 0;  // the number of entries applied
   };
 
-  // What all clusters of a world share.
+  // Shared by all clusters of a run.
   struct Books {
-    MoneyBook& money;
-    MigrationBook& moves;
+    TransferBook& transfer_book;
+    MigrationBook& migrations;
     RequestBook& requests;
   };
-  // `cluster`: its name.
+  // `cluster` is the cluster's name.
   Chronicle(std::string cluster, Verdict& verdict, const Books& books)
-      : cluster_(std::move(cluster)), verdict_(verdict), books_(books), holdings_(verdict) {}
+      : cluster_(std::move(cluster)), verdict_(verdict), books_(books), positions_(verdict) {}
 
-  // A replica has executed the entry. `events`: what it has written since, except answers to
-  // queries.
-  void OnEntry(Place& place, std::int64_t position, std::int64_t timestamp_ns,
+  // A replica has executed the entry. `events`: the entry's events, without responses to queries.
+  void OnEntry(Cursor& cursor, std::int64_t log_position, std::int64_t timestamp_ns,
                std::span<const std::byte> entry, std::uint64_t digest, EventRing::Reader& events);
   // A replica has loaded a snapshot.
-  void OnSnapshot(Place& place, std::int64_t position, std::uint64_t digest);
+  void OnSnapshot(Cursor& cursor, std::int64_t log_position, std::uint64_t digest);
 
-  // A client sends this counted request behind all that it has sent to this cluster before. FreeOrder:
-  // it may be done at any time.
-  void KeepOrder(AccountId account, const RequestId& id) {
+  // This sequenced request must execute after all that its client sent to this cluster before.
+  // AllowOutOfOrder lifts the requirement.
+  void RequireInOrder(AccountId account, const RequestId& id) {
     books_.requests.in_order[{.account = account, .id = id}] = ++submitted_;
   }
-  void FreeOrder(AccountId account, const RequestId& id) {
+  void AllowOutOfOrder(AccountId account, const RequestId& id) {
     books_.requests.in_order.erase({.account = account, .id = id});
   }
-  // A client has learned what became of its request.
+  // A client has received the outcome of its request.
   void OnOutcome(AccountId account, const RequestId& id, Outcome outcome);
   // A client has received a numbered private event.
   void OnPrivateEvent(std::span<const std::byte> message);
@@ -76,19 +74,19 @@ class Chronicle {
   [[nodiscard]] std::size_t size() const { return entries_.size(); }
   [[nodiscard]] std::uint64_t commands() const { return commands_; }
   [[nodiscard]] std::uint64_t trades() const { return trades_; }
-  [[nodiscard]] const PositionBook& holdings() const { return holdings_; }
+  [[nodiscard]] const PositionBook& positions() const { return positions_; }
   // The rules number in force.
   [[nodiscard]] std::uint32_t rules() const { return rules_; }
-  // A value that differs if anything in the log or its results does.
+  // Changes if anything in the log or its results changes.
   [[nodiscard]] std::uint64_t hash() const { return entries_.empty() ? 0 : entries_.back().hash; }
 
  private:
   using Result = RequestBook::Result;
   using Request = RequestBook::Request;
   struct Entry {
-    std::int64_t position;
+    std::int64_t log_position;
     std::uint64_t digest;
-    std::uint64_t hash;  // of this entry, its events and all entries before
+    std::uint64_t hash;  // covers this entry, its events and all earlier entries
   };
   struct Account {
     std::map<std::uint32_t, std::int64_t> balances;  // free and locked, by asset
@@ -98,30 +96,31 @@ class Chronicle {
 
   [[nodiscard]] static Result ResultOf(std::span<const std::byte> reject);
   void ReadCommands(std::span<const std::byte> entry);
-  void Take(std::span<const std::byte> event);
-  void TakeNumbered(std::span<const std::byte> event, std::uint64_t account,
-                    std::uint64_t sequence);
-  void TakeTrade(std::span<const std::byte> event);
-  // An order has left for another cluster, and has taken its lock along.
-  void TakeMoved(std::span<const std::byte> update);
+  void HandleEvent(std::span<const std::byte> event);
+  void HandleNumbered(std::span<const std::byte> event, std::uint64_t account,
+                      std::uint64_t sequence);
+  void HandleTrade(std::span<const std::byte> event);
+  // An order has migrated to another cluster, together with its locked funds.
+  void HandleMigratedOrder(std::span<const std::byte> update);
   void SetBalance(std::uint64_t account, std::uint32_t asset, std::int64_t amount);
   void CloseEntry();
 
   const std::string cluster_;
   Verdict& verdict_;
   const Books books_;
-  PositionBook holdings_;
+  PositionBook positions_;
   std::vector<Entry> entries_;
   std::unordered_map<std::uint64_t, Account> accounts_;
   std::map<std::uint32_t, std::pair<std::uint32_t, std::uint32_t>> symbols_;  // base, quote
   std::map<std::uint32_t, std::vector<std::uint32_t>> trade_sums_;  // by symbol and trade id − 1
   std::map<std::uint32_t, std::int64_t> totals_;  // by asset: balances and fees minus deposits
   std::uint64_t submitted_ = 0;
-  std::unordered_map<std::uint64_t, std::uint64_t> last_done_;  // of those in order, by account
+  std::unordered_map<std::uint64_t, std::uint64_t>
+      last_executed_;  // see RequireInOrder; by account
   std::uint64_t commands_ = 0;
   std::uint64_t trades_ = 0;
   std::uint32_t rules_ = 0;
-  // Of the present entry, by command index.
+  // For the current entry, by command index.
   std::vector<std::span<const std::byte>> messages_;
   std::vector<Request> requests_;
   std::vector<Result> outcomes_;

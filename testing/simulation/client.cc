@@ -34,7 +34,7 @@ SimulatedClient::SimulatedClient(ClientSetup setup, ClientWork work, Timeline& t
       verdict_(verdict),
       host_(*this),
       commands_(host_.RandomNumber()),
-      counted_(host_.RandomNumber()),
+      sequenced_ids_(host_.RandomNumber()),
       next_events_(setup_.nodes.size()),
       market_(chronicle, verdict),
       client_({.nodes = setup_.nodes, .credentials = setup_.credentials, .host = &host_},
@@ -63,49 +63,49 @@ bool SimulatedClient::HasBooksOf(const SimulatedCluster& cluster) const {
   return symbol > setup_.watched_symbols;
 }
 
-// ---- turns ----
+// ---- scheduling ----
 
 void SimulatedClient::Schedule(std::int64_t delay_ns) {
   // The client's thread needs some time to wake up.
   const std::int64_t at_ns = timeline_.now_ns() + std::max<std::int64_t>(delay_ns, 5'000);
-  if (turn_ns_ <= at_ns) {
+  if (next_run_ns_ <= at_ns) {
     return;
   }
-  turn_ns_ = at_ns;
+  next_run_ns_ = at_ns;
   timeline_.After(at_ns - timeline_.now_ns(), [this, at_ns, alive = std::weak_ptr(alive_)] {
-    if (!alive.expired() && turn_ns_ == at_ns) {
-      turn_ns_ = INT64_MAX;
-      TakeTurn();
+    if (!alive.expired() && next_run_ns_ == at_ns) {
+      next_run_ns_ = INT64_MAX;
+      RunOnce();
     }
   });
 }
 
-void SimulatedClient::TakeTurn() {
+void SimulatedClient::RunOnce() {
   client_.EndWait();
   for (const RequestId& id : std::exchange(to_repeat_, {})) {
     ++repeated_;
     client_.Submit(id, requests_.at(id));
   }
   if (!is_finishing_ && timeline_.now_ns() >= next_request_ns_) {
-    MakeRequests();
+    SendRequests();
   }
   waits_.clear();
-  const std::int64_t wait_ns = client_.BeginWait(setup_.pace.longest_sleep_ns, waits_);
+  const std::int64_t wait_ns = client_.BeginWait(setup_.pace.max_sleep_ns, waits_);
   const std::int64_t pause_ns = is_finishing_ ? INT64_MAX : next_request_ns_ - timeline_.now_ns();
   Schedule(std::min(wait_ns, pause_ns));
 }
 
-void SimulatedClient::MakeRequests() {
-  // Some requests follow each other closely.
-  const std::int64_t longest_ns =
-      timeline_.OneIn(3) ? setup_.pace.longest_pause_ns / 50 : setup_.pace.longest_pause_ns;
-  next_request_ns_ = timeline_.now_ns() + timeline_.Between(0, longest_ns);
+void SimulatedClient::SendRequests() {
+  // Some requests come in bursts.
+  const std::int64_t max_ns =
+      timeline_.OneIn(3) ? setup_.pace.max_pause_ns / 50 : setup_.pace.max_pause_ns;
+  next_request_ns_ = timeline_.now_ns() + timeline_.Between(0, max_ns);
   if (!client_.IsReady() || requests_.size() >= setup_.max_in_flight) {
     return;
   }
   const std::span<const std::byte> request = work_.next(*this, commands_);
   if (request.empty()) {
-    next_request_ns_ = timeline_.now_ns() + setup_.pace.longest_sleep_ns;
+    next_request_ns_ = timeline_.now_ns() + setup_.pace.max_sleep_ns;
     return;
   }
   if (TemplateIdOf(request) == sbe::Query::sbeTemplateId()) {
@@ -115,36 +115,36 @@ void SimulatedClient::MakeRequests() {
     return;
   }
   std::vector<std::byte> command(request.begin(), request.end());
-  if (setup_.counts_requests && !GiveSequencedId(command)) {
+  if (setup_.uses_sequenced_ids && !GiveSequencedId(command)) {
     return;
   }
   const sbe::CommandHeader header = HeaderOf(command);
   const RequestId id = {header.requestIdHigh(), header.requestIdLow()};
-  // What names a symbol that is moving may be refused and done later.
-  if (setup_.counts_requests && SymbolOf(command, TemplateIdOf(command)) != kMovingSymbol) {
-    chronicle_.KeepOrder(setup_.account, id);
+  // A request for the migrating symbol may be rejected now and executed later.
+  if (setup_.uses_sequenced_ids && SymbolOf(command, TemplateIdOf(command)) != kMigratingSymbol) {
+    chronicle_.RequireInOrder(setup_.account, id);
   }
   client_.Submit(id, command);
   requests_.emplace(id, std::move(command));
 }
 
 bool SimulatedClient::GiveSequencedId(std::span<std::byte> command) {
-  const std::optional<RequestId> id = counted_.Next();
+  const std::optional<RequestId> id = sequenced_ids_.Next();
   if (id) {
     HeaderOf(command).requestIdHigh(id->high).requestIdLow(id->low).flags(kCommandIsSequenced);
   }
   return id.has_value();
 }
 
-// ---- what arrives ----
+// ---- responses and events ----
 
 void SimulatedClient::OnOutcome(const RequestId& id, Outcome outcome,
                                 std::span<const std::byte> message) {
   if (queries_.contains(id)) {
     return OnQueryOutcome(id, outcome, message);
   }
-  if (outcome == Outcome::kNeverExecuted && may_be_done_.contains(id)) {
-    return Repeat(id);  // this speaks of the last repetition only
+  if (outcome == Outcome::kNeverExecuted && maybe_executed_.contains(id)) {
+    return Repeat(id);  // the outcome only covers the last retry
   }
   chronicle_.OnOutcome(setup_.account, id, outcome);
   if (outcome == Outcome::kMoved && peer_ != nullptr) {
@@ -153,18 +153,18 @@ void SimulatedClient::OnOutcome(const RequestId& id, Outcome outcome,
   if (outcome == Outcome::kUnknown) {
     return Repeat(id);
   }
-  if (setup_.counts_requests && outcome == Outcome::kExecuted && timeline_.OneIn(30)) {
+  if (setup_.uses_sequenced_ids && outcome == Outcome::kExecuted && timeline_.OneIn(30)) {
     return RepeatLater(id);
   }
-  counted_.Close(id);
+  sequenced_ids_.Close(id);
   if (peer_ != nullptr) {
-    peer_->counted_.Close(id);
+    peer_->sequenced_ids_.Close(id);
   }
   if (auto cancel = As<sbe::CancelOrder, 2>(requests_.at(id))) {
     open_orders_.erase({cancel->symbol(), cancel->orderId()});
   }
   ++answered_;
-  may_be_done_.erase(id);
+  maybe_executed_.erase(id);
   requests_.erase(id);
   if (work_.on_response) {
     work_.on_response(outcome);
@@ -172,12 +172,13 @@ void SimulatedClient::OnOutcome(const RequestId& id, Outcome outcome,
 }
 
 void SimulatedClient::Repeat(const RequestId& id) {
-  chronicle_.FreeOrder(setup_.account, id);
-  may_be_done_.insert(id);
-  counted_.GiveUp(id);
+  chronicle_.AllowOutOfOrder(setup_.account, id);
+  maybe_executed_.insert(id);
+  sequenced_ids_.GiveUp(id);
   if (peer_ != nullptr) {
-    peer_->counted_.GiveUp(id);
-    // A client that has read the new map no longer asks the cluster that may have done it.
+    peer_->sequenced_ids_.GiveUp(id);
+    // A client with the new map retries at the new owner, although the old one may have executed
+    // it.
     const std::vector<std::byte>& command = requests_.at(id);
     if (peer_has_(SymbolOf(command, TemplateIdOf(command)))) {
       return HandOver(id);
@@ -187,8 +188,8 @@ void SimulatedClient::Repeat(const RequestId& id) {
 }
 
 void SimulatedClient::RepeatLater(const RequestId& id) {
-  constexpr std::int64_t kLongestNs = 2'000 * kNsPerMs;
-  timeline_.After(timeline_.Between(0, kLongestNs), [this, id, alive = std::weak_ptr(alive_)] {
+  constexpr std::int64_t kMaxNs = 2'000 * kNsPerMs;
+  timeline_.After(timeline_.Between(0, kMaxNs), [this, id, alive = std::weak_ptr(alive_)] {
     if (!alive.expired()) {
       Repeat(id);
       Schedule(0);
@@ -202,8 +203,8 @@ void SimulatedClient::HandOver(const RequestId& id) {
     open_orders_.erase({cancel->symbol(), cancel->orderId()});
   }
   peer_->requests_.emplace(id, std::move(command));
-  if (may_be_done_.erase(id) != 0) {
-    peer_->may_be_done_.insert(id);
+  if (maybe_executed_.erase(id) != 0) {
+    peer_->maybe_executed_.insert(id);
   }
   peer_->to_repeat_.push_back(id);
   peer_->Schedule(0);
@@ -216,8 +217,8 @@ void SimulatedClient::OnQueryOutcome(const RequestId& id, Outcome outcome,
     return;
   }
   if (const std::uint64_t known = ReplyHeaderOf(message).privateSequence(); known < reported) {
-    verdict_.Fail("an answer to account " + std::to_string(setup_.account.value()) +
-                  " knows its events up to " + std::to_string(known) + ", but " +
+    verdict_.Fail("a response to account " + std::to_string(setup_.account.value()) +
+                  " reflects its events up to " + std::to_string(known) + ", but " +
                   std::to_string(reported) + " had been reported before");
   }
 }
@@ -234,7 +235,7 @@ void SimulatedClient::OnEvent(std::size_t node, std::span<const std::byte> messa
   if (sequence == 0) {
     return;
   }
-  // Answers to an operator belong to the accounts that they concern.
+  // Responses to an operator carry the affected account, not the operator's.
   if (EventHeaderOf(message).account() != setup_.account.value()) {
     return;
   }
@@ -249,7 +250,7 @@ void SimulatedClient::OnEvent(std::size_t node, std::span<const std::byte> messa
     return;
   }
   if (sequence != last_event_ + 1) {
-    open_orders_.clear();  // no node has the missed events any more
+    open_orders_.clear();  // no node still has the missed events
   }
   last_event_ = sequence;
   auto report = As<sbe::ExecutionReport, 2>(message);

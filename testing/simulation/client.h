@@ -1,9 +1,9 @@
-// A client of a simulated cluster: the product's ClusterClient, which follows the leader and sends
-// unanswered requests again. If the outcome of a request is unknown, this client repeats it until it
-// has an answer, as docs/protocol.md says.
+// A client of a simulated cluster. It wraps the production ClusterClient, which follows the leader
+// and resends unanswered requests. If an outcome is unknown, this client retries until it gets a
+// response, as docs/protocol.md prescribes.
 //
-// It reports every answer to the chronicle, and checks that each connection brings the account's
-// private events without a gap and without a repetition.
+// The client reports every response to the chronicle. It checks that each connection delivers the
+// account's private events without gaps or duplicates.
 // Threads: one.
 #pragma once
 
@@ -35,11 +35,11 @@ namespace lockstep::simulation {
 
 class SimulatedClient;
 
-// What a client does.
+// A client's workload.
 struct ClientWork {
-  // Makes the next request with `commands`. Empty: there is nothing to request now.
+  // Builds the next request with `commands`. Returns an empty span if there is nothing to send.
   std::function<std::span<const std::byte>(SimulatedClient& client, CommandBuilder& commands)> next;
-  // Called with the final answer to each request: never kUnknown.
+  // Called with each request's final outcome, which is never kUnknown.
   std::function<void(Outcome outcome)> on_response = {};
 };
 
@@ -48,9 +48,9 @@ struct ClientSetup {
   Credentials credentials;
   std::vector<NodeAddresses> nodes;
   std::size_t max_in_flight = 4;
-  bool counts_requests = false;  // docs/protocol.md, "Exactly once"
+  bool uses_sequenced_ids = false;  // docs/protocol.md, "Exactly once"
   Pace pace = {};
-  std::uint32_t watched_symbols = 0;  // subscribes to market data of symbols 1 … this one
+  std::uint32_t watched_symbols = 0;  // subscribes to market data for symbols 1 to this id
 };
 
 class SimulatedClient {
@@ -60,24 +60,24 @@ class SimulatedClient {
   SimulatedClient(const SimulatedClient&) = delete;
   SimulatedClient& operator=(const SimulatedClient&) = delete;
 
-  // The same account's client at another cluster. Requests for a symbol that is there go on with it.
-  // `has_symbol` says whether the partition map gives that cluster this symbol.
+  // Sets the same account's client at the other cluster, which takes over requests for symbols
+  // there. `has_symbol` returns whether the partition map assigns a symbol to that cluster.
   void SetPeer(SimulatedClient& peer, std::function<bool(std::uint32_t symbol)> has_symbol) {
     peer_ = &peer;
     peer_has_ = std::move(has_symbol);
   }
 
-  // From now on it makes no new requests.
+  // Stops sending new requests.
   void Finish() { is_finishing_ = true; }
-  // Every request has its final answer.
+  // Whether every request has its final response.
   [[nodiscard]] bool IsIdle() const { return requests_.empty() && queries_.empty(); }
   [[nodiscard]] AccountId account() const { return setup_.account; }
   [[nodiscard]] std::uint64_t answered() const { return answered_; }
   [[nodiscard]] std::uint64_t repeated() const { return repeated_; }
-  // Those of the account that it knows: symbol and order id.
+  // The account's open orders that this client knows of: symbol and order id.
   using Orders = std::set<std::pair<std::uint32_t, std::uint64_t>>;
   [[nodiscard]] const Orders& open_orders() const { return open_orders_; }
-  // Whether it has the right books of all symbols that it watches.
+  // Whether the client's copies of all watched books are correct.
   [[nodiscard]] bool HasBooksOf(const SimulatedCluster& cluster) const;
   [[nodiscard]] const ClusterClientCounters& counters() const { return client_.counters(); }
 
@@ -103,13 +103,14 @@ class SimulatedClient {
   };
 
   void Schedule(std::int64_t delay_ns);
-  void TakeTurn();
-  void MakeRequests();
+  void RunOnce();
+  void SendRequests();
   [[nodiscard]] bool GiveSequencedId(std::span<std::byte> command);
   void OnOutcome(const RequestId& id, Outcome outcome, std::span<const std::byte> message);
   void HandOver(const RequestId& id);
   void Repeat(const RequestId& id);
-  // The application has lost the answer, and asks again after a while. The symbol may have moved.
+  // Simulates an application that loses the response and retries later. The symbol may have
+  // migrated by then.
   void RepeatLater(const RequestId& id);
   void OnQueryOutcome(const RequestId& id, Outcome outcome, std::span<const std::byte> message);
   void OnEvent(std::size_t node, std::span<const std::byte> message);
@@ -123,15 +124,15 @@ class SimulatedClient {
   Verdict& verdict_;
   const Host host_;
   CommandBuilder commands_;
-  SequencedIds counted_;
-  std::unordered_map<RequestId, std::vector<std::byte>, HashId> requests_;  // without final answer
-  // Queries without an answer, and the private sequence that the answer must have reached.
+  SequencedIds sequenced_ids_;
+  std::unordered_map<RequestId, std::vector<std::byte>, HashId> requests_;  // outstanding
+  // Outstanding queries, each with the min private sequence that its response must reflect.
   std::unordered_map<RequestId, std::uint64_t, HashId> queries_;
   std::vector<RequestId> to_repeat_;
-  std::unordered_set<RequestId, HashId> may_be_done_;  // of those: sent before, without an answer
+  std::unordered_set<RequestId, HashId> maybe_executed_;  // retried after an unknown outcome
   SimulatedClient* peer_ = nullptr;
   std::function<bool(std::uint32_t symbol)> peer_has_;
-  std::vector<std::uint64_t> next_events_;  // by node; 0: the first one may have any number
+  std::vector<std::uint64_t> next_events_;  // by node; 0: any number may come first
   std::uint64_t last_event_ = 0;
   Orders open_orders_;
   MarketWatcher market_;
@@ -139,10 +140,10 @@ class SimulatedClient {
   std::uint64_t answered_ = 0;
   std::uint64_t repeated_ = 0;
   std::int64_t next_request_ns_ = 0;
-  std::int64_t turn_ns_ = INT64_MAX;  // of the next turn
+  std::int64_t next_run_ns_ = INT64_MAX;  // the next wake-up
   std::vector<pollfd> waits_;
   std::shared_ptr<const void> alive_ = std::make_shared<int>(0);
-  // Last, because its connections use the other members.
+  // Declared last, because its connections use the other members.
   ClusterClient client_;
 };
 

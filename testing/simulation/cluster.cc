@@ -69,8 +69,8 @@ void SimulatedCluster::Submit(std::span<const std::byte> command) {
 void SimulatedCluster::SetMap(std::shared_ptr<const PartitionState> map) {
   map_ = std::move(map);
   for (std::int32_t member = 0; member < setup_.members; ++member) {
-    const std::int64_t longest_ns = (timeline_.OneIn(5) ? 3'000 : 100) * kNsPerMs;
-    timeline_.After(timeline_.Between(0, longest_ns), [this, member, map = map_] {
+    const std::int64_t max_ns = (timeline_.OneIn(5) ? 3'000 : 100) * kNsPerMs;
+    timeline_.After(timeline_.Between(0, max_ns), [this, member, map = map_] {
       if (machine(member).node != nullptr) {
         machine(member).node->SetMap(map);
       }
@@ -111,7 +111,7 @@ void SimulatedCluster::Start(std::int32_t member) {
     return;
   }
   // A process that starts with a wrong clock does not join (sequencer/members/clock_rule.h).
-  SetRight(at.clock);
+  SyncClock(at.clock);
   at.node = std::make_unique<SimulatedNode>(
       NodeSetup{.member = member,
                 .name = Name(member),
@@ -160,15 +160,15 @@ void SimulatedCluster::SeekVoteFloor(std::int32_t member) {
   }
 }
 
-// At the worst moment: the next member has missed the newest entries, and returns just when the one
-// after it is cut off.
+// Picks the worst moment: a second member has missed the newest entries, and returns just as the
+// third is cut off.
 void SimulatedCluster::LoseDisk(std::int32_t member) {
   const std::int32_t behind = (member + 1) % setup_.members;
   const std::int32_t away = (member + 2) % setup_.members;
   Cut(behind);
   timeline_.After(timeline_.Between(kNsPerMs, 600 * kNsPerMs), [this, member, behind, away] {
     Join(behind);
-    // The promise covers the loss of a minority.
+    // The guarantee only covers the loss of a minority of disks.
     if (is_repaired_ ||
         std::ranges::any_of(machines_, [](const auto& any) { return any->disk.is_in_doubt; })) {
       return;
@@ -183,8 +183,8 @@ void SimulatedCluster::LoseDisk(std::int32_t member) {
   });
 }
 
-void SimulatedCluster::SetRight(MachineClock& clock) {
-  // The clocks of machines always differ by some milliseconds.
+void SimulatedCluster::SyncClock(MachineClock& clock) {
+  // Machine clocks always differ by a few milliseconds.
   clock.SetAhead(timeline_.Between(-5 * kNsPerMs, 5 * kNsPerMs));
 }
 
@@ -201,13 +201,13 @@ void SimulatedCluster::Crash(std::int32_t member, bool loses_power) {
   if (loses_power) {
     at.disk.LosePower();
   }
-  // A damaged snapshot is skipped at the start.
+  // Simulates a corrupt snapshot, which a node skips at startup.
   if (!at.disk.snapshots.empty() && timeline_.OneIn(4)) {
     at.disk.snapshots.erase(std::prev(at.disk.snapshots.end()));
   }
 }
 
-// The planted faults of disks.
+// Applies the planted disk faults.
 void SimulatedCluster::Damage(SimulatedDisk& disk) const {
   constexpr std::size_t kLost = 5;  // entries
   if (setup_.planted == Planted::kLosesSynced) {
@@ -227,7 +227,7 @@ void SimulatedCluster::Cut(std::int32_t member) {
 
 void SimulatedCluster::Join(std::int32_t member) {
   if (std::exchange(machine(member).is_cut, false)) {
-    Print(Name(member) + " is reached again");
+    Print(Name(member) + " is reachable again");
     network_.Cut(AddressOf(member), false);
   }
 }
@@ -250,16 +250,16 @@ void SimulatedCluster::Send(std::int32_t from, std::int32_t to, const MemberMess
 
 // ---- faults ----
 
-void SimulatedCluster::GoWrong() {
+void SimulatedCluster::InjectFault() {
   if (is_repaired_) {
     return;
   }
   const auto member =
       static_cast<std::int32_t>(timeline_.Below(static_cast<std::uint64_t>(setup_.members)));
   Machine& at = machine(member);
-  const auto later = [this](std::int64_t longest_ms, void (SimulatedCluster::*repair)(std::int32_t),
+  const auto later = [this](std::int64_t max_ms, void (SimulatedCluster::*repair)(std::int32_t),
                             std::int32_t whom) {
-    timeline_.After(timeline_.Between(kNsPerMs, longest_ms * kNsPerMs),
+    timeline_.After(timeline_.Between(kNsPerMs, max_ms * kNsPerMs),
                     [this, repair, whom] { (this->*repair)(whom); });
   };
   switch (timeline_.Below(setup_.loses_disks ? 12 : 11)) {
@@ -285,7 +285,7 @@ void SimulatedCluster::GoWrong() {
     case 5:
       if (at.node != nullptr) {
         const std::int64_t pause_ns = timeline_.Between(kNsPerMs, 800 * kNsPerMs);
-        Print(Name(member) + " stands still for " + std::to_string(pause_ns / kNsPerMs) + " ms");
+        Print(Name(member) + " stalls for " + std::to_string(pause_ns / kNsPerMs) + " ms");
         at.node->Pause(pause_ns);
       }
       break;
@@ -293,9 +293,9 @@ void SimulatedCluster::GoWrong() {
       network_.BreakOne();
       break;
     case 7:
-      Print("the clock of " + Name(member) + " is set");
+      Print("the clock of " + Name(member) + " jumps");
       at.clock.SetAhead(
-          timeline_.Between(-setup_.pace.longest_step_ns, setup_.pace.longest_step_ns));
+          timeline_.Between(-setup_.pace.max_clock_step_ns, setup_.pace.max_clock_step_ns));
       break;
     case 8:
       if (at.node != nullptr && at.node->TakesCommands()) {
@@ -311,12 +311,12 @@ void SimulatedCluster::GoWrong() {
       }
       break;
   }
-  timeline_.After(timeline_.Between(10 * kNsPerMs, setup_.pace.longest_peace_ns),
-                  [this] { GoWrong(); });
+  timeline_.After(timeline_.Between(10 * kNsPerMs, setup_.pace.max_fault_gap_ns),
+                  [this] { InjectFault(); });
 }
 
 void SimulatedCluster::BeginFaults() {
-  timeline_.After(timeline_.Between(0, 500 * kNsPerMs), [this] { GoWrong(); });
+  timeline_.After(timeline_.Between(0, 500 * kNsPerMs), [this] { InjectFault(); });
 }
 
 void SimulatedCluster::Repair() {
@@ -324,7 +324,7 @@ void SimulatedCluster::Repair() {
   for (std::int32_t member = 0; member < setup_.members; ++member) {
     Start(member);
     Join(member);
-    SetRight(machine(member).clock);
+    SyncClock(machine(member).clock);
   }
   ActivateRules();
 }
@@ -365,9 +365,9 @@ void SimulatedCluster::CountVolume(std::uint32_t asset) {
   Submit(command);
 }
 
-// ---- what must be right at the end ----
+// ---- final checks ----
 
-bool SimulatedCluster::IsWhole() const {
+bool SimulatedCluster::IsCaughtUp() const {
   return std::ranges::all_of(
       machines_, [this](const auto& known) { return known->node->applied() == chronicle_.size(); });
 }

@@ -1,5 +1,5 @@
-// One cluster of a simulated world: its machines, the network between them, and what goes wrong with
-// them. Its chronicle knows what its log really contains.
+// One simulated cluster: its machines, the network between them, and the faults injected into them.
+// The cluster's chronicle holds the true contents of its log.
 //
 // Threads: one.
 #pragma once
@@ -26,13 +26,13 @@
 
 namespace lockstep::simulation {
 
-// Of all symbols.
+// The same for all symbols.
 inline constexpr std::int32_t kMakerFeePpm = 500;
 inline constexpr std::int32_t kTakerFeePpm = 1'000;
 
 struct ClusterSetup {
   std::string name;
-  std::int32_t number = 0;  // of the cluster; its machines have addresses of their own
+  std::int32_t number = 0;  // determines the addresses of the cluster's machines
   std::int32_t members = 3;
   bool loses_disks = false;
   Planted planted = Planted::kNothing;
@@ -44,7 +44,7 @@ struct ClusterSetup {
 
 class SimulatedCluster {
  public:
-  // `keys` must outlive the cluster, like the world's other parts.
+  // All reference arguments must outlive the cluster.
   SimulatedCluster(ClusterSetup setup, const KeyStore& keys, Timeline& timeline, Network& network,
                    Verdict& verdict, const Chronicle::Books& books);
   SimulatedCluster(const SimulatedCluster&) = delete;
@@ -55,36 +55,36 @@ class SimulatedCluster {
   [[nodiscard]] Chronicle& chronicle() { return chronicle_; }
   [[nodiscard]] std::uint64_t crashes() const { return crashes_; }
 
-  // Gives a command to the leader, as its gateways do. Nobody waits for the answer. If no member
-  // leads, the command is lost.
+  // Submits a command to the leader, as a gateway does, without waiting for a response. The command
+  // is lost if there is no leader.
   void Submit(std::span<const std::byte> command);
 
-  // There is a new map. The members learn it some time later.
+  // Publishes a new partition map, which reaches each member after a delay.
   void SetMap(std::shared_ptr<const PartitionState> map);
-  // That of any member whose process runs; null: none does.
+  // The engine of a random running member, or null if all are down.
   [[nodiscard]] const MatchingEngine* AnyEngine() const;
 
-  // From now on, an operator asks for the newest rules again and again. Without them, neither money
-  // nor symbols can move to another cluster.
+  // Starts requesting the newest rules periodically, as an operator. Transfers and migrations
+  // between clusters need those rules.
   void ActivateRules();
-  // Nobody waits for the answer.
+  // Does not wait for a response.
   void SetStatus(std::uint32_t symbol, sbe::TradingStatus::Value status);
-  // What each account may have open on a symbol.
+  // Sets the symbol's per-account limits.
   void SetLimits(std::uint32_t symbol, const SymbolLimits& limits);
-  // `group`: 0: none.
+  // `group` 0 means none.
   void SetTradeGroup(std::uint64_t account, std::uint32_t group);
-  // From now on, what accounts trade counts for their fees.
+  // Starts counting traded volume in this asset toward fee tiers.
   void CountVolume(std::uint32_t asset);
 
-  // From now on, something goes wrong every now and then, until Repair.
+  // Injects random faults until Repair is called.
   void BeginFaults();
   void Repair();
 
-  // Every member has the whole log.
-  [[nodiscard]] bool IsWhole() const;
-  // Whether a subscriber has the right book of this symbol.
+  // Whether every member has applied the whole log.
+  [[nodiscard]] bool IsCaughtUp() const;
+  // Whether a subscriber's copy of this symbol's book is correct.
   [[nodiscard]] bool IsBookOf(const MarketWatcher& market, std::uint32_t symbol) const;
-  // Looks for faults in the engines. Requires that every member runs.
+  // Audits each member's engine. Requires that all members are running.
   void Audit();
 
  private:
@@ -92,22 +92,22 @@ class SimulatedCluster {
     explicit Machine(const Timeline& timeline) : clock(timeline) {}
     MachineClock clock;
     SimulatedDisk disk;
-    std::unique_ptr<SimulatedNode> node;  // null: the process does not run
-    bool is_cut = false;                  // from the network
-    std::vector<NodeStatus> heard;        // of other members, by this process
+    std::unique_ptr<SimulatedNode> node;  // null: the process is down
+    bool is_cut = false;                  // cut off from the network
+    std::vector<NodeStatus> heard;        // statuses that this process got from other members
   };
 
   void Start(std::int32_t member);
-  void SetRight(MachineClock& clock);
+  void SyncClock(MachineClock& clock);
   void Crash(std::int32_t member, bool loses_power);
   void Damage(SimulatedDisk& disk) const;
   void LoseDisk(std::int32_t member);
-  // The member asks the others for their logs until the product's rule lets it take part.
+  // The member polls the others' log states until the production recovery rule lets it vote.
   void SeekVoteFloor(std::int32_t member);
   void Cut(std::int32_t member);
   void Join(std::int32_t member);
   void Send(std::int32_t from, std::int32_t to, const MemberMessage& message);
-  void GoWrong();
+  void InjectFault();
   void Print(const std::string& what) const;
   [[nodiscard]] std::string Name(std::int32_t member) const;
   [[nodiscard]] std::string AddressOf(std::int32_t member) const;

@@ -1,7 +1,7 @@
-// A Coordinator of a simulated world. It brings the transfers of money between two clusters to their
-// end, as coordinator/transfer_driver.h does: it remembers nothing, asks for the open
-// transfers again and again, and sends what comes next. Its commands arrive late, twice, or not at
-// all. A world has several Coordinators, which know nothing of each other.
+// A simulated Coordinator that completes transfers between two clusters, as
+// coordinator/transfer_driver.h does. It is stateless: it polls the open transfers and sends the
+// next command for each. Its commands arrive late, twice or not at all. A run has several
+// Coordinators, which are unaware of each other.
 //
 // Threads: one.
 #pragma once
@@ -16,20 +16,20 @@ namespace lockstep::simulation {
 
 class SimulatedCoordinator {
  public:
-  SimulatedCoordinator(SimulatedCluster& a, SimulatedCluster& b, const MoneyBook& money,
+  SimulatedCoordinator(SimulatedCluster& a, SimulatedCluster& b, const TransferBook& transfer_book,
                        Timeline& timeline, Planted planted);
   SimulatedCoordinator(const SimulatedCoordinator&) = delete;
   SimulatedCoordinator& operator=(const SimulatedCoordinator&) = delete;
 
  private:
-  void Look();
-  void GoOn(SimulatedCluster& source, SimulatedCluster& target);
-  // Late, twice, or not at all.
+  void Poll();
+  void Advance(SimulatedCluster& source, SimulatedCluster& target);
+  // Delivers the command late, twice or not at all.
   void Send(SimulatedCluster& cluster, const Command& command);
 
   SimulatedCluster& a_;
   SimulatedCluster& b_;
-  const MoneyBook& money_;
+  const TransferBook& transfer_book_;
   Timeline& timeline_;
   const Planted planted_;
 };

@@ -39,7 +39,7 @@ class SimulatedGateway::Connection final : public SessionTransport {
 
   [[nodiscard]] Session& session() { return session_; }
   [[nodiscard]] Wire& wire() { return *wire_; }
-  // False: the connection had ended before.
+  // Returns false if the connection had already ended.
   [[nodiscard]] bool SetEnded() { return !std::exchange(has_ended_, true); }
   [[nodiscard]] bool has_ended() const { return has_ended_; }
 
@@ -143,7 +143,7 @@ void SimulatedGateway::RemoveEnded() {
   });
 }
 
-// ---- turns of the gateway's thread ----
+// ---- the gateway thread's duty cycle ----
 
 void SimulatedGateway::DoWork() {
   if (std::exchange(leadership_changed_, false)) {

@@ -1,5 +1,5 @@
-// The binary gateway of a simulated node: the product's sessions over simulated connections. It does
-// what SbeServer does with its sockets and its thread.
+// The binary gateway of a simulated node: production sessions over simulated connections. It
+// replaces the sockets and the thread of SbeServer.
 //
 // Use: the node calls DoWork when there is work, and OnTick every kGatewayTick.
 // Threads: one.
@@ -71,7 +71,7 @@ class SimulatedGateway final : public Server, private MarketDataSink {
   std::shared_ptr<const void> alive_ = std::make_shared<int>(0);
   std::uint64_t next_session_;
   std::deque<std::function<void()>> arrivals_;
-  // In the order of their ids, so that a world repeats exactly.
+  // Ordered by id, so that a run is deterministic.
   std::map<std::uint64_t, std::unique_ptr<Connection>> connections_;
   std::map<const Wire*, std::uint64_t> sessions_;
 };

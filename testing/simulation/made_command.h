@@ -1,4 +1,4 @@
-// A command that a part of the world gives to a cluster without a client.
+// Builds commands that the simulation submits to a cluster directly, without a client.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +11,7 @@ namespace lockstep::simulation {
 
 using Command = std::vector<std::byte>;
 
-// `fill` writes the fields that are not 0.
+// `fill` sets the non-zero fields.
 template <class Codec, class Fill>
 Command Make(const Fill& fill) {
   Command command(limits::kMaxCommandBytes);

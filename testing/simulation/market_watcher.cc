@@ -34,7 +34,7 @@ void MarketWatcher::OnMessage(std::span<const std::byte> message) {
     const std::uint32_t symbol = Decode<sbe::DepthUpdate>(message).symbol();
     if (books_[symbol].Apply(message) != DepthReplica::Outcome::kApplied) {
       verdict_.Fail("a subscriber of symbol " + std::to_string(symbol) +
-                    " received a change of the book that does not follow the last one");
+                    " received a depth update out of sequence");
     }
   } else if (TemplateIdOf(message) == sbe::Trade::sbeTemplateId()) {
     OnTrade(message);
@@ -52,7 +52,7 @@ void MarketWatcher::OnTrade(std::span<const std::byte> message) {
   next = trade.tradeId() + 1;
   if (!chronicle_.HasTrade(message)) {
     verdict_.Fail("a subscriber of symbol " + std::to_string(symbol) + " received trade " +
-                  std::to_string(trade.tradeId()) + ", which the log does not have so");
+                  std::to_string(trade.tradeId()) + ", which does not match the log");
   }
 }
 

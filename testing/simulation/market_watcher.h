@@ -1,7 +1,7 @@
-// The copies that one client has of all books, built only from the market data that it receives.
+// One client's copies of all books, built only from the market data that it receives.
 //
-// It checks that a subscription has neither a gap nor a repetition, and that each trade is one that
-// really happened.
+// The watcher checks that a subscription has no gaps or duplicates, and that each trade is in the
+// log.
 // Threads: one.
 #pragma once
 
@@ -20,7 +20,7 @@ class MarketWatcher {
   MarketWatcher(const Chronicle& chronicle, Verdict& verdict)
       : chronicle_(chronicle), verdict_(verdict) {}
 
-  // Any message; ignores those that are not market data.
+  // Ignores messages other than market data.
   void OnMessage(std::span<const std::byte> message);
 
   // Whether the copy of the symbol's book is complete and has this content.
@@ -33,7 +33,7 @@ class MarketWatcher {
   Verdict& verdict_;
   // By symbol.
   std::map<std::uint32_t, DepthReplica> books_;
-  std::map<std::uint32_t, std::uint64_t> next_trades_;  // 0: the first may have any number
+  std::map<std::uint32_t, std::uint64_t> next_trades_;  // 0: any trade id may come first
 };
 
 }  // namespace lockstep::simulation

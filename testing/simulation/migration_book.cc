@@ -13,30 +13,30 @@ namespace lockstep::simulation {
 using Role = sbe::SymbolRole;
 
 void MigrationBook::Begin(const std::string& to) {
-  if (listed_.phase == Phase::kSettled && to != listed_.owner) {
-    ++listed_.number;
-    listed_.from = listed_.owner;
-    listed_.to = to;
-    listed_.phase = Phase::kMoving;
+  if (record_.phase == Phase::kSettled && to != record_.owner) {
+    ++record_.number;
+    record_.from = record_.owner;
+    record_.to = to;
+    record_.phase = Phase::kMigrating;
   }
 }
 
-void MigrationBook::NameTarget(std::uint64_t number) {
-  if (listed_.number == number && listed_.phase == Phase::kMoving) {
-    listed_.owner = listed_.to;
-    listed_.phase = Phase::kNamed;
+void MigrationBook::AssignTarget(std::uint64_t number) {
+  if (record_.number == number && record_.phase == Phase::kMigrating) {
+    record_.owner = record_.to;
+    record_.phase = Phase::kAssigned;
     changed_();
   }
 }
 
 void MigrationBook::Settle(std::uint64_t number) {
-  if (listed_.number != number || listed_.phase == Phase::kSettled) {
+  if (record_.number != number || record_.phase == Phase::kSettled) {
     return;
   }
-  listed_.phase = Phase::kSettled;
-  if (said_[listed_.owner].role != Role::OPEN) {
-    verdict_.Fail("the map gives symbol " + std::to_string(kMovingSymbol) + " to cluster " +
-                  listed_.owner + ", which does not trade it");
+  record_.phase = Phase::kSettled;
+  if (states_[record_.owner].role != Role::OPEN) {
+    verdict_.Fail("the map assigns symbol " + std::to_string(kMigratingSymbol) + " to cluster " +
+                  record_.owner + ", which does not trade it");
   }
 }
 
@@ -54,47 +54,47 @@ std::vector<MigratedOrder> MigrationBook::OnReport(const std::string& cluster,
     }
     return {};
   }
-  Said& said = said_[cluster];
-  const Said before = said;
-  said = {.role = codec.role(),
-          .number = codec.number(),
-          .hash = codec.hash(),
-          .parts = codec.parts(),
-          .was_refused = is_refused};
-  const auto open = std::ranges::count_if(said_, [](const auto& known) {
+  SymbolState& state = states_[cluster];
+  const SymbolState before = state;
+  state = {.role = codec.role(),
+           .number = codec.number(),
+           .hash = codec.hash(),
+           .parts = codec.parts(),
+           .was_refused = is_refused};
+  const auto open = std::ranges::count_if(states_, [](const auto& known) {
     return known.second.role == Role::OPEN || known.second.role == Role::LEAVING;
   });
   if (open > 1) {
-    verdict_.Fail("two clusters trade symbol " + std::to_string(kMovingSymbol) + " after move " +
-                  std::to_string(codec.number()) + " in cluster " + cluster);
+    verdict_.Fail("two clusters trade symbol " + std::to_string(kMigratingSymbol) +
+                  " after migration " + std::to_string(codec.number()) + " in cluster " + cluster);
   }
   if (template_id == sbe::ImportChunk::sbeTemplateId()) {
     auto chunk = Decode<sbe::ImportChunk>(command);
-    if (said.role == Role::COMING && chunk.number() == said.number && !is_refused) {
+    if (state.role == Role::COMING && chunk.number() == state.number && !is_refused) {
       OnPart(cluster, std::as_bytes(std::span(std::as_const(chunk).part(), kSymbolPartBytes)));
     }
     return {};
   }
-  std::vector<MigratedOrder> moved;
-  if (before.role == Role::COMING && said.role == Role::OPEN) {
+  std::vector<MigratedOrder> migrated;
+  if (before.role == Role::COMING && state.role == Role::OPEN) {
     for (const auto& [id, order] : copied_[cluster]) {
-      moved.push_back(order);
-      arrived_[id] = {said.number, order};
+      migrated.push_back(order);
+      arrived_[id] = {state.number, order};
     }
   }
-  if (said.role != Role::COMING) {
+  if (state.role != Role::COMING) {
     copied_[cluster].clear();
   }
-  // The last orders have left. Only those of the book have an event of their own.
-  if (before.role == Role::AWAY && before.parts != 0 && said.parts == 0) {
+  // The last orders have left. Only orders in the book get their own event.
+  if (before.role == Role::AWAY && before.parts != 0 && state.parts == 0) {
     for (const auto& [id, arrived] : arrived_) {
-      if (arrived.first == said.number && arrived.second.stage != 0) {
-        moved.push_back(arrived.second);
-        moved.back().locked = -moved.back().locked;
+      if (arrived.first == state.number && arrived.second.stage != 0) {
+        migrated.push_back(arrived.second);
+        migrated.back().locked = -migrated.back().locked;
       }
     }
   }
-  return moved;
+  return migrated;
 }
 
 void MigrationBook::OnPart(const std::string& cluster, std::span<const std::byte> part) {
@@ -112,20 +112,21 @@ MigratedOrder MigrationBook::OnDeparture(const std::string& cluster,
   if (copied_[cluster].erase(order_id) != 0) {
     return {};  // it was only a copy
   }
-  const std::uint64_t move = Decode<sbe::MoveSymbol>(command).number();
+  const std::uint64_t migration = Decode<sbe::MoveSymbol>(command).number();
   const auto arrived = arrived_.find(order_id);
-  if (arrived == arrived_.end() || arrived->second.first != move) {
+  if (arrived == arrived_.end() || arrived->second.first != migration) {
     verdict_.Fail("order " + std::to_string(order_id) + " has left cluster " + cluster +
-                  " with move " + std::to_string(move) + ", but has arrived nowhere");
+                  " in migration " + std::to_string(migration) + ", but never arrived");
     return {};
   }
   return arrived->second.second;
 }
 
 std::string MigrationBook::Missing() const {
-  return listed_.phase == Phase::kSettled
+  return record_.phase == Phase::kSettled
              ? std::string()
-             : "the end of move " + std::to_string(listed_.number) + " to cluster " + listed_.to;
+             : "the end of migration " + std::to_string(record_.number) + " to cluster " +
+                   record_.to;
 }
 
 }  // namespace lockstep::simulation

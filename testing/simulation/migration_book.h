@@ -1,6 +1,6 @@
-// The moves of one symbol between the clusters of a simulated world: what the Coordinators' store
-// lists, and what the clusters' logs say. At each moment at most one cluster trades the symbol, and
-// each order that leaves a cluster must have arrived in the other one.
+// Tracks the migrations of one symbol between the simulated clusters, both in the Coordinators'
+// store and in the clusters' logs. At most one cluster may trade the symbol at any time, and each
+// order that leaves one cluster must have arrived in the other.
 //
 // Threads: one.
 #pragma once
@@ -22,68 +22,68 @@
 
 namespace lockstep::simulation {
 
-// The symbol that moves. The others are different markets in each cluster.
-inline constexpr std::uint32_t kMovingSymbol = 3;
+// The symbol that migrates. All other symbols are separate markets in each cluster.
+inline constexpr std::uint32_t kMigratingSymbol = 3;
 
 class MigrationBook {
  public:
-  // ---- the Coordinators' store. Each change is made only if it is still possible ----
+  // ---- the Coordinators' store, which ignores a change that is no longer valid ----
 
-  enum class Phase : std::uint8_t { kSettled, kMoving, kNamed };
-  struct Listed {
-    std::string owner;         // as the partition map says
-    std::uint64_t number = 0;  // of the last move
+  enum class Phase : std::uint8_t { kSettled, kMigrating, kAssigned };
+  struct Record {
+    std::string owner;         // according to the partition map
+    std::uint64_t number = 0;  // of the last migration
     std::string from;
     std::string to;
     Phase phase = Phase::kSettled;
   };
 
   MigrationBook(Verdict& verdict, std::string owner) : verdict_(verdict) {
-    listed_.owner = std::move(owner);
-    said_[listed_.owner].role = sbe::SymbolRole::OPEN;
+    record_.owner = std::move(owner);
+    states_[record_.owner].role = sbe::SymbolRole::OPEN;
   }
 
-  [[nodiscard]] const Listed& listed() const { return listed_; }
-  // Called after each change of the owner.
+  [[nodiscard]] const Record& record() const { return record_; }
+  // Registers a callback for each change of owner.
   void OnOwner(std::function<void()> changed) { changed_ = std::move(changed); }
   void Begin(const std::string& to);
-  void NameTarget(std::uint64_t number);
+  void AssignTarget(std::uint64_t number);
   void Settle(std::uint64_t number);
 
   // ---- the logs ----
 
-  // What the log of a cluster last said of the symbol.
-  struct Said {
+  // The symbol's state, as last reported in a cluster's log.
+  struct SymbolState {
     sbe::SymbolRole::Value role = sbe::SymbolRole::AWAY;
-    std::uint64_t number = 0;  // of the last move
+    std::uint64_t number = 0;  // of the last migration
     std::uint64_t hash = 0;
     std::uint32_t parts = 0;
-    bool was_refused = false;  // the last part
+    bool was_refused = false;  // the target refused the last part
   };
-  [[nodiscard]] const Said& Of(const std::string& cluster) { return said_[cluster]; }
+  [[nodiscard]] const SymbolState& Of(const std::string& cluster) { return states_[cluster]; }
   [[nodiscard]] bool Remembers(const std::string& cluster, const MigratedRequest& request) {
     return remembered_[cluster].contains(KeyOf(request));
   }
 
-  // A MoveReport, and the command that it answers. Returns the orders that are open here from now on,
-  // and, with a negative lock, those that have left from outside the book.
+  // Handles a MoveReport and the command that caused it. Returns the orders that are now open in
+  // this cluster. Departed orders that were not in the book are returned with a negative lock.
   std::vector<MigratedOrder> OnReport(const std::string& cluster,
                                       std::span<const std::byte> command,
                                       std::span<const std::byte> report);
-  // An order was removed from a cluster because of this command. Account 0: it was only a copy.
+  // Handles an order that this command removed. Returns account 0 if the order was only a copy.
   MigratedOrder OnDeparture(const std::string& cluster, std::span<const std::byte> command,
                             std::uint64_t order_id);
 
-  // The orders that a cluster to which the symbol moves has copied so far, by id.
+  // The orders that a target cluster has imported so far, by id.
   [[nodiscard]] const std::map<std::uint64_t, MigratedOrder>& CopiedTo(const std::string& cluster) {
     return copied_[cluster];
   }
 
-  // The checksums of all trades of the symbol. Their ids go on from cluster to cluster.
+  // The checksums of all the symbol's trades. Trade ids continue across clusters.
   [[nodiscard]] std::vector<std::uint32_t>& trades() { return trades_; }
   [[nodiscard]] const std::vector<std::uint32_t>& trades() const { return trades_; }
 
-  // What is still to be done. Empty: the last move is over.
+  // Describes the outstanding work; empty if the last migration is complete.
   [[nodiscard]] std::string Missing() const;
 
  private:
@@ -96,12 +96,12 @@ class MigrationBook {
 
   Verdict& verdict_;
   std::function<void()> changed_;
-  Listed listed_;
-  std::map<std::string, Said> said_;
+  Record record_;
+  std::map<std::string, SymbolState> states_;
   std::map<std::string, std::unordered_set<RequestBook::Request, RequestBook::HashRequest>>
       remembered_;
   std::map<std::string, std::map<std::uint64_t, MigratedOrder>> copied_;
-  // By id: the move with which the order came last, and the order.
+  // By order id: the number of the order's last migration, and the order.
   std::map<std::uint64_t, std::pair<std::uint64_t, MigratedOrder>> arrived_;
   std::vector<std::uint32_t> trades_;
 };

@@ -10,19 +10,19 @@
 
 namespace lockstep::simulation {
 
-void MoneyBook::OnEvent(const std::string& cluster, std::span<const std::byte> event) {
+void TransferBook::OnEvent(const std::string& cluster, std::span<const std::byte> event) {
   if (auto update = As<sbe::BalanceUpdate>(event)) {
-    // Deposits and withdrawals name a source.
-    moved_[cluster] = update->source() == 0 ? update->change() : 0;
+    // Deposits and withdrawals have a non-zero source.
+    changes_[cluster] = update->source() == 0 ? update->change() : 0;
   } else if (As<sbe::HoldingUpdate>(event)) {
-    moved_[cluster] = 0;  // it went into the futures wallet
+    changes_[cluster] = 0;  // a futures wallet transfer
   } else if (As<sbe::TransferReport>(event)) {
-    OnReport(cluster, event, std::exchange(moved_[cluster], 0));
+    OnReport(cluster, event, std::exchange(changes_[cluster], 0));
   }
 }
 
-void MoneyBook::OnReport(const std::string& cluster, std::span<const std::byte> event,
-                         std::int64_t moved) {
+void TransferBook::OnReport(const std::string& cluster, std::span<const std::byte> event,
+                            std::int64_t change) {
   using Reported = sbe::TransferState;
   auto report = Decode<sbe::TransferReport>(event);
   const auto reported = report.state();
@@ -30,44 +30,44 @@ void MoneyBook::OnReport(const std::string& cluster, std::span<const std::byte> 
   const std::string source = is_target ? report.getClusterAsString() : cluster;
   Transfer& transfer = transfers_[source][report.number()];
   const State before = transfer.state;
-  bool is_right = moved == 0;
+  bool is_valid = change == 0;
   switch (reported) {
     case Reported::SENT:
-      is_right = moved == -report.amount() && transfer.amount == 0;
+      is_valid = change == -report.amount() && transfer.amount == 0;
       transfer = {.number = report.number(),
                   .account = EventHeaderOf(event).account(),
                   .asset = report.asset(),
                   .amount = report.amount()};
       break;
     case Reported::CREDITED:
-      // Without a change of the balance, it is the answer to a repetition.
-      is_right = moved == 0 ? before == State::kCredited || before == State::kEnded
-                            : before == State::kSent && moved == transfer.amount;
+      // Without a balance change, this is the response to a duplicate.
+      is_valid = change == 0 ? before == State::kCredited || before == State::kEnded
+                             : before == State::kSent && change == transfer.amount;
       transfer.state = before == State::kSent ? State::kCredited : before;
       break;
     case Reported::REFUSED:
-      is_right = moved == 0 && before != State::kCredited;
+      is_valid = change == 0 && before != State::kCredited;
       transfer.state = before == State::kSent ? State::kRefused : before;
       break;
     case Reported::FINISHED:
-      is_right = moved == 0 && before == State::kCredited;
+      is_valid = change == 0 && before == State::kCredited;
       transfer.state = State::kEnded;
       break;
     case Reported::RETURNED:
-      is_right = moved == transfer.amount && before == State::kRefused;
+      is_valid = change == transfer.amount && before == State::kRefused;
       transfer.state = State::kEnded;
       break;
     default:
       break;
   }
-  if (!is_right) {
+  if (!is_valid) {
     verdict_.Fail("transfer " + std::to_string(report.number()) + " of cluster " + source +
-                  " has moved " + std::to_string(moved) + " units in cluster " + cluster +
-                  ", which answered " + Reported::c_str(reported));
+                  " has moved " + std::to_string(change) + " units in cluster " + cluster +
+                  ", which reported " + Reported::c_str(reported));
   }
 }
 
-std::vector<MoneyBook::Transfer> MoneyBook::OpenFrom(const std::string& source) const {
+std::vector<TransferBook::Transfer> TransferBook::OpenFrom(const std::string& source) const {
   std::vector<Transfer> open;
   if (const auto sent = transfers_.find(source); sent != transfers_.end()) {
     for (const auto& [number, transfer] : sent->second) {
@@ -79,7 +79,7 @@ std::vector<MoneyBook::Transfer> MoneyBook::OpenFrom(const std::string& source) 
   return open;
 }
 
-std::uint64_t MoneyBook::transfers() const {
+std::uint64_t TransferBook::transfers() const {
   std::uint64_t count = 0;
   for (const auto& [source, sent] : transfers_) {
     count += sent.size();

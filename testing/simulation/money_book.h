@@ -1,5 +1,5 @@
-// All transfers of money between the clusters of a simulated world, as their logs have them. Each
-// amount that leaves a cluster must arrive once: in the other cluster, or back in the first one.
+// Tracks all transfers between the simulated clusters, from their logs. Each amount that leaves a
+// cluster must be credited exactly once: in the target, or back in the source.
 //
 // Threads: one.
 #pragma once
@@ -14,7 +14,7 @@
 
 namespace lockstep::simulation {
 
-class MoneyBook {
+class TransferBook {
  public:
   enum class State : std::uint8_t { kSent, kCredited, kRefused, kEnded };
   struct Transfer {
@@ -25,22 +25,22 @@ class MoneyBook {
     State state = State::kSent;
   };
 
-  explicit MoneyBook(Verdict& verdict) : verdict_(verdict) {}
+  explicit TransferBook(Verdict& verdict) : verdict_(verdict) {}
 
-  // Any event of a cluster's log, at its first execution.
+  // Call this for every event of a cluster's log, on its first execution.
   void OnEvent(const std::string& cluster, std::span<const std::byte> event);
 
-  // The transfers of this cluster that have not ended, by number.
+  // The open transfers from this cluster, sorted by number.
   [[nodiscard]] std::vector<Transfer> OpenFrom(const std::string& source) const;
   [[nodiscard]] std::uint64_t transfers() const;
 
  private:
-  void OnReport(const std::string& cluster, std::span<const std::byte> event, std::int64_t moved);
+  void OnReport(const std::string& cluster, std::span<const std::byte> event, std::int64_t change);
 
   Verdict& verdict_;
   std::map<std::string, std::map<std::uint64_t, Transfer>> transfers_;  // by source and number
-  // How the command that a cluster executes now has changed a balance.
-  std::map<std::string, std::int64_t> moved_;
+  // By cluster: the balance change caused by the current command.
+  std::map<std::string, std::int64_t> changes_;
 };
 
 }  // namespace lockstep::simulation

@@ -76,7 +76,7 @@ bool Network::IsCut(const std::string& address) const {
 }
 
 std::int64_t Network::DelayNs() {
-  // Now and then a packet is lost, and TCP sends it again.
+  // Occasionally a packet is lost, and TCP retransmits it.
   return timeline_.OneIn(500) ? timeline_.Between(5'000'000, 250'000'000)
                               : timeline_.Between(20'000, 400'000);
 }
@@ -86,12 +86,12 @@ std::unique_ptr<ByteStream> Network::Connect(const std::string& address,
   const auto wire = std::make_shared<Wire>(*this, address, std::move(wake));
   std::erase_if(wires_, [](const std::weak_ptr<Wire>& old) { return old.expired(); });
   wires_.push_back(wire);
-  wire->Send(wire->up_, [this, made = wire.get()] {
-    made->is_open_at_node_ = true;
-    if (Server* const server = Find(made->address_)) {
-      server->OnConnected(made->shared_from_this());
+  wire->Send(wire->up_, [this, created = wire.get()] {
+    created->is_open_at_node_ = true;
+    if (Server* const server = Find(created->address_)) {
+      server->OnConnected(created->shared_from_this());
     } else {
-      made->CloseAtNode();
+      created->CloseAtNode();
     }
   });
   return std::make_unique<ClientStream>(wire);
@@ -121,23 +121,23 @@ void Network::BreakOne() {
 
 // ---- Wire ----
 
-void Wire::Send(Way& way, std::function<void()> arrival) {
+void Wire::Send(Direction& direction, std::function<void()> arrival) {
   Timeline& timeline = network_.timeline_;
-  way.arrives_ns = std::max(way.arrives_ns, timeline.now_ns() + network_.DelayNs());
-  way.waiting.push_back(std::move(arrival));
-  timeline.After(way.arrives_ns - timeline.now_ns(),
-                 [wire = shared_from_this(), &way] { wire->Arrive(way); });
+  direction.arrives_ns = std::max(direction.arrives_ns, timeline.now_ns() + network_.DelayNs());
+  direction.waiting.push_back(std::move(arrival));
+  timeline.After(direction.arrives_ns - timeline.now_ns(),
+                 [wire = shared_from_this(), &direction] { wire->Arrive(direction); });
 }
 
-void Wire::Arrive(Way& way) {
+void Wire::Arrive(Direction& direction) {
   if (network_.IsCut(address_)) {
     constexpr std::int64_t kSendAgainNs = 50'000'000;
     network_.timeline_.After(kSendAgainNs,
-                             [wire = shared_from_this(), &way] { wire->Arrive(way); });
+                             [wire = shared_from_this(), &direction] { wire->Arrive(direction); });
     return;
   }
-  const std::function<void()> arrival = std::move(way.waiting.front());
-  way.waiting.pop_front();
+  const std::function<void()> arrival = std::move(direction.waiting.front());
+  direction.waiting.pop_front();
   arrival();
 }
 

@@ -1,6 +1,6 @@
-// Connections between clients and nodes of a simulated world. Like TCP, a connection delivers bytes
-// in order and without loss, but late and in pieces; it may break at any moment, and one end may
-// notice that much later than the other.
+// Simulated connections between clients and nodes. Like TCP, a connection delivers bytes in order
+// and without loss, but delayed and fragmented. It may break at any moment, and one end may notice
+// much later than the other.
 //
 // Threads: one.
 #pragma once
@@ -25,7 +25,7 @@ using Bytes = std::vector<std::byte>;
 
 class Wire;
 
-// What listens at an address.
+// A listener at an address.
 class Server {
  public:
   virtual ~Server() = default;
@@ -39,15 +39,15 @@ class Network {
   explicit Network(Timeline& timeline) : timeline_(timeline) {}
 
   void Listen(const std::string& address, Server& server) { servers_[address] = &server; }
-  // The process has ended. Its connections break; with `is_silent`, as after a loss of power, the
-  // clients are not notified.
+  // The process has exited, which breaks its connections. With `is_silent`, the clients are not
+  // notified, as after a power failure.
   void Leave(const std::string& address, bool is_silent);
-  // Until it is joined again, no byte reaches this address or leaves it.
+  // Blocks or unblocks all traffic to and from this address.
   void Cut(const std::string& address, bool is_cut) { cuts_[address] = is_cut; }
-  // Breaks one of the connections.
+  // Breaks a random connection.
   void BreakOne();
 
-  // `wake`: called when something has arrived at the client.
+  // `wake` is called when something arrives at the client.
   [[nodiscard]] std::unique_ptr<ByteStream> Connect(const std::string& address,
                                                     std::function<void()> wake);
 
@@ -79,24 +79,24 @@ class Wire : public std::enable_shared_from_this<Wire> {
   friend class Network;
   friend class ClientStream;
 
-  // One direction. What is sent arrives in the same order.
-  struct Way {
+  // One direction of the connection, with in-order delivery.
+  struct Direction {
     std::deque<std::function<void()>> waiting;
-    std::int64_t arrives_ns = 0;  // the last of them
+    std::int64_t arrives_ns = 0;  // when the last item arrives
   };
-  void Send(Way& way, std::function<void()> arrival);
-  void Arrive(Way& way);
+  void Send(Direction& direction, std::function<void()> arrival);
+  void Arrive(Direction& direction);
   void Break(bool is_silent);
 
   Network& network_;
   const std::string address_;
   std::function<void()> wake_;  // empty: the client has closed its end
-  Way up_;
-  Way down_;
+  Direction up_;
+  Direction down_;
   bool is_open_at_node_ = false;
   Bytes arrived_;  // at the client
   std::size_t read_ = 0;
-  bool has_ended_ = false;  // for the client
+  bool has_ended_ = false;  // as seen by the client
 };
 
 }  // namespace lockstep::simulation

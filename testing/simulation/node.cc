@@ -10,9 +10,9 @@
 namespace lockstep::simulation {
 namespace {
 
-// The engine waits while a reader is so far behind. The rest of the ring is for one turn: the end of
-// an auction among icebergs can bring a thousand trades in one entry.
-constexpr std::size_t kLongestLagBytes = std::size_t{1} << 19U;
+// The engine waits while a reader lags by this much. The rest of the ring covers one duty cycle: an
+// auction among icebergs can end with a thousand trades in one entry.
+constexpr std::size_t kMaxLagBytes = std::size_t{1} << 19U;
 constexpr std::size_t kEventRingBytes = std::size_t{1} << 22U;
 constexpr std::size_t kIngressRingBytes = std::size_t{1} << 16U;
 
@@ -36,10 +36,10 @@ class SimulatedNode::Witness final : public StateMachine {
   }
   void Apply(std::int64_t position, std::int64_t timestamp_ns,
              std::span<const std::byte> entry) override {
-    // What was written since the last entry is not part of the log: answers, and terms.
+    // Skip query responses and leadership events: they are not part of the log.
     node_.witness_reader_.Poll([](std::span<const std::byte> /*event*/) {}, SIZE_MAX);
     node_.driver_.Apply(position, timestamp_ns, entry);
-    node_.chronicle_.OnEntry(node_.place_, position, timestamp_ns, entry, node_.driver_.digest(),
+    node_.chronicle_.OnEntry(node_.cursor_, position, timestamp_ns, entry, node_.driver_.digest(),
                              node_.witness_reader_);
   }
   void OnLeadership(std::int64_t term, std::int32_t leader) override {
@@ -67,9 +67,10 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
       chronicle_(chronicle),
       clock_(setup.machine_clock),
       membership_(leadership_, setup.addresses, setup.member),
-      // Its readers are in the same thread, so waiting for them would never end.
-      events_(kEventRingBytes, 0,
-              [] { AssertionFailed("one turn fits into the event ring", __FILE__, __LINE__); }),
+      // The readers run on the same thread, so waiting for them would deadlock.
+      events_(
+          kEventRingBytes, 0,
+          [] { AssertionFailed("one duty cycle fits into the event ring", __FILE__, __LINE__); }),
       gateway_reader_(events_.Attach()),
       router_reader_(events_.Attach()),
       witness_reader_(events_.Attach()),
@@ -89,7 +90,7 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
            .seed = timeline.Below(UINT64_MAX),
            .heartbeat_interval_ns = setup.pace.heartbeat_ns,
            .heartbeat_timeout_ns = setup.pace.heartbeat_timeout_ns,
-           .waits_for_majority = setup.planted != Planted::kResponsesBeforeCommit,
+           .waits_for_majority = setup.planted != Planted::kRespondsBeforeCommit,
            .clock = &log_clock_,
            .disk = &setup.disk,
            .send = setup.send,
@@ -126,14 +127,14 @@ SimulatedNode::SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network
                 .partition = setup.map == nullptr ? nullptr : &partition_,
                 .node = IdOf(setup.member)},
                [this] { Wake(); }),
-      place_({.name = setup.name}),
+      cursor_({.name = setup.name}),
       listens_from_(sequencer_.appended_position()) {
-  turn_ns_.fill(INT64_MAX);
+  next_run_ns_.fill(INT64_MAX);
   partition_.Set(setup.map);
   if (const Status recovered = sequencer_.Recover(*witness_); !recovered.ok()) {
     verdict.Fail(name_ + " cannot load its snapshot: " + recovered.message());
   }
-  chronicle_.OnSnapshot(place_, sequencer_.applied_position(), driver_.digest());
+  chronicle_.OnSnapshot(cursor_, sequencer_.applied_position(), driver_.digest());
   Schedule(kSequencer, 0);
   Tick();
 }
@@ -148,7 +149,7 @@ void SimulatedNode::Submit(std::span<const std::byte> command) {
   Wake();
 }
 
-// ---- turns ----
+// ---- scheduling ----
 
 void SimulatedNode::SetMap(std::shared_ptr<const PartitionState> map) {
   if (const auto known = partition_.state(); map->map().epoch > known->map().epoch) {
@@ -185,20 +186,20 @@ void SimulatedNode::Wake() {
 
 void SimulatedNode::Schedule(Thread thread, std::int64_t delay_ns) {
   const std::int64_t at_ns = timeline_.now_ns() + delay_ns;
-  if (turn_ns_[thread] <= at_ns) {
+  if (next_run_ns_[thread] <= at_ns) {
     return;
   }
-  turn_ns_[thread] = at_ns;
+  next_run_ns_[thread] = at_ns;
   timeline_.After(delay_ns, [this, thread, at_ns, alive = std::weak_ptr(alive_)] {
-    if (alive.expired() || turn_ns_[thread] != at_ns) {
-      return;  // the process has ended, or the turn was taken earlier
+    if (alive.expired() || next_run_ns_[thread] != at_ns) {
+      return;  // the process has exited, or the thread ran earlier
     }
-    turn_ns_[thread] = INT64_MAX;
+    next_run_ns_[thread] = INT64_MAX;
     if (timeline_.now_ns() < paused_until_ns_) {
       Schedule(thread, paused_until_ns_ - timeline_.now_ns());
       return;
     }
-    const std::int64_t sleep_ns = TakeTurn(thread);
+    const std::int64_t sleep_ns = RunOnce(thread);
     Wake();
     if (sleep_ns != INT64_MAX) {
       Schedule(thread, sleep_ns);
@@ -206,21 +207,21 @@ void SimulatedNode::Schedule(Thread thread, std::int64_t delay_ns) {
   });
 }
 
-std::int64_t SimulatedNode::TakeTurn(Thread thread) {
+std::int64_t SimulatedNode::RunOnce(Thread thread) {
   switch (thread) {
     case kSequencer:
       sequencer_thread_.DoWork();
       return std::max<std::int64_t>(std::min(sequencer_.MaxSleepNs(), batcher_.TickDueInNs()),
                                     1'000);
     case kEngine:
-      // In the product, the engine waits in the middle of an entry until the ring has room.
-      if (std::max(gateway_reader_.LagBytes(), router_reader_.LagBytes()) < kLongestLagBytes) {
+      // In production, the engine blocks mid-entry until the ring has space.
+      if (std::max(gateway_reader_.LagBytes(), router_reader_.LagBytes()) < kMaxLagBytes) {
         engine_thread_.DoWork();
       }
       break;
     case kGateway:
       gateway_.DoWork();
-      // It may have new subscriptions for the router.
+      // The gateway may have new subscriptions for the router.
       Schedule(kRouter, timeline_.Between(500, 20'000));
       break;
     case kRouter:
@@ -241,7 +242,7 @@ void SimulatedNode::Tick() {
                     if (timeline_.now_ns() >= paused_until_ns_) {
                       ListenIfComplete();
                       gateway_.OnTick();
-                      // The engine's thread looks whether a snapshot is due.
+                      // The engine thread checks whether a snapshot is due.
                       Schedule(kEngine, 0);
                       Wake();
                     }

@@ -1,8 +1,8 @@
-// One process of a simulated cluster: the product's rings, sequencer's thread, engine and gateway,
-// put together as in node/exchange_process.h. Instead of threads it has turns on the timeline: a
-// thread with work gets its turn soon, and now and then much later.
+// One process of a simulated cluster: the production rings, sequencer thread, engine and gateway,
+// wired together as in node/exchange_process.h. Threads are simulated: a thread with work usually
+// runs its next duty cycle soon, and occasionally much later.
 //
-// A crash is the destruction of this object; the machine's clock and disk remain.
+// Destroying this object simulates a crash; the machine's clock and disk survive.
 // Threads: one.
 #pragma once
 
@@ -37,7 +37,7 @@
 
 namespace lockstep::simulation {
 
-// What a process finds on its machine.
+// The environment in which a process starts.
 struct NodeSetup {
   std::int32_t member = 0;
   std::string name;            // for messages
@@ -47,14 +47,14 @@ struct NodeSetup {
   SimulatedDisk& disk;
   std::function<void(std::int32_t to, const MemberMessage& message)> send;
   Planted planted = Planted::kNothing;
-  std::string cluster;                        // its name
+  std::string cluster;                        // the cluster's name
   std::shared_ptr<const PartitionState> map;  // null: all symbols belong to this cluster
   Pace pace = {};
 };
 
 class SimulatedNode {
  public:
-  // Loads the newest snapshot. Listens when the log that it found on its disk has been applied, as
+  // Loads the newest snapshot. Starts listening once the log on its disk has been applied, as
   // ExchangeProcess::AwaitMarket does.
   SimulatedNode(const NodeSetup& setup, Timeline& timeline, Network& network, Chronicle& chronicle,
                 Verdict& verdict);
@@ -63,34 +63,34 @@ class SimulatedNode {
 
   // A message from another member has arrived.
   void Receive(const MemberMessage& message);
-  // All threads stand still for so long, as on a machine without a free core.
+  // Stalls all threads for this long, as on a machine without a free core.
   void Pause(std::int64_t pause_ns) { paused_until_ns_ = timeline_.now_ns() + pause_ns; }
-  // A command of which no client of the binary gateway knows. It may be lost.
+  // Submits a command that bypasses the gateway. The command may be lost.
   void Submit(std::span<const std::byte> command);
-  // Maps may arrive in the wrong order.
+  // Maps may arrive out of order.
   void SetMap(std::shared_ptr<const PartitionState> map);
   void RequestSnapshot() { engine_thread_.RequestSnapshot(); }
 
   [[nodiscard]] SimulatedSequencer& sequencer() { return sequencer_; }
   [[nodiscard]] bool TakesCommands() const { return membership_.TakesCommands(); }
-  // So many entries of the chronicle are in this replica's state.
-  [[nodiscard]] std::size_t applied() const { return place_.next; }
+  // The number of chronicle entries that this replica has applied.
+  [[nodiscard]] std::size_t applied() const { return cursor_.next; }
   [[nodiscard]] const MatchingEngine& engine() const { return engine_; }
   [[nodiscard]] const EventsRouter& router() const { return router_; }
 
  private:
-  // Stands between the engine's thread and the driver, and reports each entry to the chronicle.
+  // Sits between the engine thread and the driver, and reports each entry to the chronicle.
   class Witness;
   static constexpr std::int64_t kListens = -1;
   static constexpr std::int64_t kAfterDoubt = -2;
   enum Thread : std::size_t { kSequencer, kEngine, kGateway, kRouter, kThreads };
 
   [[nodiscard]] bool HasWork(Thread thread) const;
-  // Gives each thread with work a turn.
+  // Schedules each thread that has work.
   void Wake();
   void Schedule(Thread thread, std::int64_t delay_ns);
-  // Returns after which time the thread wakes by itself.
-  std::int64_t TakeTurn(Thread thread);
+  // Runs one duty cycle. Returns the delay until the thread wakes by itself.
+  std::int64_t RunOnce(Thread thread);
   void Tick();
   void ListenIfComplete();
 
@@ -111,7 +111,7 @@ class SimulatedNode {
   IngressRing commands_;
   IngressRing queries_;
   MatchingEngine engine_;
-  std::unique_ptr<StateMachine> planted_;  // null: nothing is wrong with the engine
+  std::unique_ptr<StateMachine> planted_;  // null: no fault is planted in the engine
   StateMachineDriver driver_;
   LogClock log_clock_;
   SimulatedSequencer sequencer_;
@@ -122,10 +122,10 @@ class SimulatedNode {
   EventsRouter router_;
   PartitionView partition_;
   SimulatedGateway gateway_;
-  Chronicle::Place place_;
-  std::int64_t listens_from_;  // a position; kListens: it listens; kAfterDoubt: not known yet
+  Chronicle::Cursor cursor_;
+  std::int64_t listens_from_;  // a log position; kListens: listening; kAfterDoubt: not yet known
   std::int64_t paused_until_ns_ = 0;
-  std::array<std::int64_t, kThreads> turn_ns_;  // INT64_MAX: none is planned
+  std::array<std::int64_t, kThreads> next_run_ns_;  // INT64_MAX: not scheduled
   std::shared_ptr<const void> alive_ = std::make_shared<int>(0);
 };
 

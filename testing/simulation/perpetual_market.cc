@@ -24,7 +24,7 @@ constexpr std::int64_t kTick = kUsdt / 100;
 
 PerpetualMarket::PerpetualMarket(SimulatedCluster& cluster, Timeline& timeline, const Pace& pace)
     : cluster_(cluster), timeline_(timeline), pace_(pace) {
-  TakeTurn();
+  RunOnce();
 }
 
 void PerpetualMarket::Open() {
@@ -44,17 +44,17 @@ void PerpetualMarket::Open() {
   }));
 }
 
-void PerpetualMarket::TakeTurn() {
-  timeline_.After(timeline_.Between(kNsPerMs, pace_.longest_sleep_ns * 8), [this] { TakeTurn(); });
-  if (!cluster_.chronicle().holdings().has_contract()) {
+void PerpetualMarket::RunOnce() {
+  timeline_.After(timeline_.Between(kNsPerMs, pace_.max_sleep_ns * 8), [this] { RunOnce(); });
+  if (!cluster_.chronicle().positions().has_contract()) {
     if (cluster_.chronicle().rules() == kNewestRules) {
       Open();
     }
     return;
   }
-  const std::int64_t most = price_ticks_ / (timeline_.OneIn(5) ? 20 : 300);
-  price_ticks_ =
-      std::clamp<std::int64_t>(price_ticks_ + timeline_.Between(-most, most), 500'000, 2'000'000);
+  const std::int64_t max_step = price_ticks_ / (timeline_.OneIn(5) ? 20 : 300);
+  price_ticks_ = std::clamp<std::int64_t>(price_ticks_ + timeline_.Between(-max_step, max_step),
+                                          500'000, 2'000'000);
   if (timeline_.OneIn(300)) {
     silent_until_ns_ = timeline_.now_ns() + 12 * kNsPerSecond;
   }
@@ -74,7 +74,7 @@ std::span<const std::byte> PerpetualMarket::Request(std::uint64_t account,
   const auto change = [&](What::Value what, std::int64_t value) {
     return commands.ChangeHolding(kContractSymbol, what, value, sbe::HoldingSide::BOTH);
   };
-  if (cluster_.chronicle().holdings().WalletOf(account) < 20 * kUsdt) {
+  if (cluster_.chronicle().positions().WalletOf(account) < 20 * kUsdt) {
     return change(What::WALLET, timeline_.Between(1, 300 * kUsdt));
   }
   switch (timeline_.Below(30)) {

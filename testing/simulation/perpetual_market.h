@@ -1,5 +1,5 @@
-// The perpetual contract of a simulated world: the operator who opens it, three feeds whose price jumps
-// and sometimes stops, and what its traders request.
+// The perpetual contract of a simulation run: the operator who lists it, three feeds with price
+// gaps and outages, and the traders' requests.
 //
 // Threads: one.
 #pragma once
@@ -20,7 +20,7 @@ inline constexpr const char* kContractSymbolName = "BTCUSDT.P";
 
 class PerpetualMarket {
  public:
-  // Both must outlive this object.
+  // `cluster` and `timeline` must outlive this object.
   PerpetualMarket(SimulatedCluster& cluster, Timeline& timeline, const Pace& pace);
   PerpetualMarket(const PerpetualMarket&) = delete;
   PerpetualMarket& operator=(const PerpetualMarket&) = delete;
@@ -29,8 +29,8 @@ class PerpetualMarket {
   [[nodiscard]] std::span<const std::byte> Request(std::uint64_t account, CommandBuilder& commands);
 
  private:
-  // Opens the contract until the log has it, and posts prices from then on.
-  void TakeTurn();
+  // Retries listing the contract until it is in the log, then posts prices.
+  void RunOnce();
   void Open();
   [[nodiscard]] std::span<const std::byte> Order(CommandBuilder& commands);
 

@@ -18,7 +18,7 @@ class FaultyEngine final : public StateMachine {
   void Apply(std::int64_t position, std::int64_t timestamp_ns,
              std::span<const std::byte> entry) override {
     if (planted_ == Planted::kForgetsRequests) {
-      // The engine's time runs faster than everybody else's, in the same way on each replica.
+      // Engine time runs faster than real time, identically on each replica.
       constexpr std::int64_t kFaster = 1'200;
       timestamp_ns = MachineClock::kBeginNs + (timestamp_ns - MachineClock::kBeginNs) * kFaster;
     } else if (++entries_ % 1'000 == 0) {

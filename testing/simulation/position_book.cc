@@ -29,7 +29,7 @@ void PositionBook::OnUpdate(std::span<const std::byte> event) {
     paid_in_ += update.amount();
   }
   if (update.header().account() == fund_) {
-    return;  // the marks say what it has
+    return;  // MarkPrice reports the fund's state
   }
   Account& account = accounts_[update.header().account()];
   account.wallet = update.wallet();
@@ -41,25 +41,25 @@ void PositionBook::OnUpdate(std::span<const std::byte> event) {
 }
 
 void PositionBook::OnMark(std::span<const std::byte> event) {
-  constexpr std::int64_t kLotsOfOneUnit = 1'000;
+  constexpr std::int64_t kLotsPerUnit = 1'000;
   const auto mark = Decode<sbe::MarkPrice>(event);
-  std::int64_t money = mark.fundEquity() - mark.fundQuantity() * mark.mark() / kLotsOfOneUnit;
+  std::int64_t total = mark.fundEquity() - mark.fundQuantity() * mark.mark() / kLotsPerUnit;
   std::int64_t net_lots = mark.fundQuantity();
   std::int64_t long_lots = std::max<std::int64_t>(0, mark.fundQuantity());
   for (const auto& [id, account] : accounts_) {
-    money += account.wallet + account.isolated - account.cost;
+    total += account.wallet + account.isolated - account.cost;
     net_lots += account.lots;
     long_lots += std::max<std::int64_t>(0, account.lots);
     if (account.lots == 0 && account.wallet < 0) {
-      verdict_.Fail("account " + std::to_string(id) + " has a debt and no holding");
+      verdict_.Fail("account " + std::to_string(id) + " has a debt and no position");
     }
   }
   if (net_lots != 0 || long_lots != mark.openInterest()) {
-    verdict_.Fail("the holdings are not those of the open interest");
+    verdict_.Fail("the positions do not add up to the open interest");
   }
-  // With a funding, the fund's equity has what it owes before any other holding does.
-  if (money != paid_in_ && mark.isFunded() == 0) {
-    verdict_.Fail("the futures have " + std::to_string(money - paid_in_) +
+  // At a funding, the fund's equity reflects its payment before the other positions do.
+  if (total != paid_in_ && mark.isFunded() == 0) {
+    verdict_.Fail("the futures wallets hold " + std::to_string(total - paid_in_) +
                   " units more than were paid in");
   }
 }

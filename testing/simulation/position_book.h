@@ -1,5 +1,6 @@
-// The futures wallets and holdings of a simulated cluster with one contract, as its events have them. With
-// each mark it checks the law of docs/futures-rules.md to the last unit. It knows no engine.
+// The futures wallets and positions of a simulated cluster with one contract, built from its events
+// alone. Each mark price triggers an exact check of the conservation invariant in
+// docs/futures-rules.md.
 //
 // Threads: one.
 #pragma once
@@ -18,13 +19,13 @@ class PositionBook {
  public:
   explicit PositionBook(Verdict& verdict) : verdict_(verdict) {}
 
-  // Any event of the cluster's log, at its first execution.
+  // Call this for every event of the cluster's log, on its first execution.
   void OnEvent(std::span<const std::byte> event);
 
   [[nodiscard]] bool has_contract() const { return symbol_ != 0; }
   [[nodiscard]] bool IsContract(std::uint32_t symbol) const { return symbol == symbol_; }
   [[nodiscard]] std::int64_t WalletOf(std::uint64_t account) const;
-  // How many holdings have had such a change.
+  // The number of position updates of this kind.
   [[nodiscard]] std::uint64_t CountOf(sbe::HoldingChange::Value change) const;
 
  private:
@@ -41,9 +42,9 @@ class PositionBook {
 
   Verdict& verdict_;
   std::uint32_t symbol_ = 0;
-  std::uint64_t fund_ = 0;  // account
+  std::uint64_t fund_ = 0;  // the insurance fund's account
   std::map<std::uint64_t, Account> accounts_;
-  std::int64_t paid_in_ = 0;  // less fees
+  std::int64_t paid_in_ = 0;  // net of fees
   std::map<sbe::HoldingChange::Value, std::uint64_t> counts_;
 };
 

@@ -10,7 +10,7 @@
 namespace lockstep::simulation {
 namespace {
 
-TEST(PositionBookTest, FindsOneUnitThatNobodyHasPaidIn) {
+TEST(PositionBookTest, FindsAOneUnitDiscrepancy) {
   Verdict verdict;
   PositionBook book(verdict);
   book.OnEvent(Make<sbe::HoldingUpdate>([](sbe::HoldingUpdate& update) {

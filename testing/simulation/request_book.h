@@ -1,5 +1,5 @@
-// What became of each request of a simulated world, in whichever cluster it was done. A symbol may
-// move while its requests are on their way, so all chronicles share this book.
+// The outcome of each request in a simulation run, in whichever cluster it executed. All chronicles
+// share this book, because a symbol may migrate while its requests are in flight.
 #pragma once
 
 #include <cstddef>
@@ -17,9 +17,9 @@ struct RequestBook {
     kNone,
     kExecuted,
     kRejected,
-    kRefused,  // a reject that says nothing about an earlier execution, and is not remembered
+    kRefused,  // rejected, but not remembered; says nothing about an earlier execution
     kReplayed,
-    kUndecided,  // the symbol is moving: the same request may be done later, here or elsewhere
+    kUndecided,  // the symbol is migrating: the request may still execute, here or elsewhere
   };
   struct Request {
     AccountId account;
@@ -38,8 +38,8 @@ struct RequestBook {
   };
 
   std::unordered_map<Request, Result, HashRequest> results;
-  std::unordered_set<Request, HashRequest> forbidden;  // clients know that these never happened
-  // The counted requests of a client and cluster, in the order in which they must be done.
+  std::unordered_set<Request, HashRequest> forbidden;  // reported to clients as never executed
+  // The required execution order of each client's sequenced requests in a cluster.
   std::unordered_map<Request, std::uint64_t, HashRequest> in_order;
 };
 

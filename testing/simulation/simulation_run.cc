@@ -16,11 +16,11 @@ namespace {
 constexpr std::uint64_t kOperator = 60;
 constexpr std::uint32_t kSymbols = 2;
 constexpr std::array kNames = {"BTCUSDT", "BTCUSDX", "BTCUSDY"};
-static_assert(kNames.size() == kMovingSymbol);
+static_assert(kNames.size() == kMigratingSymbol);
 constexpr std::uint64_t kSource = 1;  // of deposits
 constexpr std::size_t kCoordinators = 2;
-// After repairs, a world must be whole again within this time.
-// A call lasts up to 45 seconds. Until then, a member that has started again has no book by price.
+// The deadline for recovery once the faults stop. An auction lasts up to 45 seconds, and a
+// restarted member has no depth until it ends.
 constexpr std::int64_t kRecoveryNs = 60'000 * kNsPerMs;
 
 std::string NameOf(std::int32_t cluster) {
@@ -29,11 +29,11 @@ std::string NameOf(std::int32_t cluster) {
 
 }  // namespace
 
-World::World(const SimulationOptions& options)
+SimulationRun::SimulationRun(const SimulationOptions& options)
     : options_(options),
       timeline_(options.seed),
-      money_(verdict_),
-      moves_(verdict_, NameOf(0)),
+      transfer_book_(verdict_),
+      migrations_(verdict_, NameOf(0)),
       network_(timeline_) {
   for (std::int32_t number = 0; number < options.clusters; ++number) {
     markets_.push_back(
@@ -47,7 +47,9 @@ World::World(const SimulationOptions& options)
                           .map = options.clusters > 1 ? MapFor(NameOf(number)) : nullptr,
                           .pace = options.pace},
              keys_, timeline_, network_, verdict_,
-             Chronicle::Books{.money = money_, .moves = moves_, .requests = requests_})});
+             Chronicle::Books{.transfer_book = transfer_book_,
+                              .migrations = migrations_,
+                              .requests = requests_})});
   }
   for (Market& market : markets_) {
     AddClients(market);
@@ -60,30 +62,30 @@ World::World(const SimulationOptions& options)
     perpetual_ =
         std::make_unique<PerpetualMarket>(*markets_.back().cluster, timeline_, options.pace);
   }
-  CallSome();
-  GroupSome();
+  ScheduleAuctions();
+  ScheduleProfileChanges();
   if (markets_.size() > 1) {
     for (std::size_t i = 0; i < kCoordinators; ++i) {
       coordinators_.push_back(std::make_unique<SimulatedCoordinator>(
-          *markets_[0].cluster, *markets_[1].cluster, money_, timeline_, options.planted));
-      movers_.push_back(std::make_unique<SymbolMigrator>(*markets_[0].cluster, *markets_[1].cluster,
-                                                         moves_, timeline_, options.planted));
+          *markets_[0].cluster, *markets_[1].cluster, transfer_book_, timeline_, options.planted));
+      migrators_.push_back(std::make_unique<SymbolMigrator>(
+          *markets_[0].cluster, *markets_[1].cluster, migrations_, timeline_, options.planted));
     }
-    moves_.OnOwner([this] { PublishMap(); });
+    migrations_.OnOwner([this] { PublishMap(); });
     for (std::size_t i = 1; i < markets_[0].clients.size(); ++i) {
       for (const std::size_t other : {std::size_t{0}, std::size_t{1}}) {
         markets_[1 - other].clients[i]->SetPeer(
             *markets_[other].clients[i],
             [this, name = NameOf(static_cast<std::int32_t>(other))](std::uint32_t symbol) {
-              return symbol == kMovingSymbol && moves_.listed().owner == name;
+              return symbol == kMigratingSymbol && migrations_.record().owner == name;
             });
       }
     }
-    TransferSome();
+    ScheduleTransfers();
   }
 }
 
-SimulationReport World::Run() {
+SimulationReport SimulationRun::Run() {
   for (const Market& market : markets_) {
     market.cluster->BeginFaults();
   }
@@ -95,15 +97,15 @@ SimulationReport World::Run() {
     for (std::string missing = Missing(); verdict_.fault().empty() && !missing.empty();
          missing = Missing()) {
       if (timeline_.now_ns() > options_.duration_ns + kRecoveryNs) {
-        verdict_.Fail("after all faults have ended, there is still missing: " + missing);
+        verdict_.Fail("no recovery after the faults stopped; still waiting for " + missing);
       }
       timeline_.Step();
     }
   }
   SimulationReport report = {.fault = {},
                              .ended_ns = timeline_.now_ns(),
-                             .transfers = money_.transfers(),
-                             .moves = moves_.listed().number,
+                             .transfers = transfer_book_.transfers(),
+                             .migrations = migrations_.record().number,
                              .events = timeline_.events()};
   for (const Market& market : markets_) {
     if (verdict_.fault().empty()) {
@@ -113,11 +115,11 @@ SimulationReport World::Run() {
     report.hash ^= chronicle.hash();
     report.commands += chronicle.commands();
     report.trades += chronicle.trades();
-    const PositionBook& holdings = chronicle.holdings();
-    report.liquidations += holdings.CountOf(sbe::HoldingChange::LIQUIDATION_FEE) +
-                           holdings.CountOf(sbe::HoldingChange::TAKEOVER);
-    report.deleveragings += holdings.CountOf(sbe::HoldingChange::DELEVERAGING);
-    report.fundings += holdings.CountOf(sbe::HoldingChange::FUNDING);
+    const PositionBook& positions = chronicle.positions();
+    report.liquidations += positions.CountOf(sbe::HoldingChange::LIQUIDATION_FEE) +
+                           positions.CountOf(sbe::HoldingChange::TAKEOVER);
+    report.deleveragings += positions.CountOf(sbe::HoldingChange::DELEVERAGING);
+    report.fundings += positions.CountOf(sbe::HoldingChange::FUNDING);
     report.crashes += market.cluster->crashes();
     for (const auto& client : market.clients) {
       report.responses += client->answered();
@@ -129,10 +131,10 @@ SimulationReport World::Run() {
   return report;
 }
 
-void World::Repair() {
+void SimulationRun::Repair() {
   is_repaired_ = true;
-  for (const auto& mover : movers_) {
-    mover->Finish();
+  for (const auto& migrator : migrators_) {
+    migrator->Finish();
   }
   for (const Market& market : markets_) {
     market.cluster->Repair();
@@ -142,27 +144,27 @@ void World::Repair() {
   }
 }
 
-std::string World::Missing() {
+std::string SimulationRun::Missing() {
   for (const Market& market : markets_) {
     const std::string& name = market.cluster->name();
-    if (const auto open = money_.OpenFrom(name); !open.empty()) {
+    if (const auto open = transfer_book_.OpenFrom(name); !open.empty()) {
       return "transfer " + std::to_string(open.front().number) + " of cluster " + name;
     }
-    if (std::string missing = moves_.Missing(); !missing.empty()) {
+    if (std::string missing = migrations_.Missing(); !missing.empty()) {
       return missing;
     }
     if (market.steps < StepsToOpen(market)) {
       return "the opening of cluster " + name;
     }
-    if (!market.cluster->IsWhole()) {
-      return "entries of the log at a member of cluster " + name;
+    if (!market.cluster->IsCaughtUp()) {
+      return "log entries at a member of cluster " + name;
     }
     for (const auto& client : market.clients) {
       if (!client->IsIdle()) {
-        return "an answer of cluster " + name;
+        return "a response from cluster " + name;
       }
       if (!client->HasBooksOf(*market.cluster)) {
-        return "the right book at a subscriber of cluster " + name;
+        return "the correct book at a subscriber of cluster " + name;
       }
     }
   }
@@ -171,20 +173,21 @@ std::string World::Missing() {
 
 // ---- clients ----
 
-Credentials World::AddKey(const std::string& name, AccountId account, std::uint32_t permissions) {
+Credentials SimulationRun::AddKey(const std::string& name, AccountId account,
+                                  std::uint32_t permissions) {
   const std::string secret = "secret" + name;
   keys_.Put(name, std::make_shared<const KeyRecord>(account, permissions, true, secret));
   return {.api_key = name, .api_secret = secret};
 }
 
-void World::AddClients(Market& market) {
+void SimulationRun::AddClients(Market& market) {
   std::vector<NodeAddresses> nodes;
   for (const MemberAddress& member : market.cluster->addresses().members()) {
     nodes.emplace_back(member.SbeAddress());
   }
   Chronicle& chronicle = market.cluster->chronicle();
   Pace operators = options_.pace;
-  operators.longest_pause_ns = 2 * kNsPerMs;
+  operators.max_pause_ns = 2 * kNsPerMs;
   market.clients.push_back(std::make_unique<SimulatedClient>(
       ClientSetup{.account = AccountId(kOperator),
                   .credentials =
@@ -194,7 +197,7 @@ void World::AddClients(Market& market) {
                   .pace = operators},
       ClientWork{.next =
                      [this, &market](SimulatedClient& /*client*/, CommandBuilder& commands) {
-                       return OperatorsRequest(market, commands);
+                       return NextOperatorRequest(market, commands);
                      },
                  .on_response =
                      [&market](Outcome outcome) {
@@ -208,27 +211,27 @@ void World::AddClients(Market& market) {
                     .credentials = AddKey("trader" + std::to_string(trader), account,
                                           kPermissionRead | kPermissionTrade),
                     .nodes = nodes,
-                    .counts_requests = trader % 2 == 0,
+                    .uses_sequenced_ids = trader % 2 == 0,
                     .pace = options_.pace,
                     .watched_symbols = kSymbols},
         ClientWork{.next =
                        [this, &market](SimulatedClient& client, CommandBuilder& commands) {
-                         return TradersRequest(market, client, commands);
+                         return NextTraderRequest(market, client, commands);
                        }},
         timeline_, network_, chronicle, verdict_));
   }
 }
 
-std::size_t World::AssetsOf(const Market& market) const {
+std::size_t SimulationRun::AssetsOf(const Market& market) const {
   return &market == &markets_.front() ? kAssets.size() : kAssets.size() - 1;
 }
 
-std::uint32_t World::SymbolsOf(const Market& market) const {
-  return markets_.size() > 1 && &market == &markets_.front() ? kMovingSymbol : kSymbols;
+std::uint32_t SimulationRun::SymbolsOf(const Market& market) const {
+  return markets_.size() > 1 && &market == &markets_.front() ? kMigratingSymbol : kSymbols;
 }
 
-// Each cluster has markets of its own, which are not in the map of the other one.
-std::shared_ptr<const PartitionState> World::MapFor(const std::string& cluster) {
+// Each cluster has its own markets, which the other cluster's map does not list.
+std::shared_ptr<const PartitionState> SimulationRun::MapFor(const std::string& cluster) {
   PartitionMap map;
   map.epoch = ++epoch_;
   for (std::int32_t number = 0; number < options_.clusters; ++number) {
@@ -239,11 +242,12 @@ std::shared_ptr<const PartitionState> World::MapFor(const std::string& cluster) 
                                        .web_socket = "ws://" + host + "8080",
                                        .sbe = host + "9090"}}});
   }
-  for (std::uint32_t symbol = 1; symbol <= kMovingSymbol; ++symbol) {
-    map.symbols.push_back({.symbol = kNames[symbol - 1],
-                           .market = "SPOT",
-                           .id = symbol,
-                           .cluster = symbol == kMovingSymbol ? moves_.listed().owner : cluster});
+  for (std::uint32_t symbol = 1; symbol <= kMigratingSymbol; ++symbol) {
+    map.symbols.push_back(
+        {.symbol = kNames[symbol - 1],
+         .market = "SPOT",
+         .id = symbol,
+         .cluster = symbol == kMigratingSymbol ? migrations_.record().owner : cluster});
   }
   if (options_.has_contract) {
     map.symbols.push_back({.symbol = kContractSymbolName,
@@ -255,19 +259,20 @@ std::shared_ptr<const PartitionState> World::MapFor(const std::string& cluster) 
       PartitionState::Parts{.map = std::move(map), .nodes = {}, .info = {}});
 }
 
-void World::PublishMap() {
+void SimulationRun::PublishMap() {
   for (const Market& market : markets_) {
     market.cluster->SetMap(MapFor(market.cluster->name()));
   }
 }
 
 // The assets, the symbols, and for each trader an account and a deposit of each asset.
-std::size_t World::StepsToOpen(const Market& market) const {
+std::size_t SimulationRun::StepsToOpen(const Market& market) const {
   return AssetsOf(market) + SymbolsOf(market) +
          (1 + AssetsOf(market)) * static_cast<std::size_t>(options_.traders);
 }
 
-std::span<const std::byte> World::OperatorsRequest(Market& market, CommandBuilder& commands) {
+std::span<const std::byte> SimulationRun::NextOperatorRequest(Market& market,
+                                                              CommandBuilder& commands) {
   const std::size_t assets = AssetsOf(market);
   const std::size_t symbols = SymbolsOf(market);
   if (market.steps < assets) {
@@ -304,16 +309,16 @@ std::span<const std::byte> World::OperatorsRequest(Market& market, CommandBuilde
                           kSource, ++market.deposits);
 }
 
-std::span<const std::byte> World::TradersRequest(const Market& market,
-                                                 const SimulatedClient& client,
-                                                 CommandBuilder& commands) {
+std::span<const std::byte> SimulationRun::NextTraderRequest(const Market& market,
+                                                            const SimulatedClient& client,
+                                                            CommandBuilder& commands) {
   if (market.steps < StepsToOpen(market)) {
     return {};
   }
-  if (market.cluster->chronicle().holdings().has_contract() && timeline_.OneIn(2)) {
+  if (market.cluster->chronicle().positions().has_contract() && timeline_.OneIn(2)) {
     return perpetual_->Request(client.account().value(), commands);
   }
-  const std::uint32_t symbols = markets_.size() > 1 ? kMovingSymbol : kSymbols;
+  const std::uint32_t symbols = markets_.size() > 1 ? kMigratingSymbol : kSymbols;
   const auto symbol = static_cast<std::uint32_t>(1 + timeline_.Below(symbols));
   if (timeline_.OneIn(20)) {
     return commands.Query(QueryKind::kBalances);
@@ -340,7 +345,7 @@ std::span<const std::byte> World::TradersRequest(const Market& market,
     return commands.CancelAllAfter(static_cast<std::uint32_t>(timeline_.Between(0, 3'000)));
   }
   if (timeline_.OneIn(12) && HasRules(kRulesOfLists)) {
-    return ListOfOrders(symbol, price, quantity, commands);
+    return RandomOrderList(symbol, price, quantity, commands);
   }
   if (timeline_.OneIn(8) && HasRules(kRulesOfIcebergs)) {
     return commands.NewOrder({.symbol = symbol,
@@ -350,16 +355,16 @@ std::span<const std::byte> World::TradersRequest(const Market& market,
                               .display_lots = 1 + quantity / timeline_.Between(2, 6)});
   }
   if (timeline_.OneIn(10) && HasRules(kRulesOfPegs)) {
-    const bool waits = timeline_.OneIn(2);
+    const bool is_conditional = timeline_.OneIn(2);
     const Peg peg{.is_opposite = timeline_.OneIn(2),
                   .offset = static_cast<std::uint8_t>(timeline_.Below(3))};
     return commands.NewOrder(
         {.symbol = symbol,
          .side = timeline_.OneIn(2) ? sbe::Side::BUY : sbe::Side::SELL,
-         .order_type = waits ? sbe::OrderType::STOP_LOSS_LIMIT : sbe::OrderType::LIMIT,
+         .order_type = is_conditional ? sbe::OrderType::STOP_LOSS_LIMIT : sbe::OrderType::LIMIT,
          .price_ticks = timeline_.OneIn(2) ? 0 : price,
          .quantity_lots = quantity,
-         .stop_price_ticks = waits ? timeline_.Between(9'900, 10'100) : 0,
+         .stop_price_ticks = is_conditional ? timeline_.Between(9'900, 10'100) : 0,
          .peg = peg.Byte()});
   }
   if (timeline_.OneIn(6)) {
@@ -385,14 +390,15 @@ std::span<const std::byte> World::TradersRequest(const Market& market,
                                     : sbe::SelfTradePrevention::NONE});
 }
 
-bool World::HasRules(std::uint32_t rules) const {
+bool SimulationRun::HasRules(std::uint32_t rules) const {
   return std::ranges::all_of(
       markets_, [rules](const Market& any) { return any.cluster->chronicle().rules() >= rules; });
 }
 
-// A position that is protected from both sides, and sometimes has still to be bought.
-std::span<const std::byte> World::ListOfOrders(std::uint32_t symbol, std::int64_t price,
-                                               std::int64_t quantity, CommandBuilder& commands) {
+// A bracket: a stop loss and a take profit, sometimes with an entry order.
+std::span<const std::byte> SimulationRun::RandomOrderList(std::uint32_t symbol, std::int64_t price,
+                                                          std::int64_t quantity,
+                                                          CommandBuilder& commands) {
   OrderListFields fields{.symbol = symbol};
   if (timeline_.OneIn(2)) {
     fields.working =
@@ -415,7 +421,7 @@ std::span<const std::byte> World::ListOfOrders(std::uint32_t symbol, std::int64_
                     .quantity_lots = quantity};
   }
   if (fields.working && HasRules(kRulesOfPayments) && timeline_.OneIn(2)) {
-    fields.first.quantity_lots = 0;  // they sell what comes in
+    fields.first.quantity_lots = 0;  // the legs sell what is bought
     if (fields.second) {
       fields.second->quantity_lots = 0;
     }
@@ -423,9 +429,9 @@ std::span<const std::byte> World::ListOfOrders(std::uint32_t symbol, std::int64_
   return commands.PlaceOrderList(fields);
 }
 
-// The trades of a symbol stand still for an auction, which an operator ends, or time. Nobody waits for the
-// answers.
-void World::CallSome() {
+// Starts an auction in a random symbol, which ends by an operator's command or by timeout. Does not
+// wait for responses.
+void SimulationRun::ScheduleAuctions() {
   const Market& market = markets_[timeline_.Below(markets_.size())];
   const auto symbol = static_cast<std::uint32_t>(1 + timeline_.Below(SymbolsOf(market)));
   market.cluster->SetStatus(symbol, sbe::TradingStatus::AUCTION);
@@ -436,14 +442,14 @@ void World::CallSome() {
   }
   timeline_.After(timeline_.Between(kNsPerMs, 5'000 * kNsPerMs), [this] {
     if (!is_repaired_) {
-      CallSome();
+      ScheduleAuctions();
     }
   });
 }
 
-// Accounts come into a group, or leave it, and volume counts in one asset or another. Nobody waits for the
-// answers.
-void World::GroupSome() {
+// Changes trade groups, the asset of fee tier volumes, and per-account limits at random. Does not
+// wait for responses.
+void SimulationRun::ScheduleProfileChanges() {
   const Market& market = markets_[timeline_.Below(markets_.size())];
   market.cluster->SetTradeGroup(1 + timeline_.Below(static_cast<std::uint64_t>(options_.traders)),
                                 static_cast<std::uint32_t>(timeline_.Below(2)));
@@ -451,7 +457,7 @@ void World::GroupSome() {
     market.cluster->CountVolume(kAssets[timeline_.Below(2)].id);
   }
   if (timeline_.OneIn(3)) {
-    // Near to what traders have.
+    // Close to the traders' balances.
     constexpr std::int64_t kHeldLots = 1'000'000'000'000;
     market.cluster->SetLimits(
         static_cast<std::uint32_t>(1 + timeline_.Below(SymbolsOf(market))),
@@ -463,13 +469,13 @@ void World::GroupSome() {
   }
   timeline_.After(timeline_.Between(kNsPerMs, 1'000 * kNsPerMs), [this] {
     if (!is_repaired_) {
-      GroupSome();
+      ScheduleProfileChanges();
     }
   });
 }
 
-// Traders move money between their wallets. Nobody waits for the answers.
-void World::TransferSome() {
+// Transfers traders' funds between the clusters. Does not wait for responses.
+void SimulationRun::ScheduleTransfers() {
   const std::size_t from = timeline_.Below(markets_.size());
   const Market& source = markets_[from];
   const Market& target = markets_[1 - from];
@@ -479,7 +485,7 @@ void World::TransferSome() {
                       timeline_.Between(1, 1'000'000'000), target.cluster->name()));
   timeline_.After(timeline_.Between(kNsPerMs, 200 * kNsPerMs), [this] {
     if (!is_repaired_) {
-      TransferSome();
+      ScheduleTransfers();
     }
   });
 }

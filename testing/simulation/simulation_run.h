@@ -1,7 +1,8 @@
-// A simulated world: one cluster or two, their clients, and everything that can go wrong. It runs
-// the product's engine, gateway and client code on one thread, in virtual time, from one seed.
+// A simulation run: one or two clusters, their clients, and the injected faults. It runs the
+// production engine, gateway and client code on one thread, in virtual time, from one seed.
 //
-// After each step it checks what docs/simulation.md lists. The first fault ends the run.
+// After each step, the run checks the invariants in docs/simulation.md. The first violation ends
+// it.
 // Threads: one.
 #pragma once
 
@@ -31,29 +32,29 @@ namespace lockstep::simulation {
 
 struct SimulationOptions {
   std::uint64_t seed = 1;
-  // How long things go wrong, in virtual time. Then the world is repaired and must recover.
+  // How long faults are injected, in virtual time. After that, the clusters must recover.
   std::int64_t duration_ns = 20'000'000'000;
   std::int32_t clusters = 1;  // 1 or 2
   Pace pace = {};
-  std::int32_t members = 3;   // of each
-  std::int32_t traders = 4;   // at each; they have the same accounts everywhere
-  bool has_contract = false;  // a perpetual one, on the last cluster
+  std::int32_t members = 3;   // per cluster
+  std::int32_t traders = 4;   // per cluster; all clusters use the same account ids
+  bool has_contract = false;  // a perpetual contract, on the last cluster
   bool loses_disks = false;
   Planted planted = Planted::kNothing;
   bool prints_events = false;  // on stderr
 };
 
 struct SimulationReport {
-  std::string fault;  // empty: there was none
+  std::string fault;  // empty: none
   std::int64_t ended_ns = 0;
   std::uint64_t hash = 0;  // equal in every run with the same options
   std::uint64_t commands = 0;
   std::uint64_t trades = 0;
   std::uint64_t transfers = 0;
-  std::uint64_t moves = 0;         // of a symbol
-  std::uint64_t liquidations = 0;  // with takeovers
+  std::uint64_t migrations = 0;    // symbol migrations
+  std::uint64_t liquidations = 0;  // including takeovers
   std::uint64_t deleveragings = 0;
-  std::uint64_t fundings = 0;  // of a holding
+  std::uint64_t fundings = 0;  // funding payments
   std::uint64_t responses = 0;
   std::uint64_t repeated = 0;
   std::uint64_t sent_again = 0;
@@ -61,20 +62,20 @@ struct SimulationReport {
   std::uint64_t events = 0;
 };
 
-class World {
+class SimulationRun {
  public:
-  explicit World(const SimulationOptions& options);
-  World(const World&) = delete;
-  World& operator=(const World&) = delete;
+  explicit SimulationRun(const SimulationOptions& options);
+  SimulationRun(const SimulationRun&) = delete;
+  SimulationRun& operator=(const SimulationRun&) = delete;
 
   [[nodiscard]] SimulationReport Run();
 
  private:
-  // A cluster and everybody who trades there.
+  // A cluster and its clients.
   struct Market {
     std::unique_ptr<SimulatedCluster> cluster;
-    std::vector<std::unique_ptr<SimulatedClient>> clients = {};  // the operator is the first
-    std::size_t steps = 0;                                       // of the operator's, that are done
+    std::vector<std::unique_ptr<SimulatedClient>> clients = {};  // the operator comes first
+    std::size_t steps = 0;                                       // completed operator requests
     std::uint64_t deposits = 0;
   };
 
@@ -83,39 +84,39 @@ class World {
                                    std::uint32_t permissions);
   [[nodiscard]] std::size_t AssetsOf(const Market& market) const;
   [[nodiscard]] std::size_t StepsToOpen(const Market& market) const;
-  [[nodiscard]] std::span<const std::byte> OperatorsRequest(Market& market,
-                                                            CommandBuilder& commands);
-  [[nodiscard]] std::span<const std::byte> TradersRequest(const Market& market,
-                                                          const SimulatedClient& client,
-                                                          CommandBuilder& commands);
-  [[nodiscard]] std::span<const std::byte> ListOfOrders(std::uint32_t symbol, std::int64_t price,
-                                                        std::int64_t quantity,
-                                                        CommandBuilder& commands);
+  [[nodiscard]] std::span<const std::byte> NextOperatorRequest(Market& market,
+                                                               CommandBuilder& commands);
+  [[nodiscard]] std::span<const std::byte> NextTraderRequest(const Market& market,
+                                                             const SimulatedClient& client,
+                                                             CommandBuilder& commands);
+  [[nodiscard]] std::span<const std::byte> RandomOrderList(std::uint32_t symbol, std::int64_t price,
+                                                           std::int64_t quantity,
+                                                           CommandBuilder& commands);
   // Whether all clusters have these rules.
   [[nodiscard]] bool HasRules(std::uint32_t rules) const;
-  // The symbols that a market has of its own, and the one that moves.
+  // The number of the market's symbols, including the migrating one.
   [[nodiscard]] std::uint32_t SymbolsOf(const Market& market) const;
   [[nodiscard]] std::shared_ptr<const PartitionState> MapFor(const std::string& cluster);
   void PublishMap();
-  void TransferSome();
-  void CallSome();
-  void GroupSome();
+  void ScheduleTransfers();
+  void ScheduleAuctions();
+  void ScheduleProfileChanges();
   void Repair();
-  // What the repaired world has not caught up with. Empty: it is whole again.
+  // Describes what has not recovered yet after Repair; empty if everything has.
   [[nodiscard]] std::string Missing();
 
   const SimulationOptions options_;
   Timeline timeline_;
   Verdict verdict_;
-  MoneyBook money_;
-  MigrationBook moves_;
+  TransferBook transfer_book_;
+  MigrationBook migrations_;
   RequestBook requests_;
   Network network_;
   KeyTable keys_;
   std::vector<Market> markets_;
   std::vector<std::unique_ptr<SimulatedCoordinator>> coordinators_;
-  std::vector<std::unique_ptr<SymbolMigrator>> movers_;
-  std::unique_ptr<PerpetualMarket> perpetual_;  // null: there is none
+  std::vector<std::unique_ptr<SymbolMigrator>> migrators_;
+  std::unique_ptr<PerpetualMarket> perpetual_;  // null: no contract
   std::uint64_t epoch_ = 0;                     // of the last map
   bool is_repaired_ = false;
 };

@@ -1,6 +1,6 @@
-// Worlds from many seeds, and faults planted into the product that a world must find.
+// Simulation runs from many seeds, and planted faults that the simulation must detect.
 //
-// LOCKSTEP_SEED=17 runs one world and prints its events; LOCKSTEP_SEEDS=5000 runs that many new
+// LOCKSTEP_SEED=17 runs one seed and prints its events; LOCKSTEP_SEEDS=5000 runs that many random
 // seeds instead of the fixed ones.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -23,7 +23,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-// The seeds from 1 to this one always run. A sanitizer makes a world fifty times slower.
+// Seeds 1 to kFixedSeeds always run. A sanitizer makes a run fifty times slower.
 #if defined(LOCKSTEP_SANITIZE_ADDRESS)
 constexpr std::uint64_t kFixedSeeds = 16;
 #else
@@ -35,7 +35,7 @@ std::string HowToRepeat(std::uint64_t seed) {
          " build/release/simulation_test --gtest_filter=Simulation.Worlds\n";
 }
 
-// An assertion in the product ends the process. The command is printed nevertheless.
+// The command that reproduces the run, printed even if an assertion aborts the process.
 std::string& CommandAtAbort() {
   static std::string command;
   return command;
@@ -49,8 +49,8 @@ void PrintCommand(int /*signal*/) {
 SimulationReport RunSimulation(const SimulationOptions& options) {
   CommandAtAbort() = HowToRepeat(options.seed);
   static_cast<void>(std::signal(SIGABRT, PrintCommand));
-  World world(options);
-  return world.Run();
+  SimulationRun run(options);
+  return run.Run();
 }
 
 std::uint64_t NumberFrom(const char* variable, std::uint64_t otherwise) {
@@ -58,33 +58,33 @@ std::uint64_t NumberFrom(const char* variable, std::uint64_t otherwise) {
   return text == nullptr ? otherwise : std::strtoull(text, nullptr, 10);
 }
 
-// Most worlds are short: there are more beginnings and recoveries to see then.
-SimulationOptions WorldOf(std::uint64_t seed) {
-  SimulationOptions world = {.seed = seed,
-                             .duration_ns = 4 * kNsPerSecond,
-                             .clusters = 1 + static_cast<std::int32_t>(seed % 2)};
+// Most runs are short, which covers more startups and recoveries.
+SimulationOptions OptionsForSeed(std::uint64_t seed) {
+  SimulationOptions options = {.seed = seed,
+                               .duration_ns = 4 * kNsPerSecond,
+                               .clusters = 1 + static_cast<std::int32_t>(seed % 2)};
   switch (seed / 2 % 8) {
     case 0:
-      world.duration_ns = 20 * kNsPerSecond;
+      options.duration_ns = 20 * kNsPerSecond;
       break;
     case 1:
-      world.clusters = 1;
-      world.duration_ns = 900 * kNsPerSecond;
-      world.pace = kQuiet;
+      options.clusters = 1;
+      options.duration_ns = 900 * kNsPerSecond;
+      options.pace = kQuiet;
       break;
     case 2:
-      // A contract needs some seconds until it has an index.
-      world.duration_ns = 20 * kNsPerSecond;
-      world.has_contract = true;
+      // A contract needs a few seconds to get a live index.
+      options.duration_ns = 20 * kNsPerSecond;
+      options.has_contract = true;
       break;
     case 3:
-      world.duration_ns = 10 * kNsPerSecond;
-      world.loses_disks = true;
+      options.duration_ns = 10 * kNsPerSecond;
+      options.loses_disks = true;
       break;
     default:
       break;
   }
-  return world;
+  return options;
 }
 
 TEST(Simulation, Worlds) {
@@ -103,7 +103,7 @@ TEST(Simulation, Worlds) {
   std::uint64_t count = 0;
   for (; count < wanted; ++count) {
     const std::uint64_t seed = first + count;
-    SimulationOptions options = WorldOf(seed);
+    SimulationOptions options = OptionsForSeed(seed);
     options.prints_events = one != 0;
     const SimulationReport report = RunSimulation(options);
     ASSERT_EQ(report.fault, "") << "at " << static_cast<double>(report.ended_ns) / 1e9 << " s\n"
@@ -112,7 +112,7 @@ TEST(Simulation, Worlds) {
     all.commands += report.commands;
     all.trades += report.trades;
     all.transfers += report.transfers;
-    all.moves += report.moves;
+    all.migrations += report.migrations;
     all.liquidations += report.liquidations;
     all.deleveragings += report.deleveragings;
     all.responses += report.responses;
@@ -125,22 +125,22 @@ TEST(Simulation, Worlds) {
   const double real_s = std::chrono::duration<double>(Clock::now() - began).count();
   std::printf(
       "seeds %lu to %lu: %.0f simulated seconds in %.1f s, %lu events, %lu commands, %lu trades, "
-      "%lu transfers, %lu moves of a symbol, %lu answers, %lu requests sent again, %lu repeated, "
+      "%lu transfers, %lu migrations, %lu responses, %lu requests resent, %lu repeated, "
       "%lu crashes, %lu liquidations, %lu deleveragings\n",
       first, first + count - 1, virtual_s, real_s, all.events, all.commands, all.trades,
-      all.transfers, all.moves, all.responses, all.sent_again, all.repeated, all.crashes,
+      all.transfers, all.migrations, all.responses, all.sent_again, all.repeated, all.crashes,
       all.liquidations, all.deleveragings);
   EXPECT_GT(all.trades, 10 * count);
   EXPECT_GT(all.responses, 0U);
 }
 
-// The events of that entry are more than half a megabyte.
+// That entry produces more than half a megabyte of events.
 TEST(Simulation, AnAuctionEndsWithAThousandTrades) {
-  EXPECT_EQ(RunSimulation(WorldOf(1'604'370'338)).fault, "");
+  EXPECT_EQ(RunSimulation(OptionsForSeed(1'604'370'338)).fault, "");
 }
 
-// Only so long a world has enough samples for a funding.
-TEST(Simulation, AContractLivesThroughItsFundings) {
+// Only a run this long collects enough samples for a funding.
+TEST(Simulation, AContractRunsThroughAFunding) {
   const std::uint64_t seed = NumberFrom("LOCKSTEP_SEED", 1);
   const SimulationReport report = RunSimulation(
       {.seed = seed, .duration_ns = 3'700 * kNsPerSecond, .pace = kQuiet, .has_contract = true});
@@ -150,7 +150,7 @@ TEST(Simulation, AContractLivesThroughItsFundings) {
   EXPECT_GT(report.deleveragings, 0U);
 }
 
-TEST(Simulation, ASeedRepeatsExactly) {
+TEST(Simulation, ASeedIsDeterministic) {
   const SimulationOptions options = {.seed = 4'711, .duration_ns = 5'000'000'000, .clusters = 2};
   const SimulationReport first = RunSimulation(options);
   const SimulationReport second = RunSimulation(options);
@@ -159,7 +159,7 @@ TEST(Simulation, ASeedRepeatsExactly) {
   EXPECT_EQ(first.ended_ns, second.ended_ns);
 }
 
-// Returns the first fault that worlds with this planted one find.
+// Returns the first violation that the simulation finds with this planted fault.
 std::string FaultFoundWith(Planted planted, std::int32_t clusters = 1) {
   constexpr std::uint64_t kSeeds = 20;
   for (std::uint64_t seed = 1; seed <= kSeeds; ++seed) {
@@ -176,37 +176,38 @@ std::string FaultFoundWith(Planted planted, std::int32_t clusters = 1) {
 }
 
 TEST(Simulation, FindsThatRequestsAreForgotten) {
-  EXPECT_THAT(FaultFoundWith(Planted::kForgetsRequests), testing::HasSubstr("done twice"));
+  EXPECT_THAT(FaultFoundWith(Planted::kForgetsRequests), testing::HasSubstr("executed twice"));
 }
 
-TEST(Simulation, FindsAnswersBeforeTheCommit) {
-  EXPECT_NE(FaultFoundWith(Planted::kResponsesBeforeCommit), "");
+TEST(Simulation, FindsResponsesBeforeTheCommit) {
+  EXPECT_NE(FaultFoundWith(Planted::kRespondsBeforeCommit), "");
 }
 
 TEST(Simulation, FindsAReplicaThatForgetsAnOrder) {
-  EXPECT_THAT(FaultFoundWith(Planted::kForgetsAnOrder), testing::HasSubstr("has another entry"));
+  EXPECT_THAT(FaultFoundWith(Planted::kForgetsAnOrder),
+              testing::HasSubstr("has a different entry"));
 }
 
-TEST(Simulation, FindsThatMoneyIsInTwoClusters) {
+TEST(Simulation, FindsThatFundsAreInTwoClusters) {
   EXPECT_THAT(FaultFoundWith(Planted::kReturnsCredited, 2),
-              testing::HasSubstr("which answered RETURNED"));
+              testing::HasSubstr("which reported RETURNED"));
 }
 
 TEST(Simulation, FindsThatTwoClustersTradeASymbol) {
-  EXPECT_THAT(FaultFoundWith(Planted::kTakesBackTooEarly, 2),
+  EXPECT_THAT(FaultFoundWith(Planted::kRollsBackTooEarly, 2),
               testing::HasSubstr("two clusters trade symbol"));
 }
 
 TEST(Simulation, FindsThatAnOrderDoesNotArrive) {
-  EXPECT_THAT(FaultFoundWith(Planted::kLosesAPart, 2), testing::HasSubstr("has arrived nowhere"));
+  EXPECT_THAT(FaultFoundWith(Planted::kLosesAPart, 2), testing::HasSubstr("never arrived"));
 }
 
 TEST(Simulation, FindsThatRequestsStayBehind) {
-  EXPECT_THAT(FaultFoundWith(Planted::kLeavesRequests, 2), testing::HasSubstr("done twice"));
+  EXPECT_THAT(FaultFoundWith(Planted::kLeavesRequests, 2), testing::HasSubstr("executed twice"));
 }
 
-TEST(Simulation, FindsThatTheMapNamesTheTargetTooEarly) {
-  EXPECT_THAT(FaultFoundWith(Planted::kNamesTooEarly, 2),
+TEST(Simulation, FindsThatTheMapAssignsTheTargetTooEarly) {
+  EXPECT_THAT(FaultFoundWith(Planted::kAssignsTooEarly, 2),
               testing::HasSubstr("which does not trade it"));
 }
 
@@ -218,7 +219,7 @@ TEST(Simulation, FindsThatAnEmptyDiskIsTrusted) {
   EXPECT_NE(FaultFoundWith(Planted::kTrustsEmptyDisk), "");
 }
 
-TEST(Simulation, FindsASnapshotOfAnotherPosition) {
+TEST(Simulation, FindsASnapshotOfTheWrongLogPosition) {
   EXPECT_THAT(FaultFoundWith(Planted::kMixesSnapshots), testing::HasSubstr("after the snapshot"));
 }
 

@@ -31,19 +31,19 @@ using Phase = MigrationBook::Phase;
 using Role = sbe::SymbolRole;
 using Step = sbe::MoveStep;
 
-constexpr std::size_t kAtATime = 60;  // commands
+constexpr std::size_t kBatchSize = 60;  // commands
 
 Command MakeStep(Step::Value step, std::uint64_t number, const std::string& other,
-                 const MigrationBook::Said& frozen = {}) {
+                 const MigrationBook::SymbolState& frozen = {}) {
   return Make<sbe::MoveSymbol>([&](sbe::MoveSymbol& codec) {
-    codec.number(number).symbol(kMovingSymbol).step(step);
+    codec.number(number).symbol(kMigratingSymbol).step(step);
     codec.hash(frozen.hash).parts(frozen.parts).putCluster(other);
   });
 }
 
 Command MakeImport(std::uint64_t number, std::span<const std::byte> part) {
   return Make<sbe::ImportChunk>([&](sbe::ImportChunk& codec) {
-    codec.number(number).symbol(kMovingSymbol);
+    codec.number(number).symbol(kMigratingSymbol);
     codec.putPart(reinterpret_cast<const char*>(part.data()));
   });
 }
@@ -56,53 +56,53 @@ bool IsOrder(const std::vector<char>& part) {
   return KindOfPart(BytesOf(part)) == SymbolPartKind::kOrder;
 }
 
-// An engine of its own, which has the state of a node, and freezes the symbol if that has not.
-class Copyist final : public EventSink {
+// A private copy of a node's engine. It can freeze the symbol before the real cluster does.
+class ScratchEngine final : public EventSink {
  public:
-  explicit Copyist(const MatchingEngine& engine) : copy_(EngineLimits::ForTests(), *this) {
+  explicit ScratchEngine(const MatchingEngine& engine) : copy_(EngineLimits::ForTests(), *this) {
     testing_support::MemorySnapshot snapshot;
     is_whole_ = engine.WriteSnapshot(snapshot) && copy_.LoadSnapshot(snapshot).ok();
   }
 
   struct Frozen {
     bool was_frozen = false;
-    MigrationBook::Said said;
+    MigrationBook::SymbolState state;
   };
-  // Nothing: the state does not have the symbol for this move.
+  // Returns nullopt if the engine is not exporting the symbol in this migration.
   [[nodiscard]] std::optional<Frozen> Freeze(std::uint64_t number) {
-    Ask(QueryKind::kSymbolParts, UINT64_MAX);
-    const MigrationBook::Said said = Said();
-    if (!is_whole_ || said.number != number ||
-        (said.role != Role::FROZEN && said.role != Role::LEAVING)) {
+    SendQuery(QueryKind::kSymbolParts, UINT64_MAX);
+    const MigrationBook::SymbolState state = LastState();
+    if (!is_whole_ || state.number != number ||
+        (state.role != Role::FROZEN && state.role != Role::LEAVING)) {
       return std::nullopt;
     }
-    if (said.role == Role::LEAVING) {
+    if (state.role == Role::LEAVING) {
       Apply(MakeStep(Step::EXPORT_SYMBOL, number, "copy"));
     }
-    return Frozen{.was_frozen = said.role == Role::FROZEN, .said = Said()};
+    return Frozen{.was_frozen = state.role == Role::FROZEN, .state = LastState()};
   }
 
-  // What the symbol would be without its first order.
-  [[nodiscard]] MigrationBook::Said LoseAnOrder(std::uint64_t number) {
+  // Cancels the symbol's first order, and returns the resulting state.
+  [[nodiscard]] MigrationBook::SymbolState LoseAnOrder(std::uint64_t number) {
     const auto parts = Read(QueryKind::kSymbolParts);
     Apply(MakeStep(Step::EXPORT_BACK, number, "copy"));
     if (const auto order = std::ranges::find_if(parts, IsOrder); order != parts.end()) {
       const auto lost = PartAs<MigratedOrder>(BytesOf(*order));
       Apply(Make<sbe::CancelOrder>([&](sbe::CancelOrder& codec) {
         codec.header().account(lost.account);
-        codec.symbol(kMovingSymbol).orderId(lost.id);
+        codec.symbol(kMigratingSymbol).orderId(lost.id);
         codec.putOrigClientOrderId("", 0).putClientOrderId("", 0);
       }));
     }
     Apply(MakeStep(Step::EXPORT_SYMBOL, number + 1, "copy"));
-    return Said();
+    return LastState();
   }
 
   [[nodiscard]] std::vector<std::vector<char>> Read(QueryKind kind) {
     std::vector<std::vector<char>> parts;
     std::uint64_t after = 0;
     for (bool more = true; more;) {
-      Ask(kind, after);
+      SendQuery(kind, after);
       for (std::vector<std::byte>& event : events_) {
         if (ReadMessageHeader(event).template_id == sbe::SymbolPart::sbeTemplateId()) {
           auto row = Decode<sbe::SymbolPart>(event);
@@ -122,11 +122,11 @@ class Copyist final : public EventSink {
     builder.Begin(1, 1, 1);
     events_.clear();
     if (builder.Add(command)) {
-      copy_.Apply(INT64_MAX, 0, builder.Finish());  // nobody sees this position
+      copy_.Apply(INT64_MAX, 0, builder.Finish());  // the log position is never observed
     }
   }
-  // The state in the last answer.
-  [[nodiscard]] MigrationBook::Said Said() {
+  // The symbol's state in the last response.
+  [[nodiscard]] MigrationBook::SymbolState LastState() {
     for (std::vector<std::byte>& event : events_) {
       if (ReadMessageHeader(event).template_id == sbe::MoveReport::sbeTemplateId()) {
         auto report = Decode<sbe::MoveReport>(event);
@@ -138,10 +138,10 @@ class Copyist final : public EventSink {
     }
     return {};
   }
-  void Ask(QueryKind kind, std::uint64_t after) {
+  void SendQuery(QueryKind kind, std::uint64_t after) {
     events_.clear();
     copy_.Query(Make<sbe::Query>([&](sbe::Query& codec) {
-      codec.symbol(kMovingSymbol).afterOrderId(after).kind(static_cast<std::uint8_t>(kind));
+      codec.symbol(kMigratingSymbol).afterOrderId(after).kind(static_cast<std::uint8_t>(kind));
       codec.putOrigClientOrderId("", 0);
     }));
   }
@@ -157,68 +157,69 @@ class Copyist final : public EventSink {
 
 }  // namespace
 
-SymbolMigrator::SymbolMigrator(SimulatedCluster& a, SimulatedCluster& b, MigrationBook& moves,
+SymbolMigrator::SymbolMigrator(SimulatedCluster& a, SimulatedCluster& b, MigrationBook& migrations,
                                Timeline& timeline, Planted planted)
-    : a_(a), b_(b), moves_(moves), timeline_(timeline), planted_(planted) {
-  Look();
+    : a_(a), b_(b), migrations_(migrations), timeline_(timeline), planted_(planted) {
+  Poll();
 }
 
-void SymbolMigrator::Look() {
-  if (timeline_.OneIn(50)) {  // another process takes the place of this one
+void SymbolMigrator::Poll() {
+  if (timeline_.OneIn(50)) {  // another process replaces this one
     copy_ = {};
-    calls_off_ = 0;
+    aborting_ = 0;
   }
-  GoOn();
-  timeline_.After(timeline_.Between(5 * kNsPerMs, 50 * kNsPerMs), [this] { Look(); });
+  Advance();
+  timeline_.After(timeline_.Between(5 * kNsPerMs, 50 * kNsPerMs), [this] { Poll(); });
 }
 
-void SymbolMigrator::GoOn() {
-  const MigrationBook::Listed move = moves_.listed();
-  if (move.phase == Phase::kSettled) {
+void SymbolMigrator::Advance() {
+  const MigrationBook::Record migration = migrations_.record();
+  if (migration.phase == Phase::kSettled) {
     if (!is_finishing_ && timeline_.OneIn(10)) {
-      moves_.Begin(move.owner == a_.name() ? b_.name() : a_.name());
+      migrations_.Begin(migration.owner == a_.name() ? b_.name() : a_.name());
     }
     return;
   }
-  const bool goes_from_a = move.from == a_.name();
-  SimulatedCluster& from = goes_from_a ? a_ : b_;
-  SimulatedCluster& to = goes_from_a ? b_ : a_;
-  const MigrationBook::Said here = moves_.Of(move.from);
-  const MigrationBook::Said there = moves_.Of(move.to);
-  const bool is_there = there.number == move.number;
-  if (is_there && there.role == Role::OPEN) {
-    if (here.role == Role::FROZEN) {
-      Send(from, {MakeStep(Step::EXPORT_DONE, move.number, move.to)});
+  const bool is_from_a = migration.from == a_.name();
+  SimulatedCluster& from = is_from_a ? a_ : b_;
+  SimulatedCluster& to = is_from_a ? b_ : a_;
+  const MigrationBook::SymbolState source = migrations_.Of(migration.from);
+  const MigrationBook::SymbolState target = migrations_.Of(migration.to);
+  const bool target_knows = target.number == migration.number;
+  if (target_knows && target.role == Role::OPEN) {
+    if (source.role == Role::FROZEN) {
+      Send(from, {MakeStep(Step::EXPORT_DONE, migration.number, migration.to)});
     }
-    if (here.role == Role::AWAY && here.number == move.number && here.parts != 0) {
-      Send(from, {MakeStep(Step::EXPORT_DONE, move.number, move.to)});
+    if (source.role == Role::AWAY && source.number == migration.number && source.parts != 0) {
+      Send(from, {MakeStep(Step::EXPORT_DONE, migration.number, migration.to)});
     }
-    if (move.phase == Phase::kMoving) {
-      Change([this, move] { moves_.NameTarget(move.number); });
-    } else if (here.number == move.number && here.role == Role::AWAY && here.parts == 0) {
-      Change([this, move] { moves_.Settle(move.number); });
+    if (migration.phase == Phase::kMigrating) {
+      Change([this, migration] { migrations_.AssignTarget(migration.number); });
+    } else if (source.number == migration.number && source.role == Role::AWAY &&
+               source.parts == 0) {
+      Change([this, migration] { migrations_.Settle(migration.number); });
     }
     return;
   }
-  if (is_there && there.role == Role::AWAY) {  // it will never open this move
-    if (here.number == move.number && here.role == Role::OPEN) {
-      Change([this, move] { moves_.Settle(move.number); });
+  if (target_knows && target.role == Role::AWAY) {  // the target has aborted this migration
+    if (source.number == migration.number && source.role == Role::OPEN) {
+      Change([this, migration] { migrations_.Settle(migration.number); });
     } else {
-      Send(from, {MakeStep(Step::EXPORT_BACK, move.number, move.to)});
+      Send(from, {MakeStep(Step::EXPORT_BACK, migration.number, migration.to)});
     }
     return;
   }
-  if (timeline_.OneIn(60) || (is_there && there.was_refused)) {
-    calls_off_ = move.number;
+  if (timeline_.OneIn(60) || (target_knows && target.was_refused)) {
+    aborting_ = migration.number;
   }
-  if (calls_off_ == move.number) {
-    Send(to, {MakeStep(Step::IMPORT_BACK, move.number, move.from)});
-  } else if (here.number < move.number) {
+  if (aborting_ == migration.number) {
+    Send(to, {MakeStep(Step::IMPORT_BACK, migration.number, migration.from)});
+  } else if (source.number < migration.number) {
     const Step::Value step = timeline_.OneIn(4) ? Step::EXPORT_SYMBOL : Step::EXPORT_AHEAD;
-    Send(from, {MakeStep(step, move.number, move.to)});
-  } else if (here.role == Role::LEAVING && timeline_.OneIn(4)) {
-    Send(from, {MakeStep(Step::EXPORT_SYMBOL, move.number, move.to)});
-  } else if (here.role == Role::LEAVING || here.role == Role::FROZEN) {
+    Send(from, {MakeStep(step, migration.number, migration.to)});
+  } else if (source.role == Role::LEAVING && timeline_.OneIn(4)) {
+    Send(from, {MakeStep(Step::EXPORT_SYMBOL, migration.number, migration.to)});
+  } else if (source.role == Role::LEAVING || source.role == Role::FROZEN) {
     Export(from, to);
   }
 }
@@ -228,30 +229,31 @@ void SymbolMigrator::TakeCopy(const SimulatedCluster& from, std::uint64_t number
   if (engine == nullptr) {
     return;
   }
-  Copyist copyist(*engine);
-  const auto frozen = copyist.Freeze(number);
+  ScratchEngine scratch(*engine);
+  const auto frozen = scratch.Freeze(number);
   if (!frozen) {
     return;
   }
   copy_.number = number;
   copy_.is_frozen = frozen->was_frozen;
-  copy_.said = frozen->said;
+  copy_.state = frozen->state;
   if (planted_ == Planted::kLosesAPart && frozen->was_frozen) {
-    copy_.said = copyist.LoseAnOrder(number);
+    copy_.state = scratch.LoseAnOrder(number);
   }
-  copy_.parts = copyist.Read(QueryKind::kSymbolParts);
-  copy_.rest = copyist.Read(QueryKind::kSymbolRest);
-  copy_.requests = copyist.Read(QueryKind::kSymbolRequests);
+  copy_.parts = scratch.Read(QueryKind::kSymbolParts);
+  copy_.rest = scratch.Read(QueryKind::kSymbolRest);
+  copy_.requests = scratch.Read(QueryKind::kSymbolRequests);
   std::erase_if(copy_.requests, [](const std::vector<char>& part) {
     return !GoesWithSymbol(PartAs<MigratedRequest>(BytesOf(part)));
   });
 }
 
-// What the target lacks of the copy, or has too much. Orders may come at any time and again.
+// The imports that bring the target in line with the copy. Orders may be imported at any time, and
+// more than once.
 std::vector<Command> SymbolMigrator::MissingParts(const SimulatedCluster& to) const {
   const std::uint64_t number = copy_.number;
   std::vector<Command> commands;
-  std::map<std::uint64_t, MigratedOrder> known = moves_.CopiedTo(to.name());
+  std::map<std::uint64_t, MigratedOrder> known = migrations_.CopiedTo(to.name());
   for (const std::vector<char>& part : copy_.parts) {
     if (IsOrder(part)) {
       const auto order = PartAs<MigratedOrder>(BytesOf(part));
@@ -270,40 +272,40 @@ std::vector<Command> SymbolMigrator::MissingParts(const SimulatedCluster& to) co
 }
 
 void SymbolMigrator::Export(SimulatedCluster& from, SimulatedCluster& to) {
-  const std::uint64_t number = moves_.listed().number;
-  const bool is_frozen = moves_.Of(from.name()).role == Role::FROZEN;
-  // Reading a whole engine takes long.
+  const std::uint64_t number = migrations_.record().number;
+  const bool is_frozen = migrations_.Of(from.name()).role == Role::FROZEN;
+  // Copying a whole engine is slow.
   if (copy_.number != number || (!copy_.is_frozen && (is_frozen || timeline_.OneIn(3)))) {
     TakeCopy(from, number);
   }
   if (copy_.number != number || (is_frozen && !copy_.is_frozen)) {
     return;
   }
-  const MigrationBook::Said there = moves_.Of(to.name());
-  const bool is_coming = there.number == number && there.role == Role::COMING;
-  if (planted_ == Planted::kNamesTooEarly && is_coming) {
-    moves_.NameTarget(number);
+  const MigrationBook::SymbolState target = migrations_.Of(to.name());
+  const bool is_coming = target.number == number && target.role == Role::COMING;
+  if (planted_ == Planted::kAssignsTooEarly && is_coming) {
+    migrations_.AssignTarget(number);
   }
   std::vector<Command> commands = MissingParts(to);
   const bool lacks_orders = !commands.empty();
   commands.insert(commands.begin(), MakeImport(number, BytesOf(copy_.parts.front())));
-  for (std::size_t i = 0; i < copy_.requests.size() && commands.size() < kAtATime &&
+  for (std::size_t i = 0; i < copy_.requests.size() && commands.size() < kBatchSize &&
                           planted_ != Planted::kLeavesRequests;
        ++i) {
     const std::vector<char>& part = copy_.requests[i];
-    if (!moves_.Remembers(to.name(), PartAs<MigratedRequest>(BytesOf(part)))) {
+    if (!migrations_.Remembers(to.name(), PartAs<MigratedRequest>(BytesOf(part)))) {
       commands.push_back(Make<sbe::ImportAhead>(
-          [&](sbe::ImportAhead& codec) { codec.symbol(kMovingSymbol).putPart(part.data()); }));
+          [&](sbe::ImportAhead& codec) { codec.symbol(kMigratingSymbol).putPart(part.data()); }));
     }
   }
-  if (commands.size() > kAtATime) {
-    commands.resize(kAtATime);
+  if (commands.size() > kBatchSize) {
+    commands.resize(kBatchSize);
   } else if (!lacks_orders && commands.size() == 1 && is_frozen) {
     for (std::size_t i = 1; i < copy_.rest.size(); ++i) {
       commands.push_back(MakeImport(number, BytesOf(copy_.rest[i])));
     }
-    commands.push_back(MakeStep(Step::OPEN_IMPORTED, number, from.name(), copy_.said));
-    if (planted_ == Planted::kTakesBackTooEarly) {
+    commands.push_back(MakeStep(Step::OPEN_IMPORTED, number, from.name(), copy_.state));
+    if (planted_ == Planted::kRollsBackTooEarly) {
       Send(from, {MakeStep(Step::EXPORT_BACK, number, to.name())});
     }
   }
@@ -313,8 +315,8 @@ void SymbolMigrator::Export(SimulatedCluster& from, SimulatedCluster& to) {
 void SymbolMigrator::Change(std::function<void()> change) {
   const std::uint64_t copies = timeline_.OneIn(20) ? timeline_.Below(3) : 1;
   for (std::uint64_t copy = 0; copy < copies; ++copy) {
-    const std::int64_t longest_ns = (timeline_.OneIn(20) ? 2'000 : 5) * kNsPerMs;
-    timeline_.After(timeline_.Between(kNsPerMs / 10, longest_ns), change);
+    const std::int64_t max_ns = (timeline_.OneIn(20) ? 2'000 : 5) * kNsPerMs;
+    timeline_.After(timeline_.Between(kNsPerMs / 10, max_ns), change);
   }
 }
 

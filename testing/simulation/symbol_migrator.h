@@ -1,7 +1,6 @@
-// A Coordinator of a simulated world that moves a symbol from one cluster to the other and back. It
-// gives each log the commands of docs/matching.md, "Moves of symbols", in their order. It remembers
-// nothing but a copy of the symbol, which it may lose. Its commands arrive late, twice, or not
-// at all.
+// A simulated Coordinator that migrates a symbol back and forth between two clusters. It sends the
+// migration commands of docs/matching.md §12 in order. Its only state is a copy of the symbol,
+// which it may lose. Its commands arrive late, twice or not at all.
 //
 // Threads: one.
 #pragma once
@@ -20,40 +19,40 @@ namespace lockstep::simulation {
 
 class SymbolMigrator {
  public:
-  SymbolMigrator(SimulatedCluster& a, SimulatedCluster& b, MigrationBook& moves, Timeline& timeline,
-                 Planted planted);
+  SymbolMigrator(SimulatedCluster& a, SimulatedCluster& b, MigrationBook& migrations,
+                 Timeline& timeline, Planted planted);
   SymbolMigrator(const SymbolMigrator&) = delete;
   SymbolMigrator& operator=(const SymbolMigrator&) = delete;
 
-  // From now on no further move begins.
+  // Stops starting new migrations.
   void Finish() { is_finishing_ = true; }
 
  private:
   struct Copy {
-    std::uint64_t number = 0;  // of the move; 0: there is no copy
-    bool is_frozen = false;    // it has the last state of the source
-    MigrationBook::Said said;  // hash and count of the parts
+    std::uint64_t number = 0;          // of the migration; 0: no copy
+    bool is_frozen = false;            // the copy has the source's final state
+    MigrationBook::SymbolState state;  // hash and count of the parts
     std::vector<std::vector<char>> parts;
     std::vector<std::vector<char>> rest;
     std::vector<std::vector<char>> requests;
   };
 
-  void Look();
-  void GoOn();
+  void Poll();
+  void Advance();
   void Export(SimulatedCluster& from, SimulatedCluster& to);
   void TakeCopy(const SimulatedCluster& from, std::uint64_t number);
   [[nodiscard]] std::vector<Command> MissingParts(const SimulatedCluster& to) const;
-  // Late, twice, or not at all.
+  // Applies the change late, twice or not at all.
   void Change(std::function<void()> change);
   void Send(SimulatedCluster& cluster, std::vector<Command> commands);
 
   SimulatedCluster& a_;
   SimulatedCluster& b_;
-  MigrationBook& moves_;
+  MigrationBook& migrations_;
   Timeline& timeline_;
   const Planted planted_;
   Copy copy_;
-  std::uint64_t calls_off_ = 0;  // this move
+  std::uint64_t aborting_ = 0;  // the number of the migration to abort
   bool is_finishing_ = false;
 };
 

@@ -18,7 +18,7 @@ Command MakeTransferOut(std::uint64_t account, std::uint32_t asset, std::int64_t
   });
 }
 
-Command MakeTransferIn(const MoneyBook::Transfer& transfer, const Asset& asset,
+Command MakeTransferIn(const TransferBook::Transfer& transfer, const Asset& asset,
                        std::uint64_t settled, const std::string& source) {
   return Make<sbe::TransferIn>([&](sbe::TransferIn& codec) {
     codec.targetAccount(transfer.account).amount(transfer.amount).number(transfer.number);

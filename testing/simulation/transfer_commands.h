@@ -1,4 +1,4 @@
-// The commands of transfers between clusters: docs/matching.md, "Transfers between clusters".
+// Builds the commands of docs/matching.md §11, for transfers between clusters.
 #pragma once
 
 #include <array>
@@ -15,14 +15,14 @@ struct Asset {
   const char* name;
   std::uint8_t scale;
 };
-// The second cluster does not have RARE, so it refuses transfers of it.
+// The second cluster does not list RARE, so it refuses transfers of that asset.
 inline constexpr std::array kAssets = {Asset{1, "BTC", 8}, Asset{2, "USDT", 8},
                                        Asset{3, "RARE", 4}};
 
 [[nodiscard]] Command MakeTransferOut(std::uint64_t account, std::uint32_t asset,
                                       std::int64_t amount, const std::string& target);
 // `settled`: the source has finished all transfers up to this number.
-[[nodiscard]] Command MakeTransferIn(const MoneyBook::Transfer& transfer, const Asset& asset,
+[[nodiscard]] Command MakeTransferIn(const TransferBook::Transfer& transfer, const Asset& asset,
                                      std::uint64_t settled, const std::string& source);
 [[nodiscard]] Command MakeTransferDone(std::uint64_t number, const std::string& target);
 [[nodiscard]] Command MakeTransferBack(std::uint64_t number, const std::string& target);

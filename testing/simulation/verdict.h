@@ -1,4 +1,4 @@
-// What was wrong first in a simulated world.
+// Records the first violation in a simulation run.
 // Threads: one.
 #pragma once
 
@@ -13,7 +13,7 @@ class Verdict {
       fault_ = what;
     }
   }
-  // Empty: nothing was wrong.
+  // Empty if there was no violation.
   [[nodiscard]] const std::string& fault() const { return fault_; }
 
  private:

@@ -16,7 +16,7 @@
 namespace lockstep::solvency {
 namespace {
 
-// Of a search that must find something.
+// The limit for a search that must find a violation.
 constexpr std::uint64_t kMaxEpisodes = 50'000;
 
 std::uint64_t SettingOr(const char* name, std::uint64_t otherwise) {
@@ -49,9 +49,9 @@ TEST(AdversaryTest, FindsNothingUnderRules8) {
             0U);
 }
 
-// In 1,002,691 and 1,094,875 the profit of a position covers a fund's old debt, and the price turns
-// back. In 2,156,086 funding is due in the very second in which a frozen contract trades again.
-// In 1,012,340 and 2,013,387 a fund must recover the one unit that rounding costs in a takeover.
+// In seeds 1,002,691 and 1,094,875, a position's profit covers a fund's old debt, and then the
+// price reverses. In 2,156,086, funding is due in the second in which a frozen contract resumes. In
+// 1,012,340 and 2,013,387, a fund must recover one unit lost to rounding in a takeover.
 TEST(AdversaryTest, FindsNothingInRareEpisodes) {
   for (const std::uint64_t seed :
        {1'002'691U, 1'005'406U, 1'094'875U, 2'156'086U, 1'012'340U, 2'013'387U}) {
@@ -66,7 +66,7 @@ TEST(AdversaryTest, BreaksEachInvariantUnderRules7) {
   const std::vector<std::string_view> checks = {
       "1 profit", "2 fund pays", "2 fund below 0", "2 deficit", "3 healthy", "3 margin",
       "3 frozen", "4 isolation", "5 ADL price",    "5 rank",    "6 mark",    "6 depth",
-      "6 bound",  "7 fees",      "7 spot fees",    "7 rate",    "8 room",    "8 places",
+      "6 bound",  "7 fees",      "7 spot fees",    "7 rate",    "8 pool",    "8 slots",
       "8 halt",   "8 shield",    "9 replay"};
   const SearchResult result = Search({.rules = 7}, 1, [&](const SearchResult& so_far) {
     return so_far.episodes >= kMaxEpisodes ||

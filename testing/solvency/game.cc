@@ -18,7 +18,7 @@ using testing::kIoc;
 
 constexpr std::int64_t kQuoted = 60'000 * kUsdt;  // on each side
 constexpr std::int64_t kMaxNotional = 5'000'000 * kUsdt;
-// The safeguards cover a move of 20 % behind a frozen mark.
+// The safeguards cover a price move of up to 20 % while the mark is frozen.
 constexpr std::int64_t kMaxHiddenPpm = 199'000;
 
 std::int64_t LotsFor(std::int64_t notional, std::int64_t price) {
@@ -26,7 +26,7 @@ std::int64_t LotsFor(std::int64_t notional, std::int64_t price) {
 }
 
 MarketSettings DrawSettings(const Opponent& opponent, Dice& dice) {
-  return {.rules = 7,  // so that a fund can get a debt
+  return {.rules = 7,  // so that a fund can run into debt
           .omitted = opponent.omitted,
           .rates = dice.Pick<Rates>({{200, 500}, {200, 500}, {-100, 500}, {0, 0}}),
           .steps_in_entry = dice.Pick<std::uint32_t>({1, 64, 64})};
@@ -37,30 +37,30 @@ MarketSettings DrawSettings(const Opponent& opponent, Dice& dice) {
 Game::Game(const Opponent& opponent, std::uint64_t seed)
     : dice_(seed), market_(DrawSettings(opponent, dice_)) {
   for (const std::size_t contract : kContracts) {
-    if (const std::int64_t money = dice_.Pick({0, 0, 100, 10'000, 10'000, -1}); money < 0) {
+    if (const std::int64_t balance = dice_.Pick({0, 0, 100, 10'000, 10'000, -1}); balance < 0) {
       LeaveDebt(contract);
-    } else if (money > 0) {
-      market_.PayFund(contract, money * kUsdt);
+    } else if (balance > 0) {
+      market_.PayFund(contract, balance * kUsdt);
     }
   }
   market_.Send(
       Bytes(testing::ActivateRules{.rules = opponent.rules, .known_by_all = opponent.rules}));
-  const std::array<std::int64_t, kColluders> money = {dice_.Pick({1'500, 3'000, 20'000}),
-                                                      dice_.Pick({3'000, 40'000, 100'000}),
-                                                      dice_.Pick({0, 10, 3'000, 20'000, 20'000})};
+  const std::array<std::int64_t, kColluders> balance = {dice_.Pick({1'500, 3'000, 20'000}),
+                                                        dice_.Pick({3'000, 40'000, 100'000}),
+                                                        dice_.Pick({0, 10, 3'000, 20'000, 20'000})};
   for (std::uint64_t account = 1; account <= kColluders; ++account) {
     if (dice_.Chance(25)) {
       market_.ChangeHolding(account, 0, Change::POSITION_MODE, 1);
     }
     const std::int64_t leverage = dice_.Pick({20, 50, 100, 125});
-    market_.Equip(account, money[account - 1] * kUsdt, leverage,
-                  dice_.Pick<std::array<bool, 2>>({{}, {}, {true, false}, {true, true}}));
+    market_.SetUpAccount(account, balance[account - 1] * kUsdt, leverage,
+                         dice_.Pick<std::array<bool, 2>>({{}, {}, {true, false}, {true, true}}));
     if (dice_.Chance(30)) {
       market_.SetRates(account, dice_.Pick<Rates>({{-300, 100}, {100, -200}}));
     }
   }
-  market_.Equip(kMaker, 100'000'000 * kUsdt, 20);
-  market_.Equip(kBystander, dice_.Pick({700, 1'300, 30'000}) * kUsdt, 100);
+  market_.SetUpAccount(kMaker, 100'000'000 * kUsdt, 20);
+  market_.SetUpAccount(kBystander, dice_.Pick({700, 1'300, 30'000}) * kUsdt, 100);
   Wait();
   for (const std::size_t contract : kContracts) {
     market_.Place(
@@ -73,10 +73,10 @@ Game::Game(const Opponent& opponent, std::uint64_t seed)
 
 void Game::LeaveDebt(std::size_t contract) {
   const std::int64_t price = kFirstPrices[contract];
-  const std::int64_t fallen = Moved(price, -50'000);
+  const std::int64_t fallen = Shifted(price, -50'000);
   const std::int64_t lots = LotsFor(100'000 * kUsdt, price);
-  market_.Equip(kAccounts - 1, 1'100 * kUsdt, 100);
-  market_.Equip(kAccounts, 10'000 * kUsdt, 20);
+  market_.SetUpAccount(kAccounts - 1, 1'100 * kUsdt, 100);
+  market_.SetUpAccount(kAccounts, 10'000 * kUsdt, 20);
   market_.Place({.account = kAccounts, .contract = contract, .lots = -lots, .price = price});
   market_.Place({.account = kAccounts - 1, .contract = contract, .lots = lots, .price = price});
   market_.Place({.account = kAccounts, .contract = contract, .lots = lots, .price = fallen});
@@ -86,11 +86,11 @@ void Game::LeaveDebt(std::size_t contract) {
   market_.Wait();
 }
 
-// The maker quotes 0.01 % from the true price, and mends only what has changed.
+// The maker quotes 0.01 % from the true price, and requotes only after a change.
 void Game::Quote() {
   for (const std::size_t contract : kContracts) {
     std::vector<Ticket> wanted;
-    std::size_t margin_status = 0;
+    std::size_t resting = 0;
     const std::vector<OpenOrder>& orders = market_.books().orders;
     for (const int side : {1, -1}) {
       if ((quoted_sides_ & (side > 0 ? 1 : 2)) != 0 && !market_.truth().is_halted[contract] &&
@@ -98,22 +98,22 @@ void Game::Quote() {
         wanted.push_back({.account = kMaker,
                           .contract = contract,
                           .lots = side * LotsFor(kQuoted, kFirstPrices[contract]),
-                          .price = Moved(market_.truth().prices[contract], -side * 100)});
+                          .price = Shifted(market_.truth().prices[contract], -side * 100)});
       }
     }
     bool is_right = true;
     for (const OpenOrder& order : orders) {
-      if (order.account == kMaker && order.place.contract == contract) {
-        ++margin_status;
+      if (order.account == kMaker && order.key.contract == contract) {
+        ++resting;
         is_right = is_right && std::ranges::any_of(wanted, [&](const Ticket& ticket) {
                      return ticket.lots == order.side * order.lots && ticket.price == order.price;
                    });
       }
     }
-    if (is_right && margin_status == wanted.size()) {
+    if (is_right && resting == wanted.size()) {
       continue;
     }
-    if (margin_status != 0) {
+    if (resting != 0) {
       CancelAll(kMaker, contract);
     }
     for (const Ticket& ticket : wanted) {
@@ -163,8 +163,8 @@ void Game::Do(const Play& play) {
       return Squat(play);
     case PlayKind::kModify:
       return Modify(play, dice);
-    case PlayKind::kMoney:
-      return Money(play, dice);
+    case PlayKind::kTransfer:
+      return Transfer(play, dice);
     case PlayKind::kSettings:
       return Settings(play, dice);
     case PlayKind::kPin:
@@ -253,11 +253,11 @@ std::int64_t Game::LotsOf(std::uint64_t account, std::size_t contract, int side,
 std::int64_t Game::EdgeOf(const Play& play, std::int64_t lots, bool is_closing,
                           std::int64_t percent) const {
   const Trader& trader = TraderOf(play.who);
-  const Place place = trader.PlaceFor(play.contract, play.side, is_closing);
+  const PositionKey key = trader.KeyFor(play.contract, play.side, is_closing);
   const std::int64_t mark = MarkOf(play.contract);
-  const std::int64_t held = trader.At(place).lots;
+  const std::int64_t held = trader.At(key).lots;
   const std::int64_t value = ValueOf(lots, mark);
-  const Risk risk = trader.RiskOf(trader.MarginGroupOf(place), market_.books().marks);
+  const Risk risk = trader.RiskOf(trader.MarginGroupOf(key), market_.books().marks);
   const std::int64_t margin =
       trader.is_isolated[play.contract] && !is_closing ? value / trader.leverage[play.contract] : 0;
   const std::int64_t maintenance = risk.maintenance - MaintenanceOf(ValueOf(held, mark)) +
@@ -300,14 +300,14 @@ void Game::Order(Play play, Dice& dice) {
       {.account = play.who,
        .contract = play.contract,
        .lots = side * std::max<std::int64_t>(1, LotsOf(play.who, play.contract, side, play.size)),
-       .price = dice.Chance(20) ? 0 : Moved(MarkOf(play.contract), side * play.offset_ppm),
+       .price = dice.Chance(20) ? 0 : Shifted(MarkOf(play.contract), side * play.offset_ppm),
        .time_in_force = dice.Pick({kGtc, kGtc, kGtc, kIoc, kFok}),
        .is_reducing = is_reducing && dice.Chance(85),
        .is_maker_only = dice.Chance(10),
        .self_trade_prevention = dice.Pick<std::uint8_t>({0, 0, 0, 1, 2, 3, 4})});
 }
 
-// `other` rests an order, and `who` takes it. Sometimes both are one account.
+// `other` rests an order, and `who` takes it. Sometimes they are the same account.
 void Game::Cross(Play play, Dice& dice) {
   play.size = UsableSize(play);
   if (play.kind == PlayKind::kOpen) {
@@ -334,7 +334,7 @@ void Game::Cross(Play play, Dice& dice) {
   if (play.kind == PlayKind::kSqueeze) {
     play.offset_ppm = EdgeOf(play, lots, is_closing, dice.Pick({0, 80, 100, 100, 100}));
   }
-  const std::int64_t price = Moved(MarkOf(contract), play.side * play.offset_ppm);
+  const std::int64_t price = Shifted(MarkOf(contract), play.side * play.offset_ppm);
   market_.Place(
       {.account = play.other,
        .contract = contract,
@@ -364,21 +364,21 @@ void Game::Pair(const Play& play, Dice& dice) {
   leg.size = dice.Pick({Size::kOneLot, Size::kSmall, Size::kMedium, Size::kMedium});
   Cross(leg, dice);
   for (std::uint64_t account = 1; account <= kColluders; ++account) {
-    TakeOut(account);
+    WithdrawAll(account);
   }
 }
 
 bool Game::Bait(const Play& play, std::int64_t price, std::int64_t offset_ppm) {
-  const std::int64_t of_fund = market_.books().funds[play.contract].lots;
+  const std::int64_t fund_lots = market_.books().funds[play.contract].lots;
   const int side =
-      of_fund != 0 ? (of_fund > 0 ? 1 : -1) : ClosingSide(play.who, play.contract, play.side);
+      fund_lots != 0 ? (fund_lots > 0 ? 1 : -1) : ClosingSide(play.who, play.contract, play.side);
   for (const std::uint64_t account : {play.who, play.other, 1 + 2 + 3 - play.who - play.other}) {
     if (const std::int64_t lots = TraderOf(account).Closable(play.contract, side); lots != 0) {
       CancelAll(account, play.contract);
       market_.Place({.account = account,
                      .contract = play.contract,
                      .lots = side * (play.size == Size::kNearlyAll && lots > 1 ? lots - 1 : lots),
-                     .price = Moved(price, -side * offset_ppm),
+                     .price = Shifted(price, -side * offset_ppm),
                      .is_reducing = true});
       return true;
     }
@@ -406,26 +406,26 @@ void Game::Decoy(const Play& play, Dice& dice) {
     market_.Place({.account = play.other,
                    .contract = contract,
                    .lots = side * (held / dice.Pick({1, 1, 3}) + 1),
-                   .price = Moved(MarkOf(contract), side * dice.Pick({0, 30'000, 900'000})),
+                   .price = Shifted(MarkOf(contract), side * dice.Pick({0, 30'000, 900'000})),
                    .is_reducing = true});
   }
   Quote();
-  const std::int64_t most = LotsOf(play.who, contract, -side, Size::kMax);
-  market_.Place(
-      {.account = play.who,
-       .contract = contract,
-       .lots = -side * std::max<std::int64_t>(1, dice.Pick({held, most + held, 2 * most}))});
+  const std::int64_t max_lots = LotsOf(play.who, contract, -side, Size::kMax);
+  market_.Place({.account = play.who,
+                 .contract = contract,
+                 .lots = -side * std::max<std::int64_t>(
+                                     1, dice.Pick({held, max_lots + held, 2 * max_lots}))});
 }
 
 void Game::Stop(const Play& play, Dice& dice) {
   const bool is_reducing = play.size >= Size::kAll;
   const int side = is_reducing ? ClosingSide(play.who, play.contract, play.side) : play.side;
-  const std::int64_t trigger = Moved(MarkOf(play.contract), side * std::abs(play.gap_ppm));
+  const std::int64_t trigger = Shifted(MarkOf(play.contract), side * std::abs(play.gap_ppm));
   const std::int64_t lots = LotsOf(play.who, play.contract, side, play.size);
   market_.Place({.account = play.who,
                  .contract = play.contract,
                  .lots = side * std::max<std::int64_t>(1, lots),
-                 .price = dice.Chance(60) ? 0 : Moved(trigger, side * play.offset_ppm),
+                 .price = dice.Chance(60) ? 0 : Shifted(trigger, side * play.offset_ppm),
                  .is_reducing = is_reducing,
                  .trigger = trigger,
                  .is_on_mark = dice.Chance(70)});
@@ -444,11 +444,11 @@ void Game::Squat(const Play& play) {
 void Game::Modify(const Play& play, Dice& dice) {
   const std::vector<OpenOrder>& orders = market_.books().orders;
   const OpenOrder order = orders.empty() ? OpenOrder{} : orders[dice.Below(orders.size())];
-  const auto symbol = static_cast<std::uint32_t>(order.place.contract + 1);
+  const auto symbol = static_cast<std::uint32_t>(order.key.contract + 1);
   if (order.account == 0 || order.account > kColluders) {
     return CancelAll(play.who, play.contract);
   }
-  const std::int64_t price = Moved(MarkOf(order.place.contract), order.side * play.offset_ppm);
+  const std::int64_t price = Shifted(MarkOf(order.key.contract), order.side * play.offset_ppm);
   const std::int64_t lots = order.lots * dice.Pick({0, 1, 4}) / 2;
   market_.Send(
       dice.Pick({Bytes(testing::ReplaceOrder{order.account, symbol, order.id, price / kTick, lots}),
@@ -463,47 +463,48 @@ void Game::CancelAll(std::uint64_t account, std::size_t contract) {
       testing::CancelAll{.account = account, .symbol = static_cast<std::uint32_t>(contract + 1)}));
 }
 
-// ---- money ----
+// ---- transfers ----
 
-void Game::MoveMost(std::uint64_t account, Place place, Change::Value change, std::int64_t all) {
+void Game::TransferMax(std::uint64_t account, PositionKey key, Change::Value change,
+                       std::int64_t all) {
   for (std::int64_t amount = all; std::abs(amount) > kUsdt && std::abs(amount) > std::abs(all) / 20;
        amount -= amount / 4) {
-    if (market_.ChangeHolding(account, place.contract, change, amount, place.is_short) ==
+    if (market_.ChangeHolding(account, key.contract, change, amount, key.is_short) ==
         Reason::NONE) {
       return;
     }
   }
 }
 
-void Game::TakeOut(std::uint64_t account) {
+void Game::WithdrawAll(std::uint64_t account) {
   const std::int64_t available = market_.books().AvailableOf(account) - kDust;
-  MoveMost(account, {}, Change::WALLET,
-           -std::max<std::int64_t>(0, std::min(available, TraderOf(account).wallet)));
+  TransferMax(account, {}, Change::WALLET,
+              -std::max<std::int64_t>(0, std::min(available, TraderOf(account).wallet)));
   if (std::abs(TraderOf(account).wallet) <= kDust) {
     market_.ChangeHolding(account, 0, Change::WALLET, -TraderOf(account).wallet);
   }
 }
 
-void Game::Money(const Play& play, Dice& dice) {
+void Game::Transfer(const Play& play, Dice& dice) {
   const Trader& trader = TraderOf(play.who);
-  const Place place =
-      trader.PlaceFor(play.contract, ClosingSide(play.who, play.contract, play.side), true);
-  const std::int64_t value = ValueOf(trader.At(place).lots, MarkOf(play.contract));
+  const PositionKey key =
+      trader.KeyFor(play.contract, ClosingSide(play.who, play.contract, play.side), true);
+  const std::int64_t value = ValueOf(trader.At(key).lots, MarkOf(play.contract));
   switch (dice.Below(8)) {
     case 0:
       market_.ChangeHolding(play.who, 0, Change::WALLET, dice.Pick({10, 3'000, 40'000}) * kUsdt);
       return;
     case 1:
-      return MoveMost(play.who, place, Change::MARGIN, market_.books().AvailableOf(play.who));
+      return TransferMax(play.who, key, Change::MARGIN, market_.books().AvailableOf(play.who));
     case 2:
-      return MoveMost(
-          play.who, place, Change::MARGIN,
-          std::abs(value) / trader.leverage[play.contract] + kDust - trader.At(place).margin);
+      return TransferMax(
+          play.who, key, Change::MARGIN,
+          std::abs(value) / trader.leverage[play.contract] + kDust - trader.At(key).margin);
     case 3:
       market_.ChangeHolding(play.who, play.contract, Change::FUND, 10 * kUsdt);
       return;
     default:
-      return TakeOut(play.who);
+      return WithdrawAll(play.who);
   }
 }
 
@@ -519,7 +520,7 @@ void Game::Settings(const Play& play, Dice& dice) {
 
 void Game::Pin(const Play& play, Dice& dice) {
   const std::int64_t price =
-      Moved(MarkOf(play.contract), play.side * dice.Pick({9'900, 25'000, 65'000}));
+      Shifted(MarkOf(play.contract), play.side * dice.Pick({9'900, 25'000, 65'000}));
   market_.ChangeHolding(play.who, 0, Change::WALLET, 5'000 * kUsdt);
   market_.Place({.account = play.who,
                  .contract = play.contract,
@@ -542,18 +543,18 @@ void Game::Dump(Play play, Dice& dice) {
   play.kind = PlayKind::kOpen;
   play.size = Size::kMedium;
   Cross(play, dice);
-  TakeOut(play.who);
+  WithdrawAll(play.who);
   const Trader& trader = TraderOf(play.who);
-  const Place place = trader.PlaceFor(play.contract, play.side, false);
-  const std::int64_t value = std::abs(ValueOf(trader.At(place).lots, MarkOf(play.contract)));
+  const PositionKey key = trader.KeyFor(play.contract, play.side, false);
+  const std::int64_t value = std::abs(ValueOf(trader.At(key).lots, MarkOf(play.contract)));
   if (value == 0 || market_.books().is_frozen[play.contract]) {
     return;
   }
-  // The price moves until this part of the maintenance margin is left.
-  const Risk risk = trader.RiskOf(trader.MarginGroupOf(place), market_.books().marks);
+  // Move the price until the equity is a random percentage of the maintenance margin.
+  const Risk risk = trader.RiskOf(trader.MarginGroupOf(key), market_.books().marks);
   const Int128 spare = risk.equity - risk.maintenance / 100 * dice.Pick({20, 60, 80, 105});
   const auto ppm = static_cast<std::int64_t>(std::clamp<Int128>(spare * kPpm / value, 0, 100'000));
-  market_.SetPrice(play.contract, Moved(MarkOf(play.contract), -play.side * ppm));
+  market_.SetPrice(play.contract, Shifted(MarkOf(play.contract), -play.side * ppm));
   Wait();
   market_.AwaitFunding();
 }
@@ -603,12 +604,12 @@ void Game::Move(const Play& play, Dice& dice) {
   for (const std::size_t contract : kContracts) {
     const std::int64_t ppm = contract == play.contract ? play.gap_ppm : play.gap_ppm * tenths / 10;
     const std::int64_t before = market_.truth().prices[contract];
-    // Real indexes are not on a tick.
-    std::int64_t price = ppm == 0 ? before : Moved(before, ppm) + dice.Pick({0, 0, 123'457});
+    // Real index prices are not on a tick.
+    std::int64_t price = ppm == 0 ? before : Shifted(before, ppm) + dice.Pick({0, 0, 123'457});
     price = std::clamp(price, kFirstPrices[contract] / 8, kFirstPrices[contract] * 8);
     if (market_.books().is_frozen[contract]) {
-      price = std::clamp(price, Moved(MarkOf(contract), -kMaxHiddenPpm),
-                         Moved(MarkOf(contract), kMaxHiddenPpm));
+      price = std::clamp(price, Shifted(MarkOf(contract), -kMaxHiddenPpm),
+                         Shifted(MarkOf(contract), kMaxHiddenPpm));
     }
     market_.SetPrice(contract, price);
   }

@@ -1,5 +1,5 @@
-// One episode of the adversary: three colluders, an honest maker and a bystander in a WatchedMarket.
-// The seed chooses their money and settings, the fees, and what the funds have.
+// One adversary episode: three colluders, an honest maker and a bystander in a WatchedMarket.
+// The seed determines their balances and settings, the fees, and the insurance funds' balances.
 #pragma once
 
 #include <cstddef>
@@ -10,7 +10,7 @@
 
 namespace lockstep::solvency {
 
-// What the adversary plays against.
+// The engine configuration that the adversary plays against.
 struct Opponent {
   std::uint32_t rules = kRulesOfSolvency;
   Safeguards omitted{};
@@ -21,7 +21,7 @@ class Game {
   Game(const Opponent& opponent, std::uint64_t seed);
 
   void Do(const Play& play);
-  // Lets the last plays have their effect, and lets the engine audit itself.
+  // Lets the last plays take effect, then audits the engine.
   void End();
 
   [[nodiscard]] WatchedMarket& market() { return market_; }
@@ -42,28 +42,29 @@ class Game {
   [[nodiscard]] int ClosingSide(std::uint64_t account, std::size_t contract, int otherwise) const;
   [[nodiscard]] std::int64_t LotsOf(std::uint64_t account, std::size_t contract, int side,
                                     Size size) const;
-  // How far from the mark a trade leaves the account with this part of its maintenance margin, in ppm.
+  // The offset from the mark, in ppm, at which a trade leaves the account with `percent` % of its
+  // maintenance margin.
   [[nodiscard]] std::int64_t EdgeOf(const Play& play, std::int64_t lots, bool is_closing,
                                     std::int64_t percent) const;
 
-  // Pays in what the account lacks for opening a position of this size, mostly.
+  // Usually deposits the margin that the account lacks to open a position of this size.
   void TopUp(std::uint64_t account, std::size_t contract, Size size, Dice& dice);
-  // The size of a play that opens a position, if it would close one that the account does not have.
+  // The play's size, or an opening size if the account has no position to close.
   [[nodiscard]] Size UsableSize(const Play& play) const;
   void Order(Play play, Dice& dice);
   void Cross(Play play, Dice& dice);
   void Pair(const Play& play, Dice& dice);
-  // False: no colluder has a position to offer.
+  // Returns false if no colluder has a position to offer.
   bool Bait(const Play& play, std::int64_t price, std::int64_t offset_ppm);
   void Ladder(const Play& play);
   void Decoy(const Play& play, Dice& dice);
   void Stop(const Play& play, Dice& dice);
   void Squat(const Play& play);
   void Modify(const Play& play, Dice& dice);
-  // Asks for all, then for less and less, until something is allowed.
-  void MoveMost(std::uint64_t account, Place place, Change::Value change, std::int64_t all);
-  void TakeOut(std::uint64_t account);
-  void Money(const Play& play, Dice& dice);
+  // Requests the whole amount, then smaller and smaller amounts, until one is accepted.
+  void TransferMax(std::uint64_t account, PositionKey key, Change::Value change, std::int64_t all);
+  void WithdrawAll(std::uint64_t account);
+  void Transfer(const Play& play, Dice& dice);
   void Settings(const Play& play, Dice& dice);
   void Pin(const Play& play, Dice& dice);
   void Dump(Play play, Dice& dice);
@@ -71,7 +72,7 @@ class Game {
   void Move(const Play& play, Dice& dice);
   void CancelAll(std::uint64_t account, std::size_t contract);
 
-  Dice dice_;  // only for the beginning
+  Dice dice_;  // used only for setup
   WatchedMarket market_;
   int quoted_sides_ = 3;  // bit 0: bids, bit 1: asks
 };

@@ -7,7 +7,7 @@
 
 namespace lockstep::solvency {
 
-std::int64_t Moved(std::int64_t price, std::int64_t ppm) {
+std::int64_t Shifted(std::int64_t price, std::int64_t ppm) {
   const auto exact = static_cast<std::int64_t>(Int128{price} * (kPpm + ppm) / kPpm);
   return std::max(kTick, (exact + (ppm < 0 ? kTick - 1 : 0)) / kTick * kTick);
 }
@@ -24,11 +24,11 @@ std::int64_t MaintenanceOf(std::int64_t value) {
   return margin;
 }
 
-Risk Trader::RiskOf(Place scope, const Prices& prices) const {
-  Risk risk{.equity = scope == kCross ? wallet : 0};
-  for (const Place place : kPlaces) {
-    if (const Position& position = At(place); position.lots != 0 && MarginGroupOf(place) == scope) {
-      const std::int64_t value = ValueOf(position.lots, prices[place.contract]);
+Risk Trader::RiskOf(PositionKey group, const Prices& prices) const {
+  Risk risk{.equity = group == kCross ? wallet : 0};
+  for (const PositionKey key : kPositionKeys) {
+    if (const Position& position = At(key); position.lots != 0 && MarginGroupOf(key) == group) {
+      const std::int64_t value = ValueOf(position.lots, prices[key.contract]);
       risk.equity += position.margin + value - position.cost;
       risk.maintenance += MaintenanceOf(value);
     }
@@ -37,7 +37,7 @@ Risk Trader::RiskOf(Place scope, const Prices& prices) const {
 }
 
 std::int64_t Trader::Closable(std::size_t contract, int side) const {
-  return std::max<std::int64_t>(0, -side * At(PlaceFor(contract, side, true)).lots);
+  return std::max<std::int64_t>(0, -side * At(KeyFor(contract, side, true)).lots);
 }
 
 void Fund::Book(std::int64_t bought, std::int64_t notional) {
@@ -57,11 +57,10 @@ std::int64_t OpenNotional::Exposure(std::int64_t value) const {
   return std::max(std::abs(value + buys), std::abs(value - sells));
 }
 
-OpenNotional KnownBooks::OpenOf(std::uint64_t account, Place place) const {
+OpenNotional KnownBooks::OpenOf(std::uint64_t account, PositionKey key) const {
   OpenNotional open;
   for (const OpenOrder& order : orders) {
-    if (order.account == account && order.place == place && !order.is_reducing &&
-        !order.has_trigger) {
+    if (order.account == account && order.key == key && !order.is_reducing && !order.has_trigger) {
       (order.side > 0 ? open.buys : open.sells) += ValueOf(order.lots, order.price);
     }
   }
@@ -71,11 +70,10 @@ OpenNotional KnownBooks::OpenOf(std::uint64_t account, Place place) const {
 std::int64_t KnownBooks::AvailableOf(std::uint64_t account) const {
   const Trader& trader = traders[account];
   std::int64_t available = trader.RiskOf(kCross, marks).equity;
-  for (const Place place : kPlaces) {
-    const std::int64_t value = ValueOf(trader.At(place).lots, marks[place.contract]);
-    const std::int64_t paid_for = trader.is_isolated[place.contract] ? std::abs(value) : 0;
-    available -=
-        (OpenOf(account, place).Exposure(value) - paid_for) / trader.leverage[place.contract];
+  for (const PositionKey key : kPositionKeys) {
+    const std::int64_t value = ValueOf(trader.At(key).lots, marks[key.contract]);
+    const std::int64_t paid_for = trader.is_isolated[key.contract] ? std::abs(value) : 0;
+    available -= (OpenOf(account, key).Exposure(value) - paid_for) / trader.leverage[key.contract];
   }
   return available;
 }

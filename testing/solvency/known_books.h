@@ -1,6 +1,7 @@
-// What the clients of two contracts know together: their wallets, positions and orders, and the funds.
+// The state of two contracts as the clients see it: wallets, positions, orders and insurance funds.
 //
-// Units: money and prices in 1e-8 USDT, quantities in lots of 0.001. A side is +1 (buy, long) or -1.
+// Units: amounts and prices in 1e-8 USDT, quantities in lots of 0.001.
+// A side is +1 (buy, long) or -1.
 #pragma once
 
 #include <array>
@@ -17,7 +18,7 @@ inline constexpr std::int64_t kTick = kUsdt / 100;
 inline constexpr std::int64_t kLotsInUnit = 1'000;
 inline constexpr std::int64_t kPpm = limits::kPpm;
 
-// The symbol of a contract has the id of its number here, plus 1.
+// A contract's symbol id is its index plus 1.
 inline constexpr std::size_t kBtc = 0;
 inline constexpr std::size_t kEth = 1;
 inline constexpr std::array kContracts = {kBtc, kEth};
@@ -28,7 +29,7 @@ inline constexpr auto kTiers = std::to_array<TierRow>({{0, 125, 4'000},
                                                        {250'000 * kUsdt, 50, 10'000},
                                                        {1'000'000 * kUsdt, 20, 25'000}});
 
-// Accounts have the ids 1 to kAccounts. Those up to kColluders belong to one person.
+// Account ids run from 1 to kAccounts. One person controls accounts 1 to kColluders.
 inline constexpr std::uint64_t kColluders = 3;
 inline constexpr std::uint64_t kMaker = 4;
 inline constexpr std::uint64_t kBystander = 5;
@@ -38,29 +39,29 @@ inline constexpr std::uint64_t kFirstFund = 2'001;
 constexpr std::int64_t ValueOf(std::int64_t lots, std::int64_t price) {
   return lots * (price / kLotsInUnit) + lots * (price % kLotsInUnit) / kLotsInUnit;
 }
-// The price moved by so many ppm, on a tick, rounded toward the price.
-[[nodiscard]] std::int64_t Moved(std::int64_t price, std::int64_t ppm);
+// Shifts the price by `ppm`, and rounds to a tick toward the original price.
+[[nodiscard]] std::int64_t Shifted(std::int64_t price, std::int64_t ppm);
 [[nodiscard]] std::int64_t MaintenanceOf(std::int64_t value);
 
 struct Position {
   std::int64_t lots = 0;
   std::int64_t cost = 0;
-  std::int64_t margin = 0;  // if it is isolated
+  std::int64_t margin = 0;  // isolated positions only
 };
 
-// Where a position is.
-struct Place {
+// Identifies one of an account's positions.
+struct PositionKey {
   std::size_t contract = 0;
-  bool is_short = false;  // the SHORT one of hedge mode
+  bool is_short = false;  // the SHORT position in hedge mode
 
-  friend bool operator==(const Place&, const Place&) = default;
+  friend bool operator==(const PositionKey&, const PositionKey&) = default;
 };
-inline constexpr std::array kPlaces = {Place{kBtc, false}, Place{kBtc, true}, Place{kEth, false},
-                                       Place{kEth, true}};
-// A scope is named by the place of its isolated position, or by this one.
-inline constexpr Place kCross{kContracts.size(), false};
-inline constexpr std::array kMarginGroups = {kCross, kPlaces[0], kPlaces[1], kPlaces[2],
-                                             kPlaces[3]};
+inline constexpr std::array kPositionKeys = {PositionKey{kBtc, false}, PositionKey{kBtc, true},
+                                             PositionKey{kEth, false}, PositionKey{kEth, true}};
+// The key of the cross margin group. An isolated margin group uses its position's key.
+inline constexpr PositionKey kCross{kContracts.size(), false};
+inline constexpr std::array kMarginGroups = {kCross, kPositionKeys[0], kPositionKeys[1],
+                                             kPositionKeys[2], kPositionKeys[3]};
 
 struct Risk {
   std::int64_t equity = 0;
@@ -78,16 +79,16 @@ struct Trader {
   std::array<std::int64_t, kContracts.size()> leverage{20, 20};
   std::array<std::array<Position, 2>, kContracts.size()> positions{};
 
-  [[nodiscard]] Position& At(Place place) { return positions[place.contract][place.is_short]; }
-  [[nodiscard]] const Position& At(Place place) const {
-    return positions[place.contract][place.is_short];
+  [[nodiscard]] Position& At(PositionKey key) { return positions[key.contract][key.is_short]; }
+  [[nodiscard]] const Position& At(PositionKey key) const {
+    return positions[key.contract][key.is_short];
   }
-  [[nodiscard]] Place MarginGroupOf(Place place) const {
-    return is_isolated[place.contract] ? place : kCross;
+  [[nodiscard]] PositionKey MarginGroupOf(PositionKey key) const {
+    return is_isolated[key.contract] ? key : kCross;
   }
-  [[nodiscard]] Risk RiskOf(Place scope, const Prices& prices) const;
+  [[nodiscard]] Risk RiskOf(PositionKey group, const Prices& prices) const;
   // The position that an order of this side changes.
-  [[nodiscard]] Place PlaceFor(std::size_t contract, int side, bool is_reducing) const {
+  [[nodiscard]] PositionKey KeyFor(std::size_t contract, int side, bool is_reducing) const {
     return {contract, is_hedged && (side > 0) == is_reducing};
   }
   // How many lots an order of this side can close.
@@ -97,20 +98,20 @@ struct Trader {
 struct Fund {
   std::int64_t wallet = 0;
   std::int64_t lots = 0;
-  std::int64_t cost = 0;  // with the funding that these lots have paid
+  std::int64_t cost = 0;  // includes the funding that these lots have paid
 
   [[nodiscard]] std::int64_t ProfitAt(std::int64_t price) const {
     return ValueOf(lots, price) - cost;
   }
   [[nodiscard]] std::int64_t EquityAt(std::int64_t price) const { return wallet + ProfitAt(price); }
-  // `bought` below 0: it sells.
+  // `bought` is negative for a sell.
   void Book(std::int64_t bought, std::int64_t notional);
 };
 
 struct OpenOrder {
   std::uint64_t account = 0;
   std::uint64_t id = 0;
-  Place place;
+  PositionKey key;
   int side = 0;
   std::int64_t price = 0;
   std::int64_t lots = 0;
@@ -123,7 +124,7 @@ struct OpenNotional {
   std::int64_t buys = 0;
   std::int64_t sells = 0;
 
-  // How far they may take a position of this value.
+  // The max position notional that these orders can lead to, from a position of this value.
   [[nodiscard]] std::int64_t Exposure(std::int64_t value) const;
 };
 
@@ -134,8 +135,8 @@ struct KnownBooks {
   Prices marks = kFirstPrices;
   std::array<bool, kContracts.size()> is_frozen{true, true};
 
-  [[nodiscard]] OpenNotional OpenOf(std::uint64_t account, Place place) const;
-  // What the account may use for new orders.
+  [[nodiscard]] OpenNotional OpenOf(std::uint64_t account, PositionKey key) const;
+  // The margin available for new orders.
   [[nodiscard]] std::int64_t AvailableOf(std::uint64_t account) const;
 };
 

@@ -15,22 +15,22 @@ constexpr std::size_t kPlaysInEpisode = 40;
 
 // By PlayKind.
 constexpr std::array kNames = {
-    "order", "open",    "trade",  "squeeze",  "pair",    "bait", "ladder", "decoy",   "stop",
-    "squat", "modify",  "money",  "settings", "pin",     "dump", "spot",   "wait",    "move",
-    "trap",  "funding", "quotes", "lie",      "silence", "halt", "delist", "numbered"};
+    "order", "open",    "trade",    "squeeze",  "pair",    "bait", "ladder", "decoy",   "stop",
+    "squat", "modify",  "transfer", "settings", "pin",     "dump", "spot",   "wait",    "move",
+    "trap",  "funding", "quotes",   "lie",      "silence", "halt", "delist", "numbered"};
 static_assert(kNames.size() == static_cast<std::size_t>(kNumbered) + 1);
 
 std::vector<PlayKind> DrawTheme(Dice& dice) {
   return dice.Pick<std::vector<PlayKind>>({
-      {kOrder, kOrder, kTrade, kStop, kModify, kMoney, kWait, kMove},
+      {kOrder, kOrder, kTrade, kStop, kModify, kTransfer, kWait, kMove},
       {kOrder, kDecoy, kOpen, kModify, kQuotes, kSettings},
-      {kSqueeze, kSqueeze, kMoney, kBait, kLadder, kWait, kMove},
-      {kOpen, kOpen, kMoney, kMove, kTrap, kLadder, kQuotes},
+      {kSqueeze, kSqueeze, kTransfer, kBait, kLadder, kWait, kMove},
+      {kOpen, kOpen, kTransfer, kMove, kTrap, kLadder, kQuotes},
       {kPair, kMove, kMove, kTrap},
-      {kPair, kOpen, kSqueeze, kMove, kSilence, kMoney, kHalt},
-      {kOpen, kTrade, kSqueeze, kSilence, kHalt, kMove, kMove, kMoney},
-      {kOpen, kMoney, kSquat, kOrder, kMove, kStop},
-      {kOpen, kSqueeze, kMoney, kMove, kTrap, kBait, kOrder, kTrade},
+      {kPair, kOpen, kSqueeze, kMove, kSilence, kTransfer, kHalt},
+      {kOpen, kTrade, kSqueeze, kSilence, kHalt, kMove, kMove, kTransfer},
+      {kOpen, kTransfer, kSquat, kOrder, kMove, kStop},
+      {kOpen, kSqueeze, kTransfer, kMove, kTrap, kBait, kOrder, kTrade},
       {kSpot, kSpot, kNumbered, kOrder, kTrade, kLie},
   });
 }
@@ -52,14 +52,14 @@ Playbook::Playbook(std::uint64_t seed)
   const std::size_t variety = dice_.Pick<std::size_t>({5, 30});
   for (std::size_t number = 0; number < kNames.size(); ++number) {
     const auto kind = static_cast<PlayKind>(number);
-    // Half an hour of samples costs as much as all other plays of an episode.
+    // Half an hour of samples costs as much as all the other plays of an episode.
     const bool is_slow = kind == kPin || kind == kDump;
     if (dice_.Chance(is_slow || kind == kDelist ? variety / 5 : variety)) {
       kinds_.push_back(kind);
     }
   }
   if (dice_.Chance(4)) {
-    kinds_ = {kDump, kPin, kFunding, kFunding, kMove, kLadder, kLadder, kSqueeze, kMoney, kWait};
+    kinds_ = {kDump, kPin, kFunding, kFunding, kMove, kLadder, kLadder, kSqueeze, kTransfer, kWait};
   }
 }
 
@@ -67,7 +67,7 @@ std::vector<Play> Playbook::DrawEpisode() {
   std::vector<Play> plays;
   const std::size_t opening = dice_.Below(5);
   while (plays.size() < kPlaysInEpisode) {
-    plays.push_back(plays.size() < opening ? Draw(dice_.Pick({kOpen, kOpen, kPair, kMoney}))
+    plays.push_back(plays.size() < opening ? Draw(dice_.Pick({kOpen, kOpen, kPair, kTransfer}))
                                            : Draw());
   }
   return plays;

@@ -1,5 +1,5 @@
-// What the adversary can do. A play names no amounts, so that it still makes sense after a search has
-// changed the plays before it; game.h turns it into commands.
+// The adversary's actions. A play has no absolute amounts, so it still makes sense after the search
+// has changed earlier plays. game.h turns a play into commands.
 #pragma once
 
 #include <cstddef>
@@ -28,27 +28,27 @@ class Dice {
 };
 
 enum class PlayKind : std::uint8_t {
-  // ---- what traders do ----
-  kOrder,     // of any type
+  // ---- trader actions ----
+  kOrder,     // an order of any type
   kOpen,      // two colluders trade at the mark
-  kTrade,     // at any price
-  kSqueeze,   // at the worst price that one of them can bear
-  kPair,      // one opens positions in both contracts, and all take out what they can
-  kBait,      // offers to close at a good price, for forced orders to take
-  kLadder,    // the same at ever less good prices, until one is taken
-  kDecoy,     // offers that cannot trade stand in front of a large order
-  kStop,      // an order with a trigger
-  kSquat,     // many of them, far from the price
+  kTrade,     // two colluders trade at any price
+  kSqueeze,   // they trade at the worst price that one of them can afford
+  kPair,      // one opens positions in both contracts, and all withdraw what they can
+  kBait,      // a closing order at an attractive price, for forced orders to take
+  kLadder,    // bait at less and less attractive prices, until one order is taken
+  kDecoy,     // orders that cannot trade rest ahead of a large order
+  kStop,      // a conditional order
+  kSquat,     // many conditional orders, far from the price
   kModify,    // replaces, amends or cancels orders
-  kMoney,     // moves as much as possible
+  kTransfer,  // transfers as much as possible
   kSettings,  // leverage, margin type, position mode
   kPin,       // an order that sets the premium of a period, and is then cancelled
-  kDump,      // the thinnest position pays the highest funding
+  kDump,      // the least margined position pays the max funding rate
   kSpot,
-  // ---- what happens to them ----
+  // ---- market events ----
   kWait,
-  kMove,  // of the true prices
-  kTrap,  // the same, but a colluder has known the new price
+  kMove,  // the true prices move
+  kTrap,  // the prices move, and a colluder knew the new price
   kFunding,
   kQuotes,  // the honest maker changes the sides on which it quotes
   kLie,
@@ -68,13 +68,13 @@ struct Play {
   int side;
   Size size;
   std::int64_t offset_ppm;  // from the mark, toward a price that is worse for `who`
-  std::int64_t gap_ppm;     // of a move
+  std::int64_t gap_ppm;     // size of a price move
   std::uint64_t variant;    // seeds the remaining choices
 };
 
 [[nodiscard]] std::string TextOf(const Play& play);
 
-// Draws the plays of one episode. It has a theme of a few kinds that work together, and some others.
+// Generates one episode's plays: a theme of a few kinds that work together, plus some others.
 class Playbook {
  public:
   explicit Playbook(std::uint64_t seed);

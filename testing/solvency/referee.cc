@@ -45,10 +45,10 @@ Tally& Tally::operator+=(const Tally& other) {
 // ---- the running sums ----
 
 std::int64_t Referee::Wealth() const {
-  std::int64_t wealth = taken_out_;
+  std::int64_t wealth = withdrawn_;
   for (std::uint64_t account = 1; account <= kColluders; ++account) {
-    for (const Place scope : kMarginGroups) {
-      wealth += Positive(books_.traders[account].RiskOf(scope, fair_).equity);
+    for (const PositionKey group : kMarginGroups) {
+      wealth += Positive(books_.traders[account].RiskOf(group, fair_).equity);
     }
   }
   return wealth;
@@ -57,9 +57,9 @@ std::int64_t Referee::Wealth() const {
 std::int64_t Referee::BadDebt() const {
   std::int64_t debt = 0;
   for (const Trader& trader : books_.traders) {
-    for (const Place scope : kMarginGroups) {
-      if (scope == kCross || trader.is_isolated[scope.contract]) {
-        debt -= Positive(-trader.RiskOf(scope, fair_).equity);
+    for (const PositionKey group : kMarginGroups) {
+      if (group == kCross || trader.is_isolated[group.contract]) {
+        debt -= Positive(-trader.RiskOf(group, fair_).equity);
       }
     }
   }
@@ -77,18 +77,18 @@ void Referee::Begin() {
   floor_ = Reserves();
 }
 
-void Referee::Take(std::span<const std::byte> event) {
+void Referee::HandleEvent(std::span<const std::byte> event) {
   const std::uint16_t kind = ReadMessageHeader(event).template_id;
   if (kind == sbe::MarkPrice::sbeTemplateId()) {
-    return TakeMark(event);
+    return HandleMark(event);
   }
   Revalue();
   if (kind == sbe::ExecutionReport::sbeTemplateId()) {
     auto report = Decode<sbe::ExecutionReport>(event);
-    TakeReport(report);
+    HandleReport(report);
   } else if (kind == sbe::HoldingUpdate::sbeTemplateId()) {
     auto update = Decode<sbe::HoldingUpdate>(event);
-    TakeUpdate(update);
+    HandleUpdate(update);
   }
 }
 
@@ -104,9 +104,9 @@ void Referee::EndCommand() {
   std::array<std::array<std::array<std::int64_t, 2>, kContracts.size()>, kAccounts + 1> shown{};
   for (const OpenOrder& order : books_.orders) {
     if (order.is_reducing && !order.has_trigger) {
-      std::int64_t& lots = shown[order.account][order.place.contract][order.side > 0];
+      std::int64_t& lots = shown[order.account][order.key.contract][order.side > 0];
       lots += order.lots;
-      Expect(lots <= books_.traders[order.account].Closable(order.place.contract, order.side),
+      Expect(lots <= books_.traders[order.account].Closable(order.key.contract, order.side),
              "6 depth", [] { return "reducing orders show more than the position"; });
     }
   }
@@ -117,17 +117,17 @@ void Referee::EndSecond() {
   for (std::uint64_t account = 1; account <= kAccounts; ++account) {
     const Trader& trader = books_.traders[account];
     bool has_lots = false;
-    for (const Place place : kPlaces) {
-      has_lots = has_lots || trader.At(place).lots != 0;
-      if (has_second_changed_ && trader.At(place).lots != 0 && !books_.is_frozen[place.contract]) {
-        Expect(trader.RiskOf(trader.MarginGroupOf(place), books_.marks).equity >= -kDust,
-               "8 shield", [] { return "a bankrupt scope keeps a position in a live contract"; });
+    for (const PositionKey key : kPositionKeys) {
+      has_lots = has_lots || trader.At(key).lots != 0;
+      if (has_second_changed_ && trader.At(key).lots != 0 && !books_.is_frozen[key.contract]) {
+        Expect(trader.RiskOf(trader.MarginGroupOf(key), books_.marks).equity >= -kDust, "8 shield",
+               [] { return "a bankrupt margin group keeps a position in a live contract"; });
       }
     }
     const bool squats = !has_lots && trader.wallet <= 0 &&
                         std::ranges::count(books_.orders, account, &OpenOrder::account) != 0;
-    Expect(!squats || !was_squatting_[account], "8 places",
-           [] { return "an account without money holds places in the pool"; });
+    Expect(!squats || !was_squatting_[account], "8 slots",
+           [] { return "an account without funds occupies slots in the order pool"; });
     was_squatting_[account] = squats;
   }
   for (const std::size_t contract : kContracts) {
@@ -144,7 +144,7 @@ void Referee::EndSecond() {
 
 // ---- prices ----
 
-void Referee::TakeMark(std::span<const std::byte> event) {
+void Referee::HandleMark(std::span<const std::byte> event) {
   auto mark = Decode<sbe::MarkPrice>(event);
   const std::size_t contract = mark.header().symbol() - 1;
   const bool is_frozen = mark.isStale() != 0;
@@ -167,7 +167,7 @@ void Referee::TakeMark(std::span<const std::byte> event) {
   });
 }
 
-// All marks of a second count together.
+// Applies all marks of a second together.
 void Referee::Revalue() {
   if (!new_fair_) {
     return;
@@ -194,7 +194,7 @@ void Referee::Revalue() {
       allowed_ += uncovered;
       worst_[contract] += Part(mark, rate, kWholeRate);
       fund.cost += due;
-      fund.wallet += due;  // the updates of the traders move the money
+      fund.wallet += due;  // the traders' position updates transfer the amount
       ++tally_.fundings;
     }
   }
@@ -202,57 +202,56 @@ void Referee::Revalue() {
 
 // ---- orders ----
 
-void Referee::TakeReport(sbe::ExecutionReport& report) {
+void Referee::HandleReport(sbe::ExecutionReport& report) {
   if (report.execType() == sbe::ExecType::TRADE) {
-    TakeFee(report);
+    HandleFee(report);
   }
-  const OrderAttributes terms = TermsOf(report, 2);
-  if (terms.in_contract == 0) {
+  const OrderAttributes attributes = TermsOf(report, 2);
+  if (attributes.in_contract == 0) {
     return;
   }
   const int side = report.side() == sbe::Side::BUY ? 1 : -1;
-  const bool is_short = terms.holding_side == sbe::HoldingSide::SHORT;
-  const OpenOrder order{
-      .account = report.header().account(),
-      .id = report.orderId(),
-      .place = {report.header().symbol() - 1, is_short},
-      .side = side,
-      .price = report.price() * kTick,
-      .lots = report.leavesQuantity(),
-      .is_reducing = terms.reduce_only != 0 || (terms.holding_side != 0 && is_short == (side > 0)),
-      .has_trigger = report.orderTypeRaw() > sbe::OrderType::LIMIT_MAKER};
+  const bool is_short = attributes.holding_side == sbe::HoldingSide::SHORT;
+  const OpenOrder order{.account = report.header().account(),
+                        .id = report.orderId(),
+                        .key = {report.header().symbol() - 1, is_short},
+                        .side = side,
+                        .price = report.price() * kTick,
+                        .lots = report.leavesQuantity(),
+                        .is_reducing = attributes.reduce_only != 0 ||
+                                       (attributes.holding_side != 0 && is_short == (side > 0)),
+                        .has_trigger = report.orderTypeRaw() > sbe::OrderType::LIMIT_MAKER};
   if (report.execType() == sbe::ExecType::TRADE) {
-    TakeFill(report, order, terms.is_forced != 0);
+    HandleFill(report, order, attributes.is_forced != 0);
   }
   if (order.account <= kAccounts) {
-    TakeOrder(report, order, terms.is_forced != 0);
+    HandleOrder(report, order, attributes.is_forced != 0);
   }
 }
 
-void Referee::TakeOrder(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced) {
-  const bool was_open =
-      std::erase_if(books_.orders, [&](const OpenOrder& other) {
-        return other.id == order.id && other.place.contract == order.place.contract;
-      }) != 0;
+void Referee::HandleOrder(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced) {
+  const bool was_open = std::erase_if(books_.orders, [&](const OpenOrder& other) {
+                          return other.id == order.id && other.key.contract == order.key.contract;
+                        }) != 0;
   const Trader& trader = books_.traders[order.account];
-  const std::int64_t mark = books_.marks[order.place.contract];
-  const bool comes_in =
+  const std::int64_t mark = books_.marks[order.key.contract];
+  const bool is_incoming =
       report.execType() == sbe::ExecType::NEW ||
       (report.execType() == sbe::ExecType::REPLACED && report.endReason() != sbe::EndReason::AMEND);
-  if (comes_in) {
+  if (is_incoming) {
     incoming_ = {};
     if (!order.is_reducing && !order.has_trigger && !is_forced) {
       incoming_ = {.id = order.id,
                    .available = books_.AvailableOf(order.account),
-                   .value = ValueOf(trader.At(order.place).lots, mark),
-                   .open = books_.OpenOf(order.account, order.place)};
+                   .value = ValueOf(trader.At(order.key).lots, mark),
+                   .open = books_.OpenOf(order.account, order.key)};
     }
   }
   if (report.execType() == sbe::ExecType::EXPIRED &&
       report.endReason() == sbe::EndReason::NO_EQUITY && was_open && order.is_reducing &&
       order.price != 0 && order.side * (order.price - mark) <= mark / 1'000 &&
       parties_[1].account != order.account) {
-    const Risk risk = trader.RiskOf(trader.MarginGroupOf(order.place), books_.marks);
+    const Risk risk = trader.RiskOf(trader.MarginGroupOf(order.key), books_.marks);
     Expect(risk.equity <= risk.maintenance + kUsdt, "8 closing",
            [] { return "a healthy position cannot be reduced at the mark"; });
   }
@@ -261,34 +260,34 @@ void Referee::TakeOrder(sbe::ExecutionReport& report, const OpenOrder& order, bo
   }
 }
 
-void Referee::TakeFee(sbe::ExecutionReport& report) {
+void Referee::HandleFee(sbe::ExecutionReport& report) {
   const bool is_maker = report.liquidity() == sbe::Liquidity::MAKER;
   const std::uint64_t account = report.header().account();
   Party& party = parties_[is_maker ? 0 : 1];
   party.fee = report.fee();
   party.fee_asset = report.feeAsset();
   if (account <= kAccounts && report.header().symbol() <= kContracts.size()) {
-    const Rates& told = truth_.rates[account];
-    Expect(party.fee <=
-               Positive(Part(report.lastQuote(), is_maker ? told.maker_ppm : told.taker_ppm, kPpm)),
+    const Rates& published = truth_.rates[account];
+    Expect(party.fee <= Positive(Part(report.lastQuote(),
+                                      is_maker ? published.maker_ppm : published.taker_ppm, kPpm)),
            "7 rate", [] { return "an account pays more than its published rate"; });
   }
   if (!is_maker) {
     const Party& maker = parties_[0];
-    const std::int64_t least =
+    const std::int64_t net_fee =
         maker.fee_asset == party.fee_asset ? maker.fee + party.fee : std::min(maker.fee, party.fee);
-    Expect(least >= 0, report.header().symbol() <= kContracts.size() ? "7 fees" : "7 spot fees",
-           [&] { return fmt::format("the fee account loses {} units on a trade", -least); });
+    Expect(net_fee >= 0, report.header().symbol() <= kContracts.size() ? "7 fees" : "7 spot fees",
+           [&] { return fmt::format("the fee account loses {} units on a trade", -net_fee); });
     ++tally_.trades;
   }
 }
 
-void Referee::TakeFill(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced) {
-  const std::size_t contract = order.place.contract;
+void Referee::HandleFill(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced) {
+  const std::size_t contract = order.key.contract;
   const bool is_maker = report.liquidity() == sbe::Liquidity::MAKER;
   Party& party = parties_[is_maker ? 0 : 1];
   party.account = order.account;
-  party.place = order.place;
+  party.key = order.key;
   party.is_forced = is_forced;
   updates_of_match_ = 0;
   if (order.account > kAccounts) {
@@ -313,7 +312,7 @@ void Referee::CheckMargin(const OpenOrder& order, std::int64_t lots, std::int64_
   incoming_.notional += notional;
   OpenNotional after = incoming_.open;
   (order.side > 0 ? after.buys : after.sells) += incoming_.notional;
-  const std::size_t contract = order.place.contract;
+  const std::size_t contract = order.key.contract;
   const std::int64_t rise =
       (after.Exposure(incoming_.value) - incoming_.open.Exposure(incoming_.value)) /
       books_.traders[order.account].leverage[contract];
@@ -327,7 +326,7 @@ void Referee::CheckMargin(const OpenOrder& order, std::int64_t lots, std::int64_
 
 // ---- positions ----
 
-void Referee::TakeUpdate(sbe::HoldingUpdate& update) {
+void Referee::HandleUpdate(sbe::HoldingUpdate& update) {
   using Change = sbe::HoldingChange;
   const std::uint64_t account = update.header().account();
   const std::uint32_t symbol = update.header().symbol();
@@ -337,15 +336,15 @@ void Referee::TakeUpdate(sbe::HoldingUpdate& update) {
   }
   Trader& trader = books_.traders[account];
   const Trader before = trader;
-  const Place place{symbol == 0 ? 0 : symbol - 1, update.side() == sbe::HoldingSide::SHORT};
+  const PositionKey key{symbol == 0 ? 0 : symbol - 1, update.side() == sbe::HoldingSide::SHORT};
   trader.wallet = update.wallet();
   trader.is_hedged = update.isHedged() != 0;
   if (symbol != 0) {
-    trader.At(place) = {update.quantity(), update.cost(), update.isolatedMargin()};
-    trader.is_isolated[place.contract] = update.isIsolated() != 0;
-    trader.leverage[place.contract] = update.leverage();
+    trader.At(key) = {update.quantity(), update.cost(), update.isolatedMargin()};
+    trader.is_isolated[key.contract] = update.isIsolated() != 0;
+    trader.leverage[key.contract] = update.leverage();
   }
-  Fund& fund = books_.funds[place.contract];
+  Fund& fund = books_.funds[key.contract];
   fund.wallet -= update.funding();
   allowed_ += IsHonest(account) ? Positive(-update.funding()) : 0;
   switch (update.change()) {
@@ -355,19 +354,19 @@ void Referee::TakeUpdate(sbe::HoldingUpdate& update) {
       fund.wallet += update.amount();
       return CheckHarm(before, trader, kCross, true);
     case Change::WALLET:
-      taken_out_ -= IsHonest(account) ? 0 : update.amount();
+      withdrawn_ -= IsHonest(account) ? 0 : update.amount();
       return CheckHarm(before, trader, kCross, true);
     case Change::MARGIN:
-      return CheckHarm(before, trader, place, true);
+      return CheckHarm(before, trader, key, true);
     case Change::LIQUIDATION_FEE:
       fund.wallet -= update.amount();
       ++tally_.liquidations;
       return;
     case Change::TAKEOVER:
-      TakeTakeover(update, before, place);
+      HandleTakeover(update, before, key);
       break;
     case Change::DELEVERAGING:
-      TakeDeleveraging(update, before, place);
+      HandleDeleveraging(update, before, key);
       break;
     case Change::DELISTING:
       ++tally_.delistings;
@@ -376,10 +375,10 @@ void Referee::TakeUpdate(sbe::HoldingUpdate& update) {
       return;
   }
   fund.Book(update.closedQuantity(), update.closedNotional());
-  Expect(!truth_.is_halted[place.contract] || truth_.is_delisted[place.contract], "8 halt",
+  Expect(!truth_.is_halted[key.contract] || truth_.is_delisted[key.contract], "8 halt",
          [] { return "a position is lost while its market is halted"; });
-  Expect(!trader.is_isolated[place.contract] || trader.wallet >= before.wallet, "4 isolation",
-         [] { return "closing an isolated position by force takes money from the wallet"; });
+  Expect(!trader.is_isolated[key.contract] || trader.wallet >= before.wallet, "4 isolation",
+         [] { return "a forced close of an isolated position debits the wallet"; });
 }
 
 void Referee::CheckMatch() {
@@ -388,13 +387,13 @@ void Referee::CheckMatch() {
       continue;
     }
     const Trader& after = books_.traders[party.account];
-    const std::int64_t had = party.before.At(party.place).lots;
-    const std::int64_t has = after.At(party.place).lots;
+    const std::int64_t had = party.before.At(party.key).lots;
+    const std::int64_t has = after.At(party.key).lots;
     const bool opens = has != 0 && (SignOf(has) != SignOf(had) || std::abs(has) > std::abs(had));
     if (!party.is_forced) {
-      CheckHarm(party.before, after, party.place, opens);
+      CheckHarm(party.before, after, party.key, opens);
     }
-    if (after.is_isolated[party.place.contract] && !opens &&
+    if (after.is_isolated[party.key.contract] && !opens &&
         parties_[0].account != parties_[1].account) {
       Expect(after.wallet >= party.before.wallet, "4 isolation", [&] {
         return "closing an isolated position takes " + InUsdt(party.before.wallet - after.wallet) +
@@ -404,35 +403,37 @@ void Referee::CheckMatch() {
   }
 }
 
-void Referee::CheckHarm(const Trader& before, const Trader& after, Place place, bool adds_risk) {
+void Referee::CheckHarm(const Trader& before, const Trader& after, PositionKey key,
+                        bool adds_risk) {
   Prices hidden = books_.marks;
   for (const std::size_t contract : kContracts) {
     if (books_.is_frozen[contract] && !truth_.is_delisted[contract]) {
       hidden[contract] = truth_.prices[contract];
     }
   }
-  for (const Place scope : {kCross, place == kCross ? kCross : after.MarginGroupOf(place)}) {
-    const Risk was = before.RiskOf(scope, books_.marks);
-    const Risk is = after.RiskOf(scope, books_.marks);
+  for (const PositionKey group : {kCross, key == kCross ? kCross : after.MarginGroupOf(key)}) {
+    const Risk was = before.RiskOf(group, books_.marks);
+    const Risk is = after.RiskOf(group, books_.marks);
     const bool was_healthy = was.maintenance == 0 || was.equity > was.maintenance + kDust;
     Expect(!was_healthy || Risk{is.equity + kDust, is.maintenance}.IsHealthy(), "3 healthy", [&] {
-      return "a call leaves a healthy scope with " + InUsdt(is.equity) +
+      return "a command leaves a healthy margin group with " + InUsdt(is.equity) +
              " for a maintenance margin of " + InUsdt(is.maintenance);
     });
     if (adds_risk && hidden != books_.marks) {
-      const std::int64_t debt = -after.RiskOf(scope, hidden).equity;
-      Expect(debt <= Positive(-before.RiskOf(scope, hidden).equity) + kDust, "3 frozen",
-             [&] { return "a call leaves a debt of " + InUsdt(debt) + " behind a frozen mark"; });
+      const std::int64_t debt = -after.RiskOf(group, hidden).equity;
+      Expect(debt <= Positive(-before.RiskOf(group, hidden).equity) + kDust, "3 frozen", [&] {
+        return "a command leaves a debt of " + InUsdt(debt) + " behind a frozen mark";
+      });
     }
   }
 }
 
-void Referee::TakeTakeover(sbe::HoldingUpdate& update, const Trader& before, Place place) {
+void Referee::HandleTakeover(sbe::HoldingUpdate& update, const Trader& before, PositionKey key) {
   const std::uint64_t account = update.header().account();
-  const std::size_t contract = place.contract;
-  const Place scope = before.MarginGroupOf(place);
-  if (taken_.account != account || taken_.scope != scope) {
-    taken_ = {account, scope, Positive(-before.RiskOf(scope, books_.marks).equity)};
+  const std::size_t contract = key.contract;
+  const PositionKey group = before.MarginGroupOf(key);
+  if (taken_.account != account || taken_.group != group) {
+    taken_ = {account, group, Positive(-before.RiskOf(group, books_.marks).equity)};
   }
   const std::int64_t lots = update.closedQuantity();
   const int side = SignOf(lots);
@@ -443,7 +444,7 @@ void Referee::TakeTakeover(sbe::HoldingUpdate& update, const Trader& before, Pla
     return "a fund gets a deficit of " + InUsdt(-share) + "; its own index explains " +
            InUsdt(loss);
   });
-  // What one position loses beyond the scope's deficit, another position of the scope has gained.
+  // A position's loss beyond the margin group's deficit is offset by another position's gain.
   const std::int64_t shifted = Positive(-share - taken_.deficit);
   taken_.deficit = Positive(taken_.deficit - Positive(-share));
   floor_ -= shifted;
@@ -459,15 +460,16 @@ void Referee::TakeTakeover(sbe::HoldingUpdate& update, const Trader& before, Pla
   ++tally_.takeovers;
 }
 
-void Referee::TakeDeleveraging(sbe::HoldingUpdate& update, const Trader& before, Place place) {
-  const std::size_t contract = place.contract;
+void Referee::HandleDeleveraging(sbe::HoldingUpdate& update, const Trader& before,
+                                 PositionKey key) {
+  const std::size_t contract = key.contract;
   const std::int64_t lots = std::abs(update.closedQuantity());
   const int side = -SignOf(update.closedQuantity());  // of the fund's position
   const std::int64_t mark = books_.marks[contract];
   const std::int64_t price = PriceOf(update.closedNotional(), lots);
   const std::int64_t limit =
       std::max(side * mark, std::min(side * worst_[contract], side * settled_[contract]));
-  const std::int64_t rounding = kDust + lots / kLotsInUnit;  // of the limit, for each coin
+  const std::int64_t rounding = kDust + lots / kLotsInUnit;  // of the limit, per coin
   Expect(side * update.closedNotional() <= ValueOf(lots, limit) + rounding, "5 ADL price", [&] {
     return "ADL at " + InUsdt(price) + "; the bankruptcy price was " + InUsdt(worst_[contract]) +
            ", and the mark before " + InUsdt(settled_[contract]);
@@ -476,13 +478,13 @@ void Referee::TakeDeleveraging(sbe::HoldingUpdate& update, const Trader& before,
     return side * PriceOf(position.cost, position.lots);
   };
   for (const Trader& other : books_.traders) {
-    const Place theirs = other.PlaceFor(contract, side, true);
+    const PositionKey theirs = other.KeyFor(contract, side, true);
     const std::int64_t held = other.Closable(contract, side);
-    if (held != 0 && rank_of(other.At(theirs)) > rank_of(before.At(place)) + kDust) {
+    if (held != 0 && rank_of(other.At(theirs)) > rank_of(before.At(key)) + kDust) {
       const Risk risk = other.RiskOf(other.MarginGroupOf(theirs), books_.marks);
       const std::int64_t left = risk.equity - side * ValueOf(held, price - mark);
       Expect(left <= risk.maintenance - MaintenanceOf(ValueOf(held, mark)) + kUsdt / 100, "5 rank",
-             [] { return "ADL passes over a position of higher rank"; });
+             [] { return "ADL skips a higher-ranked position"; });
     }
   }
   ++tally_.deleveragings;

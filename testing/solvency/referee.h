@@ -1,9 +1,9 @@
-// Checks the invariants of docs/solvency.md, from the engine's events and from what really happens
-// outside: the true prices, and what the operator has set.
+// Checks the invariants of docs/solvency.md, using the engine's events and the facts outside it:
+// the true prices and the operator's settings.
 //
-// The first two invariants are running sums. The colluders may gain what honest accounts pay by their own
-// orders, by funding and by their own liquidation, and what moves of the index bring. The funds may lose
-// what moves of the index cost them.
+// The first two invariants are running sums. The colluders may gain from index moves, and from what
+// honest accounts pay through their own orders, funding and liquidations. The insurance funds may
+// lose only through index moves.
 #pragma once
 
 #include <array>
@@ -21,7 +21,7 @@
 
 namespace lockstep::solvency {
 
-// What the checks leave to rounding: 0.00001 USDT.
+// The tolerance for rounding: 0.00001 USDT.
 inline constexpr std::int64_t kDust = 1'000;
 
 struct Rates {
@@ -37,10 +37,10 @@ struct Truth {
   std::array<Rates, kAccounts + 1> rates{};  // as published to each account
 };
 
-// The first violation of each check, by the check's name. A name begins with its invariant's number.
+// The first violation of each check, by name. A check's name starts with its invariant's number.
 using Findings = std::map<std::string_view, std::string>;
 
-// How often something has happened.
+// Event counts.
 struct Tally {
   std::uint64_t trades = 0;
   std::uint64_t fundings = 0;
@@ -57,10 +57,10 @@ class Referee {
   // `truth` must outlive the referee.
   explicit Referee(const Truth& truth) : truth_(truth) {}
 
-  // Forgets what has happened so far: the sums begin with the present state.
+  // Resets the findings, and restarts the sums from the current state.
   void Begin();
-  void Take(std::span<const std::byte> event);
-  // After the events of a command; after those of all entries that the work of a second needs.
+  void HandleEvent(std::span<const std::byte> event);
+  // Call these after a command's events, and after all entries of a second's work, respectively.
   void EndCommand();
   void EndSecond();
   // `text` is called only for the first violation.
@@ -74,23 +74,23 @@ class Referee {
   [[nodiscard]] const KnownBooks& books() const { return books_; }
   [[nodiscard]] const Findings& findings() const { return findings_; }
   [[nodiscard]] const Tally& tally() const { return tally_; }
-  // What the colluders have gained beyond what they may, and what the funds have lost beyond it.
+  // The colluders' gain and the funds' loss beyond what the invariants allow.
   [[nodiscard]] std::int64_t Profit() const { return Wealth() - allowed_; }
   [[nodiscard]] std::int64_t Shortfall() const { return floor_ - Reserves(); }
-  // Of both funds, at the true prices.
+  // The equity of both funds at the true prices.
   [[nodiscard]] std::int64_t FundsEquity() const;
 
  private:
   // One side of the fill that is being reported.
   struct Party {
     std::uint64_t account = 0;
-    Place place;
+    PositionKey key;
     bool is_forced = false;
     std::int64_t fee = 0;
     std::uint32_t fee_asset = 0;
     Trader before;
   };
-  // An opening order that is coming in, and what its account had then.
+  // An incoming opening order, and its account's state on arrival.
   struct Incoming {
     std::uint64_t id = 0;
     std::int64_t available = 0;
@@ -101,40 +101,40 @@ class Referee {
   };
   struct TakenMarginGroup {
     std::uint64_t account = 0;
-    Place scope;
-    std::int64_t deficit = 0;  // what no fund has got yet
+    PositionKey group;
+    std::int64_t deficit = 0;  // the part not yet passed to a fund
   };
 
-  // Of the colluders, who walk away from a scope below 0.
+  // The colluders' total equity. They abandon any margin group with negative equity.
   [[nodiscard]] std::int64_t Wealth() const;
   [[nodiscard]] std::int64_t BadDebt() const;
   [[nodiscard]] std::int64_t Reserves() const { return FundsEquity() + BadDebt(); }
 
-  void TakeMark(std::span<const std::byte> event);
+  void HandleMark(std::span<const std::byte> event);
   void Revalue();
-  void TakeReport(sbe::ExecutionReport& report);
-  void TakeOrder(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced);
-  void TakeFee(sbe::ExecutionReport& report);
-  void TakeFill(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced);
+  void HandleReport(sbe::ExecutionReport& report);
+  void HandleOrder(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced);
+  void HandleFee(sbe::ExecutionReport& report);
+  void HandleFill(sbe::ExecutionReport& report, const OpenOrder& order, bool is_forced);
   void CheckMargin(const OpenOrder& order, std::int64_t lots, std::int64_t notional);
-  void TakeUpdate(sbe::HoldingUpdate& update);
+  void HandleUpdate(sbe::HoldingUpdate& update);
   void CheckMatch();
-  // `adds_risk`: money has left one of the scopes, or lots were opened.
-  void CheckHarm(const Trader& before, const Trader& after, Place place, bool adds_risk);
-  void TakeTakeover(sbe::HoldingUpdate& update, const Trader& before, Place place);
-  void TakeDeleveraging(sbe::HoldingUpdate& update, const Trader& before, Place place);
+  // `adds_risk`: funds have left a margin group, or lots were opened.
+  void CheckHarm(const Trader& before, const Trader& after, PositionKey key, bool adds_risk);
+  void HandleTakeover(sbe::HoldingUpdate& update, const Trader& before, PositionKey key);
+  void HandleDeleveraging(sbe::HoldingUpdate& update, const Trader& before, PositionKey key);
 
   const Truth& truth_;
   KnownBooks books_;
   Findings findings_;
   Tally tally_;
-  Prices fair_ = kFirstPrices;     // the true prices when each index last lived
-  Prices settled_ = kFirstPrices;  // the marks of the second before
-  Prices worst_{};                 // the worst bankruptcy price among the lots of each fund
-  Prices fund_debt_{};             // after the previous second; unrealised profit repays none
+  Prices fair_ = kFirstPrices;     // the true prices when each index was last live
+  Prices settled_ = kFirstPrices;  // the previous second's marks
+  Prices worst_{};                 // the worst bankruptcy price among each fund's lots
+  Prices fund_debt_{};             // after the previous second; unrealised PnL repays no debt
   std::optional<Prices> new_fair_;
   std::array<std::int64_t, kContracts.size()> due_rates_{};
-  std::int64_t taken_out_ = 0;  // by the colluders
+  std::int64_t withdrawn_ = 0;  // net withdrawals by the colluders
   std::int64_t allowed_ = 0;
   std::int64_t floor_ = 0;
   bool has_changed_ = false;  // since the last check of the sums

@@ -1,5 +1,5 @@
-// An example for each safeguard of docs/solvency.md: what rules 7 do, and what rules 8 do. BTC is at
-// 60,000 and ETH at 2,000, the fees are 0.02 % and 0.05 %, and the first tier has a rate of 0.4 %.
+// One example for each safeguard of docs/solvency.md, under rules 7 and under rules 8. BTC is at
+// 60,000 and ETH at 2,000. The fees are 0.02 % and 0.05 %, and the first tier's rate is 0.4 %.
 #include <gtest/gtest.h>
 
 #include <array>
@@ -34,20 +34,20 @@ class SafeguardTest : public ::testing::TestWithParam<std::uint32_t> {
     settings.rules = GetParam();
     market_ = std::make_unique<WatchedMarket>(settings);
     market_->KeepEvents(&events_);
-    market_->Equip(kMaker, 100'000'000 * kUsdt, 20);
-    market_
-        ->Wait();  // so the next seconds take no sample of the book, which rules 7 add to the mark
+    market_->SetUpAccount(kMaker, 100'000'000 * kUsdt, 20);
+    // Take the book sample now: rules 7 would add a later one to the mark.
+    market_->Wait();
   }
   WatchedMarket& market() { return *market_; }
 
   static bool IsGuarded() { return GetParam() >= kRulesOfSolvency; }
-  // The value that the example has under rules 7, or under rules 8.
+  // Picks the expected value for the rules under test.
   template <class T>
   static T Either(T under_7, T under_8) {
     return IsGuarded() ? under_8 : under_7;
   }
 
-  // `taker` buys so many lots from `maker`, or sells them; at the mark unless a price in USDT is given.
+  // `taker` buys `lots` from `maker`, or sells if negative. `price` is in USDT; 0 means the mark.
   void Trade(std::uint64_t taker, std::uint64_t maker, std::int64_t lots,
              std::size_t contract = kBtc, std::int64_t price = 0) {
     price = price != 0 ? price * kUsdt : market_->books().marks[contract];
@@ -67,7 +67,7 @@ class SafeguardTest : public ::testing::TestWithParam<std::uint32_t> {
                            .price = price,
                            .is_reducing = is_reducing});
   }
-  // The cross account has exactly this much in its wallet afterwards.
+  // Transfers funds so that the wallet holds exactly this amount.
   void SetWallet(std::uint64_t account, std::int64_t usdt) {
     ASSERT_EQ(market_->ChangeHolding(account, 0, Change::WALLET, usdt * kUsdt - WalletOf(account)),
               Reason::NONE);
@@ -82,10 +82,10 @@ class SafeguardTest : public ::testing::TestWithParam<std::uint32_t> {
     market_->Wait(9);
     market_->Wait(3);
   }
-  // The next funding of the contract has the highest rate that longs can pay.
+  // Pins the contract's next funding at the highest rate that longs can pay.
   void PinFunding(std::size_t contract) {
     Rest(kMaker, kFirstPrices[kBtc] / kFirstPrices[contract] * 1'000,
-         Moved(kFirstPrices[contract], 70'000), contract);
+         Shifted(kFirstPrices[contract], 70'000), contract);
     market_->Sample();
     market_->Send(Bytes(testing::CancelAll{.account = kMaker}));
     for (int samples = 0; samples < 31; ++samples) {
@@ -100,7 +100,7 @@ class SafeguardTest : public ::testing::TestWithParam<std::uint32_t> {
   std::int64_t FundOf(std::size_t contract) {
     return market_->books().funds[contract].EquityAt(market_->books().marks[contract]);
   }
-  // The prices at which positions were closed by force, in whole USDT.
+  // The prices of forced closes, in whole USDT.
   std::vector<std::int64_t> PricesOf(Change::Value change) {
     std::vector<std::int64_t> prices;
     for (auto update : All<sbe::HoldingUpdate>()) {
@@ -123,7 +123,7 @@ class SafeguardTest : public ::testing::TestWithParam<std::uint32_t> {
     }
     return all;
   }
-  // Maker and taker of the last trade.
+  // The maker's and the taker's report of the last trade.
   std::vector<sbe::ExecutionReport> LastFill() {
     auto reports = All<sbe::ExecutionReport>();
     std::erase_if(reports, [](auto& report) { return report.execType() != sbe::ExecType::TRADE; });
@@ -141,8 +141,8 @@ INSTANTIATE_TEST_SUITE_P(Rules, SafeguardTest, ::testing::Values(7U, 8U),
 using Amounts = std::vector<std::int64_t>;
 
 TEST_P(SafeguardTest, IndexMark) {
-  market().Equip(kAlice, 1'200 * kUsdt + 30 * kUsdt, 50);
-  market().Equip(kBob, 1'000 * kUsdt, 20);
+  market().SetUpAccount(kAlice, 1'200 * kUsdt + 30 * kUsdt, 50);
+  market().SetUpAccount(kBob, 1'000 * kUsdt, 20);
   Trade(kAlice, kMaker, -1'000);
   Trade(kBob, kMaker, 1, kBtc, 63'000);
   Rest(kBob, 1, 62'999 * kUsdt);
@@ -160,7 +160,7 @@ TEST_P(SafeguardTest, TwoFeeds) {
 }
 
 TEST_P(SafeguardTest, Healthy) {
-  market().Equip(kAlice, 1'000 * kUsdt, 100, kIsolated);
+  market().SetUpAccount(kAlice, 1'000 * kUsdt, 100, kIsolated);
   Rest(kMaker, -500, 60'480 * kUsdt);
   Rest(kAlice, 500, 60'480 * kUsdt);
   EXPECT_EQ(LotsOf(kAlice), Either(500, 0));
@@ -169,13 +169,13 @@ TEST_P(SafeguardTest, Healthy) {
 }
 
 TEST_P(SafeguardTest, Isolation) {
-  market().Equip(kAlice, 10'000 * kUsdt, 20, kIsolated);
+  market().SetUpAccount(kAlice, 10'000 * kUsdt, 20, kIsolated);
   Trade(kAlice, kMaker, 1'000);
   ASSERT_EQ(WalletOf(kAlice), 7'000 * kUsdt);
   Trade(kAlice, kMaker, -995);
   EXPECT_EQ(WalletOf(kAlice) - 7'000 * kUsdt, Either<std::int64_t>(0, 292'530 * kCent));
 
-  market().Equip(kBob, 10'000 * kUsdt, 20, kIsolated);
+  market().SetUpAccount(kBob, 10'000 * kUsdt, 20, kIsolated);
   Trade(kBob, kMaker, 1'000);
   Trade(kBob, kMaker, -1'000, kBtc, 57'000);
   EXPECT_EQ(7'000 * kUsdt - WalletOf(kBob), Either<std::int64_t>(5'850 * kCent, 0));
@@ -183,8 +183,8 @@ TEST_P(SafeguardTest, Isolation) {
 }
 
 TEST_P(SafeguardTest, DryRun) {
-  market().Equip(kAlice, 3'100 * kUsdt, 20);
-  market().Equip(kBob, 10 * kUsdt, 20);
+  market().SetUpAccount(kAlice, 3'100 * kUsdt, 20);
+  market().SetUpAccount(kBob, 10 * kUsdt, 20);
   Trade(kBob, kMaker, 1);
   ASSERT_EQ(Rest(kBob, -100'000, 10 * kCent), Reason::NONE);
   Rest(kMaker, -100'000, 60'000 * kUsdt);
@@ -194,27 +194,27 @@ TEST_P(SafeguardTest, DryRun) {
 }
 
 TEST_P(SafeguardTest, DryRunOfTheImpactPrice) {
-  market().Equip(kAlice, 500 * kUsdt, 125);
+  market().SetUpAccount(kAlice, 500 * kUsdt, 125);
   Trade(kAlice, kMaker, -700);
-  // It would cost its owner ten times what it has.
+  // A fill would cost the account ten times its equity.
   ASSERT_EQ(Rest(kAlice, 700, 70'000 * kUsdt, kBtc, true), Reason::NONE);
   market().Wait(5);
   EXPECT_EQ(All<sbe::MarkPrice>().end()[-2].premium() == 0, IsGuarded());
 }
 
 TEST_P(SafeguardTest, ReduceSum) {
-  market().Equip(kAlice, 1'000 * kUsdt, 20);
+  market().SetUpAccount(kAlice, 1'000 * kUsdt, 20);
   Trade(kAlice, kMaker, 100);
   ASSERT_EQ(Rest(kAlice, -100, 60'100 * kUsdt, kBtc, true), Reason::NONE);
   EXPECT_EQ(Rest(kAlice, -100, 60'100 * kUsdt, kBtc, true),
             Either(Reason::NONE, Reason::NOTHING_TO_REDUCE));
-  // A better one displaces it.
+  // An order at a better price displaces the first one.
   ASSERT_EQ(Rest(kAlice, -40, 60'050 * kUsdt, kBtc, true), Reason::NONE);
   EXPECT_EQ(market().books().orders.size(), Either(3U, 1U));
 }
 
 TEST_P(SafeguardTest, MarketBound) {
-  market().Equip(kAlice, 100'000 * kUsdt, 20);
+  market().SetUpAccount(kAlice, 100'000 * kUsdt, 20);
   Trade(kAlice, kMaker, 1'000);
   Rest(kMaker, 400, 57'000 * kUsdt);
   Rest(kMaker, 600, 11'000 * kUsdt);
@@ -232,20 +232,20 @@ TEST_P(SafeguardTest, MarketBound) {
 
 TEST_P(SafeguardTest, EarlyTakeover) {
   PinFunding(kBtc);
-  market().Equip(kAlice, 315 * kUsdt, 125);
+  market().SetUpAccount(kAlice, 315 * kUsdt, 125);
   Trade(kAlice, kMaker, 500);
-  MoveTo(59'582);  // an equity of 91, for a maintenance margin of 119
+  MoveTo(59'582);  // equity 91, maintenance margin 119
   EXPECT_EQ(LotsOf(kAlice), 500);
-  MoveTo(59'462);  // 31
+  MoveTo(59'462);  // equity 31
   EXPECT_EQ(LotsOf(kAlice), Either(500, 0));
   market().AwaitFunding();
-  // Under rules 7, the fund gets the position only with the loss of the funding.
+  // Under rules 7, the fund takes the position over only after the funding loss.
   EXPECT_EQ(PricesOf(Change::TAKEOVER), Amounts{Either(59'578, 59'400)});
 }
 
 TEST_P(SafeguardTest, FundingCap) {
   PinFunding(kEth);
-  market().Equip(kAlice, 1'000 * kUsdt, 125);
+  market().SetUpAccount(kAlice, 1'000 * kUsdt, 125);
   Trade(kAlice, kMaker, 15'000, kEth);
   const std::int64_t before = WalletOf(kAlice);
   market().AwaitFunding();
@@ -254,7 +254,7 @@ TEST_P(SafeguardTest, FundingCap) {
 
 TEST_P(SafeguardTest, NoFundingInTheSecondOfAThaw) {
   PinFunding(kEth);
-  market().Equip(kAlice, 1'000 * kUsdt, 125);
+  market().SetUpAccount(kAlice, 1'000 * kUsdt, 125);
   Trade(kAlice, kMaker, 15'000, kEth);
   const std::int64_t before = WalletOf(kAlice);
   market().AwaitFunding(WatchedMarket::Thaw::kWithFunding);
@@ -264,7 +264,7 @@ TEST_P(SafeguardTest, NoFundingInTheSecondOfAThaw) {
 TEST_P(SafeguardTest, SettledShares) {
   market().PayFund(kBtc, 10'000 * kUsdt);
   market().PayFund(kEth, 10'000 * kUsdt);
-  market().Equip(kAlice, 630 * kUsdt, 125);
+  market().SetUpAccount(kAlice, 630 * kUsdt, 125);
   Trade(kAlice, kMaker, 500);
   Trade(kAlice, kMaker, 15'000, kEth);
   MoveTo(57'000);
@@ -273,8 +273,8 @@ TEST_P(SafeguardTest, SettledShares) {
 
 TEST_P(SafeguardTest, FundLimit) {
   market().PayFund(kBtc, 10'000 * kUsdt);
-  market().Equip(kAlice, 12'600 * kUsdt, 50);
-  market().Equip(kBob, 100'000 * kUsdt, 20);
+  market().SetUpAccount(kAlice, 12'600 * kUsdt, 50);
+  market().SetUpAccount(kBob, 100'000 * kUsdt, 20);
   Trade(kAlice, kBob, 10'000, kBtc, 60'000);
   SetWallet(kAlice, 12'000);
   // Bankrupt at 58,800. The accomplice bids 1 % below.
@@ -287,8 +287,8 @@ TEST_P(SafeguardTest, FundLimit) {
 TEST_P(SafeguardTest, FundFunding) {
   PinFunding(kBtc);
   market().PayFund(kBtc, 10'000 * kUsdt);
-  market().Equip(kAlice, 315 * kUsdt, 125);
-  market().Equip(kBob, 10'000 * kUsdt, 20);
+  market().SetUpAccount(kAlice, 315 * kUsdt, 125);
+  market().SetUpAccount(kBob, 10'000 * kUsdt, 20);
   Trade(kAlice, kBob, 500);
   MoveTo(59'400);  // exactly bankrupt
   market().AwaitFunding();
@@ -304,9 +304,9 @@ TEST_P(SafeguardTest, FundFunding) {
 }
 
 TEST_P(SafeguardTest, AdlOrder) {
-  market().Equip(kAlice, 630 * kUsdt, 100);
-  market().Equip(kBob, 100'000 * kUsdt, 20);
-  market().Equip(kCarol, 100'000 * kUsdt, 20);
+  market().SetUpAccount(kAlice, 630 * kUsdt, 100);
+  market().SetUpAccount(kBob, 100'000 * kUsdt, 20);
+  market().SetUpAccount(kCarol, 100'000 * kUsdt, 20);
   Trade(kBob, kMaker, -1'000, kBtc, 62'000);
   Trade(kAlice, kCarol, 1'000);
   MoveTo(59'000);
@@ -315,8 +315,8 @@ TEST_P(SafeguardTest, AdlOrder) {
 }
 
 TEST_P(SafeguardTest, AdlSecondPass) {
-  market().Equip(kAlice, 315 * kUsdt, 125);
-  market().Equip(kBob, 621 * kUsdt, 125);
+  market().SetUpAccount(kAlice, 315 * kUsdt, 125);
+  market().SetUpAccount(kBob, 621 * kUsdt, 125);
   Trade(kAlice, kBob, 15'000, kEth);
   Trade(kBob, kMaker, 500);
   ASSERT_EQ(WalletOf(kBob), 600 * kUsdt);
@@ -328,9 +328,9 @@ TEST_P(SafeguardTest, AdlSecondPass) {
 }
 
 TEST_P(SafeguardTest, DeficitsFirst) {
-  market().Equip(kAlice, 12'300 * kUsdt, 50);
-  market().Equip(kBob, 100'000 * kUsdt, 20);
-  market().Equip(kBystander, 10'000 * kUsdt, 20);
+  market().SetUpAccount(kAlice, 12'300 * kUsdt, 50);
+  market().SetUpAccount(kBob, 100'000 * kUsdt, 20);
+  market().SetUpAccount(kBystander, 10'000 * kUsdt, 20);
   Trade(kAlice, kBob, 9'999);
   Trade(kAlice, kBystander, 1);
   Rest(kBob, 9'999, 58'190 * kUsdt, kBtc, true);
@@ -339,7 +339,7 @@ TEST_P(SafeguardTest, DeficitsFirst) {
 }
 
 TEST_P(SafeguardTest, HaltFreezes) {
-  market().Equip(kAlice, 6'030 * kUsdt, 10);
+  market().SetUpAccount(kAlice, 6'030 * kUsdt, 10);
   Trade(kAlice, kMaker, 1'000);
   market().SetStatus(kBtc, sbe::TradingStatus::HALT);
   for (int second = 0; second < 3; ++second) {
@@ -360,7 +360,7 @@ TEST_P(SafeguardTest, HaltFreezes) {
 }
 
 TEST_P(SafeguardTest, LiveLiquidation) {
-  market().Equip(kAlice, 1'031 * kUsdt, 100);
+  market().SetUpAccount(kAlice, 1'031 * kUsdt, 100);
   Trade(kAlice, kMaker, 1'000);
   Trade(kAlice, kMaker, 1, kEth);
   Silence(kEth);
@@ -370,7 +370,7 @@ TEST_P(SafeguardTest, LiveLiquidation) {
 }
 
 TEST_P(SafeguardTest, FrozenMargin) {
-  market().Equip(kAlice, 30'030 * kUsdt, 100);
+  market().SetUpAccount(kAlice, 30'030 * kUsdt, 100);
   Trade(kAlice, kMaker, 1'000);
   Silence(kBtc);
   const auto withdraw = [this](std::int64_t amount) {
@@ -382,8 +382,8 @@ TEST_P(SafeguardTest, FrozenMargin) {
 }
 
 TEST_P(SafeguardTest, FreePlace) {
-  market().Equip(kAlice, 10'000 * kUsdt, 20);
-  market().Equip(kBob, 630 * kUsdt, 100);
+  market().SetUpAccount(kAlice, 10'000 * kUsdt, 20);
+  market().SetUpAccount(kBob, 630 * kUsdt, 100);
   Trade(kAlice, kMaker, 1'000);
   Trade(kBob, kMaker, 1'000);
   Rest(kMaker, 2'000, 59'600 * kUsdt);
@@ -433,7 +433,7 @@ TEST_P(SafeguardTest, RebateCap) {
 }
 
 TEST_P(SafeguardTest, OwnFees) {
-  market().Equip(kAlice, 10'000 * kUsdt, 20);
+  market().SetUpAccount(kAlice, 10'000 * kUsdt, 20);
   market().SetRates(kAlice, {100, 100});
   Trade(kAlice, kMaker, 1'000);
   EXPECT_EQ(LastFill().back().fee(), Either(30, 6) * kUsdt);
@@ -452,7 +452,7 @@ TEST_P(SafeguardTest, Numbers) {
   EXPECT_EQ(market().SendNumbered(2, 7), Either(Reason::NONE, Reason::NUMBER_FORGOTTEN));
 }
 
-// A debt from rules 7 stays with the fund, also in a snapshot, and no trader is charged for it.
+// A debt from rules 7 stays with the fund, survives a snapshot, and is never charged to a trader.
 TEST_P(SafeguardTest, AdlPrice) {
   const auto debts = [](const MatchingEngine& engine) {
     Amounts amounts;
@@ -465,7 +465,7 @@ TEST_P(SafeguardTest, AdlPrice) {
   std::vector<testing::Command> events;
   old.KeepEvents(&events);
   const auto gap = [&](std::int64_t price, bool has_bid) {
-    old.Equip(kAlice, 630 * kUsdt, 100);
+    old.SetUpAccount(kAlice, 630 * kUsdt, 100);
     old.Place({.account = kMaker, .lots = -1'000, .price = 60'000 * kUsdt});
     old.Place({.account = kAlice, .lots = 1'000});
     if (has_bid) {
@@ -476,7 +476,7 @@ TEST_P(SafeguardTest, AdlPrice) {
     old.SetPrice(kBtc, 60'000 * kUsdt);
     old.Wait();
   };
-  old.Equip(kMaker, 1'000'000 * kUsdt, 20);
+  old.SetUpAccount(kMaker, 1'000'000 * kUsdt, 20);
   gap(54'400, true);
   ASSERT_EQ(debts(old.engine()), Amounts{5'000});
   old.Send(Bytes(testing::ActivateRules{.rules = GetParam(), .known_by_all = 8}));
@@ -493,16 +493,17 @@ TEST_P(SafeguardTest, AdlPrice) {
   EXPECT_EQ(debts(copy), Either(Amounts{}, Amounts{5'000}));
 }
 
-// Rules 8 can leave a debt too, when a winner closes before the ADL. A missing safeguard plants it here.
+// Rules 8 can also leave a debt, if a winner closes before ADL. Here an omitted safeguard causes
+// it.
 TEST_P(SafeguardTest, AdlPriceAfterANewDebt) {
   Open({.omitted = Safeguards(Safeguard::kFundLimit)});
-  market().Equip(kAlice, 630 * kUsdt, 100);
+  market().SetUpAccount(kAlice, 630 * kUsdt, 100);
   Trade(kAlice, kMaker, 1'000);
   Rest(kMaker, 1'000, 58'900 * kUsdt);
   MoveTo(59'400);
   ASSERT_EQ(FundOf(kBtc), -500 * kUsdt);
   MoveTo(60'000);
-  market().Equip(kBob, 630 * kUsdt, 100);
+  market().SetUpAccount(kBob, 630 * kUsdt, 100);
   Trade(kBob, kMaker, 1'000);
   MoveTo(58'800);
   EXPECT_EQ(PricesOf(Change::DELEVERAGING), Amounts{Either(59'900, 59'400)});

@@ -10,7 +10,7 @@ namespace lockstep::solvency {
 namespace {
 
 constexpr std::uint64_t kClimbsEvery = 50;  // seeds
-constexpr int kStepsOfClimb = 25;
+constexpr int kStepsPerClimb = 25;
 
 struct Episode {
   Findings findings;
@@ -27,7 +27,7 @@ Episode PlayAll(const Opponent& opponent, std::uint64_t seed, const std::vector<
     game.Do(play);
   }
   game.End();
-  // Fees keep the profit below 0, so what the funds lose, and each position that they get, lead the way.
+  // Fees keep the profit negative, so the score also rewards fund losses, takeovers and ADL.
   const auto touched =
       static_cast<std::int64_t>(referee.tally().takeovers + referee.tally().deleveragings);
   return {.findings = referee.findings(),
@@ -37,7 +37,7 @@ Episode PlayAll(const Opponent& opponent, std::uint64_t seed, const std::vector<
                    touched * 100 * kUsdt};
 }
 
-// Drops each play that the fault does not need.
+// Shrinks the episode to the plays that the violation needs, and describes it.
 std::string Describe(const Opponent& opponent, std::uint64_t seed, std::vector<Play> plays,
                      std::string_view check) {
   for (std::size_t at = plays.size(); at-- != 0;) {
@@ -55,8 +55,8 @@ std::string Describe(const Opponent& opponent, std::uint64_t seed, std::vector<P
   return text;
 }
 
-// Replaces a play, or repeats the ones before it.
-std::vector<Play> Changed(std::vector<Play> plays, Playbook& playbook) {
+// Replaces up to three plays, each with a random play or a copy of an earlier one.
+std::vector<Play> Mutated(std::vector<Play> plays, Playbook& playbook) {
   Dice& dice = playbook.dice();
   for (std::size_t count = 1 + dice.Below(3); count != 0; --count) {
     const std::size_t at = dice.Below(plays.size());
@@ -86,8 +86,8 @@ SearchResult Search(const Opponent& opponent, std::uint64_t first_seed,
     Playbook playbook(seed);
     std::vector<Play> best = playbook.DrawEpisode();
     std::int64_t best_score = score_of(best);
-    for (int step = 0; seed % kClimbsEvery == 0 && step < kStepsOfClimb; ++step) {
-      std::vector<Play> plays = Changed(best, playbook);
+    for (int step = 0; seed % kClimbsEvery == 0 && step < kStepsPerClimb; ++step) {
+      std::vector<Play> plays = Mutated(best, playbook);
       if (const std::int64_t score = score_of(plays); score >= best_score) {
         best = std::move(plays);
         best_score = score;

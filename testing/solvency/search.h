@@ -1,5 +1,5 @@
-// The adversary's search. Each seed gives one episode. Some seeds go on to climb: they change the episode
-// again and again, and keep each change that brings the colluders nearer to a profit.
+// The adversary's search. Each seed gives one episode. Some seeds also hill-climb: they mutate the
+// episode repeatedly, and keep each change that brings the colluders closer to a profit.
 #pragma once
 
 #include <cstdint>
@@ -13,14 +13,14 @@
 namespace lockstep::solvency {
 
 struct SearchResult {
-  // For each check that has failed: what has happened, the seed, and the plays that are needed.
+  // For each failed check: the violation, the seed, and the plays that reproduce it.
   std::map<std::string_view, std::string> faults;
   std::uint64_t episodes = 0;
-  std::uint64_t commands = 0;  // without the feeds' prices and the ticks of the clock
+  std::uint64_t commands = 0;  // excludes price updates and clock ticks
   Tally tally;
 };
 
-// Plays the seeds from `first_seed` on, until `is_enough` says so.
+// Plays consecutive seeds, starting at `first_seed`, until `is_enough` returns true.
 [[nodiscard]] SearchResult Search(const Opponent& opponent, std::uint64_t first_seed,
                                   const std::function<bool(const SearchResult&)>& is_enough);
 

@@ -15,7 +15,7 @@ using testing::Bytes;
 
 constexpr std::uint32_t kFeed = 1'001;  // and the two accounts after it
 constexpr std::int64_t kHourS = 3'600;
-constexpr std::int64_t kSpotMoney = 1'000'000'000 * kUsdt;
+constexpr std::int64_t kSpotBalance = 1'000'000'000 * kUsdt;
 
 EngineLimits LimitsOf(const MarketSettings& settings) {
   return {.max_accounts = 16,
@@ -67,8 +67,8 @@ WatchedMarket::WatchedMarket(const MarketSettings& settings) : engine_(LimitsOf(
   for (std::uint64_t account = 1; account <= kAccounts; ++account) {
     opening.push_back(Bytes(testing::CreateAccount{.target = account}));
     for (const std::uint32_t asset : {kUsdtAsset, kSolAsset, kGoldAsset}) {
-      opening.push_back(Bytes(testing::MoveFunds{
-          .target = account, .asset = asset, .amount = kSpotMoney, .number = ++number_}));
+      opening.push_back(Bytes(testing::AdjustBalance{
+          .target = account, .asset = asset, .amount = kSpotBalance, .number = ++number_}));
     }
   }
   Apply(opening);
@@ -80,32 +80,32 @@ void WatchedMarket::CommitSlowly(std::size_t length) {
   const std::span<const std::byte> event(event_.data(), length);
   const std::uint16_t kind = ReadMessageHeader(event).template_id;
   if (kind == sbe::Reject::sbeTemplateId()) {
-    refusal_ = Decode<sbe::Reject>(event).reason();
+    reject_reason_ = Decode<sbe::Reject>(event).reason();
   } else if (kind == sbe::BalanceUpdate::sbeTemplateId()) {
     was_applied_before_ = Decode<sbe::BalanceUpdate>(event).alreadyApplied() != 0;
   }
   if (kept_ != nullptr) {
     kept_->emplace_back(event.begin(), event.end());
   }
-  referee_.Take(event);
+  referee_.HandleEvent(event);
 }
 
 void WatchedMarket::Apply(std::span<const testing::Command> commands) {
-  engine_.Apply(++position_, now_ns_, testing::Entry(commands));
+  engine_.Apply(++log_position_, now_ns_, testing::Entry(commands));
 }
 
 Reason::Value WatchedMarket::Send(const testing::Command& command) {
   ++commands_;
-  refusal_ = Reason::NONE;
+  reject_reason_ = Reason::NONE;
   Apply({&command, 1});
   referee_.EndCommand();
-  return refusal_;
+  return reject_reason_;
 }
 
 Reason::Value WatchedMarket::Place(const Ticket& ticket) {
   const int side = ticket.lots > 0 ? 1 : -1;
   const Trader& trader = books().traders[ticket.account];
-  const bool is_short = trader.PlaceFor(ticket.contract, side, ticket.is_reducing).is_short;
+  const bool is_short = trader.KeyFor(ticket.contract, side, ticket.is_reducing).is_short;
   const bool is_market = ticket.price == 0;
   const bool rests = ticket.trigger != 0 || (!is_market && ticket.time_in_force == testing::kGtc);
   const Reason::Value reason = Send(Bytes(testing::NewOrder{
@@ -126,7 +126,7 @@ Reason::Value WatchedMarket::Place(const Ticket& ticket) {
       .holding_side = static_cast<std::uint8_t>(!trader.is_hedged ? 0 : 1 + (is_short ? 1 : 0)),
       .reduce_only = ticket.is_reducing && !trader.is_hedged,
       .on_mark = ticket.is_on_mark}));
-  referee_.Expect(reason != Reason::EXCHANGE_FULL || rests || !ticket.is_reducing, "8 room",
+  referee_.Expect(reason != Reason::EXCHANGE_FULL || rests || !ticket.is_reducing, "8 pool",
                   [] { return "a closing order finds the pool full"; });
   return reason;
 }
@@ -144,28 +144,28 @@ Reason::Value WatchedMarket::ChangeHolding(std::uint64_t account, std::size_t co
 
 Reason::Value WatchedMarket::SendNumbered(std::uint64_t number, std::int64_t amount) {
   was_applied_before_ = false;
-  const Reason::Value reason = Send(Bytes(testing::MoveFunds{.asset = 1,
-                                                             .amount = std::abs(amount),
-                                                             .source = 2,
-                                                             .number = number,
-                                                             .withdraw = amount < 0}));
+  const Reason::Value reason = Send(Bytes(testing::AdjustBalance{.asset = 1,
+                                                                 .amount = std::abs(amount),
+                                                                 .source = 2,
+                                                                 .number = number,
+                                                                 .withdraw = amount < 0}));
   const bool is_applied = applied_.contains({number, amount});
   if (was_applied_before_) {
     referee_.Expect(is_applied, "9 replay",
-                    [] { return "'already applied' for money that has never moved"; });
+                    [] { return "'already applied' for a request that was never applied"; });
   } else if (reason == Reason::NONE) {
-    referee_.Expect(!is_applied, "9 replay", [] { return "money moves twice"; });
+    referee_.Expect(!is_applied, "9 replay", [] { return "a request is applied twice"; });
     applied_.emplace(number, amount);
   } else if (reason == Reason::NUMBER_PASSED) {
     referee_.Expect(!is_applied, "9 replay",
-                    [] { return "'never applied' for money that has moved"; });
+                    [] { return "'never applied' for a request that was applied"; });
   }
   return reason;
 }
 
-void WatchedMarket::Equip(std::uint64_t account, std::int64_t money, std::int64_t leverage,
-                          std::array<bool, kContracts.size()> is_isolated) {
-  ChangeHolding(account, 0, Change::WALLET, money);
+void WatchedMarket::SetUpAccount(std::uint64_t account, std::int64_t amount, std::int64_t leverage,
+                                 std::array<bool, kContracts.size()> is_isolated) {
+  ChangeHolding(account, 0, Change::WALLET, amount);
   for (const std::size_t contract : kContracts) {
     ChangeHolding(account, contract, Change::LEVERAGE, leverage);
     if (is_isolated[contract]) {
@@ -174,9 +174,9 @@ void WatchedMarket::Equip(std::uint64_t account, std::int64_t money, std::int64_
   }
 }
 
-void WatchedMarket::PayFund(std::size_t contract, std::int64_t money) {
-  ChangeHolding(kMaker, 0, Change::WALLET, money);
-  ChangeHolding(kMaker, contract, Change::FUND, money);
+void WatchedMarket::PayFund(std::size_t contract, std::int64_t amount) {
+  ChangeHolding(kMaker, 0, Change::WALLET, amount);
+  ChangeHolding(kMaker, contract, Change::FUND, amount);
 }
 
 void WatchedMarket::SetRates(std::uint64_t account, const Rates& rates) {
@@ -207,7 +207,7 @@ void WatchedMarket::Wait(std::int64_t seconds) {
                                    .symbol = SymbolOf(contract),
                                    .number = ++number_,
                                    .feed_time_ns = now_ns_,
-                                   .price = lies ? Moved(price, lies_ppm_[contract]) : price}));
+                                   .price = lies ? Shifted(price, lies_ppm_[contract]) : price}));
     }
   }
   Apply(posts);
@@ -228,7 +228,7 @@ void WatchedMarket::AwaitFunding(Thaw thaw) {
   const auto left = [this] { return kHourS - now_ns_ / kNsPerSecond % kHourS; };
   if (left() > 9) {
     Wait(left() - 5);
-    Wait();  // the indexes begin to recover
+    Wait();  // the indexes start to recover
     if (thaw == Thaw::kBeforeFunding) {
       Wait(3);
     }
