@@ -1,5 +1,5 @@
-// Perpetual contracts in the engine: orders, prices, time, and snapshots. src/engine/perpetual
-// tests the rules of accounts.
+// Perpetual contracts in the engine: orders, prices, time and snapshots. src/engine/perpetual tests
+// the margin rules.
 #include "protocol/contracts.h"
 
 #include <gtest/gtest.h>
@@ -64,7 +64,7 @@ void ExpectHealthy(const ContractMarket& market) {
   EXPECT_TRUE(audit.ok()) << audit.message();
 }
 
-// The market goes on from a snapshot of itself.
+// Reloads the market from its own snapshot.
 void Restore(ContractMarket& market) {
   testing_support::MemorySnapshot snapshot;
   ASSERT_TRUE(market.engine.WriteSnapshot(snapshot));
@@ -73,7 +73,7 @@ void Restore(ContractMarket& market) {
   static_cast<void>(market.sink.Take());
 }
 
-// What a query says of an account's holding.
+// Queries an account's position.
 sbe::HoldingRow PositionOf(ContractMarket& market, std::uint64_t account,
                            std::vector<std::byte>& row) {
   market.engine.Query(testing::Bytes(Query{.account = account, .kind = 10}));
@@ -94,7 +94,7 @@ NewOrder Order(std::uint64_t account, std::uint8_t side, std::int64_t usdt, std:
           .quantity = lots};
 }
 
-TEST(ContractsTest, ATradeOpensHoldingsOnBothSides) {
+TEST(ContractsTest, ATradeOpensPositionsOnBothSides) {
   ContractMarket market(2);
   market.Send(Bytes(Order(1, kSell, 60'000, 500)));
   const Events events = market.Send(Bytes(Order(2, kBuy, 60'000, 500)));
@@ -112,7 +112,7 @@ TEST(ContractsTest, ATradeOpensHoldingsOnBothSides) {
 
 TEST(ContractsTest, OrdersNeedMarginAndNothingElse) {
   ContractMarket market(1, 1'000 * kUsdt);
-  // 20 times 1,000 USDT, less nothing: the fee is not part of it.
+  // 20 × 1,000 USDT exactly: the margin check does not reserve the fee.
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(1, kBuy, 50'000, 400)))), RejectReason::NONE);
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(1, kBuy, 50'000, 1)))),
             RejectReason::MARGIN_INSUFFICIENT);
@@ -122,7 +122,7 @@ TEST(ContractsTest, OrdersNeedMarginAndNothingElse) {
   ExpectHealthy(market);
 }
 
-TEST(ContractsTest, AReduceOnlyOrderIsCutToTheHoldingAndGoesWithIt) {
+TEST(ContractsTest, AReduceOnlyOrderIsCappedAndCancelledAsThePositionShrinks) {
   ContractMarket market(3);
   market.Send(Bytes(Order(1, kSell, 60'000, 500)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 500)));
@@ -144,41 +144,41 @@ TEST(ContractsTest, AReduceOnlyOrderIsCutToTheHoldingAndGoesWithIt) {
   ExpectHealthy(market);
 }
 
-TEST(ContractsTest, AHoldingWithoutEnoughMarginIsSold) {
+TEST(ContractsTest, AnUndermarginedPositionIsLiquidated) {
   ContractMarket market(3, 10'000 * kUsdt);
   market.Send(Bytes(ChangeHolding{.account = 2, .change = testing::kLeverage, .value = 100}));
   market.Send(Bytes(Order(1, kSell, 60'000, 1'000)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 1'000)));
-  // 9,970 USDT are left for 1 BTC, which needs 0.5 % of its value: it is sold below 50,281.41. The order
-  // that buys it must be above the price at which nothing would be left.
+  // 9,970 USDT back 1 BTC at a maintenance rate of 0.5 %, so liquidation starts below 50,281.41.
+  // The bid that absorbs the position must be above the bankruptcy price.
   market.Send(Bytes(Order(3, kBuy, 50'100, 1'000)));
   std::vector<std::byte> row;
   EXPECT_EQ(PositionOf(market, 2, row).quantity(), 1'000);
-  market.OnSecond(50'300 * kUsdt);
+  market.AdvanceSecond(50'300 * kUsdt);
   EXPECT_EQ(PositionOf(market, 2, row).quantity(), 1'000);
-  Events events = market.OnSecond(50'250 * kUsdt);
+  Events events = market.AdvanceSecond(50'250 * kUsdt);
   const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(events);
   EXPECT_EQ(Decode<sbe::MarkPrice>(mark).mark(), 50'250 * kUsdt);
   EXPECT_LT(PositionOf(market, 2, row).quantity(), 1'000);
   ExpectHealthy(market);
 }
 
-TEST(ContractsTest, FundingGoesFromOneSideToTheOther) {
+TEST(ContractsTest, LongsPayAPositiveFundingRate) {
   ContractMarket market(2);
   market.Send(Bytes(Order(1, kSell, 60'000, 500)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 500)));
   const std::int64_t before = WalletOf(market, 2);
-  const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(market.OnSecond(60'000 * kUsdt));
+  const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(market.AdvanceSecond(60'000 * kUsdt));
   const std::int64_t due_ns = Decode<sbe::MarkPrice>(mark).nextFundingNs();
   while (market.now_ns < due_ns) {
-    market.OnSecond(60'000 * kUsdt);
+    market.AdvanceSecond(60'000 * kUsdt);
   }
   // The premium is 0, so the rate is the interest: 0.01 % of 30,000.
   EXPECT_EQ(WalletOf(market, 2), before - 3 * kUsdt);
   ExpectHealthy(market);
 }
 
-TEST(ContractsTest, ADelistedContractClosesAllHoldings) {
+TEST(ContractsTest, ADelistedContractClosesAllPositions) {
   ContractMarket market(2);
   market.Send(Bytes(Order(1, kSell, 60'000, 500)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 500)));
@@ -186,14 +186,14 @@ TEST(ContractsTest, ADelistedContractClosesAllHoldings) {
   market.Send(Bytes(testing::DelistContract{.symbol = kPerpetual}));
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(2, kBuy, 60'000, 500)))), RejectReason::ONLY_REDUCING);
   for (int second = 0; second < 30 * 60 + 2; ++second) {
-    market.OnSecond(61'000 * kUsdt);
+    market.AdvanceSecond(61'000 * kUsdt);
   }
   EXPECT_EQ(WalletOf(market, 2), (99'985 + 500) * kUsdt);
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(2, kBuy, 60'000, 500)))), RejectReason::MARKET_CLOSED);
   ExpectHealthy(market);
 }
 
-// ---- no trade leaves equity below 0 ----
+// ---- no trade leaves negative equity ----
 
 sbe::EndReason::Value EndOf(const Events& events, std::uint64_t account) {
   sbe::EndReason::Value reason = sbe::EndReason::NONE;
@@ -211,14 +211,14 @@ NewOrder Reducing(NewOrder order) {
   return order;
 }
 
-// Account 2 has bought 0.3 BTC from account 1 with 991 USDT, and both close at 1 USDT.
+// Account 2 buys 0.3 BTC from account 1, which leaves it 991 USDT. Then both close at 1 USDT.
 Events CloseForNothing(ContractMarket& market, std::uint64_t maker) {
   market.Send(Bytes(Order(1, kSell, 60'000, 300)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 300)));
-  const NewOrder sale = Reducing(Order(2, kSell, 1, 300));
-  const NewOrder purchase = Reducing(Order(1, kBuy, 1, 300));
-  market.Send(Bytes(maker == 2 ? sale : purchase));
-  return market.Send(Bytes(maker == 2 ? purchase : sale));
+  const NewOrder sell = Reducing(Order(2, kSell, 1, 300));
+  const NewOrder buy = Reducing(Order(1, kBuy, 1, 300));
+  market.Send(Bytes(maker == 2 ? sell : buy));
+  return market.Send(Bytes(maker == 2 ? buy : sell));
 }
 
 TEST(ContractsTest, TwoAccountsCannotMakeMoneyByClosingFarFromTheMark) {
@@ -237,7 +237,7 @@ TEST(ContractsTest, ALogWithRules6IsReplayedAsItWasWritten) {
   EXPECT_EQ(WalletOf(market, 2), -1'700'870'015'000);
 }
 
-// Account 1 trades with account 2. Returns what its holding has realised according to its report.
+// Account 1 trades with account 2. Returns the realised PnL in account 1's position update.
 std::int64_t RealisedAfter(ContractMarket& market, std::uint8_t side, std::int64_t usdt,
                            std::int64_t lots) {
   market.Send(Bytes(Order(2, side == kBuy ? kSell : kBuy, usdt, lots)));
@@ -247,13 +247,13 @@ std::int64_t RealisedAfter(ContractMarket& market, std::uint8_t side, std::int64
   return TotalsOf(update).realised;
 }
 
-TEST(ContractsTest, AHoldingAddsUpItsProfitsUntilItIsClosed) {
+TEST(ContractsTest, APositionAccumulatesRealisedPnlUntilItIsClosed) {
   ContractMarket market(2);
   EXPECT_EQ(RealisedAfter(market, kBuy, 60'000, 300), 0);
   EXPECT_EQ(RealisedAfter(market, kSell, 60'100, 100), 10 * kUsdt);
   EXPECT_EQ(RealisedAfter(market, kBuy, 60'000, 100), 10 * kUsdt);
   Restore(market);
-  EXPECT_EQ(RealisedAfter(market, kSell, 59'900, 400), -20 * kUsdt);  // it is short now
+  EXPECT_EQ(RealisedAfter(market, kSell, 59'900, 400), -20 * kUsdt);  // now short
   EXPECT_EQ(RealisedAfter(market, kBuy, 59'850, 100), -15 * kUsdt);
   EXPECT_EQ(RealisedAfter(market, kBuy, 60'000, 100), 0);
 
@@ -266,7 +266,7 @@ TEST(ContractsTest, AHoldingAddsUpItsProfitsUntilItIsClosed) {
   Restore(older);
 }
 
-TEST(ContractsTest, TheAccountOfAFundCannotBeEnabled) {
+TEST(ContractsTest, AnInsuranceFundAccountCannotBeEnabled) {
   const testing::SetAccountStatus enable{.target = testing::kFund};
   ContractMarket market(1);
   EXPECT_EQ(ReasonOf(market.Send(Bytes(enable))), RejectReason::INVALID_DEFINITION);
@@ -278,25 +278,26 @@ TEST(ContractsTest, TheAccountOfAFundCannotBeEnabled) {
   EXPECT_EQ(ReasonOf(older.Send(Bytes(enable))), RejectReason::NONE);
 }
 
-TEST(ContractsTest, AHoldingIsLiquidatedUnderASmallestNotionalBeyondAllAmounts) {
+TEST(ContractsTest, APositionIsLiquidatedDespiteAHugeMinNotional) {
   ContractMarket market(2, 2'000 * kUsdt);
   market.Send(Bytes(Order(1, kSell, 60'000, 500)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 500)));
   const testing::SetSymbolRules rules{.symbol = kPerpetual, .rules = {.min_notional = INT64_MAX}};
   ASSERT_EQ(ReasonOf(market.Send(Bytes(rules))), RejectReason::NONE);
   for (int second = 0; second < 60; ++second) {
-    market.OnSecond(55'000 * kUsdt);
+    market.AdvanceSecond(55'000 * kUsdt);
   }
   EXPECT_EQ(WalletOf(market, 2), 0);
   ExpectHealthy(market);
   Restore(market);
 }
 
-TEST(ContractsTest, AnIsolatedHoldingCannotOpenWithMoreLossThanItsMargin) {
+TEST(ContractsTest, AnIsolatedPositionCannotOpenWithALossAboveItsMargin) {
   ContractMarket market(2);
   market.Send(Bytes(ChangeHolding{.account = 2, .change = testing::kMarginType, .value = 1}));
   market.Send(Bytes(ChangeHolding{.account = 2, .change = testing::kLeverage, .value = 100}));
-  // The wallet could pay the loss of 2,400 USDT, but only 624 become margin. The fund would pay the rest.
+  // The wallet could cover the loss of 2,400 USDT, but the isolated margin is only 624. The
+  // insurance fund would pay the rest.
   market.Send(Bytes(Order(1, kSell, 62'400, 1'000)));
   EXPECT_EQ(EndOf(market.Send(Bytes(Order(2, kBuy, 62'400, 1'000))), 2), sbe::EndReason::NO_EQUITY);
   EXPECT_EQ(WalletOf(market, 2), 100'000 * kUsdt);
@@ -317,33 +318,33 @@ TEST(ContractsTest, FillOrKillDoesNotCountOrdersThatItsOwnTradesCancel) {
 
 // ---- margin calls ----
 
-std::ptrdiff_t CallsIn(const Events& events) {
+std::ptrdiff_t MarginCallsIn(const Events& events) {
   return std::ranges::count_if(events, [](const std::vector<std::byte>& event) {
     return ReadMessageHeader(event).template_id == sbe::MarginCall::sbeTemplateId();
   });
 }
 
-TEST(ContractsTest, MarginIsCalledOnceUntilTheHoldingHasRecovered) {
+TEST(ContractsTest, AMarginCallIsNotRepeatedUntilThePositionRecovers) {
   ContractMarket market(2, 10'000 * kUsdt);
   market.Send(Bytes(Order(1, kSell, 60'000, 1'000)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 1'000)));
-  // With this book the mark is the index.
+  // With this book, the mark equals the index.
   market.Send(Bytes(Order(1, kBuy, 1, 1)));
-  // 9,970 USDT and 1 BTC: the equity is 5/4 of the margin of 0.5 % at 50,344.65.
-  EXPECT_EQ(CallsIn(market.OnSecond(50'345 * kUsdt)), 0);
-  const std::vector<std::byte> call = LastOf<sbe::MarginCall>(market.OnSecond(50'344 * kUsdt));
+  // With 9,970 USDT and 1 BTC, equity is 5/4 of the 0.5 % maintenance margin at 50,344.65.
+  EXPECT_EQ(MarginCallsIn(market.AdvanceSecond(50'345 * kUsdt)), 0);
+  const std::vector<std::byte> call = LastOf<sbe::MarginCall>(market.AdvanceSecond(50'344 * kUsdt));
   EXPECT_EQ(Decode<sbe::MarginCall>(call).header().account(), 2U);
   EXPECT_EQ(Decode<sbe::MarginCall>(call).profit(), -9'656 * kUsdt);
   EXPECT_EQ(Decode<sbe::MarginCall>(call).maintenanceMargin(), 25'172'000'000);
   for (const std::int64_t usdt : {50'300, 50'400, 50'300, 51'000}) {
-    EXPECT_EQ(CallsIn(market.OnSecond(usdt * kUsdt)), 0) << usdt;
+    EXPECT_EQ(MarginCallsIn(market.AdvanceSecond(usdt * kUsdt)), 0) << usdt;
   }
-  EXPECT_EQ(CallsIn(market.OnSecond(50'300 * kUsdt)), 1);
+  EXPECT_EQ(MarginCallsIn(market.AdvanceSecond(50'300 * kUsdt)), 1);
 }
 
-// ---- states that are rare ----
+// ---- rare states ----
 
-TEST(ContractsTest, AnotherMarginTypeEndsTheLiquidationOfAHoldingThatIsGone) {
+TEST(ContractsTest, AMarginTypeChangeEndsTheLiquidationOfAClosedPosition) {
   ContractMarket market(2);
   const auto set = [&](std::uint8_t change, std::int64_t value) {
     return ReasonOf(
@@ -353,14 +354,14 @@ TEST(ContractsTest, AnotherMarginTypeEndsTheLiquidationOfAHoldingThatIsGone) {
   set(testing::kLeverage, 100);
   market.Send(Bytes(Order(1, kSell, 60'000, 100)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 100)));
-  market.OnSecond(58'000 * kUsdt);  // the fund takes it over
+  market.AdvanceSecond(58'000 * kUsdt);  // the fund takes the position over
   EXPECT_EQ(set(testing::kMarginType, 0), RejectReason::NONE);
   EXPECT_EQ(set(testing::kMarginType, 1), RejectReason::NONE);
-  market.OnSecond(58'000 * kUsdt);
+  market.AdvanceSecond(58'000 * kUsdt);
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Order(2, kBuy, 58'000, 1)))), RejectReason::NONE);
 }
 
-TEST(ContractsTest, AClosingThatTakesSecondsHasOneMark) {
+TEST(ContractsTest, ADelistingOverSeveralSecondsSettlesAtOneMark) {
   constexpr std::uint64_t kSellers = 2'500;
   ContractMarket market(kSellers + 1);
   market.Send(Bytes(Order(1, kBuy, 60'000, kSellers)));
@@ -370,9 +371,9 @@ TEST(ContractsTest, AClosingThatTakesSecondsHasOneMark) {
   market.Send(Bytes(testing::DelistContract{.symbol = kPerpetual}));
   const std::int64_t closes_ns = market.now_ns + 1'800 * kNsPerSecond;
   while (market.now_ns + kNsPerSecond < closes_ns) {
-    market.OnSecond(60'000 * kUsdt);
+    market.AdvanceSecond(60'000 * kUsdt);
   }
-  // One entry in each second, and so 1,000 holdings at most. The index would move the mean.
+  // One entry per second closes at most 1,000 positions. The new index must not change the mean.
   market.Post(30'000 * kUsdt);
   for (int second = 0; second < 12; ++second) {
     market.now_ns += kNsPerSecond;
@@ -382,30 +383,31 @@ TEST(ContractsTest, AClosingThatTakesSecondsHasOneMark) {
   ExpectHealthy(market);
 }
 
-TEST(ContractsTest, ARefusedContractLeavesNothingThatASnapshotLacks) {
+TEST(ContractsTest, ARejectedContractLeavesNoStateBehind) {
   testing::RecordingSink sink;
   MatchingEngine engine(EngineLimits::ForTests(), sink);
-  std::int64_t position = 0;
+  std::int64_t log_position = 0;
   for (const testing::Command& command :
        {Bytes(testing::ActivateRules{.rules = 7, .known_by_all = 7}),
         Bytes(testing::CreateAccount{}), Bytes(testing::SetContract{})}) {
-    engine.Apply(++position, 1, testing::Entry({&command, 1}));
+    engine.Apply(++log_position, 1, testing::Entry({&command, 1}));
   }
   static_cast<void>(sink.Take());
   const testing::Command mode = Bytes(ChangeHolding{.change = testing::kPositionMode, .value = 1});
-  engine.Apply(++position, 1, testing::Entry({&mode, 1}));
+  engine.Apply(++log_position, 1, testing::Entry({&mode, 1}));
   EXPECT_EQ(ReasonOf(sink.Take()), RejectReason::UNKNOWN_SYMBOL);
 }
 
-TEST(ContractsTest, AnAskBeyondAllAmountsDoesNotMoveThePremium) {
+TEST(ContractsTest, AHugeAskPriceDoesNotMoveThePremium) {
   ContractMarket market(2);
   market.Send(Bytes(Order(1, kSell, 60'000, 1)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 1)));
-  // In 1e-8, this price is 10^19.
+  // In units of 1e-8, this price is 10^19.
   EXPECT_EQ(ReasonOf(market.Send(Bytes(Reducing(Order(2, kSell, 100'000'000'000, 1))))),
             RejectReason::NONE);
   for (int second = 0; second < 5; ++second) {
-    const std::vector<std::byte> mark = LastOf<sbe::MarkPrice>(market.OnSecond(60'000 * kUsdt));
+    const std::vector<std::byte> mark =
+        LastOf<sbe::MarkPrice>(market.AdvanceSecond(60'000 * kUsdt));
     EXPECT_EQ(Decode<sbe::MarkPrice>(mark).premium(), 0);
   }
 }
@@ -419,27 +421,27 @@ NewOrder Stop(std::uint64_t account, std::uint8_t side, std::int64_t usdt, std::
   return order;
 }
 
-TEST(ContractsTest, AStopOnTheMarkClosesWhatIsHeldWhenItIsReached) {
+TEST(ContractsTest, AMarkPriceStopClosesTheWholePositionWhenItTriggers) {
   ContractMarket market(3);
   NewOrder stop = Stop(2, kSell, 59'000, kWholePosition);
   stop.reduce_only = true;
   stop.on_mark = true;
-  EXPECT_EQ(ReasonOf(market.Send(Bytes(stop))), RejectReason::NONE);  // before anything is held
+  EXPECT_EQ(ReasonOf(market.Send(Bytes(stop))), RejectReason::NONE);  // no position yet
   market.Send(Bytes(Order(1, kSell, 60'000, 700)));
   market.Send(Bytes(Order(2, kBuy, 60'000, 700)));
   // A trade below the trigger does not count.
   market.Send(Bytes(Order(3, kBuy, 58'900, 1'000)));
   market.Send(Bytes(Order(1, kSell, 58'900, 1)));
   std::vector<std::byte> row;
-  market.OnSecond(59'001 * kUsdt);
+  market.AdvanceSecond(59'001 * kUsdt);
   EXPECT_EQ(PositionOf(market, 2, row).quantity(), 700);
-  market.OnSecond(58'950 * kUsdt);
+  market.AdvanceSecond(58'950 * kUsdt);
   EXPECT_EQ(PositionOf(market, 3, row).quantity(), 701);
   EXPECT_EQ(ReasonOf(market.Send(Bytes(stop))), RejectReason::TRIGGER_REACHED);
   ExpectHealthy(market);
 }
 
-TEST(ContractsTest, AStopNeedsItsMarginOnlyWhenItIsReached) {
+TEST(ContractsTest, AStopNeedsMarginOnlyWhenItTriggers) {
   ContractMarket market(3, 1'000 * kUsdt);
   market.Send(Bytes(Order(1, kSell, 60'000, 1)));
   market.Send(Bytes(Order(3, kBuy, 60'000, 1)));
@@ -454,8 +456,8 @@ TEST(ContractsTest, AStopNeedsItsMarginOnlyWhenItIsReached) {
   ExpectHealthy(market);
 }
 
-// Two markets, one of which goes through a snapshot again and again, must agree on each event.
-TEST(ContractsTest, ASnapshotGoesOnAsTheMarketThatWroteIt) {
+// One of two markets is repeatedly reloaded from its snapshot. Both must agree on every event.
+TEST(ContractsTest, ARestoredMarketBehavesLikeTheOriginal) {
   ContractMarket market(20, 20'000 * kUsdt);
   ContractMarket copy(20, 20'000 * kUsdt);
   std::uint64_t random = 1;
@@ -464,7 +466,7 @@ TEST(ContractsTest, ASnapshotGoesOnAsTheMarketThatWroteIt) {
     return (random >> 33U) % below;
   };
   std::int64_t price = 60'000;
-  int refused = 0;
+  int rejected = 0;
   for (int step = 0; step < 20'000; ++step) {
     const std::uint64_t account = 1 + draw(20);
     std::vector<testing::Command> commands;
@@ -501,11 +503,11 @@ TEST(ContractsTest, ASnapshotGoesOnAsTheMarketThatWroteIt) {
     } else {
       price += static_cast<std::int64_t>(draw(801)) - 400;
       price = std::max<std::int64_t>(price, 1'000);
-      ASSERT_EQ(market.OnSecond(price * kUsdt), copy.OnSecond(price * kUsdt)) << step;
+      ASSERT_EQ(market.AdvanceSecond(price * kUsdt), copy.AdvanceSecond(price * kUsdt)) << step;
       continue;
     }
     const Events events = market.Apply(commands);
-    refused += ReasonOf(events) == RejectReason::NONE ? 0 : 1;
+    rejected += ReasonOf(events) == RejectReason::NONE ? 0 : 1;
     ASSERT_EQ(events, copy.Apply(commands)) << step;
     ASSERT_EQ(market.engine.Digest(), copy.engine.Digest()) << step;
     if (step % 500 == 0) {
@@ -519,7 +521,7 @@ TEST(ContractsTest, ASnapshotGoesOnAsTheMarketThatWroteIt) {
       [[maybe_unused]] const Events image = copy.sink.Take();
     }
   }
-  EXPECT_LT(refused, 12'000);
+  EXPECT_LT(rejected, 12'000);
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
-// A crowd with random leverage lives through the prices of January 2022, a minute in each second.
-// LOCKSTEP_CONTRACT_ACCOUNTS sets its size, and LOCKSTEP_CONTRACT_RULES the rules number.
+// Replays the prices of January 2022, one minute per second, for many traders with random leverage.
+// LOCKSTEP_CONTRACT_ACCOUNTS sets their number, and LOCKSTEP_CONTRACT_RULES the rules number.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -31,22 +31,22 @@ constexpr std::uint64_t kTraders = 2'000;
 constexpr std::uint64_t kTraders = 200;
 #endif
 
-// Keeps its own books from the events, as a client would. The model of the rules must write the same events,
-// and so must a replica that is often replaced by a snapshot.
+// Tracks positions from the events, as a client would. The model must produce the same events, and
+// so must a replica that often restarts from a snapshot.
 class LeveragedCrowd {
  public:
   LeveragedCrowd(std::uint64_t traders, std::int64_t price, std::uint32_t rules)
       : maker_(traders + 1),
-        market_(traders + 1, kMoney, price * kUsdt, rules),
+        market_(traders + 1, kBalance, price * kUsdt, rules),
         model_(ContractMarket::LimitsFor(maker_)),
         books_(std::max(traders, kFund) + 2) {
-    std::int64_t position = 0;
+    std::int64_t log_position = 0;
     for (const auto& [time_ns, entry] : market_.log) {
-      model_.Apply(++position, time_ns, entry);
+      model_.Apply(++log_position, time_ns, entry);
     }
     Send({Bytes(AdjustBalance{
-              .target = maker_, .asset = 2, .amount = kMakersMoney, .number = maker_ + 1}),
-          Bytes(ChangeHolding{.account = maker_, .change = kWallet, .value = kMakersMoney})});
+              .target = maker_, .asset = 2, .amount = kMakerBalance, .number = maker_ + 1}),
+          Bytes(ChangeHolding{.account = maker_, .change = kWallet, .value = kMakerBalance})});
     for (std::uint64_t account = 1; account < maker_; ++account) {
       Send({Bytes(ChangeHolding{.account = account, .change = kLeverage, .value = 100}),
             Bytes(ChangeHolding{.account = account, .change = kMarginType, .value = Draw(2)}),
@@ -54,8 +54,8 @@ class LeveragedCrowd {
     }
   }
 
-  // In every fourth hour, the book is empty.
-  void PassMinute(std::size_t minute, std::size_t minutes, std::int64_t price) {
+  // The book is empty every fourth hour.
+  void AdvanceMinute(std::size_t minute, std::size_t minutes, std::int64_t price) {
     Send({Bytes(CancelAll{.account = maker_, .symbol = kPerpetual})});
     const bool has_book = minute / 60 % 4 != 3;
     if (has_book) {
@@ -75,14 +75,14 @@ class LeveragedCrowd {
       Send({Bytes(Tick{})});
     } while (market_.engine.NextDeadlineNs() <= market_.now_ns);
     if (minute % 97 == 0) {
-      ExpectNobodyIsOverlooked();
+      ExpectNoMissedLiquidation();
     }
-    // Half of the traders begin at once, the others one after the other.
+    // Half of the traders open a position immediately, the others gradually.
     for (; has_book && entered_ + 1 < maker_ &&
            entered_ < maker_ * (minutes + minute) / (2 * minutes);
          ++entered_) {
       const bool buys = Draw(2) == 0;
-      const std::int64_t lots = 1 + Draw(kMoney / kUsdt * 40 * 1'000 / price);
+      const std::int64_t lots = 1 + Draw(kBalance / kUsdt * 40 * 1'000 / price);
       Place(entered_ + 1, buys ? kBuy : kSell, buys ? price + 1 : price - 1, lots, kIoc);
     }
   }
@@ -105,23 +105,24 @@ class LeveragedCrowd {
   [[nodiscard]] int CountOf(sbe::HoldingChange::Value change) { return changes_[change]; }
 
  private:
-  static constexpr std::int64_t kMoney = 500 * kUsdt;
-  static constexpr std::int64_t kMakersMoney = 10'000'000'000 * kUsdt;
+  static constexpr std::int64_t kBalance = 500 * kUsdt;
+  static constexpr std::int64_t kMakerBalance = 10'000'000'000 * kUsdt;
 
   struct Book {
     std::int64_t lots = 0;
     std::int64_t cost = 0;
-    std::int64_t money = 0;  // of the holding's scope
+    std::int64_t balance = 0;  // wallet or isolated margin
   };
 
   ContractMarket::Events Send(const std::vector<Command>& commands) {
     ContractMarket::Events events = market_.Apply(commands);
     if (replica_ != nullptr) {
-      replica_->Apply(market_.position, market_.now_ns, market_.log.back().second);
-      EXPECT_TRUE(replica_sink_.Take() == events) << "at " << market_.position;
+      replica_->Apply(market_.log_position, market_.now_ns, market_.log.back().second);
+      EXPECT_TRUE(replica_sink_.Take() == events) << "at " << market_.log_position;
     }
-    EXPECT_TRUE(model_.Apply(market_.position, market_.now_ns, market_.log.back().second) == events)
-        << "the model differs at " << market_.position;
+    EXPECT_TRUE(model_.Apply(market_.log_position, market_.now_ns, market_.log.back().second) ==
+                events)
+        << "the model differs at " << market_.log_position;
     market_.log.clear();
     for (const std::vector<std::byte>& event : events) {
       const std::uint16_t kind = ReadMessageHeader(event).template_id;
@@ -133,7 +134,7 @@ class LeveragedCrowd {
         books_.at(update.header().account()) = {
             .lots = update.quantity(),
             .cost = update.cost(),
-            .money = update.isIsolated() != 0 ? update.isolatedMargin() : update.wallet()};
+            .balance = update.isIsolated() != 0 ? update.isolatedMargin() : update.wallet()};
       }
     }
     return events;
@@ -149,12 +150,12 @@ class LeveragedCrowd {
                                 .quantity = lots})});
   }
 
-  // A trader who has no more than the maintenance margin of 0.5 % is in liquidation.
-  void ExpectNobodyIsOverlooked() {
+  // A trader with equity at or below the 0.5 % maintenance margin must be in liquidation.
+  void ExpectNoMissedLiquidation() {
     for (std::uint64_t account = 1; account < maker_; ++account) {
       const Book book = books_[account];
       const auto value = static_cast<std::int64_t>(Int128{book.lots} * mark_ / 1'000);
-      const std::int64_t equity = book.money + value - book.cost;
+      const std::int64_t equity = book.balance + value - book.cost;
       if (book.lots != 0 && equity <= std::abs(value) / 200) {
         EXPECT_GT(equity, 0) << "account " << account;
         const auto response = Place(account, kBuy, 1'000, 1, kIoc).front();
@@ -180,7 +181,7 @@ class LeveragedCrowd {
   std::mt19937_64 random_{2'022};
 };
 
-TEST(PricePathTest, JanuaryLiquidatesAsTheRulesSay) {
+TEST(PricePathTest, JanuaryLiquidationsFollowTheRules) {
   const std::vector<std::int64_t> prices = JanuaryPrices();
   if (prices.empty()) {
     GTEST_SKIP() << "../shared/data/klines does not exist";
@@ -192,7 +193,7 @@ TEST(PricePathTest, JanuaryLiquidatesAsTheRulesSay) {
       accounts == nullptr ? kTraders : std::stoull(accounts), prices.front(),
       rules == nullptr ? kNewestRules : static_cast<std::uint32_t>(std::stoul(rules)));
   for (std::size_t minute = 0; minute < prices.size() && !HasFailure(); ++minute) {
-    crowd.PassMinute(minute, prices.size(), prices[minute]);
+    crowd.AdvanceMinute(minute, prices.size(), prices[minute]);
     if (minute % 1'500 == 0) {
       crowd.RestartReplica();
     }

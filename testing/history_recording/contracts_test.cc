@@ -1,4 +1,4 @@
-// What history keeps of perpetual contracts, compared with the wallets of the engine.
+// Compares the futures history with the engine's wallets.
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -32,7 +32,7 @@ class ContractHistoryTest : public RecordingFixture {
         price += Draw(601) - 300;
         SendOne(price);
       }
-      market_.OnSecond(price * kUsdt);
+      market_.AdvanceSecond(price * kUsdt);
     }
   }
 
@@ -53,19 +53,19 @@ class ContractHistoryTest : public RecordingFixture {
                                          .quantity = 1 + Draw(3'000)}));
   }
 
-  // By account: what the engine has last reported as its wallet and isolated margins.
-  std::map<std::uint64_t, std::int64_t> Money() {
-    std::map<std::uint64_t, std::int64_t> money;
+  // By account: the wallet plus isolated margins, as reported by the engine.
+  std::map<std::uint64_t, std::int64_t> Balances() {
+    std::map<std::uint64_t, std::int64_t> balances;
     for (std::uint64_t account = 1; account <= kTraders; ++account) {
       for (const auto& event : market_.Send(Bytes(testing::ChangeHolding{
                .account = account, .change = testing::kLeverage, .value = 100}))) {
         if (ReadMessageHeader(event).template_id == sbe::HoldingUpdate::sbeTemplateId()) {
           const auto update = Decode<sbe::HoldingUpdate>(event);
-          money[account] = update.wallet() + update.allIsolated();
+          balances[account] = update.wallet() + update.allIsolated();
         }
       }
     }
-    return money;
+    return balances;
   }
 
   std::int64_t Draw(std::uint64_t below) { return static_cast<std::int64_t>(random_() % below); }
@@ -74,10 +74,10 @@ class ContractHistoryTest : public RecordingFixture {
   testing::ContractMarket market_{kTraders, 10'000 * kUsdt};
 };
 
-TEST_F(ContractHistoryTest, TheIncomesOfAnAccountAddUpToItsMoney) {
+TEST_F(ContractHistoryTest, AnAccountsIncomeAddsUpToItsBalance) {
   Trade();
-  const auto money = Money();
-  ASSERT_GT(money.size(), kTraders / 2);
+  const auto balances = Balances();
+  ASSERT_GT(balances.size(), kTraders / 2);
   HistoryMarket replayed(1);
   const auto recorder = Open(replayed);
   std::vector<LoggedEntry> entries;
@@ -89,9 +89,9 @@ TEST_F(ContractHistoryTest, TheIncomesOfAnAccountAddUpToItsMoney) {
   }
   replayed.Replay(entries);
   replayed.Lead();
-  AskAndWait(*recorder, replayed.position(), [&](const HistoryView& view) {
+  QueryAndWait(*recorder, replayed.position(), [&](const HistoryView& view) {
     std::set<IncomeKind> seen;
-    for (const auto& [account, expected] : money) {
+    for (const auto& [account, expected] : balances) {
       std::int64_t sum = 0;
       for (const IncomeKind kind :
            {IncomeKind::kTransfer, IncomeKind::kProfit, IncomeKind::kFunding, IncomeKind::kFee,

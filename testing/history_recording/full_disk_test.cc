@@ -1,5 +1,5 @@
-// A full disk, for the spool file or for the store. The market must continue, queries must be
-// answered, and the missing data must be restored from the log.
+// The disk of the spool file or the store fills up. Trading must continue, queries must get a
+// response, and the missing data must be restored from the log.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sched.h>
@@ -26,7 +26,7 @@ class FullDiskTest : public RecordingFixture {
   void SetUp() override {
     std::filesystem::create_directory(Small());
     if (mount("tmpfs", Small().c_str(), "tmpfs", 0, "size=4m") != 0) {
-      GTEST_SKIP() << "only root may mount the small file system that is to be filled";
+      GTEST_SKIP() << "only root may mount the small file system that this test fills";
     }
     mounted_ = true;
   }
@@ -45,25 +45,24 @@ class FullDiskTest : public RecordingFixture {
   }
   void FillAndMakeSpace(HistoryOptions options);
 
-  // Replays the whole log into the history, with a working disk and the data that are already
-  // stored.
-  void ExpectTheLogBringsTheRest(const HistoryOptions& options, const HistoryMarket& before) {
+  // Replays the whole log into the existing history, with a working disk.
+  void ExpectReplayFillsTheGap(const HistoryOptions& options, const HistoryMarket& before) {
     HistoryMarket after(1);
     auto recorder = Open(after, options);
     after.Replay(before.entries());
     recorder->Recovered(after.position());
-    AskAndWait(*recorder, after.position(),
-               [&](const HistoryView& view) { ExpectSameRows(view, before.naive()); });
+    QueryAndWait(*recorder, after.position(),
+                 [&](const HistoryView& view) { ExpectSameRows(view, before.naive()); });
     EXPECT_TRUE(recorder->Problem().ok());
   }
 
-  // Enough free space for RocksDB to resume writing.
+  // Frees enough space for RocksDB to resume writing.
   void MakeSpace() const {
     ASSERT_EQ(mount("tmpfs", Small().c_str(), "tmpfs", MS_REMOUNT, "size=512m"), 0);
   }
   // Fills the disk and waits until the recorder has failed.
   void FillUntilItFails(HistoryRecorder& recorder, HistoryMarket& market) const {
-    AskAndWait(recorder, market.position(), [](const HistoryView&) {});
+    QueryAndWait(recorder, market.position(), [](const HistoryView&) {});
     std::ofstream file(Small() + "/filler", std::ios::binary);
     const std::vector<char> block(4'096);
     while (file.write(block.data(), static_cast<std::streamsize>(block.size())).flush()) {
@@ -71,7 +70,7 @@ class FullDiskTest : public RecordingFixture {
     // Wait for each entry: the tests compare all rows, so there must not be too many.
     while (recorder.Problem().ok()) {
       market.ApplyRandomEntry(20);
-      AskAndWait(recorder, market.position(), [](const HistoryView&) {});
+      QueryAndWait(recorder, market.position(), [](const HistoryView&) {});
     }
   }
 
@@ -88,7 +87,7 @@ class FullDiskTest : public RecordingFixture {
   bool mounted_ = false;
 };
 
-TEST_F(FullDiskTest, ASpoolThatCannotBeWrittenEndsRecordingUntilTheNextStart) {
+TEST_F(FullDiskTest, AFullSpoolDiskStopsRecordingUntilRestart) {
   HistoryMarket market(41, std::size_t{1} << 19U);
   HistoryOptions options = Options();
   options.spool_directory = Small();
@@ -100,8 +99,8 @@ TEST_F(FullDiskTest, ASpoolThatCannotBeWrittenEndsRecordingUntilTheNextStart) {
     auto recorder = Open(market, options);
     market.SetUp();
     market.Lead();
-    std::promise<void> go_on;
-    recorder->Ask(0, [&](const HistoryView&) { go_on.get_future().wait(); });
+    std::promise<void> resume;
+    recorder->Ask(0, [&](const HistoryView&) { resume.get_future().wait(); });
     while (recorder->Problem().ok()) {
       market.ApplyRandomEntry(20);
     }
@@ -110,9 +109,9 @@ TEST_F(FullDiskTest, ASpoolThatCannotBeWrittenEndsRecordingUntilTheNextStart) {
     }
     AwaitRead(*recorder, market.position());
     EXPECT_EQ(market.stalls(), 0);
-    go_on.set_value();
+    resume.set_value();
     // Everything before the gap is stored. A query about later entries gets the reason for the gap.
-    AskAndWait(*recorder, market.position(), [](const HistoryView& view) {
+    QueryAndWait(*recorder, market.position(), [](const HistoryView& view) {
       EXPECT_EQ(view.status().code(), StatusCode::kUnavailable);
       EXPECT_THAT(view.status().message(), HasSubstr("events.spool"));
     });
@@ -123,7 +122,7 @@ TEST_F(FullDiskTest, ASpoolThatCannotBeWrittenEndsRecordingUntilTheNextStart) {
     EXPECT_TRUE(*recorder->MakeDurable(0));
     EXPECT_FALSE(recorder->MakeDurable(market.position()).has_value());
   }
-  ExpectTheLogBringsTheRest(options, market);
+  ExpectReplayFillsTheGap(options, market);
 }
 
 void FullDiskTest::FillAndMakeSpace(HistoryOptions options) {
@@ -139,25 +138,25 @@ void FullDiskTest::FillAndMakeSpace(HistoryOptions options) {
     market.ApplyRandomEntry(20);
   }
   EXPECT_EQ(market.stalls(), 0);
-  AskAndWait(*recorder, market.position(), [](const HistoryView& view) {
+  QueryAndWait(*recorder, market.position(), [](const HistoryView& view) {
     EXPECT_EQ(view.status().code(), StatusCode::kUnavailable);
     EXPECT_THAT(view.status().message(), HasSubstr("No space left"));
   });
   MakeSpace();
   Await([&] { return recorder->Problem().ok(); });
-  AskAndWait(*recorder, market.position(),
-             [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
+  QueryAndWait(*recorder, market.position(),
+               [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
   EXPECT_THAT(Warnings(), HasSubstr("stores again"));
   Await([&] { return recorder->MakeDurable(market.position()).value_or(false); });
 }
 
-TEST_F(FullDiskTest, AStoreThatCannotBeWrittenTriesAgainUntilThereIsSpace) {
+TEST_F(FullDiskTest, AFailedStoreWriteIsRetriedUntilThereIsSpace) {
   FillAndMakeSpace(StoreOptions());
 }
 
-// Directly after a start, all rows are in files. RocksDB's own recovery then leaves its log writer
-// in the failed state, which ends the process at the next write.
-TEST_F(FullDiskTest, AStoreThatMeetsAFullDiskBeforeItsFirstWriteGoesOnWhenThereIsSpace) {
+// Right after startup, all rows are in files. RocksDB's own recovery then leaves its log writer in
+// the failed state, which aborts the process on the next write.
+TEST_F(FullDiskTest, AStoreRecoversFromAFullDiskBeforeItsFirstWrite) {
   HistoryMarket first(44);
   const HistoryOptions options = StoreOptions();
   {
@@ -173,18 +172,18 @@ TEST_F(FullDiskTest, AStoreThatMeetsAFullDiskBeforeItsFirstWriteGoesOnWhenThereI
   FillUntilItFails(*recorder, market);
   MakeSpace();
   Await([&] { return recorder->Problem().ok(); });
-  AskAndWait(*recorder, market.position(),
-             [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
+  QueryAndWait(*recorder, market.position(),
+               [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
   Await([&] { return recorder->MakeDurable(market.position()).value_or(false); });
 }
 
-TEST_F(FullDiskTest, AFileOfRowsThatCannotBeWrittenIsTriedAgainUntilThereIsSpace) {
+TEST_F(FullDiskTest, AFailedRowFileIsRetriedUntilThereIsSpace) {
   HistoryOptions options = StoreOptions();
   options.rows_per_file = 1;
   FillAndMakeSpace(options);
 }
 
-TEST_F(FullDiskTest, AStoreThatCannotBeWrittenDoesNotHoldUpTheEnd) {
+TEST_F(FullDiskTest, AFullDiskDoesNotBlockShutdown) {
   HistoryMarket market(43);
   const HistoryOptions options = StoreOptions();
   {
@@ -196,7 +195,7 @@ TEST_F(FullDiskTest, AStoreThatCannotBeWrittenDoesNotHoldUpTheEnd) {
     EXPECT_LT(recorder->stored_position(), market.position());
   }
   MakeSpace();
-  ExpectTheLogBringsTheRest(options, market);
+  ExpectReplayFillsTheGap(options, market);
 }
 
 }  // namespace

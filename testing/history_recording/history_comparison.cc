@@ -19,8 +19,8 @@ constexpr HistoryRange kWhole{.from_id = {}, .start_ns = {}, .end_ns = {}, .limi
 
 using Pair = std::pair<AccountId, SymbolId>;
 
-// Only orders that history finds by their client id: the last order with that id, if it still has
-// it.
+// A lookup by client order id finds only the last order with that id, and only if the order still
+// has it.
 void ExpectClientIds(const HistoryView& view, const NaiveHistory& naive) {
   std::map<std::tuple<AccountId, SymbolId, std::string>, int> open;
   for (const auto& [key, order] : naive.orders()) {
@@ -133,12 +133,12 @@ void ExpectSameCandles(const HistoryView& view, const NaiveHistory& naive, std::
   }
 }
 
-void AskAndWait(History& history, std::int64_t position,
-                const std::function<void(const HistoryView&)>& question) {
+void QueryAndWait(History& history, std::int64_t position,
+                  const std::function<void(const HistoryView&)>& query) {
   auto done = std::make_shared<std::promise<void>>();
   auto answered = done->get_future();
-  history.Ask(position, [&question, done](const HistoryView& view) {
-    question(view);
+  history.Ask(position, [&query, done](const HistoryView& view) {
+    query(view);
     done->set_value();
   });
   ASSERT_EQ(answered.wait_for(std::chrono::seconds(120)), std::future_status::ready);

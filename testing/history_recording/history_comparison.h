@@ -1,4 +1,4 @@
-// Compares the answers of history with those of the simple model.
+// Compares history's query results with NaiveHistory.
 #pragma once
 
 #include <cstdint>
@@ -11,15 +11,14 @@
 
 namespace lockstep {
 
-// Compares all rows of all tables completely.
+// Compares every field of every row in all tables.
 void ExpectSameRows(const HistoryView& view, const NaiveHistory& naive);
-// Compares the candles up to `now_ns` of all symbols and of all intervals, except intervals with
-// too many candles for the simple model.
+// Compares the candles up to `now_ns` for all symbols and intervals.
 void ExpectSameCandles(const HistoryView& view, const NaiveHistory& naive, std::int64_t now_ns);
 void ExpectSameCandles(const std::vector<Candle>& candles, const std::vector<Candle>& expected);
 
-// Asks and waits for the answer. A timeout fails the test.
-void AskAndWait(History& history, std::int64_t position,
-                const std::function<void(const HistoryView&)>& question);
+// Runs a query and waits for it to finish. A timeout fails the test.
+void QueryAndWait(History& history, std::int64_t position,
+                  const std::function<void(const HistoryView&)>& query);
 
 }  // namespace lockstep

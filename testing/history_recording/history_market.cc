@@ -50,16 +50,16 @@ void HistoryMarket::SetUp() {
   for (std::uint64_t account = 1; account <= kAccounts; ++account) {
     Apply(std::vector<Command>{Bytes(testing::CreateAccount{.target = account})});
     for (const std::uint32_t asset : {1U, 2U}) {
-      Apply(std::vector<Command>{Bytes(testing::MoveFunds{.target = account,
-                                                          .asset = asset,
-                                                          .amount = 1'000'000'000'000'000,
-                                                          .number = ++number})});
+      Apply(std::vector<Command>{Bytes(testing::AdjustBalance{.target = account,
+                                                              .asset = asset,
+                                                              .amount = 1'000'000'000'000'000,
+                                                              .number = ++number})});
     }
   }
 }
 
 std::string HistoryMarket::RandomClientId() {
-  // So few ids that they are used again, also by other accounts.
+  // Few enough ids that they get reused, also across accounts.
   return Roll(3) == 0 ? "" : "client-" + std::to_string(Roll(40));
 }
 
@@ -70,7 +70,7 @@ Command HistoryMarket::RandomOrder(std::uint64_t account, std::uint32_t symbol) 
   order.quantity = 1 + static_cast<std::int64_t>(Roll(500));
   order.stp = static_cast<std::uint8_t>(Roll(5));
   order.client_order_id = RandomClientId();
-  // Usually on its own side of the middle, and sometimes beyond it.
+  // Usually passive, but sometimes through the mid price.
   const auto distance = static_cast<std::int64_t>(Roll(60)) - 8;
   order.price = buy ? kMiddle - distance : kMiddle + distance;
   const std::uint64_t dice = Roll(20);
@@ -94,11 +94,11 @@ Command HistoryMarket::RandomCommand() {
   const std::uint64_t account = 1 + Roll(kAccounts);
   const auto symbol = static_cast<std::uint32_t>(1 + Roll(kSymbols));
   const std::uint64_t dice = Roll(100);
-  const std::uint64_t young = std::min<std::uint64_t>(last_order_id_[symbol], 200);
-  if (dice < 60 || young == 0) {
+  const std::uint64_t recent = std::min<std::uint64_t>(last_order_id_[symbol], 200);
+  if (dice < 60 || recent == 0) {
     return RandomOrder(account, symbol);
   }
-  const std::uint64_t order_id = last_order_id_[symbol] - Roll(young);
+  const std::uint64_t order_id = last_order_id_[symbol] - Roll(recent);
   if (dice < 78) {
     return Bytes(testing::CancelOrder{.account = account,
                                       .symbol = symbol,
@@ -123,13 +123,13 @@ Command HistoryMarket::RandomCommand() {
   return Bytes(testing::CancelAll{.account = account, .symbol = Roll(2) == 0 ? symbol : 0});
 }
 
-void HistoryMarket::ApplyRandomEntry(int commands, std::int64_t longest_step_ns) {
+void HistoryMarket::ApplyRandomEntry(int commands, std::int64_t max_step_ns) {
   std::vector<Command> entry;
   entry.reserve(static_cast<std::size_t>(commands));
   for (int i = 0; i < commands; ++i) {
     entry.push_back(RandomCommand());
   }
-  Apply(entry, static_cast<std::int64_t>(Roll(static_cast<std::uint64_t>(longest_step_ns) + 1)));
+  Apply(entry, static_cast<std::int64_t>(Roll(static_cast<std::uint64_t>(max_step_ns) + 1)));
 }
 
 void HistoryMarket::Apply(std::span<const Command> commands, std::int64_t step_ns) {

@@ -1,6 +1,6 @@
-// The matching engine with its driver and an event ring. It executes random commands of a few
-// accounts on two symbols. It remembers the entries, so that another engine can replay them, and
-// the history that must result from them.
+// The matching engine with its driver and an event ring, executing random commands from a few
+// accounts on two symbols. It keeps the entries, so that another engine can replay them, and the
+// history that they must produce.
 #pragma once
 
 #include <cstddef>
@@ -39,16 +39,16 @@ class HistoryMarket {
 
   // Creates assets, symbols and accounts with funds.
   void SetUp();
-  // Applies one entry with this many random commands, 0 to `longest_step_ns` after the last one.
-  void ApplyRandomEntry(int commands, std::int64_t longest_step_ns = 90'000'000'000);
+  // Applies one entry with this many random commands, up to `max_step_ns` after the last entry.
+  void ApplyRandomEntry(int commands, std::int64_t max_step_ns = 90'000'000'000);
   void Apply(std::span<const testing::Command> commands, std::int64_t step_ns = 1'000'000);
-  // Applies entries as the log does after a start.
+  // Applies entries as the log does at startup.
   void Replay(std::span<const LoggedEntry> entries);
   void Load(std::span<const std::byte> snapshot);
   [[nodiscard]] std::vector<std::byte> Snapshot() const;
   // Entries before this call count as replayed.
   void Lead() { driver_.OnLeadership(1, 0); }
-  // Makes the engine answer a query for all open orders of an account.
+  // Queries the engine for all open orders of an account.
   void QueryOpenOrders(std::uint64_t account);
 
   [[nodiscard]] const NaiveHistory& naive() const { return naive_; }

@@ -32,7 +32,7 @@ TEST(RecordingChild, DISABLED_RecordsUntilItIsKilled) {
   HistoryOptions options;
   options.directory = std::string(directory) + "/history";
   options.backlog.memory_bytes = 50'000;  // small, so that the test includes the spool file
-  options.rows_per_file = 400;            // mixes files of rows with batches that use the WAL
+  options.rows_per_file = 400;            // mixes row files with batches that use the WAL
   auto recorder = HistoryRecorder::Open(options, market.Attach());
   ASSERT_TRUE(recorder.has_value()) << recorder.error().message();
   std::filesystem::create_directory(std::string(directory) + "/running");
@@ -40,7 +40,7 @@ TEST(RecordingChild, DISABLED_RecordsUntilItIsKilled) {
   market.SetUp();
   for (int i = 0; i < kEntries; ++i) {
     ApplyEntry(market);
-    // Questions cause small writes between the large ones.
+    // Queries cause small writes between the large ones.
     (*recorder)->Ask(market.position(), [](const HistoryView&) {});
   }
   while (true) {
@@ -50,7 +50,7 @@ TEST(RecordingChild, DISABLED_RecordsUntilItIsKilled) {
 
 class KillTest : public RecordingFixture {};
 
-TEST_F(KillTest, WhatIsStoredIsWholeAndOnce) {
+TEST_F(KillTest, EntriesAreStoredCompletelyAndOnce) {
   HistoryMarket all(kSeed);
   all.SetUp();
   std::vector<LoggedEntry> log;
@@ -61,7 +61,7 @@ TEST_F(KillTest, WhatIsStoredIsWholeAndOnce) {
   const std::string running = directory() + "/running";
   std::int64_t last_position = 0;
   int seen_in_the_middle = 0;
-  for (int life = 0; life < 12; ++life) {
+  for (int run = 0; run < 12; ++run) {
     {
       const ChildProcess child = testing_support::RunDisabledTest(
           "RecordingChild.DISABLED_RecordsUntilItIsKilled", kDirectoryVariable, directory());
@@ -87,18 +87,18 @@ TEST_F(KillTest, WhatIsStoredIsWholeAndOnce) {
     }
     EXPECT_TRUE(stored == 0 || until.position() == stored) << "not the end of an entry";
     seen_in_the_middle += stored > 0 && stored < all.position() ? 1 : 0;
-    AskAndWait(*recorder, stored, [&](const HistoryView& view) {
+    QueryAndWait(*recorder, stored, [&](const HistoryView& view) {
       ExpectSameRows(view, until.naive());
       ExpectSameCandles(view, until.naive(), until.now_ns());
     });
   }
-  RecordProperty("lives_ended_in_the_middle", seen_in_the_middle);
+  RecordProperty("runs_killed_midway", seen_in_the_middle);
   // The rest comes from the log.
   HistoryMarket last(1);
   auto recorder = Open(last);
   last.Replay(all.entries());
   recorder->Recovered(last.position());
-  AskAndWait(*recorder, last.position(), [&](const HistoryView& view) {
+  QueryAndWait(*recorder, last.position(), [&](const HistoryView& view) {
     ExpectSameRows(view, all.naive());
     ExpectSameCandles(view, all.naive(), all.now_ns());
   });

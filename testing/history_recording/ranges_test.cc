@@ -1,5 +1,4 @@
-// Pages of rows by id and time, and candles of all intervals within ranges, compared with a simple
-// search through everything.
+// Compares paging by id and time, and candle ranges of all intervals, with a full scan.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -50,7 +49,7 @@ class RangesTest : public RecordingFixture {
     const std::int64_t now_ns =
         market_.now_ns() + static_cast<std::int64_t>(Roll(static_cast<std::uint64_t>(kHourNs)));
     const auto all = market_.naive().Candles(symbol, interval, now_ns);
-    AskAndWait(*recorder_, market_.position(), [&](const HistoryView& view) {
+    QueryAndWait(*recorder_, market_.position(), [&](const HistoryView& view) {
       for (int round = 0; round < 100; ++round) {
         HistoryRange range = RandomRange(1);
         range.from_id.reset();
@@ -99,7 +98,7 @@ TEST_F(RangesTest, RowsByIdAndTime) {
     market_.ApplyRandomEntry(8);
   }
   const NaiveHistory& naive = market_.naive();
-  AskAndWait(*recorder_, market_.position(), [&](const HistoryView& view) {
+  QueryAndWait(*recorder_, market_.position(), [&](const HistoryView& view) {
     for (int i = 0; i < 1'500; ++i) {
       const AccountId account(1 + Roll(HistoryMarket::kAccounts));
       const SymbolId symbol(static_cast<std::uint32_t>(1 + Roll(HistoryMarket::kSymbols)));
@@ -146,7 +145,7 @@ TEST_F(RangesTest, RowsByIdAndTime) {
   });
 }
 
-TEST_F(RangesTest, CandlesOfHours) {
+TEST_F(RangesTest, CandlesOverHours) {
   for (int i = 0; i < 200; ++i) {
     market_.ApplyRandomEntry(4, 60'000'000'000);
   }
@@ -155,7 +154,7 @@ TEST_F(RangesTest, CandlesOfHours) {
   }
 }
 
-TEST_F(RangesTest, CandlesOfMonths) {
+TEST_F(RangesTest, CandlesOverMonths) {
   for (int i = 0; i < 400; ++i) {
     market_.ApplyRandomEntry(4, Roll(4) == 0 ? 20 * kHourNs : 60'000'000'000);
   }
@@ -164,8 +163,8 @@ TEST_F(RangesTest, CandlesOfMonths) {
   }
 }
 
-TEST_F(RangesTest, WhatNeverTradedHasNothing) {
-  AskAndWait(*recorder_, market_.position(), [&](const HistoryView& view) {
+TEST_F(RangesTest, QueriesAreEmptyBeforeTheFirstTrade) {
+  QueryAndWait(*recorder_, market_.position(), [&](const HistoryView& view) {
     EXPECT_TRUE(view.Candles(SymbolId(1), CandleInterval::k1m, {}, market_.now_ns()).empty());
     EXPECT_TRUE(view.Trades(SymbolId(1), {}).empty());
     EXPECT_TRUE(view.Orders(AccountId(1), SymbolId(1),

@@ -1,5 +1,5 @@
-// The recorder behind the engine must store exactly what happened, completely and once, in spite of
-// restarts, snapshots and blocked threads.
+// The recorder must store everything that the engine did, exactly once, despite restarts, snapshots
+// and blocked threads.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -33,14 +33,14 @@ void RecorderTest::StoreAndCompare(const HistoryOptions& options) {
   for (int i = 0; i < 300; ++i) {
     market.ApplyRandomEntry(10);
     if (i % 50 == 0) {
-      market.QueryOpenOrders(1);  // answers to queries must not be recorded
+      market.QueryOpenOrders(1);  // query responses must not be recorded
     }
     if (i % 60 == 0) {
-      AskAndWait(*recorder, market.position(),
-                 [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
+      QueryAndWait(*recorder, market.position(),
+                   [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
     }
   }
-  AskAndWait(*recorder, market.position(), [&](const HistoryView& view) {
+  QueryAndWait(*recorder, market.position(), [&](const HistoryView& view) {
     ExpectSameRows(view, market.naive());
     ExpectSameCandles(view, market.naive(), market.now_ns() + 3'600'000'000'000);
   });
@@ -49,15 +49,15 @@ void RecorderTest::StoreAndCompare(const HistoryOptions& options) {
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(RecorderTest, StoresAllThatHappened) { StoreAndCompare(Options()); }
+TEST_F(RecorderTest, StoresEverything) { StoreAndCompare(Options()); }
 
-TEST_F(RecorderTest, StoresAllThatHappenedInAFloodOfFiles) {
+TEST_F(RecorderTest, StoresEverythingInRowFiles) {
   HistoryOptions options = Options();
   options.rows_per_file = 1;
   StoreAndCompare(options);
 }
 
-TEST_F(RecorderTest, StoresAllThatHappenedByBothWays) {
+TEST_F(RecorderTest, StoresEverythingInRowFilesAndBatches) {
   HistoryOptions options = Options();
   options.rows_per_file = 400;
   StoreAndCompare(options);
@@ -82,23 +82,23 @@ TEST_F(RecorderTest, AReplayAddsNothing) {
   second.Replay(first.entries());
   recorder->Recovered(second.position());
   second.Lead();
-  AskAndWait(*recorder, second.position(),
-             [&](const HistoryView& view) { ExpectSameRows(view, first.naive()); });
+  QueryAndWait(*recorder, second.position(),
+               [&](const HistoryView& view) { ExpectSameRows(view, first.naive()); });
   EXPECT_EQ(recorder->GetSummary().rows, 0U);
   for (int i = 0; i < 100; ++i) {
     second.ApplyRandomEntry(10);
   }
-  AskAndWait(*recorder, second.position(), [&](const HistoryView& view) {
+  QueryAndWait(*recorder, second.position(), [&](const HistoryView& view) {
     ExpectSameRows(view, second.naive());
     ExpectSameCandles(view, second.naive(), second.now_ns());
   });
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(RecorderTest, GoesOnFromASnapshotThatHistoryReaches) {
+TEST_F(RecorderTest, ResumesFromASnapshotThatHistoryCovers) {
   HistoryMarket first(4);
   std::vector<std::byte> snapshot;
-  std::size_t behind = 0;
+  std::size_t snapshot_entries = 0;
   {
     auto recorder = Open(first);
     first.SetUp();
@@ -107,22 +107,22 @@ TEST_F(RecorderTest, GoesOnFromASnapshotThatHistoryReaches) {
       first.ApplyRandomEntry(10);
       if (i == 60) {
         snapshot = first.Snapshot();
-        behind = first.entries().size();
+        snapshot_entries = first.entries().size();
       }
     }
   }
   HistoryMarket second(5);
   auto recorder = Open(second);
   second.Load(snapshot);
-  second.Replay(std::span(first.entries()).subspan(behind));
+  second.Replay(std::span(first.entries()).subspan(snapshot_entries));
   recorder->Recovered(second.position());
   second.Lead();
-  AskAndWait(*recorder, second.position(),
-             [&](const HistoryView& view) { ExpectSameRows(view, first.naive()); });
+  QueryAndWait(*recorder, second.position(),
+               [&](const HistoryView& view) { ExpectSameRows(view, first.naive()); });
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(RecorderTest, ASnapshotPastItsEndIsAGapThatIsTold) {
+TEST_F(RecorderTest, ASnapshotBeyondHistoryIsReportedAsAGap) {
   HistoryMarket first(6);
   first.SetUp();
   first.Lead();
@@ -133,8 +133,8 @@ TEST_F(RecorderTest, ASnapshotPastItsEndIsAGapThatIsTold) {
   auto recorder = Open(second);
   second.Load(first.Snapshot());
   recorder->Recovered(first.position());
-  // There is an answer although no entry follows the snapshot.
-  AskAndWait(*recorder, first.position(), [&](const HistoryView& view) {
+  // The query completes although no entry follows the snapshot.
+  QueryAndWait(*recorder, first.position(), [&](const HistoryView& view) {
     EXPECT_TRUE(view.status().ok());
     EXPECT_THAT(view.Trades(SymbolId(1), {}), IsEmpty());
   });
@@ -143,7 +143,7 @@ TEST_F(RecorderTest, ASnapshotPastItsEndIsAGapThatIsTold) {
   EXPECT_EQ(recorder->stored_position(), first.position());
 }
 
-TEST_F(RecorderTest, RefusesAnotherLog) {
+TEST_F(RecorderTest, RejectsADifferentLog) {
   HistoryMarket first(8);
   {
     auto recorder = Open(first);
@@ -159,14 +159,14 @@ TEST_F(RecorderTest, RefusesAnotherLog) {
   EXPECT_THAT(recorder->Problem().message(), HasSubstr("another log"));
   EXPECT_EQ(recorder->stored_position(), first.position());
   EXPECT_FALSE(recorder->MakeDurable(first.position() + 1).has_value());
-  AskAndWait(*recorder, INT64_MAX, [&](const HistoryView& view) {
+  QueryAndWait(*recorder, INT64_MAX, [&](const HistoryView& view) {
     EXPECT_EQ(view.status().code(), StatusCode::kUnavailable);
     EXPECT_THAT(view.status().message(), HasSubstr("another log"));
   });
   EXPECT_THAT(Warnings(), HasSubstr("recording stops"));
 }
 
-TEST_F(RecorderTest, ABlockedWriterHoldsNobodyUpAndTheSpoolKeepsOrder) {
+TEST_F(RecorderTest, ABlockedWriterDoesNotStallTheEngineAndTheSpoolKeepsOrder) {
   HistoryMarket market(10, std::size_t{1} << 18U);
   HistoryOptions options = Options();
   options.backlog = {.memory_bytes = 100'000,
@@ -176,8 +176,8 @@ TEST_F(RecorderTest, ABlockedWriterHoldsNobodyUpAndTheSpoolKeepsOrder) {
   market.SetUp();
   market.Lead();
   for (int round = 0; round < 3; ++round) {
-    std::promise<void> go_on;
-    recorder->Ask(0, [&](const HistoryView&) { go_on.get_future().wait(); });
+    std::promise<void> resume;
+    recorder->Ask(0, [&](const HistoryView&) { resume.get_future().wait(); });
     while (recorder->GetSummary().questions != 0) {
       sched_yield();
     }
@@ -186,9 +186,9 @@ TEST_F(RecorderTest, ABlockedWriterHoldsNobodyUpAndTheSpoolKeepsOrder) {
     }
     AwaitRead(*recorder, market.position());
     EXPECT_GT(recorder->GetSummary().spool_bytes, 100'000);
-    go_on.set_value();
-    AskAndWait(*recorder, market.position(),
-               [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
+    resume.set_value();
+    QueryAndWait(*recorder, market.position(),
+                 [&](const HistoryView& view) { ExpectSameRows(view, market.naive()); });
   }
   EXPECT_EQ(market.stalls(), 0);
   EXPECT_EQ(recorder->GetSummary().spool_bytes, 0);
@@ -196,7 +196,7 @@ TEST_F(RecorderTest, ABlockedWriterHoldsNobodyUpAndTheSpoolKeepsOrder) {
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(RecorderTest, IsDurableWhenAsked) {
+TEST_F(RecorderTest, BecomesDurableOnRequest) {
   HistoryMarket market(11);
   auto recorder = Open(market);
   market.SetUp();
@@ -215,7 +215,7 @@ TEST_F(RecorderTest, IsDurableWhenAsked) {
   EXPECT_GE(recorder->durable_position(), market.position());
 }
 
-TEST_F(RecorderTest, EveryQuestionIsAnsweredAtTheEnd) {
+TEST_F(RecorderTest, EveryQueryCompletesAtShutdown) {
   HistoryMarket market(12);
   auto recorder = Open(market);
   market.SetUp();
@@ -238,7 +238,7 @@ TEST_F(RecorderTest, EveryQuestionIsAnsweredAtTheEnd) {
   EXPECT_EQ(not_reached, 2);
 }
 
-TEST_F(RecorderTest, SeedsSayWhereTheMarketStands) {
+TEST_F(RecorderTest, SeedsHoldTheLatestMarketState) {
   HistoryMarket market(13);
   {
     auto recorder = Open(market);

@@ -1,6 +1,5 @@
-// Errors after which RocksDB writes nothing until it is opened again; here, its log reaches a limit
-// on the size of files. History closes the database, opens it and continues, while the market runs
-// and clients send queries.
+// Some errors stop RocksDB from writing until it is reopened; here, its log hits the file size
+// limit. History must reopen the database and continue, while the market runs and clients query it.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <sys/resource.h>
@@ -32,16 +31,15 @@ class ReopeningTest : public RecordingFixture {
     std::signal(SIGXFSZ, old_handler_);
   }
 
-  // Runs the market until history has reached the limit. Slowly, so that the spool file does not
-  // reach it too.
+  // Runs the market until history hits the limit, slowly enough that the spool file stays below it.
   void LimitUntilItFails(HistoryRecorder& recorder, HistoryMarket& market) const {
-    constexpr rlim_t kLongestFile = 200'000;
+    constexpr rlim_t kMaxFileBytes = 200'000;
     rlimit limit = old_limit_;
-    limit.rlim_cur = kLongestFile;
+    limit.rlim_cur = kMaxFileBytes;
     ASSERT_EQ(setrlimit(RLIMIT_FSIZE, &limit), 0);
     while (recorder.Problem().ok()) {
       market.ApplyRandomEntry(20);
-      AskAndWait(recorder, market.position(), [](const HistoryView&) {});
+      QueryAndWait(recorder, market.position(), [](const HistoryView&) {});
     }
   }
   void Unlimit() const { setrlimit(RLIMIT_FSIZE, &old_limit_); }
@@ -56,7 +54,7 @@ class ReopeningTest : public RecordingFixture {
   }
 
   static void ExpectAll(HistoryRecorder& recorder, const HistoryMarket& market) {
-    AskAndWait(recorder, market.position(), [&](const HistoryView& view) {
+    QueryAndWait(recorder, market.position(), [&](const HistoryView& view) {
       ExpectSameRows(view, market.naive());
       ExpectSameCandles(view, market.naive(), market.now_ns());
     });
@@ -67,7 +65,7 @@ class ReopeningTest : public RecordingFixture {
   void (*old_handler_)(int) = nullptr;
 };
 
-TEST_F(ReopeningTest, GoesOnWhenTheLimitIsGone) {
+TEST_F(ReopeningTest, ResumesWhenTheLimitIsLifted) {
   HistoryMarket market(61);
   auto recorder = Open(market);
   market.SetUp();
@@ -84,7 +82,7 @@ TEST_F(ReopeningTest, GoesOnWhenTheLimitIsGone) {
 }
 
 // An empty list would tell users that their trades never happened.
-TEST_F(ReopeningTest, WhoAsksWhileItIsClosedIsToldToTryAgain) {
+TEST_F(ReopeningTest, QueriesReturnUnavailableWhileTheStoreIsClosed) {
   HistoryMarket market(62);
   const HistoryOptions options = Options();
   auto recorder = Open(market, options);
@@ -99,20 +97,20 @@ TEST_F(ReopeningTest, WhoAsksWhileItIsClosedIsToldToTryAgain) {
   Unlimit();
   const std::uint64_t errors = recorder->GetSummary().write_errors;
   Await([&] { return recorder->GetSummary().write_errors > errors; });
-  AskAndWait(*recorder, 1, [](const HistoryView& view) {
+  QueryAndWait(*recorder, 1, [](const HistoryView& view) {
     EXPECT_TRUE(view.Trades(SymbolId(1), {}).empty());
     EXPECT_EQ(view.status().code(), StatusCode::kUnavailable) << view.status().message();
   });
   EXPECT_EQ(recorder->CopyTo(directory() + "/copy").code(), StatusCode::kUnavailable);
   EXPECT_FALSE(recorder->Problem().ok());
-  EXPECT_FALSE(std::filesystem::exists(current)) << "an empty store took its place";
+  EXPECT_FALSE(std::filesystem::exists(current)) << "an empty store replaced it";
   std::filesystem::rename(directory() + "/aside", current);
   Await([&] { return recorder->Problem().ok(); });
   ExpectAll(*recorder, market);
 }
 
 // A disk may lose data after it has accepted a write. Later rows would then leave a gap.
-TEST_F(ReopeningTest, RowsThatTheDiskHasLostComeFromTheLog) {
+TEST_F(ReopeningTest, RowsLostByTheDiskAreRestoredFromTheLog) {
   HistoryMarket market(63);
   const HistoryOptions options = Options();
   std::int64_t stored = 0;
@@ -130,7 +128,7 @@ TEST_F(ReopeningTest, RowsThatTheDiskHasLostComeFromTheLog) {
     Unlimit();
     Await([&] { return recorder->stored_position() < stored; });
     market.ApplyRandomEntry(20);
-    AskAndWait(*recorder, market.position(), [](const HistoryView& view) {
+    QueryAndWait(*recorder, market.position(), [](const HistoryView& view) {
       EXPECT_EQ(view.status().code(), StatusCode::kUnavailable);
     });
     EXPECT_LT(recorder->stored_position(), stored);

@@ -1,4 +1,4 @@
-// History that keeps rows for a limited time must lose old rows, and no others.
+// History with a retention period must drop expired rows and nothing else.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -26,24 +26,24 @@ class RetentionTest : public RecordingFixture {
  protected:
   RetentionTest() {
     options_.keep_seconds = kKeepSeconds;
-    options_.rows_per_file = 1;  // RocksDB merges as soon as there are 24 files
+    options_.rows_per_file = 1;  // RocksDB compacts as soon as there are 24 files
   }
 
-  // More than one log entry can become one file.
+  // Waits after each entry, because several entries could otherwise share one file.
   void WriteFiles(HistoryMarket& market, HistoryRecorder& recorder, int files) {
     for (int i = 0; i < files; ++i) {
       market.ApplyRandomEntry(10);
-      AskAndWait(recorder, market.position(), [](const HistoryView&) {});
+      QueryAndWait(recorder, market.position(), [](const HistoryView&) {});
     }
   }
 
   HistoryOptions options_ = Options();
 };
 
-// Ended orders that may have disappeared, and how many of them are still there.
+// The number of expired closed orders, and how many of them are still stored.
 struct Count {
   std::size_t old = 0;
-  std::size_t old_there = 0;
+  std::size_t old_stored = 0;
 };
 
 Count CompareOrders(const HistoryView& view, const NaiveHistory& naive, std::int64_t since_ns) {
@@ -54,7 +54,7 @@ Count CompareOrders(const HistoryView& view, const NaiveHistory& naive, std::int
       EXPECT_EQ(found, order);
     } else {
       ++count.old;
-      count.old_there += found ? 1U : 0U;
+      count.old_stored += found ? 1U : 0U;
     }
     if (order.is_open && !order.client_order_id.empty()) {
       EXPECT_EQ(view.OrderByClientId(order.account, order.symbol, order.client_order_id), order);
@@ -73,7 +73,7 @@ void ExpectNewRows(const std::vector<Row>& found, const std::vector<Row>& all,
   }
 }
 
-TEST_F(RetentionTest, OldRowsDisappearAndNoOthers) {
+TEST_F(RetentionTest, OnlyExpiredRowsAreDropped) {
   HistoryMarket market(21);
   auto recorder = Open(market, options_);
   market.SetUp();
@@ -84,7 +84,7 @@ TEST_F(RetentionTest, OldRowsDisappearAndNoOthers) {
     ASSERT_LT(std::chrono::steady_clock::now(), deadline);
     WriteFiles(market, *recorder, 100);
     const std::int64_t since_ns = market.now_ns() - kKeepSeconds * 1'000'000'000;
-    AskAndWait(*recorder, market.position(), [&](const HistoryView& view) {
+    QueryAndWait(*recorder, market.position(), [&](const HistoryView& view) {
       const NaiveHistory& naive = market.naive();
       orders = CompareOrders(view, naive, since_ns);
       for (const auto& [symbol, trades] : naive.trades()) {
@@ -95,12 +95,12 @@ TEST_F(RetentionTest, OldRowsDisappearAndNoOthers) {
                   naive.Candles(symbol, CandleInterval::k1d, market.now_ns()).size());
       }
     });
-  } while (orders.old < 100 || orders.old_there > orders.old / 2);
+  } while (orders.old < 100 || orders.old_stored > orders.old / 2);
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
 // Market data continues from the newest trade, however long ago it was.
-TEST_F(RetentionTest, TheNewestTradeOfAQuietSymbolStays) {
+TEST_F(RetentionTest, TheNewestTradeOfAQuietSymbolIsKept) {
   HistoryMarket market(22);
   // The first file is already at the last level, so only its age makes RocksDB rewrite it.
   options_.keep_seconds = 4;
@@ -113,7 +113,7 @@ TEST_F(RetentionTest, TheNewestTradeOfAQuietSymbolStays) {
   const auto trades = market.naive().trades();
   const auto is_reduced = [&] {
     std::size_t stored = 0;
-    AskAndWait(*recorder, market.position(), [&](const HistoryView& view) {
+    QueryAndWait(*recorder, market.position(), [&](const HistoryView& view) {
       for (const auto& [symbol, all] : trades) {
         const auto found = view.Trades(symbol, kWhole);
         ASSERT_FALSE(found.empty());
@@ -128,7 +128,7 @@ TEST_F(RetentionTest, TheNewestTradeOfAQuietSymbolStays) {
     ASSERT_LT(std::chrono::steady_clock::now(), deadline);
     for (int i = 0; i < 30; ++i) {
       market.Apply({}, options_.keep_seconds * 1'000'000'000);
-      AskAndWait(*recorder, market.position(), [](const HistoryView&) {});
+      QueryAndWait(*recorder, market.position(), [](const HistoryView&) {});
     }
   }
   recorder.reset();

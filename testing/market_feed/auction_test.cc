@@ -1,5 +1,5 @@
-// What subscribers see of a call: the book stands still, and a topic says what the auction would give. The
-// events are those of the real engine.
+// What subscribers see during an auction, with events from the real engine: the published book is
+// frozen, and a topic carries the indicative price.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -62,7 +62,7 @@ class AuctionFeed : public StreamFixture {
     Apply<sbe::SetSymbolStatus>([&](auto& c) { c.symbol(7).status(status); });
   }
 
-  std::string Depth() { return Answer({.kind = MarketQueryKind::kDepth, .symbols = {kSymbol}}); }
+  std::string Depth() { return QueryJson({.kind = MarketQueryKind::kDepth, .symbols = {kSymbol}}); }
 
   template <class Codec, class Fill>
   void Apply(const Fill& fill) {
@@ -85,7 +85,7 @@ class AuctionFeed : public StreamFixture {
   MatchingEngine engine_{EngineLimits::ForTests(), ring_};
 };
 
-TEST_F(AuctionFeed, TheBookStandsStillDuringACall) {
+TEST_F(AuctionFeed, ThePublishedBookIsFrozenDuringAnAuction) {
   Order(sbe::Side::BUY, 9'900, 1'000);
   Subscribe(kAnna, std::string(kAuctionTopic));
   Subscribe(kAnna, std::string(kDepthTopic));
@@ -121,7 +121,7 @@ TEST_F(AuctionFeed, TheBookStandsStillDuringACall) {
 }
 
 // An image is what market data gets after a restart.
-TEST_F(AuctionFeed, TheCrossedBookOfAHaltedCallIsNotShownAfterARestart) {
+TEST_F(AuctionFeed, TheCrossedBookOfAHaltedAuctionIsHiddenAfterARestart) {
   SetStatus(sbe::TradingStatus::AUCTION);
   Order(sbe::Side::BUY, 10'200, 3'000);
   Order(sbe::Side::SELL, 10'000, 4'000);
@@ -131,7 +131,7 @@ TEST_F(AuctionFeed, TheCrossedBookOfAHaltedCallIsNotShownAfterARestart) {
   EventsRouter restarted(reader, &streams);
   engine_.WriteImage();
   ring_.Publish();
-  const auto ask = [&](MarketQueryKind kind) {
+  const auto query = [&](MarketQueryKind kind) {
     std::string response;
     streams.Ask({.kind = kind, .symbols = {kSymbol}},
                 [&](std::string text) { response = std::move(text); });
@@ -140,10 +140,11 @@ TEST_F(AuctionFeed, TheCrossedBookOfAHaltedCallIsNotShownAfterARestart) {
     return response;
   };
   reader_.Poll([](std::span<const std::byte> /*image*/) {}, SIZE_MAX);
-  EXPECT_THAT(ask(MarketQueryKind::kDepth), testing::EndsWith(R"("bids":[],"asks":[]})"));
-  EXPECT_THAT(ask(MarketQueryKind::kBookTicker), testing::HasSubstr(R"("bidPrice":"0.00000000")"));
+  EXPECT_THAT(query(MarketQueryKind::kDepth), testing::EndsWith(R"("bids":[],"asks":[]})"));
+  EXPECT_THAT(query(MarketQueryKind::kBookTicker),
+              testing::HasSubstr(R"("bidPrice":"0.00000000")"));
   SetStatus(sbe::TradingStatus::TRADING);
-  EXPECT_THAT(ask(MarketQueryKind::kDepth),
+  EXPECT_THAT(query(MarketQueryKind::kDepth),
               testing::EndsWith(R"("bids":[],"asks":[["100.00000000","1.00000000"]]})"));
 }
 

@@ -118,7 +118,7 @@ std::span<const std::byte> EngineMarket::RandomNewOrder() {
   fields.side = buy ? sbe::Side::BUY : sbe::Side::SELL;
   fields.quantity_lots = 1 + static_cast<std::int64_t>(Roll(500));
   fields.self_trade_prevention = static_cast<sbe::SelfTradePrevention::Value>(Roll(5));
-  // Usually on its own side of the middle, and sometimes beyond it.
+  // Usually passive, but sometimes through the mid price.
   const auto distance = static_cast<std::int64_t>(Roll(60)) - 8;
   fields.price_ticks = buy ? kMiddle - distance : kMiddle + distance;
   const std::uint64_t dice = Roll(20);
@@ -138,11 +138,11 @@ std::span<const std::byte> EngineMarket::RandomCommand() {
   const std::uint32_t symbol = kSymbol.value();
   const std::uint64_t account = 1 + Roll(kAccounts);
   const std::uint64_t dice = Roll(100);
-  const std::uint64_t young = std::min<std::uint64_t>(last_order_id_, 300);
-  if (dice < 60 || young == 0) {
+  const std::uint64_t recent = std::min<std::uint64_t>(last_order_id_, 300);
+  if (dice < 60 || recent == 0) {
     return From(account, RandomNewOrder());
   }
-  const OrderRef order{.order_id = last_order_id_ - Roll(young)};
+  const OrderRef order{.order_id = last_order_id_ - Roll(recent)};
   if (dice < 80) {
     return From(account, commands_.CancelOrder(symbol, order));
   }
@@ -174,12 +174,12 @@ void EngineMarket::ReadEvents() {
       case sbe::Trade::sbeTemplateId():
         ++trades_;
         symbol_sequence_ = Decode<sbe::Trade>(message).header().symbolSequence();
-        EXPECT_EQ(Decode<sbe::Trade>(message).header().account(), 0U) << "public data names nobody";
+        EXPECT_EQ(Decode<sbe::Trade>(message).header().account(), 0U) << "public data is anonymous";
         break;
       case sbe::BookUpdate::sbeTemplateId():
         symbol_sequence_ = Decode<sbe::BookUpdate>(message).header().symbolSequence();
         EXPECT_EQ(Decode<sbe::BookUpdate>(message).header().account(), 0U)
-            << "public data names nobody";
+            << "public data is anonymous";
         break;
       case sbe::SymbolDefinition::sbeTemplateId():
         symbol_sequence_ = Decode<sbe::SymbolDefinition>(message).header().symbolSequence();

@@ -1,5 +1,5 @@
 // The matching engine with its driver, an event ring, and the router on its own thread, as in the
-// real process. It executes random orders of a few accounts on one symbol.
+// real process. It executes random orders from a few accounts on one symbol.
 #pragma once
 
 #include <cstdint>
@@ -24,9 +24,9 @@ class EngineMarket {
  public:
   static constexpr SymbolId kSymbol = SymbolId(1);
 
-  // kByHand: the router runs in the test's thread during Route, and the time outside of the engine
-  // only changes by Pass.
-  enum class Routing : std::uint8_t { kOwnThread, kByHand };
+  // kManual: the router runs on the test's thread during Route, and only Pass advances the streams'
+  // clock.
+  enum class Routing : std::uint8_t { kOwnThread, kManual };
 
   explicit EngineMarket(std::uint64_t seed, Routing routing = Routing::kOwnThread);
   ~EngineMarket() { router_.Stop(); }
@@ -46,7 +46,7 @@ class EngineMarket {
   // Applies one entry with this many random commands.
   void ApplyRandomEntry(int commands);
 
-  // The answers to OPEN_ORDERS for all accounts, by order id.
+  // The results of OPEN_ORDERS queries for all accounts, sorted by order id.
   [[nodiscard]] std::vector<FoldedOrder> OpenOrders();
   [[nodiscard]] std::uint64_t trades() const { return trades_; }
   [[nodiscard]] std::uint64_t symbol_sequence() const { return symbol_sequence_; }
@@ -54,7 +54,7 @@ class EngineMarket {
   [[nodiscard]] EventsRouter& router() { return router_; }
   [[nodiscard]] StreamPublisher& streams() { return streams_; }
 
-  // For kByHand: runs the router until it has nothing to do. Call it after every one or two
+  // For kManual: runs the router until it has nothing to do. Call it after every one or two
   // entries, because the ring is small.
   void Route();
   void Pass(std::int64_t ns);

@@ -28,7 +28,7 @@ std::vector<FoldedOrder> OrdersOf(const OrderBookFold& fold) {
   return orders;
 }
 
-// Runs the router in the test's thread.
+// Runs the router on the test's thread.
 class EventsRouterTest : public testing::Test {
  protected:
   void Work() {
@@ -151,7 +151,7 @@ TEST_F(EventsRouterTest, OneDepthUpdateForEachEntry) {
   EXPECT_EQ(Of(kAnna).depth().last_update_id(), market_.symbol_sequence());
 }
 
-TEST_F(EventsRouterTest, AnswersToQueriesChangeNothing) {
+TEST_F(EventsRouterTest, QueryResponsesChangeNothing) {
   market_.WriteDefinition();
   RunBatches(3, 5);
   Subscribe(kAnna, FeedKind::kDepth);
@@ -213,7 +213,7 @@ TEST_F(EventsRouterTest, SubscribingTwiceIsOneSubscriptionWithAnotherSnapshot) {
   EXPECT_EQ(Of(kAnna).depth_messages(), before + 1);
 }
 
-TEST_F(EventsRouterTest, UnknownSymbolIsRefused) {
+TEST_F(EventsRouterTest, UnknownSymbolIsRejected) {
   router_.Subscribe(kAnna, sink_, SymbolId(99), FeedKind::kDepth, {});
   router_.Unsubscribe(kAnna, sink_, SymbolId(99), FeedKind::kDepth, {});
   router_.Disconnected(kAnna);
@@ -245,7 +245,7 @@ TEST_F(EventsRouterTest, ReplayedEntriesAreFoldedAndNotPublished) {
 
 TEST_F(EventsRouterTest, AnImageReplacesTheBooks) {
   EventRing elsewhere(1 << 22, kStallNs, [] {});
-  // Two markets whose events nobody reads are then written as images. The second image must replace
+  // Writes the images of two markets whose own events are never read. The second image must replace
   // the first.
   NaiveMarket damaged(kSymbol, elsewhere, 5, 100);
   NaiveMarket loaded(kSymbol, elsewhere, 6, 100);

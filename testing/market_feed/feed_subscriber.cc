@@ -74,7 +74,7 @@ void FeedSubscriber::OnBookSnapshot(std::span<const std::byte> message) {
 void FeedSubscriber::OnBookUpdate(std::span<const std::byte> message) {
   auto update = Decode<sbe::BookUpdate>(message);
   EXPECT_TRUE(wants_orders_);
-  // SymbolDefinitions use a number too, but are not part of this stream.
+  // SymbolDefinitions also consume a sequence number, but are not part of this stream.
   EXPECT_GT(update.header().symbolSequence(), orders_sequence_);
   orders_sequence_ = update.header().symbolSequence();
   switch (update.action()) {

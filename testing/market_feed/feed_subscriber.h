@@ -1,5 +1,5 @@
 // A gateway's sink with its subscribers in memory. Each subscriber builds copies of the books only
-// from its messages. It fails the test if a stream has a gap, a repetition or an invalid message.
+// from its messages, and fails the test on a gap, a duplicate or an invalid message.
 #pragma once
 
 #include <chrono>
@@ -57,12 +57,12 @@ class RecordingSink final : public MarketDataSink {
   void Deliver(std::span<const SubscriberId> subscribers,
                std::shared_ptr<const std::vector<std::byte>> framed_messages) override;
 
-  // Calls look(subscriber) while no message is being delivered. A subscriber without messages is
+  // Calls visit(subscriber) while no message is being delivered. A subscriber without messages is
   // empty.
-  template <class Look>
-  decltype(auto) With(SubscriberId subscriber, Look&& look) {
+  template <class Visit>
+  decltype(auto) With(SubscriberId subscriber, Visit&& visit) {
     const std::lock_guard lock(mutex_);
-    return look(subscribers_[subscriber.value()]);
+    return visit(subscribers_[subscriber.value()]);
   }
 
   // Waits until done(subscriber) returns true; checks it after each delivery. Returns false after a
@@ -83,7 +83,7 @@ class RecordingSink final : public MarketDataSink {
   std::size_t largest_frame_bytes_ = 0;
 };
 
-// Whether a book by order and a book by price agree.
+// Whether an order-by-order book and a depth book agree.
 bool SameDepth(const std::vector<FoldedOrder>& orders, const DepthFold& depth);
 
 }  // namespace lockstep

@@ -38,7 +38,7 @@ class FirstValue : public StreamFixture {
   }
 };
 
-TEST_F(FirstValue, HasTheFormAndTheNumbersOfAnUpdate) {
+TEST_F(FirstValue, HasTheSameFormatAndValuesAsAnUpdate) {
   EXPECT_EQ(
       First(kAnna, "btcusdt@ticker"),
       R"({"e":"24hrTicker","E":1767229200000,"s":"BTCUSDT","p":"1.00000000","P":"0.100","w":"1001.16666666","x":"0.00000000","c":"1002.00000000","Q":"0.20000000","b":"999.00000000","B":"1.50000000","a":"1002.00000000","A":"2.80000000","o":"1001.00000000","h":"1002.00000000","l":"1001.00000000","v":"1.20000000","q":"1201.40000000","O":1767142800000,"C":1767229200000,"F":1,"L":2,"n":2})");
@@ -59,8 +59,8 @@ TEST_F(FirstValue, HasTheFormAndTheNumbersOfAnUpdate) {
   EXPECT_THAT(sink_.Take(kAnna), IsEmpty()) << "nothing has changed since";
 }
 
-// Programs act on the end of a candle, so an old candle must not be reported as ended again.
-TEST_F(FirstValue, OfAQuietCandleIsThePresentOneAtTheLastPrice) {
+// Clients act when a candle closes, so an old candle must not be reported as closed again.
+TEST_F(FirstValue, OfAQuietKlineIsTheCurrentCandleAtTheLastPrice) {
   EXPECT_EQ(
       First(kAnna, "btcusdt@kline_1m"),
       R"({"e":"kline","E":1767229200000,"s":"BTCUSDT","k":{"t":1767229200000,"T":1767229259999,"s":"BTCUSDT","i":"1m","f":-1,"L":-1,"o":"1002.00000000","c":"1002.00000000","h":"1002.00000000","l":"1002.00000000","v":"0.00000000","n":0,"x":false,"q":"0.00000000","V":"0.00000000","Q":"0.00000000","B":"0"}})");
@@ -72,7 +72,7 @@ TEST_F(FirstValue, OfAQuietCandleIsThePresentOneAtTheLastPrice) {
               ElementsAre(HasSubstr(R"("k":{"t":1767229200000,"T":1767229259999,)")));
 }
 
-TEST_F(FirstValue, IsForTheNewSubscriberAloneAndComesAgainWhenAskedFor) {
+TEST_F(FirstValue, GoesOnlyToTheNewSubscriberAndRepeatsOnResubscribe) {
   for (const char* name : {"btcusdt@ticker", "btcusdt@bookTicker", "btcusdt@depth5",
                            "btcusdt@kline_1m", "!miniTicker@arr"}) {
     First(kAnna, name);
@@ -84,10 +84,10 @@ TEST_F(FirstValue, IsForTheNewSubscriberAloneAndComesAgainWhenAskedFor) {
   Sell(150'000);
   End();
   Pass(2 * kNsPerSecond);
-  EXPECT_EQ(sink_.Take(kAnna), sink_.Take(kBert)) << "and later updates are everybody's";
+  EXPECT_EQ(sink_.Take(kAnna), sink_.Take(kBert)) << "later updates go to all subscribers";
 }
 
-TEST_F(FirstValue, EventsHaveNone) {
+TEST_F(FirstValue, IsNotSentOnEventStreams) {
   for (const char* name : {"btcusdt@trade", "btcusdt@aggTrade", "btcusdt@depth",
                            "btcusdt@depth@100ms", "/topic/market/depth/BTCUSDT", "no stream"}) {
     Subscribe(kAnna, name);
@@ -96,9 +96,8 @@ TEST_F(FirstValue, EventsHaveNone) {
   EXPECT_THAT(sink_.Take(kAnna), IsEmpty());
 }
 
-// The first value of the book is never newer than the next update, so later updates continue from
-// it.
-TEST_F(FirstValue, AnUpdateThatIsDueFollows) {
+// The first value is never newer than the next update, so later updates continue from it.
+TEST_F(FirstValue, IsFollowedByAPendingUpdate) {
   First(kAnna, "!miniTicker@arr");
   Buy(1);
   End();

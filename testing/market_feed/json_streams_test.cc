@@ -31,7 +31,7 @@ using testing::SizeIs;
 
 using JsonStreams = StreamFixture;
 
-TEST_F(JsonStreams, ANameWaitsForItsSymbol) {
+TEST_F(JsonStreams, ASubscriptionMayPrecedeItsSymbol) {
   Subscribe(kAnna, "btcusdt@trade");
   Subscribe(kAnna, "no stream at all");
   Define();
@@ -65,8 +65,7 @@ TEST_F(JsonStreams, UnsubscribedAndForgottenGetNothing) {
   Buy(5);
   End();
   EXPECT_THAT(sink_.Take(kAnna), SizeIs(1));
-  // An update that waits for the end of its period must not be sent to a client that has
-  // unsubscribed.
+  // A conflated update that is still pending must not reach a client that has unsubscribed.
   streams_.UnsubscribeStream(kAnna, sink_, "btcusdt@depth");
   streams_.UnsubscribeStream(kAnna, sink_, "btcusdt@ticker");  // was not subscribed
   streams_.ForgetStreams(kBert, sink_);
@@ -84,7 +83,7 @@ TEST_F(JsonStreams, UnsubscribedAndForgottenGetNothing) {
   EXPECT_EQ(streams_.LongestSleepNs(), INT64_MAX) << "nothing is left to wake for";
 }
 
-TEST_F(JsonStreams, NothingWakesTheRouterWhileNothingWaits) {
+TEST_F(JsonStreams, TheRouterSleepsWhileNothingIsPending) {
   Define();
   for (const char* name : {"btcusdt@depth", "btcusdt@depth10", "btcusdt@ticker", "btcusdt@kline_1m",
                            "btcusdt@avgPrice", "!miniTicker@arr"}) {
@@ -96,7 +95,7 @@ TEST_F(JsonStreams, NothingWakesTheRouterWhileNothingWaits) {
   End();
   EXPECT_LE(streams_.LongestSleepNs(), kNsPerSecond);
   Pass(kNsPerSecond);
-  EXPECT_EQ(streams_.LongestSleepNs(), INT64_MAX) << "no trade can grow too old";
+  EXPECT_EQ(streams_.LongestSleepNs(), INT64_MAX) << "no trade can leave the window";
   Buy(5);
   End();
   Pass(2 * kNsPerSecond);
@@ -115,7 +114,7 @@ TEST_F(JsonStreams, ReplayedEntriesAreFoldedAndNotPublished) {
   End(true);
   Pass(kNsPerSecond);
   EXPECT_THAT(sink_.Take(kAnna), IsEmpty());
-  EXPECT_EQ(Answer({.kind = MarketQueryKind::kTickerPrice, .symbols = {kSymbol}}),
+  EXPECT_EQ(QueryJson({.kind = MarketQueryKind::kTickerPrice, .symbols = {kSymbol}}),
             R"({"symbol":"BTCUSDT","price":"1001.00000000"})");
   Buy(10);
   End();
@@ -125,7 +124,7 @@ TEST_F(JsonStreams, ReplayedEntriesAreFoldedAndNotPublished) {
   EXPECT_THAT(Take("/topic/market/depth/BTCUSDT"), ElementsAre(HasSubstr(R"("U":4,"u":4,)")));
 }
 
-TEST_F(JsonStreams, ALaterTradeEndsTheCandleBeforeIt) {
+TEST_F(JsonStreams, ALaterTradeClosesThePreviousCandle) {
   Define();
   Ask(100'100, 1'000);
   End();
@@ -146,7 +145,7 @@ TEST_F(JsonStreams, ALaterTradeEndsTheCandleBeforeIt) {
               ElementsAre(HasSubstr(R"("v":"0.00002000","n":1,"x":true)")));
 }
 
-TEST_F(JsonStreams, ATradeThatComesLateIsSaidWithItsCandleAgain) {
+TEST_F(JsonStreams, ALateTradeRepublishesItsCandle) {
   Define();
   Ask(100'100, 1'000);
   Buy(1);
@@ -178,7 +177,7 @@ TEST_F(JsonStreams, TickersAgeWhileNothingTrades) {
   EXPECT_THAT(sink_.Take(kAnna), IsEmpty());
   Pass(kHour + kMinute);
   EXPECT_THAT(Take("btcusdt@miniTicker"), ElementsAre(HasSubstr(R"("o":"1002.00000000")")));
-  EXPECT_THAT(Answer({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
+  EXPECT_THAT(QueryJson({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
               HasSubstr(R"("prevClosePrice":"1001.00000000")"));
   Pass(kHour);
   EXPECT_THAT(
@@ -189,15 +188,15 @@ TEST_F(JsonStreams, TickersAgeWhileNothingTrades) {
   EXPECT_THAT(sink_.Take(kAnna), IsEmpty());
 }
 
-TEST_F(JsonStreams, AQuestionSeesWhatWasOnTheRingBeforeIt) {
+TEST_F(JsonStreams, AQuerySeesAllEarlierEventsOnTheRing) {
   Define();
   Ask(100'100, 10);
   market_.EndBatch(++position_);  // not read yet
-  EXPECT_EQ(Answer({.kind = MarketQueryKind::kDepth, .symbols = {kSymbol}}),
+  EXPECT_EQ(QueryJson({.kind = MarketQueryKind::kDepth, .symbols = {kSymbol}}),
             R"({"lastUpdateId":2,"bids":[],"asks":[["1001.00000000","0.00010000"]]})");
 }
 
-TEST_F(JsonStreams, GoesOnFromASeed) {
+TEST_F(JsonStreams, ResumesFromASeed) {
   SymbolSeed symbol;
   const std::int64_t minute_ns = kStartNs - 2 * kMinute;
   Candle old{.open_ns = minute_ns - kHour};
@@ -221,15 +220,15 @@ TEST_F(JsonStreams, GoesOnFromASeed) {
   Ask(100'100, 30);
   Buy(10);  // entry 2 is already in the seed
   End(true);
-  EXPECT_THAT(Answer({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
+  EXPECT_THAT(QueryJson({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
               HasSubstr(R"("volume":"0.00030000","quoteVolume":"0.28000000")"));
   Buy(20);
   End();
   EXPECT_THAT(
-      Answer({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
+      QueryJson({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
       HasSubstr(
           R"("openPrice":"900.00000000","highPrice":"1001.00000000","lowPrice":"900.00000000","volume":"0.00050000")"));
-  EXPECT_THAT(Answer({.kind = MarketQueryKind::kAvgPrice, .symbols = {kSymbol}}),
+  EXPECT_THAT(QueryJson({.kind = MarketQueryKind::kAvgPrice, .symbols = {kSymbol}}),
               HasSubstr(R"("price":"975.50000000")"));
 }
 
@@ -251,8 +250,7 @@ TEST(JsonStreamsThread, SubscribersComeAndGoWhileTheMarketRuns) {
       market.SetTimeNs(clock.WallNs());
       market.Step();
       market.EndBatch(position);
-      std::this_thread::sleep_for(
-          std::chrono::microseconds(20));  // the router needs a processor too
+      std::this_thread::sleep_for(std::chrono::microseconds(20));  // the router needs CPU time too
     }
   });
   std::atomic<int> responses{0};

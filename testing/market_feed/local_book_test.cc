@@ -35,7 +35,7 @@ LocalBook::Levels TrueLevels(const DepthFold& depth, BookSide side) {
 class LocalBooks {
  public:
   explicit LocalBooks(std::uint64_t seed)
-      : market_(seed, EngineMarket::Routing::kByHand), random_(seed) {
+      : market_(seed, EngineMarket::Routing::kManual), random_(seed) {
     market_.Lead();
     market_.SetUp();
     market_.Route();
@@ -54,7 +54,7 @@ class LocalBooks {
     } else if (dice < 84) {
       Join();
     } else if (dice < 96) {
-      AskForSnapshot();
+      RequestSnapshot();
     } else {
       Leave();
     }
@@ -96,7 +96,7 @@ class LocalBooks {
     market_.streams().SubscribeStream(id, sink_, client.stream);
   }
 
-  void AskForSnapshot() {
+  void RequestSnapshot() {
     for (auto& [id, client] : clients_) {
       if (!client.book.HasSnapshot() && Roll(2) == 0) {
         std::string response;

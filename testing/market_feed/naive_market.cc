@@ -84,7 +84,7 @@ void NaiveMarket::EndBatch(std::int64_t position, bool replaying) {
 }
 
 std::int64_t NaiveMarket::RandomPrice(BookSide side) {
-  // Bids are below the middle and asks above it, so that resting orders never cross.
+  // Bids are below the mid price and asks above it, so resting orders never cross.
   const std::int64_t middle = price_range_ + 10;
   const auto distance =
       1 + static_cast<std::int64_t>(Roll(static_cast<std::uint64_t>(price_range_)));
@@ -98,20 +98,20 @@ void NaiveMarket::AddOrder(BookSide side, std::int64_t price_ticks, std::int64_t
                           .side = side};
   Side(side)[price_ticks].push_back(order);
   ids_.push_back(order.order_id);
-  places_[order.order_id] = {side, price_ticks};
+  locations_[order.order_id] = {side, price_ticks};
   WriteChange(sbe::BookAction::ADD, FoldedOrder{}, order);
 }
 
 FoldedOrder* NaiveMarket::RandomOrder() {
   while (!ids_.empty()) {
     const std::size_t at = Roll(ids_.size());
-    const auto place = places_.find(ids_[at]);
-    if (place == places_.end()) {  // no longer in the book
+    const auto location = locations_.find(ids_[at]);
+    if (location == locations_.end()) {  // no longer in the book
       ids_[at] = ids_.back();
       ids_.pop_back();
       continue;
     }
-    Queue& queue = Side(place->second.first)[place->second.second];
+    Queue& queue = Side(location->second.first)[location->second.second];
     const auto order = std::find_if(queue.begin(), queue.end(), [&](const FoldedOrder& candidate) {
       return candidate.order_id == ids_[at];
     });
@@ -122,14 +122,14 @@ FoldedOrder* NaiveMarket::RandomOrder() {
 
 void NaiveMarket::RemoveFromBook(const FoldedOrder& order) {
   const std::uint64_t order_id = order.order_id;
-  const auto [side, price_ticks] = places_.at(order_id);
+  const auto [side, price_ticks] = locations_.at(order_id);
   Levels& levels = Side(side);
   Queue& queue = levels[price_ticks];
   queue.remove_if([&](const FoldedOrder& candidate) { return candidate.order_id == order_id; });
   if (queue.empty()) {
     levels.erase(price_ticks);
   }
-  places_.erase(order_id);
+  locations_.erase(order_id);
 }
 
 NaiveMarket::Queue& NaiveMarket::BestQueue(BookSide side) {
@@ -199,7 +199,7 @@ void NaiveMarket::Step() {
     after.quantity_lots = 1 + static_cast<std::int64_t>(Roll(1'000));
     RemoveFromBook(before);
     Side(after.side)[after.price_ticks].push_back(after);
-    places_[after.order_id] = {after.side, after.price_ticks};
+    locations_[after.order_id] = {after.side, after.price_ticks};
     WriteChange(sbe::BookAction::MOVE, before, after);
   } else {
     after.quantity_lots = 0;

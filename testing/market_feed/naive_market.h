@@ -1,6 +1,6 @@
 // A simple market of one symbol, in maps and lists. It writes Trade, BookUpdate and
 // SymbolDefinition events as the engine does. It has no accounts: orders are added, removed,
-// reduced, moved and executed at random.
+// reduced, repriced and executed at random.
 #pragma once
 
 #include <cstddef>
@@ -26,25 +26,24 @@ class NaiveMarket {
   // The default is "BTCUSDT" with two decimals for prices and five for quantities. Call this before
   // the first event.
   void SetName(std::string name) { name_ = std::move(name); }
-  // Sets the engine time of all later entries. Until the first call, it results from their
-  // positions.
+  // Sets the engine time of all later entries. By default, the time is derived from the log
+  // position.
   void SetTimeNs(std::int64_t time_ns) { time_ns_ = time_ns; }
 
   void WriteDefinition();
-  // The same definition as the answer to a query.
+  // Writes the same definition as a query response.
   void WriteDefinitionResponse();
   // Writes the market to any ring as the image of a loaded snapshot.
   void WriteImage(EventRing& ring) const;
 
-  // Makes one random change of the book, which causes one or more events.
+  // Applies one random change to the book, which causes one or more events.
   void Step();
   void AddOrder(BookSide side, std::int64_t price_ticks, std::int64_t quantity_lots);
-  // A taker that trades up to `quantity_lots` with the best orders of `maker_side`.
+  // Simulates a taker that trades up to `quantity_lots` with the best orders of `maker_side`.
   void Sweep(BookSide maker_side, std::int64_t quantity_lots);
   void EndBatch(std::int64_t position, bool replaying = false);
 
-  // The order in which OrderBookFold visits them: bids, then asks; the best price first; by
-  // priority.
+  // In the order in which OrderBookFold visits them: bids, then asks, each in price-time priority.
   [[nodiscard]] std::vector<FoldedOrder> Orders() const;
   [[nodiscard]] std::uint64_t symbol_sequence() const { return symbol_sequence_; }
   [[nodiscard]] std::uint64_t trade_count() const { return trade_id_; }
@@ -72,7 +71,7 @@ class NaiveMarket {
   Levels bids_;
   Levels asks_;
   std::vector<std::uint64_t> ids_;  // ids of all open orders, not sorted
-  std::map<std::uint64_t, std::pair<BookSide, std::int64_t>> places_;
+  std::map<std::uint64_t, std::pair<BookSide, std::int64_t>> locations_;
   std::uint64_t order_id_ = 0;
   std::uint64_t trade_id_ = 0;
   std::uint64_t aggregate_trade_id_ = 0;

@@ -58,9 +58,9 @@ TEST(RouterWithEngine, SubscribersHoldTheEnginesBook) {
   });
 }
 
-// A part of the log after a snapshot is applied before any client is served: first `silent` entries
-// without events, then some with events.
-void ExpectBookBehindSnapshot(int silent) {
+// Replays the log after a snapshot before serving any client: first `silent` entries without
+// events, then some with events.
+void ExpectBookAfterSnapshot(int silent) {
   std::vector<std::byte> snapshot;
   std::uint64_t sequence_before = 0;
   {
@@ -95,9 +95,9 @@ void ExpectBookBehindSnapshot(int silent) {
   }
 }
 
-TEST(RouterWithEngine, TheBookGoesOnFromALoadedSnapshot) { ExpectBookBehindSnapshot(0); }
+TEST(RouterWithEngine, TheBookResumesFromALoadedSnapshot) { ExpectBookAfterSnapshot(0); }
 
-TEST(RouterWithEngine, TheBookGoesOnBehindASilentReplay) { ExpectBookBehindSnapshot(300); }
+TEST(RouterWithEngine, TheBookResumesAfterASilentReplay) { ExpectBookAfterSnapshot(300); }
 
 }  // namespace
 }  // namespace lockstep

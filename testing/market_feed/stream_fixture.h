@@ -1,5 +1,5 @@
-// A simple market, the router with its JSON streams, which the test runs itself, and a simulated
-// clock.
+// A simple market, a simulated clock, and the router with its JSON streams, driven by the test's
+// thread.
 #pragma once
 
 #include <gtest/gtest.h>
@@ -59,7 +59,7 @@ class StreamFixture : public testing::Test {
   void Ask(std::int64_t price_ticks, std::int64_t quantity_lots) {
     Market().AddOrder(BookSide::kSell, price_ticks, quantity_lots);
   }
-  // Orders of takers.
+  // Taker orders.
   void Buy(std::int64_t quantity_lots) { Market().Sweep(BookSide::kSell, quantity_lots); }
   void Sell(std::int64_t quantity_lots) { Market().Sweep(BookSide::kBuy, quantity_lots); }
 
@@ -68,7 +68,7 @@ class StreamFixture : public testing::Test {
     Work();
   }
   std::vector<std::string> Take(std::string_view name) { return sink_.Take(kAnna, name); }
-  std::string Answer(MarketQuery query) {
+  std::string QueryJson(MarketQuery query) {
     std::string response = "none";
     streams_.Ask(std::move(query), [&](std::string json) { response = std::move(json); });
     Work();

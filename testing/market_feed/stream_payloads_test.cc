@@ -1,4 +1,4 @@
-// The exact text of each stream and answer, for a small book.
+// The exact payload of each stream and query response, for a small book.
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -61,7 +61,7 @@ TEST_F(StreamPayloads, AggregateTradeIsOneForEachTakerAndPrice) {
           R"({"e":"aggTrade","E":1767225600000,"s":"BTCUSDT","a":3,"p":"1002.00000000","q":"0.10000000","f":4,"l":4,"T":1767225600000,"m":false,"M":true})"));
 }
 
-TEST_F(StreamPayloads, DiffDepthIsConflatedAtItsSpeed) {
+TEST_F(StreamPayloads, DiffDepthIsConflatedAtItsInterval) {
   Subscribe(kAnna, "btcusdt@depth@100ms");
   Subscribe(kAnna, "btcusdt@depth");
   Bid(99'700, 100);
@@ -90,7 +90,7 @@ TEST_F(StreamPayloads, DiffDepthIsConflatedAtItsSpeed) {
   EXPECT_THAT(sink_.Take(kAnna), IsEmpty());
 }
 
-TEST_F(StreamPayloads, DepthTopicSpeaksAfterEveryEntry) {
+TEST_F(StreamPayloads, DepthTopicPublishesAfterEveryEntry) {
   Subscribe(kAnna, "/topic/market/depth/BTCUSDT");
   Ask(100'300, 1);
   End();
@@ -148,7 +148,7 @@ TEST_F(StreamPayloads, BookTickerOnceForEachEntryThatChangedTheBest) {
           R"({"u":13,"s":"BTCUSDT","b":"0.00000000","B":"0.00000000","a":"1001.00000000","A":"1.00000000"})"));
 }
 
-TEST_F(StreamPayloads, KlineWhileItGoesAndWhenItIsOver) {
+TEST_F(StreamPayloads, KlineWhileOpenAndWhenClosed) {
   Subscribe(kAnna, "btcusdt@kline_1m");
   Pass(10 * kNsPerSecond);
   Buy(120'000);
@@ -168,7 +168,7 @@ TEST_F(StreamPayloads, KlineWhileItGoesAndWhenItIsOver) {
       ElementsAre(
           R"({"e":"kline","E":1767225660100,"s":"BTCUSDT","k":{"t":1767225600000,"T":1767225659999,"s":"BTCUSDT","i":"1m","f":1,"L":3,"o":"1001.00000000","c":"999.00000000","h":"1002.00000000","l":"999.00000000","v":"1.70000000","n":3,"x":true,"q":"1700.90000000","V":"1.20000000","Q":"1201.40000000","B":"0"}})"));
   Pass(kHour);
-  EXPECT_THAT(Take("btcusdt@kline_1m"), IsEmpty()) << "nothing traded, nothing said";
+  EXPECT_THAT(Take("btcusdt@kline_1m"), IsEmpty()) << "no trades, so no update";
 }
 
 TEST_F(StreamPayloads, TickerAndMiniTicker) {
@@ -194,7 +194,7 @@ TEST_F(StreamPayloads, TickerAndMiniTicker) {
   EXPECT_THAT(Take("!miniTicker@arr"), ElementsAre("[" + mini + "]"));
   EXPECT_THAT(Take("!miniTicker@arr@1000ms"), ElementsAre("[" + mini + "]"));
 
-  Bid(99'950, 1);  // only the long form of the ticker contains the best prices
+  Bid(99'950, 1);  // only the full ticker contains the best prices
   End();
   Pass(kNsPerSecond);
   EXPECT_EQ(Take("btcusdt@ticker").size(), 1U);
@@ -211,7 +211,7 @@ TEST_F(StreamPayloads, AveragePrice) {
       Take("btcusdt@avgPrice"),
       ElementsAre(
           R"({"e":"avgPrice","E":1767225601000,"s":"BTCUSDT","i":"5m","w":"1001.50000000","T":1767225600000})"));
-  // When the period is too old, only the last price is left.
+  // Once the trades have left the window, the average is the last price.
   Pass(5 * kMinute);
   EXPECT_THAT(
       Take("btcusdt@avgPrice"),
@@ -224,30 +224,30 @@ TEST_F(StreamPayloads, Responses) {
   End();
   Pass(kMinute + 5 * kNsPerMs + 250'000);
   EXPECT_EQ(
-      Answer({.kind = MarketQueryKind::kDepth, .symbols = {kSymbol}, .limit = 1}),
+      QueryJson({.kind = MarketQueryKind::kDepth, .symbols = {kSymbol}, .limit = 1}),
       R"({"lastUpdateId":7,"bids":[["999.00000000","1.50000000"]],"asks":[["1002.00000000","2.80000000"]]})");
   EXPECT_EQ(
-      Answer({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
+      QueryJson({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
       R"({"symbol":"BTCUSDT","priceChange":"1.00000000","priceChangePercent":"0.100","weightedAvgPrice":"1001.16666666","prevClosePrice":"0.00000000","lastPrice":"1002.00000000","lastQty":"0.20000000","bidPrice":"999.00000000","bidQty":"1.50000000","askPrice":"1002.00000000","askQty":"2.80000000","openPrice":"1001.00000000","highPrice":"1002.00000000","lowPrice":"1001.00000000","volume":"1.20000000","quoteVolume":"1201.40000000","openTime":1767139260000,"closeTime":1767225660005,"firstId":1,"lastId":2,"count":2})");
   EXPECT_EQ(
-      Answer({.kind = MarketQueryKind::kMiniTicker, .symbols = {kSymbol}, .microseconds = true}),
+      QueryJson({.kind = MarketQueryKind::kMiniTicker, .symbols = {kSymbol}, .microseconds = true}),
       R"({"symbol":"BTCUSDT","openPrice":"1001.00000000","highPrice":"1002.00000000","lowPrice":"1001.00000000","lastPrice":"1002.00000000","volume":"1.20000000","quoteVolume":"1201.40000000","openTime":1767139260000000,"closeTime":1767225660005250,"firstId":1,"lastId":2,"count":2})");
-  EXPECT_EQ(Answer({.kind = MarketQueryKind::kTickerPrice, .symbols = {}}),
+  EXPECT_EQ(QueryJson({.kind = MarketQueryKind::kTickerPrice, .symbols = {}}),
             R"([{"symbol":"BTCUSDT","price":"1002.00000000"}])");
   EXPECT_EQ(
-      Answer({.kind = MarketQueryKind::kBookTicker, .symbols = {kSymbol}, .as_array = true}),
+      QueryJson({.kind = MarketQueryKind::kBookTicker, .symbols = {kSymbol}, .as_array = true}),
       R"([{"symbol":"BTCUSDT","bidPrice":"999.00000000","bidQty":"1.50000000","askPrice":"1002.00000000","askQty":"2.80000000"}])");
-  EXPECT_EQ(Answer({.kind = MarketQueryKind::kAvgPrice, .symbols = {kSymbol}}),
+  EXPECT_EQ(QueryJson({.kind = MarketQueryKind::kAvgPrice, .symbols = {kSymbol}}),
             R"({"mins":5,"price":"1001.16666666","closeTime":1767225600000})");
-  EXPECT_EQ(Answer({.kind = MarketQueryKind::kTickerPrice, .symbols = {SymbolId(99)}}), "{}");
+  EXPECT_EQ(QueryJson({.kind = MarketQueryKind::kTickerPrice, .symbols = {SymbolId(99)}}), "{}");
   EXPECT_EQ(
-      Answer({.kind = MarketQueryKind::kTickerPrice, .symbols = {SymbolId(99), SymbolId(98)}}),
+      QueryJson({.kind = MarketQueryKind::kTickerPrice, .symbols = {SymbolId(99), SymbolId(98)}}),
       "[]");
 }
 
 TEST_F(StreamPayloads, TickerOfASymbolThatNeverTraded) {
   EXPECT_EQ(
-      Answer({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
+      QueryJson({.kind = MarketQueryKind::kTicker24h, .symbols = {kSymbol}}),
       R"({"symbol":"BTCUSDT","priceChange":"0.00000000","priceChangePercent":"0.000","weightedAvgPrice":"0.00000000","prevClosePrice":"0.00000000","lastPrice":"0.00000000","lastQty":"0.00000000","bidPrice":"999.00000000","bidQty":"1.50000000","askPrice":"1001.00000000","askQty":"1.00000000","openPrice":"0.00000000","highPrice":"0.00000000","lowPrice":"0.00000000","volume":"0.00000000","quoteVolume":"0.00000000","openTime":1767139200000,"closeTime":1767225600000,"firstId":-1,"lastId":-1,"count":0})");
 }
 

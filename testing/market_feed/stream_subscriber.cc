@@ -83,7 +83,7 @@ void LocalBook::OnEvent(std::string_view payload) {
   const std::uint64_t last = event["u"].GetUint64();
   EXPECT_LE(first, last);
   if (last_u_ != 0) {
-    EXPECT_EQ(first, last_u_ + 1) << "a gap or a repeat";
+    EXPECT_EQ(first, last_u_ + 1) << "a gap or a duplicate";
   }
   last_u_ = last;
   if (has_snapshot_) {

@@ -35,7 +35,7 @@ class RecordingStreamSink final : public StreamSink {
 
 // A client's book, kept by Binance's procedure "how to manage a local order book correctly". It
 // buffers events, takes a snapshot, drops the events that the snapshot contains, and requires that
-// the rest continues without a gap. Fails the test if the procedure would have to start again.
+// the rest continues without a gap. Fails the test if the procedure would have to restart.
 class LocalBook {
  public:
   void OnEvent(std::string_view payload);

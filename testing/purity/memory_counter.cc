@@ -20,7 +20,7 @@ void Count() {
 
 }  // namespace
 
-// The C library's own functions, under the names that remain when a program replaces them.
+// The C library's implementations, under the aliases that survive replacement.
 // NOLINTBEGIN(bugprone-reserved-identifier,readability-identifier-naming)
 extern "C" {
 void* __libc_malloc(std::size_t size);

@@ -1,5 +1,5 @@
-// Counts how often code asks the process for memory: malloc and its relatives (operator new calls
-// malloc) and mmap. memory_counter.cc replaces them in the whole test executable.
+// Counts allocations: mmap, and malloc and its relatives (which operator new calls).
+// memory_counter.cc replaces these functions in the whole test executable.
 // Threads: counts only the calls of the thread that created the MemoryCounter.
 #pragma once
 

@@ -1,5 +1,4 @@
-// No allocation after construction: whatever the commands are, the engine uses only the memory that
-// it took at first.
+// The engine must not allocate after construction, whatever commands it receives.
 #include <gtest/gtest.h>
 #include <sys/mman.h>
 
@@ -183,7 +182,7 @@ class RandomMarket {
   alignas(8) std::array<std::byte, limits::kMinBatchBytes> entry_{};
 };
 
-TEST(MemoryCounter, CountsEachWayToAskForMemory) {
+TEST(MemoryCounter, CountsEveryKindOfAllocation) {
   // The counter must see each of these planted allocations; otherwise the tests below prove
   // nothing.
   const MemoryCounter counter;
@@ -204,7 +203,7 @@ TEST(MemoryCounter, CountsEachWayToAskForMemory) {
   EXPECT_EQ(*integer + static_cast<int>(text.size()), 103);
 }
 
-TEST(Purity, NoMemoryAfterConstruction) {
+TEST(Purity, NoAllocationAfterConstruction) {
   CountingSink sink;
   MatchingEngine engine(EngineLimits::ForTests(), sink);
   MemorySnapshot snapshot(std::size_t{64} << 20);

@@ -18,7 +18,7 @@
 namespace lockstep::testing {
 namespace {
 
-// Plays a file line by line. An entry is applied when the next line does not belong to it any more.
+// Plays a file line by line. An entry is applied at the first line that does not belong to it.
 class Player {
  public:
   Player(std::string directory, const MachineFactory& factory, const ScenarioObserver& observer)
@@ -90,14 +90,14 @@ class Player {
           std::from_chars(argument.data(), argument.data() + argument.size(), timestamp_ns_);
       return error == std::errc() && end == argument.data() + argument.size()
                  ? Status::Ok()
-                 : Wrong("no time: " + argument);
+                 : Wrong("invalid time: " + argument);
     }
     return word == "limits" ? SetLimits(argument) : Wrong("not understood: " + std::string(line));
   }
 
   Status SetLimits(const std::string& argument) {
     if (machine_ != nullptr) {
-      return Wrong("limits come before the first command");
+      return Wrong("limits must come before the first command");
     }
     const std::pair<std::string_view, std::uint32_t*> names[] = {
         {"accounts", &limits_.max_accounts},
@@ -123,7 +123,7 @@ class Player {
         }
       }
       if (!found) {
-        return Wrong("no limit: " + std::string(item));
+        return Wrong("invalid limit: " + std::string(item));
       }
       at = end + 1;
     }
@@ -153,11 +153,11 @@ class Player {
     for (const Message& event : events) {
       if (observer_) {
         const auto index = Decode<sbe::Trade>(event).header().commandIndex();
-        const bool is_response = !query && index < commands.size();  // or it belongs to the entry
+        const bool is_response = !query && index < commands.size();  // not the entry's own event
         observer_(is_response ? commands[index] : Message(), event);
       }
       if (setup && ReadMessageHeader(event).template_id == sbe::Reject::SBE_TEMPLATE_ID) {
-        return {StatusCode::kCorruption, group_where_ + "refused in the set-up: " + ToText(event)};
+        return {StatusCode::kCorruption, group_where_ + "rejected during setup: " + ToText(event)};
       }
     }
     return setup && expected.empty() ? Status::Ok() : Compare(expected, events);

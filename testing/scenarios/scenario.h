@@ -4,8 +4,8 @@
 //   # why this matters
 //   use basic                        the commands of setup/basic.txt; none may be rejected
 //   limits orders=2 requests=1       pool sizes; before the first command
-//   time 5000000000                  timestamp of the following entries in ns; at first 1000000000
-//   > new account=1 …                a command, in a log entry of its own
+//   time 5000000000                  timestamp of the following entries in ns; initially 1000000000
+//   > new account=1 …                a command, in its own log entry
 //   & new account=1 …                one more command in the same entry
 //   ? query account=1 kind=3         a query
 //   reload                           audit and snapshot; continues with the engine that loaded it
@@ -22,13 +22,13 @@
 
 namespace lockstep::testing {
 
-// Called for each event, with the command that caused it. `command` is empty for queries, and for what an
-// entry causes before its commands.
+// Called for each event, with the command that caused it. `command` is empty for queries, and for
+// events that precede an entry's commands.
 using ScenarioObserver = std::function<void(const Message& command, const Message& event)>;
 
 // Plays the file on a machine that `factory` creates. `directory` contains the folder setup/.
-// kInvalidArgument: the file is wrong. kCorruption: the machine did something else. Both name file
-// and line.
+// Returns kInvalidArgument for a malformed file, and kCorruption for unexpected events. Both errors
+// give the file and line.
 [[nodiscard]] Status PlayScenario(const std::string& directory, const std::string& file,
                                   const MachineFactory& factory,
                                   const ScenarioObserver& observer = {});

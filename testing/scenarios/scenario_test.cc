@@ -123,7 +123,7 @@ Pairs Allowed() {
                                       PRICE_OUTSIDE_BAND, TOO_MANY_OPEN_ORDERS};
   const std::vector<Reason> by_quantity = {QUANTITY_TOO_SMALL, QUANTITY_TOO_LARGE,
                                            QUANTITY_NOT_ON_LOT};
-  // What does not depend on the type of an order is tried with the others.
+  // The other order types cover the reasons that do not depend on the type.
   table["new stop"] = {UNKNOWN_ACCOUNT,       ACCOUNT_DISABLED,
                        UNKNOWN_SYMBOL,        MARKET_CLOSED,
                        INVALID_SIDE,          INVALID_ORDER_TYPE,
@@ -255,17 +255,17 @@ Pairs Allowed() {
 }
 
 Pairs PlayAll(const std::vector<std::string>& files) {
-  Pairs met;
+  Pairs covered;
   for (const std::string& file : files) {
     const Status status = PlayScenario(
         kDirectory, file, MakeModelMachine, [&](const Message& command, const Message& event) {
           if (ReadMessageHeader(event).template_id == sbe::Reject::SBE_TEMPLATE_ID) {
-            met.emplace(KeyOf(command), Decode<sbe::Reject>(event).reason());
+            covered.emplace(KeyOf(command), Decode<sbe::Reject>(event).reason());
           }
         });
     EXPECT_TRUE(status.ok()) << status.message();
   }
-  return met;
+  return covered;
 }
 
 std::string Missing(const Pairs& from, const Pairs& wanted) {
@@ -278,10 +278,10 @@ std::string Missing(const Pairs& from, const Pairs& wanted) {
   return missing;
 }
 
-TEST(ScenarioCoverageTest, EveryOrderTypeMeetsEveryReason) {
-  const Pairs met = PlayAll(Files());
-  EXPECT_EQ(Missing(met, Allowed()), "") << "no scenario meets these";
-  // An order without a type may also be rejected by the checks before that of the type.
+TEST(ScenarioCoverageTest, EveryOrderTypeCoversEveryReason) {
+  const Pairs covered = PlayAll(Files());
+  EXPECT_EQ(Missing(covered, Allowed()), "") << "no scenario covers these";
+  // An order without a type may also fail the checks that precede the type check.
   Pairs allowed = Allowed();
   for (const std::string key : {"new no type", "cancel_replace no type"}) {
     for (const Reason reason :
@@ -289,7 +289,7 @@ TEST(ScenarioCoverageTest, EveryOrderTypeMeetsEveryReason) {
       allowed.emplace(key, reason);
     }
   }
-  EXPECT_EQ(Missing(allowed, met), "") << "the table of allowed pairs lacks these";
+  EXPECT_EQ(Missing(allowed, covered), "") << "the table of allowed pairs lacks these";
 }
 
 TEST(ScenarioCoverageTest, AMissingScenarioIsNoticed) {
@@ -308,8 +308,8 @@ std::string Play(const std::string& text, const MachineFactory& factory) {
   return message;
 }
 
-// Order ids and 0 share places in the index by id. So one of these orders is the first guess for a
-// command that names none.
+// Order id 0 shares an index slot with real ids. So one of these orders is the first candidate for
+// a command without an order id.
 TEST(ManyOrdersTest, ACommandWithoutAnIdDoesNotFindAnOrderThatHasJustEnded) {
   std::string text =
       "limits orders=1\n> create_asset asset=1 name=A scale=2\n< asset\n"
@@ -326,7 +326,7 @@ TEST(ManyOrdersTest, ACommandWithoutAnIdDoesNotFindAnOrderThatHasJustEnded) {
   EXPECT_EQ(Play(text, MakeEngineMachine), "");
 }
 
-TEST(ScenarioRunnerTest, WrongLinesAreNamed) {
+TEST(ScenarioRunnerTest, ErrorsGiveTheLineNumber) {
   const auto play = [](const std::string& text) { return Play(text, MakeModelMachine); };
   EXPECT_EQ(play("> tick\n"), "");
   EXPECT_EQ(play("\nbogus 1\n"), "x.txt:2: not understood: bogus 1");

@@ -1,5 +1,5 @@
-// A recorded opening of a real market (CME, ESH4, 25 December 2023): the engine's auction gives the price
-// that ORDERS.md states for it.
+// Replays a recorded market open (CME, ESH4, 25 December 2023). The engine's auction must give the
+// opening price stated in ORDERS.md.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -60,7 +60,7 @@ Row RowOf(std::string_view line) {
                      .lots = NumberOf(fields[6])}};
 }
 
-// The book before the first trade, and the orders that traded though the feed had never shown them.
+// The book before the first trade, and the orders that traded without ever appearing on the feed.
 struct Opening {
   std::vector<Resting> shown;
   std::vector<Resting> hidden;
@@ -70,7 +70,7 @@ Opening ReadOpening(LineReader& reader) {
   std::map<std::uint64_t, Resting> book;
   std::vector<Row> fills;
   std::string_view line;
-  EXPECT_TRUE(reader.Next(line).value_or(false));  // names of the columns
+  EXPECT_TRUE(reader.Next(line).value_or(false));  // column headers
   while (reader.Next(line).value_or(false)) {
     const Row row = RowOf(line);
     if (row.action == 'T' || row.action == 'F') {
@@ -87,8 +87,8 @@ Opening ReadOpening(LineReader& reader) {
   for (const auto& [id, order] : book) {
     opening.shown.push_back(order);
   }
-  // Behind the trade itself, the fills name buyers and sellers in turn, from the best price on. So a hidden
-  // order has the price of the next known one of its side.
+  // After the trade row, the fills alternate between buyers and sellers, best price first. So a
+  // hidden order gets the price of the next known order on its side.
   for (std::size_t i = 1; i < fills.size(); ++i) {
     std::size_t known = i;
     while (known < fills.size() && !book.contains(fills[known].order)) {
@@ -118,7 +118,7 @@ class OpeningAuction {
                                      .status = kAuction}));
     Send(Bytes(testing::CreateAccount{.target = 1}));
     for (const std::uint32_t asset : {1U, 2U}) {
-      Send(Bytes(testing::MoveFunds{
+      Send(Bytes(testing::AdjustBalance{
           .target = 1, .asset = asset, .amount = 1'000'000'000'000, .source = 1, .number = asset}));
     }
   }
@@ -130,7 +130,7 @@ class OpeningAuction {
     }
   }
 
-  // Price in dollars, and lots.
+  // Ends the auction. Returns its price in dollars and its quantity in lots.
   std::pair<double, std::int64_t> End() {
     now_ns_ += 60 * kNsPerSecond;
     Send(Bytes(testing::Tick{}));
@@ -165,7 +165,7 @@ class OpeningAuction {
 TEST(OpeningTest, TheAuctionGivesTheStatedPrice) {
   const std::string path = testing_system::SharedFile("data/cme_mbo/ESH4_2023-12-25_mbo.csv.gz");
   if (path.empty()) {
-    GTEST_SKIP() << "the recorded market is not there: put it at ../shared/data/cme_mbo";
+    GTEST_SKIP() << "the recorded market is missing: put it at ../shared/data/cme_mbo";
   }
   const auto reader = LineReader::Open(path);
   ASSERT_TRUE(reader) << reader.error().message();

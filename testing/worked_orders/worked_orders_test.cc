@@ -1,5 +1,5 @@
-// The worked examples of orders with triggers, on the engine. Quantities in the file have three
-// decimals and prices two; assets have eight.
+// Runs the worked examples of conditional orders on the engine. In the file, quantities have three
+// decimals, prices two and assets eight.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 #include <rapidjson/document.h>
@@ -114,15 +114,15 @@ class Market {
   void Order(std::uint64_t account, std::string_view side, std::string_view type, std::int64_t lots,
              std::int64_t price, std::int64_t stop, std::string_view tif, std::uint32_t delta = 0,
              std::int64_t display = 0, std::string_view stp = "NONE") {
-    const OrderAttributes terms{.stop_price = stop,
-                                .working_ns = 0,
-                                .trailing_ns = 0,
-                                .trailing_delta = delta,
-                                .peg = 0,
-                                .reserved = {},
-                                .list_id = 0,
-                                .display_quantity = display,
-                                .named_price = 0};
+    const OrderAttributes attributes{.stop_price = stop,
+                                     .working_ns = 0,
+                                     .trailing_ns = 0,
+                                     .trailing_delta = delta,
+                                     .peg = 0,
+                                     .reserved = {},
+                                     .list_id = 0,
+                                     .display_quantity = display,
+                                     .named_price = 0};
     Send<sbe::NewOrder>(account, [&](auto& c) {
       c.symbol(kSymbol).price(price).quantity(lots);
       c.side(side == "BUY" ? sbe::Side::BUY : sbe::Side::SELL);
@@ -134,7 +134,7 @@ class Market {
                                                : sbe::SelfTradePrevention::NONE);
       c.putClientOrderId("", 0);
       if (c.orderTypeRaw() > sbe::OrderType::LIMIT_MAKER || display != 0) {
-        c.putTerms(reinterpret_cast<const char*>(&terms), sizeof(terms));
+        c.putTerms(reinterpret_cast<const char*>(&attributes), sizeof(attributes));
       }
     });
   }
@@ -175,17 +175,17 @@ class Market {
     });
   }
 
-  // The next entry has this time, counted from the beginning.
+  // Applies an entry at `ns` after the start.
   void PassTime(std::int64_t ns) {
     now_ns_ = kStartNs + ns - 1;
     Send<sbe::Tick>(0, [](auto& /*codec*/) {});
   }
 
-  // What has happened since the last call, as the examples write it. The reports of lists come last.
+  // The events since the last call, in the examples' notation. Order list reports come last.
   std::vector<std::string> Events() {
     std::vector<std::string> texts;
     std::vector<std::string> lists;
-    std::set<std::uint64_t> used_up;  // of those in the book
+    std::set<std::uint64_t> used_up;  // makers whose visible quantity was hit
     for (const std::vector<std::byte>& event : sink_.events) {
       switch (ReadMessageHeader(event).template_id) {
         case sbe::Reject::sbeTemplateId():
@@ -213,10 +213,10 @@ class Market {
           const auto codec = Decode<sbe::ExecutionReport>(event);
           const std::uint64_t order = codec.orderId() - before_;
           if (codec.execType() == sbe::ExecType::NEW) {
-            const OrderAttributes terms = TermsOf(event, 2);
-            const bool may_wait =
-                codec.orderType() > sbe::OrderType::LIMIT_MAKER || terms.list_id != 0;
-            const bool works = !may_wait || terms.working_ns != 0;
+            const OrderAttributes attributes = TermsOf(event, 2);
+            const bool is_conditional =
+                codec.orderType() > sbe::OrderType::LIMIT_MAKER || attributes.list_id != 0;
+            const bool works = !is_conditional || attributes.working_ns != 0;
             texts.push_back(fmt::format("NEW {}{}", order, works ? "" : ", waits"));
           } else if (codec.execType() == sbe::ExecType::REPLACED) {
             texts.push_back(fmt::format("REPLACED {}", order));
@@ -279,7 +279,7 @@ class Market {
     return text;
   }
 
-  // The engine of a process that has started again.
+  // Simulates a process restart from a snapshot.
   void Restart() {
     testing_support::MemorySnapshot snapshot;
     ASSERT_TRUE(engine_->WriteSnapshot(snapshot));
@@ -334,11 +334,11 @@ class Market {
   EngineLimits limits_;
   std::unique_ptr<MatchingEngine> engine_;
   std::int64_t position_ = 0;
-  // A whole minute.
+  // On a minute boundary.
   static constexpr std::int64_t kStartNs = 600'000'000'000;
   std::int64_t now_ns_ = kStartNs;
   std::uint64_t deposits_ = 0;
-  std::uint64_t before_ = 0;  // orders that the example does not know
+  std::uint64_t before_ = 0;  // setup orders, which the example does not count
 };
 
 std::uint64_t AccountOf(const rapidjson::Value& name) {
@@ -347,7 +347,7 @@ std::uint64_t AccountOf(const rapidjson::Value& name) {
   return accounts.at(name.GetString());
 }
 
-std::vector<std::string> Wanted(const rapidjson::Value& events) {
+std::vector<std::string> Expected(const rapidjson::Value& events) {
   std::vector<std::string> texts;
   std::vector<std::string> lists;
   for (const rapidjson::Value& event : events.GetArray()) {
@@ -417,10 +417,10 @@ void RunStep(Market& market, const rapidjson::Value& step) {
 
 class WorkedOrders : public ::testing::TestWithParam<int> {};
 
-TEST_P(WorkedOrders, GiveTheWrittenEvents) {
+TEST_P(WorkedOrders, ProduceTheExpectedEvents) {
   const std::string path = testing_system::SharedFile("data/orders/examples.json");
   if (path.empty()) {
-    GTEST_SKIP() << "the worked examples are not there: put them at ../shared/data/orders";
+    GTEST_SKIP() << "the worked examples are missing: put them at ../shared/data/orders";
   }
   std::ifstream file(path);
   const std::string text{std::istreambuf_iterator<char>(file), {}};
@@ -435,9 +435,9 @@ TEST_P(WorkedOrders, GiveTheWrittenEvents) {
       static_cast<void>(market.Events());
       RunStep(market, step);
       if (step.HasMember("events")) {
-        EXPECT_EQ(market.Events(), Wanted(step["events"]));
+        EXPECT_EQ(market.Events(), Expected(step["events"]));
       }
-      market.Restart();  // changes nothing
+      market.Restart();  // must change nothing
       const Status audit = market.Audit();
       ASSERT_TRUE(audit.ok()) << audit.message();
     }
